@@ -7,7 +7,7 @@ import { textFile } from './trace-file.ts'
 
 export interface CodeTrace {
   begins(sim: Simulation): void
-  /** What the request of most interest has waited for. @param now the end of the run, s @param error that has ended it */
+  /** What the most relevant request waited for. @param now the end of the run, s @param error that ended it */
   story(now: number, error: string | undefined): string
   /** @throws if the file could not be written */
   close(): void

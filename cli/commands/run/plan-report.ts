@@ -69,7 +69,7 @@ function loadText(plan: Plan): string {
   return `${by === 1 ? '' : `${times(by)} `}${usualLoad(plan)}${ends ? ` for ${time(until - at)}` : ''}`
 }
 
-/** What there is beside what is enough. */
+/** A table of the current sizes and the other candidates. */
 function comparison({ enough, now, tooFew, undecided, scenario }: Plan, isPriced: boolean): string {
   const others = [...(tooFew === undefined ? [] : [tooFew]), ...undecided.slice(0, 1), ...enough].filter(
     ({ test }) => test !== now.test,

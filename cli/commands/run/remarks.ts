@@ -6,12 +6,12 @@ import { overloadsInRun } from '../../../experiments/checks/lint/system-rules.ts
 import { idleInRun } from '../../../experiments/checks/lint/idle-rules.ts'
 import { warn } from '../../terminal/terminal.ts'
 
-/** Tells on standard error what a reader of the results must know of how the runs ended. */
+/** Warns of what the runs remarked, such as a queue that kept growing. */
 export function warnOfRemarks(records: readonly RunRecord[]): void {
   for (const line of remarkLines(records)) warn(line)
 }
 
-/** Tells on standard error which parts of a system are overloaded, as far as that is known beforehand. */
+/** Warns of the parts that are known to be overloaded before any run. */
 export function warnOfOverloads(study: SingleRunStudy): void {
   overloadsInRun(study).forEach((text) => warn(text))
 }

@@ -1,3 +1,11 @@
+/**
+ * The commands that take a model or a study with one set of parameter values: `run`, `explain`, `warm-up`, `long-run`,
+ * `limit` and `plan`; and `rare`, which also takes a study's design points. Each is declared in the file of its name,
+ * and imports what it computes with only when it is called, so that the program starts fast. `run-output.ts` and the
+ * `*-report.ts` files format results. `watched-run.ts` makes the single run of `--trace`, `--trace-code` and
+ * `--until-event`, in this process.
+ * @module
+ */
 import { Option } from 'commander'
 import type { RunRecord } from '../../../analysis/record.ts'
 import type { FollowedRun } from '../../../experiments/run/executor/execute-run.ts'
@@ -152,7 +160,7 @@ async function executorForReal({ model }: SingleRunStudy): Promise<Executor> {
   return attended(realExecutor(model, { notice: note, remedy }), 'run')
 }
 
-/** Has the first replication tell where the time of its requests goes. */
+/** Makes the first replication record the latency breakdown of its requests. */
 function followingTheFirst(executor: Executor): Pick<Executor, 'execute'> {
   const followed = (spec: RunSpec): RunSpec => (spec.replication === 0 ? { ...spec, followsRequests: true } : spec)
   return { execute: (specs, ...others) => executor.execute(Array.from(specs, followed), ...others) }

@@ -1,3 +1,10 @@
+/**
+ * The commands that work on a whole study: `sweep`, `extend`, `merge`, `worker`, `best`, `lint` and `quickstart`, each
+ * declared in the file of its name. `sweep-report.ts` runs a sweep and prints its outcome; `--plan`, `--watch` and
+ * `--real` lead to `sweep-plan.ts`, `watch.ts` and `real-sweep.ts`. `best --minimise` leads to `cheapest.ts`. These are
+ * imported only when they are needed. The sweep itself is in `experiments/run/sweep/`.
+ * @module
+ */
 import { Option } from 'commander'
 import type { Command } from '../../options/command.ts'
 import { addExecutorOptions, type ExecutorChoice, wallTime } from '../../options/executor-options.ts'

@@ -1,3 +1,15 @@
+/**
+ * Fits unknown parameters of a study to measured loads, by weighted least squares on logarithms.
+ * 1. `subject.ts`, `targets.ts` and `unknowns.ts` state the problem; `simulator.ts` gives its residuals at a point.
+ * 2. `search.ts` finds the best region with short runs, and walks the integers; `least-squares.ts` fits the rest.
+ * 3. Long runs refine the fit, in turns with the weights (`noise.ts`). `intervals.ts` derives the 95 % intervals.
+ * 4. Each load is predicted from a fit to the others, and `verdict.ts` judges whether the model fits.
+ *
+ * All points share their random numbers, and the search depends only on the records, so a calibration resumes from
+ * saved runs. Unknowns must be positive. The structure of the model is never changed to improve the fit. `starter.ts`
+ * makes a study where the user has none, and `calibrated-study.ts` writes the result into a study.
+ * @module
+ */
 import type { MeasuredLoad } from '../../inputs/measurements/measured-load.ts'
 import { uncachedPromptsHint } from '../../inputs/measurements/uncached-prompts.ts'
 import type { Calibrated } from '../../study/calibrated-schema.ts'

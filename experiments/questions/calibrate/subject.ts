@@ -110,7 +110,10 @@ function runLengthOf(
   return { window, hasFaults, notes: notes.filter((note) => note !== false) }
 }
 
-/** The same file with other content: what is wrong is still shown at its place. What it fixes, varies or sets is not derived. */
+/**
+ * The same file with other content; errors still point to their place in it. A parameter that is fixed, varied or set
+ * is no longer derived.
+ */
 export function withContent({ name, file, source }: Study, given: Content, set: Settings = {}): Promise<Study> {
   const { fix, vary, derive = {} } = given
   const content = { ...given, derive: omit(derive, Object.keys({ ...fix, ...vary, ...set })) }

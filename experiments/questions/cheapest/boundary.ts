@@ -1,5 +1,5 @@
 /**
- * Where an objective ends to hold along one number: the highest load, say. It brackets the boundary by doubling and bisects it, with the
+ * Where an objective stops holding along one number: the highest load, say. It brackets the boundary by doubling and bisects it, with the
  * same random numbers at every value. Three places are located: where the estimates cross the threshold, the last value that is shown to
  * meet the objective, and the first that is shown to miss it. The latter two are a confidence interval of the boundary. While that is
  * wide, the search is repeated between them with more replications.

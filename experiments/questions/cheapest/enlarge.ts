@@ -8,7 +8,7 @@ export interface Reversal {
   readonly smaller: Trial
 }
 
-/** Where a search stands. */
+/** What the steps of a search share. */
 export interface SearchContext {
   readonly space: Space
   readonly evidence: Evidence
@@ -17,10 +17,12 @@ export interface SearchContext {
 }
 
 /**
- * The largest design above one that seems to miss the objective that seems to miss it too, and is not much harder to decide: one decision
- * there rules out all below it. Without a ceiling, levels are tried in growing steps, so that good levels between bad ones are not jumped over.
+ * Enlarges a design that seems to miss the objective, as long as it still seems to miss it and is not much harder to
+ * decide. One decision there rules out all designs below it. Without a ceiling, levels are tried in growing steps, so
+ * that good levels between bad ones are not skipped.
  * @param ceiling the cheapest design that seems to meet the objective; what costs as much need not be ruled out
- * @returns that design, and the largest on the way that has to be ruled out; undefined if a design below the ceiling seems to meet the objective
+ * @returns that design, and the largest on the way that has to be ruled out; undefined if a design below the ceiling
+ * seems to meet the objective
  */
 export function* enlarge(
   context: SearchContext,

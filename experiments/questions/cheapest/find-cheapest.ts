@@ -1,3 +1,22 @@
+/**
+ * Finds the cheapest design that meets an objective (`best --minimise`). `limit` and `plan` use the same test and
+ * searches. In reading order:
+ * - `objective.ts`, `sequential-test.ts`: whether one setting meets the objective, with replications added as needed.
+ * - `read-question.ts`, `question.ts`, `space.ts`, `cost.ts`: the designs, one level on each axis, and their cost.
+ * - `search.ts`: takes the cheapest design that is not ruled out, from a branch and bound (`open-designs.ts`, with the
+ *   interval arithmetic of `ranges.ts`). If it seems to fail, `enlarge.ts` finds a larger design that seems to fail
+ *   too, so that one test rules out all designs below that.
+ * - `evidence.ts`, `forecast.ts`: cheap guesses, from formulas or few runs, that choose the next design to test.
+ * - `boundary.ts`: bisection along a single number, such as the load.
+ *
+ * A test or search never executes a run: it is a generator (`Steps`) that yields run specs and receives their records.
+ * `runSteps` executes them, and `saved-search.ts` adds the journal.
+ *
+ * A guess never decides a design. The probability of error is divided among all designs, looks and metrics
+ * (Bonferroni). A higher level of an ordered axis is assumed to be no worse; the search drops that assumption for an
+ * axis where runs contradict it, and `--exhaustive` drops it for all.
+ * @module
+ */
 import type { RunRecord } from '../../../analysis/record.ts'
 import type { RunSpec } from '../../study/design/plan.ts'
 import { runStudy, type StudyOptions, type StudyRuns } from '../../run/sweep/run-study.ts'

@@ -71,7 +71,7 @@ export class Objective implements Condition {
     return !this.#unrelated.has(name.split('.')[0]!)
   }
 
-  /** Whether it depends on a part, or on something else with a name: it does on all but the parts that it neither names nor calls. */
+  /** False for a part that the objective neither names nor calls, directly or not; true for any other name. */
   dependsOn(name: string): boolean {
     return !this.#others.has(name.split('.')[0]!)
   }

@@ -15,7 +15,7 @@ export interface SearchQuestion extends Criterion {
   readonly spaces: readonly Space[]
 }
 
-/** What somebody asks of each setting, in the words of the command line. */
+/** The criterion for each setting, as the command line gives it. */
 export interface CriterionOptions {
   readonly until: string
   /** Tolerance at the boundary of the objective; default 5%. */

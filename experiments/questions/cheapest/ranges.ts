@@ -10,7 +10,7 @@ export type ValueOrRange = PlainValue | Range
 
 export const unbounded: Range = { low: -Infinity, high: Infinity }
 
-/** The smallest range that holds some numbers; `anything` if one is NaN. */
+/** The smallest range that holds some numbers; `unbounded` if one is NaN. */
 export function hull(values: readonly number[]): Range {
   const low = values.reduce((a, b) => Math.min(a, b))
   return Number.isNaN(low) ? unbounded : { low, high: values.reduce((a, b) => Math.max(a, b)) }

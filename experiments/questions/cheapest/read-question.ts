@@ -28,7 +28,7 @@ export interface CheapestQuestion extends SearchQuestion {
   readonly set: Settings
 }
 
-/** What somebody asks for, in the words of the command line. */
+/** The question as the command line gives it. */
 export interface CheapestRequest extends CriterionOptions, Partial<Overrides> {
   readonly minimise: string
   /** Whether to assume nothing, and try every design that costs less than the answer. */

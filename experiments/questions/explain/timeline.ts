@@ -1,3 +1,12 @@
+/**
+ * What went wrong in one run, and when: for `meanwhile explain` and the explorer. A model declares a sign for some
+ * metrics, such as a utilisation above a threshold. This file finds the symptoms, the spans of the run's time series in
+ * which a sign holds, and words them as a timeline. `disturbances.ts` lists the faults and rises of load in the run,
+ * and `recovery.ts` decides from both whether the clients recovered.
+ *
+ * All of it describes a single run: there are no confidence intervals, and an order in time proves no cause.
+ * @module
+ */
 import { percent } from '../../../analysis/methods/words.ts'
 import type { RunRecord, RunRemark } from '../../../analysis/record.ts'
 import { average } from '../../../analysis/statistics/moments.ts'
@@ -5,7 +14,7 @@ import type { Metrics } from '../../../models/contract/metrics/metric.ts'
 import { formatQuantity, roundedQuantity } from '../../../models/contract/values/quantity.ts'
 import type { Sign, Signs } from '../../../models/contract/metrics/sign.ts'
 
-/** One sentence of the story of a run. */
+/** One line of the timeline of a run. */
 export interface TimelineEntry {
   /** When it begins to hold, s. */
   readonly time: number
@@ -16,12 +25,12 @@ export interface TimelineEntry {
 export interface Observed {
   readonly series: Readonly<Record<string, readonly (number | null)[]>>
   readonly horizon: number
-  /** When the first disturbance comes, s: what is usual is what was before. */
+  /** Start of the first disturbance, s. Usual values are taken from before it. */
   readonly disturbed?: number | undefined
   readonly remarks?: readonly RunRemark[] | undefined
 }
 
-/** Intervals in a row that it takes to begin or to end something: one alone is chance. */
+/** Consecutive intervals needed to begin or end a symptom: a single one may be chance. */
 const minIntervals = 2
 
 /** A stretch of a run in which the sign of a metric holds. */
@@ -41,7 +50,7 @@ export interface Symptom {
 
 /** The symptoms of one run, in order of time. */
 export function symptomsOf(signs: Signs, observed: Observed): Symptom[] {
-  // Of what begins at one time, what was called tells before who called.
+  // Among symptoms that begin together, those of a called part come before those of its caller.
   return Object.entries(signs)
     .toReversed()
     .flatMap(([metric, sign]) => symptomsOfMetric(metric, sign!, observed))
@@ -104,14 +113,14 @@ function symptomsOfMetric(metric: string, sign: Sign, { series, horizon, disturb
   return spansOf(values, holds).map(([from, to]) => {
     const mean = average(values.slice(from, to).filter((value) => value !== null))
     const begins = from * length
-    // What a disturbance does begins with it, not with the interval in which it comes.
+    // A symptom begins with its disturbance, not at the start of the interval that contains it.
     const isWithin = disturbed !== undefined && begins < disturbed && disturbed < begins + length
     const until = to === values.length ? Infinity : to * length
     return { metric, says: sign.says, from: isWithin ? disturbed : begins, until, mean, usual }
   })
 }
 
-/** Stretches of intervals in which something holds; where nothing was observed it goes on. */
+/** The spans of intervals in which a condition holds. An interval without a value changes nothing. */
 function spansOf(values: readonly (number | null)[], holds: (value: number) => boolean): [from: number, to: number][] {
   const spans: [number, number][] = []
   let since: number | undefined

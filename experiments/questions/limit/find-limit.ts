@@ -1,6 +1,10 @@
 /**
- * How far one parameter can go while an objective holds. The smallest whole number, such as the fewest servers, is the cheapest design
- * with that number as its cost, and is found as `best --minimise` finds it. Any other limit is a boundary.
+ * How far one parameter can go while an objective holds (`meanwhile limit`). The smallest integer, such as the fewest
+ * servers, is the cheapest design with that number as its cost, and is found by `../cheapest/search.ts`. Any other
+ * limit is found by the bisection of `../cheapest/boundary.ts`, which assumes that the objective holds on one side and
+ * fails on the other. This file adds when to stop doubling or halving, and explains a limit that is undecided or
+ * absent.
+ * @module
  */
 import { timesPattern } from '../../../models/contract/arrivals/arrival-pattern.ts'
 import { defaultAxis } from '../cheapest/space.ts'
@@ -27,7 +31,7 @@ export interface LimitQuestion extends CriterionOptions {
   readonly precision: number
 }
 
-/** Where the objective ends to hold: a value of the parameter, or a factor of its pattern of arrivals. */
+/** Where the objective stops holding: a value of the parameter, or a factor on its arrival pattern. */
 export interface Limit {
   /** `none`: the objective is shown to hold, or to fail, wherever it was tried. */
   readonly verdict: 'found' | 'undecided' | 'none'
@@ -114,7 +118,7 @@ export async function findLimit(study: SingleRunStudy, question: LimitQuestion, 
 }
 
 /**
- * The first of some changes with which a setting meets an objective, given that the later ones then do too.
+ * The first of some changes that makes a setting meet an objective, assuming that all later ones do too.
  * @returns its index, and whether that is shown or only estimated; undefined if none seems to
  * @throws when the objective cannot be used, or the signal has stopped the search
  */

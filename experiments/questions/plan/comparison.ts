@@ -10,10 +10,10 @@ import type { Sizes } from './plan-answer.ts'
 import { type Scenario, underLoad } from './scenario.ts'
 import type { Candidate } from './sizing.ts'
 
-/** How much longer than the load a story goes on, as a share of it. */
+/** How long the chart continues after the load, as a fraction of its duration. */
 const tailShare = 0.3
 
-/** What is shown of a plan. */
+/** What the chart and the study need of a plan. */
 interface ComparedPlan {
   readonly scenario: Scenario
   readonly objective: Objective
@@ -22,7 +22,7 @@ interface ComparedPlan {
   readonly unsupported: readonly string[]
 }
 
-/** The sizes whose change a plan shows, each as it is and as it would be enough. */
+/** Each size that the plan changes, with its current and its recommended value. */
 function changesOf({ scenario, enough }: ComparedPlan): [parameter: string, now: number, then: number][] {
   return Object.entries(enough[0]?.sizes ?? {}).map(([name, then]) => [
     name,
@@ -39,7 +39,7 @@ function successChart(plan: ComparedPlan): ChartSpec {
   return { id: 'success', kind: 'timeseries', x: 'time', y, ...by, yLabel: 'Requests that succeed' }
 }
 
-/** The sizes that there are, and those that are enough if they are others. */
+/** The current sizes, and the recommended ones if they differ. */
 function settingsOf(plan: ComparedPlan): Sizes[] {
   const changes = changesOf(plan)
   const sides = changes.length === 0 ? [0] : [0, 1]
@@ -49,7 +49,7 @@ function settingsOf(plan: ComparedPlan): Sizes[] {
 const endOf = ({ scenario: { load } }: ComparedPlan): number =>
   load.until + (load.ends ? tailShare * (load.until - load.at) : 0)
 
-/** Their runs through the load and a while after it. */
+/** One time series for each of them, through the load and some time after it. */
 export const comparisonSeries = (plan: ComparedPlan): Steps<Series[]> =>
   timeSeriesOf(plan.scenario, settingsOf(plan), endOf(plan))
 
@@ -84,7 +84,7 @@ export async function drawComparison(plan: ComparedPlan, runs: readonly Series[]
   return (await drawChart(drawn, chart, [], { series: () => rows })).svg
 }
 
-/** A study that shows what a plan has found: the sizes that there are beside those that are enough, under the load. */
+/** A study that compares the current and the recommended sizes under the load. */
 export function studyOfPlan(plan: ComparedPlan): Record<string, unknown> {
   const { scenario, objective } = plan
   const { study, load, setting, clients } = scenario
@@ -114,7 +114,7 @@ export function studyOfPlan(plan: ComparedPlan): Record<string, unknown> {
   const { replications, seed, confidence } = setting.description
   const { warmUp, horizon } = plan.enough[0]?.test.window ?? setting.description
   const { pairs, limits, budget } = study.content.run ?? {}
-  // Stated, a default that misses a fault would no longer be doubted.
+  // A default window that misses a fault stays unwritten: stating it would silence the warning.
   const isWritten = (key: 'warmUp' | 'horizon'): boolean =>
     key in setting.stated || missedByDefault(model, values, setting.stated).length === 0
   const measured = new Set([...objective.expression.names, ...clients.map((name) => `${name}.success`)])
@@ -146,7 +146,7 @@ export function studyOfPlan(plan: ComparedPlan): Record<string, unknown> {
   }
 }
 
-/** Numbers as such, where a text on one line has only text. */
+/** Turns numeric strings into numbers: `readFlow` returns only strings. */
 function withNumbers(value: FlowValue): unknown {
   if (typeof value === 'string') return value !== '' && Number.isFinite(Number(value)) ? Number(value) : value
   if (Array.isArray(value)) return value.map(withNumbers)

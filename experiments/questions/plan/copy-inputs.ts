@@ -2,10 +2,10 @@ import { copyFileSync, existsSync, mkdirSync, readFileSync } from 'node:fs'
 import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path'
 
 /**
- * Copies the data and parts that a study reads into another folder, where they lie as they do beside the study.
+ * Copies the files that a study reads into another folder, at the same relative paths.
  * @param study path of its file
  * @param files paths of all files that it reads
- * @returns paths, from the folder of the study, of those that could not be copied: they lie outside it, or another file has their place
+ * @returns relative paths of those not copied: they are outside the study's folder, or would overwrite another file
  */
 export function copyInputs(study: string, files: readonly string[], folder: string): string[] {
   const own = resolve(study)

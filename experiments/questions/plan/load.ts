@@ -45,40 +45,41 @@ export function readLasting(text: string): number {
   throw new ValueProblem(text, 'a time above 0, such as 10min; omit it for a permanent load')
 }
 
-/** When a load comes, and what else happens. */
+/** The planned load: its size, its time, and the faults of the run. */
 export interface PlannedLoad {
-  /** Each with the time that it really lasts: see `scaleDurations`. */
+  /** With their effective durations: see `scaleDurations`. */
   readonly faults: readonly PartFault[]
-  /** From when until when it lasts, s: the objective is measured over this time. */
+  /** Start and end, s. The objective is measured between them. */
   readonly at: number
   readonly until: number
   /** Peak load as a multiple of the usual one. */
   readonly by: number
   /** The clients that have that peak. */
   readonly of: readonly string[]
-  /** Whether it is over some time, and all is as usual again. */
+  /** Whether it ends, and the usual load returns. */
   readonly ends: boolean
-  /** Whether it is there all the time. It is then no fault, and not among `faults`. */
+  /** Whether it lasts for the whole run. It is then not one of `faults`. */
   readonly isPermanent: boolean
 }
 
-/** What the load is made of. */
+/** The options and the facts of the study that determine the planned load. */
 interface LoadContext {
   readonly load?: RequestedLoad | undefined
   /** How long it lasts, s. */
   readonly lasts?: number | undefined
   readonly clients: readonly string[]
-  /** When the runs of the study are measured, s. */
+  /** The measurement window of the study, s. */
   readonly window: Window
-  /** As far as the study or an option says that. */
+  /** The ends of that window that the study or an option states. */
   readonly stated: Partial<Window>
   /** Requests per second without the extra load; undefined for closed-loop clients. */
   readonly usualRate: number | undefined
 }
 
 /**
- * The load that is asked for, in place of the one among some faults; without one it is that of these faults, or the usual one.
- * @throws when a rate, or how long it lasts, says nothing here
+ * The requested load, which replaces any load faults. Without a request, it is the load of those faults, or else the
+ * usual load.
+ * @throws if a rate is given for closed-loop clients, a duration without exactly one load, or a load begins too late
  */
 export function loadOfFaults(faults: readonly PartFault[], given: LoadContext): PlannedLoad {
   const { load, lasts, clients, window, usualRate } = given
@@ -112,7 +113,7 @@ export function loadOfFaults(faults: readonly PartFault[], given: LoadContext): 
   return { faults: [...others, asked], at, until: at + time, by, of: clients, ends: true, isPermanent: false }
 }
 
-/** From the first to the last moment of some loads. One that is drawn, comes again or never ends is measured for as long as a run is. */
+/** The time that some load faults span. One that is random, recurs or never ends counts for the length of a run. */
 function spanOf(loads: readonly PartFault[], { window, stated }: LoadContext): { at: number; until: number } {
   const { warmUp, horizon } = window
   const late = loads.find(({ at = 0 }) => at >= (stated.horizon ?? Infinity))
@@ -130,7 +131,7 @@ function spanOf(loads: readonly PartFault[], { window, stated }: LoadContext): {
   return spans.length > 0 && until > at ? { at, until } : { at: warmUp, until: horizon }
 }
 
-/** The same faults, of which those that come once last so many times as long, as the `intensity` of a system makes them. */
+/** Multiplies the duration of each fault that occurs once, as the `intensity` of a system does. */
 export function scaleDurations(faults: readonly PartFault[], times: number): PartFault[] {
   return faults.map((fault) =>
     fault.kind !== 'churn' && endsOnce(fault) ? { ...fault, for: times * Number(fault.for) } : fault,
@@ -147,7 +148,7 @@ function highestPeakOf(loads: readonly PartFault[], clients: readonly string[]):
 const endsOnce = (fault: PartFault): boolean =>
   typeof fault.for === 'number' && !('every' in fault && fault.every !== undefined)
 
-/** How many times their usual load some clients send when most of their faults last at a time. */
+/** The peak load of a client part, as a multiple of its usual load. Overlapping load faults multiply. */
 export function peakOf(faults: readonly PartFault[], clients: string): number {
   const loads = faults.filter(({ kind, parts }) => kind === 'load' && parts.includes(clients))
   const activeAt = (time: number): PartFault[] =>

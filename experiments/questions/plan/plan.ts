@@ -1,6 +1,14 @@
 /**
- * A capacity plan: which part saturates first under a load, the cheapest sizes that meet an objective (`sizing.ts`), the load up to which
- * they do, and how the present system recovers after a peak (`retries.ts`). `scenario.ts` puts the study under that load.
+ * A capacity plan for a system of parts under a planned load, in these steps:
+ * 1. `scenario.ts` puts the study under that load, which `load.ts` reads and places in time.
+ * 2. `saturation.ts` orders the parts by the load at which they saturate, from the traffic equations alone.
+ * 3. `sizing.ts` finds the cheapest values of the size parameters (`size-parameters.ts`) that meet the objective.
+ * 4. This file finds their headroom: the highest load at which they still meet it.
+ * 5. If the load ends and the current sizes fail, `retries.ts` compares the recovery under several retry settings.
+ *
+ * Whether sizes meet the objective is always decided by the sequential test of `../cheapest/`. Sizes are only raised,
+ * never lowered. The result as plain data is in `plan-answer.ts`; `comparison.ts` makes its chart and study file.
+ * @module
  */
 import { list } from '../../../analysis/methods/words.ts'
 import { formatQuantity } from '../../../models/contract/values/quantity.ts'
@@ -30,7 +38,7 @@ export interface PlanOptions extends CriterionOptions, Omit<StudyOptions, 'sampl
   readonly onStep?: ((step: string) => void) | undefined
 }
 
-/** The load at which sizes are no longer enough, in times of the usual one. */
+/** The load at which sizes stop being enough, as a multiple of the usual one. */
 export interface Headroom {
   /** The highest load that is shown to be met, and the lowest that is shown to be missed; Infinity where none is. */
   readonly holdsAt: number
@@ -46,9 +54,9 @@ export interface Plan extends Sizing, Pick<PlanAnswer, 'verdict' | 'doubts' | 'l
   readonly unsupported: readonly string[]
   /** Of the cheapest sizes; absent where the measurements do not reach that far. */
   readonly margin?: Headroom
-  /** What comes after the load with the sizes that there are; empty where it does not end. */
+  /** Recovery with the current sizes; empty unless the load ends and they fail under it. */
   readonly retries: readonly RetryOutcome[]
-  /** How long the load lasted in the runs that tell that, s. */
+  /** Duration of the load in the runs for `retries`, s. */
   readonly retriesUnder: number
   /** SVG of success over time; present when it was asked for. */
   readonly chart?: string
@@ -60,7 +68,7 @@ export interface Plan extends Sizing, Pick<PlanAnswer, 'verdict' | 'doubts' | 'l
 const retryRunRequests = 60_000
 
 /**
- * Says what of a system is full first under a load, and which sizes and retries are enough for it.
+ * Finds which part saturates first under a load, which sizes are enough, and how retry settings affect recovery.
  * @throws when the objective or a price cannot be used, a run fails, or the signal has stopped it
  */
 export async function plan(scenario: Scenario, options: PlanOptions): Promise<Plan> {
@@ -117,7 +125,7 @@ export async function plan(scenario: Scenario, options: PlanOptions): Promise<Pl
   }
 }
 
-/** `web.servers=8 db.copies=3`; empty for the sizes that there are. */
+/** `web.servers=8 db.copies=3`; empty for the current sizes. */
 export const sizesText = ({ sizes }: Candidate): string =>
   Object.entries(sizes)
     .map(([name, value]) => `${name}=${value}`)
@@ -162,7 +170,7 @@ function doubtsOf(sizing: Sizing, { scenario, margin }: { scenario: Scenario; ma
   ]
 }
 
-/** What a study derives from the rate of some clients. A load multiplies their arrivals, and leaves that parameter as it is. */
+/** Parameters that the study derives from a client rate. A load multiplies the arrivals, and leaves these unchanged. */
 function derivedFromRate({ study, usual, clients }: Scenario): string[] {
   const derived = Object.entries(study.content.derive ?? {})
   const rates = clients.map((part) => `${part}.rate`).filter((name) => name in usual.values)
@@ -174,7 +182,7 @@ const headroomSearch = { precision: 0.03, highest: 16, replications: 30 }
 
 function* findHeadroom({ scenario, criterion }: SizingQuestion, { sizes, test }: Candidate): Steps<Headroom> {
   const { setting, load } = scenario
-  // Beyond what fills a part nothing settles, and runs are slow.
+  // Beyond the load that saturates a part there is no steady state, and runs are slow.
   const first = partLimitsOf(scenario, sizes).find(({ part }) => criterion.objective.dependsOn(part))
   const { good, bad } = yield* findBoundary({
     ...criterion,
@@ -194,7 +202,7 @@ function* findHeadroom({ scenario, criterion }: SizingQuestion, { sizes, test }:
   return { holdsAt: good?.value ?? load.by, failsAt: bad?.value ?? Infinity }
 }
 
-/** A plan for programs and files: JSON keeps all of it. */
+/** A plan as plain data, which JSON represents without loss. */
 export function answerOf(plan: Plan): PlanAnswer {
   const { verdict, doubts, scenario, objective, limits, full, now, ample, tooFew, enough, margin, retries, runs } = plan
   const { load, scaled } = scenario

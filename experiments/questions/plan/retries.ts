@@ -8,19 +8,19 @@ import { pilotSpecs } from '../../run/precision/pilot-runs.ts'
 import type { Assignment } from '../../study/design.ts'
 import { faultsValue, type Scenario } from './scenario.ts'
 
-/** How the system does after the load with some retry settings. */
+/** How the system recovers from the load under one set of retry settings. */
 export interface RetryOutcome {
-  /** What differs from the settings that it has, by parameter; empty: as it is. */
+  /** The parameters that differ from the current settings. */
   readonly set: Readonly<Record<string, PlainValue>>
   /** Share of the requests that succeeded while the load lasted. */
   readonly success: number
   /** Time from the end of the load until requests succeed as before, s; Infinity: never. */
   readonly recovers: number
-  /** Whether that time is worked out from how fast the backlog went down, for it is longer than the run. */
+  /** Whether that time is extrapolated from the backlog, not observed in the run. */
   readonly isWorkedOut: boolean
 }
 
-/** Settings to compare, of each retry in the system, each where it would be a change. */
+/** The changes to compare, each applied to all retry parts. One with `isCap` only lowers a value. */
 const retryChanges: readonly { readonly set: Readonly<Record<string, PlainValue>>; readonly isCap?: true }[] = [
   { set: { attempts: 1 }, isCap: true },
   { set: { attempts: 2 }, isCap: true },
@@ -29,7 +29,7 @@ const retryChanges: readonly { readonly set: Readonly<Record<string, PlainValue>
   { set: { cancels: 'queued' } },
 ]
 
-/** The settings of retries that are compared: as they are, if there are any, and what would be a change of them. */
+/** The retry settings to compare: the current ones, then each change that would alter them. */
 export function retrySettings({ study, setting: { values } }: Scenario): Readonly<Record<string, PlainValue>>[] {
   const retries = Object.entries(study.model.system!.parts).flatMap(([name, { part }]) =>
     part === 'retry' ? name : [],
@@ -69,7 +69,7 @@ export function* timeSeriesOf({ setting }: Scenario, changes: readonly Assignmen
 }
 
 /**
- * Runs the system as it is through the load and a while after it, with each of some settings of its retries.
+ * Simulates the current sizes through the load and some time after it, once for each of the retry settings.
  * @param lasts how long the load lasts in these runs, s
  */
 export function* compareRetries(scenario: Scenario, lasts: number): Steps<RetryOutcome[]> {
@@ -91,19 +91,21 @@ export function* compareRetries(scenario: Scenario, lasts: number): Steps<RetryO
 }
 
 interface RecoveryRun {
-  /** The load, and the run, s. */
+  /** Start and end of the load in this run, and end of the run, s. */
   readonly from: number
   readonly end: number
   readonly horizon: number
-  /** How long the load lasts that is planned for, s. */
+  /** Duration of the planned load, s; the run may simulate less of it. */
   readonly lasts: number
   readonly clients: readonly string[]
 }
 
-/** Share by which success may be lower than before the load, and times by which answers may take longer, of a system that has recovered. */
+/**
+ * A recovered system has at most this much less success, and at most this multiple of the latency, as before the load.
+ */
 const recoveryTolerance = { success: 0.02, latency: 3 }
 
-/** Reads from the course of a run when it was as before the load again. */
+/** Estimates the recovery time from the time series of a run. */
 export function recoveryOf(
   series: Series,
   { from, end, horizon, lasts, clients }: RecoveryRun,
@@ -132,7 +134,7 @@ export function recoveryOf(
       )
     })
   const success = smallest(clients.map((name) => meanOver(`${name}.success`, first, last)))
-  // A queue that still grows at the end of this load grows on for as long as the real one lasts, and takes longer to go down.
+  // If the backlog still grows when the simulated load ends, extrapolate it to the end of the planned load.
   const half = Math.floor((first + last) / 2)
   const growth = Math.max(0, backlogAt(last - 1) - backlogAt(half)) / (last - 1 - half)
   const peakBacklog = backlogAt(last - 1) + (growth * (lasts - (end - from))) / length
@@ -147,7 +149,7 @@ export function recoveryOf(
     }
   const middle = Math.floor((last + count) / 2)
   const drainRate = (backlogAt(middle) - backlogAt(count - 1)) / ((count - 1 - middle) * length)
-  // What goes down by less than a hundredth in half of the time after the load does not go down.
+  // A backlog that falls by less than 1 % in the second half of the time after the load counts as permanent.
   const isDrained = drainRate * (count - middle) * length > 0.01 * backlogAt(middle)
   return { success, recovers: isDrained ? peakBacklog / drainRate : Infinity, isWorkedOut: true }
 }

@@ -31,7 +31,7 @@ export function partLimitsOf({ usual, kinds, clients, load }: Scenario, sizes: S
     .map(({ part, comes: arrivalRate, does: capacity, needs, places: sizeParameter }) => {
       const kind = kinds.get(model.system!.parts[part]!.part)!
       const slotsParameter = `${part}.${kind.places}`
-      // Of a part whose copies another one adds, these are what it needs more of.
+      // `needs` counts slots per copy, or copies where an autoscaler adds them. The other size gives the total.
       const otherSize = sizeParameter.startsWith(`${part}.`) ? values[`${part}.copies`] : values[slotsParameter]
       const holdingTime = (needs * (isSizedByCopies({ kind }) ? 1 : Number(otherSize ?? 1))) / arrivalRate
       return {
@@ -47,8 +47,9 @@ export function partLimitsOf({ usual, kinds, clients, load }: Scenario, sizes: S
 }
 
 /**
- * Time from the begin of a load until a part is full, s: servers that are busy without limit come to their new mean exponentially.
- * @param by how many times the usual load it is
+ * Time from the start of a load until a part saturates, s. With unlimited servers, the number of busy ones approaches
+ * its new mean exponentially.
+ * @param by the load as a multiple of the usual one
  * @source Transient M/M/infinity: Gross and Harris, Fundamentals of Queueing Theory (1998), section 2.6
  */
 export function timeToFill({ fullAt, places: slots, held: holdingTime }: PartLimit, by: number): number {

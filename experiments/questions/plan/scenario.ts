@@ -24,7 +24,7 @@ import { type RequestedLoad, scaleDurations, type PlannedLoad, loadOfFaults, pea
 export interface Scenario {
   readonly study: Study
   readonly kinds: ReadonlyMap<string, PartKind>
-  /** Parts that a load can be of. */
+  /** The parts that generate load. */
   readonly clients: readonly string[]
   /** The system as it is, under its usual load. */
   readonly usual: SingleRunStudy
@@ -43,7 +43,7 @@ export interface Scenario {
   readonly files: readonly string[]
 }
 
-/** What may be said of the load, of parameters and of the runs. */
+/** Options for the load, the parameters and the runs. */
 export interface ScenarioOptions extends Omit<SingleRunOptions, 'parameters' | 'measure'> {
   readonly load?: RequestedLoad | undefined
   /** How long it lasts, s. */
@@ -135,7 +135,7 @@ function missedPeaks(resolved: Values, { at, until }: PlannedLoad, horizon = Inf
   })
 }
 
-/** The value of the parameter `faults` with which these faults last as long as they say. */
+/** The value of the parameter `faults` that gives these durations once `intensity` is applied. */
 export function faultsValue({ model, values }: SingleRunStudy, faults: readonly PartFault[]): PlainValue {
   const written = scaleDurations(faults, 1 / Number(values['intensity']))
   return model.parameters['faults']!.parse(faults.length === 0 ? 'none' : written)
@@ -178,7 +178,7 @@ const withCopies = (system: Readonly<Record<string, unknown>>): object =>
     Object.entries(system).map(([name, part]) => [name, isCodeBox(part) ? { copies: 1, ...(part as object) } : part]),
   )
 
-/** The same file with other content: what is wrong is still shown at its place. */
+/** The same file with other content; errors still point to their place in it. */
 function withContent(source: StudySource, content: unknown): StudySource {
   return {
     file: source.file,

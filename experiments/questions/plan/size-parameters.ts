@@ -9,7 +9,7 @@ import type { Assignment } from '../../study/design.ts'
 import type { Scenario } from './scenario.ts'
 import type { Sizes } from './plan-answer.ts'
 
-/** A number that says how much a part can do at a time: its servers, connections or copies. */
+/** A parameter that sets the capacity of a part: its servers, connections or copies. */
 export interface SizeParameter {
   readonly part: string
   /** `postgres.servers`. */
@@ -20,16 +20,16 @@ export interface SizeParameter {
   readonly isPriced: boolean
   /** Whether the study derives it from another size, so that it is not searched. */
   readonly isDerived: boolean
-  /** Present where another part adds and removes copies: the parameter for how many at most, which has to be as large. */
+  /** Present under an autoscaler: the parameter for the maximum number of copies, which must be at least as large. */
   readonly atMost?: string
-  /** Other parameters that have to be as large, with their present values: the partitions of a queue for its consumers. */
+  /** Other parameters that must be at least as large, with their current values, such as the partitions of a queue. */
   readonly boundedBy?: Readonly<Record<string, number>>
 }
 
 /**
- * The sizes of a system that can be raised.
- * @param prices of one more, by parameter; one without a price costs as much as it adds places
- * @throws for a price of something else
+ * The size parameters of a system that can be raised.
+ * @param prices of one more, by parameter; the default is the number of slots that it adds
+ * @throws for a price of any other parameter
  */
 export function sizeParametersOf({ study, kinds, setting }: Scenario, prices: Sizes = {}): SizeParameter[] {
   const { values } = setting
@@ -74,7 +74,7 @@ export function sizeParametersOf({ study, kinds, setting }: Scenario, prices: Si
   }))
 }
 
-/** Sizes with as many copies at most as there have to be at least, and with their bounds raised as far as they need. */
+/** The chosen sizes, with their upper bounds (`atMost`, `boundedBy`) raised as far as they need. */
 export function withUpperBounds(sizes: readonly SizeParameter[], base: Assignment, chosen: Sizes): Sizes {
   const most = sizes.flatMap(({ parameter, atMost }) => {
     const least = chosen[parameter] ?? 0
@@ -89,7 +89,7 @@ export function withUpperBounds(sizes: readonly SizeParameter[], base: Assignmen
   return all
 }
 
-/** What sizes cost beyond those that there are, as an expression. A part without a price costs the slots that it gains over all its copies. */
+/** The cost above the current sizes, as an expression. A part without a price costs the slots that it gains. */
 export function costText(sizes: readonly SizeParameter[], base: Assignment): string {
   const ofParts = [...groupBy(sizes, ({ part }) => part)].flatMap(([part, own]) =>
     own.length > 1 && !own.some(({ isPriced }) => isPriced)
@@ -104,7 +104,7 @@ export function costOf(sizes: readonly SizeParameter[], base: Assignment, chosen
   return sizes.length === 0 ? 0 : Number(parseExpression(costText(sizes, base), names).evaluate({ ...base, ...chosen }))
 }
 
-/** Places of a part, over all its copies. */
+/** The slots of a part, over all its copies. */
 export function slotsOf(sizes: readonly SizeParameter[], values: Assignment, part: string): number {
   return sizes.reduce((all, size) => (size.part === part ? all * Number(values[size.parameter]) : all), 1)
 }

@@ -16,7 +16,7 @@ import { costOf, costText, slotsOf, type SizeParameter, singleSizeChanges, withU
 import type { PartLimit, Sizes } from './plan-answer.ts'
 import { faultsValue, type Scenario } from './scenario.ts'
 
-/** What is asked of the sizes of a system. */
+/** What the search for sizes is given. */
 export interface SizingQuestion {
   readonly scenario: Scenario
   readonly criterion: Criterion
@@ -25,7 +25,7 @@ export interface SizingQuestion {
   readonly limits: readonly PartLimit[]
 }
 
-/** Sizes that were tried. */
+/** A set of sizes and its test. */
 export interface Candidate {
   /** Those that differ from the present ones; empty: the system as it is. */
   readonly sizes: Sizes
@@ -41,9 +41,9 @@ export interface Sizing {
   readonly full: readonly string[]
   /** If it misses the objective: the result with enough capacity to avoid all queueing. */
   readonly ample?: Candidate
-  /** Share of its calls that each part still refuses then, by its name. */
+  /** The fraction of calls that each part rejects even then, by part. */
   readonly refuses?: Readonly<Record<string, number>>
-  /** Whether such sizes are enough without the faults of the study that are no load. */
+  /** Whether the ample sizes seem enough once the faults other than the load are removed. */
   readonly failsByFaults?: boolean
   /** The most expensive sizes that cost less than the answer and are shown to miss the objective. */
   readonly tooFew?: Candidate | undefined
@@ -57,11 +57,11 @@ export interface Sizing {
   readonly stoppedAt?: number | undefined
 }
 
-/** Share in the probability of error of a test beside the search. */
+/** The share of the probability of error for each test outside the search. */
 const sideTestShare = 0.1
 /** Factor on a part's capacity, or on the planned load, that leaves the part idle. */
 const ampleFactor = 16
-/** Parts whose sizes are searched, unless more are overloaded or these are not enough. */
+/** Number of parts whose sizes are searched, unless more are overloaded or these are not enough. */
 const partsSearched = 4
 
 export function* findSizes(question: SizingQuestion, onStep: (step: string) => void): Steps<Sizing> {
@@ -119,7 +119,7 @@ export function* findSizes(question: SizingQuestion, onStep: (step: string) => v
   }
 }
 
-/** Otherwise more is not always better: a study may derive from the number of servers how slow each is. */
+/** Whether no other parameter changes with the sizes. If one is derived from them, more may be worse. */
 function changesOnlySizes({ scenario: { setting } }: SizingQuestion, { sizes, test }: Candidate): boolean {
   return Object.entries(test.point?.parameters ?? {}).every(
     ([name, value]) => name in sizes || value === setting.values[name],
@@ -140,7 +140,7 @@ function* seemsEnough({ criterion }: SizingQuestion, { test }: Candidate): Steps
   return test.canRun && !test.fails && criterion.objective.excessOf(test.means()) <= 0
 }
 
-/** The test of a system with other sizes. @param others changes that are no sizes */
+/** A candidate with the chosen sizes, not yet simulated. @param others changes of other parameters */
 function candidateOf(question: SizingQuestion, chosen: Sizes, others = {}): Candidate {
   const { setting } = question.scenario
   const changes = { ...withUpperBounds(question.sizes, setting.values, chosen), ...others }
@@ -191,7 +191,7 @@ function searchOf(
   return new Search(question, question.spaces[0]!)
 }
 
-/** Copies that an autoscaler adds when they are needed only have to be allowed. */
+/** Raises the maximum copies of each overloaded part that has an autoscaler to the number that it needs. */
 function raisedCeilings({ scenario: { setting, load }, sizes }: SizingQuestion): Sizes {
   const { model, values } = setting
   const overloads = model.overloads!(resolveParameters(model, values).resolved, load.until)
@@ -226,7 +226,7 @@ function ampleSizes({ scenario: { setting, load }, sizes, limits }: SizingQuesti
   return Object.fromEntries(entries)
 }
 
-/** Parts that can be enlarged and keep the others from doing more, by what the runs have shown. */
+/** The bottlenecks in the runs of a test, among the parts that can be enlarged. */
 function bottleneckParts(
   { scenario: { setting, kinds, clients }, sizes }: SizingQuestion,
   test: SequentialTest,
@@ -239,7 +239,7 @@ function bottleneckParts(
   )
 }
 
-/** What parts refuse whatever their sizes are: what a rate limiter does not let pass, for one. */
+/** The fraction of calls that each part rejects. A rate limiter, for example, does so at any size. */
 function rejectedShares(test: SequentialTest): Record<string, number> {
   return Object.fromEntries(
     Object.entries(meansOf(test)).flatMap(([metric, share]) =>

@@ -1,3 +1,12 @@
+/**
+ * The level of a rare-event question (the importance function), from the user's expression to what splitting reads.
+ * `vocabulary.ts` builds the model once and lists its quantities (`quantity.ts`): those of parts (`of-parts.ts`), of
+ * monitors (`of-monitors.ts`), and the metrics. `formula.ts` compiles an expression over them, and `amounts.ts` reads
+ * and formats values. This file joins a formula and a framing into a `RareQuestion`.
+ *
+ * Splitting knows only levels that rise, so a level that has to fall is negated here.
+ * @module
+ */
 import type { Simulation } from '../../../../engine/index.ts'
 import type { Model, PlainValue } from '../../../../models/definition.ts'
 import type { Gauge, RareQuestion } from '../splitting/question.ts'

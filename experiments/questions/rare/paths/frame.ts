@@ -1,3 +1,14 @@
+/**
+ * Chooses where the paths of a rare-event question begin and end: its framing. A path is either one excursion of the
+ * level in the steady state, or begins at a fixed time and ends after a duration or at a condition.
+ *
+ * `read-question.ts` parses the options. `survey.ts` records the level in a plain run, from which `steady-state.ts`
+ * takes the base value, the warm-up and the rate of excursions. `faults.ts` checks that enough paths meet each fault.
+ *
+ * Splitting cannot find a cause that no path meets, so a question is refused if too few paths would meet a fault or the
+ * peak of the load. Nothing here splits a path.
+ * @module
+ */
 import type { Quantity } from '../levels/quantity.ts'
 import type { Framing } from '../levels/question-of.ts'
 import type { Vocabulary } from '../levels/vocabulary.ts'

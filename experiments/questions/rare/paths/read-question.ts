@@ -48,7 +48,7 @@ export function parseQuestion(vocabulary: Vocabulary, words: GivenQuestion): Par
   return read
 }
 
-/** What a study says of the runs at a design point. */
+/** The study's settings for the runs at a design point. */
 export interface RunDefaults {
   readonly seed: string
   readonly confidence: number

@@ -150,8 +150,8 @@ function settlingTimes(
 const fill = { least: 10_000, most: 1_000_000 }
 
 /**
- * The time until as much is going on in a model as in its steady state, s: until the number of pending events first reaches its usual
- * value. A slow stage holds back the load of the stages behind it for that long, which no excursion of the steady state shows.
+ * The time that a model takes to fill, s: until the number of pending events first reaches its usual value. A slow
+ * stage holds back the load of the stages behind it for that long, which no excursion of the steady state shows.
  */
 function fillTime(vocabulary: Vocabulary, seed: string): number {
   const bind =

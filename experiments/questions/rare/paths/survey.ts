@@ -3,7 +3,7 @@ import type { Built } from '../levels/quantity.ts'
 import { SurveySimulation, type Vocabulary, watchParts } from '../levels/vocabulary.ts'
 import { meanInterval } from '../../../../analysis/statistics/mean-interval.ts'
 
-/** The course of a level in one plain run: its value at the start, and after each change. */
+/** The trajectory of a level in one plain run: its value at the start, and after each change. */
 export interface Trajectory {
   readonly times: readonly number[]
   readonly values: readonly number[]
@@ -24,7 +24,7 @@ export interface SurveyOptions {
   readonly isEnough: (events: number, values: readonly number[]) => boolean
 }
 
-/** Makes a plain run, and notes the course of a level after its warm-up. */
+/** Makes a plain run, and records the trajectory of a level after the warm-up. */
 export function survey({ model, resolved }: Vocabulary, { seed, warmUp, bind, isEnough }: SurveyOptions): Trajectory {
   const sim = new SurveySimulation({ seed: `${seed}/survey` })
   try {
@@ -56,7 +56,7 @@ export interface Excursions {
   readonly peaks: readonly number[]
 }
 
-/** The excursions that begin and end within a course. */
+/** The excursions that begin and end within a trajectory. */
 export function excursionsFrom(from: number, { times, values }: Pick<Trajectory, 'times' | 'values'>): Excursions {
   const [starts, peaks]: [number[], number[]] = [[], []]
   let [start, peak] = [NaN, -Infinity]
@@ -85,7 +85,7 @@ export function tailOf({ peaks }: Excursions): [level: number, count: number][] 
   return tail
 }
 
-/** Some of the values of a course, from the lowest to the highest; those that it takes often are among them. */
+/** Some of the values of a trajectory, from the lowest to the highest; those that it takes often are among them. */
 export function typicalValues(values: readonly number[]): number[] {
   const sorted = Float64Array.from(values).sort()
   const count = 20

@@ -1,3 +1,13 @@
+/**
+ * Runs a rare-event question at each design point of a study (`meanwhile rare`). A point takes three kinds of task
+ * (`task.ts`): `frame` chooses where paths begin and end (`../paths/`), `pilot` plans the splitting, and each
+ * `repetition` gives one independent estimate (`../splitting/`). `../levels/` says what can be a level.
+ *
+ * `subject.ts` and `request.ts` read the input. Tasks and their results are plain data, so they run in worker threads
+ * (`workers.ts`) and are saved for resuming (`journal.ts`). `answer.ts`, `write-answers.ts` and `chart.ts` make the
+ * output. An early stop keeps only the repetitions before the first unfinished one, since short ones finish first.
+ * @module
+ */
 import { windowOf } from '../../../../analysis/record.ts'
 import { shortHash } from '../../../../models/contract/values/hash.ts'
 import { canonicalJson } from '../../../study/design/canonical.ts'
@@ -23,13 +33,13 @@ export interface RareRequest {
   readonly precision?: number | undefined
 }
 
-/** The results of finished tasks, by a key that stands for all that they depend on but the code. */
+/** The results of finished tasks. A key covers everything that a result depends on, except the code. */
 export interface ResultCache {
   get(key: string): unknown
   set(key: string, found: unknown): void
 }
 
-/** Where the work is done, and who hears of it. */
+/** Where tasks run, where their results are kept, and the callbacks for progress. */
 export interface AskContext {
   readonly performer: Performer
   readonly memory?: ResultCache
@@ -41,7 +51,7 @@ export interface AskContext {
   readonly onFramed?: (framed: Framed, point: number) => void
 }
 
-/** At one design point: in all, and in one round. */
+/** The most replications at one design point: in total, and in one round. */
 export const mostReplications = 100_000
 const largestRound = 200
 

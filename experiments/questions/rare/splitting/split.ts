@@ -1,3 +1,19 @@
+/**
+ * Multilevel splitting for any model. A simulation cannot be copied, so a clone is a replay of its path with a new seed
+ * and with new values for the hidden variates: those that were drawn but have had no effect yet. See
+ * docs/decisions/0007-splitting-by-replay.md.
+ * - `question.ts`: the question, the settings and the results.
+ * - `pilot.ts` chooses the levels and the effort, `repetition.ts` makes one estimate by fixed-effort (`stage.ts`) or
+ *   adaptive splitting, and `estimate.ts` combines the repetitions into a confidence interval.
+ * - `splitter.ts` starts, continues and clones paths; `path-run.ts` replays one in a `split-simulation.ts`.
+ * - `draws.ts` guesses which variates are hidden, `redraw.ts` samples them again, and `biasing.ts` adds importance
+ *   sampling for a step that is rare in itself.
+ *
+ * A clone is accepted only if its replay has the signature of its parent's past. The pilot has its own random numbers,
+ * so its choices affect only the variance: each repetition is unbiased. Parsing, threads and files are left to the
+ * other folders of `rare/`.
+ * @module
+ */
 import { estimateOf, type RareEstimate } from './estimate.ts'
 import { pilot } from './pilot.ts'
 import { type RareQuestion, splittingDefaults, SplittingError, type SplittingSettings } from './question.ts'
