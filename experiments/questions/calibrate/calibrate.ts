@@ -77,6 +77,25 @@ export interface Calibration {
   readonly reused: number
 }
 
+/** Default requests for each setting near the answer: a total that the loads share, and the range for one load. */
+const defaultRequests = { total: 200_000, least: 12_000, most: 50_000 }
+/** The first search simulates so many times fewer requests per load, but at least `leastRequests`. */
+const shortRuns = { timesFewer: 20, leastRequests: 1200 }
+/** Replications of the long runs: enough to estimate the noise, and few enough that each is long against its warm-up. */
+const longRuns = { least: 8, most: 16, requestsEach: 4000 }
+/** A step counts as converged if it changes the logarithm of every unknown by less than this. */
+const smallStep = 0.05
+/** Rounds in which the fit and the weights are refined, at most. */
+const maxRounds = 3
+/** The walk over the integers near the answer. */
+const fineWalk = { firstStep: 0.03, margin: 12 }
+/** Another combination of the integers must be this many times as probable as the first fit to replace it. */
+const preferenceForFirst = 1.2
+/** Relative difference below which two fits have the same value of an unknown. */
+const alikeWithin = 0.03
+/** Most steps of the search for a fit without one load. */
+const leftOutSteps = 4
+
 /** The relative error of a simulated value; infinite where there is none. */
 export function errorOf({ measured }: Comparison, value: number): number {
   return value === measured ? 0 : Number.isNaN(value) ? Infinity : value / measured - 1
@@ -115,21 +134,22 @@ async function solve(
   const { subject, loads, unknowns } = problem
   const start = subject.study.points[0]!
   const { notice } = options
-  const { requests = Math.min(50_000, Math.max(12_000, 200_000 / loads.length)) } = options
+  const { total, least, most } = defaultRequests
+  const { requests = Math.min(most, Math.max(least, total / loads.length)) } = options
 
   notice?.('Searching with short runs ...')
-  const short = new Simulator(problem, { requests: Math.max(1200, requests / 20), replications: 1 }, runs)
+  const fewer = Math.max(shortRuns.leastRequests, requests / shortRuns.timesFewer)
+  const short = new Simulator(problem, { requests: fewer, replications: 1 }, runs)
   const rough = await roughFits(short)
 
   notice?.('Refining with long runs ...')
-  // Enough to estimate the noise, and few enough that each is long against its warm-up.
-  const replications = Math.min(16, Math.max(8, Math.floor(requests / 4000)))
+  const replications = Math.min(longRuns.most, Math.max(longRuns.least, Math.floor(requests / longRuns.requestsEach)))
   const simulator = new Simulator(problem, { requests, replications }, runs)
   const { fits, posterior, noise } = await refine(simulator, rough)
   const fit = chooseFit(problem, fits, posterior)
   const { by } = stepOf(fit, posterior.weights)
   // The last, small step is taken on trust: the gain is less than the roughness of the simulation.
-  const point = maxNorm(by) < 0.05 ? moved(unknowns, fit.point, by) : fit.point
+  const point = maxNorm(by) < smallStep ? moved(unknowns, fit.point, by) : fit.point
   const simulated = (await simulator.all([point]))[0]!
   const { estimates, correlations } = estimatesOf(unknowns, point, fits, posterior.components)
 
@@ -176,23 +196,23 @@ async function refine(
     }
     const { weights } = posteriorOf(noise, [from])
     const hints = round === 1 ? rough : []
-    const fits = await walkIntegers(simulator, from, weights, { firstStep: 0.03, margin: 12, hints })
+    const fits = await walkIntegers(simulator, from, weights, { ...fineWalk, hints })
     const posterior = posteriorOf(noise, fits)
     best = likeliest(fits, posterior)
-    const isSettled = best === from && maxNorm(stepOf(from, posterior.weights).by) < 0.05
-    if (isSettled || round === 3) return { fits, posterior, noise }
+    const isSettled = best === from && maxNorm(stepOf(from, posterior.weights).by) < smallStep
+    if (isSettled || round === maxRounds) return { fits, posterior, noise }
   }
 }
 
 /** The most probable combination of the integers; the first fit, unless another is clearly better. */
 function likeliest(fits: readonly Fit[], { components }: Posterior): Fit {
   const shareOf = (fit: Fit): number => sum(components.map((one) => (one.fit === fit ? one.share : 0)))
-  return minBy(fits, (fit) => -shareOf(fit) * (fit === fits[0] ? 1.2 : 1))
+  return minBy(fits, (fit) => -shareOf(fit) * (fit === fits[0] ? preferenceForFirst : 1))
 }
 
 /**
  * Where an integer has no upper limit, its likeliest value is a matter of noise. The smallest one is taken at which the other unknowns
- * are within 3 % of what they are with the largest: for a number of servers, the fewest at which requests hardly wait.
+ * hardly differ from what they are with the largest: for a number of servers, the fewest at which requests hardly wait.
  */
 function chooseFit({ unknowns }: Problem, fits: readonly Fit[], posterior: Posterior): Fit {
   const { components, weights } = posterior
@@ -207,7 +227,7 @@ function chooseFit({ unknowns }: Problem, fits: readonly Fit[], posterior: Poste
   const all = values.toSorted((a, b) => a - b).map(withValue)
   const points = all.map((fit) => moved(unknowns, fit.point, stepOf(fit, weights).by))
   const isAlike = (point: Vector): boolean =>
-    point.every((value, j) => j === i || Math.abs(value / points.at(-1)![j]! - 1) < 0.03)
+    point.every((value, j) => j === i || Math.abs(value / points.at(-1)![j]! - 1) < alikeWithin)
   return all[points.findIndex(isAlike)]!
 }
 
@@ -242,7 +262,7 @@ async function predictLeftOut(
     const point =
       maxNorm(by) < linearUpTo
         ? moved(unknowns, fit.point, by)
-        : (await descend(simulator, fit.point, others, { slopes: fit.slopes, steps: 4 })).point
+        : (await descend(simulator, fit.point, others, { slopes: fit.slopes, steps: leftOutSteps })).point
     wanted.push({ point, load })
   }
   return await simulator.each(wanted)
