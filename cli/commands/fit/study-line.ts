@@ -1,8 +1,11 @@
 import type { Fit } from '../../../analysis/fit/fit-laws.ts'
 import { referenceText } from '../../../models/contract/data/column-reference.ts'
+import type { Candidate } from '../../../analysis/fit/choose-law.ts'
+import type { Sample } from '../../../analysis/fit/sample.ts'
+import { law as lawParameter } from '../../../models/definition.ts'
 
 /** Where the values are, as studies name a column of a file. */
-export interface Place {
+export interface ColumnSource {
   readonly file: string
   readonly column: string | undefined
   /** What the user says that the file does not. */
@@ -14,12 +17,12 @@ export interface Place {
 }
 
 /** The recorded values themselves, instead of a distribution. */
-export function fromFile(way: 'empirical' | 'trace', { file, column, given, unit }: Place): string {
+export function fromFile(way: 'empirical' | 'trace', { file, column, given, unit }: ColumnSource): string {
   return `${way}(${referenceText({ path: file, name: column, unit: given }, unit)})`
 }
 
 /** The study line that sets this distribution: most models call the parameter `size` or, for times, `service`. */
-export function lawLine(law: string, { unit }: Place): string {
+export function lawLine(law: string, { unit }: ColumnSource): string {
   return `fix: { ${unit === 'B' ? 'size' : 'service'}: ${/[(,]/.test(law) ? JSON.stringify(law) : law} }`
 }
 
@@ -28,7 +31,7 @@ export function studyLine(
   { verdict, candidates: [best], doubts }: Fit,
   law: string,
   rate: string,
-  place: Place,
+  place: ColumnSource,
 ): string {
   if (place.areArrivals) {
     const isSteady = !doubts.some(({ kind }) => kind === 'trend' || kind === 'dependence')
@@ -39,6 +42,20 @@ export function studyLine(
 }
 
 /** Customers at the recorded times. */
-export function recordedArrivals(place: Place): string {
+export function recordedArrivals(place: ColumnSource): string {
   return `fix: { arrivalRate: ${JSON.stringify(fromFile('trace', place))} }`
+}
+
+const digits = 4
+
+/**
+ * A distribution as studies write it, such as `lognormal(12.31ms, 0.8412)`.
+ * @param unit base unit of its values
+ */
+export function lawText({ family, law }: Candidate, { mean, variance }: Sample, unit: string): string {
+  // Where values lie close together, far from 0, the digits that tell them apart come later.
+  const later = Math.max(0, Math.floor(Math.log10(Math.abs(mean) / Math.sqrt(variance))))
+  const rounded = law.map((argument) => Number(argument.toPrecision(Math.min(15, digits + later))))
+  const written = `${family.name}(${rounded.join(', ')})`
+  return lawParameter({ default: '1', unit, doc: 'Fitted distribution.' }).format(written)
 }

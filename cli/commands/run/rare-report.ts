@@ -1,12 +1,11 @@
 import { groupBy } from '../../../analysis/group-by.ts'
 import { many, percent } from '../../../analysis/methods/words.ts'
 import type { StudyDescription } from '../../../analysis/record.ts'
-import type { RareAnswer, RareValue } from '../../../experiments/questions/rare/asking/answer.ts'
-import type { Request } from '../../../experiments/questions/rare/asking/ask.ts'
-import type { Framed } from '../../../experiments/questions/rare/framing/frame.ts'
-import { sentenceOf } from '../../../experiments/questions/rare/framing/sentence.ts'
+import type { RareAnswer, RareValue } from '../../../experiments/questions/rare/run/answer.ts'
+import type { RareRequest } from '../../../experiments/questions/rare/run/ask.ts'
+import { type Framed, sentenceOf } from '../../../experiments/questions/rare/paths/frame.ts'
 import type { Framing } from '../../../experiments/questions/rare/levels/question-of.ts'
-import { shownDuration, shownLevel, shownNumber } from '../../../experiments/questions/rare/levels/shown.ts'
+import { shownDuration, shownLevel, shownNumber } from '../../../experiments/questions/rare/levels/amounts.ts'
 import { formatPoint, right, type RightColumn, table } from '../../terminal/table.ts'
 import { warn } from '../../terminal/terminal.ts'
 
@@ -26,7 +25,7 @@ const episode =
 export function reportAnswers(
   answers: readonly RareAnswer[],
   frames: readonly (Framed | undefined)[],
-  { settings }: Request,
+  { settings }: RareRequest,
   study: StudyDescription,
 ): string {
   const interval = `${percent(study.confidence)} interval`

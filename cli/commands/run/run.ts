@@ -1,3 +1,11 @@
+/**
+ * The commands that take a model or a study with one set of parameter values: `run`, `explain`, `warm-up`, `long-run`,
+ * `limit` and `plan`; and `rare`, which also takes a study's design points. Each is declared in the file of its name,
+ * and imports what it computes with only when it is called, so that the program starts fast. `run-output.ts` and the
+ * `*-report.ts` files format results. `watched-run.ts` makes the single run of `--trace`, `--trace-code` and
+ * `--until-event`, in this process.
+ * @module
+ */
 import { Option } from 'commander'
 import type { RunRecord } from '../../../analysis/record.ts'
 import type { FollowedRun } from '../../../experiments/run/executor/execute-run.ts'
@@ -86,9 +94,9 @@ async function run(name: string, settings: readonly string[], options: RunOption
   const doubts = await doubtsOfStudy(asked)
   doubts.forEach(warn)
   if (watches(options)) return watch(study, options)
-  const { tellIdle, tellOverloads, tellRemarks } = await import('./remarks.ts')
+  const { warnOfIneffective, warnOfOverloads, warnOfRemarks } = await import('./remarks.ts')
   // Long runs are worth a warning before they begin, and it is out of sight behind their results.
-  tellOverloads(study)
+  warnOfOverloads(study)
   const described = doubts.length === 0 ? study : { ...study, description: { ...study.description, doubts } }
   const { findings, interrupted } = await makeRuns(described, options)
   const { runs: records } = findings
@@ -97,10 +105,10 @@ async function run(name: string, settings: readonly string[], options: RunOption
   if (failures.length < records.length || isData) await show(study, findings, options)
   if (!isData) await showSoFar(study, failures)
   // Jobs that still wait tell the same, with figures.
-  if (!records.some(({ remarks = [] }) => remarks.some(({ kind }) => kind === 'censored'))) tellOverloads(study)
-  tellRemarks(records)
-  tellIdle(study)
-  if (study.model.system !== undefined) (await import('./run-output.ts')).tellMissedFormulas(study, findings)
+  if (!records.some(({ remarks = [] }) => remarks.some(({ kind }) => kind === 'censored'))) warnOfOverloads(study)
+  warnOfRemarks(records)
+  warnOfIneffective(study)
+  if (study.model.system !== undefined) (await import('./run-output.ts')).warnOfMissedFormulas(study, findings)
   if (interrupted !== undefined) {
     const finished = records.length - failures.length
     stop(`Stopped: ${finished} of ${study.description.replications} replications finished.`)
@@ -152,7 +160,7 @@ async function executorForReal({ model }: SingleRunStudy): Promise<Executor> {
   return attended(realExecutor(model, { notice: note, remedy }), 'run')
 }
 
-/** Has the first replication tell where the time of its requests goes. */
+/** Makes the first replication record the latency breakdown of its requests. */
 function followingTheFirst(executor: Executor): Pick<Executor, 'execute'> {
   const followed = (spec: RunSpec): RunSpec => (spec.replication === 0 ? { ...spec, followsRequests: true } : spec)
   return { execute: (specs, ...others) => executor.execute(Array.from(specs, followed), ...others) }
@@ -169,8 +177,7 @@ async function show(asked: SingleRunStudy, findings: Findings, { json, csv }: Ru
     print(output.asTable(study, findings))
     const followed = findings.runs.find((run): run is FollowedRun => 'timeSpent' in run)
     if (followed === undefined) return
-    const { whereTimeGoes } = await import('./where-time-goes.ts')
-    const where = whereTimeGoes(followed.timeSpent)
+    const where = output.whereTimeGoes(followed.timeSpent)
     if (where !== undefined) print(`\n${where}`)
   }
 }
@@ -204,9 +211,9 @@ async function watch(study: SingleRunStudy, options: RunOptions): Promise<void> 
     const { findingsOf } = await import('../../../experiments/run/sweep/findings.ts')
     const { withPercentiles } = await import('../../../analysis/percentiles.ts')
     await show(study, findingsOf(study, [withPercentiles(record, study.description.metrics)]), options)
-    const { tellIdle, tellRemarks } = await import('./remarks.ts')
-    tellRemarks([record])
-    tellIdle(study)
+    const { warnOfIneffective, warnOfRemarks } = await import('./remarks.ts')
+    warnOfRemarks([record])
+    warnOfIneffective(study)
   }
   if (whereItStands !== undefined) print(whereItStands)
   else if (failure !== undefined) {

@@ -1,3 +1,15 @@
+/**
+ * Fits unknown parameters of a study to measured loads, by weighted least squares on logarithms.
+ * 1. `subject.ts`, `targets.ts` and `unknowns.ts` state the problem; `simulator.ts` gives its residuals at a point.
+ * 2. `search.ts` finds the best region with short runs, and walks the integers; `least-squares.ts` fits the rest.
+ * 3. Long runs refine the fit, in turns with the weights (`noise.ts`). `intervals.ts` derives the 95 % intervals.
+ * 4. Each load is predicted from a fit to the others, and `verdict.ts` judges whether the model fits.
+ *
+ * All points share their random numbers, and the search depends only on the records, so a calibration resumes from
+ * saved runs. Unknowns must be positive. The structure of the model is never changed to improve the fit. `starter.ts`
+ * makes a study where the user has none, and `calibrated-study.ts` writes the result into a study.
+ * @module
+ */
 import type { MeasuredLoad } from '../../inputs/measurements/measured-load.ts'
 import { uncachedPromptsHint } from '../../inputs/measurements/uncached-prompts.ts'
 import type { Calibrated } from '../../study/calibrated-schema.ts'
@@ -8,17 +20,22 @@ import { roundedQuantity } from '../../../models/contract/values/quantity.ts'
 import { resolveParameters } from '../../../models/contract/model/resolve.ts'
 import { utilisationsAt } from '../../study/calibrated.ts'
 import { valuesAt } from '../../study/setting.ts'
-import { type Undetermined, undeterminedOf } from './doubts.ts'
-import { type Estimate, estimatesOf, isUnbounded, plausibleValues } from './intervals.ts'
+import {
+  type Estimate,
+  estimatesOf,
+  isUnbounded,
+  plausibleValues,
+  type Undetermined,
+  undeterminedOf,
+} from './intervals.ts'
 import { descend, type Fit, residualsAt, slopesAt, stepOf } from './least-squares.ts'
 import { maxNorm, sum, type Vector } from './matrix.ts'
 import { type LoadNoise, noiseOf, type Posterior, posteriorOf } from './noise.ts'
-import { type RunOptions, Runs } from './runs.ts'
-import { lowest, roughFits, walkIntegers } from './search.ts'
-import { type Problem, settingAt, type Simulated, Simulator } from './simulator.ts'
-import { only, subjectOf, type SubjectOptions } from './subject.ts'
+import { type Problem, type RunOptions, Runs, settingAt, type Simulated, Simulator } from './simulator.ts'
+import { minBy, roughFits, walkIntegers } from './search.ts'
+import { pick, subjectOf, type SubjectOptions } from './subject.ts'
 import { latencyRange, type Load, loadsOf, showsCapacity, thinkOf } from './targets.ts'
-import { moved, readUnknowns, type Values, valuesOfPoint } from './unknowns.ts'
+import { moved, readUnknowns, type ParameterValues, valuesOfPoint } from './unknowns.ts'
 import { judgeFit } from './verdict.ts'
 
 export interface CalibrationOptions extends SubjectOptions, RunOptions {
@@ -46,7 +63,7 @@ export interface Calibration {
   readonly problem: Problem
   readonly estimates: readonly Estimate[]
   /** The calibrated parameters. */
-  readonly values: Values
+  readonly values: ParameterValues
   readonly comparisons: readonly Comparison[]
   /** The mean absolute relative error of the predictions, and the worst of them; absent with a single load. */
   readonly leftOut?: { readonly meanError: number; readonly worst: Comparison }
@@ -59,6 +76,25 @@ export interface Calibration {
   /** Runs that were saved already. */
   readonly reused: number
 }
+
+/** Default requests for each setting near the answer: a total that the loads share, and the range for one load. */
+const defaultRequests = { total: 200_000, least: 12_000, most: 50_000 }
+/** The first search simulates so many times fewer requests per load, but at least `leastRequests`. */
+const shortRuns = { timesFewer: 20, leastRequests: 1200 }
+/** Replications of the long runs: enough to estimate the noise, and few enough that each is long against its warm-up. */
+const longRuns = { least: 8, most: 16, requestsEach: 4000 }
+/** A step counts as converged if it changes the logarithm of every unknown by less than this. */
+const smallStep = 0.05
+/** Rounds in which the fit and the weights are refined, at most. */
+const maxRounds = 3
+/** The walk over the integers near the answer. */
+const fineWalk = { firstStep: 0.03, margin: 12 }
+/** Another combination of the integers must be this many times as probable as the first fit to replace it. */
+const preferenceForFirst = 1.2
+/** Relative difference below which two fits have the same value of an unknown. */
+const alikeWithin = 0.03
+/** Most steps of the search for a fit without one load. */
+const leftOutSteps = 4
 
 /** The relative error of a simulated value; infinite where there is none. */
 export function errorOf({ measured }: Comparison, value: number): number {
@@ -98,21 +134,22 @@ async function solve(
   const { subject, loads, unknowns } = problem
   const start = subject.study.points[0]!
   const { notice } = options
-  const { requests = Math.min(50_000, Math.max(12_000, 200_000 / loads.length)) } = options
+  const { total, least, most } = defaultRequests
+  const { requests = Math.min(most, Math.max(least, total / loads.length)) } = options
 
   notice?.('Searching with short runs ...')
-  const short = new Simulator(problem, { requests: Math.max(1200, requests / 20), replications: 1 }, runs)
+  const fewer = Math.max(shortRuns.leastRequests, requests / shortRuns.timesFewer)
+  const short = new Simulator(problem, { requests: fewer, replications: 1 }, runs)
   const rough = await roughFits(short)
 
   notice?.('Refining with long runs ...')
-  // Enough to estimate the noise, and few enough that each is long against its warm-up.
-  const replications = Math.min(16, Math.max(8, Math.floor(requests / 4000)))
+  const replications = Math.min(longRuns.most, Math.max(longRuns.least, Math.floor(requests / longRuns.requestsEach)))
   const simulator = new Simulator(problem, { requests, replications }, runs)
   const { fits, posterior, noise } = await refine(simulator, rough)
-  const fit = chosen(problem, fits, posterior)
+  const fit = chooseFit(problem, fits, posterior)
   const { by } = stepOf(fit, posterior.weights)
   // The last, small step is taken on trust: the gain is less than the roughness of the simulation.
-  const point = maxNorm(by) < 0.05 ? moved(unknowns, fit.point, by) : fit.point
+  const point = maxNorm(by) < smallStep ? moved(unknowns, fit.point, by) : fit.point
   const simulated = (await simulator.all([point]))[0]!
   const { estimates, correlations } = estimatesOf(unknowns, point, fits, posterior.components)
 
@@ -159,25 +196,25 @@ async function refine(
     }
     const { weights } = posteriorOf(noise, [from])
     const hints = round === 1 ? rough : []
-    const fits = await walkIntegers(simulator, from, weights, { firstStep: 0.03, margin: 12, hints })
+    const fits = await walkIntegers(simulator, from, weights, { ...fineWalk, hints })
     const posterior = posteriorOf(noise, fits)
     best = likeliest(fits, posterior)
-    const isSettled = best === from && maxNorm(stepOf(from, posterior.weights).by) < 0.05
-    if (isSettled || round === 3) return { fits, posterior, noise }
+    const isSettled = best === from && maxNorm(stepOf(from, posterior.weights).by) < smallStep
+    if (isSettled || round === maxRounds) return { fits, posterior, noise }
   }
 }
 
 /** The most probable combination of the integers; the first fit, unless another is clearly better. */
 function likeliest(fits: readonly Fit[], { components }: Posterior): Fit {
   const shareOf = (fit: Fit): number => sum(components.map((one) => (one.fit === fit ? one.share : 0)))
-  return lowest(fits, (fit) => -shareOf(fit) * (fit === fits[0] ? 1.2 : 1))
+  return minBy(fits, (fit) => -shareOf(fit) * (fit === fits[0] ? preferenceForFirst : 1))
 }
 
 /**
  * Where an integer has no upper limit, its likeliest value is a matter of noise. The smallest one is taken at which the other unknowns
- * are within 3 % of what they are with the largest: for a number of servers, the fewest at which requests hardly wait.
+ * hardly differ from what they are with the largest: for a number of servers, the fewest at which requests hardly wait.
  */
-function chosen({ unknowns }: Problem, fits: readonly Fit[], posterior: Posterior): Fit {
+function chooseFit({ unknowns }: Problem, fits: readonly Fit[], posterior: Posterior): Fit {
   const { components, weights } = posterior
   const i = unknowns.findIndex(({ kind }, j) => kind === 'integer' && isUnbounded(plausibleValues(components, j)))
   if (i < 0) return likeliest(fits, posterior)
@@ -190,15 +227,15 @@ function chosen({ unknowns }: Problem, fits: readonly Fit[], posterior: Posterio
   const all = values.toSorted((a, b) => a - b).map(withValue)
   const points = all.map((fit) => moved(unknowns, fit.point, stepOf(fit, weights).by))
   const isAlike = (point: Vector): boolean =>
-    point.every((value, j) => j === i || Math.abs(value / points.at(-1)![j]! - 1) < 0.03)
+    point.every((value, j) => j === i || Math.abs(value / points.at(-1)![j]! - 1) < alikeWithin)
   return all[points.findIndex(isAlike)]!
 }
 
 function leftOutOf(comparisons: readonly Comparison[]): NonNullable<Calibration['leftOut']> {
-  const telling = comparisons.filter(({ isTrivial, measured }) => !isTrivial && measured > 0)
+  const informative = comparisons.filter(({ isTrivial, measured }) => !isTrivial && measured > 0)
   const off = (one: Comparison): number => Math.abs(errorOf(one, one.predicted!))
-  const counted = telling.length > 0 ? telling : comparisons
-  return { meanError: sum(counted.map(off)) / counted.length, worst: lowest(counted, (one) => -off(one)) }
+  const counted = informative.length > 0 ? informative : comparisons
+  return { meanError: sum(counted.map(off)) / counted.length, worst: minBy(counted, (one) => -off(one)) }
 }
 
 /** Up to this logarithm of a factor the linear model gives the fit without a load; beyond it the search runs again. */
@@ -220,18 +257,18 @@ async function predictLeftOut(
   for (const [load, { level }] of loads.entries()) {
     // The size of the noise is estimated without the load too.
     const others = posteriorOf(noise, fits.slice(0, 1), level).weights
-    const fit = lowest(fits, (one) => stepOf(one, others).cost)
+    const fit = minBy(fits, (one) => stepOf(one, others).cost)
     const { by } = stepOf(fit, others)
     const point =
       maxNorm(by) < linearUpTo
         ? moved(unknowns, fit.point, by)
-        : (await descend(simulator, fit.point, others, { slopes: fit.slopes, steps: 4 })).point
+        : (await descend(simulator, fit.point, others, { slopes: fit.slopes, steps: leftOutSteps })).point
     wanted.push({ point, load })
   }
   return await simulator.each(wanted)
 }
 
-const fits = { holds: 'fits', fails: 'does not fit', undecided: 'undecided' } as const
+const fitLabels = { holds: 'fits', fails: 'does not fit', undecided: 'undecided' } as const
 
 const percentage = (share: number, digits: number): string => `${Number((100 * share).toPrecision(digits))}%`
 
@@ -242,7 +279,7 @@ const percentage = (share: number, digits: number): string => `${Number((100 * s
  */
 function calibratedKey(
   { subject, loads }: Problem,
-  setting: Values,
+  setting: ParameterValues,
   verdict: Verdict,
   error: number | undefined,
 ): Calibrated {
@@ -250,7 +287,7 @@ function calibratedKey(
   const { model } = study
   const isConverted = load !== subject.load
   const isClosed = subject.isClosed !== isConverted
-  const values = valuesAt(study, only({ [`${subject.prefix}pace`]: 1, ...setting }, Object.keys(model.parameters)))
+  const values = valuesAt(study, pick({ [`${subject.prefix}pace`]: 1, ...setting }, Object.keys(model.parameters)))
   const think = thinkOf({ study: { ...study, points: [values] }, prefix: subject.prefix })
   const levelOf = ({ level, rate, latency }: Load): number =>
     !isConverted ? level : isClosed ? Math.ceil(rate * (latency + think)) || 1 : rate
@@ -264,7 +301,7 @@ function calibratedKey(
     range: range.map((level) => (isClosed ? level : roundedQuantity(level, '1/s'))),
     ...(isClosed && Object.hasOwn(values, `${subject.prefix}think`) && { think: roundedQuantity(think, 's') }),
     ...(latency.length > 0 && { latency }),
-    fit: fits[verdict],
+    fit: fitLabels[verdict],
     ...(Number.isFinite(error) && { error: percentage(error!, 2) }),
     showsCapacity: showsCapacity(loads),
     ...(utilisation.length > 0 && {

@@ -1,7 +1,6 @@
-import { type Evidence, slight } from './evidence.ts'
+import { type Evidence, negligibleExcess, type Trial } from './evidence.ts'
 import type { Space } from './space.ts'
 import type { Steps } from './sequential-test.ts'
-import type { Trial } from './trial.ts'
 
 /** Two designs that show that more is worse. */
 export interface Reversal {
@@ -9,8 +8,8 @@ export interface Reversal {
   readonly smaller: Trial
 }
 
-/** Where a search stands. */
-export interface Context {
+/** What the steps of a search share. */
+export interface SearchContext {
   readonly space: Space
   readonly evidence: Evidence
   /** Tests whether the larger of two designs is worse, and if so gives up the order of the axes on which they differ. */
@@ -18,13 +17,15 @@ export interface Context {
 }
 
 /**
- * The largest design above one that seems to miss the objective that seems to miss it too, and is not much harder to decide: one decision
- * there rules out all below it. Without a ceiling, levels are tried in growing steps, so that good levels between bad ones are not jumped over.
+ * Enlarges a design that seems to miss the objective, as long as it still seems to miss it and is not much harder to
+ * decide. One decision there rules out all designs below it. Without a ceiling, levels are tried in growing steps, so
+ * that good levels between bad ones are not skipped.
  * @param ceiling the cheapest design that seems to meet the objective; what costs as much need not be ruled out
- * @returns that design, and the largest on the way that has to be ruled out; undefined if a design below the ceiling seems to meet the objective
+ * @returns that design, and the largest on the way that has to be ruled out; undefined if a design below the ceiling
+ * seems to meet the objective
  */
 export function* enlarge(
-  context: Context,
+  context: SearchContext,
   start: Trial,
   ceiling: Trial | undefined,
 ): Steps<{ largest: Trial; needed: Trial } | undefined> {
@@ -73,7 +74,7 @@ function staysOverloaded(evidence: Evidence, before: Trial, next: Trial): boolea
 }
 
 /** Replications that decide a design far from the boundary, roughly. */
-const fewest = 6
+const fewestToDecide = 6
 
 /** @param needed a design below it that has to be ruled out anyway */
 function* missesToo(evidence: Evidence, next: Trial, needed: Trial, ceiling: Trial | undefined): Steps<boolean> {
@@ -86,6 +87,7 @@ function* missesToo(evidence: Evidence, next: Trial, needed: Trial, ceiling: Tri
   const luck = count > 0 && count < needed.runs.length && own < 0.5 ? evidence.excessIn(needed, 0, count) - own : 0
   const expected = excess - (Number.isFinite(luck) ? luck : 0)
   const noise = 2.5 * evidence.spreadOf(ceiling)
-  const runsFor = (missed: number): number => fewest * (1 + (noise / (missed + slight)) * (noise / (missed + slight)))
+  const runsFor = (missed: number): number =>
+    fewestToDecide * (1 + (noise / (missed + negligibleExcess)) * (noise / (missed + negligibleExcess)))
   return expected > 0 && runsFor(expected) - count <= 2 * runsFor(Math.max(0, own))
 }

@@ -1,27 +1,35 @@
 /**
- * A capacity plan: which part saturates first under a load, the cheapest sizes that meet an objective (`sizing.ts`), the load up to which
- * they do, and how the present system recovers after a peak (`retries.ts`). `scenario.ts` puts the study under that load.
+ * A capacity plan for a system of parts under a planned load, in these steps:
+ * 1. `scenario.ts` puts the study under that load, which `load.ts` reads and places in time.
+ * 2. `saturation.ts` orders the parts by the load at which they saturate, from the traffic equations alone.
+ * 3. `sizing.ts` finds the cheapest values of the size parameters (`size-parameters.ts`) that meet the objective.
+ * 4. This file finds their headroom: the highest load at which they still meet it.
+ * 5. If the load ends and the current sizes fail, `retries.ts` compares the recovery under several retry settings.
+ *
+ * Whether sizes meet the objective is always decided by the sequential test of `../cheapest/`. Sizes are only raised,
+ * never lowered. The result as plain data is in `plan-answer.ts`; `comparison.ts` makes its chart and study file.
+ * @module
  */
 import { list } from '../../../analysis/methods/words.ts'
 import { formatQuantity } from '../../../models/contract/values/quantity.ts'
 import { findBoundary } from '../cheapest/boundary.ts'
 import { runSteps } from '../cheapest/find-cheapest.ts'
 import type { Objective } from '../cheapest/objective.ts'
-import { allowed, criterionOf, type CriterionWords } from '../cheapest/question.ts'
+import { parametersOrReason, criterionOf, type CriterionOptions } from '../cheapest/question.ts'
 import type { Steps } from '../cheapest/sequential-test.ts'
 import { calibrationDoubts } from '../../study/calibrated.ts'
 import { doubtsAt } from '../../study/doubts.ts'
 import type { StudyOptions } from '../../run/sweep/run-study.ts'
-import { limitsOf } from './limits.ts'
-import { sizesOf } from './places.ts'
-import type { PlanAnswer, Sizes } from './plan-answer.ts'
+import { partLimitsOf } from './saturation.ts'
+import { sizeParametersOf } from './size-parameters.ts'
+import type { PlanAnswer, Sizes, SizesAnswer } from './plan-answer.ts'
 import { compareRetries, NoSeries, type RetryOutcome } from './retries.ts'
 import { type Scenario, underLoad } from './scenario.ts'
-import { findSizes, type Sizing, type SizingQuestion, type Tried } from './sizing.ts'
-import { drawStory, storySeries } from './story.ts'
+import { findSizes, type Sizing, type SizingQuestion, type Candidate } from './sizing.ts'
+import { drawComparison, comparisonSeries } from './comparison.ts'
 
 /** What a plan is asked for. The objective is to hold over the time of the load. */
-export interface PlanOptions extends CriterionWords, Omit<StudyOptions, 'sampler'> {
+export interface PlanOptions extends CriterionOptions, Omit<StudyOptions, 'sampler'> {
   /** What one more of a size costs, by parameter; default: the slots that it adds. */
   readonly prices?: Sizes
   /** Whether the chart of success over time is drawn. */
@@ -30,8 +38,8 @@ export interface PlanOptions extends CriterionWords, Omit<StudyOptions, 'sampler
   readonly onStep?: ((step: string) => void) | undefined
 }
 
-/** The load at which sizes are no longer enough, in times of the usual one. */
-export interface Margin {
+/** The load at which sizes stop being enough, as a multiple of the usual one. */
+export interface Headroom {
   /** The highest load that is shown to be met, and the lowest that is shown to be missed; Infinity where none is. */
   readonly holdsAt: number
   readonly failsAt: number
@@ -45,10 +53,10 @@ export interface Plan extends Sizing, Pick<PlanAnswer, 'verdict' | 'doubts' | 'l
   /** Why its runs, or the measurements behind a calibrated study, do not support it; these are the first of its doubts. */
   readonly unsupported: readonly string[]
   /** Of the cheapest sizes; absent where the measurements do not reach that far. */
-  readonly margin?: Margin
-  /** What comes after the load with the sizes that there are; empty where it does not end. */
+  readonly margin?: Headroom
+  /** Recovery with the current sizes; empty unless the load ends and they fail under it. */
   readonly retries: readonly RetryOutcome[]
-  /** How long the load lasted in the runs that tell that, s. */
+  /** Duration of the load in the runs for `retries`, s. */
   readonly retriesUnder: number
   /** SVG of success over time; present when it was asked for. */
   readonly chart?: string
@@ -57,10 +65,10 @@ export interface Plan extends Sizing, Pick<PlanAnswer, 'verdict' | 'doubts' | 'l
 }
 
 /** Requests of a run that compares retry settings, from the start of the load. */
-const requestsToRetry = 60_000
+const retryRunRequests = 60_000
 
 /**
- * Says what of a system is full first under a load, and which sizes and retries are enough for it.
+ * Finds which part saturates first under a load, which sizes are enough, and how retry settings affect recovery.
  * @throws when the objective or a price cannot be used, a run fails, or the signal has stopped it
  */
 export async function plan(scenario: Scenario, options: PlanOptions): Promise<Plan> {
@@ -68,20 +76,21 @@ export async function plan(scenario: Scenario, options: PlanOptions): Promise<Pl
   const { onStep = () => {} } = options
   const criterion = criterionOf(setting, setting.statesWindow, options)
   const { objective, confidence } = criterion
-  const sizes = sizesOf(scenario, options.prices).filter(({ part }) => objective.concerns(part))
-  const limits = limitsOf(scenario).filter(({ part }) => objective.concerns(part))
+  const sizes = sizeParametersOf(scenario, options.prices).filter(({ part }) => objective.dependsOn(part))
+  const limits = partLimitsOf(scenario).filter(({ part }) => objective.dependsOn(part))
   const question: SizingQuestion = { scenario, criterion, sizes, limits }
-  const retriesUnder = Math.min(load.until - load.at, requestsToRetry / ((usualRate ?? 0) * load.by))
+  const retriesUnder = Math.min(load.until - load.at, retryRunRequests / ((usualRate ?? 0) * load.by))
   function* steps() {
     const sizing = yield* findSizes(question, onStep)
     const [cheapest] = sizing.enough
     const { parameters } = (cheapest ?? sizing.now).test.point!
     const unsupported = [...doubtsAt(study, parameters, setting.stated), ...scenario.missedPeaks]
     if (cheapest !== undefined && unsupported.length === 0) onStep('Finding the highest sustainable load')
-    const margin = cheapest !== undefined && unsupported.length === 0 ? yield* marginOf(question, cheapest) : undefined
-    const isAfter = load.ends && sizing.now.test.fails
-    if (isAfter) onStep('Simulating recovery after the load')
-    const retries = isAfter ? yield* compareRetries(scenario, retriesUnder) : []
+    const margin =
+      cheapest !== undefined && unsupported.length === 0 ? yield* findHeadroom(question, cheapest) : undefined
+    const needsRecovery = load.ends && sizing.now.test.fails
+    if (needsRecovery) onStep('Simulating recovery after the load')
+    const retries = needsRecovery ? yield* compareRetries(scenario, retriesUnder) : []
     const found = {
       scenario,
       objective,
@@ -96,7 +105,7 @@ export async function plan(scenario: Scenario, options: PlanOptions): Promise<Pl
     if (options.draws !== true) return { found }
     onStep('Simulating the time series for the chart')
     try {
-      return { found, series: yield* storySeries(found) }
+      return { found, series: yield* comparisonSeries(found) }
     } catch (problem) {
       // An overloaded system may run out of memory before the load ends: the answer is valid without a chart.
       if (!(problem instanceof NoSeries)) throw problem
@@ -111,30 +120,32 @@ export async function plan(scenario: Scenario, options: PlanOptions): Promise<Pl
     ...found,
     verdict: isOpen ? 'undecided' : found.enough.length > 0 ? 'enough' : 'none',
     doubts: [...found.unsupported, ...doubtsOf(found, found)],
-    ...(series && { chart: await drawStory(found, series) }),
+    ...(series && { chart: await drawComparison(found, series) }),
     runs,
   }
 }
 
-/** `web.servers=8 db.copies=3`; empty for the sizes that there are. */
-export const sizesText = ({ sizes }: Tried): string =>
+/** `web.servers=8 db.copies=3`; empty for the current sizes. */
+export const sizesText = ({ sizes }: Candidate): string =>
   Object.entries(sizes)
     .map(([name, value]) => `${name}=${value}`)
     .join(' ')
 
-function doubtsOf(sizing: Sizing, { scenario, margin }: { scenario: Scenario; margin?: Margin }): string[] {
+function doubtsOf(sizing: Sizing, { scenario, margin }: { scenario: Scenario; margin?: Headroom }): string[] {
   const { study, usual, setting, load, leftOut } = scenario
   const { enough, undecided, stoppedAt } = sizing
   const [[cheapest], [open]] = [enough, undecided]
   const time = (seconds: number): string => formatQuantity(seconds, 's')
   const atMargin = margin && setting.at({ ...cheapest!.sizes, ...underLoad(scenario, margin.holdsAt) })
-  const derived = sizesOf(scenario).filter(({ parameter }) => setting.values[parameter] !== usual.values[parameter])
+  const derived = sizeParametersOf(scenario).filter(
+    ({ parameter }) => setting.values[parameter] !== usual.values[parameter],
+  )
   return [
     ...derived.map(
       ({ parameter }) =>
         `The study derives ${parameter} from the load, so the current sizes have ${setting.values[parameter]} of them in place of ${usual.values[parameter]}. To keep it: --set ${parameter}=${usual.values[parameter]}.`,
     ),
-    ...(load.by === 1 ? [] : followingRate(scenario)).map(
+    ...(load.by === 1 ? [] : derivedFromRate(scenario)).map(
       (name) =>
         `${name} is derived from the usual rate, and keeps that value under the planned load. To derive it again, give the rate with --set in place of --load.`,
     ),
@@ -159,34 +170,66 @@ function doubtsOf(sizing: Sizing, { scenario, margin }: { scenario: Scenario; ma
   ]
 }
 
-/** What a study derives from the rate of some clients. A load multiplies their arrivals, and leaves that parameter as it is. */
-function followingRate({ study, usual, clients }: Scenario): string[] {
+/** Parameters that the study derives from a client rate. A load multiplies the arrivals, and leaves these unchanged. */
+function derivedFromRate({ study, usual, clients }: Scenario): string[] {
   const derived = Object.entries(study.content.derive ?? {})
   const rates = clients.map((part) => `${part}.rate`).filter((name) => name in usual.values)
   return derived.flatMap(([name, text]) => (rates.some((rate) => JSON.stringify(text).includes(rate)) ? name : []))
 }
 
 /** How closely the headroom is searched, the highest multiple of the planned load that is tried, and the most replications of a load. */
-const headroom = { precision: 0.03, highest: 16, replications: 30 }
+const headroomSearch = { precision: 0.03, highest: 16, replications: 30 }
 
-function* marginOf({ scenario, criterion }: SizingQuestion, { sizes, test }: Tried): Steps<Margin> {
+function* findHeadroom({ scenario, criterion }: SizingQuestion, { sizes, test }: Candidate): Steps<Headroom> {
   const { setting, load } = scenario
-  // Beyond what fills a part nothing settles, and runs are slow.
-  const first = limitsOf(scenario, sizes).find(({ part }) => criterion.objective.concerns(part))
+  // Beyond the load that saturates a part there is no steady state, and runs are slow.
+  const first = partLimitsOf(scenario, sizes).find(({ part }) => criterion.objective.dependsOn(part))
   const { good, bad } = yield* findBoundary({
     ...criterion,
     keepsLength: true,
-    precision: headroom.precision,
+    precision: headroomSearch.precision,
     // One round is enough: what it leaves undecided lies between the two loads that are reported.
     events: 0,
     start: load.by,
     stride: Math.min(2, Math.max(1.1, (first?.fullAt ?? Infinity) / load.by)),
     holdsAbove: false,
     isWhole: false,
-    parametersAt: (by) => allowed(() => setting.at({ ...sizes, ...underLoad(scenario, by) }).values),
-    replications: Math.min(headroom.replications, Math.ceil(test.runs.length / 2)),
-    isLast: ({ value }) => value >= headroom.highest * load.by,
+    parametersAt: (by) => parametersOrReason(() => setting.at({ ...sizes, ...underLoad(scenario, by) }).values),
+    replications: Math.min(headroomSearch.replications, Math.ceil(test.runs.length / 2)),
+    isLast: ({ value }) => value >= headroomSearch.highest * load.by,
     known: { value: load.by, test, holds: true },
   })
   return { holdsAt: good?.value ?? load.by, failsAt: bad?.value ?? Infinity }
+}
+
+/** A plan as plain data, which JSON represents without loss. */
+export function answerOf(plan: Plan): PlanAnswer {
+  const { verdict, doubts, scenario, objective, limits, full, now, ample, tooFew, enough, margin, retries, runs } = plan
+  const { load, scaled } = scenario
+  return {
+    verdict,
+    doubts,
+    until: objective.expression.text,
+    load: { by: load.by, from: load.at, until: load.until, scaled },
+    limits,
+    full,
+    now: triedAnswer(now),
+    enough: enough.map(triedAnswer),
+    ...(tooFew && { tooFew: triedAnswer(tooFew) }),
+    ...(ample && { ample: triedAnswer(ample) }),
+    ...(margin && { margin: { ...margin, failsAt: margin.failsAt < Infinity ? margin.failsAt : 'none' } }),
+    retries: retries.map(({ set, recovers, isWorkedOut }) => ({
+      set,
+      recovers: recovers < Infinity ? recovers : 'never',
+      isWorkedOut,
+    })),
+    runs,
+  }
+}
+
+function triedAnswer({ sizes, cost, test }: Candidate): SizesAnswer {
+  const metrics = Object.fromEntries(test.figures().map(({ metric, ...figure }) => [metric, figure]))
+  const verdict = test.verdict === 'meets' ? 'holds' : test.fails ? 'fails' : 'undecided'
+  const { warmUp, horizon } = test.window
+  return { sizes, cost, holds: verdict === 'holds', verdict, metrics, measured: { warmUp, horizon } }
 }

@@ -1,0 +1,174 @@
+/**
+ * What went wrong in one run, and when: for `meanwhile explain` and the explorer. A model declares a sign for some
+ * metrics, such as a utilisation above a threshold. This file finds the symptoms, the spans of the run's time series in
+ * which a sign holds, and words them as a timeline. `disturbances.ts` lists the faults and rises of load in the run,
+ * and `recovery.ts` decides from both whether the clients recovered.
+ *
+ * All of it describes a single run: there are no confidence intervals, and an order in time proves no cause.
+ * @module
+ */
+import { percent } from '../../../analysis/methods/words.ts'
+import type { RunRecord, RunRemark } from '../../../analysis/record.ts'
+import { average } from '../../../analysis/statistics/moments.ts'
+import type { Metrics } from '../../../models/contract/metrics/metric.ts'
+import { formatQuantity, roundedQuantity } from '../../../models/contract/values/quantity.ts'
+import type { Sign, Signs } from '../../../models/contract/metrics/sign.ts'
+
+/** One line of the timeline of a run. */
+export interface TimelineEntry {
+  /** When it begins to hold, s. */
+  readonly time: number
+  readonly text: string
+}
+
+/** What was observed: each metric in equal intervals from 0 to the horizon. */
+export interface Observed {
+  readonly series: Readonly<Record<string, readonly (number | null)[]>>
+  readonly horizon: number
+  /** Start of the first disturbance, s. Usual values are taken from before it. */
+  readonly disturbed?: number | undefined
+  readonly remarks?: readonly RunRemark[] | undefined
+}
+
+/** Consecutive intervals needed to begin or end a symptom: a single one may be chance. */
+const minIntervals = 2
+
+/** A stretch of a run in which the sign of a metric holds. */
+export interface Symptom {
+  readonly metric: string
+  /** See `Sign.says`. */
+  readonly says: string
+  /** s */
+  readonly from: number
+  /** s; Infinity where it lasts to the end of the run. */
+  readonly until: number
+  /** Mean of the metric in that time. */
+  readonly mean: number
+  /** Its median before the first disturbance; NaN where nothing was observed. */
+  readonly usual: number
+}
+
+/** The symptoms of one run, in order of time. */
+export function symptomsOf(signs: Signs, observed: Observed): Symptom[] {
+  // Among symptoms that begin together, those of a called part come before those of its caller.
+  return Object.entries(signs)
+    .toReversed()
+    .flatMap(([metric, sign]) => symptomsOfMetric(metric, sign!, observed))
+    .toSorted((a, b) => a.from - b.from)
+}
+
+/** The timeline of one run, each sentence from measured figures. */
+export function timelineOf(metrics: Metrics, signs: Signs, observed: Observed): TimelineEntry[] {
+  const symptoms = [...saturatedCopies(signs, observed), ...symptomsOf(signs, observed)]
+  const entries = symptoms.map(({ metric, says, from, until, mean, usual }) => {
+    const { unit } = metrics[metric]!
+    const name = metric.slice(metric.lastIndexOf('.') + 1)
+    const figures = `${name} ${formatValue(mean, unit)}${Number.isNaN(usual) ? '' : `, usually ${formatValue(usual, unit)}`}`
+    const end = until === Infinity ? 'to the end' : `until ${formatQuantity(Number(until.toPrecision(3)), 's')}`
+    return { time: from, text: `${subjectOf(metric)}${says} (${figures}), ${end}` }
+  })
+  const unrecovered = (observed.remarks ?? []).filter(({ kind }) => kind === 'unrecovered')
+  return [
+    ...entries.toSorted((a, b) => a.time - b.time),
+    ...unrecovered.map(({ text }) => ({ time: observed.horizon, text })),
+  ]
+}
+
+/** Share of a run for which a single copy has to be saturated: for a shorter time that happens to any by chance. */
+const minSaturatedShare = 0.1
+
+/** Saturated copies that the utilisation of their part hides, because other copies are down or have little to do. */
+function saturatedCopies(signs: Signs, observed: Observed): Symptom[] {
+  const { series, horizon } = observed
+  return Object.entries(signs).flatMap(([metric, sign]) => {
+    const busiest = metric.replace(/\.utilisation$/, '.busiest')
+    if (busiest === metric || !(busiest in series) || symptomsOfMetric(metric, sign!, observed).length > 0) return []
+    const found = symptomsOfMetric(busiest, { ...sign, says: 'the busiest copy is saturated' }, observed)
+    return found.filter(({ from, until }) => Math.min(until, horizon) - from >= minSaturatedShare * horizon)
+  })
+}
+
+/** One line for each part with failures that are too few or too brief for the timeline. */
+export function scatteredFailures(signs: Signs, observed: Observed): string[] {
+  return Object.entries(signs).flatMap(([metric, sign]) => {
+    if (!/(^|\.)(success|taskSuccess)$/.test(metric) || symptomsOfMetric(metric, sign!, observed).length > 0) return []
+    const values = observed.series[metric]!
+    const failing = values.filter((value) => value !== null && value < 1).length
+    return failing === 0 ? [] : `${subjectOf(metric)}some ${sign!.says}, in ${failing} of ${values.length} intervals`
+  })
+}
+
+const subjectOf = (metric: string): string =>
+  metric.includes('.') ? `${metric.slice(0, metric.lastIndexOf('.'))}: ` : ''
+
+function symptomsOfMetric(metric: string, sign: Sign, { series, horizon, disturbed }: Observed): Symptom[] {
+  const values = series[metric]!
+  const length = horizon / values.length
+  const before = values.slice(0, Math.floor((disturbed ?? Infinity) / length))
+  const usual = median(before.length >= minIntervals ? before : values)
+  const holds = (value: number): boolean =>
+    (sign.above !== undefined && value > sign.above) ||
+    (sign.below !== undefined && value < sign.below) ||
+    (sign.timesUsual !== undefined && value > sign.timesUsual * usual)
+  return spansOf(values, holds).map(([from, to]) => {
+    const mean = average(values.slice(from, to).filter((value) => value !== null))
+    const begins = from * length
+    // A symptom begins with its disturbance, not at the start of the interval that contains it.
+    const isWithin = disturbed !== undefined && begins < disturbed && disturbed < begins + length
+    const until = to === values.length ? Infinity : to * length
+    return { metric, says: sign.says, from: isWithin ? disturbed : begins, until, mean, usual }
+  })
+}
+
+/** The spans of intervals in which a condition holds. An interval without a value changes nothing. */
+function spansOf(values: readonly (number | null)[], holds: (value: number) => boolean): [from: number, to: number][] {
+  const spans: [number, number][] = []
+  let since: number | undefined
+  let other = 0
+  for (const [i, value] of values.entries()) {
+    if (value === null) continue
+    if (holds(value) === (since !== undefined)) other = 0
+    else if (++other === minIntervals) {
+      const start = i + 1 - minIntervals
+      if (since === undefined) since = start
+      else {
+        spans.push([since, start])
+        since = undefined
+      }
+      other = 0
+    }
+  }
+  if (since !== undefined) spans.push([since, values.length])
+  return spans
+}
+
+const formatValue = (value: number, unit: string): string =>
+  unit === '1' ? percent(value, 3) : roundedQuantity(value, unit)
+
+/** The median of the intervals that have a value; NaN where none has. */
+export function median(values: readonly (number | null)[]): number {
+  const there = values.filter((value) => value !== null).toSorted((a, b) => a - b)
+  return there[Math.floor(there.length / 2)] ?? NaN
+}
+
+/** A run that fills this fraction of its intervals is not repeated with shorter ones. */
+const minFilledShare = 0.9
+
+/**
+ * The time series of a run. One that ends by itself is repeated with a shorter horizon, until its intervals cover little more than it lasts.
+ * @param runUntil makes the run with this horizon, s, as a series
+ * @throws when the run fails
+ */
+export async function seriesOfWholeRun(
+  horizon: number,
+  runUntil: (horizon: number) => Promise<Pick<RunRecord, 'series' | 'stop' | 'error' | 'remarks'>>,
+): Promise<Pick<Observed, 'series' | 'horizon' | 'remarks'>> {
+  const { series, stop, error, remarks } = await runUntil(horizon)
+  if (series === undefined) throw new Error(error)
+  const all = Object.values(series)
+  const intervals = all[0]!.length
+  // The interval in which the run ends has no values.
+  const used = 2 + all[0]!.findLastIndex((_, i) => all.some((values) => values[i] !== null))
+  if (stop === 'horizon' || used >= minFilledShare * intervals || horizon < 0.001) return { series, horizon, remarks }
+  return seriesOfWholeRun((horizon * used) / intervals, runUntil)
+}

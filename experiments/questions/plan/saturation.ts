@@ -1,0 +1,59 @@
+import { resolveParameters } from '../../../models/contract/model/resolve.ts'
+import { timesPattern } from '../../../models/contract/arrivals/arrival-pattern.ts'
+import { isSizedByCopies } from '../../../models/systems/parts/system-parts.ts'
+import type { Scenario } from './scenario.ts'
+import type { PartLimit, Sizes } from './plan-answer.ts'
+
+/** Highest multiple of the planned load at which a saturating part is reported. */
+const highestMultiple = 100
+
+/**
+ * The parts in the order in which a growing load saturates them, assuming unlimited capacity upstream, by the traffic equations.
+ * @param sizes those that differ from the present ones
+ */
+export function partLimitsOf({ usual, kinds, clients, load }: Scenario, sizes: Sizes = {}): PartLimit[] {
+  // The equations below scale all clients alike.
+  if (clients.some((name) => !load.of.includes(name))) return []
+  const { model, values } = usual.at(sizes)
+  const multiple = highestMultiple * Math.max(1, load.by)
+  const rates = clients.flatMap((name) => {
+    const rate = values[`${name}.rate`]
+    const hasRate = typeof rate === 'number' || (typeof rate === 'string' && rate !== 'none')
+    return hasRate ? [[`${name}.rate`, timesPattern(multiple, rate)]] : []
+  })
+  if (rates.length === 0) return []
+  const { resolved } = resolveParameters(model, {
+    ...values,
+    ...('faults' in values && { faults: 'none' }),
+    ...Object.fromEntries(rates),
+  })
+  return model.overloads!(resolved, load.until)
+    .map(({ part, comes: arrivalRate, does: capacity, needs, places: sizeParameter }) => {
+      const kind = kinds.get(model.system!.parts[part]!.part)!
+      const slotsParameter = `${part}.${kind.places}`
+      // `needs` counts slots per copy, or copies where an autoscaler adds them. The other size gives the total.
+      const otherSize = sizeParameter.startsWith(`${part}.`) ? values[`${part}.copies`] : values[slotsParameter]
+      const holdingTime = (needs * (isSizedByCopies({ kind }) ? 1 : Number(otherSize ?? 1))) / arrivalRate
+      return {
+        part,
+        fullAt: (multiple * capacity) / arrivalRate,
+        comes: arrivalRate / multiple,
+        does: capacity,
+        held: holdingTime,
+        places: capacity * holdingTime,
+      }
+    })
+    .toSorted((a, b) => a.fullAt - b.fullAt)
+}
+
+/**
+ * Time from the start of a load until a part saturates, s. With unlimited servers, the number of busy ones approaches
+ * its new mean exponentially.
+ * @param by the load as a multiple of the usual one
+ * @source Transient M/M/infinity: Gross and Harris, Fundamentals of Queueing Theory (1998), section 2.6
+ */
+export function timeToFill({ fullAt, places: slots, held: holdingTime }: PartLimit, by: number): number {
+  const usuallyBusy = slots / fullAt
+  if (usuallyBusy >= slots) return 0
+  return holdingTime * Math.log((by * usuallyBusy - usuallyBusy) / (by * usuallyBusy - slots))
+}

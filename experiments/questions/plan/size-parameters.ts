@@ -1,0 +1,129 @@
+import { groupBy } from '../../../analysis/group-by.ts'
+import { flowGraph, sharesJobs } from '../../../models/systems/capacity/flow.ts'
+import { isPulled } from '../../../models/systems/parts/pulled-queues.ts'
+import { isSizedByCopies, partsOf } from '../../../models/systems/parts/system-parts.ts'
+import { resolveParameters } from '../../../models/contract/model/resolve.ts'
+import { parametersOrReason } from '../cheapest/question.ts'
+import { parseExpression } from '../../study/expression/expression.ts'
+import type { Assignment } from '../../study/design.ts'
+import type { Scenario } from './scenario.ts'
+import type { Sizes } from './plan-answer.ts'
+
+/** A parameter that sets the capacity of a part: its servers, connections or copies. */
+export interface SizeParameter {
+  readonly part: string
+  /** `postgres.servers`. */
+  readonly parameter: string
+  /** What one more costs. */
+  readonly price: number
+  /** Whether that price was given. */
+  readonly isPriced: boolean
+  /** Whether the study derives it from another size, so that it is not searched. */
+  readonly isDerived: boolean
+  /** Present under an autoscaler: the parameter for the maximum number of copies, which must be at least as large. */
+  readonly atMost?: string
+  /** Other parameters that must be at least as large, with their current values, such as the partitions of a queue. */
+  readonly boundedBy?: Readonly<Record<string, number>>
+}
+
+/**
+ * The size parameters of a system that can be raised.
+ * @param prices of one more, by parameter; the default is the number of slots that it adds
+ * @throws for a price of any other parameter
+ */
+export function sizeParametersOf({ study, kinds, setting }: Scenario, prices: Sizes = {}): SizeParameter[] {
+  const { values } = setting
+  const { resolved } = resolveParameters(study.model, values)
+  const graph = flowGraph(partsOf(study.model.system!, kinds), resolved)
+  const sizes = [...graph].flatMap(([part, node]): Omit<SizeParameter, 'isPriced' | 'isDerived'>[] => {
+    const { given, kind, scaling, flow } = node
+    const { places } = kind
+    if (places === undefined || isPulled(node, resolved)) return []
+    const bounds = Object.entries(flow.boundedBy ?? {}).map(([key, value]) => [`${part}.${key}`, value] as const)
+    const servers = { part, parameter: `${part}.${places}`, boundedBy: Object.fromEntries(bounds) }
+    const copies = { part, parameter: scaling?.least ?? `${part}.copies`, ...(scaling && { atMost: scaling.most }) }
+    if (isSizedByCopies(node) && flow.places === undefined) return []
+    if (flow.tightest !== undefined && given.copies === undefined)
+      throw new Error(
+        `plan sizes ${part} by its copies, and it has none. Give it copies: 1, and call it through a balancer.`,
+      )
+    if (isSizedByCopies(node)) return [{ ...copies, price: prices[copies.parameter] ?? 1 }]
+    const count = Number(values[copies.parameter] ?? 1)
+    const slotsPerCopy = Number(values[servers.parameter])
+    if (!Number.isFinite(slotsPerCopy)) return []
+    const isRaised = given.copies !== undefined && count > 0 && sharesJobs(graph, resolved, part)
+    const all = [{ ...servers, adds: Math.max(1, count) }, ...(isRaised ? [{ ...copies, adds: slotsPerCopy }] : [])]
+    return all.map(({ adds, ...size }) => ({ ...size, price: prices[size.parameter] ?? adds }))
+  })
+  const names = sizes.map(({ parameter }) => parameter)
+  const unknown = Object.keys(prices).find((name) => !names.includes(name))
+  if (unknown !== undefined)
+    throw new Error(
+      `--price ${unknown}: expected one of the sizes of the system: ${names.join(', ') || 'it has none'}.`,
+    )
+  const grown = (study.content.derive === undefined ? [] : names).map((name) => ({
+    name,
+    doubled: parametersOrReason(() => setting.at({ [name]: 2 * Number(values[name]) }).values),
+  }))
+  const followsAnother = (size: string): boolean =>
+    grown.some(({ name, doubled }) => name !== size && typeof doubled === 'object' && doubled[size] !== values[size])
+  return sizes.map((size) => ({
+    ...size,
+    isPriced: size.parameter in prices,
+    isDerived: followsAnother(size.parameter),
+  }))
+}
+
+/** The chosen sizes, with their upper bounds (`atMost`, `boundedBy`) raised as far as they need. */
+export function withUpperBounds(sizes: readonly SizeParameter[], base: Assignment, chosen: Sizes): Sizes {
+  const most = sizes.flatMap(({ parameter, atMost }) => {
+    const least = chosen[parameter] ?? 0
+    return atMost !== undefined && least > (chosen[atMost] ?? Number(base[atMost])) ? [[atMost, least] as const] : []
+  })
+  const all: Record<string, number> = { ...chosen, ...Object.fromEntries(most) }
+  for (const { parameter, boundedBy = {} } of sizes)
+    for (const [bound, now] of Object.entries(boundedBy)) {
+      if ((chosen[parameter] ?? 0) > now) all[bound] = chosen[parameter]!
+      else delete all[bound]
+    }
+  return all
+}
+
+/** The cost above the current sizes, as an expression. A part without a price costs the slots that it gains. */
+export function costText(sizes: readonly SizeParameter[], base: Assignment): string {
+  const ofParts = [...groupBy(sizes, ({ part }) => part)].flatMap(([part, own]) =>
+    own.length > 1 && !own.some(({ isPriced }) => isPriced)
+      ? `(${own.map(({ parameter }) => parameter).join(' * ')} - ${slotsOf(sizes, base, part)})`
+      : own.map(({ parameter, price }) => `${price} * (${parameter} - ${base[parameter]})`),
+  )
+  return ofParts.join(' + ')
+}
+
+export function costOf(sizes: readonly SizeParameter[], base: Assignment, chosen: Sizes): number {
+  const names = sizes.map(({ parameter }) => parameter)
+  return sizes.length === 0 ? 0 : Number(parseExpression(costText(sizes, base), names).evaluate({ ...base, ...chosen }))
+}
+
+/** The slots of a part, over all its copies. */
+export function slotsOf(sizes: readonly SizeParameter[], values: Assignment, part: string): number {
+  return sizes.reduce((all, size) => (size.part === part ? all * Number(values[size.parameter]) : all), 1)
+}
+
+/** The ways to give a part at least this capacity by changing a single size, cheapest first. */
+export function singleSizeChanges(
+  sizes: readonly SizeParameter[],
+  values: Assignment,
+  part: string,
+  slots: number,
+): Sizes[] {
+  const own = sizes.filter((size) => size.part === part)
+  const now = slotsOf(sizes, values, part)
+  return own
+    .map(({ parameter, price }) => {
+      const value = Number(values[parameter])
+      const needed = Math.max(value, Math.ceil((slots * value) / now - 1e-9))
+      return { parameter, needed, cost: (needed - value) * price }
+    })
+    .toSorted((a, b) => a.cost - b.cost)
+    .map(({ parameter, needed }) => ({ [parameter]: needed }))
+}
