@@ -1,4 +1,4 @@
-import { idleSettings } from '../../models/contract/model/idle-settings.ts'
+import { idleSettings } from '../../models/contract/model/resolve.ts'
 import type { PartKind } from '../../models/systems/parts/part.ts'
 import { noPreset, presetsOf } from '../../models/systems/parts/presets.ts'
 import { didYouMean } from '../../models/contract/values/suggest.ts'

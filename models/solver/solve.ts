@@ -1,9 +1,9 @@
 import type { Model } from '../contract/model/declaration.ts'
 import { activeFaults } from '../systems/parts/faults-of-system.ts'
-import { flowsOf } from '../systems/capacity/flows-of-model.ts'
+import { flowsOf } from '../systems/capacity/flow.ts'
 import type { Values } from '../contract/model/load.ts'
 import type { FormulaOptions, Formulas, PartNote } from './answer.ts'
-import { type Reading, readParts } from './parts/read-parts.ts'
+import { type Reading, readParts, type Unknown, unknownFrom } from './parts/read-parts.ts'
 import { isPassive } from './parts/role.ts'
 import { boundsOf } from './results/bounds.ts'
 import type { Solved } from './results/errors.ts'
@@ -11,7 +11,6 @@ import { outOfScope } from './results/scope.ts'
 import { type Sight, valuesOf } from './results/values.ts'
 import { behind, NoFormula, offeredLoadOf } from './system/network.ts'
 import { overloadBehind, solveNetwork } from './system/solve-network.ts'
-import { type Unknown, unknownFrom } from './system/unknown.ts'
 
 /** Larger systems take too long. */
 const mostParts = 300

@@ -1,6 +1,5 @@
 import type { Study } from '../../experiments/study/study.ts'
-import { type FlowGraph, timesBehind, withFlows } from '../../models/systems/capacity/flow.ts'
-import { flowsOf } from '../../models/systems/capacity/flows-of-model.ts'
+import { type FlowGraph, flowsOf, timesBehind, withFlows } from '../../models/systems/capacity/flow.ts'
 import { loadOverTime } from '../../models/systems/capacity/load-over-time.ts'
 import type { Values } from '../../models/contract/model/load.ts'
 import { resolveParameters } from '../../models/contract/model/resolve.ts'

@@ -1,5 +1,5 @@
 import type { Fit } from '../../../analysis/fit/fit-laws.ts'
-import { referenceText } from '../../../models/contract/data/column-reference.ts'
+import { referenceText } from '../../../models/contract/data/data-column.ts'
 
 /** Where the values are, as studies name a column of a file. */
 export interface Place {

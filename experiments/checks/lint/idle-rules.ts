@@ -1,5 +1,5 @@
 import type { Idle } from '../../../models/contract/parameters/dependencies.ts'
-import { idleSettings } from '../../../models/contract/model/idle-settings.ts'
+import { idleSettings } from '../../../models/contract/model/resolve.ts'
 import { placeInSystem } from '../../study/part-values.ts'
 import type { SingleRunStudy } from '../../study/single-run.ts'
 import type { Study } from '../../study/study.ts'

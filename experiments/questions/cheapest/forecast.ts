@@ -1,6 +1,6 @@
 import type { PartFault } from '../../../models/contract/faults/part-faults.ts'
 import { offeredLoad } from '../../../models/contract/model/laws.ts'
-import { flowsOf } from '../../../models/systems/capacity/flows-of-model.ts'
+import { flowsOf } from '../../../models/systems/capacity/flow.ts'
 import type { Values as Resolved } from '../../../models/contract/model/load.ts'
 import { resolveParameters } from '../../../models/contract/model/resolve.ts'
 import type { Model } from '../../../models/definition.ts'

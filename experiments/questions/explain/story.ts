@@ -1,9 +1,8 @@
 import { percent } from '../../../analysis/methods/words.ts'
 import type { RunRemark } from '../../../analysis/record.ts'
 import { average } from '../../../analysis/statistics/moments.ts'
-import type { Metrics } from '../../../models/contract/metrics/metric.ts'
+import type { Metrics, Sign, Signs } from '../../../models/contract/metrics/metric.ts'
 import { formatQuantity, roundedQuantity } from '../../../models/contract/values/quantity.ts'
-import type { Sign, Signs } from '../../../models/contract/metrics/sign.ts'
 
 /** One sentence of the story of a run. */
 export interface Sentence {

@@ -1,5 +1,5 @@
 import { type Law, math } from '../../../engine/index.ts'
-import { lawOf } from '../../../models/contract/data/data-law.ts'
+import { lawOf } from '../../../models/contract/data/data-column.ts'
 import type { PlainValue } from '../../../models/contract/parameters/parameter.ts'
 
 export interface ExpressionFunction {

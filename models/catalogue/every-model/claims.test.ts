@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { admitsWrongValue } from '../../verdict.ts'
 import { resolveParameters } from '../../contract/model/resolve.ts'
-import { explainedGaps } from '../gap-reasons.ts'
+import { explainedGaps } from '../gaps.ts'
 import { claimProblem, isOrder, settingsOf } from '../../contract/model/order.ts'
 import { loadedFrom, readReadme } from '../registry.ts'
 import { sharedCode } from '../shared-code.ts'

@@ -1,5 +1,5 @@
 import { amount, bandwidth, bytes, type Resolved, share } from '../../definition.ts'
-import { weights } from '../../contract/parameters/weights.ts'
+import { weights } from '../../contract/parameters/parameter.ts'
 
 export const parameters = {
   link: bandwidth('100Mbps', 'Bandwidth of the network link that all slices (tenants) of the machine share.'),

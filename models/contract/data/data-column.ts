@@ -1,9 +1,51 @@
-import { columnName } from './column-name.ts'
-import { type ColumnReference, columnReference } from './column-reference.ts'
-import { type Column, fileValue, readColumn, tellOfFile, textOfValue } from './input-texts.ts'
+import { readingOf } from '../values/units.ts'
 import { isBare, parseQuantity, quantitiesOfOneKind } from '../values/quantity.ts'
-import { unitOfLargeTimes } from './time-scale.ts'
 import { caught, ValueProblem } from '../values/value-problem.ts'
+import { type Law, laws, parseLaw } from '../../../engine/index.ts'
+import { getOrInsert } from '../values/maps.ts'
+import { columnName } from './column-name.ts'
+import { type Column, fileValue, readColumn, tellOfFile, textOfValue } from './input-texts.ts'
+import { unitOfLargeTimes } from './time-scale.ts'
+
+/** A column of a file, as distributions and arrivals name it: `waits.csv service (ms)`. */
+interface ColumnReference {
+  readonly path: string
+  /** Undefined where the file has a single column. */
+  readonly name: string | undefined
+  /** Of the numbers that have none in the file. */
+  readonly unit: string | undefined
+}
+
+/** Paths end at these wherever they stand; a column may be called `http.time`. */
+const common = /^(\S.*?\.(?:csv|tsv|txt|dat|log))(?:\s+(\S.*))?$/i
+const quoted = /^(?:'([^']+)'|"([^"]+)")(?:\s+(\S.*))?$/
+/** `1.ms` is a number with its unit. */
+const other = /^(?![-+]?\d+\.)(\S[^,]*?\.[a-z]\w*)(?:\s+(\S.*))?$/i
+const word = /^([a-z_/~][^\s,]*)(?:\s+(\S.*))?$/i
+
+/**
+ * Reads the name of a column; undefined for numbers.
+ * @param base unit of the values that are asked for, to tell the unit in `service (ms)` from the name of a column
+ */
+export function columnReference(text: string, base: string): ColumnReference | undefined {
+  const [, single, double, behindQuotes] = quoted.exec(text) ?? []
+  const [, bare, behind] = common.exec(text) ?? other.exec(text) ?? word.exec(text) ?? []
+  const path = single ?? double ?? bare
+  if (path === undefined) return undefined
+  const column = path === bare ? behind : behindQuotes
+  const [, name, unit = ''] = /^(?:(.*\S)\s*)?\(\s*([^()]+?)\s*\)$/.exec(column ?? '') ?? []
+  return readingOf(unit, base) === undefined || unit === ''
+    ? { path, name: column, unit: undefined }
+    : { path, name, unit }
+}
+
+/** Writes such a name so that it is read as it was meant. */
+export function referenceText({ path, name, unit }: ColumnReference, base: string): string {
+  const behind = [...(name === undefined ? [] : [name]), ...(unit === undefined ? [] : [`(${unit})`])]
+  const plain = [path, ...behind].join(' ')
+  if (columnReference(plain, base)?.path === path) return plain
+  return [path.includes("'") ? `"${path}"` : `'${path}'`, ...behind].join(' ')
+}
 
 /** What stands for the numbers of a column once they have been read. */
 const read = /^[^\s(),]+@[0-9a-f]{16}$/
@@ -156,4 +198,35 @@ export function columnNumbers(value: string): number[] {
   const text = textOfValue(value)
   if (text === undefined) throw new Error(`The data of "${value}" is not available: give the path of its file again.`)
   return text.split('\n').map(Number)
+}
+
+const form = /^\s*(empirical|trace)\s*\(\s*(.*?)\s*\)\s*$/is
+
+/** Distributions are stateless and may be large, so runs share them. */
+const known = new Map<string, Law>()
+
+/** The canonical text of a column's distribution, `trace(waits.csv-service@0123456789abcdef)`; undefined for any other. */
+export function withColumn(text: string, unit: string): string | undefined {
+  const [, name = '', inside = ''] = form.exec(text) ?? []
+  return namesColumn(inside) ? `${name.toLowerCase()}(${columnValue(inside, unit)})` : undefined
+}
+
+/**
+ * The distribution that a text describes, with its numbers inline or in a column that has been read.
+ * @param parseNumber reads a number of the distribution
+ * @throws {RangeError} for a text that is not a distribution
+ */
+export function lawOf(text: string, parseNumber: (text: string) => number): Law {
+  return lawOfColumn(text) ?? parseLaw(text, parseNumber)
+}
+
+/** The distribution that a canonical text of a column stands for; undefined for any other text. */
+function lawOfColumn(text: string): Law | undefined {
+  const [, name, inside = ''] = form.exec(text) ?? []
+  if (!namesColumn(inside)) return undefined
+  return getOrInsert(known, text, () => {
+    const numbers = columnNumbers(inside)
+    const { mean, variance, sample } = name === 'trace' ? laws.trace(numbers) : laws.empirical(numbers)
+    return Object.freeze({ name: name!, mean, variance, sample, toString: () => text })
+  })
 }

@@ -1,8 +1,7 @@
 import { type Duration, type Fault, type FaultProblem, findFaultProblem } from '../../../engine/index.ts'
 import { parseQuantity } from '../values/quantity.ts'
 import { ValueProblem } from '../values/value-problem.ts'
-import { fieldReaders } from './fields.ts'
-import { type FaultLanguage, ofHosts } from './language.ts'
+import { type FaultLanguage, fieldReaders, ofHosts } from './language.ts'
 import { hint } from './read-faults.ts'
 
 /** When a fault of parts happens, and to which: names of parts, `web` for all copies and `web.3` for one. */

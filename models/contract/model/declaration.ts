@@ -1,12 +1,11 @@
 import type { Quantiles, Simulation } from '../../../engine/index.ts'
 import type { Laws } from './laws.ts'
-import type { Metrics } from '../metrics/metric.ts'
+import type { Metrics, Signs } from '../metrics/metric.ts'
 import type { Dependencies, EachFor, Idle } from '../parameters/dependencies.ts'
 import type { Parameter, Parameters, PlainValue } from '../parameters/parameter.ts'
 import type { Overload, Shown } from './load.ts'
 import type { Remark } from '../metrics/remarks.ts'
 import type { System } from './description.ts'
-import type { Signs } from '../metrics/sign.ts'
 import type { RunLength } from '../run-length/run-length.ts'
 
 /** The parameters as `build` receives them, each with the type of its declaration. */
@@ -73,7 +72,7 @@ export interface Model<P extends Parameters = Parameters, M extends Metrics = Me
    * @param horizon end of the run, s; without it, overloads at any time are reported
    */
   overloads?(p: Resolved<P>, horizon?: number): readonly Overload[]
-  /** Settings of a system that have no effect: see `idle-settings.ts`. @param values canonical, of all parameters */
+  /** Settings of a system that have no effect: see `idleSettings`. @param values canonical, of all parameters */
   idle?(values: Readonly<Record<string, PlainValue>>): readonly Idle[]
   /** Names of the parameters of a system that say nothing of its time scales: see `looksOf`. @param values canonical, of all parameters */
   timeless?(values: Readonly<Record<string, PlainValue>>): readonly string[]

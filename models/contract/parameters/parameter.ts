@@ -1,5 +1,5 @@
 import { checkOptions, type Law } from '../../../engine/index.ts'
-import { lawOf, withColumn } from '../data/data-law.ts'
+import { lawOf, withColumn } from '../data/data-column.ts'
 import { describeQuantity, formatQuantity, parseQuantity, quantitiesOfOneKind } from '../values/quantity.ts'
 import { ourNameFor } from '../values/synonyms.ts'
 import { dimensions } from '../values/units.ts'
@@ -230,4 +230,32 @@ function examplesIn(options: Measured & OpenRange, accepts: (value: number) => b
 function rangeText({ min, max, above, below }: OpenRange): string {
   const bounds = Object.entries({ '>': above, '>=': min, '<': below, '<=': max })
   return bounds.flatMap(([sign, bound]) => (bound === undefined ? [] : `${sign} ${bound}`)).join(' and ')
+}
+
+const expects = 'numbers > 0 separated by colons, such as 3:1'
+
+/** Weights of several things in their order, written `3:1` or `[3, 1]`. */
+export function weights(options: { doc: string; default: string }): Parameter<readonly number[]> {
+  const read = (text: string): number[] => text.split(':').map((part) => (part.trim() === '' ? NaN : Number(part)))
+  const parse = (input: unknown): string => {
+    const text = Array.isArray(input) ? input.join(':') : input
+    const numbers = typeof text === 'string' || typeof text === 'number' ? read(String(text)) : []
+    if (numbers.length === 0 || !numbers.every((one) => one > 0 && one < Infinity))
+      throw new ValueProblem(input, expects)
+    return numbers.join(':')
+  }
+  return define('weights', { ...options, unit: '' }, expects, parse, (value) => read(String(value)), String)
+}
+
+/** A parameter that also accepts a word, which is its default: `build` then receives undefined. */
+export function orWord<T>(word: string, parameter: Parameter<T>): Parameter<T | undefined> {
+  const expects = `${parameter.expects}, or ${word}`
+  return {
+    ...parameter,
+    default: word,
+    expects,
+    parse: (input) => (input === word ? word : expecting(input, expects, () => parameter.parse(input))),
+    resolve: (value) => (value === word ? undefined : parameter.resolve(value)),
+    format: (value) => (value === word ? word : parameter.format(value)),
+  }
 }

@@ -1,7 +1,5 @@
 import type { RandomStream } from '../../../engine/index.ts'
-import { copy, type Entries, entries, oldest, put, swap } from '../../shared/gossip/entries.ts'
-import { PeerSet } from '../../shared/gossip/peer-set.ts'
-import type { Views } from '../../shared/gossip/views.ts'
+import { copy, entries, type Entries, oldest, PeerSet, put, swap, type Views } from '../../shared/gossip/views.ts'
 import type { PeerSampling } from './parameters.ts'
 import { choosePartner } from './selection.ts'
 

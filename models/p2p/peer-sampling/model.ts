@@ -1,5 +1,5 @@
 import { defineModel } from '../../definition.ts'
-import { clustering } from '../../shared/graph/clustering.ts'
+import { clustering } from '../../shared/graph/measures.ts'
 import { afterRemoval, pathLength } from '../../shared/graph/search.ts'
 import { takeShare } from '../../shared/gossip/draws.ts'
 import { Views } from '../../shared/gossip/views.ts'

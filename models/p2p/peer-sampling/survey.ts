@@ -1,4 +1,4 @@
-import { type DegreeSpread, degreeSpread } from '../../shared/graph/degrees.ts'
+import { degreeSpread, type DegreeSpread } from '../../shared/graph/measures.ts'
 import { type Graph, undirectedGraph } from '../../shared/graph/rows.ts'
 import type { Views } from '../../shared/gossip/views.ts'
 

@@ -1,8 +1,6 @@
 import type { RandomStream } from '../../../engine/index.ts'
-import { Coins } from '../../shared/gossip/coins.ts'
-import { type Entries, entries } from '../../shared/gossip/entries.ts'
-import { PeerSet } from '../../shared/gossip/peer-set.ts'
-import type { Views } from '../../shared/gossip/views.ts'
+import { Coins } from '../../shared/gossip/draws.ts'
+import { entries, type Entries, PeerSet, type Views } from '../../shared/gossip/views.ts'
 import type { PeerSampling } from './parameters.ts'
 import { choosePartner } from './selection.ts'
 

@@ -1,6 +1,5 @@
 import type { RandomStream } from '../../../engine/index.ts'
-import { FetchedRows, TOGETHER } from '../../shared/graph/fetched-rows.ts'
-import type { Graph } from '../../shared/graph/rows.ts'
+import { FetchedRows, type Graph, TOGETHER } from '../../shared/graph/rows.ts'
 import type { QueriedObjects } from './queried-objects.ts'
 import { Counters } from './counters.ts'
 

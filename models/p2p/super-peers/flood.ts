@@ -1,4 +1,4 @@
-import { FetchedRows, TOGETHER } from '../../shared/graph/fetched-rows.ts'
+import { FetchedRows, TOGETHER } from '../../shared/graph/rows.ts'
 import type { Overlay } from './overlay.ts'
 
 /** Floods among clusters, one at a time. Message counts and one bit per cluster keep a million peers in L2 cache. */

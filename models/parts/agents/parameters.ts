@@ -1,4 +1,4 @@
-import { orWord } from '../../contract/parameters/or-word.ts'
+import { orWord } from '../../contract/parameters/parameter.ts'
 import { amount, arrivalPattern, count, duration, law, type Resolved, times } from '../../definition.ts'
 import { arrivingParameters } from '../../shared/clients/arriving.ts'
 import { askingParameters } from '../../shared/clients/asking.ts'

@@ -1,7 +1,6 @@
-import { withZeroForNone } from '../../contract/parameters/parameter.ts'
+import { weights, withZeroForNone } from '../../contract/parameters/parameter.ts'
 import type { Dependencies } from '../../contract/parameters/dependencies.ts'
 import type { Resolved } from '../../contract/model/declaration.ts'
-import { weights } from '../../contract/parameters/weights.ts'
 import { amount, boolean, choice, count, duration, share } from '../../definition.ts'
 import { failureKinds } from '../../shared/retry/failures.ts'
 

@@ -1,6 +1,6 @@
 import type { Dependencies } from '../../contract/parameters/dependencies.ts'
 import type { Resolved } from '../../contract/model/declaration.ts'
-import { orWord } from '../../contract/parameters/or-word.ts'
+import { orWord } from '../../contract/parameters/parameter.ts'
 import { withPresets } from '../../systems/parts/presets.ts'
 import { boolean, choice, count, duration, share } from '../../definition.ts'
 import { policies } from './contents.ts'

@@ -1,7 +1,6 @@
 import type { Dependencies } from '../../contract/parameters/dependencies.ts'
 import type { Resolved } from '../../contract/model/declaration.ts'
-import { orWord } from '../../contract/parameters/or-word.ts'
-import type { Parameter } from '../../contract/parameters/parameter.ts'
+import { orWord, type Parameter } from '../../contract/parameters/parameter.ts'
 import { cancellations } from '../../systems/calls/attempt.ts'
 import { amount, choice, count, duration, rate, share } from '../../definition.ts'
 import { lateOutcomes } from '../../shared/circuit-breaker/breaker.ts'

@@ -1,7 +1,5 @@
 import type { Simulation } from '../../../engine/index.ts'
-import { Breaker } from '../../shared/circuit-breaker/breaker.ts'
-import { Probes, type Trial, type Verdict } from '../../shared/circuit-breaker/trial.ts'
-import { Streak, type Trips } from '../../shared/circuit-breaker/trips.ts'
+import { Breaker, Probes, Streak, type Trial, type Trips, type Verdict } from '../../shared/circuit-breaker/breaker.ts'
 import { Line } from '../../shared/queue/line.ts'
 import { isInARow, type Settings } from './parameters.ts'
 

@@ -1,7 +1,7 @@
 import { later, type ProcessBody, type RandomStream, type Simulation } from '../../../engine/index.ts'
 import { classMix } from '../../contract/parameters/class-mix.ts'
 import type { Resolved } from '../../contract/model/declaration.ts'
-import { orWord } from '../../contract/parameters/or-word.ts'
+import { orWord } from '../../contract/parameters/parameter.ts'
 import type { Calling } from '../../systems/calls/attempt.ts'
 import { Copies } from '../../systems/calls/copies.ts'
 import { Job } from '../../systems/calls/job.ts'

@@ -1,4 +1,4 @@
-import { orWord } from '../../contract/parameters/or-word.ts'
+import { orWord } from '../../contract/parameters/parameter.ts'
 import { cancellations } from '../../systems/calls/attempt.ts'
 import { choice, count, duration } from '../../definition.ts'
 import { failureKinds } from '../../shared/retry/failures.ts'

@@ -1,5 +1,5 @@
 import type { Dependencies } from '../../contract/parameters/dependencies.ts'
-import { orWord } from '../../contract/parameters/or-word.ts'
+import { orWord } from '../../contract/parameters/parameter.ts'
 import { withPresets } from '../../systems/parts/presets.ts'
 import {
   amount,

@@ -1,6 +1,5 @@
 import type { Simulation } from '../../../engine/index.ts'
-import { Breaker } from '../../shared/circuit-breaker/breaker.ts'
-import { Streak } from '../../shared/circuit-breaker/trips.ts'
+import { Breaker, Streak } from '../../shared/circuit-breaker/breaker.ts'
 import { backoffLaw } from '../../shared/retry/backoff.ts'
 import { RetryBudget } from '../../shared/retry/budget.ts'
 import type { Call } from './call.ts'

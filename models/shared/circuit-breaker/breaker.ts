@@ -1,6 +1,4 @@
 import type { Simulation } from '../../../engine/index.ts'
-import { Probes, type Trial, type Verdict } from './trial.ts'
-import type { Trips } from './trips.ts'
 
 /** Effect of a call's outcome on a closed breaker (counted, opened), a half-open one (its verdict), or none. */
 export type Step = 'ignored' | 'counted' | 'opened' | Verdict
@@ -98,5 +96,67 @@ export class Breaker {
     this.era++
     this.state = 'closed'
     this.trips.clear()
+  }
+}
+
+/** Decides from the outcomes of calls when a closed breaker opens. */
+export interface Trips {
+  /** A call has arrived, whether or not it is admitted. */
+  arrive?(): void
+  /** Records the outcome of a call. */
+  isOpenedBy(succeeded: boolean, isSlow: boolean): boolean
+  /** The breaker has closed. */
+  clear(): void
+}
+
+/** Trips after a given number of consecutive failures. */
+export class Streak implements Trips {
+  private readonly failures: number
+  private inARow = 0
+
+  constructor(failures: number) {
+    this.failures = failures
+  }
+
+  isOpenedBy(succeeded: boolean): boolean {
+    this.inARow = succeeded ? 0 : this.inARow + 1
+    return this.inARow >= this.failures
+  }
+
+  clear(): void {
+    this.inARow = 0
+  }
+}
+
+/** What the outcome of a probe means for a half-open breaker. */
+export type Verdict = 'probed' | 'reopened' | 'closed'
+
+/** Decides from the outcomes of probes whether a half-open breaker closes or opens again. */
+export interface Trial {
+  /** The breaker has become half-open. */
+  begin(): void
+  judge(succeeded: boolean, isSlow: boolean): Verdict
+}
+
+/** Opens again as soon as too many probes have failed or were slow, and closes when all have ended. */
+export class Probes implements Trial {
+  private readonly probes: number
+  private readonly tolerated: number
+  private ended = 0
+  private failed = 0
+
+  /** @param tolerated fraction of the probes that may fail */
+  constructor(probes: number, tolerated = 0) {
+    this.probes = probes
+    this.tolerated = tolerated
+  }
+
+  begin(): void {
+    this.ended = this.failed = 0
+  }
+
+  judge(succeeded: boolean, isSlow: boolean): Verdict {
+    if ((!succeeded || isSlow) && ++this.failed / this.probes > this.tolerated) return 'reopened'
+    return ++this.ended < this.probes ? 'probed' : 'closed'
   }
 }

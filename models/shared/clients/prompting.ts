@@ -1,5 +1,5 @@
 import type { Law, RandomStream, Simulation } from '../../../engine/index.ts'
-import { orWord } from '../../contract/parameters/or-word.ts'
+import { orWord } from '../../contract/parameters/parameter.ts'
 import type { Flow } from '../../contract/model/load.ts'
 import type { Segment, Tokens } from '../../systems/calls/tokens.ts'
 import { count, law, type Parameter, type Resolved } from '../../definition.ts'

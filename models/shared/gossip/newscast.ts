@@ -1,8 +1,6 @@
 import type { RandomStream } from '../../../engine/index.ts'
-import { Coins } from './coins.ts'
-import { type Entries, entries } from './entries.ts'
-import { PeerSet } from './peer-set.ts'
-import type { Views } from './views.ts'
+import { Coins } from './draws.ts'
+import { entries, type Entries, PeerSet, type Views } from './views.ts'
 
 /**
  * Newscast: a node picks a random peer from its view; both pool their views and a fresh descriptor of each, and keep the

@@ -1,5 +1,46 @@
 import type { RandomStream } from '../../../engine/index.ts'
-import { copy, type Entries, put } from './entries.ts'
+
+/** Parallel arrays of peers and the freshness of their descriptors: a message, or the views of all nodes. */
+export interface Entries {
+  readonly peer: Int32Array
+  readonly freshness: Int32Array
+}
+
+/** Allocates `room` entries. */
+export function entries(room: number): Entries {
+  return { peer: new Int32Array(room), freshness: new Int32Array(room) }
+}
+
+/** Puts an entry in a place. */
+export function put(into: Entries, at: number, peer: number, freshness: number): void {
+  into.peer[at] = peer
+  into.freshness[at] = freshness
+}
+
+/** Copies `length` entries front to back, so they may move towards the front of the same arrays. */
+export function copy({ peer, freshness }: Entries, from: number, into: Entries, at: number, length: number): void {
+  const { peer: intoPeer, freshness: intoFreshness } = into
+  for (let i = 0; i < length; i++) {
+    intoPeer[at + i] = peer[from + i]!
+    intoFreshness[at + i] = freshness[from + i]!
+  }
+}
+
+/** Swaps two entries. */
+export function swap({ peer, freshness }: Entries, a: number, b: number): void {
+  const [peerA, freshA] = [peer[a]!, freshness[a]!]
+  peer[a] = peer[b]!
+  freshness[a] = freshness[b]!
+  peer[b] = peerA
+  freshness[b] = freshA
+}
+
+/** Index of the oldest descriptor in [from, end); ties go to `preferred`, else to the first. */
+export function oldest({ freshness }: Entries, from: number, end: number, preferred: number): number {
+  let found = preferred
+  for (let i = from; i < end; i++) if (freshness[i]! < freshness[found]!) found = i
+  return found
+}
 
 /** Partial views of all nodes in typed arrays: up to `size` entries each, of a peer and its descriptor's freshness. */
 export class Views {
@@ -84,5 +125,43 @@ export class Views {
         if (this.count[node]! < wanted) this.add(node, (node - step + nodes) % nodes, 0)
       }
     }
+  }
+}
+
+/** A small set of nodes, cleared in O(1). Unlike a mark for each of a million nodes, it fits in the CPU cache. */
+export class PeerSet {
+  private readonly key: Int32Array
+  /** Generation in which each slot was written. */
+  private readonly filling: Int32Array
+  private readonly mask: number
+  private current = 1
+
+  /** @param capacity maximum size of the set */
+  constructor(capacity: number) {
+    let size = 16
+    while (size < 3 * capacity) size *= 2
+    this.key = new Int32Array(size)
+    this.filling = new Int32Array(size)
+    this.mask = size - 1
+  }
+
+  clear(): void {
+    if (++this.current < 2_000_000_000) return
+    this.filling.fill(0)
+    this.current = 1
+  }
+
+  /** Adds a node. @returns false if it was already present */
+  add(node: number): boolean {
+    const { key, filling, mask, current } = this
+    // Golden-ratio hashing; the upper bits are the mixed ones.
+    let at = (Math.imul(node, 0x9e3779b1) >>> 15) & mask
+    while (filling[at] === current) {
+      if (key[at] === node) return false
+      at = (at + 1) & mask
+    }
+    filling[at] = current
+    key[at] = node
+    return true
   }
 }

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest'
 import { Simulation } from '../../../engine/index.ts'
 import { Outcomes } from './outcomes.ts'
 import { Roster } from './roster.ts'
-import { watchEntries } from './staleness.ts'
+import { watchEntries } from './metrics.ts'
 import { Traffic } from './traffic.ts'
-import { lookUpEverywhere } from './workload.ts'
+import { lookUpEverywhere } from './runs.ts'
 
 describe('outcomes', () => {
   it('give means over answered lookups and shares of all', () => {

@@ -1,7 +1,7 @@
 import type { Simulation } from '../../../engine/index.ts'
 import type { Outcomes } from './outcomes.ts'
 import type { RunningNetwork } from './running.ts'
-import { watchEntries } from './staleness.ts'
+import type { EntryCount, Roster } from './roster.ts'
 
 /** Metrics shared by all overlays whose maintenance protocol can run. */
 export const runningMetrics = {
@@ -35,4 +35,29 @@ export function observe(sim: Simulation, outcomes: Outcomes, network?: RunningNe
     deadShare: deadShare?.(),
     livingNodes: traffic?.nodes,
   })
+}
+
+/** Time between samples, s, and nodes per sample. */
+const period = 1
+const nodesEach = 10
+
+/**
+ * Samples the tables of random live nodes once per second.
+ * @param tables reports the entries of a node
+ * @returns a function that reads the fraction of entries that point to departed nodes
+ */
+export function watchEntries(sim: Simulation, roster: Roster, tables: (node: number, count: EntryCount) => void) {
+  const chosen = sim.stream('table samples')
+  const seen = { dead: 0, entries: 0 }
+  const count: EntryCount = (alive) => {
+    seen.entries++
+    if (!alive) seen.dead++
+  }
+  const look = (): void => {
+    for (let i = 0; i < nodesEach; i++) tables(roster.anyone(chosen), count)
+    sim.schedule(period, look)
+  }
+  sim.schedule(period, look)
+  sim.onWarmUpEnd(() => (seen.dead = seen.entries = 0))
+  return (): number => seen.dead / seen.entries
 }

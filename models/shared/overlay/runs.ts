@@ -1,12 +1,12 @@
-import type { Simulation } from '../../../engine/index.ts'
+import { arrivals, laws, type RandomStream, type Simulation } from '../../../engine/index.ts'
 import { randomId } from './identifiers.ts'
-import { admit, failureProblem, failures } from './membership.ts'
+import { admit, anyoneAlive, failureProblem, failures } from './membership.ts'
 import type { Outcome, Outcomes } from './outcomes.ts'
 import type { RunningParameters } from './parameters.ts'
 import type { RunningNetwork } from './running.ts'
 import type { Latency } from './underlay.ts'
-import { showRingAtRest, shownHops } from './view.ts'
-import { lookUpEverywhere, lookUpInTurn } from './workload.ts'
+import { shownHops, showRingAtRest } from './view.ts'
+import type { Roster } from './roster.ts'
 
 /** Makes a lookup from a live node, and reports its outcome and the time until the next one, s. */
 export type LookUp = (origin: number, key: number, done: (outcome: Outcome, pause: number) => void) => void
@@ -51,4 +51,50 @@ export function protocolProblem(p: RunningParameters): string | undefined {
   const hasBoth = p.protocol === 'running' && p.failedFraction > 0
   const both = 'protocol = running has its own departures (lifetime); leave failedFraction at 0.'
   return failureProblem(p) ?? (hasBoth ? both : undefined)
+}
+
+/**
+ * Makes every live node look up uniform keys as a Poisson process.
+ * @param start starts a lookup at a node for a key
+ */
+export function lookUpEverywhere(
+  sim: Simulation,
+  roster: Roster,
+  { nodes: hosts, lookupInterval, lookups }: Pick<RunningParameters, 'nodes' | 'lookupInterval' | 'lookups'>,
+  start: (origin: number, key: number) => void,
+): void {
+  const origins = sim.stream('lookup origins')
+  const keys = sim.stream('lookup keys')
+  let left = lookups
+  // One Poisson process for all hosts, thinned: an arrival at a host that is down is skipped.
+  const source = arrivals(
+    sim,
+    { law: laws.exponential(lookupInterval / hosts), stream: sim.stream('lookup arrivals') },
+    () => {
+      if (origins.integer(0, hosts - 1) >= roster.size) return
+      if (--left === 0) source.stop()
+      start(roster.anyone(origins), randomId(keys))
+    },
+  )
+}
+
+/**
+ * Makes `lookups` lookups from random live nodes, one at a time.
+ * @param failed 1 for each failed node
+ * @param lookUp makes a lookup from a node for a key from the stream, and reports the time until the next one, s
+ */
+export function lookUpInTurn(
+  sim: Simulation,
+  failed: Uint8Array,
+  lookups: number,
+  lookUp: (origin: number, keys: RandomStream, next: (after: number) => void) => void,
+): void {
+  const origins = sim.stream('lookup origins')
+  const keys = sim.stream('lookup keys')
+  let left = lookups
+  const next = (after: number): void => {
+    if (left-- > 0) sim.schedule(after, begin)
+  }
+  const begin = (): void => lookUp(anyoneAlive(failed, origins), keys, next)
+  next(0)
 }

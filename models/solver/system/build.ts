@@ -1,12 +1,11 @@
 import { getOrInsert } from '../../contract/values/maps.ts'
 import { callersFirst, type FlowGraph, type FlowNode, timesBehind } from '../../systems/capacity/flow.ts'
 import { copiesOf } from '../../systems/parts/system-parts.ts'
-import type { Reading } from '../parts/read-parts.ts'
+import type { Reading, Unknown } from '../parts/read-parts.ts'
 import type { Request, Role } from '../parts/role.ts'
 import { noTime } from '../times/time.ts'
 import { type Call, type Inflow, type Limit, type Network, NoFormula, type Queue, type Visit } from './network.ts'
 import { atOnce } from './responses.ts'
-import type { Unknown } from './unknown.ts'
 
 /** Larger networks take too long. */
 const mostVisits = 2000

@@ -1,4 +1,4 @@
-import type { Reading } from '../parts/read-parts.ts'
+import type { Reading, Unknown } from '../parts/read-parts.ts'
 import { isPassive } from '../parts/role.ts'
 import type { Solved } from '../results/errors.ts'
 import { buildNetwork } from './build.ts'
@@ -7,7 +7,6 @@ import { isGuarded, smoothVisits, theoremOf } from './exactness.ts'
 import { type Check, checkGuard, seldom } from './guards.ts'
 import { iterate } from './iterate.ts'
 import { behind, isParallel, type Network, NoFormula, offeredLoadOf, type Queue, type Visit } from './network.ts'
-import type { Unknown } from './unknown.ts'
 import { hasShape } from '../times/time.ts'
 
 /**

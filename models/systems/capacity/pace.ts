@@ -4,9 +4,17 @@ import { largest } from '../../contract/values/extremes.ts'
 import { relaxationTime, relaxationWithin } from '../../contract/run-length/open-queue.ts'
 import type { PlainValue } from '../../contract/parameters/parameter.ts'
 import { fading, failures, goneAfter, queueing, type SlowTime } from '../../contract/run-length/slow-times.ts'
-import { classMixes } from './class-flow.ts'
 import { activeFaults } from '../parts/faults-of-system.ts'
-import { type FlowGraph, type FlowNode, flowGraph, nodesInOrder, sparesOf, timesBehind, withFlows } from './flow.ts'
+import {
+  classMixes,
+  flowGraph,
+  type FlowGraph,
+  type FlowNode,
+  nodesInOrder,
+  sparesOf,
+  timesBehind,
+  withFlows,
+} from './flow.ts'
 import type { Flow, Values } from '../../contract/model/load.ts'
 import { copiesOf, ownValues, type SystemPart, valuesByClass } from '../parts/system-parts.ts'
 import { type Demand, reaches, traffic } from './traffic.ts'

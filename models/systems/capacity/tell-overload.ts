@@ -1,5 +1,5 @@
 import { roundedQuantity } from '../../contract/values/quantity.ts'
-import type { EnoughOf } from './enough-seen.ts'
+import type { EnoughOf } from './measured-size.ts'
 import type { Overload, Values } from '../../contract/model/load.ts'
 
 /**

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { system } from '../../parts/index.ts'
-import { idleSettings } from '../../contract/model/idle-settings.ts'
-import { resolveParameters } from '../../contract/model/resolve.ts'
+import { idleSettings, resolveParameters } from '../../contract/model/resolve.ts'
 
 const clients = { part: 'open-clients', calls: 'web' }
 const told = (parts: object): string[] => {

@@ -1,7 +1,6 @@
 import type { Simulation } from '../../../engine/index.ts'
 import type { Dependencies, EachFor, Trait } from '../../contract/parameters/dependencies.ts'
-import type { Signs } from '../../contract/metrics/sign.ts'
-import type { Metrics } from '../../contract/metrics/metric.ts'
+import type { Metrics, Signs } from '../../contract/metrics/metric.ts'
 import type { AddedParameters, Resolved, Responses } from '../../contract/model/declaration.ts'
 import type { Parameters } from '../../contract/parameters/parameter.ts'
 import type { SlowTime } from '../../contract/run-length/slow-times.ts'

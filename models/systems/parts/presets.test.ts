@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { choice, count, duration } from '../../definition.ts'
-import { idleSettings } from '../../contract/model/idle-settings.ts'
-import { resolveParameters } from '../../contract/model/resolve.ts'
+import { idleSettings, resolveParameters } from '../../contract/model/resolve.ts'
 import { readOptions } from './options.ts'
 import { definePart } from './part.ts'
 import { withPresets } from './presets.ts'

@@ -1,4 +1,4 @@
-import { weights } from '../../contract/parameters/weights.ts'
+import { weights } from '../../contract/parameters/parameter.ts'
 import { choice, count, duration, rate, type Resolved, times } from '../../definition.ts'
 
 export const parameters = {

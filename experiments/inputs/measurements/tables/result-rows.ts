@@ -1,5 +1,5 @@
 import type { TableRow } from '../../../../analysis/csv/table.ts'
-import { isUnit } from '../../../../models/contract/data/column-unit.ts'
+import { isUnit } from '../../../../models/contract/data/column-name.ts'
 import { studyRows } from '../../table/study-table.ts'
 import { MeasurementError } from '../measurement-error.ts'
 

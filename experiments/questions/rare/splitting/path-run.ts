@@ -1,6 +1,6 @@
 import type { EventListKind } from '../../../../engine/index.ts'
 import { closeRun } from '../../../../models/contract/metrics/run-end.ts'
-import { resolveAgain } from '../../../../models/contract/model/same-point.ts'
+import { resolveAgain } from '../../../../models/contract/model/resolve.ts'
 import { RunFailed } from '../../../../models/simulate.ts'
 import type { Replacement } from './draws.ts'
 import type { Gauge, RareQuestion } from './question.ts'

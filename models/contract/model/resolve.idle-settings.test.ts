@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { system } from '../../parts/index.ts'
-import { idleSettings } from './idle-settings.ts'
 import { loaded } from '../../catalogue/every-model/loaded.ts'
-import { resolveParameters } from './resolve.ts'
+import { idleSettings, resolveParameters } from './resolve.ts'
 
 const clients = { part: 'open-clients', calls: 'web' }
 const told = (parts: object, given: object = {}): string[] => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { columnReference, referenceText } from './column-reference.ts'
+import { columnReference, referenceText } from './data-column.ts'
 
 describe('the name of a column', () => {
   it.each([

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { weights } from './weights.ts'
+import { weights } from './parameter.ts'
 
 it('reads weights from a list as from a text with colons', () => {
   const parameter = weights({ doc: 'Weights.', default: '1' })

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { RandomStream } from '../../../engine/index.ts'
-import { clustering } from './clustering.ts'
+import { clustering } from './measures.ts'
 import { type Links, undirectedGraph } from './rows.ts'
 
 const coefficient = (nodes: number, links: Links, sample = 200): number =>

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { RandomStream } from '../../../engine/index.ts'
-import { Coins } from './coins.ts'
+import { Coins } from './draws.ts'
 
 it('falls on either side equally often, whatever came before', () => {
   const coins = new Coins(new RandomStream('1', 'coins'))

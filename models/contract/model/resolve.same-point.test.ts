@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { defineModel, type Model } from '../../definition.ts'
 import { define, integer } from '../parameters/parameter.ts'
-import { oncePerPoint, resolveAgain } from './same-point.ts'
+import { oncePerPoint, resolveAgain } from './resolve.ts'
 
 function counting(): { model: Model; checks: () => number } {
   let checks = 0

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { RandomStream } from '../../../engine/index.ts'
-import { PeerSet } from './peer-set.ts'
+import { PeerSet } from './views.ts'
 
 it('says whether a number is new, as a set of the language does', () => {
   const stream = new RandomStream('1', 'peer set')

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { degreeSpread } from './degrees.ts'
+import { degreeSpread } from './measures.ts'
 
 const all = (nodes: number): Uint8Array => new Uint8Array(nodes).fill(1)
 
