@@ -9,12 +9,12 @@ import { bottlenecks, isSaturatedOnPurpose } from './capacity/bottleneck.ts'
 import { Copies } from './calls/copies.ts'
 import type { System } from '../contract/model/description.ts'
 import { addedByFaults } from './parts/faults-of-system.ts'
-import { flowGraph, keepParts } from './capacity/flow.ts'
-import { partsFullAtTimes, partsThatRefuse, partsWithWaits } from './capacity/warnings.ts'
+import { flowGraph, registerParts } from './capacity/flow.ts'
+import { burstWarnings, rejectionWarnings, backlogWarnings } from './capacity/warnings.ts'
 import { idleInSystem } from './parts/idle-in-system.ts'
 import type { Values } from '../contract/model/load.ts'
 import { overloads } from './capacity/overload.ts'
-import { jobTimes, slowTimes, steadyRate, timelessParameters } from './capacity/pace.ts'
+import { jobTimes, slowTimes, steadyRate, timelessParameters } from './capacity/time-scales.ts'
 import type { PartInstance, PartKind } from './parts/part.ts'
 import { addedTo, presetProblem } from './parts/presets.ts'
 import { isPulled } from './parts/pulled-queues.ts'
@@ -30,7 +30,7 @@ import { endsByItself, stopWhenDone, wire } from './wiring.ts'
 export function modelOfSystem(system: System, kinds: ReadonlyMap<string, PartKind>): Model {
   const { name, title, faults, run } = system
   const parts = partsOf(system, kinds)
-  keepParts(system, parts)
+  registerParts(system, parts)
   const parameters: Record<string, Parameter> = {}
   const added: Record<string, PlainValue> = {}
   const metrics: Record<string, Metric> = {}
@@ -46,7 +46,7 @@ export function modelOfSystem(system: System, kinds: ReadonlyMap<string, PartKin
   const ofFaults = faults === undefined ? undefined : addedByFaults(parts, faults)
   const analysis = oncePerPoint((p: Values) => {
     const graph = flowGraph(parts, p)
-    return { graph, known: overloads(graph, p) }
+    return { graph, predicted: overloads(graph, p) }
   })
   const ends = oncePerPoint((p: Values) => endsByItself(parts, p))
   return defineModel({
@@ -71,9 +71,9 @@ export function modelOfSystem(system: System, kinds: ReadonlyMap<string, PartKin
     idle: (values) => idleInSystem(parts, values),
     timeless: oncePerPoint((values) => timelessParameters(parts, values)),
     ofWaits(shown) {
-      const { graph, known } = analysis(shown.p)
-      const findings = { ...shown, graph, known, limiting: bottlenecks(graph, shown, known) }
-      const remarks = [...partsWithWaits(findings), ...partsThatRefuse(findings), ...partsFullAtTimes(findings)]
+      const { graph, predicted } = analysis(shown.p)
+      const findings = { ...shown, graph, predicted, bottlenecksOf: bottlenecks(graph, shown, predicted) }
+      const remarks = [...backlogWarnings(findings), ...rejectionWarnings(findings), ...burstWarnings(findings)]
       return remarks.filter(({ causes }) => causes?.every((part) => isSaturatedOnPurpose(part, findings)) !== true)
     },
     build(sim, p) {

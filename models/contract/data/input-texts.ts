@@ -53,7 +53,7 @@ const listeners = new Set<Set<string>>()
 
 /** Reports what users should know about a file, such as skipped rows. Without a listener nothing is kept. */
 export function tellOfFile(sentence: string): void {
-  for (const heard of listeners) heard.add(sentence)
+  for (const messages of listeners) messages.add(sentence)
 }
 
 /** Collects the messages about files. */
@@ -64,15 +64,15 @@ export interface FileListener {
 }
 
 export function listenToFiles(): FileListener {
-  const heard = new Set<string>()
-  listeners.add(heard)
+  const messages = new Set<string>()
+  listeners.add(messages)
   return {
     take() {
-      const sentences = [...heard]
-      heard.clear()
+      const sentences = [...messages]
+      messages.clear()
       return sentences
     },
-    stop: () => void listeners.delete(heard),
+    stop: () => void listeners.delete(messages),
   }
 }
 

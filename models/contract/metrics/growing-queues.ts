@@ -4,13 +4,13 @@ import { roundedQuantity } from '../values/quantity.ts'
 import type { Remark } from './remarks.ts'
 
 /** Time-weighted statistics that are queue lengths: those of resources, and those that parts and models name so. */
-const ofQueue = /^(.*?)(?:\.\d+)?[. ]?(?:queue|putQueue|waiting|backlog)$/
+const queueName = /^(.*?)(?:\.\d+)?[. ]?(?:queue|putQueue|waiting|backlog)$/
 /** Shortest queue that counts as a runaway: shorter ones cost neither time nor memory. */
-const many = 2000
+const minRunawayLength = 2000
 /** Looks between two counts of those who wait, for each thousand queues. */
 const looksPerCount = 4
 /** What a queue grows by at least while its age doubles if it goes on growing; at a constant rate it is 2. */
-const growth = 1.5
+const minGrowth = 1.5
 
 /** A queue, or those of all copies of a part. */
 interface Queue {
@@ -58,7 +58,7 @@ export class GrowingQueues {
   get longest(): Drowning | undefined {
     let found: Drowning | undefined
     for (const queue of this.#queues.values())
-      if (queue.isGrowing && queue.waiting >= many && queue.waiting > (found?.waiting ?? 0)) found = queue
+      if (queue.isGrowing && queue.waiting >= minRunawayLength && queue.waiting > (found?.waiting ?? 0)) found = queue
     return found
   }
 
@@ -74,7 +74,7 @@ export class GrowingQueues {
     const { monitors, now } = this.#sim
     for (; this.#known < monitors.length; this.#known++) {
       const level = monitors[this.#known]!
-      const where = level instanceof TimeWeighted ? ofQueue.exec(level.name)?.[1] : undefined
+      const where = level instanceof TimeWeighted ? queueName.exec(level.name)?.[1] : undefined
       if (where === undefined) continue
       const queue = getOrInsert(this.#queues, where, () => ({ where, since: now, waiting: 0, ...afterEmpty }))
       this.#levels.push({ level: level as TimeWeighted, queue })
@@ -89,7 +89,7 @@ export class GrowingQueues {
       if (queue.waiting === 0) Object.assign(queue, afterEmpty)
       else {
         if (queue.counts === 0) queue.since = now
-        judge(queue)
+        updateGrowth(queue)
       }
     }
   }
@@ -99,9 +99,9 @@ export class GrowingQueues {
 export const moment = (seconds: number): string => roundedQuantity(seconds, 's')
 
 /** Compares a queue with what it was at half its age, whenever that has doubled. */
-function judge(queue: Queue): void {
+function updateGrowth(queue: Queue): void {
   queue.counts++
   if ((queue.counts & (queue.counts - 1)) !== 0) return
-  queue.isGrowing = queue.waiting > growth * queue.earlier
+  queue.isGrowing = queue.waiting > minGrowth * queue.earlier
   queue.earlier = queue.waiting
 }

@@ -46,7 +46,7 @@ export interface Need {
  */
 const ofQueue = { settle: 2, measure: 40 }
 /** Share of a window that may be measured before the system has settled. */
-const mostUnsettled = 0.02
+const maxUnsettledShare = 0.02
 
 /** What a model needs at some parameters; undefined where nothing is slow, and where a queue is overloaded and never settles. */
 export function needOf<P>({ queues, slow }: Pace<P>, p: P): Need | undefined {
@@ -76,18 +76,18 @@ function needOfQueue(relaxation: number, copies = 1): Need {
 /** Whether a run is too short for its interval to be trusted. */
 export function isShort({ settle, measure }: Need, { warmUp, horizon }: Window): boolean {
   const measured = horizon - warmUp
-  return measured < measure || settle - warmUp > mostUnsettled * measured
+  return measured < measure || settle - warmUp > maxUnsettledShare * measured
 }
 
 /**
  * The start biases a run once it takes more than this share of the measured time to fade. It fades in three time constants, and takes
  * about half of one from a mean, so the bias is then 4 %.
  */
-const mostBiased = 0.25
+const maxTransientShare = 0.25
 
 /** Whether a run is so short that its start biases it, which no number of replications makes up for. */
 export function isBiased({ settle }: Need, { warmUp, horizon }: Window): boolean {
-  return settle - warmUp > mostBiased * (horizon - warmUp)
+  return settle - warmUp > maxTransientShare * (horizon - warmUp)
 }
 
 /** Replications that measure for as long as ten runs of sufficient length; 0 if the runs have that length. */

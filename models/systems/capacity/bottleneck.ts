@@ -5,18 +5,18 @@ import { mostOffered, overloads } from './overload.ts'
 import { copiesOf, isSizedByCopies, placesOfCopy } from '../parts/system-parts.ts'
 
 /** What a run of a system has shown, beside what was known before it. */
-export interface Findings extends Shown {
+export interface RunFindings extends Shown {
   readonly graph: FlowGraph
   /** By the traffic equations. */
-  readonly known: readonly Overload[]
+  readonly predicted: readonly Overload[]
   /** See `bottlenecks`. */
-  readonly limiting: (part: string) => string[]
+  readonly bottlenecksOf: (part: string) => string[]
 }
 
 /** Utilisation from which a part counts as always full. */
-const always = 0.98
+const saturatedUtilisation = 0.98
 /** Success rate from which clients count as getting their answers. */
-const seldomFails = 0.95
+const minSuccessRate = 0.95
 
 /**
  * Finds the bottlenecks of a part: the parts saturated by their own work, not those whose slots are held by jobs waiting
@@ -26,42 +26,46 @@ const seldomFails = 0.95
 export function bottlenecks(
   graph: FlowGraph,
   { p, responses }: Pick<Shown, 'p' | 'responses'>,
-  known: readonly Overload[] = overloads(graph, p),
-): Findings['limiting'] {
-  const behind = timesBehind(graph)
-  const overloaded = new Set(known.flatMap(({ part, isHidden }) => (isHidden ? [] : part)))
-  const isFull = (name: string): boolean =>
+  predicted: readonly Overload[] = overloads(graph, p),
+): RunFindings['bottlenecksOf'] {
+  const downstreamTimes = timesBehind(graph)
+  const overloaded = new Set(predicted.flatMap(({ part, isHidden }) => (isHidden ? [] : part)))
+  const isSaturated = (name: string): boolean =>
     overloaded.has(name) ||
-    ((graph.get(name)!.flow.places ?? Infinity) < Infinity && (responses[`${name}.utilisation`] ?? 0) >= always)
+    ((graph.get(name)!.flow.places ?? Infinity) < Infinity &&
+      (responses[`${name}.utilisation`] ?? 0) >= saturatedUtilisation)
   const waitsFor = (name: string): string[] =>
     graph.get(name)!.calls.flatMap(({ to }) => (graph.get(to)!.flow.patience === 0 ? [] : [to]))
 
   /** The full parts furthest downstream, which are why their callers are full. */
-  const fullFrom = (name: string, seen = new Set<string>()): string[] => {
+  const saturatedFrom = (name: string, seen = new Set<string>()): string[] => {
     if (seen.has(name)) return []
     seen.add(name)
-    const others = waitsFor(name).flatMap((to) => fullFrom(to, seen))
-    return overloaded.has(name) || (others.length === 0 && isFull(name)) ? [name, ...others] : others
+    const others = waitsFor(name).flatMap((to) => saturatedFrom(to, seen))
+    return overloaded.has(name) || (others.length === 0 && isSaturated(name)) ? [name, ...others] : others
   }
-  const allFrom = (name: string, seen = new Set<string>()): Set<string> => {
-    if (!seen.has(name)) for (const to of waitsFor(name)) allFrom(to, seen.add(name))
+  const reachableFrom = (name: string, seen = new Set<string>()): Set<string> => {
+    if (!seen.has(name)) for (const to of waitsFor(name)) reachableFrom(to, seen.add(name))
     return seen.add(name)
   }
   /** Its utilisation from its own work and from its calls without queueing. */
-  const ownLoad = (name: string): number => {
-    const places = graph.get(name)!.kind.places
-    const { work = 0, holds = true, places: present = Infinity } = graph.get(name)!.flow
-    if (places === undefined || present === Infinity) return 0
-    const all = (isSizedByCopies(graph.get(name)!) ? present : placesOfCopy(graph.get(name)!, p)) * copiesOf(name, p)
+  const ownUtilisation = (name: string): number => {
+    const slotsParameter = graph.get(name)!.kind.places
+    const { work = 0, holds = true, places: slots = Infinity } = graph.get(name)!.flow
+    if (slotsParameter === undefined || slots === Infinity) return 0
+    const totalSlots =
+      (isSizedByCopies(graph.get(name)!) ? slots : placesOfCopy(graph.get(name)!, p)) * copiesOf(name, p)
     const rate = responses[`${name}.calls`] ?? responses[`${name}.done`] ?? 0
-    const own = responses[`${name}.working`] ?? (rate * work) / all
-    return own + (holds ? (rate * behind.get(name)!) / all : 0)
+    const own = responses[`${name}.working`] ?? (rate * work) / totalSlots
+    return own + (holds ? (rate * downstreamTimes.get(name)!) / totalSlots : 0)
   }
   return (name) => {
-    const full = fullFrom(name)
+    const saturated = saturatedFrom(name)
     // Full on average, or only for a part of the run: then the one that comes nearest to it by itself.
-    if (full.some((one) => one !== name || overloaded.has(one))) return full
-    return [[...allFrom(name)].reduce((most, one) => (ownLoad(one) > ownLoad(most) ? one : most), name)]
+    if (saturated.some((one) => one !== name || overloaded.has(one))) return saturated
+    return [
+      [...reachableFrom(name)].reduce((most, one) => (ownUtilisation(one) > ownUtilisation(most) ? one : most), name),
+    ]
   }
 }
 
@@ -69,15 +73,16 @@ export function bottlenecks(
  * Whether clients without think time keep a part saturated, as they are meant to. Its queue is then bounded by their number, unless
  * other clients overload it, or these leave jobs behind: in a message queue, or after a time-out.
  */
-export function isSaturatedOnPurpose(part: string, { graph, p, known, responses }: Findings): boolean {
+export function isSaturatedOnPurpose(part: string, { graph, p, predicted, responses }: RunFindings): boolean {
   const upstream = new Set([graph.get(part)!])
   // The set grows while it is gone through.
   for (const { name } of upstream)
     for (const node of graph.values()) if (node.to.some(({ to }) => to === name)) upstream.add(node)
   const sources = [...upstream].filter(({ kind }) => kind.isCalled === false)
-  if (!sources.some(({ flow }) => flow.clients?.think === 0) || known.some((one) => one.part === part)) return false
+  if (!sources.some(({ flow }) => flow.clients?.think === 0) || predicted.some((one) => one.part === part)) return false
   const patience = smallest([...upstream].map(({ flow }) => flow.patience ?? Infinity))
-  const givesUp = patience < Infinity && sources.some(({ name }) => (responses[`${name}.success`] ?? 0) < seldomFails)
+  const givesUp =
+    patience < Infinity && sources.some(({ name }) => (responses[`${name}.success`] ?? 0) < minSuccessRate)
   if (patience === 0 || givesUp) return false
   return sources.every(({ flow }) => flow.clients !== undefined) || mostOffered(graph, p, part) > 0
 }

@@ -20,16 +20,16 @@ function copiesDown(outages: readonly Outage[], part: string, p: Values): number
   const named = new Set<string>()
   let picked = 0
   for (const { parts, pick } of outages) {
-    const struck = parts.filter((name) => poolOf(name) === part)
-    if (pick === undefined) for (const name of struck) named.add(name)
+    const affected = parts.filter((name) => poolOf(name) === part)
+    if (pick === undefined) for (const name of affected) named.add(name)
     // Of a pick among several parts it is not known which one it strikes.
-    else if (struck.length === parts.length) picked += Math.min(pick, struck.includes(part) ? all : struck.length)
+    else if (affected.length === parts.length) picked += Math.min(pick, affected.includes(part) ? all : affected.length)
   }
   return named.has(part) ? all : Math.min(all, named.size + picked)
 }
 
 /** The copies of a part that go down and stay down. */
-export function copiesLost(part: string, p: Values): number {
+export function copiesDownForGood(part: string, p: Values): number {
   const outages = activeFaults(p).faults.filter(isOutage)
   const lasting = outages.filter((one) => (one.for ?? one.every) === undefined)
   return copiesDown(lasting, part, p)
@@ -51,24 +51,24 @@ export function avoidedOutages(graph: FlowGraph, p: Values): Outage[] {
 }
 
 /** The system during some outages: parts have only the copies that are left, and balancers call only the services that are. */
-export function withoutDown(graph: FlowGraph, p: Values, outages: readonly Outage[]): [FlowGraph, Values] {
+export function duringOutages(graph: FlowGraph, p: Values, outages: readonly Outage[]): [FlowGraph, Values] {
   if (outages.length === 0) return [graph, p]
-  const fewer: Record<string, number> = {}
+  const copiesLeft: Record<string, number> = {}
   const nodes = [...graph.values()].map((node): [string, FlowNode] => {
     const avoided = outages.filter((outage) => avoids(node, outage, graph))
     const left = node.to.filter(({ to }) => {
       const copies = copiesOf(to, p) - copiesDown(avoided, to, p)
-      if (copies > 0 && copies < copiesOf(to, p)) fewer[`${to}.copies`] = copies
+      if (copies > 0 && copies < copiesOf(to, p)) copiesLeft[`${to}.copies`] = copies
       return copies > 0
     })
-    const more = callsOf(node.to) / callsOf(left)
-    if (!(more > 1 && more < Infinity)) return [node.name, node]
+    const factor = callsOf(node.to) / callsOf(left)
+    if (!(factor > 1 && factor < Infinity)) return [node.name, node]
     return [
       node.name,
-      { ...node, to: node.to.map((one) => ({ ...one, calls: left.includes(one) ? one.calls * more : 0 })) },
+      { ...node, to: node.to.map((one) => ({ ...one, calls: left.includes(one) ? one.calls * factor : 0 })) },
     ]
   })
-  return [new Map(nodes), { ...p, ...fewer }]
+  return [new Map(nodes), { ...p, ...copiesLeft }]
 }
 
 const callsOf = (route: FlowNode['to']): number => route.reduce((sum, { calls }) => sum + calls, 0)

@@ -28,18 +28,18 @@ export type FlowGraph = ReadonlyMap<string, FlowNode>
 export function flowGraph(parts: readonly SystemPart[], p: Values): FlowGraph {
   const graph = graphOf(parts, p, new Map())
   if ([...graph.values()].every(({ flow, given }) => (flow.sends ?? given.byClass) === undefined)) return graph
-  const asked = tokensAsked(nodesInOrder(graph), p)
-  return asked.size === 0 ? graph : graphOf(parts, p, asked)
+  const tokensByPart = meanTokensByPart(nodesInOrder(graph), p)
+  return tokensByPart.size === 0 ? graph : graphOf(parts, p, tokensByPart)
 }
 
 export const nodesInOrder = (graph: FlowGraph): FlowNode[] => callersFirst(graph).map((name) => graph.get(name)!)
 
-function graphOf(parts: readonly SystemPart[], p: Values, asked: ReadonlyMap<string, MeanTokens>): FlowGraph {
+function graphOf(parts: readonly SystemPart[], p: Values, tokensByPart: ReadonlyMap<string, MeanTokens>): FlowGraph {
   const nodes = parts.map((part): FlowNode => {
     // The copies that pull from a queue limit its throughput, in place of its consumers.
     const values = ownValues(part, p)
     if (isPulled(part, p)) values['consumers'] = Infinity
-    const flow = part.kind.flow?.(values, asked.get(part.name)) ?? { passes: 0 }
+    const flow = part.kind.flow?.(values, tokensByPart.get(part.name)) ?? { passes: 0 }
     const choice = flow.chooses?.(servicesOf(part, p))
     const hasChoice = part.kind.calls === 'choice' && (flow.chooses !== undefined || part.calls.length > 1)
     return {
@@ -52,7 +52,7 @@ function graphOf(parts: readonly SystemPart[], p: Values, asked: ReadonlyMap<str
   const graph = new Map(nodes.map((node) => [node.name, node]))
   if (parts.every(({ given }) => given.byClass === undefined)) return graph
   const mixes = classMixes(nodesInOrder(graph), p)
-  return withFlows(graph, (node) => flowOfClasses(node, mixes.get(node.name), p, asked.get(node.name)))
+  return withFlows(graph, (node) => flowOfClasses(node, mixes.get(node.name), p, tokensByPart.get(node.name)))
 }
 
 /** The same graph with other flows. */
@@ -62,8 +62,8 @@ export function withFlows(graph: FlowGraph, flowOf: (node: FlowNode) => Flow): F
 
 function routeOf({ calls, given }: SystemPart, { sends }: Flow, choice: Choice | undefined): Route {
   if (choice === undefined) {
-    const to = calls.map(({ to: called, times = 1, share = 1 }, place) => {
-      const sent = sends?.(place).calls ?? 1
+    const to = calls.map(({ to: called, times = 1, share = 1 }, index) => {
+      const sent = sends?.(index).calls ?? 1
       return { to: called, calls: times * share * sent, ...(sent > 1 && { atOnce: sent }) }
     })
     return { to, waitsFor: given.together === true ? 'slowest' : 'all' }
@@ -106,31 +106,31 @@ export function isTimeKnown(part: string, graph: FlowGraph, seen = new Set<strin
  */
 export function timesBehind(
   graph: FlowGraph,
-  waitFor: (part: string, behind: number) => number = () => 0,
+  waitFor: (part: string, downstreamTimes: number) => number = () => 0,
 ): ReadonlyMap<string, number> {
   const inOrder = new Set([...callersFirst(graph)].reverse())
-  const inCircles = [...graph.keys()].filter((name) => !inOrder.has(name)).reverse()
-  const behind = new Map([...graph.keys()].map((name) => [name, 0]))
-  const settle = (name: string): boolean => {
+  const inCycles = [...graph.keys()].filter((name) => !inOrder.has(name)).reverse()
+  const downstreamTimes = new Map([...graph.keys()].map((name) => [name, 0]))
+  const update = (name: string): boolean => {
     const { to, waitsFor } = graph.get(name)!
     const times = to.map(({ to: called, calls, atOnce = 1 }) => {
       const { work = 0, passes = 1, patience = Infinity } = graph.get(called)!.flow
-      const after = behind.get(called)!
-      const time = Math.min(patience, waitFor(called, after) + work + passes * after)
+      const downstreamTime = downstreamTimes.get(called)!
+      const time = Math.min(patience, waitFor(called, downstreamTime) + work + passes * downstreamTime)
       if (waitsFor === 'fastest') return time
       return (waitsFor === 'slowest' ? Math.min(1, calls) : calls / atOnce) * time
     })
-    const time = waited(times, waitsFor)
-    const isNew = time !== behind.get(name)
-    behind.set(name, time)
+    const time = combinedTime(times, waitsFor)
+    const isNew = time !== downstreamTimes.get(name)
+    downstreamTimes.set(name, time)
     return isNew
   }
-  for (let round = 0; round <= inCircles.length && inCircles.filter(settle).length > 0;) round++
-  for (const name of inOrder) settle(name)
-  return behind
+  for (let round = 0; round <= inCycles.length && inCycles.filter(update).length > 0;) round++
+  for (const name of inOrder) update(name)
+  return downstreamTimes
 }
 
-function waited(times: readonly number[], waitsFor: Route['waitsFor']): number {
+function combinedTime(times: readonly number[], waitsFor: Route['waitsFor']): number {
   if (times.length === 0) return 0
   if (waitsFor === 'slowest') return largest(times)
   return waitsFor === 'fastest' ? smallest(times) : times.reduce((sum, each) => sum + each, 0)
@@ -154,17 +154,19 @@ export function sharesJobs(graph: FlowGraph, p: Values, part: string): boolean {
  * The slack of each part: how much queueing delay its callers tolerate before they time out, s; Infinity without a time-out, or if
  * the service time alone exceeds it.
  */
-export function sparesOf(graph: FlowGraph): ReadonlyMap<string, number> {
-  const behind = timesBehind(graph)
-  const spares = new Map<string, number>()
+export function toleratedWaitsOf(graph: FlowGraph): ReadonlyMap<string, number> {
+  const downstreamTimes = timesBehind(graph)
+  const toleratedWaits = new Map<string, number>()
   for (const part of callersFirst(graph)) {
     const { patience = Infinity } = graph.get(part)!.flow
-    const own = patience - behind.get(part)!
+    const own = patience - downstreamTimes.get(part)!
     // Nobody waits for what is behind a part that answers at once.
-    const spare = patience === 0 ? Infinity : Math.min(spares.get(part) ?? Infinity, own > 0 ? own : Infinity)
-    for (const { to } of graph.get(part)!.to) spares.set(to, Math.min(spares.get(to) ?? Infinity, spare))
+    const toleratedWait =
+      patience === 0 ? Infinity : Math.min(toleratedWaits.get(part) ?? Infinity, own > 0 ? own : Infinity)
+    for (const { to } of graph.get(part)!.to)
+      toleratedWaits.set(to, Math.min(toleratedWaits.get(to) ?? Infinity, toleratedWait))
   }
-  return spares
+  return toleratedWaits
 }
 
 /** The requests of one class that some clients send to one of the parts that they call. */
@@ -178,32 +180,32 @@ interface Stream {
  * others count as empty, and where the mix depends on response times the smallest requests count, so that no load is overstated.
  * @param callersFirst the parts in topological order
  */
-function tokensAsked(callersFirst: readonly CallingPart[], p: Values): ReadonlyMap<string, MeanTokens> {
+function meanTokensByPart(callersFirst: readonly CallingPart[], p: Values): ReadonlyMap<string, MeanTokens> {
   /** Relative rates of the streams, by part. */
   const mixes = new Map<string, Map<Stream, number>>()
   for (const part of callersFirst)
-    for (const [place, { to, calls }] of part.to.entries()) {
+    for (const [index, { to, calls }] of part.to.entries()) {
       const mix = getOrInsert(mixes, to, () => new Map<Stream, number>())
-      for (const [stream, rate] of mixes.get(part.name) ?? streamsOf(part, place, p))
+      for (const [stream, rate] of mixes.get(part.name) ?? streamsOf(part, index, p))
         mix.set(stream, (mix.get(stream) ?? 0) + rate * calls * (part.flow.passes ?? 1))
     }
   const stated = [...mixes].filter(([, mix]) => [...mix.keys()].some(({ tokens }) => tokens !== undefined))
-  return new Map(stated.map(([name, mix]) => [name, meanOf([...mix])]))
+  return new Map(stated.map(([name, mix]) => [name, meanTokens([...mix])]))
 }
 
-function streamsOf(source: CallingPart, place: number, p: Values): [Stream, number][] {
+function streamsOf(source: CallingPart, index: number, p: Values): [Stream, number][] {
   const { name, kind, flow } = source
   const rate = (flow.begins ?? 1) * copiesOf(name, p)
   const classes = (p[`${name}.class`] ?? []) as readonly ClassShare[]
-  if (classes.length === 0) return [[{ source, tokens: flow.sends?.(place).tokens }, rate]]
+  if (classes.length === 0) return [[{ source, tokens: flow.sends?.(index).tokens }, rate]]
   const [own, byClass] = [ownValues(source, p), valuesByClass(source, p)]
   return classes.map((one) => {
-    const tokens = kind.flow?.({ ...own, ...byClass[one.name] }).sends?.(place).tokens
+    const tokens = kind.flow?.({ ...own, ...byClass[one.name] }).sends?.(index).tokens
     return [{ source, tokens }, rate * one.share]
   })
 }
 
-function meanOf(mix: readonly (readonly [Stream, number])[]): MeanTokens {
+function meanTokens(mix: readonly (readonly [Stream, number])[]): MeanTokens {
   const total = mix.reduce((sum, [, rate]) => sum + rate, 0)
   const sources = [...new Set(mix.map(([{ source }]) => source))]
   const isKnown = total > 0 && (sources.length === 1 || sources.every(({ flow }) => flow.begins !== undefined))
@@ -258,12 +260,12 @@ export function classMixes(callersFirst: readonly CallingPart[], p: Values): Rea
 }
 
 /** The flow through a part whose parameters differ by class: with the mean work of the mix or, if that is unknown, the least of any class. */
-function flowOfClasses(node: CallingPart, mix: Mix | undefined, p: Values, asked?: MeanTokens): Flow {
+function flowOfClasses(node: CallingPart, mix: Mix | undefined, p: Values, tokens?: MeanTokens): Flow {
   const { kind, given, flow } = node
   if (given.byClass === undefined || kind.flow === undefined) return flow
   const own = ownValues(node, p)
   const classes = Object.entries(valuesByClass(node, p))
-  const flows = new Map(classes.map(([name, values]) => [name, kind.flow!({ ...own, ...values }, asked)]))
+  const flows = new Map(classes.map(([name, values]) => [name, kind.flow!({ ...own, ...values }, tokens)]))
   const all = [flow, ...flows.values()]
   // If one class is shed instead of queued, the load on the slots is unknown.
   const shed = flow.places === undefined ? undefined : all.find(({ places }) => places === undefined)
@@ -283,7 +285,8 @@ function flowOfClasses(node: CallingPart, mix: Mix | undefined, p: Values, asked
 const partsBySystem = new WeakMap<System, readonly SystemPart[]>()
 
 /** Notes the parts of a system that becomes a model. */
-export const keepParts = (system: System, parts: readonly SystemPart[]): void => void partsBySystem.set(system, parts)
+export const registerParts = (system: System, parts: readonly SystemPart[]): void =>
+  void partsBySystem.set(system, parts)
 
 /** How jobs flow through the parts of a system. @param model made by `modelOfSystem` */
 export const flowsOf = (model: Model, p: Values): FlowGraph => flowGraph(partsBySystem.get(model.system!)!, p)

@@ -10,7 +10,7 @@ import { poolOf } from '../calls/seen.ts'
 import { copiesOf } from '../parts/system-parts.ts'
 
 /** A period of constant load, s. */
-export interface Stretch {
+export interface Phase {
   readonly from: number
   readonly until: number
 }
@@ -24,11 +24,11 @@ interface Influence {
   /** Its period, s; Infinity if it does not repeat. */
   readonly period: number
   /** Present if its times are random: the mean duration of a peak, s. */
-  readonly lasts?: number
+  readonly peakDuration?: number
 }
 
 /** Changes that are looked at, of all that there are in a long run. */
-const most = 10_000
+const maxChanges = 10_000
 
 export type LoadOverTime = ReturnType<typeof loadOverTime>
 
@@ -46,44 +46,49 @@ export function loadOverTime(graph: FlowGraph, p: Values, horizon: number) {
     const slowdowns = ofFaults('slow', name, p)
     if (slowdowns.length > 0) onWork.set(name, slowdowns)
   }
-  const crowds = [...graph.values()].flatMap(({ flow }) => flow.clients?.numbers ?? [])
+  const populations = [...graph.values()].flatMap(({ flow }) => flow.clients?.numbers ?? [])
   const { intensity } = activeFaults(p)
   // An outage lasts while its factor is not 1.
   const outages = avoidedOutages(graph, p).map((outage) => ({ outage, when: ofFault(outage, 2, intensity) }))
-  const all = [...onClients.values(), ...onWork.values(), crowds.map(ofCrowd), outages.map(({ when }) => when)].flat()
-  const end = Math.min(horizon, roundOf(all))
+  const all = [
+    ...onClients.values(),
+    ...onWork.values(),
+    populations.map(ofPopulation),
+    outages.map(({ when }) => when),
+  ].flat()
+  const end = Math.min(horizon, cycleEnd(all))
   const times = all.flatMap((one) => changesBefore(one, end))
-  const from = [...new Set([0, ...times])].toSorted((a, b) => a - b).slice(0, most)
+  const from = [...new Set([0, ...times])].toSorted((a, b) => a - b).slice(0, maxChanges)
   return {
     /** Times in which nothing changes, the first from 0 on: one round, where it goes on for ever. */
-    stretches: from.map((time, i): Stretch => ({ from: time, until: from[i + 1] ?? end })),
+    stretches: from.map((time, i): Phase => ({ from: time, until: from[i + 1] ?? end })),
     /** Whether the last of them is the end of a round, after which the first comes again. */
     repeats: end < horizon,
     /** Whether the number of some closed-loop clients changes. */
-    hasCrowds: crowds.length > 0,
+    hasChangingPopulation: populations.length > 0,
     /** How long the highest load lasts, s; Infinity where it is not drawn when it comes. */
-    lasts: smallest(all.map(({ lasts = Infinity }) => lasts)),
-    /** The request rate at a time, relative to its mean. @param drawn whether random influences are at their peak or their mean */
-    paceOf: (part: string, time: number, drawn: boolean): number => product(onClients.get(part), time, drawn),
-    outagesAt: (time: number, drawn: boolean): Outage[] =>
-      outages.flatMap(({ outage, when }) => (product([when], time, drawn) === 1 ? [] : outage)),
+    peakDuration: smallest(all.map(({ peakDuration = Infinity }) => peakDuration)),
+    /** The request rate at a time, relative to its mean. @param atPeak whether random influences are at their peak or their mean */
+    paceOf: (part: string, time: number, atPeak: boolean): number => product(onClients.get(part), time, atPeak),
+    outagesAt: (time: number, atPeak: boolean): Outage[] =>
+      outages.flatMap(({ outage, when }) => (product([when], time, atPeak) === 1 ? [] : outage)),
     /** How many times as long as without faults work takes at a time, of the parts where that is another time. */
-    slownessAt(time: number, drawn: boolean): ReadonlyMap<string, number> {
-      const each = [...onWork].map(([part, influences]) => [part, product(influences, time, drawn)] as const)
+    slownessAt(time: number, atPeak: boolean): ReadonlyMap<string, number> {
+      const each = [...onWork].map(([part, influences]) => [part, product(influences, time, atPeak)] as const)
       return new Map(each.filter(([, slowness]) => slowness !== 1))
     },
   }
 }
 
-const product = (influences: readonly Influence[] = [], time: number, drawn: boolean): number =>
-  influences.reduce((all, one) => (drawn || one.lasts === undefined ? all * one.at(time) : all), 1)
+const product = (influences: readonly Influence[] = [], time: number, atPeak: boolean): number =>
+  influences.reduce((all, one) => (atPeak || one.peakDuration === undefined ? all * one.at(time) : all), 1)
 
 /** A time after which all goes on as it did before, s; Infinity where nothing comes again and again. */
-function roundOf(all: readonly Influence[]): number {
-  const again = all.filter(({ period }) => period < Infinity)
+function cycleEnd(all: readonly Influence[]): number {
+  const periodic = all.filter(({ period }) => period < Infinity)
   const once = all.flatMap(({ period, changes }) => (period === Infinity ? changes : []))
-  const begins = largest([0, ...once.filter((time) => time < Infinity), ...again.map(({ changes }) => changes[0]!)])
-  return again.length === 0 ? Infinity : begins + largest(again.map(({ period }) => period))
+  const begins = largest([0, ...once.filter((time) => time < Infinity), ...periodic.map(({ changes }) => changes[0]!)])
+  return periodic.length === 0 ? Infinity : begins + largest(periodic.map(({ period }) => period))
 }
 
 function ofPattern(rates: Schedule, mean: number, isDrawn = false): Influence {
@@ -91,12 +96,12 @@ function ofPattern(rates: Schedule, mean: number, isDrawn = false): Influence {
   if (!isDrawn) return { changes: changes.map(([time]) => time), period, at: (time) => rates.at(time) / mean }
   const highest = largest(changes.map(([, rate]) => rate))
   const i = changes.findIndex(([, rate]) => rate === highest)
-  const lasts = (changes[i + 1]?.[0] ?? period) - changes[i]![0]
-  return { changes: [], period: Infinity, at: () => highest / mean, lasts }
+  const peakDuration = (changes[i + 1]?.[0] ?? period) - changes[i]![0]
+  return { changes: [], period: Infinity, at: () => highest / mean, peakDuration }
 }
 
 /** A ramp has a change for each client: of these some hundred are looked at, and all at which it turns. */
-function ofCrowd({ changes, period }: Schedule): Influence {
+function ofPopulation({ changes, period }: Schedule): Influence {
   const step = Math.ceil(changes.length / 500)
   const turns = (i: number): boolean =>
     !((changes[i]![1] - (changes[i - 1]?.[1] ?? NaN)) * ((changes[i + 1]?.[1] ?? NaN) - changes[i]![1]) > 0)
@@ -111,9 +116,9 @@ function ofFaults(kind: 'load' | 'slow', name: string, p: Values): Influence[] {
   const { faults, intensity } = activeFaults(p)
   return faults.flatMap((fault): Influence[] => {
     if (fault.kind !== kind) return []
-    const struck = fault.parts.filter((part) => poolOf(part) === name)
-    if (struck.length === 0 || fault.pick !== undefined) return []
-    const by = struck.includes(name) ? fault.by : 1 + ((fault.by - 1) * struck.length) / copiesOf(name, p)
+    const affected = fault.parts.filter((part) => poolOf(part) === name)
+    if (affected.length === 0 || fault.pick !== undefined) return []
+    const by = affected.includes(name) ? fault.by : 1 + ((fault.by - 1) * affected.length) / copiesOf(name, p)
     return [ofFault(fault, by, intensity)]
   })
 }
@@ -125,15 +130,16 @@ function ofFault(fault: Exclude<PartFault, { kind: 'churn' }>, by: number, inten
     const end = at + meanTime(length) * intensity
     return { changes: [at, end], period: Infinity, at: (time) => (at <= time && time < end ? by : 1) }
   }
-  const [pause, lasts] = [meanTime(every) / intensity, meanTime(length)]
-  if (typeof every !== 'number') return { changes: [], period: Infinity, at: () => Math.max(1, by), lasts }
-  const isOn = (time: number): boolean => time >= at && (time - at) % (pause + lasts) >= pause
-  return { changes: [at, at + pause], period: pause + lasts, at: (time) => (isOn(time) ? by : 1) }
+  const [pause, duration] = [meanTime(every) / intensity, meanTime(length)]
+  if (typeof every !== 'number')
+    return { changes: [], period: Infinity, at: () => Math.max(1, by), peakDuration: duration }
+  const isOn = (time: number): boolean => time >= at && (time - at) % (pause + duration) >= pause
+  return { changes: [at, at + pause], period: pause + duration, at: (time) => (isOn(time) ? by : 1) }
 }
 
 function changesBefore({ changes, period }: Influence, end: number): number[] {
   const found: number[] = []
-  for (let start = 0; start < end && found.length < most; start += period)
+  for (let start = 0; start < end && found.length < maxChanges; start += period)
     for (const time of changes) if (start + time < end) found.push(start + time)
   return found
 }

@@ -1,5 +1,5 @@
 import { roundedQuantity } from '../../contract/values/quantity.ts'
-import type { EnoughOf } from './measured-size.ts'
+import type { SufficientSize } from './measured-size.ts'
 import type { Overload, Values } from '../../contract/model/load.ts'
 
 /**
@@ -12,35 +12,37 @@ export function tellOverload(
   p: Values,
   where: { readonly points: string; readonly worst: string } = { points: '', worst: '' },
 ): string {
-  const { part, comes, does, places, down, isHidden, isClosed } = overload
+  const { part, comes: arrivalRate, does: capacity, places: slotsParameter, down, isHidden, isClosed } = overload
   const state = isClosed ? 'saturated' : 'overloaded'
   const is = isHidden ? `would be the next to be ${state}` : `is ${state}`
   const arrive = isClosed ? 'would arrive without queueing' : 'arrive'
-  const has = [places, ...(overload.tightest === undefined ? [] : [overload.tightest.parameter])]
+  const currentSize = [slotsParameter, ...(overload.tightest === undefined ? [] : [overload.tightest.parameter])]
     .map((name) => `${name.startsWith(`${part}.`) ? name.slice(part.length + 1) : name}: ${String(p[name] ?? 1)}`)
     .join(', ')
   const others =
     down === undefined
       ? ''
-      : ` with ${down} of ${String(p[`${part}.copies`])} copies down, a load of ${Math.round((100 * comes) / does)} % on the others`
-  return `${part} ${is}${timeOf(overload)}${where.points}: ${roundedQuantity(comes, '1/s')} ${arrive}${where.worst}, and it handles ${roundedQuantity(does, '1/s')} (${has})${others}. ${tellEnough([overload], p)}`
+      : ` with ${down} of ${String(p[`${part}.copies`])} copies down, a load of ${Math.round((100 * arrivalRate) / capacity)} % on the others`
+  return `${part} ${is}${timeOf(overload)}${where.points}: ${roundedQuantity(arrivalRate, '1/s')} ${arrive}${where.worst}, and it handles ${roundedQuantity(capacity, '1/s')} (${currentSize})${others}. ${tellEnough([overload], p)}`
 }
 
 /** Settings that give some parts enough capacity, as they would be typed. */
-export function tellEnough(parts: readonly EnoughOf[], p: Values): string {
-  const settings = parts.map(({ places, enough, room, others, tightest, down = 0, isForAll = false }) => {
-    const part = places.slice(0, places.lastIndexOf('.'))
-    const copies = `${part}.copies`
-    const further = Object.entries({ ...others, ...(room !== undefined && { room }) })
-    const also = further.map(([name, value]) => `${part}.${name}=${value}`).join(' and ')
-    const wider = `${places}=${enough}${also === '' ? '' : ` with ${also}`}`
-    if (tightest !== undefined) {
-      const more = p[copies] === undefined ? `${wider} behind a balancer` : wider
-      return tightest.enough === undefined ? more : `${tightest.parameter}=${tightest.enough} or ${more}`
-    }
-    if (isForAll || places === copies || p[copies] === undefined) return wider
-    return `${wider} or ${copies}=${down + Math.ceil(((Number(p[copies]) - down) * enough) / Number(p[places]))}`
-  })
+export function tellEnough(parts: readonly SufficientSize[], p: Values): string {
+  const settings = parts.map(
+    ({ places: slotsParameter, enough, room, others, tightest, down = 0, isForAll = false }) => {
+      const part = slotsParameter.slice(0, slotsParameter.lastIndexOf('.'))
+      const copies = `${part}.copies`
+      const further = Object.entries({ ...others, ...(room !== undefined && { room }) })
+      const also = further.map(([name, value]) => `${part}.${name}=${value}`).join(' and ')
+      const moreSlots = `${slotsParameter}=${enough}${also === '' ? '' : ` with ${also}`}`
+      if (tightest !== undefined) {
+        const more = p[copies] === undefined ? `${moreSlots} behind a balancer` : moreSlots
+        return tightest.enough === undefined ? more : `${tightest.parameter}=${tightest.enough} or ${more}`
+      }
+      if (isForAll || slotsParameter === copies || p[copies] === undefined) return moreSlots
+      return `${moreSlots} or ${copies}=${down + Math.ceil(((Number(p[copies]) - down) * enough) / Number(p[slotsParameter]))}`
+    },
+  )
   return `${settings.join(', and ')} would be enough.`
 }
 

@@ -8,12 +8,12 @@ interface ArrivalRates {
   /** The rate if no upstream part were a bottleneck. */
   readonly wanted: number
   /** The part of `wanted` from closed-loop clients, at their rate without queueing. */
-  readonly closed: number
+  readonly closedRate: number
   /** `closed`, weighted by the fraction of time that each client waits for responses. */
-  readonly awaited: number
+  readonly awaitedRate: number
 }
 
-const none: ArrivalRates = { rate: 0, wanted: 0, closed: 0, awaited: 0 }
+const none: ArrivalRates = { rate: 0, wanted: 0, closedRate: 0, awaitedRate: 0 }
 
 /** The load and the capacity of a part. */
 export interface Demand extends ArrivalRates {
@@ -21,7 +21,7 @@ export interface Demand extends ArrivalRates {
   /** Highest throughput of all copies, 1/s; Infinity if unknown. */
   readonly capacity: number
   /** Mean time that a job holds a slot, s. */
-  readonly held: number
+  readonly holdingTime: number
   /** As many as there are, or can be where another part adds them. */
   readonly copies: number
   /** Of each copy. */
@@ -29,10 +29,10 @@ export interface Demand extends ArrivalRates {
 }
 
 /** Whether a rate is as high as a capacity, rounding errors apart: a queue at a load of 1 has no steady state. */
-export const reaches = (rate: number, capacity: number): boolean => rate * (1 + 1e-9) > capacity
+export const reachesCapacity = (rate: number, capacity: number): boolean => rate * (1 + 1e-9) > capacity
 
 /** A job whose mean time is a third of the time-out rarely times out: 5 % of exponential times are longer. */
-const seldomGivenUp = 3
+const timeoutMargin = 3
 
 /**
  * The load of each part by the traffic equations, which follow each job along its calls. Cache hits, rejections by a
@@ -44,33 +44,37 @@ const seldomGivenUp = 3
  */
 export function traffic(graph: FlowGraph, p: Values): (paceOf?: (part: string) => number, time?: number) => Demand[] {
   const nodes = callersFirst(graph).map((part) => graph.get(part)!)
-  const timeBehind = timesBehind(graph)
+  const downstreamTimes = timesBehind(graph)
   return (paceOf = () => 1, time) => {
     const arrivals = new Map<string, ArrivalRates>()
     return nodes.map((node) => {
       const { name: part, given, scaling } = node
-      const { places = Infinity, work = 0, holds = true, passes = 1, isLimited, patience = Infinity } = node.flow
-      const present = copiesOf(part, p)
-      const copies = scaling === undefined ? present : Number(p[scaling.most])
-      const behind = timeBehind.get(part)!
-      const rates = sum(arrivals.get(part), beginning(node, graph, behind, paceOf(part), time), present)
-      const givesUp = isLimited === true && behind * seldomGivenUp > patience
-      const held = work + (holds ? behind : 0)
-      const capacity = held === 0 || given.only !== undefined ? Infinity : (copies * places) / held
+      const { places: slots = Infinity, work = 0, holds = true, passes = 1, isLimited, patience = Infinity } = node.flow
+      const initialCopies = copiesOf(part, p)
+      const copies = scaling === undefined ? initialCopies : Number(p[scaling.most])
+      const downstreamTime = downstreamTimes.get(part)!
+      const rates = addRates(
+        arrivals.get(part),
+        startRates(node, graph, downstreamTime, paceOf(part), time),
+        initialCopies,
+      )
+      const givesUp = isLimited === true && downstreamTime * timeoutMargin > patience
+      const holdingTime = work + (holds ? downstreamTime : 0)
+      const capacity = holdingTime === 0 || given.only !== undefined ? Infinity : (copies * slots) / holdingTime
       for (const { to, calls } of node.to) {
         const each = givesUp ? 0 : passes * calls
-        arrivals.set(to, sum(arrivals.get(to), { ...rates, rate: Math.min(rates.rate, capacity) }, each))
+        arrivals.set(to, addRates(arrivals.get(to), { ...rates, rate: Math.min(rates.rate, capacity) }, each))
       }
-      return { part, ...rates, capacity, held, copies, places }
+      return { part, ...rates, capacity, holdingTime, copies, places: slots }
     })
   }
 }
 
-/** Jobs that start at one copy of a part. @param behind their response time without queueing, s */
-function beginning(
+/** Jobs that start at one copy of a part. @param downstreamTime their response time without queueing, s */
+function startRates(
   { name, flow }: FlowNode,
   graph: FlowGraph,
-  behind: number,
+  downstreamTime: number,
   pace: number,
   time?: number,
 ): ArrivalRates {
@@ -81,16 +85,17 @@ function beginning(
     return { ...none, rate, wanted: rate }
   }
   const [more, faster] = clients.multiply === true ? [pace, 1] : [1, pace]
-  const round = clients.think / faster + behind
-  const rate = (more * (time === undefined ? clients.number : (clients.numbers?.at(time) ?? clients.number))) / round
-  return { rate, wanted: rate, closed: rate, awaited: (rate * behind) / round }
+  const cycleTime = clients.think / faster + downstreamTime
+  const rate =
+    (more * (time === undefined ? clients.number : (clients.numbers?.at(time) ?? clients.number))) / cycleTime
+  return { rate, wanted: rate, closedRate: rate, awaitedRate: (rate * downstreamTime) / cycleTime }
 }
 
-const sum = (before: ArrivalRates = none, more: ArrivalRates, times: number): ArrivalRates => ({
-  rate: before.rate + more.rate * times,
-  wanted: before.wanted + more.wanted * times,
-  closed: before.closed + more.closed * times,
-  awaited: before.awaited + more.awaited * times,
+const addRates = (before: ArrivalRates = none, more: ArrivalRates, factor: number): ArrivalRates => ({
+  rate: before.rate + more.rate * factor,
+  wanted: before.wanted + more.wanted * factor,
+  closedRate: before.closedRate + more.closedRate * factor,
+  awaitedRate: before.awaitedRate + more.awaitedRate * factor,
 })
 
 /** The flows with some parts slowed down. Parts that reject or time out then shield their callers from the slowdown. */

@@ -4,11 +4,11 @@ import { censoredFraction, type Remark, stillWaits, waitsMatter } from '../../co
 import { activeFaults } from '../parts/faults-of-system.ts'
 import { ownValues } from '../parts/system-parts.ts'
 import { roundedQuantity } from '../../contract/values/quantity.ts'
-import { type Findings, overloadedBy } from './bottleneck.ts'
-import { type EnoughOf, enoughSeen, waves } from './measured-size.ts'
+import { type RunFindings, overloadedBy } from './bottleneck.ts'
+import { type SufficientSize, sufficientSizeFromRun, burstsAt } from './measured-size.ts'
 import { tellEnough } from './tell-overload.ts'
 
-const together = (a: Censored, b: Censored): Censored => ({
+const mergeCensored = (a: Censored, b: Censored): Censored => ({
   statistic: a.statistic,
   waiting: a.waiting + b.waiting,
   observed: a.observed + b.observed,
@@ -16,57 +16,57 @@ const together = (a: Censored, b: Censored): Censored => ({
 })
 
 /** The part whose name, with a dot, begins that of a statistic; empty if there is none. */
-function partOf({ statistic }: Censored, graph: Findings['graph']): string {
+function partOf({ statistic }: Censored, graph: RunFindings['graph']): string {
   let dot = statistic.indexOf('.')
   while (dot >= 0 && !graph.has(statistic.slice(0, dot))) dot = statistic.indexOf('.', dot + 1)
   return statistic.slice(0, Math.max(0, dot))
 }
 
 /** Warnings about jobs still waiting at the end of a run: one per part, with its bottleneck and a sufficient size. */
-export function partsWithWaits(findings: Findings): Remark[] {
-  const { graph, p, censored, known, limiting } = findings
+export function backlogWarnings(findings: RunFindings): Remark[] {
+  const { graph, p, censored, predicted, bottlenecksOf } = findings
   const names = [...graph.keys()]
   const byPart = new Map(names.map((name): [string, Censored[]] => [name, []]))
   const others: Censored[] = []
   for (const one of censored) (byPart.get(partOf(one, graph)) ?? others).push(one)
   const none = { waiting: 0, observed: 0, longest: 0 }
   // In a closed loop the queue length is steady, so the means are not biased.
-  const isClosed = (part: string): boolean => known.some((one) => one.part === part && one.isClosed === true)
+  const isClosed = (part: string): boolean => predicted.some((one) => one.part === part && one.isClosed === true)
   const waits = names.flatMap((name) => {
     // Copies wait as one.
-    const all = byPart.get(name)!.reduce(together, { statistic: name, ...none })
+    const all = byPart.get(name)!.reduce(mergeCensored, { statistic: name, ...none })
     if (!waitsMatter(all)) return []
-    const full = limiting(name)
-    return all.waiting < all.observed && full.every(isClosed) ? [] : [{ name, all, full }]
+    const causes = bottlenecksOf(name)
+    return all.waiting < all.observed && causes.every(isClosed) ? [] : [{ name, all, causes }]
   })
-  const enoughOf = (part: string): readonly EnoughOf[] => {
-    const before = known.find((one) => one.part === part)
-    if (before !== undefined) return [before]
-    const forIt = waits.filter(({ full }) => full.includes(part))
+  const sufficientSizes = (part: string): readonly SufficientSize[] => {
+    const overload = predicted.find((one) => one.part === part)
+    if (overload !== undefined) return [overload]
+    const caused = waits.filter(({ causes }) => causes.includes(part))
     // Scale up by the unserved jobs, at the part where their fraction is largest.
-    const served = smallest(forIt.map(({ all }) => all.observed / (all.observed + all.waiting)))
-    return enoughSeen(part, findings, served)
+    const served = smallest(caused.map(({ all }) => all.observed / (all.observed + all.waiting)))
+    return sufficientSizeFromRun(part, findings, served)
   }
-  const ofParts = waits.map(({ name, all, full }): Remark => {
-    const hidden = known.filter(({ part, isHidden = false }) => isHidden && !full.includes(part))
-    const enough = [...full.flatMap(enoughOf), ...hidden]
+  const ofParts = waits.map(({ name, all, causes }): Remark => {
+    const hidden = predicted.filter(({ part, isHidden = false }) => isHidden && !causes.includes(part))
+    const enough = [...causes.flatMap(sufficientSizes), ...hidden]
     const advice = enough.length === 0 ? '' : ` ${tellEnough(enough, p)}`
-    const text = `${overloadedBy(name, full)}: ${all.waiting} jobs are still waiting at the end of the run, the oldest for ${Number(all.longest.toPrecision(3))} s.${advice} Mean times leave these jobs out and are too low.`
-    return { kind: 'censored', subject: name, text, causes: full }
+    const text = `${overloadedBy(name, causes)}: ${all.waiting} jobs are still waiting at the end of the run, the oldest for ${Number(all.longest.toPrecision(3))} s.${advice} Mean times leave these jobs out and are too low.`
+    return { kind: 'censored', subject: name, text, causes: causes }
   })
   const remarks = [...ofParts, ...others.filter(waitsMatter).map(stillWaits)]
-  return remarks.length > 0 ? remarks : unanswered(findings)
+  return remarks.length > 0 ? remarks : unansweredWarnings(findings)
 }
 
 /** Requests that a fault has swallowed wait in no queue. Without a time-out they do not fail either, so only their number shows them. */
-function unanswered({ graph, p, responses, measured = Infinity }: Findings): Remark[] {
+function unansweredWarnings({ graph, p, responses, measured = Infinity }: RunFindings): Remark[] {
   if (activeFaults(p).faults.length === 0) return []
   return [...graph.keys()].flatMap((name): Remark[] => {
-    const seen = (metric: string): number => responses[`${name}.${metric}`] || 0
-    const [open, rate] = [seen('unfinished'), seen('throughput')]
+    const valueOf = (metric: string): number => responses[`${name}.${metric}`] || 0
+    const [open, rate] = [valueOf('unfinished'), valueOf('throughput')]
     const seldomFails = !((responses[`${name}.success`] ?? 1) < 0.99)
     // By Little's law.
-    const usual = rate * seen('meanLatency')
+    const usual = rate * valueOf('meanLatency')
     if (!seldomFails || open <= 10 * (1 + usual) || open <= censoredFraction * (rate * measured || 0)) return []
     const text = `${open} requests of ${name} have no answer at the end of the run. Success and latency leave them out: a time-out would count them as failed.`
     return [{ kind: 'censored', subject: name, text }]
@@ -74,61 +74,63 @@ function unanswered({ graph, p, responses, measured = Infinity }: Findings): Rem
 }
 
 /** Fraction of rejected jobs, and of failed client requests, above which a warning is given. */
-const many = 0.05
+const notableFraction = 0.05
 /** Utilisation above which a part rejects jobs because it is too small, and not because of bursts. */
-const full = 0.9
+const fullUtilisation = 0.9
 
 /** Warnings about full parts that reject enough jobs for clients to notice, if only the run shows it. */
-export function partsThatRefuse(findings: Findings): Remark[] {
-  const { graph, p, responses, limiting } = findings
+export function rejectionWarnings(findings: RunFindings): Remark[] {
+  const { graph, p, responses, bottlenecksOf } = findings
   const parts = [...graph.values()]
   const fails = (name: string): boolean =>
-    ['success', 'taskSuccess'].some((metric) => (responses[`${name}.${metric}`] ?? 1) < 1 - many)
+    ['success', 'taskSuccess'].some((metric) => (responses[`${name}.${metric}`] ?? 1) < 1 - notableFraction)
   if (!parts.some(({ name, kind }) => kind.isCalled === false && fails(name))) return []
-  const known = new Set(findings.known.map(({ part }) => part))
+  const predicted = new Set(findings.predicted.map(({ part }) => part))
   return parts.flatMap((node): Remark[] => {
     const {
       name,
       kind,
-      flow: { places, isLimited = false },
+      flow: { places: slots, isLimited = false },
     } = node
     const arrivalRate = responses[`${name}.calls`] ?? 0
-    const refused = refusedBy(name, findings) / arrivalRate
+    const refused = rejectionRate(name, findings) / arrivalRate
     const of = (metric: string): number => responses[`${name}.${metric}`] ?? NaN
-    const told = refused > many ? kind.tellRejections?.(name, ownValues(node, p), of) : undefined
-    if (told !== undefined) return [{ kind: 'overloaded', subject: name, text: told, causes: [name] }]
-    if (places === undefined || !isLimited || !(refused > many)) return []
-    const causes = limiting(name)
-    if (causes.some((part) => known.has(part) || !((responses[`${part}.utilisation`] ?? 0) >= full))) return []
-    const enough = causes.flatMap((part) => enoughSeen(part, findings, 1 - refused))
+    const message = refused > notableFraction ? kind.tellRejections?.(name, ownValues(node, p), of) : undefined
+    if (message !== undefined) return [{ kind: 'overloaded', subject: name, text: message, causes: [name] }]
+    if (slots === undefined || !isLimited || !(refused > notableFraction)) return []
+    const causes = bottlenecksOf(name)
+    if (causes.some((part) => predicted.has(part) || !((responses[`${part}.utilisation`] ?? 0) >= fullUtilisation)))
+      return []
+    const enough = causes.flatMap((part) => sufficientSizeFromRun(part, findings, 1 - refused))
     const text = `${overloadedBy(name, causes)}: it rejects ${Math.round(100 * refused)} % of ${Number(arrivalRate.toPrecision(3))}/s. ${tellEnough(enough, p)}`
     return [{ kind: 'overloaded', subject: name, text, causes }]
   })
 }
 
 /** Lower bound on the jobs that a part rejects itself, 1/s: its failures may include those of downstream parts. */
-function refusedBy(name: string, { graph, responses }: Findings): number {
+function rejectionRate(name: string, { graph, responses }: RunFindings): number {
   const rateOf = (part: string, metric: 'refused' | 'failed'): number | undefined => {
     const share = responses[`${part}.${metric}`]
     return share == null ? undefined : share * (responses[`${part}.calls`] ?? 0)
   }
-  const failedBehind = (part: string): number => graph.get(part)!.calls.reduce((sum, { to }) => sum + failedBy(to), 0)
+  const failedDownstream = (part: string): number =>
+    graph.get(part)!.calls.reduce((sum, { to }) => sum + failedBy(to), 0)
   const failedBy = (part: string): number => {
     const { isLimited = false, passes = 1 } = graph.get(part)!.flow
     const refused = rateOf(part, 'refused') ?? (isLimited || passes < 1 ? Infinity : 0)
-    return rateOf(part, 'failed') ?? refused + failedBehind(part)
+    return rateOf(part, 'failed') ?? refused + failedDownstream(part)
   }
-  return rateOf(name, 'refused') ?? (rateOf(name, 'failed') ?? 0) - failedBehind(name)
+  return rateOf(name, 'refused') ?? (rateOf(name, 'failed') ?? 0) - failedDownstream(name)
 }
 
 /** Warnings about parts whose capacity is enough on average but not during bursts, if only the run shows it. */
-export function partsFullAtTimes(findings: Findings): Remark[] {
+export function burstWarnings(findings: RunFindings): Remark[] {
   return [...findings.graph.keys()].flatMap((part): Remark[] => {
-    const seen = waves(part, findings)
-    if (seen === undefined || findings.known.some((one) => one.part === part)) return []
-    const [waited, kept] = [seen.wait, seen.held].map((time) => roundedQuantity(time, 's'))
-    const enough = tellEnough(enoughSeen(part, findings, 1), findings.p)
-    const text = `${part} is saturated during bursts: jobs wait ${waited} on average, for ${kept} of service. ${enough}`
+    const bursts = burstsAt(part, findings)
+    if (bursts === undefined || findings.predicted.some((one) => one.part === part)) return []
+    const [waited, held] = [bursts.wait, bursts.holdingTime].map((time) => roundedQuantity(time, 's'))
+    const enough = tellEnough(sufficientSizeFromRun(part, findings, 1), findings.p)
+    const text = `${part} is saturated during bursts: jobs wait ${waited} on average, for ${held} of service. ${enough}`
     return [{ kind: 'overloaded', subject: part, text, causes: [part] }]
   })
 }

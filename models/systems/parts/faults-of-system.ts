@@ -52,12 +52,12 @@ export function addedByFaults(parts: readonly SystemPart[], list: FaultList) {
     check: (p: Values) => missingCopy(p['faults'] as readonly PartFault[], parts, p),
     /** Injects them into a run. @returns a function that reads the metrics */
     begin(sim: Simulation, made: readonly (Faulty | Copies)[], p: Values): () => Record<string, number | undefined> {
-      const happening = new Faults(sim, made)
-      happening.install(p['faults'] as readonly PartFault[], { intensity: p['intensity'] as number })
+      const injector = new Faults(sim, made)
+      injector.install(p['faults'] as readonly PartFault[], { intensity: p['intensity'] as number })
       const remarks = (): Remark[] =>
-        measured.flatMap((name) => (happening.isRecovering(name) ? unrecovered(name, happening.recovery(name)!) : []))
+        measured.flatMap((name) => (injector.isRecovering(name) ? unrecovered(name, injector.recovery(name)!) : []))
       onRunEnd(sim, { remarks })
-      return () => Object.fromEntries(measured.map((name) => [`${name}.recovery`, happening.recovery(name)]))
+      return () => Object.fromEntries(measured.map((name) => [`${name}.recovery`, injector.recovery(name)]))
     },
   }
 }

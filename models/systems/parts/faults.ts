@@ -23,7 +23,7 @@ import { type Measured, Recovery } from '../calls/recovery.ts'
 import { poolOf } from '../calls/seen.ts'
 
 /** What a part may have for faults to change. */
-interface Changed {
+interface FaultFactors {
   /** Multiplies the service times that start from now on. */
   slowness: number
   /** Multiplies the request rate of clients. */
@@ -32,7 +32,7 @@ interface Changed {
   passes: number
 }
 
-export type Faulty = (Measured | Called) & Partial<Changed>
+export type Faulty = (Measured | Called) & Partial<FaultFactors>
 
 /**
  * Injects faults into parts, and measures their recovery.
@@ -90,10 +90,10 @@ export class Faults {
     const draws = sim.stream(`${label}.calls`)
     const strike = (part: Faulty): (() => void) => {
       const undo = this.strike(part, fault, draws)
-      const tellEnd = spectatorOf(sim)?.fault?.(part.name, fault)
+      const notifyEnd = spectatorOf(sim)?.fault?.(part.name, fault)
       return () => {
         undo()
-        tellEnd?.()
+        notifyEnd?.()
       }
     }
     if (fault.kind === 'churn') {
@@ -115,12 +115,12 @@ export class Faults {
   }
 
   /** Calls back for each part that a fault names, those copies included that join later. */
-  private forEach({ kind, parts: names }: PartFault, tell: (part: Faulty) => void): void {
+  private forEach({ kind, parts: names }: PartFault, callback: (part: Faulty) => void): void {
     const prepared = (part: Faulty): void => {
       if (kind === 'crash' || kind === 'churn' || kind === 'partition') this.gate(part).expect(kind !== 'partition')
       // An observer has to stand before the gate to see the calls that end there, so the gate must exist first.
       else if ((kind === 'fail' || kind === 'delay') && spectatorOf(this.sim)?.fault !== undefined) this.gate(part)
-      tell(part)
+      callback(part)
     }
     for (const name of names) {
       const part = this.parts.find((one) => one.name === poolOf(name))!
@@ -157,7 +157,7 @@ export class Faults {
   }
 
   /** Several factors at a time are multiplied; without any the number is what it was. */
-  private multiply(part: Faulty, field: keyof Changed, by: number): () => void {
+  private multiply(part: Faulty, field: keyof FaultFactors, by: number): () => void {
     const present = getOrInsert(this.factors, part, () => [part[field]!])
     const apply = (): void => void (part[field] = present.reduce((product, factor) => product * factor))
     present.push(by)
@@ -177,20 +177,20 @@ function effectOf(
 ): FaultEffect & { join(part: Faulty): void } {
   const parts: Faulty[] = []
   /** Undefined while the fault does not last. */
-  let takeBack: (() => void)[] | undefined
+  let undos: (() => void)[] | undefined
   return {
     join(part) {
       parts.push(part)
-      if (choose === undefined) takeBack?.push(strike(part))
+      if (choose === undefined) undos?.push(strike(part))
     },
     begin() {
       recoveries.begin()
       const picked = choose?.stream.sampleIndices(parts.length, Math.min(choose.pick, parts.length))
-      takeBack = (picked?.map((i) => parts[i]!) ?? parts).map(strike)
+      undos = (picked?.map((i) => parts[i]!) ?? parts).map(strike)
     },
     end() {
-      const all = takeBack ?? []
-      takeBack = undefined
+      const all = undos ?? []
+      undos = undefined
       for (const each of all) each()
       recoveries.end()
     },

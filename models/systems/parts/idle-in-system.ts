@@ -7,19 +7,19 @@ import { ownValues, servicesOf, type SystemPart, valuesByClass } from './system-
 /** Attributes of requests: the client parameter that sets each, its name, and advice for when all are equal. */
 const traits = {
   key: {
-    said: 'keys',
+    parameter: 'keys',
     noun: 'key',
     alike: 'are for the same key',
     advice: 'To spread them over many keys, set keys: "zipf(10000, 0.9)"',
   },
   priority: {
-    said: 'priority',
+    parameter: 'priority',
     noun: 'priority',
     alike: 'have the same priority',
     advice: 'To make some less urgent than the default 0, set priority: 1',
   },
-  size: { said: 'size', noun: 'size', alike: 'have no size', advice: 'To give them a size, set size: 1kB' },
-  write: { said: 'writes', noun: 'kind', alike: 'are reads', advice: 'To add writes, set writes: 10%' },
+  size: { parameter: 'size', noun: 'size', alike: 'have no size', advice: 'To give them a size, set size: 1kB' },
+  write: { parameter: 'writes', noun: 'kind', alike: 'are reads', advice: 'To add writes, set writes: 10%' },
 } as const satisfies Record<Exclude<Trait, 'tokens'>, object>
 
 /** Settings of a system that have no effect, because they need another setting or a part that uses them. */
@@ -40,27 +40,29 @@ export function idleInSystem(parts: readonly SystemPart[], values: Readonly<Reco
   const clients = all.filter(({ own, kind }) => 'keys' in own || (kind.isCalled === false && 'priority' in own))
   const isKnown = all.every(({ looksAt }) => looksAt !== undefined)
   const ofTraits = (Object.keys(traits) as (keyof typeof traits)[]).flatMap((trait): Idle[] => {
-    const { said, noun, alike, advice } = traits[trait]
+    const { parameter, noun, alike, advice } = traits[trait]
     const concerned = all.filter(({ looksAt }) => looksAt?.[trait] !== undefined)
-    const asking = clients.filter(({ own }) => said in own)
+    const senders = clients.filter(({ own }) => parameter in own)
     if (concerned.length === 0 && isKnown)
-      return asking
+      return senders
         .filter(({ own, classes, kind }) =>
-          [own, ...classes].some((one) => one[said] !== kind.parameters[said]!.default),
+          [own, ...classes].some((one) => one[parameter] !== kind.parameters[parameter]!.default),
         )
         .map(({ name }) => ({
-          name: `${name}.${said}`,
-          text: `"${name}.${said}" has no effect: no part uses the ${noun} of a request.`,
+          name: `${name}.${parameter}`,
+          text: `"${name}.${parameter}" has no effect: no part uses the ${noun} of a request.`,
         }))
-    const asked = asking.flatMap(({ resolved }) => resolved.map((p) => p[said]))
+    const sent = senders.flatMap(({ resolved }) => resolved.map((p) => p[parameter]))
     // Clients without `keys` give each task a key of its own.
-    if (trait === 'key' && asking.length < clients.length) return []
-    if (asked.length === 0 || !areAlike(trait, asked)) return []
+    if (trait === 'key' && senders.length < clients.length) return []
+    if (sent.length === 0 || !areAlike(trait, sent)) return []
     // The same priority in all clients would leave the requests alike.
-    const who = asking.map(({ name }) => name).join(trait === 'priority' ? ' or ' : ' and ')
+    const who = senders.map(({ name }) => name).join(trait === 'priority' ? ' or ' : ' and ')
     return concerned.flatMap(({ name, looksAt }) => {
-      const so = looksAt![trait]!
-      return so === true ? [] : [{ name, trait, text: `All requests ${alike}, so ${name} ${so}. ${advice} in ${who}.` }]
+      const consequence = looksAt![trait]!
+      return consequence === true
+        ? []
+        : [{ name, trait, text: `All requests ${alike}, so ${name} ${consequence}. ${advice} in ${who}.` }]
     })
   })
   // The user's code, of which nothing is known, states tokens too.
@@ -68,23 +70,25 @@ export function idleInSystem(parts: readonly SystemPart[], values: Readonly<Reco
     !isKnown ||
     all.some(({ kind, resolved }) => kind.isCalled === false && resolved.some((p) => p['promptTokens'] !== undefined))
   const ofTokens = all.flatMap(({ name, looksAt }): Idle[] => {
-    const so = looksAt?.tokens
-    if (statesTokens || typeof so !== 'string' || clients.length === 0) return []
+    const consequence = looksAt?.tokens
+    if (statesTokens || typeof consequence !== 'string' || clients.length === 0) return []
     const who = clients.map((one) => one.name).join(' and ')
     return [
       {
         name,
         trait: 'tokens',
-        text: `No request states its tokens, so ${name} ${so}. Set promptTokens: 1000 in ${who}.`,
+        text: `No request states its tokens, so ${name} ${consequence}. Set promptTokens: 1000 in ${who}.`,
       },
     ]
   })
   const ofParts = all.flatMap(({ name, kind, own, classes, called }) => {
     const [usual = [], ...ofClasses] = [own, ...classes].map((one) => idleParameters(kind, one, `${name}.`))
-    const idle = usual.filter((one) => ofClasses.every((others) => others.some((other) => other.name === one.name)))
-    const isIdle = (one: Idle): boolean => idle.some((other) => other.name === one.name)
+    const ineffective = usual.filter((one) =>
+      ofClasses.every((others) => others.some((other) => other.name === one.name)),
+    )
+    const isIneffective = (one: Idle): boolean => ineffective.some((other) => other.name === one.name)
     const surplus = surplusEntries(kind, own, `${name}.`, called)
-    return [...idle, ...surplus.filter((one) => !isIdle(one))]
+    return [...ineffective, ...surplus.filter((one) => !isIneffective(one))]
   })
   return [...ofParts, ...parts.flatMap(repeatedInSequence), ...idleConsumers(parts, values), ...ofTraits, ...ofTokens]
 }
@@ -97,10 +101,10 @@ function repeatedInSequence({ name, given, calls }: SystemPart): Idle[] {
   return [{ name: `${name}.together`, text }]
 }
 
-/** Whether all requests are equal in an attribute. @param said per client part: a distribution, or the write fraction */
-function areAlike(trait: Trait, said: readonly unknown[]): boolean {
-  if (trait === 'write') return said.every((share) => share === 0)
-  const laws = said as readonly Law[]
+/** Whether all requests are equal in an attribute. @param values per client part: a distribution, or the write fraction */
+function areAlike(trait: Trait, values: readonly unknown[]): boolean {
+  if (trait === 'write') return values.every((share) => share === 0)
+  const laws = values as readonly Law[]
   // Keys are rounded down, so that those of uniform(0, 1) are equal; and a few keys are found as surely as one.
   if (trait === 'key') return laws.every(({ variance }) => variance <= 1 / 12)
   if (!laws.every(({ variance }) => variance === 0)) return false

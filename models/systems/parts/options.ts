@@ -37,7 +37,7 @@ export function readOptions<P extends Parameters>(
 /** A model hands all of its own parameters to a part, so that only names are refused which stand for one that is missing. */
 function refuseMisspelt(part: string, parameters: Parameters, given: Readonly<Record<string, unknown>>): void {
   for (const option of Object.keys(given)) {
-    if (Object.hasOwn(parameters, option) || words.includes(option) || given[option] === undefined) continue
+    if (Object.hasOwn(parameters, option) || connectionKeys.includes(option) || given[option] === undefined) continue
     const names = Object.keys(parameters)
     const missing = names.filter((name) => !Object.hasOwn(given, name))
     if (missing.length === 0) return
@@ -47,7 +47,7 @@ function refuseMisspelt(part: string, parameters: Parameters, given: Readonly<Re
 }
 
 /** What parts are given beside their parameters, such as `calls`, and what references are called. */
-const words = [
+const connectionKeys = [
   'name',
   'calls',
   'together',
@@ -63,14 +63,14 @@ const words = [
 ]
 
 /** What each parameter was last given, where the result cannot be changed and depends on no file: short runs would mostly parse. */
-const latest = new WeakMap<Parameter, { readonly value: unknown; readonly read: unknown }>()
+const lastResolved = new WeakMap<Parameter, { readonly value: unknown; readonly read: unknown }>()
 
 function resolved(part: string, key: string, parameter: Parameter, value: unknown): unknown {
-  const last = latest.get(parameter)
+  const last = lastResolved.get(parameter)
   if (last !== undefined && Object.is(last.value, value)) return last.read
   const read = caught(ValueProblem, () => parameter.resolve(parameter.parse(value)))
   if (read instanceof ValueProblem) throw new RangeError(`${part}.${key} is ${read.message}.`, { cause: read })
   if (Object.isFrozen(read) && (typeof value !== 'string' || value === parameter.default))
-    latest.set(parameter, { value, read })
+    lastResolved.set(parameter, { value, read })
   return read
 }

@@ -139,8 +139,8 @@ export interface PartMetric {
 export function metricsOf({ name, kind, classes }: SystemPart): PartMetric[] {
   const own = Object.entries(kind.metrics).map(([key, metric]) => ({ name: `${name}.${key}`, metric, key }))
   // Clients of a single class have its metrics already.
-  const told = kind.isCalled === false && classes.length === 1 ? [] : classes
-  const byClass = told.flatMap((of) =>
+  const reported = kind.isCalled === false && classes.length === 1 ? [] : classes
+  const byClass = reported.flatMap((of) =>
     (kind.byClass?.metrics ?? []).map((key) => ({
       name: `${name}.${of}.${key}`,
       metric: ofClass(kind.metrics[key]!, of),

@@ -18,35 +18,35 @@ export interface TimeOfPart {
 }
 
 /** Requests that are followed at a time: enough for some dozen slow ones. Beyond capacity each holds kilobytes for as long as its attempts wait. */
-const most = 4096
+const maxTraced = 4096
 
 /** 2^32. */
-const all = 0x1_0000_0000
+const hashRange = 0x1_0000_0000
 
 /** Spreads the numbers of requests evenly over [0, 2^32), so that no pattern in their order decides who is followed. */
-const spread = (number: number): number => Math.imul(number + 1, 0x9e3779b1) >>> 0
+const hashOf = (number: number): number => Math.imul(number + 1, 0x9e3779b1) >>> 0
 
 /** A call of a job that lasts, and what it has spent in calls of its own. */
-interface Followed extends Frame {
+interface TracedCall extends Frame {
   /** Undefined until one of its calls has ended, and after it has been passed on to the caller. */
   spent: Spent | undefined
   /** Of the first call of a request, once that has succeeded. */
-  ended: Ended | undefined
+  ended: TracedRequest | undefined
   /** When the calls that it has made began and ended, s. */
   readonly calls: (readonly [since: number, until: number])[]
 }
 
 /** What has been spent in one part. */
-type InPart = Record<'visits' | 'waits' | 'own', number>
+type PartTimes = Record<'visits' | 'waits' | 'own', number>
 
 /** What a call has spent, by the index of each part that it has reached. */
-type Spent = Map<number, InPart>
+type Spent = Map<number, PartTimes>
 
 /** A request that has succeeded, with what it has spent in each part. */
-interface Ended extends Readonly<Record<keyof InPart, Float64Array>> {
+interface TracedRequest extends Readonly<Record<keyof PartTimes, Float64Array>> {
   readonly latency: number
-  /** Where it stands among all, see `spread`. */
-  readonly place: number
+  /** Where it stands among all, see `hashOf`. */
+  readonly hash: number
 }
 
 /** What has been seen of the requests of a run. */
@@ -74,26 +74,26 @@ function covered(calls: readonly (readonly [since: number, until: number])[]): n
  */
 export function lookAtTime(sim: Simulation, from: number): TimeSpent {
   let names: readonly string[] = []
-  let requests: Ended[] = []
+  let requests: TracedRequest[] = []
   /** Requests whose place is below this are followed. Halved whenever there are too many. */
-  let below = all
+  let threshold = hashRange
   /** How many of these have begun, about. */
   let begun = 0
 
   /** Whether a request is to be followed from here on. One that is not at its first call never is. */
-  function begins({ number, enteredAt }: Job): boolean {
-    if (spread(number) >= below || enteredAt < from) return false
-    if (++begun <= most) return true
-    below /= 2
+  function startsTracing({ number, enteredAt }: Job): boolean {
+    if (hashOf(number) >= threshold || enteredAt < from) return false
+    if (++begun <= maxTraced) return true
+    threshold /= 2
     begun /= 2
-    requests = requests.filter(({ place }) => place < below)
-    return spread(number) < below
+    requests = requests.filter(({ hash }) => hash < threshold)
+    return hashOf(number) < threshold
   }
 
-  function* follow(job: Job, index: number, call: Service['call']): ProcessBody<Outcome> {
-    const caller = job.frame as Followed | undefined
+  function* trace(job: Job, index: number, call: Service['call']): ProcessBody<Outcome> {
+    const caller = job.frame as TracedCall | undefined
     const since = sim.now
-    const frame: Followed = { spent: undefined, ended: undefined, calls: [], waited: 0 }
+    const frame: TracedCall = { spent: undefined, ended: undefined, calls: [], waited: 0 }
     job.frame = frame
     const outcome = yield* call(job)
     const latency = sim.now - since
@@ -101,23 +101,23 @@ export function lookAtTime(sim: Simulation, from: number): TimeSpent {
     job.frame = caller
     // Wasted work belongs to no request.
     if (job.isOver) return outcome
-    const place = spread(job.number)
+    const hash = hashOf(job.number)
     if (caller !== undefined) {
       caller.calls.push([since, sim.now])
       if (caller.ended === undefined) caller.spent = merged(caller.spent, spent)
       else addToRequest(caller.ended, spent)
-    } else if (outcome === undefined && since >= from && place < below) {
+    } else if (outcome === undefined && since >= from && hash < threshold) {
       const zeros = (): Float64Array => new Float64Array(names.length)
-      frame.ended = { visits: zeros(), waits: zeros(), own: zeros(), latency, place }
+      frame.ended = { visits: zeros(), waits: zeros(), own: zeros(), latency, hash }
       addToRequest(frame.ended, spent)
       requests.push(frame.ended)
     }
     return outcome
   }
 
-  function standBefore(part: Service, index: number): void {
+  function intercept(part: Service, index: number): void {
     const call = part.call.bind(part)
-    part.call = (job) => (job.frame !== undefined || begins(job) ? follow(job, index, call) : call(job))
+    part.call = (job) => (job.frame !== undefined || startsTracing(job) ? trace(job, index, call) : call(job))
   }
 
   showTo(sim, {
@@ -125,52 +125,52 @@ export function lookAtTime(sim: Simulation, from: number): TimeSpent {
       const called = parts.filter((part) => part instanceof Copies || 'call' in part) as (Copies | Service)[]
       names = called.map(({ name }) => name)
       for (const [index, part] of called.entries()) {
-        if (part instanceof Copies) part.forEach((copy: Service) => standBefore(copy, index))
-        else standBefore(part, index)
+        if (part instanceof Copies) part.forEach((copy: Service) => intercept(copy, index))
+        else intercept(part, index)
       }
     },
   })
   return {
     get basis() {
-      return { requests: requests.length, isAll: below === all }
+      return { requests: requests.length, isAll: threshold === hashRange }
     },
     table: () => tableOf(names, requests),
   }
 }
 
 /** All that a call has spent, in its own part and behind it. @param lasted with the calls that it has made, s */
-function takeSpent(frame: Followed, index: number, lasted: number): Spent {
-  const { spent = new Map<number, InPart>(), calls, waited } = frame
+function takeSpent(frame: TracedCall, index: number, lasted: number): Spent {
+  const { spent = new Map<number, PartTimes>(), calls, waited } = frame
   frame.spent = undefined
   // Calls that were made at once last together for less than their sum, and share what they took.
-  const below = covered(calls)
+  const inCalls = covered(calls)
   const sum = calls.reduce((total, [start, stop]) => total + stop - start, 0)
-  if (sum > below)
-    for (const inPart of spent.values()) {
-      inPart.waits *= below / sum
-      inPart.own *= below / sum
+  if (sum > inCalls)
+    for (const times of spent.values()) {
+      times.waits *= inCalls / sum
+      times.own *= inCalls / sum
     }
-  add(spent, index, { visits: 1, waits: waited, own: lasted - below })
+  add(spent, index, { visits: 1, waits: waited, own: lasted - inCalls })
   return spent
 }
 
-function add(spent: Spent, index: number, more: InPart): void {
-  const inPart = spent.get(index)
-  if (inPart === undefined) return void spent.set(index, more)
-  inPart.visits += more.visits
-  inPart.waits += more.waits
-  inPart.own += more.own
+function add(spent: Spent, index: number, more: PartTimes): void {
+  const times = spent.get(index)
+  if (times === undefined) return void spent.set(index, more)
+  times.visits += more.visits
+  times.waits += more.waits
+  times.own += more.own
 }
 
 /** The sum of both, which it uses up. The smaller is added to the larger, so that a call in a long chain costs no more than in a short one. */
 function merged(one: Spent | undefined, other: Spent): Spent {
   if (one === undefined) return other
   if (one.size < other.size) return merged(other, one)
-  for (const [index, inPart] of other) add(one, index, inPart)
+  for (const [index, times] of other) add(one, index, times)
   return one
 }
 
-function addToRequest(request: Ended, spent: Spent): void {
+function addToRequest(request: TracedRequest, spent: Spent): void {
   for (const [index, { visits, waits, own }] of spent) {
     request.visits[index]! += visits
     request.waits[index]! += waits
@@ -178,14 +178,14 @@ function addToRequest(request: Ended, spent: Spent): void {
   }
 }
 
-function tableOf(names: readonly string[], requests: readonly Ended[]): TimeOfPart[] {
+function tableOf(names: readonly string[], requests: readonly TracedRequest[]): TimeOfPart[] {
   const slowest = requests.toSorted((a, b) => b.latency - a.latency).slice(0, Math.ceil(requests.length / 100))
-  const mean = (of: readonly Ended[], what: (one: Ended) => number): number =>
+  const mean = (of: readonly TracedRequest[], what: (one: TracedRequest) => number): number =>
     of.reduce((sum, one) => sum + what(one), 0) / of.length
   const latency = mean(requests, (one) => one.latency)
   const slow = mean(slowest, (one) => one.latency)
   const rows = names.map((part, i) => {
-    const ofAll = (key: keyof InPart): number => mean(requests, (one) => one[key][i]!)
+    const ofAll = (key: keyof PartTimes): number => mean(requests, (one) => one[key][i]!)
     const own = ofAll('own')
     const wait = Math.min(own, ofAll('waits'))
     const shareOfSlowest = mean(slowest, (one) => one.own[i]!) / slow

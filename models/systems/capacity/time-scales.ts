@@ -11,19 +11,19 @@ import {
   type FlowGraph,
   type FlowNode,
   nodesInOrder,
-  sparesOf,
+  toleratedWaitsOf,
   timesBehind,
   withFlows,
 } from './flow.ts'
 import type { Flow, Values } from '../../contract/model/load.ts'
 import { copiesOf, ownValues, type SystemPart, valuesByClass } from '../parts/system-parts.ts'
-import { type Demand, reaches, traffic } from './traffic.ts'
+import { type Demand, reachesCapacity, traffic } from './traffic.ts'
 
 /**
  * A lower bound on the flow: a part that rejects has no unbounded queue, the parts behind it may get nothing, and closed-loop
  * clients may send almost nothing.
  */
-const atLeast = ({ flow: { clients: _, ...flow } }: FlowNode): Flow =>
+const lowerBoundFlow = ({ flow: { clients: _, ...flow } }: FlowNode): Flow =>
   flow.isLimited ? { ...flow, places: Infinity, passes: 0 } : flow
 
 /**
@@ -31,11 +31,11 @@ const atLeast = ({ flow: { clients: _, ...flow } }: FlowNode): Flow =>
  * fail and are repaired. Holding times are assumed to be exponential.
  */
 export function slowTimes(parts: readonly SystemPart[], p: Values): SlowTime[] {
-  const demands = traffic(withFlows(flowGraph(parts, p), atLeast), p)
-  const queues = demands().flatMap(({ part, rate, capacity, held, copies, places }) => {
-    if (rate === 0 || capacity === Infinity || reaches(rate, capacity)) return []
-    const service = { mean: held, variance: held * held }
-    return queueing(`the queue of ${part}`, { rate: rate / copies, service, servers: places, copies })
+  const demands = traffic(withFlows(flowGraph(parts, p), lowerBoundFlow), p)
+  const queues = demands().flatMap(({ part, rate, capacity, holdingTime, copies, places: slots }) => {
+    if (rate === 0 || capacity === Infinity || reachesCapacity(rate, capacity)) return []
+    const service = { mean: holdingTime, variance: holdingTime * holdingTime }
+    return queueing(`the queue of ${part}`, { rate: rate / copies, service, servers: slots, copies })
   })
   const ofParts = parts.flatMap((part) => part.kind.slow?.(ownValues(part, p)) ?? [])
   const { faults, intensity } = activeFaults(p)
@@ -53,8 +53,8 @@ export function slowTimes(parts: readonly SystemPart[], p: Values): SlowTime[] {
  * messages run into, bounded queues, bursts, and the time between two arrivals.
  */
 export function jobTimes(graph: FlowGraph, p: Values): SlowTime[] {
-  const behind = timesBehind(graph)
-  const spares = sparesOf(graph)
+  const downstreamTimes = timesBehind(graph)
+  const toleratedWaits = toleratedWaitsOf(graph)
   const losesMessages = [...graph.keys()].some((name) => Number(p[`${name}.loss`]) > 0)
   const ofParts = [...graph.values()].flatMap((node) => {
     const { name, flow } = node
@@ -65,7 +65,7 @@ export function jobTimes(graph: FlowGraph, p: Values): SlowTime[] {
       const [calm] = pattern.rates.changes[1]!
       times.push(failures(`the bursts of ${name}`, { up: calm, down: pattern.rates.period - calm }))
     }
-    const response = behind.get(name)!
+    const response = downstreamTimes.get(name)!
     if (clients !== undefined) {
       // Where all clients start at once, that first burst is what a run is about.
       const think = p[`${name}.starts`] === 'calling' ? 0 : clients.think
@@ -79,7 +79,7 @@ export function jobTimes(graph: FlowGraph, p: Values): SlowTime[] {
     if (losesMessages) times.push(goneAfter(`the time-out of ${name}`, patience))
     return times
   })
-  const ofQueues = traffic(graph, p)().flatMap((demand) => boundedQueue(demand, graph, spares.get(demand.part)))
+  const ofQueues = traffic(graph, p)().flatMap((demand) => boundedQueue(demand, graph, toleratedWaits.get(demand.part)))
   return [
     ...ofParts,
     ...ofQueues,
@@ -89,7 +89,7 @@ export function jobTimes(graph: FlowGraph, p: Values): SlowTime[] {
 }
 
 /** A class with this share of the work of a part shapes its waits, however few its jobs are. */
-const notableWork = 0.05
+const notableWorkShare = 0.05
 
 /** The service time of each class at a part. The mean work hides a rare class of long jobs, of which a run has to see many. */
 function timesOfClasses(node: FlowNode, graph: FlowGraph, p: Values): SlowTime[] {
@@ -104,7 +104,7 @@ function timesOfClasses(node: FlowNode, graph: FlowGraph, p: Values): SlowTime[]
   return Object.entries(valuesByClass(node, p)).map(([one, values]) => {
     const work = node.kind.flow?.({ ...ownValues(node, p), ...values }).work ?? 0
     const rate = mixes.get(node.name)?.get(one) ?? 0
-    const isNotable = rate * work > notableWork * total(node.name) * (node.flow.work ?? 0)
+    const isNotable = rate * work > notableWorkShare * total(node.name) * (node.flow.work ?? 0)
     const every = isNotable ? started / (rate * startRate(graph, p)) : 0
     return { ...fading(`the service time of ${node.name}`, work, every), settle: work }
   })
@@ -124,22 +124,24 @@ function recurringFaults(p: Values): SlowTime[] {
 
 /** The longest time that one job of each copy of some clients takes from a part as a whole, s. */
 function bottleneckDemand(graph: FlowGraph, p: Values, clients: string): number {
-  const alone = withFlows(graph, (node) => ({ ...atLeast(node), begins: Number(node.name === clients) }))
+  const alone = withFlows(graph, (node) => ({ ...lowerBoundFlow(node), begins: Number(node.name === clients) }))
   return largest(traffic(alone, p)().map(({ wanted, capacity }) => (wanted > 0 ? wanted / capacity : 0)))
 }
 
 /**
  * The time scale of a queue of open-loop jobs that its room or a time-out bounds: it fills up if it is overloaded, and otherwise settles
  * no slower than an unbounded one.
- * @param spare the longest wait that callers tolerate, s
+ * @param toleratedWait the longest wait that callers tolerate, s
  */
-function boundedQueue(demand: Demand, graph: FlowGraph, spare = Infinity): SlowTime[] {
-  const { part, rate, capacity, closed, held, copies, places } = demand
+function boundedQueue(demand: Demand, graph: FlowGraph, toleratedWait = Infinity): SlowTime[] {
+  const { part, rate, capacity, closedRate, holdingTime, copies, places: slots } = demand
   const { room = Infinity, queueLimit = Infinity, waits = Infinity } = graph.get(part)!.flow
   const [arrivals, services] = [rate / copies, capacity / copies]
-  const longest = Math.min(room - places, queueLimit, services * Math.min(waits, spare))
-  if (closed > 0 || !(rate > 0 && capacity < Infinity && longest < Infinity)) return []
-  const open = relaxationTime([{ rate: arrivals, service: { mean: held, variance: held * held }, servers: places }])
+  const longest = Math.min(room - slots, queueLimit, services * Math.min(waits, toleratedWait))
+  if (closedRate > 0 || !(rate > 0 && capacity < Infinity && longest < Infinity)) return []
+  const open = relaxationTime([
+    { rate: arrivals, service: { mean: holdingTime, variance: holdingTime * holdingTime }, servers: slots },
+  ])
   const relaxation = Math.min(open ?? Infinity, relaxationWithin(longest + 1, arrivals, services))
   const toFill = arrivals > services ? Math.min(longest / (arrivals - services), (longest * longest) / services) : 0
   return [
@@ -150,10 +152,11 @@ function boundedQueue(demand: Demand, graph: FlowGraph, spare = Infinity): SlowT
 
 /** Jobs that start per second, those of closed-loop clients without queueing; Infinity if some clients do not say. */
 function startRate(graph: FlowGraph, p: Values): number {
-  const behind = timesBehind(graph)
+  const downstreamTimes = timesBehind(graph)
   return [...graph.values()].reduce((sum, { name, kind, calls, flow: { begins, clients } }) => {
     if (kind.isCalled !== false || calls.length === 0) return sum
-    const rate = clients === undefined ? (begins ?? Infinity) : clients.number / (clients.think + behind.get(name)!)
+    const rate =
+      clients === undefined ? (begins ?? Infinity) : clients.number / (clients.think + downstreamTimes.get(name)!)
     return sum + rate * copiesOf(name, p)
   }, 0)
 }
@@ -183,8 +186,8 @@ export function timelessParameters(
     const { name, kind } = part
     const own = ownValues(part, values)
     const ofClasses = Object.values(valuesByClass(part, values)).map((one) => withoutEffect(kind, { ...own, ...one }))
-    const idle = withoutEffect(kind, own).filter((key) => ofClasses.every((keys) => keys.includes(key)))
+    const ineffective = withoutEffect(kind, own).filter((key) => ofClasses.every((keys) => keys.includes(key)))
     const limits = Object.keys(own).filter((key) => kind.isCalled !== false && kind.parameters[key]?.unit === '1/s')
-    return [...idle, ...limits].map((key) => `${name}.${key}`)
+    return [...ineffective, ...limits].map((key) => `${name}.${key}`)
   })
 }
