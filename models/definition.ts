@@ -1,3 +1,12 @@
+/**
+ * What the author of a model imports. `defineModel` checks a declaration when its file is loaded, and lists every
+ * problem at once. The types and parameter kinds that this file re-exports are in `contract/`.
+ * `claim.ts` declares what a model is expected to give, and `verdict.ts` judges a simulated mean against that.
+ * `simulate.ts` executes one run. `run-model.ts` is the entry point `meanwhile/models`, which adds default run lengths.
+ * A run is a pure function of the model and a `Run`, and works in a browser. Replications, intervals and result files
+ * belong to `experiments/` and `analysis/`.
+ * @module
+ */
 import type { Simulation } from '../engine/index.ts'
 import { dependencyProblems } from './contract/parameters/dependencies.ts'
 import { unknownKeys } from './contract/model/known-keys.ts'

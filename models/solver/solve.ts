@@ -1,3 +1,14 @@
+/**
+ * The long-run metrics of a system by queueing theory, without a run. `answer.ts` has the result.
+ * 1. `parts/` gives each part a role in a queueing network, or the reason why it has no formula.
+ * 2. `system/` builds a layered network and iterates to a fixed point, with the formulas for single queues in `queues/`
+ * and the arithmetic of random times in `times/`.
+ * 3. `results/` turns the solution into metrics, each with its stated error.
+ * A value is marked exact only where a theorem covers it. Time-outs, retries, breakers and limiters are assumed not to
+ * act; if the solution shows that one does, its part is taken out and the rest is solved again. Metrics that depend on
+ * such a part get no value, at most a bound. Faults and systems of more than 300 parts are not covered.
+ * @module
+ */
 import type { Model } from '../contract/model/declaration.ts'
 import { activeFaults } from '../systems/parts/faults-of-system.ts'
 import { flowsOf } from '../systems/capacity/flow.ts'

@@ -1,3 +1,11 @@
+/**
+ * Turns a system, a description of parts and their calls, into an ordinary model. Its parameters and metrics are those
+ * of the parts, under names such as `web.servers`.
+ * `parts/` has what a kind of part declares, `wiring.ts` creates and connects the parts of one run, and `calls/` has
+ * what passes between them. `capacity/` derives overloads, warnings and the run length from the declared flows.
+ * The kinds themselves are in `models/parts/`. They are passed in and never imported here.
+ * @module
+ */
 import { defineModel, type Model } from '../definition.ts'
 import type { Metric, Sign } from '../contract/metrics/metric.ts'
 import type { Observed } from '../contract/model/declaration.ts'

@@ -1,3 +1,13 @@
+/**
+ * Arrival processes as a parameter. This file parses the text to its canonical form, and resolves that to an
+ * `ArrivalPattern`.
+ * `arrival-forms.ts` has one entry for each form, such as `ramp(...)`. The forms read their arguments with
+ * `arrival-stages.ts` (steps and ramps), `arrival-intervals.ts` (counts per interval from a file) and
+ * `arrival-times.ts` (logs). `arrival-kinds.ts` has the processes that generate the arrivals: Poisson at a constant or
+ * changing rate, Markov-modulated, or replayed.
+ * `population.ts` uses the same steps and ramps for the number of closed-loop clients.
+ * @module
+ */
 import { arrivalForms } from './arrival-forms.ts'
 import { type ArrivalPattern, poisson } from './arrival-kinds.ts'
 import { define, type Parameter, type PlainValue } from '../parameters/parameter.ts'

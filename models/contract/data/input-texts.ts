@@ -1,3 +1,13 @@
+/**
+ * The user's files as inputs of a run. A parameter value stands for a file as `name@hash`, so the id of a run depends
+ * on the content and not on the folder. This module keeps the texts by that value; `filesOf` and `takeFiles` carry them
+ * to a worker.
+ * `data-column.ts` reads a column of a table as numbers in a base unit, or as a distribution. The unit may come from
+ * the column's name (`column-name.ts`) or from the size of timestamps (`time-scale.ts`). `even-rows.ts` orders rows by
+ * their times.
+ * Nothing here opens a file or splits CSV: the caller supplies a `FileReader` through `withFiles`.
+ * @module
+ */
 import { shortHash } from '../values/hash.ts'
 
 /** A file as a model gets it. */

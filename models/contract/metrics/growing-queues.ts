@@ -7,15 +7,15 @@ import type { Remark } from './remarks.ts'
 const queueName = /^(.*?)(?:\.\d+)?[. ]?(?:queue|putQueue|waiting|backlog)$/
 /** Shortest queue that counts as a runaway: shorter ones cost neither time nor memory. */
 const minRunawayLength = 2000
-/** Looks between two counts of those who wait, for each thousand queues. */
+/** Calls of `look` that are skipped between two counts, per thousand queues. */
 const looksPerCount = 4
-/** What a queue grows by at least while its age doubles if it goes on growing; at a constant rate it is 2. */
+/** Least factor by which a growing queue lengthens while its age doubles; at a constant rate it is 2. */
 const minGrowth = 1.5
 
 /** A queue, or those of all copies of a part. */
 interface Queue {
   readonly where: string
-  /** Simulated time at which it was first seen after it had been empty, s: what has filled it came no later. */
+  /** When it was first seen non-empty after it had been empty, s. The cause of the backlog came no later. */
   since: number
   waiting: number
   /** Counts since then. */
@@ -98,7 +98,7 @@ export class GrowingQueues {
 /** A simulated time in few digits. */
 export const moment = (seconds: number): string => roundedQuantity(seconds, 's')
 
-/** Compares a queue with what it was at half its age, whenever that has doubled. */
+/** Each time the age of a queue has doubled, compares its length with that at half the age. */
 function updateGrowth(queue: Queue): void {
   queue.counts++
   if ((queue.counts & (queue.counts - 1)) !== 0) return

@@ -1,3 +1,12 @@
+/**
+ * The outputs of a model. A *metric* is the declaration; its value in one run is a *response*.
+ * `percentiles.ts` derives `p95Latency` from a declared `p99Latency`, and `percentile-hints.ts` corrects misspelt ones.
+ * `sketch.ts` writes the observations of a run as a histogram that can be pooled with those of other runs.
+ * `remarks.ts` has the warnings about a finished run; `growing-queues.ts` and the parts (`run-end.ts`) add to them.
+ * Estimates over several runs are left to `analysis/`.
+ * @module
+ */
+
 /** A declared output of a model. Its value in one run is a response: a number, or null when the run has none. */
 export interface Metric {
   /** Unit of the response: `s`, `1/s`, `1` for ratios, or a noun that counts things. */

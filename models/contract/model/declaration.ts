@@ -1,3 +1,15 @@
+/**
+ * What a model declares (`Model`), and the checks around one run of it.
+ * - At definition: `known-keys.ts` finds misspelt keys. `order.ts` checks claims, and expands those that compare
+ *   settings.
+ * - Before a run: `resolve.ts` completes and checks the parameters, `default-window.ts` chooses the length, and
+ *   `run.ts` is the run as plain data.
+ * - After it: `responses.ts` checks what the model returned, `laws.ts` tests operational laws such as Little's, and
+ *   `looks.ts` counts the independent observations.
+ * `description.ts` (a system as data) and `load.ts` (flows and overloads) are here because `Model` refers to them. The
+ * code that builds and analyses systems is in `models/systems/`.
+ * @module
+ */
 import type { Quantiles, Simulation } from '../../../engine/index.ts'
 import type { Laws } from './laws.ts'
 import type { Metrics, Signs } from '../metrics/metric.ts'

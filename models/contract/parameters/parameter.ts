@@ -1,3 +1,13 @@
+/**
+ * The kinds of parameter. A value has three forms: what the user writes (`10ms`), the canonical plain value that
+ * `parse` returns and that goes into files and ids (0.01), and what `resolve` makes of that for `build`. Equal inputs
+ * give equal plain values, and `parse` reads back what `format` writes.
+ * `quantities.ts` has shorthands such as `duration` and `rate`; `file.ts` and `class-mix.ts` are further kinds.
+ * `defaults.ts` finds defaults that depend on another parameter, and `dependencies.ts` finds settings that have no
+ * effect.
+ * A parameter knows neither its name nor its model: `model/resolve.ts` adds them to messages.
+ * @module
+ */
 import { checkOptions, type Law } from '../../../engine/index.ts'
 import { lawOf, withColumn } from '../data/data-column.ts'
 import { describeQuantity, formatQuantity, parseQuantity, quantitiesOfOneKind } from '../values/quantity.ts'

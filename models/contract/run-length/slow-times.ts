@@ -16,8 +16,8 @@ export interface SlowTime {
 }
 
 /**
- * What is forgotten exponentially: e^-3 leaves 5 % of the start, which is 0.25 % of the mean over 20 time constants.
- * @param every mean time between two independent events of it in the whole system, where that is another one, s
+ * A transient that decays exponentially. Three time constants leave 5 % of it, which is 0.25 % of the mean over 20.
+ * @param every mean time between two independent events in the whole system, if it differs from `lasts`, s
  */
 export function fading(what: string, lasts: number, every = lasts): SlowTime {
   return { what, lasts, settle: 3 * lasts, measure: 20 * every }
@@ -39,24 +39,24 @@ export function queueing(what: string, queue: OpenQueue): readonly SlowTime[] {
   return relaxation === undefined ? [] : [fading(what, relaxation, (2 * relaxation) / (queue.copies ?? 1))]
 }
 
-/** What is gone after a fixed time at the latest, of which there are always many: the run has to begin so late. */
+/** A transient that is over after a fixed time. It needs that much warm-up, and no measurement time. */
 export function goneAfter(what: string, time: number): SlowTime {
   return { what, lasts: time, settle: time, measure: 0 }
 }
 
 /**
- * What is kept for a fixed time and then fetched again. All that is in demand is fetched when a run begins, and again after each such time,
- * nearly at once, for ever. The replications are therefore measured at different parts of that time, and for a half more than whole ones,
- * so that they show how much hangs on it.
+ * Entries that expire after a fixed time and are fetched again. All popular ones are fetched at the start, so they keep
+ * expiring together. Each replication is therefore measured at another phase of that period, and for 2.5 periods, so
+ * that the spread of the replications shows the effect of the phase.
  */
 export function keptFor(what: string, time: number): SlowTime {
   return { what, lasts: time, settle: 1.5 * time, measure: 2.5 * time, turn: time }
 }
 
 /**
- * Clients who wait for an answer before they ask again: nobody is typical before all have been round, and where one station is busy all the time
- * that takes as long as its work for all of them.
- * @param network work of each station for a round, and the pause of a client, s
+ * Closed-loop clients. The time scale is one cycle of all clients: the cycle time without queueing or, if longer, the
+ * work of the bottleneck for all of them.
+ * @param network service demand of each station per cycle, and the think time, s
  */
 export function rounds(network: { population: number; think: number; demands: readonly number[] }): SlowTime {
   const { population, think, demands } = network

@@ -1,3 +1,12 @@
+/**
+ * Quantities as people write them (`10ms`, `64KiB`, `5k/s`), read into base units and written back. `units.ts` says
+ * what each unit means. Text is converted by shifting its decimal exponent, so what `formatQuantity` writes reads back
+ * as the same number. An ambiguous unit is refused, not guessed.
+ * A bad value throws a `ValueProblem` (`value-problem.ts`), to which the caller adds the parameter and the model.
+ * `suggest.ts` and `synonyms.ts` propose a name for a misspelt or foreign one. The other files are small helpers.
+ * Nothing in this folder knows a parameter or a model.
+ * @module
+ */
 import { dimensions, readingOf, type Scale } from './units.ts'
 import { ValueProblem } from './value-problem.ts'
 

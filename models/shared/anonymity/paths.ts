@@ -1,3 +1,9 @@
+/**
+ * What the models of anonymous communication share. This file has the parameters and metrics of paths over other nodes,
+ * and what an adversary learns who controls some of them. `pursuit.ts` is the predecessor attack on one sender.
+ * `mix.ts` delays and reorders messages against an adversary who sees all traffic.
+ * @module
+ */
 import { math, type Quantiles, type RandomStream, type Simulation, type Tally } from '../../../engine/index.ts'
 import { bandwidth, bytes, count, duration, durations, rate, type Resolved } from '../../definition.ts'
 import { Pursuit } from './pursuit.ts'

@@ -1,3 +1,10 @@
+/**
+ * What the kinds of clients share. This file draws the attributes of each request, its class first; `prompting.ts`
+ * draws its tokens.
+ * `arriving.ts` times the requests of open-loop clients, and `thinking.ts` is the loop of closed-loop clients. The
+ * parts that use them are in `models/parts/`.
+ * @module
+ */
 import type { Simulation } from '../../../engine/index.ts'
 import { classMix } from '../../contract/parameters/class-mix.ts'
 import { readByClass } from '../../systems/parts/classes.ts'

@@ -1,3 +1,10 @@
+/**
+ * CPU scheduling that several models share. This file has identical cores with one run queue, time slices
+ * and context switches.
+ * `turns.ts` shares one CPU with always busy competitors, by round robin, lottery or stride scheduling. `slices.ts` is
+ * the closed form for the number of slices in a burst.
+ * @module
+ */
 import type { Counter, Simulation, TimeWeighted } from '../../../engine/index.ts'
 import { spectatorOf } from '../../systems/parts/spectator.ts'
 

@@ -1,3 +1,11 @@
+/**
+ * Textbook formulas for the `theory` and the claims of models, one subject to a file. They take numbers and
+ * distributions, and simulate nothing.
+ * This file and `where-known.ts` turn such formulas into a model's `theory`, in which undefined means that no closed
+ * form is known. Erlang's formulas are in `models/contract/formulas/`, because the capacity analysis needs them too.
+ * @module
+ */
+
 /** Long-run values by metric; missing where none is known exactly. */
 export type LongRun<Metric extends string> = { readonly [M in Metric]?: number | undefined }
 

@@ -1,3 +1,10 @@
+/**
+ * What the gossip protocols share. The partial views of all nodes lie in parallel typed arrays, with no object per node
+ * or entry, so that a million nodes fit.
+ * `newscast.ts` is the exchange of views that several models use. `draws.ts` has their random choices, and `in-rows.ts`
+ * lays the nodes out for display.
+ * @module
+ */
 import type { RandomStream } from '../../../engine/index.ts'
 
 /** Parallel arrays of peers and the freshness of their descriptors: a message, or the views of all nodes. */

@@ -1,3 +1,10 @@
+/**
+ * Large undirected graphs in compressed sparse rows, without duplicate links or self-loops.
+ * `search.ts` has breadth-first search and what follows from it: path lengths, components, and connectivity after nodes
+ * are removed. `measures.ts` has the spread of degrees and the clustering coefficient.
+ * @module
+ */
+
 /** An undirected graph in compressed rows: the neighbours of a node are `neighbour[start[node] .. start[node + 1])`. */
 export interface Graph {
   readonly nodes: number

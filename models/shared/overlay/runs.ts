@@ -1,3 +1,14 @@
+/**
+ * What the structured overlays share, so that their results can be compared. A model adds its routing tables and rules.
+ * There are two kinds of run:
+ * - `runAtRest`: some nodes fail, and lookups run one at a time on static tables.
+ * - `runProtocol`: nodes join and leave (`membership.ts`, `roster.ts`), the protocol maintains the tables
+ *   (`running.ts`), and lookups overlap (`lookup.ts`). Maintenance messages are counted (`traffic.ts`) but take no
+ *   time.
+ * `identifiers.ts` has the 52-bit ids, `underlay.ts` the delays between hosts, and `outcomes.ts` and `metrics.ts` the
+ * results. Node numbers are never reused, so a stale entry cannot point to another node.
+ * @module
+ */
 import { arrivals, laws, type RandomStream, type Simulation } from '../../../engine/index.ts'
 import { randomId } from './identifiers.ts'
 import { admit, anyoneAlive, failureProblem, failures } from './membership.ts'

@@ -1,3 +1,10 @@
+/**
+ * Policies that callers with retries share. This file gives the delay before the next attempt, and `failures.ts` the
+ * kinds of failure that may be retried. `budget.ts` and `throttle.ts` limit retries, so that they do not worsen an
+ * overload.
+ * The attempts themselves are made by the parts and models that use these.
+ * @module
+ */
 import type { RandomStream } from '../../../engine/index.ts'
 import { amount, choice, duration, type Resolved } from '../../definition.ts'
 

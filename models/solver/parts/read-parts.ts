@@ -1,3 +1,11 @@
+/**
+ * Translates the parts of a system into the terms of queueing networks. `role.ts` defines those terms, and `roles.ts`
+ * gives the role of each kind of part. `known-parameters.ts` lists the parameters that the formulas know: a setting
+ * that they do not cover leaves the part without a formula, so it is never ignored silently.
+ * Each part ends up with roles or with a reason. `unknownFrom` then finds the other parts whose load or response time
+ * depends on one without a formula.
+ * @module
+ */
 import type { ClassShare } from '../../contract/parameters/class-mix.ts'
 import { isCodeKind } from '../../contract/model/description.ts'
 import type { FlowGraph, FlowNode } from '../../systems/capacity/flow.ts'

@@ -1,3 +1,12 @@
+/**
+ * Formulas for queues, in plain numbers; nothing in this folder knows a part or a system.
+ * `open-queue.ts` approximates the wait at copies of a G/G/c queue. This file solves a queue whose arrivals or
+ * departures depend on the number of its jobs, with the flow-equivalent servers of `aggregation.ts` and with Marie's
+ * method (`marie.ts`) for service times that are not exponential. `closed-network.ts` is exact mean value analysis for
+ * several classes.
+ * Work is bounded: a solution that needs more than its `Effort` throws `TooLarge`.
+ * @module
+ */
 import { getOrInsert } from '../../contract/values/maps.ts'
 import {
   allButEach,

@@ -1,3 +1,11 @@
+/**
+ * From a solved network to metrics. `totals.ts` averages over the visits of a part, `metrics.ts` says which metrics of
+ * each kind have a formula, and this file collects them and adds the percentiles.
+ * `errors.ts` states the error of each value, by a rule that was fitted to simulations; only an exact value has an
+ * error of 0. Outside the scope in which that rule was tested (`scope.ts`), approximate values are withheld.
+ * `bounds.ts` gives the bounds that hold without a solution.
+ * @module
+ */
 import type { Metrics } from '../../contract/metrics/metric.ts'
 import { getOrInsert } from '../../contract/values/maps.ts'
 import { percentilesAmong } from '../../contract/metrics/percentiles.ts'

@@ -1,3 +1,14 @@
+/**
+ * Solves a system as a layered queueing network (`network.ts`, built by `build.ts`). The solution is written into the
+ * network's own fields.
+ * `iterate.ts` repeats rounds until the values stop changing or its budget is spent. A round solves each queue
+ * (`solve-queue.ts`, `waits.ts`), sums the response times towards the clients (`responses.ts`), and recomputes the
+ * arrival rates (`rates.ts`).
+ * `exactness.ts` decides which queues a theorem covers, and `exact-closed.ts` makes closed product-form networks exact.
+ * `guards.ts` then estimates how often time-outs and limiters would act. What cannot be solved throws `NoFormula` with
+ * the name of the part.
+ * @module
+ */
 import type { Reading, Unknown } from '../parts/read-parts.ts'
 import { isPassive } from '../parts/role.ts'
 import type { Solved } from '../results/errors.ts'

@@ -1,3 +1,10 @@
+/**
+ * Arithmetic of random times: sums, mixtures and order statistics (`order.ts`).
+ * A `Time` always has its mean and variance. Its distribution, a histogram on a geometric grid (`histogram.ts`), is
+ * computed only on demand, and some times have none (`hasShape`). `of-law.ts` converts a distribution of the engine.
+ * Times that are combined count as independent.
+ * @module
+ */
 import { largest } from '../../contract/values/extremes.ts'
 import { Bins, convolve, type Histogram, pointAt, stretched } from './histogram.ts'
 

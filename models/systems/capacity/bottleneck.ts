@@ -4,24 +4,25 @@ import type { Overload, Shown } from '../../contract/model/load.ts'
 import { mostOffered, overloads } from './overload.ts'
 import { copiesOf, isSizedByCopies, placesOfCopy } from '../parts/system-parts.ts'
 
-/** What a run of a system has shown, beside what was known before it. */
+/** The results of one run, with what the parameters predicted. */
 export interface RunFindings extends Shown {
   readonly graph: FlowGraph
-  /** By the traffic equations. */
+  /** The overloads that the traffic equations predict. */
   readonly predicted: readonly Overload[]
   /** See `bottlenecks`. */
   readonly bottlenecksOf: (part: string) => string[]
 }
 
-/** Utilisation from which a part counts as always full. */
+/** Utilisation from which a part counts as saturated. */
 const saturatedUtilisation = 0.98
 /** Success rate from which clients count as getting their answers. */
 const minSuccessRate = 0.95
 
 /**
- * Finds the bottlenecks of a part: the parts saturated by their own work, not those whose slots are held by jobs waiting
- * for others. A job counts for the time that it would hold its slot without downstream queueing.
- * @source Bottleneck law: Denning and Buzen, The operational analysis of queueing network models, ACM Computing Surveys 10(3), 1978
+ * Finds the bottlenecks of a part: the parts saturated by their own work, not those whose slots are held by jobs
+ * waiting for others. A job counts for the time that it would hold its slot without downstream queueing.
+ * @source Bottleneck law: Denning and Buzen, The operational analysis of queueing network models, ACM Computing Surveys
+ * 10(3), 1978
  */
 export function bottlenecks(
   graph: FlowGraph,
@@ -37,7 +38,7 @@ export function bottlenecks(
   const waitsFor = (name: string): string[] =>
     graph.get(name)!.calls.flatMap(({ to }) => (graph.get(to)!.flow.patience === 0 ? [] : [to]))
 
-  /** The full parts furthest downstream, which are why their callers are full. */
+  /** The saturated parts furthest downstream, which saturate their callers. */
   const saturatedFrom = (name: string, seen = new Set<string>()): string[] => {
     if (seen.has(name)) return []
     seen.add(name)
@@ -61,7 +62,7 @@ export function bottlenecks(
   }
   return (name) => {
     const saturated = saturatedFrom(name)
-    // Full on average, or only for a part of the run: then the one that comes nearest to it by itself.
+    // If nothing downstream is saturated on average, blame the part with the highest utilisation from its own work.
     if (saturated.some((one) => one !== name || overloaded.has(one))) return saturated
     return [
       [...reachableFrom(name)].reduce((most, one) => (ownUtilisation(one) > ownUtilisation(most) ? one : most), name),
@@ -70,12 +71,12 @@ export function bottlenecks(
 }
 
 /**
- * Whether clients without think time keep a part saturated, as they are meant to. Its queue is then bounded by their number, unless
- * other clients overload it, or these leave jobs behind: in a message queue, or after a time-out.
+ * Whether clients without think time keep a part saturated, as they are meant to. Its queue is then bounded by their
+ * number, unless other clients overload it, or these leave jobs behind: in a message queue, or after a time-out.
  */
 export function isSaturatedOnPurpose(part: string, { graph, p, predicted, responses }: RunFindings): boolean {
   const upstream = new Set([graph.get(part)!])
-  // The set grows while it is gone through.
+  // The loop also visits what it adds.
   for (const { name } of upstream)
     for (const node of graph.values()) if (node.to.some(({ to }) => to === name)) upstream.add(node)
   const sources = [...upstream].filter(({ kind }) => kind.isCalled === false)

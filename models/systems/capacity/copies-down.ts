@@ -1,6 +1,6 @@
 /**
- * Copies and services that are down. Their load goes to the others only where callers avoid them: otherwise their share of the jobs
- * fails, and the others have no more to do than before.
+ * Copies and services that are down. Their load goes to the others only where callers avoid them: otherwise their share
+ * of the jobs fails, and the others have no more to do than before.
  */
 import type { PartFault } from '../../contract/faults/part-faults.ts'
 import { activeFaults } from '../parts/faults-of-system.ts'
@@ -35,7 +35,10 @@ export function copiesDownForGood(part: string, p: Values): number {
   return copiesDown(lasting, part, p)
 }
 
-/** Whether a caller sends its jobs elsewhere during an outage. Without a health check it needs a failure or a time-out to notice. */
+/**
+ * Whether a caller sends its jobs elsewhere during an outage. Without a health check it needs a failure or a time-out
+ * to notice.
+ */
 function avoids({ name, flow }: FlowNode, outage: Outage, graph: FlowGraph): boolean {
   if ([...graph.values()].some(({ given }) => given['tells'] === name)) return true
   const isSilent = outage.kind === 'partition' || outage.silent === true
@@ -50,7 +53,10 @@ export function avoidedOutages(graph: FlowGraph, p: Values): Outage[] {
   return outages.filter((outage) => [...graph.values()].some((node) => moves(outage, node)))
 }
 
-/** The system during some outages: parts have only the copies that are left, and balancers call only the services that are. */
+/**
+ * The system during some outages: parts have only the copies that are left, and balancers call only the services that
+ * are.
+ */
 export function duringOutages(graph: FlowGraph, p: Values, outages: readonly Outage[]): [FlowGraph, Values] {
   if (outages.length === 0) return [graph, p]
   const copiesLeft: Record<string, number> = {}

@@ -1,3 +1,17 @@
+/**
+ * Capacity analysis: which part of a system is overloaded, and what size would be enough.
+ * From the parameters alone: this file builds the call graph from the `Flow` that each part declares. `traffic.ts`
+ * solves the traffic equations on it. `load-over-time.ts` cuts a run into phases of constant load, during which copies
+ * may be down (`copies-down.ts`). `overload.ts` compares load with capacity in each phase, and sizes the parts as M/M/c
+ * queues. `time-scales.ts` derives how long a run must be.
+ * After a run: `bottleneck.ts` finds the part that saturates the others, `measured-size.ts` sizes it from its metrics,
+ * and `warnings.ts` reports it. `tell-overload.ts` has the wording.
+ * A flow never overstates load or service time. Behind a part whose flow is unknown, and in a cycle of calls, no
+ * overload is predicted; only a run shows it. Latencies are left to `models/solver/`.
+ * The field `places` counts slots in a `Flow` or `Demand`; in a `PartKind` or `Overload` it names the parameter that
+ * sets them.
+ * @module
+ */
 import { largest, smallest } from '../../contract/values/extremes.ts'
 import type { Choice, Flow, MeanTokens, Values } from '../../contract/model/load.ts'
 import { isPulled } from '../parts/pulled-queues.ts'
@@ -24,7 +38,10 @@ export interface FlowNode extends SystemPart, Route {
 /** The parts of a system at one design point, by name. */
 export type FlowGraph = ReadonlyMap<string, FlowNode>
 
-/** Nothing is known of what is behind a part that declares no flow, or that chooses among several without saying how. */
+/**
+ * The call graph at one design point. A part forwards no known load if it declares no flow, or chooses among several
+ * services without saying how.
+ */
 export function flowGraph(parts: readonly SystemPart[], p: Values): FlowGraph {
   const graph = graphOf(parts, p, new Map())
   if ([...graph.values()].every(({ flow, given }) => (flow.sends ?? given.byClass) === undefined)) return graph
@@ -78,7 +95,7 @@ export function callersFirst(graph: FlowGraph): string[] {
   const callers = new Map<string, number>()
   for (const { to: called } of graph.values()) for (const { to } of called) callers.set(to, (callers.get(to) ?? 0) + 1)
   const order = [...graph.keys()].filter((name) => !callers.has(name))
-  // The list grows while it is gone through.
+  // The loop also visits what it appends.
   for (const name of order)
     for (const { to } of graph.get(name)!.to) {
       const left = callers.get(to)! - 1
@@ -88,7 +105,9 @@ export function callersFirst(graph: FlowGraph): string[] {
   return order
 }
 
-/** Whether the response time of a part without queueing is known, which needs the calls of all parts that it waits for. */
+/**
+ * Whether the response time of a part without queueing is known, which needs the calls of all parts that it waits for.
+ */
 export function isTimeKnown(part: string, graph: FlowGraph, seen = new Set<string>()): boolean {
   if (seen.has(part)) return true
   seen.add(part)
@@ -136,7 +155,9 @@ function combinedTime(times: readonly number[], waitsFor: Route['waitsFor']): nu
   return waitsFor === 'fastest' ? smallest(times) : times.reduce((sum, each) => sum + each, 0)
 }
 
-/** Whether more copies of a part would leave less to do for each: not where every job goes to all of them, as in a search over shards. */
+/**
+ * Whether more copies would lower the load on each. They do not if every job goes to all, as in a search over shards.
+ */
 export function sharesJobs(graph: FlowGraph, p: Values, part: string): boolean {
   if (p[`${part}.copies`] === undefined) return true
   const callers = [...graph.values()].filter(({ to: called }) => called.some(({ to }) => to === part))
@@ -151,8 +172,8 @@ export function sharesJobs(graph: FlowGraph, p: Values, part: string): boolean {
 }
 
 /**
- * The slack of each part: how much queueing delay its callers tolerate before they time out, s; Infinity without a time-out, or if
- * the service time alone exceeds it.
+ * The slack of each part: how much queueing delay its callers tolerate before they time out, s; Infinity without a
+ * time-out, or if the service time alone exceeds it.
  */
 export function toleratedWaitsOf(graph: FlowGraph): ReadonlyMap<string, number> {
   const downstreamTimes = timesBehind(graph)
@@ -176,8 +197,9 @@ interface Stream {
 }
 
 /**
- * The mean tokens of the requests that reach each part; nothing for a part whose requests state none. Requests without tokens among
- * others count as empty, and where the mix depends on response times the smallest requests count, so that no load is overstated.
+ * The mean tokens of the requests that reach each part; nothing for a part whose requests state none. Requests without
+ * tokens among others count as empty, and where the mix depends on response times the smallest requests count, so that
+ * no load is overstated.
  * @param callersFirst the parts in topological order
  */
 function meanTokensByPart(callersFirst: readonly CallingPart[], p: Values): ReadonlyMap<string, MeanTokens> {
@@ -259,7 +281,10 @@ export function classMixes(callersFirst: readonly CallingPart[], p: Values): Rea
   return mixes
 }
 
-/** The flow through a part whose parameters differ by class: with the mean work of the mix or, if that is unknown, the least of any class. */
+/**
+ * The flow through a part whose parameters differ by class: with the mean work of the mix or, if that is unknown, the
+ * least of any class.
+ */
 function flowOfClasses(node: CallingPart, mix: Mix | undefined, p: Values, tokens?: MeanTokens): Flow {
   const { kind, given, flow } = node
   if (given.byClass === undefined || kind.flow === undefined) return flow
@@ -281,7 +306,7 @@ function flowOfClasses(node: CallingPart, mix: Mix | undefined, p: Values, token
   }
 }
 
-/** The parts cannot be a key of `Model`, since kinds of parts are defined in its terms. */
+/** The parts cannot be a field of `Model`: `PartKind` depends on its types, so that would be an import cycle. */
 const partsBySystem = new WeakMap<System, readonly SystemPart[]>()
 
 /** Notes the parts of a system that becomes a model. */

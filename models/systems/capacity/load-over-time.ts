@@ -27,7 +27,7 @@ interface Influence {
   readonly peakDuration?: number
 }
 
-/** Changes that are looked at, of all that there are in a long run. */
+/** A long run can have any number of changes; only the first so many are examined. */
 const maxChanges = 10_000
 
 export type LoadOverTime = ReturnType<typeof loadOverTime>
@@ -60,19 +60,22 @@ export function loadOverTime(graph: FlowGraph, p: Values, horizon: number) {
   const times = all.flatMap((one) => changesBefore(one, end))
   const from = [...new Set([0, ...times])].toSorted((a, b) => a - b).slice(0, maxChanges)
   return {
-    /** Times in which nothing changes, the first from 0 on: one round, where it goes on for ever. */
+    /** The phases from time 0 on; one cycle if the load repeats for ever. */
     stretches: from.map((time, i): Phase => ({ from: time, until: from[i + 1] ?? end })),
-    /** Whether the last of them is the end of a round, after which the first comes again. */
+    /** Whether the first phase follows the last again. */
     repeats: end < horizon,
     /** Whether the number of some closed-loop clients changes. */
     hasChangingPopulation: populations.length > 0,
-    /** How long the highest load lasts, s; Infinity where it is not drawn when it comes. */
+    /** Mean duration of the shortest random peak, s; Infinity if no peak comes at random. */
     peakDuration: smallest(all.map(({ peakDuration = Infinity }) => peakDuration)),
-    /** The request rate at a time, relative to its mean. @param atPeak whether random influences are at their peak or their mean */
+    /**
+     * The request rate at a time, relative to its mean.
+     * @param atPeak whether random influences are at their peak or their mean
+     */
     paceOf: (part: string, time: number, atPeak: boolean): number => product(onClients.get(part), time, atPeak),
     outagesAt: (time: number, atPeak: boolean): Outage[] =>
       outages.flatMap(({ outage, when }) => (product([when], time, atPeak) === 1 ? [] : outage)),
-    /** How many times as long as without faults work takes at a time, of the parts where that is another time. */
+    /** The factor on the service time of each part at a time; parts with a factor of 1 are left out. */
     slownessAt(time: number, atPeak: boolean): ReadonlyMap<string, number> {
       const each = [...onWork].map(([part, influences]) => [part, product(influences, time, atPeak)] as const)
       return new Map(each.filter(([, slowness]) => slowness !== 1))
@@ -83,7 +86,7 @@ export function loadOverTime(graph: FlowGraph, p: Values, horizon: number) {
 const product = (influences: readonly Influence[] = [], time: number, atPeak: boolean): number =>
   influences.reduce((all, one) => (atPeak || one.peakDuration === undefined ? all * one.at(time) : all), 1)
 
-/** A time after which all goes on as it did before, s; Infinity where nothing comes again and again. */
+/** The end of the first cycle, after which the load repeats, s; Infinity if nothing is periodic. */
 function cycleEnd(all: readonly Influence[]): number {
   const periodic = all.filter(({ period }) => period < Infinity)
   const once = all.flatMap(({ period, changes }) => (period === Infinity ? changes : []))
@@ -100,7 +103,7 @@ function ofPattern(rates: Schedule, mean: number, isDrawn = false): Influence {
   return { changes: [], period: Infinity, at: () => highest / mean, peakDuration }
 }
 
-/** A ramp has a change for each client: of these some hundred are looked at, and all at which it turns. */
+/** A ramp changes once for each client. Keeps at most 500 evenly spaced changes, and every turning point. */
 function ofPopulation({ changes, period }: Schedule): Influence {
   const step = Math.ceil(changes.length / 500)
   const turns = (i: number): boolean =>
@@ -109,8 +112,8 @@ function ofPopulation({ changes, period }: Schedule): Influence {
 }
 
 /**
- * Faults that strike all copies of a part, or some of them: then those together are changed in the mean. Of those that strike some who are
- * drawn nothing is known.
+ * The load or slowdown faults of a part. A fault on some copies is averaged over all; one that picks its targets at
+ * random is ignored.
  */
 function ofFaults(kind: 'load' | 'slow', name: string, p: Values): Influence[] {
   const { faults, intensity } = activeFaults(p)

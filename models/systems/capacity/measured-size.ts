@@ -33,7 +33,7 @@ export function sufficientSizeFromRun(part: string, findings: RunFindings, serve
   if (flow.isPartitioned === true && responses[`${part}.utilisation`]! < mostTaken) return []
   if (scaling === undefined) {
     const copies = copiesOf(part, p) - down
-    // What a run shows says nothing of how far the limit of one copy could be raised.
+    // A run does not show how far the limit of one copy could be raised.
     const tightest = flow.tightest && { parameter: `${part}.${flow.tightest.parameter}`, enough: undefined }
     if (isSizedByCopies(graph.get(part)!))
       return [
@@ -43,14 +43,14 @@ export function sufficientSizeFromRun(part: string, findings: RunFindings, serve
           ...(tightest && { tightest }),
         },
       ]
-    // Where the load alone nearly fills a part, what was measured beyond that are retries, which end once there are enough places.
+    // If the predicted load nearly fills the part, the excess that was measured is retries, which more slots will end.
     const ofLoad = mostOffered(graph, p, part) / copies
     const offered = ofLoad > mostTaken * slots ? Math.min(ofLoad, measuredLoad) : measuredLoad
     const enough = Math.max(Math.floor(slots) + 1, sufficientSlots(offered), burstsAt(part, findings)?.enough ?? 0)
     const size = { places: slotsParameter, ...withWaitingRoom(offered, enough, flow), ...(down > 0 && { down }) }
     return [{ ...size, ...(!sharesJobs(graph, p, part) && { isForAll: true }) }]
   }
-  // Where copies are added too late, or too few, as many as the highest load needs have to be there from the beginning.
+  // The autoscaler was too late or added too few, so its minimum must cover the peak load.
   const { least, most, mean } = scaling
   const slotsPerCopy = isSizedByCopies(graph.get(part)!) ? (flow.places ?? 1) : slots
   const busySlots = measuredLoad * (slotsPerCopy / slots) * (responses[mean] ?? 1)
@@ -59,7 +59,10 @@ export function sufficientSizeFromRun(part: string, findings: RunFindings, serve
   return [{ places: least, enough }, ...(enough > Number(p[most]) ? [{ places: most, enough }] : [])]
 }
 
-/** The slots of each copy of a part, and the parameter to raise: for a pool that grows, its mean size and that at the start. */
+/**
+ * The slots of each copy, and the parameter to raise. For a pool that grows: its mean size, and the parameter for its
+ * initial size.
+ */
 function measuredSize(
   part: string,
   { graph, p, responses }: RunFindings,
@@ -93,7 +96,7 @@ export interface Bursts {
 /** The bursts at a part; undefined if it is always full, or no job waits long. */
 export function burstsAt(part: string, findings: RunFindings): Bursts | undefined {
   const { graph, p, responses } = findings
-  // Jobs that wait for a repair wait for that, and not for places.
+  // With faults, a long wait may be for a repair and not for a slot.
   if (((p['faults'] ?? []) as readonly unknown[]).length > 0) return undefined
   const of = (metric: string): number => responses[`${part}.${metric}`] ?? NaN
   const { scaling } = graph.get(part)!
@@ -101,11 +104,11 @@ export function burstsAt(part: string, findings: RunFindings): Bursts | undefine
   const copies = scaling === undefined ? p[`${part}.copies`] : responses[scaling.mean]
   const busySlots = slots * Number(copies ?? 1) * of('utilisation')
   const [holdingTime, wait] = [busySlots / of('calls'), of('meanWait')]
-  // One whose places are taken by jobs that wait for others is full because of these.
+  // If its slots are held by jobs that wait for downstream calls, the cause lies downstream.
   const isOwnWork = of('working') >= fullUtilisation * of('utilisation')
   // Rejected jobs hold no slot, so the holding time of the others is unknown.
   if (of('failed') > 0) return undefined
-  // Where one copy is full all the time, the jobs are shared out badly.
+  // If one copy is always full, the cause is poor balancing and not bursts.
   if (!isOwnWork || !(of('busiest') < fullUtilisation) || !(wait > burstWaitFactor * holdingTime)) return undefined
   return { holdingTime, wait, enough: Math.ceil((slots * wait) / (maxWaitFactor * holdingTime)) }
 }

@@ -16,7 +16,7 @@ interface PhaseDemand {
 
 /** A period in which a part is overloaded. */
 interface OverloadPeriod extends Pick<Overload, 'from' | 'until'> {
-  /** The moment that needs the most slots. */
+  /** The demand of the phase that needs the most slots. */
   readonly worst: Demand
 }
 
@@ -50,7 +50,7 @@ export function overloads(graph: FlowGraph, p: Values, horizon = Infinity): Over
     const { wanted, capacity, holdingTime, copies } = peak.worst
     const down = mean.copies - copies
     const { worst: _, ...when } = scheduled ?? peak
-    // Clients whose number changes count with their peak in the mean.
+    // `mean` counts a changing number of clients at its peak, so it says nothing about the other phases.
     const isAlways = load.repeats && !load.hasChangingPopulation && isOverloaded(mean)
     const isFull = atPeak
       .get(part)!
@@ -106,10 +106,10 @@ export function mostOffered(graph: FlowGraph, p: Values, part: string): number {
   return timeline === undefined ? 0 : offeredLoad(busiest(timeline))
 }
 
-/** The load of each part over time. @param atPeak see `LoadOverTime.paceOf` */
+/** The load of each part in each phase. @param atPeak see `LoadOverTime.paceOf` */
 function timelines(graph: FlowGraph, p: Values, load: LoadOverTime, atPeak: boolean): Map<string, PhaseDemand[]> {
   const byPart = new Map<string, PhaseDemand[]>()
-  // Of thousands of stretches most have the same parts slow, or down.
+  // Most phases have the same parts slow or down, and share their traffic equations.
   const byState = new Map<string, ReturnType<typeof traffic>>()
   for (const phase of load.stretches) {
     const slowness = load.slownessAt(phase.from, atPeak)
@@ -123,8 +123,8 @@ function timelines(graph: FlowGraph, p: Values, load: LoadOverTime, atPeak: bool
 }
 
 /**
- * Whether the load exceeds the capacity of a part. With closed-loop clients that means a response time far above that without
- * queueing, which follows from how far they must slow down to fit the capacity left for them.
+ * Whether the load exceeds the capacity of a part. With closed-loop clients that means a response time far above that
+ * without queueing, which follows from how far they must slow down to fit the capacity left for them.
  */
 function isOverloaded(demand: Demand): boolean {
   const { wanted, capacity, closedRate, awaitedRate } = demand
@@ -169,7 +169,7 @@ function worstOverload(
 /** Offered load: the mean number of slots in use if they were unlimited. */
 const offeredLoad = ({ wanted, holdingTime }: Demand): number => wanted * holdingTime
 
-/** Whether each copy has more to do; their number may be unlimited. */
+/** Whether `a` has the higher offered load per copy. The number of copies may be Infinity. */
 const isBusier = (a: Demand, b: Demand): boolean =>
   a.copies === b.copies ? offeredLoad(a) > offeredLoad(b) : offeredLoad(a) / a.copies > offeredLoad(b) / b.copies
 
@@ -204,7 +204,7 @@ function sufficientSlotsByPart(graph: FlowGraph, byPart: ReadonlyMap<string, Pha
 /**
  * A sufficient number of slots and, if the part has less, the room at which hardly any job is rejected.
  * @param offered offered load in slots, less than `enough`
- * @source M/M/c/K, one more place to wait at a time: Kleinrock, Queueing Systems vol. 1 (1975), section 3.8
+ * @source M/M/c/K, adding one waiting position at a time: Kleinrock, Queueing Systems vol. 1 (1975), section 3.8
  */
 export function withWaitingRoom(offered: number, enough: number, flow: Flow): SlotsAndRoom {
   const { room = Infinity, queueLimit = Infinity, boundedBy = {} } = flow
@@ -228,7 +228,7 @@ export function withWaitingRoom(offered: number, enough: number, flow: Flow): Sl
  * @source Cooper, Introduction to Queueing Theory (2nd ed. 1981), ch. 3: P(wait > t) = C exp(-(c mu - lambda) t).
  */
 export function sufficientSlots(offered: number, toleratedWait = Infinity): number {
-  // With half a place to spare the wait is short enough even where everybody has to.
+  // The mean wait is C / (c - offered) holding times, so one more slot always meets the limit.
   const least = Math.max(Math.floor(offered) + 1, Math.ceil(offered / mostTaken))
   let enough = erlangC(least, offered)! <= maxWaitFactor * (least - offered) ? least : least + 1
   while (erlangC(enough, offered)! * math.exp(-(enough - offered) * toleratedWait) > maxLossFraction) enough++

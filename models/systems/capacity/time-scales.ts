@@ -20,15 +20,15 @@ import { copiesOf, ownValues, type SystemPart, valuesByClass } from '../parts/sy
 import { type Demand, reachesCapacity, traffic } from './traffic.ts'
 
 /**
- * A lower bound on the flow: a part that rejects has no unbounded queue, the parts behind it may get nothing, and closed-loop
- * clients may send almost nothing.
+ * A lower bound on the flow: a part that rejects has no unbounded queue, the parts behind it may get nothing, and
+ * closed-loop clients may send almost nothing.
  */
 const lowerBoundFlow = ({ flow: { clients: _, ...flow } }: FlowNode): Flow =>
   flow.isLimited ? { ...flow, places: Infinity, passes: 0 } : flow
 
 /**
- * The slow time scales of a system: the queues of its parts where their load is known, those that parts declare, and parts that
- * fail and are repaired. Holding times are assumed to be exponential.
+ * The slow time scales of a system: the queues of its parts where their load is known, those that parts declare, and
+ * parts that fail and are repaired. Holding times are assumed to be exponential.
  */
 export function slowTimes(parts: readonly SystemPart[], p: Values): SlowTime[] {
   const demands = traffic(withFlows(flowGraph(parts, p), lowerBoundFlow), p)
@@ -49,8 +49,8 @@ export function slowTimes(parts: readonly SystemPart[], p: Values): SlowTime[] {
 }
 
 /**
- * The times that jobs take, whatever is known of the load: service times, rounds of closed-loop clients, sessions, time-outs that lost
- * messages run into, bounded queues, bursts, and the time between two arrivals.
+ * The time scales that apply even where the load is unknown: service times, cycles of closed-loop clients, sessions,
+ * time-outs of lost messages, bounded queues, bursts, and the time between arrivals.
  */
 export function jobTimes(graph: FlowGraph, p: Values): SlowTime[] {
   const downstreamTimes = timesBehind(graph)
@@ -88,10 +88,13 @@ export function jobTimes(graph: FlowGraph, p: Values): SlowTime[] {
   ]
 }
 
-/** A class with this share of the work of a part shapes its waits, however few its jobs are. */
+/** A class with this share of the work of a part affects its waits, however few its jobs are. */
 const notableWorkShare = 0.05
 
-/** The service time of each class at a part. The mean work hides a rare class of long jobs, of which a run has to see many. */
+/**
+ * The service time of each class at a part. The mean work hides a rare class of long jobs, of which a run has to see
+ * many.
+ */
 function timesOfClasses(node: FlowNode, graph: FlowGraph, p: Values): SlowTime[] {
   if (node.given.byClass === undefined) return []
   const mixes = classMixes(nodesInOrder(graph), p)
@@ -110,7 +113,7 @@ function timesOfClasses(node: FlowNode, graph: FlowGraph, p: Values): SlowTime[]
   })
 }
 
-/** Faults that come again and again. A run has to see many of those that come at random, and two that come by the clock. */
+/** Recurring faults. A run must cover many random ones, or two periodic ones. */
 function recurringFaults(p: Values): SlowTime[] {
   const { faults, intensity } = activeFaults(p)
   return faults.flatMap((fault) => {
@@ -122,15 +125,15 @@ function recurringFaults(p: Values): SlowTime[] {
   })
 }
 
-/** The longest time that one job of each copy of some clients takes from a part as a whole, s. */
+/** Service demand at the bottleneck when each copy of some clients sends one job, s. */
 function bottleneckDemand(graph: FlowGraph, p: Values, clients: string): number {
   const alone = withFlows(graph, (node) => ({ ...lowerBoundFlow(node), begins: Number(node.name === clients) }))
   return largest(traffic(alone, p)().map(({ wanted, capacity }) => (wanted > 0 ? wanted / capacity : 0)))
 }
 
 /**
- * The time scale of a queue of open-loop jobs that its room or a time-out bounds: it fills up if it is overloaded, and otherwise settles
- * no slower than an unbounded one.
+ * The time scale of a queue of open-loop jobs that its room or a time-out bounds: it fills up if it is overloaded, and
+ * otherwise settles no slower than an unbounded one.
  * @param toleratedWait the longest wait that callers tolerate, s
  */
 function boundedQueue(demand: Demand, graph: FlowGraph, toleratedWait = Infinity): SlowTime[] {
@@ -161,7 +164,9 @@ function startRate(graph: FlowGraph, p: Values): number {
   }, 0)
 }
 
-/** The same rate; undefined if the system follows a script: a fault that comes and goes once, or a load that does not repeat. */
+/**
+ * `startRate`, or undefined if the system follows a script: a one-off fault that ends, or a load that does not repeat.
+ */
 export function steadyRate(graph: FlowGraph, p: Values): number | undefined {
   const hasEpisode = activeFaults(p).faults.some(
     (fault) => fault.for !== undefined && (fault.kind === 'churn' || fault.every === undefined),
@@ -174,8 +179,8 @@ export function steadyRate(graph: FlowGraph, p: Values): number | undefined {
 }
 
 /**
- * The parameters that set no time scale of a system: those without effect, such as the `keepAlive` of a pool that never grows, and the
- * rates of parts other than clients, which are limits.
+ * The parameters that set no time scale of a system: those without effect, such as the `keepAlive` of a pool that never
+ * grows, and the rates of parts other than clients, which are limits.
  * @param values canonical, of all parameters
  */
 export function timelessParameters(

@@ -22,13 +22,13 @@ export interface Demand extends ArrivalRates {
   readonly capacity: number
   /** Mean time that a job holds a slot, s. */
   readonly holdingTime: number
-  /** As many as there are, or can be where another part adds them. */
+  /** Its number of copies; under an autoscaler, the maximum. */
   readonly copies: number
-  /** Of each copy. */
+  /** Slots of each copy. */
   readonly places: number
 }
 
-/** Whether a rate is as high as a capacity, rounding errors apart: a queue at a load of 1 has no steady state. */
+/** Whether a rate reaches a capacity, allowing for rounding: a queue at a load of 1 has no steady state. */
 export const reachesCapacity = (rate: number, capacity: number): boolean => rate * (1 + 1e-9) > capacity
 
 /** A job whose mean time is a third of the time-out rarely times out: 5 % of exponential times are longer. */
@@ -36,11 +36,13 @@ const timeoutMargin = 3
 
 /**
  * The load of each part by the traffic equations, which follow each job along its calls. Cache hits, rejections by a
- * limiter and cycles of calls are not known in advance, so nothing is said of the parts behind them. Closed-loop clients
- * are taken at their highest rate, that without queueing.
- * @returns a function of `paceOf`, the arrival rate of a client part relative to its mean, and of the time, s, for clients whose number changes
+ * limiter and cycles of calls are not known in advance, so nothing is said of the parts behind them. Closed-loop
+ * clients are taken at their highest rate, that without queueing.
+ * @returns a function of `paceOf`, the arrival rate of a client part relative to its mean, and of the time, s, for
+ * clients whose number changes
  * @source Traffic equations: Kleinrock, Queueing Systems vol. 1 (1975), section 4.8
- * @source Asymptotic bounds: Denning and Buzen, The operational analysis of queueing network models, ACM Computing Surveys 10(3), 1978
+ * @source Asymptotic bounds: Denning and Buzen, The operational analysis of queueing network models, ACM Computing
+ * Surveys 10(3), 1978
  */
 export function traffic(graph: FlowGraph, p: Values): (paceOf?: (part: string) => number, time?: number) => Demand[] {
   const nodes = callersFirst(graph).map((part) => graph.get(part)!)

@@ -15,7 +15,7 @@ const mergeCensored = (a: Censored, b: Censored): Censored => ({
   longest: Math.max(a.longest, b.longest),
 })
 
-/** The part whose name, with a dot, begins that of a statistic; empty if there is none. */
+/** The part that a statistic belongs to, by the prefix of its name; empty if there is none. */
 function partOf({ statistic }: Censored, graph: RunFindings['graph']): string {
   let dot = statistic.indexOf('.')
   while (dot >= 0 && !graph.has(statistic.slice(0, dot))) dot = statistic.indexOf('.', dot + 1)
@@ -33,7 +33,7 @@ export function backlogWarnings(findings: RunFindings): Remark[] {
   // In a closed loop the queue length is steady, so the means are not biased.
   const isClosed = (part: string): boolean => predicted.some((one) => one.part === part && one.isClosed === true)
   const waits = names.flatMap((name) => {
-    // Copies wait as one.
+    // Sum over all copies.
     const all = byPart.get(name)!.reduce(mergeCensored, { statistic: name, ...none })
     if (!waitsMatter(all)) return []
     const causes = bottlenecksOf(name)
@@ -58,7 +58,10 @@ export function backlogWarnings(findings: RunFindings): Remark[] {
   return remarks.length > 0 ? remarks : unansweredWarnings(findings)
 }
 
-/** Requests that a fault has swallowed wait in no queue. Without a time-out they do not fail either, so only their number shows them. */
+/**
+ * Warnings about requests lost to a fault. They wait in no queue and, without a time-out, never fail; only their number
+ * shows them.
+ */
 function unansweredWarnings({ graph, p, responses, measured = Infinity }: RunFindings): Remark[] {
   if (activeFaults(p).faults.length === 0) return []
   return [...graph.keys()].flatMap((name): Remark[] => {

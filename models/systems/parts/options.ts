@@ -34,7 +34,9 @@ export function readOptions<P extends Parameters>(
   return { ...values } as Resolved<P>
 }
 
-/** A model hands all of its own parameters to a part, so that only names are refused which stand for one that is missing. */
+/**
+ * A model may pass all its own parameters to a part, so an unknown name is refused only if it resembles a missing one.
+ */
 function refuseMisspelt(part: string, parameters: Parameters, given: Readonly<Record<string, unknown>>): void {
   for (const option of Object.keys(given)) {
     if (Object.hasOwn(parameters, option) || connectionKeys.includes(option) || given[option] === undefined) continue
@@ -46,7 +48,7 @@ function refuseMisspelt(part: string, parameters: Parameters, given: Readonly<Re
   }
 }
 
-/** What parts are given beside their parameters, such as `calls`, and what references are called. */
+/** The options that are not parameters: connections such as `calls`, and references such as `scales`. */
 const connectionKeys = [
   'name',
   'calls',
@@ -62,7 +64,10 @@ const connectionKeys = [
   'origin',
 ]
 
-/** What each parameter was last given, where the result cannot be changed and depends on no file: short runs would mostly parse. */
+/**
+ * The last value resolved for each parameter, if it is immutable and needs no file. Without this, short runs mostly
+ * parse.
+ */
 const lastResolved = new WeakMap<Parameter, { readonly value: unknown; readonly read: unknown }>()
 
 function resolved(part: string, key: string, parameter: Parameter, value: unknown): unknown {

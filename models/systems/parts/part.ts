@@ -1,3 +1,15 @@
+/**
+ * What a kind of part declares (`PartKind`), and what all parts of a system have in common. The kinds themselves are in
+ * `models/parts/`.
+ * - For a part's constructor: `options.ts`, `classes.ts` and `called-part.ts` read its parameters, `presets.ts` adds
+ *   `like`.
+ * - For a system: `system-parts.ts` pairs each described part with its kind, and gives its parameters and metrics their
+ *   full names. `idle-in-system.ts` finds settings without effect. `faults-of-system.ts` declares the faults that
+ *   `faults.ts` injects.
+ * - For observers: `spectator.ts` shows them a run, `time-spent.ts` splits latency by part, `drawing.ts` draws a system
+ *   as text.
+ * @module
+ */
 import type { Simulation } from '../../../engine/index.ts'
 import type { Dependencies, EachFor, Trait } from '../../contract/parameters/dependencies.ts'
 import type { Metrics, Signs } from '../../contract/metrics/metric.ts'

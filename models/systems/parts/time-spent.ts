@@ -17,16 +17,18 @@ export interface TimeOfPart {
   readonly shareOfSlowest: number
 }
 
-/** Requests that are followed at a time: enough for some dozen slow ones. Beyond capacity each holds kilobytes for as long as its attempts wait. */
+/**
+ * Most requests in the sample: enough for a few dozen slow ones. Under overload each holds kilobytes while it waits.
+ */
 const maxTraced = 4096
 
 /** 2^32. */
 const hashRange = 0x1_0000_0000
 
-/** Spreads the numbers of requests evenly over [0, 2^32), so that no pattern in their order decides who is followed. */
+/** Hashes the number of a request into [0, 2^32), so that the sample does not depend on patterns in their order. */
 const hashOf = (number: number): number => Math.imul(number + 1, 0x9e3779b1) >>> 0
 
-/** A call of a job that lasts, and what it has spent in calls of its own. */
+/** A call in progress, and the time spent in the calls that it has made. */
 interface TracedCall extends Frame {
   /** Undefined until one of its calls has ended, and after it has been passed on to the caller. */
   spent: Spent | undefined
@@ -45,7 +47,7 @@ type Spent = Map<number, PartTimes>
 /** A request that has succeeded, with what it has spent in each part. */
 interface TracedRequest extends Readonly<Record<keyof PartTimes, Float64Array>> {
   readonly latency: number
-  /** Where it stands among all, see `hashOf`. */
+  /** See `hashOf`. */
   readonly hash: number
 }
 
@@ -68,19 +70,19 @@ function covered(calls: readonly (readonly [since: number, until: number])[]): n
 }
 
 /**
- * Follows requests through the parts of a system: all of them, or where they are many an even share, chosen by their numbers and so without
- * any random number. It stands before the `call` of the parts, so that runs without it pay nothing. To be called before the system is built.
+ * Traces requests through the parts of a system: all of them or, if they are many, a sample by hash, which uses no
+ * random number. It wraps the `call` of each part, so runs without it pay nothing. Call it before the system is built.
  * @param from when requests begin to count, s
  */
 export function lookAtTime(sim: Simulation, from: number): TimeSpent {
   let names: readonly string[] = []
   let requests: TracedRequest[] = []
-  /** Requests whose place is below this are followed. Halved whenever there are too many. */
+  /** Requests with a lower hash are traced. Halved whenever there are too many. */
   let threshold = hashRange
-  /** How many of these have begun, about. */
+  /** Roughly how many traced requests have begun. */
   let begun = 0
 
-  /** Whether a request is to be followed from here on. One that is not at its first call never is. */
+  /** Whether to trace a request. One that is not traced at its first call never is. */
   function startsTracing({ number, enteredAt }: Job): boolean {
     if (hashOf(number) >= threshold || enteredAt < from) return false
     if (++begun <= maxTraced) return true
@@ -142,7 +144,7 @@ export function lookAtTime(sim: Simulation, from: number): TimeSpent {
 function takeSpent(frame: TracedCall, index: number, lasted: number): Spent {
   const { spent = new Map<number, PartTimes>(), calls, waited } = frame
   frame.spent = undefined
-  // Calls that were made at once last together for less than their sum, and share what they took.
+  // Parallel calls overlap, so scale their times down to the time that they covered.
   const inCalls = covered(calls)
   const sum = calls.reduce((total, [start, stop]) => total + stop - start, 0)
   if (sum > inCalls)
