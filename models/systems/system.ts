@@ -14,7 +14,6 @@ import { type RunLength, steadyRun, untilDone } from '../contract/run-length/run
 import { oncePerPoint } from '../contract/model/resolve.ts'
 import { spectatorOf } from './parts/spectator.ts'
 import { bottlenecks, isSaturatedOnPurpose } from './capacity/bottleneck.ts'
-import { Copies } from './calls/copies.ts'
 import type { System } from '../contract/model/description.ts'
 import { addedByFaults } from './parts/faults-of-system.ts'
 import { flowGraph, registerParts } from './capacity/flow.ts'
@@ -23,11 +22,11 @@ import { idleInSystem } from './parts/idle-in-system.ts'
 import type { Values } from '../contract/model/load.ts'
 import { overloads } from './capacity/overload.ts'
 import { jobTimes, slowTimes, steadyRate, timelessParameters } from './capacity/time-scales.ts'
-import type { PartInstance, PartKind } from './parts/part.ts'
+import type { PartKind } from './parts/part.ts'
 import { addedTo, presetProblem } from './parts/presets.ts'
 import { isPulled } from './parts/pulled-queues.ts'
 import { metricsOf, ownValues, parametersOf, partsOf, type SystemPart, valuesByClass } from './parts/system-parts.ts'
-import { endsByItself, stopWhenDone, wire } from './wiring.ts'
+import { endsByItself, instancesOf, stopWhenDone, wire } from './wiring.ts'
 
 /**
  * Makes a model of a system: its parameters are `web.servers`, `web.copies` and so on, its metrics `web.utilisation`. Where faults
@@ -88,7 +87,7 @@ export function modelOfSystem(system: System, kinds: ReadonlyMap<string, PartKin
       const made = wire(sim, parts, p)
       if (ends(p)) stopWhenDone(sim, parts, made)
       // Copies share what they observe, and the first one may be gone by the end.
-      const observers = parts.map(({ name: called }) => firstCopy(made.get(called)!))
+      const observers = parts.map(({ name: called }) => instancesOf(made.get(called)!)[0]!)
       const recoveries = ofFaults?.begin(sim, [...made.values()], p)
       spectatorOf(sim)?.parts?.([...made.values()])
       return () => {
@@ -113,9 +112,6 @@ function defaultRun(parts: readonly SystemPart[], parameters: Readonly<Record<st
   )
   return endsByItself(parts, Object.fromEntries(values)) ? untilDone : steadyRun
 }
-
-const firstCopy = (part: PartInstance | Copies): PartInstance =>
-  part instanceof Copies ? (part.members[0] as unknown as PartInstance) : part
 
 /** What the parts say of their parameters, with the name of the first that has a problem. */
 function problemOfParts(system: System, parts: readonly SystemPart[], p: Values): string | undefined {

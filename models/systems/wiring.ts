@@ -92,7 +92,8 @@ export function wire(
 const branches = (calls: readonly CallOf[], find: (name: string) => Service): Calls =>
   calls.map((call) => (typeof call === 'string' ? find(call) : { ...call, to: find(call.to) }))
 
-const instancesOf = (part: PartInstance | Copies): readonly PartInstance[] =>
+/** The copies of a part, or the part itself. */
+export const instancesOf = (part: PartInstance | Copies): readonly PartInstance[] =>
   part instanceof Copies ? (part.members as unknown as readonly PartInstance[]) : [part]
 
 /** The parts at which jobs start: they call others, and nobody calls them. */
@@ -113,10 +114,7 @@ export function stopWhenDone(
   parts: readonly SystemPart[],
   made: ReadonlyMap<string, PartInstance | Copies>,
 ): void {
-  const sources = sourcesOf(parts).flatMap(({ name }) => {
-    const part = made.get(name)!
-    return part instanceof Copies ? (part.members as unknown as PartInstance[]) : [part]
-  })
+  const sources = sourcesOf(parts).flatMap(({ name }) => instancesOf(made.get(name)!))
   let left = sources.length
   for (const source of sources)
     source.onDone = () => {

@@ -192,7 +192,7 @@ export function toleratedWaitsOf(graph: FlowGraph): ReadonlyMap<string, number> 
 
 /** The requests of one class that some clients send to one of the parts that they call. */
 interface Stream {
-  readonly source: CallingPart
+  readonly source: FlowNode
   readonly tokens: MeanTokens | undefined
 }
 
@@ -200,12 +200,12 @@ interface Stream {
  * The mean tokens of the requests that reach each part; nothing for a part whose requests state none. Requests without
  * tokens among others count as empty, and where the mix depends on response times the smallest requests count, so that
  * no load is overstated.
- * @param callersFirst the parts in topological order
+ * @param nodes the parts in topological order
  */
-function meanTokensByPart(callersFirst: readonly CallingPart[], p: Values): ReadonlyMap<string, MeanTokens> {
+function meanTokensByPart(nodes: readonly FlowNode[], p: Values): ReadonlyMap<string, MeanTokens> {
   /** Relative rates of the streams, by part. */
   const mixes = new Map<string, Map<Stream, number>>()
-  for (const part of callersFirst)
+  for (const part of nodes)
     for (const [index, { to, calls }] of part.to.entries()) {
       const mix = getOrInsert(mixes, to, () => new Map<Stream, number>())
       for (const [stream, rate] of mixes.get(part.name) ?? streamsOf(part, index, p))
@@ -215,7 +215,7 @@ function meanTokensByPart(callersFirst: readonly CallingPart[], p: Values): Read
   return new Map(stated.map(([name, mix]) => [name, meanTokens([...mix])]))
 }
 
-function streamsOf(source: CallingPart, index: number, p: Values): [Stream, number][] {
+function streamsOf(source: FlowNode, index: number, p: Values): [Stream, number][] {
   const { name, kind, flow } = source
   const rate = (flow.begins ?? 1) * copiesOf(name, p)
   const classes = (p[`${name}.class`] ?? []) as readonly ClassShare[]
@@ -246,22 +246,16 @@ function meanTokens(mix: readonly (readonly [Stream, number])[]): MeanTokens {
   }
 }
 
-/** A part with its flow for requests of no class, and the mean number of calls that it makes to each other part. */
-interface CallingPart extends SystemPart {
-  readonly flow: Flow
-  readonly to: readonly { readonly to: string; readonly calls: number }[]
-}
-
 /** Relative rates of the requests of each class; the name is empty for those without one. */
 type Mix = ReadonlyMap<string, number>
 
 /**
  * The mix of classes that arrives at each part, by the traffic equations.
- * @param callersFirst the parts in topological order
+ * @param nodes the parts in topological order
  * @returns nothing where the mix changes over time or depends on the response times
  */
-export function classMixes(callersFirst: readonly CallingPart[], p: Values): ReadonlyMap<string, Mix> {
-  const sources = callersFirst.filter(({ name }) => p[`${name}.class`] !== undefined)
+export function classMixes(nodes: readonly FlowNode[], p: Values): ReadonlyMap<string, Mix> {
+  const sources = nodes.filter(({ name }) => p[`${name}.class`] !== undefined)
   const isSteady =
     sources.every(({ flow }) => flow.pattern?.isPoisson === true) &&
     activeFaults(p).faults.every(({ kind }) => kind !== 'load')
@@ -272,7 +266,7 @@ export function classMixes(callersFirst: readonly CallingPart[], p: Values): Rea
     const rate = (flow.begins ?? 1) * copiesOf(name, p)
     mixes.set(name, new Map(classes.length === 0 ? [['', rate]] : classes.map((one) => [one.name, rate * one.share])))
   }
-  for (const { name, to: called, flow } of callersFirst)
+  for (const { name, to: called, flow } of nodes)
     for (const { to, calls } of called)
       for (const [one, rate] of mixes.get(name) ?? []) {
         const mix = getOrInsert(mixes, to, () => new Map<string, number>())
@@ -285,7 +279,7 @@ export function classMixes(callersFirst: readonly CallingPart[], p: Values): Rea
  * The flow through a part whose parameters differ by class: with the mean work of the mix or, if that is unknown, the
  * least of any class.
  */
-function flowOfClasses(node: CallingPart, mix: Mix | undefined, p: Values, tokens?: MeanTokens): Flow {
+function flowOfClasses(node: FlowNode, mix: Mix | undefined, p: Values, tokens?: MeanTokens): Flow {
   const { kind, given, flow } = node
   if (given.byClass === undefined || kind.flow === undefined) return flow
   const own = ownValues(node, p)

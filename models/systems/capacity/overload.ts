@@ -2,7 +2,7 @@ import { math } from '../../../engine/index.ts'
 import { erlangB, erlangC, erlangWait } from '../../contract/formulas/erlang.ts'
 import { getOrInsert } from '../../contract/values/maps.ts'
 import { duringOutages } from './copies-down.ts'
-import { type FlowGraph, sharesJobs, toleratedWaitsOf, timesBehind } from './flow.ts'
+import { type FlowGraph, type FlowNode, sharesJobs, toleratedWaitsOf, timesBehind } from './flow.ts'
 import type { Flow, Overload, Values } from '../../contract/model/load.ts'
 import { type LoadOverTime, loadOverTime, type Phase } from './load-over-time.ts'
 import { isSizedByCopies } from '../parts/system-parts.ts'
@@ -42,12 +42,12 @@ export function overloads(graph: FlowGraph, p: Values, horizon = Infinity): Over
   const demands = traffic(graph, p)
   return demands().flatMap((mean): Overload[] => {
     const { part } = mean
-    const { kind, scaling, flow } = graph.get(part)!
-    if (kind.places === undefined) return []
+    const node = graph.get(part)!
+    if (node.kind.places === undefined) return []
     const scheduled = worstOverload(atMean.get(part)!, load)
     const peak = worstOverload(atPeak.get(part)!, load, load.peakDuration) ?? scheduled
     if (peak === undefined) return []
-    const { wanted, capacity, holdingTime, copies } = peak.worst
+    const { wanted, capacity, copies } = peak.worst
     const down = mean.copies - copies
     const { worst: _, ...when } = scheduled ?? peak
     // `mean` counts a changing number of clients at its peak, so it says nothing about the other phases.
@@ -55,37 +55,13 @@ export function overloads(graph: FlowGraph, p: Values, horizon = Infinity): Over
     const isFull = atPeak
       .get(part)!
       .some(({ demand }) => demand.rate > demand.capacity || (demand.rate === demand.wanted && isOverloaded(demand)))
-    const required = (wanted * holdingTime) / copies
-    const copiesPerSlot = copies / mean.places
     return [
       {
         part,
         comes: wanted,
         does: capacity,
         ...(down > 0 && { down }),
-        ...(isSizedByCopies({ kind })
-          ? {
-              places: scaling?.most ?? `${part}.copies`,
-              needs: (wanted * holdingTime) / mean.places + down,
-              enough: sufficientCopies((wanted * holdingTime) / mean.places, copies) + down,
-              ...(flow.tightest && {
-                tightest: {
-                  parameter: `${part}.${flow.tightest.parameter}`,
-                  enough: flow.tightest.enoughFor(wanted / copies),
-                },
-              }),
-            }
-          : scaling === undefined
-            ? {
-                places: `${part}.${kind.places}`,
-                needs: required,
-                ...withWaitingRoom(required, enough.get(part)!, flow),
-              }
-            : {
-                places: scaling.most,
-                needs: required * copiesPerSlot,
-                enough: Math.ceil(enough.get(part)! * copiesPerSlot),
-              }),
+        ...sizeAtPeak(node, peak.worst, mean, enough.get(part)!),
         ...(!isAlways && when),
         ...(scheduled === undefined && { lasts: load.peakDuration }),
         ...(!isFull && { isHidden: true as const }),
@@ -94,6 +70,37 @@ export function overloads(graph: FlowGraph, p: Values, horizon = Infinity): Over
       },
     ]
   })
+}
+
+/**
+ * The parameter to raise in an overloaded part, and its values for the peak load.
+ * @param enoughSlots for each copy
+ */
+function sizeAtPeak(
+  { name, kind, scaling, flow }: FlowNode,
+  peak: Demand,
+  mean: Demand,
+  enoughSlots: number,
+): SlotsAndRoom & Pick<Overload, 'places' | 'needs' | 'tightest'> {
+  const { wanted, copies } = peak
+  if (isSizedByCopies({ kind })) {
+    const { tightest } = flow
+    const down = mean.copies - copies
+    const busyCopies = offeredLoad(peak) / mean.places
+    return {
+      places: scaling?.most ?? `${name}.copies`,
+      needs: busyCopies + down,
+      enough: sufficientCopies(busyCopies, copies) + down,
+      ...(tightest && {
+        tightest: { parameter: `${name}.${tightest.parameter}`, enough: tightest.enoughFor(wanted / copies) },
+      }),
+    }
+  }
+  const busySlots = offeredLoad(peak) / copies
+  if (scaling === undefined)
+    return { places: `${name}.${kind.places}`, needs: busySlots, ...withWaitingRoom(busySlots, enoughSlots, flow) }
+  const copiesPerSlot = copies / mean.places
+  return { places: scaling.most, needs: busySlots * copiesPerSlot, enough: Math.ceil(enoughSlots * copiesPerSlot) }
 }
 
 /** A sufficient number of copies, more than there are. @param offered offered load of all, in copies */

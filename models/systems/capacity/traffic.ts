@@ -1,4 +1,4 @@
-import { callersFirst, type FlowGraph, type FlowNode, isTimeKnown, timesBehind, withFlows } from './flow.ts'
+import { type FlowGraph, type FlowNode, isTimeKnown, nodesInOrder, timesBehind, withFlows } from './flow.ts'
 import type { Values } from '../../contract/model/load.ts'
 import { copiesOf } from '../parts/system-parts.ts'
 
@@ -45,7 +45,7 @@ const timeoutMargin = 3
  * Surveys 10(3), 1978
  */
 export function traffic(graph: FlowGraph, p: Values): (paceOf?: (part: string) => number, time?: number) => Demand[] {
-  const nodes = callersFirst(graph).map((part) => graph.get(part)!)
+  const nodes = nodesInOrder(graph)
   const downstreamTimes = timesBehind(graph)
   return (paceOf = () => 1, time) => {
     const arrivals = new Map<string, ArrivalRates>()
