@@ -1,9 +1,20 @@
+/**
+ * The long-run metrics of a system by queueing theory, without a run. `answer.ts` has the result.
+ * 1. `parts/` gives each part a role in a queueing network, or the reason why it has no formula.
+ * 2. `system/` builds a layered network and iterates to a fixed point, with the formulas for single queues in `queues/`
+ * and the arithmetic of random times in `times/`.
+ * 3. `results/` turns the solution into metrics, each with its stated error.
+ * A value is marked exact only where a theorem covers it. Time-outs, retries, breakers and limiters are assumed not to
+ * act; if the solution shows that one does, its part is taken out and the rest is solved again. Metrics that depend on
+ * such a part get no value, at most a bound. Faults and systems of more than 300 parts are not covered.
+ * @module
+ */
 import type { Model } from '../contract/model/declaration.ts'
 import { activeFaults } from '../systems/parts/faults-of-system.ts'
-import { flowsOf } from '../systems/capacity/flows-of-model.ts'
+import { flowsOf } from '../systems/capacity/flow.ts'
 import type { Values } from '../contract/model/load.ts'
 import type { FormulaOptions, Formulas, PartNote } from './answer.ts'
-import { type Reading, readParts } from './parts/read-parts.ts'
+import { type Reading, readParts, type Unknown, unknownFrom } from './parts/read-parts.ts'
 import { isPassive } from './parts/role.ts'
 import { boundsOf } from './results/bounds.ts'
 import type { Solved } from './results/errors.ts'
@@ -11,7 +22,6 @@ import { outOfScope } from './results/scope.ts'
 import { type Sight, valuesOf } from './results/values.ts'
 import { behind, NoFormula, offeredLoadOf } from './system/network.ts'
 import { overloadBehind, solveNetwork } from './system/solve-network.ts'
-import { type Unknown, unknownFrom } from './system/unknown.ts'
 
 /** Larger systems take too long. */
 const mostParts = 300

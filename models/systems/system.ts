@@ -1,31 +1,32 @@
+/**
+ * Turns a system, a description of parts and their calls, into an ordinary model. Its parameters and metrics are those
+ * of the parts, under names such as `web.servers`.
+ * `parts/` has what a kind of part declares, `wiring.ts` creates and connects the parts of one run, and `calls/` has
+ * what passes between them. `capacity/` derives overloads, warnings and the run length from the declared flows.
+ * The kinds themselves are in `models/parts/`. They are passed in and never imported here.
+ * @module
+ */
 import { defineModel, type Model } from '../definition.ts'
-import type { Metric } from '../contract/metrics/metric.ts'
+import type { Metric, Sign } from '../contract/metrics/metric.ts'
 import type { Observed } from '../contract/model/declaration.ts'
 import type { Parameter, PlainValue } from '../contract/parameters/parameter.ts'
 import { type RunLength, steadyRun, untilDone } from '../contract/run-length/run-length.ts'
-import { oncePerPoint } from '../contract/model/same-point.ts'
-import type { Sign } from '../contract/metrics/sign.ts'
+import { oncePerPoint } from '../contract/model/resolve.ts'
 import { spectatorOf } from './parts/spectator.ts'
 import { bottlenecks, isSaturatedOnPurpose } from './capacity/bottleneck.ts'
-import { Copies } from './calls/copies.ts'
-import { metricsOf, parametersOf } from './parts/declarations.ts'
 import type { System } from '../contract/model/description.ts'
-import { endsByItself, stopWhenDone } from './parts/ending.ts'
 import { addedByFaults } from './parts/faults-of-system.ts'
-import { flowGraph } from './capacity/flow.ts'
-import { keepParts } from './capacity/flows-of-model.ts'
-import { partsFullAtTimes } from './capacity/full-at-times.ts'
+import { flowGraph, registerParts } from './capacity/flow.ts'
+import { burstWarnings, rejectionWarnings, backlogWarnings } from './capacity/warnings.ts'
 import { idleInSystem } from './parts/idle-in-system.ts'
 import type { Values } from '../contract/model/load.ts'
 import { overloads } from './capacity/overload.ts'
-import { jobTimes, slowTimes, steadyRate, timelessParameters } from './capacity/pace.ts'
-import type { PartInstance, PartKind } from './parts/part.ts'
+import { jobTimes, slowTimes, steadyRate, timelessParameters } from './capacity/time-scales.ts'
+import type { PartKind } from './parts/part.ts'
 import { addedTo, presetProblem } from './parts/presets.ts'
 import { isPulled } from './parts/pulled-queues.ts'
-import { partsThatRefuse } from './capacity/refusals.ts'
-import { partsWithWaits } from './capacity/still-waiting.ts'
-import { ownValues, partsOf, type SystemPart, valuesByClass } from './parts/system-parts.ts'
-import { wire } from './wiring.ts'
+import { metricsOf, ownValues, parametersOf, partsOf, type SystemPart, valuesByClass } from './parts/system-parts.ts'
+import { endsByItself, instancesOf, stopWhenDone, wire } from './wiring.ts'
 
 /**
  * Makes a model of a system: its parameters are `web.servers`, `web.copies` and so on, its metrics `web.utilisation`. Where faults
@@ -36,7 +37,7 @@ import { wire } from './wiring.ts'
 export function modelOfSystem(system: System, kinds: ReadonlyMap<string, PartKind>): Model {
   const { name, title, faults, run } = system
   const parts = partsOf(system, kinds)
-  keepParts(system, parts)
+  registerParts(system, parts)
   const parameters: Record<string, Parameter> = {}
   const added: Record<string, PlainValue> = {}
   const metrics: Record<string, Metric> = {}
@@ -52,7 +53,7 @@ export function modelOfSystem(system: System, kinds: ReadonlyMap<string, PartKin
   const ofFaults = faults === undefined ? undefined : addedByFaults(parts, faults)
   const analysis = oncePerPoint((p: Values) => {
     const graph = flowGraph(parts, p)
-    return { graph, known: overloads(graph, p) }
+    return { graph, predicted: overloads(graph, p) }
   })
   const ends = oncePerPoint((p: Values) => endsByItself(parts, p))
   return defineModel({
@@ -77,16 +78,16 @@ export function modelOfSystem(system: System, kinds: ReadonlyMap<string, PartKin
     idle: (values) => idleInSystem(parts, values),
     timeless: oncePerPoint((values) => timelessParameters(parts, values)),
     ofWaits(shown) {
-      const { graph, known } = analysis(shown.p)
-      const findings = { ...shown, graph, known, limiting: bottlenecks(graph, shown, known) }
-      const remarks = [...partsWithWaits(findings), ...partsThatRefuse(findings), ...partsFullAtTimes(findings)]
+      const { graph, predicted } = analysis(shown.p)
+      const findings = { ...shown, graph, predicted, bottlenecksOf: bottlenecks(graph, shown, predicted) }
+      const remarks = [...backlogWarnings(findings), ...rejectionWarnings(findings), ...burstWarnings(findings)]
       return remarks.filter(({ causes }) => causes?.every((part) => isSaturatedOnPurpose(part, findings)) !== true)
     },
     build(sim, p) {
       const made = wire(sim, parts, p)
       if (ends(p)) stopWhenDone(sim, parts, made)
       // Copies share what they observe, and the first one may be gone by the end.
-      const observers = parts.map(({ name: called }) => firstCopy(made.get(called)!))
+      const observers = parts.map(({ name: called }) => instancesOf(made.get(called)!)[0]!)
       const recoveries = ofFaults?.begin(sim, [...made.values()], p)
       spectatorOf(sim)?.parts?.([...made.values()])
       return () => {
@@ -111,9 +112,6 @@ function defaultRun(parts: readonly SystemPart[], parameters: Readonly<Record<st
   )
   return endsByItself(parts, Object.fromEntries(values)) ? untilDone : steadyRun
 }
-
-const firstCopy = (part: PartInstance | Copies): PartInstance =>
-  part instanceof Copies ? (part.members[0] as unknown as PartInstance) : part
 
 /** What the parts say of their parameters, with the name of the first that has a problem. */
 function problemOfParts(system: System, parts: readonly SystemPart[], p: Values): string | undefined {

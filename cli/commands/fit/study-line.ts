@@ -1,5 +1,5 @@
 import type { Fit } from '../../../analysis/fit/fit-laws.ts'
-import { referenceText } from '../../../models/contract/data/column-reference.ts'
+import { referenceText } from '../../../models/contract/data/data-column.ts'
 import type { Candidate } from '../../../analysis/fit/choose-law.ts'
 import type { Sample } from '../../../analysis/fit/sample.ts'
 import { law as lawParameter } from '../../../models/definition.ts'

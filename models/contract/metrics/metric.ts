@@ -1,3 +1,12 @@
+/**
+ * The outputs of a model. A *metric* is the declaration; its value in one run is a *response*.
+ * `percentiles.ts` derives `p95Latency` from a declared `p99Latency`, and `percentile-hints.ts` corrects misspelt ones.
+ * `sketch.ts` writes the observations of a run as a histogram that can be pooled with those of other runs.
+ * `remarks.ts` has the warnings about a finished run; `growing-queues.ts` and the parts (`run-end.ts`) add to them.
+ * Estimates over several runs are left to `analysis/`.
+ * @module
+ */
+
 /** A declared output of a model. Its value in one run is a response: a number, or null when the run has none. */
 export interface Metric {
   /** Unit of the response: `s`, `1/s`, `1` for ratios, or a noun that counts things. */
@@ -19,3 +28,16 @@ export interface Metric {
 
 /** The metrics of a model by name, in the order of the columns in a CSV file. */
 export type Metrics = Readonly<Record<string, Metric>>
+
+/** A symptom in the time series of a metric, which `meanwhile explain` reports. */
+export interface Sign {
+  /** When it holds: above or below a value, or at a multiple of its usual level. */
+  readonly above?: number
+  readonly below?: number
+  readonly timesUsual?: number
+  /** What has happened then, as a sentence without its stop: `all servers are busy`. */
+  readonly says: string
+}
+
+/** Signs by metric. */
+export type Signs<Name extends string = string> = { readonly [K in Name]?: Sign }

@@ -1,3 +1,12 @@
+/**
+ * How long a run must be for its confidence interval to be trusted. A model declares its slow time scales (`Pace`):
+ * unbounded queues, whose relaxation time is in `open-queue.ts`, and others such as repairs or times to live
+ * (`slow-times.ts`). Each needs a warm-up and a measurement time, and the longest of each counts (`Need`). From that
+ * follow the default window and the warning about a short run. `run-length.ts` has the length that a model declares.
+ * All of this comes from the parameters; no output of a run is examined. An overloaded queue has no steady state, and
+ * so no sufficient length.
+ * @module
+ */
 import { largest } from '../values/extremes.ts'
 import { type OpenQueue, relaxationTime } from './open-queue.ts'
 import type { SlowTime } from './slow-times.ts'
@@ -46,7 +55,7 @@ export interface Need {
  */
 const ofQueue = { settle: 2, measure: 40 }
 /** Share of a window that may be measured before the system has settled. */
-const mostUnsettled = 0.02
+const maxUnsettledShare = 0.02
 
 /** What a model needs at some parameters; undefined where nothing is slow, and where a queue is overloaded and never settles. */
 export function needOf<P>({ queues, slow }: Pace<P>, p: P): Need | undefined {
@@ -76,18 +85,18 @@ function needOfQueue(relaxation: number, copies = 1): Need {
 /** Whether a run is too short for its interval to be trusted. */
 export function isShort({ settle, measure }: Need, { warmUp, horizon }: Window): boolean {
   const measured = horizon - warmUp
-  return measured < measure || settle - warmUp > mostUnsettled * measured
+  return measured < measure || settle - warmUp > maxUnsettledShare * measured
 }
 
 /**
  * The start biases a run once it takes more than this share of the measured time to fade. It fades in three time constants, and takes
  * about half of one from a mean, so the bias is then 4 %.
  */
-const mostBiased = 0.25
+const maxTransientShare = 0.25
 
 /** Whether a run is so short that its start biases it, which no number of replications makes up for. */
 export function isBiased({ settle }: Need, { warmUp, horizon }: Window): boolean {
-  return settle - warmUp > mostBiased * (horizon - warmUp)
+  return settle - warmUp > maxTransientShare * (horizon - warmUp)
 }
 
 /** Replications that measure for as long as ten runs of sufficient length; 0 if the runs have that length. */

@@ -1,15 +1,22 @@
+/**
+ * From a solved network to metrics. `totals.ts` averages over the visits of a part, `metrics.ts` says which metrics of
+ * each kind have a formula, and this file collects them and adds the percentiles.
+ * `errors.ts` states the error of each value, by a rule that was fitted to simulations; only an exact value has an
+ * error of 0. Outside the scope in which that rule was tested (`scope.ts`), approximate values are withheld.
+ * `bounds.ts` gives the bounds that hold without a solution.
+ * @module
+ */
 import type { Metrics } from '../../contract/metrics/metric.ts'
 import { getOrInsert } from '../../contract/values/maps.ts'
 import { percentilesAmong } from '../../contract/metrics/percentiles.ts'
 import type { FormulaValue } from '../answer.ts'
 import { behind, total, type Visit } from '../system/network.ts'
-import type { Unknown } from '../system/unknown.ts'
+import type { Unknown } from '../parts/read-parts.ts'
 import { quantileOf } from '../times/histogram.ts'
 import { hasShape, mixture } from '../times/time.ts'
-import { type Errors, errorsOf, type Solved } from './errors.ts'
+import { type Errors, errorsOf, type Solved, weights } from './errors.ts'
 import { isOwnMetric, metricsByKind } from './metrics.ts'
 import { stated, Totals } from './totals.ts'
-import { weights } from './weights.ts'
 
 /** What is known of a part's response: all, nothing, or that some of its jobs never end because of an overload. */
 export type Sight = (visit: Visit) => 'all' | 'own' | 'stalled' | 'nothing'

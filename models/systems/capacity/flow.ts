@@ -1,10 +1,26 @@
+/**
+ * Capacity analysis: which part of a system is overloaded, and what size would be enough.
+ * From the parameters alone: this file builds the call graph from the `Flow` that each part declares. `traffic.ts`
+ * solves the traffic equations on it. `load-over-time.ts` cuts a run into phases of constant load, during which copies
+ * may be down (`copies-down.ts`). `overload.ts` compares load with capacity in each phase, and sizes the parts as M/M/c
+ * queues. `time-scales.ts` derives how long a run must be.
+ * After a run: `bottleneck.ts` finds the part that saturates the others, `measured-size.ts` sizes it from its metrics,
+ * and `warnings.ts` reports it. `tell-overload.ts` has the wording.
+ * A flow never overstates load or service time. Behind a part whose flow is unknown, and in a cycle of calls, no
+ * overload is predicted; only a run shows it. Latencies are left to `models/solver/`.
+ * The field `places` counts slots in a `Flow` or `Demand`; in a `PartKind` or `Overload` it names the parameter that
+ * sets them.
+ * @module
+ */
 import { largest, smallest } from '../../contract/values/extremes.ts'
 import type { Choice, Flow, MeanTokens, Values } from '../../contract/model/load.ts'
 import { isPulled } from '../parts/pulled-queues.ts'
 import { copiesOf, ownValues, servicesOf, type SystemPart, valuesByClass } from '../parts/system-parts.ts'
 import type { ClassShare } from '../../contract/parameters/class-mix.ts'
 import { getOrInsert } from '../../contract/values/maps.ts'
-import { type CallingPart, classMixes, flowOfClasses } from './class-flow.ts'
+import { activeFaults } from '../parts/faults-of-system.ts'
+import type { Model } from '../../contract/model/declaration.ts'
+import type { System } from '../../contract/model/description.ts'
 
 /** The calls that a part makes for each job that it forwards. */
 interface Route {
@@ -22,22 +38,25 @@ export interface FlowNode extends SystemPart, Route {
 /** The parts of a system at one design point, by name. */
 export type FlowGraph = ReadonlyMap<string, FlowNode>
 
-/** Nothing is known of what is behind a part that declares no flow, or that chooses among several without saying how. */
+/**
+ * The call graph at one design point. A part forwards no known load if it declares no flow, or chooses among several
+ * services without saying how.
+ */
 export function flowGraph(parts: readonly SystemPart[], p: Values): FlowGraph {
   const graph = graphOf(parts, p, new Map())
   if ([...graph.values()].every(({ flow, given }) => (flow.sends ?? given.byClass) === undefined)) return graph
-  const asked = tokensAsked(nodesInOrder(graph), p)
-  return asked.size === 0 ? graph : graphOf(parts, p, asked)
+  const tokensByPart = meanTokensByPart(nodesInOrder(graph), p)
+  return tokensByPart.size === 0 ? graph : graphOf(parts, p, tokensByPart)
 }
 
 export const nodesInOrder = (graph: FlowGraph): FlowNode[] => callersFirst(graph).map((name) => graph.get(name)!)
 
-function graphOf(parts: readonly SystemPart[], p: Values, asked: ReadonlyMap<string, MeanTokens>): FlowGraph {
+function graphOf(parts: readonly SystemPart[], p: Values, tokensByPart: ReadonlyMap<string, MeanTokens>): FlowGraph {
   const nodes = parts.map((part): FlowNode => {
     // The copies that pull from a queue limit its throughput, in place of its consumers.
     const values = ownValues(part, p)
     if (isPulled(part, p)) values['consumers'] = Infinity
-    const flow = part.kind.flow?.(values, asked.get(part.name)) ?? { passes: 0 }
+    const flow = part.kind.flow?.(values, tokensByPart.get(part.name)) ?? { passes: 0 }
     const choice = flow.chooses?.(servicesOf(part, p))
     const hasChoice = part.kind.calls === 'choice' && (flow.chooses !== undefined || part.calls.length > 1)
     return {
@@ -50,7 +69,7 @@ function graphOf(parts: readonly SystemPart[], p: Values, asked: ReadonlyMap<str
   const graph = new Map(nodes.map((node) => [node.name, node]))
   if (parts.every(({ given }) => given.byClass === undefined)) return graph
   const mixes = classMixes(nodesInOrder(graph), p)
-  return withFlows(graph, (node) => flowOfClasses(node, mixes.get(node.name), p, asked.get(node.name)))
+  return withFlows(graph, (node) => flowOfClasses(node, mixes.get(node.name), p, tokensByPart.get(node.name)))
 }
 
 /** The same graph with other flows. */
@@ -60,8 +79,8 @@ export function withFlows(graph: FlowGraph, flowOf: (node: FlowNode) => Flow): F
 
 function routeOf({ calls, given }: SystemPart, { sends }: Flow, choice: Choice | undefined): Route {
   if (choice === undefined) {
-    const to = calls.map(({ to: called, times = 1, share = 1 }, place) => {
-      const sent = sends?.(place).calls ?? 1
+    const to = calls.map(({ to: called, times = 1, share = 1 }, index) => {
+      const sent = sends?.(index).calls ?? 1
       return { to: called, calls: times * share * sent, ...(sent > 1 && { atOnce: sent }) }
     })
     return { to, waitsFor: given.together === true ? 'slowest' : 'all' }
@@ -76,7 +95,7 @@ export function callersFirst(graph: FlowGraph): string[] {
   const callers = new Map<string, number>()
   for (const { to: called } of graph.values()) for (const { to } of called) callers.set(to, (callers.get(to) ?? 0) + 1)
   const order = [...graph.keys()].filter((name) => !callers.has(name))
-  // The list grows while it is gone through.
+  // The loop also visits what it appends.
   for (const name of order)
     for (const { to } of graph.get(name)!.to) {
       const left = callers.get(to)! - 1
@@ -86,7 +105,9 @@ export function callersFirst(graph: FlowGraph): string[] {
   return order
 }
 
-/** Whether the response time of a part without queueing is known, which needs the calls of all parts that it waits for. */
+/**
+ * Whether the response time of a part without queueing is known, which needs the calls of all parts that it waits for.
+ */
 export function isTimeKnown(part: string, graph: FlowGraph, seen = new Set<string>()): boolean {
   if (seen.has(part)) return true
   seen.add(part)
@@ -104,37 +125,39 @@ export function isTimeKnown(part: string, graph: FlowGraph, seen = new Set<strin
  */
 export function timesBehind(
   graph: FlowGraph,
-  waitFor: (part: string, behind: number) => number = () => 0,
+  waitFor: (part: string, downstreamTimes: number) => number = () => 0,
 ): ReadonlyMap<string, number> {
   const inOrder = new Set([...callersFirst(graph)].reverse())
-  const inCircles = [...graph.keys()].filter((name) => !inOrder.has(name)).reverse()
-  const behind = new Map([...graph.keys()].map((name) => [name, 0]))
-  const settle = (name: string): boolean => {
+  const inCycles = [...graph.keys()].filter((name) => !inOrder.has(name)).reverse()
+  const downstreamTimes = new Map([...graph.keys()].map((name) => [name, 0]))
+  const update = (name: string): boolean => {
     const { to, waitsFor } = graph.get(name)!
     const times = to.map(({ to: called, calls, atOnce = 1 }) => {
       const { work = 0, passes = 1, patience = Infinity } = graph.get(called)!.flow
-      const after = behind.get(called)!
-      const time = Math.min(patience, waitFor(called, after) + work + passes * after)
+      const downstreamTime = downstreamTimes.get(called)!
+      const time = Math.min(patience, waitFor(called, downstreamTime) + work + passes * downstreamTime)
       if (waitsFor === 'fastest') return time
       return (waitsFor === 'slowest' ? Math.min(1, calls) : calls / atOnce) * time
     })
-    const time = waited(times, waitsFor)
-    const isNew = time !== behind.get(name)
-    behind.set(name, time)
+    const time = combinedTime(times, waitsFor)
+    const isNew = time !== downstreamTimes.get(name)
+    downstreamTimes.set(name, time)
     return isNew
   }
-  for (let round = 0; round <= inCircles.length && inCircles.filter(settle).length > 0;) round++
-  for (const name of inOrder) settle(name)
-  return behind
+  for (let round = 0; round <= inCycles.length && inCycles.filter(update).length > 0;) round++
+  for (const name of inOrder) update(name)
+  return downstreamTimes
 }
 
-function waited(times: readonly number[], waitsFor: Route['waitsFor']): number {
+function combinedTime(times: readonly number[], waitsFor: Route['waitsFor']): number {
   if (times.length === 0) return 0
   if (waitsFor === 'slowest') return largest(times)
   return waitsFor === 'fastest' ? smallest(times) : times.reduce((sum, each) => sum + each, 0)
 }
 
-/** Whether more copies of a part would leave less to do for each: not where every job goes to all of them, as in a search over shards. */
+/**
+ * Whether more copies would lower the load on each. They do not if every job goes to all, as in a search over shards.
+ */
 export function sharesJobs(graph: FlowGraph, p: Values, part: string): boolean {
   if (p[`${part}.copies`] === undefined) return true
   const callers = [...graph.values()].filter(({ to: called }) => called.some(({ to }) => to === part))
@@ -149,59 +172,62 @@ export function sharesJobs(graph: FlowGraph, p: Values, part: string): boolean {
 }
 
 /**
- * The slack of each part: how much queueing delay its callers tolerate before they time out, s; Infinity without a time-out, or if
- * the service time alone exceeds it.
+ * The slack of each part: how much queueing delay its callers tolerate before they time out, s; Infinity without a
+ * time-out, or if the service time alone exceeds it.
  */
-export function sparesOf(graph: FlowGraph): ReadonlyMap<string, number> {
-  const behind = timesBehind(graph)
-  const spares = new Map<string, number>()
+export function toleratedWaitsOf(graph: FlowGraph): ReadonlyMap<string, number> {
+  const downstreamTimes = timesBehind(graph)
+  const toleratedWaits = new Map<string, number>()
   for (const part of callersFirst(graph)) {
     const { patience = Infinity } = graph.get(part)!.flow
-    const own = patience - behind.get(part)!
+    const own = patience - downstreamTimes.get(part)!
     // Nobody waits for what is behind a part that answers at once.
-    const spare = patience === 0 ? Infinity : Math.min(spares.get(part) ?? Infinity, own > 0 ? own : Infinity)
-    for (const { to } of graph.get(part)!.to) spares.set(to, Math.min(spares.get(to) ?? Infinity, spare))
+    const toleratedWait =
+      patience === 0 ? Infinity : Math.min(toleratedWaits.get(part) ?? Infinity, own > 0 ? own : Infinity)
+    for (const { to } of graph.get(part)!.to)
+      toleratedWaits.set(to, Math.min(toleratedWaits.get(to) ?? Infinity, toleratedWait))
   }
-  return spares
+  return toleratedWaits
 }
 
 /** The requests of one class that some clients send to one of the parts that they call. */
 interface Stream {
-  readonly source: CallingPart
+  readonly source: FlowNode
   readonly tokens: MeanTokens | undefined
 }
 
 /**
- * The mean tokens of the requests that reach each part; nothing for a part whose requests state none. Requests without tokens among
- * others count as empty, and where the mix depends on response times the smallest requests count, so that no load is overstated.
- * @param callersFirst the parts in topological order
+ * The mean tokens of the requests that reach each part; nothing for a part whose requests state none. Requests without
+ * tokens among others count as empty, and where the mix depends on response times the smallest requests count, so that
+ * no load is overstated.
+ * @param nodes the parts in topological order
  */
-function tokensAsked(callersFirst: readonly CallingPart[], p: Values): ReadonlyMap<string, MeanTokens> {
+function meanTokensByPart(nodes: readonly FlowNode[], p: Values): ReadonlyMap<string, MeanTokens> {
   /** Relative rates of the streams, by part. */
   const mixes = new Map<string, Map<Stream, number>>()
-  for (const part of callersFirst)
-    for (const [place, { to, calls }] of part.to.entries()) {
+  for (const part of nodes)
+    for (const [index, { to, calls }] of part.to.entries()) {
       const mix = getOrInsert(mixes, to, () => new Map<Stream, number>())
-      for (const [stream, rate] of mixes.get(part.name) ?? streamsOf(part, place, p))
+      for (const [stream, rate] of mixes.get(part.name) ?? streamsOf(part, index, p))
         mix.set(stream, (mix.get(stream) ?? 0) + rate * calls * (part.flow.passes ?? 1))
     }
   const stated = [...mixes].filter(([, mix]) => [...mix.keys()].some(({ tokens }) => tokens !== undefined))
-  return new Map(stated.map(([name, mix]) => [name, meanOf([...mix])]))
+  return new Map(stated.map(([name, mix]) => [name, meanTokens([...mix])]))
 }
 
-function streamsOf(source: CallingPart, place: number, p: Values): [Stream, number][] {
+function streamsOf(source: FlowNode, index: number, p: Values): [Stream, number][] {
   const { name, kind, flow } = source
   const rate = (flow.begins ?? 1) * copiesOf(name, p)
   const classes = (p[`${name}.class`] ?? []) as readonly ClassShare[]
-  if (classes.length === 0) return [[{ source, tokens: flow.sends?.(place).tokens }, rate]]
+  if (classes.length === 0) return [[{ source, tokens: flow.sends?.(index).tokens }, rate]]
   const [own, byClass] = [ownValues(source, p), valuesByClass(source, p)]
   return classes.map((one) => {
-    const tokens = kind.flow?.({ ...own, ...byClass[one.name] }).sends?.(place).tokens
+    const tokens = kind.flow?.({ ...own, ...byClass[one.name] }).sends?.(index).tokens
     return [{ source, tokens }, rate * one.share]
   })
 }
 
-function meanOf(mix: readonly (readonly [Stream, number])[]): MeanTokens {
+function meanTokens(mix: readonly (readonly [Stream, number])[]): MeanTokens {
   const total = mix.reduce((sum, [, rate]) => sum + rate, 0)
   const sources = [...new Set(mix.map(([{ source }]) => source))]
   const isKnown = total > 0 && (sources.length === 1 || sources.every(({ flow }) => flow.begins !== undefined))
@@ -219,3 +245,67 @@ function meanOf(mix: readonly (readonly [Stream, number])[]): MeanTokens {
     ...(history > 0 && { history }),
   }
 }
+
+/** Relative rates of the requests of each class; the name is empty for those without one. */
+type Mix = ReadonlyMap<string, number>
+
+/**
+ * The mix of classes that arrives at each part, by the traffic equations.
+ * @param nodes the parts in topological order
+ * @returns nothing where the mix changes over time or depends on the response times
+ */
+export function classMixes(nodes: readonly FlowNode[], p: Values): ReadonlyMap<string, Mix> {
+  const sources = nodes.filter(({ name }) => p[`${name}.class`] !== undefined)
+  const isSteady =
+    sources.every(({ flow }) => flow.pattern?.isPoisson === true) &&
+    activeFaults(p).faults.every(({ kind }) => kind !== 'load')
+  const mixes = new Map<string, Map<string, number>>()
+  if (sources.length > 1 && !isSteady) return mixes
+  for (const { name, flow } of sources) {
+    const classes = p[`${name}.class`] as readonly ClassShare[]
+    const rate = (flow.begins ?? 1) * copiesOf(name, p)
+    mixes.set(name, new Map(classes.length === 0 ? [['', rate]] : classes.map((one) => [one.name, rate * one.share])))
+  }
+  for (const { name, to: called, flow } of nodes)
+    for (const { to, calls } of called)
+      for (const [one, rate] of mixes.get(name) ?? []) {
+        const mix = getOrInsert(mixes, to, () => new Map<string, number>())
+        mix.set(one, (mix.get(one) ?? 0) + rate * calls * (flow.passes ?? 1))
+      }
+  return mixes
+}
+
+/**
+ * The flow through a part whose parameters differ by class: with the mean work of the mix or, if that is unknown, the
+ * least of any class.
+ */
+function flowOfClasses(node: FlowNode, mix: Mix | undefined, p: Values, tokens?: MeanTokens): Flow {
+  const { kind, given, flow } = node
+  if (given.byClass === undefined || kind.flow === undefined) return flow
+  const own = ownValues(node, p)
+  const classes = Object.entries(valuesByClass(node, p))
+  const flows = new Map(classes.map(([name, values]) => [name, kind.flow!({ ...own, ...values }, tokens)]))
+  const all = [flow, ...flows.values()]
+  // If one class is shed instead of queued, the load on the slots is unknown.
+  const shed = flow.places === undefined ? undefined : all.find(({ places }) => places === undefined)
+  if (shed !== undefined) return shed
+  const rates = [...(mix ?? [])]
+  const total = rates.reduce((sum, [, rate]) => sum + rate, 0)
+  const work = rates.reduce((sum, [name, rate]) => sum + rate * ((flows.get(name) ?? flow).work ?? 0), 0)
+  return {
+    ...flow,
+    work: total > 0 ? work / total : smallest(all.map((one) => one.work ?? 0)),
+    patience: smallest(all.map(({ patience = Infinity }) => patience)),
+    isLimited: all.some(({ isLimited }) => isLimited === true),
+  }
+}
+
+/** The parts cannot be a field of `Model`: `PartKind` depends on its types, so that would be an import cycle. */
+const partsBySystem = new WeakMap<System, readonly SystemPart[]>()
+
+/** Notes the parts of a system that becomes a model. */
+export const registerParts = (system: System, parts: readonly SystemPart[]): void =>
+  void partsBySystem.set(system, parts)
+
+/** How jobs flow through the parts of a system. @param model made by `modelOfSystem` */
+export const flowsOf = (model: Model, p: Values): FlowGraph => flowGraph(partsBySystem.get(model.system!)!, p)

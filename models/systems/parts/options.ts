@@ -34,10 +34,12 @@ export function readOptions<P extends Parameters>(
   return { ...values } as Resolved<P>
 }
 
-/** A model hands all of its own parameters to a part, so that only names are refused which stand for one that is missing. */
+/**
+ * A model may pass all its own parameters to a part, so an unknown name is refused only if it resembles a missing one.
+ */
 function refuseMisspelt(part: string, parameters: Parameters, given: Readonly<Record<string, unknown>>): void {
   for (const option of Object.keys(given)) {
-    if (Object.hasOwn(parameters, option) || words.includes(option) || given[option] === undefined) continue
+    if (Object.hasOwn(parameters, option) || connectionKeys.includes(option) || given[option] === undefined) continue
     const names = Object.keys(parameters)
     const missing = names.filter((name) => !Object.hasOwn(given, name))
     if (missing.length === 0) return
@@ -46,8 +48,8 @@ function refuseMisspelt(part: string, parameters: Parameters, given: Readonly<Re
   }
 }
 
-/** What parts are given beside their parameters, such as `calls`, and what references are called. */
-const words = [
+/** The options that are not parameters: connections such as `calls`, and references such as `scales`. */
+const connectionKeys = [
   'name',
   'calls',
   'together',
@@ -62,15 +64,18 @@ const words = [
   'origin',
 ]
 
-/** What each parameter was last given, where the result cannot be changed and depends on no file: short runs would mostly parse. */
-const latest = new WeakMap<Parameter, { readonly value: unknown; readonly read: unknown }>()
+/**
+ * The last value resolved for each parameter, if it is immutable and needs no file. Without this, short runs mostly
+ * parse.
+ */
+const lastResolved = new WeakMap<Parameter, { readonly value: unknown; readonly read: unknown }>()
 
 function resolved(part: string, key: string, parameter: Parameter, value: unknown): unknown {
-  const last = latest.get(parameter)
+  const last = lastResolved.get(parameter)
   if (last !== undefined && Object.is(last.value, value)) return last.read
   const read = caught(ValueProblem, () => parameter.resolve(parameter.parse(value)))
   if (read instanceof ValueProblem) throw new RangeError(`${part}.${key} is ${read.message}.`, { cause: read })
   if (Object.isFrozen(read) && (typeof value !== 'string' || value === parameter.default))
-    latest.set(parameter, { value, read })
+    lastResolved.set(parameter, { value, read })
   return read
 }

@@ -1,0 +1,114 @@
+import type { Flow, Overload } from '../../contract/model/load.ts'
+import { copiesOf, isSizedByCopies, placesOfCopy } from '../parts/system-parts.ts'
+import type { RunFindings } from './bottleneck.ts'
+import { copiesDownForGood } from './copies-down.ts'
+import { sharesJobs } from './flow.ts'
+import {
+  sufficientCopies,
+  sufficientSlots,
+  maxWaitFactor,
+  mostOffered,
+  mostTaken,
+  withWaitingRoom,
+} from './overload.ts'
+
+/** A sufficient size of a part. */
+export type SufficientSize = Pick<Overload, 'places' | 'enough' | 'room' | 'others' | 'tightest' | 'down' | 'isForAll'>
+
+/**
+ * A sufficient size for a part whose load only a run reveals; none if it has no slots.
+ * @param served fraction of its jobs that it has served
+ */
+export function sufficientSizeFromRun(part: string, findings: RunFindings, served: number): SufficientSize[] {
+  const { graph, p, responses } = findings
+  const { scaling } = graph.get(part)!
+  const { slotsParameter, slots, flow } = measuredSize(part, findings)
+  const lost = scaling === undefined ? copiesDownForGood(part, p) : 0
+  const down = lost < copiesOf(part, p) ? lost : 0
+  // Copies that are down count as idle in the utilisation.
+  const utilisation = (down > 0 ? responses[`${part}.busiest`] : undefined) ?? responses[`${part}.utilisation`]
+  const measuredLoad = (slots * (utilisation ?? NaN)) / served
+  if (!Number.isFinite(measuredLoad)) return []
+  // A blocked or hot partition is not cured by more slots.
+  if (flow.isPartitioned === true && responses[`${part}.utilisation`]! < mostTaken) return []
+  if (scaling === undefined) {
+    const copies = copiesOf(part, p) - down
+    // A run does not show how far the limit of one copy could be raised.
+    const tightest = flow.tightest && { parameter: `${part}.${flow.tightest.parameter}`, enough: undefined }
+    if (isSizedByCopies(graph.get(part)!))
+      return [
+        {
+          places: slotsParameter,
+          enough: sufficientCopies(measuredLoad * copies, copies) + down,
+          ...(tightest && { tightest }),
+        },
+      ]
+    // If the predicted load nearly fills the part, the excess that was measured is retries, which more slots will end.
+    const ofLoad = mostOffered(graph, p, part) / copies
+    const offered = ofLoad > mostTaken * slots ? Math.min(ofLoad, measuredLoad) : measuredLoad
+    const enough = Math.max(Math.floor(slots) + 1, sufficientSlots(offered), burstsAt(part, findings)?.enough ?? 0)
+    const size = { places: slotsParameter, ...withWaitingRoom(offered, enough, flow), ...(down > 0 && { down }) }
+    return [{ ...size, ...(!sharesJobs(graph, p, part) && { isForAll: true }) }]
+  }
+  // The autoscaler was too late or added too few, so its minimum must cover the peak load.
+  const { least, most, mean } = scaling
+  const slotsPerCopy = isSizedByCopies(graph.get(part)!) ? (flow.places ?? 1) : slots
+  const busySlots = measuredLoad * (slotsPerCopy / slots) * (responses[mean] ?? 1)
+  const needed = sufficientSlots(Math.max(busySlots, mostOffered(graph, p, part))) / slotsPerCopy
+  const enough = Math.max(Number(p[least]) + 1, Math.ceil(needed))
+  return [{ places: least, enough }, ...(enough > Number(p[most]) ? [{ places: most, enough }] : [])]
+}
+
+/**
+ * The slots of each copy, and the parameter to raise. For a pool that grows: its mean size, and the parameter for its
+ * initial size.
+ */
+function measuredSize(
+  part: string,
+  { graph, p, responses }: RunFindings,
+): { slotsParameter: string; slots: number; flow: Flow } {
+  const { kind, scaling, flow } = graph.get(part)!
+  const maxParameter = `${part}.${kind.places}`
+  if (flow.growsFrom === undefined)
+    return { slotsParameter: maxParameter, slots: placesOfCopy(graph.get(part)!, p), flow }
+  const copies = scaling === undefined ? copiesOf(part, p) : (responses[scaling.mean] ?? 1)
+  return {
+    slotsParameter: `${part}.${flow.growsFrom}`,
+    slots: (responses[`${part}.poolSize`] ?? NaN) / copies,
+    flow: { ...flow, boundedBy: { [kind.places!]: Number(p[maxParameter]) } },
+  }
+}
+
+/** Utilisation below which a part is not full on average. */
+const fullUtilisation = 0.9
+/** Mean wait, in holding times, above which arrivals count as bursty: that of M/M/1 at 90 % load is 9. */
+const burstWaitFactor = 10
+
+/** Measurements of a part that saturates only during bursts. */
+export interface Bursts {
+  /** Mean holding time of a slot, and mean wait for one, s. */
+  readonly holdingTime: number
+  readonly wait: number
+  /** Slots at which hardly any job waits long: twice as many clear a burst in half the time. */
+  readonly enough: number
+}
+
+/** The bursts at a part; undefined if it is always full, or no job waits long. */
+export function burstsAt(part: string, findings: RunFindings): Bursts | undefined {
+  const { graph, p, responses } = findings
+  // With faults, a long wait may be for a repair and not for a slot.
+  if (((p['faults'] ?? []) as readonly unknown[]).length > 0) return undefined
+  const of = (metric: string): number => responses[`${part}.${metric}`] ?? NaN
+  const { scaling } = graph.get(part)!
+  const { slots } = measuredSize(part, findings)
+  const copies = scaling === undefined ? p[`${part}.copies`] : responses[scaling.mean]
+  const busySlots = slots * Number(copies ?? 1) * of('utilisation')
+  const [holdingTime, wait] = [busySlots / of('calls'), of('meanWait')]
+  // If its slots are held by jobs that wait for downstream calls, the cause lies downstream.
+  const isOwnWork = of('working') >= fullUtilisation * of('utilisation')
+  // Rejected jobs hold no slot, so the holding time of the others is unknown.
+  if (of('failed') > 0) return undefined
+  // If one copy is always full, the cause is poor balancing and not bursts.
+  if (!isOwnWork || !(of('busiest') < fullUtilisation) || !(wait > burstWaitFactor * holdingTime)) return undefined
+  return { holdingTime, wait, enough: Math.ceil((slots * wait) / (maxWaitFactor * holdingTime)) }
+}
