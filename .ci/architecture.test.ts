@@ -63,7 +63,19 @@ describe('the dependency rule', () => {
   it('lets the subfolders of a folder depend on those before them only', () => {
     const subfolders: Record<string, string[]> = {
       engine: ['time', 'monitor', 'random', 'process', 'resource', 'network', 'determinism'],
-      analysis: ['statistics', 'csv', 'fit', 'query', 'methods', 'compare', 'pack', 'chart', 'claims', 'report'],
+      analysis: [
+        'statistics',
+        'csv',
+        'fit',
+        'query',
+        'methods',
+        'compare',
+        'pack',
+        'chart',
+        'claims',
+        'report',
+        'testing',
+      ],
       // Not the bundled studies, which are data.
       experiments: ['inputs', 'study', 'run', 'explorer', 'questions', 'checks', 'api'],
       'experiments/inputs': ['table', 'measurements', 'topology', 'user-model'],

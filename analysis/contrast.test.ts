@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { contrasts } from './contrast.ts'
 import type { RunRow } from './csv/run-row.ts'
-import { sampleStudy } from './sample-study.ts'
+import { sampleStudy } from './testing/sample-study.ts'
 
 /** A wait that is noise, the same at every point of one replication, plus 1 for one server and 10 for the high load. */
 function row(servers: number, load: number, replication: number, change: Partial<RunRow> = {}): RunRow {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { MetricDescription, RunRecord, RunRemark, StudyDescription } from './record.ts'
-import { sampleRun, sampleStudy } from './sample-study.ts'
+import { sampleRun, sampleStudy } from './testing/sample-study.ts'
 import { summarise } from './summary.ts'
 
 const wait = sampleStudy.metrics[0]!

@@ -1,6 +1,6 @@
 import type { MetricDescription, RunRecord } from './record.ts'
 import { pairsOf, type Reduction } from './reduction.ts'
-import { controlledMean } from './statistics/control-variates.ts'
+import { controlledMean } from './statistics/variance-reduction.ts'
 import { moments } from './statistics/moments.ts'
 import { fewestForInterval, meanInterval, type MeanInterval } from './statistics/mean-interval.ts'
 import { proportionInterval } from './statistics/proportion.ts'

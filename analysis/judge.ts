@@ -10,7 +10,7 @@
 import { fewestForInterval } from './statistics/mean-interval.ts'
 import { normalQuantile } from './statistics/normal-quantile.ts'
 import { fewestForQuantile } from './statistics/sample-quantile.ts'
-import { studentQuantile } from './statistics/student-quantile.ts'
+import { studentQuantile } from './statistics/student-t.ts'
 import type { SummaryRow } from './summary.ts'
 
 /** The numbers from `low` to `high`. */

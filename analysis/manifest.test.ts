@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { fromJson, toJson } from './json.ts'
 import { buildManifest, codeState, readManifest, writeManifest } from './manifest.ts'
-import { sampleRun, sampleStudy } from './sample-study.ts'
+import { sampleRun, sampleStudy } from './testing/sample-study.ts'
 
 let folder = ''
 beforeEach(() => {

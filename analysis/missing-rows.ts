@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { QuantityReader } from './csv/factor-lines.ts'
+import type { QuantityReader } from './csv/factor-table.ts'
 import { readSummary } from './csv/files/read-tables.ts'
 import { type Results, resultsOf } from './manifest.ts'
 

@@ -1,15 +1,16 @@
+import type { ChartSpec } from './chart/chart-spec.ts'
+import type { StudyClaim } from './claims/claim.ts'
+import type { Settings } from './command-line.ts'
+
+/** A parameter value as it is written in a study file, a CSV cell or the manifest. */
+export type PlainValue = number | string | boolean
+
 /**
  * The plain data that analysis works on. Everything here survives a trip through JSON or CSV and back
  * (infinities excepted, see `json.ts`), and nothing here knows of models or of the engine.
  */
 
-import type { ChartSpec } from './chart/chart-spec.ts'
-import type { StudyClaim } from './claims/claim.ts'
-import type { Settings } from './command-line.ts'
-import type { PlainValue } from './plain-value.ts'
-
 export type { ChartSpec } from './chart/chart-spec.ts'
-export type { PlainValue } from './plain-value.ts'
 
 /** Why a run ended. `error`: the run threw; its responses are then all empty. */
 export type RunStop = 'horizon' | 'empty' | 'stopped' | 'error'

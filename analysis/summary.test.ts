@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { RunRecord } from './record.ts'
-import { sampleRun, sampleRuns, sampleStudy } from './sample-study.ts'
+import { sampleRun, sampleRuns, sampleStudy } from './testing/sample-study.ts'
 import { summarise, type SummaryRow } from './summary.ts'
 
 /** The rows of one metric at servers = 1, load = 0.5, made of the given runs. */

@@ -1,9 +1,9 @@
 import { closeSync, openSync, statSync, writeSync } from 'node:fs'
 import { join } from 'node:path'
-import { runColumns } from '../analysis/csv/run-columns.ts'
+import { runColumns } from '../analysis/csv/run-row.ts'
 import { buildManifest, writeManifest } from '../analysis/manifest.ts'
 import { queryResults } from '../analysis/query/query.ts'
-import { sampleStudy } from '../analysis/sample-study.ts'
+import { sampleStudy } from '../analysis/testing/sample-study.ts'
 import { scratchFolder } from '../analysis/scratch-folder.ts'
 
 /**

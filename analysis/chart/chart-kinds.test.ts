@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { RunRow } from '../csv/run-row.ts'
 import type { ChartSpec, RunRecord } from '../record.ts'
-import { galleryRuns, gallerySeries, galleryStudy } from '../sample-gallery.ts'
+import { galleryRuns, gallerySeries, galleryStudy } from '../testing/sample-gallery.ts'
 import { summarise } from '../summary.ts'
 import { chartCaption } from './caption.ts'
 import type { ChartData } from './chart-data.ts'

@@ -1,11 +1,10 @@
 import { hasLogY, xAxisRange } from './axes.ts'
 import type { ChartData, ChartPanel } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
-import { seriesStyle } from './palette.ts'
+import { ink, seriesStyle } from './theme.ts'
 import { type AxisRange, place } from './scales.ts'
 import { type Figure, layer, type PanelGrid, type Spec } from './spec.ts'
 import { shorten } from './text.ts'
-import { ink } from './theme.ts'
 
 /** Longest label at the end of a line, as a share of the width of the chart. */
 const longest = 0.36

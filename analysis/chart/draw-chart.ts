@@ -3,7 +3,7 @@ import type { SummaryRow } from '../summary.ts'
 import { chartCaption } from './caption.ts'
 import type { ChartData } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
-import { mostSeries } from './palette.ts'
+import { mostSeries } from './theme.ts'
 import { type ChartSources, readChart } from './read-chart.ts'
 import { renderSvg } from './render.ts'
 

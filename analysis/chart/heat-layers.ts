@@ -1,8 +1,7 @@
 import { textWidth } from './font.ts'
 import type { ChartCell, ChartData, ChartPanel, ColorScale } from './chart-data.ts'
-import { heatColors, isDark, mixed } from './palette.ts'
+import { heatColors, ink, isDark, mixed } from './theme.ts'
 import { layer, type PanelGrid, type Spec } from './spec.ts'
-import { ink } from './theme.ts'
 import { place } from './scales.ts'
 import type { ChartTheme } from './paper-look.ts'
 

@@ -7,10 +7,9 @@ import { doubtLayers } from './doubt-marks.ts'
 import { heatLayers } from './heat-layers.ts'
 import { within } from './limits.ts'
 import { measuredLayers, type Offset } from './measured-layers.ts'
-import { fillColor, seriesStyle, theoryColor, theoryDash, theoryWidth } from './palette.ts'
+import { fillColor, ink, seriesStyle, theoryColor, theoryDash, theoryWidth } from './theme.ts'
 import type { AxisRange } from './scales.ts'
 import { type Figure, layer, type PanelGrid, type Spec } from './spec.ts'
-import { ink } from './theme.ts'
 
 /** Kinds of chart that are drawn as lines without markers: their points are too many, or are no measured ones. */
 export const bareLines: readonly string[] = ['ecdf', 'timeseries', 'histogram']

@@ -6,9 +6,17 @@ import { fontFamily, textWidth } from './font.ts'
 import { heatColor, shortNumber } from './heat-layers.ts'
 import { bareLines, drawsTheoryAsLine, hasLine, isFilled } from './layers.ts'
 import type { Look } from './paper-look.ts'
-import { fillColor, measuredLook, seriesStyle, theoryColor, theoryDash, theoryWidth } from './palette.ts'
+import {
+  fillColor,
+  ink,
+  measuredLook,
+  seriesStyle,
+  seriesWidth,
+  theoryColor,
+  theoryDash,
+  theoryWidth,
+} from './theme.ts'
 import { shorten } from './text.ts'
-import { ink, seriesWidth } from './theme.ts'
 
 /** A legend as a Vega specification of its own, drawn above the panels so that it never covers data. */
 export interface Legend {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { ChartSpec } from '../record.ts'
-import { galleryRuns, galleryStudy } from '../sample-gallery.ts'
+import { galleryRuns, galleryStudy } from '../testing/sample-gallery.ts'
 import { summarise, type SummaryRow } from '../summary.ts'
 import { drawChart } from './draw-chart.ts'
 

@@ -1,8 +1,7 @@
 import { isWide } from './bands.ts'
 import type { ChartPoint, MeasuredMark } from './chart-data.ts'
-import { measuredLook, seriesStyle } from './palette.ts'
+import { ink, measuredLook, seriesStyle } from './theme.ts'
 import { type Figure, layer, type Spec } from './spec.ts'
-import { ink } from './theme.ts'
 
 /** How marks are moved from their place on an axis of words to that of their series. */
 export type Offset = (series: number) => { readonly mark: Spec; readonly encoding: Spec }

@@ -2,14 +2,14 @@ import { describe, expect, it } from 'vitest'
 import { type MeasuredPoint, measuredText, parseMeasured } from '../csv/measured.ts'
 import type { SeriesRow } from '../csv/series.ts'
 import type { ChartSpec, PlainValue } from '../record.ts'
-import { sampleRuns, sampleStudy } from '../sample-study.ts'
+import { sampleRuns, sampleStudy } from '../testing/sample-study.ts'
 import { summarise } from '../summary.ts'
 import { xAxisRange, yRanges } from './axes.ts'
 import type { ChartData } from './chart-data.ts'
 import { drawnCsv } from './drawn-csv.ts'
 import { lookOf } from './paper-look.ts'
 import { readChart } from './read-chart.ts'
-import { screenSpec } from './screen-spec.ts'
+import { screenSpec } from './panel-spec.ts'
 
 const line: ChartSpec = { id: 'wait', kind: 'line', x: 'load', y: 'meanWait', by: 'servers' }
 const waits: Readonly<Record<string, number>> = { 's2l0.5': 1, 's2l0.9': 2, 's1l0.5': 4, 's1l0.9': 16 }

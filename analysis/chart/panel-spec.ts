@@ -2,7 +2,8 @@ import { xEncoding, yEncoding, yRanges } from './axes.ts'
 import type { ChartData, ChartPanel } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
 import { layers, seriesEncoding } from './layers.ts'
-import type { PanelGrid, Spec } from './spec.ts'
+import type { Look } from './paper-look.ts'
+import { columnCount, type PanelGrid, panelHeight, type Spec } from './spec.ts'
 import { shorten } from './text.ts'
 import { ink, theme } from './theme.ts'
 
@@ -81,5 +82,23 @@ function tooltips(data: ChartData): (panel: ChartPanel, layer: Spec) => Spec[] |
       const isNumber = values.some((value) => typeof value[field] === 'number')
       return [{ field, title, type: isNumber ? 'quantitative' : 'nominal', ...(isNumber ? { format: '.5~g' } : {}) }]
     })
+  }
+}
+
+/**
+ * A chart as a Vega-Lite specification that stands by itself: with its data, the legend of the library, and what the
+ * mouse is told. The text is the same each time.
+ * @param caption Written into the specification as its description.
+ */
+export function screenSpec(chart: ChartSpec, data: ChartData, caption: string, look: Look): Spec {
+  const columns = columnCount(data, look.width, look.labelSize)
+  const width = Math.round(look.width / columns - 6 * look.labelSize)
+  const height = panelHeight(data, { width, height: 0, columns, look })
+  const grid = { width, height: Math.round(height), columns, look, forScreen: true }
+  return {
+    $schema: 'https://vega.github.io/schema/vega-lite/v6.json',
+    description: caption,
+    padding: 4,
+    ...panelsSpec(chart, data, grid),
   }
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { ChartSpec, RunRecord, TheoryValue } from '../record.ts'
-import { sampleRuns, sampleStudy } from '../sample-study.ts'
+import { sampleRuns, sampleStudy } from '../testing/sample-study.ts'
 import { summarise } from '../summary.ts'
 import { chartCaption } from './caption.ts'
 import { chartProblem } from './check-chart.ts'

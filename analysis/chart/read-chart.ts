@@ -13,6 +13,7 @@ import {
   type ChartData,
   type ChartPanel,
   type ChartPoint,
+  Gaps,
   isUnbounded,
   nothingDrawn,
   segmented,
@@ -20,17 +21,14 @@ import {
 import type { ChartSpec } from './chart-spec.ts'
 import { chartMetrics, chartProblem, chartSource, yNames } from './check-chart.ts'
 import { missingGlyphs } from './font.ts'
-import { placeMeasurements } from './measured-places.ts'
+import { MeasuredMarks, placeMeasurements, type Simulated } from './measured.ts'
 import { readDistribution } from './read-distribution.ts'
 import { readEstimates } from './read-estimates.ts'
 import { keptRows, levelText, type Selection, StudyColumns } from './study-columns.ts'
 import { doubtMarkOf } from './doubt-marks.ts'
 import { inWords, withUnit } from './text.ts'
 import { ownLabel, shownUnit, type ShownUnit } from './units.ts'
-import { Gaps } from './gaps.ts'
 import { observedIn } from './limits.ts'
-import type { Simulated } from './measured-distance.ts'
-import { MeasuredMarks } from './measured-marks.ts'
 
 /** What charts other than those of estimates are drawn from; each is read only when a chart needs it. */
 export interface ChartSources {

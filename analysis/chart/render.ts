@@ -1,13 +1,12 @@
 import type { ChartData } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
 import { fontFamily, textWidth } from './font.ts'
-import { columnCount, panelHeight } from './grid.ts'
+import { columnCount, panelHeight, type Spec } from './spec.ts'
 import { isFilled } from './layers.ts'
 import { legend } from './legend.ts'
 import { type ChartTheme, type Look, lookOf } from './paper-look.ts'
 import { panelsSpec } from './panel-spec.ts'
-import type { Spec } from './spec.ts'
-import { fillColor } from './palette.ts'
+import { fillColor } from './theme.ts'
 
 /** White edge around everything, in points. */
 const edge = 2

@@ -1,6 +1,123 @@
 import { fontFamily } from './font.ts'
-import type { Look } from './paper-look.ts'
+import type { ChartTheme, Look } from './paper-look.ts'
 import type { Spec } from './spec.ts'
+
+/** How one series is told apart: by colour, by marker and by dash, so that it also is in black and white. */
+export interface SeriesStyle {
+  readonly color: string
+  /** A Vega symbol. */
+  readonly shape: string
+  /** Lengths of dash and gap, in points; empty for a solid line. */
+  readonly dash: readonly number[]
+  /** Whether the marker is an outline filled with white. */
+  readonly hollow: boolean
+}
+
+/** More curves than this in one panel are hard to tell apart. */
+export const mostSeries = 6
+
+/**
+ * Colours that people with any colour vision tell apart, the strongest first.
+ * @source Okabe & Ito, Color Universal Design (2008).
+ */
+const colors = ['#0072B2', '#D55E00', '#009E73', '#CC79A7', '#E69F00', '#56B4E9', '#000000']
+/** Lines that a black-and-white printer keeps: never lighter than half of black. */
+const inks = ['#000000', '#6F6F6F', '#3C3C3C', '#808080', '#000001', '#6F6F70', '#3C3C3D']
+const shapes = ['circle', 'square', 'triangle-up', 'diamond', 'triangle-down', 'cross', 'triangle-left']
+const dashes = [[], [5, 2], [2, 1.2], [6, 1.5, 1.5, 1.5], [8, 2], [3, 3], [1, 2]]
+
+/** Colour of closed forms. */
+export const theoryColor = '#222222'
+/** Dash of closed forms: finer than that of every series. */
+export const theoryDash = [2, 1.6]
+/** Width of the line of a closed form, thinner than that of every series so that the colour below it shows. */
+export const theoryWidth = 0.55
+
+/** @param index Number of the series, counted from 0; styles repeat after 7, with other pairings. */
+export function seriesStyle(index: number, theme: ChartTheme): SeriesStyle {
+  const range = theme === 'print' ? inks : colors
+  const turn = Math.floor(index / range.length)
+  return {
+    color: range[index % range.length] ?? theoryColor,
+    shape: shapes[(index + turn) % shapes.length] ?? 'circle',
+    dash: dashes[(index + 2 * turn) % dashes.length] ?? [],
+    hollow: theme === 'print' && index % 2 === 1,
+  }
+}
+
+/** Outlines of the marks of measurements, within a square from -1 to 1; none of them is the marker of a series. */
+const measuredStyles = [
+  {
+    plural: 'Crosses',
+    shape: 'M0,-.34L.66,-1L1,-.66L.34,0L1,.66L.66,1L0,.34L-.66,1L-1,.66L-.34,0L-1,-.66L-.66,-1Z',
+  },
+  {
+    plural: 'Stars',
+    shape: 'M0,-1.3L.3,-.4L1.24,-.4L.48,.16L.76,1.05L0,.5L-.76,1.05L-.48,.16L-1.24,-.4L-.3,-.4Z',
+  },
+  {
+    plural: 'Rings',
+    shape: 'M-1,0A1,1,0,0,1,1,0A1,1,0,0,1,-1,0ZM-.65,0A.65,.65,0,0,0,.65,0A.65,.65,0,0,0,-.65,0Z',
+  },
+  { plural: 'Hourglasses', shape: 'M-.8,-1L.8,-1L.15,0L.8,1L-.8,1L-.15,0Z' },
+] as const
+
+/** Labels of measurements that have marks of their own. */
+export const mostMeasuredLabels = measuredStyles.length
+
+/** @param index Number of the label of some measurements, counted from 0. */
+export function measuredStyle(index: number): { readonly plural: string; readonly shape: string } {
+  return measuredStyles[index % measuredStyles.length]!
+}
+
+/**
+ * The mark of a measurement: larger than the marker of a series, with a white edge that sets it off against lines and bars.
+ * @param count Marks in a row; many are smaller.
+ */
+export function measuredLook(index: number, labelSize: number, count = 1): Readonly<Record<string, string | number>> {
+  const size = (count > 30 ? 0.2 : 0.7) * labelSize * labelSize
+  return { shape: measuredStyle(index).shape, size, stroke: 'white', strokeWidth: count > 30 ? 0.15 : 0.25 }
+}
+
+const tones = ['#B8B8B8', '#FFFFFF', '#DDDDDD', '#FEFEFE', '#CCCCCC', '#FDFDFD', '#EEEEEE']
+
+/**
+ * Fill of the bars and boxes of a series. In print these are tones, each of one hatching (see `hatched`).
+ * @param index Number of the series, counted from 0.
+ */
+export function fillColor(index: number, theme: ChartTheme): string {
+  const range = theme === 'print' ? tones : colors
+  return range[index % range.length] ?? theoryColor
+}
+
+/** Colours of a heat map from its lowest to its highest value, growing darker so that they stay in order without colour. */
+export function heatColors(theme: ChartTheme): readonly string[] {
+  return theme === 'print'
+    ? ['#F2F2F2', '#CACACA', '#9E9E9E', '#6E6E6E', '#3A3A3A']
+    : ['#FFF7BC', '#FEC44F', '#E8601C', '#A01F5C', '#3B0F5B']
+}
+
+/**
+ * The colour at a share of the way through some colours, by straight lines between them in RGB, as Vega mixes them.
+ * @param share From 0 to 1.
+ */
+export function mixed(colors: readonly string[], share: number): string {
+  const place = Math.min(1, Math.max(0, share)) * (colors.length - 1)
+  const left = Math.min(colors.length - 2, Math.floor(place))
+  const channel = (color: string, at: number): number => Number.parseInt(color.slice(1 + 2 * at, 3 + 2 * at), 16)
+  const mix = (at: number): number => {
+    const from = channel(colors[left] ?? '#000000', at)
+    return Math.round(from + (channel(colors[left + 1] ?? '#000000', at) - from) * (place - left))
+  }
+  return `#${[0, 1, 2].map((at) => mix(at).toString(16).padStart(2, '0')).join('')}`
+}
+
+/** Whether white letters are easier to read on a colour than black ones. */
+export function isDark(color: string): boolean {
+  const [red = 0, green = 0, blue = 0] = [1, 3, 5].map((at) => Number.parseInt(color.slice(at, at + 2), 16))
+  // Weights of ITU-R BT.601.
+  return 0.299 * red + 0.587 * green + 0.114 * blue < 130
+}
 
 /** Colour of text, axes and the frame of bars. */
 export const ink = '#222222'

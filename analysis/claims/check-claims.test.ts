@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { RunRecord } from '../record.ts'
-import { sampleRun, sampleStudy } from '../sample-study.ts'
+import { sampleRun, sampleStudy } from '../testing/sample-study.ts'
 import { readClaim } from '../../experiments/study/read-claim.ts'
 import { checkClaims, type CheckedClaim } from './check-claims.ts'
 import { readClaims } from './claim.ts'

@@ -7,8 +7,18 @@ import { meanInterval } from '../statistics/mean-interval.ts'
 import { average } from '../statistics/moments.ts'
 import { summarise, type SummaryRow } from '../summary.ts'
 import type { StudyClaim } from './claim.ts'
-import { both, comparePairs, type Judgement, type PairedOptions } from './paired.ts'
-import type { ClaimReader, Levels, ReadClaim, Relation, Side, Term } from './relation.ts'
+import {
+  both,
+  type ClaimReader,
+  comparePairs,
+  type Judgement,
+  type Levels,
+  type PairedOptions,
+  type ReadClaim,
+  type Relation,
+  type Side,
+  type Term,
+} from './relation.ts'
 
 /** A relation of a claim at one combination of the factors that it leaves open. */
 export interface CheckedPlace extends Judgement {

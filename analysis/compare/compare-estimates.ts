@@ -1,6 +1,5 @@
 import { holm } from '../statistics/holm.ts'
-import { studentQuantile } from '../statistics/student-quantile.ts'
-import { studentTail } from '../statistics/student-tail.ts'
+import { studentQuantile, studentTail } from '../statistics/student-t.ts'
 import type { SummaryRow } from '../summary.ts'
 import { falseAlarms } from './compare-metric.ts'
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { estimateMetric } from '../estimate.ts'
 import type { MetricDescription, RunRecord } from '../record.ts'
-import { sampleRun, sampleStudy } from '../sample-study.ts'
+import { sampleRun, sampleStudy } from '../testing/sample-study.ts'
 import { moments } from '../statistics/moments.ts'
 import { compareRuns, type ComparisonReport } from './compare.ts'
 import { replicates } from './compare-metric.ts'

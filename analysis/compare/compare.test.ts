@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { RunRecord } from '../record.ts'
-import { sampleRun, sampleStudy } from '../sample-study.ts'
-import { compareRuns, type CompareOptions, type ComparisonReport } from './compare.ts'
-import { comparisonCsv } from './comparison-text.ts'
+import { sampleRun, sampleStudy } from '../testing/sample-study.ts'
+import { type CompareOptions, compareRuns, comparisonCsv, type ComparisonReport } from './compare.ts'
 import type { Side } from './match-points.ts'
 
 const study = { ...sampleStudy, metrics: sampleStudy.metrics.slice(0, 1) }

@@ -1,10 +1,11 @@
-import { holm } from '../statistics/holm.ts'
+import { type Columns, factorText } from '../csv/factor-table.ts'
 import type { SummaryMethod } from '../estimate.ts'
 import type { MetricDescription, PlainValue } from '../record.ts'
 import { pairsOf } from '../reduction.ts'
-import { compareMetric, type CompareVerdict, type Finding, verdictOn } from './compare-metric.ts'
+import { holm } from '../statistics/holm.ts'
+import { compareMetric, type CompareVerdict, falseAlarms, type Finding, verdictOn } from './compare-metric.ts'
 import { readMargins } from './margin.ts'
-import { matchPoints, type MatchedPoint, type Side } from './match-points.ts'
+import { type MatchedPoint, matchPoints, type Side } from './match-points.ts'
 
 /** One metric at one design point, with its verdict. */
 export interface Comparison extends Omit<Finding, 'certain' | 'spread'> {
@@ -137,4 +138,33 @@ function fingerprints(points: readonly MatchedPoint[]): { pairs: number; equalFi
     })
   })
   return { pairs: equal.length, equalFingerprints: equal.filter(Boolean).length }
+}
+
+const columns: Columns<Comparison> = {
+  metric: (one) => one.metric,
+  unit: (one) => one.unit,
+  verdict: (one) => one.verdict,
+  a: (one) => one.meanA,
+  b: (one) => one.meanB,
+  difference: (one) => one.difference,
+  ci_low: (one) => one.low,
+  ci_high: (one) => one.high,
+  change: (one) => one.relative,
+  change_low: (one) => one.relativeLow,
+  change_high: (one) => one.relativeHigh,
+  confidence: (one) => (Number.isNaN(one.p) ? null : 1 - falseAlarms),
+  p: (one) => one.p,
+  p_holm: (one) => one.adjustedP,
+  paired: (one) => one.paired,
+  replications_a: (one) => one.countA,
+  replications_b: (one) => one.countB,
+  needed: (one) => one.needed ?? null,
+  reason: (one) => one.reason,
+  method: (one) => one.method,
+}
+
+/** The comparisons as CSV, a row for each metric at each design point; empty cells where nothing was tested. */
+export function comparisonCsv({ comparisons }: ComparisonReport): string {
+  const factors = Object.keys(comparisons[0]?.factors ?? {}).map((name) => ({ name }))
+  return factorText(factors, {}, columns, comparisons)
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { sampleRun, sampleStudy } from '../sample-study.ts'
+import { sampleRun, sampleStudy } from '../testing/sample-study.ts'
 import { compareRuns } from './compare.ts'
 import type { Side } from './match-points.ts'
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { studentQuantile } from '../statistics/student-quantile.ts'
+import { studentQuantile } from '../statistics/student-t.ts'
 import { MeanRatio } from './mean-ratio.ts'
 import { neededReplications } from './needed-replications.ts'
 

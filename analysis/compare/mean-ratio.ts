@@ -1,6 +1,5 @@
 import { moments } from '../statistics/moments.ts'
-import { studentQuantile } from '../statistics/student-quantile.ts'
-import { studentTail } from '../statistics/student-tail.ts'
+import { studentQuantile, studentTail } from '../statistics/student-t.ts'
 
 /** An estimate of `mean(b) - ratio * mean(a) - shift`, which is 0 under some hypothesis. */
 interface Contrast {

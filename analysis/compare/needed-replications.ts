@@ -1,5 +1,5 @@
 import { normalQuantile } from '../statistics/normal-quantile.ts'
-import { studentQuantile } from '../statistics/student-quantile.ts'
+import { studentQuantile } from '../statistics/student-t.ts'
 
 /** Probability with which the planned comparison shall decide. */
 const power = 0.8

@@ -1,6 +1,6 @@
 import type { PlainValue, StudyDescription } from '../record.ts'
 import { csvLines } from './csv-lines.ts'
-import { type Columns, factorText } from './factor-text.ts'
+import { type Columns, factorText } from './factor-table.ts'
 
 /** The long-run value of a metric of a system by formula, at one design point. A row of `formulas.csv`. */
 export interface FormulaRow {

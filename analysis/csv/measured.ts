@@ -2,8 +2,7 @@ import { AnalysisError } from '../errors.ts'
 import { groupBy } from '../group-by.ts'
 import type { PlainValue, StudyDescription } from '../record.ts'
 import { plainValue } from './csv-lines.ts'
-import { type FactorLine, factorLines, type TableOwner, unitOfRow } from './factor-lines.ts'
-import { type Columns, factorText } from './factor-text.ts'
+import { type Columns, type FactorLine, factorLines, factorText, type TableOwner, unitOfRow } from './factor-table.ts'
 
 /** The file of a results folder that holds the measurements of its study. */
 export const measuredFile = 'measured.csv'

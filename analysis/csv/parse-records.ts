@@ -1,8 +1,7 @@
 import { AnalysisError } from '../errors.ts'
 import { type RunRecord, type RunStop, type StudyDescription, windowOf } from '../record.ts'
-import { csvLines, numberOf, plainValue } from './csv-lines.ts'
-import { type LevelReader, levelReader } from './factor-levels.ts'
-import { columnsBeforeParameters, runColumns } from './run-columns.ts'
+import { csvLines, type LevelReader, levelReader, numberOf, plainValue } from './csv-lines.ts'
+import { columnsBeforeParameters, runColumns } from './run-row.ts'
 import type { TableRow } from './table.ts'
 
 const stops: readonly string[] = ['horizon', 'empty', 'stopped', 'error'] satisfies RunStop[]

@@ -1,5 +1,15 @@
 import type { PlainValue, RunRecord, StudyDescription } from '../record.ts'
 
+/** Columns of `runs.csv` before the parameters and after the metrics. */
+export const columnsBeforeParameters = ['id', 'study', 'model', 'point', 'replication', 'seed'] as const
+export const columnsAfterMetrics = ['events', 'stop', 'fingerprint'] as const
+
+/** The columns of the `runs.csv` of a study. */
+export function runColumns({ parameters, metrics }: StudyDescription): string[] {
+  const names = [...parameters, ...metrics].map(({ name }) => name)
+  return [...columnsBeforeParameters, ...names, ...columnsAfterMetrics]
+}
+
 /** One run as the analysis of a study needs it: at which levels of the factors, with which responses. */
 export interface RunRow {
   readonly id: string

@@ -1,7 +1,7 @@
 import { designOrder } from '../design-order.ts'
 import type { RunRecord, StudyDescription } from '../record.ts'
 import { type Cell, csvText } from './csv-text.ts'
-import { runColumns } from './run-columns.ts'
+import { runColumns } from './run-row.ts'
 
 /**
  * The content of `runs.csv`: one row per run, in the order of the design whatever the order of the records, with the
@@ -29,4 +29,26 @@ export function runCells(study: StudyDescription, run: RunRecord): Cell[] {
     run.stop,
     run.fingerprint,
   ]
+}
+
+const before = ['id', 'study', 'model', 'point', 'replication', 'seed'] as const
+const after = ['stop', 'metric', 'unit', 'value'] as const
+
+/**
+ * Runs as a long (tidy) table, one row per run and metric, in the order of the design and then of the metrics:
+ * `id,study,model,point,replication,seed,<factors...>,stop,metric,unit,value`. Of the parameters only the factors are
+ * columns. A run that has no value of a metric, or that failed, has an empty cell for it.
+ * @throws AnalysisError when a column name would appear twice.
+ */
+export function longText(study: StudyDescription, records: readonly RunRecord[]): string {
+  const factors = study.factors.map(({ name }) => name)
+  const rows = records.toSorted(designOrder(study)).flatMap((run) => {
+    const levels = factors.map((name) => run.parameters[name] ?? null)
+    const { id, model, point, replication, seed, stop } = run
+    return study.metrics.map(({ name, unit }) => {
+      const value = stop === 'error' ? null : (run.responses[name] ?? null)
+      return [id, run.study, model, point, replication, seed, ...levels, stop, name, unit, value]
+    })
+  })
+  return csvText([...before, ...factors, ...after], rows)
 }

@@ -1,6 +1,5 @@
 import type { PlainValue, StudyDescription } from '../record.ts'
-import { factorLines, type TableOwner } from './factor-lines.ts'
-import { type Columns, factorText } from './factor-text.ts'
+import { type Columns, factorLines, factorText, type TableOwner } from './factor-table.ts'
 
 /**
  * A quantity in one run, at a time or on the average of an interval. A row of `series.csv`. Which of the two it is, the times tell: see

@@ -1,8 +1,7 @@
 import { AnalysisError } from '../errors.ts'
 import type { StudyDescription } from '../record.ts'
 import { type SummaryMethod, summaryMethods, type SummaryRow } from '../summary.ts'
-import { type FactorLine, factorLines, type TableOwner, unitOfRow } from './factor-lines.ts'
-import { type Columns, factorText } from './factor-text.ts'
+import { type Columns, type FactorLine, factorLines, factorText, type TableOwner, unitOfRow } from './factor-table.ts'
 
 /** Between two flags of one cell. */
 const flagSeparator = ';'

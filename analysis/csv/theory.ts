@@ -1,6 +1,5 @@
 import type { PlainValue, StudyDescription } from '../record.ts'
-import { factorLines, type TableOwner, unitOfRow } from './factor-lines.ts'
-import { type Columns, factorText } from './factor-text.ts'
+import { type Columns, factorLines, factorText, type TableOwner, unitOfRow } from './factor-table.ts'
 
 /** Value of a closed form between two design points; of a system, at one too. A row of `theory.csv`. */
 export interface TheoryRow {

@@ -1,5 +1,4 @@
-import type { Candidate } from './choose-law.ts'
-import { distancesFrom } from './distances.ts'
+import { type Candidate, distancesFrom } from './choose-law.ts'
 import type { Arguments } from './family.ts'
 import type { Recording } from './recorded.ts'
 import { type Ends, makeSample } from './sample.ts'

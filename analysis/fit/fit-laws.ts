@@ -3,9 +3,8 @@ import { average } from '../statistics/moments.ts'
 import { chanceOf, type MakeLaw } from './chance.ts'
 import { type Candidate, candidates, continuous, counting } from './choose-law.ts'
 import { type Doubt, doubtsOfOrder, doubtsOfShape, oddDoubt, outlierAmong } from './warnings.ts'
-import { evenly } from './evenly.ts'
+import { type Ends, evenly, makeSample, type Sample } from './sample.ts'
 import { recordingOf } from './recorded.ts'
-import { type Ends, makeSample, type Sample } from './sample.ts'
 
 /** Below this no law can be told from another. */
 export const fewestValues = 10

@@ -1,7 +1,7 @@
 import ln from '@stdlib/math-base-special-ln'
 import { average } from '../statistics/moments.ts'
 import { smallest } from '../extremes.ts'
-import { evenly } from './evenly.ts'
+import { evenly } from './sample.ts'
 
 /** What speaks against a law, or against any law of independent values. */
 export type Doubt =

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { buildManifest, type Manifest } from '../manifest.ts'
 import type { RunRecord, StudyDescription } from '../record.ts'
-import { galleryRuns, galleryStudy } from '../sample-gallery.ts'
+import { galleryRuns, galleryStudy } from '../testing/sample-gallery.ts'
 import { summarise } from '../summary.ts'
 import { latexText, methodsText } from './describe-methods.ts'
 

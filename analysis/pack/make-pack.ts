@@ -10,7 +10,7 @@ import { toJson } from '../json.ts'
 import { type Manifest, readManifest } from '../manifest.ts'
 import { checksumsFile, checksumsOf } from './checksums.ts'
 import { type FigureCost, packReadme } from './pack-readme.ts'
-import { bytesOf, type Files, zipFiles } from './zip.ts'
+import { bytesOf, type Files, zipFiles } from './archive.ts'
 
 /** Name and version of the pack's format. */
 export const packSchema = 'meanwhile/pack@1'

@@ -6,7 +6,7 @@ import { fromJson } from '../json.ts'
 import { scratchFolder } from '../scratch-folder.ts'
 import { checkSums, checksumsFile, listedFiles, sha256 } from './checksums.ts'
 import { packFile, packSchema } from './make-pack.ts'
-import { bytesOf, type Files, refuseLeaving, unzipFiles } from './zip.ts'
+import { bytesOf, type Files, refuseLeaving, unzipFiles } from './archive.ts'
 
 /** A pack whose files are what was packed. `using` removes the copy that was opened; nothing of the user's. */
 export interface OpenPack extends Disposable {

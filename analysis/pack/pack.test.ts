@@ -7,11 +7,11 @@ import { writeWholeFile } from '../atomic-file.ts'
 import { runsText } from '../csv/runs-text.ts'
 import { summaryText } from '../csv/summary-text.ts'
 import { buildManifest, writeManifest } from '../manifest.ts'
-import { sampleRuns, sampleStudy } from '../sample-study.ts'
+import { sampleRuns, sampleStudy } from '../testing/sample-study.ts'
 import { summarise } from '../summary.ts'
 import { makePack } from './make-pack.ts'
 import { openPack, packFolderIn } from './open-pack.ts'
-import { unzipFiles, zipFiles } from './zip.ts'
+import { unzipFiles, zipFiles } from './archive.ts'
 
 const study = {
   ...sampleStudy,

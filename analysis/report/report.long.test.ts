@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { RunRecord } from '../record.ts'
-import { galleryRuns, galleryStudy, writeGallery } from '../sample-gallery.ts'
+import { galleryRuns, galleryStudy, writeGallery } from '../testing/sample-gallery.ts'
 import { html } from './html.ts'
 import { writeReport, type WrittenReport } from './write-report.ts'
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { galleryRuns, galleryStudy } from '../sample-gallery.ts'
+import { galleryRuns, galleryStudy } from '../testing/sample-gallery.ts'
 import { summarise } from '../summary.ts'
 import { csvTable, summaryTable } from './tables.ts'
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { batchMeans, isAutocorrelated, lagStatistic, longRunInterval } from './batch-means.ts'
-import { referenceSequence } from './reference-sequence.ts'
+import { referenceSequence } from '../testing/reference-sequence.ts'
 
 describe('batchMeans', () => {
   it('makes 2..6 of ten numbers in five batches, with half-width 1.963243 at 95 %', () => {

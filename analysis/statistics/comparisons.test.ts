@@ -1,12 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { antitheticMean } from './antithetic.ts'
-import { controlledMean } from './control-variates.ts'
+import { antitheticMean, controlledMean } from './variance-reduction.ts'
 import { holm } from './holm.ts'
 import { meanInterval } from './mean-interval.ts'
 import { pairedDifference } from './paired-difference.ts'
 import { proportionInterval } from './proportion.ts'
 import { ratioOfTotals } from './ratio-of-totals.ts'
-import { referenceSequence } from './reference-sequence.ts'
+import { referenceSequence } from '../testing/reference-sequence.ts'
 
 describe('proportionInterval', () => {
   it.each([

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { meanInterval } from './mean-interval.ts'
-import { studentQuantile } from './student-quantile.ts'
+import { studentQuantile } from './student-t.ts'
 
 // Cases G8 and G9 of engine/conformance/cases.txt, whose numbers come from scipy.
 

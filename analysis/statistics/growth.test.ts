@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { isGrowing } from './growth.ts'
-import { referenceSequence } from './reference-sequence.ts'
+import { referenceSequence } from '../testing/reference-sequence.ts'
 
 const numbers = referenceSequence(10 * 200)
 /** Ten replications of 200 values: a function of the place plus noise between 0 and 1 that depends on the value before. */

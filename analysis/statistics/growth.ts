@@ -1,5 +1,5 @@
 import { moments } from './moments.ts'
-import { studentTail } from './student-tail.ts'
+import { studentTail } from './student-t.ts'
 import { largest } from '../extremes.ts'
 
 /** Probability of calling a series that does not grow a growing one. */

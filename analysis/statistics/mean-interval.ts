@@ -1,7 +1,8 @@
+import type { PrecisionTarget } from '../record.ts'
 import { moments } from './moments.ts'
 import { normalQuantile } from './normal-quantile.ts'
-import { studentQuantile } from './student-quantile.ts'
 import { requireConfidence } from './require.ts'
+import { studentQuantile } from './student-t.ts'
 
 /** Fewest replications that get an interval: with two, the half-width is itself almost pure chance. */
 export const fewestForInterval = 3
@@ -57,4 +58,16 @@ export function replicationsFor(
  */
 export function relativeHalfWidth(interval: Pick<MeanInterval, 'mean' | 'halfWidth'>): number {
   return interval.halfWidth === 0 ? 0 : interval.halfWidth / Math.abs(interval.mean)
+}
+
+/**
+ * Whether an interval is narrow enough. A relative target g is met when the half-width is at most g / (1 + g) of the
+ * mean's size: the mean that is divided by is itself off by up to the half-width, so that the true mean, whatever it is
+ * within the interval, is missed by at most the fraction g. Of a relative and an absolute target the wider is enough.
+ * @source Law, Simulation Modeling and Analysis, section 9.4.1.
+ */
+export function isPrecise({ count, mean, halfWidth }: MeanInterval, target: PrecisionTarget): boolean {
+  if (count < fewestForInterval || Number.isNaN(halfWidth)) return false
+  const { relative = 0, absolute = 0 } = target
+  return halfWidth <= Math.max(absolute, (relative / (1 + relative)) * Math.abs(mean))
 }

@@ -1,6 +1,6 @@
 import { meanInterval, type MeanInterval } from './mean-interval.ts'
 import { moments } from './moments.ts'
-import { studentTail } from './student-tail.ts'
+import { studentTail } from './student-t.ts'
 
 /** A difference of means between two systems that were given the same random numbers. */
 export interface PairedDifference extends MeanInterval {

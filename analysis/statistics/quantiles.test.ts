@@ -1,10 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { isPrecise } from './precision.ts'
-import { referenceSequence } from './reference-sequence.ts'
+import { isPrecise } from './mean-interval.ts'
+import { referenceSequence } from '../testing/reference-sequence.ts'
 import { fewestForQuantile, quantileRanks, sampleQuantile } from './sample-quantile.ts'
 import { parseSketch, pooledQuantile } from './sketch.ts'
-import { studentQuantile } from './student-quantile.ts'
-import { studentTail } from './student-tail.ts'
+import { studentQuantile, studentTail } from './student-t.ts'
 
 describe('sampleQuantile', () => {
   it('interpolates between order statistics (type 7) as printed for the first 1000 of the reference sequence', () => {

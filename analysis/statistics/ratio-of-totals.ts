@@ -1,6 +1,6 @@
 import { fewestForInterval, type MeanInterval } from './mean-interval.ts'
 import { moments } from './moments.ts'
-import { studentQuantile } from './student-quantile.ts'
+import { studentQuantile } from './student-t.ts'
 import { requireConfidence } from './require.ts'
 
 /**

@@ -1,7 +1,28 @@
 import { meanInterval } from './mean-interval.ts'
-import { fewestForQuantile } from './sample-quantile.ts'
-import { endsOf, zeroBucket } from './sketch-buckets.ts'
 import { average, moments } from './moments.ts'
+import { fewestForQuantile } from './sample-quantile.ts'
+
+/** The number of the bucket of exact zeros: above those of numbers below 0, which count down from -1. */
+const zeroBucket = -0.5
+
+const buffer = new Float64Array(1)
+const words = new Int32Array(buffer.buffer)
+buffer[0] = 1
+/** Index of the word with sign and exponent. */
+const high = words[1] === 0 ? 0 : 1
+
+/** Both ends of a bucket of a sketch. */
+function endsOf(bucket: number): readonly [low: number, end: number] {
+  if (bucket === zeroBucket) return [0, 0]
+  return bucket < 0 ? [-lowOf(-bucket), -lowOf(-bucket - 1)] : [lowOf(bucket), lowOf(bucket + 1)]
+}
+
+/** Smallest value of a bucket of positive numbers: the top 7 of the 20 bits of the mantissa in the high word tell the bucket in its octave. */
+function lowOf(bucket: number): number {
+  words[1 - high] = 0
+  words[high] = bucket << 13
+  return buffer[0]!
+}
 
 /** Observations that were counted in buckets, 128 of an octave [2^k, 2^(k+1)): a quantile is off by at most 1/128 of its value. */
 export interface Sketch {

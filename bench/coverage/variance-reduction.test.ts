@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { antitheticMean } from '../../analysis/statistics/antithetic.ts'
-import { controlledMean } from '../../analysis/statistics/control-variates.ts'
+import { antitheticMean, controlledMean } from '../../analysis/statistics/variance-reduction.ts'
 import { moments } from '../../analysis/statistics/moments.ts'
 import { pairedDifference } from '../../analysis/statistics/paired-difference.ts'
-import { ensembleMean } from '../../analysis/statistics/welch.ts'
+import { ensembleMean } from '../../analysis/statistics/warm-up.ts'
 import { type RandomStream, Simulation } from '../../engine/index.ts'
 import { firstWaits } from './cases.ts'
 

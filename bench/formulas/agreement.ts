@@ -1,5 +1,5 @@
 import { sampleQuantile } from '../../analysis/statistics/sample-quantile.ts'
-import { studentQuantile } from '../../analysis/statistics/student-quantile.ts'
+import { studentQuantile } from '../../analysis/statistics/student-t.ts'
 import type { FormulaValue } from '../../models/solver/answer.ts'
 
 /** The value of a metric by formula beside its estimate by simulation. */

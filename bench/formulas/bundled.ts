@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { parseSummary } from '../../analysis/csv/summary-text.ts'
-import { studentQuantile } from '../../analysis/statistics/student-quantile.ts'
+import { studentQuantile } from '../../analysis/statistics/student-t.ts'
 import { pointsOf } from '../../experiments/study/design/plan.ts'
 import { packageRoot } from '../../models/catalogue/package-root.ts'
 import { bundledStudies } from '../../experiments/study/files/bundled.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { checkClaims } from '../../analysis/claims/check-claims.ts'
 import type { PlainValue } from '../../analysis/record.ts'
-import { sampleRun, sampleStudy } from '../../analysis/sample-study.ts'
+import { sampleRun, sampleStudy } from '../../analysis/testing/sample-study.ts'
 import { parseExpression } from './expression/expression.ts'
 import { readClaim } from './read-claim.ts'
 

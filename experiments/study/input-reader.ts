@@ -6,8 +6,7 @@ import { logColumn, logColumnNames, type LogField, logFieldOf } from '../inputs/
 import { type LogFormat, logFormatOf } from '../inputs/measurements/logs/read-log.ts'
 import type { RequestLog } from '../inputs/measurements/logs/request-log.ts'
 import { withSeconds } from '../inputs/table/date-times.ts'
-import { isValue, namesInComment, studyRows } from '../inputs/table/study-table.ts'
-import { withoutTotals } from '../inputs/table/total-rows.ts'
+import { isValue, namesInComment, studyRows, withoutTotals } from '../inputs/table/study-table.ts'
 
 /** Reads what parameters name. @param text finds the text of a file by its path: see `StudyLibrary` */
 export function inputReader(text: (path: string, mayBeLog?: boolean) => string | undefined): FileReader {

@@ -1,10 +1,9 @@
 import type { PlainValue } from '../../models/definition.ts'
 import { RandomStream } from '../../engine/index.ts'
-import { fullFactorial } from './design/factorial.ts'
+import { type Axis, type DesignFactor, fullFactorial, twoLevels, valueAt } from './design/space.ts'
 import { latinHypercube } from './design/latin-hypercube.ts'
 import { morrisTrajectories } from './design/morris.ts'
 import { largestSobolDimension, sobolPoints } from './design/sobol.ts'
-import { twoLevels, valueAt, type Axis, type DesignFactor } from './design/space.ts'
 import {
   bestGenerators,
   membersOf,

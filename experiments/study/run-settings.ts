@@ -31,3 +31,11 @@ export function parseHeap(given: string | number): number {
   const found = Number.isNaN(Number(given)) ? undefined : `is a size in bytes`
   throw new ValueProblem(given, 'a size of at least 16MiB, such as 512MiB or 8GiB', found)
 }
+
+/** A seed as text: numbers are equal however they are written, so that `seed: 1e3` in a study is `--seed 1e3` of a command. */
+export function seedText(given: string | number): string {
+  const written = String(given).trim()
+  const value = written === '' ? NaN : Number(written)
+  // More digits than a number holds stay as they are.
+  return Number.isFinite(value) && (!Number.isInteger(value) || Number.isSafeInteger(value)) ? String(value) : written
+}

@@ -7,8 +7,7 @@ import { didYouMean } from '../../models/contract/values/suggest.ts'
 import { ValueProblem } from '../../models/contract/values/value-problem.ts'
 import { hasFormulas } from './design/has-formulas.ts'
 import type { Place } from './place.ts'
-import { defaultConfidence, defaultSeed, parseHeap, parseTime } from './run-settings.ts'
-import { seedText } from './seed-text.ts'
+import { defaultConfidence, defaultSeed, parseHeap, parseTime, seedText } from './run-settings.ts'
 import type { StudyContent } from './schema.ts'
 
 type Run = NonNullable<StudyContent['run']>

@@ -8,8 +8,7 @@ import { resolveParameters } from '../../models/contract/model/resolve.ts'
 import { windowProblem } from '../../models/contract/run-length/run-length.ts'
 import { pointId } from './design/run-id.ts'
 import { type FoundModel, type PlannedStudy, plannedStudy, withRatioParts } from './planned.ts'
-import { defaultConfidence, defaultSeed, parseTime } from './run-settings.ts'
-import { seedText } from './seed-text.ts'
+import { defaultConfidence, defaultSeed, parseTime, seedText } from './run-settings.ts'
 import { explaining } from './study-error.ts'
 
 /** What may differ from the defaults of the model. */

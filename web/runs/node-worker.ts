@@ -1,4 +1,4 @@
-import { messageOf, messageText } from '../../experiments/explorer/message-text.ts'
+import { messageOf, messageText } from '../../experiments/explorer/protocol.ts'
 import { isCodeBox } from '../../experiments/study/code-box.ts'
 import type { Content } from '../catalogue.ts'
 

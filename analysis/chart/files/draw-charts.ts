@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { writeWholeFile } from '../../atomic-file.ts'
-import type { QuantityReader } from '../../csv/factor-lines.ts'
+import type { QuantityReader } from '../../csv/factor-table.ts'
 import { readMeasured, readRuns, readSeries, readSummary, readTheory } from '../../csv/files/read-tables.ts'
 import { hasSavedMeasurements } from '../../csv/files/saved-measurements.ts'
 import { measuredFile, type MeasuredPoint } from '../../csv/measured.ts'
@@ -16,7 +16,7 @@ import { renderPdf } from './pdf.ts'
 import { renderPng } from './png.ts'
 import { drawnCsv } from '../drawn-csv.ts'
 import type { ChartSources } from '../read-chart.ts'
-import { screenSpec } from '../screen-spec.ts'
+import { screenSpec } from '../panel-spec.ts'
 
 export { loadLibraries } from './load-libraries.ts'
 

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { galleryStudy, writeGallery } from '../../sample-gallery.ts'
+import { galleryStudy, writeGallery } from '../../testing/sample-gallery.ts'
 import { paperSizes } from '../paper-look.ts'
 import { drawCharts } from './draw-charts.ts'
 

@@ -6,7 +6,7 @@ import { compareEstimates } from '../../../analysis/compare/compare-estimates.ts
 import { readRecords, readSummary } from '../../../analysis/csv/files/read-tables.ts'
 import { toJson } from '../../../analysis/json.ts'
 import { hasManifest, type Manifest, readManifest } from '../../../analysis/manifest.ts'
-import type { Files } from '../../../analysis/pack/zip.ts'
+import type { Files } from '../../../analysis/pack/archive.ts'
 import { makePack, packName } from '../../../analysis/pack/make-pack.ts'
 import { minutesText } from '../../../analysis/pack/pack-readme.ts'
 import { scratchFolder } from '../../../analysis/scratch-folder.ts'

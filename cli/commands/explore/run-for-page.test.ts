@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { afterAll, expect, it } from 'vitest'
 import { planOf } from '../../../experiments/study/design/plan.ts'
-import { messageOf, messageText } from '../../../experiments/explorer/message-text.ts'
+import { messageOf, messageText } from '../../../experiments/explorer/protocol.ts'
 import { loadStudy } from '../../../experiments/study/files/load-study.ts'
 import { runForPage } from './run-for-page.ts'
 

@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { galleryStudy, writeGallery } from '../../../analysis/sample-gallery.ts'
+import { galleryStudy, writeGallery } from '../../../analysis/testing/sample-gallery.ts'
 import { runHere as run } from '../../testing/run-here.ts'
 
 let folder = ''

@@ -1,8 +1,12 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { basename, join, resolve } from 'node:path'
 import { parseDocument } from 'yaml'
-import { compareRuns, type Comparison, type ComparisonReport } from '../../../analysis/compare/compare.ts'
-import { comparisonCsv } from '../../../analysis/compare/comparison-text.ts'
+import {
+  compareRuns,
+  type Comparison,
+  comparisonCsv,
+  type ComparisonReport,
+} from '../../../analysis/compare/compare.ts'
 import { loadSide, type SketchSource } from '../../../analysis/compare/load-side.ts'
 import type { Side } from '../../../analysis/compare/match-points.ts'
 import { writeWholeFile } from '../../../analysis/atomic-file.ts'
@@ -18,9 +22,12 @@ import { scratchFolder } from '../../../analysis/scratch-folder.ts'
 import { savedTables } from '../../../experiments/run/store/tables-of-study.ts'
 import { findStudy } from '../../../experiments/study/files/bundled.ts'
 import { packageRoot } from '../../../models/catalogue/package-root.ts'
-import { checkOut, resolveRevision } from '../../../experiments/checks/revision/checkout.ts'
-import { runStudyIn } from '../../../experiments/checks/revision/run-study.ts'
-import { copyWorkingTree } from '../../../experiments/checks/revision/working-copy.ts'
+import {
+  checkOut,
+  copyWorkingTree,
+  resolveRevision,
+  runStudyIn,
+} from '../../../experiments/checks/revision/checkout.ts'
 import { isCheckout } from '../../rebuild.ts'
 
 export interface CompareCommandOptions extends SidesOptions {

@@ -50,7 +50,7 @@ async function exportRuns(given: string, options: ExportOptions): Promise<void> 
     await writeDat(folder, options.out)
   } else if (options.long === true) {
     const { readRecords } = await import('../../../analysis/csv/files/read-tables.ts')
-    const { longText } = await import('../../../analysis/csv/long-text.ts')
+    const { longText } = await import('../../../analysis/csv/runs-text.ts')
     const file = options.out ?? join(folder, 'long.csv')
     writeWholeFile(file, longText(study, readRecords(join(folder, 'runs.csv'), study)))
     note(`Written: ${file}`)

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { RunRecord, RunRemark } from '../../../analysis/record.ts'
-import { sampleRun } from '../../../analysis/sample-study.ts'
+import { sampleRun } from '../../../analysis/testing/sample-study.ts'
 import { remarkLines } from './remarks.ts'
 
 const leak: RunRemark = { kind: 'leak', subject: 'server', text: '1 server leaks.' }

@@ -1,7 +1,6 @@
 import { percent } from '../../../analysis/methods/words.ts'
 import type { Quantity } from '../../../analysis/record.ts'
-import type { StandingRow, Word } from '../../../experiments/run/precision/standing-rows.ts'
-import type { BestSearch, Judgement } from '../../../experiments/run/precision/until-best.ts'
+import type { BestSearch, Judgement, StandingRow, Word } from '../../../experiments/run/precision/until-best.ts'
 import type { Study } from '../../../experiments/study/study.ts'
 import { roundedQuantity } from '../../../models/contract/values/quantity.ts'
 import { right, table } from '../../terminal/table.ts'

@@ -107,7 +107,7 @@ async function best(name: string, options: BestOptions & { metric: string; withi
   if (smallest && largest) throw new Error('--smallest and --largest: give one of them.')
   const { loadStudy } = await import('../../../experiments/study/files/load-study.ts')
   const { bestSearch } = await import('../../../experiments/run/precision/best-question.ts')
-  const { firstOfBest, untilBest } = await import('../../../experiments/run/precision/until-best.ts')
+  const { firstOfBest, standingRows, untilBest } = await import('../../../experiments/run/precision/until-best.ts')
   const { runSweep, reportSweep, reportFailures } = await import('./sweep-report.ts')
   const { withStoredIds } = await import('../../../experiments/run/store/stored-ids.ts')
   const { measuringPercentiles } = await import('../../../experiments/study/planned.ts')
@@ -128,7 +128,6 @@ async function best(name: string, options: BestOptions & { metric: string; withi
   }
   const result = await runSweep(searched, out, options)
   if (!result.complete || found === undefined) return reportSweep(result, searched)
-  const { standingRows } = await import('../../../experiments/run/precision/standing-rows.ts')
   const { writeBest } = await import('../../../experiments/run/precision/files/best-table.ts')
   const { standingTable, answer } = await import('./best-report.ts')
   const rows = standingRows(study, found)

@@ -18,7 +18,7 @@ export function addMerge(program: Command): void {
 
 async function merge(name: string, folders: string[], options: { out?: string }): Promise<void> {
   const { studyOfFolder } = await import('../../../experiments/run/store/study-of-folder.ts')
-  const { mergeParts } = await import('../../../experiments/run/sweep/merge.ts')
+  const { mergeParts } = await import('../../../experiments/run/sweep/sweep.ts')
   const { reportSweep } = await import('./sweep-report.ts')
   const { givenCommand } = await import('../../terminal/shell.ts')
   const { study, out } = await studyOfFolder(name, options.out, folders)

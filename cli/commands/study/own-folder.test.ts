@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { buildManifest, writeManifest } from '../../../analysis/manifest.ts'
-import { sampleStudy } from '../../../analysis/sample-study.ts'
+import { sampleStudy } from '../../../analysis/testing/sample-study.ts'
 import { ownFolder } from './own-folder.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'meanwhile-own-'))

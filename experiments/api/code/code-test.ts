@@ -1,4 +1,4 @@
-import type { PlainValue } from '../../../analysis/plain-value.ts'
+import type { PlainValue } from '../../../analysis/record.ts'
 import type { CodeEvent } from '../../../runtime/node/trace.ts'
 
 /** A line that the code has written to the console or to its standard output. */

@@ -1,4 +1,6 @@
+import { calibrationDoubts } from '../../study/calibrated.ts'
 import { order } from '../../study/design/two-level.ts'
+import { studyDoubts } from '../../study/doubts.ts'
 import { inEachChart } from './chart-rules.ts'
 import { fewOf, type LintRule } from './rule.ts'
 
@@ -97,3 +99,12 @@ export const designRules: readonly LintRule[] = [
     },
   },
 ]
+
+export const beyondCalibration: LintRule = {
+  code: 'beyond-calibration',
+  severity: 'warning',
+  why: 'A calibrated model describes the real system only if it fits, and only as far as the measurements reach.',
+  find({ study }, report) {
+    for (const text of studyDoubts(study, calibrationDoubts)) report(['calibrated'], text)
+  },
+}

@@ -1,6 +1,6 @@
 import { many } from '../../../analysis/methods/words.ts'
 import type { StudyDescription } from '../../../analysis/record.ts'
-import { studentQuantile } from '../../../analysis/statistics/student-quantile.ts'
+import { studentQuantile } from '../../../analysis/statistics/student-t.ts'
 import type { SummaryRow } from '../../../analysis/summary.ts'
 import { roundedQuantity } from '../../../models/contract/values/quantity.ts'
 import type { Formulas } from '../../../models/solver/answer.ts'

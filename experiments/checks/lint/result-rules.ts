@@ -1,8 +1,16 @@
+import { chartMetrics } from '../../../analysis/chart/check-chart.ts'
 import { ofPart } from '../../../analysis/chart/text.ts'
+import { savedMeasurements } from '../../../analysis/csv/files/saved-measurements.ts'
+import type { MeasuredPoint } from '../../../analysis/csv/measured.ts'
 import { type Doubt, doubtsIn, isTooLow } from '../../../analysis/doubts.ts'
-import { many } from '../../../analysis/methods/words.ts'
+import { largest, smallest } from '../../../analysis/extremes.ts'
 import { groupBy } from '../../../analysis/group-by.ts'
+import { many } from '../../../analysis/methods/words.ts'
+import { replicationsFor } from '../../../analysis/statistics/mean-interval.ts'
 import { gainsOf, type SummaryRow } from '../../../analysis/summary.ts'
+import { roundedQuantity } from '../../../models/contract/values/quantity.ts'
+import { uncachedPromptsHint } from '../../inputs/measurements/uncached-prompts.ts'
+import type { Study } from '../../study/study.ts'
 import { missedTheory } from './missed-theory.ts'
 import { fewOf, type LintRule } from './rule.ts'
 
@@ -148,4 +156,104 @@ function hasNoEffect(factor: string, rows: readonly SummaryRow[]): boolean {
     lines.size < rows.length &&
     [...lines.values()].every((line) => line.every(({ estimate }) => estimate === line[0]!.estimate))
   )
+}
+
+/** Half-width, relative to the mean, that is narrow enough to say that there is no effect worth the name. */
+const tight = 0.05
+
+/** One metric along one factor, with all others as they are. */
+interface Along {
+  readonly metric: string
+  readonly unit: string
+  /** Mean half-width of the intervals. */
+  readonly halfWidth: number
+  /** From the lowest estimate to the highest. */
+  readonly range: number
+  /** Replications that would show the effect, or that there is none. */
+  readonly needed: number
+}
+
+export const hiddenEffect: LintRule = {
+  code: 'hidden-effect',
+  severity: 'warning',
+  why: 'If the confidence intervals are wider than the effect of a factor, the study cannot show whether there is one.',
+  find({ study, results }, report) {
+    if (results === undefined) return
+    // What more replications would narrow there is an interval around a wrong value.
+    const missed = missedTheory(results.summary).map(({ metric }) => metric)
+    const metrics = new Set(askedFor(study).filter((metric) => !missed.includes(metric)))
+    const rows = results.summary.filter(
+      ({ metric, low, high, flags }) => metrics.has(metric) && high >= low && !isTooLow(flags),
+    )
+    for (const { name, follows } of study.description.factors) {
+      if (follows !== undefined) continue
+      const hidden = [...groupBy(along(study, name, rows), ({ metric }) => metric).values()].filter((all) =>
+        all.every(({ halfWidth, range }) => halfWidth > range && range > 0),
+      )
+      const worst = hidden.flat().filter(({ needed }) => needed > 0)
+      if (worst.length === 0) continue
+      const { metric, unit, halfWidth, range, needed } = worst.reduce((a, b) => (b.needed > a.needed ? b : a))
+      const written = (value: number): string => roundedQuantity(value, unit, 2)
+      const others = new Set(worst.map((one) => one.metric)).size - 1
+      const and = others === 0 ? '' : `, and likewise for ${others} other ${others === 1 ? 'metric' : 'metrics'}`
+      const text = `The effect of "${name}" on ${metric} is hidden by noise: the intervals are ± ${written(halfWidth)}, the means ${written(range)} apart${and}. Use about ${Number(needed.toPrecision(2))} replications, or proportionally longer runs. "meanwhile contrast ${results.folder} --factor ${name}" may already show it, using common random numbers.`
+      report(['vary', name], text)
+    }
+  },
+}
+
+/** The metrics in the charts that a study declares; those that it measures where it declares none. */
+function askedFor({ description, content }: Study): readonly string[] {
+  const drawn = description.charts.flatMap((chart) => chartMetrics(chart))
+  return drawn.length > 0 && content.charts !== undefined ? drawn : (content.measure ?? [])
+}
+
+function along({ description }: Study, factor: string, rows: readonly SummaryRow[]): Along[] {
+  const others = description.factors.filter(({ name, follows }) => name !== factor && follows !== factor)
+  const lines = groupBy(rows, ({ metric, factors }) =>
+    JSON.stringify([metric, others.map(({ name }) => factors[name]!)]),
+  )
+  return [...lines.values()].flatMap((line) => {
+    if (line.length < 2) return []
+    const { metric, unit, replications, confidence } = line[0]!
+    const mean = (of: (row: SummaryRow) => number): number => line.reduce((sum, row) => sum + of(row), 0) / line.length
+    const estimates = line.map(({ estimate }) => estimate)
+    const range = largest(estimates) - smallest(estimates)
+    const halfWidth = mean(({ low, high }) => (high - low) / 2)
+    // Intervals of half the range no longer meet.
+    const enough = Math.max(range / 2, tight * Math.abs(mean(({ estimate }) => estimate)))
+    const needed = halfWidth <= enough ? 0 : replicationsFor({ count: replications, halfWidth }, enough, confidence)
+    return { metric, unit, halfWidth, range, needed }
+  })
+}
+
+/** The rows at the setting of a measured point, or on both sides of it; none if it lies outside the design. */
+function rowsAround({ factors }: MeasuredPoint, all: readonly SummaryRow[]): readonly SummaryRow[] {
+  return Object.entries(factors).reduce((rows, [name, value]) => {
+    if (typeof value !== 'number') return rows.filter((row) => row.factors[name] === value)
+    const levels = rows.map((row) => Number(row.factors[name]))
+    const ends = [largest(levels.filter((level) => level <= value)), smallest(levels.filter((level) => level >= value))]
+    return ends.every(Number.isFinite) ? rows.filter((_, i) => ends.includes(levels[i]!)) : []
+  }, all)
+}
+
+export const uncachedPrompts: LintRule = {
+  code: 'uncached-prompts',
+  severity: 'warning',
+  why: 'A real LLM server takes a repeated prompt from its prefix cache, which is much faster than processing it.',
+  find({ study, results }, report) {
+    if (results === undefined || study.content.measured === undefined) return
+    const rows = results.summary.filter(({ metric, estimate }) => metric.endsWith('FirstToken') && estimate > 0)
+    if (rows.length === 0) return
+    const values = savedMeasurements(results.folder, results.description).flatMap((point) =>
+      Object.entries(point.metrics).flatMap(([metric, { value: measured }]) => {
+        const ofMetric = rows.filter((row) => row.metric === metric)
+        const [fastest] = rowsAround(point, ofMetric).toSorted((a, b) => a.estimate - b.estimate)
+        if (fastest === undefined || point.time !== undefined) return []
+        return { metric, measured, simulated: fastest.estimate, setting: { ...study.points[0], ...fastest.factors } }
+      }),
+    )
+    const hint = uncachedPromptsHint(values)
+    if (hint !== undefined) report(['measured'], hint)
+  },
 }

@@ -1,10 +1,11 @@
 import { smallest } from '../../../analysis/extremes.ts'
-import { percent } from '../../../analysis/methods/words.ts'
+import { many, percent } from '../../../analysis/methods/words.ts'
 import { fewestForInterval } from '../../../analysis/statistics/mean-interval.ts'
 import { formatQuantity } from '../../../models/contract/values/quantity.ts'
+import { whyNoControl } from '../../study/controls.ts'
 import type { Study } from '../../study/study.ts'
 import { inEachChart } from './chart-rules.ts'
-import { expectedCustomers, fewOf, measuredTime, pointText, resolvedPoint, runPath, type LintRule } from './rule.ts'
+import { expectedCustomers, fewOf, type LintRule, measuredTime, pointText, resolvedPoint, runPath } from './rule.ts'
 
 /** Below this many replications the interval itself is mostly chance: with 3, its half-width is off by a factor of 2. */
 const fewest = 5
@@ -169,4 +170,19 @@ function quantileNamed(name: string): number | undefined {
   const digits = /^p(\d{1,4})(?=[A-Z]|$)/.exec(name)?.[1]
   if (digits === undefined || Number(digits) === 0) return undefined
   return digits.length <= 2 ? Number(digits) / 100 : Number(`0.${digits}`)
+}
+
+export const unusedControl: LintRule = {
+  code: 'unused-control',
+  severity: 'warning',
+  why: 'Without control variates the estimates are plain means.',
+  find({ study }, report) {
+    if (study.content.run?.control === undefined) return
+    const { control } = study.description
+    if (control === undefined)
+      return report(['run', 'control'], `"control: auto" finds none, since ${whyNoControl(study, study.points)}.`)
+    const [needed, { max }] = [control.length + fewestForInterval, study.rules.replications]
+    const text = `With ${many(control.length, 'control variate')} a design point needs ${needed} replications, and has ${max}.`
+    if (max < needed && study.rules.budget === undefined) report(['run', 'control'], text)
+  },
 }

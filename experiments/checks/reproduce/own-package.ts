@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, relative, sep } from 'node:path'
-import { tarGzip } from '../../../analysis/pack/tar.ts'
+import { tarGzip } from '../../../analysis/pack/archive.ts'
 import { packageRoot } from '../../../models/catalogue/package-root.ts'
 
 interface Package {

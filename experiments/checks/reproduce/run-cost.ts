@@ -7,7 +7,7 @@ import { readManifest } from '../../../analysis/manifest.ts'
 import { recordsOf } from '../../run/executor/executor.ts'
 import { serialExecutor } from '../../run/executor/serial.ts'
 import { modelOfResults } from '../../run/store/input-files.ts'
-import { runsOfRows } from '../../run/store/runs-of-rows.ts'
+import { runsOfRows } from '../../run/store/recorded-runs.ts'
 import { sampleOf } from '../../study/design/sample.ts'
 
 /** File beside the results that keeps what was measured, so that packing twice gives equal bytes. */

@@ -1,5 +1,6 @@
-import { execFileSync } from 'node:child_process'
-import { existsSync, readFileSync, symlinkSync } from 'node:fs'
+import { execFileSync, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { cpSync, existsSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 
 /** A compiled tree: `dist` inside it is what its revision compiles to. `using` removes it. */
@@ -55,7 +56,7 @@ function installPackages(root: string, checkout: string): void {
  * @returns the first type error, if any
  * @throws Error when nothing was written
  */
-export function compileTree(folder: string, outDir: string): string | undefined {
+function compileTree(folder: string, outDir: string): string | undefined {
   const compiler = join(folder, 'node_modules', 'typescript', 'bin', 'tsc')
   try {
     run(folder, process.execPath, [compiler, '-p', 'tsconfig.build.json', '--outDir', outDir])
@@ -74,4 +75,37 @@ function run(cwd: string, program: string, args: readonly string[]): string {
   // On Windows npm is a script, which takes a shell.
   const shell = process.platform === 'win32' && program === 'npm'
   return execFileSync(program, args, { cwd, shell, encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'] }).trim()
+}
+
+/**
+ * Compiles the working tree, as it is, into a folder of its own from which commands can be run. Neither the tree nor its
+ * `dist` is touched.
+ * @returns the first type error, if any
+ * @throws Error when it does not compile
+ */
+export function copyWorkingTree(root: string, folder: string): string | undefined {
+  mkdirSync(folder, { recursive: true })
+  const typeError = compileTree(root, join(folder, 'dist'))
+  cpSync(join(root, 'package.json'), join(folder, 'package.json'))
+  cpSync(join(root, 'experiments', 'studies'), join(folder, 'experiments', 'studies'), { recursive: true })
+  symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'))
+  return typeError
+}
+
+/**
+ * Runs a study with the compiled code of a folder, in a process of its own: `meanwhile sweep`, whose messages go to our
+ * standard error. Saved runs of the same code are used again.
+ * @param folder a tree with `dist`
+ * @param study path of the study file
+ * @param out results folder
+ * @throws Error when the command ends with an error; failed runs are no error
+ */
+export async function runStudyIn(folder: string, study: string, out: string, jobs: number): Promise<void> {
+  const main = join(folder, 'dist', 'cli', 'main.js')
+  const words = [main, 'sweep', study, '--out', out, '--jobs', String(jobs)]
+  const child = spawn(process.execPath, words, { stdio: ['ignore', 'ignore', 'inherit'] })
+  const [code] = (await once(child, 'exit')) as [number | null]
+  // 2: some runs failed, which the comparison will tell.
+  if (code === 0 || code === 2) return
+  throw new Error(`The study could not be run (exit code ${code}): ${words.slice(1).join(' ')} in ${folder}`)
 }

@@ -1,4 +1,4 @@
-import { comparePairs } from '../../../analysis/claims/paired.ts'
+import { comparePairs } from '../../../analysis/claims/relation.ts'
 import { estimateMetric } from '../../../analysis/estimate.ts'
 import { withPercentiles } from '../../../analysis/percentiles.ts'
 import type { RunRecord } from '../../../analysis/record.ts'

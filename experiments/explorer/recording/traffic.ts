@@ -4,9 +4,8 @@ import type { Job } from '../../../models/systems/calls/job.ts'
 import { poolOf } from '../../../models/systems/calls/seen.ts'
 import { Occupied, type Outcome, type Service } from '../../../models/systems/calls/service.ts'
 import { Delivery } from '../../../models/parts/queue/delivery.ts'
-import { Call, withOwnFrame } from './call.ts'
-import type { CopyLog } from './copy-log.ts'
-import { Rates } from './rates.ts'
+import { Call, type CopyLog, withOwnFrame } from './copy-log.ts'
+import { Rates } from './gauges.ts'
 import type { WireRecording } from './recording.ts'
 
 const kinds = ['calls', 'repeated', 'answers', 'failures', 'late'] as const

@@ -1,14 +1,13 @@
-import { Resource, type Simulation } from '../../../engine/index.ts'
+import { Resource, type Simulation, type TracedEvent } from '../../../engine/index.ts'
 import type { ProcessShown } from '../protocol.ts'
-import { readable } from './event-in-words.ts'
 
 /** Processes that are listed. */
-const most = 200
+const mostListed = 200
 
 /** The processes there are, the one that was asked for among them, and what each waits for. */
 export function processesShown(sim: Simulation, asked: string | undefined): ProcessShown[] {
   const all = sim.processes
-  const found = all.slice(0, most)
+  const found = all.slice(0, mostListed)
   const one = all.find(({ name }) => name === asked)
   if (one !== undefined && !found.includes(one)) found.push(one)
   return found.map(({ name, waitsFor }) => {
@@ -27,4 +26,23 @@ function ahead(sim: Simulation, name: string): Pick<ProcessShown, 'place' | 'hel
     heldUpBy: awaited.holders().map(({ process }) => process),
     ...(place >= 0 && { place: { is: place + 1, of: awaited.queueLength } }),
   }
+}
+
+/** Processes of one event that are named. */
+const mostNamed = 3
+
+/** What somebody waits for, with no more digits than can be read. */
+function readable(wait: string): string {
+  const digits = /\d+\.\d{5,}(?:e-?\d+)?/g
+  return wait.replaceAll(digits, (number) => String(Number(Number(number).toPrecision(6))))
+}
+
+/** An event in words: who went on, and what each waits for now. */
+export function eventInWords({ label, processes }: TracedEvent): string {
+  if (processes.length === 0) return label
+  const words = processes
+    .slice(0, mostNamed)
+    .map((process) => (process.done ? `${process.name} ends` : `${process.name}: ${readable(process.describeWait())}`))
+  const others = processes.length - mostNamed
+  return words.join('; ') + (others > 0 ? `; and ${others} more` : '')
 }

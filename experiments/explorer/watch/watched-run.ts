@@ -14,10 +14,9 @@ import type { Model } from '../../../models/definition.ts'
 import { type Nodes, showTo } from '../../../models/systems/parts/spectator.ts'
 import { type RunResult, simulateInStretches } from '../../../models/simulate.ts'
 import type { Condition, Frame, Goal, Monitored, NodesShown, Order } from '../protocol.ts'
-import { eventInWords } from './event-in-words.ts'
+import { eventInWords, processesShown } from './waits.ts'
 import { Messages } from './messages.ts'
 import { Timeline } from './timeline.ts'
-import { processesShown } from './waits.ts'
 
 /** Events between two looks at the wall clock. */
 const unobserved = 64

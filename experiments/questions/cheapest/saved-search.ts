@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { writeWholeFile } from '../../../analysis/atomic-file.ts'
-import { type Columns, factorText } from '../../../analysis/csv/factor-text.ts'
+import { type Columns, factorText } from '../../../analysis/csv/factor-table.ts'
 import { planSettings } from '../../study/design/plan.ts'
 import { runCode } from '../../run/store/code-hash.ts'
 import { idRuleOf } from '../../run/store/id-rule.ts'

@@ -1,8 +1,7 @@
 import { groupBy } from '../../../analysis/group-by.ts'
 import type { MetricDescription, RunRecord, WarmUpRule } from '../../../analysis/record.ts'
 import { isGrowing } from '../../../analysis/statistics/growth.ts'
-import { mser } from '../../../analysis/statistics/mser.ts'
-import { ensembleMean } from '../../../analysis/statistics/welch.ts'
+import { ensembleMean, mser } from '../../../analysis/statistics/warm-up.ts'
 import type { PointNote } from '../../../analysis/summary.ts'
 
 /** Where the warm-up of one metric at one design point ends. */

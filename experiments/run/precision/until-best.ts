@@ -1,10 +1,12 @@
-import type { MetricDescription, PrecisionTarget, RunRecord } from '../../../analysis/record.ts'
-import { whyNoMean, type PointNote } from '../../../analysis/summary.ts'
+import { largest, smallest } from '../../../analysis/extremes.ts'
+import type { MetricDescription, PlainValue, PrecisionTarget, RunRecord } from '../../../analysis/record.ts'
 import { compareWithBest, type Standing } from '../../../analysis/statistics/compare-with-best.ts'
 import { average } from '../../../analysis/statistics/moments.ts'
+import { type PointNote, whyNoMean } from '../../../analysis/summary.ts'
+import { pointsOf } from '../../study/design/plan.ts'
+import type { Study } from '../../study/study.ts'
 import type { Allocation, Sampling } from './sampling.ts'
 import { increment } from './until-precise.ts'
-import { largest, smallest } from '../../../analysis/extremes.ts'
 
 /** Replications of every design point before any is compared: from them the spread of each difference is learnt. */
 export const firstOfBest = 10
@@ -25,7 +27,7 @@ export interface BestSearch {
 }
 
 /** How a design point stands. */
-export interface PointStanding extends Standing {
+interface PointStanding extends Standing {
   readonly point: string
   /** Why it has no mean that could be compared. */
   readonly noMean?: 'UNSTABLE' | 'INFINITE' | 'MISSING'
@@ -103,4 +105,29 @@ function zoneOf({ relative = 0, absolute = 0 }: PrecisionTarget, means: readonly
   const zone = Math.max(absolute, relative * Math.abs(smallest(means)))
   if (zone > 0) return zone
   throw new Error('The best mean is 0, so a relative tolerance is meaningless: give an absolute one.')
+}
+
+/** A point's rank: `best`, `as-good` (within the zone), `open` (undecided), `worse`, or `none` (no mean). */
+export type Word = 'best' | 'as-good' | 'open' | 'worse' | 'none'
+
+export interface StandingRow extends PointStanding {
+  readonly factors: Readonly<Record<string, PlainValue>>
+  readonly standing: Word
+}
+
+/** How each design point of a study stands, in its order. */
+export function standingRows({ description, points }: Study, { standings, best, zone }: Judgement): StandingRow[] {
+  const parameters = new Map(pointsOf({ description, points }).map((point) => [point.id, point.parameters]))
+  return standings.map((one) => {
+    const values = parameters.get(one.point)!
+    const factors = Object.fromEntries(description.factors.map(({ name }) => [name, values[name]!]))
+    return { ...one, factors, standing: wordFor(one, best, zone) }
+  })
+}
+
+function wordFor(one: PointStanding, best: PointStanding | undefined, zone: number): Word {
+  if (one.noMean !== undefined) return 'none'
+  if (one === best) return 'best'
+  if (one.isOut) return 'worse'
+  return one.behind <= zone ? 'as-good' : 'open'
 }

@@ -1,5 +1,8 @@
+import { estimateMetric } from '../../../analysis/estimate.ts'
+import { largest } from '../../../analysis/extremes.ts'
+import { fewEventsOf } from '../../../analysis/few-events.ts'
+import type { MetricDescription, PrecisionTarget, RunRecord } from '../../../analysis/record.ts'
 import type { PointNote } from '../../../analysis/summary.ts'
-import { distanceToTargets } from './certainty.ts'
 import type { Allocation, Sampling } from './sampling.ts'
 
 /** Replications that are added to a design point at once. */
@@ -25,4 +28,60 @@ export function untilPrecise(sampling: Sampling, notesNow: () => readonly PointN
       return distance <= 1 ? count : Math.min(max, count + increment)
     })
   }
+}
+
+/** What is asked of each metric by name. */
+type Targets = Readonly<Record<string, PrecisionTarget>>
+
+/**
+ * How far a design point is from what is asked of it: the largest half-width of a metric over the one that is asked for,
+ * so that at most 1 is enough. `Infinity` where a metric has no interval yet. 0 where more runs would not help: nothing
+ * settles there, or no run has finished.
+ * @param records of the replications that the point has
+ * @param notes what the search for the warm-up found out
+ */
+export function distanceToTargets(
+  { points, metrics, confidence, reductions, closedForms }: Sampling,
+  targets: Targets,
+  point: number,
+  records: readonly RunRecord[],
+  notes: readonly PointNote[],
+): number {
+  const { id } = points[point]!
+  const finished = records.filter(({ stop }) => stop !== 'error')
+  if (finished.length === 0) return 0
+  if (finished.some(({ remarks = [] }) => remarks.some(({ kind }) => kind === 'unstable'))) return 0
+  const distances = metrics
+    .filter(({ name }) => Object.hasOwn(targets, name))
+    .filter(({ name }) => !notes.some((note) => note.flag === 'UNSTABLE' && note.point === id && note.metric === name))
+    .map((metric) => {
+      const found = estimateMetric(metric, finished, confidence, reductions?.get(id))
+      const closedForm = closedForms?.get(`${id} ${metric.name}`)
+      const few = fewEventsOf(metric, finished, found, { confidence, closedForm })
+      const halfWidth = (found.high - found.low) / 2
+      const target = targets[metric.name]!
+      if (few.unseen === 0 || target === any) return distance({ mean: found.estimate, halfWidth }, target)
+      // Of a mean of 0 no share can be taken; it may be as large as what is unseen.
+      return distance({ mean: Math.max(Math.abs(found.estimate), few.unseen), halfWidth: few.unseen }, target)
+    })
+  return Math.max(0, largest(distances))
+}
+
+/** See `isPrecise`, which this is at most 1 for. */
+function distance(
+  interval: { mean: number; halfWidth: number },
+  { relative = 0, absolute = 0 }: PrecisionTarget,
+): number {
+  const { mean, halfWidth } = interval
+  if (Number.isNaN(halfWidth)) return Infinity
+  if (halfWidth === 0) return 0
+  return halfWidth / Math.max(absolute, (relative / (1 + relative)) * Math.abs(mean))
+}
+
+/** A relative half-width of 0.1 % is as good as certain: nobody can see it in a chart. What no run has seen does not count. */
+const any: PrecisionTarget = { relative: 0.001 }
+
+/** The relative half-width of every metric, which is what is least certain where a study asks for nothing in particular. */
+export function anyTarget(metrics: readonly MetricDescription[]): Targets {
+  return Object.fromEntries(metrics.map(({ name }) => [name, any]))
 }

@@ -1,5 +1,5 @@
 import { shortHash } from '../../../models/contract/values/hash.ts'
-import { canonicalJson } from '../../study/design/canonical.ts'
+import { canonicalJson } from '../../study/design/run-id.ts'
 import type { RunSpec } from '../../study/design/plan.ts'
 
 /** Code hash of each model at commit 8ae30d2, whose run ids included it; finds those ids without a journal. */

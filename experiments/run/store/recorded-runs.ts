@@ -1,10 +1,12 @@
 import { join } from 'node:path'
 import { readSummary } from '../../../analysis/csv/files/read-tables.ts'
 import type { Manifest } from '../../../analysis/manifest.ts'
-import type { PlainValue } from '../../../analysis/record.ts'
-import type { Model } from '../../../models/definition.ts'
+import type { PlainValue, RunRecord } from '../../../analysis/record.ts'
 import { resolveParameters } from '../../../models/contract/model/resolve.ts'
-import { makePlan, planSettings, type RunSpec } from '../../study/design/plan.ts'
+import type { Model } from '../../../models/definition.ts'
+import { makePlan, percentilesOf, planSettings, type RunSpec, specOf } from '../../study/design/plan.ts'
+import { pointId } from '../../study/design/run-id.ts'
+import { modelData } from '../../study/files/model-data.ts'
 import { addedSince } from './stored-ids.ts'
 
 /** A design point of finished results. */
@@ -52,5 +54,34 @@ export function recordedRuns(model: Model, { study }: Manifest, points: readonly
     throw new Error(
       `Study "${study.name}", point ${id}: its parameters are those of point ${specs[0]?.point ?? 'none'}. The files were changed.`,
     )
+  })
+}
+
+/**
+ * Makes the specs of the runs in a results folder, by position of the run in `runs.csv`.
+ * @throws when a row has been changed
+ */
+export function runsOfRows(
+  model: Model,
+  { study }: Manifest,
+  records: readonly RunRecord[],
+  file: string,
+): readonly RunSpec[] {
+  const data = modelData(model)
+  const added = addedSince(model, study)
+  const further = percentilesOf(study)
+  return records.map((record, index): RunSpec => {
+    const { replication, seed, warmUp, horizon } = record
+    const { values: parameters } = resolveParameters(model, { ...added, ...record.parameters })
+    const point = pointId(parameters, added)
+    if (point !== record.point) {
+      throw new Error(
+        `${file}, row ${index + 1}: the parameters are those of point ${point}, but the row says point ${record.point}. The row was changed.`,
+      )
+    }
+    const named = { study: study.name, model: study.model, program: model.program, ...data, ...(added && { added }) }
+    const paired = study.pairs && { pairs: study.pairs }
+    const settings = { ...named, ...paired, ...further, seed, replications: 1, warmUp, horizon }
+    return specOf(settings, { id: point, parameters }, replication)
   })
 }

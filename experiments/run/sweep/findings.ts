@@ -1,11 +1,18 @@
-import type { RunRecord, StudyDescription, TheoryValue } from '../../../analysis/record.ts'
-import { type PointNote, summarise, type SummaryRow } from '../../../analysis/summary.ts'
+import exp from '@stdlib/math-base-special-exp'
+import ln from '@stdlib/math-base-special-ln'
+import { chartMetrics } from '../../../analysis/chart/check-chart.ts'
 import type { SeriesRow } from '../../../analysis/csv/series.ts'
 import type { TheoryRow } from '../../../analysis/csv/theory.ts'
-import { pointsOf } from '../../study/design/plan.ts'
+import { groupBy } from '../../../analysis/group-by.ts'
+import type { RunRecord, StudyDescription, TheoryValue } from '../../../analysis/record.ts'
+import { type PointNote, summarise, type SummaryRow } from '../../../analysis/summary.ts'
+import { ParameterError, resolveParameters } from '../../../models/contract/model/resolve.ts'
+import type { Model } from '../../../models/definition.ts'
+import { formulaRows, withExactValues } from '../../study/design/formulas.ts'
+import { hasFormulas } from '../../study/design/has-formulas.ts'
+import { type DesignPoint, pointsOf } from '../../study/design/plan.ts'
 import { theoryValues } from '../../study/design/theory.ts'
 import type { PlannedStudy } from '../../study/study.ts'
-import { theoryRows } from './theory-grid.ts'
 
 /** What the runs of a study found out, before any of it is a file. */
 export interface Findings {
@@ -31,4 +38,118 @@ export function findingsOf(
   const { theory = theoryValues(study.model, points, description.control) } = known
   const summary = summarise(description, runs, theory, notes)
   return { description, runs, summary, theory: theoryRows(study.model, description, points) }
+}
+
+/** Values of a closed form between two neighbouring design points: enough for a curve without corners. */
+const between = 12
+
+/** With more design points than this, the curve of a system is a polygon through them: each value needs a solver. */
+const mostWithCurves = 200
+
+/**
+ * The rows of `theory.csv`. A system has its exact values there, at the design points too, for the metrics that its charts draw:
+ * `summary.csv` holds only what its runs have found.
+ */
+function theoryRows(model: Model, study: StudyDescription, points: readonly DesignPoint[]): TheoryRow[] {
+  if (!hasFormulas(model)) return theoryGrid(model, study, points)
+  const charts = study.charts.filter(({ kind, overlay }) => (kind === 'line' || kind === 'bar') && overlay !== 'none')
+  const drawn = [...new Set(charts.flatMap(chartMetrics))]
+  if (drawn.length === 0) return []
+  const rows = formulaRows({ model, description: study }, points)
+    .filter(({ metric, isExact, value }) => isExact && Number.isFinite(value) && drawn.includes(metric))
+    .map(({ factors, metric, value }) => ({ factors, metric, value }))
+  if (points.length > mostWithCurves) return rows
+  const { always: _, ...exact } = withExactValues(model, [...new Set(rows.map(({ metric }) => metric))])
+  return [...rows, ...theoryGrid(exact, study, points)]
+}
+
+/**
+ * Closed forms between the design points, along the numeric x axis of each line chart, so that the curve of the theory
+ * need not be a polygon through the design points. Only where all other parameters are equal and the formula has a value
+ * at both neighbours: nothing is drawn where theory ends. Whole numbers where the parameter takes no others.
+ */
+export function theoryGrid(model: Model, study: StudyDescription, points: readonly DesignPoint[]): TheoryRow[] {
+  if (Object.keys(model.theory ?? {}).length === 0) return []
+  const lines = study.charts.filter(
+    ({ kind, overlay, x }) => kind === 'line' && overlay !== 'none' && study.factors.some(({ name }) => name === x),
+  )
+  return [...groupBy(lines, ({ x }) => x)].flatMap(([factor, charts]) => {
+    const metrics = charts.flatMap(({ y }) => y ?? [])
+    // Some formulas are solved by iteration: only those that are drawn are evaluated.
+    const theory = Object.fromEntries(Object.entries(model.theory!).filter(([metric]) => metrics.includes(metric)))
+    const rows = neighbours(points, factor).flatMap((pair) => rowsBetween({ ...model, theory }, study, pair, factor))
+    return rows.filter(({ metric }) => metrics.includes(metric))
+  })
+}
+
+type Pair = readonly [left: DesignPoint, right: DesignPoint]
+
+/** Points that differ in one numeric parameter only, each with the next one. */
+function neighbours(points: readonly DesignPoint[], factor: string): Pair[] {
+  const numeric = points.filter(({ parameters }) => Number.isFinite(parameters[factor]))
+  const groups = groupBy(numeric, ({ parameters: { [factor]: _, ...others } }) => JSON.stringify(others))
+  return [...groups.values()].flatMap((group) => {
+    const sorted = group.toSorted((a, b) => levelOf(a, factor) - levelOf(b, factor))
+    return sorted.slice(1).map((right, index): Pair => [sorted[index] ?? right, right])
+  })
+}
+
+function levelOf({ parameters }: DesignPoint, factor: string): number {
+  return Number(parameters[factor])
+}
+
+function rowsBetween(model: Model, study: StudyDescription, [left, right]: Pair, factor: string): TheoryRow[] {
+  const ends = theoryValues(model, [left, right]).map(({ metric }) => metric)
+  const atBoth = new Set(ends.filter((metric, index) => ends.indexOf(metric) !== index))
+  if (atBoth.size === 0) return []
+  const [low, high] = [levelOf(left, factor), levelOf(right, factor)]
+  const found = steps(low, high).flatMap((level) => accepted(model, left, factor, level))
+  // Rounding may reach a neighbour, or the same number twice.
+  const inside = [...new Map(found.map((point) => [point.id, point])).values()].filter((point) => {
+    const level = levelOf(point, factor)
+    return level > low && level < high
+  })
+  const factors = new Map(
+    inside.map(({ id, parameters }) => [
+      id,
+      Object.fromEntries(study.factors.map(({ name }) => [name, parameters[name] ?? ''])),
+    ]),
+  )
+  return curve(model, inside)
+    .filter(({ metric }) => atBoth.has(metric))
+    .map(({ point, metric, value }) => ({ factors: factors.get(point) ?? {}, metric, value }))
+}
+
+/** No curve where a formula fails between points at which it does not: the runs are done, and must not be lost for it. */
+function curve(model: Model, points: readonly DesignPoint[]): TheoryValue[] {
+  try {
+    return theoryValues(model, points)
+  } catch {
+    return []
+  }
+}
+
+/** Values between two, at equal distances or, far apart, at equal ratios; with few digits, as they go into a file. */
+function steps(left: number, right: number): number[] {
+  const isWide = left > 0 && right / left > 1.8
+  const all = Array.from({ length: between - 1 }, (_, index) => {
+    const share = (index + 1) / between
+    // Not Math.exp and Math.log: their last digit differs between machines.
+    const value = isWide ? left * exp(share * ln(right / left)) : left + share * (right - left)
+    return Number(value.toPrecision(6))
+  })
+  return [...new Set(all)].filter((value) => value > left && value < right)
+}
+
+/** The point with another level, rounded where the model takes whole numbers only; nothing where it takes neither. */
+function accepted(model: Model, point: DesignPoint, factor: string, level: number): DesignPoint[] {
+  for (const candidate of [level, Math.round(level)]) {
+    try {
+      const { values } = resolveParameters(model, { ...point.parameters, [factor]: candidate })
+      return [{ id: String(candidate), parameters: values }]
+    } catch (problem) {
+      if (!(problem instanceof ParameterError)) throw problem
+    }
+  }
+  return []
 }

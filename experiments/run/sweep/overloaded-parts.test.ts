@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { RunRemark } from '../../../analysis/record.ts'
-import { sampleRun } from '../../../analysis/sample-study.ts'
+import { sampleRun } from '../../../analysis/testing/sample-study.ts'
 import { overloadedParts } from './overloaded-parts.ts'
 
 const waits = (subject: string, ...causes: string[]): RunRemark => ({

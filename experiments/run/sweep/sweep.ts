@@ -1,38 +1,39 @@
 import { existsSync, readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { writeWholeFile } from '../../../analysis/atomic-file.ts'
+import { chartMetrics } from '../../../analysis/chart/check-chart.ts'
 import { saveMeasurements } from '../../../analysis/csv/files/saved-measurements.ts'
 import { type FormulaRow, formulasText } from '../../../analysis/csv/formulas-text.ts'
 import { runsText } from '../../../analysis/csv/runs-text.ts'
-import { summaryText } from '../../../analysis/csv/summary-text.ts'
 import { seriesText } from '../../../analysis/csv/series.ts'
+import { summaryText } from '../../../analysis/csv/summary-text.ts'
 import { theoryText } from '../../../analysis/csv/theory.ts'
+import { type Estimate, estimateMetric } from '../../../analysis/estimate.ts'
+import { groupBy } from '../../../analysis/group-by.ts'
 import { buildManifest, codeState, writeManifest } from '../../../analysis/manifest.ts'
 import type { MetricDescription, RunRecord, StudyDescription } from '../../../analysis/record.ts'
+import { median } from '../../../analysis/statistics/sample-quantile.ts'
 import type { SummaryRow } from '../../../analysis/summary.ts'
+import { packageRoot, packageVersion } from '../../../models/catalogue/package-root.ts'
+import { chosenControls } from '../../study/controls.ts'
 import { formulaRows, formulasAt, spread } from '../../study/design/formulas.ts'
+import { hasFormulas } from '../../study/design/has-formulas.ts'
 import { planSettings, pointsOf } from '../../study/design/plan.ts'
 import { theoryValues } from '../../study/design/theory.ts'
+import { studyDoubts } from '../../study/doubts.ts'
+import type { PlannedStudy } from '../../study/planned.ts'
+import type { Study } from '../../study/study.ts'
 import type { Executor } from '../executor/executor.ts'
 import { unseededIn } from '../executor/unseeded.ts'
-import { packageRoot, packageVersion } from '../../../models/catalogue/package-root.ts'
 import { removeAllocation, writeAllocation } from '../precision/files/allocation.ts'
 import { bestFile } from '../precision/files/best-table.ts'
-import type { AllocatedStudy } from '../precision/study-sampler.ts'
+import type { AllocatedStudy } from '../precision/sampler.ts'
 import { runCode } from '../store/code-hash.ts'
 import { idRuleOf } from '../store/id-rule.ts'
 import { saveInputs } from '../store/input-files.ts'
 import { Journal } from '../store/journal.ts'
 import type { Shard } from '../store/shard.ts'
 import { withStoredIds } from '../store/stored-ids.ts'
-import { studyDoubts } from '../../study/doubts.ts'
-import { chartMetrics } from '../../../analysis/chart/check-chart.ts'
-import { type Estimate, estimateMetric } from '../../../analysis/estimate.ts'
-import { groupBy } from '../../../analysis/group-by.ts'
-import { median } from '../../../analysis/statistics/sample-quantile.ts'
-import { hasFormulas } from '../../study/design/has-formulas.ts'
-import { chosenControls } from '../../study/controls.ts'
-import type { PlannedStudy } from '../../study/planned.ts'
 import type { Findings } from './findings.ts'
 import { measuredOfSweep } from './measured-of-sweep.ts'
 import { type OverloadedPart, overloadedParts } from './overloaded-parts.ts'
@@ -248,3 +249,19 @@ export function controlHint(study: PlannedStudy, { description, runs }: Findings
 }
 
 const width = ({ low, high }: Estimate): number => high - low
+
+const nobody: Executor = {
+  async *execute() {},
+}
+
+/**
+ * Writes the tables and charts of a study from the runs that its parts have saved. No run is done: the result is not
+ * complete when some are missing.
+ * @throws when two parts contradict each other, or the folder cannot be used
+ */
+export async function mergeParts(
+  study: Study,
+  options: Omit<SweepOptions, 'executor' | 'shard' | 'fresh' | 'signal' | 'merging'>,
+): Promise<SweepResult> {
+  return await sweep(study, { ...options, executor: nobody, merging: true })
+}

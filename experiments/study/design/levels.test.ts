@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { add, compare, formatDecimal, logLevels, multiply, parseDecimal, rangeLevels } from './levels.ts'
-import { fullFactorial } from './factorial.ts'
+import { fullFactorial } from './space.ts'
 
 describe('a decimal number', () => {
   it.each(['0', '0.5', '-2.25', '120', '0.000001'])('is written as it was read: %s', (text) => {

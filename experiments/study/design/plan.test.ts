@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { shortHash } from '../../../models/contract/values/hash.ts'
-import { canonicalJson } from './canonical.ts'
+import { canonicalJson, runId } from './run-id.ts'
 import { makePlan, type PlanSettings } from './plan.ts'
-import { runId } from './run-id.ts'
 
 const settings: PlanSettings = {
   study: 's',

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
 import { textOf } from './library.ts'
-import { roomProblem } from '../../inputs/measurements/files/room.ts'
+import { roomProblem } from '../../inputs/measurements/files/data-texts.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'meanwhile-room-'))
 afterAll(() => rmSync(folder, { recursive: true }))

@@ -1,23 +1,25 @@
 import { statSync } from 'node:fs'
 import { resolve } from 'node:path'
-import { some } from '../../../analysis/chart/measured-places.ts'
+import { some } from '../../../analysis/chart/measured.ts'
 import { hasManifest } from '../../../analysis/manifest.ts'
 import type { Quantity } from '../../../analysis/record.ts'
 import type { Column } from '../../../models/contract/data/input-texts.ts'
 import { caught } from '../../../models/contract/values/value-problem.ts'
 import { dataFiles, dataText } from '../../inputs/measurements/files/data-texts.ts'
 import { loadMeasurements } from '../../inputs/measurements/files/load-measurements.ts'
-import type { MeasuredRequests, MeasuredValue, Measurements } from '../../inputs/measurements/measured-load.ts'
-import { MeasurementError } from '../../inputs/measurements/measurement-error.ts'
-import { resultRows } from '../../inputs/measurements/tables/result-rows.ts'
-import { columnsOf } from '../../inputs/measurements/tables/table-columns.ts'
+import {
+  type MeasuredRequests,
+  type MeasuredValue,
+  MeasurementError,
+  type Measurements,
+} from '../../inputs/measurements/measured-load.ts'
+import { columnsOf, resultRows } from '../../inputs/measurements/tables/result-table.ts'
 import { average } from '../../../analysis/statistics/moments.ts'
 import { sampleQuantile } from '../../../analysis/statistics/sample-quantile.ts'
-import { namedColumns } from './named-columns.ts'
+import { namedColumns, readStudyTable } from './study-table.ts'
 import { namesIn, type Observation, observationOf, type Observed, type ObservedFile } from './observation.ts'
 import { metricFor, type OverlayTarget, varies } from './overlay-target.ts'
 import { readResultsFolder } from './results-folder.ts'
-import { readStudyTable } from './study-table.ts'
 
 /** A larger file is no table of results, B. */
 const largestTable = 10e6

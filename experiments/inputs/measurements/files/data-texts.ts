@@ -1,9 +1,87 @@
 import { isUtf8 } from 'node:buffer'
-import { readFileSync, statSync } from 'node:fs'
+import { closeSync, openSync, readFileSync, readSync, statSync } from 'node:fs'
+import { createRequire } from 'node:module'
+import { getHeapStatistics } from 'node:v8'
+import { unzipSync } from 'fflate'
 import { type Fail, textOfFile } from '../../../../analysis/text-of-file.ts'
 import { logFormatOf } from '../logs/read-log.ts'
-import { beginningOf, roomProblem, tableProblem } from './room.ts'
-import { isPacked, mostBytes, tooLarge, type Unpacked, unpacked } from './unpack.ts'
+
+/** Most bytes of a file, and of all files in an archive, when unpacked. A text in Node holds little more. */
+const mostBytes = 500_000_000
+
+/** A file, or a member of an archive. */
+export interface Unpacked {
+  /** Its name in the archive; empty for the file itself. */
+  readonly member: string
+  readonly bytes: Buffer
+}
+
+/** Formats that are not read, by their first bytes in Latin-1. */
+const others: readonly (readonly [begins: string, offset: number, name: string])[] = [
+  ['BZh91AY', 0, 'bzip2'],
+  ['\xfd7zXZ', 0, 'xz'],
+  ['\x28\xb5\x2f\xfd', 0, 'zstd'],
+  ['7z\xbc\xaf', 0, '7-Zip'],
+  ['ustar', 257, 'tar'],
+]
+
+const has = (bytes: Buffer, begins: string, offset = 0): boolean =>
+  bytes.toString('latin1', offset, offset + begins.length) === begins
+
+function isPacked(start: Buffer): boolean {
+  return has(start, '\x1f\x8b') || has(start, 'PK\x03\x04')
+}
+
+const tooLarge = (what: string): Error =>
+  new Error(
+    `it ${what}; expected at most ${mostBytes / 1e6} MB. Keep a part of its lines; of k6's output, those with http_req_duration, vus and dropped_iterations are enough`,
+  )
+
+/**
+ * The content of gzip, the files in a zip, or else the bytes themselves.
+ * @throws Error that says what is wrong with "it"
+ */
+function unpacked(bytes: Buffer): Unpacked[] {
+  const files = has(bytes, 'PK\x03\x04') ? unzipped(bytes) : [{ member: '', bytes }]
+  return files.map(({ member, bytes: packed }) => {
+    const content = has(packed, '\x1f\x8b') ? gunzipped(packed) : packed
+    const other = others.find(([begins, offset]) => has(content, begins, offset))
+    if (other !== undefined) throw new Error(`it is packed with ${other[2]}; unpack it, or use gzip or zip`)
+    return { member, bytes: content }
+  })
+}
+
+function gunzipped(bytes: Buffer): Buffer {
+  const { constants, gunzipSync } = createRequire(import.meta.url)('node:zlib') as typeof import('node:zlib')
+  try {
+    // A load tester that is stopped leaves its output without an end.
+    return gunzipSync(bytes, { maxOutputLength: mostBytes, finishFlush: constants.Z_SYNC_FLUSH, chunkSize: 1 << 20 })
+  } catch (error) {
+    if (error instanceof RangeError) throw tooLarge('is too large when unpacked')
+    throw new Error(`it is damaged gzip (${(error as Error).message}); copy it again`, { cause: error })
+  }
+}
+
+function unzipped(bytes: Buffer): Unpacked[] {
+  let size = 0
+  let files: Record<string, Uint8Array>
+  try {
+    // Not folders, and not what macOS adds.
+    files = unzipSync(bytes, {
+      filter: ({ name, originalSize }) =>
+        !/\/$|(?:^|\/)(?:\.|__MACOSX)/.test(name) && (size += originalSize) <= mostBytes,
+    })
+  } catch (error) {
+    throw new Error(`it is a damaged zip (${(error as Error).message}); copy it again`, { cause: error })
+  }
+  if (size > mostBytes) throw tooLarge('is too large when unpacked')
+  if ('[Content_Types].xml' in files || 'content.xml' in files)
+    throw new Error('it is a workbook; save the sheet as CSV')
+  return Object.entries(files).map(([member, { buffer, byteOffset, length }]) => ({
+    member,
+    bytes: Buffer.from(buffer, byteOffset, length),
+  }))
+}
 
 const isLog = (bytes: Buffer): boolean => logFormatOf(bytes.toString('utf8', 0, 65_536)) !== undefined
 
@@ -53,4 +131,44 @@ export function joinedData(files: readonly string[], mayBeLog: boolean): Buffer 
   if (!mayBeLog || formats.size > 1 || formats.has(undefined))
     throw new Error(`it stands for ${parts.length} files, and only logs of one format are joined; name a single file`)
   return Buffer.concat(parts.flatMap((part) => (part.at(-1) === 10 ? [part] : [part, Buffer.from('\n')])))
+}
+
+/** Smaller files are read without a look at them, bytes. */
+const small = 50_000_000
+/** Most characters that a text can have in Node, which are as many bytes of most files. */
+const longestText = 2 ** 29 - 25
+/** Bytes of memory that a row of a table takes while it is read, beside those of each of its cells. Measured. */
+const ofRow = 140
+const ofCell = 125
+
+/**
+ * Why a table would not fit in memory, judged by its size and first rows (better than crashing later); or undefined.
+ */
+export function roomProblem(file: string, room = getHeapStatistics().heap_size_limit): string | undefined {
+  // A missing file is reported by its reader.
+  const size = statSync(file, { throwIfNoEntry: false })?.size ?? 0
+  const problem = size <= small ? undefined : tableProblem(size, beginningOf(file), room)
+  return problem && `${problem}: head -n 1000000 "${file}" > part.csv`
+}
+
+/** As `roomProblem`, of a table with this size and beginning. */
+function tableProblem(size: number, beginning: Buffer, room = getHeapStatistics().heap_size_limit): string | undefined {
+  if (size <= small) return undefined
+  const start = beginning.toString('latin1')
+  const rows = start.split('\n').length
+  const cells = start.split(/[,;\t\n]/).length
+  const most = Math.min(longestText, (room * start.length) / (rows * ofRow + cells * ofCell))
+  if (size <= most) return undefined
+  const mega = (bytes: number): string => `${Math.floor(bytes / 1e6)} MB`
+  return `has ${mega(size)}; expected at most ${mega(most)} of such rows. A sample of a million rows is enough`
+}
+
+function beginningOf(path: string): Buffer {
+  const bytes = Buffer.alloc(65_536)
+  const file = openSync(path, 'r')
+  try {
+    return bytes.subarray(0, readSync(file, bytes))
+  } finally {
+    closeSync(file)
+  }
 }

@@ -1,12 +1,9 @@
 import { statSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { combined, type Source } from '../combined.ts'
-import type { Measurements } from '../measured-load.ts'
-import { MeasurementError } from '../measurement-error.ts'
-import { readSource } from '../read-measurements.ts'
-import { dataFiles, dataText } from './data-texts.ts'
+import { combined, readSource, type Source } from '../read-measurements.ts'
+import { MeasurementError, type Measurements } from '../measured-load.ts'
+import { dataFiles, dataText, type Unpacked } from './data-texts.ts'
 import { matchingPaths } from './matching-paths.ts'
-import type { Unpacked } from './unpack.ts'
 
 /** Locust writes these beside its statistics. */
 const withoutMeasurements = /^\s*$|^"?(?:Method"?,"?Name"?,"?Error|Count"?,"?Message"?,"?Traceback)/

@@ -1,12 +1,24 @@
-import { average } from '../../../../analysis/statistics/moments.ts'
+import { average, moments } from '../../../../analysis/statistics/moments.ts'
 import { sortedQuantile } from '../../../../analysis/statistics/sample-quantile.ts'
 import { timeBetween } from '../../../../models/contract/arrivals/arrival-times.ts'
 import type { RequestLog } from '../logs/request-log.ts'
-import type { MeasuredLoad, MeasuredRequests, Measurements } from '../measured-load.ts'
-import { MeasurementError } from '../measurement-error.ts'
-import { batchCount, withStandardErrors } from './batch-metrics.ts'
-import { batchesOf, lengthOf, levelOf, loadGroups, placeOf } from './load-groups.ts'
-import { type Period, periodsOfRate, periodsOfUsers } from './periods.ts'
+import {
+  type MeasuredLoad,
+  type MeasuredRequests,
+  type MeasuredValue,
+  MeasurementError,
+  type Measurements,
+} from '../measured-load.ts'
+import {
+  batchesOf,
+  lengthOf,
+  levelOf,
+  loadGroups,
+  type Period,
+  periodsOfRate,
+  periodsOfUsers,
+  placeOf,
+} from './load-groups.ts'
 
 const percentiles = [50, 90, 95, 99]
 /** A load with fewer requests is left out; where there is no other, a third of them will do. */
@@ -136,4 +148,26 @@ function firstFrom(times: Float64Array, time: number): number {
     else high = middle
   }
   return low
+}
+
+/** Few enough for the batches of a short test to be nearly independent. */
+export const batchCount = 10
+
+/**
+ * The metrics of all observations, each with the standard error that its values in the batches show. Those that are NaN are left out.
+ * @source Asmussen and Glynn, Stochastic Simulation (2007), section III.5a: sectioning.
+ */
+export function withStandardErrors(
+  whole: Readonly<Record<string, number>>,
+  batches: readonly Readonly<Record<string, number>>[],
+): Record<string, MeasuredValue> {
+  const known = Object.entries(whole).filter(([, value]) => Number.isFinite(value))
+  return Object.fromEntries(
+    known.map(([name, value]) => {
+      const { count, mean, variance } = moments(batches.map((batch) => batch[name]!).filter(Number.isFinite))
+      // High percentiles of small batches are too low; the distance from the whole counts as error.
+      const spread = variance + ((mean - value) * (mean - value) * count) / (count - 1)
+      return [name, count < 3 ? { value } : { value, standardError: Math.sqrt(spread / count) }]
+    }),
+  )
 }

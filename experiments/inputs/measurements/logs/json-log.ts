@@ -2,8 +2,7 @@ import { columnName } from '../../../../models/contract/data/column-name.ts'
 import { isBare, parseQuantity } from '../../../../models/contract/values/quantity.ts'
 import { caught, ValueProblem } from '../../../../models/contract/values/value-problem.ts'
 import { eachLine, objectOf, timeReader } from './lines.ts'
-import { type LogFields, logFields } from './log-fields.ts'
-import { isFailure, LogBuilder, type RequestLog } from './request-log.ts'
+import { isFailure, LogBuilder, type LogFields, logFields, type RequestLog } from './request-log.ts'
 
 type Entry = Readonly<Record<string, unknown>>
 

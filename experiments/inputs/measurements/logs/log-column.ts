@@ -1,7 +1,6 @@
 import { timeBetween } from '../../../../models/contract/arrivals/arrival-times.ts'
 import { type Column, tellOfFile } from '../../../../models/contract/data/input-texts.ts'
-import { logFields } from './log-fields.ts'
-import type { LoggedRequest, RequestLog } from './request-log.ts'
+import { logFields, type LoggedRequest, type RequestLog } from './request-log.ts'
 
 const headings = {
   time: 'time (s)',

@@ -1,6 +1,5 @@
 import { objectOf } from '../logs/lines.ts'
-import type { Measurements } from '../measured-load.ts'
-import { MeasurementError } from '../measurement-error.ts'
+import { MeasurementError, type Measurements } from '../measured-load.ts'
 import { loadOfRun, notesOfFailures, type RunSummary } from './run-summary.ts'
 
 type Json = Readonly<Record<string, unknown>>

@@ -1,11 +1,9 @@
 import type { TableRow } from '../../../../analysis/csv/table.ts'
 import { average } from '../../../../analysis/statistics/moments.ts'
-import { batchCount, withStandardErrors } from '../loads/batch-metrics.ts'
-import { loadGroups, placeOf } from '../loads/load-groups.ts'
-import type { Period } from '../loads/periods.ts'
+import { batchCount, withStandardErrors } from '../loads/request-loads.ts'
+import { loadGroups, type Period, placeOf } from '../loads/load-groups.ts'
 import { timeReader } from '../logs/lines.ts'
-import type { MeasuredLoad, Measurements } from '../measured-load.ts'
-import { MeasurementError } from '../measurement-error.ts'
+import { type MeasuredLoad, MeasurementError, type Measurements } from '../measured-load.ts'
 import { loadOfRun, notesOfFailures } from './run-summary.ts'
 
 /** The number in a row under the first of some names that the file has. */

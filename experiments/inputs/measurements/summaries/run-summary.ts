@@ -1,6 +1,5 @@
 import { isPercentile } from '../../../../models/contract/metrics/percentiles.ts'
-import type { MeasuredLoad } from '../measured-load.ts'
-import { MeasurementError } from '../measurement-error.ts'
+import { type MeasuredLoad, MeasurementError } from '../measured-load.ts'
 
 /** What a load tester reports at the end of a run. */
 export interface RunSummary {

@@ -1,6 +1,5 @@
 import { parseQuantity } from '../../../../models/contract/values/quantity.ts'
-import type { Measurements } from '../measured-load.ts'
-import { MeasurementError } from '../measurement-error.ts'
+import { MeasurementError, type Measurements } from '../measured-load.ts'
 import { loadOfRun, notesOfFailures, type RunSummary } from './run-summary.ts'
 
 const beginning = /(\d+) threads and (\d+) connections/g

@@ -1,10 +1,9 @@
 import type { Column } from '../../../../models/contract/data/input-texts.ts'
 import { secondsSince1970 } from '../../../../models/contract/data/time-scale.ts'
 import { withSeconds } from '../../table/date-times.ts'
-import { logFields } from '../logs/log-fields.ts'
-import { isFailure, LogBuilder, type RequestLog } from '../logs/request-log.ts'
+import { isFailure, LogBuilder, logFields, type RequestLog } from '../logs/request-log.ts'
 import { latencyMetric, roleOf } from './column-roles.ts'
-import { lacksUnit, missingUnit, numbersByLine } from './table-columns.ts'
+import { lacksUnit, missingUnit, numbersByLine } from './result-table.ts'
 
 /** Whether a column belongs to a summary of many requests. */
 function sumsUp({ name }: Column): boolean {

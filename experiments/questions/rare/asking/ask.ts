@@ -1,6 +1,6 @@
 import { windowOf } from '../../../../analysis/record.ts'
 import { shortHash } from '../../../../models/contract/values/hash.ts'
-import { canonicalJson } from '../../../study/design/canonical.ts'
+import { canonicalJson } from '../../../study/design/run-id.ts'
 import { type DesignPoint, planSettings, pointsOf, specOf } from '../../../study/design/plan.ts'
 import { calibrationDoubts } from '../../../study/calibrated.ts'
 import type { PlannedStudy } from '../../../study/planned.ts'

@@ -1,5 +1,5 @@
 import type { PlannedStudy } from '../../../study/planned.ts'
-import { seedText } from '../../../study/seed-text.ts'
+import { seedText } from '../../../study/run-settings.ts'
 import type { Words } from '../framing/words.ts'
 import { MOST_PATHS } from '../splitting/check-settings.ts'
 import { splittingDefaults } from '../splitting/question.ts'

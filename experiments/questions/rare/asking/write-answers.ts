@@ -1,7 +1,7 @@
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { writeWholeFile } from '../../../../analysis/atomic-file.ts'
-import { type Columns, factorText } from '../../../../analysis/csv/factor-text.ts'
+import { type Columns, factorText } from '../../../../analysis/csv/factor-table.ts'
 import { packageVersion } from '../../../../models/catalogue/package-root.ts'
 import type { PlannedStudy } from '../../../study/planned.ts'
 import type { RareAnswer } from './answer.ts'

@@ -1,7 +1,7 @@
 import { fewestForInterval } from '../../../../analysis/statistics/mean-interval.ts'
 import { average, moments } from '../../../../analysis/statistics/moments.ts'
 import { requireConfidence } from '../../../../analysis/statistics/require.ts'
-import { studentQuantile } from '../../../../analysis/statistics/student-quantile.ts'
+import { studentQuantile } from '../../../../analysis/statistics/student-t.ts'
 import { math } from '../../../../engine/index.ts'
 import { type Repetition, shownLevel, type SplittingPlan, type Stage } from './question.ts'
 

@@ -8,11 +8,18 @@ import { packageVersion } from '../../../../models/catalogue/package-root.ts'
 import type { RunSpec } from '../../../study/design/plan.ts'
 import type { Executor, Limits } from '../executor.ts'
 import { threadExecutor, type ThreadExecutor } from '../threads.ts'
-import { absence, connect } from './connection.ts'
+import { absence, connect, listenForRefusals, mayPass } from './connection.ts'
 import { publicUrl } from './public-url.ts'
-import { listenForRefusals, mayPass } from './refusals.ts'
-import { encodeRecord, queueName, refusal, resultKey, resultLife, type JobData, type JobResult } from './protocol.ts'
-import { fetchFiles } from './shared-files.ts'
+import {
+  encodeRecord,
+  fetchFiles,
+  type JobData,
+  type JobResult,
+  queueName,
+  refusal,
+  resultKey,
+  resultLife,
+} from './protocol.ts'
 import { decodeSpecs } from '../specs-text.ts'
 
 export interface ServeOptions {

@@ -6,20 +6,19 @@ import { allFiles } from '../../../../models/contract/data/input-texts.ts'
 import type { RunSpec } from '../../../study/design/plan.ts'
 import { failedRun } from '../run-spec.ts'
 import { type Executor, type Limits, takeBatch } from '../executor.ts'
-import { absence, connect } from './connection.ts'
+import { absence, connect, lastingRefusal, listenForRefusals, mayPass } from './connection.ts'
 import { publicUrl } from './public-url.ts'
-import { lastingRefusal, listenForRefusals, mayPass } from './refusals.ts'
 import {
   batchId,
   decodeRecord,
+  type JobData,
+  type JobResult,
   queueName,
   refusal,
   resultKey,
   resultLife,
-  type JobData,
-  type JobResult,
+  SharedFiles,
 } from './protocol.ts'
-import { SharedFiles } from './shared-files.ts'
 import { encodeSpecs } from '../specs-text.ts'
 
 export interface BullmqOptions extends Limits {

@@ -4,7 +4,7 @@ import { writeWholeFile } from '../../../../analysis/atomic-file.ts'
 import { fromJson, toJson } from '../../../../analysis/json.ts'
 import { withStoredIds } from '../../store/stored-ids.ts'
 import type { Study } from '../../../study/study.ts'
-import type { AllocatedStudy } from '../study-sampler.ts'
+import type { AllocatedStudy } from '../sampler.ts'
 
 /** File in a results folder that holds the number of replications of each design point. */
 const allocationFile = 'allocation.json'

@@ -1,8 +1,8 @@
 import { join } from 'node:path'
 import { writeWholeFile } from '../../../../analysis/atomic-file.ts'
-import { type Columns, factorText } from '../../../../analysis/csv/factor-text.ts'
+import { type Columns, factorText } from '../../../../analysis/csv/factor-table.ts'
 import type { Quantity } from '../../../../analysis/record.ts'
-import type { StandingRow } from '../standing-rows.ts'
+import type { StandingRow } from '../until-best.ts'
 
 /** File in a results folder that says how the design points stand against the best. */
 export const bestFile = 'best.csv'

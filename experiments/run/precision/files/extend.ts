@@ -5,10 +5,10 @@ import { planSettings } from '../../../study/design/plan.ts'
 import { runCode } from '../../store/code-hash.ts'
 import { idRuleOf } from '../../store/id-rule.ts'
 import { Journal } from '../../store/journal.ts'
-import { runsOfRows } from '../../store/runs-of-rows.ts'
+import { runsOfRows } from '../../store/recorded-runs.ts'
 import { withStoredIds } from '../../store/stored-ids.ts'
 import type { Study } from '../../../study/study.ts'
-import { type AllocatedStudy, samplerOf } from '../study-sampler.ts'
+import { type AllocatedStudy, samplerOf } from '../sampler.ts'
 
 /**
  * A study with more replications of each design point than its results folder holds; those that it holds are the first

@@ -1,6 +1,6 @@
 import type { RunRecord } from '../../../../analysis/record.ts'
 import type { RunSpec } from '../../../study/design/plan.ts'
-import { samplerOf } from '../study-sampler.ts'
+import { samplerOf } from '../sampler.ts'
 import type { Study } from '../../../study/study.ts'
 import { idRuleOf } from '../../store/id-rule.ts'
 import { savedRuns } from '../../store/saved-runs.ts'

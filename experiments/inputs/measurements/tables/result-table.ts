@@ -1,0 +1,95 @@
+import type { TableRow } from '../../../../analysis/csv/table.ts'
+import { columnName } from '../../../../models/contract/data/column-name.ts'
+import { isUnit } from '../../../../models/contract/data/column-unit.ts'
+import { numbersOf, unitIn, valuesOf } from '../../../../models/contract/data/data-column.ts'
+import type { Column } from '../../../../models/contract/data/input-texts.ts'
+import { isBare } from '../../../../models/contract/values/quantity.ts'
+import { caught, ValueProblem } from '../../../../models/contract/values/value-problem.ts'
+import { studyRows } from '../../table/study-table.ts'
+import { MeasurementError } from '../measured-load.ts'
+
+/**
+ * The header and rows of a table as people keep their results: below a title, in Markdown, with a row of units, or joined from
+ * several files with a header each.
+ */
+export function resultRows(path: string, text: string): TableRow[] {
+  const fail = (line: number, problem: string): Error => new MeasurementError(`${path}:${line}`, problem)
+  const [first, ...others] = studyRows(withoutTitle(withoutMarkdown(text.replace(/\r\n?/g, '\n'))), fail)
+  if (first === undefined) return []
+  // k6 writes p(95), which is no unit in brackets.
+  const header = { ...first, cells: first.cells.map((name) => name.replace(/p\(([\d.]+)\)/, 'p$1')) }
+  const rows = others.filter(({ cells }) => cells.some((cell, i) => cell !== first.cells[i]))
+  if (header.cells.includes('# Samples')) return ofJMeterReport(header, rows)
+  const units = rows[0]?.cells.map((cell) => cell.replace(/^[([](.*)[)\]]$/, '$1')) ?? []
+  if (!units.some((cell) => isUnit(cell, 's')) || units.some((cell) => /^[-+]?[\d.]+$/.test(cell)))
+    return [header, ...rows]
+  const named = (name: string, i: number): string =>
+    isUnit(units[i] ?? '', undefined) ? `${name} (${units[i]})` : name
+  return [{ ...header, cells: header.cells.map(named) }, ...rows.slice(1)]
+}
+
+/** The totals of JMeter's aggregate or summary report, whose times are in ms. */
+function ofJMeterReport(header: TableRow, rows: readonly TableRow[]): TableRow[] {
+  const cells = header.cells.map((name) => (/^(?:Average|Median|\d+% Line)$/.test(name) ? `${name} (ms)` : name))
+  const totals = rows.filter((row) => row.cells[0] === 'TOTAL')
+  return [{ ...header, cells }, ...(totals.length > 0 ? totals : rows)]
+}
+
+function withoutMarkdown(text: string): string {
+  const rule = /^[ |:-]*\|[ :]*--[ |:-]*$/m
+  const bare = text.replace(/^```.*$/gm, '')
+  if (!rule.test(bare.slice(0, 65_536))) return bare
+  const cellsIn = (line: string): string =>
+    line
+      .trim()
+      .replace(/^\||\|$|\*\*|`/g, '')
+      .replaceAll('|', '\t')
+  return bare.replace(/^.+$/gm, (line) => (line.includes('|') && !rule.test(line) ? cellsIn(line) : ''))
+}
+
+/** Empties the first lines while they have a single cell, where a line with several follows. */
+function withoutTitle(text: string): string {
+  const lines = text.split('\n', 10)
+  const header = lines.findIndex((line) => /[,;\t] *[^\s,;]/.test(line.replace(/"[^"]*"/g, 'x')))
+  return header <= 0 || /^sep=/i.test(text)
+    ? text
+    : '\n'.repeat(header) + text.slice(lines.slice(0, header).join('\n').length + 1)
+}
+
+/** The columns of a table. */
+export function columnsOf(header: TableRow, rows: readonly TableRow[]): Column[] {
+  return header.cells.map((name, i) => ({
+    name,
+    header: header.cells,
+    line: header.line,
+    cells: rows.map(({ cells, line }) => ({ text: cells[i] ?? '', line })),
+  }))
+}
+
+/** The name of a column without its unit. */
+export function nameOf({ name, header }: Column, base?: string): string {
+  const parts = caught(ValueProblem, () => columnName(name, base, header))
+  return parts instanceof ValueProblem ? name : parts.name
+}
+
+/** Whether a column has numbers whose unit neither its name nor they themselves say. */
+export function lacksUnit(column: Column, path: string, base: string): boolean {
+  const hasBare = valuesOf(column).some(({ text }) => isBare(text) && Number(text) !== 0)
+  return hasBare && unitIn(column, path, base) === undefined
+}
+
+/**
+ * The numbers of a column in the base unit, by the line of their row. Cells without a value are left out.
+ * @param otherwise the unit where the file does not say it
+ */
+export function numbersByLine(column: Column, path: string, base: string, otherwise?: string): Map<number, number> {
+  const cells = valuesOf(column)
+  const { numbers } = numbersOf(column, path, base, undefined, otherwise)
+  return new Map(cells.map(({ line }, i) => [line, numbers[i]!]))
+}
+
+/** The error for a column of times that does not say their unit. */
+export function missingUnit(path: string, { name, line }: Column): MeasurementError {
+  const remedy = `write it into the header, as in "${name} (ms)" or "${name} (s)"`
+  return new MeasurementError(`${path}:${line}`, `the column "${name}" has no unit: ${remedy}`)
+}
