@@ -161,7 +161,7 @@ export class Gaps {
   }
 
   /** One sentence for each kind of gap, and how many values a log axis has no place for. */
-  told(): { warnings: string[]; offAxis: number } {
+  report(): { warnings: string[]; offAxis: number } {
     const found = [...this.#found]
     return {
       warnings: found.map(([what, n]) => `Chart "${this.#chart.id}": ${what}, left as gaps: ${n}.`),

@@ -34,11 +34,11 @@ export async function drawChart(
   const caption = chartCaption(study, chart, data)
   const title = chart.title ?? study.title
   const svg = await renderSvg(chart, data, title, caption)
-  return { data, title, caption, svg, warnings: [...data.warnings, ...habits(chart, data)] }
+  return { data, title, caption, svg, warnings: [...data.warnings, ...readabilityWarnings(chart, data)] }
 }
 
 /** Warnings of what would make the chart hard to read, or easy to misread. */
-function habits(chart: ChartSpec, data: ChartData): string[] {
+function readabilityWarnings(chart: ChartSpec, data: ChartData): string[] {
   const warnings: string[] = []
   if (data.series.length > mostSeries) {
     warnings.push(

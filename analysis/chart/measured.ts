@@ -244,7 +244,7 @@ export class MeasuredMarks {
    * The chart with what there is to say of its measurements, once all panels have their marks.
    * @param simulated The values that the measurements are compared with.
    */
-  told(data: ChartData, simulated: () => readonly Simulated[]): ChartData {
+  annotate(data: ChartData, simulated: () => readonly Simulated[]): ChartData {
     const { study, chart } = this.#columns
     const points = this.#points
     const drawn = points.flatMap((point) => this.#drawn.get(point) ?? [])

@@ -252,7 +252,7 @@ function readTimeSeries(
     return { points, ...observedIn(values, unit.factor), ...marks.inPanel(series, unit, facet) }
   })
   const few = `Chart "${chart.id}": times at which some replications have no value, so the mean uses fewer runs`
-  const { warnings, offAxis } = gaps.told()
+  const { warnings, offAxis } = gaps.report()
   const data = {
     ...drawn,
     xTitle: ownLabel(chart.xLabel, time) ?? withUnit('Time', time.unit),
@@ -264,5 +264,5 @@ function readTimeSeries(
     offAxis,
     warnings: [...warnings, ...(thinned === 0 ? [] : [`${few}: ${thinned}.`])],
   }
-  return marks.told(data, () => means)
+  return marks.annotate(data, () => means)
 }

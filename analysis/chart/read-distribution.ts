@@ -66,7 +66,7 @@ function readValues(columns: StudyColumns, runs: readonly RunRow[]): WithoutRows
     seriesTitle: columns.seriesTitle(),
     xTitle: ownLabel(chart.xLabel, unit) ?? withUnit(inWords(chart.x), unit.unit),
     runs: counts,
-    ...gaps.told(),
+    ...gaps.report(),
   }
 }
 
@@ -115,7 +115,7 @@ function readBoxes(columns: StudyColumns, runs: readonly RunRow[]): WithoutRows 
     xLabels: columns.labels(chart.x),
     xTitle: ownLabel(chart.xLabel, columns.levelUnit(chart.x)) ?? columns.factorTitle(chart.x),
     runs: drawn.panels.flatMap(({ boxes }) => boxes.map((box) => box.runs)),
-    ...gaps.told(),
+    ...gaps.report(),
   }
 }
 

@@ -130,9 +130,9 @@ export function readEstimates(
     ...xMarks(x, drawn.panels),
     xTitle: ownLabel(chart.xLabel, x.unit) ?? titleIn(chart.x, x.unit),
     rows: rows.filter((row) => metrics.some(({ name }) => name === row.metric)),
-    ...gaps.told(),
+    ...gaps.report(),
   }
-  return marks.told(data, () => data.rows.filter(({ method }) => method !== 'theory'))
+  return marks.annotate(data, () => data.rows.filter(({ method }) => method !== 'theory'))
 }
 
 function xAxis(columns: StudyColumns, rows: readonly SummaryRow[]): XAxis {

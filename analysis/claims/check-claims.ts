@@ -145,11 +145,11 @@ function placesOf(
   const complete = [...groups.values()].filter((group) =>
     terms.every((term) => group.some(({ levels }) => term.isMeant(levels))),
   )
-  if (complete.length === 0) throw new AnalysisError(nobody(points, terms, claim, groups.size === 0))
+  if (complete.length === 0) throw new AnalysisError(noPointsText(points, terms, claim, groups.size === 0))
   return complete.map((group) => ({ factors: factorsOf(group[0]!), points: group }))
 }
 
-function nobody(points: readonly Point[], terms: Side['terms'], { at }: StudyClaim, none: boolean): string {
+function noPointsText(points: readonly Point[], terms: Side['terms'], { at }: StudyClaim, none: boolean): string {
   if (none) return `no design point satisfies "${at}"`
   const empty = terms.find((term) => !points.some(({ levels }) => term.isMeant(levels)))
   return empty === undefined

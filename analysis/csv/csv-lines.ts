@@ -60,7 +60,7 @@ export function levelReader({ name, levels }: Factor): LevelReader {
   return (cell, where) => {
     let level = known.get(cell)
     if (level === undefined) {
-      const found = [...new Set(known.values())].filter((one) => isSaidBy(cell, one))
+      const found = [...new Set(known.values())].filter((one) => matchesLevel(cell, one))
       if (found.length !== 1) throw noLevel(cell, where, name, levels)
       known.set(cell, (level = found[0]!))
     }
@@ -69,7 +69,7 @@ export function levelReader({ name, levels }: Factor): LevelReader {
 }
 
 /** Whether a cell is a level in other digits, or rounded to those that it has. */
-function isSaidBy(cell: string, level: PlainValue): boolean {
+function matchesLevel(cell: string, level: PlainValue): boolean {
   const value = plainValue(cell)
   if (value === level) return true
   const number = Number(cell)

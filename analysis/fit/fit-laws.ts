@@ -11,7 +11,7 @@ export const fewestValues = 10
 /** Values that are looked at: they tell a mean to 1 % of the standard deviation, and take a second. */
 const mostValues = 10_000
 /** Chance below which the values are taken to follow another law. */
-const unlikely = 0.01
+const significance = 0.01
 /** What a law that is not that of the values may be off by: the distribution function, and shares of mean and standard deviation. */
 const close = { kolmogorovSmirnov: 0.05, mean: 0.05, sd: 0.2 }
 
@@ -42,8 +42,8 @@ export interface FitOptions {
  * @param values In the order in which they were recorded; at least ten, not all equal.
  */
 export function fitLaws(values: Float64Array, { ends, mayCount, make }: FitOptions): Fit {
-  const looked = evenly(values, mostValues)
-  const { fitted, odd } = withoutOddValues(looked, (some) => {
+  const subsample = evenly(values, mostValues)
+  const { fitted, odd } = withoutOddValues(subsample, (some) => {
     const recording = recordingOf(some)
     const sample = makeSample(recording.prepare(some), ends)
     const areCounts = mayCount && recording.step !== undefined && some.every(Number.isInteger)
@@ -52,7 +52,7 @@ export function fitLaws(values: Float64Array, { ends, mayCount, make }: FitOptio
   })
   const { recording, sample, areCounts, candidates: found } = fitted
   // What makes much of the variance is no slip to be passed over: nobody but the user knows whether it belongs to the values.
-  const outlier = odd.some((value) => value >= 0) ? outlierAmong(odd, looked) : undefined
+  const outlier = odd.some((value) => value >= 0) ? outlierAmong(odd, subsample) : undefined
   const judged = judge(
     found,
     sample,
@@ -60,17 +60,17 @@ export function fitLaws(values: Float64Array, { ends, mayCount, make }: FitOptio
     make,
   )
   // Of two values any law would fit that is as coarse as the distance between them.
-  const isTwoValued = new Set(looked).size === 2
+  const isTwoValued = new Set(subsample).size === 2
   const verdict = outlier === undefined && !isTwoValued ? judged.verdict : 'none'
   const { step = 0 } = recording
   const isCoarse = !areCounts && step * step > sample.variance / 4
   const doubts: Doubt[] = [
     ...doubtsOfOrder(values),
     ...(isCoarse ? [{ kind: 'coarse', step } as const] : []),
-    ...(outlier !== undefined ? [outlier] : verdict === 'none' ? doubtsOfShape(looked) : []),
+    ...(outlier !== undefined ? [outlier] : verdict === 'none' ? doubtsOfShape(subsample) : []),
     ...(verdict !== 'none' && odd.length > 0 ? [oddDoubt(odd)] : []),
   ]
-  const shown = outlier === undefined ? sample : makeSample(looked, ends)
+  const shown = outlier === undefined ? sample : makeSample(subsample, ends)
   return { candidates: judged.candidates, verdict, chance: judged.chance, doubts, sample: shown }
 }
 
@@ -82,11 +82,11 @@ function judge(
   make: MakeLaw,
 ): Pick<Fit, 'candidates' | 'verdict' | 'chance'> {
   const ofLikeliest = chance(found[0]!)
-  if (ofLikeliest >= unlikely) return { candidates: found, verdict: 'fits', chance: ofLikeliest }
+  if (ofLikeliest >= significance) return { candidates: found, verdict: 'fits', chance: ofLikeliest }
   // Of wrong laws the likeliest is the one that an odd value surprises least. What matters is how near they are.
   const nearest = found.toSorted((a, b) => a.andersonDarling - b.andersonDarling)
   const ofNearest = chance(nearest[0]!)
-  const verdict = !isClose(nearest[0]!, sample, make) ? 'none' : ofNearest >= unlikely ? 'fits' : 'close'
+  const verdict = !isClose(nearest[0]!, sample, make) ? 'none' : ofNearest >= significance ? 'fits' : 'close'
   return { candidates: nearest, verdict, chance: ofNearest }
 }
 
@@ -108,17 +108,17 @@ interface Fitted {
 }
 
 /** What part of all values a few of them may be at most. */
-const few = 0.01
+const mostOddShare = 0.01
 /** Standard deviations of the others between a value and the next one, from which on it stands apart. */
 const apart = 1.5
 /** The same below all others, from which on no law is needed to tell. */
 const farApart = 5
 /** @source Kass and Raftery, Bayes factors, JASA 90 (1995): from here on the evidence is strong, and very strong. */
 const [strong, veryStrong] = [6, 10]
-const mostEnds = 4
+const mostTails = 4
 
 /** A few values at an end. */
-interface End {
+interface Tail {
   has(value: number): boolean
   /** Whether they can belong to no law of the others. */
   readonly isImpossible: boolean
@@ -133,15 +133,15 @@ function withoutOddValues<F extends Fitted>(
   values: Float64Array,
   fit: (values: Float64Array) => F,
 ): { readonly fitted: F; readonly odd: Float64Array } {
-  const odd: End[] = []
+  const odd: Tail[] = []
   let rest = values
   let fitted = fit(values)
-  for (let ends = 0; ends < mostEnds; ends++) {
-    const found = endsApart(rest.toSorted()).map((end) => {
+  for (let ends = 0; ends < mostTails; ends++) {
+    const found = separatedTails(rest.toSorted()).map((end) => {
       const others = rest.filter((value) => !end.has(value))
       return { end, others, fitted: fit(others) }
     })
-    const other = found.find((one) => one.end.isImpossible || isDecided(fitted, one.fitted))
+    const other = found.find((one) => one.end.isImpossible || isFullFitRejected(fitted, one.fitted))
     if (other === undefined) break
     odd.push(other.end)
     rest = other.others
@@ -151,23 +151,23 @@ function withoutOddValues<F extends Fitted>(
 }
 
 /** Whether the law of all is out of the question for the others. */
-function isDecided({ candidates: [all] }: Fitted, { candidates: [best], sample }: Fitted): boolean {
+function isFullFitRejected({ candidates: [all] }: Fitted, { candidates: [best], sample }: Fitted): boolean {
   const { family, law } = all!
   const criterion = family.estimated * ln(sample.values.length) - 2 * family.logLikelihood(law, sample)
   return !(criterion - best!.criterion <= (family.name === best!.family.name ? veryStrong : strong))
 }
 
 /** The few values below 0 or at 0, the least and the largest, where they stand apart from all others. */
-function endsApart(sorted: Float64Array): End[] {
-  const most = Math.max(1, few * sorted.length)
+function separatedTails(sorted: Float64Array): Tail[] {
+  const most = Math.max(1, mostOddShare * sorted.length)
   const [least, largest] = [sorted[0]!, sorted.at(-1)!]
   const above = sorted.findIndex((value) => (least < 0 ? value >= 0 : value > least))
   const below = sorted.findLastIndex((value) => value < largest)
-  const ends: End[] = []
+  const ends: Tail[] = []
   // Where the others are all equal they have no law.
   if (above > 0 && above <= most && sorted[above]! < largest) {
     const [others, next] = [sorted.subarray(above), sorted[above]!]
-    const isImpossible = least < 0 || next - least > farApart * spreadOf(others)
+    const isImpossible = least < 0 || next - least > farApart * standardDeviation(others)
     if (isImpossible || least === 0 || isApart(others, least, next))
       ends.push({ has: (value) => value < next, isImpossible })
   }
@@ -180,11 +180,11 @@ function endsApart(sorted: Float64Array): End[] {
 
 /** By distances, or by ratios where all are above 0. */
 function isApart(others: Float64Array, value: number, next: number): boolean {
-  if (Math.abs(value - next) > apart * spreadOf(others)) return true
-  return value > 0 && others[0]! > 0 && Math.abs(ln(value / next)) > apart * spreadOf(others.map((x) => ln(x)))
+  if (Math.abs(value - next) > apart * standardDeviation(others)) return true
+  return value > 0 && others[0]! > 0 && Math.abs(ln(value / next)) > apart * standardDeviation(others.map((x) => ln(x)))
 }
 
-function spreadOf(values: Float64Array): number {
+function standardDeviation(values: Float64Array): number {
   const mean = average(values)
   return Math.sqrt(average(values.map((value) => (value - mean) * (value - mean))))
 }

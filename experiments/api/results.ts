@@ -75,7 +75,7 @@ export type MeasuredReader = (
   given: MeasuredInput | undefined,
 ) => Promise<{ readonly points: readonly MeasuredPoint[]; readonly notes: readonly string[] }>
 
-const withoutFiles: MeasuredReader = async (_, given) => {
+const noMeasuredFiles: MeasuredReader = async (_, given) => {
   if (given !== undefined) throw new Error('"measured" names files, which cannot be read here.')
   return { points: [], notes: [] }
 }
@@ -120,7 +120,10 @@ export class Results<Metric extends string = string> extends Shown {
   readonly #series: NonNullable<Findings['series']>
   readonly #measured: MeasuredReader
 
-  constructor({ description, runs, summary, theory, series = [] }: Findings, measured: MeasuredReader = withoutFiles) {
+  constructor(
+    { description, runs, summary, theory, series = [] }: Findings,
+    measured: MeasuredReader = noMeasuredFiles,
+  ) {
     super()
     this.description = description
     this.runs = runs

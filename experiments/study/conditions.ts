@@ -80,7 +80,7 @@ function checkName(place: Place, model: Model): void {
 
 /** The expression or function at a place, as a function that says at which row it fails. */
 function compile(place: Place, names: readonly string[]): (scope: Assignment, row: Assignment) => PlainValue {
-  const told = <T>(compute: () => T, row: Assignment = {}): T => {
+  const guard = <T>(compute: () => T, row: Assignment = {}): T => {
     try {
       return compute()
     } catch (problem) {
@@ -89,8 +89,8 @@ function compile(place: Place, names: readonly string[]): (scope: Assignment, ro
     }
   }
   const given = place.value as PlainValue | ModuleFunction
-  const expression = typeof given === 'function' ? { evaluate: given } : told(() => parseExpression(`${given}`, names))
-  return (scope, row) => told(() => expression.evaluate(scope), row)
+  const expression = typeof given === 'function' ? { evaluate: given } : guard(() => parseExpression(`${given}`, names))
+  return (scope, row) => guard(() => expression.evaluate(scope), row)
 }
 
 function at(row: Assignment): string {

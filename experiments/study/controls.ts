@@ -3,7 +3,7 @@ import { didYouMean } from '../../models/contract/values/suggest.ts'
 import type { Model } from '../../models/definition.ts'
 import type { Formulas } from '../../models/solver/answer.ts'
 import { noteTexts, overloadText, unsolved } from './design/formula-words.ts'
-import { type Asked, formulasAt, spread } from './design/formulas.ts'
+import { type FormulaSubject, formulasAt, spread } from './design/formulas.ts'
 import type { Assignment } from './design.ts'
 import type { Place } from './place.ts'
 import { mostControls } from './run.ts'
@@ -18,7 +18,7 @@ type Planned = Pick<ReplicationRule, 'min' | 'max'>
 
 const isRate = (metric: string): boolean => /\.(throughput|calls)$/.test(metric)
 
-const answersAt = (asked: Asked, points: readonly Assignment[]): Formulas[] =>
+const answersAt = (asked: FormulaSubject, points: readonly Assignment[]): Formulas[] =>
   spread(points, mostPoints).flatMap((point) => formulasAt(asked, point) ?? [])
 
 /** The metrics whose mean is known exactly at one design point at least. */
@@ -31,7 +31,7 @@ const controlsIn = (answers: readonly Formulas[]): string[] => [
  * rate. They are chosen before any run, because a choice by the results would make the intervals too narrow.
  * @returns none where no metric has an exact mean
  */
-export function chosenControls(asked: Asked, points: readonly Assignment[], replications: Planned): string[] {
+export function chosenControls(asked: FormulaSubject, points: readonly Assignment[], replications: Planned): string[] {
   const answers = answersAt(asked, points)
   const known = controlsIn(answers)
   const load = (part: string): number =>
@@ -49,7 +49,7 @@ export function chosenControls(asked: Asked, points: readonly Assignment[], repl
 }
 
 /** Why a system has no control variate, as a clause. */
-export function whyNoControl(asked: Asked, points: readonly Assignment[]): string {
+export function whyNoControl(asked: FormulaSubject, points: readonly Assignment[]): string {
   const answers = answersAt(asked, points)
   const [without] = noteTexts(answers.flatMap(unsolved))
   const overloads = answers.map(overloadText)

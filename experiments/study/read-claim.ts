@@ -29,8 +29,8 @@ export class ClaimProblem extends AnalysisError {
 export const readClaim: ClaimReader = (claim, { metrics, factors }) => {
   const names = metrics.map(({ name }) => name)
   const kinds = new Map(factors.map(({ name, levels }) => [name, kindOfAll(levels)]))
-  const told =
-    (key: ClaimProblem['key']): Told =>
+  const guard =
+    (key: ClaimProblem['key']): Guard =>
     (compute) => {
       try {
         return compute()
@@ -39,22 +39,22 @@ export const readClaim: ClaimReader = (claim, { metrics, factors }) => {
       }
     }
   const { expect, at } = claim
-  const relations = told('expect')(() => {
+  const relations = guard('expect')(() => {
     for (const word of wordsIn(expect)) {
       const advice = howToMeasure(metrics, word.text)
       if (advice !== '') throw new ExpressionProblem(`the results have no "${word.text}".${advice}`, word.at)
     }
-    return new Reader(names, kinds, told('expect')).relations(readTree(expect, [...names, ...kinds.keys()]))
+    return new Reader(names, kinds, guard('expect')).relations(readTree(expect, [...names, ...kinds.keys()]))
   })
-  const isMeant = told('at')(() =>
-    at === undefined ? () => true : new Reader(names, kinds, told('at')).condition(readTree(at, [...kinds.keys()])),
+  const isMeant = guard('at')(() =>
+    at === undefined ? () => true : new Reader(names, kinds, guard('at')).condition(readTree(at, [...kinds.keys()])),
   )
-  const near = told(claim.within === undefined ? 'expect' : 'within')(() => nearness(claim, relations))
+  const near = guard(claim.within === undefined ? 'expect' : 'within')(() => nearness(claim, relations))
   return { relations, isMeant, near }
 }
 
 /** Does something, and says in which expression of the claim anything is wrong. */
-type Told = <T>(compute: () => T) => T
+type Guard = <T>(compute: () => T) => T
 
 /** What all levels of a factor are; undefined where they are of several kinds. */
 function kindOfAll(levels: readonly Levels[string][]): Kind | undefined {
@@ -66,21 +66,21 @@ class Reader {
   readonly #metrics: readonly string[]
   readonly #kinds: ReadonlyMap<string, Kind | undefined>
   readonly #factors: Names
-  readonly #told: Told
+  readonly #guard: Guard
 
-  constructor(metrics: readonly string[], kinds: ReadonlyMap<string, Kind | undefined>, told: Told) {
+  constructor(metrics: readonly string[], kinds: ReadonlyMap<string, Kind | undefined>, guard: Guard) {
     const names = [...kinds.keys()]
     this.#metrics = metrics
     this.#kinds = kinds
     this.#factors = { names, mixed: names.filter((name) => kinds.get(name) === undefined) }
-    this.#told = told
+    this.#guard = guard
   }
 
   condition(tree: Tree): Term['isMeant'] {
     if (this.#kindOf(tree) !== 'boolean')
       throw new ExpressionProblem('expected a condition such as servers == 11', tree.token.at)
     const run = compile(tree, this.#factors)
-    return (levels) => this.#told(() => run(levels) === true)
+    return (levels) => this.#guard(() => run(levels) === true)
   }
 
   relations(tree: Tree): Relation[] {
@@ -126,7 +126,7 @@ class Reader {
     const run = compile(tree, { ...this.#factors, names: [...this.#metrics, ...this.#factors.names], read })
     this.#checkSum(tree)
     const valueAt: Side['valueAt'] = (levels, values) =>
-      this.#told(() => numberOf(run({ ...levels, ...Object.fromEntries(values.entries()) })) ?? NaN)
+      this.#guard(() => numberOf(run({ ...levels, ...Object.fromEntries(values.entries()) })) ?? NaN)
     return { terms, valueAt }
   }
 

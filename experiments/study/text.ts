@@ -51,7 +51,7 @@ export class StudyText implements StudySource {
     this.#lines = text.split(/\r?\n/)
     this.#document = readYaml(text, this.#counter, {
       fail: (problem, offset) => this.#error(problem, offset),
-      tell: (remark, offset) => tellOfFile(`${file}:${this.#counter.linePos(offset).line}: ${remark}`),
+      warn: (remark, offset) => tellOfFile(`${file}:${this.#counter.linePos(offset).line}: ${remark}`),
     })
     const { contents } = this.#document
     if (!isMap(contents) && !(holds === 'claims' && isSeq(contents))) {

@@ -12,7 +12,7 @@ import {
 /** Makes errors and remarks of what is wrong at a place of the text. */
 interface Reader {
   readonly fail: Fail
-  readonly tell: (remark: string, offset: number) => void
+  readonly warn: (remark: string, offset: number) => void
 }
 
 type Fail = (problem: string, offset: number) => Error
@@ -27,7 +27,7 @@ const lostParts = new RegExp(`^${spaces}|^-${spaces}|:${spaces}|${spaces}$`)
  * Reads YAML as people save it: with the spaces and quotes of word processors, and numbers that say more than their value.
  * @throws what `fail` makes of the first problem
  */
-export function readYaml(written: string, lineCounter: LineCounter, { fail, tell }: Reader): Document {
+export function readYaml(written: string, lineCounter: LineCounter, { fail, warn }: Reader): Document {
   const parse = (text: string): Document => {
     lineCounter.lineStarts.length = 0
     return parseDocument(text, { lineCounter, prettyErrors: false, merge: true })
@@ -47,7 +47,7 @@ export function readYaml(written: string, lineCounter: LineCounter, { fail, tell
   visit(document, {
     Pair(_, pair) {
       checkPair(pair, fail)
-      tellOfEnd(pair, tell)
+      warnOfCutText(pair, warn)
     },
     Scalar: (_, node) => settle(node, text, fail),
     Alias: (_, node) => {
@@ -81,12 +81,12 @@ function checkPair({ key, value }: Pair, fail: Fail): void {
 const prose = /^(?:title|question|description|claim|caption|source|[xyz]Label)$/
 
 /** To YAML a # behind a space begins a comment, which may be meant as a part of the text. */
-function tellOfEnd({ key, value }: Pair, tell: Reader['tell']): void {
+function warnOfCutText({ key, value }: Pair, warn: Reader['warn']): void {
   if (!isScalar(key) || !isScalar(value) || !prose.test(String(key.value))) return
   const { type, source, comment, range } = value
   if (type !== 'PLAIN' || !/^\S/.test(comment ?? '')) return
   const cut = `"${source}" ends before "#${comment!.split('\n', 1)[0]}", which YAML reads as a comment`
-  tell(`${cut}: put quotes around the whole text, or a space after #.`, range![0])
+  warn(`${cut}: put quotes around the whole text, or a space after #.`, range![0])
 }
 
 /** Quotes of word processors, around all of a text. */

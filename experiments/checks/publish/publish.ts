@@ -32,7 +32,7 @@ export function publish(results: string, published: string): Published {
   const written = !same ? tables : studyIn(results) === studyIn(published) ? [] : ['manifest.json']
   // Time series, and the exact values of a system, can change while every estimate stays.
   const names = [...new Set([...written, 'theory.csv', 'series.csv', ...kept])]
-  return { comparison, files: names.filter((name) => bring(join(results, name), join(published, name))) }
+  return { comparison, files: names.filter((name) => syncFile(join(results, name), join(published, name))) }
 }
 
 /** What the manifest of results says of their study. */
@@ -48,7 +48,7 @@ function filesIn(results: string, folder: string, wanted: RegExp): string[] {
 }
 
 /** Makes a file equal to another, or removes it where the other is not there. @returns whether it was not so before */
-function bring(from: string, to: string): boolean {
+function syncFile(from: string, to: string): boolean {
   if (!existsSync(from)) {
     const was = existsSync(to)
     rmSync(to, { force: true })

@@ -64,9 +64,9 @@ export async function validate(names: readonly string[], options: Options): Prom
     const claims = await known.claims()
     const wanted = only === undefined ? claims : claims.filter(({ claim }) => claim === only)
     const ofModel = wanted.map((claim) => planClaim(model, claim, seed))
-    for (const one of drawn(ofModel, perModel)) candidates.push(one)
+    for (const one of sampled(ofModel, perModel)) candidates.push(one)
   }
-  const planned = drawn(candidates, sample)
+  const planned = sampled(candidates, sample)
   const records = new Map<string, RunRecord>()
   const ofMeans = planned.filter(({ claim }) => !isRare(claim))
   let wanted = ofMeans
@@ -78,7 +78,7 @@ export async function validate(names: readonly string[], options: Options): Prom
     if (made.length < specs.size) return undefined
     for (const record of made) records.set(record.id, record)
     // The number of runs needed depends on the seed: claims with too wide an interval get more.
-    wanted = ofMeans.filter((one) => extended(one, records))
+    wanted = ofMeans.filter((one) => addReplications(one, records))
     if (wanted.length === 0) break
   }
   const results: ClaimResult[] = []
@@ -96,7 +96,7 @@ export async function validate(names: readonly string[], options: Options): Prom
   return results
 }
 
-function drawn(planned: readonly PlannedClaim[], sample: Sample | undefined): readonly PlannedClaim[] {
+function sampled(planned: readonly PlannedClaim[], sample: Sample | undefined): readonly PlannedClaim[] {
   if (sample === undefined) return planned
   const firstRuns = planned.map(({ specs, settings }) => specs(1, settings[0]!)[0]!.id)
   return sampleOf(firstRuns, sample.size, sample.salt).map((position) => planned[position]!)
@@ -107,7 +107,7 @@ function specsOf({ settings, specs, replications }: PlannedClaim): RunSpec[] {
 }
 
 /** Gives a claim that is undecided for want of precision more replications, if it may have more; false otherwise. */
-function extended(planned: PlannedClaim, records: ReadonlyMap<string, RunRecord>): boolean {
+function addReplications(planned: PlannedClaim, records: ReadonlyMap<string, RunRecord>): boolean {
   const { mostReplications, replications } = planned
   const undecided = judge(planned, records).filter(({ result }) => result.verdict === 'undecided')
   if (undecided.length === 0 || undecided.some(({ result }) => result.error !== undefined)) return false

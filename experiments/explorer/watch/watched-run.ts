@@ -19,10 +19,10 @@ import { Messages } from './messages.ts'
 import { Timeline } from './timeline.ts'
 
 /** Events between two looks at the wall clock. */
-const unobserved = 64
+const eventsPerClockCheck = 64
 
 /** Events in the time that can be seen beyond which nobody can tell one from the other. */
-const crowd = 20_000
+const mostVisibleEvents = 20_000
 
 /** One run that goes on as far as it is asked to, and tells what there is to see. */
 export class WatchedRun {
@@ -34,7 +34,7 @@ export class WatchedRun {
   private messages!: Messages
   private timeline!: Timeline
   private latest: TracedEvent | undefined
-  private isSlow = true
+  private isDetailed = true
   /** From when on somebody will look, s: what was done before need not be known. */
   private seenFrom = 0
   private isPaused = false
@@ -64,7 +64,7 @@ export class WatchedRun {
       isPaused: () => this.isPaused,
     })
     // Up to before the first event.
-    this.goOn()
+    this.resume()
     if (this.problem === undefined) this.look(0, [])
   }
 
@@ -95,9 +95,9 @@ export class WatchedRun {
     this.isStopped = false
     this.hasArrived = () => {
       this.isStopped = until !== undefined && this.monitors.holds(until)
-      return this.isStopped || this.isAt(goal) || (this.events % unobserved === 0 && performance.now() > end)
+      return this.isStopped || this.isAt(goal) || (this.events % eventsPerClockCheck === 0 && performance.now() > end)
     }
-    if (!this.isOver && !this.isAt(goal)) this.goOn()
+    if (!this.isOver && !this.isAt(goal)) this.resume()
     return this.isStopped || this.isOver || this.isAt(goal)
   }
 
@@ -112,7 +112,7 @@ export class WatchedRun {
     return goal.time < this.horizon && this.sim.nextEventTime > goal.time && this.sim.pending > 0
   }
 
-  private goOn(): void {
+  private resume(): void {
     this.isPaused = false
     try {
       const { done, value } = this.stretches.next()
@@ -135,14 +135,14 @@ export class WatchedRun {
     this.monitors.look()
     this.messages.look()
     // The last event before that time tells what is going on at it.
-    if (this.isSlow && this.sim.nextEventTime >= this.seenFrom) this.timeline.look(time, processes)
+    if (this.isDetailed && this.sim.nextEventTime >= this.seenFrom) this.timeline.look(time, processes)
   }
 
   /** What there is to see now. */
   frame(isThere: boolean, { from, process }: Pick<Order, 'from' | 'process'>): Frame {
     const { result, problem, sim, monitors, messages, timeline } = this
     // Where more happens than can be told apart there is no need to know who did what.
-    this.isSlow = this.events * Math.min(1, (this.time - from) / (this.time || 1)) < crowd
+    this.isDetailed = this.events * Math.min(1, (this.time - from) / (this.time || 1)) < mostVisibleEvents
     return {
       isThere,
       time: result === undefined ? this.time : sim.now,
@@ -153,10 +153,10 @@ export class WatchedRun {
       ...(result && { result: result.responses }),
       ...(problem !== undefined && { problem }),
       monitors: monitors?.list ?? [],
-      rows: this.isSlow ? (timeline?.shown(from) ?? []) : [],
-      isCrowded: !this.isSlow && timeline.isWanted,
-      ...(this.isSlow && timeline && { processRows: timeline.processesShown(from) }),
-      processes: this.isSlow && problem === undefined ? processesShown(sim, process) : [],
+      rows: this.isDetailed ? (timeline?.shown(from) ?? []) : [],
+      isCrowded: !this.isDetailed && timeline.isWanted,
+      ...(this.isDetailed && timeline && { processRows: timeline.processesShown(from) }),
+      processes: this.isDetailed && problem === undefined ? processesShown(sim, process) : [],
       ...(messages?.isEmpty === false && { messages: messages.shown(from) }),
       ...(messages?.nodes && { nodes: nodesShown(messages.nodes) }),
     }
@@ -164,7 +164,7 @@ export class WatchedRun {
 }
 
 /** Nodes that are drawn at most: of more than these, every so many of them. */
-const most = 20_000
+const mostNodes = 20_000
 
 /** The nodes of an overlay as they stand now. */
 function nodesShown(nodes: Nodes): NodesShown {
@@ -172,7 +172,7 @@ function nodesShown(nodes: Nodes): NodesShown {
   const zones: number[] = []
   const links: number[] = []
   const all = Array.from(nodes.present())
-  const step = Math.ceil(all.length / most)
+  const step = Math.ceil(all.length / mostNodes)
   for (let i = 0; i < all.length; i += step) {
     const node = all[i]!
     for (const what of [node, ...nodes.place(node), nodes.state(node)]) found.push(what)

@@ -26,28 +26,28 @@ const { now: clockOfMachine } = performance
 const clock = (): number => clockOfMachine.call(performance)
 
 /** Milliseconds between two reports. */
-const pace = 50
+const reportInterval = 50
 
 /**
  * Reports a run's progress to a listener, and stops the run on request. It does not affect the results.
- * @param told called after each report
+ * @param onReport called after each report
  */
 export function watched(
   model: Model,
   { horizon, parameters }: RunSpec,
   listener: Listener,
-  told: (sim: Simulation) => void = () => {},
+  onReport: (sim: Simulation) => void = () => {},
 ): RunObserver {
-  let toldAt = clock()
+  let reportedAt = clock()
   let overloads: readonly Overload[] | undefined
   const inWords = (drowning: Drowning): string => {
     overloads ??= model.overloads?.(resolveParameters(model, parameters).resolved, horizon) ?? []
-    return whereItDrowns(drowning, overloads)
+    return overloadText(drowning, overloads)
   }
   return {
     look(sim, drowning) {
       const { now } = sim
-      if (clock() - toldAt < pace) return
+      if (clock() - reportedAt < reportInterval) return
       listener.share = horizon === Infinity ? 0 : now / horizon
       if (drowning !== undefined) listener.notice = inWords(drowning)
       if (listener.isStopped) throw new EndedEarly(`Stopped at t=${moment(now)}.`)
@@ -56,14 +56,14 @@ export function watched(
         const cause = drowning === undefined ? 'Does the model leak memory?' : inWords(drowning)
         throw new EndedEarly(`Ended at t=${moment(now)}: ${problem} ${cause}`)
       }
-      told(sim)
-      toldAt = clock()
+      onReport(sim)
+      reportedAt = clock()
     },
   }
 }
 
 /** Which queue is growing and since when, and the sizes needed. @param overloads saturated parts, and the next ones */
-function whereItDrowns({ where, since, waiting }: Drowning, overloads: readonly Overload[]): string {
+function overloadText({ where, since, waiting }: Drowning, overloads: readonly Overload[]): string {
   const queue = `the queue at ${where} has been growing since t=${moment(since)}, to ${waiting} now`
   const full = overloads.flatMap(({ part, isHidden, isClosed }) => (isHidden || isClosed ? [] : part))
   if (full.length === 0) return `${queue[0]!.toUpperCase()}${queue.slice(1)}.`

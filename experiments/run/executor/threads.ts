@@ -1,7 +1,7 @@
 import type { RunRecord } from '../../../analysis/record.ts'
 import type { EventListKind } from '../../../engine/index.ts'
 import type { RunSpec } from '../../study/design/plan.ts'
-import { WorkerThreads, type Outcome } from './worker-threads.ts'
+import { WorkerThreads, type BatchOutcome } from './worker-threads.ts'
 import { type Executor, type Limits, takeBatch } from './executor.ts'
 
 export interface ThreadOptions extends Limits {
@@ -72,7 +72,7 @@ async function* dispatch(
 ): AsyncGenerator<RunRecord> {
   const returned: RunSpec[] = []
   const suspects: RunSpec[] = []
-  const arrived: Outcome[] = []
+  const arrived: BatchOutcome[] = []
   let running = 0
   let wake = (): void => {}
   let timeUp = false

@@ -12,7 +12,7 @@ import { NoWorker, WorkerPool } from './worker-pool.ts'
 import type { Batch, BatchResult } from './worker.ts'
 
 /** The outcome of a batch. */
-export interface Outcome {
+export interface BatchOutcome {
   readonly records: readonly RunRecord[]
   /** Runs of the batch to be done again, by whichever worker. */
   readonly remaining: readonly RunSpec[]
@@ -88,7 +88,7 @@ export class WorkerThreads {
    * @param second the runs have killed a worker before; if they do so again they are recorded as failed
    * @throws when no worker can be started
    */
-  async run(batch: readonly RunSpec[], second: boolean): Promise<Outcome> {
+  async run(batch: readonly RunSpec[], second: boolean): Promise<BatchOutcome> {
     const clock = new RunClock()
     this.#clocks.add(clock)
     const { signal, overran, forget } = this.#watch(clock)

@@ -89,13 +89,13 @@ function allocationFor(sampling: Sampling, notes: () => readonly PointNote[]): A
   const { allocation, allocate, points, replications, timeIsOver } = sampling
   if (allocate !== undefined) return allocate(sampling, notes)
   if (allocation !== undefined) return () => points.map(({ id }) => allocation[id] ?? 0)
-  if (timeIsOver !== undefined) return whileThereIsTime(sampling, notes, timeIsOver)
+  if (timeIsOver !== undefined) return withinTimeBudget(sampling, notes, timeIsOver)
   if (replications.min === replications.max) return () => points.map(() => replications.min)
   return untilPrecise(sampling, notes)
 }
 
 /** Share of the design points that get more in one round. */
-const share = 0.1
+const sharePerRound = 0.1
 
 /**
  * Spends a time budget: first the minimum replications, round-robin, so a short budget still covers every point; then
@@ -103,7 +103,7 @@ const share = 0.1
  * round is always finished, since stopping would favour quick runs and bias the sample. Ends early when all points meet
  * their targets or their maximum.
  */
-function whileThereIsTime(
+function withinTimeBudget(
   sampling: Sampling,
   notesNow: () => readonly PointNote[],
   timeIsOver: () => boolean,
@@ -127,7 +127,7 @@ function whileThereIsTime(
       .filter(({ distance }) => distance > 1)
       .sort((a, b) => b.distance - a.distance || a.point - b.point)
     const next = [...counts]
-    for (const { point, count } of candidates.slice(0, Math.ceil(share * counts.length))) {
+    for (const { point, count } of candidates.slice(0, Math.ceil(sharePerRound * counts.length))) {
       next[point] = Math.min(most, count + increment)
     }
     return next

@@ -19,7 +19,7 @@ export interface Destination {
 export type Thrown = { readonly error: Readonly<Record<string, unknown>> } | { readonly value: string }
 
 /** How a call has ended. */
-export interface Result {
+export interface CallResult {
   readonly value?: unknown
   readonly response?: HttpResponse | undefined
   readonly thrown?: Thrown
@@ -28,8 +28,8 @@ export interface Result {
 /** The time for which the event loop worked from one request to the next, s, by two clocks. */
 export type Cycle = readonly [processor: number, active: number]
 
-/** Calls that are answered with a `Result`. */
-export type Question =
+/** Calls that are answered with a `CallResult`. */
+export type ChildCall =
   | {
       readonly kind: 'request'
       readonly name: string
@@ -44,7 +44,7 @@ export type Question =
 
 export type ToChild =
   | { readonly kind: 'start'; readonly bundle: CodeBundle; readonly port: number; readonly isMetered: boolean }
-  | (Question & { readonly id: number })
+  | (ChildCall & { readonly id: number })
 
 export type FromChild =
   /** The top level of the code has run as far as it can without the parts. */
@@ -60,7 +60,7 @@ export type FromChild =
       readonly thrown: Thrown
     }
   | { readonly kind: 'refused'; readonly what: string; readonly remedy: string; readonly stack: string }
-  | (Result & { readonly kind: 'result'; readonly id: number })
+  | (CallResult & { readonly kind: 'result'; readonly id: number })
 
 export function packed(thrown: unknown): Thrown {
   if (!(thrown instanceof Error)) return { value: typeof thrown === 'string' ? thrown : thrownText(thrown) }

@@ -16,7 +16,7 @@ import { largest } from '../../../analysis/extremes.ts'
 import type { CodeBundle } from '../../../runtime/bundle/bundle.ts'
 import { compiledRoot } from '../../../models/catalogue/package-root.ts'
 import { Bridge } from './bridge.ts'
-import { type FromChild, loopback, type Question, type Result, type ToChild, unpacked } from './messages.ts'
+import { type FromChild, loopback, type ChildCall, type CallResult, type ToChild, unpacked } from './messages.ts'
 import type { Pacer } from './pacer.ts'
 
 /** Real time that a process may take to load the code, s. */
@@ -40,7 +40,7 @@ export class RealCopy implements Serving {
   private readonly options: CopyOptions
   private readonly bridge: Bridge
   private readonly answers: Answers
-  private readonly asked = new Map<number, (result: Result) => void>()
+  private readonly asked = new Map<number, (result: CallResult) => void>()
   private questions = 0
   private child: Child | undefined = undefined
   /** Releases the clock; undefined once the code has started. */
@@ -117,7 +117,7 @@ export class RealCopy implements Serving {
   }
 
   /** @param done runs within the simulation */
-  ask(question: Question, done: (result: Result) => void): void {
+  ask(question: ChildCall, done: (result: CallResult) => void): void {
     const id = ++this.questions
     this.asked.set(id, done)
     this.options.pacer.afterwards(() => this.send({ ...question, id }))

@@ -31,7 +31,7 @@ export interface JournalOptions {
   readonly ids?: IdRule | undefined
 }
 
-interface Place {
+interface RecordLocation {
   readonly file: JournalFile
   readonly offset: number
   readonly length: number
@@ -41,7 +41,7 @@ interface Place {
 }
 
 /** What the tables and charts of a results folder are called; `fresh` deletes them. */
-const products = [
+const outputNames = [
   'runs.csv',
   'summary.csv',
   'theory.csv',
@@ -73,9 +73,9 @@ export class Journal {
   #unlock = (): void => {}
   readonly #files = new Map<string, JournalFile>()
   /** Runs that count. */
-  readonly #places = new Map<string, Place>()
+  readonly #locations = new Map<string, RecordLocation>()
   /** Runs that other code has made, and that did not fail. */
-  readonly #ofOtherCode = new Map<string, Place>()
+  readonly #ofOtherCode = new Map<string, RecordLocation>()
   readonly #same: SameCode[] = []
   readonly #codes = new Map<string | undefined, RunCode>()
   /** Hashes of the code whose runs count. */
@@ -113,7 +113,7 @@ export class Journal {
   static savedIds(folder: string, code?: RunCode, ids?: IdRule): Set<string> {
     const journal = new Journal(folder, undefined, { code, ids })
     journal.refresh()
-    return new Set([...journal.#places.keys()].filter((id) => journal.has(id)))
+    return new Set([...journal.#locations.keys()].filter((id) => journal.has(id)))
   }
 
   /** The runs of a results folder to read, whatever code has made them; none when there is no journal. Takes no lock. */
@@ -130,32 +130,37 @@ export class Journal {
 
   /** Whether the run is saved and did not fail. */
   has(id: string): boolean {
-    return this.#places.get(id)?.ok === true
+    return this.#locations.get(id)?.ok === true
   }
 
   /** Whether there is a record of the run, be it of a failure. */
   knows(id: string): boolean {
-    return this.#places.has(id)
+    return this.#locations.has(id)
   }
 
   /** Saves a finished run with a single write; a later record of the same run takes the place of the earlier one. */
   append(record: RunRecord): void {
     const own = this.#ownFile()
-    const place = own.append(record, this.#options.code)
-    this.#places.set(record.id, { file: own, ...place, ok: record.stop !== 'error', code: this.#options.code?.hash })
+    const location = own.append(record, this.#options.code)
+    this.#locations.set(record.id, {
+      file: own,
+      ...location,
+      ok: record.stop !== 'error',
+      code: this.#options.code?.hash,
+    })
   }
 
   /** Hash of the outdated code that produced a run (one per set of equivalent versions); null without such a run. */
   otherCodeOf(id: string): string | undefined | null {
-    const place = this.#ofOtherCode.get(id)
-    if (place === undefined) return null
-    return this.#same.length === 0 ? place.code : [...this.#equalTo(place.code)].sort()[0]
+    const location = this.#ofOtherCode.get(id)
+    if (location === undefined) return null
+    return this.#same.length === 0 ? location.code : [...this.#equalTo(location.code)].sort()[0]
   }
 
   /** The record of a run that other code has made. */
   readOther(id: string): RunRecord | undefined {
-    const place = this.#ofOtherCode.get(id)
-    return place?.file.record(place)
+    const location = this.#ofOtherCode.get(id)
+    return location?.file.record(location)
   }
 
   /** Of which files some code that has made runs was; undefined in journals that do not tell. */
@@ -173,18 +178,18 @@ export class Journal {
 
   /** Hash of the code that has made a run that counts. */
   makerOf(id: string): string | undefined {
-    return this.#places.get(id)?.code
+    return this.#locations.get(id)?.code
   }
 
   /** Has a run count no longer, so that it can be done again. */
   forget(id: string): void {
-    this.#places.delete(id)
+    this.#locations.delete(id)
   }
 
   /** Hashes of the code that has made some runs that count, one of those that give the same results; undefined is code that is not known. */
   codesOf(ids: Iterable<string>): Set<string | undefined> {
     const codes = new Set<string | undefined>()
-    for (const id of ids) codes.add(this.#places.get(id)?.code)
+    for (const id of ids) codes.add(this.#locations.get(id)?.code)
     const [first, ...others] = codes
     const equal = this.#equalTo(first)
     return new Set([first, ...others.filter((code) => !equal.has(code))])
@@ -197,8 +202,8 @@ export class Journal {
 
   /** The record of a run, failed ones included; undefined when there is none. */
   read(id: string): RunRecord | undefined {
-    const place = this.#places.get(id)
-    return place?.file.record(place)
+    const location = this.#locations.get(id)
+    return location?.file.record(location)
   }
 
   /**
@@ -211,7 +216,7 @@ export class Journal {
       if (path === this.#own?.path) continue
       let file = this.#files.get(path)
       if (file === undefined) this.#files.set(path, (file = JournalFile.read(path, this.#options.ids)))
-      this.#take(file)
+      this.#readNewEntries(file)
     }
   }
 
@@ -231,13 +236,13 @@ export class Journal {
     const name = shard ? `journal.${shard.index}-of-${shard.count}.${uniqueName()}.ndjson` : Journal.fileName
     const own = JournalFile.write(join(this.#folder, name), ids)
     this.#own = own
-    this.#take(own)
+    this.#readNewEntries(own)
     own.cutTorn()
     if (own.empty) own.writeHeader(this.#identity!)
     return own
   }
 
-  #take(file: JournalFile): void {
+  #readNewEntries(file: JournalFile): void {
     const inFolder = !(this.#options.reuse ?? []).some((folder) => file.path.startsWith(join(folder, 'journal')))
     for (const entry of file.news()) {
       if (entry.kind === 'header' && inFolder && this.#identity !== undefined) {
@@ -248,20 +253,20 @@ export class Journal {
       if (entry.kind === 'same') this.#same.push(entry.codes)
       if (entry.kind !== 'run') continue
       const { id, ok, offset, length, code } = entry
-      const place = { file, offset, length, ok, code }
-      if (this.#options.code === undefined || this.#accepted.has(code)) this.#count(id, place)
-      else if (ok) this.#ofOtherCode.set(id, place)
+      const location = { file, offset, length, ok, code }
+      if (this.#options.code === undefined || this.#accepted.has(code)) this.#count(id, location)
+      else if (ok) this.#ofOtherCode.set(id, location)
     }
     this.#promote()
   }
 
-  #count(id: string, place: Place): void {
-    const known = this.#places.get(id)
-    if (known?.ok === true && known.file !== place.file) {
-      if (place.ok && known.code === place.code) refuseContradiction(known, place)
+  #count(id: string, location: RecordLocation): void {
+    const known = this.#locations.get(id)
+    if (known?.ok === true && known.file !== location.file) {
+      if (location.ok && known.code === location.code) refuseContradiction(known, location)
       return
     }
-    this.#places.set(id, place)
+    this.#locations.set(id, location)
   }
 
   /** Hashes of the code that gives the same results as some of these, themselves included. */
@@ -279,10 +284,10 @@ export class Journal {
     const accepted = this.#equalTo(...this.#accepted)
     if (accepted.size === this.#accepted.size) return
     this.#accepted = accepted
-    for (const [id, place] of this.#ofOtherCode) {
-      if (!accepted.has(place.code)) continue
+    for (const [id, location] of this.#ofOtherCode) {
+      if (!accepted.has(location.code)) continue
       this.#ofOtherCode.delete(id)
-      if (!this.has(id)) this.#count(id, place)
+      if (!this.has(id)) this.#count(id, location)
     }
   }
 }
@@ -307,7 +312,7 @@ function journalFiles(folder: string): string[] {
 function deleteResults(folder: string): void {
   const journals = journalFiles(folder)
   if (journals.length === 0) return
-  for (const name of products) rmSync(join(folder, name), { recursive: true, force: true })
+  for (const name of outputNames) rmSync(join(folder, name), { recursive: true, force: true })
   for (const file of journals) rmSync(file, { force: true })
 }
 
@@ -338,8 +343,8 @@ function problemOfHeader(
 }
 
 /** Two records of one run must be equal: a run is a pure function of what its id is made of. */
-function refuseContradiction(one: Place, other: Place): void {
-  const [a, b] = [one, other].map(({ file, ...place }) => file.record(place)) as [RunRecord, RunRecord]
+function refuseContradiction(one: RecordLocation, other: RecordLocation): void {
+  const [a, b] = [one, other].map(({ file, ...location }) => file.record(location)) as [RunRecord, RunRecord]
   const outcome = ({ responses, events, stop, fingerprint }: RunRecord): string =>
     JSON.stringify([responses, events, stop, fingerprint])
   if (outcome(a) === outcome(b)) return

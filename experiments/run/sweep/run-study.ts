@@ -64,21 +64,21 @@ export interface StudyRuns {
  * @throws when a closed form has a mistake, before any run
  */
 export async function runStudy(study: Parameters<typeof samplerOf>[0], options: StudyOptions): Promise<StudyRuns> {
-  const { series: overTime } = study.rules
+  const { series: seriesRule } = study.rules
   const points = pointsOf(study)
   const { sampler = samplerOf(study) } = options
   const estimated = sampler instanceof StudySampler ? sampler : undefined
   const theory = options.theory ?? (estimated && theoryValues(study.model, points, study.description.control))
-  const series = overTime === undefined ? [] : pilotSpecs(planSettings(study), points, overTime)
+  const series = seriesRule === undefined ? [] : pilotSpecs(planSettings(study), points, seriesRule)
   const rounds = new Rounds(options)
-  const isComplete = (await rounds.all(sampler)) && (await rounds.also(series)) && options.shard === undefined
+  const isComplete = (await rounds.all(sampler)) && (await rounds.execute(series)) && options.shard === undefined
   const made = rounds.counts()
   if (!isComplete || estimated === undefined) return made
   const found = { ...made, allocation: estimated.allocation }
   const { warmUp, notes } = estimated.choice!
   const description = { ...study.description, warmUp }
   const findings = findingsOf(study, rounds.records(estimated.chosen()), { description, notes, theory: theory! })
-  if (overTime === undefined) return { ...found, findings }
+  if (seriesRule === undefined) return { ...found, findings }
   return { ...found, findings: { ...findings, series: seriesRows(description, rounds.records(series)) } }
 }
 
@@ -125,12 +125,12 @@ class Rounds {
     for (;;) {
       const round = sampler.more(this.records(this.#specs))
       if (round.length === 0) return true
-      if (!(await this.also(round, this.#options.onRun))) return false
+      if (!(await this.execute(round, this.#options.onRun))) return false
     }
   }
 
   /** Does runs of which the sampler need not know. @returns whether all are done */
-  async also(round: readonly RunSpec[], onRun?: StudyOptions['onRun']): Promise<boolean> {
+  async execute(round: readonly RunSpec[], onRun?: StudyOptions['onRun']): Promise<boolean> {
     const { executor, shard, signal, onProgress, look } = this.#options
     const isOwn = (spec: RunSpec): boolean => isOfShard(spec, shard)
     // A call takes no more than some 100 000 arguments.
@@ -141,13 +141,13 @@ class Rounds {
     this.#reused += round.length - missing.length
     this.#done += round.length - missing.length
     const total = this.#specs.length - (missing.length - this.#own.length)
-    const tell = (): void => onProgress?.({ done: this.#done, total, failed: this.#failed.size })
-    tell()
+    const reportProgress = (): void => onProgress?.({ done: this.#done, total, failed: this.#failed.size })
+    reportProgress()
     for await (const record of this.#own.length === 0 ? [] : executor.execute(this.#own, signal)) {
       this.#store.append(record)
       this.#done++
       if (record.stop === 'error') this.#failed.add(record.id)
-      tell()
+      reportProgress()
       onRun?.(withPercentiles(record, round[0]!.percentiles), this.#done, total)
     }
     // What is wanted next depends on all runs so far, those of the other parts included.

@@ -27,7 +27,7 @@ export function lookForOtherCode(journal: Journal, options: TakeOverOptions): (w
   const { executor, sameCode = false, notice, signal, metrics } = options
   /** Code hashes already reported to the user. */
   const known = new Set<string | undefined>()
-  const tell = (runs: Runs, text: string): void => notice?.(`${runsText(runs.length)} ${text}`)
+  const report = (runs: Runs, text: string): void => notice?.(`${savedRunsText(runs.length)} ${text}`)
   const change = (code: string | undefined, [run]: Runs): string => codeChange(runCode(run!), journal.codeOf(code))
 
   /** Whether some runs by one version of the code, such as this one, have no value of something that the study measures. */
@@ -35,7 +35,7 @@ export function lookForOtherCode(journal: Journal, options: TakeOverOptions): (w
     const unknown = metrics.filter((metric) => !hasMetric(run, metric)).map(({ name }) => name)
     if (unknown.length === 0) return false
     const advice = 'To keep them, omit that from "measure" in the study.'
-    tell(runs, `produced before the model had ${unknown.join(', ')}, and will be repeated. ${advice}`)
+    report(runs, `produced before the model had ${unknown.join(', ')}, and will be repeated. ${advice}`)
     return true
   }
 
@@ -52,10 +52,10 @@ export function lookForOtherCode(journal: Journal, options: TakeOverOptions): (w
     }
     if (other !== undefined) {
       const run = `replication ${other.replication} of point ${other.point}`
-      tell(runs, `not reused and will be repeated: ${run} gives a different result, because ${change(code, runs)}.`)
+      report(runs, `not reused and will be repeated: ${run} gives a different result, because ${change(code, runs)}.`)
     } else if (equal === chosen.length) {
       journal.acceptCode(code)
-      tell(runs, `reused from different code: a sample of ${equal} was repeated with identical results.`)
+      report(runs, `reused from different code: a sample of ${equal} was repeated with identical results.`)
     }
   }
 
@@ -69,7 +69,7 @@ export function lookForOtherCode(journal: Journal, options: TakeOverOptions): (w
       if (code === null || known.has(code)) continue
       known.add(code)
       if (sameCode && code !== undefined) await compare(code, runs)
-      else tell(runs, `produced by different code and will be repeated: ${change(code, runs)}. ${advice}`)
+      else report(runs, `produced by different code and will be repeated: ${change(code, runs)}. ${advice}`)
     }
   }
 }
@@ -83,7 +83,7 @@ function hasMetric(
   return responses[of] === null || Object.hasOwn(sketches, of)
 }
 
-const runsText = (count: number): string => (count === 1 ? '1 saved run was' : `${count} saved runs were`)
+const savedRunsText = (count: number): string => (count === 1 ? '1 saved run was' : `${count} saved runs were`)
 
 /** Whether a run reproduces all results of another; it may have extra metrics that the model has gained. */
 function hasOutcomeOf(before: RunRecord, now: RunRecord): boolean {

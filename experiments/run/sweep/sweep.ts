@@ -117,7 +117,7 @@ export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promi
     }
     if (study.rules.budget !== undefined || study.allocate !== undefined) writeAllocation(out, allocation)
     else if (study.allocation === undefined) removeAllocation(out)
-    const codeHash = oneCode(journal, findings.runs, out)
+    const codeHash = commonCodeHash(journal, findings.runs, out)
     saveInputs(out, study.model, findings.runs)
     saveMeasurements(out, findings.description, measured.points)
     const formulas = formulaRows(study, points)
@@ -147,7 +147,7 @@ function prepareCharts(): void {
 }
 
 /** @throws when runs of several versions of the code would be mixed */
-function oneCode(journal: Journal, records: readonly RunRecord[], out: string): string | undefined {
+function commonCodeHash(journal: Journal, records: readonly RunRecord[], out: string): string | undefined {
   const [code, ...others] = journal.codesOf(records.map(({ id }) => id))
   if (others.length === 0) return code
   throw new Error(
@@ -183,15 +183,15 @@ async function writeResults(
       code: { ...codeState(packageRoot), ...(codeHash !== undefined && { hash: codeHash }) },
     }),
   )
-  removeParts(out)
-  const doubts = [...unseededIn(runs), ...lateIn(runs)]
+  removePartialFiles(out)
+  const doubts = [...unseededIn(runs), ...lateWarnings(runs)]
   if (study.charts.length === 0) return doubts
   const { drawCharts } = await import('../../../analysis/chart/files/draw-charts.ts')
   return [...doubts, ...(await drawCharts(out)).flatMap(({ warnings }) => warnings)]
 }
 
 /** One warning for all real runs in which the parts fell behind. */
-function lateIn(runs: readonly RunRecord[]): string[] {
+function lateWarnings(runs: readonly RunRecord[]): string[] {
   const late = runs.flatMap(({ id, remarks = [] }) =>
     remarks.flatMap(({ kind, text }) => (kind === 'late' ? [{ id, text }] : [])),
   )
@@ -202,7 +202,7 @@ function lateIn(runs: readonly RunRecord[]): string[] {
 }
 
 /** Removes half-written tables of sweeps that were killed; the folder is locked, so that nobody is writing one. */
-function removeParts(folder: string): void {
+function removePartialFiles(folder: string): void {
   for (const name of readdirSync(folder))
     if (/^\..+\.\d+\.part$/.test(name)) rmSync(join(folder, name), { force: true })
 }
@@ -250,7 +250,7 @@ export function controlHint(study: PlannedStudy, { description, runs }: Findings
 
 const width = ({ low, high }: Estimate): number => high - low
 
-const nobody: Executor = {
+const noExecutor: Executor = {
   async *execute() {},
 }
 
@@ -263,5 +263,5 @@ export async function mergeParts(
   study: Study,
   options: Omit<SweepOptions, 'executor' | 'shard' | 'fresh' | 'signal' | 'merging'>,
 ): Promise<SweepResult> {
-  return await sweep(study, { ...options, executor: nobody, merging: true })
+  return await sweep(study, { ...options, executor: noExecutor, merging: true })
 }

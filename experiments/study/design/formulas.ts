@@ -8,7 +8,7 @@ import { hasFormulas } from './has-formulas.ts'
 import type { DesignPoint } from './plan.ts'
 
 /** A model and the metrics that are asked of it, such as a study. */
-export interface Asked {
+export interface FormulaSubject {
   readonly model: Model
   readonly description: Pick<StudyDescription, 'metrics'>
 }
@@ -32,7 +32,10 @@ function resolvedAt(model: Model, parameters: DesignPoint['parameters']): Values
 }
 
 /** What formulas say of a system at a design point; undefined for any other model, and for one with its own `theory`. */
-export function formulasAt({ model, description }: Asked, parameters: DesignPoint['parameters']): Formulas | undefined {
+export function formulasAt(
+  { model, description }: FormulaSubject,
+  parameters: DesignPoint['parameters'],
+): Formulas | undefined {
   if (!hasFormulas(model)) return undefined
   const percentiles = description.metrics.map(({ name }) => name).filter((name) => !Object.hasOwn(model.metrics, name))
   const [known, key] = [solved.get(parameters), percentiles.join()]
@@ -47,7 +50,7 @@ const stored = (value: number): number => Number(value.toPrecision(12))
 
 /** The rows of `formulas.csv`: the values of the metrics of a study; none unless it is a system. */
 export function formulaRows(
-  study: Asked & { readonly description: StudyDescription },
+  study: FormulaSubject & { readonly description: StudyDescription },
   points: readonly DesignPoint[],
 ): FormulaRow[] {
   const { factors: varied, metrics } = study.description

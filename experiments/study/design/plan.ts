@@ -6,7 +6,7 @@ import { filesOfRun } from '../../../models/contract/parameters/programs.ts'
 import { pointId, runId } from './run-id.ts'
 
 /** What a run is asked to be, which its record says again. */
-type Asked =
+type SpecKey =
   | 'id'
   | 'study'
   | 'model'
@@ -20,7 +20,7 @@ type Asked =
   | 'parameters'
 
 /** One run to be done: plain data, so that it can travel to a worker. */
-export interface RunSpec extends Pick<RunRecord, Asked> {
+export interface RunSpec extends Pick<RunRecord, SpecKey> {
   /** See `Model.program`; absent for a model of the package. */
   readonly program?: string | undefined
   /** Texts of the files that parameters stand for, and of a model from outside, by value; absent when there are none. */

@@ -2,15 +2,15 @@ import type { RunRecord } from '../../../analysis/record.ts'
 import type { PlainValue } from '../../../models/contract/parameters/parameter.ts'
 import { shortHash } from '../../../models/contract/values/hash.ts'
 
-type Values = Readonly<Record<string, PlainValue>>
+type ParameterValues = Readonly<Record<string, PlainValue>>
 
 /** Identity of a design point: 12 hexadecimal digits. @param added see `StudyDescription.added` */
-export function pointId(parameters: Values, added?: Values): string {
+export function pointId(parameters: ParameterValues, added?: ParameterValues): string {
   return shortHash(canonicalJson(named(parameters, added)), 12)
 }
 
 /** The parameters that an id is made of. */
-function named(parameters: Values, added?: Values): Values {
+function named(parameters: ParameterValues, added?: ParameterValues): ParameterValues {
   if (added === undefined) return parameters
   const kept: Record<string, PlainValue> = {}
   for (const name of Object.keys(parameters))
@@ -26,7 +26,7 @@ export interface RunInputs extends Pick<
   /** Hash of each data file in the model's folder, by its name; absent when there are none. */
   readonly data?: Readonly<Record<string, string>>
   /** See `StudyDescription.added`. */
-  readonly added?: Values | undefined
+  readonly added?: ParameterValues | undefined
   /** Of a pilot run: it is another run than that without a time series. */
   readonly intervals?: number
   /** They count only in a time series, which has no sketches from which others could be read. */

@@ -61,7 +61,7 @@ function parsed(url: string, options: RedisOptions): Redis {
 
 /** @param event what the connection said before it was closed, where the error only says that it was */
 function connectionProblem(url: string, error: unknown, event: Error | undefined): Error {
-  const refused = lastingRefusal(error, url) ?? lastingRefusal(event, url)
+  const refused = permanentRefusal(error, url) ?? permanentRefusal(event, url)
   if (refused !== undefined) return refused
   if (event === undefined && error instanceof Error && !/closed/i.test(error.message)) return error
   const place = publicUrl(url)
@@ -89,7 +89,7 @@ const withoutPassword =
   'Without a password Redis accepts only local connections: start it with --requirepass and put the password in the address.'
 
 /** What Redis says when it refuses for good, by how it begins, and what to do about it. */
-const lasting: readonly (readonly [RegExp, string])[] = [
+const permanent: readonly (readonly [RegExp, string])[] = [
   [
     /^(NOAUTH|WRONGPASS|ERR invalid password)/,
     'Give its password: MEANWHILE_REDIS=redis://:password@host:6379, or redis://user:password@host:6379.',
@@ -109,44 +109,44 @@ function refusal(error: unknown): string | undefined {
 }
 
 /** The error in words that help where Redis has refused for good; undefined for any other. */
-export function lastingRefusal(error: unknown, url: string): Error | undefined {
-  const said = refusal(error)
-  const advice = lasting.find(([begins]) => said !== undefined && begins.test(said))?.[1]
+export function permanentRefusal(error: unknown, url: string): Error | undefined {
+  const reply = refusal(error)
+  const advice = permanent.find(([begins]) => reply !== undefined && begins.test(reply))?.[1]
   if (advice === undefined) return undefined
-  return new Error(`Redis at ${publicUrl(url)} rejected the request: ${said}. ${advice}`, { cause: error })
+  return new Error(`Redis at ${publicUrl(url)} rejected the request: ${reply}. ${advice}`, { cause: error })
 }
 
 /** Whether Redis has refused what it may take later: its memory or disk is full, or another takes its place. */
-export function mayPass(error: unknown, url: string): boolean {
-  return refusal(error) !== undefined && lastingRefusal(error, url) === undefined
+export function isTemporaryRefusal(error: unknown, url: string): boolean {
+  return refusal(error) !== undefined && permanentRefusal(error, url) === undefined
 }
 
 /** What listens to the errors of a queue. The connection tells by itself when it is lost. */
 export interface RefusalListener {
-  readonly hear: (error: unknown) => void
+  readonly onError: (error: unknown) => void
   /** Redis takes again what it is given: the next refusal is news. */
-  readonly over: () => void
+  readonly reset: () => void
 }
 
 /**
  * Tells the user, once, what Redis refuses for now.
- * @param broken called when it refuses for good
+ * @param onFatal called when it refuses for good
  */
 export function listenForRefusals(
   url: string,
   notice: (text: string) => void,
-  broken: (error: Error) => void,
+  onFatal: (error: Error) => void,
 ): RefusalListener {
-  let told: string | undefined
-  const hear = (error: unknown): void => {
-    const lasts = lastingRefusal(error, url)
-    if (lasts !== undefined) return broken(lasts)
-    const said = refusal(error)
-    if (said === undefined || said === told) return
-    notice(`Redis at ${publicUrl(url)} is temporarily rejecting requests: ${said}. Retrying; finished runs are kept.`)
-    told = said
+  let lastReported: string | undefined
+  const onError = (error: unknown): void => {
+    const fatal = permanentRefusal(error, url)
+    if (fatal !== undefined) return onFatal(fatal)
+    const reply = refusal(error)
+    if (reply === undefined || reply === lastReported) return
+    notice(`Redis at ${publicUrl(url)} is temporarily rejecting requests: ${reply}. Retrying; finished runs are kept.`)
+    lastReported = reply
   }
-  return { hear, over: () => (told = undefined) }
+  return { onError, reset: () => (lastReported = undefined) }
 }
 
 /** What keeps a server from doing the work of a queue, by its answer to INFO; undefined when nothing does. */

@@ -8,7 +8,7 @@ import { packageVersion } from '../../../../models/catalogue/package-root.ts'
 import type { RunSpec } from '../../../study/design/plan.ts'
 import type { Executor, Limits } from '../executor.ts'
 import { threadExecutor, type ThreadExecutor } from '../threads.ts'
-import { absence, connect, listenForRefusals, mayPass } from './connection.ts'
+import { absence, connect, listenForRefusals, isTemporaryRefusal } from './connection.ts'
 import { publicUrl } from './public-url.ts'
 import {
   encodeRecord,
@@ -68,11 +68,11 @@ export async function serve(options: ServeOptions): Promise<void> {
     for (;;) {
       try {
         await redis.set(key, text, 'EX', resultLife.unclaimed)
-        refusals.over()
+        refusals.reset()
         return
       } catch (error) {
-        if (!mayPass(error, url) || signal.aborted) throw error
-        refusals.hear(error)
+        if (!isTemporaryRefusal(error, url) || signal.aborted) throw error
+        refusals.onError(error)
         await setTimeout(saveAgain)
       }
     }
@@ -98,9 +98,9 @@ export async function serve(options: ServeOptions): Promise<void> {
     stalledInterval: lockDuration / 2,
     maxStalledCount: 1,
   })
-  worker.on('error', refusals.hear)
+  worker.on('error', refusals.onError)
   // One that is closed before it is connected fails later, when nobody listens.
-  await worker.waitUntilReady().catch(refusals.hear)
+  await worker.waitUntilReady().catch(refusals.onError)
   signal.addEventListener('abort', leave)
   if (signal.aborted) leave()
   notice(`Worker on ${hostname()} with ${jobs} threads is waiting for runs at ${publicUrl(url)}; ^C to quit.`)

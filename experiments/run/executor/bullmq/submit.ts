@@ -6,7 +6,7 @@ import { allFiles } from '../../../../models/contract/data/input-texts.ts'
 import type { RunSpec } from '../../../study/design/plan.ts'
 import { failedRun } from '../run-spec.ts'
 import { type Executor, type Limits, takeBatch } from '../executor.ts'
-import { absence, connect, lastingRefusal, listenForRefusals, mayPass } from './connection.ts'
+import { absence, connect, permanentRefusal, listenForRefusals, isTemporaryRefusal } from './connection.ts'
 import { publicUrl } from './public-url.ts'
 import {
   batchId,
@@ -33,9 +33,9 @@ export interface BullmqOptions extends Limits {
 /** Milliseconds of work in a batch: enough to hide the way to Redis and back, little enough to lose. */
 const targetTime = 400
 /** Batches under way at once: work for some thirty workers, and no more than a restart would have to look for. */
-const window = 64
+const mostInFlight = 64
 /** Milliseconds without news after which all is asked for: an event may have been lost. */
-const patience = 3000
+const pollTimeout = 3000
 
 /** Where Redis holds the result of a run. */
 const keyOf = (spec: RunSpec): string => resultKey(runCode(spec).hash, spec.id)
@@ -43,7 +43,7 @@ const keyOf = (spec: RunSpec): string => resultKey(runCode(spec).hash, spec.id)
 interface Batch {
   readonly specs: readonly RunSpec[]
   /** Whether its runs have been lost with a worker before. */
-  readonly second: boolean
+  readonly isRetry: boolean
 }
 
 /**
@@ -61,28 +61,28 @@ async function* submit(
 ): AsyncGenerator<RunRecord> {
   const { redis: url, notice = () => {} } = options
   const redis = await connect(url, notice, signal)
-  const underWay = new Map<string, Batch>()
+  const inFlight = new Map<string, Batch>()
   /** Batches to be handed out once more, before any other. */
-  const again: Batch[] = []
+  const retries: Batch[] = []
   /** Jobs of which there is news, with the reason when they failed. */
-  const news = new Map<string, string | undefined>()
+  const endedJobs = new Map<string, string | undefined>()
   let wake = (): void => {}
   let timePerRun = 40
-  let lonely = false
+  let hasNoWorkers = false
   let refused: string | undefined
   /** Why nothing more can come. */
-  let broken: Error | undefined
+  let fatalError: Error | undefined
   const shared = new SharedFiles(redis)
   const queue = new Queue(queueName, { connection: redis })
   const events = new QueueEvents(queueName, { connection: redis })
   const refusals = listenForRefusals(url, notice, (error) => {
-    broken ??= error
+    fatalError ??= error
     wake()
   })
-  queue.on('error', refusals.hear)
-  events.on('error', refusals.hear)
+  queue.on('error', refusals.onError)
+  events.on('error', refusals.onError)
   events.on('completed', ({ jobId, returnvalue }) => completed(jobId, returnvalue as unknown))
-  events.on('failed', ({ jobId, failedReason }) => tell(jobId, failedReason))
+  events.on('failed', ({ jobId, failedReason }) => markEnded(jobId, failedReason))
 
   const isStopped = (): boolean => signal?.aborted === true
   const next = (): RunSpec | undefined => source.next().value as RunSpec | undefined
@@ -95,43 +95,43 @@ async function* submit(
     signal?.addEventListener('abort', stop)
     for (;;) {
       yield* handOut()
-      if ((underWay.size === 0 && again.length === 0) || isStopped()) return
-      if (news.size === 0) await wait()
-      if (broken !== undefined) throw broken
-      if (news.size === 0) yield* askForAll()
-      for (const [id, failure] of news) {
-        news.delete(id)
+      if ((inFlight.size === 0 && retries.length === 0) || isStopped()) return
+      if (endedJobs.size === 0) await wait()
+      if (fatalError !== undefined) throw fatalError
+      if (endedJobs.size === 0) yield* pollJobs()
+      for (const [id, failure] of endedJobs) {
+        endedJobs.delete(id)
         yield* collect(id, failure)
       }
     }
   } catch (error) {
     // A Redis that is away when the user wants to leave is no failure: the workers keep what they have for the next time.
-    if (!isStopped() || redis.status === 'ready') throw lastingRefusal(error, url) ?? error
+    if (!isStopped() || redis.status === 'ready') throw permanentRefusal(error, url) ?? error
   } finally {
     signal?.removeEventListener('abort', stop)
     // Takes back the jobs that nobody has begun.
-    for (const id of underWay.keys()) await queue.remove(id).catch(() => 0)
+    for (const id of inFlight.keys()) await queue.remove(id).catch(() => 0)
     await shared.release()
     await Promise.allSettled([events.close(), queue.close()])
     redis.disconnect()
   }
 
   async function* handOut(): AsyncGenerator<RunRecord> {
-    while (underWay.size < window && !isStopped()) {
-      const batch = again.shift() ?? { specs: takeBatch(next, targetTime / timePerRun), second: false }
+    while (inFlight.size < mostInFlight && !isStopped()) {
+      const batch = retries.shift() ?? { specs: takeBatch(next, targetTime / timePerRun), isRetry: false }
       if (batch.specs.length === 0) return
-      const { found, missing } = await look(batch.specs, options.fresh === true || batch.second)
+      const { found, missing } = await lookUp(batch.specs, options.fresh === true || batch.isRetry)
       yield* claim(found, batch.specs)
-      if (missing.length > 0 && !(await add({ specs: missing, second: batch.second }))) return
+      if (missing.length > 0 && !(await add({ specs: missing, isRetry: batch.isRetry }))) return
     }
   }
 
   /** @returns whether Redis has taken the batch; where not, its turn comes again */
-  async function add({ specs, second }: Batch): Promise<boolean> {
+  async function add({ specs, isRetry }: Batch): Promise<boolean> {
     const limits: Limits = { time: options.time, memory: options.memory }
     const code = runCode(specs[0]!).hash
     const id = batchId(code, specs)
-    underWay.set(id, { specs, second })
+    inFlight.set(id, { specs, isRetry })
     const needed = allFiles(specs.map((spec) => spec.files))
     const files = Object.keys(needed)
     const data: JobData = { specs: encodeSpecs(specs, {}), files, code, version: packageVersion(), limits }
@@ -140,18 +140,21 @@ async function* submit(
       // Results are kept under the ids of the runs; a job that is over may be asked for again.
       await queue.add('runs', data, { jobId: id, removeOnComplete: true, removeOnFail: true })
     } catch (error) {
-      if (!mayPass(error, url)) throw error
-      refusals.hear(error)
-      underWay.delete(id)
-      again.unshift({ specs, second })
+      if (!isTemporaryRefusal(error, url)) throw error
+      refusals.onError(error)
+      inFlight.delete(id)
+      retries.unshift({ specs, isRetry })
       return false
     }
-    refusals.over()
+    refusals.reset()
     return true
   }
 
   /** What Redis holds of some runs. A failure of an earlier sweep is forgotten: the run is to be tried again. */
-  async function look(specs: readonly RunSpec[], forget: boolean): Promise<{ found: RunRecord[]; missing: RunSpec[] }> {
+  async function lookUp(
+    specs: readonly RunSpec[],
+    forget: boolean,
+  ): Promise<{ found: RunRecord[]; missing: RunSpec[] }> {
     const found: RunRecord[] = []
     const missing: RunSpec[] = []
     for (const [index, text] of (await redis.mget(specs.map(keyOf))).entries()) {
@@ -174,67 +177,67 @@ async function* submit(
   }
 
   async function* collect(id: string, failure: string | undefined): AsyncGenerator<RunRecord> {
-    const batch = underWay.get(id)
+    const batch = inFlight.get(id)
     if (batch === undefined) return
-    underWay.delete(id)
+    inFlight.delete(id)
     const texts = await redis.mget(batch.specs.map(keyOf))
     const records = texts.flatMap((text) => (text === null ? [] : [decodeRecord(text)]))
     yield* claim(records, batch.specs)
     const left = batch.specs.filter((_, index) => texts[index] === null)
     if (left.length === 0) return
-    if (failure === undefined) await add({ specs: left, second: batch.second })
-    else if (failure.startsWith(refusal)) await retryElsewhere(left, batch.second, failure)
-    else if (batch.second) {
+    if (failure === undefined) await add({ specs: left, isRetry: batch.isRetry })
+    else if (failure.startsWith(refusal)) await retryElsewhere(left, batch.isRetry, failure)
+    else if (batch.isRetry) {
       for (const spec of left) yield failedRun(spec, `No worker could finish the run in two attempts: ${failure}.`)
-    } else for (const spec of left) again.push({ specs: [spec], second: true })
+    } else for (const spec of left) retries.push({ specs: [spec], isRetry: true })
   }
 
-  async function retryElsewhere(specs: readonly RunSpec[], second: boolean, failure: string): Promise<void> {
+  async function retryElsewhere(specs: readonly RunSpec[], isRetry: boolean, failure: string): Promise<void> {
     const text = failure.slice(refusal.length)
     // Workers that refuse leave; when none is left that agrees, there is nobody to wait for.
     if ((await queue.getWorkersCount()) === 0) throw new Error(text)
     if (refused !== text) notice(text)
     refused = text
-    await add({ specs, second })
+    await add({ specs, isRetry })
   }
 
   async function wait(): Promise<void> {
-    if (isStopped() || broken !== undefined) return
+    if (isStopped() || fatalError !== undefined) return
     let timer: NodeJS.Timeout | undefined
     await new Promise<void>((resolve) => {
       wake = resolve
-      timer = setTimeout(resolve, patience)
+      timer = setTimeout(resolve, pollTimeout)
     })
     clearTimeout(timer)
   }
 
   /** Polls every job, in case an event was lost or Redis has dropped the job. */
-  async function* askForAll(): AsyncGenerator<RunRecord> {
+  async function* pollJobs(): AsyncGenerator<RunRecord> {
     if (isStopped()) return
     const workers = await queue.getWorkersCount()
     if (workers === 0 && refused !== undefined) throw new Error(refused)
-    if (workers === 0 && !lonely) {
+    if (workers === 0 && !hasNoWorkers) {
       const shown = publicUrl(url)
       notice(`No worker is connected to ${shown}. Start some: meanwhile worker --redis ${shown}`)
     }
-    lonely = workers === 0
-    for (const id of underWay.keys()) {
+    hasNoWorkers = workers === 0
+    for (const id of inFlight.keys()) {
       if ((await queue.getJob(id)) === undefined) yield* collect(id, undefined)
     }
   }
 
-  function completed(id: string, told: unknown): void {
-    const result = (typeof told === 'string' ? JSON.parse(told) : told) as JobResult | undefined
-    if (result !== undefined && result.runs > 0 && underWay.has(id)) {
+  function completed(id: string, returned: unknown): void {
+    const result = (typeof returned === 'string' ? JSON.parse(returned) : returned) as JobResult | undefined
+    if (result !== undefined && result.runs > 0 && inFlight.has(id)) {
       const perRun = (result.elapsed * result.jobs) / result.runs
       timePerRun = Math.max(0.01, 0.7 * timePerRun + 0.3 * perRun)
     }
-    tell(id, undefined)
+    markEnded(id, undefined)
   }
 
-  function tell(id: string, failure: string | undefined): void {
-    if (!underWay.has(id)) return
-    news.set(id, failure)
+  function markEnded(id: string, failure: string | undefined): void {
+    if (!inFlight.has(id)) return
+    endedJobs.set(id, failure)
     wake()
   }
 }

@@ -27,9 +27,9 @@ export interface SlurmOptions extends Limits {
 const fewestRuns = 20
 /** Milliseconds between looks at the result files, and how many of them there are for each question to Slurm. */
 const pollInterval = 250
-const looksPerQuestion = 4
+const pollsPerStateQuery = 4
 /** Job arrays in a row that may end without a single new result. */
-const fruitless = 3
+const mostFruitlessJobs = 3
 
 /**
  * Executes runs as a Slurm job array; each task appends to its own results file. The files are the source of truth, not
@@ -48,12 +48,12 @@ async function* jobArray(
   const isStopped = (): boolean => signal?.aborted === true
   const folder = resolve(options.folder)
   const wanted = new Map(specs.map((spec) => [spec.id, spec]))
-  const news = taskResults(folder, specs.length === 0 ? '' : runCode(specs[0]!).hash)
+  const newResults = taskResults(folder, specs.length === 0 ? '' : runCode(specs[0]!).hash)
 
   mkdirSync(join(folder, 'log'), { recursive: true })
   let job = submittedBefore()
   // Failures of an earlier sweep are not results: the runs are to be tried again.
-  yield* harvest(({ stop }) => stop !== 'error')
+  yield* collect(({ stop }) => stop !== 'error')
   if (wanted.size === 0) return
   while (wanted.size > 0 && !isStopped()) {
     if (job === undefined || (await jobState(job, signal)) === 'gone') await submit()
@@ -65,24 +65,24 @@ async function* jobArray(
         `Slurm is not responding, so job ${job} keeps running: cancel it with scancel, or rerun this command to ` +
           'resume.',
       )
-    yield* harvest()
+    yield* collect()
   }
 
   /** Hands over results while the array lives. */
   async function* untilGone(): AsyncGenerator<RunRecord> {
     let gone = false
-    for (let look = 1; wanted.size > 0; look++) {
+    for (let poll = 1; wanted.size > 0; poll++) {
       // Asked before the last look at the files: what was written until then is seen.
-      if (look % looksPerQuestion === 0) gone = (await jobState(job!, signal)) === 'gone'
-      yield* harvest()
+      if (poll % pollsPerStateQuery === 0) gone = (await jobState(job!, signal)) === 'gone'
+      yield* collect()
       if (gone) return
       await setTimeout(pollInterval, undefined, { signal }).catch(() => {})
       if (isStopped()) return
     }
   }
 
-  function* harvest(accepts: (record: RunRecord) => boolean = () => true): Generator<RunRecord> {
-    for (const record of news()) {
+  function* collect(accepts: (record: RunRecord) => boolean = () => true): Generator<RunRecord> {
+    for (const record of newResults()) {
       if (!wanted.has(record.id) || !accepts(record)) continue
       wanted.delete(record.id)
       attempts = 0
@@ -91,7 +91,7 @@ async function* jobArray(
   }
 
   async function submit(): Promise<void> {
-    if (attempts++ === fruitless) throw new Error(giveUp())
+    if (attempts++ === mostFruitlessJobs) throw new Error(giveUp())
     const specs = [...wanted.values()]
     const { tasks, jobs, time, memory, sbatch: more = [] } = options
     const count = Math.max(1, Math.min(tasks, await largestArray(), Math.ceil(specs.length / fewestRuns)))
@@ -139,7 +139,7 @@ async function* jobArray(
       log === undefined ? '' : readFileSync(join(logs, log), 'utf8').trim().split('\n').slice(-3).join('\n  ')
     const tail = said === '' ? 'They wrote nothing.' : `One of them wrote:\n  ${said}`
     return (
-      `${fruitless} Slurm jobs in a row ended without a result; ${wanted.size} runs are left. ` +
+      `${mostFruitlessJobs} Slurm jobs in a row ended without a result; ${wanted.size} runs are left. ` +
       `Their output is in ${logs}. ${tail}`
     )
   }

@@ -8,7 +8,7 @@ import type { Exports } from '../../../../runtime/box/start-code.ts'
 import { hooks } from '../../../../runtime/bundle/bundle.ts'
 import { scriptName, stackHere } from '../../../../runtime/bundle/places.ts'
 import { responseOf } from '../../../../runtime/network/message.ts'
-import { type Cycle, type FromChild, packed, type Question, type Result, type ToChild } from '../messages.ts'
+import { type Cycle, type FromChild, packed, type ChildCall, type CallResult, type ToChild } from '../messages.ts'
 import { unpack } from './modules.ts'
 import { redirectConnections, redirectServers } from './sockets.ts'
 
@@ -16,11 +16,11 @@ import { redirectConnections, redirectServers } from './sockets.ts'
 const interval = 100
 
 /** Reports again and again for what fraction of the time the event loop has been busy. */
-function reportUtilisation(tell: (level: number) => void): void {
+function reportUtilisation(send: (level: number) => void): void {
   let before = performance.eventLoopUtilization()
   setInterval(() => {
     const now = performance.eventLoopUtilization()
-    tell(performance.eventLoopUtilization(now, before).utilization)
+    send(performance.eventLoopUtilization(now, before).utilization)
     before = now
   }, interval)
 }
@@ -41,8 +41,8 @@ class CycleMeter {
 /** What the code gets of real time for its start before the first request, ms: in a simulated run it takes none. */
 const settling = 30
 
-const send = process.send!.bind(process)
-const tell = (message: FromChild): void => void send(message, () => {})
+const sendToParent = process.send!.bind(process)
+const send = (message: FromChild): void => void sendToParent(message, () => {})
 // Code that finds it takes its parent for a process manager.
 delete process.send
 
@@ -65,7 +65,7 @@ function step(): void {
 }
 
 function refuse(what: string, remedy: string): never {
-  tell({ kind: 'refused', what, remedy, stack: stackHere() })
+  send({ kind: 'refused', what, remedy, stack: stackHere() })
   throw new Error(`The code ${what}.`)
 }
 
@@ -78,17 +78,17 @@ function handOver(exports: Exports): void {
   served = servedBy(exports)
   const kinds = Object.entries(served).map(([name, one]) => [name, needsListen(one)])
   // After the news of any server that is about to listen.
-  setImmediate(() => tell({ kind: 'exports', needsListen: Object.fromEntries(kinds) }))
+  setImmediate(() => send({ kind: 'exports', needsListen: Object.fromEntries(kinds) }))
 }
 
 function respond(exports: Exports): void {
   responders = { ...(exports['default'] as object), ...exports }
-  tell({ kind: 'responders', names: Object.keys(responders).filter((name) => typeof responders[name] === 'function') })
+  send({ kind: 'responders', names: Object.keys(responders).filter((name) => typeof responders[name] === 'function') })
 }
 
 function start({ bundle, port, isMetered }: Extract<ToChild, { kind: 'start' }>): void {
   redirectConnections(port)
-  redirectServers(tell)
+  redirectServers(send)
   if (isMetered) subscribe('http.server.request.start', (meter = new CycleMeter()).begin)
   // Node loads its `fetch` when it is first used, which would delay the first requests.
   void new Response()
@@ -102,14 +102,14 @@ function start({ bundle, port, isMetered }: Extract<ToChild, { kind: 'start' }>)
   const text = `(async function (${Object.keys(given).join(', ')}) { 'use strict'\n${bundle.text}\n})`
   const script = new Script(text, { filename: scriptName(bundle), lineOffset: -1 })
   const run = script.runInThisContext() as (...all: unknown[]) => Promise<void>
-  run(...Object.values(given)).catch((error: unknown) => tell({ kind: 'failed', how: 'start', thrown: packed(error) }))
+  run(...Object.values(given)).catch((error: unknown) => send({ kind: 'failed', how: 'start', thrown: packed(error) }))
   setTimeout(() => {
-    tell({ kind: 'ready' })
-    if (!isMetered) reportUtilisation((level) => tell({ kind: 'utilisation', level }))
+    send({ kind: 'ready' })
+    if (!isMetered) reportUtilisation((level) => send({ kind: 'utilisation', level }))
   }, settling)
 }
 
-async function answer(question: Question): Promise<Result> {
+async function answer(question: ChildCall): Promise<CallResult> {
   if (question.kind === 'cycles') return { value: meter!.cycles }
   const { name } = question
   if (question.kind === 'listen') {
@@ -132,12 +132,12 @@ async function answer(question: Question): Promise<Result> {
 
 process.on('message', (message: ToChild) => {
   if (message.kind === 'start') return start(message)
-  const reply = (result: Result): void => tell({ kind: 'result', id: message.id, ...result })
+  const reply = (result: CallResult): void => send({ kind: 'result', id: message.id, ...result })
   answer(message)
     .then(reply)
     .catch((error: unknown) => reply({ thrown: packed(error) }))
 })
 
 process.on('uncaughtException', (error, how) => {
-  if (process.listenerCount('uncaughtException') === 1) tell({ kind: 'failed', how, thrown: packed(error) })
+  if (process.listenerCount('uncaughtException') === 1) send({ kind: 'failed', how, thrown: packed(error) })
 })

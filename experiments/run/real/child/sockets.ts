@@ -36,12 +36,12 @@ function connectInPlainText(...given: unknown[]): net.Socket {
 }
 
 /** Has every server of this process listen in plain text on a free port of the loopback interface, so that copies do not collide. */
-export function redirectServers(tell: (message: FromChild) => void): void {
+export function redirectServers(send: (message: FromChild) => void): void {
   const { listen } = net.Server.prototype
   net.Server.prototype.listen = function (this: net.Server, ...given: unknown[]) {
     const [asked, speaksHttp] = [Number(addressOf(given).port) || 3000, this instanceof http.Server]
     this.once('listening', () =>
-      tell({ kind: 'listening', port: (this.address() as net.AddressInfo).port, asked, speaksHttp }),
+      send({ kind: 'listening', port: (this.address() as net.AddressInfo).port, asked, speaksHttp }),
     )
     return Reflect.apply(listen, this, [{ host: loopback, port: 0 }, callbackOf(given)]) as net.Server
   }
