@@ -9,7 +9,7 @@ import { fromJson, toJson } from './json.ts'
 import type { PlainValue, RunRecord, StudyDescription } from './record.ts'
 
 /** Name and version of the manifest's format. */
-export const manifestSchema = 'meanwhile/manifest@1'
+const manifestSchema = 'meanwhile/manifest@1'
 
 /** Which code made the results. */
 export interface CodeState {

@@ -10,7 +10,7 @@ import { median } from './statistics/sample-quantile.ts'
 export { type SummaryMethod, summaryMethods } from './estimate.ts'
 
 /** Relative half-width above which an estimate is flagged `WIDE`. */
-export const wideRelativeHalfWidth = 0.1
+const wideRelativeHalfWidth = 0.1
 
 /** What the search for the warm-up found out about one metric at one design point. */
 export interface PointNote {

@@ -1,7 +1,7 @@
 import { type Candidate, candidates, continuous, counting } from '../analysis/fit/choose-law.ts'
 import { recordingOf } from '../analysis/fit/recorded.ts'
 import { type Ends, makeSample, type Sample } from '../analysis/fit/sample.ts'
-import { incompleteGamma } from '../analysis/statistics/incomplete-gamma.ts'
+import { incompleteGamma } from '../analysis/statistics/special-functions.ts'
 import { parseLaw, Simulation } from '../engine/index.ts'
 
 /**

@@ -15,7 +15,7 @@ export interface Margins {
 }
 
 /** 2 % of the mean. */
-export const defaultMargin: Margin = { size: 0.02, relative: true }
+const defaultMargin: Margin = { size: 0.02, relative: true }
 
 /**
  * Reads margins such as `2%` (of every mean), `p99Wait=5%` or `lost=0.001` (in the unit of the metric).

@@ -16,7 +16,7 @@ export const widthOf = (part: DrawnPart): number =>
   Math.ceil(1.25 * Math.max(textWidth(part.name, fontSize), textWidth(kindOf(part), fontSize - 2))) + 2 * padding
 
 /** An arrow for whom each part calls, and for whom it watches or changes. */
-export function arrowsOf(parts: readonly DrawnPart[]): Arrow[] {
+function arrowsOf(parts: readonly DrawnPart[]): Arrow[] {
   return parts.flatMap(({ name: from, calls, watches }) => [
     ...calls.map((to) => ({ from, to, kind: 'calls' })),
     ...watches.map((to) => ({ from, to, kind: 'watches' })),

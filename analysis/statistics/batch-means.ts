@@ -3,7 +3,7 @@ import { moments } from './moments.ts'
 import { normalQuantile } from './normal-quantile.ts'
 
 /** Number of batches that one long run is cut into: enough for the test of their independence to notice anything. */
-export const usualBatches = 32
+const usualBatches = 32
 
 /** Probability with which the test of the batches rejects batches that are independent. */
 const testLevel = 0.1

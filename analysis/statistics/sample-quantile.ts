@@ -1,4 +1,4 @@
-import { incompleteBeta } from './incomplete-beta.ts'
+import { incompleteBeta } from './special-functions.ts'
 import { requireConfidence, requireQuantile } from './require.ts'
 
 /**

@@ -1,7 +1,7 @@
 import exp from '@stdlib/math-base-special-exp'
 import gammaln from '@stdlib/math-base-special-gammaln'
 import log1p from '@stdlib/math-base-special-log1p'
-import { incompleteBeta } from './incomplete-beta.ts'
+import { incompleteBeta } from './special-functions.ts'
 import { normalQuantile } from './normal-quantile.ts'
 
 /**

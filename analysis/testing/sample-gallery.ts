@@ -11,7 +11,7 @@ import { sampleRun, sampleStudy } from './sample-study.ts'
 import { summarise } from '../summary.ts'
 
 /** One chart of each kind, for the tests of this folder. */
-export const galleryCharts: readonly ChartSpec[] = [
+const galleryCharts: readonly ChartSpec[] = [
   { id: 'line', kind: 'line', x: 'load', y: 'meanWait', by: 'servers', title: 'Wait' },
   { id: 'direct', kind: 'line', x: 'load', y: 'meanWait', by: 'servers', labels: 'direct' },
   { id: 'bar', kind: 'bar', x: 'load', y: 'meanWait', by: 'servers' },

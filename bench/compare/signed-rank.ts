@@ -1,4 +1,4 @@
-import { incompleteGamma } from '../../analysis/statistics/incomplete-gamma.ts'
+import { incompleteGamma } from '../../analysis/statistics/special-functions.ts'
 import { normalQuantile } from '../../analysis/statistics/normal-quantile.ts'
 import { median } from '../../analysis/statistics/sample-quantile.ts'
 

@@ -4,7 +4,7 @@ import { fontFile } from './font-file.ts'
 import { withoutLengths } from '../render.ts'
 
 /** Dots per inch of a PNG at the paper size of its chart. */
-export const pngResolution = 300
+const pngResolution = 300
 
 const pointsPerInch = 72
 const metresPerInch = 0.0254

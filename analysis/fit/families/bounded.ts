@@ -1,6 +1,6 @@
 import gammaln from '@stdlib/math-base-special-gammaln'
 import ln from '@stdlib/math-base-special-ln'
-import { incompleteBeta } from '../../statistics/incomplete-beta.ts'
+import { incompleteBeta } from '../../statistics/special-functions.ts'
 import type { Arguments, Family } from '../family.ts'
 import { maximise } from '../maximise.ts'
 import type { Ends, Sample } from '../sample.ts'

@@ -3,7 +3,7 @@ import expm1 from '@stdlib/math-base-special-expm1'
 import gammaln from '@stdlib/math-base-special-gammaln'
 import ln from '@stdlib/math-base-special-ln'
 import log1p from '@stdlib/math-base-special-log1p'
-import { incompleteGamma } from '../../statistics/incomplete-gamma.ts'
+import { incompleteGamma } from '../../statistics/special-functions.ts'
 import type { Arguments, Family } from '../family.ts'
 import { maximise } from '../maximise.ts'
 

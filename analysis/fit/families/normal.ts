@@ -2,7 +2,7 @@ import exp from '@stdlib/math-base-special-exp'
 import expm1 from '@stdlib/math-base-special-expm1'
 import ln from '@stdlib/math-base-special-ln'
 import log1p from '@stdlib/math-base-special-log1p'
-import { incompleteGamma } from '../../statistics/incomplete-gamma.ts'
+import { incompleteGamma } from '../../statistics/special-functions.ts'
 import type { Family } from '../family.ts'
 
 /** Means above 0, in standard deviations, from which on a negative variate is out of the question (one in 10^9). */

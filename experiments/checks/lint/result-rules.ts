@@ -57,7 +57,7 @@ export const latencyOfFew: LintRule = {
 /** Below this many runs' worth, pairs or controls do more harm than the chance in their estimate explains. */
 const harmful = 0.8
 
-export const harmfulReduction: LintRule = {
+const harmfulReduction: LintRule = {
   code: 'harmful-reduction',
   severity: 'warning',
   why: 'Variance reduction can widen confidence intervals: antithetic pairs need a metric that is monotone in the random inputs, and a control variate must be correlated with the metric.',

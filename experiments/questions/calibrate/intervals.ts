@@ -1,6 +1,6 @@
 import { largest, smallest } from '../../../analysis/extremes.ts'
 import { groupBy } from '../../../analysis/group-by.ts'
-import { incompleteGamma } from '../../../analysis/statistics/incomplete-gamma.ts'
+import { incompleteGamma } from '../../../analysis/statistics/special-functions.ts'
 import { math } from '../../../engine/index.ts'
 import type { Fit } from './least-squares.ts'
 import { type Matrix, sum, type Vector } from './matrix.ts'

@@ -4,7 +4,7 @@ import { runId } from '../../study/design/run-id.ts'
 /** Pilot replications of each design point: enough to average the noise of one out. */
 export const pilotReplications = 10
 /** Intervals of a pilot's time series: 100 batches of 5 for MSER-5. */
-export const pilotIntervals = 500
+const pilotIntervals = 500
 
 /**
  * The pilot runs in which a warm-up is looked for: the first replications of each design point, from the very start, as

@@ -7,7 +7,7 @@ import type { Executor } from '../executor/executor.ts'
 import { boxesOf, runForReal } from './real-run.ts'
 
 /** Real time that one command may take, s. */
-export const longestTime = 2 * 3600
+const longestTime = 2 * 3600
 
 /** @throws unless a model has code that could run for real @param option by which the user has asked for it */
 export function checkHasCode(model: Model, option: string): void {

@@ -14,7 +14,7 @@ import { type Lateness, Pacer, tolerance } from './pacer.ts'
 import { RealCopy } from './real-copy.ts'
 
 /** Each process takes some 50 MiB. */
-export const mostProcesses = 64
+const mostProcesses = 64
 /** Fraction of the measured time for which the parts may be late without a warning: it then hardly reaches the 99th percentile. */
 const mostLate = 0.01
 

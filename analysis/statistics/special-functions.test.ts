@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { incompleteGamma } from './incomplete-gamma.ts'
+import { incompleteGamma } from './special-functions.ts'
 
 // pgamma(x, a) of R 4.2.2.
 it.each([

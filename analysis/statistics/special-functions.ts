@@ -20,11 +20,11 @@ export function incompleteBeta(x: number, a: number, b: number): number {
   if (x >= 1) return 1
   const front = exp(gammaln(a + b) - gammaln(a) - gammaln(b) + a * ln(x) + b * log1p(-x))
   // The fraction converges fast only on this side of the mean.
-  if (x < (a + 1) / (a + b + 2)) return (front * continuedFraction(x, a, b)) / a
-  return 1 - (front * continuedFraction(1 - x, b, a)) / b
+  if (x < (a + 1) / (a + b + 2)) return (front * betaFraction(x, a, b)) / a
+  return 1 - (front * betaFraction(1 - x, b, a)) / b
 }
 
-function continuedFraction(x: number, a: number, b: number): number {
+function betaFraction(x: number, a: number, b: number): number {
   let c = 1
   let d = 1 / awayFromZero(1 - ((a + b) * x) / (a + 1))
   let fraction = d
@@ -38,6 +38,46 @@ function continuedFraction(x: number, a: number, b: number): number {
     c = awayFromZero(1 + odd / c)
     fraction *= d * c
     if (Math.abs(d * c - 1) <= relativeStep) return fraction
+  }
+  return fraction
+}
+
+/**
+ * Regularised lower incomplete gamma function P(a, x): the probability that a gamma variate of shape a and scale 1 is at
+ * most x.
+ * @param a Above 0.
+ * @source DLMF 8.11.4 (series) and 8.9.2 (continued fraction), evaluated by the modified Lentz method.
+ */
+export function incompleteGamma(a: number, x: number): number {
+  if (!(x > 0)) return 0
+  const front = exp(a * ln(x) - x - gammaln(a))
+  if (front === 0) return x < a ? 0 : 1
+  // Each converges fast only on its side of the mean.
+  return x < a + 1 ? front * gammaSeries(a, x) : 1 - front * gammaFraction(a, x)
+}
+
+function gammaSeries(a: number, x: number): number {
+  let term = 1 / a
+  let sum = term
+  for (let n = 1; n <= mostTerms && term > relativeStep * sum; n++) {
+    term *= x / (a + n)
+    sum += term
+  }
+  return sum
+}
+
+function gammaFraction(a: number, x: number): number {
+  let b = x + 1 - a
+  let c = 1 / smallest
+  let d = 1 / b
+  let fraction = d
+  for (let n = 1; n <= mostTerms; n++) {
+    const numerator = -n * (n - a)
+    b += 2
+    d = 1 / awayFromZero(numerator * d + b)
+    c = awayFromZero(b + numerator / c)
+    fraction *= d * c
+    if (Math.abs(d * c - 1) <= relativeStep) break
   }
   return fraction
 }
