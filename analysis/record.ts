@@ -1,16 +1,22 @@
+/**
+ * From the records of runs to evidence. This file has the plain data that the whole folder works on.
+ *
+ * `estimate.ts` estimates one metric at one design point, with its confidence interval. `summary.ts` does so for a
+ * whole study and adds flags. `judge.ts` decides whether a condition on estimates holds. `manifest.ts` records how the
+ * results were made. The subfolders read, write, draw and compare these; `index.ts` is the public entry.
+ *
+ * The data survives a trip through JSON (for infinities, see `json.ts`). Nothing in this folder runs a simulation, or
+ * imports the engine or a model.
+ * @module
+ */
 import type { ChartSpec } from './chart/chart-spec.ts'
 import type { StudyClaim } from './claims/claim.ts'
 import type { Settings } from './command-line.ts'
 
+export type { ChartSpec } from './chart/chart-spec.ts'
+
 /** A parameter value as it is written in a study file, a CSV cell or the manifest. */
 export type PlainValue = number | string | boolean
-
-/**
- * The plain data that analysis works on. Everything here survives a trip through JSON or CSV and back
- * (infinities excepted, see `json.ts`), and nothing here knows of models or of the engine.
- */
-
-export type { ChartSpec } from './chart/chart-spec.ts'
 
 /** Why a run ended. `error`: the run threw; its responses are then all empty. */
 export type RunStop = 'horizon' | 'empty' | 'stopped' | 'error'

@@ -40,18 +40,22 @@ export interface SummaryRow {
   readonly replications: number
   /**
    * What a reader must know of the estimate:
-   * `FEW-REPLICATIONS` no interval, for want of 3 replications; `FAILED=n` runs of the point that threw;
-   * `MISSING=n` runs without an observation of this metric; `INFINITE=n` runs whose response is infinite, which
-   * leaves no mean, and `INFINITE` alone where the mean is infinite by theory; `CENSORED=n` runs that left out many waits because
-   * they still went on at the end, of times and of the success of their clients; `MORE-THAN=x` a recovery time that some runs did not reach, so that
-   * the estimate x is only a lower bound; `UNFINISHED=n` planned runs that are not there; `WIDE` a half-width
-   * above 10 % of the mean; `UNSTABLE` no estimate, because more work arrives than can be done, or the metric still grows at the
-   * end; `SHORT` the runs are too short against the time in which the system settles, or to tell where the warm-up ends;
-   * `FEWTAIL=n` a rough interval, or no estimate, because the observations are worth only n independent ones, too few for this
-   * quantile; `AT-MOST=x`, `AT-LEAST=x` the bound of a share where no run has seen any event; `FEW-EVENTS` too few were seen for the
-   * interval to be trusted; `LAW=n` runs that break a law of the model;
-   * `TARGET-MISSED` a half-width above what the study asks for; `GAIN=x` antithetic pairs or control variates are worth x times as
-   * many runs, which is no fault.
+   * - `FEW-REPLICATIONS`: no interval, because there are fewer than 3 replications.
+   * - `FAILED=n`: runs of the point that threw.
+   * - `MISSING=n`: runs without an observation of this metric.
+   * - `INFINITE=n`: runs with an infinite response, which leaves no mean. Without n, the mean is infinite by theory.
+   * - `CENSORED=n`: runs that left out many waits still going on at the end. It applies to times and clients' success.
+   * - `MORE-THAN=x`: some runs did not recover, so the recovery time x is a lower bound.
+   * - `UNFINISHED=n`: planned runs that are not there.
+   * - `WIDE`: the half-width is above 10 % of the mean.
+   * - `UNSTABLE`: no estimate, because the system is overloaded or the metric still grows at the end.
+   * - `SHORT`: the runs are too short for the system to settle, or to tell where the warm-up ends.
+   * - `FEWTAIL=n`: a rough interval or no estimate: n effective observations are too few for this quantile.
+   * - `AT-MOST=x`, `AT-LEAST=x`: the bound of a share if no run has seen any event.
+   * - `FEW-EVENTS`: too few events to trust the interval.
+   * - `LAW=n`: runs that break a law of the model.
+   * - `TARGET-MISSED`: the half-width is above the study's target.
+   * - `GAIN=x`: antithetic pairs or control variates are worth x times as many runs. This is no fault.
    */
   readonly flags: readonly string[]
 }

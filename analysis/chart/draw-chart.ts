@@ -1,3 +1,15 @@
+/**
+ * Draws the charts that a study declares, from its result tables.
+ *
+ * 1. `chart-spec.ts` is the declaration, and `check-chart.ts` checks it against the study before any run.
+ * 2. `read-chart.ts` turns rows into `ChartData` (`chart-data.ts`), in the units that are shown.
+ * 3. `panel-spec.ts` makes a Vega-Lite specification from `axes.ts` and `layers.ts`. The legend is separate.
+ * 4. `render.ts` has Vega draw both, and fits them to the paper width. `caption.ts` says how the numbers were made.
+ *
+ * The same results give the same bytes in Node and in a browser: text widths come from a table (`font.ts`), and
+ * coordinates are rounded. Vega is loaded on first use. Files, PDF and PNG are left to `files/`.
+ * @module
+ */
 import type { StudyDescription } from '../record.ts'
 import type { SummaryRow } from '../summary.ts'
 import { chartCaption } from './caption.ts'

@@ -1,3 +1,13 @@
+/**
+ * Checks the `claims` of a study against its runs. Each is PASS, FAIL or UNDECIDED.
+ *
+ * `claim.ts` has the shape of a claim. `relation.ts` has its parsed form, and the paired t-test of one relation. This
+ * file applies the test at each combination of the factors that the claim leaves open. `../judge.ts` then withdraws a
+ * verdict that the flags of an estimate do not support.
+ *
+ * Parsing the expressions is left to the caller: see `experiments/study/read-claim.ts`.
+ * @module
+ */
 import type { ExactValue } from '../csv/formulas-text.ts'
 import { AnalysisError } from '../errors.ts'
 import { groupBy } from '../group-by.ts'

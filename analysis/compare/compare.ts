@@ -1,3 +1,13 @@
+/**
+ * Compares two sets of results, metric by metric: are they identical, equivalent or changed?
+ *
+ * `load-side.ts` reads a folder, and `match-points.ts` pairs the design points. `compare-metric.ts` tests one metric
+ * against its `margin.ts`, with the statistics of `mean-ratio.ts`. This file adjusts the p-values of all tests by
+ * Holm's method, so that the chance of any false CHANGED is at most 5 %.
+ *
+ * `compare-estimates.ts` is the weaker comparison for results that have a summary but no single runs.
+ * @module
+ */
 import { type Columns, factorText } from '../csv/factor-table.ts'
 import type { SummaryMethod } from '../estimate.ts'
 import type { MetricDescription, PlainValue } from '../record.ts'

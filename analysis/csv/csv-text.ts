@@ -1,3 +1,13 @@
+/**
+ * The CSV tables of a results folder, as text. Numbers are written so that they read back to the same bits.
+ *
+ * This file writes cells. `table.ts` reads any table, also as a spreadsheet saves it, and `csv-lines.ts` adds the
+ * checks for our own files. `runs-text.ts` and `parse-records.ts` write and read `runs.csv`. The tables with a column
+ * for each factor (summary, series, theory, measured, formulas) have a file each, built on `factor-table.ts`.
+ *
+ * Only `files/` touches the disk, so the rest runs in a browser.
+ * @module
+ */
 import { stringify } from '#csv-stringify'
 import { AnalysisError } from '../errors.ts'
 import type { PlainValue } from '../record.ts'

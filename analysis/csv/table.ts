@@ -9,15 +9,15 @@ export interface TableRow {
 
 /** What a table may have beside its cells. */
 export interface TableForm {
-  /** Lines that begin with # are passed over. */
+  /** Lines that begin with # are skipped. */
   readonly comments?: boolean
-  /** Where there is nothing else between cells, spaces part them. */
+  /** Spaces separate the cells if there is no other separator. */
   readonly spaces?: boolean
   /** Cells keep the spaces around them. */
   readonly exact?: boolean
 }
 
-/** What stands for "nothing parts the cells": a character that is in no text. */
+/** The separator of a table with one column: a character that occurs in no text. */
 const NOTHING = '\u001f'
 
 /**
@@ -31,7 +31,7 @@ export function tableRows(written: string, fail: Fail, { comments, spaces, exact
   const text = comments
     ? lines.replace(/^([^\S\n]*)(#(?:DIV\/0!|N\/A|VALUE!|REF!|NUM!|NAME\?|NULL!))/gm, '$1"$2"')
     : lines
-  // A spreadsheet's note of what parts the cells.
+  // A spreadsheet may declare the separator in the first line.
   const note = /^\uFEFF?sep=(.)\n/i.exec(text)
   const first = text.slice(note?.[0].length).match(comments ? /^(?!\s*#).*\S.*$/m : /^.*\S.*$/m)?.[0] ?? ''
   if (first.startsWith('```')) {

@@ -1,3 +1,8 @@
+/**
+ * The interface of the files in `families/`: a maximum-likelihood estimate, a log-likelihood and a distribution
+ * function. A family that is added to a list in `choose-law.ts` takes part in the fits.
+ * @module
+ */
 import type { Sample } from './sample.ts'
 
 /** Arguments of a law, in the order in which studies write them. */

@@ -1,3 +1,16 @@
+/**
+ * Fits probability distributions (called laws in the code) to measured values.
+ *
+ * 1. `recorded.ts` detects rounding and spreads ties, since no continuous distribution gives equal values.
+ * 2. `choose-law.ts` fits each of the `families/` by maximum likelihood and ranks them by BIC.
+ * 3. This file drops the few extreme values that alone would decide the choice, and fits again.
+ * 4. `chance.ts` tests the best fit: Anderson-Darling, with a p-value from a parametric bootstrap.
+ * 5. `warnings.ts` says what speaks against the fit, or against independent values.
+ *
+ * At most 10 000 evenly spaced values are fitted. The caller supplies the distributions to draw from (`MakeLaw`),
+ * because analysis does not import the engine.
+ * @module
+ */
 import ln from '@stdlib/math-base-special-ln'
 import { average } from '../statistics/moments.ts'
 import { chanceOf, type MakeLaw } from './chance.ts'
@@ -8,29 +21,29 @@ import { recordingOf } from './recorded.ts'
 
 /** Below this no law can be told from another. */
 export const fewestValues = 10
-/** Values that are looked at: they tell a mean to 1 % of the standard deviation, and take a second. */
+/** Largest sample that is fitted: it gives the mean to 1 % of the standard deviation, and takes a second. */
 const mostValues = 10_000
-/** Chance below which the values are taken to follow another law. */
+/** Significance level of the goodness-of-fit test. */
 const significance = 0.01
-/** What a law that is not that of the values may be off by: the distribution function, and shares of mean and standard deviation. */
+/** Largest errors of a rejected law that still counts as close. Those of mean and standard deviation are relative. */
 const close = { kolmogorovSmirnov: 0.05, mean: 0.05, sd: 0.2 }
 
-/** Whether the law may be that of the values, is another but close to it, or is neither. */
+/** `fits`: the test accepts the law. `close`: it rejects the law, but the errors are small. */
 export type Verdict = 'fits' | 'close' | 'none'
 
 export interface Fit {
   /** The best first: the likeliest or, where that does not fit, the nearest. Never empty. */
   readonly candidates: readonly Candidate[]
   readonly verdict: Verdict
-  /** Probability that values of the best law lie as far from what is fitted to them. */
+  /** The p-value of the best law. */
   readonly chance: number
   readonly doubts: readonly Doubt[]
-  /** What the study draws from: that to which the laws were fitted, or all values where one makes much of the variance. Of very many a part. */
+  /** The values for a study to draw from: those fitted, and also the outliers if they cause much of the variance. */
   readonly sample: Sample
 }
 
 export interface FitOptions {
-  /** Ends of what can be, where they are known. */
+  /** Bounds of the possible values, if known. */
   readonly ends?: Ends | undefined
   /** Whether whole numbers are counts, and not durations in whole milliseconds. */
   readonly mayCount: boolean
@@ -51,7 +64,7 @@ export function fitLaws(values: Float64Array, { ends, mayCount, make }: FitOptio
     return { recording, sample, areCounts, candidates: candidates(families, sample) }
   })
   const { recording, sample, areCounts, candidates: found } = fitted
-  // What makes much of the variance is no slip to be passed over: nobody but the user knows whether it belongs to the values.
+  // An outlier that causes much of the variance must be reported: only the user knows whether it is real.
   const outlier = odd.some((value) => value >= 0) ? outlierAmong(odd, subsample) : undefined
   const judged = judge(
     found,
@@ -59,7 +72,7 @@ export function fitLaws(values: Float64Array, { ends, mayCount, make }: FitOptio
     (candidate) => chanceOf(candidate, sample.values.length, recording, ends, make),
     make,
   )
-  // Of two values any law would fit that is as coarse as the distance between them.
+  // Any law fits two distinct values, if their distance is taken for the rounding step.
   const isTwoValued = new Set(subsample).size === 2
   const verdict = outlier === undefined && !isTwoValued ? judged.verdict : 'none'
   const { step = 0 } = recording
@@ -83,7 +96,7 @@ function judge(
 ): Pick<Fit, 'candidates' | 'verdict' | 'chance'> {
   const ofLikeliest = chance(found[0]!)
   if (ofLikeliest >= significance) return { candidates: found, verdict: 'fits', chance: ofLikeliest }
-  // Of wrong laws the likeliest is the one that an odd value surprises least. What matters is how near they are.
+  // Among wrong laws, likelihood favours the one that tolerates outliers best. Rank them by distance instead.
   const nearest = found.toSorted((a, b) => a.andersonDarling - b.andersonDarling)
   const ofNearest = chance(nearest[0]!)
   const verdict = !isClose(nearest[0]!, sample, make) ? 'none' : ofNearest >= significance ? 'fits' : 'close'
@@ -107,13 +120,13 @@ interface Fitted {
   readonly candidates: readonly Candidate[]
 }
 
-/** What part of all values a few of them may be at most. */
+/** Largest share of the values in one dropped tail. */
 const mostOddShare = 0.01
-/** Standard deviations of the others between a value and the next one, from which on it stands apart. */
+/** Gap that separates a tail, in standard deviations of the other values. */
 const apart = 1.5
-/** The same below all others, from which on no law is needed to tell. */
+/** Gap beyond which a lower tail is dropped whatever the fit. */
 const farApart = 5
-/** @source Kass and Raftery, Bayes factors, JASA 90 (1995): from here on the evidence is strong, and very strong. */
+/** @source Kass and Raftery, Bayes factors, JASA 90 (1995): BIC differences of strong and very strong evidence. */
 const [strong, veryStrong] = [6, 10]
 const mostTails = 4
 
@@ -150,7 +163,7 @@ function withoutOddValues<F extends Fitted>(
   return { fitted, odd: values.filter((value) => odd.some((end) => end.has(value))) }
 }
 
-/** Whether the law of all is out of the question for the others. */
+/** Whether the best law of all values is clearly worse, by BIC, for the values without a tail. */
 function isFullFitRejected({ candidates: [all] }: Fitted, { candidates: [best], sample }: Fitted): boolean {
   const { family, law } = all!
   const criterion = family.estimated * ln(sample.values.length) - 2 * family.logLikelihood(law, sample)

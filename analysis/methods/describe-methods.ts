@@ -1,3 +1,8 @@
+/**
+ * The methods paragraph of a paper, as plain text or LaTeX. Every sentence follows from `manifest.json` and
+ * `summary.csv`. `words.ts` has the helpers for plurals, lists and percentages that other folders use too.
+ * @module
+ */
 import { join } from 'node:path'
 import { readSummary } from '../csv/files/read-tables.ts'
 import { groupBy } from '../group-by.ts'

@@ -1,3 +1,11 @@
+/**
+ * A pack is a zip with all that a reviewer needs to check a study: its file, its results and Meanwhile itself.
+ *
+ * This file gathers the content, `pack-readme.ts` writes the instructions, `checksums.ts` the SHA-256 sums, and
+ * `archive.ts` the zip. `open-pack.ts` verifies the sums and opens a copy. Equal content gives equal bytes. Repeating
+ * the runs is left to `experiments/checks/reproduce/`.
+ * @module
+ */
 import { existsSync, readdirSync } from 'node:fs'
 import { join, relative, sep } from 'node:path'
 import { strToU8 } from 'fflate'

@@ -1,3 +1,10 @@
+/**
+ * SQL over results folders. `tables.ts` makes the statements that define the tables which a query names, `duckdb.ts`
+ * provides a database in memory, and this file runs the query and rewords DuckDB's errors.
+ *
+ * DuckDB is an optional dependency, loaded on first use. A query cannot change the results; only `writeParquet` writes.
+ * @module
+ */
 import type { DuckDBConnection } from '@duckdb/node-api'
 import { AnalysisError } from '../errors.ts'
 import type { Results } from '../manifest.ts'

@@ -1,3 +1,10 @@
+/**
+ * The HTML report of a results folder: one file that needs no network.
+ *
+ * This file gathers charts, `tables.ts` and the `system-drawing.ts`. `page.ts` lays them out and embeds the chart
+ * libraries. The templates of `html.ts` escape all plain text. The same results give the same bytes.
+ * @module
+ */
 import { join } from 'node:path'
 import { parse } from 'csv-parse/sync'
 import { writeWholeFile } from '../atomic-file.ts'

@@ -1,3 +1,14 @@
+/**
+ * Statistical methods for simulation output: pure functions of numbers, which cite their sources.
+ *
+ * Start here, with Student's interval over independent replications. Other estimators are in `proportion.ts`,
+ * `ratio-of-totals.ts`, `sketch.ts` (pooled quantiles) and `batch-means.ts` (one long run). `warm-up.ts` and
+ * `growth.ts` examine time series. `paired-difference.ts`, `holm.ts` and `compare-with-best.ts` compare systems.
+ *
+ * Results have the same bits on every machine: logarithms and powers come from stdlib, never from `Math`. Choosing the
+ * method for a metric is left to `../estimate.ts`.
+ * @module
+ */
 import type { PrecisionTarget } from '../record.ts'
 import { moments } from './moments.ts'
 import { normalQuantile } from './normal-quantile.ts'

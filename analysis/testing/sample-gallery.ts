@@ -10,7 +10,7 @@ import type { RunRecord, StudyDescription } from '../record.ts'
 import { sampleRun, sampleStudy } from './sample-study.ts'
 import { summarise } from '../summary.ts'
 
-/** One chart of each kind, for the tests of this folder. */
+/** One chart of each kind, for tests. */
 const galleryCharts: readonly ChartSpec[] = [
   { id: 'line', kind: 'line', x: 'load', y: 'meanWait', by: 'servers', title: 'Wait' },
   { id: 'direct', kind: 'line', x: 'load', y: 'meanWait', by: 'servers', labels: 'direct' },

@@ -1,6 +1,6 @@
 import type { RunRecord, StudyDescription } from '../record.ts'
 
-/** A small study for the tests of this folder: two factors, two metrics, three replications. */
+/** A small study for tests: two factors, two metrics, three replications. */
 export const sampleStudy: StudyDescription = {
   name: 'queueing/mmc',
   title: 'Wait against load',

@@ -1,3 +1,14 @@
+/**
+ * What the explorer's workers do for the page. There are three jobs:
+ *
+ * - `run-task.ts` does one run, within the limits of a page.
+ * - `recording/` records what the parts of a system do over a whole run.
+ * - `watcher.ts` and `watch/` advance a run step by step. This file has their orders and frames.
+ *
+ * The same code runs in a web worker and, for systems with code, in a Node thread (`thread.ts`). Messages are plain
+ * data. `view-link.ts` and `site.ts` make the addresses of pages. Drawing is left to `web/`.
+ * @module
+ */
 import type { History } from './watch/history.ts'
 
 /** A condition on a monitor, such as `servers.queue > 20`. */

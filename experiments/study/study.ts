@@ -1,3 +1,16 @@
+/**
+ * Reads a study, and checks it against its model before anything runs.
+ *
+ * 1. `text.ts` parses the YAML and keeps positions. A `Place` (`place.ts`) makes errors that point at a key.
+ * 2. `check-shape.ts` checks keys and types against `schema.ts`.
+ * 3. The model is looked up, or `system.ts` reads the parts that make one.
+ * 4. `run.ts` reads run length and replications, and `points.ts` makes the design points.
+ * 5. `planned.ts` assembles the description. Charts and claims are checked against it.
+ *
+ * Models and files come from a `StudyLibrary`, so a browser can read a study too; `files/` has the one for Node.
+ * `single-run.ts` and `setting.ts` prepare a single setting. `design/plan.ts` turns a study into runs.
+ * @module
+ */
 import type { ChartSpec, StudyDescription } from '../../analysis/record.ts'
 import { withFiles } from '../../models/contract/data/input-texts.ts'
 import type { System } from '../../models/contract/model/description.ts'

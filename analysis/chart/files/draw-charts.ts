@@ -1,3 +1,9 @@
+/**
+ * The part of charts that needs Node: reads the tables of a results folder, and writes each chart in every format.
+ * `pdf.ts` and `png.ts` convert the SVG, with the bundled font. `load-libraries.ts` preloads the libraries during a
+ * sweep.
+ * @module
+ */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { writeWholeFile } from '../../atomic-file.ts'

@@ -1,3 +1,8 @@
+/**
+ * Reads the tables of a results folder from disk, with the parsers of the parent folder. `saved-measurements.ts` also
+ * writes `measured.csv`, but never over a user's own file of that name.
+ * @module
+ */
 import { readFileSync } from 'node:fs'
 import { AnalysisError, fileError } from '../../errors.ts'
 import type { RunRecord, StudyDescription } from '../../record.ts'

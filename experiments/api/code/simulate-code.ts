@@ -1,3 +1,13 @@
+/**
+ * Implements `simulateCode`: runs a system with the user's code for many seeds, and stops at the first that fails.
+ *
+ * `code-test.ts` has the options, which `test-study.ts` turns into a study. Runs execute in a child process
+ * (`run-process.ts`, `observed-run.ts`), out of reach of fake timers and mocks. A failed seed is replayed with a trace,
+ * from which `requests.ts` and `story.ts` tell what a request waited for.
+ *
+ * `repeatable.ts` checks that a seed gives the same run twice, and `escapes.ts` finds what the seed does not control.
+ * @module
+ */
 import { withPercentiles } from '../../../analysis/percentiles.ts'
 import { checkOptions, type OptionNames } from '../../../engine/index.ts'
 import { type DesignPoint, planSettings, pointsOf, type RunSpec, specOf } from '../../study/design/plan.ts'

@@ -1,3 +1,11 @@
+/**
+ * Finds common mistakes in the method of a study, from its file and any earlier results. It runs no simulation.
+ *
+ * `rule.ts` defines a rule. The other files hold the rules by subject, and `lintRules` lists them all. A finding points
+ * at a line of the study file, which can accept it with a reason under `accept`. `lintSummary` is the subset that a
+ * sweep applies to its own results.
+ * @module
+ */
 import { settingWords } from '../../../analysis/command-line.ts'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'

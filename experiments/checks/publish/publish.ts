@@ -1,3 +1,8 @@
+/**
+ * Copies the summary, manifest and SVG charts of a study to its published folder, without the single runs. A file is
+ * replaced only if it has changed, so that a commit shows only real changes.
+ * @module
+ */
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { compareEstimates, type EstimatesComparison } from '../../../analysis/compare/compare-estimates.ts'

@@ -1,3 +1,11 @@
+/**
+ * Checks that saved results can be made again. This file repeats a sample of the runs, recomputes the summary and
+ * redraws the charts, and requires exact equality. It only reads the results folder, and rejects real runs.
+ *
+ * The other files gather what a pack needs for this elsewhere: the study's files (`study-sources.ts`), Meanwhile itself
+ * (`own-package.ts`), and an estimate of the time (`run-cost.ts`).
+ * @module
+ */
 import { cpSync, existsSync, readdirSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { readRecords, readSummary } from '../../../analysis/csv/files/read-tables.ts'

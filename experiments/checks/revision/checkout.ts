@@ -1,3 +1,9 @@
+/**
+ * Compiles a git revision of Meanwhile, or the working tree, into a separate folder, and runs a study with that code in
+ * a child process. The working tree and its `dist` stay as they are. Comparing the results is left to
+ * `analysis/compare/`.
+ * @module
+ */
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { cpSync, existsSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs'

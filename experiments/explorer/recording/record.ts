@@ -1,3 +1,11 @@
+/**
+ * Records one run of a system as time series, for playback. `recording.ts` has the result, which is plain data.
+ *
+ * This file advances the run interval by interval. `recorder.ts` follows each copy (`copy-log.ts`, `gauges.ts`), the
+ * calls between parts (`traffic.ts`) and the faults. It draws no random number and schedules no event, so the run stays
+ * the same.
+ * @module
+ */
 import type { Simulation } from '../../../engine/index.ts'
 import { showTo } from '../../../models/systems/parts/spectator.ts'
 import type { Model } from '../../../models/definition.ts'

@@ -1,3 +1,11 @@
+/**
+ * A run that the explorer steps through. It advances to a time, an event or a condition, and then describes its state
+ * as a `Frame`: monitors, `messages.ts`, the `timeline.ts` of servers, and what processes wait for (`waits.ts`).
+ *
+ * A run only goes forward: to go back, `../watcher.ts` starts it again. `history.ts` does a separate run for the
+ * statistics over its whole length.
+ * @module
+ */
 import { withPercentiles } from '../../../analysis/percentiles.ts'
 import {
   Counter,
@@ -18,10 +26,10 @@ import { eventInWords, processesShown } from './waits.ts'
 import { Messages } from './messages.ts'
 import { Timeline } from './timeline.ts'
 
-/** Events between two looks at the wall clock. */
+/** Events between two readings of the wall clock. */
 const eventsPerClockCheck = 64
 
-/** Events in the time that can be seen beyond which nobody can tell one from the other. */
+/** With more events than this in the visible time, rows and processes are left out. */
 const mostVisibleEvents = 20_000
 
 /** One run that goes on as far as it is asked to, and tells what there is to see. */
@@ -35,7 +43,7 @@ export class WatchedRun {
   private timeline!: Timeline
   private latest: TracedEvent | undefined
   private isDetailed = true
-  /** From when on somebody will look, s: what was done before need not be known. */
+  /** Start of the visible time, s. The timeline skips what is earlier. */
   private seenFrom = 0
   private isPaused = false
   private isStopped = false
@@ -83,11 +91,11 @@ export class WatchedRun {
   }
 
   /**
-   * Goes on for some time of the wall clock at most.
-   * @param until where it stops before
+   * Advances towards a goal, for a limited wall-clock time.
+   * @param until a condition that stops it earlier
    * @param longest milliseconds
-   * @param seenFrom when that begins which is to be seen then, s
-   * @returns whether it is there
+   * @param seenFrom start of the time that the next frame shows, s
+   * @returns whether it has reached the goal, the condition or its end
    */
   go(goal: Goal, until: Condition | undefined, longest: number, seenFrom = 0): boolean {
     this.seenFrom = seenFrom
@@ -163,7 +171,7 @@ export class WatchedRun {
   }
 }
 
-/** Nodes that are drawn at most: of more than these, every so many of them. */
+/** Most nodes that are drawn; of a larger overlay, every n-th is. */
 const mostNodes = 20_000
 
 /** The nodes of an overlay as they stand now. */

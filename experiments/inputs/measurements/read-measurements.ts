@@ -1,3 +1,13 @@
+/**
+ * Reads what a real system did, from load tests and access logs, into one form: `Measurements` (`measured-load.ts`).
+ *
+ * The format is recognised by content, in this order: `logs/` of single requests, `summaries/` of load testers, then
+ * `tables/`. `loads/` reduces single requests to a few loads with their metrics. `combined` joins several files.
+ *
+ * Values are in base units. What is assumed or left out goes into `notes`. Only `files/` touches the disk. Matching
+ * measurements with a study is left to `experiments/study/measured/`.
+ * @module
+ */
 import { secondsSince1970 } from '../../../models/contract/data/time-scale.ts'
 import { distinctLoads } from './loads/repeated-loads.ts'
 import { loadsOfLog } from './loads/request-loads.ts'

@@ -1,3 +1,10 @@
+/**
+ * Reads the data tables that users supply, as scripts and spreadsheets write them.
+ *
+ * On top of `analysis/csv/table.ts`, it accepts columns separated by spaces and names in a comment, and drops index
+ * columns and rows of totals. `date-times.ts` converts dates to seconds, and rejects ambiguous ones. It reads no files.
+ * @module
+ */
 import { type TableRow, tableRows } from '../../../analysis/csv/table.ts'
 import type { Fail } from '../../../analysis/text-of-file.ts'
 import { columnName } from '../../../models/contract/data/column-name.ts'

@@ -1,3 +1,11 @@
+/**
+ * Loads the user's own models and parts.
+ *
+ * This file resolves a name or path to a model. `compile.ts` bundles a file and its imports into one module, the
+ * model's program, which travels with its runs. `know-system.ts` loads parts, and makes the program of a system. Types
+ * are not checked. A user's model cannot take the name of a bundled one.
+ * @module
+ */
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import { dirname, join, relative, resolve } from 'node:path'
 import type { Claims } from '../../../models/claim.ts'

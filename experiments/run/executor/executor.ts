@@ -1,3 +1,13 @@
+/**
+ * Executors turn run specs into records: `serial.ts` in this process, `threads.ts` on worker threads, `bullmq/` through
+ * Redis, and `slurm/` as a job array. All end in `execute-run.ts`, which loads the model and calls `run-spec.ts`.
+ *
+ * For threads, read on in `worker-threads.ts` (limits and crashes), `worker-pool.ts`, and the entry point `worker.ts`.
+ *
+ * Specs are plain data, and the result of a finished run does not depend on the executor. Records arrive in any order.
+ * Choosing and storing runs is left to `../sweep/run-study.ts`.
+ * @module
+ */
 import { withPercentiles } from '../../../analysis/percentiles.ts'
 import type { RunLimits, RunRecord } from '../../../analysis/record.ts'
 import type { RunSpec } from '../../study/design/plan.ts'

@@ -1,3 +1,14 @@
+/**
+ * Decides how long the warm-up is, and how many replications each design point gets.
+ *
+ * A `StudySampler` works in stages. If the warm-up is not fixed, it first asks for `pilot-runs.ts`, from which
+ * `choose-warm-up.ts` picks one. Then an `Allocation` (`sampling.ts`) gives the counts of each stage: a fixed number,
+ * `until-precise.ts`, `until-best.ts`, or a time budget.
+ *
+ * A stage is decided only when the one before is complete, so the order in which runs finish does not matter. Only a
+ * time budget depends on the clock; its counts are saved (`files/allocation.ts`) so that they can be repeated.
+ * @module
+ */
 import { smallest } from '../../../analysis/extremes.ts'
 import type { RunRecord } from '../../../analysis/record.ts'
 import { confidenceOfEach, type Reduction, reductionAt } from '../../../analysis/reduction.ts'

@@ -1,3 +1,13 @@
+/**
+ * Real runs: the user's code runs in real time in child processes, while the other parts are simulated.
+ *
+ * `pacer.ts` keeps the simulation in step with the wall clock. `real-copy.ts` starts a process (`child/`) for each copy
+ * of a box, and exchanges `messages.ts` with it. `bridge.ts` joins its sockets to the simulated parts.
+ * `real-executor.ts` does such runs one at a time, and `measure.ts` measures the work of a request.
+ *
+ * Real runs are not reproducible, so their ids differ from those of simulated runs.
+ * @module
+ */
 import { percent } from '../../../analysis/methods/words.ts'
 import type { RunRecord, RunRemark } from '../../../analysis/record.ts'
 import type { Simulation } from '../../../engine/index.ts'

@@ -1,3 +1,14 @@
+/**
+ * The store of finished runs, from which a sweep resumes.
+ *
+ * `journal-file.ts` is the append-only format, and this file indexes the journals of a folder by run id. Each file has
+ * one writer: a sweep takes the folder's `lock.ts`, and each shard writes a file of its own.
+ *
+ * A run is saved with the hash of its code (`code-hash.ts`). Other code reuses it only after `acceptCode`; `why.ts`
+ * explains why a run is repeated. `stored-ids.ts` and `id-rule.ts` keep ids valid when a model gains parameters.
+ * `find-run.ts` and `recorded-runs.ts` recover the specs of saved runs.
+ * @module
+ */
 import { existsSync, mkdirSync, readdirSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { commandLine, settingWords } from '../../../analysis/command-line.ts'
@@ -27,7 +38,7 @@ export interface JournalOptions {
   readonly code?: RunCode | undefined
   /** Other results folders whose runs are used as if they were in this one. */
   readonly reuse?: readonly string[]
-  /** How the runs are called that are asked for; default: as the journals call them. */
+  /** The rule for run ids; default: the ids as they are saved. */
   readonly ids?: IdRule | undefined
 }
 
@@ -67,12 +78,12 @@ export class Journal {
   static readonly fileName = 'journal.ndjson'
 
   readonly #folder: string
-  /** Undefined when whatever study may be there. */
+  /** Undefined if any study is accepted. */
   readonly #identity: JournalIdentity | undefined
   readonly #options: JournalOptions
   #unlock = (): void => {}
   readonly #files = new Map<string, JournalFile>()
-  /** Runs that count. */
+  /** The runs that count: those of the current code, or of code that is accepted as equivalent. */
   readonly #locations = new Map<string, RecordLocation>()
   /** Runs that other code has made, and that did not fail. */
   readonly #ofOtherCode = new Map<string, RecordLocation>()
@@ -133,7 +144,7 @@ export class Journal {
     return this.#locations.get(id)?.ok === true
   }
 
-  /** Whether there is a record of the run, be it of a failure. */
+  /** Whether the run has a record, even a failed one. */
   knows(id: string): boolean {
     return this.#locations.has(id)
   }
@@ -163,12 +174,12 @@ export class Journal {
     return location?.file.record(location)
   }
 
-  /** Of which files some code that has made runs was; undefined in journals that do not tell. */
+  /** The files behind a code hash; undefined if the journals do not list them. */
   codeOf(hash: string | undefined): RunCode | undefined {
     return this.#codes.get(hash)
   }
 
-  /** Has the runs of other code count from now on, because it gives the same results. */
+  /** Accepts other code as equivalent, so that its runs count from now on. */
   acceptCode(other: string): void {
     const codes: SameCode = [other, this.#options.code!.hash]
     this.#ownFile().appendSame(codes)
@@ -181,12 +192,12 @@ export class Journal {
     return this.#locations.get(id)?.code
   }
 
-  /** Has a run count no longer, so that it can be done again. */
+  /** Ignores a saved run, so that it is repeated. */
   forget(id: string): void {
     this.#locations.delete(id)
   }
 
-  /** Hashes of the code that has made some runs that count, one of those that give the same results; undefined is code that is not known. */
+  /** The code hashes of some runs, without those equivalent to the first. Undefined stands for unknown code. */
   codesOf(ids: Iterable<string>): Set<string | undefined> {
     const codes = new Set<string | undefined>()
     for (const id of ids) codes.add(this.#locations.get(id)?.code)
@@ -207,7 +218,7 @@ export class Journal {
   }
 
   /**
-   * Takes in what other processes have written since.
+   * Reads what other processes have appended since the last call.
    * @throws when two records of one run differ
    */
   refresh(): void {
@@ -308,7 +319,7 @@ function journalFiles(folder: string): string[] {
   return names.sort((a, b) => (order(a) < order(b) ? -1 : 1)).map((name) => join(folder, name))
 }
 
-/** Only a folder with a journal is one of ours; anything else that lies in the way is not for us to delete. */
+/** Deletes nothing in a folder without a journal: its files are the user's. */
 function deleteResults(folder: string): void {
   const journals = journalFiles(folder)
   if (journals.length === 0) return
@@ -316,7 +327,7 @@ function deleteResults(folder: string): void {
   for (const file of journals) rmSync(file, { force: true })
 }
 
-/** Why a study cannot go on in a results folder: it holds those of another, or with other settings; undefined where it can. */
+/** An error text if a results folder holds another study, or the same with other settings; else undefined. */
 export function otherResults(folder: string, wanted: JournalIdentity): string | undefined {
   const path = join(folder, Journal.fileName)
   if (!existsSync(path)) return undefined

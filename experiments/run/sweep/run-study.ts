@@ -1,3 +1,11 @@
+/**
+ * Runs a study. This file has the loop: ask the sampler for a round, skip what the store holds, execute the rest, and
+ * store each record at once. `findings.ts` then makes the estimates. Neither touches files, so browsers use both.
+ *
+ * `sweep.ts` adds the results folder: the journal before, and tables, manifest and charts after. It writes them in plan
+ * order, and only when no run is missing. `runs-of-other-code.ts` decides on saved runs that other code has made.
+ * @module
+ */
 import { withPercentiles } from '../../../analysis/percentiles.ts'
 import type { RunRecord, TheoryValue } from '../../../analysis/record.ts'
 import { planSettings, pointsOf, type RunSpec, withoutFiles } from '../../study/design/plan.ts'
@@ -39,7 +47,7 @@ export interface StudyOptions {
   readonly sampler?: Sampler
   /** The closed forms at its design points, where they are known. */
   readonly theory?: readonly TheoryValue[]
-  /** Sees what is wanted here before it is looked up in the store. */
+  /** Called with this shard's runs of each round, before they are looked up in the store. */
   readonly look?: (wanted: readonly RunSpec[]) => Promise<void>
 }
 
@@ -48,14 +56,14 @@ export interface StudyRuns {
   readonly total: number
   /** Runs that the store had already. */
   readonly reused: number
-  /** Runs that are neither saved nor failed, those of other parts included. */
+  /** Runs that are neither saved nor failed, including those of other shards. */
   readonly missing: number
-  /** Runs that were left when the user stopped, those of other parts not counted. */
+  /** Runs that were left when the user stopped, without those of other shards. */
   readonly left: number
   readonly failures: readonly RunRecord[]
   /** Replications of each design point by its id; absent with the findings. */
   readonly allocation?: Readonly<Record<string, number>>
-  /** Absent when runs are missing, a part was asked for, or the runs were those of a sampler that draws its own conclusions. */
+  /** Absent if runs are missing, for a shard, and for a sampler other than a `StudySampler`. */
   readonly findings?: Findings
 }
 
@@ -129,7 +137,7 @@ class Rounds {
     }
   }
 
-  /** Does runs of which the sampler need not know. @returns whether all are done */
+  /** Executes the runs of a round that the store lacks. @returns whether all are done */
   async execute(round: readonly RunSpec[], onRun?: StudyOptions['onRun']): Promise<boolean> {
     const { executor, shard, signal, onProgress, look } = this.#options
     const isOwn = (spec: RunSpec): boolean => isOfShard(spec, shard)
@@ -150,7 +158,7 @@ class Rounds {
       reportProgress()
       onRun?.(withPercentiles(record, round[0]!.percentiles), this.#done, total)
     }
-    // What is wanted next depends on all runs so far, those of the other parts included.
+    // What is wanted next depends on all runs so far, including those of other shards.
     if (shard !== undefined) this.#store.refresh()
     return round.every(({ id }) => this.#isDone(id))
   }
@@ -172,7 +180,7 @@ class Rounds {
 
   #isDone(id: string): boolean {
     const { shard, merging = false } = this.#options
-    // A run that failed in another part is a result; it is not tried again here.
+    // A run that failed in another shard is a result; it is not tried again here.
     const elsewhere = (shard !== undefined || merging) && this.#store.knows(id)
     return this.#store.has(id) || this.#failed.has(id) || elsewhere
   }

@@ -62,15 +62,15 @@ export interface SweepResult extends Omit<StudyRuns, 'allocation' | 'findings'> 
   readonly points: number
   /** Runs that are saved and did not fail. */
   readonly saved: number
-  /** The part that was asked for, when it was not the whole. */
+  /** Present if only one shard was run. */
   readonly shard?: Shard
-  /** False when the user stopped the sweep, or did a part; tables and charts are then those of an earlier command, if there are any. */
+  /** False after a stop or a shard. Any tables and charts are then from an earlier command. */
   readonly complete: boolean
   /** Rows of summary.csv; empty when the sweep was stopped. */
   readonly summary: readonly SummaryRow[]
   /** Of a system; empty when the sweep was stopped. */
   readonly overloaded: readonly OverloadedPart[]
-  /** What makes results that cannot be made again, and charts hard to read or easy to misread. */
+  /** Warnings about irreproducible results and misleading charts. */
   readonly warnings: readonly string[]
   /** Whether there is a formulas.csv. */
   readonly hasFormulas?: boolean
@@ -105,7 +105,7 @@ export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promi
   try {
     // Runs of a sweep that is stopped can be made again too; finished results keep theirs until there are others.
     if (!existsSync(join(out, 'manifest.json'))) saveInputs(out, study.model, points)
-    // Nobody does runs again while parts are merged.
+    // A merge repeats no run.
     const metrics = merging ? [] : description.metrics
     const look = lookForOtherCode(journal, { ...options, metrics })
     const { findings, allocation = {}, ...runs } = await runStudy(study, { ...options, store: journal, look, theory })
@@ -171,7 +171,7 @@ async function writeResults(
   else rmSync(join(out, 'formulas.csv'), { force: true })
   if (series !== undefined) writeWholeFile(join(out, 'series.csv'), seriesText(study, series))
   else rmSync(join(out, 'series.csv'), { force: true })
-  // Of another command, which writes it after its runs.
+  // `meanwhile best` writes this file after the sweep.
   rmSync(join(out, bestFile), { force: true })
   writeManifest(
     out,
@@ -255,9 +255,9 @@ const noExecutor: Executor = {
 }
 
 /**
- * Writes the tables and charts of a study from the runs that its parts have saved. No run is done: the result is not
+ * Writes the tables and charts of a study from the runs that its shards have saved. No run is done: the result is not
  * complete when some are missing.
- * @throws when two parts contradict each other, or the folder cannot be used
+ * @throws when two shards contradict each other, or the folder cannot be used
  */
 export async function mergeParts(
   study: Study,

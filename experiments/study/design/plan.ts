@@ -1,3 +1,15 @@
+/**
+ * Experimental designs, and the runs that they lead to.
+ *
+ * This file turns design points into run specs: points in order, replications inside. `run-id.ts` hashes the inputs of
+ * a run into its id. Neither the code nor the position in the plan is part of it, so a study can grow and keep its
+ * runs.
+ *
+ * `levels.ts` and `space.ts` give the values of factors. `two-level.ts`, `latin-hypercube.ts`, `sobol.ts` and
+ * `morris.ts` are the designs besides the full factorial. `theory.ts` and `formulas.ts` give closed forms at the design
+ * points.
+ * @module
+ */
 import { type RunRecord, type StudyDescription, windowOf } from '../../../analysis/record.ts'
 import { twinOf } from '../../../analysis/reduction.ts'
 import type { PlainValue } from '../../../models/contract/parameters/parameter.ts'

@@ -1,3 +1,11 @@
+/**
+ * The expression language of studies, as in `clients.p99Latency <= 200ms`.
+ *
+ * `expression-tokens.ts` is the lexer, and converts quantities to base units. `expression-tree.ts` is the parser. This
+ * file compiles the tree to closures, which may call the `expression-functions.ts`. No text is run as JavaScript. Every
+ * `ExpressionProblem` has its offset in the text.
+ * @module
+ */
 import { math } from '../../../engine/index.ts'
 import type { PlainValue } from '../../../models/contract/parameters/parameter.ts'
 import { didYouMean } from '../../../models/contract/values/suggest.ts'

@@ -1,3 +1,9 @@
+/**
+ * The part of studies that needs Node. `bundled.ts` finds a study by name or path, `module.ts` imports one written in
+ * TypeScript or JavaScript, and `library.ts` finds the models and files that it names. `../study.ts` does the checking.
+ * `named-model.ts` serves commands that take either a model or a study.
+ * @module
+ */
 import { dirname, resolve } from 'node:path'
 import type { Settings } from '../../../analysis/command-line.ts'
 import type { FilesRead } from '../../inputs/user-model/compile.ts'

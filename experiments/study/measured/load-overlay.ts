@@ -1,3 +1,11 @@
+/**
+ * The overlay of a study: measurements of a real system, expressed in its factors and metrics, for its charts.
+ *
+ * `observe-file.ts` reads each source into observations: a load test, a table (`study-table.ts`) or a results folder.
+ * `overlay-target.ts` maps their names to those of the study. This file keeps the observations at settings that the
+ * study simulates, and notes what it leaves out. Measurements are no input of a run, so changing them repeats no run.
+ * @module
+ */
 import { basename, dirname, resolve } from 'node:path'
 import { levelAt, placeMeasurements, some } from '../../../analysis/chart/measured.ts'
 import { mostMeasuredLabels } from '../../../analysis/chart/theme.ts'

@@ -1,3 +1,8 @@
+/**
+ * Reads measurement files from disk. `matching-paths.ts` expands `*`. `data-texts.ts` unpacks gzip and zip, decodes the
+ * text, and rejects files that are too large for memory. Parsing is left to the parent folder.
+ * @module
+ */
 import { statSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { combined, readSource, type Source } from '../read-measurements.ts'

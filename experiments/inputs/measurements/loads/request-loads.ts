@@ -1,3 +1,11 @@
+/**
+ * Reduces a log of single requests to loads: a rate or a number of users, with throughput, success and latencies.
+ *
+ * `load-groups.ts` splits time into periods of nearly constant load, and groups them. This file computes the metrics of
+ * each group, with standard errors from batches. `repeated-loads.ts` averages repetitions of one load. Latencies are
+ * those of successful requests, as in a simulation.
+ * @module
+ */
 import { average, moments } from '../../../../analysis/statistics/moments.ts'
 import { sortedQuantile } from '../../../../analysis/statistics/sample-quantile.ts'
 import { timeBetween } from '../../../../models/contract/arrivals/arrival-times.ts'

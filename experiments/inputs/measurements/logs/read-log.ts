@@ -1,3 +1,10 @@
+/**
+ * Readers for logs of single requests: k6, JMeter, and access logs as text or JSON. Each has a file of its own.
+ *
+ * This file recognises the format by the first lines. The readers use the helpers of `lines.ts`, and return a
+ * `RequestLog` (`request-log.ts`). `log-column.ts` presents one field of a log as a column of data.
+ * @module
+ */
 import { isAccessLog, readAccessLog } from './access-log.ts'
 import { isJtlXml, jtlLayout, readJtlCsv, readJtlXml } from './jmeter.ts'
 import { jsonLogKeys, readJsonLog } from './json-log.ts'

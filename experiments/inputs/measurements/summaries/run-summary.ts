@@ -1,3 +1,8 @@
+/**
+ * Readers for the summaries that load testers print: `wrk.ts`, `json-summaries.ts` and `locust.ts`. Each returns
+ * undefined for other formats. This file turns the summary of one run into a `MeasuredLoad`.
+ * @module
+ */
 import { isPercentile } from '../../../../models/contract/metrics/percentiles.ts'
 import { type MeasuredLoad, MeasurementError } from '../measured-load.ts'
 

@@ -1,3 +1,9 @@
+/**
+ * Readers for the tables in which people keep their results. `result-table.ts` finds the header, rows and units, and
+ * `column-roles.ts` tells from a name what a column holds. `request-table.ts` reads a table with a row for each
+ * request, and this file one with a row for each load.
+ * @module
+ */
 import { unitIn, valuesOf } from '../../../../models/contract/data/data-column.ts'
 import type { Column } from '../../../../models/contract/data/input-texts.ts'
 import { getOrInsert } from '../../../../models/contract/values/maps.ts'

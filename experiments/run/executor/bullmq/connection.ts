@@ -84,11 +84,11 @@ export async function absence(redis: Redis): Promise<void> {
   }
 }
 
-/** What to do about a Redis that answers nobody from elsewhere. */
+/** Advice for a Redis in protected mode. */
 const withoutPassword =
   'Without a password Redis accepts only local connections: start it with --requirepass and put the password in the address.'
 
-/** What Redis says when it refuses for good, by how it begins, and what to do about it. */
+/** Permanent errors of Redis, each with its advice. */
 const permanent: readonly (readonly [RegExp, string])[] = [
   [
     /^(NOAUTH|WRONGPASS|ERR invalid password)/,
@@ -102,13 +102,13 @@ const permanent: readonly (readonly [RegExp, string])[] = [
   [/^(CROSSSLOT|MOVED|CLUSTERDOWN)|keys.+same slot/, 'Redis in cluster mode is not supported: start one without it.'],
 ]
 
-/** An answer of Redis itself, and no trouble on the way there; without the script that was refused. */
+/** The text of an error reply from Redis, without the script; undefined for a network error. */
 function refusal(error: unknown): string | undefined {
   if (!(error instanceof Error) || error.name !== 'ReplyError') return undefined
   return error.message.replace(/\.? script: .*/s, '').replace(/\.$/, '')
 }
 
-/** The error in words that help where Redis has refused for good; undefined for any other. */
+/** An error with advice if Redis has refused permanently; else undefined. */
 export function permanentRefusal(error: unknown, url: string): Error | undefined {
   const reply = refusal(error)
   const advice = permanent.find(([begins]) => reply !== undefined && begins.test(reply))?.[1]
@@ -116,21 +116,21 @@ export function permanentRefusal(error: unknown, url: string): Error | undefined
   return new Error(`Redis at ${publicUrl(url)} rejected the request: ${reply}. ${advice}`, { cause: error })
 }
 
-/** Whether Redis has refused what it may take later: its memory or disk is full, or another takes its place. */
+/** Whether a retry may succeed, as after a full memory or disk, or a failover. */
 export function isTemporaryRefusal(error: unknown, url: string): boolean {
   return refusal(error) !== undefined && permanentRefusal(error, url) === undefined
 }
 
-/** What listens to the errors of a queue. The connection tells by itself when it is lost. */
+/** Handles the errors of a queue. A lost connection is reported by `connect`. */
 export interface RefusalListener {
   readonly onError: (error: unknown) => void
-  /** Redis takes again what it is given: the next refusal is news. */
+  /** To be called after a success, so that the next refusal is reported again. */
   readonly reset: () => void
 }
 
 /**
- * Tells the user, once, what Redis refuses for now.
- * @param onFatal called when it refuses for good
+ * Reports a temporary refusal to the user, once.
+ * @param onFatal called for a permanent refusal
  */
 export function listenForRefusals(
   url: string,

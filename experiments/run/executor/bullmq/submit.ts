@@ -1,3 +1,11 @@
+/**
+ * Runs on other machines, through a BullMQ queue in Redis.
+ *
+ * This file is the sweep's side: it submits batches and collects records. `serve.ts` is the worker. `protocol.ts` has
+ * the jobs, keys and shared files, and `connection.ts` tells temporary refusals of Redis from permanent ones. Results
+ * are keyed by code hash and run id, and a worker refuses jobs of other code.
+ * @module
+ */
 import { Queue, QueueEvents } from 'bullmq'
 import type { RunRecord } from '../../../../analysis/record.ts'
 import { runCode } from '../../store/code-hash.ts'
@@ -30,11 +38,11 @@ export interface BullmqOptions extends Limits {
   readonly notice?: (text: string) => void
 }
 
-/** Milliseconds of work in a batch: enough to hide the way to Redis and back, little enough to lose. */
+/** Milliseconds of work in a batch: long against a round trip to Redis, and cheap to repeat. */
 const targetTime = 400
 /** Batches under way at once: work for some thirty workers, and no more than a restart would have to look for. */
 const mostInFlight = 64
-/** Milliseconds without news after which all is asked for: an event may have been lost. */
+/** Milliseconds without an event after which every job is polled, in case one was lost. */
 const pollTimeout = 3000
 
 /** Where Redis holds the result of a run. */
@@ -64,13 +72,13 @@ async function* submit(
   const inFlight = new Map<string, Batch>()
   /** Batches to be handed out once more, before any other. */
   const retries: Batch[] = []
-  /** Jobs of which there is news, with the reason when they failed. */
+  /** Jobs that have ended, with the reason if they failed. */
   const endedJobs = new Map<string, string | undefined>()
   let wake = (): void => {}
   let timePerRun = 40
   let hasNoWorkers = false
   let refused: string | undefined
-  /** Why nothing more can come. */
+  /** Set when Redis refuses permanently. */
   let fatalError: Error | undefined
   const shared = new SharedFiles(redis)
   const queue = new Queue(queueName, { connection: redis })
@@ -105,7 +113,7 @@ async function* submit(
       }
     }
   } catch (error) {
-    // A Redis that is away when the user wants to leave is no failure: the workers keep what they have for the next time.
+    // After a stop, a lost connection is no error: the next sweep finds the results.
     if (!isStopped() || redis.status === 'ready') throw permanentRefusal(error, url) ?? error
   } finally {
     signal?.removeEventListener('abort', stop)

@@ -1,3 +1,10 @@
+/**
+ * Runs on a cluster, as a Slurm job array. All nodes must see one shared folder.
+ *
+ * This file writes the list of runs, submits the array through `commands.ts`, and polls for results. `task.ts` is what
+ * each task does. `task-files.ts` has the files between them; they need no locks, since each has one writer.
+ * @module
+ */
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
@@ -25,7 +32,7 @@ export interface SlurmOptions extends Limits {
 
 /** Fewest runs of a task that begins with more than one: starting a task takes about a second. */
 const fewestRuns = 20
-/** Milliseconds between looks at the result files, and how many of them there are for each question to Slurm. */
+/** Milliseconds between polls of the result files. Slurm itself is asked less often. */
 const pollInterval = 250
 const pollsPerStateQuery = 4
 /** Job arrays in a row that may end without a single new result. */

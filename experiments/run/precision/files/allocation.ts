@@ -1,3 +1,9 @@
+/**
+ * The part of sampling that needs a results folder. This file writes and reads `allocation.json`, and `best-table.ts`
+ * writes `best.csv`. `extend.ts` adds replications to finished results. `wanted-runs.ts` predicts what a sweep will ask
+ * for.
+ * @module
+ */
 import { readFileSync, rmSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { writeWholeFile } from '../../../../analysis/atomic-file.ts'

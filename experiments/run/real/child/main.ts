@@ -1,4 +1,9 @@
-// The process of one copy of a box. It runs the bundle with Node's own timers, clocks and sockets.
+/**
+ * The process of one copy of a box in a real run. It runs the bundle with Node's own timers, clocks and sockets.
+ * `modules.ts` unpacks the bundle's files, and `sockets.ts` redirects connections to the simulated parts. If its parent
+ * dies, it kills itself and its process group.
+ * @module
+ */
 import { subscribe } from 'node:diagnostics_channel'
 import { rmSync } from 'node:fs'
 import { Script } from 'node:vm'
