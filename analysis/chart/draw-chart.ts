@@ -1,9 +1,21 @@
+/**
+ * Draws the charts that a study declares, from its result tables.
+ *
+ * 1. `chart-spec.ts` is the declaration, and `check-chart.ts` checks it against the study before any run.
+ * 2. `read-chart.ts` turns rows into `ChartData` (`chart-data.ts`), in the units that are shown.
+ * 3. `panel-spec.ts` makes a Vega-Lite specification from `axes.ts` and `layers.ts`. The legend is separate.
+ * 4. `render.ts` has Vega draw both, and fits them to the paper width. `caption.ts` says how the numbers were made.
+ *
+ * The same results give the same bytes in Node and in a browser: text widths come from a table (`font.ts`), and
+ * coordinates are rounded. Vega is loaded on first use. Files, PDF and PNG are left to `files/`.
+ * @module
+ */
 import type { StudyDescription } from '../record.ts'
 import type { SummaryRow } from '../summary.ts'
 import { chartCaption } from './caption.ts'
 import type { ChartData } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
-import { mostSeries } from './palette.ts'
+import { mostSeries } from './theme.ts'
 import { type ChartSources, readChart } from './read-chart.ts'
 import { renderSvg } from './render.ts'
 
@@ -34,11 +46,11 @@ export async function drawChart(
   const caption = chartCaption(study, chart, data)
   const title = chart.title ?? study.title
   const svg = await renderSvg(chart, data, title, caption)
-  return { data, title, caption, svg, warnings: [...data.warnings, ...habits(chart, data)] }
+  return { data, title, caption, svg, warnings: [...data.warnings, ...readabilityWarnings(chart, data)] }
 }
 
 /** Warnings of what would make the chart hard to read, or easy to misread. */
-function habits(chart: ChartSpec, data: ChartData): string[] {
+function readabilityWarnings(chart: ChartSpec, data: ChartData): string[] {
   const warnings: string[] = []
   if (data.series.length > mostSeries) {
     warnings.push(

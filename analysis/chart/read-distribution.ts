@@ -5,10 +5,9 @@ import type { StudyDescription } from '../record.ts'
 import type { SummaryRow } from '../summary.ts'
 import { sampleQuantile } from '../statistics/sample-quantile.ts'
 import { largest, smallest } from '../extremes.ts'
-import { type ChartBox, type ChartData, type ChartPanel, type ChartPoint, nothingDrawn } from './chart-data.ts'
+import { type ChartBox, type ChartData, type ChartPanel, type ChartPoint, Gaps, nothingDrawn } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
 import { yMetrics } from './check-chart.ts'
-import { Gaps } from './gaps.ts'
 import { keptRows, levelText, StudyColumns } from './study-columns.ts'
 import { inWords, withUnit } from './text.ts'
 import { ownLabel, shownUnit } from './units.ts'
@@ -67,7 +66,7 @@ function readValues(columns: StudyColumns, runs: readonly RunRow[]): WithoutRows
     seriesTitle: columns.seriesTitle(),
     xTitle: ownLabel(chart.xLabel, unit) ?? withUnit(inWords(chart.x), unit.unit),
     runs: counts,
-    ...gaps.told(),
+    ...gaps.report(),
   }
 }
 
@@ -116,7 +115,7 @@ function readBoxes(columns: StudyColumns, runs: readonly RunRow[]): WithoutRows 
     xLabels: columns.labels(chart.x),
     xTitle: ownLabel(chart.xLabel, columns.levelUnit(chart.x)) ?? columns.factorTitle(chart.x),
     runs: drawn.panels.flatMap(({ boxes }) => boxes.map((box) => box.runs)),
-    ...gaps.told(),
+    ...gaps.report(),
   }
 }
 

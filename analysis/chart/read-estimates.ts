@@ -3,14 +3,12 @@ import type { RunRow } from '../csv/run-row.ts'
 import type { TheoryRow } from '../csv/theory.ts'
 import type { PlainValue, StudyDescription } from '../record.ts'
 import type { SummaryRow } from '../summary.ts'
-import { type ChartData, type ChartPoint, isUnbounded, type PlacedPoint, segmented } from './chart-data.ts'
+import { type ChartData, type ChartPoint, Gaps, isUnbounded, type PlacedPoint, segmented } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
 import { yMetrics } from './check-chart.ts'
 import { doubtMarkOf } from './doubt-marks.ts'
-import { Gaps } from './gaps.ts'
 import { observedIn } from './limits.ts'
-import { MeasuredMarks } from './measured-marks.ts'
-import { rateTolerance } from './measured-places.ts'
+import { MeasuredMarks, rateTolerance } from './measured.ts'
 import { keptRows, levelText, numbers, type Selection, StudyColumns, titleIn } from './study-columns.ts'
 import { ownLabel, type ShownUnit, shownUnit } from './units.ts'
 
@@ -132,9 +130,9 @@ export function readEstimates(
     ...xMarks(x, drawn.panels),
     xTitle: ownLabel(chart.xLabel, x.unit) ?? titleIn(chart.x, x.unit),
     rows: rows.filter((row) => metrics.some(({ name }) => name === row.metric)),
-    ...gaps.told(),
+    ...gaps.report(),
   }
-  return marks.told(data, () => data.rows.filter(({ method }) => method !== 'theory'))
+  return marks.annotate(data, () => data.rows.filter(({ method }) => method !== 'theory'))
 }
 
 function xAxis(columns: StudyColumns, rows: readonly SummaryRow[]): XAxis {

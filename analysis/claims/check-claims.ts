@@ -1,3 +1,13 @@
+/**
+ * Checks the `claims` of a study against its runs. Each is PASS, FAIL or UNDECIDED.
+ *
+ * `claim.ts` has the shape of a claim. `relation.ts` has its parsed form, and the paired t-test of one relation. This
+ * file applies the test at each combination of the factors that the claim leaves open. `../judge.ts` then withdraws a
+ * verdict that the flags of an estimate do not support.
+ *
+ * Parsing the expressions is left to the caller: see `experiments/study/read-claim.ts`.
+ * @module
+ */
 import type { ExactValue } from '../csv/formulas-text.ts'
 import { AnalysisError } from '../errors.ts'
 import { groupBy } from '../group-by.ts'
@@ -7,8 +17,18 @@ import { meanInterval } from '../statistics/mean-interval.ts'
 import { average } from '../statistics/moments.ts'
 import { summarise, type SummaryRow } from '../summary.ts'
 import type { StudyClaim } from './claim.ts'
-import { both, comparePairs, type Judgement, type PairedOptions } from './paired.ts'
-import type { ClaimReader, Levels, ReadClaim, Relation, Side, Term } from './relation.ts'
+import {
+  both,
+  type ClaimReader,
+  comparePairs,
+  type Judgement,
+  type Levels,
+  type PairedOptions,
+  type ReadClaim,
+  type Relation,
+  type Side,
+  type Term,
+} from './relation.ts'
 
 /** A relation of a claim at one combination of the factors that it leaves open. */
 export interface CheckedPlace extends Judgement {
@@ -135,11 +155,11 @@ function placesOf(
   const complete = [...groups.values()].filter((group) =>
     terms.every((term) => group.some(({ levels }) => term.isMeant(levels))),
   )
-  if (complete.length === 0) throw new AnalysisError(nobody(points, terms, claim, groups.size === 0))
+  if (complete.length === 0) throw new AnalysisError(noPointsText(points, terms, claim, groups.size === 0))
   return complete.map((group) => ({ factors: factorsOf(group[0]!), points: group }))
 }
 
-function nobody(points: readonly Point[], terms: Side['terms'], { at }: StudyClaim, none: boolean): string {
+function noPointsText(points: readonly Point[], terms: Side['terms'], { at }: StudyClaim, none: boolean): string {
   if (none) return `no design point satisfies "${at}"`
   const empty = terms.find((term) => !points.some(({ levels }) => term.isMeant(levels)))
   return empty === undefined

@@ -1,37 +1,49 @@
+/**
+ * Fits probability distributions (called laws in the code) to measured values.
+ *
+ * 1. `recorded.ts` detects rounding and spreads ties, since no continuous distribution gives equal values.
+ * 2. `choose-law.ts` fits each of the `families/` by maximum likelihood and ranks them by BIC.
+ * 3. This file drops the few extreme values that alone would decide the choice, and fits again.
+ * 4. `chance.ts` tests the best fit: Anderson-Darling, with a p-value from a parametric bootstrap.
+ * 5. `warnings.ts` says what speaks against the fit, or against independent values.
+ *
+ * At most 10 000 evenly spaced values are fitted. The caller supplies the distributions to draw from (`MakeLaw`),
+ * because analysis does not import the engine.
+ * @module
+ */
 import ln from '@stdlib/math-base-special-ln'
 import { average } from '../statistics/moments.ts'
 import { chanceOf, type MakeLaw } from './chance.ts'
 import { type Candidate, candidates, continuous, counting } from './choose-law.ts'
 import { type Doubt, doubtsOfOrder, doubtsOfShape, oddDoubt, outlierAmong } from './warnings.ts'
-import { evenly } from './evenly.ts'
+import { type Ends, evenly, makeSample, type Sample } from './sample.ts'
 import { recordingOf } from './recorded.ts'
-import { type Ends, makeSample, type Sample } from './sample.ts'
 
 /** Below this no law can be told from another. */
 export const fewestValues = 10
-/** Values that are looked at: they tell a mean to 1 % of the standard deviation, and take a second. */
+/** Largest sample that is fitted: it gives the mean to 1 % of the standard deviation, and takes a second. */
 const mostValues = 10_000
-/** Chance below which the values are taken to follow another law. */
-const unlikely = 0.01
-/** What a law that is not that of the values may be off by: the distribution function, and shares of mean and standard deviation. */
+/** Significance level of the goodness-of-fit test. */
+const significance = 0.01
+/** Largest errors of a rejected law that still counts as close. Those of mean and standard deviation are relative. */
 const close = { kolmogorovSmirnov: 0.05, mean: 0.05, sd: 0.2 }
 
-/** Whether the law may be that of the values, is another but close to it, or is neither. */
+/** `fits`: the test accepts the law. `close`: it rejects the law, but the errors are small. */
 export type Verdict = 'fits' | 'close' | 'none'
 
 export interface Fit {
   /** The best first: the likeliest or, where that does not fit, the nearest. Never empty. */
   readonly candidates: readonly Candidate[]
   readonly verdict: Verdict
-  /** Probability that values of the best law lie as far from what is fitted to them. */
+  /** The p-value of the best law. */
   readonly chance: number
   readonly doubts: readonly Doubt[]
-  /** What the study draws from: that to which the laws were fitted, or all values where one makes much of the variance. Of very many a part. */
+  /** The values for a study to draw from: those fitted, and also the outliers if they cause much of the variance. */
   readonly sample: Sample
 }
 
 export interface FitOptions {
-  /** Ends of what can be, where they are known. */
+  /** Bounds of the possible values, if known. */
   readonly ends?: Ends | undefined
   /** Whether whole numbers are counts, and not durations in whole milliseconds. */
   readonly mayCount: boolean
@@ -43,8 +55,8 @@ export interface FitOptions {
  * @param values In the order in which they were recorded; at least ten, not all equal.
  */
 export function fitLaws(values: Float64Array, { ends, mayCount, make }: FitOptions): Fit {
-  const looked = evenly(values, mostValues)
-  const { fitted, odd } = withoutOddValues(looked, (some) => {
+  const subsample = evenly(values, mostValues)
+  const { fitted, odd } = withoutOddValues(subsample, (some) => {
     const recording = recordingOf(some)
     const sample = makeSample(recording.prepare(some), ends)
     const areCounts = mayCount && recording.step !== undefined && some.every(Number.isInteger)
@@ -52,26 +64,26 @@ export function fitLaws(values: Float64Array, { ends, mayCount, make }: FitOptio
     return { recording, sample, areCounts, candidates: candidates(families, sample) }
   })
   const { recording, sample, areCounts, candidates: found } = fitted
-  // What makes much of the variance is no slip to be passed over: nobody but the user knows whether it belongs to the values.
-  const outlier = odd.some((value) => value >= 0) ? outlierAmong(odd, looked) : undefined
+  // An outlier that causes much of the variance must be reported: only the user knows whether it is real.
+  const outlier = odd.some((value) => value >= 0) ? outlierAmong(odd, subsample) : undefined
   const judged = judge(
     found,
     sample,
     (candidate) => chanceOf(candidate, sample.values.length, recording, ends, make),
     make,
   )
-  // Of two values any law would fit that is as coarse as the distance between them.
-  const isTwoValued = new Set(looked).size === 2
+  // Any law fits two distinct values, if their distance is taken for the rounding step.
+  const isTwoValued = new Set(subsample).size === 2
   const verdict = outlier === undefined && !isTwoValued ? judged.verdict : 'none'
   const { step = 0 } = recording
   const isCoarse = !areCounts && step * step > sample.variance / 4
   const doubts: Doubt[] = [
     ...doubtsOfOrder(values),
     ...(isCoarse ? [{ kind: 'coarse', step } as const] : []),
-    ...(outlier !== undefined ? [outlier] : verdict === 'none' ? doubtsOfShape(looked) : []),
+    ...(outlier !== undefined ? [outlier] : verdict === 'none' ? doubtsOfShape(subsample) : []),
     ...(verdict !== 'none' && odd.length > 0 ? [oddDoubt(odd)] : []),
   ]
-  const shown = outlier === undefined ? sample : makeSample(looked, ends)
+  const shown = outlier === undefined ? sample : makeSample(subsample, ends)
   return { candidates: judged.candidates, verdict, chance: judged.chance, doubts, sample: shown }
 }
 
@@ -83,11 +95,11 @@ function judge(
   make: MakeLaw,
 ): Pick<Fit, 'candidates' | 'verdict' | 'chance'> {
   const ofLikeliest = chance(found[0]!)
-  if (ofLikeliest >= unlikely) return { candidates: found, verdict: 'fits', chance: ofLikeliest }
-  // Of wrong laws the likeliest is the one that an odd value surprises least. What matters is how near they are.
+  if (ofLikeliest >= significance) return { candidates: found, verdict: 'fits', chance: ofLikeliest }
+  // Among wrong laws, likelihood favours the one that tolerates outliers best. Rank them by distance instead.
   const nearest = found.toSorted((a, b) => a.andersonDarling - b.andersonDarling)
   const ofNearest = chance(nearest[0]!)
-  const verdict = !isClose(nearest[0]!, sample, make) ? 'none' : ofNearest >= unlikely ? 'fits' : 'close'
+  const verdict = !isClose(nearest[0]!, sample, make) ? 'none' : ofNearest >= significance ? 'fits' : 'close'
   return { candidates: nearest, verdict, chance: ofNearest }
 }
 
@@ -108,18 +120,18 @@ interface Fitted {
   readonly candidates: readonly Candidate[]
 }
 
-/** What part of all values a few of them may be at most. */
-const few = 0.01
-/** Standard deviations of the others between a value and the next one, from which on it stands apart. */
+/** Largest share of the values in one dropped tail. */
+const mostOddShare = 0.01
+/** Gap that separates a tail, in standard deviations of the other values. */
 const apart = 1.5
-/** The same below all others, from which on no law is needed to tell. */
+/** Gap beyond which a lower tail is dropped whatever the fit. */
 const farApart = 5
-/** @source Kass and Raftery, Bayes factors, JASA 90 (1995): from here on the evidence is strong, and very strong. */
+/** @source Kass and Raftery, Bayes factors, JASA 90 (1995): BIC differences of strong and very strong evidence. */
 const [strong, veryStrong] = [6, 10]
-const mostEnds = 4
+const mostTails = 4
 
 /** A few values at an end. */
-interface End {
+interface Tail {
   has(value: number): boolean
   /** Whether they can belong to no law of the others. */
   readonly isImpossible: boolean
@@ -134,15 +146,15 @@ function withoutOddValues<F extends Fitted>(
   values: Float64Array,
   fit: (values: Float64Array) => F,
 ): { readonly fitted: F; readonly odd: Float64Array } {
-  const odd: End[] = []
+  const odd: Tail[] = []
   let rest = values
   let fitted = fit(values)
-  for (let ends = 0; ends < mostEnds; ends++) {
-    const found = endsApart(rest.toSorted()).map((end) => {
+  for (let ends = 0; ends < mostTails; ends++) {
+    const found = separatedTails(rest.toSorted()).map((end) => {
       const others = rest.filter((value) => !end.has(value))
       return { end, others, fitted: fit(others) }
     })
-    const other = found.find((one) => one.end.isImpossible || isDecided(fitted, one.fitted))
+    const other = found.find((one) => one.end.isImpossible || isFullFitRejected(fitted, one.fitted))
     if (other === undefined) break
     odd.push(other.end)
     rest = other.others
@@ -151,24 +163,24 @@ function withoutOddValues<F extends Fitted>(
   return { fitted, odd: values.filter((value) => odd.some((end) => end.has(value))) }
 }
 
-/** Whether the law of all is out of the question for the others. */
-function isDecided({ candidates: [all] }: Fitted, { candidates: [best], sample }: Fitted): boolean {
+/** Whether the best law of all values is clearly worse, by BIC, for the values without a tail. */
+function isFullFitRejected({ candidates: [all] }: Fitted, { candidates: [best], sample }: Fitted): boolean {
   const { family, law } = all!
   const criterion = family.estimated * ln(sample.values.length) - 2 * family.logLikelihood(law, sample)
   return !(criterion - best!.criterion <= (family.name === best!.family.name ? veryStrong : strong))
 }
 
 /** The few values below 0 or at 0, the least and the largest, where they stand apart from all others. */
-function endsApart(sorted: Float64Array): End[] {
-  const most = Math.max(1, few * sorted.length)
+function separatedTails(sorted: Float64Array): Tail[] {
+  const most = Math.max(1, mostOddShare * sorted.length)
   const [least, largest] = [sorted[0]!, sorted.at(-1)!]
   const above = sorted.findIndex((value) => (least < 0 ? value >= 0 : value > least))
   const below = sorted.findLastIndex((value) => value < largest)
-  const ends: End[] = []
+  const ends: Tail[] = []
   // Where the others are all equal they have no law.
   if (above > 0 && above <= most && sorted[above]! < largest) {
     const [others, next] = [sorted.subarray(above), sorted[above]!]
-    const isImpossible = least < 0 || next - least > farApart * spreadOf(others)
+    const isImpossible = least < 0 || next - least > farApart * standardDeviation(others)
     if (isImpossible || least === 0 || isApart(others, least, next))
       ends.push({ has: (value) => value < next, isImpossible })
   }
@@ -181,11 +193,11 @@ function endsApart(sorted: Float64Array): End[] {
 
 /** By distances, or by ratios where all are above 0. */
 function isApart(others: Float64Array, value: number, next: number): boolean {
-  if (Math.abs(value - next) > apart * spreadOf(others)) return true
-  return value > 0 && others[0]! > 0 && Math.abs(ln(value / next)) > apart * spreadOf(others.map((x) => ln(x)))
+  if (Math.abs(value - next) > apart * standardDeviation(others)) return true
+  return value > 0 && others[0]! > 0 && Math.abs(ln(value / next)) > apart * standardDeviation(others.map((x) => ln(x)))
 }
 
-function spreadOf(values: Float64Array): number {
+function standardDeviation(values: Float64Array): number {
   const mean = average(values)
   return Math.sqrt(average(values.map((value) => (value - mean) * (value - mean))))
 }

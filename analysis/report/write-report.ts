@@ -1,3 +1,10 @@
+/**
+ * The HTML report of a results folder: one file that needs no network.
+ *
+ * This file gathers charts, `tables.ts` and the `system-drawing.ts`. `page.ts` lays them out and embeds the chart
+ * libraries. The templates of `html.ts` escape all plain text. The same results give the same bytes.
+ * @module
+ */
 import { join } from 'node:path'
 import { parse } from 'csv-parse/sync'
 import { writeWholeFile } from '../atomic-file.ts'
@@ -6,9 +13,9 @@ import { chartSources } from '../chart/files/draw-charts.ts'
 import { drawnCsv } from '../chart/drawn-csv.ts'
 import { readChart } from '../chart/read-chart.ts'
 import { renderSvg } from '../chart/render.ts'
-import { screenSpec } from '../chart/screen-spec.ts'
+import { screenSpec } from '../chart/panel-spec.ts'
 import type { ChartSources } from '../chart/read-chart.ts'
-import type { QuantityReader } from '../csv/factor-lines.ts'
+import type { QuantityReader } from '../csv/factor-table.ts'
 import { readSummary } from '../csv/files/read-tables.ts'
 import { AnalysisError } from '../errors.ts'
 import { chartFiles, type Results, resultsOf } from '../manifest.ts'

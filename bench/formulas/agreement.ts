@@ -1,5 +1,5 @@
 import { sampleQuantile } from '../../analysis/statistics/sample-quantile.ts'
-import { studentQuantile } from '../../analysis/statistics/student-quantile.ts'
+import { studentQuantile } from '../../analysis/statistics/student-t.ts'
 import type { Formulas, FormulaValue } from '../../models/solver/answer.ts'
 import { withPercentiles } from '../../analysis/percentiles.ts'
 import { moments } from '../../analysis/statistics/moments.ts'

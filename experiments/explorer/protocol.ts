@@ -1,3 +1,14 @@
+/**
+ * What the explorer's workers do for the page. There are three jobs:
+ *
+ * - `run-task.ts` does one run, within the limits of a page.
+ * - `recording/` records what the parts of a system do over a whole run.
+ * - `watcher.ts` and `watch/` advance a run step by step. This file has their orders and frames.
+ *
+ * The same code runs in a web worker and, for systems with code, in a Node thread (`thread.ts`). Messages are plain
+ * data. `view-link.ts` and `site.ts` make the addresses of pages. Drawing is left to `web/`.
+ * @module
+ */
 import type { History } from './watch/history.ts'
 
 /** A condition on a monitor, such as `servers.queue > 20`. */
@@ -141,4 +152,24 @@ export interface Monitored {
   readonly name: string
   /** Its level or count, its latest observation, or its 99th percentile. */
   readonly value: number
+}
+
+/** The key of an object that stands for what JSON does not have. */
+const tag = '$'
+
+/** A message of the explorer's workers as one line of JSON, with its infinities and its arrays of numbers. */
+export function messageText(message: unknown): string {
+  return JSON.stringify(message, (_, value: unknown) => {
+    if (value instanceof Float64Array) return { [tag]: Array.from(value) }
+    return typeof value === 'number' && !Number.isFinite(value) ? { [tag]: String(value) } : value
+  })
+}
+
+/** What `messageText` has written. @throws {SyntaxError} if the text is not JSON */
+export function messageOf(text: string): unknown {
+  return JSON.parse(text, (_, value: unknown) => {
+    const tagged = (value as Readonly<Record<string, unknown>> | null)?.[tag]
+    if (tagged === undefined) return value
+    return Array.isArray(tagged) ? Float64Array.from(tagged as number[]) : Number(tagged)
+  })
 }

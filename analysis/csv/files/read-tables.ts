@@ -1,10 +1,15 @@
+/**
+ * Reads the tables of a results folder from disk, with the parsers of the parent folder. `saved-measurements.ts` also
+ * writes `measured.csv`, but never over a user's own file of that name.
+ * @module
+ */
 import { readFileSync } from 'node:fs'
 import { AnalysisError, fileError } from '../../errors.ts'
 import type { RunRecord, StudyDescription } from '../../record.ts'
 import type { SummaryRow } from '../../summary.ts'
 import { textOfFile } from '../../text-of-file.ts'
 import { csvLines } from '../csv-lines.ts'
-import type { TableOwner } from '../factor-lines.ts'
+import type { TableOwner } from '../factor-table.ts'
 import { type MeasuredPoint, parseMeasured } from '../measured.ts'
 import { parseRecords } from '../parse-records.ts'
 import { type RunRow, runRow } from '../run-row.ts'

@@ -1,3 +1,11 @@
+/**
+ * Finds common mistakes in the method of a study, from its file and any earlier results. It runs no simulation.
+ *
+ * `rule.ts` defines a rule. The other files hold the rules by subject, and `lintRules` lists them all. A finding points
+ * at a line of the study file, which can accept it with a reason under `accept`. `lintSummary` is the subset that a
+ * sweep applies to its own results.
+ * @module
+ */
 import { settingWords } from '../../../analysis/command-line.ts'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
@@ -6,20 +14,16 @@ import { readManifest } from '../../../analysis/manifest.ts'
 import type { SummaryRow } from '../../../analysis/summary.ts'
 import { didYouMean } from '../../../models/contract/values/suggest.ts'
 import type { Study } from '../../study/study.ts'
-import { beyondCalibration } from './beyond-calibration.ts'
+import { beyondCalibration, designRules } from './design-rules.ts'
 import { chartRules } from './chart-rules.ts'
-import { designRules } from './design-rules.ts'
-import { hiddenEffect } from './hidden-effect.ts'
+import { factorWithoutEffect, hiddenEffect, latencyOfFew, resultRules, uncachedPrompts } from './result-rules.ts'
 import { loadLength } from './load-length.ts'
 import { missedTheoryRule } from './missed-theory.ts'
 import { idleRules } from './idle-rules.ts'
-import { factorWithoutEffect, latencyOfFew, resultRules } from './result-rules.ts'
 import type { OverloadedPart } from '../../run/sweep/overloaded-parts.ts'
 import type { LintRule, LintSubject, Severity, StudyResults } from './rule.ts'
-import { runRules } from './run-rules.ts'
+import { runRules, unusedControl } from './run-rules.ts'
 import { overloadedPart } from './system-rules.ts'
-import { uncachedPrompts } from './uncached-prompts.ts'
-import { unusedControl } from './unused-control.ts'
 
 /**
  * All rules, after the checklists of R. Jain, The Art of Computer Systems Performance Analysis (1991), ch. 2, 10 and 25, and

@@ -1,17 +1,24 @@
+/**
+ * Checks that saved results can be made again. This file repeats a sample of the runs, recomputes the summary and
+ * redraws the charts, and requires exact equality. It only reads the results folder, and rejects real runs.
+ *
+ * The other files gather what a pack needs for this elsewhere: the study's files (`study-sources.ts`), Meanwhile itself
+ * (`own-package.ts`), and an estimate of the time (`run-cost.ts`).
+ * @module
+ */
 import { cpSync, existsSync, readdirSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { readRecords, readSummary } from '../../../analysis/csv/files/read-tables.ts'
-import { runColumns } from '../../../analysis/csv/run-columns.ts'
+import { runColumns } from '../../../analysis/csv/run-row.ts'
 import { runCells } from '../../../analysis/csv/runs-text.ts'
 import { chartFiles, type Manifest, resultsOf } from '../../../analysis/manifest.ts'
 import type { RunRecord } from '../../../analysis/record.ts'
 import type { Model } from '../../../models/definition.ts'
 import { type Executor, recordsOf } from '../../run/executor/executor.ts'
 import { modelOfResults } from '../../run/store/input-files.ts'
-import { recordedPoints, recordedRuns } from '../../run/store/recorded-runs.ts'
+import { recordedPoints, recordedRuns, runsOfRows } from '../../run/store/recorded-runs.ts'
 import { savedTables } from '../../run/store/tables-of-study.ts'
 import { runCodeHash } from '../../run/store/code-hash.ts'
-import { runsOfRows } from '../../run/store/runs-of-rows.ts'
 import { sampleOf, type SampleSize } from '../../study/design/sample.ts'
 import { chartSource } from '../../../analysis/chart/check-chart.ts'
 import { scratchFolder } from '../../../analysis/scratch-folder.ts'

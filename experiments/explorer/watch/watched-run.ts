@@ -1,3 +1,11 @@
+/**
+ * A run that the explorer steps through. It advances to a time, an event or a condition, and then describes its state
+ * as a `Frame`: monitors, `messages.ts`, the `timeline.ts` of servers, and what processes wait for (`waits.ts`).
+ *
+ * A run only goes forward: to go back, `../watcher.ts` starts it again. `history.ts` does a separate run for the
+ * statistics over its whole length.
+ * @module
+ */
 import { withPercentiles } from '../../../analysis/percentiles.ts'
 import {
   Counter,
@@ -14,16 +22,15 @@ import type { Model } from '../../../models/definition.ts'
 import { type Nodes, showTo } from '../../../models/systems/parts/spectator.ts'
 import { type RunResult, simulateInStretches } from '../../../models/simulate.ts'
 import type { Condition, Frame, Goal, Monitored, NodesShown, Order } from '../protocol.ts'
-import { eventInWords } from './event-in-words.ts'
+import { eventInWords, processesShown } from './waits.ts'
 import { Messages } from './messages.ts'
 import { Timeline } from './timeline.ts'
-import { processesShown } from './waits.ts'
 
-/** Events between two looks at the wall clock. */
-const unobserved = 64
+/** Events between two readings of the wall clock. */
+const eventsPerClockCheck = 64
 
-/** Events in the time that can be seen beyond which nobody can tell one from the other. */
-const crowd = 20_000
+/** With more events than this in the visible time, rows and processes are left out. */
+const mostVisibleEvents = 20_000
 
 /** One run that goes on as far as it is asked to, and tells what there is to see. */
 export class WatchedRun {
@@ -35,8 +42,8 @@ export class WatchedRun {
   private messages!: Messages
   private timeline!: Timeline
   private latest: TracedEvent | undefined
-  private isSlow = true
-  /** From when on somebody will look, s: what was done before need not be known. */
+  private isDetailed = true
+  /** Start of the visible time, s. The timeline skips what is earlier. */
   private seenFrom = 0
   private isPaused = false
   private isStopped = false
@@ -65,7 +72,7 @@ export class WatchedRun {
       isPaused: () => this.isPaused,
     })
     // Up to before the first event.
-    this.goOn()
+    this.resume()
     if (this.problem === undefined) this.look(0, [])
   }
 
@@ -84,11 +91,11 @@ export class WatchedRun {
   }
 
   /**
-   * Goes on for some time of the wall clock at most.
-   * @param until where it stops before
+   * Advances towards a goal, for a limited wall-clock time.
+   * @param until a condition that stops it earlier
    * @param longest milliseconds
-   * @param seenFrom when that begins which is to be seen then, s
-   * @returns whether it is there
+   * @param seenFrom start of the time that the next frame shows, s
+   * @returns whether it has reached the goal, the condition or its end
    */
   go(goal: Goal, until: Condition | undefined, longest: number, seenFrom = 0): boolean {
     this.seenFrom = seenFrom
@@ -96,9 +103,9 @@ export class WatchedRun {
     this.isStopped = false
     this.hasArrived = () => {
       this.isStopped = until !== undefined && this.monitors.holds(until)
-      return this.isStopped || this.isAt(goal) || (this.events % unobserved === 0 && performance.now() > end)
+      return this.isStopped || this.isAt(goal) || (this.events % eventsPerClockCheck === 0 && performance.now() > end)
     }
-    if (!this.isOver && !this.isAt(goal)) this.goOn()
+    if (!this.isOver && !this.isAt(goal)) this.resume()
     return this.isStopped || this.isOver || this.isAt(goal)
   }
 
@@ -113,7 +120,7 @@ export class WatchedRun {
     return goal.time < this.horizon && this.sim.nextEventTime > goal.time && this.sim.pending > 0
   }
 
-  private goOn(): void {
+  private resume(): void {
     this.isPaused = false
     try {
       const { done, value } = this.stretches.next()
@@ -136,14 +143,14 @@ export class WatchedRun {
     this.monitors.look()
     this.messages.look()
     // The last event before that time tells what is going on at it.
-    if (this.isSlow && this.sim.nextEventTime >= this.seenFrom) this.timeline.look(time, processes)
+    if (this.isDetailed && this.sim.nextEventTime >= this.seenFrom) this.timeline.look(time, processes)
   }
 
   /** What there is to see now. */
   frame(isThere: boolean, { from, process }: Pick<Order, 'from' | 'process'>): Frame {
     const { result, problem, sim, monitors, messages, timeline } = this
     // Where more happens than can be told apart there is no need to know who did what.
-    this.isSlow = this.events * Math.min(1, (this.time - from) / (this.time || 1)) < crowd
+    this.isDetailed = this.events * Math.min(1, (this.time - from) / (this.time || 1)) < mostVisibleEvents
     return {
       isThere,
       time: result === undefined ? this.time : sim.now,
@@ -154,18 +161,18 @@ export class WatchedRun {
       ...(result && { result: result.responses }),
       ...(problem !== undefined && { problem }),
       monitors: monitors?.list ?? [],
-      rows: this.isSlow ? (timeline?.shown(from) ?? []) : [],
-      isCrowded: !this.isSlow && timeline.isWanted,
-      ...(this.isSlow && timeline && { processRows: timeline.processesShown(from) }),
-      processes: this.isSlow && problem === undefined ? processesShown(sim, process) : [],
+      rows: this.isDetailed ? (timeline?.shown(from) ?? []) : [],
+      isCrowded: !this.isDetailed && timeline.isWanted,
+      ...(this.isDetailed && timeline && { processRows: timeline.processesShown(from) }),
+      processes: this.isDetailed && problem === undefined ? processesShown(sim, process) : [],
       ...(messages?.isEmpty === false && { messages: messages.shown(from) }),
       ...(messages?.nodes && { nodes: nodesShown(messages.nodes) }),
     }
   }
 }
 
-/** Nodes that are drawn at most: of more than these, every so many of them. */
-const most = 20_000
+/** Most nodes that are drawn; of a larger overlay, every n-th is. */
+const mostNodes = 20_000
 
 /** The nodes of an overlay as they stand now. */
 function nodesShown(nodes: Nodes): NodesShown {
@@ -173,7 +180,7 @@ function nodesShown(nodes: Nodes): NodesShown {
   const zones: number[] = []
   const links: number[] = []
   const all = Array.from(nodes.present())
-  const step = Math.ceil(all.length / most)
+  const step = Math.ceil(all.length / mostNodes)
   for (let i = 0; i < all.length; i += step) {
     const node = all[i]!
     for (const what of [node, ...nodes.place(node), nodes.state(node)]) found.push(what)

@@ -1,6 +1,6 @@
 import { largest, smallest } from '../../../analysis/extremes.ts'
 import { groupBy } from '../../../analysis/group-by.ts'
-import { incompleteGamma } from '../../../analysis/statistics/incomplete-gamma.ts'
+import { incompleteGamma } from '../../../analysis/statistics/special-functions.ts'
 import { math } from '../../../engine/index.ts'
 import { list } from '../../../analysis/methods/words.ts'
 import { roundedQuantity } from '../../../models/contract/values/quantity.ts'

@@ -1,12 +1,25 @@
-import type { RunRecord } from '../../../analysis/record.ts'
-import type { PointNote } from '../../../analysis/summary.ts'
-import { type RunSpec, specOf } from '../../study/design/plan.ts'
+/**
+ * Decides how long the warm-up is, and how many replications each design point gets.
+ *
+ * A `StudySampler` works in stages. If the warm-up is not fixed, it first asks for `pilot-runs.ts`, from which
+ * `choose-warm-up.ts` picks one. Then an `Allocation` (`sampling.ts`) gives the counts of each stage: a fixed number,
+ * `until-precise.ts`, `until-best.ts`, or a time budget.
+ *
+ * A stage is decided only when the one before is complete, so the order in which runs finish does not matter. Only a
+ * time budget depends on the clock; its counts are saved (`files/allocation.ts`) so that they can be repeated.
+ * @module
+ */
 import { smallest } from '../../../analysis/extremes.ts'
+import type { RunRecord } from '../../../analysis/record.ts'
+import { confidenceOfEach, type Reduction, reductionAt } from '../../../analysis/reduction.ts'
+import type { PointNote } from '../../../analysis/summary.ts'
+import { type DesignPoint, planSettings, pointsOf, type RunSpec, specOf } from '../../study/design/plan.ts'
+import { theoryValues } from '../../study/design/theory.ts'
+import type { PlannedStudy, Study } from '../../study/study.ts'
 import { chooseWarmUp, type WarmUpChoice } from './choose-warm-up.ts'
 import { pilotSpecs } from './pilot-runs.ts'
 import type { Allocation, Sampling } from './sampling.ts'
-import { increment, untilPrecise } from './until-precise.ts'
-import { anyTarget, distanceToTargets } from './certainty.ts'
+import { anyTarget, distanceToTargets, increment, untilPrecise } from './until-precise.ts'
 
 /** Chooses the next runs as a pure function of the records so far, so every executor and resume gives the same. */
 export interface Sampler {
@@ -87,13 +100,13 @@ function allocationFor(sampling: Sampling, notes: () => readonly PointNote[]): A
   const { allocation, allocate, points, replications, timeIsOver } = sampling
   if (allocate !== undefined) return allocate(sampling, notes)
   if (allocation !== undefined) return () => points.map(({ id }) => allocation[id] ?? 0)
-  if (timeIsOver !== undefined) return whileThereIsTime(sampling, notes, timeIsOver)
+  if (timeIsOver !== undefined) return withinTimeBudget(sampling, notes, timeIsOver)
   if (replications.min === replications.max) return () => points.map(() => replications.min)
   return untilPrecise(sampling, notes)
 }
 
 /** Share of the design points that get more in one round. */
-const share = 0.1
+const sharePerRound = 0.1
 
 /**
  * Spends a time budget: first the minimum replications, round-robin, so a short budget still covers every point; then
@@ -101,7 +114,7 @@ const share = 0.1
  * round is always finished, since stopping would favour quick runs and bias the sample. Ends early when all points meet
  * their targets or their maximum.
  */
-function whileThereIsTime(
+function withinTimeBudget(
   sampling: Sampling,
   notesNow: () => readonly PointNote[],
   timeIsOver: () => boolean,
@@ -125,9 +138,57 @@ function whileThereIsTime(
       .filter(({ distance }) => distance > 1)
       .sort((a, b) => b.distance - a.distance || a.point - b.point)
     const next = [...counts]
-    for (const { point, count } of candidates.slice(0, Math.ceil(share * counts.length))) {
+    for (const { point, count } of candidates.slice(0, Math.ceil(sharePerRound * counts.length))) {
       next[point] = Math.min(most, count + increment)
     }
     return next
   }
+}
+
+/** Known replication counts by design point id, or a function that decides them. */
+type Allocated = Pick<Sampling, 'allocation' | 'allocate'>
+
+export type AllocatedStudy = Study & Allocated
+
+/**
+ * The sampler of a study: by its allocation or allocator if it has one, else by its time budget (from now), else by its
+ * replication rule.
+ * @param clock milliseconds of wall-clock time
+ */
+export function samplerOf(
+  study: PlannedStudy & Allocated,
+  clock: () => number = () => performance.now(),
+): StudySampler {
+  const { description, rules, points, allocation, allocate } = study
+  const { metrics, pairs, control } = description
+  const hasTargets = Object.keys(rules.replications.until).length > 0
+  const planned = pointsOf(study)
+  const closedForms = pairs || control || hasTargets ? closedFormsOf(study, planned) : undefined
+  const sampling: Sampling = {
+    settings: planSettings(study),
+    points: planned,
+    metrics,
+    confidence: confidenceOfEach(description, points.length),
+    ...(closedForms && { closedForms, reductions: reductionsOf(study, planned, closedForms) }),
+    replications: rules.replications,
+    warmUp: rules.warmUp,
+  }
+  if (allocation !== undefined) return new StudySampler({ ...sampling, allocation })
+  if (allocate !== undefined) return new StudySampler({ ...sampling, allocate })
+  if (rules.budget === undefined) return new StudySampler(sampling)
+  const end = clock() + 1000 * rules.budget
+  return new StudySampler({ ...sampling, timeIsOver: () => clock() >= end })
+}
+
+function closedFormsOf({ model, description }: PlannedStudy, points: readonly DesignPoint[]): Map<string, number> {
+  const finite = theoryValues(model, points, description.control).filter(({ value }) => Number.isFinite(value))
+  return new Map(finite.map(({ point, metric, value }) => [`${point} ${metric}`, value]))
+}
+
+function reductionsOf(
+  { description }: PlannedStudy,
+  points: readonly DesignPoint[],
+  forms: ReadonlyMap<string, number>,
+): Map<string, Reduction> {
+  return new Map(points.map(({ id }) => [id, reductionAt(description, (metric) => forms.get(`${id} ${metric}`))]))
 }

@@ -1,3 +1,14 @@
+/**
+ * The store of finished runs, from which a sweep resumes.
+ *
+ * `journal-file.ts` is the append-only format, and this file indexes the journals of a folder by run id. Each file has
+ * one writer: a sweep takes the folder's `lock.ts`, and each shard writes a file of its own.
+ *
+ * A run is saved with the hash of its code (`code-hash.ts`). Other code reuses it only after `acceptCode`; `why.ts`
+ * explains why a run is repeated. `stored-ids.ts` and `id-rule.ts` keep ids valid when a model gains parameters.
+ * `find-run.ts` and `recorded-runs.ts` recover the specs of saved runs.
+ * @module
+ */
 import { existsSync, mkdirSync, readdirSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { commandLine, settingWords } from '../../../analysis/command-line.ts'
@@ -27,11 +38,11 @@ export interface JournalOptions {
   readonly code?: RunCode | undefined
   /** Other results folders whose runs are used as if they were in this one. */
   readonly reuse?: readonly string[]
-  /** How the runs are called that are asked for; default: as the journals call them. */
+  /** The rule for run ids; default: the ids as they are saved. */
   readonly ids?: IdRule | undefined
 }
 
-interface Place {
+interface RecordLocation {
   readonly file: JournalFile
   readonly offset: number
   readonly length: number
@@ -41,7 +52,7 @@ interface Place {
 }
 
 /** What the tables and charts of a results folder are called; `fresh` deletes them. */
-const products = [
+const outputNames = [
   'runs.csv',
   'summary.csv',
   'theory.csv',
@@ -67,15 +78,15 @@ export class Journal {
   static readonly fileName = 'journal.ndjson'
 
   readonly #folder: string
-  /** Undefined when whatever study may be there. */
+  /** Undefined if any study is accepted. */
   readonly #identity: JournalIdentity | undefined
   readonly #options: JournalOptions
   #unlock = (): void => {}
   readonly #files = new Map<string, JournalFile>()
-  /** Runs that count. */
-  readonly #places = new Map<string, Place>()
+  /** The runs that count: those of the current code, or of code that is accepted as equivalent. */
+  readonly #locations = new Map<string, RecordLocation>()
   /** Runs that other code has made, and that did not fail. */
-  readonly #ofOtherCode = new Map<string, Place>()
+  readonly #ofOtherCode = new Map<string, RecordLocation>()
   readonly #same: SameCode[] = []
   readonly #codes = new Map<string | undefined, RunCode>()
   /** Hashes of the code whose runs count. */
@@ -113,7 +124,7 @@ export class Journal {
   static savedIds(folder: string, code?: RunCode, ids?: IdRule): Set<string> {
     const journal = new Journal(folder, undefined, { code, ids })
     journal.refresh()
-    return new Set([...journal.#places.keys()].filter((id) => journal.has(id)))
+    return new Set([...journal.#locations.keys()].filter((id) => journal.has(id)))
   }
 
   /** The runs of a results folder to read, whatever code has made them; none when there is no journal. Takes no lock. */
@@ -130,40 +141,45 @@ export class Journal {
 
   /** Whether the run is saved and did not fail. */
   has(id: string): boolean {
-    return this.#places.get(id)?.ok === true
+    return this.#locations.get(id)?.ok === true
   }
 
-  /** Whether there is a record of the run, be it of a failure. */
+  /** Whether the run has a record, even a failed one. */
   knows(id: string): boolean {
-    return this.#places.has(id)
+    return this.#locations.has(id)
   }
 
   /** Saves a finished run with a single write; a later record of the same run takes the place of the earlier one. */
   append(record: RunRecord): void {
     const own = this.#ownFile()
-    const place = own.append(record, this.#options.code)
-    this.#places.set(record.id, { file: own, ...place, ok: record.stop !== 'error', code: this.#options.code?.hash })
+    const location = own.append(record, this.#options.code)
+    this.#locations.set(record.id, {
+      file: own,
+      ...location,
+      ok: record.stop !== 'error',
+      code: this.#options.code?.hash,
+    })
   }
 
   /** Hash of the outdated code that produced a run (one per set of equivalent versions); null without such a run. */
   otherCodeOf(id: string): string | undefined | null {
-    const place = this.#ofOtherCode.get(id)
-    if (place === undefined) return null
-    return this.#same.length === 0 ? place.code : [...this.#equalTo(place.code)].sort()[0]
+    const location = this.#ofOtherCode.get(id)
+    if (location === undefined) return null
+    return this.#same.length === 0 ? location.code : [...this.#equalTo(location.code)].sort()[0]
   }
 
   /** The record of a run that other code has made. */
   readOther(id: string): RunRecord | undefined {
-    const place = this.#ofOtherCode.get(id)
-    return place?.file.record(place)
+    const location = this.#ofOtherCode.get(id)
+    return location?.file.record(location)
   }
 
-  /** Of which files some code that has made runs was; undefined in journals that do not tell. */
+  /** The files behind a code hash; undefined if the journals do not list them. */
   codeOf(hash: string | undefined): RunCode | undefined {
     return this.#codes.get(hash)
   }
 
-  /** Has the runs of other code count from now on, because it gives the same results. */
+  /** Accepts other code as equivalent, so that its runs count from now on. */
   acceptCode(other: string): void {
     const codes: SameCode = [other, this.#options.code!.hash]
     this.#ownFile().appendSame(codes)
@@ -173,18 +189,18 @@ export class Journal {
 
   /** Hash of the code that has made a run that counts. */
   makerOf(id: string): string | undefined {
-    return this.#places.get(id)?.code
+    return this.#locations.get(id)?.code
   }
 
-  /** Has a run count no longer, so that it can be done again. */
+  /** Ignores a saved run, so that it is repeated. */
   forget(id: string): void {
-    this.#places.delete(id)
+    this.#locations.delete(id)
   }
 
-  /** Hashes of the code that has made some runs that count, one of those that give the same results; undefined is code that is not known. */
+  /** The code hashes of some runs, without those equivalent to the first. Undefined stands for unknown code. */
   codesOf(ids: Iterable<string>): Set<string | undefined> {
     const codes = new Set<string | undefined>()
-    for (const id of ids) codes.add(this.#places.get(id)?.code)
+    for (const id of ids) codes.add(this.#locations.get(id)?.code)
     const [first, ...others] = codes
     const equal = this.#equalTo(first)
     return new Set([first, ...others.filter((code) => !equal.has(code))])
@@ -197,12 +213,12 @@ export class Journal {
 
   /** The record of a run, failed ones included; undefined when there is none. */
   read(id: string): RunRecord | undefined {
-    const place = this.#places.get(id)
-    return place?.file.record(place)
+    const location = this.#locations.get(id)
+    return location?.file.record(location)
   }
 
   /**
-   * Takes in what other processes have written since.
+   * Reads what other processes have appended since the last call.
    * @throws when two records of one run differ
    */
   refresh(): void {
@@ -211,7 +227,7 @@ export class Journal {
       if (path === this.#own?.path) continue
       let file = this.#files.get(path)
       if (file === undefined) this.#files.set(path, (file = JournalFile.read(path, this.#options.ids)))
-      this.#take(file)
+      this.#readNewEntries(file)
     }
   }
 
@@ -231,13 +247,13 @@ export class Journal {
     const name = shard ? `journal.${shard.index}-of-${shard.count}.${uniqueName()}.ndjson` : Journal.fileName
     const own = JournalFile.write(join(this.#folder, name), ids)
     this.#own = own
-    this.#take(own)
+    this.#readNewEntries(own)
     own.cutTorn()
     if (own.empty) own.writeHeader(this.#identity!)
     return own
   }
 
-  #take(file: JournalFile): void {
+  #readNewEntries(file: JournalFile): void {
     const inFolder = !(this.#options.reuse ?? []).some((folder) => file.path.startsWith(join(folder, 'journal')))
     for (const entry of file.news()) {
       if (entry.kind === 'header' && inFolder && this.#identity !== undefined) {
@@ -248,20 +264,20 @@ export class Journal {
       if (entry.kind === 'same') this.#same.push(entry.codes)
       if (entry.kind !== 'run') continue
       const { id, ok, offset, length, code } = entry
-      const place = { file, offset, length, ok, code }
-      if (this.#options.code === undefined || this.#accepted.has(code)) this.#count(id, place)
-      else if (ok) this.#ofOtherCode.set(id, place)
+      const location = { file, offset, length, ok, code }
+      if (this.#options.code === undefined || this.#accepted.has(code)) this.#count(id, location)
+      else if (ok) this.#ofOtherCode.set(id, location)
     }
     this.#promote()
   }
 
-  #count(id: string, place: Place): void {
-    const known = this.#places.get(id)
-    if (known?.ok === true && known.file !== place.file) {
-      if (place.ok && known.code === place.code) refuseContradiction(known, place)
+  #count(id: string, location: RecordLocation): void {
+    const known = this.#locations.get(id)
+    if (known?.ok === true && known.file !== location.file) {
+      if (location.ok && known.code === location.code) refuseContradiction(known, location)
       return
     }
-    this.#places.set(id, place)
+    this.#locations.set(id, location)
   }
 
   /** Hashes of the code that gives the same results as some of these, themselves included. */
@@ -279,10 +295,10 @@ export class Journal {
     const accepted = this.#equalTo(...this.#accepted)
     if (accepted.size === this.#accepted.size) return
     this.#accepted = accepted
-    for (const [id, place] of this.#ofOtherCode) {
-      if (!accepted.has(place.code)) continue
+    for (const [id, location] of this.#ofOtherCode) {
+      if (!accepted.has(location.code)) continue
       this.#ofOtherCode.delete(id)
-      if (!this.has(id)) this.#count(id, place)
+      if (!this.has(id)) this.#count(id, location)
     }
   }
 }
@@ -303,15 +319,15 @@ function journalFiles(folder: string): string[] {
   return names.sort((a, b) => (order(a) < order(b) ? -1 : 1)).map((name) => join(folder, name))
 }
 
-/** Only a folder with a journal is one of ours; anything else that lies in the way is not for us to delete. */
+/** Deletes nothing in a folder without a journal: its files are the user's. */
 function deleteResults(folder: string): void {
   const journals = journalFiles(folder)
   if (journals.length === 0) return
-  for (const name of products) rmSync(join(folder, name), { recursive: true, force: true })
+  for (const name of outputNames) rmSync(join(folder, name), { recursive: true, force: true })
   for (const file of journals) rmSync(file, { force: true })
 }
 
-/** Why a study cannot go on in a results folder: it holds those of another, or with other settings; undefined where it can. */
+/** An error text if a results folder holds another study, or the same with other settings; else undefined. */
 export function otherResults(folder: string, wanted: JournalIdentity): string | undefined {
   const path = join(folder, Journal.fileName)
   if (!existsSync(path)) return undefined
@@ -338,8 +354,8 @@ function problemOfHeader(
 }
 
 /** Two records of one run must be equal: a run is a pure function of what its id is made of. */
-function refuseContradiction(one: Place, other: Place): void {
-  const [a, b] = [one, other].map(({ file, ...place }) => file.record(place)) as [RunRecord, RunRecord]
+function refuseContradiction(one: RecordLocation, other: RecordLocation): void {
+  const [a, b] = [one, other].map(({ file, ...location }) => file.record(location)) as [RunRecord, RunRecord]
   const outcome = ({ responses, events, stop, fingerprint }: RunRecord): string =>
     JSON.stringify([responses, events, stop, fingerprint])
   if (outcome(a) === outcome(b)) return

@@ -1,11 +1,18 @@
+/**
+ * Runs a study. This file has the loop: ask the sampler for a round, skip what the store holds, execute the rest, and
+ * store each record at once. `findings.ts` then makes the estimates. Neither touches files, so browsers use both.
+ *
+ * `sweep.ts` adds the results folder: the journal before, and tables, manifest and charts after. It writes them in plan
+ * order, and only when no run is missing. `runs-of-other-code.ts` decides on saved runs that other code has made.
+ * @module
+ */
 import { withPercentiles } from '../../../analysis/percentiles.ts'
 import type { RunRecord, TheoryValue } from '../../../analysis/record.ts'
 import { planSettings, pointsOf, type RunSpec, withoutFiles } from '../../study/design/plan.ts'
 import { theoryValues } from '../../study/design/theory.ts'
 import type { Executor } from '../executor/executor.ts'
 import { pilotSpecs } from '../precision/pilot-runs.ts'
-import { type Sampler, StudySampler } from '../precision/sampler.ts'
-import { samplerOf } from '../precision/study-sampler.ts'
+import { type Sampler, samplerOf, StudySampler } from '../precision/sampler.ts'
 import type { Journal } from '../store/journal.ts'
 import { isOfShard, type Shard } from '../store/shard.ts'
 import { seriesRows } from '../../study/series-runs.ts'
@@ -40,7 +47,7 @@ export interface StudyOptions {
   readonly sampler?: Sampler
   /** The closed forms at its design points, where they are known. */
   readonly theory?: readonly TheoryValue[]
-  /** Sees what is wanted here before it is looked up in the store. */
+  /** Called with this shard's runs of each round, before they are looked up in the store. */
   readonly look?: (wanted: readonly RunSpec[]) => Promise<void>
 }
 
@@ -49,14 +56,14 @@ export interface StudyRuns {
   readonly total: number
   /** Runs that the store had already. */
   readonly reused: number
-  /** Runs that are neither saved nor failed, those of other parts included. */
+  /** Runs that are neither saved nor failed, including those of other shards. */
   readonly missing: number
-  /** Runs that were left when the user stopped, those of other parts not counted. */
+  /** Runs that were left when the user stopped, without those of other shards. */
   readonly left: number
   readonly failures: readonly RunRecord[]
   /** Replications of each design point by its id; absent with the findings. */
   readonly allocation?: Readonly<Record<string, number>>
-  /** Absent when runs are missing, a part was asked for, or the runs were those of a sampler that draws its own conclusions. */
+  /** Absent if runs are missing, for a shard, and for a sampler other than a `StudySampler`. */
   readonly findings?: Findings
 }
 
@@ -65,21 +72,21 @@ export interface StudyRuns {
  * @throws when a closed form has a mistake, before any run
  */
 export async function runStudy(study: Parameters<typeof samplerOf>[0], options: StudyOptions): Promise<StudyRuns> {
-  const { series: overTime } = study.rules
+  const { series: seriesRule } = study.rules
   const points = pointsOf(study)
   const { sampler = samplerOf(study) } = options
   const estimated = sampler instanceof StudySampler ? sampler : undefined
   const theory = options.theory ?? (estimated && theoryValues(study.model, points, study.description.control))
-  const series = overTime === undefined ? [] : pilotSpecs(planSettings(study), points, overTime)
+  const series = seriesRule === undefined ? [] : pilotSpecs(planSettings(study), points, seriesRule)
   const rounds = new Rounds(options)
-  const isComplete = (await rounds.all(sampler)) && (await rounds.also(series)) && options.shard === undefined
+  const isComplete = (await rounds.all(sampler)) && (await rounds.execute(series)) && options.shard === undefined
   const made = rounds.counts()
   if (!isComplete || estimated === undefined) return made
   const found = { ...made, allocation: estimated.allocation }
   const { warmUp, notes } = estimated.choice!
   const description = { ...study.description, warmUp }
   const findings = findingsOf(study, rounds.records(estimated.chosen()), { description, notes, theory: theory! })
-  if (overTime === undefined) return { ...found, findings }
+  if (seriesRule === undefined) return { ...found, findings }
   return { ...found, findings: { ...findings, series: seriesRows(description, rounds.records(series)) } }
 }
 
@@ -126,12 +133,12 @@ class Rounds {
     for (;;) {
       const round = sampler.more(this.records(this.#specs))
       if (round.length === 0) return true
-      if (!(await this.also(round, this.#options.onRun))) return false
+      if (!(await this.execute(round, this.#options.onRun))) return false
     }
   }
 
-  /** Does runs of which the sampler need not know. @returns whether all are done */
-  async also(round: readonly RunSpec[], onRun?: StudyOptions['onRun']): Promise<boolean> {
+  /** Executes the runs of a round that the store lacks. @returns whether all are done */
+  async execute(round: readonly RunSpec[], onRun?: StudyOptions['onRun']): Promise<boolean> {
     const { executor, shard, signal, onProgress, look } = this.#options
     const isOwn = (spec: RunSpec): boolean => isOfShard(spec, shard)
     // A call takes no more than some 100 000 arguments.
@@ -142,16 +149,16 @@ class Rounds {
     this.#reused += round.length - missing.length
     this.#done += round.length - missing.length
     const total = this.#specs.length - (missing.length - this.#own.length)
-    const tell = (): void => onProgress?.({ done: this.#done, total, failed: this.#failed.size })
-    tell()
+    const reportProgress = (): void => onProgress?.({ done: this.#done, total, failed: this.#failed.size })
+    reportProgress()
     for await (const record of this.#own.length === 0 ? [] : executor.execute(this.#own, signal)) {
       this.#store.append(record)
       this.#done++
       if (record.stop === 'error') this.#failed.add(record.id)
-      tell()
+      reportProgress()
       onRun?.(withPercentiles(record, round[0]!.percentiles), this.#done, total)
     }
-    // What is wanted next depends on all runs so far, those of the other parts included.
+    // What is wanted next depends on all runs so far, including those of other shards.
     if (shard !== undefined) this.#store.refresh()
     return round.every(({ id }) => this.#isDone(id))
   }
@@ -173,7 +180,7 @@ class Rounds {
 
   #isDone(id: string): boolean {
     const { shard, merging = false } = this.#options
-    // A run that failed in another part is a result; it is not tried again here.
+    // A run that failed in another shard is a result; it is not tried again here.
     const elsewhere = (shard !== undefined || merging) && this.#store.knows(id)
     return this.#store.has(id) || this.#failed.has(id) || elsewhere
   }

@@ -1,38 +1,39 @@
 import { existsSync, readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { writeWholeFile } from '../../../analysis/atomic-file.ts'
+import { chartMetrics } from '../../../analysis/chart/check-chart.ts'
 import { saveMeasurements } from '../../../analysis/csv/files/saved-measurements.ts'
 import { type FormulaRow, formulasText } from '../../../analysis/csv/formulas-text.ts'
 import { runsText } from '../../../analysis/csv/runs-text.ts'
-import { summaryText } from '../../../analysis/csv/summary-text.ts'
 import { seriesText } from '../../../analysis/csv/series.ts'
+import { summaryText } from '../../../analysis/csv/summary-text.ts'
 import { theoryText } from '../../../analysis/csv/theory.ts'
+import { type Estimate, estimateMetric } from '../../../analysis/estimate.ts'
+import { groupBy } from '../../../analysis/group-by.ts'
 import { buildManifest, codeState, writeManifest } from '../../../analysis/manifest.ts'
 import type { MetricDescription, RunRecord, StudyDescription } from '../../../analysis/record.ts'
+import { median } from '../../../analysis/statistics/sample-quantile.ts'
 import type { SummaryRow } from '../../../analysis/summary.ts'
+import { packageRoot, packageVersion } from '../../../models/catalogue/package-root.ts'
+import { chosenControls } from '../../study/controls.ts'
 import { formulaRows, formulasAt, spread } from '../../study/design/formulas.ts'
+import { hasFormulas } from '../../study/design/has-formulas.ts'
 import { planSettings, pointsOf } from '../../study/design/plan.ts'
 import { theoryValues } from '../../study/design/theory.ts'
+import { studyDoubts } from '../../study/doubts.ts'
+import type { PlannedStudy } from '../../study/planned.ts'
+import type { Study } from '../../study/study.ts'
 import type { Executor } from '../executor/executor.ts'
 import { unseededIn } from '../executor/unseeded.ts'
-import { packageRoot, packageVersion } from '../../../models/catalogue/package-root.ts'
 import { removeAllocation, writeAllocation } from '../precision/files/allocation.ts'
 import { bestFile } from '../precision/files/best-table.ts'
-import type { AllocatedStudy } from '../precision/study-sampler.ts'
+import type { AllocatedStudy } from '../precision/sampler.ts'
 import { runCode } from '../store/code-hash.ts'
 import { idRuleOf } from '../store/id-rule.ts'
 import { saveInputs } from '../store/input-files.ts'
 import { Journal } from '../store/journal.ts'
 import type { Shard } from '../store/shard.ts'
 import { withStoredIds } from '../store/stored-ids.ts'
-import { studyDoubts } from '../../study/doubts.ts'
-import { chartMetrics } from '../../../analysis/chart/check-chart.ts'
-import { type Estimate, estimateMetric } from '../../../analysis/estimate.ts'
-import { groupBy } from '../../../analysis/group-by.ts'
-import { median } from '../../../analysis/statistics/sample-quantile.ts'
-import { hasFormulas } from '../../study/design/has-formulas.ts'
-import { chosenControls } from '../../study/controls.ts'
-import type { PlannedStudy } from '../../study/planned.ts'
 import type { Findings } from './findings.ts'
 import { measuredOfSweep } from './measured-of-sweep.ts'
 import { type OverloadedPart, overloadedParts } from './overloaded-parts.ts'
@@ -61,15 +62,15 @@ export interface SweepResult extends Omit<StudyRuns, 'allocation' | 'findings'> 
   readonly points: number
   /** Runs that are saved and did not fail. */
   readonly saved: number
-  /** The part that was asked for, when it was not the whole. */
+  /** Present if only one shard was run. */
   readonly shard?: Shard
-  /** False when the user stopped the sweep, or did a part; tables and charts are then those of an earlier command, if there are any. */
+  /** False after a stop or a shard. Any tables and charts are then from an earlier command. */
   readonly complete: boolean
   /** Rows of summary.csv; empty when the sweep was stopped. */
   readonly summary: readonly SummaryRow[]
   /** Of a system; empty when the sweep was stopped. */
   readonly overloaded: readonly OverloadedPart[]
-  /** What makes results that cannot be made again, and charts hard to read or easy to misread. */
+  /** Warnings about irreproducible results and misleading charts. */
   readonly warnings: readonly string[]
   /** Whether there is a formulas.csv. */
   readonly hasFormulas?: boolean
@@ -104,7 +105,7 @@ export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promi
   try {
     // Runs of a sweep that is stopped can be made again too; finished results keep theirs until there are others.
     if (!existsSync(join(out, 'manifest.json'))) saveInputs(out, study.model, points)
-    // Nobody does runs again while parts are merged.
+    // A merge repeats no run.
     const metrics = merging ? [] : description.metrics
     const look = lookForOtherCode(journal, { ...options, metrics })
     const { findings, allocation = {}, ...runs } = await runStudy(study, { ...options, store: journal, look, theory })
@@ -116,7 +117,7 @@ export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promi
     }
     if (study.rules.budget !== undefined || study.allocate !== undefined) writeAllocation(out, allocation)
     else if (study.allocation === undefined) removeAllocation(out)
-    const codeHash = oneCode(journal, findings.runs, out)
+    const codeHash = commonCodeHash(journal, findings.runs, out)
     saveInputs(out, study.model, findings.runs)
     saveMeasurements(out, findings.description, measured.points)
     const formulas = formulaRows(study, points)
@@ -146,7 +147,7 @@ function prepareCharts(): void {
 }
 
 /** @throws when runs of several versions of the code would be mixed */
-function oneCode(journal: Journal, records: readonly RunRecord[], out: string): string | undefined {
+function commonCodeHash(journal: Journal, records: readonly RunRecord[], out: string): string | undefined {
   const [code, ...others] = journal.codesOf(records.map(({ id }) => id))
   if (others.length === 0) return code
   throw new Error(
@@ -170,7 +171,7 @@ async function writeResults(
   else rmSync(join(out, 'formulas.csv'), { force: true })
   if (series !== undefined) writeWholeFile(join(out, 'series.csv'), seriesText(study, series))
   else rmSync(join(out, 'series.csv'), { force: true })
-  // Of another command, which writes it after its runs.
+  // `meanwhile best` writes this file after the sweep.
   rmSync(join(out, bestFile), { force: true })
   writeManifest(
     out,
@@ -182,15 +183,15 @@ async function writeResults(
       code: { ...codeState(packageRoot), ...(codeHash !== undefined && { hash: codeHash }) },
     }),
   )
-  removeParts(out)
-  const doubts = [...unseededIn(runs), ...lateIn(runs)]
+  removePartialFiles(out)
+  const doubts = [...unseededIn(runs), ...lateWarnings(runs)]
   if (study.charts.length === 0) return doubts
   const { drawCharts } = await import('../../../analysis/chart/files/draw-charts.ts')
   return [...doubts, ...(await drawCharts(out)).flatMap(({ warnings }) => warnings)]
 }
 
 /** One warning for all real runs in which the parts fell behind. */
-function lateIn(runs: readonly RunRecord[]): string[] {
+function lateWarnings(runs: readonly RunRecord[]): string[] {
   const late = runs.flatMap(({ id, remarks = [] }) =>
     remarks.flatMap(({ kind, text }) => (kind === 'late' ? [{ id, text }] : [])),
   )
@@ -201,7 +202,7 @@ function lateIn(runs: readonly RunRecord[]): string[] {
 }
 
 /** Removes half-written tables of sweeps that were killed; the folder is locked, so that nobody is writing one. */
-function removeParts(folder: string): void {
+function removePartialFiles(folder: string): void {
   for (const name of readdirSync(folder))
     if (/^\..+\.\d+\.part$/.test(name)) rmSync(join(folder, name), { force: true })
 }
@@ -248,3 +249,19 @@ export function controlHint(study: PlannedStudy, { description, runs }: Findings
 }
 
 const width = ({ low, high }: Estimate): number => high - low
+
+const noExecutor: Executor = {
+  async *execute() {},
+}
+
+/**
+ * Writes the tables and charts of a study from the runs that its shards have saved. No run is done: the result is not
+ * complete when some are missing.
+ * @throws when two shards contradict each other, or the folder cannot be used
+ */
+export async function mergeParts(
+  study: Study,
+  options: Omit<SweepOptions, 'executor' | 'shard' | 'fresh' | 'signal' | 'merging'>,
+): Promise<SweepResult> {
+  return await sweep(study, { ...options, executor: noExecutor, merging: true })
+}

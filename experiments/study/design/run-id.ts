@@ -1,17 +1,16 @@
 import type { RunRecord } from '../../../analysis/record.ts'
-import { shortHash } from '../../../models/contract/values/hash.ts'
 import type { PlainValue } from '../../../models/contract/parameters/parameter.ts'
-import { canonicalJson } from './canonical.ts'
+import { shortHash } from '../../../models/contract/values/hash.ts'
 
-type Values = Readonly<Record<string, PlainValue>>
+type ParameterValues = Readonly<Record<string, PlainValue>>
 
 /** Identity of a design point: 12 hexadecimal digits. @param added see `StudyDescription.added` */
-export function pointId(parameters: Values, added?: Values): string {
+export function pointId(parameters: ParameterValues, added?: ParameterValues): string {
   return shortHash(canonicalJson(named(parameters, added)), 12)
 }
 
 /** The parameters that an id is made of. */
-function named(parameters: Values, added?: Values): Values {
+function named(parameters: ParameterValues, added?: ParameterValues): ParameterValues {
   if (added === undefined) return parameters
   const kept: Record<string, PlainValue> = {}
   for (const name of Object.keys(parameters))
@@ -27,7 +26,7 @@ export interface RunInputs extends Pick<
   /** Hash of each data file in the model's folder, by its name; absent when there are none. */
   readonly data?: Readonly<Record<string, string>>
   /** See `StudyDescription.added`. */
-  readonly added?: Values | undefined
+  readonly added?: ParameterValues | undefined
   /** Of a pilot run: it is another run than that without a time series. */
   readonly intervals?: number
   /** They count only in a time series, which has no sketches from which others could be read. */
@@ -44,4 +43,19 @@ export function runId(run: RunInputs): string {
   const id = shortHash(canonicalJson(run.real ? { ...inputs, real: true } : inputs), 16)
   if (intervals === undefined) return id
   return shortHash(['series', intervals, id, ...percentiles.map(({ name }) => name)].join('/'), 16)
+}
+
+/** JSON with sorted keys, so equal values give equal text. Infinities become "Infinity" and "-Infinity". */
+export function canonicalJson(value: unknown): string {
+  return JSON.stringify(sorted(value))
+}
+
+/** A copy with sorted keys: faster than a replacer, which `JSON.stringify` would call for every part. */
+function sorted(value: unknown): unknown {
+  if (typeof value === 'number' && !Number.isFinite(value)) return String(value)
+  if (typeof value !== 'object' || value === null) return value
+  if (Array.isArray(value)) return value.map(sorted)
+  const copy = Object.create(null) as Record<string, unknown>
+  for (const key of Object.keys(value).sort()) copy[key] = sorted((value as Record<string, unknown>)[key])
+  return copy
 }

@@ -1,6 +1,14 @@
+/**
+ * The overlay of a study: measurements of a real system, expressed in its factors and metrics, for its charts.
+ *
+ * `observe-file.ts` reads each source into observations: a load test, a table (`study-table.ts`) or a results folder.
+ * `overlay-target.ts` maps their names to those of the study. This file keeps the observations at settings that the
+ * study simulates, and notes what it leaves out. Measurements are no input of a run, so changing them repeats no run.
+ * @module
+ */
 import { basename, dirname, resolve } from 'node:path'
-import { levelAt, placeMeasurements, some } from '../../../analysis/chart/measured-places.ts'
-import { mostMeasuredLabels } from '../../../analysis/chart/palette.ts'
+import { levelAt, placeMeasurements, some } from '../../../analysis/chart/measured.ts'
+import { mostMeasuredLabels } from '../../../analysis/chart/theme.ts'
 import { savedMeasurements } from '../../../analysis/csv/files/saved-measurements.ts'
 import type { MeasuredPoint } from '../../../analysis/csv/measured.ts'
 import { AnalysisError } from '../../../analysis/errors.ts'
@@ -11,7 +19,7 @@ import { matchingPaths } from '../../inputs/measurements/files/matching-paths.ts
 import type { MeasuredEntry, MeasuredInput } from '../measured-schema.ts'
 import { Place } from '../place.ts'
 import type { Study } from '../study.ts'
-import { quantityNamed } from './named-columns.ts'
+import { quantityNamed } from './study-table.ts'
 import type { ObservedFile } from './observation.ts'
 import { observeFiles } from './observe-file.ts'
 import { type OverlayTarget, type Setting, valueOf } from './overlay-target.ts'

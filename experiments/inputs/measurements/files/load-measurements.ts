@@ -1,12 +1,14 @@
+/**
+ * Reads measurement files from disk. `matching-paths.ts` expands `*`. `data-texts.ts` unpacks gzip and zip, decodes the
+ * text, and rejects files that are too large for memory. Parsing is left to the parent folder.
+ * @module
+ */
 import { statSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { combined, type Source } from '../combined.ts'
-import type { Measurements } from '../measured-load.ts'
-import { MeasurementError } from '../measurement-error.ts'
-import { readSource } from '../read-measurements.ts'
-import { dataFiles, dataText } from './data-texts.ts'
+import { combined, readSource, type Source } from '../read-measurements.ts'
+import { MeasurementError, type Measurements } from '../measured-load.ts'
+import { dataFiles, dataText, type Unpacked } from './data-texts.ts'
 import { matchingPaths } from './matching-paths.ts'
-import type { Unpacked } from './unpack.ts'
 
 /** Locust writes these beside its statistics. */
 const withoutMeasurements = /^\s*$|^"?(?:Method"?,"?Name"?,"?Error|Count"?,"?Message"?,"?Traceback)/

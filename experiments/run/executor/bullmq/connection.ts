@@ -1,7 +1,6 @@
 import { setTimeout } from 'node:timers/promises'
 import { Redis, type RedisOptions } from 'ioredis'
 import { publicUrl } from './public-url.ts'
-import { lastingRefusal, serverProblem, withoutPassword } from './refusals.ts'
 
 /** Milliseconds that Redis has for an answer when the user wants to leave, and until it is asked once more. */
 const answerTime = 700
@@ -62,7 +61,7 @@ function parsed(url: string, options: RedisOptions): Redis {
 
 /** @param event what the connection said before it was closed, where the error only says that it was */
 function connectionProblem(url: string, error: unknown, event: Error | undefined): Error {
-  const refused = lastingRefusal(error, url) ?? lastingRefusal(event, url)
+  const refused = permanentRefusal(error, url) ?? permanentRefusal(event, url)
   if (refused !== undefined) return refused
   if (event === undefined && error instanceof Error && !/closed/i.test(error.message)) return error
   const place = publicUrl(url)
@@ -83,4 +82,78 @@ export async function absence(redis: Redis): Promise<void> {
     if (!(await Promise.race([answer, setTimeout(answerTime, false, { ref: false })]))) return
     await setTimeout(answerTime, undefined, { ref: false })
   }
+}
+
+/** Advice for a Redis in protected mode. */
+const withoutPassword =
+  'Without a password Redis accepts only local connections: start it with --requirepass and put the password in the address.'
+
+/** Permanent errors of Redis, each with its advice. */
+const permanent: readonly (readonly [RegExp, string])[] = [
+  [
+    /^(NOAUTH|WRONGPASS|ERR invalid password)/,
+    'Give its password: MEANWHILE_REDIS=redis://:password@host:6379, or redis://user:password@host:6379.',
+  ],
+  [/^DENIED/, withoutPassword],
+  [
+    /^NOPERM|ACL failure/,
+    'The Redis user needs +@all -@dangerous +info +client, and the keys bull:meanwhile:* and meanwhile:*.',
+  ],
+  [/^(CROSSSLOT|MOVED|CLUSTERDOWN)|keys.+same slot/, 'Redis in cluster mode is not supported: start one without it.'],
+]
+
+/** The text of an error reply from Redis, without the script; undefined for a network error. */
+function refusal(error: unknown): string | undefined {
+  if (!(error instanceof Error) || error.name !== 'ReplyError') return undefined
+  return error.message.replace(/\.? script: .*/s, '').replace(/\.$/, '')
+}
+
+/** An error with advice if Redis has refused permanently; else undefined. */
+export function permanentRefusal(error: unknown, url: string): Error | undefined {
+  const reply = refusal(error)
+  const advice = permanent.find(([begins]) => reply !== undefined && begins.test(reply))?.[1]
+  if (advice === undefined) return undefined
+  return new Error(`Redis at ${publicUrl(url)} rejected the request: ${reply}. ${advice}`, { cause: error })
+}
+
+/** Whether a retry may succeed, as after a full memory or disk, or a failover. */
+export function isTemporaryRefusal(error: unknown, url: string): boolean {
+  return refusal(error) !== undefined && permanentRefusal(error, url) === undefined
+}
+
+/** Handles the errors of a queue. A lost connection is reported by `connect`. */
+export interface RefusalListener {
+  readonly onError: (error: unknown) => void
+  /** To be called after a success, so that the next refusal is reported again. */
+  readonly reset: () => void
+}
+
+/**
+ * Reports a temporary refusal to the user, once.
+ * @param onFatal called for a permanent refusal
+ */
+export function listenForRefusals(
+  url: string,
+  notice: (text: string) => void,
+  onFatal: (error: Error) => void,
+): RefusalListener {
+  let lastReported: string | undefined
+  const onError = (error: unknown): void => {
+    const fatal = permanentRefusal(error, url)
+    if (fatal !== undefined) return onFatal(fatal)
+    const reply = refusal(error)
+    if (reply === undefined || reply === lastReported) return
+    notice(`Redis at ${publicUrl(url)} is temporarily rejecting requests: ${reply}. Retrying; finished runs are kept.`)
+    lastReported = reply
+  }
+  return { onError, reset: () => (lastReported = undefined) }
+}
+
+/** What keeps a server from doing the work of a queue, by its answer to INFO; undefined when nothing does. */
+export function serverProblem(info: string): string | undefined {
+  const value = (name: string): string | undefined => new RegExp(`^${name}:(.*?)\\r?$`, 'm').exec(info)?.[1]
+  if (value('cluster_enabled') === '1') return 'it is in cluster mode, which is not supported. Start one without it.'
+  const version = value('redis_version')
+  if (version === undefined || Number.parseInt(version, 10) >= 5) return undefined
+  return `it is version ${version}; 5.0 or newer is required.`
 }

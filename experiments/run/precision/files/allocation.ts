@@ -1,10 +1,16 @@
+/**
+ * The part of sampling that needs a results folder. This file writes and reads `allocation.json`, and `best-table.ts`
+ * writes `best.csv`. `extend.ts` adds replications to finished results. `wanted-runs.ts` predicts what a sweep will ask
+ * for.
+ * @module
+ */
 import { readFileSync, rmSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { writeWholeFile } from '../../../../analysis/atomic-file.ts'
 import { fromJson, toJson } from '../../../../analysis/json.ts'
 import { withStoredIds } from '../../store/stored-ids.ts'
 import type { Study } from '../../../study/study.ts'
-import type { AllocatedStudy } from '../study-sampler.ts'
+import type { AllocatedStudy } from '../sampler.ts'
 
 /** File in a results folder that holds the number of replications of each design point. */
 const allocationFile = 'allocation.json'
