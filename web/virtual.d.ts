@@ -9,6 +9,6 @@ declare module 'virtual:overview' {
 }
 
 declare module 'virtual:home-runs' {
-  const runs: readonly import('./stage/series.ts').HomeRun[]
+  const runs: readonly import('./stage/run.ts').HomeRun[]
   export default runs
 }

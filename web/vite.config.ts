@@ -4,10 +4,8 @@ import { defineConfig, normalizePath, type Plugin } from 'vite'
 import { catalogueModule } from './build/catalogue-module.ts'
 import { homeRunsModule } from './build/home-runs-module.ts'
 import { linkPreviews } from './build/link-previews.ts'
-import { publishedModules } from './build/published-modules.ts'
-import { studyModules } from './build/study-modules.ts'
-import { vegaForCharts } from './build/vega-for-charts.ts'
-import { withoutFiles } from './build/without-files.ts'
+import { publishedModules, studyModules } from './build/study-modules.ts'
+import { vegaForCharts, withoutFiles } from './build/stubs.ts'
 
 const root = import.meta.dirname
 

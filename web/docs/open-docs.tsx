@@ -1,6 +1,5 @@
 import type { ComponentChildren } from 'preact'
-import { NotLoaded } from '../not-loaded.tsx'
-import { useAwaited } from '../use-awaited.ts'
+import { NotLoaded, useAwaited } from '../loading.tsx'
 
 export const isDocs = (hash: string): boolean => hash.startsWith('#docs/')
 

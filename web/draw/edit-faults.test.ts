@@ -5,7 +5,7 @@ import { withFault, withFaultValue, withoutFault } from './edit-faults.ts'
 import { beginning } from './items.ts'
 import { newFault, offered } from './faults-panel.tsx'
 import { readText } from './read-text.ts'
-import { withoutPartAndUses } from './remove-part.ts'
+import { withoutPartAndUses } from './edit-parts.ts'
 
 const crash = { kind: 'crash', part: 'web', at: '1s' } as const
 const text = `system:

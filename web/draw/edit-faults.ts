@@ -1,8 +1,7 @@
 import { isSeq, type Node, parseDocument } from 'yaml'
 import type { FaultOf } from '../../models/contract/faults/part-faults.ts'
 import type { Content } from '../catalogue.ts'
-import { changed, flowing, linesOf, onOneLine, pairOf, withKey } from './edit-text.ts'
-import { NotEditable } from './not-editable.ts'
+import { changed, flowing, linesOf, NotEditable, onOneLine, pairOf, withKey } from './edit-text.ts'
 
 /** The faults that a study lists, as they are written. */
 export function faultsIn({ faults }: Content): readonly FaultOf[] {

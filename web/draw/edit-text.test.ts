@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { withNewPart } from './add-part.ts'
+import { withNewPart } from './edit-parts.ts'
 import { withCall, withFixed, withoutPart, withPart, withValueOf } from './edit-text.ts'
 import { balancer } from './items.ts'
 import { withName } from './part-panel.tsx'

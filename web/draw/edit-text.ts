@@ -11,7 +11,9 @@ import {
   type YAMLMap,
 } from 'yaml'
 import { expandShortBoxes } from '../../experiments/study/short-boxes.ts'
-import { NotEditable } from './not-editable.ts'
+
+/** A change that the drawing cannot make; the message says what to do. */
+export class NotEditable extends Error {}
 
 /** Where something stands in a study file. */
 type Path = readonly (string | number)[]

@@ -1,6 +1,6 @@
 import { baseOf, viewInLink } from '../../experiments/explorer/view-link.ts'
 import { textInLink } from '../../experiments/study/study-link.ts'
-import { useAwaited } from '../use-awaited.ts'
+import { useAwaited } from '../loading.tsx'
 
 /** The drawing that an address holds; what it takes is loaded by who wants to draw. */
 export function OpenDraw({ hash }: { readonly hash: string }) {

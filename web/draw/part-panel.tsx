@@ -4,17 +4,18 @@ import type { Parameters, PlainValue } from '../../models/contract/parameters/pa
 import { isCodeKind } from '../../models/contract/model/description.ts'
 import { boolean, integer } from '../../models/definition.ts'
 import { partKinds } from '../../models/parts/index.ts'
+import { keysOfCode } from '../../experiments/study/code-box.ts'
+import { withCapital } from '../../analysis/chart/text.ts'
 import { Select } from '../select.tsx'
-import { TextField } from '../fields/field.tsx'
-import { Fields } from '../fields/fields.tsx'
+import { Fields, TextField } from '../fields/field.tsx'
 import { parsed } from '../fields/slider-range.ts'
 import { partLabel } from '../words.ts'
-import { keysOfCode } from '../../experiments/study/code-box.ts'
-import { withCopies } from './copies.ts'
+import { entryOfKind } from '../words/labels.ts'
+import { withCopies } from './edit-parts.ts'
 import { withCall, withCodeCalling, withValueOf } from './edit-text.ts'
-import { keyLabel } from './key-label.ts'
-import type { Sheet } from './use-sheet.ts'
+import type { Sheet } from './use-drawing.ts'
 import { calledBy, inOrder, kindOf } from './wiring.ts'
+import type { Read } from './read-text.ts'
 
 const copies = integer({
   default: 1,
@@ -245,4 +246,12 @@ function nameFrom(words: string): string | undefined {
   const joined = words.trim().replaceAll(/[\s_-]+(.)/g, (_, letter: string) => letter.toUpperCase())
   const name = joined.replace(/^[A-Z]+(?![a-z])|^[A-Z]/, (capitals) => capitals.toLowerCase())
   return /^[a-z][a-zA-Z0-9]*$/.test(name) ? name : undefined
+}
+
+/** What a parameter is called below the name of its part. It needs no model, since a drawing may not run yet. */
+export function keyLabel({ parts }: Read, name: string, key: string): string {
+  if (key === 'together') return 'Calls in parallel'
+  if (key === 'servers' && parts[name]!.copies !== undefined) return 'Servers per copy'
+  const entry = entryOfKind('parameters', parts[name]!.part, key)
+  return entry === undefined ? partLabel(key) : withCapital(entry.replaceAll(/^~|\|.*/g, ''))
 }

@@ -4,11 +4,10 @@ import { roundedQuantity } from '../../models/contract/values/quantity.ts'
 import { resolveParameters } from '../../models/contract/model/resolve.ts'
 import type { Setting } from '../setting/setting.ts'
 import { partLabel } from '../words.ts'
-import { withBalancer, withCopies } from './copies.ts'
+import { withBalancer, withCopies, withoutPartAndUses } from './edit-parts.ts'
 import { withCall, withValueOf } from './edit-text.ts'
 import { manyKeys } from './items.ts'
 import type { Read } from './read-text.ts'
-import { withoutPartAndUses } from './remove-part.ts'
 import {
   callersOf,
   callersWithoutChoice,

@@ -1,4 +1,6 @@
 import type { ShownUnit } from '../../analysis/chart/units.ts'
+import { digitsOf, errorText } from '../../experiments/study/design/formula-words.ts'
+import type { Formulas } from '../../models/solver/answer.ts'
 import { behind } from '../words/amounts.ts'
 import { isWide, numberText, withInterval } from '../words/estimates.ts'
 
@@ -24,6 +26,41 @@ export function Amount({ value, half = 0, shown: { factor, unit }, isChange = fa
     <>
       <span class="amount">{unitText.length > longest ? text : text + unitText}</span>
       {unitText.length > longest && unitText}
+    </>
+  )
+}
+
+/** Whether a metric has a value or a bound by formula. */
+export const hasAnswer = (formulas: Formulas | undefined, metric: string): boolean =>
+  (formulas?.values[metric] ?? formulas?.bounds[metric]) !== undefined
+
+interface FormulaProps {
+  readonly formulas: Formulas | undefined
+  readonly metric: string
+  readonly shown: ShownUnit
+}
+
+/** A metric by formula: its value, then in small print `exact` or its expected error; or its bound. */
+export function Formula({ formulas, metric, shown: { factor, unit } }: FormulaProps) {
+  const [found, bound] = [formulas?.values[metric], formulas?.bounds[metric]]
+  const written = (value: number, digits: number): string => numberText(value * factor, digits)
+  if (found === undefined)
+    return (
+      bound && (
+        <span class="amount" title={bound.method}>
+          {bound.side} {written(bound.value, 3) + behind(unit)}
+        </span>
+      )
+    )
+  const error = errorText(found, (end) => written(end, 2))
+    .replaceAll('%', '\u00A0%')
+    .replace(/^-/, '−')
+  return (
+    <>
+      <span class="amount" title={found.method}>
+        {written(found.value, digitsOf(found)) + behind(unit)}
+      </span>{' '}
+      <small>{/\d/.test(error) ? `approx. ${error}` : error}</small>
     </>
   )
 }

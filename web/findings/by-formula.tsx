@@ -3,7 +3,7 @@ import type { Model } from '../../models/definition.ts'
 import type { Formulas, PartNote } from '../../models/solver/answer.ts'
 import { metricLabel, partLabel } from '../words.ts'
 import './by-formula.css'
-import { Formula, hasAnswer } from './formula.tsx'
+import { Formula, hasAnswer } from './amount.tsx'
 import { shownOf } from './summary-rows.ts'
 
 interface ByFormulaProps {

@@ -2,15 +2,13 @@ import type { ComponentChildren } from 'preact'
 import { percent } from '../../analysis/methods/words.ts'
 import type { MetricDescription } from '../../analysis/record.ts'
 import type { Model } from '../../models/definition.ts'
-import { behind } from '../words/amounts.ts'
-import { timeText } from '../words/times.ts'
-import { Amount } from './amount.tsx'
-import { UnderWay } from '../runs/under-way.tsx'
+import type { Report } from '../../experiments/explorer/run-task.ts'
+import { behind, timeText } from '../words/amounts.ts'
 import { metricLabel } from '../words.ts'
-import './estimates.css'
-import { Formula, hasAnswer } from './formula.tsx'
+import { Amount, Formula, hasAnswer } from './amount.tsx'
 import { type Finding, findingOf, missesFormula, type Uncertain } from './summary-rows.ts'
 import type { Compared } from './use-compared.ts'
+import './estimates.css'
 
 interface EstimatesProps {
   readonly compared: Compared
@@ -151,4 +149,14 @@ function Table({ model, rows, comparison, confidence, formulas, isOld, isExplain
 function withItsUnit(label: string, unit: string): string {
   const words = behind(unit).trim().replace(/^\/s$/, 'per second')
   return words === '' || (words.length > 3 && label.toLowerCase().includes(words)) ? label : `${label}, ${words}`
+}
+
+/** The progress of long runs, and any overload warning. */
+function UnderWay({ report: { share, notice } }: { readonly report: Report }) {
+  return (
+    <p role="status">
+      <progress value={share} aria-label="Progress in simulated time" />{' '}
+      <span class="amount">{Math.floor(100 * share)} %</span> of the simulated time is done. {notice}
+    </p>
+  )
 }

@@ -1,7 +1,6 @@
 import { percent } from '../../analysis/methods/words.ts'
-import { Amount } from './amount.tsx'
+import { Amount, Formula } from './amount.tsx'
 import { metricLabel } from '../words.ts'
-import { Formula } from './formula.tsx'
 import { type Finding, findingOf, shownOf } from './summary-rows.ts'
 import type { Compared } from './use-compared.ts'
 

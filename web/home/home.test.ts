@@ -4,7 +4,7 @@ import { findLimit } from '../../experiments/questions/limit/find-limit.ts'
 import { experiment, inThisThread } from '../../experiments/api/experiment.ts'
 import { studyOfRun } from '../../experiments/study/single-run.ts'
 import { textInLink } from '../../experiments/study/study-link.ts'
-import { listedStudies } from '../build/listed-studies.ts'
+import { listedStudies } from '../build/catalogue-module.ts'
 import { studyOf } from '../runs/library.ts'
 import { addressOfFile, breaking, example } from './own-system.tsx'
 

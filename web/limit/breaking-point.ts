@@ -6,8 +6,7 @@ import type { SingleRunStudy } from '../../experiments/study/single-run.ts'
 import type { Study } from '../../experiments/study/study.ts'
 import type { Setting } from '../setting/setting.ts'
 import { type Load, loadsOf } from './load.ts'
-import type { Objective } from './objective.ts'
-import { usualObjective } from './usual-objective.ts'
+import { type Objective, usualObjective } from './objective.ts'
 
 /** How far a load of a setting can go while an objective holds. */
 export interface Question {

@@ -6,7 +6,7 @@ import type { Model } from '../../models/definition.ts'
 import type { Content } from '../catalogue.ts'
 import { settingOf } from '../setting/use-setting.ts'
 import { type Question, studyOfSearch, usualQuestion } from './breaking-point.ts'
-import type { Shortfall } from './enough.ts'
+import type { Shortfall } from './remedies.ts'
 import { diagnose } from './reason.ts'
 
 /** Does runs in this thread, for tests. */

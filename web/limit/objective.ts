@@ -4,9 +4,17 @@ import type { Expression } from '../../experiments/study/expression/expression.t
 import { metricNamed } from '../../models/contract/metrics/percentiles.ts'
 import { formatQuantity, parseQuantity } from '../../models/contract/values/quantity.ts'
 import type { Model } from '../../models/definition.ts'
+import type { Study } from '../../experiments/study/study.ts'
+import { type FlowGraph, timesBehind, withFlows } from '../../models/systems/capacity/flow.ts'
+import { flowsOf } from '../../models/systems/capacity/flows-of-model.ts'
+import { loadOverTime } from '../../models/systems/capacity/load-over-time.ts'
+import type { Values } from '../../models/contract/model/load.ts'
+import { resolveParameters } from '../../models/contract/model/resolve.ts'
 import { isShare, metricLabel } from '../words.ts'
 import { figure, quantity } from '../words/amounts.ts'
 import { withSmall } from '../words/labels.ts'
+import type { Setting } from '../setting/setting.ts'
+import { clientsOf } from './load.ts'
 
 const relations = { '>=': 'at least', '<=': 'at most', '>': 'above', '<': 'below' } as const
 
@@ -93,4 +101,82 @@ export const boundInWords = (model: Model, condition: Condition): string =>
 export function objectiveInWords(model: Model, { until, conditions }: Objective): string {
   if (conditions.length === 0) return until.text
   return list(conditions.map((one) => `${withSmall(metricLabel(model, one.metric))} ${boundInWords(model, one)}`))
+}
+
+/**
+ * The latency that is accepted, in mean times without queueing. The 99th percentile of a single server with exponential times
+ * reaches it at a utilisation of 77 %.
+ */
+const patience = 20
+/** The latency that is accepted where only a run shows how long the work takes, s. */
+const unknownWork = 1
+
+/** The objective of the lesson, or else that nearly all requests succeed, and soon. It does not depend on the load. */
+export function usualObjective({ study, content }: Setting): Objective | undefined {
+  const { model } = study
+  const ofLesson = content.lesson?.objective && objectiveOf(model, content.lesson.objective)
+  if (ofLesson) return ofLesson
+  const conditions = model.system === undefined ? ofModel(study) : ofSystem(study)
+  return conditions.length === 0 ? undefined : objectiveOf(model, textOfConditions(model, conditions))
+}
+
+const succeeds = (metric: string): Condition => ({ metric, relation: '>=', bound: 0.99 })
+
+/** A round bound on a time. @param work its mean without queueing, s; 0 if unknown */
+function soon(metric: string, work: number): Condition {
+  if (!(work > 0 && work < Infinity)) return { metric, relation: '<=', bound: unknownWork }
+  const least = patience * work * (1 - 1e-9)
+  const power = Math.floor(Math.log10(least))
+  const bound = [1, 2, 5, 10].map((digit) => Number(`${digit}e${power}`)).find((round) => round >= least)!
+  return { metric, relation: '<=', bound }
+}
+
+function ofSystem(study: Study): Condition[] {
+  const p = resolveParameters(study.model, study.points[0]!).resolved
+  const graph = flowsOf(study.model, p)
+  const behind = timesBehind(atItsSlowest(graph, p, study.description.horizon))
+  // Nobody waits for what is behind a queue, so clients do not notice when it is overloaded.
+  const queues = [...graph.values()].filter(({ given }) => given.part === 'queue')
+  const llms = [...graph.values()].filter(({ given, flow }) => given.part === 'llm-server' && flow.places !== undefined)
+  return [
+    ...clientsOf(study).flatMap((part) => [
+      succeeds(`${part}.${graph.get(part)!.given.part === 'agents' ? 'taskSuccess' : 'success'}`),
+      ...(behind.get(part) === 0 && queues.length > 0 ? [] : [soon(`${part}.p99Latency`, behind.get(part)!)]),
+    ]),
+    // The queue of an LLM server takes minutes to grow to 20 answers. No first token should take longer than a whole answer.
+    ...llms.map(({ name, flow }) => soon(`${name}.p99FirstToken`, flow.work! / patience)),
+    ...queues.map(({ name }) => soon(`${name}.meanWait`, behind.get(name)!)),
+  ]
+}
+
+/** The flows of a request that misses every cache and meets every slowdown. */
+function atItsSlowest(graph: FlowGraph, p: Values, horizon: number): FlowGraph {
+  const load = loadOverTime(graph, p, horizon)
+  const slowdowns = load.stretches.map(({ from }) => load.slownessAt(from, true))
+  return withFlows(graph, ({ name, flow }) => {
+    const slowness = slowdowns.reduce((most, one) => Math.max(most, one.get(name) ?? 1), 1)
+    return { ...flow, passes: 1, work: (flow.work ?? 0) * slowness }
+  })
+}
+
+const latencies = ['p99TimeInSystem', 'p99Response', 'p99Time', 'p99Latency', 'p99Call']
+const meanLatencies = ['meanTimeInSystem', 'meanResponse', 'responseTime', 'latency', 'meanWait']
+const serviceTimes = /^(\w+\.work|work|service|\w+Service|serviceTime|task|taskTime|leafTime|processing|cpu|blocking)$/
+
+/** Only of a model that declares its service times and its latency under the usual names. */
+function ofModel({ model, points }: Study): Condition[] {
+  const p: Values = resolveParameters(model, points[0]!).resolved
+  const laws = Object.entries(model.parameters).filter(
+    ([name, { kind, unit }]) => kind === 'law' && unit === 's' && serviceTimes.test(name),
+  )
+  const ofLaws = laws.reduce((sum, [name]) => sum + (p[name] as { mean: number }).mean, 0)
+  const work = typeof p['serviceRate'] === 'number' ? 1 / p['serviceRate'] : ofLaws
+  const latency = [...latencies, ...meanLatencies].find((name) => model.metrics[name]?.unit === 's')
+  if (latency === undefined || !(work > 0)) return []
+  const has = (name: string): boolean => model.metrics[name]?.unit === '1'
+  return [
+    ...['success'].filter(has).map(succeeds),
+    ...['blocking', 'refused'].filter(has).map((metric): Condition => ({ metric, relation: '<=', bound: 0.01 })),
+    soon(latency, work),
+  ]
 }

@@ -1,7 +1,6 @@
 import { counted, figure, perCent, quantity } from '../words/amounts.ts'
-import { faultOf, heavyClass, lessCapacity, moreCalls } from './causes.ts'
+import { faultOf, heavyClass, lessCapacity, moreCalls, when } from './causes.ts'
 import type { Measured } from './measured.ts'
-import { when } from './overloads.ts'
 import { isLlm, whyLlmIsFull, whyLlmIsSlow, whyOverQuota } from './reason-llm.ts'
 import { callBars, type Reason } from './reason-types.ts'
 import { capitalPart, thePart } from './the-part.ts'

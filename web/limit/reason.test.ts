@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { Content } from '../catalogue.ts'
-import { type Enough, findEnough } from './enough.ts'
+import { type Enough, findEnough, remediesFor } from './remedies.ts'
 import { examined, executorOf, questionOf, storm, systemOf } from './in-node.ts'
-import { overloadsInWords } from './overloads.ts'
-import { remediesFor } from './remedies.ts'
+import { overloadsInWords } from './causes.ts'
 
 async function reasonOf(content: Content): Promise<string> {
   const { headline, sentences } = (await examined(content)).diagnosis

@@ -1,15 +1,15 @@
 import { list } from '../../analysis/methods/words.ts'
 import type { RunRecord } from '../../analysis/record.ts'
 import type { Model } from '../../models/definition.ts'
-import { perCent } from '../words/amounts.ts'
+import { counted, figure, perCent, quantity } from '../words/amounts.ts'
 import { clientsOf } from './load.ts'
 import { Measured } from './measured.ts'
 import type { Objective } from './objective.ts'
-import { whyItHolds } from './reason-holding.ts'
-import { whyFull } from './reason-full.ts'
 import { whyWithoutOverload } from './reason-other.ts'
-import type { Reason } from './reason-types.ts'
-import { thePart } from './the-part.ts'
+import { callBars, copyBars, full, handles, isHot, type Reason, slotsInWords } from './reason-types.ts'
+import { capitalPart, thePart } from './the-part.ts'
+import { faultOf, lessCapacity, moreCalls, retriesBefore, tooLate, waitedFor } from './causes.ts'
+import { isLlm, whyLlmHolds, whyLlmIsFull, whyQuotaHolds } from './reason-llm.ts'
 
 /** What the runs of a setting show. */
 export interface Diagnosis extends Reason {
@@ -58,4 +58,155 @@ function partsConcerned(seen: Measured, { until }: Objective): string[] {
   const starts = clients.filter((one) => seen.behind(one).some((part) => named.includes(part)))
   const all = new Set((starts.length > 0 ? starts : clients).flatMap((one) => seen.behind(one)))
   return [...all].toSorted((a, b) => seen.before(a).length - seen.before(b).length)
+}
+
+/** The busiest part of a system that meets its objective, and how far it is from full. @param parts callers first */
+function whyItHolds(seen: Measured, parts: readonly string[]): Reason {
+  const part = seen.busiestOf(parts)
+  const ofQuota = whyQuotaHolds(seen, parts, part === undefined ? 0 : seen.busiest(part))
+  if (ofQuota !== undefined) return ofQuota
+  if (part === undefined || seen.busiest(part) < 0.005)
+    return { headline: 'It holds, and no part is near full.', sentences: [moreCalls(seen, parts.at(-1)!)], bars: [] }
+  const busy = seen.of(part, 'utilisation')
+  if (seen.busiest(part) > 0.5 && isHot(seen, part))
+    return {
+      part,
+      headline: `It holds. The busiest copy of ${thePart(part)} is ${perCent(seen.busiest(part))} busy.`,
+      sentences: [`The average of the ${counted(seen.copies(part), 'copies')} is ${perCent(busy)}.`],
+      bars: copyBars(seen, part),
+    }
+  if (isLlm(seen, part)) return whyLlmHolds(seen, part)
+  const [arriving, capacity, rejected] = [seen.arriving(part), seen.capacity(part), seen.rejected(part)]
+  if (busy >= full)
+    return {
+      part,
+      told: [part],
+      headline: `It holds, though ${thePart(part)} is full.`,
+      sentences: [
+        `${figure(arriving)} calls per second arrive and its ${handles(seen, part, capacity)}${rejected > 0.005 ? `, so ${perCent(rejected)} are rejected` : ''}.`,
+      ],
+      bars: callBars(arriving, 'Calls it handles', capacity),
+    }
+  // The time per call of a part that fails, or whose size changes, says little about what it could handle.
+  const { scaling, flow } = seen.node(part)
+  const isKnown = capacity > arriving && seen.of(part, 'failed') < 0.005 && (scaling ?? flow.growsFrom) === undefined
+  const times = `${figure(capacity / arriving, capacity < 1.1 * arriving ? 3 : 2)} times as many as arrive`
+  const its = capacity === seen.nominal(part) ? 'Its' : 'At the present time per call, its'
+  return (
+    catchesUp(seen, part) ?? {
+      part,
+      headline: `It holds. The busiest part, ${thePart(part)}, is ${perCent(busy)} busy.`,
+      sentences: [
+        isKnown ? `${its} ${handles(seen, part, capacity, true)} calls per second, ${times}.` : undefined,
+        rejected > 0.005 ? `At times it is full, and it rejects ${perCent(rejected)} of its calls.` : undefined,
+        moreCalls(seen, part),
+      ],
+      bars: isKnown
+        ? callBars(arriving, 'Calls it can handle', capacity)
+        : [
+            { label: 'Busy', value: busy, text: perCent(busy) },
+            { label: 'Full', value: 1, text: perCent(1) },
+          ],
+    }
+  )
+}
+
+/** Of a part that was overloaded before the runs measure, behind a retry that cannot keep it so. */
+function catchesUp(seen: Measured, part: string): Reason | undefined {
+  const wasOverloaded = seen.overloads.some(
+    (one) => one.part === part && (one.until ?? Infinity) <= seen.runs[0]!.warmUp,
+  )
+  const retries = seen.before(part).filter((one) => seen.kindOf(one) === 'retry')
+  const [retry] = retries
+  if (!wasOverloaded || retry === undefined || retries.length > 1) return undefined
+  const attempts = Number(seen.p[`${retry}.attempts`])
+  const [requests, capacity] = [seen.arriving(part), seen.capacity(part)]
+  const worst = requests * attempts
+  if (attempts < 2 || requests !== seen.arriving(retry) || !(worst < capacity)) return undefined
+  const [first, second] = callBars(worst, 'Calls it handles', capacity)
+  return {
+    part,
+    headline: `${capitalPart(part)} catches up.`,
+    sentences: [
+      `Even when every call times out, only ${figure(requests)} requests × ${attempts} attempts = ${figure(worst)} calls per second arrive.`,
+      `Its ${handles(seen, part, capacity)}, so the queue empties.`,
+    ],
+    bars: first && second ? [{ ...first, label: 'Calls at worst' }, second] : [],
+  }
+}
+
+/** Utilisation from which a part is the bottleneck of a system that misses its objective. */
+const nearlyFull = 0.9
+
+/**
+ * Why a system with a full part misses its objective; undefined if none is full.
+ * @param parts callers first
+ */
+function whyFull(seen: Measured, parts: readonly string[]): Reason | undefined {
+  const limited = parts.filter((one) => seen.slots(one) < Infinity && !seen.shedsOptionalCalls(one))
+  // One that is full only towards the end of the run has a lower mean.
+  const full = limited.filter((one) => seen.busiest(one) >= (seen.hasBacklog(one) ? 0.5 : nearlyFull))
+  // Calls pile up at the first full part, and the last one that it waits for keeps it full.
+  const front = full.find((one) => seen.hasBacklog(one)) ?? full[0]
+  if (front === undefined) return undefined
+  const awaited = seen.awaited(front)
+  const keepsFull = (one: string): boolean =>
+    awaited.includes(one) && seen.kindOf(one) !== 'bulkhead' && seen.busiest(one) >= nearlyFull * seen.busiest(front)
+  const part = limited.findLast(keepsFull) ?? front
+  if (isHot(seen, part)) return hotCopy(seen, part)
+  if (isLlm(seen, part)) return whyLlmIsFull(seen, part)
+  const arriving = seen.arriving(front)
+  const isBehind = seen.hasBacklog(front) && seen.of(front, 'utilisation') < 0.97
+  const handled = isBehind ? seen.served(front) : seen.capacity(front)
+  const isAbove = arriving > 1.01 * handled
+  const label = isAbove ? 'Calls it handles' : 'Calls it can handle'
+  const isCounted = isAbove || !seen.hasUncountedCalls(front)
+  const bars = isCounted ? callBars(arriving, label, handled, part === front ? undefined : front) : []
+  const reason = { part, isFull: true, headline: `${capitalPart(part)} is the bottleneck.`, bars, told: [part, front] }
+  const more = moreCalls(seen, part)
+  const end = outcome(seen, front, isAbove)
+  if (part !== front) {
+    const busy = `It is ${perCent(seen.of(part, 'utilisation'))} busy and holds up the ${slotsInWords(seen, front)} of ${thePart(front)}`
+    const left = isAbove
+      ? `, which finish${seen.slots(front) === 1 ? 'es' : ''} ${figure(handled)} of ${figure(arriving)} calls per second`
+      : ''
+    return { ...reason, sentences: [`${busy}${left}${end}.`, faultOf(seen, part), more] }
+  }
+  const slow = waitedFor(seen, part)
+  const causes = [faultOf(seen, slow ?? part), more, lessCapacity(seen, part)]
+  const capacity = handles(seen, part, handled, !isAbove)
+  const against = more?.includes(` ${figure(arriving)} `)
+    ? `${retriesBefore(seen, part).length > 0 ? 'Its' : `${capitalPart(part)}’s`} ${capacity}`
+    : `${figure(arriving)} calls per second arrive and its ${capacity}`
+  const load = isCounted ? against : `Calls pile up, and it finishes ${figure(seen.served(part))} per second`
+  return {
+    ...reason,
+    ...(slow !== undefined && { headline: `${capitalPart(part)} is full of calls that wait for ${thePart(slow)}.` }),
+    sentences: [...causes, `${load}${end}.`, causes.some(Boolean) ? undefined : tooLate(seen, part)],
+  }
+}
+
+/** What becomes of the calls to a full part, as the end of a sentence. */
+function outcome(seen: Measured, part: string, isAbove: boolean): string {
+  const [rejected, wait] = [seen.rejected(part), seen.of(part, 'meanWait')]
+  if (rejected > 0.005) return `, so ${perCent(rejected)} are rejected`
+  if (isAbove && seen.hasBacklog(part)) return ', so the queue keeps growing'
+  return wait > 0 ? `, so calls wait ${quantity(wait, 's')} on average` : ''
+}
+
+function hotCopy(seen: Measured, part: string): Reason {
+  const router = seen.before(part).find((one) => seen.p[`${one}.policy`] === 'hash')
+  const rejected = seen.rejected(part)
+  return {
+    part,
+    isFull: true,
+    headline: `The busiest copy of ${thePart(part)} is the bottleneck.`,
+    sentences: [
+      `It is ${perCent(seen.busiest(part))} busy, while the average of the ${counted(seen.copies(part), 'copies')} is ${perCent(seen.of(part, 'utilisation'))}.`,
+      faultOf(seen, part),
+      router && `${capitalPart(router)} sends all calls for a key to the same copy.`,
+      rejected > 0.005 ? `${perCent(rejected)} of all calls are rejected.` : undefined,
+    ],
+    bars: copyBars(seen, part),
+  }
 }

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import type { Probe } from '../../experiments/questions/cheapest/boundary.ts'
-import { webWorkers } from '../runs/web-workers.ts'
+import { webWorkers } from '../runs/pool.ts'
 import type { Setting } from '../setting/setting.ts'
 import { type Answer, findBreakingPoint, keyOf, type Question, usualQuestion } from './breaking-point.ts'
 import { loadsOf } from './load.ts'

@@ -14,10 +14,10 @@ import {
   readBound,
   relationInWords,
   textOfConditions,
+  usualObjective,
 } from './objective.ts'
 import type { LimitSearch } from './use-limit.ts'
 import { type Load, loadInWords, loadsOf } from './load.ts'
-import { usualObjective } from './usual-objective.ts'
 import './limit.css'
 
 /** Factor on the size of the runs with each request to search further. */

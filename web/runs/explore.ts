@@ -3,7 +3,7 @@ import { experiment, stopped } from '../../experiments/api/experiment.ts'
 import { Results } from '../../experiments/api/results.ts'
 import { findingsOf } from '../../experiments/run/sweep/findings.ts'
 import type { Study } from '../../experiments/study/study.ts'
-import { webWorkers } from './web-workers.ts'
+import { webWorkers } from './pool.ts'
 import type { Report } from '../../experiments/explorer/run-task.ts'
 
 /** How far a study has come. */

@@ -1,8 +1,7 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import overview from 'virtual:overview'
-import { NotLoaded } from '../not-loaded.tsx'
+import { NotLoaded, useAwaited } from '../loading.tsx'
 import { incidentsTopic } from '../topics.ts'
-import { useAwaited } from '../use-awaited.ts'
 import './models-panel.css'
 
 const topics = [{ name: incidentsTopic, count: overview.incidents.length }, ...overview.topics]
@@ -104,4 +103,24 @@ export function ModelsPanel({ opening }: { readonly opening: Opening }) {
       </div>
     </dialog>
   )
+}
+
+/** Where a slash is text. */
+const typedIn =
+  'input:not([type=range], [type=radio], [type=checkbox], [type=file]), textarea, select, [contenteditable]'
+
+/** The last request for the models panel, and what makes another. The key `/` makes one from anywhere. */
+export function usePanel(): [opening: Opening | undefined, open: (topic?: string) => void] {
+  const [opening, setOpening] = useState<Opening | undefined>()
+  useEffect(() => {
+    const onKey = (event: KeyboardEvent): void => {
+      if (event.key !== '/' || event.metaKey || (event.ctrlKey && !event.altKey)) return
+      if (event.target instanceof Element && event.target.matches(typedIn)) return
+      event.preventDefault()
+      setOpening({})
+    }
+    addEventListener('keydown', onKey)
+    return () => removeEventListener('keydown', onKey)
+  }, [])
+  return [opening, (topic) => setOpening(topic === undefined ? {} : { topic })]
 }

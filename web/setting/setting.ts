@@ -1,6 +1,11 @@
 import type { Study } from '../../experiments/study/study.ts'
 import type { PlainValue } from '../../models/contract/parameters/parameter.ts'
+import type { Changes } from '../../experiments/explorer/view-link.ts'
+import { defaultOf } from '../../models/contract/parameters/defaults.ts'
+import type { Model } from '../../models/definition.ts'
 import type { Content } from '../catalogue.ts'
+import { valueInWords } from '../words.ts'
+import { parsed } from '../fields/slider-range.ts'
 
 /** One setting of a model or system, read and found sound. */
 export interface Setting {
@@ -24,4 +29,62 @@ export interface Baseline extends Setting {
   readonly label: string
   /** The same of the other: `3 attempts`. */
   readonly otherLabel: string
+}
+
+export const withChanges = (content: Content, changes: Changes): Content =>
+  Object.keys(changes).length === 0 ? content : { ...content, fix: { ...content.fix, ...changes } }
+
+/** The canonical value of a parameter, given or not; what cannot be read stays as it is. */
+function valueOf({ parameters }: Model, fix: Changes, name: string): PlainValue | undefined {
+  if (!Object.hasOwn(parameters, name)) return fix[name]
+  const given = fix[name] ?? defaultOf(parameters, name, fix)
+  return (parsed(parameters[name]!, given) as PlainValue | undefined) ?? given
+}
+
+/** The parameters that have different values, however these are written. */
+export const differing = (model: Model, one: Changes = {}, other: Changes = {}): string[] =>
+  Object.keys({ ...one, ...other }).filter((name) => valueOf(model, one, name) !== valueOf(model, other, name))
+
+/** Changes with one more, and without those that change nothing. @param fix what the page opens with */
+export function withChange(
+  model: Model,
+  fix: Changes = {},
+  changes: Changes,
+  name: string,
+  value: PlainValue,
+): Changes {
+  const { [name]: _, ...others } = changes
+  const isBack = valueOf(model, { ...fix, ...others }, name) === valueOf(model, { [name]: value }, name)
+  return isBack ? others : { ...changes, [name]: value }
+}
+
+/** What takes a lesson back to its story: nothing, unless the page was opened with the lesson's change. */
+export function undoing(model: Model, fix: Changes = {}, change: Changes): Changes {
+  if (differing(model, fix, { ...fix, ...change }).length > 0) return {}
+  return Object.fromEntries(Object.keys(change).map((name) => [name, defaultOf(model.parameters, name, fix)]))
+}
+
+const withoutPart = (words: string): string => words.replace(/ \([^(]*\)$/, '')
+
+/** More differences than this are not named. */
+const mostNamed = 2
+
+/** Another setting as the baseline of this one; none if they are the same. */
+export function baselineOf(setting: Setting | undefined, other: Setting | undefined): Baseline | undefined {
+  if (setting === undefined || other === undefined) return undefined
+  const { model } = setting.study
+  const follows = (name: string): boolean => [setting, other].every(({ derived = {} }) => Object.hasOwn(derived, name))
+  const all = differing(model, setting.content.fix, other.content.fix)
+  const names = all.filter((name) => !follows(name))
+  if (names.length === 0) return undefined
+  if (names.length > mostNamed) return { ...other, label: 'the earlier setting', otherLabel: 'this setting' }
+  const wordsOf = (fix: Changes, name: string): string => {
+    const [own, ...ofFollowers] = [name, ...all.filter(follows)].map((one) =>
+      valueInWords(model, one, valueOf(model, fix, one)!),
+    )
+    // What other parts follow is not a change of one part.
+    return ofFollowers.map(withoutPart).includes(withoutPart(own!)) ? withoutPart(own!) : own!
+  }
+  const labelOf = ({ content: { fix = {} } }: Setting): string => names.map((name) => wordsOf(fix, name)).join(', ')
+  return { ...other, label: labelOf(other), otherLabel: labelOf(setting) }
 }

@@ -3,10 +3,9 @@ import type { PlainValue } from '../../models/contract/parameters/parameter.ts'
 import type { Content } from '../catalogue.ts'
 import { studyOf } from '../runs/library.ts'
 import { asWritten, oneSetting } from './contents.ts'
-import { useAwaited } from '../use-awaited.ts'
-import { withChanges } from './changes.ts'
+import { useAwaited } from '../loading.tsx'
+import { type Setting, withChanges } from './setting.ts'
 import { derivedOf } from './opening.ts'
-import type { Setting } from './setting.ts'
 
 /** The last sound setting, and what is wrong with the present one. */
 export interface ReadSetting {

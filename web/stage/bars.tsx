@@ -1,11 +1,10 @@
 import { largest } from '../../analysis/extremes.ts'
 import { average } from '../../analysis/statistics/moments.ts'
 import { metricLabel, metricText } from '../words.ts'
-import { timeText } from '../words/times.ts'
+import { timeText } from '../words/amounts.ts'
 import './bars.css'
-import type { Run } from './run.ts'
-import { observed } from './series.ts'
-import type { Shown } from './use-shown.ts'
+import { observed, type Run } from './run.ts'
+import type { Shown } from './use-runs.ts'
 
 /** The mean of a metric's intervals from some time on; null where none has a value. */
 function meanFrom({ series, step }: Run, metric: string, time: number): number | null {

@@ -1,8 +1,7 @@
 import { expect, it } from 'vitest'
-import { perCent } from '../words/amounts.ts'
-import { timeText } from '../words/times.ts'
+import { perCent, timeText } from '../words/amounts.ts'
 import { placeFor } from './place.ts'
-import { problemInWords } from './problem.ts'
+import { problemInWords } from './run.ts'
 import { stretchesOf, valueAxisOf } from './scales.ts'
 
 it('a curve goes on across two intervals without a value, and breaks at three', () => {

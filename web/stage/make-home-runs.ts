@@ -7,7 +7,7 @@ import { record } from '../../experiments/explorer/recording/record.ts'
 import type { Content } from '../catalogue.ts'
 import { studyOf } from '../runs/library.ts'
 import { oneSetting, withValue } from '../setting/contents.ts'
-import { type HomeRun, seriesSpecs } from './series.ts'
+import { type HomeRun, seriesSpecs } from './run.ts'
 
 const folder = join(import.meta.dirname, '..', '..', 'experiments', 'studies', 'systems')
 

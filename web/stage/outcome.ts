@@ -4,12 +4,10 @@ import { average } from '../../analysis/statistics/moments.ts'
 import { isFailure, type Recovery } from '../../experiments/questions/explain/recovery.ts'
 import { median } from '../../experiments/questions/explain/story.ts'
 import { metricLabel, metricText, partLabel } from '../words.ts'
-import { counted, perCent } from '../words/amounts.ts'
+import { counted, perCent, timeText } from '../words/amounts.ts'
 import { withSmall } from '../words/labels.ts'
-import { timeText } from '../words/times.ts'
 import { disturbanceWords } from './disturbance-words.ts'
-import { clientsOf, partOf, recoveryIn, type Run } from './run.ts'
-import { observed } from './series.ts'
+import { clientsOf, observed, partOf, recoveryIn, type Run } from './run.ts'
 
 /** What a curve says, in words. */
 export interface Outcome {

@@ -1,16 +1,15 @@
 import { useId, useMemo } from 'preact/hooks'
 import { largest } from '../../analysis/extremes.ts'
 import { metricLabel } from '../words.ts'
-import { timeText } from '../words/times.ts'
+import { timeText } from '../words/amounts.ts'
 import type { Clock } from './clock.ts'
 import type { Outcome } from './outcome.ts'
-import { PlayHead, Readout } from './play-head.tsx'
+import { PlayHead, Readout } from './time.tsx'
 import { areaPath, gutter, linePath, type Point, type Scales, stretchesOf, valueAxis } from './scales.ts'
-import { observed, roundStep } from './series.ts'
-import type { Shown } from './use-shown.ts'
+import { observed, roundStep, type Run } from './run.ts'
+import type { Shown } from './use-runs.ts'
 import { disturbanceWords } from './disturbance-words.ts'
 import { asObstacle, type Box, type Obstacle, placeFor, textWidth } from './place.ts'
-import type { Run } from './run.ts'
 
 interface PanelProps {
   readonly shown: Shown

@@ -1,7 +1,6 @@
 import type { Picture } from '../catalogue.ts'
 import type { Setting } from '../setting/setting.ts'
-import { clientsOf, type Run } from './run.ts'
-import { observed } from './series.ts'
+import { clientsOf, observed, type Run } from './run.ts'
 
 /** The picture of a setting's lesson. A lesson stays while its system is edited, so what it names may be gone. */
 export function pictureOf({ content, study: { model } }: Setting): Picture | undefined {

@@ -2,7 +2,7 @@ import { shownUnit } from '../../analysis/chart/units.ts'
 import type { Model } from '../../models/definition.ts'
 import { isShare } from '../words.ts'
 import { behind } from '../words/amounts.ts'
-import { observed, type Values } from './series.ts'
+import { observed, type Values } from './run.ts'
 
 /** Pixels left of the plot, for the labels of the axis and for Play; the same as `--gutter`. */
 export const gutter = 44

@@ -1,21 +1,21 @@
 import { useState } from 'preact/hooks'
 import overview from 'virtual:overview'
+import type { FunctionComponent } from 'preact'
 import { baseOf, linkToView, type View, viewInLink } from '../../experiments/explorer/view-link.ts'
 import { isJson, textInLink } from '../../experiments/study/study-link.ts'
 import type { PlainValue } from '../../models/contract/parameters/parameter.ts'
-import { afterPicture } from '../after-picture.tsx'
 import { type Content, homeIncident, type Lesson } from '../catalogue.ts'
 import { DrawThis } from '../draw/draw-this.tsx'
 import { useLimit } from '../limit/use-limit.ts'
 import { WhereItBreaks } from '../limit/where-it-breaks.tsx'
 import { prepareWorkers } from '../runs/node-worker.ts'
 import { type OnStage, Stage } from '../stage/stage.tsx'
-import { useAwaited } from '../use-awaited.ts'
+import { NotLoaded, useAwaited } from '../loading.tsx'
 import { ModelStage } from '../watch/model-stage.tsx'
 import { OpenWatch } from '../watch/open-watch.tsx'
 import { parameterLabel } from '../words.ts'
-import { baselineOf, differing, undoing, withChange, withChanges } from '../setting/changes.ts'
-import { Fields } from '../fields/fields.tsx'
+import { baselineOf, differing, type Setting, undoing, withChange, withChanges } from '../setting/setting.ts'
+import { Fields } from '../fields/field.tsx'
 import { Findings } from '../findings/findings.tsx'
 import { Glance } from '../findings/glance.tsx'
 import { mainMetrics, mainParameters, openingOf } from '../setting/opening.ts'
@@ -23,8 +23,16 @@ import { useCompared } from '../findings/use-compared.ts'
 import { useSetting } from '../setting/use-setting.ts'
 import { followInAddress } from '../address.ts'
 import { save } from '../save.ts'
-import type { Setting } from '../setting/setting.ts'
 import { topicOf } from '../topics.ts'
+import { firstPicture } from '../runs/first-picture.ts'
+
+/** A component whose code is loaded once the first picture is drawn. */
+function afterPicture<Props extends object>(load: () => Promise<FunctionComponent<Props>>): FunctionComponent<Props> {
+  return (props) => {
+    const loaded = useAwaited(async () => ({ Loaded: await firstPicture.then(load).catch(() => NotLoaded) }), [])
+    return loaded ? <loaded.Loaded {...props} /> : <div />
+  }
+}
 
 const Why = afterPicture(async () => (await import('../limit/why.tsx')).Why)
 const ByFormula = afterPicture(async () => (await import('../findings/by-formula.tsx')).ByFormula)

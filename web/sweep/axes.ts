@@ -5,8 +5,7 @@ import { largest, smallest } from '../../analysis/extremes.ts'
 import type { PlainValue } from '../../analysis/record.ts'
 import { isShare } from '../words.ts'
 import { numberText } from '../words/estimates.ts'
-import type { Figure, Sheet } from './figure.ts'
-import { xLabel } from './readings.ts'
+import { type Figure, type Sheet, xLabel } from './figure.ts'
 import { levelAmong, levelText, metricUnit, withUnitOnce } from './texts.ts'
 
 export interface Tick {

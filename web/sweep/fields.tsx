@@ -2,10 +2,9 @@ import { useId, useState } from 'preact/hooks'
 import { Select } from '../select.tsx'
 import type { Setting } from '../setting/setting.ts'
 import { metricLabel, parameterLabel } from '../words.ts'
-import type { OwnSweep, Varied } from './asked.ts'
+import { levelsOf, type OwnSweep, type Varied } from './asked.ts'
 import type { Swept } from './published.ts'
 import { few, many, suggested } from './suggestions.ts'
-import { levelsOf } from './sweep-content.ts'
 
 interface FieldsProps {
   readonly setting: Setting

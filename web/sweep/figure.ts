@@ -1,10 +1,12 @@
 import type { PlainValue, Quantity } from '../../analysis/record.ts'
 import type { Model } from '../../models/definition.ts'
-import { metricLabel, parameterLabel } from '../words.ts'
+import { isShare, metricLabel, parameterLabel } from '../words.ts'
 import { listed } from '../words/labels.ts'
-import type { Curve, Panel, Plot } from './plot.ts'
+import { behind } from '../words/amounts.ts'
+import { numberText } from '../words/estimates.ts'
+import type { Curve, Dot, Panel, Plot } from './plot.ts'
 import type { Standing } from './standing.ts'
-import { levelLabel, levelText } from './texts.ts'
+import { dotText, levelLabel, levelText, metricUnit, ratioText } from './texts.ts'
 
 /** A plot, and where the present setting stands in it. */
 export interface Layer {
@@ -107,3 +109,45 @@ export function figureOf(model: Model, top: Layer, under?: Layer): Figure {
 
 /** Whether lines join the points: categories have nothing between them. */
 export const isJoined = ({ chart, hasCategories }: Figure): boolean => !hasCategories && chart.kind !== 'scatter'
+
+/** What one curve has at a place of the x axis. */
+export interface Reading {
+  readonly line: Line
+  readonly dot: Dot
+  readonly text: string
+  /** Against the curve of the present setting, where they differ beyond their intervals; else empty. */
+  readonly ratio: string
+  /** The closed form; empty where there is none. */
+  readonly theory: string
+}
+
+/** The places of the x axis at which a panel has values, in order. */
+export function stopsOf({ levels, x }: Figure, { lines }: Sheet): PlainValue[] {
+  const all = new Set(lines.flatMap(({ dots }) => dots.map((dot) => dot.x)))
+  return x.is === 'factor'
+    ? levels.filter((level) => all.has(level))
+    : [...all].toSorted((a, b) => Number(a) - Number(b))
+}
+
+export const xLabel = ({ model, x }: Figure): string =>
+  x.is === 'time' ? 'Time' : (x.is === 'factor' ? parameterLabel : metricLabel)(model, x.name)
+
+export function stopText({ model, x }: Figure, at: PlainValue): string {
+  if (x.is === 'factor') return levelText(model, x.name, at)
+  const { unit, factor } = metricUnit(model, x, [Number(at)])
+  return numberText(Number(at) * factor, 4) + behind(unit)
+}
+
+export function readingsAt({ model, chart }: Figure, { lines }: Sheet, at: PlainValue): Reading[] {
+  const dotOf = (dots: readonly Dot[]): Dot | undefined => dots.findLast(({ x }) => x === at)
+  const current = lines.filter(({ role }) => role === 'current')
+  const hasRatios = current.length === 1 && chart.kind !== 'box' && !isShare(model, current[0]!.metric.name)
+  const base = hasRatios ? dotOf(current[0]!.dots) : undefined
+  return lines.flatMap((line) => {
+    const [dot, form] = [dotOf(line.dots), dotOf(line.theory)]
+    if (dot === undefined) return []
+    const ratio = base === undefined ? '' : ratioText(dot, base)
+    const theory = form === undefined ? '' : dotText(model, line.metric, form)
+    return { line, dot, text: dotText(model, line.metric, dot), ratio, theory }
+  })
+}

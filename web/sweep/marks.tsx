@@ -2,7 +2,7 @@ import { groupBy } from '../../analysis/group-by.ts'
 import { hasBars } from './axes.ts'
 import type { Spot } from './direct-labels.ts'
 import { type Figure, isJoined, type Line } from './figure.ts'
-import { type Frame, spotsOf } from './frame.ts'
+import { type Frame, spotsOf } from './layout.ts'
 import type { Dot } from './plot.ts'
 
 /** Markers of about the same weight, around the origin; the second six are hollow. */

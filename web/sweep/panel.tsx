@@ -1,11 +1,10 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { smallest } from '../../analysis/extremes.ts'
 import type { PlainValue } from '../../analysis/record.ts'
-import { type Frame, longestSlanted } from './frame.ts'
+import { type Frame, type LaidOut, longestSlanted } from './layout.ts'
 import { withSmall } from '../words/labels.ts'
-import type { LaidOut } from './layout.ts'
 import { ClosedForm, Marks } from './marks.tsx'
-import { readingsAt, stopsOf, stopText, xLabel } from './readings.ts'
+import { readingsAt, stopsOf, stopText, xLabel } from './figure.ts'
 
 const layers = ['earlier', 'other', 'current']
 

@@ -2,12 +2,11 @@ import type { ChartSpec } from '../../analysis/chart/chart-spec.ts'
 import { chartSource, yNames } from '../../analysis/chart/check-chart.ts'
 import { AnalysisError } from '../../analysis/errors.ts'
 import type { Study } from '../../experiments/study/study.ts'
-import type { Asked } from './asked.ts'
+import { type Asked, scalesOf } from './asked.ts'
 import { type Figure, figureOf, type Layer } from './figure.ts'
 import { plotOf } from './plot.ts'
 import type { Swept } from './published.ts'
 import { type Standing, standingOf } from './standing.ts'
-import { scalesOf } from './sweep-content.ts'
 
 /** One chart of a sweep, ready to be drawn, described and saved. */
 export interface Shown {

@@ -4,7 +4,7 @@ import { findingsOf } from '../../experiments/run/sweep/findings.ts'
 import { runStudy } from '../../experiments/run/sweep/run-study.ts'
 import type { Content } from '../catalogue.ts'
 import { studyOf } from '../runs/library.ts'
-import { webWorkers } from '../runs/web-workers.ts'
+import { webWorkers } from '../runs/pool.ts'
 import type { Swept } from './published.ts'
 
 /** A sweep on the page, as far as it has come. */

@@ -2,9 +2,7 @@ import type { DrawnPart } from '../../analysis/record.ts'
 import { resolveParameters } from '../../models/contract/model/resolve.ts'
 import type { Setting } from '../setting/setting.ts'
 import { partLabel } from '../words.ts'
-import { hasBatchLimit } from './llm-in-words.ts'
-import type { Own } from './own.ts'
-import { settingInWords } from './setting-in-words.ts'
+import { hasBatchLimit, type Own, settingInWords } from './setting-in-words.ts'
 
 /** A part as the setting has it, before any run. */
 export interface Box extends DrawnPart {

@@ -3,12 +3,91 @@ import type {
   Recording,
   Series,
   TaskRecording,
+  WireRecording,
 } from '../../experiments/explorer/recording/recording.ts'
-import { exactPerCent, figure } from '../words/amounts.ts'
-import { duration } from '../words/times.ts'
+import { duration, exactPerCent, figure } from '../words/amounts.ts'
 import type { Box } from './boxes.ts'
-import { type Flow, flowAt } from './flow.ts'
-import { readerAt, type Time } from './moment.ts'
+
+/** A moment of a run, s; `average` for the mean after the warm-up. */
+export type Time = number | 'average'
+
+/** One copy of a part at some time. */
+export interface CopyLoad {
+  /** From 1. */
+  readonly number: number
+  /** From 0 to 1; undefined without a limited number of servers. */
+  readonly utilisation: number | undefined
+  /** Calls that arrive, 1/s. */
+  readonly calls: number
+  /** Calls that fail, 1/s. */
+  readonly failed: number
+}
+
+/** The index of the interval that holds a time. */
+export function intervalAt({ ends }: Recording, time: number): number {
+  const index = ends.findIndex((end) => time < end)
+  return index < 0 ? ends.length - 1 : index
+}
+
+/** What reads the series of a recording at a time. */
+function readerAt(recording: Recording, time: Time): (series: Series) => number {
+  if (time !== 'average') {
+    const index = intervalAt(recording, time)
+    return (series) => series[index]!
+  }
+  const { ends, warmUp } = recording
+  const weights = ends.map((end, i) => (end <= warmUp ? 0 : (end - (ends[i - 1] ?? 0)) / (ends.at(-1)! - warmUp)))
+  return (series) => series.reduce((sum, value, i) => sum + value * weights[i]!, 0)
+}
+
+/** The load of each copy of a part that exists at a time. */
+export function copiesAt(recording: Recording, part: string, time: Time): CopyLoad[] {
+  const read = readerAt(recording, time)
+  return (recording.parts[part] ?? [])
+    .filter(({ present }) => read(present) > 0)
+    .map(({ number, servers, busy, calls, failed }) => ({
+      number,
+      utilisation: read(servers) > 0 ? Math.min(1, read(busy) / read(servers)) : undefined,
+      calls: read(calls),
+      failed: read(failed),
+    }))
+}
+
+const kinds = ['calls', 'repeated', 'answers', 'failures', 'late'] as const
+
+/** Each in 1/s: see `WireRecording`. */
+export type Flow = Readonly<Record<(typeof kinds)[number], number>>
+
+/** Intervals that a rate is the mean of at most, and the standard deviations of a Poisson count that chance explains. */
+const longest = 8
+const byChance = 2.5
+
+const flowOf = (rateOf: (kind: keyof Flow) => number): Flow =>
+  Object.fromEntries(kinds.map((kind) => [kind, rateOf(kind)])) as Flow
+
+/**
+ * The rates on a wire. At a moment they include the intervals before it for as long as these differ only by chance: a steady
+ * load reads steady, and a change shows at once.
+ */
+export function flowAt(recording: Recording, wire: WireRecording, time: Time): Flow {
+  if (time === 'average') return flowOf((kind) => readerAt(recording, time)(wire[kind]))
+  const { ends } = recording
+  const lengthOf = (i: number): number => ends[i]! - (ends[i - 1] ?? 0)
+  const last = intervalAt(recording, time)
+  let flow = flowOf((kind) => wire[kind][last]!)
+  let span = lengthOf(last)
+  for (let i = last - 1; i >= 0 && i > last - longest; i--) {
+    const [mean, before, length] = [flow, span, lengthOf(i)]
+    const differs = (kind: keyof Flow): boolean => {
+      const [seen, expected] = [wire[kind][i]! * length, mean[kind] * length]
+      return Math.abs(seen - expected) > byChance * Math.sqrt((seen + expected) / 2)
+    }
+    if (kinds.some(differs)) break
+    span += length
+    flow = flowOf((kind) => (mean[kind] * before + wire[kind][i]! * length) / (before + length))
+  }
+  return flow
+}
 
 /** One copy, or all copies of a part together. */
 export interface Load {

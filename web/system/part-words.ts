@@ -1,8 +1,6 @@
-import { counted, figure, rate, wholePerCent } from '../words/amounts.ts'
-import { duration } from '../words/times.ts'
+import { counted, duration, figure, rate, wholePerCent } from '../words/amounts.ts'
 import type { Box } from './boxes.ts'
-import type { Flow } from './flow.ts'
-import { isFull, type Load, type Loads, type PartLoad, utilisationOf } from './loads.ts'
+import { type Flow, isFull, type Load, type Loads, type PartLoad, utilisationOf } from './loads.ts'
 
 /** Whole jobs. */
 const jobs = (mean: number): string => figure(Math.round(mean))

@@ -3,8 +3,7 @@ import type { Recording } from '../../experiments/explorer/recording/recording.t
 import { partKinds } from '../../models/parts/index.ts'
 import { settingOf } from '../setting/use-setting.ts'
 import { boxesOf } from './boxes.ts'
-import { flowAt } from './flow.ts'
-import { badgeOf } from './loads.ts'
+import { badgeOf, flowAt } from './loads.ts'
 import { settingInWords } from './setting-in-words.ts'
 
 describe('the line of a part', () => {

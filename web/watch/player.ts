@@ -1,6 +1,6 @@
 import { brokenFrame, type Condition, type Frame, type Goal, type Order } from '../../experiments/explorer/protocol.ts'
 import { type AnyWorker, needsNode, newWorker } from '../runs/node-worker.ts'
-import { prefersStillness } from '../stage/use-clock.ts'
+import { prefersStillness } from '../stage/clock.ts'
 
 /** Simulated seconds in a second of the wall clock, from a remote call that can be followed to a day in a minute. */
 export const speeds = [0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1000]

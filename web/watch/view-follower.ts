@@ -1,7 +1,7 @@
 import type { Frame, Order } from '../../experiments/explorer/protocol.ts'
 import type { AnyWorker } from '../runs/node-worker.ts'
 import type { Clock } from '../stage/clock.ts'
-import { fading, type TimeWindow, windowAt } from './time-window.ts'
+import { fading, type TimeWindow, windowAt } from './timeline.tsx'
 import { hasView } from './view.tsx'
 
 /** Milliseconds between two pictures of a view that flows, and of one that would be a blur: that shows one moment after another. */

@@ -8,8 +8,7 @@ import {
 import { quantity } from '../words/amounts.ts'
 import { partLabel } from '../words.ts'
 import { Overlay } from './overlay.tsx'
-import { across, type TimeWindow } from './time-window.ts'
-import { Timeline } from './timeline.tsx'
+import { across, Timeline, type TimeWindow } from './timeline.tsx'
 import { between, Canvas, line, type Paper, type Point } from './canvas.tsx'
 import './view.css'
 

@@ -8,11 +8,10 @@ import { isShare, metricLabel } from '../words.ts'
 import { numberText, withUnit } from '../words/estimates.ts'
 import { inWords } from '../../analysis/chart/text.ts'
 import { parseExpression } from '../../experiments/study/expression/expression.ts'
-import { clockText } from '../words/times.ts'
+import { clockText } from '../words/amounts.ts'
 import { Player, seen, speeds, type Watched } from './player.ts'
-import { fading, type TimeWindow, windowAt } from './time-window.ts'
+import { fading, Timeline, type TimeWindow, windowAt } from './timeline.tsx'
 import { hasView, View } from './view.tsx'
-import { Timeline } from './timeline.tsx'
 import './watch.css'
 
 const atStart: Watched = { time: 0, speed: 1, isPlaying: false }

@@ -51,8 +51,7 @@ async function explore(given: string | undefined, settings: readonly string[], o
     return print(`Wrote ${exportPage(options.export, site)} files to ${options.export}. Any web server can offer them.`)
   }
   const { findShown } = await import('./find-shown.ts')
-  const { servePage } = await import('./serve-page.ts')
-  const { openBrowser } = await import('./open-browser.ts')
+  const { openBrowser, servePage } = await import('./serve-page.ts')
   const { place, program, withCode } = await findShown(given, { ...options, set: [...settings, ...options.set] })
   const { runForPage } = await import('./run-for-page.ts')
   const workers = withCode && new Map(['/node/worker', '/node/watch'].map((path) => [path, runForPage(withCode)]))

@@ -2,6 +2,7 @@ import { once } from 'node:events'
 import { createServer, type RequestListener, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { extname } from 'node:path'
+import { spawn } from 'node:child_process'
 import { ownCopy } from '../../../models/catalogue/import-program.ts'
 import { pageFile, pageFiles } from './page-files.ts'
 
@@ -83,4 +84,18 @@ async function listen(server: Server, [port, ...others]: readonly number[]): Pro
     if (others.length === 0) throw error
     await listen(server, others)
   }
+}
+
+/** What opens an address on each system. */
+const openers: Readonly<Record<string, readonly [command: string, ...args: string[]]>> = {
+  darwin: ['open'],
+  win32: ['rundll32', 'url.dll,FileProtocolHandler'],
+}
+
+/** Opens an address in the browser, where there is one: the address is printed anyway. */
+export function openBrowser(address: string): void {
+  const [command, ...args] = openers[process.platform] ?? ['xdg-open']
+  const opener = spawn(command, [...args, address], { stdio: 'ignore', detached: true })
+  opener.on('error', () => {})
+  opener.unref()
 }

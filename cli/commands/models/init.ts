@@ -4,8 +4,7 @@ import { join, relative, resolve } from 'node:path'
 import { packageRoot } from '../../../models/catalogue/package-root.ts'
 import type { Command } from '../../options/command.ts'
 import { print } from '../../terminal/terminal.ts'
-import { checkName } from './new.ts'
-import { writeNew } from './write-new.ts'
+import { checkName, writeNew } from './new.ts'
 
 export function addInit(program: Command): void {
   program

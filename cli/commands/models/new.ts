@@ -1,10 +1,10 @@
-import { existsSync, rmSync } from 'node:fs'
-import { join } from 'node:path'
+import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { dirname, join, relative } from 'node:path'
 import { packageRoot } from '../../../models/catalogue/package-root.ts'
 import type { Command } from '../../options/command.ts'
 import { importBuilt, isCheckout, rebuildWhenStale } from '../../rebuild.ts'
 import { print } from '../../terminal/terminal.ts'
-import { writeNew } from './write-new.ts'
+import type { SkeletonFile } from './skeleton.ts'
 
 export function addNew(program: Command): void {
   program
@@ -64,4 +64,20 @@ export async function fillTables(name: string): Promise<void> {
   const { freshReadme } = await import('../../../models/catalogue/readme.ts')
   const [model, claims] = await Promise.all([loadModel(name), loadClaims(name)])
   writeReadme(name, freshReadme(readReadme(name), model, claims))
+}
+
+/**
+ * Writes files that are not there yet.
+ * @returns their paths from the current folder
+ * @throws when one of them is there; then none is written
+ */
+export function writeNew(folder: string, files: readonly SkeletonFile[]): string[] {
+  const shown = ({ path }: SkeletonFile): string => relative(process.cwd(), join(folder, path))
+  const taken = files.find(({ path }) => existsSync(join(folder, path)))
+  if (taken !== undefined) throw new Error(`${shown(taken)} already exists. Choose another name, or delete it first.`)
+  for (const { path, text } of files) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true })
+    writeFileSync(join(folder, path), text)
+  }
+  return files.map(shown)
 }

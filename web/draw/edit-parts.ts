@@ -1,13 +1,23 @@
 import { presetsOf } from '../../models/systems/parts/presets.ts'
 import { partKinds } from '../../models/parts/index.ts'
-import { copiesOf, withCopies } from './copies.ts'
-import { withCall, withOtherCall, withoutPart, withPart, withValueOf } from './edit-text.ts'
-import { agents, beginning, database, hostedLlm, type Item, llmUsers, type Pressed, servers } from './items.ts'
-import { NotEditable } from './not-editable.ts'
+import { poolOf } from '../../models/systems/calls/seen.ts'
+import { NotEditable, withCall, withOtherCall, withoutFixed, withoutPart, withPart, withValueOf } from './edit-text.ts'
+import {
+  agents,
+  balancer,
+  beginning,
+  database,
+  hostedLlm,
+  type Item,
+  llmUsers,
+  type Pressed,
+  servers,
+} from './items.ts'
 import { type Read, readText } from './read-text.ts'
 import {
   calledBy,
   callersOf,
+  callersWithoutChoice,
   downstream,
   entranceOf,
   freeName,
@@ -19,6 +29,7 @@ import {
   isService,
   kindOf,
 } from './wiring.ts'
+import { faultsIn, partsOfFault, withFaultValue, withoutFault } from './edit-faults.ts'
 
 /** The part whose settings are shown. */
 export interface Selection {
@@ -188,4 +199,62 @@ function inChain(text: string, item: Item, selected: string | undefined): Presse
     ...pressed,
     text: callers.reduce((left, one) => withOtherCall(left, one, target, pressed.name), pressed.text),
   }
+}
+
+/** How many copies a part has; what the study fixes counts more than what the part says. */
+export const copiesOf = ({ content, parts }: Read, name: string): number =>
+  Number(content.fix?.[`${name}.copies`] ?? parts[name]!.copies) || 1
+
+/** The text in which a balancer stands between a part and those of its callers that do not choose among copies. */
+export function withBalancer(text: string, name: string): string {
+  const read = readText(text)
+  const callers = callersWithoutChoice(read, name)
+  if (callers.length === 0) return text
+  const existing = inFrontOf(read, name).find(
+    (other) => read.parts[other]!.part === 'balancer' && read.parts[other]!.calls === name,
+  )
+  const isFirst = inOrder(read).find((other) => isService(read, other)) === name
+  const chooser = existing ?? freeName(read, isFirst ? balancer.name : `${name}Balancer`)
+  // A key that always goes to the same copy of a cache is stored only once.
+  const values = kindOf(read, name)?.name === 'cache' ? { policy: 'hash' } : balancer.values
+  const added = existing ? text : withPart(text, chooser, { part: 'balancer', ...values, calls: name }, callers[0])
+  return callers.reduce((left, caller) => withOtherCall(left, caller, name, chooser), added)
+}
+
+/** The text with so many copies of a part, behind a balancer where one is needed. */
+export const withCopies = (text: string, name: string, copies: number): string =>
+  withBalancer(withValueOf(text, name, 'copies', copies), name)
+
+/** The text without a part and all that needs it: its faults, what watches it, and what only passed calls on to it. */
+export function withoutPartAndUses(given: string, name: string): string {
+  const before = readText(given)
+  const text = withoutFixed(withoutFaultsOf(withoutPart(given, name), name), name)
+  const after = readText(text)
+  const watchers = Object.keys(after.parts).filter((other) =>
+    Object.keys(kindOf(after, other)?.refersTo ?? {}).some((word) => after.parts[other]![word] === name),
+  )
+  const passers = callersOf(before, name).filter(
+    (caller) => caller !== name && isLooseEnd(after, caller) && !isClients(after, caller),
+  )
+  // A balancer that chose among the copies of the part has nothing to choose behind it.
+  const choosers = callersOf(before, name).filter(
+    (caller) =>
+      before.parts[caller]!.part === 'balancer' &&
+      calledBy(before, caller).length === 1 &&
+      calledBy(after, caller).some((next) => after.parts[next]!.part === 'balancer'),
+  )
+  return [...watchers, ...passers, ...choosers].reduce(
+    (left, other) => (Object.hasOwn(readText(left).parts, other) ? withoutPartAndUses(left, other) : left),
+    text,
+  )
+}
+
+function withoutFaultsOf(text: string, name: string): string {
+  return faultsIn(readText(text).content).reduceRight((left, fault, index) => {
+    const all = partsOfFault(fault)
+    const rest = all.filter((part) => poolOf(part) !== name)
+    if (rest.length === all.length) return left
+    if (rest.length === 0) return withoutFault(left, index)
+    return withFaultValue(left, index, 'parts' in fault ? 'parts' : 'part', rest)
+  }, text)
 }

@@ -10,3 +10,8 @@ export function useAwaited<T>(work: () => Promise<T>, inputs: readonly unknown[]
   }, inputs)
   return result
 }
+
+/** Stands in for a part of the page that could not be fetched. */
+export const NotLoaded = () => (
+  <p role="alert">This could not be loaded. Check that the server is running, and reload the page.</p>
+)
