@@ -128,7 +128,7 @@ export function makeProgram(): Command {
       const isKnown = words.length === 0 || program.commands.some((one) => one.name() === words[0])
       await program.parseAsync(isKnown ? [...words, '--help'] : words.slice(0, 1), { from: 'user' })
     })
-  return tellingOfFiles(program).hook('postAction', keepSchemaFresh)
+  return withFileWarnings(program).hook('postAction', keepSchemaFresh)
 }
 
 function withOtherName(error: string): string {
@@ -137,15 +137,15 @@ function withOtherName(error: string): string {
 }
 
 /** Has each command warn at its end of what was left out of the files that it has read. */
-function tellingOfFiles(program: Command): Command {
-  let told: FileListener
+function withFileWarnings(program: Command): Command {
+  let listener: FileListener
   return program
     .hook('preAction', async () => {
-      told = (await import('../models/contract/data/input-texts.ts')).listenToFiles()
+      listener = (await import('../models/contract/data/input-texts.ts')).listenToFiles()
     })
     .hook('postAction', () => {
-      told.stop()
-      told.take().forEach(warn)
+      listener.stop()
+      listener.take().forEach(warn)
     })
 }
 

@@ -12,28 +12,28 @@ const studyAt = async (base: string): Promise<Content | undefined> =>
   ((await readLink(base)) as Content | undefined) ?? (await studies[`../experiments/studies/${base.slice(1)}.yaml`]?.())
 
 /** What an address stands for: a study, a drawing, or another page such as the first. */
-export interface Place {
+export interface CurrentPage {
   readonly hash: string
   readonly shows: 'other' | 'drawing' | 'study'
   readonly study?: Content | undefined
 }
 
 /** The place that is shown: the one before stays until the next can be. */
-export function usePlace(): Place | undefined {
-  const [place, setPlace] = useState<Place | undefined>()
+export function useCurrentPage(): CurrentPage | undefined {
+  const [page, setPage] = useState<CurrentPage | undefined>()
   useEffect(() => {
     const follow = async (): Promise<void> => {
       const { hash } = location
       const study = await studyAt(baseOf(hash))
       const shows = study !== undefined ? 'study' : /^#draw([=?]|$)/.test(hash) ? 'drawing' : 'other'
-      if (hash === location.hash) setPlace({ hash, shows, study })
+      if (hash === location.hash) setPage({ hash, shows, study })
     }
     const go = (): void => void follow()
     go()
     addEventListener('hashchange', go)
     return () => removeEventListener('hashchange', go)
   }, [])
-  return place
+  return page
 }
 
 /** How a page was left. */

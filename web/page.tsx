@@ -7,9 +7,9 @@ import { Home } from './home/home.tsx'
 import { NotLoaded, useAwaited } from './loading.tsx'
 import { ModelsPanel, usePanel } from './search/models-panel.tsx'
 import { Footer, Header, NotFound } from './shell/shell.tsx'
-import { type Place, useArrival, usePlace } from './navigation.ts'
+import { type CurrentPage, useArrival, useCurrentPage } from './navigation.ts'
 
-function titleOf({ hash, shows, study }: Place): string {
+function titleOf({ hash, shows, study }: CurrentPage): string {
   if (hash === '') return 'Meanwhile: see where a distributed system breaks'
   const other = shows === 'drawing' ? 'Draw a system' : isDocs(hash) ? 'Documentation' : 'No such page'
   return `${study?.lesson?.name ?? study?.title ?? other} – Meanwhile`
@@ -32,16 +32,16 @@ function useSubject(): typeof import('./subject/subject.tsx').Subject | undefine
 
 /** What the address names, between header and footer. */
 function Page() {
-  const place = usePlace()
-  const { hash = '', shows, study } = place ?? {}
+  const page = useCurrentPage()
+  const { hash = '', shows, study } = page ?? {}
   const Subject = useSubject()
   const main = useRef<HTMLElement>(null)
   const [opening, openPanel] = usePanel()
-  const isHome = place !== undefined && hash === ''
+  const isHome = page !== undefined && hash === ''
   useEffect(() => {
-    if (place !== undefined) document.title = titleOf(place)
-  }, [place])
-  useArrival(place?.hash, main)
+    if (page !== undefined) document.title = titleOf(page)
+  }, [page])
+  useArrival(page?.hash, main)
   const onModels = (): void => openPanel()
   const notFound = <NotFound {...{ hash, onModels }} />
   return (

@@ -26,12 +26,12 @@ export function attended(
   const began = performance.now()
   const line = new ProgressLine()
   let [round, done, total, failed] = [0, 0, 0, 0]
-  let hasTold = expectsOverload
+  let hasWarned = expectsOverload
 
   async function* execute(
     specs: Iterable<RunSpec>,
     given?: AbortSignal,
-    told?: (record: RunRecord) => void,
+    onUnfinished?: (record: RunRecord) => void,
   ): AsyncGenerator<RunRecord> {
     const list = [...specs]
     const { signal, forget } = given === undefined ? interruption() : { signal: given, forget: () => {} }
@@ -39,26 +39,26 @@ export function attended(
     const [start, doneBefore] = [performance.now(), done]
     round++
     total += list.length
-    const tell = (): void => {
+    const refresh = (): void => {
       const { underWay } = executor
       const now = performance.now()
-      if (!hasTold && underWay?.notice !== undefined && now - start > longRun) {
+      if (!hasWarned && underWay?.notice !== undefined && now - start > longRun) {
         line.hide()
         warn(`${underWay.notice} (In one of the runs under way.)`)
-        hasTold = true
+        hasWarned = true
       }
       if (!process.stderr.isTTY || now - began < patience) return
       const share = Math.min(1, (done - doneBefore + (underWay?.done ?? 0)) / list.length)
       line.show({ title, share, elapsed: now - start, done, total, failed, round })
     }
-    const timer = setInterval(tell, pace)
+    const timer = setInterval(refresh, pace)
     const stop = (): void => {
       clearInterval(timer)
       line.hide()
     }
     signal.addEventListener('abort', stop)
     try {
-      for await (const record of executor.execute(list, signal, told ?? ((one) => unfinished.push(one)))) {
+      for await (const record of executor.execute(list, signal, onUnfinished ?? ((one) => unfinished.push(one)))) {
         done++
         if (record.stop === 'error') failed++
         yield record

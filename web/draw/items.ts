@@ -3,7 +3,7 @@ import type { PlainValue } from '../../models/contract/parameters/parameter.ts'
 type Values = Readonly<Record<string, PlainValue>>
 
 /** Where a new part goes while no part is chosen. */
-export type Place =
+export type Placement =
   /** It sends requests. */
   | 'source'
   /** Between the clients and what they call. */
@@ -25,7 +25,7 @@ export interface Item {
   /** Of the new part. */
   readonly name: string
   readonly kind: string
-  readonly place: Place
+  readonly place: Placement
   readonly values?: Values
   /** Whether pressing it again adds a copy. */
   readonly isCopied?: boolean
@@ -51,7 +51,7 @@ const web = { servers: 4, work: 'exponential(40ms)' }
 const store = { servers: 8, work: 'exponential(20ms)' }
 const node = { servers: 2, work: 'exponential(10ms)' }
 
-const item = (label: string, name: string, kind: string, place: Place, values: Values = {}, more = {}): Item => ({
+const item = (label: string, name: string, kind: string, place: Placement, values: Values = {}, more = {}): Item => ({
   label,
   name,
   kind,

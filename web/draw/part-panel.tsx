@@ -205,7 +205,7 @@ const prose = [
 const ofCode = [...keysOfCode, 'request']
 
 /** A piece of the text that names the part. */
-type Place = readonly [start: number, end: number]
+type TextRange = readonly [start: number, end: number]
 
 /**
  * The text with another name for a part, everywhere: `web.copies` under `vary` and in claims too.
@@ -213,7 +213,7 @@ type Place = readonly [start: number, end: number]
  */
 export function withName(given: string, from: string, to: string, refers: readonly string[]): string {
   const text = withCodeCalling(given, from, to)
-  const places: Place[] = []
+  const ranges: TextRange[] = []
   const dotted = new RegExp(`(?<![\\w.])${from}(?=\\.\\w)`, 'g')
   const look = (node: unknown, keys: readonly string[], isName: boolean): void => {
     if (isPair(node)) {
@@ -233,10 +233,10 @@ export function withName(given: string, from: string, to: string, refers: readon
     const source = text.slice(start, node.range![1])
     const found =
       isName && node.value === from ? [source.indexOf(from)] : Array.from(source.matchAll(dotted), ({ index }) => index)
-    for (const index of found) places.push([start + index, start + index + from.length])
+    for (const index of found) ranges.push([start + index, start + index + from.length])
   }
   look(parseDocument(text).contents, [], false)
-  return places
+  return ranges
     .sort(([a], [b]) => b - a)
     .reduce((left, [start, end]) => left.slice(0, start) + to + left.slice(end), text)
 }

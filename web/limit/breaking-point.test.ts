@@ -4,12 +4,12 @@ import { withInterval } from '../words/estimates.ts'
 import { findBreakingPoint, keyOf } from './breaking-point.ts'
 import { executorOf, questionOf, storm, systemOf } from './in-node.ts'
 import { withBoundsOf } from './objective.ts'
-import { tellLimit } from './tell-limit.ts'
+import { limitInWords } from './limit-in-words.ts'
 
 async function answerTo(content: Content, effort = 1): Promise<string> {
   const question = await questionOf(content)
   const answer = await findBreakingPoint(question, executorOf(question.setting.study.model), { effort })
-  const { before, number, after } = tellLimit(answer)
+  const { before, number, after } = limitInWords(answer)
   return `${before}${number}${after}`.replaceAll('\u00A0', ' ')
 }
 

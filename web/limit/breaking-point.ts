@@ -9,21 +9,21 @@ import { type Load, loadsOf } from './load.ts'
 import { type Objective, usualObjective } from './objective.ts'
 
 /** How far a load of a setting can go while an objective holds. */
-export interface Question {
+export interface LimitQuestion {
   readonly setting: Setting
   readonly load: Load
   readonly objective: Objective
 }
 
 /** What a search has found. */
-export interface Answer extends Question {
+export interface LimitAnswer extends LimitQuestion {
   readonly limit: Limit
   /** Whether higher loads were left out because their runs are long. */
   readonly isCutShort: boolean
 }
 
 /** The question that is asked unless the reader chooses another; undefined where no load or no objective is evident. */
-export function usualQuestion(setting: Setting): Question | undefined {
+export function usualQuestion(setting: Setting): LimitQuestion | undefined {
   const [load] = loadsOf(setting)
   const objective = load && usualObjective(setting)
   return objective && { setting, load, objective }
@@ -45,7 +45,7 @@ export const studyOfSearch = (study: Study): SingleRunStudy =>
   settingOfStudy(study, { parameters: {}, replications: Math.min(firstReplications, study.description.replications) })
 
 /** How a search is followed. */
-export interface Following {
+export interface SearchOptions {
   readonly signal?: AbortSignal
   /** Receives all loads that were tried so far. */
   readonly onProbes?: (probes: readonly Probe[]) => void
@@ -58,10 +58,10 @@ export interface Following {
  * @throws when a run fails, or the signal has stopped it
  */
 export async function findBreakingPoint(
-  question: Question,
+  question: LimitQuestion,
   executor: Executor,
-  { signal, onProbes, effort = 1 }: Following = {},
-): Promise<Answer> {
+  { signal, onProbes, effort = 1 }: SearchOptions = {},
+): Promise<LimitAnswer> {
   const { setting, load, objective } = question
   // The first picture of a page needs neither estimates nor formulas.
   const { findLimit } = await import('../../experiments/questions/limit/find-limit.ts')
@@ -100,7 +100,7 @@ export const modelAlone = ({ study: { content } }: Setting): string | undefined 
 const quoted = (word: string): string => (/^[\w./=%-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`)
 
 /** The command that makes the same search, with a larger budget; a system is read from the study file that the page saves. */
-export function commandOf({ setting, load, objective }: Question): string {
+export function commandOf({ setting, load, objective }: LimitQuestion): string {
   const { model, values, description, statesWindow } = studyOfSearch(setting.study)
   const { warmUp, horizon, replications, seed } = description
   const set = Object.keys(setting.study.content.fix ?? {}).map(
@@ -116,7 +116,7 @@ export function commandOf({ setting, load, objective }: Question): string {
 }
 
 /** Equal for questions with the same answer: the present load does not matter, unless the answer is a factor of it. */
-export function keyOf({ setting: { study }, load, objective }: Question): string {
+export function keyOf({ setting: { study }, load, objective }: LimitQuestion): string {
   const { name, system } = study.model
   const { [load.parameter]: now, ...others } = study.points[0]!
   // All else that a drawing says of its parts is among the values.

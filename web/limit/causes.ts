@@ -15,41 +15,43 @@ const notable = 0.05
 
 /** The retries before a part that repeat a notable share of their calls. */
 export const retriesBefore = (seen: Measured, part: string): string[] =>
-  seen.before(part).filter((one) => seen.kindOf(one) === 'retry' && seen.of(one, 'tries') > 1 + notable)
+  seen.upstream(part).filter((one) => seen.kindOf(one) === 'retry' && seen.metric(one, 'tries') > 1 + notable)
 
 /** Why more calls come to a part than clients send, or than they would without a fault; undefined if they do not. */
 export function moreCalls(seen: Measured, part: string): string | undefined {
-  const before = seen.before(part)
+  const before = seen.upstream(part)
   const ofKind = (kind: string, metric: string): string | undefined =>
-    before.find((one) => seen.kindOf(one) === kind && seen.of(one, metric) > notable)
+    before.find((one) => seen.kindOf(one) === kind && seen.metric(one, metric) > notable)
   const retries = retriesBefore(seen, part)
   if (retries.length > 0) return multiplied(seen, retries)
   const fallback = ofKind('fallback', 'fellBack')
   if (fallback !== undefined) {
     const [first] = seen.node(fallback).calls
-    return `${perCent(seen.of(fallback, 'fellBack'))} of the calls to ${thePart(first!.to)} fail and fall back.`
+    return `${perCent(seen.metric(fallback, 'fellBack'))} of the calls to ${thePart(first!.to)} fail and fall back.`
   }
-  const cache = before.find((one) => seen.kindOf(one) === 'cache' && seen.of(one, 'calls') > 0)
+  const cache = before.find((one) => seen.kindOf(one) === 'cache' && seen.metric(one, 'calls') > 0)
   if (cache !== undefined)
-    return `${capitalPart(cache)} answers ${perCent(seen.of(cache, 'hits'))} of the reads itself and passes on ${figure(seen.of(cache, 'fetches'))} per second.`
+    return `${capitalPart(cache)} answers ${perCent(seen.metric(cache, 'hits'))} of the reads itself and passes on ${figure(seen.metric(cache, 'fetches'))} per second.`
   const queue = [part, ...before].find((one) => seen.kindOf(one) === 'queue' && failingBehind(seen, one) > notable)
   if (queue === undefined) return undefined
   return `${perCent(failingBehind(seen, queue))} of the deliveries fail.`
 }
 
 function failingBehind(seen: Measured, queue: string): number {
-  const last = seen.behind(queue).findLast((one) => seen.kindOf(one) === 'station')
-  return last === undefined ? 0 : seen.of(last, 'failed')
+  const last = seen.downstream(queue).findLast((one) => seen.kindOf(one) === 'station')
+  return last === undefined ? 0 : seen.metric(last, 'failed')
 }
 
 function multiplied(seen: Measured, retries: readonly string[]): string {
   // Only retries that call each other multiply.
-  const innermost = retries.find((one) => !seen.behind(one).some((other) => other !== one && retries.includes(other)))
+  const innermost = retries.find(
+    (one) => !seen.downstream(one).some((other) => other !== one && retries.includes(other)),
+  )
   const chain = retries
-    .filter((one) => seen.behind(one).includes(innermost ?? one))
-    .toSorted((a, b) => seen.behind(b).length - seen.behind(a).length)
-  const requests = Number(seen.arriving(chain[0]!).toPrecision(3))
-  const tries = chain.map((one) => Number(seen.of(one, 'tries').toPrecision(3)))
+    .filter((one) => seen.downstream(one).includes(innermost ?? one))
+    .toSorted((a, b) => seen.downstream(b).length - seen.downstream(a).length)
+  const requests = Number(seen.arrivalRate(chain[0]!).toPrecision(3))
+  const tries = chain.map((one) => Number(seen.metric(one, 'tries').toPrecision(3)))
   const calls = tries.reduce((all, each) => all * each, requests)
   const sum = `${counted(requests, 'requests')} × ${tries.join(' × ')} attempts = ${figure(calls)} calls per second`
   return `Retries multiply the load: ${sum}.`
@@ -98,42 +100,44 @@ export function lessCapacity(seen: Measured, part: string): string | undefined {
   const most = seen.copies(part) * Number(seen.p[`${part}.${kind.places}`])
   if (flow.growsFrom !== undefined && seen.slots(part) < most)
     return `It may have ${counted(most, 'servers')}, but adds one only when its queue is full.`
-  const isCrowded = Number(seen.p[`${part}.crowding`]) > 0 && seen.capacity(part) < 0.8 * seen.nominal(part)
+  const isCrowded = Number(seen.p[`${part}.crowding`]) > 0 && seen.capacity(part) < 0.8 * seen.nominalCapacity(part)
   if (!isCrowded) return undefined
-  const inside = figure(seen.of(part, 'queueLength'), 2)
-  return `Each call inside slows it down, and ${inside} are waiting; when empty it handles ${quantity(seen.nominal(part), '1/s')}.`
+  const inside = figure(seen.metric(part, 'queueLength'), 2)
+  return `Each call inside slows it down, and ${inside} are waiting; when empty it handles ${quantity(seen.nominalCapacity(part), '1/s')}.`
 }
 
 /** That most of a part's work is wasted; undefined if it is not. */
 export function tooLate(seen: Measured, part: string): string | undefined {
   const retry = seen
-    .before(part)
-    .find((one) => seen.kindOf(one) === 'retry' && seen.of(one, 'wasted') > 0.5 * seen.served(part))
-  return retry && `${figure(seen.of(retry, 'wasted'), 2)} answers per second come after the caller has timed out.`
+    .upstream(part)
+    .find((one) => seen.kindOf(one) === 'retry' && seen.metric(one, 'wasted') > 0.5 * seen.throughput(part))
+  return retry && `${figure(seen.metric(retry, 'wasted'), 2)} answers per second come after the caller has timed out.`
 }
 
 /** The class of requests that makes most of the load of a part; undefined if none does. */
 export function heavyClass(seen: Measured, part: string): string | undefined {
   const { classes } = seen.node(part)
-  const shareOf = (name: string, metric: string): number => seen.of(part, `${name}.${metric}`) / seen.of(part, metric)
+  const shareOf = (name: string, metric: string): number =>
+    seen.metric(part, `${name}.${metric}`) / seen.metric(part, metric)
   const slow = classes.find((name) => shareOf(name, 'utilisation') > 0.5 && shareOf(name, 'calls') < 0.25)
   if (slow === undefined) {
     const most = classes.length < 2 ? undefined : classes.find((name) => shareOf(name, 'calls') > 0.75)
     return most && `${perCent(shareOf(most, 'calls'))} of its calls are of the class “${most}”.`
   }
-  const tries = largest([0, ...seen.before(part).map((one) => seen.of(one, `${slow}.tries`))])
+  const tries = largest([0, ...seen.upstream(part).map((one) => seen.metric(one, `${slow}.tries`))])
   const repeated = tries > 1 + notable ? `, with ${figure(tries, 2)} attempts per request` : ''
   return `The class “${slow}” makes ${perCent(shareOf(slow, 'calls'))} of its calls and ${perCent(shareOf(slow, 'utilisation'))} of its work${repeated}.`
 }
 
 /** The part for which a station's servers wait most of their time; undefined if they mostly work. */
 export function waitedFor(seen: Measured, part: string): string | undefined {
-  const waiting = 1 - seen.of(part, 'working') / seen.of(part, 'utilisation')
+  const waiting = 1 - seen.metric(part, 'working') / seen.metric(part, 'utilisation')
   if (seen.kindOf(part) !== 'station' || !(waiting > 0.5)) return undefined
   const stations = seen.awaited(part).filter((one) => one !== part && seen.kindOf(one) === 'station')
   // By Little's law, the calls inside each that work there or wait there.
   const inside = (one: string): number =>
-    seen.of(one, 'queueLength') + (seen.slots(one) < Infinity ? seen.of(one, 'working') : 1) * seen.of(one, 'poolSize')
+    seen.metric(one, 'queueLength') +
+    (seen.slots(one) < Infinity ? seen.metric(one, 'working') : 1) * seen.metric(one, 'poolSize')
   return stations.toSorted((a, b) => inside(b) - inside(a))[0]
 }
 
@@ -143,14 +147,14 @@ export function waitedFor(seen: Measured, part: string): string | undefined {
  */
 export function overloadsInWords(
   { model, points, description }: Study,
-  { told = [], tellsPeak, part: peaking }: Partial<Reason> = {},
+  { coveredParts = [], coversPeak, part: peaking }: Partial<Reason> = {},
 ): string[] {
   const all = model.overloads?.(resolveParameters(model, points[0]!).resolved, description.horizon) ?? []
   const retries = Object.entries(model.system?.parts ?? {}).some(
     ([name, { part }]) => part === 'retry' && points[0]![`${name}.attempts`] !== 1,
   )
   return all
-    .filter((one) => (when(one) === '' ? !told.includes(one.part) : !(tellsPeak && one.part === peaking)))
+    .filter((one) => (when(one) === '' ? !coveredParts.includes(one.part) : !(coversPeak && one.part === peaking)))
     .map((overload) => {
       const { part, comes, does, isHidden, isClosed } = overload
       const state = isClosed ? 'saturated' : 'overloaded'

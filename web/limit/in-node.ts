@@ -5,7 +5,7 @@ import { runSpec } from '../../experiments/run/executor/run-spec.ts'
 import type { Model } from '../../models/definition.ts'
 import type { Content } from '../catalogue.ts'
 import { settingOf } from '../setting/use-setting.ts'
-import { type Question, studyOfSearch, usualQuestion } from './breaking-point.ts'
+import { type LimitQuestion, studyOfSearch, usualQuestion } from './breaking-point.ts'
 import type { Shortfall } from './remedies.ts'
 import { diagnose } from './reason.ts'
 
@@ -40,7 +40,7 @@ export const storm = (attempts: number): Content =>
     },
   )
 
-export const questionOf = async (content: Content): Promise<Question> => usualQuestion(await settingOf(content))!
+export const questionOf = async (content: Content): Promise<LimitQuestion> => usualQuestion(await settingOf(content))!
 
 /** Runs a setting, and holds it against its usual objective. */
 export async function examined(content: Content): Promise<Shortfall> {

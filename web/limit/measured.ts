@@ -38,7 +38,7 @@ export class Measured {
   }
 
   /** A metric of a part; 0 where it has none. */
-  of(part: string, metric: string): number {
+  metric(part: string, metric: string): number {
     return this.responses[`${part}.${metric}`] ?? 0
   }
 
@@ -51,7 +51,7 @@ export class Measured {
   }
 
   /** A part and all that it calls, directly or not, callers first. @param isFollowed whether to go on to a part */
-  behind(part: string, isFollowed: (part: string) => boolean = () => true): string[] {
+  downstream(part: string, isFollowed: (part: string) => boolean = () => true): string[] {
     const found = new Set([part])
     // The set grows while it is gone through.
     for (const one of found) for (const { to } of this.node(one).calls) if (isFollowed(to)) found.add(to)
@@ -60,12 +60,12 @@ export class Measured {
 
   /** A part and those that it waits for: a queue answers at once. */
   awaited(part: string): string[] {
-    return this.behind(part, (one) => this.node(one).flow.patience !== 0)
+    return this.downstream(part, (one) => this.node(one).flow.patience !== 0)
   }
 
   /** The parts that call a part, directly or not. */
-  before(part: string): string[] {
-    return [...this.graph.keys()].filter((one) => one !== part && this.behind(one).includes(part))
+  upstream(part: string): string[] {
+    return [...this.graph.keys()].filter((one) => one !== part && this.downstream(one).includes(part))
   }
 
   /** Its copies, on average where another part adds them. */
@@ -77,19 +77,19 @@ export class Measured {
   /** The servers or slots of all its copies; NaN or Infinity where they are not limited. */
   slots(part: string): number {
     const { flow } = this.node(part)
-    if (flow.growsFrom !== undefined) return Math.round(this.of(part, 'poolSize'))
+    if (flow.growsFrom !== undefined) return Math.round(this.metric(part, 'poolSize'))
     return this.copies(part) * (flow.places ?? placesOfCopy(this.node(part), this.p))
   }
 
   /** The utilisation of its busiest copy. */
-  busiest(part: string): number {
-    return Math.max(this.of(part, 'utilisation'), this.node(part).scaling ? 0 : this.of(part, 'busiest'))
+  highestUtilisation(part: string): number {
+    return Math.max(this.metric(part, 'utilisation'), this.node(part).scaling ? 0 : this.metric(part, 'busiest'))
   }
 
   /** Of some parts, the one with limited slots that is the busiest. */
   busiestOf(parts: readonly string[]): string | undefined {
-    const limited = parts.filter((one) => this.slots(one) < Infinity && this.busiest(one) > 0)
-    return limited.toSorted((a, b) => this.busiest(b) - this.busiest(a))[0]
+    const limited = parts.filter((one) => this.slots(one) < Infinity && this.highestUtilisation(one) > 0)
+    return limited.toSorted((a, b) => this.highestUtilisation(b) - this.highestUtilisation(a))[0]
   }
 
   /** Whether many still wait for it at the end of most runs. */
@@ -100,54 +100,57 @@ export class Measured {
   }
 
   /** The share of its calls that it rejects. A station counts them among its failures, so that they are known only if nothing else fails. */
-  rejected(part: string): number {
-    if (this.kindOf(part) !== 'station') return this.of(part, 'refused')
-    const behind = this.behind(part).slice(1)
+  rejectedShare(part: string): number {
+    if (this.kindOf(part) !== 'station') return this.metric(part, 'refused')
+    const behind = this.downstream(part).slice(1)
     const { flow, calls } = this.node(part)
-    const fails = (one: string): boolean => ['failed', 'refused', 'gaveUp'].some((metric) => this.of(one, metric) > 0)
+    const fails = (one: string): boolean =>
+      ['failed', 'refused', 'gaveUp'].some((metric) => this.metric(one, metric) > 0)
     const isOwn = calls.every(({ optional }) => optional) || !behind.some(fails)
     const isStruck = activeFaults(this.p).faults.some(
       ({ kind, parts }) => kind !== 'slow' && parts.map(poolOf).includes(part),
     )
-    return flow.isLimited === true && isOwn && !isStruck ? this.of(part, 'failed') : 0
+    return flow.isLimited === true && isOwn && !isStruck ? this.metric(part, 'failed') : 0
   }
 
   /** Whether it rejects calls instead of queueing them, and its callers do without these. */
   shedsOptionalCalls(part: string): boolean {
     const calls = this.callersOf(part).flatMap((caller) => caller.calls.filter(({ to }) => to === part))
-    return this.rejected(part) > 0 && this.of(part, 'meanWait') === 0 && calls.every(({ optional }) => optional)
+    return (
+      this.rejectedShare(part) > 0 && this.metric(part, 'meanWait') === 0 && calls.every(({ optional }) => optional)
+    )
   }
 
   /** Calls per second that it finishes after they had a slot. */
-  served(part: string): number {
-    if (this.kindOf(part) === 'queue') return this.of(part, 'done') + this.of(part, 'dead')
+  throughput(part: string): number {
+    if (this.kindOf(part) === 'queue') return this.metric(part, 'done') + this.metric(part, 'dead')
     // A bulkhead counts calls when they arrive, even if they go on waiting.
     const [next, ...others] = this.node(part).calls
-    const passed = this.of(part, 'calls') * (1 - this.rejected(part))
+    const passed = this.metric(part, 'calls') * (1 - this.rejectedShare(part))
     const isOnlyCaller = next !== undefined && others.length === 0 && this.callersOf(next.to).length === 1
     if (this.kindOf(part) !== 'bulkhead' || !isOnlyCaller) return passed
-    return Math.min(passed, this.of(next.to, 'calls') / ((next.times ?? 1) * (next.share ?? 1)) || passed)
+    return Math.min(passed, this.metric(next.to, 'calls') / ((next.times ?? 1) * (next.share ?? 1)) || passed)
   }
 
   /** Calls per second that it would finish if it were always busy, at the time that each took. */
   capacity(part: string): number {
-    return this.snapped(this.served(part) / this.of(part, 'utilisation'), this.nominal(part))
+    return this.snapped(this.throughput(part) / this.metric(part, 'utilisation'), this.nominalCapacity(part))
   }
 
   /** Its capacity by the setting alone, without faults and queueing behind it, 1/s; Infinity if unknown. */
-  nominal(part: string): number {
+  nominalCapacity(part: string): number {
     const { copies = 1, places = 1, capacity = Infinity } = this.demands.get(part) ?? {}
     return (capacity * this.slots(part)) / (copies * places) || Infinity
   }
 
   /** Calls per second that arrive. A part whose queue grows counts too few, so its callers are asked. */
-  arriving(part: string): number {
+  arrivalRate(part: string): number {
     const sent = this.callersOf(part).reduce((all, caller) => {
       const each = caller.to.reduce((sum, { to, calls }) => (to === part ? sum + calls : sum), 0)
-      return all + each * this.leaving(caller.name)
+      return all + each * this.callingRate(caller.name)
     }, 0)
-    const own = this.of(part, 'calls')
-    const isBehind = this.hasBacklog(part) || this.busiest(part) > 0.9 || this.kindOf(part) === 'queue'
+    const own = this.metric(part, 'calls')
+    const isBehind = this.hasBacklog(part) || this.highestUtilisation(part) > 0.9 || this.kindOf(part) === 'queue'
     return this.snapped(isBehind ? Math.max(own, sent) : own, this.demands.get(part)?.wanted, sent)
   }
 
@@ -161,20 +164,20 @@ export class Measured {
   }
 
   /** Jobs per second for which a part makes its calls; no more than it does. */
-  private leaving(part: string): number {
-    const of = (metric: string): number => this.of(part, metric)
+  private callingRate(part: string): number {
+    const of = (metric: string): number => this.metric(part, metric)
     const { begins } = this.node(part).flow
-    if (begins !== undefined) return begins * this.pace(part)
+    if (begins !== undefined) return begins * this.relativeRate(part)
     if (`${part}.unfinished` in this.model.metrics) return of('throughput')
     const kind = this.kindOf(part)
     // Parts in a cycle have no demand, and would ask each other for ever.
-    if (kind === 'retry') return (this.demands.has(part) ? this.arriving(part) : of('calls')) * of('tries')
+    if (kind === 'retry') return (this.demands.has(part) ? this.arrivalRate(part) : of('calls')) * of('tries')
     if (kind === 'cache') return of('fetches') + of('writesOn')
-    return kind === 'batcher' ? of('batches') : this.served(part) + of('retries')
+    return kind === 'batcher' ? of('batches') : this.throughput(part) + of('retries')
   }
 
   /** The rate of some clients while the runs measure, relative to their mean rate. */
-  private pace(part: string): number {
+  private relativeRate(part: string): number {
     const { warmUp, horizon } = this.runs[0]!
     const load = loadOverTime(this.graph, this.p, horizon)
     if (load.repeats) return 1

@@ -14,25 +14,25 @@ const quotaLimits = [
 
 /** The limit of a quota that rejects the most calls; undefined if a part has none that does. */
 export function bindingQuota(seen: Measured, part: string): (typeof quotaLimits)[number] | undefined {
-  const [limit] = quotaLimits.toSorted((a, b) => seen.of(part, b.metric) - seen.of(part, a.metric))
-  return seen.of(part, limit!.metric) > 0 ? limit : undefined
+  const [limit] = quotaLimits.toSorted((a, b) => seen.metric(part, b.metric) - seen.metric(part, a.metric))
+  return seen.metric(part, limit!.metric) > 0 ? limit : undefined
 }
 
 /** Why a quota rejects calls; undefined if a part has none that does. */
 export function whyOverQuota(seen: Measured, part: string): string | undefined {
   const limit = bindingQuota(seen, part)
   if (limit === undefined) return undefined
-  const tooLarge = seen.of(part, 'tooLarge')
+  const tooLarge = seen.metric(part, 'tooLarge')
   const never = tooLarge > 0 ? ` ${perCent(tooLarge)} of the calls are larger than a limit, and can never pass.` : ''
   return `They exceed its limit of ${figure(Number(seen.p[`${part}.${limit.key}`]), 15)} ${limit.what} per minute.${never}`
 }
 
 /** Of a system that meets its objective, if a quota is nearer to its limit than any other part. @param busiest utilisation */
 export function whyQuotaHolds(seen: Measured, parts: readonly string[], busiest: number): Reason | undefined {
-  const [part] = parts.toSorted((a, b) => seen.of(b, 'quotaUsed') - seen.of(a, 'quotaUsed'))
-  const used = part === undefined ? 0 : seen.of(part, 'quotaUsed')
+  const [part] = parts.toSorted((a, b) => seen.metric(b, 'quotaUsed') - seen.metric(a, 'quotaUsed'))
+  const used = part === undefined ? 0 : seen.metric(part, 'quotaUsed')
   if (part === undefined || used <= Math.max(busiest, 0.005)) return undefined
-  const [rejected, wait] = [seen.rejected(part), seen.of(part, 'meanWait')]
+  const [rejected, wait] = [seen.rejectedShare(part), seen.metric(part, 'meanWait')]
   return {
     part,
     headline: `It holds. ${capitalPart(part)} lets through ${perCent(used)} of its limit per minute.`,
@@ -52,20 +52,20 @@ export const isLlm = (seen: Measured, part: string): boolean => seen.kindOf(part
 
 /** The limit of an LLM server that is used most. Its utilisation is that of the tightest, which may also be the tokens of a step. */
 export function bindingLimit(seen: Measured, part: string): keyof typeof fullLimits {
-  const sequences = seen.of(part, 'batchSize') / Number(seen.p[`${part}.maxSequences`])
-  const cache = seen.of(part, 'cacheUsage')
-  const isOfSteps = Math.max(sequences, cache) < 0.7 * seen.of(part, 'utilisation')
+  const sequences = seen.metric(part, 'batchSize') / Number(seen.p[`${part}.maxSequences`])
+  const cache = seen.metric(part, 'cacheUsage')
+  const isOfSteps = Math.max(sequences, cache) < 0.7 * seen.metric(part, 'utilisation')
   if (isOfSteps && Number(seen.p[`${part}.maxBatchTokens`]) < Infinity) return 'maxBatchTokens'
   return sequences >= cache ? 'maxSequences' : 'cacheTokens'
 }
 
 function batchInWords(seen: Measured, part: string): string {
-  const running = counted(Number(seen.of(part, 'batchSize').toPrecision(2)), 'requests')
+  const running = counted(Number(seen.metric(part, 'batchSize').toPrecision(2)), 'requests')
   return `${seen.copies(part) > 1 ? 'Each copy' : 'It'} runs ${running} at a time on average`
 }
 
 function timesInWords(seen: Measured, part: string): string | undefined {
-  const [first, further] = [seen.of(part, 'meanFirstToken'), seen.of(part, 'meanPerToken')]
+  const [first, further] = [seen.metric(part, 'meanFirstToken'), seen.metric(part, 'meanPerToken')]
   if (first === 0) return undefined
   return `The first token takes ${quantity(first, 's')} on average${further > 0 ? `, and each further one ${quantity(further, 's')}` : ''}.`
 }
@@ -78,13 +78,13 @@ const fullLimits = {
 
 /** Of an LLM server that is full. Its steps take longer as its batch grows, so that only a full one shows its capacity. */
 export function whyLlmIsFull(seen: Measured, part: string): Reason {
-  const [arriving, served] = [seen.arriving(part), seen.served(part)]
+  const [arriving, served] = [seen.arrivalRate(part), seen.throughput(part)]
   const isAbove = seen.hasBacklog(part) && arriving > 1.01 * served
-  const waiting = Math.round(seen.of(part, 'queueLength'))
+  const waiting = Math.round(seen.metric(part, 'queueLength'))
   return {
     part,
     isFull: true,
-    told: [part],
+    coveredParts: [part],
     headline: `${capitalPart(part)} is the bottleneck: ${fullLimits[bindingLimit(seen, part)]}.`,
     sentences: [
       faultOf(seen, part),
@@ -99,7 +99,7 @@ export function whyLlmIsFull(seen: Measured, part: string): Reason {
 /** Of an LLM server that is the busiest part of a system that meets its objective. */
 export const whyLlmHolds = (seen: Measured, part: string): Reason => ({
   part,
-  headline: `It holds. The busiest part, ${thePart(part)}, is ${perCent(seen.of(part, 'utilisation'))} full.`,
+  headline: `It holds. The busiest part, ${thePart(part)}, is ${perCent(seen.metric(part, 'utilisation'))} full.`,
   sentences: [`${batchInWords(seen, part)}.`, timesInWords(seen, part), moreCalls(seen, part)],
   bars: busyBars(seen, part),
 })
@@ -117,7 +117,7 @@ export const whyLlmIsSlow = (seen: Measured, part: string): Reason => ({
 })
 
 function busyBars(seen: Measured, part: string): Reason['bars'] {
-  const busy = seen.of(part, 'utilisation')
+  const busy = seen.metric(part, 'utilisation')
   return [
     { label: 'In use', value: busy, text: perCent(busy) },
     { label: 'Full', value: 1, text: perCent(1) },

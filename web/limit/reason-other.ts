@@ -22,81 +22,83 @@ const firstFault = (seen: Measured, parts: readonly string[]): string | undefine
   parts.map((part) => faultOf(seen, part)).findLast((text) => text !== undefined)
 
 const backlog: Finding = (seen, parts) => {
-  const part = parts.find((one) => seen.hasBacklog(one) && seen.arriving(one) > 1.05 * seen.served(one))
+  const part = parts.find((one) => seen.hasBacklog(one) && seen.arrivalRate(one) > 1.05 * seen.throughput(one))
   if (part === undefined) return undefined
   const isInOrder = seen.node(part).flow.isPartitioned === true
   return {
     part,
-    headline: `Calls pile up at ${thePart(part)}, though it is only ${perCent(seen.of(part, 'utilisation'))} busy.`,
+    headline: `Calls pile up at ${thePart(part)}, though it is only ${perCent(seen.metric(part, 'utilisation'))} busy.`,
     sentences: [
-      firstFault(seen, seen.behind(part)),
+      firstFault(seen, seen.downstream(part)),
       moreCalls(seen, part),
       isInOrder ? 'Each partition delivers in order, so a message that is retried holds up all behind it.' : undefined,
     ],
-    bars: callBars(seen.arriving(part), 'Calls it handles', seen.served(part)),
+    bars: callBars(seen.arrivalRate(part), 'Calls it handles', seen.throughput(part)),
   }
 }
 
 const rejections: Finding = (seen, parts) => {
-  const part = most(parts, (one) => (seen.shedsOptionalCalls(one) ? 0 : seen.rejected(one)), few)
+  const part = most(parts, (one) => (seen.shedsOptionalCalls(one) ? 0 : seen.rejectedShare(one)), few)
   if (part === undefined) return undefined
-  const arriving = seen.arriving(part)
+  const arriving = seen.arrivalRate(part)
   return {
     part,
     isFull: !['balancer', 'circuit-breaker'].includes(seen.kindOf(part)),
-    headline: `${capitalPart(part)} rejects ${perCent(seen.rejected(part))} of its calls.`,
+    headline: `${capitalPart(part)} rejects ${perCent(seen.rejectedShare(part))} of its calls.`,
     sentences: [
-      firstFault(seen, seen.behind(part)),
+      firstFault(seen, seen.downstream(part)),
       whyRejected(seen, part),
       heavyClass(seen, part) ?? moreCalls(seen, part),
     ],
-    bars: callBars(arriving, 'Calls it accepts', arriving * (1 - seen.rejected(part))),
+    bars: callBars(arriving, 'Calls it accepts', arriving * (1 - seen.rejectedShare(part))),
   }
 }
 
 function whyRejected(seen: Measured, part: string): string | undefined {
   const kind = seen.kindOf(part)
-  if (kind === 'circuit-breaker') return `It is open ${perCent(seen.of(part, 'open'))} of the time.`
+  if (kind === 'circuit-breaker') return `It is open ${perCent(seen.metric(part, 'open'))} of the time.`
   if (seen.p[`${part}.policy`] === 'quota') return whyOverQuota(seen, part)
   if (kind === 'rate-limiter') {
-    const limit = seen.of(part, 'meanLimit')
-    const passed = `${figure(seen.arriving(part) * (1 - seen.rejected(part)))} of ${figure(seen.arriving(part))} calls per second`
+    const limit = seen.metric(part, 'meanLimit')
+    const passed = `${figure(seen.arrivalRate(part) * (1 - seen.rejectedShare(part)))} of ${figure(seen.arrivalRate(part))} calls per second`
     return limit > 0
       ? `It admits ${counted(Math.round(limit), 'calls')} at a time, which is ${passed}.`
       : `It admits ${passed}.`
   }
   if (kind !== 'balancer')
-    return `It is ${perCent(seen.of(part, 'utilisation'))} busy on average, but at times more calls arrive than it has room for. ${lessCapacity(seen, part) ?? ''}`.trim()
+    return `It is ${perCent(seen.metric(part, 'utilisation'))} busy on average, but at times more calls arrive than it has room for. ${lessCapacity(seen, part) ?? ''}`.trim()
   const all = seen.node(part).calls.reduce((sum, { to }) => sum + seen.copies(to), 0)
   const check = [...seen.graph.values()].find(
-    ({ name, given }) => given['tells'] === part && seen.of(name, 'avoided') > 0,
+    ({ name, given }) => given['tells'] === part && seen.metric(name, 'avoided') > 0,
   )
   const out = (value: number): string => `${figure(value, 2)} of its ${counted(all, 'servers')}`
   if (check !== undefined)
-    return `${perCent(seen.of(check.name, 'failed'))} of the health checks fail, which keeps ${out(seen.of(check.name, 'avoided'))} out of rotation on average.`
-  const ejected = seen.of(part, 'ejected')
+    return `${perCent(seen.metric(check.name, 'failed'))} of the health checks fail, which keeps ${out(seen.metric(check.name, 'avoided'))} out of rotation on average.`
+  const ejected = seen.metric(part, 'ejected')
   return ejected > 0
     ? `On average ${out(ejected)} are ejected after failures; it rejects calls while none is left.`
     : undefined
 }
 
 const failures: Finding = (seen, parts) => {
-  const failing = parts.filter((one) => seen.of(one, 'failed') > few && seen.kindOf(one) !== 'fallback')
+  const failing = parts.filter((one) => seen.metric(one, 'failed') > few && seen.kindOf(one) !== 'fallback')
   const part =
     failing.findLast((one) => faultOf(seen, one) !== undefined) ??
     failing.findLast((one) => seen.kindOf(one) !== 'fan-out')
   if (part === undefined) return undefined
-  const [arriving, failed] = [seen.arriving(part), seen.of(part, 'failed')]
-  const prefers = seen.before(part).find((one) => seen.p[`${one}.policy`] === 'least-loaded')
+  const [arriving, failed] = [seen.arrivalRate(part), seen.metric(part, 'failed')]
+  const prefers = seen.upstream(part).find((one) => seen.p[`${one}.policy`] === 'least-loaded')
   const isPreferred =
     prefers !== undefined &&
     /^A fault makes 1 copy .* fail\.$/.test(faultOf(seen, part) ?? '') &&
     failed > 2 / seen.copies(part)
   const retry = seen
-    .before(part)
+    .upstream(part)
     .find(
       (one) =>
-        seen.of(one, 'gaveUp') > few && seen.of(one, 'tries') < 1 + failed && Number(seen.p[`${one}.attempts`]) > 1,
+        seen.metric(one, 'gaveUp') > few &&
+        seen.metric(one, 'tries') < 1 + failed &&
+        Number(seen.p[`${one}.attempts`]) > 1,
     )
   return {
     part,
@@ -108,7 +110,7 @@ const failures: Finding = (seen, parts) => {
         : undefined,
       retry === undefined
         ? moreCalls(seen, part)
-        : `${capitalPart(retry)} does not repeat them all: it makes ${figure(seen.of(retry, 'tries'))} attempts per request, and gives up on ${perCent(seen.of(retry, 'gaveUp'))}.`,
+        : `${capitalPart(retry)} does not repeat them all: it makes ${figure(seen.metric(retry, 'tries'))} attempts per request, and gives up on ${perCent(seen.metric(retry, 'gaveUp'))}.`,
     ],
     bars: callBars(arriving, 'Calls that succeed', arriving * (1 - failed)),
   }
@@ -118,7 +120,7 @@ const failures: Finding = (seen, parts) => {
 const slowLlm: Finding = (seen, parts) => {
   const part = seen.busiestOf(parts)
   if (part === undefined || !isLlm(seen, part)) return undefined
-  const isQueueing = seen.of(part, 'queueLength') >= seen.copies(part)
+  const isQueueing = seen.metric(part, 'queueLength') >= seen.copies(part)
   return (isQueueing ? whyLlmIsFull : whyLlmIsSlow)(seen, part)
 }
 
@@ -127,14 +129,14 @@ const waits: Finding = (seen, parts) => {
   const time = (one: string): number =>
     seen.slots(one) < Infinity
       ? seen.slots(one) / seen.capacity(one)
-      : seen.of(one, 'meanTime') - seen.of(one, 'meanWait')
-  const waiting = parts.filter((one) => seen.of(one, 'meanWait') > 0.25 * time(one))
-  const front = most(waiting, (one) => seen.of(one, 'queueLength'), 0)
+      : seen.metric(one, 'meanTime') - seen.metric(one, 'meanWait')
+  const waiting = parts.filter((one) => seen.metric(one, 'meanWait') > 0.25 * time(one))
+  const front = most(waiting, (one) => seen.metric(one, 'queueLength'), 0)
   if (front === undefined) return undefined
   // A part that holds its slots during calls may only pass on the waits of one behind it.
   const behind = seen.awaited(front).filter((one) => waiting.includes(one))
-  const part = most(behind, (one) => seen.of(one, 'working'), 0) ?? front
-  const wait = `wait ${quantity(seen.of(front, 'meanWait'), 's')} on average${part === front ? '' : ` at ${thePart(front)}`}`
+  const part = most(behind, (one) => seen.metric(one, 'working'), 0) ?? front
+  const wait = `wait ${quantity(seen.metric(front, 'meanWait'), 's')} on average${part === front ? '' : ` at ${thePart(front)}`}`
   const { warmUp } = seen.runs[0]!
   const peak = seen.overloads.find(
     (one) => one.part === part && !one.isClosed && when(one) !== '' && (one.until ?? Infinity) > warmUp,
@@ -143,7 +145,7 @@ const waits: Finding = (seen, parts) => {
     return {
       part,
       isFull: true,
-      tellsPeak: true,
+      coversPeak: true,
       headline: `${capitalPart(part)} is overloaded${when(peak)}.`,
       sentences: [
         `Up to ${figure(peak.comes)} calls per second then arrive, and it handles ${figure(peak.does)}.`,
@@ -151,8 +153,8 @@ const waits: Finding = (seen, parts) => {
       ],
       bars: callBars(peak.comes, 'Calls it handles', peak.does),
     }
-  const busy = seen.of(part, 'utilisation')
-  const scaled = seen.behind(part).find((one) => seen.node(one).scaling !== undefined)
+  const busy = seen.metric(part, 'utilisation')
+  const scaled = seen.downstream(part).find((one) => seen.node(one).scaling !== undefined)
   return {
     part,
     isFull: busy >= 0.1,
@@ -165,48 +167,48 @@ const waits: Finding = (seen, parts) => {
       heavyClass(seen, part) ?? moreCalls(seen, part),
       scaled && starting(seen, scaled),
     ],
-    bars: busy < 0.1 ? [] : callBars(seen.arriving(part), 'Calls it can handle', seen.capacity(part)),
+    bars: busy < 0.1 ? [] : callBars(seen.arrivalRate(part), 'Calls it can handle', seen.capacity(part)),
   }
 }
 
 function starting(seen: Measured, part: string): string | undefined {
   const scaler = seen.node(part).scaling!.mean.split('.')[0]!
-  const starts = 3600 * seen.of(scaler, 'starts')
+  const starts = 3600 * seen.metric(scaler, 'starts')
   return starts > 0
     ? `${capitalPart(scaler)} starts ${figure(starts, 2)} copies of ${thePart(part)} an hour.`
     : undefined
 }
 
 const timeOuts: Finding = (seen, parts) => {
-  const part = most(parts, (one) => seen.of(one, 'timedOut'), few)
+  const part = most(parts, (one) => seen.metric(one, 'timedOut'), few)
   if (part === undefined) return undefined
   const timeout = Number(seen.p[`${part}.timeout`])
   const fanOut = seen
-    .behind(part)
+    .downstream(part)
     .find(
       (one) =>
         seen.kindOf(one) === 'fan-out' &&
         !(Number(seen.p[`${one}.needs`]) > 0 && Number(seen.p[`${one}.needs`]) < Infinity),
     )
   const width = fanOut === undefined ? 0 : seen.node(fanOut).to.reduce((sum, { calls }) => sum + calls, 0)
-  const attempts = seen.arriving(part) * (seen.of(part, 'tries') || 1)
+  const attempts = seen.arrivalRate(part) * (seen.metric(part, 'tries') || 1)
   return {
-    headline: `${perCent(seen.of(part, 'timedOut'))} of the calls time out${timeout < Infinity ? ` after ${quantity(timeout, 's')}` : ''}.`,
+    headline: `${perCent(seen.metric(part, 'timedOut'))} of the calls time out${timeout < Infinity ? ` after ${quantity(timeout, 's')}` : ''}.`,
     sentences: [
-      firstFault(seen, seen.behind(part)),
+      firstFault(seen, seen.downstream(part)),
       width > 1 ? `Each waits for the slowest of ${counted(width, 'calls')}.` : undefined,
       busiestInWords(seen, parts),
     ],
-    bars: callBars(attempts, 'Answered in time', attempts * (1 - seen.of(part, 'timedOut'))),
+    bars: callBars(attempts, 'Answered in time', attempts * (1 - seen.metric(part, 'timedOut'))),
   }
 }
 
 function busiestInWords(seen: Measured, parts: readonly string[]): string | undefined {
   const part = seen.busiestOf(parts)
   if (part === undefined) return undefined
-  return seen.busiest(part) < 0.01
+  return seen.highestUtilisation(part) < 0.01
     ? 'All parts are nearly idle.'
-    : `The busiest part, ${thePart(part)}, is ${perCent(seen.busiest(part))} busy.`
+    : `The busiest part, ${thePart(part)}, is ${perCent(seen.highestUtilisation(part))} busy.`
 }
 
 /** Why a system misses its objective although no part is full on average. @param parts callers first */
@@ -229,7 +231,7 @@ export function whyWithoutOverload(seen: Measured, parts: readonly string[]): Re
     bars:
       cache === undefined
         ? []
-        : callBars(seen.arriving(cache), 'Reads it passes on', seen.of(cache, 'fetches'), cache).map((bar) => ({
+        : callBars(seen.arrivalRate(cache), 'Reads it passes on', seen.metric(cache, 'fetches'), cache).map((bar) => ({
             ...bar,
             isTooMuch: false,
           })),

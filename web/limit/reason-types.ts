@@ -18,9 +18,9 @@ export interface Reason {
   /** Whether that part lacks capacity, so that less load would help it. */
   readonly isFull?: boolean
   /** Parts whose lasting overload it tells. */
-  readonly told?: readonly string[]
+  readonly coveredParts?: readonly string[]
   /** Present if it tells the overload of its part during a peak or a fault. */
-  readonly tellsPeak?: true
+  readonly coversPeak?: true
   readonly headline: string
   /** Those that are undefined do not apply. */
   readonly sentences: readonly (string | undefined)[]
@@ -50,16 +50,17 @@ export function handles(seen: Measured, part: string, calls: number, isSpare = f
 }
 
 /** Utilisation from which a part is full, as in the drawing of the system. */
-export const full = 0.97
+export const fullUtilisation = 0.97
 
 /** Whether one copy of a part is much busier than the average. */
-export const isHot = (seen: Measured, part: string): boolean => seen.busiest(part) > 1.3 * seen.of(part, 'utilisation')
+export const isHot = (seen: Measured, part: string): boolean =>
+  seen.highestUtilisation(part) > 1.3 * seen.metric(part, 'utilisation')
 
 /** The busiest copy of a part against the average. */
 export function copyBars(seen: Measured, part: string): Bar[] {
-  const [busiest, mean] = [seen.busiest(part), seen.of(part, 'utilisation')]
+  const [busiest, mean] = [seen.highestUtilisation(part), seen.metric(part, 'utilisation')]
   return [
-    { label: 'Busiest copy', value: busiest, text: perCent(busiest), isTooMuch: busiest >= full },
+    { label: 'Busiest copy', value: busiest, text: perCent(busiest), isTooMuch: busiest >= fullUtilisation },
     { label: 'Average copy', value: mean, text: perCent(mean) },
   ]
 }

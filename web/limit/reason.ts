@@ -6,7 +6,7 @@ import { clientsOf } from './load.ts'
 import { Measured } from './measured.ts'
 import type { Objective } from './objective.ts'
 import { whyWithoutOverload } from './reason-other.ts'
-import { callBars, copyBars, full, handles, isHot, type Reason, slotsInWords } from './reason-types.ts'
+import { callBars, copyBars, fullUtilisation, handles, isHot, type Reason, slotsInWords } from './reason-types.ts'
 import { capitalPart, thePart } from './the-part.ts'
 import { faultOf, lessCapacity, moreCalls, retriesBefore, tooLate, waitedFor } from './causes.ts'
 import { isLlm, whyLlmHolds, whyLlmIsFull, whyQuotaHolds } from './reason-llm.ts'
@@ -40,14 +40,14 @@ function withFailures(seen: Measured, parts: readonly string[], reason: Reason):
   if (failing.length === 0) return reason
   const shares = failing.map(
     (one) =>
-      `${perCent(1 - seen.of(one, 'success'))} of the requests${clients.length > 1 ? ` from ${thePart(one)}` : ''}`,
+      `${perCent(1 - seen.metric(one, 'success'))} of the requests${clients.length > 1 ? ` from ${thePart(one)}` : ''}`,
   )
   const headline = reason.headline.replace(/^It holds/, 'It meets the objective')
-  const isTold = reason.sentences.some((sentence) => /\breject/.test(sentence ?? ''))
+  const mentionsRejections = reason.sentences.some((sentence) => /\breject/.test(sentence ?? ''))
   return {
     ...reason,
     headline,
-    sentences: [...reason.sentences, `${isTold ? 'In all,' : 'Yet'} ${list(shares)} fail.`],
+    sentences: [...reason.sentences, `${mentionsRejections ? 'In all,' : 'Yet'} ${list(shares)} fail.`],
   }
 }
 
@@ -55,32 +55,32 @@ function withFailures(seen: Measured, parts: readonly string[], reason: Reason):
 function partsConcerned(seen: Measured, { until }: Objective): string[] {
   const clients = clientsOf(seen)
   const named = until.names.map((name) => name.split('.')[0]!).filter((part) => seen.graph.has(part))
-  const starts = clients.filter((one) => seen.behind(one).some((part) => named.includes(part)))
-  const all = new Set((starts.length > 0 ? starts : clients).flatMap((one) => seen.behind(one)))
-  return [...all].toSorted((a, b) => seen.before(a).length - seen.before(b).length)
+  const starts = clients.filter((one) => seen.downstream(one).some((part) => named.includes(part)))
+  const all = new Set((starts.length > 0 ? starts : clients).flatMap((one) => seen.downstream(one)))
+  return [...all].toSorted((a, b) => seen.upstream(a).length - seen.upstream(b).length)
 }
 
 /** The busiest part of a system that meets its objective, and how far it is from full. @param parts callers first */
 function whyItHolds(seen: Measured, parts: readonly string[]): Reason {
   const part = seen.busiestOf(parts)
-  const ofQuota = whyQuotaHolds(seen, parts, part === undefined ? 0 : seen.busiest(part))
+  const ofQuota = whyQuotaHolds(seen, parts, part === undefined ? 0 : seen.highestUtilisation(part))
   if (ofQuota !== undefined) return ofQuota
-  if (part === undefined || seen.busiest(part) < 0.005)
+  if (part === undefined || seen.highestUtilisation(part) < 0.005)
     return { headline: 'It holds, and no part is near full.', sentences: [moreCalls(seen, parts.at(-1)!)], bars: [] }
-  const busy = seen.of(part, 'utilisation')
-  if (seen.busiest(part) > 0.5 && isHot(seen, part))
+  const busy = seen.metric(part, 'utilisation')
+  if (seen.highestUtilisation(part) > 0.5 && isHot(seen, part))
     return {
       part,
-      headline: `It holds. The busiest copy of ${thePart(part)} is ${perCent(seen.busiest(part))} busy.`,
+      headline: `It holds. The busiest copy of ${thePart(part)} is ${perCent(seen.highestUtilisation(part))} busy.`,
       sentences: [`The average of the ${counted(seen.copies(part), 'copies')} is ${perCent(busy)}.`],
       bars: copyBars(seen, part),
     }
   if (isLlm(seen, part)) return whyLlmHolds(seen, part)
-  const [arriving, capacity, rejected] = [seen.arriving(part), seen.capacity(part), seen.rejected(part)]
-  if (busy >= full)
+  const [arriving, capacity, rejected] = [seen.arrivalRate(part), seen.capacity(part), seen.rejectedShare(part)]
+  if (busy >= fullUtilisation)
     return {
       part,
-      told: [part],
+      coveredParts: [part],
       headline: `It holds, though ${thePart(part)} is full.`,
       sentences: [
         `${figure(arriving)} calls per second arrive and its ${handles(seen, part, capacity)}${rejected > 0.005 ? `, so ${perCent(rejected)} are rejected` : ''}.`,
@@ -89,9 +89,10 @@ function whyItHolds(seen: Measured, parts: readonly string[]): Reason {
     }
   // The time per call of a part that fails, or whose size changes, says little about what it could handle.
   const { scaling, flow } = seen.node(part)
-  const isKnown = capacity > arriving && seen.of(part, 'failed') < 0.005 && (scaling ?? flow.growsFrom) === undefined
+  const isKnown =
+    capacity > arriving && seen.metric(part, 'failed') < 0.005 && (scaling ?? flow.growsFrom) === undefined
   const times = `${figure(capacity / arriving, capacity < 1.1 * arriving ? 3 : 2)} times as many as arrive`
-  const its = capacity === seen.nominal(part) ? 'Its' : 'At the present time per call, its'
+  const its = capacity === seen.nominalCapacity(part) ? 'Its' : 'At the present time per call, its'
   return (
     catchesUp(seen, part) ?? {
       part,
@@ -116,13 +117,13 @@ function catchesUp(seen: Measured, part: string): Reason | undefined {
   const wasOverloaded = seen.overloads.some(
     (one) => one.part === part && (one.until ?? Infinity) <= seen.runs[0]!.warmUp,
   )
-  const retries = seen.before(part).filter((one) => seen.kindOf(one) === 'retry')
+  const retries = seen.upstream(part).filter((one) => seen.kindOf(one) === 'retry')
   const [retry] = retries
   if (!wasOverloaded || retry === undefined || retries.length > 1) return undefined
   const attempts = Number(seen.p[`${retry}.attempts`])
-  const [requests, capacity] = [seen.arriving(part), seen.capacity(part)]
+  const [requests, capacity] = [seen.arrivalRate(part), seen.capacity(part)]
   const worst = requests * attempts
-  if (attempts < 2 || requests !== seen.arriving(retry) || !(worst < capacity)) return undefined
+  if (attempts < 2 || requests !== seen.arrivalRate(retry) || !(worst < capacity)) return undefined
   const [first, second] = callBars(worst, 'Calls it handles', capacity)
   return {
     part,
@@ -145,28 +146,36 @@ const nearlyFull = 0.9
 function whyFull(seen: Measured, parts: readonly string[]): Reason | undefined {
   const limited = parts.filter((one) => seen.slots(one) < Infinity && !seen.shedsOptionalCalls(one))
   // One that is full only towards the end of the run has a lower mean.
-  const full = limited.filter((one) => seen.busiest(one) >= (seen.hasBacklog(one) ? 0.5 : nearlyFull))
+  const full = limited.filter((one) => seen.highestUtilisation(one) >= (seen.hasBacklog(one) ? 0.5 : nearlyFull))
   // Calls pile up at the first full part, and the last one that it waits for keeps it full.
   const front = full.find((one) => seen.hasBacklog(one)) ?? full[0]
   if (front === undefined) return undefined
   const awaited = seen.awaited(front)
   const keepsFull = (one: string): boolean =>
-    awaited.includes(one) && seen.kindOf(one) !== 'bulkhead' && seen.busiest(one) >= nearlyFull * seen.busiest(front)
+    awaited.includes(one) &&
+    seen.kindOf(one) !== 'bulkhead' &&
+    seen.highestUtilisation(one) >= nearlyFull * seen.highestUtilisation(front)
   const part = limited.findLast(keepsFull) ?? front
   if (isHot(seen, part)) return hotCopy(seen, part)
   if (isLlm(seen, part)) return whyLlmIsFull(seen, part)
-  const arriving = seen.arriving(front)
-  const isBehind = seen.hasBacklog(front) && seen.of(front, 'utilisation') < 0.97
-  const handled = isBehind ? seen.served(front) : seen.capacity(front)
+  const arriving = seen.arrivalRate(front)
+  const isBehind = seen.hasBacklog(front) && seen.metric(front, 'utilisation') < 0.97
+  const handled = isBehind ? seen.throughput(front) : seen.capacity(front)
   const isAbove = arriving > 1.01 * handled
   const label = isAbove ? 'Calls it handles' : 'Calls it can handle'
   const isCounted = isAbove || !seen.hasUncountedCalls(front)
   const bars = isCounted ? callBars(arriving, label, handled, part === front ? undefined : front) : []
-  const reason = { part, isFull: true, headline: `${capitalPart(part)} is the bottleneck.`, bars, told: [part, front] }
+  const reason = {
+    part,
+    isFull: true,
+    headline: `${capitalPart(part)} is the bottleneck.`,
+    bars,
+    coveredParts: [part, front],
+  }
   const more = moreCalls(seen, part)
   const end = outcome(seen, front, isAbove)
   if (part !== front) {
-    const busy = `It is ${perCent(seen.of(part, 'utilisation'))} busy and holds up the ${slotsInWords(seen, front)} of ${thePart(front)}`
+    const busy = `It is ${perCent(seen.metric(part, 'utilisation'))} busy and holds up the ${slotsInWords(seen, front)} of ${thePart(front)}`
     const left = isAbove
       ? `, which finish${seen.slots(front) === 1 ? 'es' : ''} ${figure(handled)} of ${figure(arriving)} calls per second`
       : ''
@@ -178,7 +187,7 @@ function whyFull(seen: Measured, parts: readonly string[]): Reason | undefined {
   const against = more?.includes(` ${figure(arriving)} `)
     ? `${retriesBefore(seen, part).length > 0 ? 'Its' : `${capitalPart(part)}’s`} ${capacity}`
     : `${figure(arriving)} calls per second arrive and its ${capacity}`
-  const load = isCounted ? against : `Calls pile up, and it finishes ${figure(seen.served(part))} per second`
+  const load = isCounted ? against : `Calls pile up, and it finishes ${figure(seen.throughput(part))} per second`
   return {
     ...reason,
     ...(slow !== undefined && { headline: `${capitalPart(part)} is full of calls that wait for ${thePart(slow)}.` }),
@@ -188,21 +197,21 @@ function whyFull(seen: Measured, parts: readonly string[]): Reason | undefined {
 
 /** What becomes of the calls to a full part, as the end of a sentence. */
 function outcome(seen: Measured, part: string, isAbove: boolean): string {
-  const [rejected, wait] = [seen.rejected(part), seen.of(part, 'meanWait')]
+  const [rejected, wait] = [seen.rejectedShare(part), seen.metric(part, 'meanWait')]
   if (rejected > 0.005) return `, so ${perCent(rejected)} are rejected`
   if (isAbove && seen.hasBacklog(part)) return ', so the queue keeps growing'
   return wait > 0 ? `, so calls wait ${quantity(wait, 's')} on average` : ''
 }
 
 function hotCopy(seen: Measured, part: string): Reason {
-  const router = seen.before(part).find((one) => seen.p[`${one}.policy`] === 'hash')
-  const rejected = seen.rejected(part)
+  const router = seen.upstream(part).find((one) => seen.p[`${one}.policy`] === 'hash')
+  const rejected = seen.rejectedShare(part)
   return {
     part,
     isFull: true,
     headline: `The busiest copy of ${thePart(part)} is the bottleneck.`,
     sentences: [
-      `It is ${perCent(seen.busiest(part))} busy, while the average of the ${counted(seen.copies(part), 'copies')} is ${perCent(seen.of(part, 'utilisation'))}.`,
+      `It is ${perCent(seen.highestUtilisation(part))} busy, while the average of the ${counted(seen.copies(part), 'copies')} is ${perCent(seen.metric(part, 'utilisation'))}.`,
       faultOf(seen, part),
       router && `${capitalPart(router)} sends all calls for a key to the same copy.`,
       rejected > 0.005 ? `${perCent(rejected)} of all calls are rejected.` : undefined,

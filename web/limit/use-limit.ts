@@ -2,10 +2,10 @@ import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import type { Probe } from '../../experiments/questions/cheapest/boundary.ts'
 import { webWorkers } from '../runs/pool.ts'
 import type { Setting } from '../setting/setting.ts'
-import { type Answer, findBreakingPoint, keyOf, type Question, usualQuestion } from './breaking-point.ts'
+import { type LimitAnswer, findBreakingPoint, keyOf, type LimitQuestion, usualQuestion } from './breaking-point.ts'
 import { loadsOf } from './load.ts'
 import { type Objective, objectiveOf, withBoundsOf } from './objective.ts'
-import { tellLimit, type Told } from './tell-limit.ts'
+import { limitInWords, type LimitText } from './limit-in-words.ts'
 
 /** What the reader has chosen instead of the usual: a parameter, and the text of an objective. */
 export interface Choice {
@@ -17,8 +17,8 @@ export interface Choice {
 
 /** How far a search has come. */
 export type SearchState =
-  | { readonly is: 'searching'; readonly asked: Question; readonly probes: readonly Probe[] }
-  | { readonly is: 'done'; readonly answer: Answer; readonly told: Told; readonly effort: number }
+  | { readonly is: 'searching'; readonly asked: LimitQuestion; readonly probes: readonly Probe[] }
+  | { readonly is: 'done'; readonly answer: LimitAnswer; readonly text: LimitText; readonly effort: number }
   | { readonly is: 'stopped' }
   | { readonly is: 'failed'; readonly problem: string }
 
@@ -27,16 +27,16 @@ export interface LimitSearch {
   /** Where the objective ends to hold, if that is known of this setting. */
   readonly found?: { readonly parameter: string; readonly value: number; readonly holds: 'below' | 'above' }
   /** Undefined where no load or no objective is evident. */
-  readonly question: Question | undefined
+  readonly question: LimitQuestion | undefined
   /** Undefined until this question is asked. */
   readonly state: SearchState | undefined
   readonly choose: (choice: Choice) => void
-  /** @param effort see `Following` */
+  /** @param effort see `SearchOptions` */
   readonly start: (effort?: number) => void
   readonly stop: () => void
 }
 
-function questionOf(setting: Setting, choice: Choice): Question | undefined {
+function questionOf(setting: Setting, choice: Choice): LimitQuestion | undefined {
   const usual = usualQuestion(setting)
   if (usual === undefined) return undefined
   const load = loadsOf(setting).find(({ parameter }) => parameter === choice.load) ?? usual.load
@@ -68,7 +68,7 @@ export function useLimit(setting: Setting | undefined): LimitSearch {
     onProbes([])
     const workers = webWorkers(JSON.stringify(question.setting.study.content), 'limit')
     findBreakingPoint(question, workers, { signal, onProbes, effort })
-      .then((answer) => show({ is: 'done', answer, told: tellLimit(answer), effort }))
+      .then((answer) => show({ is: 'done', answer, text: limitInWords(answer), effort }))
       .catch((error: Error) => show({ is: 'failed', problem: error.message }))
   }
   const stop = (): void => {
@@ -76,7 +76,7 @@ export function useLimit(setting: Setting | undefined): LimitSearch {
     setLatest({ key, state: { is: 'stopped' } })
   }
   const state = latest?.key === key ? latest.state : undefined
-  const value = state?.is === 'done' && question?.load.kind !== 'pattern' ? state.told.value : undefined
+  const value = state?.is === 'done' && question?.load.kind !== 'pattern' ? state.text.value : undefined
   return {
     ...(value !== undefined && { found: { parameter: question!.load.parameter, value, holds: 'below' } }),
     question,

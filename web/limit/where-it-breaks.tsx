@@ -6,7 +6,7 @@ import { figure } from '../words/amounts.ts'
 import { withCapital } from '../../analysis/chart/text.ts'
 import type { Model } from '../../models/definition.ts'
 import { isShare, metricLabel } from '../words.ts'
-import { commandOf, modelAlone, type Question } from './breaking-point.ts'
+import { commandOf, modelAlone, type LimitQuestion } from './breaking-point.ts'
 import {
   boundAsText,
   type Condition,
@@ -50,14 +50,14 @@ export function WhereItBreaks({ setting, search }: { readonly setting: Setting; 
         {state?.is === 'stopped' && 'The search was stopped.'}
         {state?.is === 'done' && (
           <>
-            {state.told.before}
-            <strong>{state.told.number}</strong>
-            {state.told.after}
+            {state.text.before}
+            <strong>{state.text.number}</strong>
+            {state.text.after}
           </>
         )}
       </p>
       {state?.is === 'failed' && <p role="alert">The search failed. {state.problem}</p>}
-      {state?.is === 'done' && state.answer.isCutShort && state.told.value === undefined && (
+      {state?.is === 'done' && state.answer.isCutShort && state.text.value === undefined && (
         <button type="button" class="button plain" onClick={() => search.start(further * state.effort)}>
           Search higher loads (slower)
         </button>
@@ -92,7 +92,7 @@ function tellProgress(load: Load, probes: readonly Probe[]): string {
 const shareDone = ({ length }: readonly Probe[]): number => length / (length + 6)
 
 /** The bounds of the objective and, where there are several, the load that is raised. */
-function QuestionFields({ question, search }: { readonly question: Question; readonly search: LimitSearch }) {
+function QuestionFields({ question, search }: { readonly question: LimitQuestion; readonly search: LimitSearch }) {
   const { setting, load, objective } = question
   const { model } = setting.study
   const loads = loadsOf(setting)

@@ -32,7 +32,7 @@ export async function explore(
   onReport: (report: Report) => void,
 ): Promise<Results> {
   const runs: RunRecord[] = []
-  let toldAt = -Infinity
+  let sentAt = -Infinity
   let reportedAt = performance.now() + patience - pace
   const report = (now: Report): void => {
     if (signal.aborted || performance.now() - reportedAt < pace) return
@@ -43,9 +43,9 @@ export async function explore(
     signal,
     onRun(run, done, total) {
       runs.push(run)
-      if (done === total || signal.aborted || performance.now() - toldAt < pace) return
+      if (done === total || signal.aborted || performance.now() - sentAt < pace) return
       onProgress({ results: new Results(findingsOf(study, runs)), done, total })
-      toldAt = performance.now()
+      sentAt = performance.now()
     },
   })
   if (signal.aborted) throw stopped(signal)

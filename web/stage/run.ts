@@ -10,10 +10,10 @@ import { partLabel } from '../words.ts'
 import { inFull } from '../words/amounts.ts'
 
 /** One metric in equal intervals from time 0; null where nothing was observed. */
-export type Values = readonly (number | null)[]
+export type IntervalValues = readonly (number | null)[]
 
 /** All metrics of one run. */
-export type Series = Readonly<Record<string, Values>>
+export type Series = Readonly<Record<string, IntervalValues>>
 
 /** The first replication of a setting, made when the page is built. */
 export interface HomeRun {
@@ -46,14 +46,14 @@ export function seriesSpecs(study: Study, shown = 0): RunSpec[] {
 }
 
 /** The value of the interval that a time lies in. */
-export function valueAt(values: Values, horizon: number, time: number): number | null {
+export function valueAt(values: IntervalValues, horizon: number, time: number): number | null {
   // 0.6 / 0.2 is just below 3.
   const index = Math.floor((time / horizon) * values.length + 1e-9)
   return time > horizon ? null : (values[Math.min(index, values.length - 1)] ?? null)
 }
 
 /** The values that were observed. */
-export const observed = (values: Values): number[] => values.filter((value) => value !== null)
+export const observed = (values: IntervalValues): number[] => values.filter((value) => value !== null)
 
 /** One replication over time, and what `explain` finds in it. */
 export interface Run {

@@ -2,7 +2,7 @@ import { shownUnit } from '../../analysis/chart/units.ts'
 import type { Model } from '../../models/definition.ts'
 import { isShare } from '../words.ts'
 import { behind } from '../words/amounts.ts'
-import { observed, type Values } from './run.ts'
+import { observed, type IntervalValues } from './run.ts'
 
 /** Pixels left of the plot, for the labels of the axis and for Play; the same as `--gutter`. */
 export const gutter = 44
@@ -55,7 +55,7 @@ export type Point = readonly [x: number, y: number]
 const bridged = 2
 
 /** The stretches of a curve between times without a value. A value stands in the middle of its interval. */
-export function stretchesOf(values: Values, horizon: number, { x, y }: Scales): Point[][] {
+export function stretchesOf(values: IntervalValues, horizon: number, { x, y }: Scales): Point[][] {
   const stretches: Point[][] = []
   const step = horizon / values.length
   const isEmpty = (from: number): boolean => observed(values.slice(Math.max(0, from), from + bridged + 1)).length === 0

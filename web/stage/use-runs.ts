@@ -8,8 +8,8 @@ import { type Run, runOf, type Series, seriesSpecs } from './run.ts'
 export interface Runs {
   /** The first replication, then the others that have succeeded, in their order. */
   readonly series: readonly Series[]
-  /** The place of each of them in `seriesSpecs`. */
-  readonly places: readonly number[]
+  /** The index of each of them in `seriesSpecs`. */
+  readonly indexes: readonly number[]
   readonly done: number
   readonly total: number
   /** The message of the first run that failed. */
@@ -17,15 +17,15 @@ export interface Runs {
 }
 
 interface Entry {
-  /** By the place of a run in `seriesSpecs`: its series, or why it has none. */
+  /** By the index of a run in `seriesSpecs`: its series, or why it has none. */
   readonly results: Map<number, Series | string>
   /** Who is told of each result, and how many replications they want. */
-  readonly wishes: Map<() => void, number>
+  readonly subscribers: Map<() => void, number>
   work?: { readonly stop: AbortController; readonly upTo: number } | undefined
 }
 
 /** Settings whose runs are kept; one takes some hundred kilobytes. */
-const kept = 30
+const mostKept = 30
 /** Milliseconds of rest after which a change counts: a slider that moves asks for nothing. */
 const rest = 60
 
@@ -33,10 +33,11 @@ const rest = 60
 const entries = new Map<string, Entry>()
 
 function entryOf(key: string): Entry {
-  const entry = entries.get(key) ?? { results: new Map(), wishes: new Map() }
+  const entry = entries.get(key) ?? { results: new Map(), subscribers: new Map() }
   entries.delete(key)
   entries.set(key, entry)
-  for (const [old, { wishes }] of entries) if (entries.size > kept && wishes.size === 0) entries.delete(old)
+  for (const [old, { subscribers }] of entries)
+    if (entries.size > mostKept && subscribers.size === 0) entries.delete(old)
   return entry
 }
 
@@ -46,23 +47,23 @@ export function keepFirstRun({ key }: Setting, series: Series): void {
 }
 
 /** Starts the runs that are wanted and missing, and stops those that nobody wants any more. */
-function follow(setting: Setting, entry: Entry): void {
-  const { results, wishes, work } = entry
-  const wanted = largest([0, ...wishes.values()])
+function reconcile(setting: Setting, entry: Entry): void {
+  const { results, subscribers, work } = entry
+  const wanted = largest([0, ...subscribers.values()])
   if (work !== undefined && work.upTo <= wanted) return
   work?.stop.abort()
   entry.work = undefined
   // The first has the workers to itself, and where it fails the others would too.
   const upTo = typeof results.get(0) === 'object' ? wanted : Math.min(1, wanted)
   const all = seriesSpecs(setting.study, setting.replication)
-  const placeOf = (replication: number): number => all.findIndex((spec) => spec.replication === replication)
-  const specs = all.filter((_, place) => place < upTo && !results.has(place))
+  const indexOf = (replication: number): number => all.findIndex((spec) => spec.replication === replication)
+  const specs = all.filter((_, index) => index < upTo && !results.has(index))
   if (specs.length === 0) return
   const stop = new AbortController()
   entry.work = { stop, upTo }
   const take = (replication: number, result: Series | string): void => {
-    results.set(placeOf(replication), result)
-    for (const tell of wishes.keys()) tell()
+    results.set(indexOf(replication), result)
+    for (const notify of subscribers.keys()) notify()
   }
   const run = async (): Promise<void> => {
     try {
@@ -71,11 +72,11 @@ function follow(setting: Setting, entry: Entry): void {
         take(replication, series ?? error!)
     } catch (error) {
       for (const { replication } of specs)
-        if (!stop.signal.aborted && !results.has(placeOf(replication))) take(replication, (error as Error).message)
+        if (!stop.signal.aborted && !results.has(indexOf(replication))) take(replication, (error as Error).message)
     }
     if (stop.signal.aborted) return
     entry.work = undefined
-    follow(setting, entry)
+    reconcile(setting, entry)
   }
   void run()
 }
@@ -87,17 +88,17 @@ export function useRuns(setting: Setting | undefined, most: number): Runs {
   useEffect(() => {
     if (setting === undefined) return
     const entry = entryOf(setting.key)
-    const tell = (): void => setChanges((count) => count + 1)
-    entry.wishes.set(tell, total)
-    const timer = setTimeout(() => follow(setting, entry), rest)
+    const notify = (): void => setChanges((count) => count + 1)
+    entry.subscribers.set(notify, total)
+    const timer = setTimeout(() => reconcile(setting, entry), rest)
     // A result may have come between the render and this effect.
-    tell()
+    notify()
     return () => {
       clearTimeout(timer)
-      entry.wishes.delete(tell)
-      follow(setting, entry)
+      entry.subscribers.delete(notify)
+      reconcile(setting, entry)
       // A failure may be that of a worker or of the server: coming back tries again.
-      if (entry.wishes.size === 0)
+      if (entry.subscribers.size === 0)
         for (const [replication, result] of entry.results)
           if (typeof result === 'string') entry.results.delete(replication)
     }
@@ -105,7 +106,7 @@ export function useRuns(setting: Setting | undefined, most: number): Runs {
   const results = Array.from({ length: total }, (_, i) => entries.get(setting!.key)?.results.get(i))
   return {
     series: typeof results[0] === 'object' ? results.filter((result) => typeof result === 'object') : [],
-    places: results.flatMap((result, i) => (typeof result === 'object' ? i : [])),
+    indexes: results.flatMap((result, i) => (typeof result === 'object' ? i : [])),
     done: results.filter((result) => result !== undefined).length,
     total,
     problem: results.find((result) => typeof result === 'string'),
@@ -123,10 +124,10 @@ export interface Shown {
   readonly isChanged: boolean
 }
 
-function useExplained(setting: Setting | undefined, { series, places }: Runs): Run[] {
+function useExplained(setting: Setting | undefined, { series, indexes }: Runs): Run[] {
   return useMemo(() => {
     const specs = series.length === 0 ? [] : seriesSpecs(setting!.study, setting!.replication)
-    return series.map((one, i) => runOf(setting!.study.model, specs[places[i]!]!, one))
+    return series.map((one, i) => runOf(setting!.study.model, specs[indexes[i]!]!, one))
   }, [setting?.key, series.length])
 }
 

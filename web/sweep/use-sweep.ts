@@ -25,7 +25,7 @@ const rest = 250
 /** Milliseconds between two looks at the runs, at least; looks take at most a tenth of the page's time. */
 const pace = 200
 
-async function sweep(content: Content, signal: AbortSignal, tell: (news: Partial<Sweeping>) => void): Promise<void> {
+async function sweep(content: Content, signal: AbortSignal, update: (news: Partial<Sweeping>) => void): Promise<void> {
   const study = await studyOf(content)
   if (signal.aborted) return
   const runs: RunRecord[] = []
@@ -33,7 +33,7 @@ async function sweep(content: Content, signal: AbortSignal, tell: (news: Partial
   const look = (news: () => Partial<Sweeping>): void => {
     const start = performance.now()
     if (start < nextLook) return
-    tell(news())
+    update(news())
     nextLook = start + Math.max(pace, 10 * (performance.now() - start))
   }
   let counts = { done: 0, total: 0 }
@@ -48,7 +48,7 @@ async function sweep(content: Content, signal: AbortSignal, tell: (news: Partial
       look(soFar)
     },
   })
-  tell(findings === undefined ? soFar() : { ...counts, state: 'done', swept: { content, study, findings } })
+  update(findings === undefined ? soFar() : { ...counts, state: 'done', swept: { content, study, findings } })
 }
 
 /** Runs a study whenever its content changes. Nothing of an earlier content is returned. */
@@ -59,10 +59,12 @@ export function useSweep(content: Content | undefined): Sweeping & { stop(): voi
   useEffect(() => {
     if (key === undefined) return
     const stop = new AbortController()
-    const tell = (news: Partial<Sweeping>): void => setKnown((now) => (now?.stop === stop ? { ...now, ...news } : now))
-    const fail = ({ message }: Error): void => void (stop.signal.aborted || tell({ state: 'failed', problem: message }))
+    const update = (news: Partial<Sweeping>): void =>
+      setKnown((now) => (now?.stop === stop ? { ...now, ...news } : now))
+    const fail = ({ message }: Error): void =>
+      void (stop.signal.aborted || update({ state: 'failed', problem: message }))
     setKnown({ key, stop, state: 'running', done: 0, total: 0 })
-    const timer = setTimeout(() => void sweep(content!, stop.signal, tell).catch(fail), rest)
+    const timer = setTimeout(() => void sweep(content!, stop.signal, update).catch(fail), rest)
     return () => {
       clearTimeout(timer)
       stop.abort()

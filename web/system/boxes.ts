@@ -2,7 +2,7 @@ import type { DrawnPart } from '../../analysis/record.ts'
 import { resolveParameters } from '../../models/contract/model/resolve.ts'
 import type { Setting } from '../setting/setting.ts'
 import { partLabel } from '../words.ts'
-import { hasBatchLimit, type Own, settingInWords } from './setting-in-words.ts'
+import { hasBatchLimit, type PartValues, settingInWords } from './setting-in-words.ts'
 
 /** A part as the setting has it, before any run. */
 export interface Box extends DrawnPart {
@@ -20,7 +20,7 @@ export interface Box extends DrawnPart {
 const slots: Readonly<Record<string, string>> = { station: 'servers', bulkhead: 'size', queue: 'consumers' }
 
 /** A box of code has one event loop, and an LLM server one batch. */
-function serversOf(kind: string, own: Own | undefined): number {
+function serversOf(kind: string, own: PartValues | undefined): number {
   if (kind === 'llm-server') return own === undefined || hasBatchLimit(own) ? 1 : Infinity
   const slot = slots[kind]
   return slot === undefined ? Number(kind === 'code') : Number(own?.(slot) ?? 1)
@@ -49,7 +49,8 @@ export function boxesOf(setting: Setting | undefined, parts: readonly DrawnPart[
   return all.map((drawn) => {
     const { name, kind } = drawn
     const same = known.find((part) => part.name === name && part.kind === kind)
-    const own: Own | undefined = same && ((key) => (key === 'isPulled' ? pullsFrom(name) : values[`${name}.${key}`]))
+    const own: PartValues | undefined =
+      same && ((key) => (key === 'isPulled' ? pullsFrom(name) : values[`${name}.${key}`]))
     const copies = same?.copies === drawn.copies ? Number(own?.('copies') ?? drawn.copies) : drawn.copies
     return {
       ...drawn,

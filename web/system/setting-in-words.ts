@@ -4,11 +4,11 @@ import { counted, duration, exactPerCent, figure, rate } from '../words/amounts.
 import { choiceInWords } from '../words/of-names.ts'
 
 /** The parameters of one part, as its run receives them. */
-export type Own = (name: string) => unknown
+export type PartValues = (name: string) => unknown
 
-const number = (own: Own, name: string): number => Number(own(name))
-const mean = (own: Own, name: string): string => duration((own(name) as Law).mean)
-const isSet = (own: Own, name: string): boolean => Number.isFinite(own(name))
+const number = (own: PartValues, name: string): number => Number(own(name))
+const mean = (own: PartValues, name: string): string => duration((own(name) as Law).mean)
+const isSet = (own: PartValues, name: string): boolean => Number.isFinite(own(name))
 
 const choices: Readonly<Record<string, string>> = {
   random: 'at random',
@@ -26,7 +26,7 @@ const measures: Readonly<Record<string, string>> = {
   backlog: 'backlog per copy',
 }
 
-function arrivals(own: Own, what: string): string {
+function arrivals(own: PartValues, what: string): string {
   const pattern = own('rate') as ArrivalPattern
   const pace = number(own, 'pace')
   const peak = pattern.peak().rate
@@ -35,14 +35,14 @@ function arrivals(own: Own, what: string): string {
     : rate(pattern.rate * pace).replace(/^(.*)\//, (_, amount) => `${amount} ${what}${amount === '1' ? '' : 's'}/`)
 }
 
-function retry(own: Own): string {
+function retry(own: PartValues): string {
   const attempts = number(own, 'attempts')
   if (attempts === 1) return isSet(own, 'timeout') ? `timeout ${duration(number(own, 'timeout'))}` : '1 attempt'
   const tries = attempts === Infinity ? 'unlimited attempts' : `up to ${counted(attempts, 'attempts')}`
   return isSet(own, 'budget') ? `${tries}, ${exactPerCent(number(own, 'budget'))} budget` : tries
 }
 
-function station(own: Own): string {
+function station(own: PartValues): string {
   const [servers, most] = [number(own, 'servers'), number(own, 'maxServers')]
   if (servers === Infinity) return `${mean(own, 'work')}, no limit`
   const size =
@@ -50,7 +50,7 @@ function station(own: Own): string {
   return `${size}, ${mean(own, 'work')}`
 }
 
-function cache(own: Own): string {
+function cache(own: PartValues): string {
   if (typeof own('hitRatio') === 'number' && isSet(own, 'hitRatio'))
     return `${exactPerCent(number(own, 'hitRatio'))} hits`
   const size = isSet(own, 'size') ? counted(number(own, 'size'), 'keys') : 'all keys'
@@ -59,29 +59,29 @@ function cache(own: Own): string {
   return seconds < Infinity ? `${size} for ${duration(seconds)}` : size
 }
 
-function autoscaler(own: Own): string {
+function autoscaler(own: PartValues): string {
   const follows = String(own('follows'))
   const target = number(own, 'target')
   const isShare = follows === 'utilisation' || follows === 'working'
   return `aims at ${isShare ? exactPerCent(target) : target} ${measures[follows]}`
 }
 
-function closedClients(own: Own): string {
+function closedClients(own: PartValues): string {
   const clients = own('number')
   return typeof clients === 'number' ? counted(clients, 'clients') : 'varying number'
 }
 
-function rateLimiter(own: Own): string {
+function rateLimiter(own: PartValues): string {
   if (own('policy') === 'quota') return quota(own)
   if (/bucket|window/.test(String(own('policy'))))
     return isSet(own, 'rate') ? `up to ${rate(number(own, 'rate'))}` : 'no limit'
   return own('minLimit') === own('maxLimit') ? `${limit(own, 'maxLimit', 'call')} at a time` : 'adaptive limit'
 }
 
-const limit = (own: Own, name: string, noun: string): string =>
+const limit = (own: PartValues, name: string, noun: string): string =>
   isSet(own, name) ? counted(number(own, name), `${noun}s`) : `unlimited ${noun}s`
 
-const lines: Readonly<Record<string, (own: Own) => string>> = {
+const lines: Readonly<Record<string, (own: PartValues) => string>> = {
   'open-clients': (own) => arrivals(own, 'request'),
   sessions: (own) => arrivals(own, 'session'),
   'closed-clients': closedClients,
@@ -112,7 +112,7 @@ const lines: Readonly<Record<string, (own: Own) => string>> = {
 }
 
 /** What matters most in the setting of a part, in a few words; only its kind if the setting is unknown. */
-export function settingInWords(kind: string, own: Own | undefined): string {
+export function settingInWords(kind: string, own: PartValues | undefined): string {
   return (own && lines[kind]?.(own)) ?? kind.replaceAll('-', ' ')
 }
 
@@ -128,7 +128,7 @@ const briefly = (limit: number): string =>
   limit >= 1e6 ? `${figure(limit / 1e6)}M` : limit >= 1e4 ? `${figure(limit / 1e3)}k` : figure(limit, 4)
 
 /** `450k tokens/min`; of several limits, `450k TPM, 500 RPM`. */
-function quota(own: Own): string {
+function quota(own: PartValues): string {
   const set = perMinute.filter(([name]) => Number.isFinite(own(name)))
   const each = set.map(
     ([name, what, short]) => briefly(Number(own(name))) + (set.length === 1 ? ` ${what}/min` : `\u00A0${short}`),
@@ -137,11 +137,11 @@ function quota(own: Own): string {
 }
 
 /** Whether an LLM server can be full. */
-export const hasBatchLimit = (own: Own): boolean =>
+export const hasBatchLimit = (own: PartValues): boolean =>
   ['maxSequences', 'maxBatchTokens', 'cacheTokens'].some((name) => Number.isFinite(own(name)))
 
 /** `Llama 3.1 70B on 4 H100`, `hosted, 50 tokens/s`, `batches of up to 128`. */
-function llmServer(own: Own): string {
+function llmServer(own: PartValues): string {
   if (!hasBatchLimit(own))
     return `${own('separatePrefill') === true ? 'hosted' : 'no limit'}, ${figure(1 / Number(own('stepTime')), 2)} tokens/s`
   const like = String(own('like'))
@@ -153,7 +153,7 @@ function llmServer(own: Own): string {
 }
 
 /** `40 agents, 20 turns`. @param arrivals the words for tasks that arrive at a rate */
-function agents(own: Own, arrivals: () => string): string {
+function agents(own: PartValues, arrivals: () => string): string {
   const isOpen = (own('rate') as ArrivalPattern | undefined) !== undefined
   const turns = counted(Math.max(1, Math.round((own('turns') as Law).mean)), 'turns')
   return `${isOpen ? arrivals() : counted(Number(own('agents')), 'agents')}, ${turns}`

@@ -37,7 +37,7 @@ export function seedRecording(key: string, recording: Recording): void {
 function update(key: string, reply: RecordingReply): void {
   const { listeners = new Set<() => void>(), stop } = entries.get(key) ?? {}
   entries.set(key, { ...reply, listeners, ...(stop && !reply.isLast && { stop }) })
-  for (const tell of listeners) tell()
+  for (const notify of listeners) notify()
 }
 
 /** Records in a worker. @returns what stops it */
@@ -62,14 +62,14 @@ function start({ study, key, replication = 0 }: Setting): () => void {
 }
 
 /** @returns what ends the listening, and with the last listener a run that is under way */
-function listen(setting: Setting, tell: () => void): () => void {
+function listen(setting: Setting, notify: () => void): () => void {
   const { key } = setting
   if (!entries.has(key)) entries.set(key, { isLast: false, listeners: new Set(), stop: start(setting) })
   const { listeners } = entries.get(key)!
-  listeners.add(tell)
+  listeners.add(notify)
   for (const [other, entry] of entries) if (entries.size > most && entry.listeners.size === 0) entries.delete(other)
   return () => {
-    listeners.delete(tell)
+    listeners.delete(notify)
     const { stop, isLast, recording } = entries.get(key)!
     if (listeners.size > 0 || (isLast && recording !== undefined)) return
     stop?.()

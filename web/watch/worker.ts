@@ -20,11 +20,11 @@ async function answer(order: Order | HistoryOrder): Promise<object> {
     known = { text: order.study, study: await studyOf(JSON.parse(order.study) as Content) }
   const { study } = known
   if (!('wantsHistory' in order)) return watcher.follow(study, order)
-  let toldAt = performance.now()
+  let sentAt = performance.now()
   return historyOf(study.model, replicationOf(study, order.replication), (soFar) => {
-    if (performance.now() - toldAt < pace) return
+    if (performance.now() - sentAt < pace) return
     send(soFar() satisfies HistoryReply)
-    toldAt = performance.now()
+    sentAt = performance.now()
   })
 }
 

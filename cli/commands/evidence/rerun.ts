@@ -24,8 +24,8 @@ export function addRerun(program: Command): void {
 async function rerun(id: string, options: { results: string[]; trace?: string }): Promise<void> {
   const { findRun } = await import('../../../experiments/run/store/find-run.ts')
   const run = await findRun(id, options.results)
-  await tellChange(run)
-  const record = await doAgain(run, options.trace)
+  await noteCodeChange(run)
+  const record = await repeatRun(run, options.trace)
   const { runsText } = await import('../../../analysis/csv/runs-text.ts')
   const { withPercentiles } = await import('../../../analysis/percentiles.ts')
   const study = run.study ?? (await describe(run))
@@ -52,14 +52,14 @@ function verdict({ row, folder, study }: FoundRun, again: string): void {
   else note(`Identical to the row in ${folder}/runs.csv, which has the older, code-dependent id: ${before!.id}.`)
 }
 
-async function tellChange({ spec, code, codeHash }: FoundRun): Promise<void> {
+async function noteCodeChange({ spec, code, codeHash }: FoundRun): Promise<void> {
   const { codeChange } = await import('../../../experiments/run/store/why.ts')
   const { runCode } = await import('../../../experiments/run/store/code-hash.ts')
   const now = runCode(spec)
   if (codeHash !== undefined && codeHash !== now.hash) note(`Since run ${spec.id} was made, ${codeChange(now, code)}.`)
 }
 
-async function doAgain({ spec }: FoundRun, trace: string | undefined): Promise<RunRecord> {
+async function repeatRun({ spec }: FoundRun, trace: string | undefined): Promise<RunRecord> {
   if (trace === undefined) return await makeRun(spec)
   const { watchRun } = await import('../run/watched-run.ts')
   const { failedRun } = await import('../../../experiments/run/executor/run-spec.ts')

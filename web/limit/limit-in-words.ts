@@ -8,7 +8,7 @@ import { valueInWords } from '../words.ts'
 import { figure, inFull } from '../words/amounts.ts'
 import { withInterval } from '../words/estimates.ts'
 import { withSmall } from '../words/labels.ts'
-import type { Answer, Question } from './breaking-point.ts'
+import type { LimitAnswer, LimitQuestion } from './breaking-point.ts'
 import { clientsOf, wordsBehind } from './load.ts'
 import { nothingFull } from './reason-other.ts'
 import { isHot } from './reason-types.ts'
@@ -16,7 +16,7 @@ import { diagnose } from './reason.ts'
 import { capitalPart, thePart } from './the-part.ts'
 
 /** An answer in words: a sentence whose number stands out, and what follows it. */
-export interface Told {
+export interface LimitText {
   readonly before: string
   readonly number: string
   readonly after: string
@@ -25,7 +25,7 @@ export interface Told {
 }
 
 /** What a search has found, as far as its runs show it. */
-export function tellLimit(answer: Answer): Told {
+export function limitInWords(answer: LimitAnswer): LimitText {
   const { load, limit, setting } = answer
   const { verdict, mean, halfWidth, probes, holdsAt } = limit
   const [it, holds] = [subjectOf(answer), verbOf(answer)]
@@ -34,7 +34,7 @@ export function tellLimit(answer: Answer): Told {
   const unsupported = doubtsAt(setting.study, point!.parameters)
   const first = unsupported.length === 0 ? '' : `Undecided. ${unsupported.join(' ')} In the model alone: `
   const doubt = verdict === 'undecided' ? ` ${whyUndecided(limit)}` : limit.doubts.map((text) => ` ${text}`).join('')
-  const told = (before: string, value: number, after: string, number = figure(value)): Told => ({
+  const sentence = (before: string, value: number, after: string, number = figure(value)): LimitText => ({
     before: first + before,
     number,
     after: ` ${wordsBehind(load, value)}.${after}${doubt}`,
@@ -42,15 +42,15 @@ export function tellLimit(answer: Answer): Told {
   if (verdict === 'found') {
     const number = load.kind === 'count' ? inFull(mean) : withInterval(mean, halfWidth)
     return {
-      ...told(`${it} ${holds} up to `, mean, givesWay(answer), number),
+      ...sentence(`${it} ${holds} up to `, mean, givesWay(answer), number),
       ...(unsupported.length === 0 && { value: mean }),
     }
   }
   const seems = verdict === 'none' ? '' : 'Undecided. In these runs '
   const subject = verdict === 'none' ? it : withSmall(it)
-  if (!Number.isNaN(mean)) return told(`${seems}${subject} ${holds} up to about `, mean, givesWay(answer))
-  if (probes[0]!.holds) return told(`${seems}${subject} ${holds} at every load tried, up to `, largest(values), '')
-  return told(
+  if (!Number.isNaN(mean)) return sentence(`${seems}${subject} ${holds} up to about `, mean, givesWay(answer))
+  if (probes[0]!.holds) return sentence(`${seems}${subject} ${holds} at every load tried, up to `, largest(values), '')
+  return sentence(
     `${seems}${subject} misses the objective at every load tried, down to `,
     smallest(values),
     atLowest(answer),
@@ -62,7 +62,7 @@ const whyUndecided = ({ doubts: [doubt = ''] }: Limit): string =>
   `${doubt.replace(/\. (About|Longer) .*$/s, '.')} More or longer runs may decide it: the command below makes more.`
 
 /** `With 3 attempts, it`: the factors that differ from the study as it was written, if they are few. */
-function subjectOf({ setting: { content, study }, load }: Question): string {
+function subjectOf({ setting: { content, study }, load }: LimitQuestion): string {
   const { model, points } = study
   const asked = Object.keys({ ...content.lesson?.set, ...content.vary })
   const changed = asked.filter(
@@ -74,7 +74,7 @@ function subjectOf({ setting: { content, study }, load }: Question): string {
 }
 
 /** An objective that says nothing of the clients may be met by a system that fails. */
-function verbOf(question: Question): string {
+function verbOf(question: LimitQuestion): string {
   const {
     setting: { study },
     objective,
@@ -86,7 +86,7 @@ function verbOf(question: Question): string {
 }
 
 /** Whether all faults have ended when the runs begin to measure. */
-function recovers({ setting: { study } }: Question): boolean {
+function recovers({ setting: { study } }: LimitQuestion): boolean {
   const { faults, intensity } = activeFaults(resolveParameters(study.model, study.points[0]!).resolved)
   const ends = faults.map((fault) =>
     typeof fault.for === 'number' && !('every' in fault) ? (fault.at ?? 0) + intensity * fault.for : Infinity,
@@ -95,7 +95,7 @@ function recovers({ setting: { study } }: Question): boolean {
 }
 
 /** By the runs just beyond the limit. */
-function givesWay({ setting: { study }, objective, limit }: Answer): string {
+function givesWay({ setting: { study }, objective, limit }: LimitAnswer): string {
   if (study.model.system === undefined) return ''
   const beyond = limit.probes.find(({ holds, test }) => !holds && test.runs.length > 0)?.test.runs
   if (beyond === undefined) return overloaded(limit)
@@ -103,7 +103,7 @@ function givesWay({ setting: { study }, objective, limit }: Answer): string {
   if (part !== undefined && isFull === true)
     return ` ${isHot(seen, part) ? `The busiest copy of ${thePart(part)}` : capitalPart(part)} gives way first.`
   const busiest = seen.busiestOf([...seen.graph.keys()])
-  if (busiest !== undefined && seen.busiest(busiest) >= 0.5)
+  if (busiest !== undefined && seen.highestUtilisation(busiest) >= 0.5)
     return ` ${capitalPart(busiest)} is the busiest part there.`
   return headline === nothingFull ? ' No part is full there.' : ` No part is full there, but ${inSentence(headline)}`
 }
@@ -118,7 +118,7 @@ function overloaded({ probes }: Limit): string {
 const inSentence = (headline: string): string => headline.replace(/^(The|Calls) /, withSmall)
 
 /** Why the lowest load fails too. */
-function atLowest({ setting: { study }, objective, limit }: Answer): string {
+function atLowest({ setting: { study }, objective, limit }: LimitAnswer): string {
   if (study.model.system === undefined) return ''
   const { runs } = limit.probes[0]!.test
   if (runs.length === 0) return overloaded(limit)
