@@ -1,3 +1,12 @@
+/**
+ * The `meanwhile` command. `main.ts` calls `run-command.ts`, which parses the arguments with the program built here,
+ * and turns errors into messages and exit codes. In a checkout, `rebuild.ts` first compiles changed sources.
+ * Each command has a file under `commands/` whose `add...` function declares its options and help. All these files are
+ * loaded at every start, so they import heavy modules with `await import`, inside the action.
+ * `options/` has what several commands accept, and `terminal/` how they print. The computing is done in experiments/
+ * and analysis/.
+ * @module
+ */
 import { Help } from 'commander'
 import type { FileListener } from '../models/contract/data/input-texts.ts'
 import { Command } from './options/command.ts'
@@ -136,7 +145,7 @@ function withOtherName(error: string): string {
   return Object.hasOwn(otherNames, name) ? `${line}\n(Did you mean ${otherNames[name]}?)\n` : error
 }
 
-/** Has each command warn at its end of what was left out of the files that it has read. */
+/** Makes each command warn, at its end, about data that it skipped in its input files. */
 function withFileWarnings(program: Command): Command {
   let listener: FileListener
   return program

@@ -27,7 +27,7 @@ function watchProcess(): void {
     })
   }
 
-  // Node ends quietly, with a code of its own, when nothing is left that a command could still hear from.
+  // Node exits silently with code 13 when the event loop is empty while a top-level await is pending.
   process.on('exit', () => {
     if (process.exitCode !== nothingToWaitFor) return
     process.exitCode = exitCodes.usage

@@ -6,7 +6,7 @@ const interval = 500
 
 let last = -Infinity
 let wanted: string | undefined
-/** Where the page was when the wanted address was given: who has gone elsewhere since stays there. */
+/** The hash when the update was requested. If the reader has navigated since, the update is dropped. */
 let place = ''
 
 /** Lets the address follow what is shown, so that the page can be left and come back to. */

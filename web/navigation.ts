@@ -18,7 +18,7 @@ export interface CurrentPage {
   readonly study?: Content | undefined
 }
 
-/** The place that is shown: the one before stays until the next can be. */
+/** The page that the address names. The previous one stays until the next is loaded. */
 export function useCurrentPage(): CurrentPage | undefined {
   const [page, setPage] = useState<CurrentPage | undefined>()
   useEffect(() => {

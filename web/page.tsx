@@ -1,3 +1,14 @@
+/**
+ * The explorer: a static Preact page on which studies run in Web Workers, with the code of the command line.
+ * The URL hash selects what is shown (`navigation.ts`): the home page (`home/`), a study (`subject/`), the editor
+ * (`draw/`) or the documentation (`docs/`). The last three are loaded on demand.
+ * A study becomes one checked `Setting` (`setting/`). Its views take that setting, and get their runs from `runs/`:
+ * `stage/`, `system/` and `watch/` show single runs, `findings/` the estimates, `limit/` the highest load and its
+ * cause, and `sweep/` charts over a parameter.
+ * A folder imports only those before it in the list in .ci/architecture.test.ts. CSS is bundled in the order of the
+ * imports, so reordering them can change which rule wins.
+ * @module
+ */
 import { render } from 'preact'
 import { useEffect, useRef } from 'preact/hooks'
 import './page.css'

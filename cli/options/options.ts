@@ -1,3 +1,10 @@
+/**
+ * Options that several commands share, and their parsers. Each is declared once, in `sharedOptions`; a command adds it
+ * with `takes` (`command.ts`).
+ * `executor-options.ts` chooses where a sweep runs: threads, Redis workers or Slurm. `chosen-executor.ts` gives threads
+ * to the commands that make a few runs. `search-options.ts` adds a journal and a time budget to a search.
+ * @module
+ */
 import { InvalidArgumentError, Option } from 'commander'
 import { runOptions, type Settings } from '../../analysis/command-line.ts'
 import type { EventListKind } from '../../engine/index.ts'

@@ -5,9 +5,9 @@ import { Interrupted, interruption } from './interrupt.ts'
 import { ProgressLine } from './progress.ts'
 import { warn } from './terminal.ts'
 
-/** Milliseconds before the first sign: what is done sooner needs none. */
+/** Milliseconds before the progress bar appears. */
 const patience = 700
-/** Milliseconds between two of them. */
+/** Milliseconds between its updates. */
 const pace = 200
 /** Milliseconds before warning of an overloaded run; shorter runs report it in their results. */
 const longRun = 5000

@@ -1,7 +1,7 @@
 import type { RunRecord } from '../../analysis/record.ts'
 import { exitCodes, note } from './terminal.ts'
 
-/** What ends a command whose runs the user has stopped, unless it has something to say of those that are there. */
+/** Thrown when the user stops the runs. A command may catch it to report partial results. */
 export class Interrupted extends Error {
   override readonly name = 'Interrupted'
   /** Partial results of the runs that were in progress. */
@@ -26,7 +26,7 @@ export async function interruptible<T>(task: (signal: AbortSignal) => Promise<T>
   }
 }
 
-/** A signal that ^C aborts, and what has ^C end the command again. */
+/** A signal that ^C aborts. `forget` restores the default handling of ^C. */
 export function interruption(what = 'Stopping'): { readonly signal: AbortSignal; readonly forget: () => void } {
   const controller = new AbortController()
   const listener = (): void => {
@@ -43,7 +43,7 @@ export function interruption(what = 'Stopping'): { readonly signal: AbortSignal;
   return { signal: controller.signal, forget }
 }
 
-/** For a command that was stopped or has failed: it is over, though the client of a service that is away may still wait. */
+/** Exits after a stop or a failure, even if the client of an unreachable service keeps the event loop alive. */
 export function endSoon(): void {
   setTimeout(() => process.exit(), 100).unref()
 }

@@ -13,7 +13,7 @@ export interface Progress {
   readonly done: number
   readonly total: number
   readonly failed: number
-  /** Times that more runs were wanted when all were done, the first included. */
+  /** Number of the present round of runs, from 1. */
   readonly round: number
 }
 

@@ -1,3 +1,10 @@
+/**
+ * Output and exit codes of all commands. Data goes to standard output (`print`); progress, warnings and errors go to
+ * standard error, so that a pipe gets the data alone.
+ * `table.ts` aligns columns. `attended.ts` wraps an executor with a progress bar (`progress.ts`) and the handling of ^C
+ * (`interrupt.ts`). `findings.ts` and `formulas.ts` format lint findings and answers by formula.
+ * @module
+ */
 import pc from 'picocolors'
 
 export const exitCodes = {

@@ -1,3 +1,11 @@
+/**
+ * Vite plugins, which run in Node when the page is built; `../vite.config.ts` lists them.
+ * This file makes the overview and the search catalogue from the bundled studies. It loads the models from dist/, so
+ * `npm run build` comes first. `study-modules.ts` turns study files and published results into modules,
+ * `home-runs-module.ts` simulates the runs of the home page, `link-previews.ts` writes an HTML page for each study, and
+ * `stubs.ts` replaces code that the page does not need.
+ * @module
+ */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Plugin } from 'vite'

@@ -1,3 +1,10 @@
+/**
+ * The project's Markdown documentation, shown inside the explorer.
+ * `open-docs.tsx` loads this file on demand. `pages.ts` fetches a page and maps its links to addresses of the explorer.
+ * `markdown.ts` parses the subset of Markdown that the docs use: no block quotes and no HTML.
+ * The table of contents is the table under "Documentation" in the README.
+ * @module
+ */
 import { type ComponentChildren, h } from 'preact'
 import { useEffect, useRef } from 'preact/hooks'
 import entries from 'virtual:catalogue'

@@ -1,3 +1,12 @@
+/**
+ * The editor: a system as a diagram and as a study file, side by side.
+ * The YAML text is the only state of the system. `read-text.ts` parses it, and `wiring.ts` queries its call graph.
+ * Every edit is a function from text to text that leaves the rest of the file as it was written: `edit-text.ts` has the
+ * primitives, and `edit-parts.ts` and `edit-faults.ts` build on them. `use-drawing.ts` adds undo, the URL and local
+ * storage. `board.tsx` shows the palette (`items.ts`), the diagram and its `warnings.ts`.
+ * An edit that cannot be made, such as one through a YAML alias, throws and leaves the text unchanged.
+ * @module
+ */
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import type { RefObject } from 'preact'
 import type { View } from '../../experiments/explorer/view-link.ts'
@@ -65,7 +74,7 @@ export function Draw({ given, view, isDamaged }: DrawProps) {
   const area = useRef<HTMLTextAreaElement>(null)
   const remove = (name: string): void => {
     if (Object.keys(read.parts).length > 1) edit((now) => withoutPartAndUses(now, name))
-    // What had the focus is gone: whoever has no mouse goes on from the part that is selected now.
+    // The focused element is gone, so move the keyboard focus to the part that is now selected.
     requestAnimationFrame(() => page.current?.querySelector<HTMLElement>('[data-part] [aria-pressed=true]')?.focus())
   }
   const set = (name: string, value: PlainValue): void => edit((now) => withParameter(now, read, name, value), name)

@@ -91,7 +91,7 @@ export function flowing(document: Document, value: unknown): Node {
 
 export const onOneLine = (value: object): string => written(flowing(new Document(), value), 0)
 
-/** The text without a part: who called it calls whom it called in its place, where there is one. */
+/** The text without a part: its callers call the first part that it called instead, if there is one. */
 export function withoutPart(text: string, name: string): string {
   const document = parseDocument(text)
   const next = namesIn(document, name)[0]?.value

@@ -2,7 +2,7 @@ import { baseOf, viewInLink } from '../../experiments/explorer/view-link.ts'
 import { textInLink } from '../../experiments/study/study-link.ts'
 import { useAwaited } from '../loading.tsx'
 
-/** The drawing that an address holds; what it takes is loaded by who wants to draw. */
+/** The drawing that an address holds; the editor is loaded on demand. */
 export function OpenDraw({ hash }: { readonly hash: string }) {
   const Draw = useAwaited(() => import('./draw.tsx'), [])?.Draw
   if (Draw === undefined) return <p role="status">Loading the editor …</p>

@@ -75,14 +75,14 @@ export function keepDrawing(text: string): void {
   }
 }
 
-/** The text of a study file that is being written, and the way back. */
+/** The text of a study file that is being written, with its undo history. */
 export interface Sheet {
   readonly text: string
   /** Of the last text that was YAML. */
   readonly read: Read
   /** Whether that is the present one. */
   readonly isRead: boolean
-  /** @param what is being done, so that all letters of a word and all places of a slider are one step back */
+  /** @param names the edit; consecutive edits of one name, such as keystrokes, are undone together */
   readonly edit: (change: (text: string) => string, what?: string) => void
   /** Why the last change was not made. */
   readonly refusal: string | undefined
@@ -96,7 +96,7 @@ interface State {
   readonly what?: string | undefined
 }
 
-/** More steps back than this nobody takes. */
+/** Length of the undo history. */
 const most = 200
 
 const nothing: Read = { content: { title: '' }, parts: {}, kinds: partKinds, drawn: [] }

@@ -1,3 +1,11 @@
+/**
+ * Input fields, generated from the declarations of parameters: a checkbox, radio buttons, a select, or a text field
+ * with a slider.
+ * The parameter itself parses what is typed, so a field accepts what a study file accepts. Invalid text stays in the
+ * field with its error, and is not passed on. A slider covers the levels of the study or, without these, a range around
+ * the opening value (`slider-range.ts`).
+ * @module
+ */
 import type { InputHTMLAttributes } from 'preact'
 import { useEffect, useId, useMemo, useState } from 'preact/hooks'
 import type { Parameter, Parameters, PlainValue } from '../../models/contract/parameters/parameter.ts'
@@ -53,7 +61,7 @@ export function Fields({ parameters, fix, first, labelOf, levels = {}, boundary,
   )
 }
 
-/** Where on a slider the system ends to work. */
+/** The value on a slider at which the system stops meeting its objective. */
 export interface Boundary {
   readonly value: number
   readonly holds: 'below' | 'above'

@@ -1,3 +1,11 @@
+/**
+ * The numeric results of one setting: estimates with confidence intervals, formulas, and export.
+ * `use-compared.ts` runs the setting and then its baseline. `summary-rows.ts` reads one metric from the results, with
+ * its paired difference from the baseline. `estimates.tsx` shows the table, `glance.tsx` the main metric, and
+ * `by-formula.tsx` the answer that needs no run. `share.tsx` offers the link and the files.
+ * The statistics come from analysis/, so the numbers equal those of the command line.
+ * @module
+ */
 import type { ComponentChildren } from 'preact'
 import { Estimates } from './estimates.tsx'
 import './findings.css'

@@ -1,3 +1,9 @@
+/**
+ * The home page: a running retry storm, a small example system (`own-system.tsx`), and links to the bundled studies.
+ * The runs of the retry storm are simulated when the page is built (`../stage/home-settings.ts`), so the first picture
+ * needs no worker. The lists come from `virtual:overview`.
+ * @module
+ */
 import { useEffect, useState } from 'preact/hooks'
 import overview from 'virtual:overview'
 import { incidentsTopic, llmTopic } from '../topics.ts'

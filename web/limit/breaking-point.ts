@@ -1,3 +1,12 @@
+/**
+ * The highest load at which a setting meets an objective, why it fails, and what would fix it.
+ * `load.ts` chooses the parameter to raise, and `objective.ts` the condition. This file runs the search of `meanwhile
+ * limit` within a budget that a page can afford. `use-limit.ts` holds its state, `limit-in-words.ts` phrases the
+ * answer, and `where-it-breaks.tsx` shows it.
+ * `why.tsx` shows the diagnosis of the present setting (`reason.ts`), and changes of one parameter that meet the
+ * objective (`remedies.ts`). Only systems of parts are diagnosed. `in-node.ts` is for tests.
+ * @module
+ */
 import type { Executor } from '../../experiments/run/executor/executor.ts'
 import type { Probe } from '../../experiments/questions/cheapest/boundary.ts'
 import type { Limit } from '../../experiments/questions/limit/find-limit.ts'
@@ -44,7 +53,7 @@ const lowest = 32
 export const studyOfSearch = (study: Study): SingleRunStudy =>
   settingOfStudy(study, { parameters: {}, replications: Math.min(firstReplications, study.description.replications) })
 
-/** How a search is followed. */
+/** Cancellation, progress and effort of a search. */
 export interface SearchOptions {
   readonly signal?: AbortSignal
   /** Receives all loads that were tried so far. */

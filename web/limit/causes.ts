@@ -143,7 +143,7 @@ export function waitedFor(seen: Measured, part: string): string | undefined {
 
 /**
  * The overloads that follow from a setting alone, a sentence each.
- * @param reason what is told already
+ * @param reason the overloads that it covers are left out
  */
 export function overloadsInWords(
   { model, points, description }: Study,

@@ -12,7 +12,7 @@ import { type Demand, traffic } from '../../models/systems/capacity/traffic.ts'
 import { resolveParameters } from '../../models/contract/model/resolve.ts'
 import type { Model } from '../../models/definition.ts'
 
-/** A measured rate is told as that of the setting if it is within this share of it. */
+/** A measured rate within this fraction of the configured one is reported as the configured one. */
 const noise = 0.04
 
 /** The means of some runs of one setting of a system, read by part. */
@@ -143,7 +143,7 @@ export class Measured {
     return (capacity * this.slots(part)) / (copies * places) || Infinity
   }
 
-  /** Calls per second that arrive. A part whose queue grows counts too few, so its callers are asked. */
+  /** Calls per second that arrive. A part whose queue grows counts too few, so its callers' rates are used. */
   arrivalRate(part: string): number {
     const sent = this.callersOf(part).reduce((all, caller) => {
       const each = caller.to.reduce((sum, { to, calls }) => (to === part ? sum + calls : sum), 0)
@@ -163,7 +163,7 @@ export class Measured {
     return [...this.graph.values()].filter(({ calls }) => calls.some(({ to }) => to === part))
   }
 
-  /** Jobs per second for which a part makes its calls; no more than it does. */
+  /** Jobs per second for which a part makes its calls; never an overestimate. */
   private callingRate(part: string): number {
     const of = (metric: string): number => this.metric(part, metric)
     const { begins } = this.node(part).flow

@@ -17,9 +17,9 @@ export interface Reason {
   readonly part?: string
   /** Whether that part lacks capacity, so that less load would help it. */
   readonly isFull?: boolean
-  /** Parts whose lasting overload it tells. */
+  /** Parts whose permanent overload it already describes. */
   readonly coveredParts?: readonly string[]
-  /** Present if it tells the overload of its part during a peak or a fault. */
+  /** Present if it describes the overload of its part during a peak or a fault. */
   readonly coversPeak?: true
   readonly headline: string
   /** Those that are undefined do not apply. */

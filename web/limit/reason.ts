@@ -1,3 +1,12 @@
+/**
+ * Diagnoses why a system meets or misses its objective. `measured.ts` gives the mean metrics of the runs by part; if
+ * some runs miss the objective, only these count.
+ * If all runs meet it, the reason names the busiest part (`whyItHolds`). Otherwise it names a saturated part
+ * (`whyFull`) or, without one, the first finding of `reason-other.ts` that applies. `reason-llm.ts` covers LLM servers
+ * and quotas. `causes.ts` adds what raised the load or lowered the capacity: retries, faults, cache misses.
+ * The rules are heuristics with fixed thresholds. They use no confidence intervals.
+ * @module
+ */
 import { list } from '../../analysis/methods/words.ts'
 import type { RunRecord } from '../../analysis/record.ts'
 import type { Model } from '../../models/definition.ts'

@@ -24,7 +24,7 @@ export type SearchState =
 
 /** The search for the load at which a setting breaks. */
 export interface LimitSearch {
-  /** Where the objective ends to hold, if that is known of this setting. */
+  /** Where the objective stops holding, if that is known of this setting. */
   readonly found?: { readonly parameter: string; readonly value: number; readonly holds: 'below' | 'above' }
   /** Undefined where no load or no objective is evident. */
   readonly question: LimitQuestion | undefined

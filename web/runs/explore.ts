@@ -8,20 +8,20 @@ import type { Report } from '../../experiments/explorer/run-task.ts'
 
 /** How far a study has come. */
 export interface Progress {
-  /** What the runs have found out that are there. */
+  /** Of the runs that have finished. */
   readonly results: Results
   readonly done: number
   readonly total: number
 }
 
-/** Milliseconds between two looks at what is there: to estimate and draw takes time from the runs. */
+/** Milliseconds between two updates: estimating and drawing take time from the runs. */
 const pace = 150
 /** Milliseconds before the first report of runs under way: what is done sooner needs none. */
 const patience = 700
 
 /**
- * Does the runs of a study, and tells now and then what they have found out so far.
- * @param onProgress at last with all of them
+ * Runs a study, and reports the results so far at intervals.
+ * @param onProgress its last call has all runs
  * @param onReport is told of the runs under way
  * @throws when the signal stopped it
  */

@@ -1,3 +1,12 @@
+/**
+ * Runs simulations off the main thread. All views share this pool of workers, which serves the most urgent purpose
+ * first; `webWorkers` wraps it as an `Executor`. Aborting a task terminates its worker.
+ * A task carries its study as JSON, and `worker.ts` reads that with the models of `library.ts`. A system with the
+ * user's code cannot run in a browser: `node-worker.ts` posts its tasks to the server of `meanwhile explore`.
+ * `use-explored.ts` and `explore.ts` run all replications of a study. They wait for `first-picture.ts`, so as not to
+ * delay the first curve.
+ * @module
+ */
 import type { RunRecord } from '../../analysis/record.ts'
 import type { Executor } from '../../experiments/run/executor/executor.ts'
 import type { Report, Task } from '../../experiments/explorer/run-task.ts'
@@ -24,7 +33,7 @@ export class Pool {
   /**
    * Sends one message to a worker, as soon as it has its turn.
    * @param onReply is told each reply, and returns whether that was the last
-   * @param signal ends the wait, or the worker: a long run for somebody who has gone would hold up the next ones
+   * @param signal cancels the wait, or terminates the worker: an abandoned run would delay the next ones
    * @throws when the worker fails
    */
   ask<Reply>(
@@ -48,7 +57,7 @@ export class Pool {
         }
         if (error === undefined) resolve()
         else reject(error)
-        // Later, so that whoever is answered can ask again before a less urgent run takes the worker.
+        // Deferred, so that the caller can send its next task before a less urgent one takes the worker.
         setTimeout(() => this.next())
       }
       const start = (): void => {

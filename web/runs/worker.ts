@@ -34,6 +34,6 @@ async function recordRun({ study, spec }: RecordingTask): Promise<RecordingReply
 
 addEventListener('message', ({ data }: MessageEvent<Task | RecordingTask>) => {
   const reply = 'records' in data ? recordRun(data).catch(() => ({ isLast: true })) : run(data)
-  // oxlint-disable-next-line unicorn/require-post-message-target-origin -- who employs it is the only one to hear
+  // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a worker has none
   void reply.then((message) => postMessage(message))
 })

@@ -1,3 +1,11 @@
+/**
+ * Full-text search over the bundled studies, in the browser.
+ * A word scores by the field in which it matches (`worth`): as a stem, or for less as a prefix. `subject-index.ts`
+ * lists terms of the field that the studies' own words would miss or rank wrongly. A query matches as a phrase, or in
+ * each of its words for half the score.
+ * `models-panel.tsx` is the dialog. It loads `results.tsx`, and with it this file and the catalogue, when it opens.
+ * @module
+ */
 import { suggest } from '../../models/contract/values/suggest.ts'
 import { synonymsOf } from '../../models/contract/values/synonyms.ts'
 import { largest } from '../../analysis/extremes.ts'

@@ -1,3 +1,11 @@
+/**
+ * A setting: one design point of a study, parsed and checked. It is what the views of a page take.
+ * The page's state is the plain content of a study file, and a changed parameter is an entry under `fix`. `opening.ts`
+ * chooses the first values, and the parameters and metrics to show. `contents.ts` reduces the study to one point, and
+ * `use-setting.ts` reads that as a `Setting`, keeping the last valid one while the input is wrong.
+ * This file has the type, and compares settings by their parsed values. Caches of runs use `key`.
+ * @module
+ */
 import type { Study } from '../../experiments/study/study.ts'
 import type { PlainValue } from '../../models/contract/parameters/parameter.ts'
 import type { Changes } from '../../experiments/explorer/view-link.ts'

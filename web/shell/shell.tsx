@@ -1,3 +1,8 @@
+/**
+ * The frame around every page: the header, the footer, and the message for an unknown address.
+ * These components hold no state. `../page.tsx` arranges them, and `../navigation.ts` follows the address.
+ * @module
+ */
 import overview from 'virtual:overview'
 import './shell.css'
 

@@ -24,5 +24,5 @@ async function makeHomeRuns(): Promise<HomeRun[]> {
   return runs
 }
 
-// Once this module is imported, whoever has compiled it loads no others.
+// ../build/home-runs-module.ts bundles this file, and imports it for this value.
 export default await makeHomeRuns()

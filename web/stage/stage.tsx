@@ -1,3 +1,12 @@
+/**
+ * The stage: one run of a system as a diagram, curves over time and a timeline, all at one play head.
+ * `use-runs.ts` runs and caches up to five replications as time series. `run.ts` adds the disturbances and symptoms
+ * that `meanwhile explain` finds; `outcome.ts` and `moments.ts` put them into words. `picture.ts` chooses the metrics,
+ * which `curves.tsx` and `panel.tsx` draw, with `scales.ts` for the axes and `place.ts` for the labels.
+ * Playing simulates nothing: `clock.ts` moves the play head over stored series, and only the components that read the
+ * clock are rendered again. The previous setting stays, dimmed, until the first run of the next is there.
+ * @module
+ */
 import type { ComponentChildren } from 'preact'
 import { useEffect, useId, useMemo, useRef, useState } from 'preact/hooks'
 import type { Baseline, Setting } from '../setting/setting.ts'

@@ -19,7 +19,7 @@ export interface Runs {
 interface Entry {
   /** By the index of a run in `seriesSpecs`: its series, or why it has none. */
   readonly results: Map<number, Series | string>
-  /** Who is told of each result, and how many replications they want. */
+  /** The callback of each subscriber, and how many replications it wants. */
   readonly subscribers: Map<() => void, number>
   work?: { readonly stop: AbortController; readonly upTo: number } | undefined
 }

@@ -1,3 +1,10 @@
+/**
+ * The page of one study or lesson. It holds the reader's changes, mirrors them in the URL, and passes the resulting
+ * setting and its baseline to the views of the other folders.
+ * A system gets the stage of `../stage/`, any other model that of `../watch/`. The diagnosis, the formulas and the
+ * sweep are loaded after the first curve is drawn.
+ * @module
+ */
 import { useState } from 'preact/hooks'
 import overview from 'virtual:overview'
 import type { FunctionComponent } from 'preact'

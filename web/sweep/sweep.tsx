@@ -1,3 +1,13 @@
+/**
+ * Charts over a parameter: the published results at once, and over them a sweep of the present setting.
+ * Data: `asked.ts` turns the reader's choice (`fields.tsx`, `levels.ts`) into a study, which `use-sweep.ts` runs;
+ * `published.ts` loads stored results.
+ * Chart: `shown.ts` picks the chart, `plot.ts` reads its points with analysis/chart, `standing.ts` locates the present
+ * setting among them, and `figure.ts` joins both. `layout.ts` converts to pixels, with `axes.ts` and
+ * `direct-labels.ts`. `panel.tsx` and `marks.tsx` draw the SVG, and `notes.ts` writes the caption.
+ * A saved chart (`keep.tsx`) is not this SVG: Vega draws it, as on the command line.
+ * @module
+ */
 import { useId, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { hasLogY } from '../../analysis/chart/axes.ts'
 import type { Content } from '../catalogue.ts'

@@ -24,7 +24,7 @@ interface DotsProps {
   readonly isMoving: boolean
 }
 
-/** Requests and answers on all wires. They are drawn past Preact, for they move in every frame. */
+/** Requests and answers on all wires. They bypass Preact, because they move in every frame. */
 export function Dots({ routes, loads, busiest, isMoving }: DotsProps) {
   const group = useRef<SVGGElement>(null)
   const lanes = useMemo(
@@ -105,7 +105,7 @@ export class Lane {
     this.dots = []
     this.picked = this.due = 0
     if (gap === Infinity) return
-    // However little there is, it is not nothing.
+    // Even the lowest rate gets one dot.
     for (let along = Math.min(gap, this.length) / 2; along < this.length; along += gap) this.add(mix, along)
     this.due = this.dots[0]!.along / gap
   }

@@ -1,3 +1,12 @@
+/**
+ * The diagram of a system, with the load of each part and call at one moment of a run, or on average.
+ * `boxes.ts` reads the parts from the setting. `use-recording.ts` records one replication in a worker, and `loads.ts`
+ * reads that recording at a time. `layout.ts` places the parts from left to right (`grid.ts`) or, on a narrow screen,
+ * from top to bottom (`column.ts`). The browser sizes them, and the wires are then routed between the measured boxes.
+ * `part.tsx` and `wires.tsx` draw.
+ * The moving dots (`dots.tsx`) show rates by their density. They are not single requests.
+ * @module
+ */
 import type { ComponentChildren, RefObject } from 'preact'
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { largest } from '../../analysis/extremes.ts'

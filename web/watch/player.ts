@@ -13,7 +13,7 @@ const sample = 200
 /** Seconds of the wall clock that can be seen at once. */
 export const seen = 12
 
-/** Milliseconds between two pictures for people who want nothing to move: each is a picture of its own. */
+/** Milliseconds between two pictures when the reader prefers reduced motion. */
 const still = 700
 
 /** What the page knows of the run that it watches. */
@@ -25,7 +25,7 @@ export interface Watched {
   readonly isPlaying: boolean
 }
 
-/** Has a worker do one run at the speed that is wanted, a frame at a time. */
+/** Plays one run in a worker at the chosen speed, a frame at a time. */
 export class Player {
   private readonly worker: AnyWorker
   private readonly run: Pick<Order, 'study' | 'replication'>
@@ -96,7 +96,7 @@ export class Player {
     this.until = until
   }
 
-  /** Wants to know more of a process. */
+  /** Requests the details of a process. */
   lookAt(process: string): void {
     this.process = process
     this.ask()
@@ -132,9 +132,9 @@ export class Player {
     }
     const { isPlaying } = this.watched
     const isOver = frame.result !== undefined || frame.problem !== undefined
-    // Between events time goes on; who cannot keep up is where his latest event is.
-    // Otherwise it would go on as soon as somebody wants to see more.
+    // Pin the goal to the event that stopped the run, or the next request would resume it.
     if (frame.isStopped) this.goal = { event: frame.events }
+    // Time advances between events too. A run that cannot keep up is shown at its latest event.
     const isTime = 'time' in this.goal && frame.isThere && !frame.isStopped && !isOver
     const time = isTime && 'time' in this.goal ? this.goal.time : frame.time
     this.change({ frame, time, isPlaying: isPlaying && !frame.isStopped && !isOver })

@@ -35,11 +35,11 @@ interface TimelineProps {
   readonly onPick?: ((span: Span) => void) | undefined
 }
 
-/** Who is served works, who stands in a queue waits, and all others are blocked until somebody else goes on. */
+/** A span is working while it is served, waiting while it is queued, and otherwise blocked. */
 const stateOf = (what: string): 'working' | 'waiting' | 'blocked' =>
   /: resource|waits/.test(what) ? 'waiting' : /: (?!delay|service|work)|blocks/.test(what) ? 'blocked' : 'working'
 
-/** Who does what, one after the other: a row each. */
+/** The activity of servers or processes over time, one row each. */
 export function Timeline({ group: { name, rows, isPartial }, window, rowHeight, onPick }: TimelineProps) {
   const busy = rows.filter((row) => (row.at(-1)?.to ?? 0) > window.now).length
   const states = new Set(rows.flatMap((row) => row.map(({ what }) => stateOf(what))))
@@ -79,7 +79,7 @@ function drawRow(paper: Paper, row: readonly Span[], top: number, rowHeight: num
   const { pen, width, colours } = paper
   const x = across(window, width)
   const height = rowHeight - (rowHeight < 8 ? 1 : 3)
-  // Who has nothing to do has a row all the same.
+  // An idle row still shows its line.
   pen.fillStyle = colours.line
   pen.fillRect(0, top + Math.floor(height / 2), width, 1)
   pen.strokeStyle = colours.edge

@@ -94,7 +94,7 @@ export class ViewFollower {
     const { sight } = this
     const isFar = sight && (!clock.isPlaying || Math.abs(clock.time - sight.window.now) > 2 * lead * clock.speed)
     if (isFar && !sight.isBehind) onSight((this.sight = { ...sight, isBehind: true }))
-    // To aim at a play head that moves on would be never to arrive.
+    // Keep the target while playing: the run might never catch up with a moving one.
     const isOnItsWay = this.span === undefined || (clock.isPlaying && !isFar)
     this.ask(isOnItsWay ? window : windowAt(clock.time, this.span!))
   }

@@ -86,7 +86,7 @@ interface MessagesProps {
   readonly height: number
 }
 
-/** Messages as lines in time from who sends to who receives: a space-time diagram. */
+/** Messages as lines in time from sender to receiver: a space-time diagram. */
 function Messages({ shown, window, height }: MessagesProps) {
   const { lanes, messages } = shown
   const y = (lane: number): number => Math.round(edge + (lane / (lanes.length - 1 || 1)) * (height - 2 * edge)) + 0.5
@@ -120,7 +120,7 @@ function drawMessages(paper: Paper, shown: MessagesShown, window: TimeWindow, y:
     const path = what === arrives ? come : gone
     const start: Point = [x(sentAt), y(from)]
     const end: Point = [x(arrivesAt), y(to)]
-    // Who is on the way has come so far; who gets lost comes half the way.
+    // A message in flight is drawn as far as it has come; a lost one ends halfway.
     const most = what === isLost ? 0.5 : 1
     const share = arrivesAt === sentAt ? 1 : Math.min(most, (window.now - sentAt) / (arrivesAt - sentAt))
     if (what === arrives || what === isLost) line(path, start, between(start, end, share))

@@ -1,3 +1,11 @@
+/**
+ * Views of one run of any model, simulated in a worker of its own (`worker.ts`) while it is watched.
+ * This file follows a run event by event; `player.ts` requests one frame at a time. `running-model.tsx` is the stage of
+ * a model that is not a system: `model-run.ts` gets its curves, and `view-follower.ts` keeps a second run at the play
+ * head. Both show their frames with `view.tsx`: nodes (`overlay.tsx`), messages, and servers (`timeline.tsx`).
+ * `open-watch.tsx` and `model-stage.tsx` load them on demand. The worker's logic is in experiments/explorer/.
+ * @module
+ */
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import type { Condition, Frame, Monitored, Span } from '../../experiments/explorer/protocol.ts'
 import { Select } from '../select.tsx'

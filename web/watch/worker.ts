@@ -12,7 +12,7 @@ let known: { readonly text: string; readonly study: Study } | undefined
 /** Milliseconds between two reports of a history that is not complete. */
 const pace = 700
 
-// oxlint-disable-next-line unicorn/require-post-message-target-origin -- who employs it is the only one to hear
+// oxlint-disable-next-line unicorn/require-post-message-target-origin -- a worker has none
 const send = (reply: object): void => postMessage(reply)
 
 async function answer(order: Order | HistoryOrder): Promise<object> {

@@ -1,3 +1,11 @@
+/**
+ * English labels for parameters and metrics, such as "Success rate" for `clients.success`. `../words.ts` has the
+ * functions that most views call.
+ * A label comes from a table (`of-parts.ts`, `of-models.ts`, in the format of `table.ts`), or else from the name itself
+ * (`of-names.ts`). Equal labels within a model are told apart, in a system by the name of the part.
+ * `values.ts` phrases the values of parameters. `amounts.ts` and `estimates.ts` format numbers, times and intervals.
+ * @module
+ */
 import { ofPart, withCapital } from '../../analysis/chart/text.ts'
 import { isCodeKind } from '../../models/contract/model/description.ts'
 import { metricNamed } from '../../models/contract/metrics/percentiles.ts'

@@ -1,3 +1,10 @@
+/**
+ * `meanwhile explore` serves the built explorer (web/) on 127.0.0.1, or exports it as static files.
+ * `find-shown.ts` turns the argument into an address of the page. `serve-page.ts` serves the files that `page-files.ts`
+ * lists, and a user's model. Runs execute in the browser, except those of a system with the user's code, which
+ * `run-for-page.ts` executes in Node. `completion.ts` is a separate command, for shell completion.
+ * @module
+ */
 import type { Command } from '../../options/command.ts'
 import { positiveInteger } from '../../options/options.ts'
 import { print } from '../../terminal/terminal.ts'

@@ -1,3 +1,11 @@
+/**
+ * Executes the runs of a system with the user's code for the explorer, in threads of the server.
+ * It does not use the `WorkerPool` of experiments/run/executor, which gives one answer to a message, reuses the thread
+ * that has been idle longest, and ends a thread after a minute without work. Here a message has a stream of replies,
+ * and a thread keeps the state of a watched run: the next order must reach the same thread, however long the reader
+ * pauses. The page limits the number of its requests, so there is no queue either.
+ * @module
+ */
 import { on } from 'node:events'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { join } from 'node:path'
@@ -63,7 +71,7 @@ export function runForPage({ model, content, file }: Study): Handler {
   }
 }
 
-/** Pages of other sites can send requests to this machine too, also under a name of their own that leads here. */
+/** Guards against cross-site requests and DNS rebinding: other sites can send requests to this machine too. */
 function isFromPage({ method, headers: { host = '', origin } }: IncomingMessage): boolean {
   return method === 'POST' && /^(127\.0\.0\.1|localhost)(:\d+)?$/.test(host) && origin === `http://${host}`
 }

@@ -1,3 +1,9 @@
+/**
+ * Commands about models: `list` and `describe` show them, `validate` checks their claims, and `new` and `init` write a
+ * model or a whole project from the templates in `skeleton.ts`.
+ * `describe` loads `describe-formulas.ts` and `describe-code.ts` only when it needs them.
+ * @module
+ */
 import type { KnownModel } from '../../../experiments/inputs/user-model/register-model.ts'
 import type { StudyClaim } from '../../../analysis/claims/claim.ts'
 import { many } from '../../../analysis/methods/words.ts'

@@ -1,3 +1,10 @@
+/**
+ * Commands that read saved results: `chart`, `check`, `compare`, `contrast`, `export`, `methods`, `report` and `sql`.
+ * This file finds and opens the results, given as a folder or as their study. The statistics are in analysis/.
+ * `check` and `compare` do their work in a `-report.ts` file that is loaded on demand. `compare` can also run a study,
+ * on two git revisions.
+ * @module
+ */
 import { existsSync, statSync } from 'node:fs'
 import type { Results } from '../../../analysis/manifest.ts'
 import { parseQuantity } from '../../../models/contract/values/quantity.ts'
