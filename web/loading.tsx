@@ -1,5 +1,8 @@
 import { useEffect, useState } from 'preact/hooks'
 
+/** How long a setting must stay unchanged before it is run, so that a moving slider starts no runs. */
+export const debounceMs = 60
+
 /** The result of async work, redone when its inputs change. The last result stays; outdated ones are dropped. */
 export function useAwaited<T>(work: () => Promise<T>, inputs: readonly unknown[]): T | undefined {
   const [result, setResult] = useState<T | undefined>()

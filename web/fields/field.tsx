@@ -12,8 +12,8 @@ import type { Parameter, Parameters, PlainValue } from '../../models/contract/pa
 import { defaultOf } from '../../models/contract/parameters/defaults.ts'
 import { Select } from '../select.tsx'
 import { choiceInWords } from '../words.ts'
-import { meantBy, typedOf } from '../words/values.ts'
-import { parsed, sliderRange } from './slider-range.ts'
+import { meantBy, parsed, typedOf } from '../words/values.ts'
+import { sliderRange } from './slider-range.ts'
 import './field.css'
 
 interface FieldsProps {
@@ -174,7 +174,7 @@ function Written({
   id,
 }: FieldProps & { readonly id: string }) {
   const [draft, setDraft] = useState<{ readonly text: string; readonly problem?: string } | undefined>()
-  const plain = parsed(parameter, value) as PlainValue | undefined
+  const plain = parsed(parameter, value)
   const [opening] = useState(plain ?? parameter.default)
   const stops = useMemo(() => stopsOf(parameter, levels, opening), [levels.join()])
   // A value that is set elsewhere replaces what was typed.

@@ -1,4 +1,5 @@
 import type { Parameter } from '../../models/contract/parameters/parameter.ts'
+import { parsed } from '../words/values.ts'
 
 /** What a slider goes over; places are from 0 to 1. */
 export interface SliderRange {
@@ -10,15 +11,6 @@ export interface SliderRange {
 
 /** How many times more and less than the default a slider offers. */
 const reach = 10
-
-/** A value as a parameter reads it; undefined where it refuses it. */
-export function parsed(parameter: Parameter, value: unknown): unknown {
-  try {
-    return parameter.parse(value)
-  } catch {
-    return undefined
-  }
-}
 
 /** The accepted value nearest to `limit`, from one that is accepted. */
 function accepted(parameter: Parameter, from: number, limit: number): number {

@@ -1,3 +1,4 @@
+import { fullUtilisation } from '../system/loads.ts'
 import { figure, perCent } from '../words/amounts.ts'
 import type { Measured } from './measured.ts'
 import { thePart } from './the-part.ts'
@@ -48,9 +49,6 @@ export function handles(seen: Measured, part: string, calls: number, isSpare = f
   const verb = isSpare ? 'can handle' : Math.round(seen.slots(part)) === 1 ? 'handles' : 'handle'
   return `${slotsInWords(seen, part)} ${verb} ${figure(calls)}`
 }
-
-/** Utilisation from which a part is full, as in the drawing of the system. */
-export const fullUtilisation = 0.97
 
 /** Whether one copy of a part is much busier than the average. */
 export const isHot = (seen: Measured, part: string): boolean =>

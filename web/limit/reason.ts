@@ -10,12 +10,13 @@
 import { list } from '../../analysis/methods/words.ts'
 import type { RunRecord } from '../../analysis/record.ts'
 import type { Model } from '../../models/definition.ts'
+import { fullUtilisation } from '../system/loads.ts'
 import { counted, figure, perCent, quantity } from '../words/amounts.ts'
 import { clientsOf } from './load.ts'
 import { Measured } from './measured.ts'
 import type { Objective } from './objective.ts'
 import { whyWithoutOverload } from './reason-other.ts'
-import { callBars, copyBars, fullUtilisation, handles, isHot, type Reason, slotsInWords } from './reason-types.ts'
+import { callBars, copyBars, handles, isHot, type Reason, slotsInWords } from './reason-types.ts'
 import { capitalPart, thePart } from './the-part.ts'
 import { faultOf, lessCapacity, moreCalls, retriesBefore, tooLate, waitedFor } from './causes.ts'
 import { isLlm, whyLlmHolds, whyLlmIsFull, whyQuotaHolds } from './reason-llm.ts'
@@ -168,7 +169,7 @@ function whyFull(seen: Measured, parts: readonly string[]): Reason | undefined {
   if (isHot(seen, part)) return hotCopy(seen, part)
   if (isLlm(seen, part)) return whyLlmIsFull(seen, part)
   const arriving = seen.arrivalRate(front)
-  const isBehind = seen.hasBacklog(front) && seen.metric(front, 'utilisation') < 0.97
+  const isBehind = seen.hasBacklog(front) && seen.metric(front, 'utilisation') < fullUtilisation
   const handled = isBehind ? seen.throughput(front) : seen.capacity(front)
   const isAbove = arriving > 1.01 * handled
   const label = isAbove ? 'Calls it handles' : 'Calls it can handle'

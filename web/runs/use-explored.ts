@@ -2,6 +2,7 @@ import { useEffect, useState } from 'preact/hooks'
 import type { Report } from '../../experiments/explorer/run-task.ts'
 import type { Study } from '../../experiments/study/study.ts'
 import type { Content } from '../catalogue.ts'
+import { debounceMs } from '../loading.tsx'
 import type { Progress } from './explore.ts'
 import { firstPicture } from './first-picture.ts'
 import { studyOf } from './library.ts'
@@ -20,9 +21,6 @@ export interface Explored {
   /** The study is sound, but its code cannot be run from this page. */
   readonly needsNode?: boolean
 }
-
-/** Milliseconds of rest after which a change counts: a slider that moves asks for nothing. */
-const rest = 60
 
 /** The latest studies that were run to their end, by their text: to go back to one takes no runs. */
 const finished = new Map<string, Explored>()
@@ -60,7 +58,7 @@ export function useExplored(content: Content | undefined): Explored {
         update(({ study }) => ({ ...(study && { study }), problem, needsNode: error instanceof NeedsNode }))
       }
     }
-    const timer = setTimeout(() => void run(), rest)
+    const timer = setTimeout(() => void run(), debounceMs)
     return () => {
       clearTimeout(timer)
       stop.abort()

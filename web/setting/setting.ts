@@ -13,7 +13,7 @@ import { defaultOf } from '../../models/contract/parameters/defaults.ts'
 import type { Model } from '../../models/definition.ts'
 import type { Content } from '../catalogue.ts'
 import { valueInWords } from '../words.ts'
-import { parsed } from '../fields/slider-range.ts'
+import { parsed } from '../words/values.ts'
 
 /** One setting of a model or system, read and found sound. */
 export interface Setting {
@@ -46,7 +46,7 @@ export const withChanges = (content: Content, changes: Changes): Content =>
 function valueOf({ parameters }: Model, fix: Changes, name: string): PlainValue | undefined {
   if (!Object.hasOwn(parameters, name)) return fix[name]
   const given = fix[name] ?? defaultOf(parameters, name, fix)
-  return (parsed(parameters[name]!, given) as PlainValue | undefined) ?? given
+  return parsed(parameters[name]!, given) ?? given
 }
 
 /** The parameters that have different values, however these are written. */

@@ -16,7 +16,7 @@ import { perCent, quantity, timeText } from '../words/amounts.ts'
 import { average } from '../../analysis/statistics/moments.ts'
 import { median } from '../../experiments/questions/explain/story.ts'
 import type { Picture } from '../catalogue.ts'
-import { copiesAt, type CopyLoad } from '../system/loads.ts'
+import { copiesAt, type CopyLoad, fullUtilisation } from '../system/loads.ts'
 import { useRecording } from '../system/use-recording.ts'
 import { partLabel } from '../words.ts'
 import { Bars, meanText } from './bars.tsx'
@@ -268,9 +268,6 @@ interface CopyBarsProps {
   readonly picture: Extract<Picture, { copies: string }>
 }
 
-/** From this utilisation on a copy is full. */
-const full = 0.97
-
 /** The load of each copy of a part after the warm-up. The baseline's is dashed, where it has as many copies. */
 function CopyBars({ setting, baseline, picture: { copies: part, show } }: CopyBarsProps) {
   const [now, before] = [useRecording(setting), useRecording(baseline)]
@@ -294,7 +291,7 @@ function CopyBars({ setting, baseline, picture: { copies: part, show } }: CopyBa
   const height = (value: number): string => `${(100 * value) / axis.top}%`
   const every = copies.length <= 16 ? 1 : Math.ceil(copies.length / 8)
   const badness = (copy: CopyLoad): number =>
-    show === 'calls' ? Math.min(1, copy.failed / (copy.calls || 1)) : Number(valueOf(copy) >= full)
+    show === 'calls' ? Math.min(1, copy.failed / (copy.calls || 1)) : Number(valueOf(copy) >= fullUtilisation)
   const keys = [
     copies.some((copy) => badness(copy) > 0.01) && (show === 'calls' ? 'Hatched: failed' : 'Hatched: full'),
     dashed.length > 0 && `Dashed: ${baseline!.label}`,

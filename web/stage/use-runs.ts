@@ -1,5 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { largest } from '../../analysis/extremes.ts'
+import { debounceMs } from '../loading.tsx'
 import { webWorkers } from '../runs/pool.ts'
 import type { Baseline, Setting } from '../setting/setting.ts'
 import { type Run, runOf, type Series, seriesSpecs } from './run.ts'
@@ -26,8 +27,6 @@ interface Entry {
 
 /** Settings whose runs are kept; one takes some hundred kilobytes. */
 const mostKept = 30
-/** Milliseconds of rest after which a change counts: a slider that moves asks for nothing. */
-const rest = 60
 
 /** By the key of the setting, the least recently wanted first. */
 const entries = new Map<string, Entry>()
@@ -90,7 +89,7 @@ export function useRuns(setting: Setting | undefined, most: number): Runs {
     const entry = entryOf(setting.key)
     const notify = (): void => setChanges((count) => count + 1)
     entry.subscribers.set(notify, total)
-    const timer = setTimeout(() => reconcile(setting, entry), rest)
+    const timer = setTimeout(() => reconcile(setting, entry), debounceMs)
     // A result may have come between the render and this effect.
     notify()
     return () => {

@@ -3,6 +3,7 @@ import { readFactor } from '../../experiments/study/factors.ts'
 import { Place } from '../../experiments/study/place.ts'
 import { StudyError } from '../../experiments/study/study-error.ts'
 import type { Parameter, PlainValue } from '../../models/contract/parameters/parameter.ts'
+import { parsed } from '../words/values.ts'
 
 /** Levels as they stand under `vary`: a range as text, or a list. `1..1000 log 7` is `log 1..1000 points 7`. */
 export function writtenLevels(text: string): string | string[] {
@@ -68,14 +69,6 @@ function around({ kind, unit }: Parameter, value: PlainValue, count: number): nu
   return kind === 'integer' ? [...others.map(Math.round), ...(value === 1 ? [3, 4].slice(0, count - 2) : [])] : others
 }
 
-function accepts(parameter: Parameter, value: PlainValue): boolean {
-  try {
-    return parameter.parse(value) === value
-  } catch {
-    return false
-  }
-}
-
 /**
  * Levels to begin with, the present value among them.
  * @param count about how many, at least 3
@@ -86,7 +79,7 @@ export function suggestedLevels(parameter: Parameter, value: PlainValue, count: 
   if (kind === 'choice') return [...new Set([...choices, value])]
   if (kind !== 'real' && kind !== 'integer') return [value]
   return withLevel(
-    around(parameter, value, count).filter((level) => accepts(parameter, level)),
+    around(parameter, value, count).filter((level) => parsed(parameter, level) === level),
     value,
   )
 }

@@ -123,7 +123,10 @@ export const wireKey = (from: string, to: string): string => `${from} ${to}`
 
 export const utilisationOf = ({ busy, servers }: Load): number => (servers > 0 ? Math.min(1, busy / servers) : 0)
 
-export const isFull = (load: Load): boolean => utilisationOf(load) >= 0.97
+/** Utilisation from which a part or a copy counts as full. */
+export const fullUtilisation = 0.97
+
+export const isFull = (load: Load): boolean => utilisationOf(load) >= fullUtilisation
 
 /** Reads a recording at a time. Parts that had other copies when it was made are left out. */
 export function loadsAt(recording: Recording, time: Time, boxes: readonly Box[], isOld: boolean): Loads {

@@ -1,6 +1,7 @@
 import { useEffect, useReducer, useRef } from 'preact/hooks'
 import { replicationOf } from '../../experiments/study/design/plan.ts'
 import type { Recording, RecordingReply, RecordingTask } from '../../experiments/explorer/recording/recording.ts'
+import { debounceMs } from '../loading.tsx'
 import { needsNode } from '../runs/node-worker.ts'
 import { poolOf } from '../runs/pool.ts'
 import type { Setting } from '../setting/setting.ts'
@@ -23,8 +24,6 @@ interface Entry extends RecordingReply {
 
 /** Recordings that are kept, so that going back to a setting takes no run. */
 const most = 8
-/** Milliseconds of rest after which a change counts: a slider that moves asks for nothing. */
-const rest = 60
 
 const entries = new Map<string, Entry>()
 
@@ -54,7 +53,7 @@ function start({ study, key, replication = 0 }: Setting): () => void {
       .ask(task, 'picture', take, over.signal)
       // The study's own runs meet the same problem, and say what it is.
       .catch(() => update(key, { isLast: true }))
-  }, rest)
+  }, debounceMs)
   return () => {
     clearTimeout(timer)
     over.abort()

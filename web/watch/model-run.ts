@@ -5,13 +5,12 @@ import type { History } from '../../experiments/explorer/watch/history.ts'
 import { changes, type Statistic } from '../../experiments/explorer/watch/samples.ts'
 import type { Metric } from '../../models/contract/metrics/metric.ts'
 import type { Model } from '../../models/definition.ts'
+import { debounceMs } from '../loading.tsx'
 import type { Stop } from '../stage/moments.ts'
 import { observed, type Run } from '../stage/run.ts'
 import { newWorker } from '../runs/node-worker.ts'
 import type { Setting } from '../setting/setting.ts'
 
-/** Milliseconds of rest after which a change counts: a slider that moves asks for nothing. */
-export const rest = 60
 /** Complete histories that are kept. */
 const most = 20
 
@@ -39,7 +38,7 @@ export function useHistory(setting: Setting | undefined): HistoryReply | undefin
       const order: HistoryOrder = { study: JSON.stringify(study.content), replication, wantsHistory: true }
       // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a worker has none
       worker.postMessage(order)
-    }, rest)
+    }, debounceMs)
     return () => {
       clearTimeout(timer)
       worker?.terminate()

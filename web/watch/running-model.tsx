@@ -2,6 +2,7 @@ import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/ho
 import type { ComponentChildren } from 'preact'
 import type { HistoryReply } from '../../experiments/explorer/protocol.ts'
 import type { History } from '../../experiments/explorer/watch/history.ts'
+import { debounceMs } from '../loading.tsx'
 import { pictureIsDrawn } from '../runs/first-picture.ts'
 import type { Baseline, Setting } from '../setting/setting.ts'
 import { Curves } from '../stage/curves.tsx'
@@ -12,7 +13,7 @@ import type { Shown } from '../stage/use-runs.ts'
 import { quantity, timeText } from '../words/amounts.ts'
 import { metricLabel, metricText } from '../words.ts'
 import { newWorker } from '../runs/node-worker.ts'
-import { rest, runOfHistory, spanOf, stopsIn, tellingOf, useHistory } from './model-run.ts'
+import { runOfHistory, spanOf, stopsIn, tellingOf, useHistory } from './model-run.ts'
 import { fading } from './timeline.tsx'
 import { type Sight, ViewFollower } from './view-follower.ts'
 import { hasView, View } from './view.tsx'
@@ -194,7 +195,7 @@ function LiveView({ setting, history, clock, onKnown, children }: LiveViewProps)
         isStill: prefersStillness(),
         onSight: (next) => setSight({ ...next, key }),
       })
-    }, rest)
+    }, debounceMs)
     return () => {
       clearTimeout(timer)
       follower.current?.close()

@@ -15,17 +15,17 @@ const takesShare = ({ unit, doc }: Parameter): boolean =>
 export function typedOf(parameter: Parameter, value: PlainValue): string {
   // A constant number of tokens or turns needs no name of a distribution.
   const constant = /^deterministic\((\d+)\)$/.exec(parameter.format(value))?.[1]
-  if (constant !== undefined && canonical(parameter, constant) === value) return constant
+  if (constant !== undefined && parsed(parameter, constant) === value) return constant
   const share =
     takesShare(parameter) && typeof value === 'number' && value <= 1
       ? `${Number((100 * value).toPrecision(12))}%`
       : undefined
-  return share !== undefined && canonical(parameter, share) === value ? share : parameter.format(value)
+  return share !== undefined && parsed(parameter, share) === value ? share : parameter.format(value)
 }
 
 /** What is meant by a text in a field: `60%` by `60`, for a share that cannot be 60. */
 export const meantBy = (parameter: Parameter, text: string): string =>
-  takesShare(parameter) && canonical(parameter, text) === undefined && canonical(parameter, `${text}%`) !== undefined
+  takesShare(parameter) && parsed(parameter, text) === undefined && parsed(parameter, `${text}%`) !== undefined
     ? `${text}%`
     : text
 
@@ -56,7 +56,7 @@ export const counts = (words: string): boolean =>
 
 /** A parameter at a value, for use within a sentence. */
 export function phraseOf(name: string, parameter: Parameter, label: Label, given: PlainValue): string {
-  const value = canonical(parameter, given)
+  const value = parsed(parameter, given)
   if (value === undefined) return withAbout(`${withSmall(label.words)} ${String(given)}`, label.about)
   const { kind, unit } = parameter
   const { pattern, about } = label
@@ -79,7 +79,8 @@ export function phraseOf(name: string, parameter: Parameter, label: Label, given
   return withAbout(phrase(), about)
 }
 
-function canonical(parameter: Parameter, given: PlainValue): PlainValue | undefined {
+/** A value as a parameter reads it; undefined if it is invalid. */
+export function parsed(parameter: Parameter, given: unknown): PlainValue | undefined {
   try {
     return parameter.parse(given)
   } catch {
