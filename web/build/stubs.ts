@@ -1,5 +1,5 @@
 import { transform } from 'esbuild'
-import type { Plugin } from 'vite'
+import { normalizePath, type Plugin } from 'vite'
 
 /** What our charts use of Vega: no maps, forces, trees, clouds of words and the like, which are a quarter of it. */
 const used = `
@@ -29,12 +29,13 @@ export function vegaForCharts(): Plugin {
 
 /** What stands for each module that reads a user's tables. The page finds no file, so none of them would ever read. */
 const instead: Readonly<Record<string, string>> = {
-  'input-reader': 'export const inputReader = (text) => ({ text, column: () => undefined })',
-  'csv-points': "export function readCsvPoints() { throw new Error('The explorer reads no files.') }",
+  'study/input-reader': 'export const inputReader = (text) => ({ text, column: () => undefined })',
+  'inputs/table/study-table': "export function studyRows() { throw new Error('The explorer reads no files.') }",
 }
 
 /** Keeps the readers of files out of what the page loads before its first picture. */
 export function withoutFiles(): Plugin {
-  const id = new RegExp(`[\\\\/]experiments[\\\\/]study[\\\\/](${Object.keys(instead).join('|')})\\.ts$`)
-  return { name: 'without-files', load: { filter: { id }, handler: (path) => instead[id.exec(path)![1]!] } }
+  const id = new RegExp(`/experiments/(${Object.keys(instead).join('|')})\\.ts$`)
+  const handler = (path: string): string | undefined => instead[id.exec(normalizePath(path))![1]!]
+  return { name: 'without-files', load: { filter: { id }, handler } }
 }
