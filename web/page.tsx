@@ -7,6 +7,7 @@
  * cause, and `sweep/` charts over a parameter.
  * A folder imports only those before it in the list in .ci/architecture.test.ts. CSS is bundled in the order of the
  * imports, so reordering them can change which rule wins.
+ * Tests in Node cannot import .tsx files, so logic that they test stays in .ts files.
  * @module
  */
 import { render } from 'preact'
@@ -15,7 +16,8 @@ import './page.css'
 import { isDocs, OpenDocs } from './docs/open-docs.tsx'
 import { OpenDraw } from './draw/open-draw.tsx'
 import { Home } from './home/home.tsx'
-import { NotLoaded, useAwaited } from './loading.tsx'
+import { NotLoaded } from './not-loaded.tsx'
+import { useAwaited } from './use-awaited.ts'
 import { ModelsPanel, usePanel } from './search/models-panel.tsx'
 import { Footer, Header, NotFound } from './shell/shell.tsx'
 import { type CurrentPage, useArrival, useCurrentPage } from './navigation.ts'

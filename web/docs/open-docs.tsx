@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact'
-import { NotLoaded, useAwaited } from '../loading.tsx'
+import { NotLoaded } from '../not-loaded.tsx'
+import { useAwaited } from '../use-awaited.ts'
 
 export const isDocs = (hash: string): boolean => hash.startsWith('#docs/')
 

@@ -3,7 +3,7 @@ import { parse } from 'yaml'
 import { settingOf } from '../setting/use-setting.ts'
 import { withFault, withFaultValue, withoutFault } from './edit-faults.ts'
 import { beginning } from './items.ts'
-import { newFault, offered } from './faults-panel.tsx'
+import { newFault, offered } from './new-fault.ts'
 import { readText } from './read-text.ts'
 import { withoutPartAndUses } from './edit-parts.ts'
 

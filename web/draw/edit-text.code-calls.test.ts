@@ -1,10 +1,9 @@
 import { expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { withNewPart } from './edit-parts.ts'
+import { withName, withNewPart } from './edit-parts.ts'
 import { withLongBoxes, withoutPart, withValueOf } from './edit-text.ts'
 import { balancer } from './items.ts'
 import { readText } from './read-text.ts'
-import { withName } from './part-panel.tsx'
 
 const text = `title: Shop
 system:

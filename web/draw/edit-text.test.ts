@@ -1,9 +1,8 @@
 import { expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { withNewPart } from './edit-parts.ts'
+import { withName, withNewPart } from './edit-parts.ts'
 import { withCall, withFixed, withoutPart, withPart, withValueOf } from './edit-text.ts'
 import { balancer } from './items.ts'
-import { withName } from './part-panel.tsx'
 
 /** Comments, spaces and words that nobody who draws has anything to do with. */
 const text = `# How it began

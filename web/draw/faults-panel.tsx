@@ -1,16 +1,13 @@
 import { useRef, useState } from 'preact/hooks'
-import { type FaultOf, ofAnyCalled, ofParts } from '../../models/contract/faults/part-faults.ts'
+import type { FaultOf } from '../../models/contract/faults/part-faults.ts'
 import { Select } from '../select.tsx'
 import { TextField } from '../fields/field.tsx'
 import { partLabel } from '../words.ts'
 import { listed } from '../words/labels.ts'
-import { readFaults } from '../../models/contract/faults/read-faults.ts'
-import { caught, ValueProblem } from '../../models/contract/values/value-problem.ts'
+import { faultLabels, faultProblem, newFault, offered, targetsOf, type Window } from './new-fault.ts'
 import { copiesOf } from './edit-parts.ts'
 import { faultsIn, partsOfFault, withFault, withFaultValue, withoutFault } from './edit-faults.ts'
 import type { Sheet } from './use-drawing.ts'
-import type { Read } from './read-text.ts'
-import { inOrder, isDatabase, isService, kindOf } from './wiring.ts'
 import './faults-panel.css'
 
 interface FaultsPanelProps {
@@ -141,67 +138,4 @@ function FaultLine({ sheet: { read, edit }, window, fault, index, onRemove }: Fa
 function targetLabel(target: string): string {
   const [name = '', copy] = target.split('.')
   return partLabel(name) + (copy === undefined ? '' : `, copy ${copy}`)
-}
-
-type Kind = FaultOf['kind']
-
-/** The measured part of a run, s. */
-interface Window {
-  readonly warmUp: number
-  readonly horizon: number
-}
-
-/** What the kinds of faults are called. */
-const faultLabels: Readonly<Record<Kind, string>> = {
-  slow: 'Slow',
-  crash: 'Crash',
-  partition: 'Cut off',
-  load: 'More load',
-  fail: 'Errors',
-  delay: 'Delay',
-  loss: 'Packet loss',
-  churn: 'Repeated crashes',
-}
-
-/** The kinds that the panel adds, each with how much it is to begin with. */
-export const offered = { slow: { by: 10 }, crash: {}, partition: {}, load: { by: 3 }, fail: { share: '50%' } } as const
-
-/** The parts that a kind of fault can strike. */
-function targetsOf(read: Read, kind: Kind): string[] {
-  return inOrder(read).filter((name) => {
-    const { isCalled = true, suffers = [] } = kindOf(read, name) ?? { isCalled: false }
-    return [...(isCalled ? ofAnyCalled : []), ...suffers].includes(kind)
-  })
-}
-
-/**
- * A fault within the measured part of the run, after those that there are; undefined if no part can suffer it.
- * @param chosen the part that it strikes if it can; default: the database, or the first service
- */
-export function newFault(
-  read: Read,
-  kind: keyof typeof offered,
-  { warmUp, horizon }: Window,
-  chosen?: string,
-): FaultOf | undefined {
-  const targets = targetsOf(read, kind)
-  const usual = kind === 'crash' ? undefined : targets.find((name) => isDatabase(read, name))
-  const target =
-    targets.find((name) => name === chosen) ?? usual ?? targets.find((name) => isService(read, name)) ?? targets[0]
-  if (target === undefined) return undefined
-  const tenth = Number(((horizon - warmUp) / 10).toPrecision(1))
-  const at = Number((warmUp + tenth * (2 + 2 * (faultsIn(read.content).length % 4))).toPrecision(3))
-  // Copies are there so that one may crash.
-  const part = kind === 'crash' && copiesOf(read, target) > 1 ? `${target}.1` : target
-  return { kind, part, ...offered[kind], at: `${at}s`, for: `${tenth}s` }
-}
-
-/** Why a field of a fault cannot have a value; undefined for the value leaves it out. */
-function faultProblem(fault: FaultOf, key: string, value: string | undefined, { horizon }: Window): string | undefined {
-  const fields = Object.entries({ ...fault, part: 'any', parts: undefined, [key]: value })
-  const language = ofParts(new Map([['any', { kinds: [fault.kind], hasCopies: false }]]))
-  const given = Object.fromEntries(fields.filter(([, one]) => one !== undefined))
-  const read = caught(ValueProblem, () => readFaults(given, language))
-  if (read instanceof ValueProblem) return value === undefined ? 'Enter a value.' : `Expected ${read.expected}.`
-  return key === 'at' && (read[0]!.at ?? 0) >= horizon ? `The run ends at ${horizon} s.` : undefined
 }

@@ -1,6 +1,6 @@
 import { baseOf, viewInLink } from '../../experiments/explorer/view-link.ts'
 import { textInLink } from '../../experiments/study/study-link.ts'
-import { useAwaited } from '../loading.tsx'
+import { useAwaited } from '../use-awaited.ts'
 
 /** The drawing that an address holds; the editor is loaded on demand. */
 export function OpenDraw({ hash }: { readonly hash: string }) {

@@ -8,7 +8,7 @@ import type { PartKind } from '../../models/systems/parts/part.ts'
 import { partKinds } from '../../models/parts/index.ts'
 import type { Content } from '../catalogue.ts'
 import { studyOfText } from '../runs/library.ts'
-import { useAwaited } from '../loading.tsx'
+import { useAwaited } from '../use-awaited.ts'
 
 /** What a study file is called in messages, and when it is saved. */
 export const fileName = 'study.yaml'

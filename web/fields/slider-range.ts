@@ -1,4 +1,4 @@
-import type { Parameter } from '../../models/contract/parameters/parameter.ts'
+import type { Parameter, PlainValue } from '../../models/contract/parameters/parameter.ts'
 import { parsed } from '../words/values.ts'
 
 /** What a slider goes over; places are from 0 to 1. */
@@ -53,4 +53,49 @@ export function sliderRange(parameter: Parameter): SliderRange | undefined {
     valueAt: (place) => round(low * Math.exp(place * width)),
     placeOf: (value) => Math.log(value / low) / width,
   }
+}
+
+/** About so many steps take a slider from end to end. */
+const steps = 60
+/** Levels that span more than this ratio get a logarithmic slider. */
+const widest = 20
+
+/**
+ * The values at which a slider stops, in ascending order; none where the parameter is no number.
+ * @param levels those that the study varies it over: the slider covers them
+ * @param opening its value when the page opens
+ */
+export function stopsOf(parameter: Parameter, levels: readonly PlainValue[], opening: PlainValue): number[] {
+  const isNumber = (value: unknown): value is number => typeof value === 'number' && Number.isFinite(value)
+  if (!isNumber(opening)) return []
+  const named = distinct([opening, ...levels.filter(isNumber)])
+  const between = named.length > 1 ? across(named[0]!, named.at(-1)!) : around({ ...parameter, default: opening })
+  const whole = parameter.kind === 'integer' ? between.map(Math.round) : between
+  return distinct([...named, ...whole.filter((value) => parsed(parameter, value) === value)])
+}
+
+/** Where a value stands among the stops, from 0 to 1. */
+export function placeAmong(stops: readonly number[], value: number): number {
+  const next = stops.findIndex((stop) => stop >= value)
+  if (next <= 0) return next === 0 ? 0 : 1
+  return (next - (stops[next]! - value) / (stops[next]! - stops[next - 1]!)) / (stops.length - 1)
+}
+
+const distinct = (values: readonly number[]): number[] => [...new Set(values)].toSorted((a, b) => a - b)
+const places = Array.from({ length: steps + 1 }, (_, i) => i / steps)
+
+function around(parameter: Parameter): number[] {
+  const range = sliderRange(parameter)
+  return range === undefined ? [] : places.map((place) => Number(range.valueAt(place).toPrecision(2)))
+}
+
+function across(low: number, high: number): number[] {
+  if (low > 0 && high / low > widest)
+    return places.slice(1, -1).map((place) => Number((low * (high / low) ** place).toPrecision(2)))
+  const power = 10 ** Math.floor(Math.log10((high - low) / steps))
+  const step = [1, 2, 5, 10].find((times) => (high - low) / (times * power) <= 1.5 * steps)! * power
+  const first = Math.ceil(low / step)
+  return Array.from({ length: Math.floor(high / step) - first + 1 }, (_, i) =>
+    Number(((first + i) * step).toPrecision(12)),
+  )
 }

@@ -6,7 +6,7 @@ import { type Explored, resultsOf, useExplored } from '../runs/use-explored.ts'
 import type { Baseline, Setting } from '../setting/setting.ts'
 import { hasFormulas } from '../../experiments/study/design/has-formulas.ts'
 import { firstPicture } from '../runs/first-picture.ts'
-import { useAwaited } from '../loading.tsx'
+import { useAwaited } from '../use-awaited.ts'
 
 /** The runs of a setting, and of the one that it is compared with. */
 export interface Compared extends Explored {

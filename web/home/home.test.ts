@@ -6,7 +6,8 @@ import { studyOfRun } from '../../experiments/study/single-run.ts'
 import { textInLink } from '../../experiments/study/study-link.ts'
 import { listedStudies } from '../build/catalogue-module.ts'
 import { studyOf } from '../runs/library.ts'
-import { addressOfFile, breaking, example } from './own-system.tsx'
+import { addressOfFile } from './address-of-file.ts'
+import { breaking, example } from './example.ts'
 
 describe('the example of the home page', async () => {
   const study = await studyOf(example)

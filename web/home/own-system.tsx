@@ -1,22 +1,8 @@
 import { useRef, useState } from 'preact/hooks'
 import { useSetting } from '../setting/use-setting.ts'
 import { LiveSystem } from '../system/live-system.tsx'
-import { linkTo, readLink } from '../../experiments/study/study-link.ts'
-
-/** A system as people draw it, just below the load at which it breaks. */
-export const example = {
-  title: 'Three web servers and a database',
-  system: {
-    clients: { part: 'open-clients', rate: '66/s', calls: 'loadBalancer' },
-    loadBalancer: { part: 'balancer', policy: 'least-loaded', calls: 'webServers' },
-    webServers: { part: 'station', copies: 3, work: 'exponential(20ms)', calls: 'database' },
-    database: { part: 'station', work: 'exponential(8ms)' },
-  },
-  run: { warmUp: '10s', horizon: '110s', replications: 5 },
-} as const
-
-/** What `meanwhile limit --at-most 20` finds for the example: the load, 1/s, at which the 99th percentile of the latency reaches `latency`. */
-export const breaking = { latency: '200ms', mean: 67, halfWidth: 3 } as const
+import { addressOfFile } from './address-of-file.ts'
+import { breaking, example } from './example.ts'
 
 const warnings = { webServers: 'Give way first' }
 
@@ -84,20 +70,4 @@ function OpenFile() {
       )}
     </>
   )
-}
-
-/** Bytes. Studies have a few thousand, and an address has to hold the file. */
-const largest = 1_000_000
-
-/**
- * The address that opens a study file: a system as a drawing, which also shows what is wrong in its text, and a model on its page.
- * @throws when the file is no study
- */
-export async function addressOfFile(file: File): Promise<string> {
-  if (file.size > largest) throw new Error(`${file.name} is too large for a study file: expected at most 1 MB.`)
-  const text = await file.text()
-  const content = await readLink(linkTo(text))
-  if (content === undefined ? /^system:/m.test(text) : 'system' in content) return linkTo(text, 'drawing')
-  if (content !== undefined && 'model' in content) return linkTo(text)
-  throw new Error(`${file.name} is not a study file: expected valid YAML with the key "system" or "model".`)
 }

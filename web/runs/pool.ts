@@ -12,6 +12,9 @@ import type { Executor } from '../../experiments/run/executor/executor.ts'
 import type { Report, Task } from '../../experiments/explorer/run-task.ts'
 import { type AnyWorker, needsNode, newWorker } from './node-worker.ts'
 
+/** How long a setting must stay unchanged before it is run, so that a moving slider starts no runs. */
+export const debounceMs = 60
+
 /** What a run is for, the most urgent first. The picture waits for nothing. */
 const purposes = ['picture', 'estimates', 'limit', 'further curves', 'sweep', 'background'] as const
 export type Purpose = (typeof purposes)[number]

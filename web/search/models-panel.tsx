@@ -1,6 +1,7 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import overview from 'virtual:overview'
-import { NotLoaded, useAwaited } from '../loading.tsx'
+import { NotLoaded } from '../not-loaded.tsx'
+import { useAwaited } from '../use-awaited.ts'
 import { incidentsTopic } from '../topics.ts'
 import './models-panel.css'
 

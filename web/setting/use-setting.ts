@@ -3,7 +3,7 @@ import type { PlainValue } from '../../models/contract/parameters/parameter.ts'
 import type { Content } from '../catalogue.ts'
 import { studyOf } from '../runs/library.ts'
 import { asWritten, oneSetting } from './contents.ts'
-import { useAwaited } from '../loading.tsx'
+import { useAwaited } from '../use-awaited.ts'
 import { type Setting, withChanges } from './setting.ts'
 import { derivedOf } from './opening.ts'
 

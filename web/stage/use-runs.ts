@@ -1,7 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { largest } from '../../analysis/extremes.ts'
-import { debounceMs } from '../loading.tsx'
-import { webWorkers } from '../runs/pool.ts'
+import { debounceMs, webWorkers } from '../runs/pool.ts'
 import type { Baseline, Setting } from '../setting/setting.ts'
 import { type Run, runOf, type Series, seriesSpecs } from './run.ts'
 

@@ -1,7 +1,6 @@
 import { useState } from 'preact/hooks'
 import { save } from '../save.ts'
-import { Results } from '../../experiments/api/results.ts'
-import type { Shown } from './shown.ts'
+import { chartSvg, type Shown, studyYaml, tableCsv } from './shown.ts'
 import { ValuesTable } from './tables.tsx'
 
 interface KeepProps {
@@ -88,20 +87,3 @@ export function ValuesAndFiles({ shown, isWhole, onRun }: KeepProps & { readonly
     </details>
   )
 }
-
-type Saved = Pick<Shown, 'swept' | 'chart'>
-
-/** The chart for papers, as the command line draws it from the same tables. */
-async function chartSvg({ swept, chart }: Saved): Promise<string> {
-  return (await new Results(swept.findings).chart(chart)).svg
-}
-
-/** The study of a sweep, with the scales of the chart as it is shown. */
-async function studyYaml({ swept: { content }, chart: { id, xScale, yScale } }: Saved): Promise<string> {
-  const { stringify } = await import('yaml')
-  const charts = content.charts?.map((chart) => (chart['id'] === id ? { ...chart, xScale, yScale } : chart))
-  return stringify({ ...content, charts })
-}
-
-export const tableCsv = ({ swept }: Saved, table: 'summary' | 'runs' | 'series'): string =>
-  new Results(swept.findings).csv(table)

@@ -1,6 +1,7 @@
 import type { ChartSpec } from '../../analysis/chart/chart-spec.ts'
 import { chartSource, yNames } from '../../analysis/chart/check-chart.ts'
 import { AnalysisError } from '../../analysis/errors.ts'
+import { Results } from '../../experiments/api/results.ts'
 import type { Study } from '../../experiments/study/study.ts'
 import { type Asked, scalesOf } from './asked.ts'
 import { type Figure, figureOf, type Layer } from './figure.ts'
@@ -83,3 +84,20 @@ export function shownOf(
   const isFresh = asked.sweep === 'study' || asked.chart === undefined
   return (fresh && isFresh ? of(fresh) : undefined) ?? (published && of(published))
 }
+
+type Saved = Pick<Shown, 'swept' | 'chart'>
+
+/** The chart for papers, as the command line draws it from the same tables. */
+export async function chartSvg({ swept, chart }: Saved): Promise<string> {
+  return (await new Results(swept.findings).chart(chart)).svg
+}
+
+/** The study of a sweep, with the scales of the chart as it is shown. */
+export async function studyYaml({ swept: { content }, chart: { id, xScale, yScale } }: Saved): Promise<string> {
+  const { stringify } = await import('yaml')
+  const charts = content.charts?.map((chart) => (chart['id'] === id ? { ...chart, xScale, yScale } : chart))
+  return stringify({ ...content, charts })
+}
+
+export const tableCsv = ({ swept }: Saved, table: 'summary' | 'runs' | 'series'): string =>
+  new Results(swept.findings).csv(table)

@@ -1,8 +1,9 @@
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks'
 import { largest } from '../../analysis/extremes.ts'
 import type { Recording } from '../../experiments/explorer/recording/recording.ts'
+import { Lane, type Mix } from './lane.ts'
 import { type Loads, wireKey } from './loads.ts'
-import { beside, lengthOf, type Point, pointAt, type Route } from './paths.ts'
+import { beside, type Route } from './paths.ts'
 
 /** Pixels between the middle of a wire and each of its lanes. */
 export const laneOffset = 6
@@ -70,75 +71,4 @@ export function Dots({ routes, loads, busiest, isMoving }: DotsProps) {
       <path class="lost" />
     </g>
   )
-}
-
-/** Rates of what moves in a lane, 1/s: first attempts or answers in time, repeated attempts, failures or late answers. */
-export type Mix = readonly [plain: number, repeated: number, lost: number]
-
-/** Of all dots, px/s. */
-const speed = 70
-/** Pixels from one dot to the next on the busiest wire: they just do not touch. */
-const closest = 7.5
-
-interface Dot {
-  along: number
-  readonly look: number
-}
-
-/** The dots in one direction of a wire. They all have one speed, so that their density is the load. */
-export class Lane {
-  private readonly points: readonly Point[]
-  private readonly length: number
-  private dots: Dot[] = []
-  /** How much of the next dot has come. */
-  private due = 0
-  private picked = 0
-
-  constructor(points: readonly Point[]) {
-    this.points = points
-    this.length = lengthOf(points)
-  }
-
-  /** Spreads dots evenly over the lane. @param busiest the rate at which they are closest, 1/s */
-  fill(mix: Mix, busiest: number): void {
-    const gap = gapOf(mix, busiest)
-    this.dots = []
-    this.picked = this.due = 0
-    if (gap === Infinity) return
-    // Even the lowest rate gets one dot.
-    for (let along = Math.min(gap, this.length) / 2; along < this.length; along += gap) this.add(mix, along)
-    this.due = this.dots[0]!.along / gap
-  }
-
-  /** @param elapsed s */
-  move(mix: Mix, busiest: number, elapsed: number): void {
-    const by = speed * elapsed
-    for (const dot of this.dots) dot.along += by
-    // Dots stand for the present rate, so none stay of a kind that has stopped.
-    this.dots = this.dots.filter(({ along, look }) => along < this.length && mix[look]! > 0)
-    const gap = Math.min(gapOf(mix, busiest), mix.some((rate) => rate > 0) ? 3 * speed : Infinity)
-    for (this.due += by / gap; this.due >= 1; this.due--) this.add(mix, Math.min(by, (this.due - 1) * gap))
-  }
-
-  /** Adds its dots to the `d` of three SVG paths, one for each look. */
-  draw(paths: string[]): void {
-    for (const { along, look } of this.dots) {
-      const [x, y] = pointAt(this.points, along)
-      const radius = look === 2 ? 2.4 : 3
-      const arc = `a${radius},${radius} 0 1 0 `
-      paths[look] += `M${(x - radius).toFixed(1)},${y.toFixed(1)}${arc}${2 * radius},0${arc}${-2 * radius},0`
-    }
-  }
-
-  /** Steps by the golden ratio mix the looks evenly in any stretch of the lane. */
-  private add(mix: Mix, along: number): void {
-    this.picked = (this.picked + 0.618034) % 1
-    let rest = this.picked * (mix[0] + mix[1] + mix[2])
-    this.dots.push({ along, look: mix.findIndex((rate) => (rest -= rate) < 0) })
-  }
-}
-
-function gapOf(mix: Mix, busiest: number): number {
-  const rate = mix[0] + mix[1] + mix[2]
-  return rate > 0 ? closest * Math.max(1, busiest / rate) : Infinity
 }

@@ -1,9 +1,8 @@
 import { useEffect, useReducer, useRef } from 'preact/hooks'
 import { replicationOf } from '../../experiments/study/design/plan.ts'
 import type { Recording, RecordingReply, RecordingTask } from '../../experiments/explorer/recording/recording.ts'
-import { debounceMs } from '../loading.tsx'
 import { needsNode } from '../runs/node-worker.ts'
-import { poolOf } from '../runs/pool.ts'
+import { debounceMs, poolOf } from '../runs/pool.ts'
 import type { Setting } from '../setting/setting.ts'
 
 /** The recording of a setting's replication, or of an earlier setting until that is there. */

@@ -1,4 +1,4 @@
-import { useAwaited } from '../loading.tsx'
+import { useAwaited } from '../use-awaited.ts'
 import './model-stage.css'
 import type { ModelStageProps } from './running-model.tsx'
 

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks'
 import type { Setting } from '../setting/setting.ts'
-import { useAwaited } from '../loading.tsx'
+import { useAwaited } from '../use-awaited.ts'
 import './open-watch.css'
 
 /** Offers to follow the run of a setting event by event; what that takes is loaded when it is opened. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { integer, real } from '../../models/definition.ts'
-import { placeAmong, stopsOf } from './field.tsx'
+import { placeAmong, stopsOf } from './slider-range.ts'
 
 const rate = real({ default: 120, unit: '1/s', above: 0, doc: 'Load.' })
 const servers = integer({ default: 1, unit: 'servers', min: 1, doc: 'Servers.' })

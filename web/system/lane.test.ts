@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { Lane } from './dots.tsx'
+import { Lane } from './lane.ts'
 
 it('has no dots of a kind whose rate has fallen to 0', () => {
   const lane = new Lane([

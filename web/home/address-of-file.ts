@@ -1,0 +1,17 @@
+import { linkTo, readLink } from '../../experiments/study/study-link.ts'
+
+/** Bytes. Studies have a few thousand, and an address has to hold the file. */
+const largest = 1_000_000
+
+/**
+ * The address that opens a study file: a system as a drawing, which also shows what is wrong in its text, and a model on its page.
+ * @throws when the file is no study
+ */
+export async function addressOfFile(file: File): Promise<string> {
+  if (file.size > largest) throw new Error(`${file.name} is too large for a study file: expected at most 1 MB.`)
+  const text = await file.text()
+  const content = await readLink(linkTo(text))
+  if (content === undefined ? /^system:/m.test(text) : 'system' in content) return linkTo(text, 'drawing')
+  if (content !== undefined && 'model' in content) return linkTo(text)
+  throw new Error(`${file.name} is not a study file: expected valid YAML with the key "system" or "model".`)
+}
