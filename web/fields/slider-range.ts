@@ -1,13 +1,8 @@
 import type { Parameter, PlainValue } from '../../models/contract/parameters/parameter.ts'
 import { parsed } from '../words/values.ts'
 
-/** What a slider goes over; places are from 0 to 1. */
-export interface SliderRange {
-  /** Whether the same way along it makes a value so many times larger, not larger by so much. */
-  readonly isLog: boolean
-  valueAt(place: number): number
-  placeOf(value: number): number
-}
+/** The value at a position of a slider, from 0 to 1. */
+type SliderRange = (place: number) => number
 
 /** How many times more and less than the default a slider offers. */
 const reach = 10
@@ -29,7 +24,7 @@ function accepted(parameter: Parameter, from: number, limit: number): number {
  * The range of a slider: shares from 0 to 1, other numbers from a tenth of the default to ten times as much, on a logarithmic scale, as far as
  * the parameter accepts them. Undefined where the default is no number to begin with.
  */
-export function sliderRange(parameter: Parameter): SliderRange | undefined {
+function sliderRange(parameter: Parameter): SliderRange | undefined {
   const { default: usual, kind, unit } = parameter
   if ((kind !== 'real' && kind !== 'integer') || typeof usual !== 'number' || !Number.isFinite(usual)) return undefined
   const round = (value: number): number =>
@@ -38,21 +33,13 @@ export function sliderRange(parameter: Parameter): SliderRange | undefined {
     const low = accepted(parameter, usual, 0)
     const high = accepted(parameter, usual, usual > 0 || unit === '1' ? 1 : reach)
     if (!(high > low)) return undefined
-    return {
-      isLog: false,
-      valueAt: (place) => round(low + place * (high - low)),
-      placeOf: (value) => (value - low) / (high - low),
-    }
+    return (place) => round(low + place * (high - low))
   }
   const low = accepted(parameter, usual, kind === 'integer' ? Math.max(1, Math.round(usual / reach)) : usual / reach)
   const high = accepted(parameter, usual, usual * reach)
   if (!(high > low && low > 0)) return undefined
   const width = Math.log(high / low)
-  return {
-    isLog: true,
-    valueAt: (place) => round(low * Math.exp(place * width)),
-    placeOf: (value) => Math.log(value / low) / width,
-  }
+  return (place) => round(low * Math.exp(place * width))
 }
 
 /** About so many steps take a slider from end to end. */
@@ -86,7 +73,7 @@ const places = Array.from({ length: steps + 1 }, (_, i) => i / steps)
 
 function around(parameter: Parameter): number[] {
   const range = sliderRange(parameter)
-  return range === undefined ? [] : places.map((place) => Number(range.valueAt(place).toPrecision(2)))
+  return range === undefined ? [] : places.map((place) => Number(range(place).toPrecision(2)))
 }
 
 function across(low: number, high: number): number[] {
