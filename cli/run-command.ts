@@ -45,7 +45,7 @@ export async function runCommand(): Promise<void> {
   try {
     findCurrentFolder()
     if (compiledRoot !== buildRoot && rebuildWhenStale())
-      return await (await importBuilt<typeof import('./run-command.ts')>('cli/run-command.js')).runCommand()
+      return await (await importBuilt<{ runCommand: typeof runCommand }>('cli/run-command.js')).runCommand()
     await makeProgram().parseAsync()
   } catch (error) {
     if (error instanceof Interrupted) stop(error.message)

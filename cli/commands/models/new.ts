@@ -39,7 +39,7 @@ async function newModel(name: string): Promise<void> {
   try {
     rebuildWhenStale()
     // The bundle does not have the new model.
-    await (await importBuilt<typeof import('./new.ts')>('cli/commands/models/new.js')).fillTables(name)
+    await (await importBuilt<{ fillTables: typeof fillTables }>('cli/commands/models/new.js')).fillTables(name)
   } catch (error) {
     // Half a model would fail every test; better none, and the message why.
     for (const { path } of files) rmSync(join(packageRoot, path), { force: true })
