@@ -1,3 +1,12 @@
+/**
+ * The `meanwhile` command. `main.ts` calls `run-command.ts`, which parses the arguments with the program built here,
+ * and turns errors into messages and exit codes. In a checkout, `rebuild.ts` first compiles changed sources.
+ * Each command has a file under `commands/` whose `add...` function declares its options and help. All these files are
+ * loaded at every start, so they import heavy modules with `await import`, inside the action.
+ * `options/` has what several commands accept, and `terminal/` how they print. The computing is done in experiments/
+ * and analysis/.
+ * @module
+ */
 import { Help } from 'commander'
 import type { FileListener } from '../models/contract/data/input-texts.ts'
 import { Command } from './options/command.ts'
@@ -128,7 +137,7 @@ export function makeProgram(): Command {
       const isKnown = words.length === 0 || program.commands.some((one) => one.name() === words[0])
       await program.parseAsync(isKnown ? [...words, '--help'] : words.slice(0, 1), { from: 'user' })
     })
-  return tellingOfFiles(program).hook('postAction', keepSchemaFresh)
+  return withFileWarnings(program).hook('postAction', keepSchemaFresh)
 }
 
 function withOtherName(error: string): string {
@@ -136,16 +145,16 @@ function withOtherName(error: string): string {
   return Object.hasOwn(otherNames, name) ? `${line}\n(Did you mean ${otherNames[name]}?)\n` : error
 }
 
-/** Has each command warn at its end of what was left out of the files that it has read. */
-function tellingOfFiles(program: Command): Command {
-  let told: FileListener
+/** Makes each command warn, at its end, about data that it skipped in its input files. */
+function withFileWarnings(program: Command): Command {
+  let listener: FileListener
   return program
     .hook('preAction', async () => {
-      told = (await import('../models/contract/data/input-texts.ts')).listenToFiles()
+      listener = (await import('../models/contract/data/input-texts.ts')).listenToFiles()
     })
     .hook('postAction', () => {
-      told.stop()
-      told.take().forEach(warn)
+      listener.stop()
+      listener.take().forEach(warn)
     })
 }
 

@@ -27,7 +27,7 @@ function watchProcess(): void {
     })
   }
 
-  // Node ends quietly, with a code of its own, when nothing is left that a command could still hear from.
+  // Node exits silently with code 13 when the event loop is empty while a top-level await is pending.
   process.on('exit', () => {
     if (process.exitCode !== nothingToWaitFor) return
     process.exitCode = exitCodes.usage
@@ -45,7 +45,7 @@ export async function runCommand(): Promise<void> {
   try {
     findCurrentFolder()
     if (compiledRoot !== buildRoot && rebuildWhenStale())
-      return await (await importBuilt<typeof import('./run-command.ts')>('cli/run-command.js')).runCommand()
+      return await (await importBuilt<{ runCommand: typeof runCommand }>('cli/run-command.js')).runCommand()
     await makeProgram().parseAsync()
   } catch (error) {
     if (error instanceof Interrupted) stop(error.message)

@@ -1,3 +1,15 @@
+/**
+ * The explorer: a static Preact page on which studies run in Web Workers, with the code of the command line.
+ * The URL hash selects what is shown (`navigation.ts`): the home page (`home/`), a study (`subject/`), the editor
+ * (`draw/`) or the documentation (`docs/`). The last three are loaded on demand.
+ * A study becomes one checked `Setting` (`setting/`). Its views take that setting, and get their runs from `runs/`:
+ * `stage/`, `system/` and `watch/` show single runs, `findings/` the estimates, `limit/` the highest load and its
+ * cause, and `sweep/` charts over a parameter.
+ * A folder imports only those before it in the list in .ci/architecture.test.ts. CSS is bundled in the order of the
+ * imports, so reordering them can change which rule wins.
+ * Tests in Node cannot import .tsx files, so logic that they test stays in .ts files.
+ * @module
+ */
 import { render } from 'preact'
 import { useEffect, useRef } from 'preact/hooks'
 import './page.css'
@@ -5,16 +17,12 @@ import { isDocs, OpenDocs } from './docs/open-docs.tsx'
 import { OpenDraw } from './draw/open-draw.tsx'
 import { Home } from './home/home.tsx'
 import { NotLoaded } from './not-loaded.tsx'
-import { ModelsPanel } from './search/models-panel.tsx'
-import { usePanel } from './search/use-panel.ts'
-import { Footer } from './shell/footer.tsx'
-import { Header } from './shell/header.tsx'
-import { NotFound } from './shell/not-found.tsx'
-import { useArrival } from './shell/use-arrival.ts'
 import { useAwaited } from './use-awaited.ts'
-import { type Place, usePlace } from './use-place.ts'
+import { ModelsPanel, usePanel } from './search/models-panel.tsx'
+import { Footer, Header, NotFound } from './shell/shell.tsx'
+import { type CurrentPage, useArrival, useCurrentPage } from './navigation.ts'
 
-function titleOf({ hash, shows, study }: Place): string {
+function titleOf({ hash, shows, study }: CurrentPage): string {
   if (hash === '') return 'Meanwhile: see where a distributed system breaks'
   const other = shows === 'drawing' ? 'Draw a system' : isDocs(hash) ? 'Documentation' : 'No such page'
   return `${study?.lesson?.name ?? study?.title ?? other} – Meanwhile`
@@ -37,16 +45,16 @@ function useSubject(): typeof import('./subject/subject.tsx').Subject | undefine
 
 /** What the address names, between header and footer. */
 function Page() {
-  const place = usePlace()
-  const { hash = '', shows, study } = place ?? {}
+  const page = useCurrentPage()
+  const { hash = '', shows, study } = page ?? {}
   const Subject = useSubject()
   const main = useRef<HTMLElement>(null)
   const [opening, openPanel] = usePanel()
-  const isHome = place !== undefined && hash === ''
+  const isHome = page !== undefined && hash === ''
   useEffect(() => {
-    if (place !== undefined) document.title = titleOf(place)
-  }, [place])
-  useArrival(place?.hash, main)
+    if (page !== undefined) document.title = titleOf(page)
+  }, [page])
+  useArrival(page?.hash, main)
   const onModels = (): void => openPanel()
   const notFound = <NotFound {...{ hash, onModels }} />
   return (

@@ -1,3 +1,12 @@
+/**
+ * The editor: a system as a diagram and as a study file, side by side.
+ * The YAML text is the only state of the system. `read-text.ts` parses it, and `wiring.ts` queries its call graph.
+ * Every edit is a function from text to text that leaves the rest of the file as it was written: `edit-text.ts` has the
+ * primitives, and `edit-parts.ts` and `edit-faults.ts` build on them. `use-drawing.ts` adds undo, the URL and local
+ * storage. `board.tsx` shows the palette (`items.ts`), the diagram and its `warnings.ts`.
+ * An edit that cannot be made, such as one through a YAML alias, throws and leaves the text unchanged.
+ * @module
+ */
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import type { RefObject } from 'preact'
 import type { View } from '../../experiments/explorer/view-link.ts'
@@ -7,7 +16,7 @@ import { WhereItBreaks } from '../limit/where-it-breaks.tsx'
 import { pictureIsDrawn } from '../runs/first-picture.ts'
 import { Why } from '../limit/why.tsx'
 import { Stage } from '../stage/stage.tsx'
-import { withChanges } from '../setting/changes.ts'
+import { withChanges } from '../setting/setting.ts'
 import { ByFormula } from '../findings/by-formula.tsx'
 import { Findings } from '../findings/findings.tsx'
 import { mainMetrics } from '../setting/opening.ts'
@@ -17,20 +26,16 @@ import { Sweep } from '../sweep/sweep.tsx'
 import { OpenWatch } from '../watch/open-watch.tsx'
 import { Field } from '../fields/field.tsx'
 import { save } from '../save.ts'
-import type { Selection } from './add-part.ts'
+import { type Selection, withCopies, withoutPartAndUses } from './edit-parts.ts'
 import { Board } from './board.tsx'
-import { withCopies } from './copies.ts'
 import { withFixed, withValueOf } from './edit-text.ts'
 import { FaultsPanel } from './faults-panel.tsx'
-import { PartPanel } from './part-panel.tsx'
+import { keyLabel, PartPanel } from './part-panel.tsx'
 import { fileName, type Read, useProblem } from './read-text.ts'
-import { withoutPartAndUses } from './remove-part.ts'
-import { type Drawing, useDrawing } from './use-drawing.ts'
+import { type Drawing, type Sheet, useDrawing } from './use-drawing.ts'
 import { settingWarnings, wiringWarnings } from './warnings.ts'
 import { inOrder, isClients, isService, kindOf } from './wiring.ts'
-import { keyLabel } from './key-label.ts'
 import { beginning } from './items.ts'
-import type { Sheet } from './use-sheet.ts'
 import './draw.css'
 
 interface DrawProps {
@@ -69,7 +74,7 @@ export function Draw({ given, view, isDamaged }: DrawProps) {
   const area = useRef<HTMLTextAreaElement>(null)
   const remove = (name: string): void => {
     if (Object.keys(read.parts).length > 1) edit((now) => withoutPartAndUses(now, name))
-    // What had the focus is gone: whoever has no mouse goes on from the part that is selected now.
+    // The focused element is gone, so move the keyboard focus to the part that is now selected.
     requestAnimationFrame(() => page.current?.querySelector<HTMLElement>('[data-part] [aria-pressed=true]')?.focus())
   }
   const set = (name: string, value: PlainValue): void => edit((now) => withParameter(now, read, name, value), name)

@@ -11,7 +11,9 @@ import {
   type YAMLMap,
 } from 'yaml'
 import { expandShortBoxes } from '../../experiments/study/short-boxes.ts'
-import { NotEditable } from './not-editable.ts'
+
+/** A change that the drawing cannot make; the message says what to do. */
+export class NotEditable extends Error {}
 
 /** Where something stands in a study file. */
 type Path = readonly (string | number)[]
@@ -89,7 +91,7 @@ export function flowing(document: Document, value: unknown): Node {
 
 export const onOneLine = (value: object): string => written(flowing(new Document(), value), 0)
 
-/** The text without a part: who called it calls whom it called in its place, where there is one. */
+/** The text without a part: its callers call the first part that it called instead, if there is one. */
 export function withoutPart(text: string, name: string): string {
   const document = parseDocument(text)
   const next = namesIn(document, name)[0]?.value

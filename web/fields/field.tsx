@@ -1,13 +1,67 @@
+/**
+ * Input fields, generated from the declarations of parameters: a checkbox, radio buttons, a select, or a text field
+ * with a slider.
+ * The parameter itself parses what is typed, so a field accepts what a study file accepts. Invalid text stays in the
+ * field with its error, and is not passed on. A slider covers the levels of the study or, without these, a range around
+ * the opening value (`slider-range.ts`).
+ * @module
+ */
 import type { InputHTMLAttributes } from 'preact'
 import { useEffect, useId, useMemo, useState } from 'preact/hooks'
-import type { Parameter, PlainValue } from '../../models/contract/parameters/parameter.ts'
+import type { Parameter, Parameters, PlainValue } from '../../models/contract/parameters/parameter.ts'
+import { defaultOf } from '../../models/contract/parameters/defaults.ts'
 import { Select } from '../select.tsx'
 import { choiceInWords } from '../words.ts'
-import { meantBy, typedOf } from '../words/values.ts'
-import { parsed, sliderRange } from './slider-range.ts'
+import { meantBy, parsed, typedOf } from '../words/values.ts'
+import { placeAmong, stopsOf } from './slider-range.ts'
 import './field.css'
 
-/** Where on a slider the system ends to work. */
+interface FieldsProps {
+  readonly parameters: Parameters
+  /** What differs from the defaults. */
+  readonly fix: Readonly<Record<string, PlainValue>>
+  /** The parameters that are always shown. */
+  readonly first: readonly string[]
+  readonly labelOf: (name: string) => string
+  /** The values over which the study varies its factors. */
+  readonly levels?: Readonly<Record<string, readonly PlainValue[]>> | undefined
+  readonly boundary?: (Boundary & { readonly parameter: string }) | undefined
+  readonly onChange: (name: string, value: PlainValue) => void
+}
+
+/** A field for each parameter: those that matter, and the others on request. */
+export function Fields({ parameters, fix, first, labelOf, levels = {}, boundary, onChange }: FieldsProps) {
+  const shown = [...new Set(first)].filter((name) => Object.hasOwn(parameters, name))
+  const rest = Object.keys(parameters).filter((name) => !shown.includes(name))
+  const field = (name: string) => (
+    <Field
+      key={name}
+      name={name}
+      label={labelOf(name)}
+      parameter={parameters[name]!}
+      value={fix[name] ?? defaultOf(parameters, name, fix)}
+      levels={levels[name]}
+      boundary={boundary?.parameter === name ? boundary : undefined}
+      isExplained={rest.includes(name)}
+      onChange={onChange}
+    />
+  )
+  return (
+    <form class="fields" onSubmit={(event) => event.preventDefault()}>
+      {shown.map(field)}
+      {rest.length > 0 && (
+        <details>
+          <summary>
+            {rest.length} more setting{rest.length > 1 && 's'}
+          </summary>
+          <div>{rest.map(field)}</div>
+        </details>
+      )}
+    </form>
+  )
+}
+
+/** The value on a slider at which the system stops meeting its objective. */
 export interface Boundary {
   readonly value: number
   readonly holds: 'below' | 'above'
@@ -120,7 +174,7 @@ function Written({
   id,
 }: FieldProps & { readonly id: string }) {
   const [draft, setDraft] = useState<{ readonly text: string; readonly problem?: string } | undefined>()
-  const plain = parsed(parameter, value) as PlainValue | undefined
+  const plain = parsed(parameter, value)
   const [opening] = useState(plain ?? parameter.default)
   const stops = useMemo(() => stopsOf(parameter, levels, opening), [levels.join()])
   // A value that is set elsewhere replaces what was typed.
@@ -230,50 +284,5 @@ export function TextField({ problem, onWrite, ...rest }: TextFieldProps) {
         </em>
       )}
     </>
-  )
-}
-
-/** About so many steps take a slider from end to end. */
-const steps = 60
-/** Levels that span more than this ratio get a logarithmic slider. */
-const widest = 20
-
-/**
- * The values at which a slider stops, in ascending order; none where the parameter is no number.
- * @param levels those that the study varies it over: the slider covers them
- * @param opening its value when the page opens
- */
-export function stopsOf(parameter: Parameter, levels: readonly PlainValue[], opening: PlainValue): number[] {
-  const isNumber = (value: unknown): value is number => typeof value === 'number' && Number.isFinite(value)
-  if (!isNumber(opening)) return []
-  const named = distinct([opening, ...levels.filter(isNumber)])
-  const between = named.length > 1 ? across(named[0]!, named.at(-1)!) : around({ ...parameter, default: opening })
-  const whole = parameter.kind === 'integer' ? between.map(Math.round) : between
-  return distinct([...named, ...whole.filter((value) => parsed(parameter, value) === value)])
-}
-
-/** Where a value stands among the stops, from 0 to 1. */
-export function placeAmong(stops: readonly number[], value: number): number {
-  const next = stops.findIndex((stop) => stop >= value)
-  if (next <= 0) return next === 0 ? 0 : 1
-  return (next - (stops[next]! - value) / (stops[next]! - stops[next - 1]!)) / (stops.length - 1)
-}
-
-const distinct = (values: readonly number[]): number[] => [...new Set(values)].toSorted((a, b) => a - b)
-const places = Array.from({ length: steps + 1 }, (_, i) => i / steps)
-
-function around(parameter: Parameter): number[] {
-  const range = sliderRange(parameter)
-  return range === undefined ? [] : places.map((place) => Number(range.valueAt(place).toPrecision(2)))
-}
-
-function across(low: number, high: number): number[] {
-  if (low > 0 && high / low > widest)
-    return places.slice(1, -1).map((place) => Number((low * (high / low) ** place).toPrecision(2)))
-  const power = 10 ** Math.floor(Math.log10((high - low) / steps))
-  const step = [1, 2, 5, 10].find((times) => (high - low) / (times * power) <= 1.5 * steps)! * power
-  const first = Math.ceil(low / step)
-  return Array.from({ length: Math.floor(high / step) - first + 1 }, (_, i) =>
-    Number(((first + i) * step).toPrecision(12)),
   )
 }

@@ -1,24 +1,11 @@
-import type { Parameter } from '../../models/contract/parameters/parameter.ts'
+import type { Parameter, PlainValue } from '../../models/contract/parameters/parameter.ts'
+import { parsed } from '../words/values.ts'
 
-/** What a slider goes over; places are from 0 to 1. */
-export interface SliderRange {
-  /** Whether the same way along it makes a value so many times larger, not larger by so much. */
-  readonly isLog: boolean
-  valueAt(place: number): number
-  placeOf(value: number): number
-}
+/** The value at a position of a slider, from 0 to 1. */
+type SliderRange = (place: number) => number
 
 /** How many times more and less than the default a slider offers. */
 const reach = 10
-
-/** A value as a parameter reads it; undefined where it refuses it. */
-export function parsed(parameter: Parameter, value: unknown): unknown {
-  try {
-    return parameter.parse(value)
-  } catch {
-    return undefined
-  }
-}
 
 /** The accepted value nearest to `limit`, from one that is accepted. */
 function accepted(parameter: Parameter, from: number, limit: number): number {
@@ -37,7 +24,7 @@ function accepted(parameter: Parameter, from: number, limit: number): number {
  * The range of a slider: shares from 0 to 1, other numbers from a tenth of the default to ten times as much, on a logarithmic scale, as far as
  * the parameter accepts them. Undefined where the default is no number to begin with.
  */
-export function sliderRange(parameter: Parameter): SliderRange | undefined {
+function sliderRange(parameter: Parameter): SliderRange | undefined {
   const { default: usual, kind, unit } = parameter
   if ((kind !== 'real' && kind !== 'integer') || typeof usual !== 'number' || !Number.isFinite(usual)) return undefined
   const round = (value: number): number =>
@@ -46,19 +33,56 @@ export function sliderRange(parameter: Parameter): SliderRange | undefined {
     const low = accepted(parameter, usual, 0)
     const high = accepted(parameter, usual, usual > 0 || unit === '1' ? 1 : reach)
     if (!(high > low)) return undefined
-    return {
-      isLog: false,
-      valueAt: (place) => round(low + place * (high - low)),
-      placeOf: (value) => (value - low) / (high - low),
-    }
+    return (place) => round(low + place * (high - low))
   }
   const low = accepted(parameter, usual, kind === 'integer' ? Math.max(1, Math.round(usual / reach)) : usual / reach)
   const high = accepted(parameter, usual, usual * reach)
   if (!(high > low && low > 0)) return undefined
   const width = Math.log(high / low)
-  return {
-    isLog: true,
-    valueAt: (place) => round(low * Math.exp(place * width)),
-    placeOf: (value) => Math.log(value / low) / width,
-  }
+  return (place) => round(low * Math.exp(place * width))
+}
+
+/** About so many steps take a slider from end to end. */
+const steps = 60
+/** Levels that span more than this ratio get a logarithmic slider. */
+const widest = 20
+
+/**
+ * The values at which a slider stops, in ascending order; none where the parameter is no number.
+ * @param levels those that the study varies it over: the slider covers them
+ * @param opening its value when the page opens
+ */
+export function stopsOf(parameter: Parameter, levels: readonly PlainValue[], opening: PlainValue): number[] {
+  const isNumber = (value: unknown): value is number => typeof value === 'number' && Number.isFinite(value)
+  if (!isNumber(opening)) return []
+  const named = distinct([opening, ...levels.filter(isNumber)])
+  const between = named.length > 1 ? across(named[0]!, named.at(-1)!) : around({ ...parameter, default: opening })
+  const whole = parameter.kind === 'integer' ? between.map(Math.round) : between
+  return distinct([...named, ...whole.filter((value) => parsed(parameter, value) === value)])
+}
+
+/** Where a value stands among the stops, from 0 to 1. */
+export function placeAmong(stops: readonly number[], value: number): number {
+  const next = stops.findIndex((stop) => stop >= value)
+  if (next <= 0) return next === 0 ? 0 : 1
+  return (next - (stops[next]! - value) / (stops[next]! - stops[next - 1]!)) / (stops.length - 1)
+}
+
+const distinct = (values: readonly number[]): number[] => [...new Set(values)].toSorted((a, b) => a - b)
+const places = Array.from({ length: steps + 1 }, (_, i) => i / steps)
+
+function around(parameter: Parameter): number[] {
+  const range = sliderRange(parameter)
+  return range === undefined ? [] : places.map((place) => Number(range(place).toPrecision(2)))
+}
+
+function across(low: number, high: number): number[] {
+  if (low > 0 && high / low > widest)
+    return places.slice(1, -1).map((place) => Number((low * (high / low) ** place).toPrecision(2)))
+  const power = 10 ** Math.floor(Math.log10((high - low) / steps))
+  const step = [1, 2, 5, 10].find((times) => (high - low) / (times * power) <= 1.5 * steps)! * power
+  const first = Math.ceil(low / step)
+  return Array.from({ length: Math.floor(high / step) - first + 1 }, (_, i) =>
+    Number(((first + i) * step).toPrecision(12)),
+  )
 }

@@ -1,12 +1,18 @@
+/**
+ * The home page: a running retry storm, a small example system (`own-system.tsx`), and links to the bundled studies.
+ * The runs of the retry storm are simulated when the page is built (`../stage/home-settings.ts`), so the first picture
+ * needs no worker. The lists come from `virtual:overview`.
+ * @module
+ */
 import { useEffect, useState } from 'preact/hooks'
 import overview from 'virtual:overview'
 import { incidentsTopic, llmTopic } from '../topics.ts'
 import { type Content, homeIncident } from '../catalogue.ts'
 import { linkToView } from '../../experiments/explorer/view-link.ts'
 import { NotLoaded } from '../not-loaded.tsx'
+import { useAwaited } from '../use-awaited.ts'
 import { type OnStage, Stage } from '../stage/stage.tsx'
 import type { Setting } from '../setting/setting.ts'
-import { useAwaited } from '../use-awaited.ts'
 import type { Outcome } from '../stage/outcome.ts'
 import { OwnSystem } from './own-system.tsx'
 import './home.css'

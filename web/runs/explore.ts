@@ -3,25 +3,25 @@ import { experiment, stopped } from '../../experiments/api/experiment.ts'
 import { Results } from '../../experiments/api/results.ts'
 import { findingsOf } from '../../experiments/run/sweep/findings.ts'
 import type { Study } from '../../experiments/study/study.ts'
-import { webWorkers } from './web-workers.ts'
+import { webWorkers } from './pool.ts'
 import type { Report } from '../../experiments/explorer/run-task.ts'
 
 /** How far a study has come. */
 export interface Progress {
-  /** What the runs have found out that are there. */
+  /** Of the runs that have finished. */
   readonly results: Results
   readonly done: number
   readonly total: number
 }
 
-/** Milliseconds between two looks at what is there: to estimate and draw takes time from the runs. */
+/** Milliseconds between two updates: estimating and drawing take time from the runs. */
 const pace = 150
 /** Milliseconds before the first report of runs under way: what is done sooner needs none. */
 const patience = 700
 
 /**
- * Does the runs of a study, and tells now and then what they have found out so far.
- * @param onProgress at last with all of them
+ * Runs a study, and reports the results so far at intervals.
+ * @param onProgress its last call has all runs
  * @param onReport is told of the runs under way
  * @throws when the signal stopped it
  */
@@ -32,7 +32,7 @@ export async function explore(
   onReport: (report: Report) => void,
 ): Promise<Results> {
   const runs: RunRecord[] = []
-  let toldAt = -Infinity
+  let sentAt = -Infinity
   let reportedAt = performance.now() + patience - pace
   const report = (now: Report): void => {
     if (signal.aborted || performance.now() - reportedAt < pace) return
@@ -43,9 +43,9 @@ export async function explore(
     signal,
     onRun(run, done, total) {
       runs.push(run)
-      if (done === total || signal.aborted || performance.now() - toldAt < pace) return
+      if (done === total || signal.aborted || performance.now() - sentAt < pace) return
       onProgress({ results: new Results(findingsOf(study, runs)), done, total })
-      toldAt = performance.now()
+      sentAt = performance.now()
     },
   })
   if (signal.aborted) throw stopped(signal)

@@ -1,4 +1,19 @@
-import { type AnyWorker, newWorker } from './node-worker.ts'
+/**
+ * Runs simulations off the main thread. All views share this pool of workers, which serves the most urgent purpose
+ * first; `webWorkers` wraps it as an `Executor`. Aborting a task terminates its worker.
+ * A task carries its study as JSON, and `worker.ts` reads that with the models of `library.ts`. A system with the
+ * user's code cannot run in a browser: `node-worker.ts` posts its tasks to the server of `meanwhile explore`.
+ * `use-explored.ts` and `explore.ts` run all replications of a study. They wait for `first-picture.ts`, so as not to
+ * delay the first curve.
+ * @module
+ */
+import type { RunRecord } from '../../analysis/record.ts'
+import type { Executor } from '../../experiments/run/executor/executor.ts'
+import type { Report, Task } from '../../experiments/explorer/run-task.ts'
+import { type AnyWorker, needsNode, newWorker } from './node-worker.ts'
+
+/** How long a setting must stay unchanged before it is run, so that a moving slider starts no runs. */
+export const debounceMs = 60
 
 /** What a run is for, the most urgent first. The picture waits for nothing. */
 const purposes = ['picture', 'estimates', 'limit', 'further curves', 'sweep', 'background'] as const
@@ -21,7 +36,7 @@ export class Pool {
   /**
    * Sends one message to a worker, as soon as it has its turn.
    * @param onReply is told each reply, and returns whether that was the last
-   * @param signal ends the wait, or the worker: a long run for somebody who has gone would hold up the next ones
+   * @param signal cancels the wait, or terminates the worker: an abandoned run would delay the next ones
    * @throws when the worker fails
    */
   ask<Reply>(
@@ -45,7 +60,7 @@ export class Pool {
         }
         if (error === undefined) resolve()
         else reject(error)
-        // Later, so that whoever is answered can ask again before a less urgent run takes the worker.
+        // Deferred, so that the caller can send its next task before a less urgent one takes the worker.
         setTimeout(() => this.next())
       }
       const start = (): void => {
@@ -84,3 +99,61 @@ const inBrowser = new Pool(Math.min(most, globalThis.navigator?.hardwareConcurre
 const inNode = new Pool(mostInNode, () => newWorker('worker', true))
 
 export const poolOf = (isInNode: boolean): Pool => (isInNode ? inNode : inBrowser)
+
+/**
+ * Does the runs of a study in the page's Web Workers; those of a system with code in Node.
+ * @param study its content, as text
+ * @param onReport receives the fraction of simulated time that is done, and any overload warning
+ */
+export function webWorkers(study: string, purpose: Purpose, onReport?: (report: Report) => void): Executor {
+  const pool = poolOf(needsNode(study))
+  return {
+    async *execute(specs, signal) {
+      const waiting = [...specs]
+      const total = waiting.length
+      const reports = new Map<number, Report>()
+      const records: RunRecord[] = []
+      const over = new AbortController()
+      let done = 0
+      let broken: Error | undefined
+      let wake = (): void => {}
+      const take = (lane: number, reply: RunRecord | Report): boolean => {
+        if ('share' in reply) {
+          const all = [...reports.set(lane, reply).values()]
+          const share = (done + all.reduce((sum, one) => sum + one.share, 0)) / total
+          onReport?.({ share, notice: all.find(({ notice }) => notice !== '')?.notice ?? '' })
+          return false
+        }
+        reports.delete(lane)
+        done++
+        records.push(reply)
+        wake()
+        return true
+      }
+      const work = async (lane: number): Promise<void> => {
+        while (waiting.length > 0 && !over.signal.aborted) {
+          const task: Task = { study, spec: waiting.shift()! }
+          await pool.ask<RunRecord | Report>(task, purpose, (reply) => take(lane, reply), over.signal)
+        }
+      }
+      const stop = (error?: Error): void => {
+        broken ??= error
+        over.abort()
+        wake()
+      }
+      if (signal?.aborted === true) return
+      signal?.addEventListener('abort', () => stop(), { signal: over.signal })
+      for (let lane = 0; lane < pool.size; lane++) work(lane).catch(stop)
+      try {
+        for (;;) {
+          if (records.length > 0) yield records.shift()!
+          else if (broken !== undefined) throw broken
+          else if (done === total || over.signal.aborted) return
+          else await new Promise<void>((resolve) => (wake = resolve))
+        }
+      } finally {
+        over.abort()
+      }
+    },
+  }
+}

@@ -7,7 +7,7 @@ import { record } from '../../experiments/explorer/recording/record.ts'
 import type { Content } from '../catalogue.ts'
 import { studyOf } from '../runs/library.ts'
 import { oneSetting, withValue } from '../setting/contents.ts'
-import { type HomeRun, seriesSpecs } from './series.ts'
+import { type HomeRun, seriesSpecs } from './run.ts'
 
 const folder = join(import.meta.dirname, '..', '..', 'experiments', 'studies', 'systems')
 
@@ -24,5 +24,5 @@ async function makeHomeRuns(): Promise<HomeRun[]> {
   return runs
 }
 
-// Once this module is imported, whoever has compiled it loads no others.
+// ../build/home-runs-module.ts bundles this file, and imports it for this value.
 export default await makeHomeRuns()

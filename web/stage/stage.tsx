@@ -1,29 +1,33 @@
+/**
+ * The stage: one run of a system as a diagram, curves over time and a timeline, all at one play head.
+ * `use-runs.ts` runs and caches up to five replications as time series. `run.ts` adds the disturbances and symptoms
+ * that `meanwhile explain` finds; `outcome.ts` and `moments.ts` put them into words. `picture.ts` chooses the metrics,
+ * which `curves.tsx` and `panel.tsx` draw, with `scales.ts` for the axes and `place.ts` for the labels.
+ * Playing simulates nothing: `clock.ts` moves the play head over stored series, and only the components that read the
+ * clock are rendered again. The previous setting stays, dimmed, until the first run of the next is there.
+ * @module
+ */
 import type { ComponentChildren } from 'preact'
 import { useEffect, useId, useMemo, useRef, useState } from 'preact/hooks'
 import type { Baseline, Setting } from '../setting/setting.ts'
 import { LiveSystem } from '../system/live-system.tsx'
 import { largest } from '../../analysis/extremes.ts'
-import { timeText } from '../words/times.ts'
+import { perCent, quantity, timeText } from '../words/amounts.ts'
 import { average } from '../../analysis/statistics/moments.ts'
 import { median } from '../../experiments/questions/explain/timeline.ts'
 import type { Picture } from '../catalogue.ts'
-import { copiesAt, type CopyLoad } from '../system/moment.ts'
+import { copiesAt, type CopyLoad, fullUtilisation } from '../system/loads.ts'
 import { useRecording } from '../system/use-recording.ts'
 import { partLabel } from '../words.ts'
-import { perCent, quantity } from '../words/amounts.ts'
 import { Bars, meanText } from './bars.tsx'
-import { type Clock, usualSpeed } from './clock.ts'
+import { type Clock, prefersStillness, useClock, useReading, usualSpeed } from './clock.ts'
 import { Curves } from './curves.tsx'
 import { type Outcome, outcomeOf } from './outcome.ts'
 import { metricsOverTime, pictureOf } from './picture.ts'
-import { mostRuns, roundStep, type Series, seriesSpecs } from './series.ts'
+import { mostRuns, problemInWords, roundStep, type Run, type Series, seriesSpecs } from './run.ts'
 import { MoreTime, Time } from './time.tsx'
-import { prefersStillness, useClock, useReading } from './use-clock.ts'
-import { useShown } from './use-shown.ts'
-import { problemInWords } from './problem.ts'
-import { type Runs, useRuns } from './use-runs.ts'
+import { type Runs, useRuns, useShown } from './use-runs.ts'
 import { momentsOf } from './moments.ts'
-import type { Run } from './run.ts'
 import { valueAxisOf } from './scales.ts'
 import './stage.css'
 import './happened.css'
@@ -264,9 +268,6 @@ interface CopyBarsProps {
   readonly picture: Extract<Picture, { copies: string }>
 }
 
-/** From this utilisation on a copy is full. */
-const full = 0.97
-
 /** The load of each copy of a part after the warm-up. The baseline's is dashed, where it has as many copies. */
 function CopyBars({ setting, baseline, picture: { copies: part, show } }: CopyBarsProps) {
   const [now, before] = [useRecording(setting), useRecording(baseline)]
@@ -290,7 +291,7 @@ function CopyBars({ setting, baseline, picture: { copies: part, show } }: CopyBa
   const height = (value: number): string => `${(100 * value) / axis.top}%`
   const every = copies.length <= 16 ? 1 : Math.ceil(copies.length / 8)
   const badness = (copy: CopyLoad): number =>
-    show === 'calls' ? Math.min(1, copy.failed / (copy.calls || 1)) : Number(valueOf(copy) >= full)
+    show === 'calls' ? Math.min(1, copy.failed / (copy.calls || 1)) : Number(valueOf(copy) >= fullUtilisation)
   const keys = [
     copies.some((copy) => badness(copy) > 0.01) && (show === 'calls' ? 'Hatched: failed' : 'Hatched: full'),
     dashed.length > 0 && `Dashed: ${baseline!.label}`,

@@ -1,17 +1,26 @@
+/**
+ * Charts over a parameter: the published results at once, and over them a sweep of the present setting.
+ * Data: `asked.ts` turns the reader's choice (`fields.tsx`, `levels.ts`) into a study, which `use-sweep.ts` runs;
+ * `published.ts` loads stored results.
+ * Chart: `shown.ts` picks the chart, `plot.ts` reads its points with analysis/chart, `standing.ts` locates the present
+ * setting among them, and `figure.ts` joins both. `layout.ts` converts to pixels, with `axes.ts` and
+ * `direct-labels.ts`. `panel.tsx` and `marks.tsx` draw the SVG, and `notes.ts` writes the caption.
+ * A saved chart (`keep.tsx`) is not this SVG: Vega draws it, as on the command line.
+ * @module
+ */
 import { useId, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { hasLogY } from '../../analysis/chart/axes.ts'
 import type { Content } from '../catalogue.ts'
 import type { Setting } from '../setting/setting.ts'
 import { useAwaited } from '../use-awaited.ts'
 import type { Model } from '../../models/definition.ts'
-import { type Asked, type OwnSweep, readAsked, writtenAsked } from './asked.ts'
+import { type Asked, type OwnSweep, readAsked, sweepContent, writtenAsked } from './asked.ts'
 import { Fields } from './fields.tsx'
 import { SaveChart, ValuesAndFiles } from './keep.tsx'
 import { absenceOf, chartNames, comparisonOf, headingOf, isOfOther, methodOf, subtitleOf } from './notes.ts'
 import { loadPublished, type Swept } from './published.ts'
 import { type Shown, shownOf } from './shown.ts'
 import { firstSweep, sweepOver } from './suggestions.ts'
-import { sweepContent } from './sweep-content.ts'
 import { useSweep } from './use-sweep.ts'
 import { HeatMap } from './tables.tsx'
 import { type Figure, isJoined, type Line } from './figure.ts'

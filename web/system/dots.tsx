@@ -25,7 +25,7 @@ interface DotsProps {
   readonly isMoving: boolean
 }
 
-/** Requests and answers on all wires. They are drawn past Preact, for they move in every frame. */
+/** Requests and answers on all wires. They bypass Preact, because they move in every frame. */
 export function Dots({ routes, loads, busiest, isMoving }: DotsProps) {
   const group = useRef<SVGGElement>(null)
   const lanes = useMemo(

@@ -33,7 +33,7 @@ export class Lane {
     this.dots = []
     this.picked = this.due = 0
     if (gap === Infinity) return
-    // However little there is, it is not nothing.
+    // Even the lowest rate gets one dot.
     for (let along = Math.min(gap, this.length) / 2; along < this.length; along += gap) this.add(mix, along)
     this.due = this.dots[0]!.along / gap
   }

@@ -2,7 +2,7 @@ import { useEffect, useReducer, useRef } from 'preact/hooks'
 import { replicationOf } from '../../experiments/study/design/plan.ts'
 import type { Recording, RecordingReply, RecordingTask } from '../../experiments/explorer/recording/recording.ts'
 import { needsNode } from '../runs/node-worker.ts'
-import { poolOf } from '../runs/pool.ts'
+import { debounceMs, poolOf } from '../runs/pool.ts'
 import type { Setting } from '../setting/setting.ts'
 
 /** The recording of a setting's replication, or of an earlier setting until that is there. */
@@ -23,8 +23,6 @@ interface Entry extends RecordingReply {
 
 /** Recordings that are kept, so that going back to a setting takes no run. */
 const most = 8
-/** Milliseconds of rest after which a change counts: a slider that moves asks for nothing. */
-const rest = 60
 
 const entries = new Map<string, Entry>()
 
@@ -37,7 +35,7 @@ export function seedRecording(key: string, recording: Recording): void {
 function update(key: string, reply: RecordingReply): void {
   const { listeners = new Set<() => void>(), stop } = entries.get(key) ?? {}
   entries.set(key, { ...reply, listeners, ...(stop && !reply.isLast && { stop }) })
-  for (const tell of listeners) tell()
+  for (const notify of listeners) notify()
 }
 
 /** Records in a worker. @returns what stops it */
@@ -54,7 +52,7 @@ function start({ study, key, replication = 0 }: Setting): () => void {
       .ask(task, 'picture', take, over.signal)
       // The study's own runs meet the same problem, and say what it is.
       .catch(() => update(key, { isLast: true }))
-  }, rest)
+  }, debounceMs)
   return () => {
     clearTimeout(timer)
     over.abort()
@@ -62,14 +60,14 @@ function start({ study, key, replication = 0 }: Setting): () => void {
 }
 
 /** @returns what ends the listening, and with the last listener a run that is under way */
-function listen(setting: Setting, tell: () => void): () => void {
+function listen(setting: Setting, notify: () => void): () => void {
   const { key } = setting
   if (!entries.has(key)) entries.set(key, { isLast: false, listeners: new Set(), stop: start(setting) })
   const { listeners } = entries.get(key)!
-  listeners.add(tell)
+  listeners.add(notify)
   for (const [other, entry] of entries) if (entries.size > most && entry.listeners.size === 0) entries.delete(other)
   return () => {
-    listeners.delete(tell)
+    listeners.delete(notify)
     const { stop, isLast, recording } = entries.get(key)!
     if (listeners.size > 0 || (isLast && recording !== undefined)) return
     stop?.()

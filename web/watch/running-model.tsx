@@ -3,22 +3,18 @@ import type { ComponentChildren } from 'preact'
 import type { HistoryReply } from '../../experiments/explorer/protocol.ts'
 import type { History } from '../../experiments/explorer/watch/history.ts'
 import { pictureIsDrawn } from '../runs/first-picture.ts'
+import { debounceMs } from '../runs/pool.ts'
 import type { Baseline, Setting } from '../setting/setting.ts'
 import { Curves } from '../stage/curves.tsx'
-import { problemInWords } from '../stage/problem.ts'
+import { problemInWords, type Run, valueAt } from '../stage/run.ts'
 import { MoreTime, Time } from '../stage/time.tsx'
-import { prefersStillness, useClock, useReading } from '../stage/use-clock.ts'
-import type { Shown } from '../stage/use-shown.ts'
-import { quantity } from '../words/amounts.ts'
-import { timeText } from '../words/times.ts'
-import type { Clock } from '../stage/clock.ts'
-import type { Run } from '../stage/run.ts'
-import { valueAt } from '../stage/series.ts'
+import { type Clock, prefersStillness, useClock, useReading } from '../stage/clock.ts'
+import type { Shown } from '../stage/use-runs.ts'
+import { quantity, timeText } from '../words/amounts.ts'
 import { metricLabel, metricText } from '../words.ts'
 import { newWorker } from '../runs/node-worker.ts'
-import { runOfHistory, spanOf, stopsIn, tellingOf } from './model-run.ts'
-import { rest, useHistory } from './use-history.ts'
-import { fading } from './time-window.ts'
+import { runOfHistory, spanOf, stopsIn, tellingOf, useHistory } from './model-run.ts'
+import { fading } from './timeline.tsx'
 import { type Sight, ViewFollower } from './view-follower.ts'
 import { hasView, View } from './view.tsx'
 import '../stage/stage.css'
@@ -199,7 +195,7 @@ function LiveView({ setting, history, clock, onKnown, children }: LiveViewProps)
         isStill: prefersStillness(),
         onSight: (next) => setSight({ ...next, key }),
       })
-    }, rest)
+    }, debounceMs)
     return () => {
       clearTimeout(timer)
       follower.current?.close()

@@ -1,7 +1,7 @@
 import type { Frame, Order } from '../../experiments/explorer/protocol.ts'
 import type { AnyWorker } from '../runs/node-worker.ts'
 import type { Clock } from '../stage/clock.ts'
-import { fading, type TimeWindow, windowAt } from './time-window.ts'
+import { fading, type TimeWindow, windowAt } from './timeline.tsx'
 import { hasView } from './view.tsx'
 
 /** Milliseconds between two pictures of a view that flows, and of one that would be a blur: that shows one moment after another. */
@@ -94,7 +94,7 @@ export class ViewFollower {
     const { sight } = this
     const isFar = sight && (!clock.isPlaying || Math.abs(clock.time - sight.window.now) > 2 * lead * clock.speed)
     if (isFar && !sight.isBehind) onSight((this.sight = { ...sight, isBehind: true }))
-    // To aim at a play head that moves on would be never to arrive.
+    // Keep the target while playing: the run might never catch up with a moving one.
     const isOnItsWay = this.span === undefined || (clock.isPlaying && !isFar)
     this.ask(isOnItsWay ? window : windowAt(clock.time, this.span!))
   }

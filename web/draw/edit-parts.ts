@@ -1,13 +1,34 @@
+import { isMap, isPair, isScalar, isSeq, parseDocument } from 'yaml'
+import { keysOfCode } from '../../experiments/study/code-box.ts'
 import { presetsOf } from '../../models/systems/parts/presets.ts'
 import { partKinds } from '../../models/parts/index.ts'
-import { copiesOf, withCopies } from './copies.ts'
-import { withCall, withOtherCall, withoutPart, withPart, withValueOf } from './edit-text.ts'
-import { agents, beginning, database, hostedLlm, type Item, llmUsers, type Pressed, servers } from './items.ts'
-import { NotEditable } from './not-editable.ts'
+import { poolOf } from '../../models/systems/calls/seen.ts'
+import {
+  NotEditable,
+  withCall,
+  withCodeCalling,
+  withOtherCall,
+  withoutFixed,
+  withoutPart,
+  withPart,
+  withValueOf,
+} from './edit-text.ts'
+import {
+  agents,
+  balancer,
+  beginning,
+  database,
+  hostedLlm,
+  type Item,
+  llmUsers,
+  type Pressed,
+  servers,
+} from './items.ts'
 import { type Read, readText } from './read-text.ts'
 import {
   calledBy,
   callersOf,
+  callersWithoutChoice,
   downstream,
   entranceOf,
   freeName,
@@ -19,6 +40,7 @@ import {
   isService,
   kindOf,
 } from './wiring.ts'
+import { faultsIn, partsOfFault, withFaultValue, withoutFault } from './edit-faults.ts'
 
 /** The part whose settings are shown. */
 export interface Selection {
@@ -188,4 +210,123 @@ function inChain(text: string, item: Item, selected: string | undefined): Presse
     ...pressed,
     text: callers.reduce((left, one) => withOtherCall(left, one, target, pressed.name), pressed.text),
   }
+}
+
+/** How many copies a part has; what the study fixes counts more than what the part says. */
+export const copiesOf = ({ content, parts }: Read, name: string): number =>
+  Number(content.fix?.[`${name}.copies`] ?? parts[name]!.copies) || 1
+
+/** The text in which a balancer stands between a part and those of its callers that do not choose among copies. */
+export function withBalancer(text: string, name: string): string {
+  const read = readText(text)
+  const callers = callersWithoutChoice(read, name)
+  if (callers.length === 0) return text
+  const existing = inFrontOf(read, name).find(
+    (other) => read.parts[other]!.part === 'balancer' && read.parts[other]!.calls === name,
+  )
+  const isFirst = inOrder(read).find((other) => isService(read, other)) === name
+  const chooser = existing ?? freeName(read, isFirst ? balancer.name : `${name}Balancer`)
+  // A key that always goes to the same copy of a cache is stored only once.
+  const values = kindOf(read, name)?.name === 'cache' ? { policy: 'hash' } : balancer.values
+  const added = existing ? text : withPart(text, chooser, { part: 'balancer', ...values, calls: name }, callers[0])
+  return callers.reduce((left, caller) => withOtherCall(left, caller, name, chooser), added)
+}
+
+/** The text with so many copies of a part, behind a balancer where one is needed. */
+export const withCopies = (text: string, name: string, copies: number): string =>
+  withBalancer(withValueOf(text, name, 'copies', copies), name)
+
+/** The text without a part and all that needs it: its faults, what watches it, and what only passed calls on to it. */
+export function withoutPartAndUses(given: string, name: string): string {
+  const before = readText(given)
+  const text = withoutFixed(withoutFaultsOf(withoutPart(given, name), name), name)
+  const after = readText(text)
+  const watchers = Object.keys(after.parts).filter((other) =>
+    Object.keys(kindOf(after, other)?.refersTo ?? {}).some((word) => after.parts[other]![word] === name),
+  )
+  const passers = callersOf(before, name).filter(
+    (caller) => caller !== name && isLooseEnd(after, caller) && !isClients(after, caller),
+  )
+  // A balancer that chose among the copies of the part has nothing to choose behind it.
+  const choosers = callersOf(before, name).filter(
+    (caller) =>
+      before.parts[caller]!.part === 'balancer' &&
+      calledBy(before, caller).length === 1 &&
+      calledBy(after, caller).some((next) => after.parts[next]!.part === 'balancer'),
+  )
+  return [...watchers, ...passers, ...choosers].reduce(
+    (left, other) => (Object.hasOwn(readText(left).parts, other) ? withoutPartAndUses(left, other) : left),
+    text,
+  )
+}
+
+function withoutFaultsOf(text: string, name: string): string {
+  return faultsIn(readText(text).content).reduceRight((left, fault, index) => {
+    const all = partsOfFault(fault)
+    const rest = all.filter((part) => poolOf(part) !== name)
+    if (rest.length === all.length) return left
+    if (rest.length === 0) return withoutFault(left, index)
+    return withFaultValue(left, index, 'parts' in fault ? 'parts' : 'part', rest)
+  }, text)
+}
+
+/** Keys whose values are words for people. */
+const prose = [
+  'title',
+  'question',
+  'description',
+  'caption',
+  'claim',
+  'source',
+  'xLabel',
+  'yLabel',
+  'story',
+  'try',
+  'answer',
+]
+
+const ofCode = [...keysOfCode, 'request']
+
+/** A piece of the text that names the part. */
+type TextRange = readonly [start: number, end: number]
+
+/**
+ * The text with another name for a part, everywhere: `web.copies` under `vary` and in claims too.
+ * @param refers words of parts that name another part, beside `calls`
+ */
+export function withName(given: string, from: string, to: string, refers: readonly string[]): string {
+  const text = withCodeCalling(given, from, to)
+  const ranges: TextRange[] = []
+  const dotted = new RegExp(`(?<![\\w.])${from}(?=\\.\\w)`, 'g')
+  const look = (node: unknown, keys: readonly string[], isName: boolean): void => {
+    if (isPair(node)) {
+      const key = String(node.key)
+      // Paths, hosts and the like are the code's own words.
+      if (prose.includes(key) || (keys[0] === 'system' && keys.length > 1 && ofCode.includes(key))) return
+      const path = [...keys, key]
+      look(node.key, keys, keys.length === 1 && keys[0] === 'system')
+      // In a fault `part` is the name of one, in a system the kind.
+      const names = path[0] === 'system' ? ['calls', 'to', ...refers] : path[0] === 'faults' ? ['part', 'parts'] : []
+      look(node.value, path, names.includes(key))
+      return
+    }
+    if (isMap(node) || isSeq(node)) for (const item of node.items) look(item, keys, isName && isSeq(node))
+    if (!isScalar(node) || typeof node.value !== 'string') return
+    const start = node.range![0]
+    const source = text.slice(start, node.range![1])
+    const found =
+      isName && node.value === from ? [source.indexOf(from)] : Array.from(source.matchAll(dotted), ({ index }) => index)
+    for (const index of found) ranges.push([start + index, start + index + from.length])
+  }
+  look(parseDocument(text).contents, [], false)
+  return ranges
+    .sort(([a], [b]) => b - a)
+    .reduce((left, [start, end]) => left.slice(0, start) + to + left.slice(end), text)
+}
+
+/** `orderService` for `Order service`; undefined where no part can be called so. */
+export function nameFrom(words: string): string | undefined {
+  const joined = words.trim().replaceAll(/[\s_-]+(.)/g, (_, letter: string) => letter.toUpperCase())
+  const name = joined.replace(/^[A-Z]+(?![a-z])|^[A-Z]/, (capitals) => capitals.toLowerCase())
+  return /^[a-z][a-zA-Z0-9]*$/.test(name) ? name : undefined
 }

@@ -1,5 +1,5 @@
 import { transform } from 'esbuild'
-import type { Plugin } from 'vite'
+import { normalizePath, type Plugin } from 'vite'
 
 /** What our charts use of Vega: no maps, forces, trees, clouds of words and the like, which are a quarter of it. */
 const used = `
@@ -25,4 +25,17 @@ export function vegaForCharts(): Plugin {
       handler: async (text) => ({ code: (await transform(text, { format: 'esm', minifyIdentifiers: true })).code }),
     },
   }
+}
+
+/** What stands for each module that reads a user's tables. The page finds no file, so none of them would ever read. */
+const instead: Readonly<Record<string, string>> = {
+  'study/input-reader': 'export const inputReader = (text) => ({ text, column: () => undefined })',
+  'inputs/table/study-table': "export function studyRows() { throw new Error('The explorer reads no files.') }",
+}
+
+/** Keeps the readers of files out of what the page loads before its first picture. */
+export function withoutFiles(): Plugin {
+  const id = new RegExp(`/experiments/(${Object.keys(instead).join('|')})\\.ts$`)
+  const handler = (path: string): string | undefined => instead[id.exec(normalizePath(path))![1]!]
+  return { name: 'without-files', load: { filter: { id }, handler } }
 }
