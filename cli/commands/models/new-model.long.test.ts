@@ -66,7 +66,7 @@ describe('a new model', () => {
 
     for (const parent of ['models', 'experiments/studies']) rmSync(join(root, parent, 'testing'), { recursive: true })
     expect(run('list').stdout).not.toContain('testing/fresh-one')
-    expect(existsSync(join(root, 'dist/models/testing/fresh-one'))).toBe(false)
+    expect(existsSync(join(root, 'build/models/testing/fresh-one'))).toBe(false)
   })
 })
 

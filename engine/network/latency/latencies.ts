@@ -128,7 +128,7 @@ const coordinatesOptions: OptionNames<CoordinatesOptions> = { secondsPerUnit: tr
  * @source Ng, Zhang, Predicting Internet network distance with coordinates-based approaches, INFOCOM 2002, for the idea
  */
 function coordinates({ x, y }: Places, given: CoordinatesOptions): LatencyModel {
-  const { secondsPerUnit, base = 0, wrap = Infinity } = checkOptions('byDistance', given, coordinatesOptions)
+  const { secondsPerUnit, base = 0, wrap = Infinity } = checkOptions('coordinates', given, coordinatesOptions)
   requireSeconds('coordinates', 'secondsPerUnit', secondsPerUnit)
   requireSeconds('coordinates', 'base', base)
   requireNumber(wrap > 0, 'Latency model "coordinates"', 'wrap', wrap, 'a number > 0')

@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest'
 import { notedFacts } from '../facts-index.ts'
 import { factsOf } from '../facts.ts'
+import { loadedFrom } from '../registry.ts'
+import { sharedCode } from '../shared-code.ts'
 import { loaded } from './loaded.ts'
 
 const noted = notedFacts()
@@ -9,7 +11,10 @@ const noted = notedFacts()
 it.skipIf(noted.size === 0 && process.env['CI'] === undefined)(
   'is described by the build as it declares itself',
   () => {
-    const models = [...loaded].map(([name, { model, claims }]) => [name, factsOf(model, claims)] as const)
+    const models = [...loaded].map(
+      ([name, { model, claims }]) =>
+        [name, { ...factsOf(model, claims), sharedCode: sharedCode(loadedFrom(name)) }] as const,
+    )
     expect(Object.fromEntries(models.map(([name]) => [name, noted.get(name)]))).toEqual(Object.fromEntries(models))
   },
 )

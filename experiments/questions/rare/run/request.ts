@@ -3,8 +3,6 @@ import { seedText } from '../../../study/run-settings.ts'
 import type { GivenQuestion } from '../paths/read-question.ts'
 import { MOST_PATHS, splittingDefaults } from '../splitting/question.ts'
 import { mostReplications, type RareRequest } from './ask.ts'
-import type { Words } from '../../../../runtime/protocols/redis/command.ts'
-import type { Request } from '../../../../engine/resource/request.ts'
 
 /** A question, and the method and effort of its answer: see docs/rare-events.md. */
 export interface RareChoices extends GivenQuestion {
