@@ -9,7 +9,7 @@ import type { ArrivalPattern } from '../../models/contract/arrivals/arrival-kind
 import { activeFaults } from '../../models/systems/parts/faults-of-system.ts'
 import { flowsOf, withFlows } from '../../models/systems/capacity/flow.ts'
 import type { Values } from '../../models/contract/model/load.ts'
-import { mostOffered } from '../../models/systems/capacity/overload.ts'
+import { peakOfferedLoad } from '../../models/systems/capacity/overload.ts'
 import { poolOf } from '../../models/systems/calls/seen.ts'
 import { traffic } from '../../models/systems/capacity/traffic.ts'
 import { isChanging, mostClients } from '../../models/contract/arrivals/population.ts'
@@ -103,7 +103,7 @@ export function utilisationsAt(model: Model, p: Values): Record<string, number> 
   const graph = withFlows(flowsOf(model, p), ({ flow }) => ({ ...flow, passes: flow.passes || 1 }))
   const demands = traffic(graph, p)()
   const all = demands.map(
-    ({ part, copies, places }) => [part, mostOffered(graph, p, part) / (copies * places)] as const,
+    ({ part, copies, places }) => [part, peakOfferedLoad(graph, p, part) / (copies * places)] as const,
   )
   return Object.fromEntries(all.filter(isKnown))
 }

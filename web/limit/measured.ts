@@ -6,7 +6,7 @@ import { poolOf } from '../../models/systems/calls/seen.ts'
 import { callersFirst, type FlowGraph, type FlowNode, flowsOf } from '../../models/systems/capacity/flow.ts'
 import { loadOverTime } from '../../models/systems/capacity/load-over-time.ts'
 import type { Overload, Values } from '../../models/contract/model/load.ts'
-import { copiesOf, placesOfCopy } from '../../models/systems/parts/system-parts.ts'
+import { copiesOf, slotsOfCopy } from '../../models/systems/parts/system-parts.ts'
 import { type Demand, traffic } from '../../models/systems/capacity/traffic.ts'
 import { resolveParameters } from '../../models/contract/model/resolve.ts'
 import type { Model } from '../../models/definition.ts'
@@ -77,7 +77,7 @@ export class Measured {
   slots(part: string): number {
     const { flow } = this.node(part)
     if (flow.growsFrom !== undefined) return Math.round(this.metric(part, 'poolSize'))
-    return this.copies(part) * (flow.places ?? placesOfCopy(this.node(part), this.p))
+    return this.copies(part) * (flow.places ?? slotsOfCopy(this.node(part), this.p))
   }
 
   /** The utilisation of its busiest copy. */

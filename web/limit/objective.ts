@@ -5,7 +5,7 @@ import { metricNamed } from '../../models/contract/metrics/percentiles.ts'
 import { formatQuantity, parseQuantity } from '../../models/contract/values/quantity.ts'
 import type { Model } from '../../models/definition.ts'
 import type { Study } from '../../experiments/study/study.ts'
-import { type FlowGraph, flowsOf, timesBehind, withFlows } from '../../models/systems/capacity/flow.ts'
+import { type FlowGraph, flowsOf, downstreamTimesOf, withFlows } from '../../models/systems/capacity/flow.ts'
 import { loadOverTime } from '../../models/systems/capacity/load-over-time.ts'
 import type { Values } from '../../models/contract/model/load.ts'
 import { resolveParameters } from '../../models/contract/model/resolve.ts'
@@ -133,7 +133,7 @@ function soon(metric: string, work: number): Condition {
 function ofSystem(study: Study): Condition[] {
   const p = resolveParameters(study.model, study.points[0]!).resolved
   const graph = flowsOf(study.model, p)
-  const behind = timesBehind(atItsSlowest(graph, p, study.description.horizon))
+  const behind = downstreamTimesOf(atItsSlowest(graph, p, study.description.horizon))
   // Nobody waits for what is behind a queue, so clients do not notice when it is overloaded.
   const queues = [...graph.values()].filter(({ given }) => given.part === 'queue')
   const llms = [...graph.values()].filter(({ given, flow }) => given.part === 'llm-server' && flow.places !== undefined)
@@ -151,7 +151,7 @@ function ofSystem(study: Study): Condition[] {
 /** The flows of a request that misses every cache and meets every slowdown. */
 function atItsSlowest(graph: FlowGraph, p: Values, horizon: number): FlowGraph {
   const load = loadOverTime(graph, p, horizon)
-  const slowdowns = load.stretches.map(({ from }) => load.slownessAt(from, true))
+  const slowdowns = load.stretches.map(({ from }) => load.slowdownsAt(from, true))
   return withFlows(graph, ({ name, flow }) => {
     const slowness = slowdowns.reduce((most, one) => Math.max(most, one.get(name) ?? 1), 1)
     return { ...flow, passes: 1, work: (flow.work ?? 0) * slowness }

@@ -3,7 +3,7 @@ import type { RunRecord } from '../../../analysis/record.ts'
 import type { SingleRunStudy } from '../../../experiments/study/single-run.ts'
 import { loadLengthInRun } from '../../../experiments/checks/lint/load-length.ts'
 import { overloadsInRun } from '../../../experiments/checks/lint/system-rules.ts'
-import { idleInRun } from '../../../experiments/checks/lint/idle-rules.ts'
+import { ineffectiveInRun } from '../../../experiments/checks/lint/idle-rules.ts'
 import { warn } from '../../terminal/terminal.ts'
 
 /** Warns of what the runs remarked, such as a queue that kept growing. */
@@ -18,7 +18,7 @@ export function warnOfOverloads(study: SingleRunStudy): void {
 
 /** Warns of settings that have no effect, and of a load profile that does not match the run length. */
 export function warnOfIneffective(study: SingleRunStudy): void {
-  for (const text of [...idleInRun(study), ...loadLengthInRun(study)]) warn(text)
+  for (const text of [...ineffectiveInRun(study), ...loadLengthInRun(study)]) warn(text)
 }
 
 /** One line per remark, worded as in its first run; numbered subjects and parts with one bottleneck share a line. */

@@ -15,12 +15,12 @@ const found =
   }
 
 /** Warnings about settings of a run that have no effect, except those that its study accepts. */
-export function idleInRun({ model, values, accepted = [] }: SingleRunStudy): string[] {
+export function ineffectiveInRun({ model, values, accepted = [] }: SingleRunStudy): string[] {
   return idleSettings(model, [values]).flatMap((idle) => (accepted.includes(codeOf(idle)) ? [] : [idle.text]))
 }
 
 /** Rules about settings that have no effect. */
-export const idleRules: readonly LintRule[] = [
+export const ineffectiveRules: readonly LintRule[] = [
   {
     code: 'one-key',
     severity: 'warning',

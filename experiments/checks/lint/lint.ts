@@ -19,7 +19,7 @@ import { chartRules } from './chart-rules.ts'
 import { factorWithoutEffect, hiddenEffect, latencyOfFew, resultRules, uncachedPrompts } from './result-rules.ts'
 import { loadLength } from './load-length.ts'
 import { missedTheoryRule } from './missed-theory.ts'
-import { idleRules } from './idle-rules.ts'
+import { ineffectiveRules } from './idle-rules.ts'
 import type { OverloadedPart } from '../../run/sweep/overloaded-parts.ts'
 import type { LintRule, LintSubject, Severity, StudyResults } from './rule.ts'
 import { runRules, unusedControl } from './run-rules.ts'
@@ -33,7 +33,7 @@ export const lintRules: readonly LintRule[] = [
   ...runRules,
   loadLength,
   overloadedPart,
-  ...idleRules,
+  ...ineffectiveRules,
   missedTheoryRule,
   unusedControl,
   hiddenEffect,
@@ -90,7 +90,7 @@ export function lintSummary(
   const rules = [
     overloadedPart,
     loadLength,
-    ...idleRules,
+    ...ineffectiveRules,
     factorWithoutEffect,
     latencyOfFew,
     missedTheoryRule,

@@ -1,7 +1,7 @@
 import { groupBy } from '../../../analysis/group-by.ts'
 import type { Overload } from '../../../models/contract/model/load.ts'
 import { resolveParameters } from '../../../models/contract/model/resolve.ts'
-import { tellOverload } from '../../../models/systems/capacity/tell-overload.ts'
+import { describeOverload } from '../../../models/systems/capacity/tell-overload.ts'
 import type { PlainValue } from '../../../models/contract/parameters/parameter.ts'
 import type { SingleRunStudy } from '../../study/single-run.ts'
 import type { Study } from '../../study/study.ts'
@@ -25,7 +25,7 @@ export const overloadedPart: LintRule = {
         points: ` at ${points.length} of ${study.points.length} design points`,
         worst: ` at ${pointText(study, worst.point)}`,
       }
-      report(pathOf(study, part), tellOverload(worst, worst.point, study.points.length === 1 ? undefined : where))
+      report(pathOf(study, part), describeOverload(worst, worst.point, study.points.length === 1 ? undefined : where))
     }
     for (const { part, points, text, causes } of results?.overloaded ?? []) {
       if (causes.every((cause) => known.has(cause))) continue
@@ -42,7 +42,7 @@ type Setting = Pick<SingleRunStudy, 'model' | 'values' | 'description' | 'accept
 export function overloadsInRun({ model, values, description, accepted = [] }: Setting): string[] {
   if (model.overloads === undefined || accepted.includes(overloadedPart.code)) return []
   const { resolved } = resolveParameters(model, values)
-  return model.overloads(resolved, description.horizon).map((one) => tellOverload(one, values))
+  return model.overloads(resolved, description.horizon).map((one) => describeOverload(one, values))
 }
 
 /** Where a study says something of a part. */

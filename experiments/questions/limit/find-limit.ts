@@ -18,7 +18,7 @@ import type { SingleRunStudy } from '../../study/single-run.ts'
 import type { StudyOptions } from '../../run/sweep/run-study.ts'
 import type { Model } from '../../../models/contract/model/declaration.ts'
 import type { Overload } from '../../../models/contract/model/load.ts'
-import { tellOverload } from '../../../models/systems/capacity/tell-overload.ts'
+import { describeOverload } from '../../../models/systems/capacity/tell-overload.ts'
 import { resolveParameters } from '../../../models/contract/model/resolve.ts'
 import type { Objective } from '../cheapest/objective.ts'
 
@@ -266,7 +266,7 @@ const minRejectedShare = 0.01
 /** The bottlenecks of a setting, a sentence each: parts predicted or seen to be overloaded, else those that reject. */
 function bottleneckTexts(model: Model, test: SequentialTest, objective: Objective): string[] {
   const known = overloadsOf(model, test, objective)
-  if (known.length > 0) return known.map((one) => tellOverload(one, test.point!.parameters))
+  if (known.length > 0) return known.map((one) => describeOverload(one, test.point!.parameters))
   const { responses = {}, remarks = [] } = test.runs[0] ?? {}
   const seen = remarks.filter(
     ({ kind, subject }) => (kind === 'censored' || kind === 'overloaded') && objective.dependsOn(subject),

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { Simulation } from '../../../engine/index.ts'
 import type { PlainValue } from '../../contract/parameters/parameter.ts'
-import { tellOverload } from '../../systems/capacity/tell-overload.ts'
+import { describeOverload } from '../../systems/capacity/tell-overload.ts'
 import { resolveParameters } from '../../contract/model/resolve.ts'
 import { simulate } from '../../simulate.ts'
 import { Autoscaler, Balancer, copies, Job, Queue, Station, system } from '../index.ts'
@@ -85,7 +85,7 @@ describe('a system with workers that are scaled by the backlog', () => {
   it('is overloaded when the most workers cannot keep up, whatever the consumers of the queue', () => {
     const told = (rate: number): string[] => {
       const { resolved } = resolveParameters(model, { 'producer.rate': rate })
-      return model.overloads!(resolved).map((one) => tellOverload(one, resolved))
+      return model.overloads!(resolved).map((one) => describeOverload(one, resolved))
     }
     expect(told(40)).toEqual([])
     expect(told(60)).toEqual([expect.stringMatching(/^worker is overloaded: 60\/s arrive, .* \(scaler\.max: 50\)/)])

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { System } from '../../contract/model/description.ts'
 import { readOptions } from '../../systems/parts/options.ts'
-import { tellOverload } from '../../systems/capacity/tell-overload.ts'
+import { describeOverload } from '../../systems/capacity/tell-overload.ts'
 import { resolveParameters } from '../../contract/model/resolve.ts'
 import type { Model } from '../../definition.ts'
 import { simulate } from '../../simulate.ts'
@@ -26,7 +26,7 @@ const run = (model: Model, warmUp = 20, horizon = 100) =>
 
 function warnings(model: Model): string[] {
   const { resolved } = resolveParameters(model, {})
-  return model.overloads!(resolved).map((one) => tellOverload(one, resolved))
+  return model.overloads!(resolved).map((one) => describeOverload(one, resolved))
 }
 
 describe('the capacity of an LLM server', () => {

@@ -1,5 +1,5 @@
 import type { Flow, MeanTokens } from '../../contract/model/load.ts'
-import { mostTaken } from '../../systems/capacity/overload.ts'
+import { maxUtilisation } from '../../systems/capacity/overload.ts'
 import { longestContext, type Settings } from './parameters.ts'
 import { meanOverhead, type Step, timeOfStep } from './step-time.ts'
 
@@ -70,7 +70,7 @@ function tightest(p: Settings, request: Request): Flow['tightest'] {
   const enoughFor = (rate: number): number | undefined =>
     [2, 4, 8, 16, 32, 64, 128]
       .map((times) => times * p[parameter])
-      .find((value) => rate <= mostTaken * capacityOf({ ...p, [parameter]: value }, request))
+      .find((value) => rate <= maxUtilisation * capacityOf({ ...p, [parameter]: value }, request))
   return { parameter, enoughFor }
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { type ProcessBody, Simulation } from '../../../engine/index.ts'
-import { tellEnough } from '../../systems/capacity/tell-overload.ts'
+import { describeSufficientSizes } from '../../systems/capacity/tell-overload.ts'
 import { resolveParameters } from '../../contract/model/resolve.ts'
 import { failure, Job, type Outcome, Queue } from '../index.ts'
 import model from './model.ts'
@@ -127,7 +127,7 @@ describe('a queue like Kafka', () => {
   it('is told to raise both partitions and consumers when it is overloaded', () => {
     const given = { faults: 'none', 'clients.rate': 500, 'queue.like': 'kafka', 'queue.consumers': 2 }
     const { resolved } = resolveParameters(model, given)
-    expect(tellEnough(model.overloads!(resolved), resolved)).toMatch(
+    expect(describeSufficientSizes(model.overloads!(resolved), resolved)).toMatch(
       /^queue\.partitions=(\d+) with queue\.consumers=\1 /,
     )
   })

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { Simulation } from '../../../engine/index.ts'
-import { tellEnough } from '../../systems/capacity/tell-overload.ts'
+import { describeSufficientSizes } from '../../systems/capacity/tell-overload.ts'
 import { resolveParameters } from '../../contract/model/resolve.ts'
 import { simulate } from '../../simulate.ts'
 import { copies, Job, Retry, Station, system } from '../index.ts'
@@ -63,7 +63,7 @@ describe('a pool that grows', () => {
     [{}, /^station\.servers=(\d+) with station\.maxServers=\1 would/],
   ])('is told which parameters to raise when it is overloaded: %o', (given, advice) => {
     const { resolved } = resolveParameters(model, { 'clients.rate': 500, 'station.maxServers': 3, ...given })
-    expect(tellEnough(model.overloads!(resolved).slice(0, 1), resolved)).toMatch(advice)
+    expect(describeSufficientSizes(model.overloads!(resolved).slice(0, 1), resolved)).toMatch(advice)
   })
 })
 

@@ -1,5 +1,5 @@
 import { getOrInsert } from '../../contract/values/maps.ts'
-import { callersFirst, type FlowGraph, type FlowNode, timesBehind } from '../../systems/capacity/flow.ts'
+import { callersFirst, type FlowGraph, type FlowNode, downstreamTimesOf } from '../../systems/capacity/flow.ts'
 import { copiesOf } from '../../systems/parts/system-parts.ts'
 import type { Reading, Unknown } from '../parts/read-parts.ts'
 import type { Request, Role } from '../parts/role.ts'
@@ -106,7 +106,7 @@ function noteMisled(queue: Queue, graph: FlowGraph): void {
   const { name, holds, spread = 1 } = queue
   const { calls, flow } = graph.get(name)!
   queue.isMisled = typeof spread === 'number' && spread > 1 && !holds && calls.length > 0
-  if (queue.isMisled && timesBehind(graph).get(name)! >= 2 * flow.work!) queue.spread = 'round-robin'
+  if (queue.isMisled && downstreamTimesOf(graph).get(name)! >= 2 * flow.work!) queue.spread = 'round-robin'
 }
 
 /** The parts at which jobs can wait or be rejected, by name. */

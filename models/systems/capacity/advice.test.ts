@@ -5,7 +5,7 @@ import { simulate } from '../../simulate.ts'
 import { resolveParameters } from '../../contract/model/resolve.ts'
 import { randomSystem, withTooSmall } from '../../parts/testing/random-system.ts'
 import type { System } from '../../contract/model/description.ts'
-import { tellOverload } from './tell-overload.ts'
+import { describeOverload } from './tell-overload.ts'
 
 type Settings = Readonly<Record<string, number>>
 
@@ -14,7 +14,7 @@ const run = (model: Model, parameters: Settings) =>
 
 function toldBefore(model: Model, settings: Settings): string[] {
   const { resolved } = resolveParameters(model, settings)
-  return model.overloads!(resolved).map((one) => tellOverload(one, resolved))
+  return model.overloads!(resolved).map((one) => describeOverload(one, resolved))
 }
 const toldAfter = (model: Model, settings: Settings): string[] =>
   (run(model, settings).remarks ?? []).map(({ text }) => text)

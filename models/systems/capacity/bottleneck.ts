@@ -1,8 +1,8 @@
 import { smallest } from '../../contract/values/extremes.ts'
-import { type FlowGraph, timesBehind } from './flow.ts'
+import { type FlowGraph, downstreamTimesOf } from './flow.ts'
 import type { Overload, Shown } from '../../contract/model/load.ts'
-import { mostOffered, overloads } from './overload.ts'
-import { copiesOf, isSizedByCopies, placesOfCopy } from '../parts/system-parts.ts'
+import { peakOfferedLoad, overloads } from './overload.ts'
+import { copiesOf, isSizedByCopies, slotsOfCopy } from '../parts/system-parts.ts'
 
 /** The results of one run, with what the parameters predicted. */
 export interface RunFindings extends Shown {
@@ -29,7 +29,7 @@ export function bottlenecks(
   { p, responses }: Pick<Shown, 'p' | 'responses'>,
   predicted: readonly Overload[] = overloads(graph, p),
 ): RunFindings['bottlenecksOf'] {
-  const downstreamTimes = timesBehind(graph)
+  const downstreamTimes = downstreamTimesOf(graph)
   const overloaded = new Set(predicted.flatMap(({ part, isHidden }) => (isHidden ? [] : part)))
   const isSaturated = (name: string): boolean =>
     overloaded.has(name) ||
@@ -55,7 +55,7 @@ export function bottlenecks(
     const { work = 0, holds = true, places: slots = Infinity } = graph.get(name)!.flow
     if (slotsParameter === undefined || slots === Infinity) return 0
     const totalSlots =
-      (isSizedByCopies(graph.get(name)!) ? slots : placesOfCopy(graph.get(name)!, p)) * copiesOf(name, p)
+      (isSizedByCopies(graph.get(name)!) ? slots : slotsOfCopy(graph.get(name)!, p)) * copiesOf(name, p)
     const rate = responses[`${name}.calls`] ?? responses[`${name}.done`] ?? 0
     const own = responses[`${name}.working`] ?? (rate * work) / totalSlots
     return own + (holds ? (rate * downstreamTimes.get(name)!) / totalSlots : 0)
@@ -85,7 +85,7 @@ export function isSaturatedOnPurpose(part: string, { graph, p, predicted, respon
   const givesUp =
     patience < Infinity && sources.some(({ name }) => (responses[`${name}.success`] ?? 0) < minSuccessRate)
   if (patience === 0 || givesUp) return false
-  return sources.every(({ flow }) => flow.clients !== undefined) || mostOffered(graph, p, part) > 0
+  return sources.every(({ flow }) => flow.clients !== undefined) || peakOfferedLoad(graph, p, part) > 0
 }
 
 /** `web is overloaded, because database is`. @param causes its bottlenecks */

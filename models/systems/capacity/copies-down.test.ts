@@ -3,7 +3,7 @@ import { system } from '../../parts/index.ts'
 import { simulate } from '../../simulate.ts'
 import { resolveParameters } from '../../contract/model/resolve.ts'
 import type { System } from '../../contract/model/description.ts'
-import { tellOverload } from './tell-overload.ts'
+import { describeOverload } from './tell-overload.ts'
 
 const clients = { part: 'open-clients', rate: '20/s', calls: 'balancer' }
 const balancer = {
@@ -24,7 +24,7 @@ const modelOf = (parts: System['parts'], fault: object) =>
 function warnings(parts: System['parts'], fault: object = {}): string[] {
   const model = modelOf(parts, fault)
   const { values, resolved } = resolveParameters(model, {})
-  return model.overloads!(resolved, 300).map((one) => tellOverload(one, values))
+  return model.overloads!(resolved, 300).map((one) => describeOverload(one, values))
 }
 
 describe('a copy that is down', () => {

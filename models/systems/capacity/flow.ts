@@ -123,7 +123,7 @@ export function isTimeKnown(part: string, graph: FlowGraph, seen = new Set<strin
  * once per part in them.
  * @param waitFor the wait for a slot in a part, given the time that the part waits for its own calls, s; default 0
  */
-export function timesBehind(
+export function downstreamTimesOf(
   graph: FlowGraph,
   waitFor: (part: string, downstreamTimes: number) => number = () => 0,
 ): ReadonlyMap<string, number> {
@@ -176,7 +176,7 @@ export function sharesJobs(graph: FlowGraph, p: Values, part: string): boolean {
  * time-out, or if the service time alone exceeds it.
  */
 export function toleratedWaitsOf(graph: FlowGraph): ReadonlyMap<string, number> {
-  const downstreamTimes = timesBehind(graph)
+  const downstreamTimes = downstreamTimesOf(graph)
   const toleratedWaits = new Map<string, number>()
   for (const part of callersFirst(graph)) {
     const { patience = Infinity } = graph.get(part)!.flow

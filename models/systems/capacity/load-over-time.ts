@@ -76,7 +76,7 @@ export function loadOverTime(graph: FlowGraph, p: Values, horizon: number) {
     outagesAt: (time: number, atPeak: boolean): Outage[] =>
       outages.flatMap(({ outage, when }) => (product([when], time, atPeak) === 1 ? [] : outage)),
     /** The factor on the service time of each part at a time; parts with a factor of 1 are left out. */
-    slownessAt(time: number, atPeak: boolean): ReadonlyMap<string, number> {
+    slowdownsAt(time: number, atPeak: boolean): ReadonlyMap<string, number> {
       const each = [...onWork].map(([part, influences]) => [part, product(influences, time, atPeak)] as const)
       return new Map(each.filter(([, slowness]) => slowness !== 1))
     },

@@ -1,5 +1,5 @@
 import type { Flow, Overload } from '../../contract/model/load.ts'
-import { copiesOf, isSizedByCopies, placesOfCopy } from '../parts/system-parts.ts'
+import { copiesOf, isSizedByCopies, slotsOfCopy } from '../parts/system-parts.ts'
 import type { RunFindings } from './bottleneck.ts'
 import { copiesDownForGood } from './copies-down.ts'
 import { sharesJobs } from './flow.ts'
@@ -7,8 +7,8 @@ import {
   sufficientCopies,
   sufficientSlots,
   maxWaitFactor,
-  mostOffered,
-  mostTaken,
+  peakOfferedLoad,
+  maxUtilisation,
   withWaitingRoom,
 } from './overload.ts'
 
@@ -30,7 +30,7 @@ export function sufficientSizeFromRun(part: string, findings: RunFindings, serve
   const measuredLoad = (slots * (utilisation ?? NaN)) / served
   if (!Number.isFinite(measuredLoad)) return []
   // A blocked or hot partition is not cured by more slots.
-  if (flow.isPartitioned === true && responses[`${part}.utilisation`]! < mostTaken) return []
+  if (flow.isPartitioned === true && responses[`${part}.utilisation`]! < maxUtilisation) return []
   if (scaling === undefined) {
     const copies = copiesOf(part, p) - down
     // A run does not show how far the limit of one copy could be raised.
@@ -44,8 +44,8 @@ export function sufficientSizeFromRun(part: string, findings: RunFindings, serve
         },
       ]
     // If the predicted load nearly fills the part, the excess that was measured is retries, which more slots will end.
-    const ofLoad = mostOffered(graph, p, part) / copies
-    const offered = ofLoad > mostTaken * slots ? Math.min(ofLoad, measuredLoad) : measuredLoad
+    const ofLoad = peakOfferedLoad(graph, p, part) / copies
+    const offered = ofLoad > maxUtilisation * slots ? Math.min(ofLoad, measuredLoad) : measuredLoad
     const enough = Math.max(Math.floor(slots) + 1, sufficientSlots(offered), burstsAt(part, findings)?.enough ?? 0)
     const size = { places: slotsParameter, ...withWaitingRoom(offered, enough, flow), ...(down > 0 && { down }) }
     return [{ ...size, ...(!sharesJobs(graph, p, part) && { isForAll: true }) }]
@@ -54,7 +54,7 @@ export function sufficientSizeFromRun(part: string, findings: RunFindings, serve
   const { least, most, mean } = scaling
   const slotsPerCopy = isSizedByCopies(graph.get(part)!) ? (flow.places ?? 1) : slots
   const busySlots = measuredLoad * (slotsPerCopy / slots) * (responses[mean] ?? 1)
-  const needed = sufficientSlots(Math.max(busySlots, mostOffered(graph, p, part))) / slotsPerCopy
+  const needed = sufficientSlots(Math.max(busySlots, peakOfferedLoad(graph, p, part))) / slotsPerCopy
   const enough = Math.max(Number(p[least]) + 1, Math.ceil(needed))
   return [{ places: least, enough }, ...(enough > Number(p[most]) ? [{ places: most, enough }] : [])]
 }
@@ -70,7 +70,7 @@ function measuredSize(
   const { kind, scaling, flow } = graph.get(part)!
   const maxParameter = `${part}.${kind.places}`
   if (flow.growsFrom === undefined)
-    return { slotsParameter: maxParameter, slots: placesOfCopy(graph.get(part)!, p), flow }
+    return { slotsParameter: maxParameter, slots: slotsOfCopy(graph.get(part)!, p), flow }
   const copies = scaling === undefined ? copiesOf(part, p) : (responses[scaling.mean] ?? 1)
   return {
     slotsParameter: `${part}.${flow.growsFrom}`,

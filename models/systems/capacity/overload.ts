@@ -2,7 +2,7 @@ import { math } from '../../../engine/index.ts'
 import { erlangB, erlangC, erlangWait } from '../../contract/formulas/erlang.ts'
 import { getOrInsert } from '../../contract/values/maps.ts'
 import { duringOutages } from './copies-down.ts'
-import { type FlowGraph, type FlowNode, sharesJobs, toleratedWaitsOf, timesBehind } from './flow.ts'
+import { type FlowGraph, type FlowNode, sharesJobs, toleratedWaitsOf, downstreamTimesOf } from './flow.ts'
 import type { Flow, Overload, Values } from '../../contract/model/load.ts'
 import { type LoadOverTime, loadOverTime, type Phase } from './load-over-time.ts'
 import { isSizedByCopies } from '../parts/system-parts.ts'
@@ -23,7 +23,7 @@ interface OverloadPeriod extends Pick<Overload, 'from' | 'until'> {
 type SlotsAndRoom = Pick<Overload, 'enough' | 'room' | 'others'>
 
 /** Highest utilisation of a part that is large enough. */
-export const mostTaken = 0.9
+export const maxUtilisation = 0.9
 /** Highest fraction of rejected or timed-out jobs at a part that is large enough. */
 const maxLossFraction = 0.01
 /** Highest mean wait at a part that is large enough, as a multiple of the time without waiting. */
@@ -105,10 +105,10 @@ function sizeAtPeak(
 
 /** A sufficient number of copies, more than there are. @param offered offered load of all, in copies */
 export const sufficientCopies = (offered: number, present: number): number =>
-  Math.max(present + 1, Math.ceil(offered / mostTaken))
+  Math.max(present + 1, Math.ceil(offered / maxUtilisation))
 
 /** Peak offered load of a part, in slots; 0 if unknown. */
-export function mostOffered(graph: FlowGraph, p: Values, part: string): number {
+export function peakOfferedLoad(graph: FlowGraph, p: Values, part: string): number {
   const timeline = timelines(graph, p, loadOverTime(graph, p, Infinity), true).get(part)
   return timeline === undefined ? 0 : offeredLoad(busiest(timeline))
 }
@@ -119,7 +119,7 @@ function timelines(graph: FlowGraph, p: Values, load: LoadOverTime, atPeak: bool
   // Most phases have the same parts slow or down, and share their traffic equations.
   const byState = new Map<string, ReturnType<typeof traffic>>()
   for (const phase of load.stretches) {
-    const slowness = load.slownessAt(phase.from, atPeak)
+    const slowness = load.slowdownsAt(phase.from, atPeak)
     const outages = load.outagesAt(phase.from, atPeak)
     const state = JSON.stringify([...slowness, ...outages])
     const demands = getOrInsert(byState, state, () => traffic(...duringOutages(slowed(graph, slowness), p, outages)))
@@ -190,9 +190,9 @@ const busiest = (timeline: readonly PhaseDemand[]): Demand =>
  */
 function sufficientSlotsByPart(graph: FlowGraph, byPart: ReadonlyMap<string, PhaseDemand[]>): Map<string, number> {
   const found = new Map<string, number>()
-  const withoutWaits = timesBehind(graph)
+  const withoutWaits = downstreamTimesOf(graph)
   const toleratedWaits = toleratedWaitsOf(graph)
-  timesBehind(graph, (part, downstreamTime) => {
+  downstreamTimesOf(graph, (part, downstreamTime) => {
     const timeline = byPart.get(part)
     if (timeline === undefined) return 0
     const { wanted, capacity, holdingTime, copies, places: slots } = busiest(timeline)
@@ -236,7 +236,7 @@ export function withWaitingRoom(offered: number, enough: number, flow: Flow): Sl
  */
 export function sufficientSlots(offered: number, toleratedWait = Infinity): number {
   // The mean wait is C / (c - offered) holding times, so one more slot always meets the limit.
-  const least = Math.max(Math.floor(offered) + 1, Math.ceil(offered / mostTaken))
+  const least = Math.max(Math.floor(offered) + 1, Math.ceil(offered / maxUtilisation))
   let enough = erlangC(least, offered)! <= maxWaitFactor * (least - offered) ? least : least + 1
   while (erlangC(enough, offered)! * math.exp(-(enough - offered) * toleratedWait) > maxLossFraction) enough++
   return enough

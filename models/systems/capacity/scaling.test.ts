@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { system } from '../../parts/index.ts'
 import { simulate } from '../../simulate.ts'
 import { resolveParameters } from '../../contract/model/resolve.ts'
-import { tellOverload } from './tell-overload.ts'
+import { describeOverload } from './tell-overload.ts'
 
 /** 60/s with work of 80 ms take 4.8 servers in the mean, of which each copy has one. */
 function scaled(rate: string, limits: Readonly<Record<string, number>>) {
@@ -23,7 +23,7 @@ describe('a part whose copies another one adds', () => {
     const before = (max: number): string[] => {
       const model = scaled('60/s', { max })
       const { resolved } = resolveParameters(model, {})
-      return model.overloads!(resolved).map((one) => tellOverload(one, resolved))
+      return model.overloads!(resolved).map((one) => describeOverload(one, resolved))
     }
     expect(before(4)).toEqual([
       'web is overloaded: 60/s arrive, and it handles 50/s (scaler.max: 4). scaler.max=8 would be enough.',

@@ -7,7 +7,7 @@ import type { Overload, Values } from '../../contract/model/load.ts'
  * @param p of the design point
  * @param where the design points concerned and the one that is described, if there are several
  */
-export function tellOverload(
+export function describeOverload(
   overload: Overload,
   p: Values,
   where: { readonly points: string; readonly worst: string } = { points: '', worst: '' },
@@ -23,11 +23,11 @@ export function tellOverload(
     down === undefined
       ? ''
       : ` with ${down} of ${String(p[`${part}.copies`])} copies down, a load of ${Math.round((100 * arrivalRate) / capacity)} % on the others`
-  return `${part} ${is}${timeOf(overload)}${where.points}: ${roundedQuantity(arrivalRate, '1/s')} ${arrive}${where.worst}, and it handles ${roundedQuantity(capacity, '1/s')} (${currentSize})${others}. ${tellEnough([overload], p)}`
+  return `${part} ${is}${timeOf(overload)}${where.points}: ${roundedQuantity(arrivalRate, '1/s')} ${arrive}${where.worst}, and it handles ${roundedQuantity(capacity, '1/s')} (${currentSize})${others}. ${describeSufficientSizes([overload], p)}`
 }
 
 /** Settings that give some parts enough capacity, as they would be typed. */
-export function tellEnough(parts: readonly SufficientSize[], p: Values): string {
+export function describeSufficientSizes(parts: readonly SufficientSize[], p: Values): string {
   const settings = parts.map(
     ({ places: slotsParameter, enough, room, others, tightest, down = 0, isForAll = false }) => {
       const part = slotsParameter.slice(0, slotsParameter.lastIndexOf('.'))

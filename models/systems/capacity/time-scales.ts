@@ -12,7 +12,7 @@ import {
   type FlowNode,
   nodesInOrder,
   toleratedWaitsOf,
-  timesBehind,
+  downstreamTimesOf,
   withFlows,
 } from './flow.ts'
 import type { Flow, Values } from '../../contract/model/load.ts'
@@ -53,7 +53,7 @@ export function slowTimes(parts: readonly SystemPart[], p: Values): SlowTime[] {
  * time-outs of lost messages, bounded queues, bursts, and the time between arrivals.
  */
 export function jobTimes(graph: FlowGraph, p: Values): SlowTime[] {
-  const downstreamTimes = timesBehind(graph)
+  const downstreamTimes = downstreamTimesOf(graph)
   const toleratedWaits = toleratedWaitsOf(graph)
   const losesMessages = [...graph.keys()].some((name) => Number(p[`${name}.loss`]) > 0)
   const ofParts = [...graph.values()].flatMap((node) => {
@@ -155,7 +155,7 @@ function boundedQueue(demand: Demand, graph: FlowGraph, toleratedWait = Infinity
 
 /** Jobs that start per second, those of closed-loop clients without queueing; Infinity if some clients do not say. */
 function startRate(graph: FlowGraph, p: Values): number {
-  const downstreamTimes = timesBehind(graph)
+  const downstreamTimes = downstreamTimesOf(graph)
   return [...graph.values()].reduce((sum, { name, kind, calls, flow: { begins, clients } }) => {
     if (kind.isCalled !== false || calls.length === 0) return sum
     const rate =

@@ -1,4 +1,4 @@
-import { type FlowGraph, type FlowNode, isTimeKnown, nodesInOrder, timesBehind, withFlows } from './flow.ts'
+import { type FlowGraph, type FlowNode, isTimeKnown, nodesInOrder, downstreamTimesOf, withFlows } from './flow.ts'
 import type { Values } from '../../contract/model/load.ts'
 import { copiesOf } from '../parts/system-parts.ts'
 
@@ -46,7 +46,7 @@ const timeoutMargin = 3
  */
 export function traffic(graph: FlowGraph, p: Values): (paceOf?: (part: string) => number, time?: number) => Demand[] {
   const nodes = nodesInOrder(graph)
-  const downstreamTimes = timesBehind(graph)
+  const downstreamTimes = downstreamTimesOf(graph)
   return (paceOf = () => 1, time) => {
     const arrivals = new Map<string, ArrivalRates>()
     return nodes.map((node) => {

@@ -6,7 +6,7 @@ import { ownValues } from '../parts/system-parts.ts'
 import { roundedQuantity } from '../../contract/values/quantity.ts'
 import { type RunFindings, overloadedBy } from './bottleneck.ts'
 import { type SufficientSize, sufficientSizeFromRun, burstsAt } from './measured-size.ts'
-import { tellEnough } from './tell-overload.ts'
+import { describeSufficientSizes } from './tell-overload.ts'
 
 const mergeCensored = (a: Censored, b: Censored): Censored => ({
   statistic: a.statistic,
@@ -50,7 +50,7 @@ export function backlogWarnings(findings: RunFindings): Remark[] {
   const ofParts = waits.map(({ name, all, causes }): Remark => {
     const hidden = predicted.filter(({ part, isHidden = false }) => isHidden && !causes.includes(part))
     const enough = [...causes.flatMap(sufficientSizes), ...hidden]
-    const advice = enough.length === 0 ? '' : ` ${tellEnough(enough, p)}`
+    const advice = enough.length === 0 ? '' : ` ${describeSufficientSizes(enough, p)}`
     const text = `${overloadedBy(name, causes)}: ${all.waiting} jobs are still waiting at the end of the run, the oldest for ${Number(all.longest.toPrecision(3))} s.${advice} Mean times leave these jobs out and are too low.`
     return { kind: 'censored', subject: name, text, causes: causes }
   })
@@ -105,7 +105,7 @@ export function rejectionWarnings(findings: RunFindings): Remark[] {
     if (causes.some((part) => predicted.has(part) || !((responses[`${part}.utilisation`] ?? 0) >= fullUtilisation)))
       return []
     const enough = causes.flatMap((part) => sufficientSizeFromRun(part, findings, 1 - refused))
-    const text = `${overloadedBy(name, causes)}: it rejects ${Math.round(100 * refused)} % of ${Number(arrivalRate.toPrecision(3))}/s. ${tellEnough(enough, p)}`
+    const text = `${overloadedBy(name, causes)}: it rejects ${Math.round(100 * refused)} % of ${Number(arrivalRate.toPrecision(3))}/s. ${describeSufficientSizes(enough, p)}`
     return [{ kind: 'overloaded', subject: name, text, causes }]
   })
 }
@@ -132,7 +132,7 @@ export function burstWarnings(findings: RunFindings): Remark[] {
     const bursts = burstsAt(part, findings)
     if (bursts === undefined || findings.predicted.some((one) => one.part === part)) return []
     const [waited, held] = [bursts.wait, bursts.holdingTime].map((time) => roundedQuantity(time, 's'))
-    const enough = tellEnough(sufficientSizeFromRun(part, findings, 1), findings.p)
+    const enough = describeSufficientSizes(sufficientSizeFromRun(part, findings, 1), findings.p)
     const text = `${part} is saturated during bursts: jobs wait ${waited} on average, for ${held} of service. ${enough}`
     return [{ kind: 'overloaded', subject: part, text, causes: [part] }]
   })

@@ -97,7 +97,7 @@ export function servicesOf({ calls }: SystemPart, p: Readonly<Record<string, unk
 export const isSizedByCopies = ({ kind }: Pick<SystemPart, 'kind'>): boolean => kind.places === 'copies'
 
 /** The slots of each copy of a part, as its parameters say; NaN if it has none. */
-export const placesOfCopy = (part: SystemPart, p: Readonly<Record<string, unknown>>): number =>
+export const slotsOfCopy = (part: SystemPart, p: Readonly<Record<string, unknown>>): number =>
   isSizedByCopies(part) ? 1 : Number(p[`${part.name}.${part.kind.places}`])
 
 /** The parameters that a part adds to its system, by their full names, with what the system says of it as their defaults. */
