@@ -1,7 +1,8 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join, relative, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
+import { groupBy } from '../analysis/group-by.ts'
 
 const root = resolve(dirname(fileURLToPath(import.meta.url)), '..')
 
@@ -48,6 +49,28 @@ function offenders(files: readonly SourceFile[], allowed: (target: string, file:
     file.imports.filter((target) => !allowed(target, file)).map((target) => `${file.path} -> ${target}`),
   )
 }
+
+it('has a first page in every folder of three or more sources: a comment with @module, or a README', () => {
+  const byFolder = groupBy(production, ({ path }) => dirname(path))
+  const bare = [...byFolder].filter(
+    ([folder, files]) =>
+      files.length >= 3 &&
+      !folder.endsWith('/testing') &&
+      !existsSync(join(root, folder, 'README.md')) &&
+      !files.some(({ text }) => /^\/\*\*\n(?: \*.*\n)*? \* @module\n/.test(text)),
+  )
+  expect(bare.map(([folder]) => folder)).toEqual([])
+})
+
+it('finds every source file that a first page names', () => {
+  const missing = production.flatMap(({ path, text }) =>
+    Array.from(/^\/\*\*[^]*?@module/.exec(text)?.[0].match(/(?:\.ci\/)?\w[\w./-]*\.tsx?\b/g) ?? [])
+      .filter((name) => !sources.some((one) => `/${one.path}`.endsWith(`/${name}`)))
+      .filter((name) => !existsSync(join(root, name)) && !existsSync(join(root, dirname(path), name)))
+      .map((name) => `${path}: ${name}`),
+  )
+  expect(missing).toEqual([])
+})
 
 describe('the dependency rule', () => {
   it('finds the sources it is about', () => {

@@ -13,6 +13,9 @@ export function percent(share: number, digits = 6): string {
   return `${Number((100 * share).toPrecision(digits))} %`
 }
 
+/** The same with a fixed number of decimals, for the column of a table. */
+export const fixedPercent = (share: number, decimals = 1): string => `${(100 * share).toFixed(decimals)} %`
+
 /** Text as it was typed, in quotes: curly ones where it has straight ones itself. */
 export function quoted(text: string): string {
   return text.includes('"') ? `“${text}”` : `"${text}"`

@@ -1,3 +1,4 @@
+import { fixedPercent } from '../../analysis/methods/words.ts'
 import { sampleQuantile } from '../../analysis/statistics/sample-quantile.ts'
 import { studentQuantile } from '../../analysis/statistics/student-t.ts'
 import type { Formulas, FormulaValue } from '../../models/solver/answer.ts'
@@ -36,8 +37,6 @@ export function agrees(
 /** Whether the simulation knows a value to 2 %, so that what differs is the error of the formula. */
 export const isPrecise = ({ estimate, standardError }: Pair): boolean => standardError < 0.02 * estimate
 
-const percent = (fraction: number): string => `${(100 * fraction).toFixed(1)} %`
-
 export const header = [
   '| values | number | agree | agree at 95 % | precise | error: median, 90 %, worst | stated error: median, 90 % |',
   '|---|---|---|---|---|---|---|',
@@ -48,8 +47,9 @@ export function row(title: string, pairs: readonly Pair[]): string[] {
   if (pairs.length === 0) return []
   const precise = pairs.filter(isPrecise)
   const quantiles = (of: (pair: Pair) => number, levels: readonly number[]): string =>
-    precise.length === 0 ? '' : levels.map((level) => percent(sampleQuantile(precise.map(of), level))).join(', ')
-  const agreeing = (level: number): string => percent(pairs.filter((pair) => agrees(pair, level)).length / pairs.length)
+    precise.length === 0 ? '' : levels.map((level) => fixedPercent(sampleQuantile(precise.map(of), level))).join(', ')
+  const agreeing = (level: number): string =>
+    fixedPercent(pairs.filter((pair) => agrees(pair, level)).length / pairs.length)
   const isApproximate = precise.length > 0 && pairs.every(({ formula }) => !formula.isExact)
   const cells = [
     title,

@@ -1,10 +1,11 @@
 /**
- * Measures the accuracy of the presets of `llm-server` (docs/llm-accuracy.md). predict.ts fits each to two measured
+ * Measures the accuracy of the presets of `llm-server` (docs/accuracy.md). predict.ts fits each to two measured
  * points and predicts the others; chart.ts draws the result.
  * @module
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { fixedPercent } from '../../analysis/methods/words.ts'
 import { packageRoot } from '../../models/catalogue/package-root.ts'
 import type { Setting } from '../../models/claim.ts'
 import { roundedQuantity } from '../../models/contract/values/quantity.ts'
@@ -25,7 +26,6 @@ if (options.some((option) => option !== '--publish')) {
   process.exit(options.includes('--help') ? 0 : 2)
 }
 
-const percent = (share: number): string => `${(100 * share).toFixed(1)} %`
 const signed = (share: number): string => `${share >= 0.005 ? '+' : ''}${Math.round(100 * share)}`
 const inWords = ({ stepTime, overhead, cv }: Fitted): string[] => [
   roundedQuantity(stepTime, 's'),
@@ -55,7 +55,7 @@ function errorTable(predictions: readonly Prediction[]): string {
     `${one.rate}/s`,
     one.isFitted ? 'yes' : '**no**',
     ...measuredMetrics.map((metric) => signed(errorOf(one, metric))),
-    percent(meanError([one])),
+    fixedPercent(meanError([one])),
   ])
   return markdownTable(['preset', 'experiment', 'rate', 'fitted', ...metrics, 'mean error'], rows)
 }
@@ -84,8 +84,8 @@ async function summaryTable(predictions: readonly Prediction[]): Promise<string>
   const names = [...new Set(others.map(({ preset }) => preset))]
   const rows = Object.entries(cases).map(([text, all]) => [
     text,
-    `**${percent(meanError(all))}**`,
-    ...names.map((name) => percent(meanError(all.filter(({ preset }) => preset === name)))),
+    `**${fixedPercent(meanError(all))}**`,
+    ...names.map((name) => fixedPercent(meanError(all.filter(({ preset }) => preset === name)))),
   ])
   return markdownTable(['simulated with', `all ${others.length} points`, ...names.map((name) => `\`${name}\``)], rows)
 }

@@ -1,5 +1,5 @@
 /**
- * Compares models with real services (docs/measured.md). plan.ts lists the services (services/) and their loads.
+ * Compares models with real services (docs/accuracy.md). plan.ts lists the services (services/) and their loads.
  * measure.ts puts them under load (load-generator.ts), and record.ts saves the measurements. predict.ts calibrates a
  * model (studies/) at some loads and predicts the others; report.ts makes the tables and the chart.
  * @module

@@ -1,3 +1,4 @@
+import { fixedPercent } from '../../analysis/methods/words.ts'
 import { largest, smallest } from '../../analysis/extremes.ts'
 import { markdownTable } from '../../models/catalogue/readme.ts'
 import { type ChartData, nothingDrawn, type PlacedPoint, segmented } from '../../analysis/chart/chart-data.ts'
@@ -9,7 +10,6 @@ import { type Estimate, latencies } from './summary.ts'
 const bars: Readonly<Record<string, number>> = { throughput: 0.05, mean: 0.15, p99: 0.15 }
 
 const figure = (value: number): string => (value >= 100 ? value.toFixed(0) : value.toPrecision(3))
-const percent = (fraction: number): string => `${(100 * fraction).toFixed(0)} %`
 
 /** The error of a prediction, in bold if it misses its bar. */
 function error(metric: string, predicted: number, measured: number): string {
@@ -27,7 +27,11 @@ function errorTable(predictions: readonly Prediction[]): string {
       if (calibrates) return []
       const predicted = loads[i]!
       const errors = latencies.map((metric) => error(metric, predicted.latency[metric][0], latency[metric][0]))
-      const measured = [`${figure(rate)}/s, ${percent(share)}`, withInterval(latency.mean), withInterval(latency.p99)]
+      const measured = [
+        `${figure(rate)}/s, ${fixedPercent(share, 0)}`,
+        withInterval(latency.mean),
+        withInterval(latency.p99),
+      ]
       return [[name, ...measured, error('throughput', predicted.throughput, throughput), ...errors]]
     }),
   )

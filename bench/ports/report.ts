@@ -1,3 +1,8 @@
+/**
+ * Three programs for SimPy (`*.py`) and their ports to Meanwhile (`*.ts`). Each prints one report as JSON, and
+ * `../targets/` compares their speed.
+ * @module
+ */
 /** What a port prints as JSON, and its SimPy original too. */
 export interface Report {
   /** CPU time of the run, seconds. */

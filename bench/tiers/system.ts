@@ -1,3 +1,8 @@
+/**
+ * One system of three tiers, simulated twice: by parts (`main.ts`), and by a program written for it alone (`flat.ts`).
+ * The ratio of their speeds is the price of general parts.
+ * @module
+ */
 /** Clients, a round-robin balancer, four web stations and a database, at 75 % of its capacity. A web server stays busy during its query. */
 export const system = {
   seed: '1',

@@ -1,3 +1,15 @@
+/**
+ * What processes compete for. A `Resource` is a number of servers with a queue. This file has its public methods, and
+ * `admission.ts` decides who is granted a server, queued, rejected or preempted. A `Request` (`request.ts`) waits in a
+ * queue of `disciplines/`, and is listed in `users.ts` while it holds servers. `service.ts`, `stint.ts` and
+ * `customers.ts` join the wait and the work in one object, for speed.
+ *
+ * Other resources have a file each: `store.ts`, `container.ts`, `batch.ts`, `locks.ts` and `processor-sharing.ts`.
+ * `seize.ts` takes several at once. `closing-report.ts` and `deadlock.ts` report what is wrong at the end of a run.
+ *
+ * Invariant: the servers in use are those that the users hold. Links and other shared capacities are in `../network`.
+ * @module
+ */
 import { SimulationError } from '../errors.ts'
 import { checkOptions, type OptionNames, warnOfNoEffect } from '../options.ts'
 import type { Waitable } from '../process/waitable.ts'

@@ -7,6 +7,7 @@
  * objective (`remedies.ts`). Only systems of parts are diagnosed. `in-node.ts` is for tests.
  * @module
  */
+import { commandLine } from '../../analysis/command-line.ts'
 import type { Executor } from '../../experiments/run/executor/executor.ts'
 import type { Probe } from '../../experiments/questions/cheapest/boundary.ts'
 import type { Limit } from '../../experiments/questions/limit/find-limit.ts'
@@ -106,8 +107,6 @@ export const modelAlone = ({ study: { content } }: Setting): string | undefined 
     ? content.model
     : undefined
 
-const quoted = (word: string): string => (/^[\w./=%-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`)
-
 /** The command that makes the same search, with a larger budget; a system is read from the study file that the page saves. */
 export function commandOf({ setting, load, objective }: LimitQuestion): string {
   const { model, values, description, statesWindow } = studyOfSearch(setting.study)
@@ -121,7 +120,7 @@ export function commandOf({ setting, load, objective }: LimitQuestion): string {
     statesWindow ? ['--warm-up', `${warmUp}s`, ...(horizon < Infinity ? ['--horizon', `${horizon}s`] : [])] : [],
     ['--replications', String(replications), '--seed', seed],
   ]
-  return ['meanwhile', 'limit', modelAlone(setting) ?? 'study.yaml', ...options.flat()].map(quoted).join(' ')
+  return commandLine(['meanwhile', 'limit', modelAlone(setting) ?? 'study.yaml', ...options.flat()])
 }
 
 /** Equal for questions with the same answer: the present load does not matter, unless the answer is a factor of it. */

@@ -1,3 +1,8 @@
+/**
+ * The families of distributions that can be fitted, related ones in one file. Each implements `../family.ts`, and is
+ * listed in `../choose-law.ts`. This file has the gamma distribution and its special cases.
+ * @module
+ */
 import gammaln from '@stdlib/math-base-special-gammaln'
 import exp from '@stdlib/math-base-special-exp'
 import expm1 from '@stdlib/math-base-special-expm1'

@@ -1,3 +1,8 @@
+/**
+ * The real services that `../main.ts` measures. Each other file is a program, which runs in a process of its own and
+ * reports its port to the parent. This file has what they share.
+ * @module
+ */
 import { pbkdf2Sync } from 'node:crypto'
 import type { AddressInfo, Server } from 'node:net'
 

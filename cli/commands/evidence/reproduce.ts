@@ -2,7 +2,7 @@
  * Commands that show whether results can be reproduced: `why` (which saved runs are out of date), `rerun` (one run
  * against its row), `repeatable` (the same seed twice), `pack` (an archive for others) and `reproduce` (a sample of the
  * runs, and the charts).
- * A file `x.ts` declares the command. Where there is an `x-report.ts`, it does the work, and is loaded on demand.
+ * Each is declared in the file of its name. A `*-report.ts` beside it does the work, and is loaded on demand.
  * @module
  */
 import type { Command } from '../../options/command.ts'

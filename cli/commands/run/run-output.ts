@@ -2,7 +2,7 @@ import { runsText } from '../../../analysis/csv/runs-text.ts'
 import { doubtsIn } from '../../../analysis/doubts.ts'
 import { boundIn } from '../../../analysis/few-events.ts'
 import { toJson } from '../../../analysis/json.ts'
-import { many, percent } from '../../../analysis/methods/words.ts'
+import { fixedPercent, many, percent } from '../../../analysis/methods/words.ts'
 import type { RunRecord } from '../../../analysis/record.ts'
 import { intervalWords } from '../../../analysis/estimate.ts'
 import type { SummaryMethod } from '../../../analysis/summary.ts'
@@ -163,7 +163,7 @@ function methodText({ description }: SingleRunStudy, methods: readonly SummaryMe
   const runs = `${many(replications, 'replication')}${real ? ' measured in real time' : ''} from ${formatQuantity(warmUp, 's')} ${until}${later}`
   return replications < 3
     ? `${runs}; at least 3 are needed for an interval.`
-    : `${runs}; intervals are at ${percent(confidence)}: ${methods.map((method) => intervalWords[method]).join('; ')}.`
+    : `${runs}; intervals are at ${fixedPercent(confidence)}: ${methods.map((method) => intervalWords[method]).join('; ')}.`
 }
 
 const fileHash = /@[0-9a-f]{16}\b/
@@ -194,7 +194,6 @@ function commands({ model, called, given, measure, values, description }: Single
 
 /** Where the time of the requests of a run went, part by part; nothing where none succeeded. */
 export function whereTimeGoes({ parts, basis: { requests, isAll } }: FollowedRun['timeSpent']): string | undefined {
-  const percent = (share: number): string => `${(100 * share).toFixed(1)} %`
   const rows = parts
     .filter(({ share }) => share >= 0.0005)
     .map(({ part, visits, wait, work, share, shareOfSlowest }) => [
@@ -202,8 +201,8 @@ export function whereTimeGoes({ parts, basis: { requests, isAll } }: FollowedRun
       formatNumber(Number(visits.toPrecision(3))),
       `${formatNumber(Number((1000 * wait).toPrecision(3)))} ms`,
       `${formatNumber(Number((1000 * work).toPrecision(3)))} ms`,
-      percent(share),
-      percent(shareOfSlowest),
+      fixedPercent(share),
+      fixedPercent(shareOfSlowest),
     ])
   if (rows.length === 0) return undefined
   const columns = ['Where the time goes', ...['Visits', 'Wait', 'Work', 'Of the mean', 'Of the slowest 1 %'].map(right)]

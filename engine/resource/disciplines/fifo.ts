@@ -1,3 +1,10 @@
+/**
+ * The queues of a resource: this file, `lifo.ts` and `priority.ts`. `../request-queue.ts` picks one. A request carries
+ * its own links or position, so it can leave from the middle without a search. `supervised.ts` wraps a discipline of
+ * the user's, and checks that it keeps to its contract. Limits on the length of a queue are not here, but in
+ * `../queue-limits.ts`.
+ * @module
+ */
 /** What stands in a line: carries its own links, so that joining and leaving allocate and search nothing. */
 export interface Linked {
   /** One that has been taken off a shelf, and has not left the line yet, is its own. */

@@ -1,3 +1,9 @@
+/**
+ * What the models of caches share. This file joins concurrent misses of one key into one fetch. `cache-index.ts` tells
+ * cooperating caches which of them has a key, and `copies.ts` counts how many have it. Eviction is in
+ * `models/parts/cache`.
+ * @module
+ */
 import type { Process, ProcessBody, Simulation } from '../../../engine/index.ts'
 
 /** Request coalescing: at most one fetch per key at a time, which concurrent requests for that key share. */

@@ -1,3 +1,9 @@
+/**
+ * Queues for the parts that keep their own, without a `Resource` of the engine. `line.ts` is first in, first out, and
+ * `sorted-line.ts` a priority queue. This file has the one from which any call can leave. None takes simulated time or
+ * keeps statistics.
+ * @module
+ */
 import { getOrInsert } from '../../contract/values/maps.ts'
 
 interface Place<T> {

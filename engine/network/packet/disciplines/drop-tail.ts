@@ -1,3 +1,9 @@
+/**
+ * The queue disciplines of a link, one to a file: drop-tail, RED, CoDel and a token bucket. They have the interface of
+ * a discipline of the user's (`resource/queue-discipline.ts`), and decide only which packet joins, leaves or is
+ * dropped.
+ * @module
+ */
 import { Fifo, type Linked } from '../../../resource/disciplines/fifo.ts'
 import type { Queued, QueueDiscipline } from '../../../resource/queue-discipline.ts'
 import { checkedLimits, type QueueLimits } from '../require.ts'

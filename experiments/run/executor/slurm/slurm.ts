@@ -8,6 +8,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
+import { commandLine } from '../../../../analysis/command-line.ts'
 import { writeWholeFile } from '../../../../analysis/atomic-file.ts'
 import type { RunRecord } from '../../../../analysis/record.ts'
 import { runCode } from '../../store/code-hash.ts'
@@ -121,11 +122,10 @@ async function* jobArray(
   }
 
   function script(order: string, count: number): string {
-    const quoted = (text: string): string => `'${text.replaceAll("'", `'\\''`)}'`
     const main = join(compiledRoot, 'cli', 'main.js')
-    const words = [process.execPath, main, 'worker', '--order', order].map(quoted)
+    const words = commandLine([process.execPath, main, 'worker', '--order', order])
     const shard = `"$SLURM_ARRAY_TASK_ID/${count}"`
-    return `#!/bin/sh\nexec ${words.join(' ')} --shard ${shard} --jobs ${options.jobs}\n`
+    return `#!/bin/sh\nexec ${words} --shard ${shard} --jobs ${options.jobs}\n`
   }
 
   /** Job that an earlier sweep submitted for this folder. */

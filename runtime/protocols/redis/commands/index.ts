@@ -1,3 +1,9 @@
+/**
+ * The Redis commands that are simulated, in one table for each group of the Redis documentation. This file joins the
+ * tables. To add a command, add it to the table of its group. Commands take no time here: `../session.ts` sends the job
+ * that does.
+ * @module
+ */
 import type { Call, Command } from '../command.ts'
 import { channels } from './channels.ts'
 import { connection } from './connection.ts'
