@@ -73,6 +73,11 @@ export class Hedge extends CalledPart<typeof parameters> implements Service {
     return members.length === 0 ? answer(this.nobody) : members[this.firstOf(members)]!.call(job)
   }
 
+  /** A hedge that never sends a second request only forwards its jobs. */
+  override jobsHeld(): [number, number] | undefined {
+    return hedges(this.p) ? undefined : [0, 0]
+  }
+
   private *ask(job: Job, members: readonly Service[], place: number): ProcessBody<Outcome> {
     const { seen } = this
     let others: Service[] | undefined

@@ -1,10 +1,13 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { Resource, Simulation } from '../../../engine/index.ts'
+import { auditParts } from '../../contract/metrics/run-end.ts'
 import { auditResources } from '../../contract/model/audit.ts'
 import { Bulkhead, Retry, Station, system } from '../../parts/index.ts'
 import { simulate } from '../../simulate.ts'
 import { showTo } from '../parts/spectator.ts'
+import { auditCalls } from './call-audit.ts'
 import { ClientsSeen, Request } from './clients-seen.ts'
+import { Job } from './job.ts'
 
 afterEach(() => vi.unstubAllEnvs())
 
@@ -46,6 +49,21 @@ describe('the audit', () => {
     vi.stubEnv('MEANWHILE_AUDIT', undefined)
     expect(run()).toEqual(audited)
     expect(() => run(Retry, 1)).not.toThrow()
+  })
+
+  it('leaves a subclass alone that holds calls before they reach the part', () => {
+    const sim = new Simulation({ seed: '1' })
+    class Late extends Retry {
+      override *call(job: Job) {
+        yield* sim.delay(5)
+        return yield* super.call(job)
+      }
+    }
+    const late = new Late(sim, { name: 'late', calls: new Station(sim, { name: 'web' }) })
+    auditCalls(sim, late)
+    sim.begin(late.call(new Job(0, 0)), undefined)
+    sim.run(1)
+    expect(() => auditParts(sim)).not.toThrow()
   })
 
   it('finds a server that is in use without a user', () => {

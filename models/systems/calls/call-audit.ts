@@ -10,7 +10,7 @@ import { Occupied, type Outcome } from './service.ts'
  * inside. A part that does not count, such as a balancer, has nothing to check. See `audit.ts` in the contract of models.
  */
 export function auditCalls(sim: Simulation, part: object): void {
-  if (!(part instanceof Occupied && 'call' in part)) return
+  if (!(part instanceof Occupied && 'call' in part) || overridesCall(part)) return
   const service = part as Occupied & ParkingService
   // Calls bypass a part that parks them, and it would stop parking if they were watched.
   const openCalls = service.parkCall === undefined ? watchCalls(service) : () => NaN
@@ -23,6 +23,13 @@ export function auditCalls(sim: Simulation, part: object): void {
       throw brokenInvariant(`Part "${service.name}" counts ${inside} jobs inside, but holds ${held}`)
     },
   })
+}
+
+/** Whether it is of a user's subclass of a part, whose calls may wait outside that part. */
+function overridesCall(part: object): boolean {
+  let owner = part
+  while (!Object.hasOwn(owner, 'call')) owner = Object.getPrototypeOf(owner) as object
+  return 'call' in (Object.getPrototypeOf(owner) as object)
 }
 
 /** @returns a function that counts the calls of a service which have begun and not ended */

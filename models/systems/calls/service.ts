@@ -52,7 +52,7 @@ export class Occupied {
   private jobsInside = 0
 
   /** For the audit, where the jobs inside are not its open calls: the fewest and the most that it holds, counted without `inside`. */
-  jobsHeld?(): readonly [fewest: number, most: number]
+  jobsHeld?(): readonly [fewest: number, most: number] | undefined
 
   /** Jobs inside it: what balancers compare. */
   get inside(): number {
