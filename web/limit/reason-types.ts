@@ -1,3 +1,4 @@
+import { hotFactor } from '../../models/systems/capacity/bottleneck.ts'
 import { fullUtilisation } from '../system/loads.ts'
 import { figure, perCent } from '../words/amounts.ts'
 import type { Measured } from './measured.ts'
@@ -52,7 +53,7 @@ export function handles(seen: Measured, part: string, calls: number, isSpare = f
 
 /** Whether one copy of a part is much busier than the average. */
 export const isHot = (seen: Measured, part: string): boolean =>
-  seen.highestUtilisation(part) > 1.3 * seen.metric(part, 'utilisation')
+  seen.highestUtilisation(part) > hotFactor * seen.metric(part, 'utilisation')
 
 /** The busiest copy of a part against the average. */
 export function copyBars(seen: Measured, part: string): Bar[] {

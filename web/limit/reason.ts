@@ -10,6 +10,7 @@
 import { list } from '../../analysis/methods/words.ts'
 import type { RunRecord } from '../../analysis/record.ts'
 import type { Model } from '../../models/definition.ts'
+import { bottlenecks } from '../../models/systems/capacity/bottleneck.ts'
 import { fullUtilisation } from '../system/loads.ts'
 import { counted, figure, perCent, quantity } from '../words/amounts.ts'
 import { clientsOf } from './load.ts'
@@ -157,15 +158,11 @@ function whyFull(seen: Measured, parts: readonly string[]): Reason | undefined {
   const limited = parts.filter((one) => seen.slots(one) < Infinity && !seen.shedsOptionalCalls(one))
   // One that is full only towards the end of the run has a lower mean.
   const full = limited.filter((one) => seen.highestUtilisation(one) >= (seen.hasBacklog(one) ? 0.5 : nearlyFull))
-  // Calls pile up at the first full part, and the last one that it waits for keeps it full.
+  // Calls pile up at the first full part. What keeps it full follows from the same rule as in `run` and `plan`.
   const front = full.find((one) => seen.hasBacklog(one)) ?? full[0]
   if (front === undefined) return undefined
-  const awaited = seen.awaited(front)
-  const keepsFull = (one: string): boolean =>
-    awaited.includes(one) &&
-    seen.kindOf(one) !== 'bulkhead' &&
-    seen.highestUtilisation(one) >= nearlyFull * seen.highestUtilisation(front)
-  const part = limited.findLast(keepsFull) ?? front
+  const limiting = bottlenecks(seen.graph, seen, seen.overloads)(front)
+  const part = limited.findLast((one) => limiting.includes(one)) ?? front
   if (isHot(seen, part)) return hotCopy(seen, part)
   if (isLlm(seen, part)) return whyLlmIsFull(seen, part)
   const arriving = seen.arrivalRate(front)

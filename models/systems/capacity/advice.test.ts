@@ -50,3 +50,17 @@ describe.each([
     expect(run(model, twice).responses[`${clients}.success`]).toBeGreaterThan(0.99)
   })
 })
+
+it('blames a hot copy, and not the half idle part that it calls, and names servers that are enough', () => {
+  // The most popular of 10 keys has 83 % of 70 requests a second, each of which holds its copy for 20 ms: 1.17 servers.
+  const parts = {
+    clients: { part: 'open-clients', rate: '70/s', keys: 'zipf(10, 3)', calls: 'balancer' },
+    balancer: { part: 'balancer', policy: 'hash', calls: 'web' },
+    web: { part: 'station', copies: 3, work: '10ms', calls: 'database' },
+    database: { part: 'station', work: '10ms' },
+  }
+  const model = system({ name: 'test/hot', title: 'Hot copy', parts })
+  const overloads = (settings: Settings) => toldAfter(model, settings).filter((text) => text.includes('overloaded'))
+  expect(overloads({})).toEqual([expect.stringMatching(/^web is overloaded: .* web\.servers=2 would be enough\./)])
+  expect(overloads({ 'web.servers': 2 })).toEqual([])
+})

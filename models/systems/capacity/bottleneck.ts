@@ -1,4 +1,5 @@
 import { smallest } from '../../contract/values/extremes.ts'
+import { copiesDownForGood } from './copies-down.ts'
 import { type FlowGraph, downstreamTimesOf } from './flow.ts'
 import type { Overload, Shown } from '../../contract/model/load.ts'
 import { peakOfferedLoad, overloads } from './overload.ts'
@@ -17,6 +18,17 @@ export interface RunFindings extends Shown {
 const saturatedUtilisation = 0.98
 /** Success rate from which clients count as getting their answers. */
 const minSuccessRate = 0.95
+
+/** A copy is hot if its utilisation is more than this many times the mean of all copies. */
+export const hotFactor = 1.3
+
+/** The utilisation of a saturated hot copy over the mean of all copies, as behind a hash of skewed keys; 1 without one. */
+export function imbalanceOf(part: string, graph: FlowGraph, { p, responses }: Pick<Shown, 'p' | 'responses'>): number {
+  const [busiest, mean] = [responses[`${part}.busiest`] ?? 0, responses[`${part}.utilisation`] ?? 1]
+  if (!(busiest >= saturatedUtilisation && busiest > hotFactor * mean)) return 1
+  // Copies that are added late, or are down, lower the mean without any imbalance.
+  return graph.get(part)!.scaling === undefined && copiesDownForGood(part, p) === 0 ? busiest / mean : 1
+}
 
 /**
  * Finds the bottlenecks of a part: the parts saturated by their own work, not those whose slots are held by jobs
@@ -49,7 +61,7 @@ export function bottlenecks(
     if (!seen.has(name)) for (const to of waitsFor(name)) reachableFrom(to, seen.add(name))
     return seen.add(name)
   }
-  /** Its utilisation from its own work and from its calls without queueing. */
+  /** Its utilisation from its own work and from its calls without queueing; that of its hot copy, if it has one. */
   const ownUtilisation = (name: string): number => {
     const slotsParameter = graph.get(name)!.kind.places
     const { work = 0, holds = true, places: slots = Infinity } = graph.get(name)!.flow
@@ -58,7 +70,8 @@ export function bottlenecks(
       (isSizedByCopies(graph.get(name)!) ? slots : slotsOfCopy(graph.get(name)!, p)) * copiesOf(name, p)
     const rate = responses[`${name}.calls`] ?? responses[`${name}.done`] ?? 0
     const own = responses[`${name}.working`] ?? (rate * work) / totalSlots
-    return own + (holds ? (rate * downstreamTimes.get(name)!) / totalSlots : 0)
+    const mean = own + (holds ? (rate * downstreamTimes.get(name)!) / totalSlots : 0)
+    return mean * imbalanceOf(name, graph, { p, responses })
   }
   return (name) => {
     const saturated = saturatedFrom(name)

@@ -1,6 +1,6 @@
 import type { Flow, Overload } from '../../contract/model/load.ts'
 import { copiesOf, isSizedByCopies, slotsOfCopy } from '../parts/system-parts.ts'
-import type { RunFindings } from './bottleneck.ts'
+import { imbalanceOf, type RunFindings } from './bottleneck.ts'
 import { copiesDownForGood } from './copies-down.ts'
 import { sharesJobs } from './flow.ts'
 import {
@@ -45,10 +45,13 @@ export function sufficientSizeFromRun(part: string, findings: RunFindings, serve
       ]
     // If the predicted load nearly fills the part, the excess that was measured is retries, which more slots will end.
     const ofLoad = peakOfferedLoad(graph, p, part) / copies
-    const offered = ofLoad > maxUtilisation * slots ? Math.min(ofLoad, measuredLoad) : measuredLoad
+    const mean = ofLoad > maxUtilisation * slots ? Math.min(ofLoad, measuredLoad) : measuredLoad
+    // A hot copy is always busy, and has the unserved jobs of all copies too. More copies need not relieve it.
+    const imbalance = imbalanceOf(part, graph, findings)
+    const offered = imbalance > 1 ? slots + copies * measuredLoad * (1 - served) : mean
     const enough = Math.max(Math.floor(slots) + 1, sufficientSlots(offered), burstsAt(part, findings)?.enough ?? 0)
     const size = { places: slotsParameter, ...withWaitingRoom(offered, enough, flow), ...(down > 0 && { down }) }
-    return [{ ...size, ...(!sharesJobs(graph, p, part) && { isForAll: true }) }]
+    return [{ ...size, ...((imbalance > 1 || !sharesJobs(graph, p, part)) && { isForAll: true }) }]
   }
   // The autoscaler was too late or added too few, so its minimum must cover the peak load.
   const { least, most, mean } = scaling
