@@ -62,7 +62,6 @@ models/naming/dns/model.ts:
 models/naming/dns-resolution/model.ts:
   "let level = name < 0 ? 0 : ZONE  ->  let level = name < 1 ? 0 : ZONE": Names are counted from 1.
   "if (answers.get(name)! > sim.now) return true  ->  if (answers.get(name)! >= sim.now) return true": Nobody asks for a name in the very moment in which its answer is too old.
-models/naming/dns-resolution/servers.ts:
   "if (name > 0) return level === ZONE ? since + p.ttl : undefined  ->  if (name >= 0) return level === ZONE ? since + p.ttl : undefined": Names are counted from 1.
 models/naming/mobile-objects/model.ts:
   "calls: { name: 'look-up', inside: 0, call: lookUp },  ->  calls: { name: 'look-up', inside: 1, call: lookUp },": The clients never ask how many are inside.
@@ -85,7 +84,6 @@ models/p2p/anonymity/model.ts:
   "} while (choices.uniform01() < p.forwardProbability)  ->  } while (choices.uniform01() <= p.forwardProbability)": A number drawn from a continuous law never equals the limit.
 models/p2p/bittorrent/block-orders.ts:
   "return complete ? piece : -1  ->  return complete ? piece : -(1 + 1)": Any number below 0 stands for no piece.
-models/p2p/bittorrent/blocks.ts:
   "this.asked = mostServers < 255 ? new Uint8Array(0) : new Uint32Array(0)  ->  this.asked = mostServers < 255 ? new Uint8Array(0) : new Uint32Array(1)": It is made anew, as long as it has to be, before anything is kept in it.
 models/p2p/can/router.ts:
   "const gap = below < above ? below : above  ->  const gap = below <= above ? below : above": Where both gaps are equal, either is the smaller.
@@ -165,10 +163,8 @@ models/rpc/optimistic-update/model.ts:
   let version = 0  ->  let version = 1: Versions only have to differ.
 models/rpc/retries/schedule.ts:
   if (p.jitter === 'decorrelated') return [Math.max(timeouts, 1.5), Math.max(timeouts * timeouts, 3)]  ->  if (p.jitter === 'decorrelated') return [Math.max(timeouts, (1.5 + 1)), Math.max(timeouts * timeouts, 3)]: "More attempts are summed than matter: the others add nothing."
-models/rpc/retries/slice.ts:
+models/rpc/retries/ledger.ts:
   if (sim.now >= start && sim.now < end) count++  ->  if (sim.now >= start && sim.now <= end) count++: "Nothing happens at the very end of a slice: times are continuous."
-models/servers/organisation/pool-chain.ts:
-  const shares = equilibrium((room + 1) * width, width + 1, flow)  ->  const shares = equilibrium((room + (1 + 1)) * width, width + 1, flow): "There are never more requests than there is room for: further states have no share."
 models/servers/state/server.ts:
   if (rest > 0) sim.schedule(rest, () => approved(file, write))  ->  if (rest >= 0) sim.schedule(rest, () => approved(file, write)): A write that has no time to wait is approved at once either way.
 models/servers/thin-client/model.ts:

@@ -3,7 +3,7 @@ import type { PlainValue } from '../../definition.ts'
 import { simulate } from '../../simulate.ts'
 import model from './model.ts'
 import { Line } from '../../shared/queue/line.ts'
-import { Phase, type Task, Worker } from './phase.ts'
+import { Phase, type Task, Worker } from './model.ts'
 
 it('assigns data-local maps first, and then any others', () => {
   const maps = new Phase(5)

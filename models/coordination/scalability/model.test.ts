@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { fileValue, type PlainValue } from '../../definition.ts'
 import { simulate } from '../../simulate.ts'
-import { readMeasurements } from './measurements.ts'
+import { readMeasurements } from './parameters.ts'
 import model from './model.ts'
 
 function run(parameters: Readonly<Record<string, PlainValue>>) {

@@ -2,8 +2,7 @@ import { laws } from '../../../engine/index.ts'
 import { defineModel } from '../../definition.ts'
 import { ClosedClients, Station } from '../../parts/index.ts'
 import { peakOf } from '../../shared/formulas/universal-law.ts'
-import { readMeasurements } from './measurements.ts'
-import { lawOf, parameterProblem, dependsOn, parameters, timesOf } from './parameters.ts'
+import { dependsOn, lawOf, parameterProblem, parameters, readMeasurements, timesOf } from './parameters.ts'
 import { formulas } from './theory.ts'
 
 export default defineModel({

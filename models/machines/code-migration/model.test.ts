@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { resolveParameters } from '../../contract/model/resolve.ts'
 import type { PlainValue } from '../../definition.ts'
 import { simulate } from '../../simulate.ts'
-import { allowed, attachments, bindings } from './bindings.ts'
+import { allowed, attachments, bindings } from './parameters.ts'
 import model from './model.ts'
 import { formulas } from './theory.ts'
 

@@ -1,5 +1,4 @@
-import { type Action, allowed } from './bindings.ts'
-import type { Settings } from './parameters.ts'
+import { type Action, allowed, type Settings } from './parameters.ts'
 import { smallest } from '../../contract/values/extremes.ts'
 
 /** Closed forms: sums of the steps of a run. */

@@ -9,8 +9,7 @@ import {
   TopologyBuilder,
   type Waitable,
 } from '../../../engine/index.ts'
-import { pathOf } from './networks.ts'
-import type { Communication } from './parameters.ts'
+import { type Communication, pathOf } from './parameters.ts'
 
 /** Clients that call a server over a network, with a breakdown of their response time. */
 export function startCalls(sim: Simulation, p: Communication) {

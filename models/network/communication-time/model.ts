@@ -1,8 +1,7 @@
 import { defineModel } from '../../definition.ts'
 import type { Simulation } from '../../../engine/index.ts'
 import { startCalls } from './calls.ts'
-import { pathOf } from './networks.ts'
-import { type Communication, dependsOn, parameters } from './parameters.ts'
+import { type Communication, dependsOn, parameters, pathOf } from './parameters.ts'
 import { formulas } from './theory.ts'
 
 export default defineModel({

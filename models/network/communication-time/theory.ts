@@ -1,7 +1,6 @@
 import { math } from '../../../engine/index.ts'
 import { whereKnown } from '../../shared/formulas/where-known.ts'
-import { pathOf } from './networks.ts'
-import type { Communication } from './parameters.ts'
+import { type Communication, pathOf } from './parameters.ts'
 
 /** The closed forms of the metrics. */
 export const formulas = whereKnown({

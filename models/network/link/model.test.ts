@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { resolveParameters } from '../../contract/model/resolve.ts'
 import { simulate } from '../../simulate.ts'
-import { duringConstant, duringExponential, finiteQueue } from './finite-queue.ts'
+import { duringConstant, duringExponential, finiteQueue } from './theory.ts'
 import model from './model.ts'
 
 const run = (parameters: Record<string, number | string | boolean>, horizon = 100) =>

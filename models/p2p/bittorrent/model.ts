@@ -1,9 +1,8 @@
 import { defineModel, type Metrics } from '../../definition.ts'
 import { openLedger } from './ledger.ts'
-import { dependsOn, parameters } from './parameters.ts'
+import { dependsOn, parameters, rulesOf } from './parameters.ts'
 import { Role, Speed } from './peers.ts'
 import { makePopulation } from './population.ts'
-import { rulesOf } from './derived-parameters.ts'
 import { Swarm } from './swarm.ts'
 import * as theory from './theory.ts'
 

@@ -1,10 +1,10 @@
+import type { RandomStream } from '../../../engine/index.ts'
 import type { Choker } from './choker.ts'
 import { Role } from './peers.ts'
 import { HELD } from './pieces.ts'
-import type { Rules } from './derived-parameters.ts'
+import type { Rules } from './parameters.ts'
 import { Slot } from './slots.ts'
 import type { Tables } from './tables.ts'
-import type { Tracker } from './tracker.ts'
 
 /**
  * Neighbour management: tracker requests, and opening and closing connections.
@@ -98,3 +98,29 @@ export function makeNeighbourhood(
 }
 
 export type Neighbourhood = ReturnType<typeof makeNeighbourhood>
+
+/** Knows the members of the swarm and returns random ones on request. */
+export function makeTracker(stream: RandomStream) {
+  /** Members in no particular order, and where each stands there. */
+  const members: number[] = []
+  const position: number[] = []
+  return {
+    add(peer: number): void {
+      position[peer] = members.push(peer) - 1
+    },
+    remove(peer: number): void {
+      const last = members.pop()!
+      if (last === peer) return
+      members[position[peer]!] = last
+      position[last] = position[peer]!
+    },
+    /** Up to `count` distinct random members besides the one who asks, in random order. */
+    list(asking: number, count: number): number[] {
+      const others = members.length - 1
+      const own = position[asking]!
+      return stream.sampleIndices(others, Math.min(count, others)).map((at) => members[at < own ? at : at + 1]!)
+    },
+  }
+}
+
+export type Tracker = ReturnType<typeof makeTracker>

@@ -8,7 +8,7 @@ import { Peers } from './peers.ts'
 import { Picker } from './picker.ts'
 import { pieceOrders } from './swarm.ts'
 import { Pieces } from './pieces.ts'
-import { rulesOf } from './derived-parameters.ts'
+import { rulesOf } from './parameters.ts'
 
 /** Peer 0 is a smart seed; 1 and 2 lack both pieces of the file. */
 function smartSeed(parameters: Record<string, PlainValue>, seed = '1') {

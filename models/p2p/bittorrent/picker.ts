@@ -1,6 +1,6 @@
 import type { RandomStream } from '../../../engine/index.ts'
 import type { Pieces } from './pieces.ts'
-import type { Rules } from './derived-parameters.ts'
+import type { Rules } from './parameters.ts'
 
 /** Chooses the piece that is requested next. */
 export class Picker {

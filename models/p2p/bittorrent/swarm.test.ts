@@ -2,12 +2,11 @@ import { describe, expect, it } from 'vitest'
 import { Simulation } from '../../../engine/index.ts'
 import { type PlainValue, resolveParameters } from '../../definition.ts'
 import model from './model.ts'
-import { makeNeighbourhood } from './neighbourhood.ts'
+import { makeNeighbourhood, type Tracker } from './neighbourhood.ts'
 import { Role, Speed } from './peers.ts'
-import { rulesOf } from './derived-parameters.ts'
+import { rulesOf } from './parameters.ts'
 import { Slot } from './slots.ts'
 import { Swarm } from './swarm.ts'
-import type { Tracker } from './tracker.ts'
 
 /** A swarm in which nobody can send anything. */
 function stillSwarm(roles: readonly Role[], parameters: Record<string, PlainValue>) {

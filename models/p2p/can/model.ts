@@ -1,13 +1,13 @@
 import { defineModel } from '../../definition.ts'
 import { failureProblem } from '../../shared/overlay/membership.ts'
 import { Outcomes } from '../../shared/overlay/outcomes.ts'
-import { underlay } from '../../shared/overlay/underlay.ts'
+import { type Latency, underlay } from '../../shared/overlay/underlay.ts'
 import { lookUpInTurn } from '../../shared/overlay/runs.ts'
-import { math } from '../../../engine/index.ts'
+import { math, type Simulation } from '../../../engine/index.ts'
+import { spectatorOf } from '../../systems/parts/spectator.ts'
 import { dependsOn, parameters } from './parameters.ts'
 import { Router } from './router.ts'
-import { drawPoint, populate } from './space.ts'
-import { showZones } from './view.ts'
+import { drawPoint, populate, type Space } from './space.ts'
 import { lostShare, meanHops, meanLatency, neighbours, octave, shareAtVolume } from './theory.ts'
 import type { Reality } from './reality.ts'
 
@@ -112,5 +112,45 @@ function surveyOf(realities: readonly Reality[], countedVolume: number) {
     peers: pairs / nodes,
     shareAtVolume: counted / zones,
     largestVolume: largest,
+  }
+}
+
+/** Shows the zones in the first two dimensions of the first reality, and the path of each message. */
+function showZones(sim: Simulation, { realities, failed }: Space, router: Router, between: Latency): void {
+  const spectator = spectatorOf(sim)
+  if (spectator === undefined) return
+  const { partition, zoneOf } = realities[0]!
+  const { boxes, dimensions } = partition
+  const edges = (node: number): readonly [number, number, number, number] => {
+    const first = zoneOf[node]! * dimensions * 2
+    const [left, right] = boxes.subarray(first, first + 2)
+    const [bottom, top] = dimensions > 1 ? boxes.subarray(first + 2, first + 4) : [0, 1]
+    return [left!, right!, bottom!, top!]
+  }
+  spectator.nodes?.({
+    shape: 'square',
+    present: () => failed.keys(),
+    place(node) {
+      const [left, right, bottom, top] = edges(node)
+      return [(left + right) / 2, (bottom + top) / 2]
+    },
+    states: ['present', 'failed'],
+    state: (node) => failed[node]!,
+    zone: edges,
+  })
+  const tell = spectator.message
+  if (tell === undefined) return
+  // Wraps the methods of the router, which computes the whole path in one step.
+  const { walk, enter } = router
+  let way: number[] = []
+  router.enter = (node, reality, zone) => {
+    way.push(node)
+    enter.call(router, node, reality, zone)
+  }
+  router.walk = (origin, point) => {
+    way = []
+    walk.call(router, origin, point)
+    let at = sim.now
+    for (const [i, node] of way.slice(1).entries()) tell(way[i]!, node, at, (at += between(way[i]!, node)))
   }
 }

@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { Simulation, laws } from '../../../engine/index.ts'
-import { latencyModel } from './latency.ts'
-import { atRest } from './at-rest.ts'
+import { latencyModel } from './model.ts'
+import { atRest, isLost, type Population } from './population.ts'
 import { ChordLookups, type Travel } from './lookup.ts'
-import { type Population, isLost } from './population.ts'
 import { Ring, idSpace } from './ring.ts'
 
 /** The ring of figures 3 to 5 of the ToN paper: ids of 6 bits. */

@@ -1,19 +1,17 @@
-import { arrivals } from '../../../engine/index.ts'
+import { arrivals, type Law, type Simulation } from '../../../engine/index.ts'
 import { defineModel } from '../../definition.ts'
 import { quantileOfCounts, quantileOfSorted } from '../../shared/formulas/quantile.ts'
 import { anyoneAlive, failureProblem, livingNodes, presentAtStart } from '../../shared/overlay/membership.ts'
 import { observe, runningMetrics } from '../../shared/overlay/metrics.ts'
 import { runProtocol } from '../../shared/overlay/runs.ts'
 import { showRingAtRest } from '../../shared/overlay/view.ts'
+import { type Latency, pairLatency } from '../../shared/overlay/underlay.ts'
 import { AggressiveRunning } from './aggressive.ts'
-import { atRest } from './at-rest.ts'
-import { latencyModel } from './latency.ts'
+import { atRest, isLost, populate, storeKeys } from './population.ts'
 import { ChordLookups } from './lookup.ts'
 import { dependsOn, parameters } from './parameters.ts'
-import { isLost, populate, storeKeys } from './population.ts'
-import { churnAtRate } from './poisson-churn.ts'
-import { Ring, randomId, randomIds } from './ring.ts'
-import { Running } from './running.ts'
+import { churnAtRate, Running } from './running.ts'
+import { randomId, randomIds, Ring } from './ring.ts'
 import * as theory from './theory.ts'
 
 export default defineModel({
@@ -144,3 +142,10 @@ export default defineModel({
     }
   },
 })
+
+/** Latencies from a distribution, drawn for each message, or once per pair of hosts for both directions. */
+export function latencyModel(sim: Simulation, law: Law, scope: 'pair' | 'message'): Latency {
+  const stream = sim.stream('latency')
+  if (scope === 'pair' || law.variance === 0) return pairLatency(law, stream)
+  return (from, to) => (from === to ? 0 : law.sample(stream))
+}

@@ -1,11 +1,11 @@
-import type { RandomStream, Simulation } from '../../../engine/index.ts'
+import { arrivals, type RandomStream, type Simulation } from '../../../engine/index.ts'
 import { withRoomFor } from '../../shared/overlay/growing.ts'
 import type { EntryCount } from '../../shared/overlay/roster.ts'
 import { RunningNetwork } from '../../shared/overlay/running.ts'
 import type { MessageSizes } from '../../shared/overlay/traffic.ts'
-import { type Overlay, type Request, closestBefore, distanceToKey, firstBehind, ownsAsFarAsItKnows } from './overlay.ts'
+import { closestBefore, distanceToKey, firstBehind, type Overlay, ownsAsFarAsItKnows, type Request } from './overlay.ts'
 import type { Chord } from './parameters.ts'
-import { type Ring, clockwise, exponentBelow, idBits, idSpace, randomId } from './ring.ts'
+import { clockwise, exponentBelow, idBits, idSpace, randomId, type Ring } from './ring.ts'
 
 type Maintenance = Pick<Chord, 'successors' | 'stabilisePeriod' | 'fingerRounds' | 'fingersPerRound'> & MessageSizes
 
@@ -271,4 +271,18 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
     }
     return owner
   }
+}
+
+/**
+ * Generates Poisson joins and departures at a ring-wide rate.
+ * @param rate joins per second, and as many departures
+ * @source Stoica et al., Chord, SIGCOMM 2001, section 6.5
+ */
+export function churnAtRate(sim: Simulation, ring: Running, rate: number): void {
+  const leavers = sim.stream('leavers')
+  arrivals(sim, { rate, stream: sim.stream('join times') }, () => ring.join())
+  arrivals(sim, { rate, stream: sim.stream('leave times') }, () => {
+    // The last node stays, so that new nodes can join.
+    if (ring.roster.size > 1) ring.leave(ring.roster.anyone(leavers))
+  })
 }

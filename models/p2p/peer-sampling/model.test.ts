@@ -9,7 +9,7 @@ import { Cyclon } from './cyclon.ts'
 import model from './model.ts'
 import type { PeerSampling } from './parameters.ts'
 import { protocolOf } from './model.ts'
-import { deadLinks, inDegrees, overlayOf } from './survey.ts'
+import { deadLinks, inDegrees, overlayOf } from './model.ts'
 import * as theory from './theory.ts'
 
 const run = (parameters: Record<string, PlainValue>) =>

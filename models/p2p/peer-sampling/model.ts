@@ -1,13 +1,13 @@
 import { defineModel } from '../../definition.ts'
-import { clustering } from '../../shared/graph/measures.ts'
+import { clustering, degreeSpread, type DegreeSpread } from '../../shared/graph/measures.ts'
 import { afterRemoval, pathLength } from '../../shared/graph/search.ts'
 import { takeShare } from '../../shared/gossip/draws.ts'
 import { Views } from '../../shared/gossip/views.ts'
 import type { RandomStream, Simulation } from '../../../engine/index.ts'
 import { showInRows } from '../../shared/gossip/in-rows.ts'
 import { Newscast } from '../../shared/gossip/newscast.ts'
+import { type Graph, undirectedGraph } from '../../shared/graph/rows.ts'
 import { dependsOn, parameters, type PeerSampling } from './parameters.ts'
-import { deadLinks, degreesOf, inDegrees, overlayOf } from './survey.ts'
 import { formulas } from './theory.ts'
 import { Cyclon } from './cyclon.ts'
 import { HalfViews } from './half-views.ts'
@@ -127,4 +127,41 @@ export function protocolOf(rules: PeerSampling, views: Views, stream: RandomStre
   if (rules.protocol === 'cyclon') return new Cyclon(views, stream, rules.shuffle)
   if (rules.protocol === 'framework-2004') return new WholeViews(views, stream, rules)
   return rules.protocol === 'framework-2007' ? new HalfViews(views, stream, rules) : undefined
+}
+
+/** In how many live views each node is. */
+function degreesOf({ nodes, stride, peer, count, alive }: Views): Int32Array {
+  const degree = new Int32Array(nodes)
+  for (let node = 0; node < nodes; node++) {
+    if (alive[node] === 0) continue
+    for (let i = node * stride; i < node * stride + count[node]!; i++) degree[peer[i]!]!++
+  }
+  return degree
+}
+
+/** In-degrees of the nodes that live: entries in live views that point to them. */
+export function inDegrees(views: Views): DegreeSpread {
+  return degreeSpread(degreesOf(views), views.alive)
+}
+
+/** Entries of live nodes that point to crashed ones, per live node. */
+export function deadLinks({ nodes, stride, peer, count, alive }: Views): number {
+  let dead = 0
+  let living = 0
+  for (let node = 0; node < nodes; node++) {
+    if (alive[node] === 0) continue
+    living++
+    for (let i = node * stride; i < node * stride + count[node]!; i++) if (alive[peer[i]!] === 0) dead++
+  }
+  return dead / living
+}
+
+/** The overlay as an undirected graph among live nodes: joined wherever one knows the other. */
+export function overlayOf({ nodes, stride, peer, count, alive }: Views): Graph {
+  return undirectedGraph(nodes, (link) => {
+    for (let node = 0; node < nodes; node++) {
+      if (alive[node] === 0) continue
+      for (let i = node * stride; i < node * stride + count[node]!; i++) if (alive[peer[i]!] === 1) link(node, peer[i]!)
+    }
+  })
 }

@@ -1,13 +1,14 @@
 import { defineModel } from '../../definition.ts'
 import { largestComponent } from '../../shared/graph/search.ts'
-import { math } from '../../../engine/index.ts'
+import { math, type Simulation } from '../../../engine/index.ts'
+import { spectatorOf } from '../../systems/parts/spectator.ts'
+import { showInRows } from '../../shared/gossip/in-rows.ts'
 import { gridGraph, powerLawGraph, randomGraph } from './graph.ts'
 import { dependsOn, parameters } from './parameters.ts'
 import { PathReplication } from './path-replication.ts'
-import { copies, Placement, popularity, totalCopies } from './replication.ts'
-import { Searches } from './searches.ts'
+import { copies, Placement, popularity, type QueriedObjects, totalCopies } from './replication.ts'
+import { type Counters, Searches } from './searches.ts'
 import { formulas } from './theory.ts'
-import { showSearches } from './view.ts'
 
 export default defineModel({
   name: 'p2p/search',
@@ -134,4 +135,17 @@ export function slope(x: Float64Array, y: Float64Array): number | undefined {
   const [dx, dy] = [centred(x), centred(y)]
   const variance = dx.reduce((sum, each) => sum + each * each, 0)
   return variance < 1e-12 ? undefined : dx.reduce((sum, each, i) => sum + each * dy[i]!, 0) / variance
+}
+
+/** Shows the nodes that hold the object of the latest query, and those the query has reached. */
+export function showSearches(sim: Simulation, nodes: number, objects: QueriedObjects, load: Counters): void {
+  if (spectatorOf(sim) === undefined) return
+  const before = new Float64Array(nodes)
+  const { ask } = objects
+  objects.ask = (stream) => {
+    ask.call(objects, stream)
+    for (let node = 0; node < nodes; node++) before[node] = load.get(node)
+  }
+  const state = (node: number): number => (objects.holds(node) ? 1 : load.get(node) > before[node]! ? 0 : 2)
+  showInRows(sim, nodes, ['reached', 'with a copy', 'not reached'], state)
 }

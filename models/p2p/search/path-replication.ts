@@ -1,5 +1,5 @@
 import type { RandomStream } from '../../../engine/index.ts'
-import { QueriedObjects } from './queried-objects.ts'
+import { QueriedObjects } from './replication.ts'
 
 /**
  * Copies that searches make: each query leaves copies of what it found at random nodes, as many as it made probes,

@@ -1,9 +1,8 @@
 import { expect, it } from 'vitest'
 import { RandomStream } from '../../../engine/index.ts'
 import { resolveParameters } from '../../contract/model/resolve.ts'
-import { TopologyManager } from './manager.ts'
+import { idealSampling, type Sampling, TopologyManager } from './manager.ts'
 import model from './model.ts'
-import { idealSampling, type Sampling } from './sampling.ts'
 import { targetOf } from './target.ts'
 
 const rules = resolveParameters(model, { nearest: 1, random: 0 }).resolved

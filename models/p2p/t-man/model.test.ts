@@ -3,9 +3,8 @@ import { Simulation } from '../../../engine/index.ts'
 import type { PlainValue } from '../../contract/parameters/parameter.ts'
 import { resolveParameters } from '../../definition.ts'
 import { simulate } from '../../simulate.ts'
-import { TopologyManager } from './manager.ts'
+import { idealSampling, newscastSampling, TopologyManager } from './manager.ts'
 import model from './model.ts'
-import { idealSampling, newscastSampling } from './sampling.ts'
 import { targetOf } from './target.ts'
 
 const run = (parameters: Record<string, PlainValue>) =>

@@ -1,7 +1,6 @@
 import type { Simulation } from '../../../engine/index.ts'
 import type { Copies } from '../../systems/calls/copies.ts'
-import type { Scaled } from './fleet.ts'
-import type { Source } from './pulling.ts'
+import type { Scaled, Source } from './fleet.ts'
 
 /** What an autoscaler may look at: the metrics of a station of these names, or the jobs that are waiting or in progress. */
 export const followed = ['utilisation', 'working', 'queueLength', 'backlog'] as const

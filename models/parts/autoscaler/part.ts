@@ -5,11 +5,10 @@ import { definePart } from '../../systems/parts/part.ts'
 import { goneAfter } from '../../contract/run-length/slow-times.ts'
 import type { Job } from '../../systems/calls/job.ts'
 import { Occupied, type Outcome, type Service } from '../../systems/calls/service.ts'
-import { Fleet, type Scaled } from './fleet.ts'
+import { Fleet, pullFrom, type Scaled, type Source } from './fleet.ts'
 import { jobsFor, loadMeter } from './load.ts'
 import { check, parameters, type Settings } from './parameters.ts'
 import { Policy } from './policy.ts'
-import { pullFrom, type Source } from './pulling.ts'
 
 const metrics = {
   copies: { unit: 'copies', doc: 'Time-average number of copies, including those that are starting up.' },

@@ -7,10 +7,9 @@ import { getOrInsert } from '../../contract/values/maps.ts'
 import { Connections, type Passage } from './connections.ts'
 import { Detector, RecentFailures } from './ejection.ts'
 import type { Settings } from './parameters.ts'
-import { observeLatency } from './peak-ewma.ts'
+import { observeLatency, type Server } from './server.ts'
 import type { Rotation } from './rotation.ts'
 import type { Seen } from './seen.ts'
-import type { Server } from './server.ts'
 
 /** Makes the calls of a balancer that follows them: it counts connections, times out, fails over, and learns from the outcomes. */
 export class Proxy implements CallContext {

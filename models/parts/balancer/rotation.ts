@@ -4,9 +4,8 @@ import type { Job, Tried } from '../../systems/calls/job.ts'
 import type { Service } from '../../systems/calls/service.ts'
 import { Ring } from '../../shared/hashing/ring.ts'
 import { followsCalls, type Settings } from './parameters.ts'
-import { type Policy, Server } from './server.ts'
+import { expectedLatency, type Policy, Server } from './server.ts'
 import * as even from './even.ts'
-import { expectedLatency } from './peak-ewma.ts'
 import * as weighted from './weighted.ts'
 
 const isPrimary = ({ isBackup }: Server): boolean => !isBackup

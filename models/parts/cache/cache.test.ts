@@ -4,7 +4,7 @@ import type { FaultList } from '../../contract/faults/part-faults.ts'
 import { Cache, failure, Faults, type Outcome, Retry, type Service } from '../index.ts'
 import { callsAt, type Sent } from '../testing/calls-at.ts'
 import { Contents } from './contents.ts'
-import { timeToLive } from './time-to-live.ts'
+import { timeToLive } from './parameters.ts'
 
 interface Scene {
   /** Seconds that the database takes for each call in turn, negative for an error; 1 for further calls. */

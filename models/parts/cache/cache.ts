@@ -2,14 +2,41 @@ import type { Counter, ProcessBody, Simulation } from '../../../engine/index.ts'
 import { CalledPart, type Options } from '../../systems/parts/called-part.ts'
 import { calledBy } from '../../systems/calls/calls.ts'
 import { Job } from '../../systems/calls/job.ts'
-import { poolOf } from '../../systems/calls/seen.ts'
+import { observations, poolOf } from '../../systems/calls/seen.ts'
 import { answered, type Outcome, type Service } from '../../systems/calls/service.ts'
 import { SharedFetches } from '../../shared/fetching/shared-fetches.ts'
 import { Contents, type Entry } from './contents.ts'
 import { type Lock, Locks } from './locks.ts'
-import { observe } from './metrics.ts'
-import { check, parameters, usesLocks } from './parameters.ts'
-import { samplerOf } from './time-to-live.ts'
+import { check, parameters, samplerOf, usesLocks } from './parameters.ts'
+
+export const metrics = {
+  hits: { unit: '1', doc: 'Hit ratio: fraction of reads served from the cache.' },
+  calls: { unit: '1/s', doc: 'Incoming reads and writes per second.' },
+  fetches: { unit: '1/s', doc: 'Reads forwarded to the next service per second, after a cache miss.' },
+  writesOn: { unit: '1/s', doc: 'Writes forwarded to the next service per second.' },
+  kept: { unit: 'keys', doc: 'Number of keys in the cache at the end of the run, including expired ones.' },
+  stale: { unit: '1', doc: 'Fraction of reads served with an expired value, during its refresh or after an error.' },
+}
+
+const observe = observations(
+  (sim, name) => ({
+    members: [] as Contents[],
+    asked: sim.counter(`${name}.calls`),
+    reads: sim.counter(`${name}.reads`),
+    found: sim.counter(`${name}.hits`),
+    fetched: sim.counter(`${name}.fetches`),
+    written: sim.counter(`${name}.writes`),
+    servedStale: sim.counter(`${name}.stale`),
+  }),
+  {
+    hits: ({ found, reads }) => found.count / reads.count,
+    calls: ({ asked }) => asked.rate,
+    fetches: ({ fetched }) => fetched.rate,
+    writesOn: ({ written }) => written.rate,
+    kept: ({ members }) => members.reduce((sum, { count }) => sum + count, 0),
+    stale: ({ servedStale, reads }) => servedStale.count / reads.count,
+  },
+)
 
 /** Serves hits itself, and fetches misses from the next service. */
 export class Cache extends CalledPart<typeof parameters> implements Service {

@@ -1,8 +1,7 @@
 import { meanTime } from '../../contract/values/durations.ts'
 import { definePart } from '../../systems/parts/part.ts'
 import { keptFor } from '../../contract/run-length/slow-times.ts'
-import { Cache } from './cache.ts'
-import { metrics } from './metrics.ts'
+import { Cache, metrics } from './cache.ts'
 import { added, check, dependsOn, parameters } from './parameters.ts'
 
 export { Cache }

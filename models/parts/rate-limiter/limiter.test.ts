@@ -4,9 +4,8 @@ import { readOptions } from '../../systems/parts/options.ts'
 import { Job, RateLimiter, Station } from '../index.ts'
 import { callsAt, type Sent } from '../testing/calls-at.ts'
 import { Gradient, LongTermGradient, type Response } from './concurrency.ts'
-import { limitOf } from './limits.ts'
+import { limitOf, PerKey } from './limits.ts'
 import { parameters } from './parameters.ts'
-import { PerKey } from './per-key.ts'
 
 /** Lets a call a second pass to a server that answers at once, unless it is given `work`. */
 const limiter =

@@ -3,7 +3,7 @@ import type { Job } from '../../systems/calls/job.ts'
 import type { Failure, Outcome, Service } from '../../systems/calls/service.ts'
 import { WaitingCalls } from '../../shared/queue/waiting-calls.ts'
 import type { Settings } from './parameters.ts'
-import { PerKey } from './per-key.ts'
+import { PerKey } from './limits.ts'
 import {
   type Charge,
   estimate,

@@ -7,7 +7,7 @@ import { failure, type Failure, type Outcome, type Service } from '../../systems
 import { boolean, choice, count, duration } from '../../definition.ts'
 import { Ring } from '../../shared/hashing/ring.ts'
 import { Vote } from '../../shared/voting/vote.ts'
-import { metrics, observe, type StoreSeen } from './seen.ts'
+import { observations } from '../../systems/calls/seen.ts'
 
 const parameters = {
   replicas: count(3, 'nodes', 'Replication factor: number of nodes that store each key, N.'),
@@ -27,6 +27,35 @@ const parameters = {
   ),
   points: count(100, 'points', 'Virtual nodes per storage node on the consistent-hash ring.'),
 }
+
+const metrics = {
+  staleReads: { unit: '1', doc: 'Fraction of reads that miss a write that completed before they began.' },
+  readTime: { unit: 's', doc: 'Mean latency of successful reads.' },
+  writeTime: { unit: 's', doc: 'Mean latency of successful writes.' },
+  failedReads: { unit: '1', doc: 'Fraction of reads that failed to reach a quorum.' },
+  failedWrites: { unit: '1', doc: 'Fraction of writes that failed to reach a quorum.' },
+}
+
+/** The statistics of a replicated store. */
+type StoreSeen = ReturnType<typeof observe>
+
+const observe = observations(
+  (sim, name) => {
+    const kind = (word: string) => ({
+      time: sim.tally(`${name}.${word}.time`),
+      ended: sim.counter(`${name}.${word}.ended`),
+      failures: sim.counter(`${name}.${word}.failures`),
+    })
+    return { reads: kind('reads'), writes: kind('writes'), stale: sim.tally(`${name}.stale`) }
+  },
+  {
+    staleReads: ({ stale }) => stale.mean,
+    readTime: ({ reads }) => reads.time.mean,
+    writeTime: ({ writes }) => writes.time.mean,
+    failedReads: ({ reads }) => reads.failures.count / reads.ended.count,
+    failedWrites: ({ writes }) => writes.failures.count / writes.ended.count,
+  },
+)
 
 /** Replicates each key on several nodes, with read and write quorums. */
 export class ReplicatedStore extends CalledPart<typeof parameters> implements Service {

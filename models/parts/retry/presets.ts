@@ -1,7 +1,6 @@
 import type { Presets } from '../../systems/parts/presets.ts'
 import type { ownParameters } from './parameters.ts'
-import { libraries } from './presets-of-libraries.ts'
-import { sdks } from './presets-of-sdks.ts'
+import { libraries, sdks } from './presets-of-libraries.ts'
 
 const envoyApi = 'https://www.envoyproxy.io/docs/envoy/latest/api-v3/config'
 

@@ -1,8 +1,7 @@
 import type { Flow } from '../../contract/model/load.ts'
 import { definePart } from '../../systems/parts/part.ts'
-import { metricsByClass } from './class-seen.ts'
+import { metrics, metricsByClass } from './seen.ts'
 import { check, grows, mostServers, parameters, roomOf, type Settings } from './parameters.ts'
-import { metrics } from './seen.ts'
 import { Station } from './station.ts'
 
 export { Station }

@@ -2,6 +2,7 @@ import type { Counter, Resource, Simulation, Tally, TimeWeighted } from '../../.
 import type { Responses } from '../../contract/model/declaration.ts'
 import type { Outcome } from '../../systems/calls/service.ts'
 import { largest } from '../../contract/values/extremes.ts'
+import { poolOf, sharedBy } from '../../systems/calls/seen.ts'
 
 export const metrics = {
   utilisation: { unit: '1', doc: 'Time-average fraction of busy servers, including those waiting for another part.' },
@@ -96,5 +97,58 @@ export class StationSeen implements Responses<typeof metrics> {
 
   private sum(of: (servers: Resource) => number): number {
     return this.members.reduce((total, { servers }) => total + of(servers), 0)
+  }
+}
+
+/** The metrics that a station keeps for each class of requests. */
+export const metricsByClass = ['utilisation', 'meanWait', 'meanTime', 'calls', 'failed'] as const
+
+/** The statistics of one class of requests, over all copies of a station. */
+export class ClassSeen implements Responses<Pick<typeof metrics, (typeof metricsByClass)[number]>> {
+  /** Servers that its jobs hold. */
+  readonly busy: TimeWeighted
+  readonly wait: Tally
+  readonly time: Tally
+  private readonly ended: Counter
+  private readonly failures: Counter
+  private readonly all: StationSeen
+
+  /** @param station name of one of the copies @param all the statistics of all classes together */
+  static of(sim: Simulation, station: string, one: string, all: StationSeen): ClassSeen {
+    return sharedBy(sim, `${poolOf(station)}.${one}`, (name) => new ClassSeen(sim, name, all))
+  }
+
+  private constructor(sim: Simulation, name: string, all: StationSeen) {
+    this.busy = sim.timeWeighted(`${name}.busy`)
+    this.wait = sim.tally(`${name}.wait`)
+    this.time = sim.tally(`${name}.time`)
+    this.ended = sim.counter(`${name}.ended`)
+    this.failures = sim.counter(`${name}.failures`)
+    this.all = all
+  }
+
+  count(outcome: Outcome): void {
+    this.ended.increment()
+    if (outcome !== undefined) this.failures.increment()
+  }
+
+  get utilisation(): number {
+    return this.busy.integral / this.all.serverTime
+  }
+
+  get meanWait(): number {
+    return this.wait.mean
+  }
+
+  get meanTime(): number {
+    return this.time.mean
+  }
+
+  get calls(): number {
+    return this.ended.rate
+  }
+
+  get failed(): number {
+    return this.failures.count / this.ended.count
   }
 }

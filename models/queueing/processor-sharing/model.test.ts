@@ -4,7 +4,7 @@ import type { PlainValue } from '../../definition.ts'
 import { resolveParameters } from '../../contract/model/resolve.ts'
 import { simulate } from '../../simulate.ts'
 import model from './model.ts'
-import { type Choice, oneAtATime } from './one-at-a-time.ts'
+import { type Choice, oneAtATime } from './model.ts'
 import { meanTimeInSystem, shortestRemaining, throughput } from './theory.ts'
 
 type Given = Record<string, PlainValue>

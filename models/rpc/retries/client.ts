@@ -1,11 +1,10 @@
-import type { Simulation } from '../../../engine/index.ts'
+import type { Link, Simulation } from '../../../engine/index.ts'
 import { Breaker, Streak } from '../../shared/circuit-breaker/breaker.ts'
 import { backoffLaw } from '../../shared/retry/backoff.ts'
 import { RetryBudget } from '../../shared/retry/budget.ts'
 import type { Call } from './call.ts'
-import type { Channel } from './channel.ts'
 import type { Ledger } from './ledger.ts'
-import { type Settings, attemptLimit, layerOf, limit } from './parameters.ts'
+import { attemptLimit, layerOf, limit, type Settings } from './parameters.ts'
 import type { Server } from './server.ts'
 
 /** Where the client stub is connected. */
@@ -113,4 +112,33 @@ function resetLowerLayers(call: Call, level: number, timeout: number): void {
   call.backoff = 0
   for (let below = 0; below < level - 1; below++) call.above[below]!.backoff = 0
   while (call.above.length < level) call.above.push({ backoff: 0 })
+}
+
+/** Sends a message about a call; `onArrival` is called if and when it arrives. */
+type Channel = (call: Call, onArrival: (call: Call) => void) => void
+
+/**
+ * Messages of one kind in one direction. Requests and acknowledgements share a link and its bandwidth but have each
+ * their own probability of loss, drawn from a stream of their own, so that more losses of one kind never change which
+ * messages of another kind get lost.
+ * @param message kind: name of the messages, and of their loss stream; size in bytes; loss a probability.
+ */
+export function makeChannel(
+  sim: Simulation,
+  link: Link,
+  ledger: Ledger,
+  { kind, size, loss }: { kind: string; size: number; loss: number },
+): Channel {
+  const losses = sim.stream(`${kind}.loss`)
+  return (call, onArrival) => {
+    call.pending++
+    const gone = (): void => ledger.release(call)
+    // A lost packet has used the link like any other, so it is lost on arrival and not here.
+    const lost = losses.bernoulli(loss)
+    const arrived = (): void => {
+      onArrival(call)
+      ledger.release(call)
+    }
+    link.send(size, lost ? gone : arrived, gone)
+  }
 }

@@ -1,7 +1,6 @@
 import type { Simulation } from '../../../engine/index.ts'
 import type { Call } from './call.ts'
 import type { Settings } from './parameters.ts'
-import { makeSlice } from './slice.ts'
 
 /** What is recorded for each call: the metrics that are means over calls. */
 const ofCall = {
@@ -65,3 +64,18 @@ export function openLedger(sim: Simulation, p: Settings) {
 }
 
 export type Ledger = ReturnType<typeof openLedger>
+
+/** Counts what happens within the slice of time; sweeping its start draws a time series. */
+export function makeSlice(sim: Simulation, { sliceStart: start, sliceLength }: Settings) {
+  const end = start + sliceLength
+  let count = 0
+  function increment(): void {
+    if (sim.now >= start && sim.now < end) count++
+  }
+  /** Events per second in the elapsed part of the window; undefined before it starts. */
+  function rate(): number | undefined {
+    const passed = Math.min(sim.now, end) - start
+    return passed > 0 ? count / passed : undefined
+  }
+  return { increment, rate }
+}

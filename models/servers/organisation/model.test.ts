@@ -7,8 +7,7 @@ import { sharingResponse } from '../../contract/formulas/erlang.ts'
 import { pollaczekKhinchine } from '../../shared/formulas/pollaczek-khinchine.ts'
 import { terminalThroughput } from '../../shared/formulas/terminals.ts'
 import model from './model.ts'
-import { poolEquilibrium } from './pool-chain.ts'
-import { steadyState } from './theory.ts'
+import { poolEquilibrium, steadyState } from './theory.ts'
 
 type Given = Record<string, PlainValue>
 const run = (parameters: Given, horizon: number, warmUp = 0) =>

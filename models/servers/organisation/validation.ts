@@ -3,7 +3,7 @@ import { birthDeath } from '../../shared/formulas/birth-death.ts'
 import { sharingResponse } from '../../contract/formulas/erlang.ts'
 import { pollaczekKhinchine } from '../../shared/formulas/pollaczek-khinchine.ts'
 import { terminalThroughput } from '../../shared/formulas/terminals.ts'
-import { poolEquilibrium } from './pool-chain.ts'
+import { poolEquilibrium } from './theory.ts'
 
 const kleinrock = 'Kleinrock, Queueing Systems vol. 1 (1975)'
 const bcmp = 'Baskett, Chandy, Muntz, Palacios, JACM 22(2), 1975'

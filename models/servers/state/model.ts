@@ -1,10 +1,9 @@
-import { arrivals, type Counter, type ProcessBody, type Simulation } from '../../../engine/index.ts'
+import { arrivals, type Counter, type EventHandle, type ProcessBody, type Simulation } from '../../../engine/index.ts'
 import { defineModel } from '../../definition.ts'
 import { keptFor } from '../../contract/run-length/slow-times.ts'
 import { type Clients, makeClients } from './clients.ts'
 import { dependsOn, oneWay, parameterProblem, parameters, type Settings } from './parameters.ts'
 import { makeServer, type Server } from './server.ts'
-import { keepSoftState } from './soft-state.ts'
 import { formulas, over } from './theory.ts'
 
 export default defineModel({
@@ -133,4 +132,45 @@ function crash(sim: Simulation, p: Settings, server: Server, clients: Clients) {
       sim.schedule(p.recoverySpread === 0 ? 0 : spread.uniform(0, p.recoverySpread), reopenAll)
   })
   return seen
+}
+
+/**
+ * Soft state: clients refresh it periodically, and the server drops a client after k intervals without a refresh.
+ * Either the client is dead or k refreshes were lost.
+ */
+function keepSoftState(sim: Simulation, p: Settings) {
+  const { clients, refreshInterval, missedRefreshes, refreshLoss, deathRate } = p
+  /** Refreshes that arrived. */
+  const received = sim.counter('refreshes')
+  /** Live clients that were dropped. */
+  const falseExpiries = sim.counter('false expiries')
+  /** Time that the server keeps the state of a dead client, s. */
+  const orphaned = sim.tally('orphan time')
+  const losses = sim.stream('refresh losses')
+  const deaths = sim.stream('deaths')
+  const phases = sim.stream('refresh phases')
+  // A timely refresh precedes an expiry at the same instant, despite rounding errors.
+  const patience = missedRefreshes * refreshInterval * (1 + 1e-9)
+
+  const live = (): void => {
+    const diesAt = deathRate > 0 ? sim.now + deaths.exponential(1 / deathRate) : Infinity
+    let expiry: EventHandle | undefined
+    const expire = (): void => {
+      expiry = undefined
+      if (sim.now < diesAt) falseExpiries.increment()
+      else orphaned.record(sim.now - diesAt)
+    }
+    const refresh = (): void => {
+      if (sim.now >= diesAt) return live()
+      if (!losses.bernoulli(refreshLoss)) {
+        received.increment()
+        if (expiry !== undefined) sim.cancel(expiry)
+        expiry = sim.schedule(patience, expire)
+      }
+      sim.schedule(refreshInterval, refresh)
+    }
+    sim.schedule(phases.uniform(0, refreshInterval), refresh)
+  }
+  if (refreshInterval > 0) for (let client = 0; client < clients; client++) live()
+  return { received, falseExpiries, orphaned }
 }

@@ -7,7 +7,7 @@ import { erlangB } from '../../contract/formulas/erlang.ts'
 import { terminalThroughput } from '../../shared/formulas/terminals.ts'
 import model from './model.ts'
 import { switchingEquilibrium } from '../../shared/formulas/switching-chain.ts'
-import { sedaEvents, sedaThreaded } from './seda-claims.ts'
+import { sedaEvents, sedaThreaded } from './validation.ts'
 import { steadyState } from './theory.ts'
 
 type Given = Record<string, PlainValue>

@@ -1,13 +1,11 @@
 import { laws } from '../../../engine/index.ts'
-import { claim, claimsWith, type Claim } from '../../claim.ts'
+import { claim, type Claim, claimsWith } from '../../claim.ts'
 import { queueEquilibrium } from '../../shared/formulas/birth-death.ts'
 import { erlangB, erlangC } from '../../contract/formulas/erlang.ts'
 import { pollaczekKhinchine } from '../../shared/formulas/pollaczek-khinchine.ts'
 import { terminalResponse, terminalThroughput } from '../../shared/formulas/terminals.ts'
 import { exponentialSlices } from '../../shared/cores/slices.ts'
 import { switchingEquilibrium } from '../../shared/formulas/switching-chain.ts'
-import { creationClaims } from './creation-claims.ts'
-import { sedaClaims } from './seda-claims.ts'
 
 const kleinrock = 'Kleinrock, Queueing Systems vol. 1 (1975)'
 const bcmp = 'Baskett, Chandy, Muntz, Palacios, JACM 22(2), 1975'
@@ -202,6 +200,89 @@ const knees = (cores: number, cpu: number, knee: number): Claim =>
     .with({ clients: 32, ...noThinking, threads: 8, cores, cpu: `exponential(${cpu}ms)`, blocking: 'exponential(8ms)' })
     .run({ warmUp: 2, horizon: 62, replications: 10 })
     .gives({ knee })
+
+const creationClaim = claimsWith({
+  parameters: {
+    load: 'open',
+    arrivalRate: 250,
+    threads: 10_000,
+    cpu: 'exponential(2ms)',
+    blocking: 'exponential(8ms)',
+  },
+  run: { warmUp: 2, horizon: 202, replications: 10 },
+})
+
+const creationClaims: readonly Claim[] = [
+  ...[34, 948].map((microseconds) =>
+    creationClaim(
+      `Requests that each spend ${microseconds} us creating a thread queue for the core as in M/G/1, then block.`,
+    )
+      .from(
+        `Pollaczek-Khinchine for creation plus CPU part: Kleinrock, Queueing Systems vol. 1 (1975), eq. 5.113; creation costs: Anderson, Bershad, Lazowska, Levy, TOCS 10(1), 1992, table I`,
+      )
+      .with({ cores: 1, creation: `${microseconds}us`, keepAlive: 0 })
+      .gives({
+        meanResponse: 0.01 + microseconds / 1e6 + pollaczekKhinchine(250, 0.002 + microseconds / 1e6, 0.000004)!,
+        creationsPerRequest: 1,
+        coreUtilisation: 250 * (0.002 + microseconds / 1e6),
+      }),
+  ),
+  creationClaim('Permanent threads exist from the start, so no request pays for thread creation.')
+    .from('Nothing is created while all threads live: the pool is M/M/1 in front of a delay')
+    .with({ creation: '948us' })
+    .gives({ creationsPerRequest: 0, meanResponse: 0.004 + 0.008 }),
+]
+
+const seda = 'Welsh, Culler, Brewer, SEDA, SOSP 2001'
+
+const computing = { think: 'deterministic(0s)', blocking: 'deterministic(0s)', cores: 4 }
+
+/**
+ * Four constants, minimax-fitted to the throughput at 1, 4, 16, 64, 256 and 1024 threads in figure 2 (largest error
+ * 5.8 %). Only the other points are claims.
+ */
+export const sedaThreaded = {
+  ...computing,
+  cpu: 'exponential(77.75us)',
+  interference: 0.38,
+  crowding: '1.32us',
+  tolerated: 36,
+}
+
+/** Two constants, fitted to the throughput with 1 and with 1024 tasks of figure 4. */
+export const sedaEvents = { ...computing, threads: 4, cpu: 'exponential(76.9us)', interference: 0.244 }
+
+const pooled = (threads: number, throughput: number, latency?: number): Claim =>
+  claim(
+    `A threaded server handles ${throughput / 1000} thousand requests per second with ${threads} threads, as predicted from other thread counts.`,
+  )
+    .from(`${seda}, figure 2; calibrated on the points in between`)
+    .with({ ...sedaThreaded, clients: threads, threads })
+    .run({ warmUp: 1, horizon: 5, replications: 5 })
+    .tolerance({ relative: 0.1, reason: 'read from figure 2' })
+    .gives({ throughput, ...(latency === undefined ? {} : { meanResponse: latency }) })
+
+const staged = (clients: number, throughput: number, warmUp: number, horizon: number, latency?: number): Claim =>
+  claim(
+    `An event-driven server with ${clients} tasks in its queue handles ${throughput / 1000} thousand requests per second, as predicted from 1 and 1024 tasks.`,
+  )
+    .from(`${seda}, figure 4`)
+    .with({ ...sedaEvents, clients })
+    .run({ warmUp, horizon, replications: 3 })
+    .tolerance({ relative: 0.1, reason: 'read from figure 4' })
+    .gives({ throughput, ...(latency === undefined ? {} : { meanResponse: latency }) })
+
+/** The points of figures 2 and 4 that nothing was fitted to. */
+const sedaClaims: readonly Claim[] = [
+  pooled(2, 18_400),
+  pooled(8, 25_300),
+  pooled(32, 22_500),
+  pooled(128, 14_000),
+  pooled(512, 5_000, 0.1),
+  staged(64, 32_000, 1, 6),
+  staged(65_536, 30_000, 4, 10),
+  staged(1_048_576, 30_000, 40, 80, 36),
+]
 
 export default [
   ...open,

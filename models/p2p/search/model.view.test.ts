@@ -4,7 +4,7 @@ import { nodesIn, watchNodes } from '../../parts/testing/shown.ts'
 import { gridGraph } from './graph.ts'
 import { Placement, popularity } from './replication.ts'
 import { Searches } from './searches.ts'
-import { showSearches } from './view.ts'
+import { showSearches } from './model.ts'
 
 it('A flood is shown by who has the object, who was asked for it by the latest query, and who was not', () => {
   const sim = new Simulation({ seed: '1' })

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { PlainValue } from '../../definition.ts'
 import { simulate } from '../../simulate.ts'
-import { Blocks } from './blocks.ts'
+import { Blocks } from './block-orders.ts'
 import model from './model.ts'
 import { Peers } from './peers.ts'
 import { Pieces } from './pieces.ts'
