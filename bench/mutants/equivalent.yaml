@@ -124,8 +124,8 @@ models/p2p/super-peers/sg-1.ts:
 models/p2p/t-man/manager.ts:
   for (; at > place; at--) {  ->  for (; at >= place; at--) {: What is moved into the place is written over at once.
 models/parts/balancer/even.ts:
-  for (; place < before.length && steps >= before[place]!; place++) steps++  ->  for (; place <= before.length && steps >= before[place]!; place++) steps++: Behind the last place there is nothing that steps could reach.
-  if (drawn + 1 < few) before.splice(place, 0, steps)  ->  if (drawn + 1 <= few) before.splice(place, 0, steps): The last one drawn is compared with nobody, and forgotten before the next job.
+  for (; index < before.length && steps >= before[index]!; index++) steps++  ->  for (; index <= before.length && steps >= before[index]!; index++) steps++: Behind the last index there is nothing that steps could reach.
+  if (drawn + 1 < few) before.splice(index, 0, steps)  ->  if (drawn + 1 <= few) before.splice(index, 0, steps): The last one drawn is compared with nobody, and forgotten before the next job.
 models/parts/balancer/weighted.ts:
   for (const server of servers) if ((left -= server.weight) < 0) return server  ->  for (const server of servers) if ((left -= server.weight) <= 0) return server: A number drawn from a continuous law never equals the limit.
 models/parts/bulkhead/part.ts:
@@ -142,7 +142,7 @@ models/parts/hedge/race.ts:
 models/parts/open-clients/model.ts:
   "inside: 0,  ->  inside: 1,": The clients never ask how many are inside.
 models/parts/queue/delivery.ts:
-  if (!isLate && this.limit !== undefined) this.sim.cancel(this.limit)  ->  if (!isLate || this.limit !== undefined) this.sim.cancel(this.limit): A time-out that has happened, or that there is not, can be cancelled without effect.
+  if (!isLate && this.timeOut !== undefined) this.sim.cancel(this.timeOut)  ->  if (!isLate || this.timeOut !== undefined) this.sim.cancel(this.timeOut): A time-out that has happened, or that there is not, can be cancelled without effect.
 models/parts/remote/part.ts:
   return this.passes < 1 && this.losses.uniform01() >= this.passes  ->  return this.passes < (1 + 1) && this.losses.uniform01() >= this.passes: "What is drawn is below 1: where all passes, nothing is lost either way."
   return this.passes < 1 && this.losses.uniform01() >= this.passes  ->  return this.passes <= 1 && this.losses.uniform01() >= this.passes: "What is drawn is below 1: where all passes, nothing is lost either way."

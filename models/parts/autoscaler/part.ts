@@ -59,12 +59,13 @@ export class Autoscaler {
     fleet.listeners.push({ added: () => this.copyIsUp() })
     if (queues.length > 0) pullFrom(queues, fleet, this.isOnDemand)
     // An initial backlog is seen at once, whereas an average needs an interval.
-    if (isCounted) sim.schedule(0, () => (this.jobs() > p.target * fleet.size ? this.decide() : this.wait()))
-    else this.wait()
+    if (isCounted)
+      sim.schedule(0, () => (this.jobs() > p.target * fleet.size ? this.decide() : this.scheduleDecision()))
+    else this.scheduleDecision()
     if (p.min === 0 && !this.isOnDemand) startActivator(sim, p, fleet, this.jobs)
   }
 
-  private wait(): void {
+  private scheduleDecision(): void {
     this.sim.schedule(this.p.coolDown, () => this.decide())
   }
 
@@ -76,14 +77,14 @@ export class Autoscaler {
     const isAsleep = copies === 0 && p.min === 0 && !this.isOnDemand
     if (load !== undefined && !isAsleep) fleet.resize(this.policy.decide(this.sim.now, { load, measured, copies }))
     // Without any copies the next job begins it all again.
-    if (fleet.ready.length > 0 || !this.isOnDemand) this.wait()
+    if (fleet.ready.length > 0 || !this.isOnDemand) this.scheduleDecision()
   }
 
   private copyIsUp(): void {
     const { ready } = this.fleet
     if (ready.length === 1 && this.isOnDemand) {
       this.meter?.(ready)
-      this.wait()
+      this.scheduleDecision()
     }
     this.starter?.copyIsUp()
   }

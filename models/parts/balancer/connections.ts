@@ -8,7 +8,7 @@ import type { Seen } from './seen.ts'
 import type { Server } from './server.ts'
 
 /** A job on its way through a balancer that follows its calls. */
-export interface Passage {
+export interface ProxiedJob {
   readonly job: Job
   /** Where its attempts have failed, in their order. */
   readonly failed: Server[]
@@ -28,7 +28,7 @@ export class Connections {
   private readonly detector: Detector | undefined
   private readonly seen: Seen
   /** Those that have left stay in it until they reach the head. */
-  private readonly line = new Line<{ readonly passage: Passage; readonly turn: Once; readonly since: number }>()
+  private readonly line = new Line<{ readonly proxied: ProxiedJob; readonly turn: Once; readonly since: number }>()
 
   constructor(sim: Simulation, p: Settings, rotation: Rotation, detector: Detector | undefined, seen: Seen) {
     this.sim = sim
@@ -40,44 +40,44 @@ export class Connections {
   }
 
   /** Sets the server of a passage, if one is free. @returns false if there are servers for it, and all are full */
-  open(passage: Passage): boolean {
+  open(proxied: ProxiedJob): boolean {
     // Copies may have joined, and those in the queue come first.
     this.admit()
-    const free = this.freeFor(passage)
-    if (free !== undefined) this.connect(passage, free)
+    const free = this.freeFor(proxied)
+    if (free !== undefined) this.connect(proxied, free)
     return free !== undefined
   }
 
   /** Waits until a passage has a server, for at most `wait`. */
-  *queue(passage: Passage): ProcessBody {
+  *queue(proxied: ProxiedJob): ProcessBody {
     const { sim, p } = this
-    const { job } = passage
+    const { job } = proxied
     const since = sim.now
-    const turn = (passage.turn = sim.once('a free connection'))
-    const timeOut = p.wait < Infinity ? sim.timeOut(p.wait, () => this.dequeue(passage)) : undefined
-    this.line.push({ passage, turn, since })
+    const turn = (proxied.turn = sim.once('a free connection'))
+    const timeOut = p.wait < Infinity ? sim.timeOut(p.wait, () => this.dequeue(proxied)) : undefined
+    this.line.push({ proxied, turn, since })
     this.count(1)
     job.waits = true
     try {
       yield* turn
     } finally {
       if (timeOut !== undefined) sim.cancel(timeOut)
-      this.dequeue(passage)
+      this.dequeue(proxied)
     }
     if (job.frame !== undefined) job.frame.waited += sim.now - since
   }
 
   /** Frees the connection of a passage, if it holds one. */
-  close(passage: Passage): void {
-    if (passage.server === undefined) return
-    passage.server.connections.inside--
-    passage.server = undefined
+  close(proxied: ProxiedJob): void {
+    if (proxied.server === undefined) return
+    proxied.server.connections.inside--
+    proxied.server = undefined
     this.admit()
   }
 
   /** Reports the jobs that are still in the queue at the end of a run. @param name of the balancer */
   report(censored: Censored[], name: string): void {
-    const oldest = [...this.line].find(({ passage, turn }) => passage.turn === turn)
+    const oldest = [...this.line].find(({ proxied, turn }) => proxied.turn === turn)
     if (oldest === undefined) return
     const { arrived, queued, dequeued, copies } = this.seen
     const observed = Math.round((arrived.count - queued.count + dequeued.count) / copies.count)
@@ -87,23 +87,23 @@ export class Connections {
 
   private admit(): void {
     for (let head = this.line.head; head !== undefined; head = this.line.head) {
-      const { passage, turn } = head
-      if (passage.turn !== turn) {
+      const { proxied, turn } = head
+      if (proxied.turn !== turn) {
         this.line.shift()
         continue
       }
-      const free = this.freeFor(passage)
+      const free = this.freeFor(proxied)
       if (free === undefined) return
-      this.dequeue(passage)
-      this.connect(passage, free)
+      this.dequeue(proxied)
+      this.connect(proxied, free)
     }
   }
 
-  private dequeue(passage: Passage): void {
-    if (passage.turn === undefined) return
-    passage.turn.succeed()
-    passage.turn = undefined
-    passage.job.waits = false
+  private dequeue(proxied: ProxiedJob): void {
+    if (proxied.turn === undefined) return
+    proxied.turn.succeed()
+    proxied.turn = undefined
+    proxied.job.waits = false
     this.count(-1)
   }
 
@@ -113,7 +113,7 @@ export class Connections {
   }
 
   /** The servers among which the policy chooses; undefined if there are some, and all are full. */
-  private freeFor({ job, failed }: Passage): readonly Server[] | undefined {
+  private freeFor({ job, failed }: ProxiedJob): readonly Server[] | undefined {
     const { rotation } = this
     const { nextServer, maxConnections, wait } = this.p
     const last = failed.at(-1)
@@ -132,11 +132,11 @@ export class Connections {
     return last !== undefined && nextServer === 'other' ? preferring(servers, (server) => server !== last) : servers
   }
 
-  private connect(passage: Passage, free: readonly Server[]): void {
+  private connect(proxied: ProxiedJob, free: readonly Server[]): void {
     if (free.length === 0) return
     // A job that stays with its server takes no turn of the policy.
-    const stays = this.p.nextServer === 'same' && free[0] === passage.failed.at(-1)
-    const server = (passage.server = stays ? free[0]! : this.rotation.choose(free, passage.job))
+    const stays = this.p.nextServer === 'same' && free[0] === proxied.failed.at(-1)
+    const server = (proxied.server = stays ? free[0]! : this.rotation.choose(free, proxied.job))
     server.connections.inside++
     this.detector?.called(server)
   }

@@ -9,14 +9,14 @@ export abstract class Detector {
   protected readonly sim: Simulation
   protected readonly p: Settings
   protected readonly rotation: Rotation
-  private readonly out: TimeWeighted
+  private readonly ejected: TimeWeighted
 
-  /** @param out number of ejected servers */
-  constructor(sim: Simulation, p: Settings, rotation: Rotation, out: TimeWeighted) {
+  /** @param ejected number of ejected servers */
+  constructor(sim: Simulation, p: Settings, rotation: Rotation, ejected: TimeWeighted) {
     this.sim = sim
     this.p = p
     this.rotation = rotation
-    this.out = out
+    this.ejected = ejected
   }
 
   /** A call to a server begins. */
@@ -35,14 +35,14 @@ export abstract class Detector {
     const ejected = servers.filter(({ isEjected }) => isEjected).length
     const isAllowed = (ejected + 1) / servers.length <= this.p.maxEjected || (ejected === 0 && this.p.alwaysEjectsOne)
     if (!isAllowed || !servers.includes(server)) return false
-    this.out.add(1)
+    this.ejected.add(1)
     this.rotation.eject(server, true)
     return true
   }
 
   protected readmit(server: Server): void {
     if (!server.isEjected) return
-    this.out.add(-1)
+    this.ejected.add(-1)
     this.rotation.eject(server, false)
   }
 }

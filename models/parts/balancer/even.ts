@@ -9,13 +9,14 @@ export const random = (stream: RandomStream): Policy => ({
 
 /**
  * A server that cannot be chosen loses its turn.
- * @param keepsPlaces whether servers out of rotation keep their places in the round, so that an ejection does not shift the others
+ * @param keepsPositions whether servers out of rotation keep their places in the round, so that an ejection does not shift the others
  */
-export function roundRobin(keepsPlaces: boolean): Policy {
+export function roundRobin(keepsPositions: boolean): Policy {
   let all: readonly Server[] = []
   let turn = -1
   return {
-    meet: (available, servers) => void (all = keepsPlaces && servers.length > available.length ? servers : available),
+    setServers: (available, servers) =>
+      void (all = keepsPositions && servers.length > available.length ? servers : available),
     choose(servers) {
       for (;;) {
         const next = all[(turn = (turn + 1) % all.length)]!
@@ -40,9 +41,9 @@ export function bestOf(few: number, stream: RandomStream): Policy {
       before.length = 0
       for (let drawn = 1; drawn < few; drawn++) {
         let steps = 1 + Math.floor(stream.uniform01() * (length - drawn))
-        let place = 0
-        for (; place < before.length && steps >= before[place]!; place++) steps++
-        if (drawn + 1 < few) before.splice(place, 0, steps)
+        let index = 0
+        for (; index < before.length && steps >= before[index]!; index++) steps++
+        if (drawn + 1 < few) before.splice(index, 0, steps)
         const other = (first + steps) % length
         if (servers[other]!.load.inside < servers[best]!.load.inside) best = other
       }
@@ -54,16 +55,16 @@ export function bestOf(few: number, stream: RandomStream): Policy {
 function leastOf(servers: readonly Server[], stream: RandomStream): Server {
   let least = Infinity
   let ties = 0
-  let place = 0
+  let index = 0
   for (let i = 0; i < servers.length; i++) {
     const { inside } = servers[i]!.load
     if (inside < least) {
       least = inside
       ties = 1
-      place = i
+      index = i
     } else if (inside === least) ties++
   }
   let skipped = ties === 1 ? 0 : Math.floor(stream.uniform01() * ties)
-  while (skipped > 0) if (servers[++place]!.load.inside === least) skipped--
-  return servers[place]!
+  while (skipped > 0) if (servers[++index]!.load.inside === least) skipped--
+  return servers[index]!
 }

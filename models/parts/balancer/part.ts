@@ -24,7 +24,7 @@ export class Balancer implements Service {
   /** Undefined where it does not need to know how calls end. */
   private readonly proxy: Proxy | undefined
   private readonly arrived: Counter
-  private readonly nobody: Service
+  private readonly noServer: Service
 
   constructor(sim: Simulation, options: PartOptions<typeof parameters> & Connections) {
     const { name, calls } = options
@@ -37,7 +37,7 @@ export class Balancer implements Service {
     this.arrived = this.seen.arrived
     this.rotation = new Rotation(sim, name, p, this.among)
     this.proxy = followsCalls(p) ? new Proxy(sim, name, p, this.rotation, this.seen) : undefined
-    this.nobody = { name, inside: 0, call: () => answer(isDown) }
+    this.noServer = { name, inside: 0, call: () => answer(isDown) }
   }
 
   get inside(): number {
@@ -60,7 +60,7 @@ export class Balancer implements Service {
     if (server !== undefined) return server.service
     if (this.standIn !== undefined) return this.standIn
     this.seen.turnedAway.increment()
-    return this.nobody
+    return this.noServer
   }
 
   call(job: Job): ProcessBody<Outcome> {

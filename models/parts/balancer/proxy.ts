@@ -4,7 +4,7 @@ import type { Job } from '../../systems/calls/job.ts'
 import { failure, type Failure, type Outcome, type Reason } from '../../systems/calls/service.ts'
 import { unsent } from '../../shared/retry/failures.ts'
 import { getOrInsert } from '../../contract/values/maps.ts'
-import { Connections, type Passage } from './connections.ts'
+import { Connections, type ProxiedJob } from './connections.ts'
 import { Detector, RecentFailures } from './ejection.ts'
 import type { Settings } from './parameters.ts'
 import { observeLatency, type Server } from './server.ts'
@@ -43,39 +43,39 @@ export class Proxy implements CallContext {
 
   *forward(job: Job): ProcessBody<Outcome> {
     const { p, seen, connections } = this
-    const passage: Passage = { job, failed: [], server: undefined, turn: undefined }
-    const { failed } = passage
+    const proxied: ProxiedJob = { job, failed: [], server: undefined, turn: undefined }
+    const { failed } = proxied
     let outcome: Outcome
     seen.arrived.increment()
     if (job.dropped) return this.full
     try {
       for (;;) {
-        const isFull = !connections.open(passage)
-        if (isFull && p.wait > 0) yield* this.queue(passage)
-        const { server } = passage
+        const isFull = !connections.open(proxied)
+        if (isFull && p.wait > 0) yield* this.queue(proxied)
+        const { server } = proxied
         if (server === undefined) return outcome ?? this.reject(isFull)
         if (server === failed.at(-1) && p.pause > 0) yield* this.sim.delay(p.pause)
         if (job.dropped) return outcome ?? this.full
         // A copy that was removed while the job waited would never serve it.
         if ((isFull || failed.length > 0) && !this.rotation.servers.includes(server)) {
-          connections.close(passage)
+          connections.close(proxied)
           continue
         }
         if (failed.length > 0) seen.repeated.increment()
-        outcome = yield* this.attempt(passage, server)
+        outcome = yield* this.attempt(proxied, server)
         failed.push(server)
         if (failed.length >= p.attempts || !this.triesAgain(job, outcome, server)) return outcome
       }
     } finally {
-      connections.close(passage)
+      connections.close(proxied)
     }
   }
 
-  private *queue(passage: Passage): ProcessBody {
-    const isFirst = passage.failed.length === 0
+  private *queue(proxied: ProxiedJob): ProcessBody {
+    const isFirst = proxied.failed.length === 0
     if (isFirst) this.seen.queued.increment()
     try {
-      yield* this.connections.queue(passage)
+      yield* this.connections.queue(proxied)
     } finally {
       if (isFirst) this.seen.dequeued.increment()
     }
@@ -86,20 +86,20 @@ export class Proxy implements CallContext {
     return isFull ? this.full : this.down
   }
 
-  private *attempt(passage: Passage, server: Server): ProcessBody<Outcome> {
+  private *attempt(proxied: ProxiedJob, server: Server): ProcessBody<Outcome> {
     const { sim, p } = this
-    const { job, failed } = passage
+    const { job, failed } = proxied
     const since = sim.now
     const settle = (outcome: Outcome): void => {
-      if (passage.server === undefined) return
+      if (proxied.server === undefined) return
       if (p.policy === 'peak-ewma') observeLatency(server, sim.now - since, sim.now, p.decay)
       const hasFailed = outcome !== undefined && p.ejectOn.includes(this.reasonOf(outcome, server))
       // Work that its caller has cancelled says nothing about the server.
       if (!job.dropped) this.detector?.ended(server, hasFailed)
-      this.connections.close(passage)
+      this.connections.close(proxied)
     }
-    const exchange = new Exchange(this, server.service, job, sim.deadline(p.timeout), failed.length)
-    const outcome = yield* exchange.follow(() => p.countsCallerTimeouts && settle(this.late)).wait
+    const call = new ServerCall(this, server.service, job, sim.deadline(p.timeout), failed.length)
+    const outcome = yield* call.follow(() => p.countsCallerTimeouts && settle(this.late)).wait
     settle(outcome)
     return outcome
   }
@@ -125,7 +125,7 @@ function detectorOf(sim: Simulation, p: Settings, rotation: Rotation, { out }: S
 }
 
 /** One attempt of a job at a server, which can follow what the job's own caller does. */
-class Exchange extends TimedCall {
+class ServerCall extends TimedCall {
   /** Passes on that the job's own caller cancels queued work. @param onTimeOut called if that caller times out meanwhile */
   follow(onTimeOut: () => void): this {
     const { job } = this
@@ -140,7 +140,7 @@ class Exchange extends TimedCall {
 }
 
 /** Success rates are compared if so many servers have had so many calls since the last sweep: the defaults of Envoy. */
-const enough = { servers: 5, calls: 100 }
+const minimumVolume = { servers: 5, calls: 100 }
 
 interface History {
   consecutive: number
@@ -153,7 +153,7 @@ interface History {
   until: number
 }
 
-const clean = (): History => ({ consecutive: 0, calls: 0, successes: 0, multiplier: 0, until: 0 })
+const emptyHistory = (): History => ({ consecutive: 0, calls: 0, successes: 0, multiplier: 0, until: 0 })
 
 /**
  * Ejects a server after consecutive failures, or for a success rate far below that of the others. Each ejection raises a multiplier
@@ -164,14 +164,14 @@ class Outliers extends Detector {
   private readonly histories = new Map<Server, History>()
 
   ended(server: Server, hasFailed: boolean): void {
-    const history = getOrInsert(this.histories, server, clean)
+    const history = getOrInsert(this.histories, server, emptyHistory)
     history.calls++
     if (!hasFailed) {
       history.successes++
       history.consecutive = 0
     } else if (++history.consecutive >= this.p.maxFails) {
       history.consecutive = 0
-      this.punish(server, history)
+      this.ejectOutlier(server, history)
     }
   }
 
@@ -202,16 +202,16 @@ class Outliers extends Detector {
   }
 
   private compare(): void {
-    const busy = [...this.histories].filter(([server, { calls }]) => !server.isEjected && calls >= enough.calls)
-    if (busy.length < enough.servers) return
+    const busy = [...this.histories].filter(([server, { calls }]) => !server.isEjected && calls >= minimumVolume.calls)
+    if (busy.length < minimumVolume.servers) return
     const rates = busy.map(([, { successes, calls }]) => successes / calls)
     const mean = rates.reduce((sum, rate) => sum + rate, 0) / rates.length
     const variance = rates.reduce((sum, rate) => sum + (rate - mean) * (rate - mean), 0) / rates.length
     const threshold = mean - this.p.deviations * Math.sqrt(variance)
-    for (const [i, [server, history]] of busy.entries()) if (rates[i]! < threshold) this.punish(server, history)
+    for (const [i, [server, history]] of busy.entries()) if (rates[i]! < threshold) this.ejectOutlier(server, history)
   }
 
-  private punish(server: Server, history: History): void {
+  private ejectOutlier(server: Server, history: History): void {
     if (server.isEjected || !this.eject(server)) return
     const { ejectionTime, maxEjectionTime } = this.p
     const longest = Math.max(ejectionTime, maxEjectionTime)

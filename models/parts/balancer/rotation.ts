@@ -48,13 +48,13 @@ export class Rotation {
     this.among = among
     this.policy = policyOf(sim, name, p)
     this.first = among.members.length
-    this.meet(among.members)
+    this.syncServers(among.members)
     this.warming.clear()
   }
 
   /** All servers, healthy or not. */
   get servers(): readonly Server[] {
-    if (this.among.members !== this.members) this.meet(this.among.members)
+    if (this.among.members !== this.members) this.syncServers(this.among.members)
     return this.all
   }
 
@@ -120,7 +120,7 @@ export class Rotation {
     this.onChange?.()
   }
 
-  private meet(members: readonly Service[]): void {
+  private syncServers(members: readonly Service[]): void {
     const { weights, backups, load } = this.p
     const before = new Map(this.all.map((server) => [server.service, server]))
     this.members = members
@@ -141,7 +141,7 @@ export class Rotation {
     this.usable = panics || (healthy.length === 0 && p.failsOpen) ? present : healthy
     this.preferred = this.primaries(this.usable)
     this.known = this.members
-    if (this.usable.length > 0) this.policy.meet?.(this.usable, this.all)
+    if (this.usable.length > 0) this.policy.setServers?.(this.usable, this.all)
   }
 
   private warm(server: Server): void {
@@ -183,7 +183,7 @@ function hash(sim: Simulation, name: string, { points, weights }: Settings): Pol
   const mean = weights.reduce((sum, weight) => sum + weight, 0) / weights.length
   let all: readonly Server[] = []
   return {
-    meet(servers) {
+    setServers(servers) {
       all = servers
       ring.share(servers, ({ fullWeight }) => Math.max(1, Math.round((points * fullWeight) / mean)))
     },

@@ -33,7 +33,7 @@ export class Server {
 /** Picks the server for each job. */
 export interface Policy {
   /** Is told the servers in rotation, at least one, and all servers, whenever these change. */
-  meet?(available: readonly Server[], servers: readonly Server[]): void
+  setServers?(available: readonly Server[], servers: readonly Server[]): void
   /** @param servers the list of those in rotation, or a part of it; at least one */
   choose(servers: readonly Server[], job: Job): Server
 }

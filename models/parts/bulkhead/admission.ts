@@ -14,7 +14,7 @@ import type { Settings } from './parameters.ts'
 interface Quota {
   readonly name: string
   readonly p: Settings
-  out: number
+  inUse: number
   waiting: number
 }
 
@@ -33,10 +33,10 @@ export class Admission implements QueueDiscipline {
   private readonly coDel: QueueDiscipline | undefined
   private readonly quotas: ReadonlyMap<string, Quota>
   /** That of the calls without a class. */
-  private readonly usual: Quota
+  private readonly defaultQuota: Quota
   /** Slots in use, in all and by key. */
-  private out = 0
-  private readonly outByKey = new Map<number, number>()
+  private inUse = 0
+  private readonly inUseByKey = new Map<number, number>()
   /** When the queue was last empty, s; valid while it is not. */
   private lastEmpty = 0
 
@@ -45,8 +45,8 @@ export class Admission implements QueueDiscipline {
     this.owner = owner
     this.p = p
     this.coDel = target < Infinity && codel === 'rfc8289' ? controlledDelay(owner, target, interval) : undefined
-    this.usual = { name: '', p, out: 0, waiting: 0 }
-    this.quotas = new Map(Array.from(byClass, ([name, own]) => [name, { name, p: own, out: 0, waiting: 0 }]))
+    this.defaultQuota = { name: '', p, inUse: 0, waiting: 0 }
+    this.quotas = new Map(Array.from(byClass, ([name, own]) => [name, { name, p: own, inUse: 0, waiting: 0 }]))
   }
 
   get length(): number {
@@ -56,14 +56,14 @@ export class Admission implements QueueDiscipline {
   /** Decides on an arriving call, and rejects a less urgent one if that makes room for it. @returns undefined if it is rejected */
   ticketFor(job: Job, now: number): Ticket | undefined {
     const { size, queueLimit, room, discipline, sizePerKey } = this.p
-    const quota = this.quotas.get(job.kind) ?? this.usual
+    const quota = this.quotas.get(job.kind) ?? this.defaultQuota
     const { wait, shedAbove, queueLimit: ownQueue } = quota.p
-    if (shedAbove < 1 && this.out >= usable(size, shedAbove)) return undefined
+    if (shedAbove < 1 && this.inUse >= usable(size, shedAbove)) return undefined
     const tag = { quota, key: sizePerKey < Infinity ? job.key : 0, hasSlot: false }
-    const waits = this.out >= size || !this.isWithinQuota(tag)
+    const waits = this.inUse >= size || !this.isWithinQuota(tag)
     if (waits && (wait === 0 || (ownQueue < queueLimit && quota.waiting >= ownQueue))) return undefined
     const priority = discipline === 'priority' ? job.priority : 0
-    if (this.out + this.length >= room || (waits && this.length >= queueLimit)) {
+    if (this.inUse + this.length >= room || (waits && this.length >= queueLimit)) {
       const displaced = discipline === 'priority' ? this.waiting.displacedBy(priority) : undefined
       if (displaced === undefined) return undefined
       this.owner.drop(displaced)
@@ -104,15 +104,15 @@ export class Admission implements QueueDiscipline {
   private readonly isEligible = (call: Queued): boolean => this.isWithinQuota(tagOf(call))
 
   private isWithinQuota({ quota, key }: Ticket['tag']): boolean {
-    return quota.out < quota.p.size && (this.outByKey.get(key) ?? 0) < this.p.sizePerKey
+    return quota.inUse < quota.p.size && (this.inUseByKey.get(key) ?? 0) < this.p.sizePerKey
   }
 
   private count({ quota, key }: Ticket['tag'], slots: 1 | -1): void {
-    this.out += slots
-    quota.out += slots
-    const ofKey = (this.outByKey.get(key) ?? 0) + slots
-    if (ofKey === 0) this.outByKey.delete(key)
-    else this.outByKey.set(key, ofKey)
+    this.inUse += slots
+    quota.inUse += slots
+    const ofKey = (this.inUseByKey.get(key) ?? 0) + slots
+    if (ofKey === 0) this.inUseByKey.delete(key)
+    else this.inUseByKey.set(key, ofKey)
   }
 
   private isStanding(now: number): boolean {

@@ -65,7 +65,7 @@ export class Bulkhead extends CalledPart<typeof parameters> implements Service {
   readonly seen: ReturnType<typeof observe>
   readonly pool: Resource
   private readonly next: Service
-  private readonly turn: { readonly patience: number }
+  private readonly acquireOptions: { readonly patience: number }
   /** Undefined for a FIFO queue that only `wait` limits. */
   private admission: Admission | undefined = undefined
   /** Undefined if opening one takes no time. */
@@ -79,7 +79,7 @@ export class Bulkhead extends CalledPart<typeof parameters> implements Service {
     const { p } = this
     const byClass = readByClass(parameters, options)
     this.next = calledBy(sim, options)
-    this.turn = { patience: p.wait }
+    this.acquireOptions = { patience: p.wait }
     const stream = sim.stream(`${poolOf(name)}.set-up`)
     const isPlain = byClass === undefined && p.discipline === 'fifo' && p.sizePerKey === Infinity && !hasOtherLimits(p)
     this.pool = new Resource(sim, {
@@ -104,7 +104,7 @@ export class Bulkhead extends CalledPart<typeof parameters> implements Service {
     const ofClass = this.classes?.get(job.kind)
     this.seen.made.increment()
     ofClass?.made.increment()
-    const mayEnter = this.turn.patience > 0 || this.admission !== undefined || this.pool.inUse < this.p.size
+    const mayEnter = this.acquireOptions.patience > 0 || this.admission !== undefined || this.pool.inUse < this.p.size
     return !job.dropped && mayEnter ? this.admit(job, ofClass) : answer(this.refuseAtOnce(ofClass))
   }
 
@@ -113,7 +113,7 @@ export class Bulkhead extends CalledPart<typeof parameters> implements Service {
     const since = this.sim.now
     const ticket = admission?.ticketFor(job, since)
     if (admission !== undefined && ticket === undefined) return this.refuseAtOnce(ofClass)
-    const lease = this.pool.acquire(ticket ?? this.turn)
+    const lease = this.pool.acquire(ticket ?? this.acquireOptions)
     let isPermanent = false
     this.inside++
     try {

@@ -45,7 +45,7 @@ export class Hedge extends CalledPart<typeof parameters> implements Service {
   readonly seen: ReturnType<typeof observe>
   private readonly among: Among
   private readonly stream: RandomStream
-  private readonly nobody: Failure
+  private readonly noService: Failure
   private rules: Rules
   private lastGood: Service | undefined = undefined
 
@@ -54,7 +54,7 @@ export class Hedge extends CalledPart<typeof parameters> implements Service {
     const { name, calls } = options
     this.among = among(calls)
     this.stream = sim.stream(`${name}.choice`)
-    this.nobody = failure(name, 'down')
+    this.noService = failure(name, 'down')
     this.seen = observe(sim, name)
     const { after, retryOn } = this.p
     this.rules = { sim, after, retryOn, throttle: Throttle.of(this.p), onLate: this.seen.onLate }
@@ -68,45 +68,45 @@ export class Hedge extends CalledPart<typeof parameters> implements Service {
   call(job: Job): ProcessBody<Outcome> {
     const { members } = this.among
     this.seen.made.increment()
-    if (members.length > 0 && hedges(this.p)) return this.ask(job, members, this.firstOf(members))
+    if (members.length > 0 && hedges(this.p)) return this.callHedged(job, members, this.firstOf(members))
     this.seen.askedOnce.increment()
-    return members.length === 0 ? answer(this.nobody) : members[this.firstOf(members)]!.call(job)
+    return members.length === 0 ? answer(this.noService) : members[this.firstOf(members)]!.call(job)
   }
 
-  private *ask(job: Job, members: readonly Service[], place: number): ProcessBody<Outcome> {
+  private *callHedged(job: Job, members: readonly Service[], first: number): ProcessBody<Outcome> {
     const { seen } = this
     let others: Service[] | undefined
-    let further = 0
+    let hedgedCalls = 0
     const race = new Race(this.rules, job, (afterFailure) => {
       // Without a limit, a single service that fails at once would be called for ever at one instant.
       if (afterFailure && members.length === 1 && this.p.more === Infinity) return undefined
-      others ??= [...members.slice(place + 1), ...members.slice(0, place)]
-      const other = members.length === 1 ? members[0] : others.splice(this.placeIn(others), 1)[0]
-      if (other === undefined || further === this.p.more) return undefined
-      if (++further === 1) seen.askedTwice.increment()
+      others ??= [...members.slice(first + 1), ...members.slice(0, first)]
+      const other = members.length === 1 ? members[0] : others.splice(this.indexIn(others), 1)[0]
+      if (other === undefined || hedgedCalls === this.p.more) return undefined
+      if (++hedgedCalls === 1) seen.askedTwice.increment()
       return other
     })
     // Whoever cancels this call cancels all.
-    let left: Cancels = 'all'
+    let cancels: Cancels = 'all'
     this.inside++
     try {
-      race.begin(members[place]!)
+      race.begin(members[first]!)
       const outcome = yield* race.over
       this.lastGood = race.winner ?? this.lastGood
-      left = this.p.cancels
+      cancels = this.p.cancels
       return outcome
     } finally {
       this.inside--
-      if (further === 0) seen.askedOnce.increment()
-      race.leave(left)
+      if (hedgedCalls === 0) seen.askedOnce.increment()
+      race.abandon(cancels)
     }
   }
 
   private firstOf(members: readonly Service[]): number {
-    return this.p.picks === 'last-good' ? Math.max(0, members.indexOf(this.lastGood!)) : this.placeIn(members)
+    return this.p.picks === 'last-good' ? Math.max(0, members.indexOf(this.lastGood!)) : this.indexIn(members)
   }
 
-  private placeIn({ length }: readonly Service[]): number {
+  private indexIn({ length }: readonly Service[]): number {
     return this.p.picks === 'random' && length > 1 ? Math.floor(this.stream.uniform01() * length) : 0
   }
 }

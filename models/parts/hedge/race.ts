@@ -24,26 +24,26 @@ export class Race {
   winner: Service | undefined = undefined
   readonly rules: Rules
   readonly job: Job
-  private readonly another: (afterFailure: boolean) => Service | undefined
+  private readonly nextService: (afterFailure: boolean) => Service | undefined
   private readonly calls: Contender[] = []
   private timer: EventHandle | undefined = undefined
-  private out = 0
+  private inFlight = 0
 
-  /** @param another gives the service for the next call; undefined if there is none */
-  constructor(rules: Rules, job: Job, another: (afterFailure: boolean) => Service | undefined) {
+  /** @param nextService gives the service for the next call; undefined if there is none */
+  constructor(rules: Rules, job: Job, nextService: (afterFailure: boolean) => Service | undefined) {
     this.over = rules.sim.once('answer')
     this.rules = rules
     this.job = job
-    this.another = another
+    this.nextService = nextService
   }
 
   begin(service: Service): void {
-    this.ask(service)
+    this.send(service)
     this.startTimer()
   }
 
   ended(service: Service, outcome: Outcome): void {
-    this.out--
+    this.inFlight--
     if (this.over.triggered) return
     const { retryOn, throttle } = this.rules
     if (outcome === undefined) {
@@ -52,32 +52,32 @@ export class Race {
     } else if (retryOn?.includes(outcome.reason) ?? true) {
       throttle?.failed()
       // A failure says nothing of the other calls.
-      if (this.askAnother(true) || this.out > 0) return
+      if (this.sendNext(true) || this.inFlight > 0) return
     }
     this.endTimer()
     this.over.succeed(outcome)
   }
 
   /** Abandons the calls that are still in flight. */
-  leave(cancels: Cancels): void {
+  abandon(cancels: Cancels): void {
     this.endTimer()
     for (const call of this.calls) call.abandon(cancels)
   }
 
-  private ask(service: Service): void {
-    this.out++
+  private send(service: Service): void {
+    this.inFlight++
     const call = new Contender(this, service, this.calls.length + 1)
     this.calls.push(call)
     call.send(service)
   }
 
   /** @returns whether a call was made; the delay of the next one counts from it */
-  private askAnother(afterFailure: boolean): boolean {
-    const service = this.rules.throttle?.allows === false ? undefined : this.another(afterFailure)
+  private sendNext(afterFailure: boolean): boolean {
+    const service = this.rules.throttle?.allows === false ? undefined : this.nextService(afterFailure)
     if (service === undefined) return false
     this.endTimer()
     this.startTimer()
-    this.ask(service)
+    this.send(service)
     return true
   }
 
@@ -86,7 +86,7 @@ export class Race {
     if (after === Infinity) return
     this.timer = sim.timeOut(after, () => {
       this.timer = undefined
-      this.askAnother(false)
+      this.sendNext(false)
     })
   }
 

@@ -120,7 +120,7 @@ abstract class Assigned {
 }
 
 /** Stands for an unlimited number of consumers where each is an object. */
-const plenty = 65_536
+const unlimitedConsumers = 65_536
 
 /** Messages go in turn to the consumers that hold fewer than `prefetch`. */
 class Prefetching extends Assigned implements Consumers {
@@ -152,7 +152,7 @@ class Prefetching extends Assigned implements Consumers {
   }
 
   resize(wanted: number): readonly Delivery[] {
-    const count = wanted < Infinity ? wanted : plenty
+    const count = wanted < Infinity ? wanted : unlimitedConsumers
     if (count === this.count) return []
     const returned = this.reassign(count, count)
     this.turns = new Line()

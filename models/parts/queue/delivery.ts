@@ -44,7 +44,7 @@ export class Delivery extends Job implements EndListener<Outcome> {
   isLate = false
   private readonly sim: Simulation
   readonly sender: Sender
-  private limit: EventHandle | undefined = undefined
+  private timeOut: EventHandle | undefined = undefined
   /** When the work began, s; kept only if failed jobs return without a pause. */
   private beganAt: number | undefined = undefined
 
@@ -68,7 +68,7 @@ export class Delivery extends Job implements EndListener<Outcome> {
   /** The consumer receives it before it can work on it. */
   prefetch(): void {
     this.attempt = ++this.message.deliveries
-    this.startClock()
+    this.startTimeOut()
   }
 
   begin(consumer: Service): void {
@@ -76,13 +76,13 @@ export class Delivery extends Job implements EndListener<Outcome> {
     if (!isReceived) this.attempt = ++this.message.deliveries
     if (this.sender.pause === 0) this.beganAt = this.sim.now
     this.sim.begin(consumer.call(this), this)
-    if (!isReceived) this.startClock()
+    if (!isReceived) this.startTimeOut()
   }
 
   /** The consumer gives it back untouched. @returns false if the queue has taken its message back already */
   recall(): boolean {
     if (this.isLate) return false
-    if (this.limit !== undefined) this.sim.cancel(this.limit)
+    if (this.timeOut !== undefined) this.sim.cancel(this.timeOut)
     if (this.attempt > 0) this.message.deliveries--
     return true
   }
@@ -94,16 +94,16 @@ export class Delivery extends Job implements EndListener<Outcome> {
       return
     }
     if (outcome === undefined ? !isLate || sender.hearsLate : !isLate && sender.pause < Infinity) {
-      if (!isLate && this.limit !== undefined) this.sim.cancel(this.limit)
+      if (!isLate && this.timeOut !== undefined) this.sim.cancel(this.timeOut)
       if (outcome === undefined) sender.end(message, true)
       else sender.failed(message, false)
     }
     sender.free(this)
   }
 
-  private startClock(): void {
+  private startTimeOut(): void {
     if (this.sender.visibility === Infinity) return
-    this.limit = this.sim.timeOut(this.sender.visibility, () => {
+    this.timeOut = this.sim.timeOut(this.sender.visibility, () => {
       this.isLate = true
       this.sender.failed(this.message, true)
     })

@@ -81,7 +81,7 @@ export class Queue extends CalledPart<typeof parameters> implements Service {
   setConsumers(consumers: number): void {
     for (const delivery of this.consumers.resize(consumers))
       if (delivery.recall()) this.backlog.putBack(delivery.message)
-    this.giveOut()
+    this.dispatch()
   }
 
   /** As `setConsumers`, for consumers that are added and removed: `utilisation` is then that of the consumers that exist. */
@@ -116,10 +116,10 @@ export class Queue extends CalledPart<typeof parameters> implements Service {
       isOver: false,
     })
     this.seen.waiting.add(1)
-    this.giveOut()
+    this.dispatch()
   }
 
-  private giveOut(): void {
+  private dispatch(): void {
     while (this.consumers.hasRoom) {
       const message = this.backlog.shift()
       if (message === undefined) return
@@ -150,22 +150,22 @@ export class Queue extends CalledPart<typeof parameters> implements Service {
   free(delivery: Delivery): void {
     this.seen.busy.add(-1)
     this.consumers.free(delivery)
-    this.giveOut()
+    this.dispatch()
   }
 
   /** A consumer has failed, or taken too long. */
   failed(message: Message, isLate: boolean): void {
     if (message.isOver) return
     if (message.deliveries >= this.p.deliveries) return this.end(message, false)
-    if (isLate || this.pause === 0) this.takeBack(message)
-    else this.sim.schedule(this.pauseOf(message), () => this.takeBack(message))
+    if (isLate || this.pause === 0) this.requeue(message)
+    else this.sim.schedule(this.pauseOf(message), () => this.requeue(message))
   }
 
-  private takeBack(message: Message): void {
+  private requeue(message: Message): void {
     if (message.isOver) return
     this.setWaits(message, true)
     this.backlog.putBack(message)
-    this.giveOut()
+    this.dispatch()
   }
 
   /** A job is completed or dead-lettered. */
@@ -177,7 +177,7 @@ export class Queue extends CalledPart<typeof parameters> implements Service {
     this.setWaits(message, false)
     this.seen.given.record(message.deliveries)
     this.count(message.job, isDone ? this.sim.now - message.acceptedAt : undefined)
-    if (this.backlog.follow(message)) this.giveOut()
+    if (this.backlog.releaseNext(message)) this.dispatch()
   }
 
   /** @param time until it was completed, s; undefined if it is dead-lettered */
@@ -248,7 +248,7 @@ class Backlog {
   }
 
   /** A message is over. @returns whether the next of its group can now be delivered */
-  follow({ group }: Message): boolean {
+  releaseNext({ group }: Message): boolean {
     const next = this.behind?.get(group)?.shift()
     if (next === undefined) this.behind?.delete(group)
     else this.ready.push(next)

@@ -47,13 +47,13 @@ export class RateLimiter implements Service {
   readonly next: Service
   /** Calls that it holds back. */
   waiting = 0
-  private readonly usual: Callers
+  private readonly defaultCallers: Callers
   private readonly classes: ReadonlyMap<string, Callers> | undefined
   /** Undefined under a policy that limits the rate. */
   private readonly concurrency: ConcurrencyLimit | undefined
   private readonly level: TimeWeighted | undefined
   /** The waiting calls of each limit, under the priority discipline. */
-  private readonly turns: WeakMap<Limit, Turns> | undefined
+  private readonly permitQueues: WeakMap<Limit, PermitQueue> | undefined
   private readonly limited: Failure
   /** Admitted calls in flight, under a concurrency limit. */
   private out = 0
@@ -70,14 +70,14 @@ export class RateLimiter implements Service {
       rates: new PerKey(own.perKey, () => limitOf(own)),
       quota: own.policy === 'quota' ? new QuotaGate<Callers>(this, own, this.seen.quota()) : undefined,
     })
-    this.usual = callersOf(p, limitsOf(p))
+    this.defaultCallers = callersOf(p, limitsOf(p))
     const classes = readByClass(parameters, options, check)
     const ofClass = ([one, own]: [string, Settings]): [string, Callers] => {
-      const limits = ofRate.some((key) => key in (byClass[one] ?? {})) ? limitsOf(own) : this.usual
+      const limits = ofRate.some((key) => key in (byClass[one] ?? {})) ? limitsOf(own) : this.defaultCallers
       return [one, callersOf(own, limits, observe(sim, `${poolOf(name)}.${one}`))]
     }
     this.classes = classes && new Map(Array.from(classes, ofClass))
-    this.turns = p.discipline === 'priority' ? new WeakMap() : undefined
+    this.permitQueues = p.discipline === 'priority' ? new WeakMap() : undefined
     this.concurrency = concurrencyLimit(p)
     this.level = this.concurrency && sim.timeWeighted(`${name}.limit`, this.concurrency.limit)
     if (this.level !== undefined) this.seen.limits.push(this.level)
@@ -94,7 +94,7 @@ export class RateLimiter implements Service {
 
   call(job: Job): ProcessBody<Outcome> {
     const { concurrency } = this
-    const callers = this.classes?.get(job.kind) ?? this.usual
+    const callers = this.classes?.get(job.kind) ?? this.defaultCallers
     const { shedAbove, guaranteed } = callers.p
     this.seen.made.increment()
     callers.seen?.made.increment()
@@ -102,13 +102,14 @@ export class RateLimiter implements Service {
     if (concurrency !== undefined) {
       const { limit } = concurrency
       const isAdmitted = this.out < usable(limit, shedAbove) || callers.out < guaranteed * limit - 1e-9
-      return isAdmitted ? this.watch(job, callers, concurrency) : answer(this.refuse(callers))
+      return isAdmitted ? this.callAndMeasure(job, callers, concurrency) : answer(this.refuse(callers))
     }
     const { now } = this.sim
     const limit = callers.rates.of(job.key, now)
     const passesAt = limit.admit(now, callers.wait, shedAbove)
     const isShed = passesAt === undefined && shedAbove < 1
-    if (this.turns !== undefined && passesAt !== now && !isShed) return this.takeTurns(job, callers, limit, passesAt)
+    if (this.permitQueues !== undefined && passesAt !== now && !isShed)
+      return this.waitByPriority(job, callers, limit, passesAt)
     if (passesAt === undefined) {
       const refusal = this.refuseAt(now + callers.wait, callers, limit)
       return callers.wait === 0 ? answer(refusal) : this.holdBack(job, later(now, callers.wait), refusal)
@@ -131,16 +132,21 @@ export class RateLimiter implements Service {
   }
 
   /** Waits by priority. @param reserved the time of the permit that the call has reserved, if any, s */
-  private *takeTurns(job: Job, callers: Callers, limit: Limit, reserved: number | undefined): ProcessBody<Outcome> {
+  private *waitByPriority(
+    job: Job,
+    callers: Callers,
+    limit: Limit,
+    reserved: number | undefined,
+  ): ProcessBody<Outcome> {
     const since = this.sim.now
-    const turns = this.turns!.get(limit) ?? new Turns(this.sim)
-    this.turns!.set(limit, turns)
+    const queue = this.permitQueues!.get(limit) ?? new PermitQueue(this.sim)
+    this.permitQueues!.set(limit, queue)
     const isLeaky = callers.p.policy === 'leaky-bucket'
-    if (reserved !== undefined) turns.reserve(reserved)
-    else if (isLeaky ? !turns.displace(job.priority) : callers.wait === 0) return this.refuseAt(since, callers, limit)
+    if (reserved !== undefined) queue.reserve(reserved)
+    else if (isLeaky ? !queue.displace(job.priority) : callers.wait === 0) return this.refuseAt(since, callers, limit)
     this.waiting++
     try {
-      const hasPermit = yield* turns.wait(job.priority, isLeaky ? Infinity : callers.wait)
+      const hasPermit = yield* queue.wait(job.priority, isLeaky ? Infinity : callers.wait)
       if (job.frame !== undefined) job.frame.waited += this.sim.now - since
       if (!hasPermit) return this.refuseAt(this.sim.now, callers, limit)
     } finally {
@@ -150,7 +156,7 @@ export class RateLimiter implements Service {
     return yield* this.next.call(job)
   }
 
-  private *watch(job: Job, callers: Callers, concurrency: ConcurrencyLimit): ProcessBody<Outcome> {
+  private *callAndMeasure(job: Job, callers: Callers, concurrency: ConcurrencyLimit): ProcessBody<Outcome> {
     const { sim, seen } = this
     const { policy, target } = callers.p
     const sent = sim.now
@@ -199,7 +205,7 @@ export class RateLimiter implements Service {
 }
 
 /** The calls that wait for the permits of one limit: each permit goes to the most urgent call, whichever has reserved it. */
-class Turns {
+class PermitQueue {
   private readonly sim: Simulation
   private readonly waiting = new WaitingCalls<Once<boolean>>()
 

@@ -65,8 +65,8 @@ export class ReplicatedStore extends CalledPart<typeof parameters> implements Se
   private readonly stream: RandomStream
   private readonly versions = new Versions()
   private readonly handOff: HandOff | undefined
-  private readonly few: Failure
-  private known: readonly Service[] | undefined = undefined
+  private readonly tooFewNodes: Failure
+  private ringMembers: readonly Service[] | undefined = undefined
 
   constructor(sim: Simulation, options: Options<typeof parameters>) {
     super(sim, parameters, options)
@@ -80,14 +80,14 @@ export class ReplicatedStore extends CalledPart<typeof parameters> implements Se
     this.ring = new Ring(sim, name, p.points)
     this.stream = sim.stream(`${name}.choice`)
     this.handOff = p.handOff === Infinity ? undefined : handOffs(sim, p.handOff, this.versions)
-    this.few = failure(name, 'down')
+    this.tooFewNodes = failure(name, 'down')
     this.seen = observe(sim, name)
   }
 
   *call(job: Job): ProcessBody<Outcome> {
     const { members } = this.among
-    if (members.length < this.p.replicas) return this.few
-    if (members !== this.known) this.ring.share((this.known = members))
+    if (members.length < this.p.replicas) return this.tooFewNodes
+    if (members !== this.ringMembers) this.ring.share((this.ringMembers = members))
     const beganAt = this.sim.now
     this.inside++
     try {
@@ -106,15 +106,15 @@ export class ReplicatedStore extends CalledPart<typeof parameters> implements Se
     const { replicas, reads, leader, asks } = this.p
     const { versions } = this
     const { key } = job
-    const homes = this.ring.ownersOf(key, replicas)
-    const asked = leader || asks === 'quorum' ? this.anyOf(homes, reads) : homes
+    const owners = this.ring.ownersOf(key, replicas)
+    const asked = leader || asks === 'quorum' ? this.sampleOf(owners, reads) : owners
     const acknowledged = versions.acknowledged(key)
     let newest = 0
     /** What nodes behind a network had when they answered. */
-    const had = new Map<Service, number>()
-    const onServed = (node: Service): void => void had.set(node, versions.of(node, key))
+    const servedVersions = new Map<Service, number>()
+    const onServed = (node: Service): void => void servedVersions.set(node, versions.of(node, key))
     const onGood = (node: Service, isLate: boolean): void => {
-      if (!isLate) newest = Math.max(newest, had.get(node) ?? versions.of(node, key))
+      if (!isLate) newest = Math.max(newest, servedVersions.get(node) ?? versions.of(node, key))
     }
     const outcome = yield* new Vote(this.sim, reads, { onGood, onServed }).ask(asked, job)
     if (outcome === undefined) this.seen.stale.record(newest < acknowledged ? 1 : 0)
@@ -126,39 +126,39 @@ export class ReplicatedStore extends CalledPart<typeof parameters> implements Se
     const { versions, handOff } = this
     const { key } = job
     const nodes = this.ring.ownersOf(key, handOff === undefined ? replicas : this.among.members.length)
-    let homes = nodes.slice(0, replicas)
-    const others = nodes.slice(replicas)
+    let owners = nodes.slice(0, replicas)
+    const standIns = nodes.slice(replicas)
     const version = versions.next()
     /** For each stand-in node, the replica whose write it took. */
-    const absent = new Map<Service, Service>()
+    const standsInFor = new Map<Service, Service>()
     const replace = (failed: Service): Service | undefined => {
-      const other = others.shift()
-      if (other !== undefined) absent.set(other, absent.get(failed) ?? failed)
-      return other
+      const standIn = standIns.shift()
+      if (standIn !== undefined) standsInFor.set(standIn, standsInFor.get(failed) ?? failed)
+      return standIn
     }
     const onGood = (node: Service): void => {
-      const home = absent.get(node)
-      if (home === undefined) versions.put(node, key, version)
-      else handOff!(home, job, version)
+      const owner = standsInFor.get(node)
+      if (owner === undefined) versions.put(node, key, version)
+      else handOff!(owner, job, version)
     }
     // It has the write before the store hears so.
     const onServed = (node: Service): void => {
-      if (!absent.has(node)) versions.put(node, key, version)
+      if (!standsInFor.has(node)) versions.put(node, key, version)
     }
     if (leader) {
-      const outcome = yield* new Vote(this.sim, 1, { onGood, onServed }).ask([homes.shift()!], job)
+      const outcome = yield* new Vote(this.sim, 1, { onGood, onServed }).ask([owners.shift()!], job)
       if (outcome !== undefined) return outcome
     }
     const missing = writes - (leader ? 1 : 0)
-    if (asks === 'quorum') homes = this.anyOf(homes, missing)
+    if (asks === 'quorum') owners = this.sampleOf(owners, missing)
     const vote = new Vote(this.sim, missing, { onGood, onServed, replace })
-    const outcome = yield* vote.ask(homes, job)
+    const outcome = yield* vote.ask(owners, job)
     if (outcome === undefined) versions.acknowledge(key, version)
     return outcome
   }
 
-  private anyOf(nodes: readonly Service[], many: number): Service[] {
-    return this.stream.sampleIndices(nodes.length, many).map((i) => nodes[i]!)
+  private sampleOf(nodes: readonly Service[], size: number): Service[] {
+    return this.stream.sampleIndices(nodes.length, size).map((i) => nodes[i]!)
   }
 }
 
@@ -184,13 +184,13 @@ interface Hint {
 /** Keeps a write for a node that should have it. */
 type HandOff = (node: Service, job: Job, version: number) => void
 
-/** Keeps writes for nodes that are down, and hands them over when these answer again. @param every time between two tries, s */
-function handOffs(sim: Simulation, every: number, versions: Versions): HandOff {
-  const kept = new Map<Service, Map<number, Hint>>()
+/** Keeps writes for nodes that are down, and hands them over when these answer again. @param interval time between two tries, s */
+function handOffs(sim: Simulation, interval: number, versions: Versions): HandOff {
+  const hintsByNode = new Map<Service, Map<number, Hint>>()
 
   function* handOver(node: Service, hints: Map<number, Hint>): ProcessBody {
     while (hints.size > 0) {
-      yield* sim.delay(every)
+      yield* sim.delay(interval)
       for (const [key, { job, version }] of hints) {
         const copy = new Job(job.number, sim.now)
         copy.describeAs(job)
@@ -201,13 +201,13 @@ function handOffs(sim: Simulation, every: number, versions: Versions): HandOff {
         if (hints.get(key)!.version === version) hints.delete(key)
       }
     }
-    kept.delete(node)
+    hintsByNode.delete(node)
   }
 
   return (node, job, version) => {
-    let hints = kept.get(node)
+    let hints = hintsByNode.get(node)
     if (hints === undefined) {
-      kept.set(node, (hints = new Map()))
+      hintsByNode.set(node, (hints = new Map()))
       sim.spawn(handOver(node, hints))
     }
     hints.set(job.key, { job, version })
@@ -217,7 +217,7 @@ function handOffs(sim: Simulation, every: number, versions: Versions): HandOff {
 /** Which write of each key every node has: of two, the one that began later counts. */
 class Versions {
   private readonly byNode = new Map<Service, Map<number, number>>()
-  private readonly answered = new Map<number, number>()
+  private readonly latestAcknowledged = new Map<number, number>()
   private count = 0
 
   /** A number for a write that begins. */
@@ -239,11 +239,11 @@ class Versions {
 
   /** Its caller knows that a write is done. */
   acknowledge(key: number, version: number): void {
-    this.answered.set(key, Math.max(version, this.acknowledged(key)))
+    this.latestAcknowledged.set(key, Math.max(version, this.acknowledged(key)))
   }
 
   /** The latest write that is known to be done. */
   acknowledged(key: number): number {
-    return this.answered.get(key) ?? 0
+    return this.latestAcknowledged.get(key) ?? 0
   }
 }
