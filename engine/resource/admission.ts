@@ -22,7 +22,7 @@ const BY_DISCIPLINE = 'rejected the request (queue discipline)'
 /** The internals of a resource: granting, queueing, rejecting and preempting requests. */
 export abstract class Admission implements Servers {
   readonly sim: Simulation
-  /** The event list of `sim`, and its clock without a getter in between. */
+  /** The event list of `sim`, whose clock is read directly, for speed. */
   private readonly events: FutureEventList
   readonly name: string
   /** Requests refused because of the limits of the queue. */
@@ -38,26 +38,26 @@ export abstract class Admission implements Servers {
   protected used = 0
   /** Number of servers; under slots the size of the last slot. */
   protected servers: number
-  /** Servers in use beyond which nobody is admitted: the capacity, but under slots -1 between them. */
+  /** The most servers that may be in use after a grant: the capacity, but -1 between service slots. */
   private limit: number
-  /** The capacity may change, so that a request larger than it is no mistake. */
+  /** Whether the capacity may change; then a request larger than it is not an error. */
   protected variable: boolean
   private admissionDue = false
-  /** The action of all its admissions. */
+  /** The callback of its admission events, created once. */
   private admission: (() => void) | undefined = undefined
   isListed = true
   private readonly slotted: boolean
   private readonly preemptive: boolean
-  /** Who asks for nothing special stands at the end of the line. */
+  /** Whether the queue is FIFO without limits, so that a request without options simply joins its end. */
   private readonly plain: boolean
-  /** Everybody passes through the queue, also who finds a free server: its discipline is the model's own. */
+  /** Whether the discipline is a custom one. Then every request passes through the queue, even if a server is free. */
   private readonly ownDiscipline: boolean
   protected readonly waiting: RequestQueue
   private readonly limits: QueueLimits
   protected readonly users: Users
-  /** Whether it matters what priority a request has. */
+  /** Whether the priority of a request has any effect. */
   protected readonly looksAtPriority: boolean
-  /** As many as have a speed. */
+  /** The upper limit of the capacity: the number of `speeds`, if given. */
   private readonly mostServers: number
 
   constructor(sim: Simulation, options: ResourceOptions) {
@@ -129,7 +129,7 @@ export abstract class Admission implements Servers {
   enter(request: Request): void {
     if (!this.isListed) this.sim.inspected(this)
     request.since = this.events.now
-    // Nobody overtakes who waits already, even if it would fit: no request starves.
+    // A new request does not overtake waiting ones, even if it would fit, so none starves.
     if (this.couldTakeAtOnce(request) || (this.preemptive && this.takesByForce(request))) {
       this.statistics?.wait.record(0)
       this.users.append(request)
@@ -141,14 +141,14 @@ export abstract class Admission implements Servers {
     } else this.enterByRules(request)
   }
 
-  /** Queues a request where there is more to it than standing at the end of a line. */
+  /** Queues a request that has options, or whose queue has limits or is not FIFO. */
   private enterByRules(request: Request): void {
     if (this.ownDiscipline) return this.enterByOwnDiscipline(request)
     const refusal = this.refuseOrPushOut(request)
     if (refusal !== undefined) return request.denyEntry(refusal)
     request.queued()
     this.join(request)
-    // In front of one that was too large, a request of better priority may fit.
+    // A request of higher priority may fit where the previous head was too large.
     if (this.waiting.length > 1 && this.waiting.first() === request) this.admit()
   }
 
@@ -160,7 +160,7 @@ export abstract class Admission implements Servers {
     this.limits.occupy(request)
     request.queued()
     this.admit()
-    // Only now: who is served at once has not waited.
+    // Recorded after `admit`, so that a request served at once does not count as queued.
     this.statistics?.queue.set(this.waiting.length)
   }
 
@@ -192,13 +192,13 @@ export abstract class Admission implements Servers {
     const next = this.waiting.first()
     const { units } = request
     if (next !== undefined && next.units === units && next.group === undefined && this.used <= this.limit) {
-      // The rule where servers are short: as many servers change hands, and as many are in use as before.
+      // The usual case under load: the servers pass directly to the next request, and the number in use is unchanged.
       this.waiting.leave(next, true)
       if (this.limits.present) this.limits.vacate(next)
       this.users.replace(request, next)
       this.statistics?.handedOver(next, this.used - units, this.waiting.length)
       next.grant()
-      // Behind one who wants several, one may have waited for whom there is room.
+      // A smaller request behind this one may fit too.
       if (this.used < this.limit) this.admit()
       return
     }
@@ -304,7 +304,7 @@ export abstract class Admission implements Servers {
     }
   }
 
-  /** Serves the first group that can be served of those ahead of all who wait for this resource alone. */
+  /** Serves the first group that can be served, among those ahead of every request for this resource alone. */
   private takeNextGroup(): boolean {
     for (const { group } of this.waiting) {
       if (group === undefined) return false
@@ -335,7 +335,7 @@ export abstract class Admission implements Servers {
     this.statistics?.queue.set(this.waiting.length)
   }
 
-  /** @param served false for one that is turned away or gives up */
+  /** @param served false if the request is rejected or gives up */
   private dequeue(request: Request, served: boolean): void {
     this.waiting.leave(request, served)
     if (this.limits.present) this.limits.vacate(request)
@@ -349,7 +349,7 @@ export abstract class Admission implements Servers {
   }
 
   private countStaff(): void {
-    // A statistic takes no Infinity.
+    // A statistic cannot record Infinity.
     this.statistics?.staffed.set(Math.min(Number.MAX_VALUE, Math.max(this.servers, this.used)))
   }
 
@@ -365,7 +365,7 @@ export abstract class Admission implements Servers {
     return this.statistics !== undefined
   }
 
-  /** Lets the limits of the queue, and its own rule, speak about one who would join it. */
+  /** Applies the queue limits and the request's `baulk` rule. @returns the refusal, or undefined if it may join */
   private refuseOrPushOut(request: Request): Refusal | undefined {
     if (!this.limits.present && request.options.baulk === undefined) return undefined
     return this.applyLimits(request, request.options.ahead ?? false)
@@ -391,7 +391,7 @@ export abstract class Admission implements Servers {
     return new Rejected(`Resource "${this.name}"`, why)
   }
 
-  /** Ends the wait of one in the queue. */
+  /** Rejects a queued request. */
   private turnAway(request: Request, why: string): void {
     const error = this.rejection(why)
     if (request.group === undefined) {
@@ -419,7 +419,7 @@ export abstract class Admission implements Servers {
     return this.limit - this.used + this.users.unitsWorseThan(request.priority) >= request.units
   }
 
-  /** Takes servers from users of worse priority for a request that would be next; false when it cannot. */
+  /** Preempts users of lower priority for a request that would be next; false if that is not possible. */
   private takesByForce(request: Request): boolean {
     if (!this.wouldBeNext(request) || !this.canPreempt(request)) return false
     this.makeRoom(request)
@@ -432,7 +432,7 @@ export abstract class Admission implements Servers {
     return first === undefined || priority < first.priority || (ahead === true && priority === first.priority)
   }
 
-  /** Takes servers from users of worse priority until the request fits. */
+  /** Preempts users of lower priority until the request fits. */
   private makeRoom(request: Request): void {
     while (this.used + request.units > this.limit) this.revoke(this.users.worst()!, request)
   }

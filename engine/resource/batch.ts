@@ -117,7 +117,7 @@ export class Batch<T = void> {
     else if (this.joins.length === 1) this.setDeadline()
   }
 
-  /** Internal: a member does not wait any longer. */
+  /** Internal: a member stops waiting. */
   abandon(join: Join<T>): void {
     this.joins.splice(this.joins.indexOf(join), 1)
     this.waiting.add(-1)

@@ -14,8 +14,8 @@ export interface RequestOptions extends AcquireOptions {
 }
 
 /**
- * Runs the callbacks of a resource one after the other: what one of them releases may be granted to the next, and a long
- * queue of customers who leave at once would nest too deep.
+ * Runs the callbacks of a resource in a loop, not recursively: one may release servers that are granted to the next,
+ * and a long queue of customers who leave at once would overflow the stack.
  */
 export class Callbacks {
   private running = false
@@ -36,14 +36,14 @@ export class Callbacks {
   }
 }
 
-/** A request without a process: a function is told of the grant. */
+/** A request without a process: a callback is called at the grant. */
 export class CallbackRequest extends Request {
   declare readonly options: RequestOptions
   private readonly onGranted: (lease: ServerRequest) => void
   private readonly callbacks: Callbacks
-  /** Whether the resource has had it. While it has it for the first time nobody is told: it may still be busy with others. */
+  /** Whether `resource.enter` has returned. No callback runs before, since the resource may be in mid-update. */
   private entered = false
-  /** Whether it was told of the grant. */
+  /** Whether `onGranted` has been called. */
   private heard = false
 
   constructor(
@@ -64,7 +64,7 @@ export class CallbackRequest extends Request {
     this.tellGranted()
   }
 
-  /** Without an exception, which would take longer than ten requests. */
+  /** Throws no exception, which would cost more than ten requests. */
   override denyEntry(refusal: Refusal): void {
     this.told = true
     this.options.onRefused?.(refusal)
@@ -85,7 +85,7 @@ export class CallbackRequest extends Request {
     this.onGranted(this)
   }
 
-  /** Gives the servers back, or the place in the queue up. */
+  /** Releases the servers, or leaves the queue. */
   override release(units?: number): void {
     if (this.holding) {
       if (!this.heard && units === undefined) this.resource.unheard(this)

@@ -36,21 +36,21 @@ export interface ClosingReport {
   readonly censored: Censored[]
 }
 
-/** Somebody who waits. */
+/** A waiting request. */
 interface Waits {
   /** Start of the wait, seconds. */
   readonly since: number
   readonly waiter?: Waiter | undefined
 }
 
-/** Somebody who holds servers. */
+/** A request that holds servers. */
 interface Holds extends Waits {
   readonly units: number
 }
 
-/** Whatever adds to the report. @param ended nothing is left to happen */
+/** An object that contributes to the report. @param ended whether no events are pending */
 export interface Inspected {
-  /** Whether it has nothing to report. Then it may be taken off the list, and has to ask for `sim.inspected` again when it is used. */
+  /** Whether it has nothing to report. It may then be unlisted, and must call `sim.inspected` when it is used again. */
   readonly isIdle?: boolean
   /** Kept by the simulation. */
   isListed?: boolean
@@ -58,8 +58,8 @@ export interface Inspected {
 }
 
 /**
- * Adds who holds servers and has ended, or holds them though nothing is left to happen. While something is left, a lease that may have been handed
- * on is not lost.
+ * Reports servers held by a finished process (leaks), or held when no events are pending (stuck). While events are
+ * pending, a lease that may have been handed on is not a leak.
  */
 export function reportUsers(report: ClosingReport, resource: string, users: Iterable<Holds>, ended: boolean): void {
   for (const { waiter, units, since } of users) {
@@ -71,7 +71,7 @@ export function reportUsers(report: ClosingReport, resource: string, users: Iter
 }
 
 /**
- * Adds the statistic of waits if somebody still waits.
+ * Reports a waiting-time statistic as censored if requests are still waiting.
  * @param now the end of the run, seconds
  * @param count how many wait, where `waits` are only the earliest of them
  */
@@ -92,7 +92,7 @@ export function reportWaits(
   if (waiting > 0) report.censored.push({ statistic: wait.name, waiting, observed: wait.count, longest: now - first })
 }
 
-/** Those who wait for something that a daemon may wait for forever: a server loop without work is idle, not waiting. */
+/** The waits of processes other than daemons: a server loop without work is idle, not waiting. */
 export function* withoutDaemons<W extends Waits>(waits: Iterable<W>): Generator<W> {
   for (const each of waits) if (each.waiter?.owner?.daemon !== true) yield each
 }

@@ -40,7 +40,10 @@ class Move extends Wait<void> implements Ranked {
   /** Start of the wait, seconds. */
   since = 0
   waiter: Waiter | undefined = undefined
-  /** It waits as part of a combination, and may lose to another part: nobody else uses what it puts, or the room that it makes, until it has won. */
+  /**
+   * Whether it is part of a combination and may still lose. Until it wins, no other request may use the amount that it
+   * puts or the room that it makes.
+   */
   isTentative = false
   private readonly container: Container
   private served = false
@@ -71,7 +74,7 @@ class Move extends Wait<void> implements Ranked {
     if (this.change < 0) this.container.takeBack(-this.change)
   }
 
-  /** The change is made: in a later event of this instant the other side is served and the process goes on. */
+  /** Marks it as served. A later event of this instant serves the opposite queue and resumes the process. */
   serve(): void {
     this.served = true
     this.container.sim.schedule(0, () => {
@@ -112,7 +115,7 @@ export class Container {
   private readonly puts = new Priority<Move>()
   private readonly gets = new Priority<Move>()
   private readonly levelWaits: LevelWaits
-  /** Room kept for what may still come, or come back. */
+  /** Room reserved for tentative puts and gets. */
   private reserved = 0
 
   constructor(sim: Simulation, given: ContainerOptions) {
@@ -176,7 +179,7 @@ export class Container {
   enter(move: Move): void {
     const queue = this.queueOf(move)
     move.since = this.sim.now
-    // Who waits is asked first, for what changed in this instant may be meant for it.
+    // Waiting requests go first: a change in this instant may have made them servable.
     if (queue.length > 0) this.serve(queue)
     const first = queue.first()
     if ((first === undefined || !this.strict || move.priority < first.priority) && this.fits(move)) {
@@ -200,7 +203,7 @@ export class Container {
   undo(move: Move): void {
     const { change, isTentative } = move
     if (isTentative) this.reserved -= Math.abs(change)
-    // What somebody else has used within the instant stays as it is.
+    // A put cannot be undone if another request has taken the amount within this instant.
     else if (change > 0 && !this.holds(this.contents.level - change, -change)) return
     this.waitOf(move).forget(this.sim.now - move.since)
     if (change < 0) this.takeBack(-change)
@@ -208,7 +211,7 @@ export class Container {
     this.serve(this.queueOf(move))
   }
 
-  /** Internal: what was taken comes back, whoever has filled its room meanwhile. */
+  /** Internal: returns an amount that was taken, even if that exceeds the capacity. */
   takeBack(amount: number): void {
     const level = this.contents.level + amount
     this.contents.set(level <= this.capacity + slackOf(amount) ? this.within(level) : level)
@@ -221,7 +224,7 @@ export class Container {
     if (change > 0) this.contents.set(this.within(this.contents.level + change))
   }
 
-  /** Internal: what a request has changed may be what the other side waits for. */
+  /** Internal: serves the gets after a put, and the puts after a get. */
   serveOpposite(move: Move): void {
     this.serve(move.change > 0 ? this.gets : this.puts)
   }
@@ -260,12 +263,12 @@ export class Container {
       for (let next = queue.first(); next !== undefined && this.fits(next); next = queue.first()) this.take(next)
       return
     }
-    // A list of its own, because those served leave the queue.
+    // A copy, because served requests leave the queue.
     const waiting = Array.from(queue)
     for (const move of waiting) if (this.fits(move)) this.take(move)
   }
 
-  /** Serves one out of its queue. */
+  /** Removes a request from its queue and grants it. */
   private take(move: Move): void {
     this.queueOf(move).leave(move)
     this.lengthOf(move).add(-1)
@@ -276,10 +279,10 @@ export class Container {
     return this.holds(this.contents.level + change, change)
   }
 
-  /** Whether it can hold so much after a change. */
+  /** Whether the level after a change is allowed. */
   private holds(level: number, change: number): boolean {
     const slack = slackOf(change)
-    // What has come back may have filled it above its capacity: that keeps nobody from taking some.
+    // A returned amount may have raised the level above the capacity; that must not block gets.
     return level >= -slack && (change < 0 || level + this.reserved <= this.capacity + slack)
   }
 
@@ -292,10 +295,10 @@ export class Container {
   }
 
   private within(level: number): number {
-    // Above its capacity it is only by what has come back.
+    // Only a returned amount can raise the level above the capacity.
     return Math.min(Math.max(this.capacity, this.contents.level), Math.max(0, level))
   }
 }
 
-/** Eight times 0.1 are a little less than 0.8 in binary; what thousands of puts are off by stays below this, relative to the amount. */
+/** Tolerance for rounding: eight times 0.1 is slightly less than 0.8. It covers the error of thousands of puts. */
 const slackOf = (change: number): number => 1e-12 * Math.abs(change)

@@ -19,10 +19,10 @@ export function findDeadlock<T>(waitsFor: ReadonlyMap<T, readonly T[]>): T[] {
 }
 
 /**
- * Finds a deadlock in which somebody is who needs all that he waits for, as who wants to write needs all readers to go: a circle of which
- * each waits for the next, and the last for the first.
- * @param waitsFor for one of them, whom it waits for
- * @returns the circle from `first` on, empty when there is none
+ * Finds a cycle through `first` in a wait-for graph in which a node needs all that it waits for (the AND model), as a
+ * writer needs all readers to leave.
+ * @param waitsFor the nodes that a node waits for
+ * @returns the cycle, starting at `first`; empty if there is none
  */
 export function findCircle<T>(first: T, waitsFor: (one: T) => readonly T[]): T[] {
   const visited = new Set<T>()

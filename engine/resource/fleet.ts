@@ -3,13 +3,13 @@ import { requireNumber, SimulationError } from '../errors.ts'
 import type { Request } from './request.ts'
 import { Users } from './users.ts'
 
-/** Users of servers that differ in speed: who comes has the fastest that are free, until it leaves. */
+/** The users of servers that differ in speed. A request gets the fastest free servers, and keeps them. */
 export class Fleet extends Users {
   /** Fastest first; the slowest go when the capacity is cut. */
   private readonly speeds: readonly number[]
-  /** Indices of those that are free. */
+  /** Indices of the free servers. */
   private readonly free = new Heap<number>()
-  /** Indices of those that each has, fastest first. */
+  /** Indices of the servers of each user, fastest first. */
   private readonly held = new Map<Request, number[]>()
 
   /** @throws SimulationError unless all speeds are finite numbers > 0 */

@@ -12,7 +12,7 @@ interface LevelWait {
   readonly isReached: () => boolean
 }
 
-/** Those who wait until something holds so much, or so little, and take nothing of it: nobody is held up by them. */
+/** The waits for a level to rise or fall to a threshold. They take nothing, and block no other request. */
 export class LevelWaits {
   private readonly sim: Simulation
   private readonly what: string
@@ -30,12 +30,12 @@ export class LevelWaits {
     this.most = most
   }
 
-  /** A wait until the level is at least so high. */
+  /** A wait until the level is at least the given one. */
   reaches(level: number): Waitable<void> {
     return this.until('reach', level, () => this.statistic.level >= level - slackOf(level))
   }
 
-  /** A wait until the level is at most so high. */
+  /** A wait until the level is at most the given one. */
   fallsTo(level: number): Waitable<void> {
     return this.until('fall to', level, () => this.statistic.level <= level + slackOf(level))
   }
@@ -68,7 +68,7 @@ export class LevelWaits {
     this.sim.schedule(0, () => this.tell())
   }
 
-  /** Who has the level now goes on, in order of arrival, whatever the first of them do with it. */
+  /** Resumes the waits whose level is reached, in order of arrival, even if the first of them change the level. */
   private tell(): void {
     this.isTelling = false
     const reached = [...this.waiting].filter((wait) => wait.isReached())
@@ -77,5 +77,5 @@ export class LevelWaits {
   }
 }
 
-/** Eight times 0.1 are a little less than 0.8 in binary. */
+/** Tolerance for rounding: eight times 0.1 is slightly less than 0.8. */
 const slackOf = (level: number): number => 1e-12 * level

@@ -30,17 +30,17 @@ export interface LockOptions {
 
 const knownOfLock: OptionNames<LockOptions> = { shared: true }
 
-/** Who has the lock of a key, and who waits for it. */
+/** The holders of the lock on a key, and its queue. */
 interface Lock<O, K> {
   readonly key: K
   readonly holders: Map<O, LockRequest<O, K>>
-  /** Whether its only holder does not share it. */
+  /** Whether it is held exclusively. */
   isExclusive: boolean
-  /** In order. */
+  /** Waiting requests, in order of service. */
   readonly queue: LockRequest<O, K>[]
 }
 
-/** A request for a lock: to wait for, and from then on the lease. */
+/** A request for a lock: a waitable that becomes the lease once granted. */
 class LockRequest<O, K> extends Wait<Lease> implements Lease {
   readonly units = 1
   readonly owner: O
@@ -50,7 +50,7 @@ class LockRequest<O, K> extends Wait<Lease> implements Lease {
   since: number
   /** How long it waited, seconds. */
   waited = 0
-  /** Who waits; also tells who has the lock. */
+  /** The waiter, which also identifies the holder of the lock. */
   waiter: Waiter | undefined
   private readonly locks: Locks<O, K>
   /** The event that tells the waiter how the wait has ended. */
@@ -115,9 +115,9 @@ export class Locks<O = unknown, K = unknown> {
   /** Number of deadlock victims. */
   readonly deadlocks: Counter
   private readonly victim: (circle: readonly O[]) => O
-  /** Those that somebody has. */
+  /** The locks that are held, by key. */
   private readonly locks = new Map<K, Lock<O, K>>()
-  /** What owners have, in the order in which they got their first. */
+  /** The leases of each owner; owners are in the order of their first lease. */
   private readonly leases = new Map<O, Set<LockRequest<O, K>>>()
   private readonly requests = new Map<O, LockRequest<O, K>>()
   isListed = true
@@ -170,7 +170,7 @@ export class Locks<O = unknown, K = unknown> {
       throw new SimulationError(
         `${request.describe()}: its owner already waits for ${other.describe()}, and can wait for only one.`,
       )
-    // Who has it already goes first: the others would wait for it anyway.
+    // An upgrade goes first: the others would have to wait for its owner anyway.
     if (lock.holders.has(owner)) lock.queue.unshift(request)
     else lock.queue.push(request)
     this.requests.set(owner, request)
@@ -245,7 +245,7 @@ export class Locks<O = unknown, K = unknown> {
     this.queue.add(-1)
   }
 
-  /** Has one give way in each circle that a request has closed. */
+  /** Aborts one victim in each cycle that the owner's request has closed in the wait-for graph. */
   private resolveDeadlocks(owner: O): void {
     while (this.isWaitedFor(owner)) {
       const circle = findCircle(owner, (one) => this.blockersOf(one))
@@ -267,7 +267,9 @@ export class Locks<O = unknown, K = unknown> {
     return false
   }
 
-  /** Who has the lock that an owner waits for, and who is to have it earlier, unless they would share it. */
+  /**
+   * The owners that block an owner: the holders of its lock and those queued ahead, except where both would share it.
+   */
   private blockersOf(owner: O): O[] {
     const request = this.requests.get(owner)
     if (request === undefined) return []
@@ -278,7 +280,7 @@ export class Locks<O = unknown, K = unknown> {
   }
 }
 
-/** Whether an owner can have a lock beside those who have it now. */
+/** Whether a request is compatible with the current holders of its lock. */
 function isFree<O, K>({ lock: { holders, isExclusive }, owner, shared }: LockRequest<O, K>): boolean {
   const others = holders.has(owner) ? holders.size - 1 : holders.size
   return others === 0 || (shared && !isExclusive)

@@ -5,7 +5,7 @@ import type { QueueOptions } from './resource-options.ts'
 
 const NOBODY: readonly Request[] = []
 
-/** Who may join the queue before a resource, whatever its discipline. */
+/** Decides which requests may join the queue of a resource, whatever its discipline. */
 export class QueueLimits {
   /** False when every request may join. */
   readonly present: boolean
@@ -58,12 +58,12 @@ export class QueueLimits {
     return `queues only priorities from ${best} to ${worst}, not ${request.priority}`
   }
 
-  /** Who has to go for a request that is not refused: those of worst priority, the last to come first. */
+  /** The requests to push out for one that is not refused: lowest priority first, then latest arrival. */
   pushedOutBy(request: Request, preempted: boolean): readonly Request[] {
     let excess = this.excess(request, preempted)
     if (excess <= 0) return NOBODY
     const worse = [...this.queue].filter(({ priority }) => priority > request.priority)
-    // Stable, so that among equals the reversed list has the last to come first.
+    // The sort is stable, so among equal priorities the latest arrival stays first.
     const worstFirst = worse.toReversed().toSorted((a, b) => b.priority - a.priority)
     const out: Request[] = []
     for (const other of worstFirst) {

@@ -13,38 +13,38 @@ import type { Request } from './request.ts'
  */
 export type Discipline = 'fifo' | 'lifo' | 'priority' | 'preemptive'
 
-/** Who waits for a resource; iterates first to be served first, as far as that is known. */
+/** The waiting requests of a resource. It iterates in order of service, as far as that is known. */
 export interface RequestQueue extends Iterable<Request> {
   readonly length: number
   /** @param idle whether it could be served at once @returns false when it is refused */
   join(request: Request, idle: boolean): boolean | void
-  /** Joins ahead of all of the same priority: who was in service before keeps its turn. */
+  /** Joins ahead of all requests of the same priority: a preempted request keeps its turn. */
   rejoin(request: Request): boolean | void
   first(): Request | undefined
   leave(request: Request, served: boolean): void
-  /** Has those kept on a shelf of whom it needs no more; for who keeps a line. */
+  /** Moves the requests that are not needed before their turn to a shelf; FIFO and LIFO only. */
   shelve?(shelf: Shelf<Request>): void
-  /** Some of them, among whom is who has waited longest; for who keeps a line. */
+  /** A subset that includes the request that has waited longest; FIFO and LIFO only. */
   earliest?(): Iterable<Request>
-  /** Gives one another priority, whether it waits here or not; for who keeps an order by it. */
+  /** Changes the priority of a request, queued or not; priority queues only. */
   rank?(request: Request, priority: number): void
 }
 
-/** What a discipline of a model's own needs of its resource. */
+/** What a custom discipline needs of its resource. */
 export interface QueueServers extends QueueOwner<Request> {
   readonly sim: Simulation
   /** Whether there is a server for somebody. */
   hasServer(): boolean
-  /** Serves who can be served. */
+  /** Grants the waiting requests that can be served. */
   admit(): void
 }
 
-/** The queue of a resource under a discipline of the model's own, which is asked when there is a server for somebody. */
+/** The queue of a resource with a custom discipline, which is consulted when a server is available. */
 class OwnQueue implements RequestQueue {
   private readonly discipline: Supervised<Request>
   private readonly servers: QueueServers
   private wakeUp: EventHandle | undefined = undefined
-  /** While the discipline looks for who is first: those it drops leave, and nobody is served meanwhile. */
+  /** True while the discipline picks the next request: it may drop some, and none is served meanwhile. */
   private asking = false
 
   constructor(discipline: Supervised<Request>, servers: QueueServers) {

@@ -32,7 +32,7 @@ export interface AcquireOptions {
   baulk?: (queueLength: number) => boolean
 }
 
-/** Their names. */
+/** The names of these options. */
 export const acquireOptions: OptionNames<AcquireOptions> = {
   priority: true,
   size: true,
@@ -44,7 +44,7 @@ export const acquireOptions: OptionNames<AcquireOptions> = {
   baulk: true,
 }
 
-/** What most ask for. */
+/** The empty options, shared so that they can be recognised by identity. */
 export const ORDINARY: AcquireOptions = {}
 
 /** The right to use servers of a resource until it is released: by `release()`, or at the end of a `using` block. */
@@ -81,7 +81,7 @@ export interface Servers {
   readonly reneged: Counter
   /** Grants a request or queues it. */
   enter(request: Request): void
-  /** Somebody in the queue is not waited for any more: who is first in it may be kept on a shelf. */
+  /** Called when a queued request is no longer awaited: queued requests may then move to the shelf. */
   shelve(shelf: Shelf<Request>): void
   /** A queued request is given up. */
   abandon(request: Request): void
@@ -89,23 +89,23 @@ export interface Servers {
   leave(request: Request): void
   /** A lease goes on with fewer servers. */
   leaveInPart(request: Request, units: number): void
-  /** A grant of this instant is given back by who has not heard of it, or had no use for it: its wait does not count. */
+  /** A grant of this instant is returned before its waiter has seen or used it, so its wait is not counted. */
   unheard(request: Request): void
-  /** Who waits or is served has another priority. */
+  /** Changes the priority of a waiting or granted request. */
   rank(request: Request, priority: number): void
-  /** How fast the servers of one who is served work. */
+  /** The speed of the servers that a request holds. */
   speedOf(request: Request): number
-  /** A service ends, in the order class of releases; who waits is admitted in the class of admissions. */
+  /** Ends a service in the order class of releases; waiting requests are granted in that of admissions. */
   leaveInKernel(request: Request): void
   /** A preempted service queues again, keeping its turn. */
   comeBack(request: Request): void
-  /** Serves who can be served. */
+  /** Grants the waiting requests that can be served. */
   admit(): void
-  /** A member of a group joins the queue, for not all of its resources are free. */
+  /** Queues a member of a group whose resources are not all free. */
   enterGroup(request: Request): void
   /** Whether a member of a group could have its servers now without joining the queue. */
   couldTakeAtOnce(request: Request): boolean
-  /** Whether a queued member could have its servers now: they are free, and nobody who waits for them alone is ahead. */
+  /** Whether a queued member could have its servers now: they are free, and only members of groups are ahead. */
   couldTake(request: Request): boolean
   /** Gives a member of a group its servers. */
   take(request: Request, queued: boolean): void
@@ -115,7 +115,7 @@ export interface Servers {
 export interface Group {
   /** Takes the servers of all members if every one of them can have its own now; false, and nothing happens, otherwise. */
   take(): boolean
-  /** One member was refused: so is the group. */
+  /** Refuses the group, because one of its members was refused. */
   turnAway(error: unknown): void
 }
 
@@ -136,11 +136,11 @@ export class Request extends Wait<ServerRequest> implements ServerRequest, Queue
   group: Group | undefined = undefined
   /** The waiter, which also identifies the holder of the lease. */
   waiter: Waiter | undefined = undefined
-  /** True once an event is to tell the waiter how the wait has ended. */
+  /** True once the event that notifies the waiter is scheduled. */
   protected told = false
   /** True while it holds servers. */
   protected holding = false
-  /** The end of its patience; once told of an error, the event that does so. */
+  /** The time-out of its patience; after a failure, the event that delivers the error. */
   private alarm: EventHandle | undefined = undefined
 
   constructor(resource: Servers, options: AcquireOptions) {
@@ -208,7 +208,7 @@ export class Request extends Wait<ServerRequest> implements ServerRequest, Queue
 
   private beginPatience(patience: number): void {
     if (!(typeof patience === 'number' && patience >= 0)) checkPatience(this.describe(), patience)
-    // Late in the instant, so that who is served at the end of its patience is served.
+    // A time-out runs late in its instant, so a request granted exactly at the end of its patience is served.
     if (patience < Infinity) this.alarm = this.resource.sim.timeOut(patience, () => this.renege())
   }
 
@@ -220,7 +220,7 @@ export class Request extends Wait<ServerRequest> implements ServerRequest, Queue
     this.tell(this.waiter!)
   }
 
-  /** As a member of a group, takes the servers, out of the queue or without joining it; the group tells the waiter. */
+  /** Takes the servers as a member of a group, whether queued or not; the group notifies the waiter. */
   hold(queued: boolean): void {
     this.resource.take(this, queued)
     this.since = this.resource.sim.now
@@ -267,14 +267,14 @@ export class Request extends Wait<ServerRequest> implements ServerRequest, Queue
     return `resource "${this.resource.name}"`
   }
 
-  /** The wait ends with what it asked for. */
+  /** Schedules the waiter to resume with the result. */
   protected tell(waiter: Waiter): void {
     this.told = true
     waiter.arrival = this
     waiter.arriveNow()
   }
 
-  /** The wait ends with an error. */
+  /** Schedules the error to be thrown in the waiter. */
   protected tellOf(error: unknown): void {
     const waiter = this.waiter!
     this.told = true
@@ -282,7 +282,7 @@ export class Request extends Wait<ServerRequest> implements ServerRequest, Queue
     this.alarm = events.handle(events.insertNow(Order.normal, () => waiter.fail(error)))
   }
 
-  /** The wait is over: patience does not matter any more. */
+  /** Cancels the time-out of its patience. */
   protected endPatience(): void {
     if (this.alarm !== undefined) this.cancelAlarm(this.alarm)
   }
@@ -295,14 +295,14 @@ export class Request extends Wait<ServerRequest> implements ServerRequest, Queue
   private renege(): void {
     this.alarm = undefined
     const error = new Reneged(this.describe(), this.options.patience!)
-    // Told before the queue moves on, so that its event comes first.
+    // Notified before the queue advances, so that its event comes first.
     this.tellOf(error)
     this.resource.reneged.increment()
     this.resource.abandon(this)
   }
 }
 
-/** @throws SimulationError for what no priority can be compared with: NaN, and text, of which "10" comes before "9" */
+/** @throws SimulationError for NaN, and for strings, which would sort "10" before "9" */
 function checkPriority(resource: string, priority: number): void {
   requireNumber(priority <= Infinity, `Resource "${resource}"`, 'priority', priority, 'a number; lower is served first')
 }

@@ -40,7 +40,7 @@ interface Staffed extends Named {
 }
 
 interface Mixed extends Named {
-  /** How fast each server works: `serve(work)` takes work / speed. Who comes has the fastest that is free, and keeps it. */
+  /** How fast each server works: `serve(work)` takes work / speed. A request keeps the fastest free one. */
   speeds: readonly number[]
   /** Default: as many as there are speeds. With fewer the slowest are away. */
   capacity?: number | Schedule
@@ -53,7 +53,7 @@ interface Slotted extends Named {
   speeds?: undefined
   /**
    * Services begin at the times of this schedule alone, at each as many as its value: a shuttle bus, time-division
-   * multiplexing. Who comes at the very instant of a slot has missed it.
+   * multiplexing. A request that arrives at the very instant of a slot misses it.
    */
   slots: Schedule
   /** Services that last from earlier slots count against the size of a slot; default false. */
@@ -63,7 +63,7 @@ interface Slotted extends Named {
 /** Options of a resource. */
 export type ResourceOptions = Staffed | Mixed | Slotted
 
-/** Their names. */
+/** The names of these options. */
 export const resourceOptions: OptionNames<ResourceOptions> = {
   name: true,
   capacity: true,

@@ -151,7 +151,7 @@ export class Resource extends Admission {
   }
 
   private checkRequest<O extends AcquireOptions>(method: string, options: O, known: OptionNames<O>): void {
-    // The usual ones are compared and not looked up: this is asked a million times a second.
+    // The usual ones are compared, not looked up, because this is a hot path.
     for (const name in options) {
       if (name !== 'priority' && name !== 'patience' && !(name in known))
         checkOptions(`Resource "${this.name}", ${method}`, options, known)

@@ -33,7 +33,7 @@ class Seizure extends Wait<Lease> implements Lease, Group {
     this.joinQueues()
     this.queued = true
     if (this.take() || patience === Infinity) return
-    // Late in the instant, so that who is served at the end of its patience is served.
+    // A time-out runs late in its instant, so a group granted exactly at the end of its patience is served.
     this.impatience = this.sim.timeOut(patience, () => this.renege(patience))
   }
 
@@ -51,7 +51,7 @@ class Seizure extends Wait<Lease> implements Lease, Group {
     if (!this.queued || this.told !== undefined) return false
     if (!this.requests.every((request) => request.resource.couldTake(request))) return false
     this.hold()
-    // Behind a member that could not go, somebody who fits may have waited.
+    // A request behind a blocked member may now fit.
     for (const { resource } of this.requests) resource.admit()
     return true
   }
@@ -79,7 +79,7 @@ class Seizure extends Wait<Lease> implements Lease, Group {
     return this.requests[0]!.resource.sim
   }
 
-  /** The shortest of its members': who leaves one queue leaves them all. */
+  /** The shortest patience of its members: leaving one queue means leaving all. */
   private patience(): number {
     let shortest = Infinity
     for (const { options, resource } of this.requests) {
@@ -98,7 +98,7 @@ class Seizure extends Wait<Lease> implements Lease, Group {
         joined.push(request)
       }
     } catch (error) {
-      // One queue is full: the places in the others are given up with it.
+      // One queue is full, so the group leaves the others too.
       for (const request of joined) request.resource.abandon(request)
       throw error
     }
@@ -120,12 +120,12 @@ class Seizure extends Wait<Lease> implements Lease, Group {
 
   private leaveQueues(): void {
     this.endPatience()
-    // From here on it is not in every queue, and who moves up in one of them must not make it take the others.
+    // Cleared first: while it leaves the queues one by one, the group must not be granted.
     this.queued = false
     for (const request of this.requests) request.resource.abandon(request)
   }
 
-  /** The wait is over: patience does not matter any more. */
+  /** Cancels the time-out of its patience. */
   private endPatience(): void {
     if (this.impatience !== undefined) this.sim.cancel(this.impatience)
     this.impatience = undefined

@@ -37,7 +37,7 @@ export class Service extends Request implements Served, Arrival {
   waited = 0
   activity = 0
   preemptions = 0
-  /** What it has to do after a preemption, unless it resumes: seconds, or the function that draws them. */
+  /** The work after a preemption, unless it resumes: seconds, or the function that draws them. */
   private readonly work: number | (() => number)
   private readonly onPreemption: OnPreemption
   /** Work left, seconds. */
@@ -54,7 +54,7 @@ export class Service extends Request implements Served, Arrival {
     const left = drawn(resource, work)
     this.onPreemption = onPreemption
     this.left = left
-    // Not a fraction where none is needed: it would be allocated.
+    // 0 if unused: a fractional number would be allocated on the heap.
     this.work = onPreemption === 'resume' ? 0 : onPreemption === 'resample' ? work : left
   }
 
@@ -106,7 +106,7 @@ export class Service extends Request implements Served, Arrival {
     this.tell(this.waiter!)
   }
 
-  /** The server is gone: returns how long it was had. */
+  /** Stops the service. @returns how long the server was held, seconds */
   private stop(): number {
     const served = this.resource.sim.scheduler.events.now - this.since
     this.end = -1

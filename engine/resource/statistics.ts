@@ -3,17 +3,17 @@ import type { TimeWeighted } from '../monitor/time-weighted.ts'
 import type { WaitTally } from '../monitor/wait-tally.ts'
 import type { Simulation } from '../simulation.ts'
 
-/** One who waits, or has waited. */
+/** A request that waits, or has waited. */
 interface Waits {
   /** Start of the wait, seconds. */
   readonly since: number
 }
 
-/** What a resource observes of itself with every request. */
+/** The statistics that a resource updates at every request. */
 export class Statistics {
   /** Busy servers over time. */
   readonly busy: TimeWeighted
-  /** Servers there are, over time. */
+  /** Servers present, over time. */
   readonly staffed: TimeWeighted
   /** Requests that wait, over time. */
   readonly queue: TimeWeighted
@@ -30,14 +30,18 @@ export class Statistics {
     this.wait = sim.waits(`${name}.wait`)
   }
 
-  /** One who waited takes over what another had. @param left servers in use between the two @param queue who still wait */
+  /**
+   * Records that released servers pass directly to a waiting request.
+   * @param left servers in use between the release and the grant
+   * @param queue length of the queue afterwards
+   */
   handedOver(to: Waits, left: number, queue: number): void {
     this.busy.dip(left)
     this.queue.set(queue)
     this.waited(to)
   }
 
-  /** One is granted what it has waited for. */
+  /** Records the wait of a granted request. */
   waited(one: Waits): void {
     this.wait.record(this.clock.now - one.since)
   }

@@ -14,7 +14,7 @@ import { ORDINARY, Request, type AcquireOptions, type Servers } from './request.
  */
 export abstract class Stint<T> extends Request implements Arrival, Waiter, Begun<T> {
   listener: EndListener<T> | undefined = undefined
-  /** Slot of the end of its work, or of its refusal where it waits for itself; -1 without one. */
+  /** Event slot of the end of its work, or of its refusal if it is its own waiter; -1 if there is none. */
   slot = -1
 
   constructor(resource: Servers, options: AcquireOptions = ORDINARY) {
@@ -24,10 +24,16 @@ export abstract class Stint<T> extends Request implements Arrival, Waiter, Begun
   /** The service begins: how long the work takes, seconds, >= 0 and finite. */
   protected abstract begin(): number
 
-  /** The work is done. The server is held on, unless it is released here. What it returns is what the wait returns. */
+  /**
+   * Called when the work is done. The server stays held unless it is released here.
+   * @returns the result of the wait
+   */
   protected abstract finish(): T
 
-  /** It is given up in the queue or at work. @param hadServer whether it was at work; the server is free for others afterwards */
+  /**
+   * Called when the visit is cancelled, in the queue or in service.
+   * @param hadServer whether it was in service; the server is released afterwards
+   */
   protected abstract givenUp(hadServer: boolean): void
 
   /** The waitable; like every wait, it can be used only once. */
@@ -61,7 +67,7 @@ export abstract class Stint<T> extends Request implements Arrival, Waiter, Begun
     else this.workDone()
   }
 
-  /** The work is done, and so is the visit unless it goes on by itself. */
+  /** Ends the visit when the work is done; a subclass may continue it instead. */
   protected workDone(): void {
     this.waiter!.wake(this.finish())
   }

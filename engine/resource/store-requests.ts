@@ -21,7 +21,7 @@ interface Host<T> {
   serveGets(): void
 }
 
-/** Has somebody go on in a later event of this instant. */
+/** Schedules a request to resume later in this instant. */
 function tell(scheduler: Scheduler, action: Arrival): void {
   scheduler.tells()
   scheduler.insertNow(action)
@@ -35,7 +35,7 @@ export class Put<T> extends Wait<void> implements Linked, Arrival {
   /** Start of the wait, seconds. */
   since = 0
   waiter: Waiter | undefined = undefined
-  /** It waits as part of a combination, and may lose to another part: its room is kept, and the item comes when it has won. */
+  /** Whether it is part of a combination and may still lose. Its room is reserved, and its item is added if it wins. */
   isTentative = false
   private readonly store: Host<T>
   private admitted = false
@@ -57,7 +57,7 @@ export class Put<T> extends Wait<void> implements Linked, Arrival {
     else this.store.abandonPut(this)
   }
 
-  /** It has room: in a later event of this instant getters are served and the putter goes on. */
+  /** Marks it as admitted. A later event of this instant serves the gets and resumes the process. */
   admit(): void {
     this.admitted = true
     tell(this.store.sim.scheduler, this)
@@ -86,7 +86,7 @@ export class Get<T> extends Wait<T> implements Linked, Arrival {
   private served: { readonly item: T } | undefined = undefined
   /** Items that were before the one it was served. */
   ahead = 0
-  /** It waits as part of a combination, and may lose to another part: the room of its item is kept until it has won. */
+  /** Whether it is part of a combination and may still lose. The room of its item stays reserved until it wins. */
   isTentative = false
 
   constructor(store: Host<T>, accepts: ((item: T) => boolean) | undefined) {
@@ -102,7 +102,7 @@ export class Get<T> extends Wait<T> implements Linked, Arrival {
 
   detach(): void {
     this.waiter = undefined
-    // Interrupted between being served and hearing of it: the item goes back to the front, nothing is lost.
+    // If it is interrupted after being served but before resuming, the item goes back, so nothing is lost.
     if (this.served === undefined) this.store.abandonGet(this)
     else this.store.giveBack(this, this.served.item)
   }
@@ -111,7 +111,7 @@ export class Get<T> extends Wait<T> implements Linked, Arrival {
     this.store.takeBack(this.served!.item)
   }
 
-  /** The item is out: in a later event of this instant puts find room and the getter goes on. */
+  /** Gives it its item. A later event of this instant admits the puts and resumes the process. */
   serve(item: T): void {
     this.served = { item }
     tell(this.store.sim.scheduler, this)

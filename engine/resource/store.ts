@@ -54,7 +54,7 @@ abstract class StoreItems<T> {
     return -1
   }
 
-  /** Index of the item that came last of those that are the same; -1 when it is there no more. */
+  /** Index of the latest occurrence of an item; -1 if it is no longer there. */
   protected lastOf(item: T): number {
     const index = this.items.lastIndexOf(item)
     return index < this.head ? -1 : index
@@ -126,7 +126,7 @@ export class Store<T> extends StoreItems<T> {
   private readonly levelWaits: LevelWaits
   private readonly puts = new Fifo<Put<T>>()
   private readonly gets = new Fifo<Get<T>>()
-  /** Internal: room kept for items that may still come, or come back. */
+  /** Internal: room reserved for tentative puts and gets. */
   reserved = 0
   isListed = true
 
@@ -211,7 +211,7 @@ export class Store<T> extends StoreItems<T> {
   /** Internal: implements `get`. */
   enterGet(get: Get<T>): void {
     get.since = this.sim.now
-    // Who waits is asked first, for an item that came in this instant may be meant for it.
+    // Waiting gets go first: an item that arrived in this instant may be theirs.
     if (this.gets.length > 0) this.serveGets()
     const index = this.size === 0 ? -1 : this.find(get.accepts)
     if (index >= 0) {
@@ -243,8 +243,8 @@ export class Store<T> extends StoreItems<T> {
   }
 
   /**
-   * Internal: an item comes back, whoever has filled its room meanwhile.
-   * @param ahead items that were before it
+   * Internal: returns an item that was taken, even if that exceeds the capacity.
+   * @param ahead number of items that were before it
    */
   takeBack(item: T, ahead = 0): void {
     this.insertAgain(item, ahead)
@@ -252,7 +252,7 @@ export class Store<T> extends StoreItems<T> {
     this.serveGets()
   }
 
-  /** Internal: the put has won, its item comes into the room that was kept. */
+  /** Internal: a tentative put has won, and its item takes the reserved room. */
   confirmPut(put: Put<T>): void {
     this.reserved--
     this.add(put.item)
@@ -263,7 +263,7 @@ export class Store<T> extends StoreItems<T> {
     if (put.isTentative) this.reserved--
     else {
       const index = this.lastOf(put.item)
-      // What somebody else has taken within the instant stays taken.
+      // A put cannot be undone if a get has taken the item within this instant.
       if (index < 0) return
       this.take(index)
     }

@@ -1,14 +1,14 @@
 import type { Request } from './request.ts'
 
-/** Who holds servers of a resource. Joining and leaving search nothing; who asks for the order of grant has it sorted. */
+/** The requests that hold servers. Adding and removing need no search; iteration sorts them by order of grant. */
 export class Users implements Iterable<Request> {
-  /** The first `count` entries. The array never shrinks: V8 frees the storage of one that is emptied, again and again. */
+  /** The first `count` entries. The array never shrinks, because V8 would free its storage each time it is emptied. */
   private readonly holders: (Request | undefined)[] = []
   private count = 0
   private grants = 1
   private readonly victim: 'last' | 'first'
 
-  /** @param victim which of the users of worst priority is `worst`, the last or the first to get its servers */
+  /** @param victim which user of the lowest priority `worst` returns: the last or the first to be granted */
   constructor(victim: 'last' | 'first') {
     this.victim = victim
   }
@@ -27,14 +27,14 @@ export class Users implements Iterable<Request> {
     this.holders[user.place] = last
   }
 
-  /** The same as to remove one and to append the other. */
+  /** Equivalent to removing `user` and appending `by`. */
   replace(user: Request, by: Request): void {
     by.turn = this.grants++
     by.place = user.place
     this.holders[user.place] = by
   }
 
-  /** How many were granted servers after one who has them. */
+  /** Number of grants since that of the given user. */
   grantedAfter({ turn }: Request): number {
     return this.grants - 1 - turn
   }
@@ -49,7 +49,7 @@ export class Users implements Iterable<Request> {
     return units
   }
 
-  /** Who loses its servers first, undefined when nobody holds any. */
+  /** The user to preempt first; undefined if there is none. */
   worst(): Request | undefined {
     let worst: Request | undefined
     for (let i = 0; i < this.count; i++) {
@@ -65,7 +65,7 @@ export class Users implements Iterable<Request> {
     return 1
   }
 
-  /** A user goes on with so many servers fewer. */
+  /** Called when a user releases some of its servers. */
   shrink(_user: Request, _units: number): void {}
 
   /** In order of grant. */

@@ -5,9 +5,9 @@
  * `../queue-limits.ts`.
  * @module
  */
-/** What stands in a line: carries its own links, so that joining and leaving allocate and search nothing. */
+/** An item of a queue. It carries its own links, so joining and leaving need no allocation or search. */
 export interface Linked {
-  /** One that has been taken off a shelf, and has not left the line yet, is its own. */
+  /** The item itself if it has been taken off a shelf but has not left the queue yet. */
   previous: Linked | undefined
   following: Linked | undefined
 }
@@ -33,12 +33,12 @@ const LONG = 32
 
 /** First come, first served: a doubly linked line, with a shelf at some place in it where there is one. */
 export class Fifo<Item extends Linked> implements Iterable<Item> {
-  /** Those on the shelf included. */
+  /** Number of items, including those on the shelf. */
   length = 0
   protected head: Item | undefined = undefined
   protected tail: Item | undefined = undefined
   protected shelf: Shelf<Item> | undefined = undefined
-  /** The last of those who stand ahead of the shelf; undefined where the shelf comes first. */
+  /** The last item ahead of the shelf; undefined if the shelf comes first. */
   private lastAhead: Item | undefined = undefined
 
   join(item: Item): void {
@@ -46,7 +46,10 @@ export class Fifo<Item extends Linked> implements Iterable<Item> {
     else this.link(item)
   }
 
-  /** Counts one who goes straight to the shelf. @returns false where the line is short, or others stand behind the shelf */
+  /**
+   * Counts an item that goes straight to the shelf.
+   * @returns false if the queue is short, or has items behind the shelf
+   */
   joinShelf(): boolean {
     if (this.length < LONG || !this.endsWith(this.shelf!)) return false
     this.length++
@@ -70,7 +73,7 @@ export class Fifo<Item extends Linked> implements Iterable<Item> {
     this.length++
   }
 
-  /** Joins ahead of all: who was in service before keeps its turn. Not where there is a shelf. */
+  /** Joins at the front: a preempted request keeps its turn. Not for a queue with a shelf. */
   rejoin(item: Item): void {
     this.linkFirst(item)
     this.length++
@@ -94,7 +97,7 @@ export class Fifo<Item extends Linked> implements Iterable<Item> {
     this.linkFirst((this.lastAhead = shelf.takeFirst()))
   }
 
-  /** Has those who stand next behind a shelf kept on it, as far as it needs no more of them. */
+  /** Moves the items directly behind the shelf onto it, for as long as it accepts them. */
   shelve(shelf: Shelf<Item>): void {
     this.shelf = shelf
     if (this.length < LONG) return
@@ -120,12 +123,12 @@ export class Fifo<Item extends Linked> implements Iterable<Item> {
     item.previous = item.following = undefined
   }
 
-  /** In order of arrival, but for who was put ahead. */
+  /** In order of arrival, except for items that rejoined at the front. */
   [Symbol.iterator](): Generator<Item, void, undefined> {
     return this.around(this.shelf ?? [])
   }
 
-  /** Those among whom is who has waited longest: of the millions on a shelf that is the first. */
+  /** A subset that includes the item that has waited longest: it skips all but the first on the shelf. */
   earliest(): Iterable<Item> {
     const [first] = this.shelf ?? []
     return this.around(first === undefined ? [] : [first])

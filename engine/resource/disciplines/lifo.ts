@@ -8,12 +8,12 @@ export class Lifo<Item extends Linked> extends Fifo<Item> {
     return this.tail
   }
 
-  /** Only who is at the end of the line is known to wait for long. */
+  /** A new item never goes straight to the shelf: only the oldest are known to wait long. */
   override join(item: Item): void {
     this.link(item)
   }
 
-  /** Who was in service before is next, as the last to come. */
+  /** A preempted request is next, like a new arrival. */
   override rejoin(item: Item): void {
     this.join(item)
   }

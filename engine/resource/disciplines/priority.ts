@@ -1,29 +1,29 @@
 import { Heap } from 'heap-js'
 
-/** What a queue by priority keeps with each who waits. */
+/** The fields that a priority queue keeps in each item. */
 export interface Ranked {
   priority: number
-  /** Its number among those of its priority: lower is first. Of one that was served before, the number of its grant, from 1. */
+  /** Its order within its priority: lower is first. For an item in service, the number of its grant, from 1. */
   turn: number
-  /** Its place in the heap. */
+  /** Its index in the heap. */
   place: number
 }
 
 const before = (a: Ranked, b: Ranked): boolean =>
   a.priority < b.priority || (a.priority === b.priority && a.turn < b.turn)
 
-/** Above all numbers of arrivals and grants: taken off, it puts one ahead of those. */
+/** Greater than any arrival or grant number: subtracting it puts an item ahead of all new arrivals. */
 const AHEAD = 0x8_0000_0000_0000
 
 /**
- * Lower priorities first, first come, first served among equals. A binary heap in which everybody knows its place, so that
- * who gives up leaves in O(log n) as well, however many priorities there are.
+ * Lower priority numbers first, FIFO among equals. It is an indexed binary heap, so any item can leave in O(log n),
+ * however many priorities there are.
  */
 export class Priority<Item extends Ranked> implements Iterable<Item> {
   length = 0
   /** Undefined from `length` on: to shrink and grow the arrays costs more than all else in a short queue. */
   private readonly heap: (Item | undefined)[] = [undefined]
-  /** Their priorities, side by side: a long queue is searched without a look at those who wait. */
+  /** The priorities in heap order, so that sifting in a long queue need not read the items. */
   private readonly priorities: number[] = []
   private last = 0
   private ahead = -AHEAD
@@ -33,13 +33,13 @@ export class Priority<Item extends Ranked> implements Iterable<Item> {
     this.rise(item, this.length++)
   }
 
-  /** Joins ahead of all of the same priority: who was in service before keeps its turn, also among those. */
+  /** Joins ahead of all of the same priority; preempted requests keep their order among themselves. */
   rejoin(item: Item): void {
     item.turn = item.turn > 0 ? item.turn - AHEAD : --this.ahead
     this.rise(item, this.length++)
   }
 
-  /** Gives one another priority, and if it waits the place that its turn has there. */
+  /** Changes the priority of an item; a queued one keeps its turn within the new priority. */
   rank(item: Item, priority: number): void {
     const waits = this.heap[item.place] === item
     if (waits) this.leave(item)
@@ -72,7 +72,7 @@ export class Priority<Item extends Ranked> implements Iterable<Item> {
     }
   }
 
-  /** Puts an item at a free place, or where it belongs above it. */
+  /** Sifts an item up from a vacant index. */
   private rise(item: Item, free: number): void {
     const { heap, priorities } = this
     const { priority } = item
@@ -87,7 +87,7 @@ export class Priority<Item extends Ranked> implements Iterable<Item> {
     this.put(item, priority, place)
   }
 
-  /** Puts an item at a free place, or where it belongs below it. */
+  /** Sifts an item down from a vacant index. */
   private sink(item: Item, free: number): void {
     const { heap, priorities, length } = this
     const { priority } = item

@@ -1,12 +1,12 @@
 import { SimulationError } from '../../errors.ts'
 import type { Queued, QueueDiscipline } from '../queue-discipline.ts'
 
-/** A discipline from outside the engine, held to what it has to keep; so the kernel knows by itself who waits. */
+/** Wraps a custom discipline, checks that it keeps its contract, and tracks the waiting items independently of it. */
 export class Supervised<Item extends Queued> implements QueueDiscipline<Item>, Iterable<Item> {
   private readonly discipline: QueueDiscipline
   private readonly owner: string
   private readonly waiting = new Set<Item>()
-  /** Who was named as first last, while it waits. */
+  /** The item that `first` returned last, while it waits. */
   private named: Item | undefined = undefined
 
   /** @param owner begins error messages, such as `Resource "desk"` */
@@ -56,7 +56,7 @@ export class Supervised<Item extends Queued> implements QueueDiscipline<Item>, I
     return this.discipline.readyAt?.(now) ?? Infinity
   }
 
-  /** Who was named as first, then the others in order of arrival. */
+  /** The item that `first` returned last, then the others in order of arrival. */
   *[Symbol.iterator](): Generator<Item, void, undefined> {
     const { named } = this
     if (named !== undefined) yield named

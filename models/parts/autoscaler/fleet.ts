@@ -11,7 +11,7 @@ export type Scaled = Service & {
   readonly load?: TimeWeighted | undefined
 }
 
-/** Is told when a copy begins to accept calls, and when it stops. */
+/** Notified when a copy begins to accept calls, and when it stops. */
 interface Listener {
   added(): void
   removed?(copy: Scaled): void

@@ -7,7 +7,10 @@ export const followed = ['utilisation', 'working', 'queueLength', 'backlog'] as 
 
 type Averaged = Exclude<(typeof followed)[number], 'backlog'>
 
-/** Level times time since it was made, of one copy. What is decided by it must not depend on when somebody begins to observe. */
+/**
+ * The time integral of a metric since the copy was created. It ignores the warm-up, so that scaling decisions do not
+ * depend on when observation begins.
+ */
 const integrals: Readonly<Record<Averaged, (copy: Scaled) => number>> = {
   utilisation: ({ servers, load }) => load?.lifetimeIntegral ?? servers.busy.lifetimeIntegral / servers.capacity,
   working: ({ servers, workers, load }) =>
@@ -16,8 +19,8 @@ const integrals: Readonly<Record<Averaged, (copy: Scaled) => number>> = {
 }
 
 /**
- * Measures what copies have to do. Each call of the result gives the sum over copies of their mean level since the last one: their mean times
- * their number, where some came in between too. It gives undefined when no time has passed.
+ * Returns a function that measures the load: the sum over the copies of their mean level since its last call. A copy
+ * added in between counts as 0 before it existed. The function returns undefined if no time has passed.
  */
 export function loadMeter(sim: Simulation, follows: Averaged) {
   let last = { at: sim.now, integrals: new Map<Scaled, number>() }

@@ -76,7 +76,7 @@ export class Autoscaler {
     const measured = meter === undefined ? copies : ready.length
     const isAsleep = copies === 0 && p.min === 0 && !this.isOnDemand
     if (load !== undefined && !isAsleep) fleet.resize(this.policy.decide(this.sim.now, { load, measured, copies }))
-    // Without any copies the next job begins it all again.
+    // With no copies, decisions pause until the next job starts one.
     if (fleet.ready.length > 0 || !this.isOnDemand) this.scheduleDecision()
   }
 
@@ -143,7 +143,7 @@ export default definePart({
  * @source KEDA documentation, Scaling Deployments: activating and scaling thresholds
  */
 function startActivator(sim: Simulation, p: Settings, fleet: Fleet, jobs: () => number): void {
-  // Counted, for sums of times have rounding errors.
+  // Polls are counted, because summing times would accumulate rounding errors.
   let idlePolls = 0
   const poll = (): void => {
     if (jobs() > p.activation) {
@@ -163,7 +163,7 @@ export class Starter extends Occupied implements Service {
   private readonly start: () => void
   private readonly up: Signal
 
-  /** @param start is called for each job that comes: one may be starting already */
+  /** @param start called for each arriving job, even if a copy is already starting */
   constructor(sim: Simulation, copies: Copies, start: () => void) {
     super()
     this.sim = sim

@@ -2,9 +2,9 @@ import { largest } from '../../contract/values/extremes.ts'
 import type { Settings } from './parameters.ts'
 import { allowedChange } from './step-limit.ts'
 
-/** Keeps rounding errors from deciding: 0.1 + 0.2 of a target of 0.3 are one copy, and not a bit more. */
+/** Tolerance for rounding errors: a load of 0.1 + 0.2 at a target of 0.3 needs one copy, not two. */
 const slack = 1e-9
-/** The same for times, s: a window of five minutes does not hold what is five minutes old. */
+/** Tolerance for times, s: a window of five minutes excludes a decision that is exactly five minutes old. */
 const instant = 1e-6
 
 /** One scaling decision. */

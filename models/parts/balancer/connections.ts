@@ -7,10 +7,10 @@ import { preferring, type Rotation } from './rotation.ts'
 import type { Seen } from './seen.ts'
 import type { Server } from './server.ts'
 
-/** A job on its way through a balancer that follows its calls. */
+/** A job in a balancer that tracks its calls. */
 export interface ProxiedJob {
   readonly job: Job
-  /** Where its attempts have failed, in their order. */
+  /** The servers at which its attempts have failed, in order. */
   readonly failed: Server[]
   /** The server of which it holds a connection. */
   server: Server | undefined
@@ -27,7 +27,7 @@ export class Connections {
   private readonly rotation: Rotation
   private readonly detector: Detector | undefined
   private readonly seen: Seen
-  /** Those that have left stay in it until they reach the head. */
+  /** Entries of jobs that have left stay until they reach the head. */
   private readonly line = new Line<{ readonly proxied: ProxiedJob; readonly turn: Once; readonly since: number }>()
 
   constructor(sim: Simulation, p: Settings, rotation: Rotation, detector: Detector | undefined, seen: Seen) {
@@ -39,7 +39,7 @@ export class Connections {
     rotation.onChange = () => this.admit()
   }
 
-  /** Sets the server of a passage, if one is free. @returns false if there are servers for it, and all are full */
+  /** Connects a job to a server, if one is free. @returns false if it has eligible servers and all are full */
   open(proxied: ProxiedJob): boolean {
     // Copies may have joined, and those in the queue come first.
     this.admit()
@@ -48,7 +48,7 @@ export class Connections {
     return free !== undefined
   }
 
-  /** Waits until a passage has a server, for at most `wait`. */
+  /** Waits until the job has a server, for at most `wait`. */
   *queue(proxied: ProxiedJob): ProcessBody {
     const { sim, p } = this
     const { job } = proxied
@@ -67,7 +67,7 @@ export class Connections {
     if (job.frame !== undefined) job.frame.waited += sim.now - since
   }
 
-  /** Frees the connection of a passage, if it holds one. */
+  /** Frees the connection of a job, if it holds one. */
   close(proxied: ProxiedJob): void {
     if (proxied.server === undefined) return
     proxied.server.connections.inside--
@@ -134,7 +134,7 @@ export class Connections {
 
   private connect(proxied: ProxiedJob, free: readonly Server[]): void {
     if (free.length === 0) return
-    // A job that stays with its server takes no turn of the policy.
+    // A retry on the same server does not advance the policy.
     const stays = this.p.nextServer === 'same' && free[0] === proxied.failed.at(-1)
     const server = (proxied.server = stays ? free[0]! : this.rotation.choose(free, proxied.job))
     server.connections.inside++

@@ -9,7 +9,8 @@ export const random = (stream: RandomStream): Policy => ({
 
 /**
  * A server that cannot be chosen loses its turn.
- * @param keepsPositions whether servers out of rotation keep their places in the round, so that an ejection does not shift the others
+ * @param keepsPositions whether servers out of rotation keep their positions, so that an ejection does not shift
+ *   the others
  */
 export function roundRobin(keepsPositions: boolean): Policy {
   let all: readonly Server[] = []
@@ -30,7 +31,7 @@ export const leastLoaded = (stream: RandomStream): Policy => ({ choose: (servers
 
 /** The least loaded of a few distinct servers sampled at random; ties go to the first one sampled. */
 export function bestOf(few: number, stream: RandomStream): Policy {
-  // Those drawn after the first one, as steps from it round the circle, in their order.
+  // The servers drawn after the first, as sorted offsets from it.
   const before: number[] = []
   return {
     choose(servers) {

@@ -21,7 +21,7 @@ export class Balancer implements Service {
   readonly seen: Seen
   private readonly among: Among
   private readonly rotation: Rotation
-  /** Undefined where it does not need to know how calls end. */
+  /** Undefined if the balancer does not need the outcomes of calls. */
   private readonly proxy: Proxy | undefined
   private readonly arrived: Counter
   private readonly noServer: Service
@@ -96,7 +96,7 @@ function flow(p: Settings): Flow {
     // It is meant to reject the jobs that its services are too slow for.
     ...(maxConnections < Infinity && wait < Infinity && { passes: 0, isLimited: true }),
   }
-  // Under the others, and where services can be full, the split of the calls depends on the state of the services.
+  // Under other policies, or if services can be full, the split of the calls depends on their state.
   if (!['random', 'round-robin', 'weighted'].includes(policy) || maxConnections < Infinity) return limits
   return {
     ...limits,

@@ -11,7 +11,10 @@ import { observeLatency, type Server } from './server.ts'
 import type { Rotation } from './rotation.ts'
 import type { Seen } from './seen.ts'
 
-/** Makes the calls of a balancer that follows them: it counts connections, times out, fails over, and learns from the outcomes. */
+/**
+ * Forwards jobs for a balancer that tracks its calls: it counts connections, times out, fails over, and passes the
+ * outcomes to the passive health check.
+ */
 export class Proxy implements CallContext {
   readonly sim: Simulation
   readonly late: Failure
@@ -38,7 +41,7 @@ export class Proxy implements CallContext {
     if (p.wait > 0) sim.inspected({ inspect: ({ censored }) => this.connections.report(censored, name) })
   }
 
-  /** Nobody counts work that succeeds after a time-out of the balancer. */
+  /** Work that succeeds after a time-out of the balancer is not counted. */
   readonly onLate = (): void => {};
 
   *forward(job: Job): ProcessBody<Outcome> {
@@ -124,9 +127,12 @@ function detectorOf(sim: Simulation, p: Settings, rotation: Rotation, { out }: S
   return outliers
 }
 
-/** One attempt of a job at a server, which can follow what the job's own caller does. */
+/** One attempt of a job at a server. */
 class ServerCall extends TimedCall {
-  /** Passes on that the job's own caller cancels queued work. @param onTimeOut called if that caller times out meanwhile */
+  /**
+   * Propagates the cancellation of queued work by the job's caller.
+   * @param onTimeOut called if that caller times out during the attempt
+   */
   follow(onTimeOut: () => void): this {
     const { job } = this
     if (job instanceof AbandonableCall)
@@ -139,7 +145,10 @@ class ServerCall extends TimedCall {
   }
 }
 
-/** Success rates are compared if so many servers have had so many calls since the last sweep: the defaults of Envoy. */
+/**
+ * Success rates are compared only if this many servers have each had this many calls since the last sweep (Envoy's
+ * defaults).
+ */
 const minimumVolume = { servers: 5, calls: 100 }
 
 interface History {
@@ -147,7 +156,7 @@ interface History {
   /** Since the last sweep. */
   calls: number
   successes: number
-  /** Of the ejection time. */
+  /** Multiplies the ejection time. */
   multiplier: number
   /** The first sweep from this time on ends its ejection, s. */
   until: number

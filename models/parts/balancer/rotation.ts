@@ -10,7 +10,7 @@ import * as weighted from './weighted.ts'
 
 const isPrimary = ({ isBackup }: Server): boolean => !isBackup
 
-/** Those that are wanted, or all if none is. */
+/** The servers that satisfy `isWanted`, or all if none does. */
 export function preferring(servers: readonly Server[], isWanted: (server: Server) => boolean): readonly Server[] {
   const wanted = servers.filter(isWanted)
   return wanted.length === 0 || wanted.length === servers.length ? servers : wanted
@@ -79,12 +79,12 @@ export class Rotation {
     this.changed()
   }
 
-  /** Of some servers, those that are no backups, if there are any. */
+  /** The given servers without the backups, unless all are backups. */
   primaries(servers: readonly Server[]): readonly Server[] {
     return this.p.backups === 0 ? servers : preferring(servers, isPrimary)
   }
 
-  /** Of some servers, those that the caller's earlier attempts have not gone to, if there are any. */
+  /** The given servers without those that earlier attempts have tried, unless all were tried. */
   untried(servers: readonly Server[], { tried }: Job): readonly Server[] {
     if (tried === undefined || !this.claims(tried) || tried.services.length === 0) return servers
     const { services, avoids } = tried

@@ -6,7 +6,7 @@ import { math } from '../../../engine/index.ts'
 export class Server {
   readonly name: string
   readonly service: Service
-  /** The calls of this balancer that are in progress there; counted only by a balancer that follows its calls. */
+  /** The calls of this balancer that are in progress there; counted only by a balancer that tracks its calls. */
   readonly connections = { inside: 0 }
   /** What policies compare. */
   readonly load: { readonly inside: number }
@@ -32,13 +32,13 @@ export class Server {
 
 /** Picks the server for each job. */
 export interface Policy {
-  /** Is told the servers in rotation, at least one, and all servers, whenever these change. */
+  /** Called with the servers in rotation (at least one) and all servers, whenever these change. */
   setServers?(available: readonly Server[], servers: readonly Server[]): void
   /** @param servers the list of those in rotation, or a part of it; at least one */
   choose(servers: readonly Server[], job: Job): Server
 }
 
-/** Stands for the latency of a server that has calls and has never answered, s: more than any that is measured. */
+/** The assumed latency of a server that has calls but has never responded, s: above any measured one. */
 const unknown = 1e9
 
 /**

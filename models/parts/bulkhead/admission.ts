@@ -18,7 +18,7 @@ interface Quota {
   waiting: number
 }
 
-/** What a call shows to the queue. */
+/** The options with which a call requests a slot. */
 export interface Ticket extends AcquireOptions {
   readonly tag: { readonly quota: Quota; readonly key: number; hasSlot: boolean }
 }
@@ -32,7 +32,7 @@ export class Admission implements QueueDiscipline {
   private readonly waiting = new WaitingCalls<Queued>()
   private readonly coDel: QueueDiscipline | undefined
   private readonly quotas: ReadonlyMap<string, Quota>
-  /** That of the calls without a class. */
+  /** The quota of calls without a class. */
   private readonly defaultQuota: Quota
   /** Slots in use, in all and by key. */
   private inUse = 0

@@ -207,7 +207,7 @@ class Connections {
   private readonly opened: Counter
   /** When each idle connection expires, s; the last one is reused first. */
   private readonly idle: number[] = []
-  /** Connections in use of those that are never closed. */
+  /** Permanent connections (up to `minSize`) in use. */
   private permanent = 0
 
   constructor(sim: Simulation, p: Settings, stream: RandomStream, opened: Counter) {

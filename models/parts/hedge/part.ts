@@ -23,7 +23,7 @@ const metrics = {
 const observe = observations(
   (sim, name) => {
     const made = sim.counter(`${name}.calls`)
-    /** Jobs of which it is known that one call was enough, and those that had more. */
+    /** Jobs that ended with a single call, and jobs that sent a hedged request. */
     const askedOnce = sim.counter(`${name}.asked once`)
     const askedTwice = sim.counter(`${name}.hedged`)
     const late = sim.counter(`${name}.wasted`)
@@ -60,7 +60,7 @@ export class Hedge extends CalledPart<typeof parameters> implements Service {
     this.rules = { sim, after, retryOn, throttle: Throttle.of(this.p), onLate: this.seen.onLate }
   }
 
-  /** It is up again after a crash, with a new throttle. */
+  /** Restarts after a crash, with a new throttle. */
   restart(): void {
     this.rules = { ...this.rules, throttle: Throttle.of(this.p) }
   }
@@ -86,7 +86,7 @@ export class Hedge extends CalledPart<typeof parameters> implements Service {
       if (++hedgedCalls === 1) seen.askedTwice.increment()
       return other
     })
-    // Whoever cancels this call cancels all.
+    // If this call is cancelled, so are all the calls that it has made.
     let cancels: Cancels = 'all'
     this.inside++
     try {

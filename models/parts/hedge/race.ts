@@ -4,23 +4,23 @@ import type { Job } from '../../systems/calls/job.ts'
 import type { Outcome, Reason, Service } from '../../systems/calls/service.ts'
 import type { Throttle } from '../../shared/retry/throttle.ts'
 
-/** What the races of one hedge have in common. */
+/** The settings that all races of one hedge share. */
 export interface Rules {
   readonly sim: Simulation
   /** Time without a reply before the next call, s. */
   readonly after: number
-  /** The failures that leave the race open; undefined: all. */
+  /** The failures after which the race continues; undefined: all. */
   readonly retryOn: readonly Reason[] | undefined
   readonly throttle: Throttle | undefined
-  /** Called when a slower call ends well too. */
+  /** Called when a slower call also succeeds. */
   readonly onLate: () => void
 }
 
-/** A job that is given to one service, and to others while there is no good answer. */
+/** The calls of one job: first to one service, then to others until one succeeds. */
 export class Race {
-  /** Happens with the first good answer, or with a failure that is final or leaves nobody to ask. */
+  /** Triggered by the first success, by a failure that is not retried, or when all calls have failed. */
   readonly over: Once<Outcome>
-  /** Who gave it. */
+  /** The service that succeeded first. */
   winner: Service | undefined = undefined
   readonly rules: Rules
   readonly job: Job
@@ -51,7 +51,7 @@ export class Race {
       this.winner = service
     } else if (retryOn?.includes(outcome.reason) ?? true) {
       throttle?.failed()
-      // A failure says nothing of the other calls.
+      // The other calls may still succeed.
       if (this.sendNext(true) || this.inFlight > 0) return
     }
     this.endTimer()

@@ -101,7 +101,10 @@ abstract class Assigned {
     this.startNext(consumer)
   }
 
-  /** Sets the number of consumers, and empties the buffers from one of them on. @returns what these held */
+  /**
+   * Sets the number of consumers, and empties the buffers from index `from` on.
+   * @returns the deliveries that were in them
+   */
   protected reassign(count: number, from: number): Delivery[] {
     this.count = count
     while (this.all.length < count) this.all.push(new Consumer())
@@ -119,13 +122,13 @@ abstract class Assigned {
   }
 }
 
-/** Stands for an unlimited number of consumers where each is an object. */
+/** The number of consumers that stands for "unlimited", since each prefetching consumer is an object. */
 const unlimitedConsumers = 65_536
 
 /** Messages go in turn to the consumers that hold fewer than `prefetch`. */
 class Prefetching extends Assigned implements Consumers {
   private readonly prefetch: number
-  /** Those that hold fewer; the first is next. */
+  /** The consumers with room for another message; the first is next. */
   private turns = new Line<Consumer>()
 
   constructor(start: Start, prefetch: number) {
@@ -146,7 +149,7 @@ class Prefetching extends Assigned implements Consumers {
 
   override free(delivery: Delivery): void {
     const consumer = this.consumerOf(delivery)
-    // One that was removed holds a single delivery, and so is not full.
+    // A removed consumer holds a single delivery, so it is never full.
     if (consumer.unacknowledged === this.prefetch) this.turns.push(consumer)
     super.free(delivery)
   }

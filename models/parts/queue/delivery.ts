@@ -9,35 +9,38 @@ export interface Message extends BackingOff {
   readonly acceptedAt: number
   /** Its partition, or else its key. */
   readonly group: number
-  /** Its place in the queue: lower is earlier. */
+  /** Its position in the queue: lower is earlier. */
   turn: number
   deliveries: number
   /** Whether a consumer has ever begun to work on it. */
   isStarted: boolean
   /** Whether it waits for a consumer. */
   waits: boolean
-  /** Whether it is done, or dead. */
+  /** Whether it is completed or dead-lettered. */
   isOver: boolean
 }
 
-/** What becomes of a job that is given to a consumer. */
+/** The queue, as a delivery sees it. */
 interface Sender {
   readonly name: string
-  /** How long a consumer may keep a job, s. */
+  /** The visibility time-out: how long a consumer may keep a job, s. */
   readonly visibility: number
-  /** Time until a failed job is redelivered, s; Infinity if it is not told of failures, and only hears nothing. */
+  /** Time until a failed job is redelivered, s; Infinity if consumers do not report failures. */
   readonly pause: number
-  /** Whether a job that is done counts when another consumer may have it by then. */
+  /** Whether an acknowledgement after the visibility time-out still completes the job. */
   readonly hearsLate: boolean
   free(delivery: Delivery): void
   failed(message: Message, isLate: boolean): void
   end(message: Message, isDone: boolean): void
 }
 
-/** The time that a delivery takes if it fails at once and no pause follows, s; without it such a job would stop the clock. */
+/**
+ * Duration of a delivery that fails at once with no pause after it, s. Without it, the job would be redelivered for
+ * ever at one instant.
+ */
 const roundTrip = 0.001
 
-/** A job as one consumer has it. */
+/** One delivery of a message to a consumer. */
 export class Delivery extends Job implements EndListener<Outcome> {
   readonly message: Message
   /** Whether the visibility time-out has expired. */
@@ -51,9 +54,9 @@ export class Delivery extends Job implements EndListener<Outcome> {
   constructor(sim: Simulation, message: Message, sender: Sender) {
     super(message.job.number, message.job.enteredAt)
     this.describeAs(message.job)
-    // Until the consumer receives it.
+    // It stays 0 until the consumer receives it.
     this.attempt = 0
-    // Who sent it had his answer when it was accepted.
+    // The producer got its response when the queue accepted the job.
     this.isOver = true
     this.sim = sim
     this.message = message
@@ -65,7 +68,7 @@ export class Delivery extends Job implements EndListener<Outcome> {
     return this.attempt === 0 && this.message.isOver
   }
 
-  /** The consumer receives it before it can work on it. */
+  /** The consumer receives it into its buffer, which starts the visibility time-out. */
   prefetch(): void {
     this.attempt = ++this.message.deliveries
     this.startTimeOut()
@@ -79,7 +82,7 @@ export class Delivery extends Job implements EndListener<Outcome> {
     if (!isReceived) this.startTimeOut()
   }
 
-  /** The consumer gives it back untouched. @returns false if the queue has taken its message back already */
+  /** The consumer returns it unprocessed. @returns false if it has timed out, and so is requeued already */
   recall(): boolean {
     if (this.isLate) return false
     if (this.timeOut !== undefined) this.sim.cancel(this.timeOut)

@@ -97,7 +97,7 @@ export class Queue extends CalledPart<typeof parameters> implements Service {
     for (const { message, isLate } of this.consumers.held()) if (!message.isStarted && !isLate) yield message
   }
 
-  /** A job stays after its call has ended. Those that are delayed or backing off are in no list. */
+  /** A job stays after its call has ended. There is no upper bound: delayed and backing-off jobs are in no list. */
   override jobsHeld(): [number, number] {
     return [new Set(this.untouched()).size, Infinity]
   }
@@ -173,7 +173,7 @@ export class Queue extends CalledPart<typeof parameters> implements Service {
     if (message.isOver) return
     message.isOver = true
     this.inside--
-    // It still waits if it is dropped, or if a late acknowledgement completes it.
+    // It is still counted as waiting if it is dropped, or completed by a late acknowledgement.
     this.setWaits(message, false)
     this.seen.given.record(message.deliveries)
     this.count(message.job, isDone ? this.sim.now - message.acceptedAt : undefined)
@@ -247,7 +247,7 @@ class Backlog {
     return undefined
   }
 
-  /** A message is over. @returns whether the next of its group can now be delivered */
+  /** Releases the next message of the group of one that has ended. @returns whether there is one */
   releaseNext({ group }: Message): boolean {
     const next = this.behind?.get(group)?.shift()
     if (next === undefined) this.behind?.delete(group)

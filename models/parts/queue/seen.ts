@@ -75,7 +75,7 @@ export function recordEnd({ finished, times, letters }: QueueSeen | ClassSeen, t
   times.record(time)
 }
 
-/** Adds jobs that no consumer has had yet: the mean wait leaves them out. */
+/** Reports the jobs that no consumer has started, which the mean wait omits. */
 function reportWaits(
   { censored }: ClosingReport,
   now: number,

@@ -15,7 +15,7 @@ import { QuotaGate } from './quota-gate.ts'
 import { quotaParameters } from './quota.ts'
 import { observe, type Seen } from './seen.ts'
 
-/** What a class of requests has for itself, or shares with the others. */
+/** The limits of a class of requests: its own, or those shared with the other classes. */
 interface Limits {
   readonly rates: PerKey<Limit>
   /** Undefined except under the quota policy. */
@@ -45,7 +45,7 @@ export class RateLimiter implements Service {
   readonly seen: Seen
   readonly sim: Simulation
   readonly next: Service
-  /** Calls that it holds back. */
+  /** Calls waiting for a permit. */
   waiting = 0
   private readonly defaultCallers: Callers
   private readonly classes: ReadonlyMap<string, Callers> | undefined
@@ -118,7 +118,7 @@ export class RateLimiter implements Service {
     return passesAt === now ? this.next.call(job) : this.holdBack(job, passesAt)
   }
 
-  /** @param refusal how the call ends then, if it does not pass */
+  /** Delays a call until a time, s. @param refusal returned after the delay, in place of calling the next service */
   private *holdBack(job: Job, until: number, refusal?: Failure): ProcessBody<Outcome> {
     const since = this.sim.now
     this.waiting++
@@ -193,12 +193,12 @@ export class RateLimiter implements Service {
     this.seen.turnedAway.increment()
     seen?.turnedAway.increment()
     if (!p.retryAfter || due === Infinity) return this.limited
-    // A time that is a whole number of steps but for a rounding error does not get one more.
+    // The tolerance keeps a rounding error from adding a step.
     const steps = Math.max(1, Math.ceil((due - 5e-10) / p.retryAfterStep))
     return { reason: 'limited', part: this.name, retryAfter: Number((steps * p.retryAfterStep).toPrecision(15)) }
   }
 
-  /** @param time when the caller hears of it, s */
+  /** @param time when the caller receives the rejection, s */
   private refuseAt(time: number, callers: Callers, limit: Limit): Failure {
     return this.refuse(callers, callers.p.retryAfter ? limit.freeAt(callers.p.shedAbove) - time : Infinity)
   }

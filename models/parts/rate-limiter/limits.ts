@@ -11,7 +11,7 @@ export interface Limit {
   admit(now: number, wait?: number, shedAbove?: number): number | undefined
   /** The earliest time at which a call that was just refused would pass without waiting, s. */
   freeAt(shedAbove: number): number
-  /** Whether it would act as a new one. */
+  /** Whether it is back in its initial state. */
   isIdle(now: number): boolean
 }
 
@@ -24,10 +24,10 @@ export function limitOf({ policy, rate, burst, burstCounts, period, delay, nodel
   return new Bucket(rate, calls, policy === 'leaky-bucket' && !nodelay ? delay : Infinity)
 }
 
-/** Share of a span that rounding may take away: the clock adds up what is counted here. */
+/** Relative tolerance for rounding errors: the clock sums intervals that are multiplied here. */
 const rounding = 1e-9
 
-/** Whether a time has come, a few roundings of the clock aside. */
+/** Whether a time has been reached, within the rounding error of the clock. */
 const hasCome = (time: number, now: number): boolean => time <= now + Math.abs(now) * 1e-15
 
 /**
@@ -39,7 +39,10 @@ export class Bucket implements Limit {
   private readonly rate: number
   private readonly burst: number
   private readonly undelayed: number
-  /** When the bucket was last full, s, and how many calls have passed since: when the next is due follows, and adds up no roundings. */
+  /**
+   * When the bucket was last full, s, and the calls passed since. The next due time is computed from these, so rounding
+   * errors do not accumulate.
+   */
   private since = 0
   private passed = 0
 
@@ -81,7 +84,7 @@ export class Bucket implements Limit {
 /** At most `burst` calls in any interval of length `period`. */
 export class SlidingWindow implements Limit {
   private readonly period: number
-  /** When the last ones passed, s, in a ring. */
+  /** When the last calls passed, s, as a ring buffer. */
   private readonly passed: Float64Array
   private next = 0
 

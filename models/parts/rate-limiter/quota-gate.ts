@@ -27,7 +27,7 @@ export interface Caller {
 export interface Host<C extends Caller> {
   readonly sim: Simulation
   readonly next: Service
-  /** Calls that it holds back. */
+  /** Calls waiting for quota. */
   waiting: number
   pass(callers: C, wait: number): void
   /** @param retryAfter time until the call would pass, s */
@@ -122,7 +122,7 @@ export class QuotaGate<C extends Caller> {
 
 interface Waiter {
   readonly charge: Charge
-  /** Ends with what the call still lacks when its time is over, or with undefined when it has been charged. */
+  /** Resolves with the remaining shortage at the time-out, or with undefined once the call is charged. */
   readonly turn: Once<Shortage | undefined>
 }
 
@@ -160,7 +160,7 @@ class QuotaQueue {
     }
   }
 
-  /** Admits the calls for which there is enough, and sets the timer for the next. */
+  /** Admits the calls that the quota covers, and sets the timer for the next. */
   advance(): void {
     const { sim, quota, waiting } = this
     if (this.timer !== undefined) sim.cancel(this.timer)

@@ -110,7 +110,7 @@ export class ReplicatedStore extends CalledPart<typeof parameters> implements Se
     const asked = leader || asks === 'quorum' ? this.sampleOf(owners, reads) : owners
     const acknowledged = versions.acknowledged(key)
     let newest = 0
-    /** What nodes behind a network had when they answered. */
+    /** The version that each remote node had when it served the read. */
     const servedVersions = new Map<Service, number>()
     const onServed = (node: Service): void => void servedVersions.set(node, versions.of(node, key))
     const onGood = (node: Service, isLate: boolean): void => {
@@ -141,7 +141,7 @@ export class ReplicatedStore extends CalledPart<typeof parameters> implements Se
       if (owner === undefined) versions.put(node, key, version)
       else handOff!(owner, job, version)
     }
-    // It has the write before the store hears so.
+    // A node has the write as soon as it serves it, before its reply reaches the store.
     const onServed = (node: Service): void => {
       if (!standsInFor.has(node)) versions.put(node, key, version)
     }
@@ -181,10 +181,13 @@ interface Hint {
   readonly version: number
 }
 
-/** Keeps a write for a node that should have it. */
+/** Stores a hint: a write that a replica has missed. */
 type HandOff = (node: Service, job: Job, version: number) => void
 
-/** Keeps writes for nodes that are down, and hands them over when these answer again. @param interval time between two tries, s */
+/**
+ * Hinted hand-off: keeps the writes for nodes that are down, and delivers them when the nodes respond again.
+ * @param interval time between two attempts, s
+ */
 function handOffs(sim: Simulation, interval: number, versions: Versions): HandOff {
   const hintsByNode = new Map<Service, Map<number, Hint>>()
 
@@ -214,35 +217,35 @@ function handOffs(sim: Simulation, interval: number, versions: Versions): HandOf
   }
 }
 
-/** Which write of each key every node has: of two, the one that began later counts. */
+/** The version of each key at each node. Of two writes, the one that began later wins. */
 class Versions {
   private readonly byNode = new Map<Service, Map<number, number>>()
   private readonly latestAcknowledged = new Map<number, number>()
   private count = 0
 
-  /** A number for a write that begins. */
+  /** The version of a new write. */
   next(): number {
     return ++this.count
   }
 
-  /** A node has a write. */
+  /** Records that a node has stored a write. */
   put(node: Service, key: number, version: number): void {
     let keys = this.byNode.get(node)
     if (keys === undefined) this.byNode.set(node, (keys = new Map()))
     keys.set(key, Math.max(version, keys.get(key) ?? 0))
   }
 
-  /** What a node has; 0 for nothing. */
+  /** The version of a key at a node; 0 if it has none. */
   of(node: Service, key: number): number {
     return this.byNode.get(node)?.get(key) ?? 0
   }
 
-  /** Its caller knows that a write is done. */
+  /** Records that a write has been acknowledged to its caller. */
   acknowledge(key: number, version: number): void {
     this.latestAcknowledged.set(key, Math.max(version, this.acknowledged(key)))
   }
 
-  /** The latest write that is known to be done. */
+  /** The latest acknowledged version of a key; 0 if there is none. */
   acknowledged(key: number): number {
     return this.latestAcknowledged.get(key) ?? 0
   }
