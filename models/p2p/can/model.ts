@@ -93,9 +93,10 @@ export default defineModel({
 /** Counts neighbours, peers and volumes of the zones that are there, over all realities; see the metrics of the model. */
 function surveyOf(realities: readonly Reality[], countedVolume: number) {
   let [zones, faces, nodes, pairs, counted, largest] = [0, 0, 0, 0, 0, 0]
-  for (const { partition, counts, neighbours } of realities) {
+  for (const reality of realities) {
+    const { partition, counts } = reality
     zones += partition.live
-    faces += neighbours.length
+    faces += reality.neighbours.length
     let least = Infinity
     for (let zone = 0; zone < partition.zones; zone++) {
       if (!partition.has(zone)) continue
