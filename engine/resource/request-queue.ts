@@ -33,7 +33,7 @@ export interface RequestQueue extends Iterable<Request> {
 /** What a custom discipline needs of its resource. */
 export interface QueueServers extends QueueOwner<Request> {
   readonly sim: Simulation
-  /** Whether there is a server for somebody. */
+  /** Whether a server is available. */
   hasServer(): boolean
   /** Grants the waiting requests that can be served. */
   admit(): void
