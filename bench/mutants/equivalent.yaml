@@ -1,7 +1,6 @@
 # Changes that make no difference that anybody could see, not in a byte of a result, with the reason: by file, then by line before and after.
 models/clusters/fan-out/model.ts:
   "const { seen } = new OpenClients(sim, { name: 'users', rate: p.rate, calls: { name: 'query', inside: 0, call } })  ->  const { seen } = new OpenClients(sim, { name: 'users', rate: p.rate, calls: { name: 'query', inside: 1, call } })": The clients never ask how many are inside.
-models/clusters/fan-out/model.ts:
   if (time > longest) longest = time  ->  if (time >= longest) longest = time: Of two equal times either is the longest.
 models/clusters/slice-bandwidth/model.ts:
   "tokens = lasts === untilEmpty ? 0 : Math.max(0, tokens - Math.max(0, beyond) * lasts)  ->  tokens = lasts === untilEmpty ? 0 : Math.max(0, tokens - Math.max(1, beyond) * lasts)": What is left in the bucket matters no more once the budget decides the rate or the day ends.
@@ -22,7 +21,6 @@ models/coordination/logical-clocks/model.ts:
 models/coordination/lost-updates/model.ts:
   let writes = 0  ->  let writes = 1: It only matters which of two writes was the later one.
   "const versions: Version[] = Array.from({ length: count }, () => ({ written: 0, updates: 0, balance: 0 }))  ->  const versions: Version[] = Array.from({ length: count }, () => ({ written: 0, updates: 1, balance: 0 }))": Only by how many updates more an account contains is counted.
-models/coordination/lost-updates/model.ts:
   for (const account of chosen) if (!(yield* control.write(job, account))) return false  ->  for (const account of chosen) if (!(yield* control.write(job, account))) return true: Who has read an account to change it never has to give way when it writes.
   const amount = choices.integer(1, 1_000_000)  ->  const amount = choices.integer(1, (1_000_000 + 1)): It does not matter how much money is moved.
 models/coordination/replicas/model.ts:
@@ -43,7 +41,6 @@ models/messaging/mail/model.ts:
   "const mail = { name: 'mail', inside: 0, call }  ->  const mail = { name: 'mail', inside: 1, call }": The clients never ask how many are inside.
 models/messaging/publish-subscribe/model.ts:
   "const calls = { name: 'publish', inside: 0, call: publish }  ->  const calls = { name: 'publish', inside: 1, call: publish }": The clients never ask how many are inside.
-models/messaging/publish-subscribe/model.ts:
   "return { name, inside: 0, call }  ->  return { name, inside: 1, call }": The clients never ask how many are inside.
 models/messaging/queue/model.ts:
   "const sending = { name: 'sending', inside: 0, call: send }  ->  const sending = { name: 'sending', inside: 1, call: send }": The clients never ask how many are inside.
@@ -53,10 +50,9 @@ models/messaging/stream/model.ts:
 models/naming/directory/model.ts:
   if (latency > 0) yield* sim.delay(latency)  ->  if (latency >= 0) yield* sim.delay(latency): A way that takes no time is over at once either way.
   if (sent > 0 && latency > 0) yield* sim.delay(latency)  ->  if (sent > 0 && latency >= 0) yield* sim.delay(latency): A way that takes no time is over at once either way.
+  for (let server = 0; server < count; server++) freeAt[server] = Math.max(freeAt[server]!, now) + seconds  ->  for (let server = 0; server <= count; server++) freeAt[server] = Math.max(freeAt[server]!, now) + seconds: A typed array takes nothing behind its end.
 models/naming/directory/routes.ts:
   let finger = nodes / 2  ->  let finger = nodes * 2: A finger that reaches around the ring or beyond is halved until it does not.
-models/naming/directory/model.ts:
-  for (let server = 0; server < count; server++) freeAt[server] = Math.max(freeAt[server]!, now) + seconds  ->  for (let server = 0; server <= count; server++) freeAt[server] = Math.max(freeAt[server]!, now) + seconds: A typed array takes nothing behind its end.
 models/naming/dns/model.ts:
   "if (address === undefined && kept !== undefined && sim.now < kept.until + p.staleFor) address = kept  ->  if (address === undefined && kept !== undefined && sim.now <= kept.until + p.staleFor) address = kept": Clients never ask for an address in the very moment in which it is too old.
 models/naming/dns-resolution/model.ts:
@@ -147,7 +143,6 @@ models/parts/remote/part.ts:
   return this.passes < 1 && this.losses.uniform01() >= this.passes  ->  return this.passes < (1 + 1) && this.losses.uniform01() >= this.passes: "What is drawn is below 1: where all passes, nothing is lost either way."
   return this.passes < 1 && this.losses.uniform01() >= this.passes  ->  return this.passes <= 1 && this.losses.uniform01() >= this.passes: "What is drawn is below 1: where all passes, nothing is lost either way."
   return this.passes < 1 && this.losses.uniform01() >= this.passes  ->  return this.passes < 1 && this.losses.uniform01() > this.passes: A number drawn from a continuous law never equals the limit.
-models/parts/remote/part.ts:
   if (this.loss > 0 && this.losses.uniform01() < this.loss) return false  ->  if (this.loss > 0 && this.losses.uniform01() <= this.loss) return false: A number drawn from a continuous law never equals the limit.
   if (this.loss > 0 && this.losses.uniform01() < this.loss) return false  ->  if (this.loss >= 0 && this.losses.uniform01() < this.loss) return false: Where no message is lost, no number is below the limit.
 models/parts/retry/part.ts:
@@ -169,7 +164,6 @@ models/servers/state/server.ts:
   if (rest > 0) sim.schedule(rest, () => approved(file, write))  ->  if (rest >= 0) sim.schedule(rest, () => approved(file, write)): A write that has no time to wait is approved at once either way.
 models/servers/thin-client/model.ts:
   "const clients = clientsOf(sim, p, { name: 'updates', inside: 0, call: update })  ->  const clients = clientsOf(sim, p, { name: 'updates', inside: 1, call: update })": The clients never ask how many are inside.
-models/servers/thin-client/model.ts:
   for (let number = 0; ; number++) {  ->  for (let number = 0; ; number--) {: Nobody asks which frame it is.
   if (took < interval) yield* sim.delay(interval - took)  ->  if (took <= interval) yield* sim.delay(interval - took): A pause that takes no time is over at once either way.
 models/threads/thread-mapping/runtime.ts:
