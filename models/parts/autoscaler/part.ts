@@ -5,11 +5,10 @@ import { definePart } from '../../systems/parts/part.ts'
 import { goneAfter } from '../../contract/run-length/slow-times.ts'
 import type { Job } from '../../systems/calls/job.ts'
 import { Occupied, type Outcome, type Service } from '../../systems/calls/service.ts'
-import { Fleet, type Scaled } from './fleet.ts'
+import { Fleet, pullFrom, type Scaled, type Source } from './fleet.ts'
 import { jobsFor, loadMeter } from './load.ts'
 import { check, parameters, type Settings } from './parameters.ts'
 import { Policy } from './policy.ts'
-import { pullFrom, type Source } from './pulling.ts'
 
 const metrics = {
   copies: { unit: 'copies', doc: 'Time-average number of copies, including those that are starting up.' },
@@ -60,12 +59,13 @@ export class Autoscaler {
     fleet.listeners.push({ added: () => this.copyIsUp() })
     if (queues.length > 0) pullFrom(queues, fleet, this.isOnDemand)
     // An initial backlog is seen at once, whereas an average needs an interval.
-    if (isCounted) sim.schedule(0, () => (this.jobs() > p.target * fleet.size ? this.decide() : this.wait()))
-    else this.wait()
+    if (isCounted)
+      sim.schedule(0, () => (this.jobs() > p.target * fleet.size ? this.decide() : this.scheduleDecision()))
+    else this.scheduleDecision()
     if (p.min === 0 && !this.isOnDemand) startActivator(sim, p, fleet, this.jobs)
   }
 
-  private wait(): void {
+  private scheduleDecision(): void {
     this.sim.schedule(this.p.coolDown, () => this.decide())
   }
 
@@ -76,15 +76,15 @@ export class Autoscaler {
     const measured = meter === undefined ? copies : ready.length
     const isAsleep = copies === 0 && p.min === 0 && !this.isOnDemand
     if (load !== undefined && !isAsleep) fleet.resize(this.policy.decide(this.sim.now, { load, measured, copies }))
-    // Without any copies the next job begins it all again.
-    if (fleet.ready.length > 0 || !this.isOnDemand) this.wait()
+    // With no copies, decisions pause until the next job starts one.
+    if (fleet.ready.length > 0 || !this.isOnDemand) this.scheduleDecision()
   }
 
   private copyIsUp(): void {
     const { ready } = this.fleet
     if (ready.length === 1 && this.isOnDemand) {
       this.meter?.(ready)
-      this.wait()
+      this.scheduleDecision()
     }
     this.starter?.copyIsUp()
   }
@@ -143,7 +143,7 @@ export default definePart({
  * @source KEDA documentation, Scaling Deployments: activating and scaling thresholds
  */
 function startActivator(sim: Simulation, p: Settings, fleet: Fleet, jobs: () => number): void {
-  // Counted, for sums of times have rounding errors.
+  // Polls are counted, because summing times would accumulate rounding errors.
   let idlePolls = 0
   const poll = (): void => {
     if (jobs() > p.activation) {
@@ -163,7 +163,7 @@ export class Starter extends Occupied implements Service {
   private readonly start: () => void
   private readonly up: Signal
 
-  /** @param start is called for each job that comes: one may be starting already */
+  /** @param start called for each arriving job, even if a copy is already starting */
   constructor(sim: Simulation, copies: Copies, start: () => void) {
     super()
     this.sim = sim

@@ -21,10 +21,10 @@ export class Balancer implements Service {
   readonly seen: Seen
   private readonly among: Among
   private readonly rotation: Rotation
-  /** Undefined where it does not need to know how calls end. */
+  /** Undefined if the balancer does not need the outcomes of calls. */
   private readonly proxy: Proxy | undefined
   private readonly arrived: Counter
-  private readonly nobody: Service
+  private readonly noServer: Service
 
   constructor(sim: Simulation, options: PartOptions<typeof parameters> & Connections) {
     const { name, calls } = options
@@ -37,7 +37,7 @@ export class Balancer implements Service {
     this.arrived = this.seen.arrived
     this.rotation = new Rotation(sim, name, p, this.among)
     this.proxy = followsCalls(p) ? new Proxy(sim, name, p, this.rotation, this.seen) : undefined
-    this.nobody = { name, inside: 0, call: () => answer(isDown) }
+    this.noServer = { name, inside: 0, call: () => answer(isDown) }
   }
 
   get inside(): number {
@@ -60,7 +60,7 @@ export class Balancer implements Service {
     if (server !== undefined) return server.service
     if (this.standIn !== undefined) return this.standIn
     this.seen.turnedAway.increment()
-    return this.nobody
+    return this.noServer
   }
 
   call(job: Job): ProcessBody<Outcome> {
@@ -96,7 +96,7 @@ function flow(p: Settings): Flow {
     // It is meant to reject the jobs that its services are too slow for.
     ...(maxConnections < Infinity && wait < Infinity && { passes: 0, isLimited: true }),
   }
-  // Under the others, and where services can be full, the split of the calls depends on the state of the services.
+  // Under other policies, or if services can be full, the split of the calls depends on their state.
   if (!['random', 'round-robin', 'weighted'].includes(policy) || maxConnections < Infinity) return limits
   return {
     ...limits,

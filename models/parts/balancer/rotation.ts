@@ -4,14 +4,13 @@ import type { Job, Tried } from '../../systems/calls/job.ts'
 import type { Service } from '../../systems/calls/service.ts'
 import { Ring } from '../../shared/hashing/ring.ts'
 import { followsCalls, type Settings } from './parameters.ts'
-import { type Policy, Server } from './server.ts'
+import { expectedLatency, type Policy, Server } from './server.ts'
 import * as even from './even.ts'
-import { expectedLatency } from './peak-ewma.ts'
 import * as weighted from './weighted.ts'
 
 const isPrimary = ({ isBackup }: Server): boolean => !isBackup
 
-/** Those that are wanted, or all if none is. */
+/** The servers that satisfy `isWanted`, or all if none does. */
 export function preferring(servers: readonly Server[], isWanted: (server: Server) => boolean): readonly Server[] {
   const wanted = servers.filter(isWanted)
   return wanted.length === 0 || wanted.length === servers.length ? servers : wanted
@@ -49,13 +48,13 @@ export class Rotation {
     this.among = among
     this.policy = policyOf(sim, name, p)
     this.first = among.members.length
-    this.meet(among.members)
+    this.syncServers(among.members)
     this.warming.clear()
   }
 
   /** All servers, healthy or not. */
   get servers(): readonly Server[] {
-    if (this.among.members !== this.members) this.meet(this.among.members)
+    if (this.among.members !== this.members) this.syncServers(this.among.members)
     return this.all
   }
 
@@ -80,12 +79,12 @@ export class Rotation {
     this.changed()
   }
 
-  /** Of some servers, those that are no backups, if there are any. */
+  /** The given servers without the backups, unless all are backups. */
   primaries(servers: readonly Server[]): readonly Server[] {
     return this.p.backups === 0 ? servers : preferring(servers, isPrimary)
   }
 
-  /** Of some servers, those that the caller's earlier attempts have not gone to, if there are any. */
+  /** The given servers without those that earlier attempts have tried, unless all were tried. */
   untried(servers: readonly Server[], { tried }: Job): readonly Server[] {
     if (tried === undefined || !this.claims(tried) || tried.services.length === 0) return servers
     const { services, avoids } = tried
@@ -121,7 +120,7 @@ export class Rotation {
     this.onChange?.()
   }
 
-  private meet(members: readonly Service[]): void {
+  private syncServers(members: readonly Service[]): void {
     const { weights, backups, load } = this.p
     const before = new Map(this.all.map((server) => [server.service, server]))
     this.members = members
@@ -142,7 +141,7 @@ export class Rotation {
     this.usable = panics || (healthy.length === 0 && p.failsOpen) ? present : healthy
     this.preferred = this.primaries(this.usable)
     this.known = this.members
-    if (this.usable.length > 0) this.policy.meet?.(this.usable, this.all)
+    if (this.usable.length > 0) this.policy.setServers?.(this.usable, this.all)
   }
 
   private warm(server: Server): void {
@@ -184,7 +183,7 @@ function hash(sim: Simulation, name: string, { points, weights }: Settings): Pol
   const mean = weights.reduce((sum, weight) => sum + weight, 0) / weights.length
   let all: readonly Server[] = []
   return {
-    meet(servers) {
+    setServers(servers) {
       all = servers
       ring.share(servers, ({ fullWeight }) => Math.max(1, Math.round((points * fullWeight) / mean)))
     },

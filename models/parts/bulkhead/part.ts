@@ -14,18 +14,58 @@ import { readByClass } from '../../systems/parts/classes.ts'
 import type { Job } from '../../systems/calls/job.ts'
 import type { Flow } from '../../contract/model/load.ts'
 import { definePart } from '../../systems/parts/part.ts'
-import { poolOf } from '../../systems/calls/seen.ts'
+import { observations, poolOf } from '../../systems/calls/seen.ts'
 import { answer, failure, type Failure, type Outcome, type Service } from '../../systems/calls/service.ts'
 import { Admission } from './admission.ts'
 import { dependsOn, hasOtherLimits, parameters, type Settings } from './parameters.ts'
-import { metrics, observe, observeClass, type SeenOfClass } from './seen.ts'
+
+const metrics = {
+  utilisation: { unit: '1', doc: 'Time-average fraction of the slots (connections) that are in use.' },
+  meanWait: { unit: 's', doc: 'Mean waiting time for a slot (connection), over the calls that got one.' },
+  refused: { unit: '1', doc: 'Fraction of calls that are rejected without getting a slot (connection).' },
+  calls: { unit: '1/s', doc: 'Incoming calls per second.' },
+  setUps: { unit: '1/s', doc: 'Connections opened per second.' },
+  queueLength: { unit: 'calls', doc: 'Time-average number of calls waiting for a slot (connection).' },
+}
+
+const sum = (pools: readonly Resource[], of: (pool: Resource) => number): number =>
+  pools.reduce((total, pool) => total + of(pool), 0)
+
+const counters = (sim: Simulation, name: string) => ({
+  made: sim.counter(`${name}.calls`),
+  /** Calls whose wait is over, and those of them that were rejected. */
+  decided: sim.counter(`${name}.decided`),
+  turnedAway: sim.counter(`${name}.refused`),
+})
+
+/** The statistics of a bulkhead. */
+const observe = observations(
+  (sim, name) => ({ pools: [] as Resource[], ...counters(sim, name), opened: sim.counter(`${name}.set-ups`) }),
+  {
+    utilisation: ({ pools }) => sum(pools, ({ busy }) => busy.integral) / sum(pools, ({ staffed }) => staffed.integral),
+    meanWait: ({ pools }) => sum(pools, ({ wait }) => wait.sum) / sum(pools, ({ wait }) => wait.count),
+    refused: ({ turnedAway, decided }) => turnedAway.count / decided.count,
+    calls: ({ made }) => made.rate,
+    setUps: ({ opened }) => opened.rate,
+    queueLength: ({ pools }) => sum(pools, ({ queue }) => queue.mean),
+  },
+)
+
+/** The statistics of one class of requests. */
+const observeClass = observations((sim, name) => ({ ...counters(sim, name), wait: sim.tally(`${name}.wait`) }), {
+  meanWait: ({ wait }) => wait.mean,
+  refused: ({ turnedAway, decided }) => turnedAway.count / decided.count,
+  calls: ({ made }) => made.rate,
+})
+
+type SeenOfClass = ReturnType<typeof observeClass>
 
 /** Limits the number of concurrent calls, so that a slow service cannot tie up all of its caller. */
 export class Bulkhead extends CalledPart<typeof parameters> implements Service {
   readonly seen: ReturnType<typeof observe>
   readonly pool: Resource
   private readonly next: Service
-  private readonly turn: { readonly patience: number }
+  private readonly acquireOptions: { readonly patience: number }
   /** Undefined for a FIFO queue that only `wait` limits. */
   private admission: Admission | undefined = undefined
   /** Undefined if opening one takes no time. */
@@ -39,7 +79,7 @@ export class Bulkhead extends CalledPart<typeof parameters> implements Service {
     const { p } = this
     const byClass = readByClass(parameters, options)
     this.next = calledBy(sim, options)
-    this.turn = { patience: p.wait }
+    this.acquireOptions = { patience: p.wait }
     const stream = sim.stream(`${poolOf(name)}.set-up`)
     const isPlain = byClass === undefined && p.discipline === 'fifo' && p.sizePerKey === Infinity && !hasOtherLimits(p)
     this.pool = new Resource(sim, {
@@ -64,7 +104,7 @@ export class Bulkhead extends CalledPart<typeof parameters> implements Service {
     const ofClass = this.classes?.get(job.kind)
     this.seen.made.increment()
     ofClass?.made.increment()
-    const mayEnter = this.turn.patience > 0 || this.admission !== undefined || this.pool.inUse < this.p.size
+    const mayEnter = this.acquireOptions.patience > 0 || this.admission !== undefined || this.pool.inUse < this.p.size
     return !job.dropped && mayEnter ? this.admit(job, ofClass) : answer(this.refuseAtOnce(ofClass))
   }
 
@@ -73,7 +113,7 @@ export class Bulkhead extends CalledPart<typeof parameters> implements Service {
     const since = this.sim.now
     const ticket = admission?.ticketFor(job, since)
     if (admission !== undefined && ticket === undefined) return this.refuseAtOnce(ofClass)
-    const lease = this.pool.acquire(ticket ?? this.turn)
+    const lease = this.pool.acquire(ticket ?? this.acquireOptions)
     let isPermanent = false
     this.inside++
     try {
@@ -167,7 +207,7 @@ class Connections {
   private readonly opened: Counter
   /** When each idle connection expires, s; the last one is reused first. */
   private readonly idle: number[] = []
-  /** Connections in use of those that are never closed. */
+  /** Permanent connections (up to `minSize`) in use. */
   private permanent = 0
 
   constructor(sim: Simulation, p: Settings, stream: RandomStream, opened: Counter) {

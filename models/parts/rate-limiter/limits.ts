@@ -11,7 +11,7 @@ export interface Limit {
   admit(now: number, wait?: number, shedAbove?: number): number | undefined
   /** The earliest time at which a call that was just refused would pass without waiting, s. */
   freeAt(shedAbove: number): number
-  /** Whether it would act as a new one. */
+  /** Whether it is back in its initial state. */
   isIdle(now: number): boolean
 }
 
@@ -24,10 +24,10 @@ export function limitOf({ policy, rate, burst, burstCounts, period, delay, nodel
   return new Bucket(rate, calls, policy === 'leaky-bucket' && !nodelay ? delay : Infinity)
 }
 
-/** Share of a span that rounding may take away: the clock adds up what is counted here. */
+/** Relative tolerance for rounding errors: the clock sums intervals that are multiplied here. */
 const rounding = 1e-9
 
-/** Whether a time has come, a few roundings of the clock aside. */
+/** Whether a time has been reached, within the rounding error of the clock. */
 const hasCome = (time: number, now: number): boolean => time <= now + Math.abs(now) * 1e-15
 
 /**
@@ -39,7 +39,10 @@ export class Bucket implements Limit {
   private readonly rate: number
   private readonly burst: number
   private readonly undelayed: number
-  /** When the bucket was last full, s, and how many calls have passed since: when the next is due follows, and adds up no roundings. */
+  /**
+   * When the bucket was last full, s, and the calls passed since. The next due time is computed from these, so rounding
+   * errors do not accumulate.
+   */
   private since = 0
   private passed = 0
 
@@ -81,7 +84,7 @@ export class Bucket implements Limit {
 /** At most `burst` calls in any interval of length `period`. */
 export class SlidingWindow implements Limit {
   private readonly period: number
-  /** When the last ones passed, s, in a ring. */
+  /** When the last calls passed, s, as a ring buffer. */
   private readonly passed: Float64Array
   private next = 0
 
@@ -154,5 +157,37 @@ export class FixedWindow implements Limit {
     const window = Math.floor((now / this.period) * (1 + 1e-15))
     this.taken = Math.max(0, this.taken - (window - this.window) * this.burst)
     this.window = window
+  }
+}
+
+/** Number of keys below which idle ones are not looked for. */
+const fewKeys = 1000
+
+/** A limit for all calls together, or one for each key. */
+export class PerKey<T extends { isIdle(now: number): boolean }> {
+  private readonly make: () => T
+  private readonly common: T | undefined
+  private readonly byKey = new Map<number, T>()
+  private sweepAt = fewKeys
+
+  constructor(isPerKey: boolean, make: () => T) {
+    this.make = make
+    this.common = isPerKey ? undefined : make()
+  }
+
+  of(key: number, now: number): T {
+    return this.common ?? this.byKey.get(key) ?? this.add(key, now)
+  }
+
+  /** Forgets idle keys whenever their number has doubled, so that memory follows the active ones. */
+  private add(key: number, now: number): T {
+    const { byKey } = this
+    if (byKey.size >= this.sweepAt) {
+      for (const [other, limit] of byKey) if (limit.isIdle(now)) byKey.delete(other)
+      this.sweepAt = Math.max(fewKeys, 2 * byKey.size)
+    }
+    const limit = this.make()
+    byKey.set(key, limit)
+    return limit
   }
 }

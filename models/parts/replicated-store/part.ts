@@ -7,7 +7,7 @@ import { failure, type Failure, type Outcome, type Service } from '../../systems
 import { boolean, choice, count, duration } from '../../definition.ts'
 import { Ring } from '../../shared/hashing/ring.ts'
 import { Vote } from '../../shared/voting/vote.ts'
-import { metrics, observe, type StoreSeen } from './seen.ts'
+import { observations } from '../../systems/calls/seen.ts'
 
 const parameters = {
   replicas: count(3, 'nodes', 'Replication factor: number of nodes that store each key, N.'),
@@ -28,6 +28,35 @@ const parameters = {
   points: count(100, 'points', 'Virtual nodes per storage node on the consistent-hash ring.'),
 }
 
+const metrics = {
+  staleReads: { unit: '1', doc: 'Fraction of reads that miss a write that completed before they began.' },
+  readTime: { unit: 's', doc: 'Mean latency of successful reads.' },
+  writeTime: { unit: 's', doc: 'Mean latency of successful writes.' },
+  failedReads: { unit: '1', doc: 'Fraction of reads that failed to reach a quorum.' },
+  failedWrites: { unit: '1', doc: 'Fraction of writes that failed to reach a quorum.' },
+}
+
+/** The statistics of a replicated store. */
+type StoreSeen = ReturnType<typeof observe>
+
+const observe = observations(
+  (sim, name) => {
+    const kind = (word: string) => ({
+      time: sim.tally(`${name}.${word}.time`),
+      ended: sim.counter(`${name}.${word}.ended`),
+      failures: sim.counter(`${name}.${word}.failures`),
+    })
+    return { reads: kind('reads'), writes: kind('writes'), stale: sim.tally(`${name}.stale`) }
+  },
+  {
+    staleReads: ({ stale }) => stale.mean,
+    readTime: ({ reads }) => reads.time.mean,
+    writeTime: ({ writes }) => writes.time.mean,
+    failedReads: ({ reads }) => reads.failures.count / reads.ended.count,
+    failedWrites: ({ writes }) => writes.failures.count / writes.ended.count,
+  },
+)
+
 /** Replicates each key on several nodes, with read and write quorums. */
 export class ReplicatedStore extends CalledPart<typeof parameters> implements Service {
   readonly seen: StoreSeen
@@ -36,8 +65,8 @@ export class ReplicatedStore extends CalledPart<typeof parameters> implements Se
   private readonly stream: RandomStream
   private readonly versions = new Versions()
   private readonly handOff: HandOff | undefined
-  private readonly few: Failure
-  private known: readonly Service[] | undefined = undefined
+  private readonly tooFewNodes: Failure
+  private ringMembers: readonly Service[] | undefined = undefined
 
   constructor(sim: Simulation, options: Options<typeof parameters>) {
     super(sim, parameters, options)
@@ -51,14 +80,14 @@ export class ReplicatedStore extends CalledPart<typeof parameters> implements Se
     this.ring = new Ring(sim, name, p.points)
     this.stream = sim.stream(`${name}.choice`)
     this.handOff = p.handOff === Infinity ? undefined : handOffs(sim, p.handOff, this.versions)
-    this.few = failure(name, 'down')
+    this.tooFewNodes = failure(name, 'down')
     this.seen = observe(sim, name)
   }
 
   *call(job: Job): ProcessBody<Outcome> {
     const { members } = this.among
-    if (members.length < this.p.replicas) return this.few
-    if (members !== this.known) this.ring.share((this.known = members))
+    if (members.length < this.p.replicas) return this.tooFewNodes
+    if (members !== this.ringMembers) this.ring.share((this.ringMembers = members))
     const beganAt = this.sim.now
     this.inside++
     try {
@@ -77,15 +106,15 @@ export class ReplicatedStore extends CalledPart<typeof parameters> implements Se
     const { replicas, reads, leader, asks } = this.p
     const { versions } = this
     const { key } = job
-    const homes = this.ring.ownersOf(key, replicas)
-    const asked = leader || asks === 'quorum' ? this.anyOf(homes, reads) : homes
+    const owners = this.ring.ownersOf(key, replicas)
+    const asked = leader || asks === 'quorum' ? this.sampleOf(owners, reads) : owners
     const acknowledged = versions.acknowledged(key)
     let newest = 0
-    /** What nodes behind a network had when they answered. */
-    const had = new Map<Service, number>()
-    const onServed = (node: Service): void => void had.set(node, versions.of(node, key))
+    /** The version that each remote node had when it served the read. */
+    const servedVersions = new Map<Service, number>()
+    const onServed = (node: Service): void => void servedVersions.set(node, versions.of(node, key))
     const onGood = (node: Service, isLate: boolean): void => {
-      if (!isLate) newest = Math.max(newest, had.get(node) ?? versions.of(node, key))
+      if (!isLate) newest = Math.max(newest, servedVersions.get(node) ?? versions.of(node, key))
     }
     const outcome = yield* new Vote(this.sim, reads, { onGood, onServed }).ask(asked, job)
     if (outcome === undefined) this.seen.stale.record(newest < acknowledged ? 1 : 0)
@@ -97,39 +126,39 @@ export class ReplicatedStore extends CalledPart<typeof parameters> implements Se
     const { versions, handOff } = this
     const { key } = job
     const nodes = this.ring.ownersOf(key, handOff === undefined ? replicas : this.among.members.length)
-    let homes = nodes.slice(0, replicas)
-    const others = nodes.slice(replicas)
+    let owners = nodes.slice(0, replicas)
+    const standIns = nodes.slice(replicas)
     const version = versions.next()
     /** For each stand-in node, the replica whose write it took. */
-    const absent = new Map<Service, Service>()
+    const standsInFor = new Map<Service, Service>()
     const replace = (failed: Service): Service | undefined => {
-      const other = others.shift()
-      if (other !== undefined) absent.set(other, absent.get(failed) ?? failed)
-      return other
+      const standIn = standIns.shift()
+      if (standIn !== undefined) standsInFor.set(standIn, standsInFor.get(failed) ?? failed)
+      return standIn
     }
     const onGood = (node: Service): void => {
-      const home = absent.get(node)
-      if (home === undefined) versions.put(node, key, version)
-      else handOff!(home, job, version)
+      const owner = standsInFor.get(node)
+      if (owner === undefined) versions.put(node, key, version)
+      else handOff!(owner, job, version)
     }
-    // It has the write before the store hears so.
+    // A node has the write as soon as it serves it, before its reply reaches the store.
     const onServed = (node: Service): void => {
-      if (!absent.has(node)) versions.put(node, key, version)
+      if (!standsInFor.has(node)) versions.put(node, key, version)
     }
     if (leader) {
-      const outcome = yield* new Vote(this.sim, 1, { onGood, onServed }).ask([homes.shift()!], job)
+      const outcome = yield* new Vote(this.sim, 1, { onGood, onServed }).ask([owners.shift()!], job)
       if (outcome !== undefined) return outcome
     }
     const missing = writes - (leader ? 1 : 0)
-    if (asks === 'quorum') homes = this.anyOf(homes, missing)
+    if (asks === 'quorum') owners = this.sampleOf(owners, missing)
     const vote = new Vote(this.sim, missing, { onGood, onServed, replace })
-    const outcome = yield* vote.ask(homes, job)
+    const outcome = yield* vote.ask(owners, job)
     if (outcome === undefined) versions.acknowledge(key, version)
     return outcome
   }
 
-  private anyOf(nodes: readonly Service[], many: number): Service[] {
-    return this.stream.sampleIndices(nodes.length, many).map((i) => nodes[i]!)
+  private sampleOf(nodes: readonly Service[], size: number): Service[] {
+    return this.stream.sampleIndices(nodes.length, size).map((i) => nodes[i]!)
   }
 }
 
@@ -152,16 +181,19 @@ interface Hint {
   readonly version: number
 }
 
-/** Keeps a write for a node that should have it. */
+/** Stores a hint: a write that a replica has missed. */
 type HandOff = (node: Service, job: Job, version: number) => void
 
-/** Keeps writes for nodes that are down, and hands them over when these answer again. @param every time between two tries, s */
-function handOffs(sim: Simulation, every: number, versions: Versions): HandOff {
-  const kept = new Map<Service, Map<number, Hint>>()
+/**
+ * Hinted hand-off: keeps the writes for nodes that are down, and delivers them when the nodes respond again.
+ * @param interval time between two attempts, s
+ */
+function handOffs(sim: Simulation, interval: number, versions: Versions): HandOff {
+  const hintsByNode = new Map<Service, Map<number, Hint>>()
 
   function* handOver(node: Service, hints: Map<number, Hint>): ProcessBody {
     while (hints.size > 0) {
-      yield* sim.delay(every)
+      yield* sim.delay(interval)
       for (const [key, { job, version }] of hints) {
         const copy = new Job(job.number, sim.now)
         copy.describeAs(job)
@@ -172,49 +204,49 @@ function handOffs(sim: Simulation, every: number, versions: Versions): HandOff {
         if (hints.get(key)!.version === version) hints.delete(key)
       }
     }
-    kept.delete(node)
+    hintsByNode.delete(node)
   }
 
   return (node, job, version) => {
-    let hints = kept.get(node)
+    let hints = hintsByNode.get(node)
     if (hints === undefined) {
-      kept.set(node, (hints = new Map()))
+      hintsByNode.set(node, (hints = new Map()))
       sim.spawn(handOver(node, hints))
     }
     hints.set(job.key, { job, version })
   }
 }
 
-/** Which write of each key every node has: of two, the one that began later counts. */
+/** The version of each key at each node. Of two writes, the one that began later wins. */
 class Versions {
   private readonly byNode = new Map<Service, Map<number, number>>()
-  private readonly answered = new Map<number, number>()
+  private readonly latestAcknowledged = new Map<number, number>()
   private count = 0
 
-  /** A number for a write that begins. */
+  /** The version of a new write. */
   next(): number {
     return ++this.count
   }
 
-  /** A node has a write. */
+  /** Records that a node has stored a write. */
   put(node: Service, key: number, version: number): void {
     let keys = this.byNode.get(node)
     if (keys === undefined) this.byNode.set(node, (keys = new Map()))
     keys.set(key, Math.max(version, keys.get(key) ?? 0))
   }
 
-  /** What a node has; 0 for nothing. */
+  /** The version of a key at a node; 0 if it has none. */
   of(node: Service, key: number): number {
     return this.byNode.get(node)?.get(key) ?? 0
   }
 
-  /** Its caller knows that a write is done. */
+  /** Records that a write has been acknowledged to its caller. */
   acknowledge(key: number, version: number): void {
-    this.answered.set(key, Math.max(version, this.acknowledged(key)))
+    this.latestAcknowledged.set(key, Math.max(version, this.acknowledged(key)))
   }
 
-  /** The latest write that is known to be done. */
+  /** The latest acknowledged version of a key; 0 if there is none. */
   acknowledged(key: number): number {
-    return this.answered.get(key) ?? 0
+    return this.latestAcknowledged.get(key) ?? 0
   }
 }
