@@ -36,14 +36,15 @@ it.each([
   ['rerun 3f9a', '--in a b', '--results a b'],
   ['why 3f9a', '--in a b', '--results a b'],
   ['best a', '--minimize b', '--minimise b'],
-])('takes the earlier names of options without showing them: %s %s', (start, earlier, present) => {
+])('takes the earlier names of options without showing them: %s %s', async (start, earlier, present) => {
   const [name, ...words] = start.split(' ')
   const parsed = (options: string) => {
     const command = makeProgram().commands.find((one) => one.name() === name)!
-    return command.action(() => {}).parse([...words, ...options.split(' ')], { from: 'user' })
+    return command.action(() => {}).parseAsync([...words, ...options.split(' ')], { from: 'user' })
   }
-  expect(parsed(earlier).opts()).toEqual(parsed(present).opts())
-  expect(parsed(earlier).helpInformation()).not.toContain(`  ${earlier.split(' ')[0]} `)
+  const command = await parsed(earlier)
+  expect(command.opts()).toEqual((await parsed(present)).opts())
+  expect(command.helpInformation()).not.toContain(`  ${earlier.split(' ')[0]} `)
 })
 
 it('has the same options for the runs in every command that takes a seed, but for those that would mean nothing', () => {

@@ -39,8 +39,12 @@ export function isCheckout(): boolean {
 export function rebuildWhenStale(): boolean {
   if (!isCheckout() || !existsSync(buildRoot)) return false
   const [orphans, stale] = [orphansIn(join(buildRoot, 'models'), sources), staleFiles()]
-  // Its absence tells later commands, and the next build.
-  if (orphans.length + stale.length > 0) rmSync(factsFile, { force: true })
+  if (orphans.length + stale.length > 0) {
+    // Its absence tells later commands, and the next build.
+    rmSync(factsFile, { force: true })
+    // The compiler's record of what it has written no longer holds: it would keep an edit that has been undone since.
+    rmSync(join(buildRoot, 'tsconfig.build.tsbuildinfo'), { force: true })
+  }
   for (const folder of orphans) {
     rmSync(folder, { recursive: true })
     note(`Removed ${relative(packageRoot, folder)}: its source was deleted.`)

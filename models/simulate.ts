@@ -110,6 +110,7 @@ export function* simulateInStretches(
   checkRun(model, run)
   const { laws = {} } = model
   const sim = new Simulation({
+    // No parameter is part of it, so all design points share their random numbers. A change here changes every result.
     seed: `${seed}/${twinOf ?? replication}`,
     antithetic: twinOf !== undefined,
     eventList,

@@ -207,6 +207,10 @@ function checkPlace(
   const missing = all.length - pairs.length
   const lacks = missing > 0 ? [`${missing} replications without a finite value`] : []
   const plain = comparePairs(lefts, rights, operator, options)
+  const unstable = known.find(({ evidence }) => evidence.flags.includes('UNSTABLE'))?.evidence.metric
+  // More replications would only compare two queues that are still growing.
+  if (plain.verdict === 'UNDECIDED' && unstable !== undefined)
+    return { ...means, verdict: 'UNDECIDED', reason: `${unstable} has no steady state; ${ifUnstable}` }
   if (plain.verdict === 'UNDECIDED') return { ...means, ...plain, reason: lacks.join() }
   // Both sides are linear in their terms.
   const gapAt = (values: readonly number[]): number => sidesAt(values).reduce((a, b) => a - b)
@@ -230,10 +234,12 @@ function checkPlace(
   const reasons = [
     ...lacks,
     ...(reason === '' ? [] : [reason]),
-    ...(wants === 'longer runs' ? ['needs longer runs'] : []),
+    ...(wants === 'longer runs' ? [unstable === undefined ? 'needs longer runs' : ifUnstable] : []),
   ]
   return { ...means, verdict: verdicts[verdict], ...(needed !== undefined && { needed }), reason: reasons.join('; ') }
 }
+
+const ifUnstable = 'needs a lower load, or longer runs if it only settles slowly'
 
 const verdicts = { holds: 'PASS', fails: 'FAIL', undecided: 'UNDECIDED' } as const
 

@@ -9,6 +9,7 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { join, relative, sep } from 'node:path'
 import { strToU8 } from 'fflate'
+import { outdatedFiles } from '../outdated-files.ts'
 import { readSomeRecords, readSummary } from '../csv/files/read-tables.ts'
 import { commandLine, settingWords } from '../command-line.ts'
 import { hasSavedMeasurements } from '../csv/files/saved-measurements.ts'
@@ -67,7 +68,8 @@ export function makePack({ results, study, program, extra, contents, minutes }: 
     name === measuredFile ? hasSavedMeasurements(results) : existsSync(join(results, name)),
   )
   for (const [name] of more) files.set(`results/${name}`, bytesOf(join(results, name)))
-  const charts = pathsBelow(results, 'charts')
+  const outdated = outdatedFiles(results)
+  const charts = pathsBelow(results, 'charts').filter((path) => !outdated.includes(path))
   const inputs = pathsBelow(results, 'inputs')
   for (const path of [...charts, ...inputs]) files.set(`results/${path}`, bytesOf(join(results, path)))
   const figures = figuresOf(manifest, charts, results)

@@ -11,6 +11,8 @@ const bars: Readonly<Record<string, number>> = { throughput: 0.05, mean: 0.15, p
 
 const figure = (value: number): string => (value >= 100 ? value.toFixed(0) : value.toPrecision(3))
 
+const whole = (share: number): string => fixedPercent(share, 0)
+
 /** The error of a prediction, in bold if it misses its bar. */
 function error(metric: string, predicted: number, measured: number): string {
   const relative = predicted / measured - 1
@@ -27,11 +29,7 @@ function errorTable(predictions: readonly Prediction[]): string {
       if (calibrates) return []
       const predicted = loads[i]!
       const errors = latencies.map((metric) => error(metric, predicted.latency[metric][0], latency[metric][0]))
-      const measured = [
-        `${figure(rate)}/s, ${fixedPercent(share, 0)}`,
-        withInterval(latency.mean),
-        withInterval(latency.p99),
-      ]
+      const measured = [`${figure(rate)}/s, ${whole(share)}`, withInterval(latency.mean), withInterval(latency.p99)]
       return [[name, ...measured, error('throughput', predicted.throughput, throughput), ...errors]]
     }),
   )
@@ -62,7 +60,7 @@ function conditions(predictions: readonly Prediction[]): string {
   const [counts, lags] = [loads.map(({ rate, duration }) => rate * duration), loads.map(({ lag }) => lag)]
   return [
     `Measured on ${date} on ${machine.cores} cores (${machine.cpu}), with Node ${machine.node.slice(1)}, ${[...new Set(versions)].join(', ')}.`,
-    `The processors were ${range(before, percent)} idle before each service started, and ${range(under, percent)} idle under load.`,
+    `The processors were ${range(before, whole)} idle before each service started, and ${range(under, whole)} idle under load.`,
     `A load had ${range(counts, (count) => (100 * Math.round(count / 100)).toFixed(0))} requests; ${loads.reduce((sum, { failed }) => sum + failed, 0)} failed in all.`,
     `The generator was ${range(lags, (lag) => lag.toFixed(1))} ms late on average, which counts as latency.`,
   ].join(' ')

@@ -1,4 +1,5 @@
-// Has the tests and the claims of models look at them, one model after the other.
+// The child process of trial.ts, which gets one compiled model at a time. Without `unchanged`, it is the original: the
+// process times its tests and claims. Otherwise it is a mutant, and the answer says whether one of them catches it.
 import { join } from 'node:path'
 import { Worker } from 'node:worker_threads'
 import type { Claims } from '../../models/claim.ts'
@@ -19,7 +20,7 @@ interface Loaded {
 const claimsOfMeans = async ({ loadClaims }: Loaded): Promise<Claims> =>
   (await loadClaims()).filter((claim) => !isRare(claim))
 
-/** Something that takes so many times as long as unchanged counts as endless. */
+/** A test of a mutant that takes this many times as long as with the original counts as endless. */
 const patience = 10
 
 const watch = new Worker(join(import.meta.dirname, 'trial-limit.js'))
@@ -33,9 +34,9 @@ function limit(most: number): void {
 process.on('message', (question: Question) => void answer(question))
 
 async function answer({ text, unchanged, leeway = Infinity }: Question): Promise<void> {
-  /** What begins takes so long unchanged, ms. */
-  const expect = (cost: number): void => limit(process.cpuUsage().user / 1000 + patience * cost + leeway)
-  const found = await (unchanged === undefined ? measure(text) : lookAt(text, unchanged, expect))
+  /** @param cost the CPU time that the next test or claim takes with the original, ms */
+  const allowCpuFor = (cost: number): void => limit(process.cpuUsage().user / 1000 + patience * cost + leeway)
+  const found = await (unchanged === undefined ? measure(text) : tryMutant(text, unchanged, allowCpuFor))
   limit(Infinity)
   process.send!(found)
 }
@@ -85,7 +86,7 @@ async function measure(text: string): Promise<Answer> {
 /** Quick ones first. */
 const byCost = (costs: readonly number[]): number[] => costs.map((_, at) => at).sort((a, b) => costs[a]! - costs[b]!)
 
-async function lookAt(text: string, unchanged: Unchanged, expect: (cost: number) => void): Promise<Answer> {
+async function tryMutant(text: string, unchanged: Unchanged, expect: (cost: number) => void): Promise<Answer> {
   let loaded
   try {
     expect(unchanged.load)

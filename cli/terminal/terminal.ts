@@ -51,9 +51,10 @@ const mostErrors = 20
 /** Tells of an error in words, and of the `others` that it has; with MEANWHILE_DEBUG=1 also where it happened. */
 export function reportError(error: unknown): void {
   const message = error instanceof Error ? error.message : String(error)
-  const { others = [] } = Object(error) as { others?: readonly Error[] }
-  const shown = others.slice(0, mostErrors - 1)
-  for (const text of [message, ...shown.map((one) => one.message)]) note(`${colours.red('error:')} ${text}`)
-  if (shown.length < others.length) note(`... and ${others.length - shown.length} more errors.`)
+  type Located = { readonly message: string; readonly line?: number | undefined }
+  const { line, others = [] } = Object(error) as Located & { others?: readonly Located[] }
+  const all = [{ message, line }, ...others].sort((a, b) => (a.line ?? 0) - (b.line ?? 0))
+  for (const one of all.slice(0, mostErrors)) note(`${colours.red('error:')} ${one.message}`)
+  if (all.length > mostErrors) note(`... and ${all.length - mostErrors} more errors.`)
   if (process.env['MEANWHILE_DEBUG'] === '1' && error instanceof Error) note(error.stack ?? '')
 }

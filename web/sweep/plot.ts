@@ -44,7 +44,7 @@ export interface Plot {
   readonly offAxis: number
 }
 
-/** `readChart` converts the units that it knows, and so leaves the values of these as they are. */
+/** Makes a unit unknown, as `(s)`, so that `readChart` does not rescale its values: the page chooses its own units. */
 const unconverted = <T extends { readonly unit: string }>(each: T): T => ({ ...each, unit: `(${each.unit})` })
 
 function xOf({ description: { factors, metrics } }: Findings, { x, kind }: ChartSpec): Plot['x'] {

@@ -1,28 +1,24 @@
 import { strToU8 } from 'fflate'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
+import { outdatedFiles } from '../../../analysis/outdated-files.ts'
+import { list, many } from '../../../analysis/methods/words.ts'
+import { changesSince } from '../../../experiments/run/store/study-of-folder.ts'
 import { writeWholeFile } from '../../../analysis/atomic-file.ts'
 import { compareEstimates } from '../../../analysis/compare/compare-estimates.ts'
 import { readRecords, readSummary } from '../../../analysis/csv/files/read-tables.ts'
 import { toJson } from '../../../analysis/json.ts'
-import { hasManifest, type Manifest, readManifest } from '../../../analysis/manifest.ts'
+import { hasManifest, readManifest } from '../../../analysis/manifest.ts'
 import type { Files } from '../../../analysis/pack/archive.ts'
 import { makePack, packName } from '../../../analysis/pack/make-pack.ts'
 import { minutesText } from '../../../analysis/pack/pack-readme.ts'
 import { scratchFolder } from '../../../analysis/scratch-folder.ts'
 import { threadsOfMachine } from '../../../experiments/run/executor/machine.ts'
-import { pointsOf } from '../../../experiments/study/design/plan.ts'
-import { withStoredIds } from '../../../experiments/run/store/stored-ids.ts'
-import type { Study } from '../../../experiments/study/study.ts'
 import { findStudy } from '../../../experiments/study/files/bundled.ts'
 import { packageVersion } from '../../../models/catalogue/package-root.ts'
 import { costFile, runMinutes } from '../../../experiments/checks/reproduce/run-cost.ts'
 import { ownPackage } from '../../../experiments/checks/reproduce/own-package.ts'
 import { sourcesOf, type StudySources, surroundingsOf } from '../../../experiments/checks/reproduce/study-sources.ts'
-import { runCode } from '../../../experiments/run/store/code-hash.ts'
-import { savedRuns } from '../../../experiments/run/store/saved-runs.ts'
-import { editedFiles } from '../../../experiments/run/store/why.ts'
-import { hasCode } from '../../../models/contract/model/description.ts'
 import { runSweep } from '../study/sweep-report.ts'
 import { exitCodes, note, print, warn } from '../../terminal/terminal.ts'
 
@@ -83,11 +79,14 @@ async function packFolder(
   const out = options.out ?? `${packName(manifest.study.name)}.zip`
   writeWholeFile(out, bytes)
   print(
-    `${out}: ${Math.ceil(bytes.length / 1024)} KiB, ${manifest.design.runs} runs, ${manifest.study.charts.length} figures`,
+    `${out}: ${Math.ceil(bytes.length / 1024)} KiB, ${manifest.design.runs} runs, ${many(manifest.study.charts.length, 'figure')}`,
   )
   print(
     `All runs take ${minutesText(minutes)} min on one core${hadCost || scratch ? '' : ` (saved in ${join(results, costFile)})`}.`,
   )
+  const outdated = outdatedFiles(results).filter((path) => path.startsWith('charts/'))
+  if (outdated.length > 0)
+    warn(`the pack leaves out ${list(outdated)}: older than summary.csv. Draw them again with meanwhile chart.`)
   for (const file of sources.unreachable)
     warn(`the study reads ${file}, a path that exists only on this machine: make it relative to the study's folder.`)
   if (manifest.version !== packageVersion())
@@ -100,7 +99,7 @@ async function packFolder(
  * @throws when there is none, or when it has been changed since
  */
 async function studyOf(folder: string, given: string | undefined): Promise<StudySources> {
-  const { study, command, design } = readManifest(folder)
+  const { study, command } = readManifest(folder)
   const inCommand = /^meanwhile (?:sweep|extend|merge|best) (\S+)/.exec(command)?.[1]
   const candidates = given === undefined ? [study.name, ...(inCommand === undefined ? [] : [inCommand])] : [given]
   const name = candidates.find(exists)
@@ -108,41 +107,14 @@ async function studyOf(folder: string, given: string | undefined): Promise<Study
     throw new Error(`There is no study file for "${candidates.join('" or "')}". Specify it with: --study <file>`)
   }
   const sources = await sourcesOf(name, study.set)
-  const { description, file } = sources.study
-  const keys = ['model', 'factors', 'metrics', 'seed', 'horizon'] as const
-  let changed: string[] = keys.filter((key) => essence(description[key]) !== essence(study[key]))
-  // "extend" has added some, or the file asks for fewer by now: those that there are come along as an allocation.
-  if (description.replications > study.replications) changed.push('replications')
-  // A warm-up that was found from the data is known only afterwards.
-  if (study.warmUpRule === undefined && description.warmUp !== study.warmUp) changed.push('warmUp')
-  if (changed.length === 0) changed = changedValues(sources.study, folder, design.fixed)
-  if (changed.length === 0) changed = changedCode(sources.study, folder)
+  const { file } = sources.study
+  const changed = changesSince(sources.study, folder)
   if (changed.length > 0) {
     throw new Error(
       `${file} does not match these results: ${changed.join(', ')} ${changed.length === 1 ? 'differs' : 'differ'}. Run it again, or specify the right file with --study <file>.`,
     )
   }
   return sources
-}
-
-/** Files of a system's code that are no longer those that the results were made with. */
-function changedCode({ model }: Study, folder: string): string[] {
-  if (!hasCode(model.system)) return []
-  const { hash } = readManifest(folder).code
-  for (const { code } of savedRuns(folder))
-    if (code !== undefined && code.hash === hash)
-      return editedFiles(runCode({ model: model.name, program: model.program }), code)
-  return []
-}
-
-/** Parameters whose values are no longer those of the results, though the factors and their levels are. */
-function changedValues(asked: Study, folder: string, fixed: Manifest['design']['fixed'] = {}): string[] {
-  const study = withStoredIds(asked, folder)
-  const points = pointsOf(study)
-  const known = new Set(points.map(({ id }) => id))
-  if (readSummary(join(folder, 'summary.csv')).every(({ point }) => known.has(point))) return []
-  const names = Object.keys(fixed).filter((name) => points.some(({ parameters }) => parameters[name] !== fixed[name]))
-  return names.length === 0 ? ['parameters'] : names
 }
 
 /** How many replications each design point of some results has, where these are more than their study asks for. */
@@ -161,12 +133,4 @@ function exists(name: string): boolean {
   } catch {
     return false
   }
-}
-
-/** Values, names and levels; not the words that describe them. */
-function essence(value: unknown): string {
-  return JSON.stringify(value, (key, part: unknown) => {
-    if (typeof part === 'number' && !Number.isFinite(part)) return String(part)
-    return key === 'doc' || key === 'unit' ? undefined : part
-  })
 }

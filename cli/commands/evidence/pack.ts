@@ -24,6 +24,7 @@ export function addPack(program: Command): void {
     ])
     .action(async (results: string, options: PackOptions) => {
       const { packAndReport } = await import('./pack-report.ts')
-      await packAndReport(await resultsFolder(results), options)
+      const folder = await resultsFolder(results)
+      await packAndReport(folder, { ...(folder !== results && { study: results }), ...options })
     })
 }

@@ -5,9 +5,10 @@
  * `run-for-page.ts` executes in Node. `completion.ts` is a separate command, for shell completion.
  * @module
  */
+import { buildRoot, compiledRoot } from '../../../models/catalogue/package-root.ts'
 import type { Command } from '../../options/command.ts'
 import { positiveInteger } from '../../options/options.ts'
-import { print } from '../../terminal/terminal.ts'
+import { print, warn } from '../../terminal/terminal.ts'
 import type { RunOptions } from './find-shown.ts'
 
 interface ExploreOptions extends RunOptions {
@@ -57,6 +58,8 @@ async function explore(given: string | undefined, settings: readonly string[], o
     const { exportPage } = await import('./page-files.ts')
     return print(`Wrote ${exportPage(options.export, site)} files to ${options.export}. Any web server can offer them.`)
   }
+  if (compiledRoot === buildRoot)
+    warn('the page has the bundled models of its last build. To see your changes: npm run build && npm run build:web')
   const { findShown } = await import('./find-shown.ts')
   const { openBrowser, servePage } = await import('./serve-page.ts')
   const { place, program, withCode } = await findShown(given, { ...options, set: [...settings, ...options.set] })

@@ -1,9 +1,9 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { pageAt } from '../../../experiments/explorer/site.ts'
-import { compiledRoot, packageRoot } from '../../../models/catalogue/package-root.ts'
+import { distRoot, packageRoot } from '../../../models/catalogue/package-root.ts'
 
-const built = join(compiledRoot, 'web')
+const built = join(distRoot, 'web')
 
 /** The files of the explorer, as paths within it. @throws when it was not built */
 export function pageFiles(): string[] {

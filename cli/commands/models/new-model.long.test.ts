@@ -70,10 +70,24 @@ describe('a new model', () => {
   })
 })
 
-it('runs a changed part from the first command on, although the build has joined it with others', () => {
+it('runs a changed part from the first command on, although the bundle has the old one', () => {
   const source = join(root, 'models/parts/retry/part.ts')
   writeFileSync(source, readFileSync(source, 'utf8').replace("title: '", "title: 'Mended "))
   const { stdout, stderr } = run('describe', 'retry')
   expect(stderr).toBe('')
   expect(stdout).toContain('Mended ')
 })
+
+it('packs no bundle that lacks a change, and builds none with a change that was undone', () => {
+  const source = join(root, 'models/queueing/mmc/model.ts')
+  const build = () => expect(spawnSync('npm', ['run', 'build'], { cwd: root }).status).toBe(0)
+  const before = readFileSync(source, 'utf8')
+  build()
+  writeFileSync(source, before.replace("title: '", "title: 'Undone "))
+  writeFileSync(join(root, 'small.yaml'), 'model: queueing/mmc\ntitle: Small\nrun: { replications: 2 }\n')
+  expect(run('sweep', 'small.yaml').status).toBe(0)
+  expect(run('pack', 'small.yaml').stderr).toContain('First run: npm run build')
+  writeFileSync(source, before)
+  build()
+  expect(run('describe', 'queueing/mmc').stdout).toMatch(/^queueing\/mmc: (?!Undone)/)
+}, 300_000)

@@ -14,7 +14,7 @@ import { readClaimsFile } from '../../../experiments/study/files/claims-file.ts'
 import { readClaim } from '../../../experiments/study/read-claim.ts'
 import { formatNumber, formatPoint, right, table } from '../../terminal/table.ts'
 import { exitCodes, print, warn } from '../../terminal/terminal.ts'
-import { openResults } from './open-results.ts'
+import { openResults, warnIfEdited } from './open-results.ts'
 
 /** Options as commander gives them. */
 export interface CheckOptions {
@@ -25,7 +25,7 @@ export interface CheckOptions {
 
 /** Holds claims against results, prints the verdicts and sets the exit code. */
 export async function checkAndReport(target: string, options: CheckOptions): Promise<void> {
-  const { results, claims, where } = await whatToCheck(target, options)
+  const { results, claims, where, isEdited } = await whatToCheck(target, options)
   const { study } = results.manifest
   const runs = readSomeRecords(join(results.folder, 'runs.csv'), study)
   const file = join(results.folder, 'summary.csv')
@@ -45,7 +45,7 @@ export async function checkAndReport(target: string, options: CheckOptions): Pro
   study.doubts?.forEach(warn)
   const verdicts = checked.map(({ verdict }) => verdict)
   if (verdicts.includes('FAIL')) process.exitCode = exitCodes.disagrees
-  else if (verdicts.includes('UNDECIDED')) process.exitCode = exitCodes.incomplete
+  else if (verdicts.includes('UNDECIDED') || isEdited) process.exitCode = exitCodes.incomplete
 }
 
 /** Only the journal, if there is one, knows how short the runs are. */
@@ -59,7 +59,7 @@ function withRemarks(runs: readonly RunRecord[], folder: string): RunRecord[] {
 async function whatToCheck(
   target: string,
   options: CheckOptions,
-): Promise<{ results: Results; claims: readonly StudyClaim[]; where: string }> {
+): Promise<{ results: Results; claims: readonly StudyClaim[]; where: string; isEdited: boolean }> {
   const isFolder = existsSync(target) && statSync(target).isDirectory()
   const study = isFolder ? undefined : findStudy(target)
   const folder = options.results ?? (study === undefined ? target : join('results', ...study.name.split('/')))
@@ -78,7 +78,7 @@ async function whatToCheck(
     )
   }
   if (claims.length === 0) throw new Error(`${where}: the list of claims is empty.`)
-  return { results, claims, where }
+  return { results, claims, where, isEdited: study !== undefined && (await warnIfEdited(target, folder)) }
 }
 
 function claimsOfResults({ manifest }: Results, where: string): StudyClaim[] | undefined {

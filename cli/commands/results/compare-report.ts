@@ -7,6 +7,8 @@ import {
   comparisonCsv,
   type ComparisonReport,
 } from '../../../analysis/compare/compare.ts'
+import { runOptions, type Settings, settingWords } from '../../../analysis/command-line.ts'
+import { overridesOf, type SettingOptions } from '../../options/options.ts'
 import { loadSide, type SketchSource } from '../../../analysis/compare/load-side.ts'
 import type { Side } from '../../../analysis/compare/match-points.ts'
 import { writeWholeFile } from '../../../analysis/atomic-file.ts'
@@ -134,9 +136,8 @@ interface FoundSide {
   readonly results: string | Results
 }
 
-interface SidesOptions {
+interface SidesOptions extends Omit<SettingOptions, 'vary'> {
   readonly study?: string
-  readonly replications?: number
   readonly out?: string
   readonly jobs: number
 }
@@ -150,7 +151,11 @@ async function findSides(a: string, b: string, options: SidesOptions): Promise<[
   const given = [a, b]
   const saved = [await savedSide(a), await savedSide(b)]
   const isResults = (side: string): boolean => saved[given.indexOf(side)] !== undefined
+  const overrides = overridesOf(options)
   if (given.every(isResults)) {
+    // Released versions accept --replications here, without effect.
+    const [flag] = settingWords(overrides).filter((word) => /^--(?!replications)/.test(word))
+    if (flag !== undefined) throw new Error(`${flag} is for revisions; both sides are results folders.`)
     if (options.study !== undefined) throw new Error('--study is for revisions; both sides are results folders.')
     return [saved[0]!, saved[1]!]
   }
@@ -166,7 +171,7 @@ async function findSides(a: string, b: string, options: SidesOptions): Promise<[
   for (const side of given) if (!isResults(side) && side !== '.') resolveRevision(packageRoot, side)
   using scratch = scratchFolder('compare')
   const { name, file } = findStudy(study)
-  const studyFile = adjusted(file, options.replications, scratch.path)
+  const studyFile = adjusted(file, overrides, scratch.path)
   const out = options.out ?? join('results', 'compare', ...name.split('/'))
   const run = (side: string, place: string): Promise<FoundSide> =>
     runSide(side, join(scratch.path, place), studyFile, out, options.jobs)
@@ -202,13 +207,16 @@ function tellTypeError(what: string, typeError: string | undefined): void {
   if (typeError !== undefined) note(`${what} has type errors; the first is: ${typeError}`)
 }
 
-/** The study file, or a copy with another number of replications. */
-function adjusted(file: string, replications: number | undefined, scratch: string): string {
-  if (replications === undefined) return resolve(file)
+/** The study file, or a copy with the overrides written into it: an old revision may not have the options. */
+function adjusted(file: string, overrides: Settings, scratch: string): string {
+  if (Object.keys(overrides).length === 0) return resolve(file)
   if (!/\.ya?ml$/i.test(file))
-    throw new Error(`--replications ${replications}: works only with YAML study files, not with ${file}.`)
+    throw new Error(`${settingWords(overrides).join(' ')}: works only with YAML study files, not with ${file}.`)
   const document = parseDocument(readFileSync(file, 'utf8'))
-  document.setIn(['run', 'replications'], replications)
+  for (const [name, text] of Object.entries(overrides)) {
+    const key = Object.entries(runOptions).find(([, flag]) => flag === name)?.[0]
+    document.setIn(key === undefined ? ['fix', name] : ['run', key], key === 'replications' ? Number(text) : text)
+  }
   const copy = join(scratch, basename(file))
   writeFileSync(copy, document.toString())
   return copy

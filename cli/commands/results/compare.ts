@@ -1,5 +1,4 @@
 import type { Command } from '../../options/command.ts'
-import { positiveInteger } from '../../options/options.ts'
 import type { CompareCommandOptions } from './compare-report.ts'
 import { resultsFolder } from './open-results.ts'
 
@@ -13,7 +12,7 @@ export function addCompare(program: Command): void {
     .argument('<b>', 'results folder or git revision to compare with the baseline')
     .description('test whether results differ between two versions: IDENTICAL, EQUIVALENT, CHANGED or INCONCLUSIVE')
     .option('--study <study>', 'study file or bundled study to run on each git revision, with the same seeds')
-    .option('--replications <n>', "number of replications, overriding the study's", positiveInteger)
+    .takes('set', 'seed', 'replications', 'warmUp', 'horizon')
     .option('--within <margin...>', 'largest difference that counts as equivalent: 2%, meanWait=5%, lost=0.001', [])
     .formerly('--margin <margin...>')
     .option('--ignore <parameter...>', 'parameters that are allowed to differ between the two sets of results', [])

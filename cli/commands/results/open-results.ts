@@ -6,9 +6,11 @@
  * @module
  */
 import { existsSync, statSync } from 'node:fs'
+import { list } from '../../../analysis/methods/words.ts'
+import { commandLine, settingWords } from '../../../analysis/command-line.ts'
 import type { Results } from '../../../analysis/manifest.ts'
 import { parseQuantity } from '../../../models/contract/values/quantity.ts'
-import { warn } from '../../terminal/terminal.ts'
+import { note, warn } from '../../terminal/terminal.ts'
 
 /**
  * The folder of some results, given as that folder or as their study.
@@ -21,8 +23,27 @@ export async function resultsFolder(given: string): Promise<string> {
   if (!/\.(ya?ml|[cm]?[jt]s)$/.test(given) && bundledStudies().every(({ name }) => name !== given)) return given
   const study = findStudy(given)
   const folder = (await import('../study/own-folder.ts')).ownFolder(study, 'Give the folder of its results instead.')
-  if (existsSync(folder)) return folder
-  throw new Error(`No results of ${study.name} in ${folder}. Produce them with: meanwhile sweep ${given}`)
+  if (!existsSync(folder))
+    throw new Error(`No results of ${study.name} in ${folder}. Produce them with: meanwhile sweep ${given}`)
+  await warnIfEdited(given, folder)
+  return folder
+}
+
+/** Says so if some results are not those of a study as its file is now. @returns whether the file has been edited since */
+export async function warnIfEdited(given: string, folder: string): Promise<boolean> {
+  const { hasManifest } = await import('../../../analysis/manifest.ts')
+  const { changesSince, studyOfFolder } = await import('../../../experiments/run/store/study-of-folder.ts')
+  if (!hasManifest(folder)) return false
+  // Results can be read without their model, and a file may hold nothing but claims.
+  const study = (await studyOfFolder(given, folder).catch(() => undefined))?.study
+  if (study === undefined) return false
+  const overrides = settingWords(study.description.set)
+  if (overrides.length > 0) note(`${folder} was run with ${commandLine(overrides)}.`)
+  const changed = changesSince(study, folder)
+  if (changed.length === 0) return false
+  const again = commandLine(['meanwhile', 'sweep', given, ...overrides, '--out', folder])
+  warn(`${folder} has the results of an earlier ${given}, with other ${list(changed)}. Update them with: ${again}`)
+  return true
 }
 
 /** Opens a results folder, that of a study, or tables saved from the explorer. Warns of deleted rows before anything is concluded from the rest. */

@@ -45,6 +45,7 @@ export async function rare(name: string, options: RareCommand): Promise<void> {
   if (subject.content?.run?.replications !== undefined && options.replications === undefined)
     note('The replications of the study are those of plain runs; --replications sets those of splitting.')
   const usesBudget = options.budget !== undefined && (options.precision ?? options.replications) === undefined
+  // A precision of 0 is never reached, so the whole budget is used.
   const request = usesBudget ? { ...given, precision: 0 } : given
   const folder = join(options.out ?? join('results', ...subject.name.split('/')), 'rare')
   const journal = openJournal(folder, model, options.fresh === true)
@@ -144,6 +145,10 @@ async function askWithProgress(
 /** Events before an excursion from which an estimate takes minutes. */
 const longPath = 3000
 
+/**
+ * Says why an estimate will be slow, from the plain run that framed the question. An excursion lasts from when the level leaves its
+ * usual value until it is back. Each path first simulates the warm-up and skips some excursions.
+ */
 function noteLongPaths({ framing: { level, excursion, warmUp }, excursions, events }: Framed): void {
   if (excursions === undefined) return
   const length = (events / excursions.count) * (1.5 * excursion!.skipped + warmUp * excursions.perSecond)

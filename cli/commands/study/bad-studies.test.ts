@@ -281,5 +281,5 @@ it.each([
   writeFileSync(join(folder.path, 'bad.yaml'), text)
   const { code, err } = await runHere('sweep', join(folder.path, 'bad.yaml'))
   const told = Array.from(err.matchAll(/^error: .*?bad\.yaml:(\d+):/gm), ([, line]) => Number(line))
-  expect([code, told.toSorted((a, b) => a - b)]).toEqual([1, lines])
+  expect([code, told]).toEqual([1, lines])
 })

@@ -62,7 +62,7 @@ async function lintStudies(names: string[], { results, json, rules }: LintOption
     } catch (error) {
       // One broken study must not hide what is wrong with the others.
       reportError(error)
-      unreadable++
+      unreadable += 1 + ((error as { others?: unknown[] }).others?.length ?? 0)
     }
   }
   const open = openFindings(all)

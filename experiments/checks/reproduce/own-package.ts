@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, relative, sep } from 'node:path'
 import { tarGzip } from '../../../analysis/pack/archive.ts'
-import { packageRoot } from '../../../models/catalogue/package-root.ts'
+import { buildRoot, compiledRoot, packageRoot } from '../../../models/catalogue/package-root.ts'
 
 interface Package {
   readonly version: string
@@ -11,6 +11,10 @@ interface Package {
 
 /** This copy of Meanwhile as a package that `npm install` takes: reviewers of a pack need no other place to get it from. */
 export function ownPackage(): { readonly name: string; readonly bytes: Uint8Array } {
+  if (compiledRoot === buildRoot)
+    throw new Error(
+      'A model has changed since the last build, so the pack would hold other code. First run: npm run build',
+    )
   const { version, files, bin } = JSON.parse(readFileSync(join(packageRoot, 'package.json'), 'utf8')) as Package
   const isIn = filterOf(['package.json', ...files])
   const roots = new Set(

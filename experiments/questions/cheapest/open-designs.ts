@@ -17,6 +17,9 @@ function byCost(a: Box, b: Box): number {
 }
 
 /**
+ * A design is one level on each axis. A higher level is assumed to be no worse, so a design that fails rules out those *below* it:
+ * all that have no higher level on any ordered axis.
+ *
  * The designs that no failure has ruled out, in order of cost. Branch and bound over boxes: designs that cost more than the answer,
  * and those below a failure, are never listed.
  */

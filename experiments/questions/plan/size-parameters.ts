@@ -37,12 +37,16 @@ export function sizeParametersOf({ study, kinds, setting }: Scenario, prices: Si
   const graph = flowGraph(partsOf(study.model.system!, kinds), resolved)
   const sizes = [...graph].flatMap(([part, node]): Omit<SizeParameter, 'isPriced' | 'isDerived'>[] => {
     const { given, kind, scaling, flow } = node
+    // `kind.places` names the parameter for the slots of one copy, and `flow.places` counts them.
     const { places } = kind
+    // Nothing to size: it has no slots, or it is a queue whose consumers are those of another part.
     if (places === undefined || isPulled(node, resolved)) return []
     const bounds = Object.entries(flow.boundedBy ?? {}).map(([key, value]) => [`${part}.${key}`, value] as const)
     const servers = { part, parameter: `${part}.${places}`, boundedBy: Object.fromEntries(bounds) }
     const copies = { part, parameter: scaling?.least ?? `${part}.copies`, ...(scaling && { atMost: scaling.most }) }
+    // Only more copies would help, and the capacity of one is unknown.
     if (isSizedByCopies(node) && flow.places === undefined) return []
+    // Several limits of a copy compete, as in an LLM server, so no single one of them is its size.
     if (flow.tightest !== undefined && given.copies === undefined)
       throw new Error(
         `plan sizes ${part} by its copies, and it has none. Give it copies: 1, and call it through a balancer.`,
@@ -51,8 +55,11 @@ export function sizeParametersOf({ study, kinds, setting }: Scenario, prices: Si
     const count = Number(values[copies.parameter] ?? 1)
     const slotsPerCopy = Number(values[servers.parameter])
     if (!Number.isFinite(slotsPerCopy)) return []
-    const isRaised = given.copies !== undefined && count > 0 && sharesJobs(graph, resolved, part)
-    const all = [{ ...servers, adds: Math.max(1, count) }, ...(isRaised ? [{ ...copies, adds: slotsPerCopy }] : [])]
+    const copiesAddCapacity = given.copies !== undefined && count > 0 && sharesJobs(graph, resolved, part)
+    const all = [
+      { ...servers, adds: Math.max(1, count) },
+      ...(copiesAddCapacity ? [{ ...copies, adds: slotsPerCopy }] : []),
+    ]
     return all.map(({ adds, ...size }) => ({ ...size, price: prices[size.parameter] ?? adds }))
   })
   const names = sizes.map(({ parameter }) => parameter)

@@ -1,5 +1,8 @@
-import { existsSync, readdirSync, rmSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
+import { caught } from '../../../models/contract/values/value-problem.ts'
+import { list } from '../../../analysis/methods/words.ts'
+import { outdatedFiles } from '../../../analysis/outdated-files.ts'
 import { writeWholeFile } from '../../../analysis/atomic-file.ts'
 import { chartMetrics } from '../../../analysis/chart/check-chart.ts'
 import { saveMeasurements } from '../../../analysis/csv/files/saved-measurements.ts'
@@ -10,7 +13,7 @@ import { summaryText } from '../../../analysis/csv/summary-text.ts'
 import { theoryText } from '../../../analysis/csv/theory.ts'
 import { type Estimate, estimateMetric } from '../../../analysis/estimate.ts'
 import { groupBy } from '../../../analysis/group-by.ts'
-import { buildManifest, codeState, writeManifest } from '../../../analysis/manifest.ts'
+import { buildManifest, codeState, readManifest, writeManifest } from '../../../analysis/manifest.ts'
 import type { MetricDescription, RunRecord, StudyDescription } from '../../../analysis/record.ts'
 import { median } from '../../../analysis/statistics/sample-quantile.ts'
 import type { SummaryRow } from '../../../analysis/summary.ts'
@@ -115,13 +118,14 @@ export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promi
       const nothing = { complete: false, summary: [], overloaded: [], warnings: [] }
       return { out, description, ...counts, ...nothing, ...(shard && { shard }) }
     }
+    const dropped = fewerReplications(out, findings.description)
     if (study.rules.budget !== undefined || study.allocate !== undefined) writeAllocation(out, allocation)
     else if (study.allocation === undefined) removeAllocation(out)
     const codeHash = commonCodeHash(journal, findings.runs, out)
     saveInputs(out, study.model, findings.runs)
     saveMeasurements(out, findings.description, measured.points)
     const formulas = formulaRows(study, points)
-    const warnings = await writeResults(findings, formulas, codeHash, options)
+    const warnings = [...dropped, ...(await writeResults(findings, formulas, codeHash, options))]
     const byFormula = { hasFormulas: formulas.length > 0, hint: controlHint(study, findings) }
     const overloaded = study.model.system === undefined ? [] : overloadedParts(findings.runs)
     const { description: settled, summary } = findings
@@ -164,7 +168,9 @@ async function writeResults(
   { out, command }: SweepOptions,
 ): Promise<string[]> {
   writeWholeFile(join(out, 'runs.csv'), runsText(study, runs))
-  writeWholeFile(join(out, 'summary.csv'), summaryText(study, summary))
+  const [summaryFile, text] = [join(out, 'summary.csv'), summaryText(study, summary)]
+  // Its time of change tells which figures and exports are out of date.
+  if (!existsSync(summaryFile) || readFileSync(summaryFile, 'utf8') !== text) writeWholeFile(summaryFile, text)
   if (theory.length > 0) writeWholeFile(join(out, 'theory.csv'), theoryText(study, theory))
   else rmSync(join(out, 'theory.csv'), { force: true })
   if (formulas.length > 0) writeWholeFile(join(out, 'formulas.csv'), formulasText(study, formulas))
@@ -184,10 +190,25 @@ async function writeResults(
     }),
   )
   removePartialFiles(out)
-  const doubts = [...unseededIn(runs), ...lateWarnings(runs)]
+  const doubts = [...unseededIn(runs), ...lateWarnings(runs), ...outdatedWarnings(out)]
   if (study.charts.length === 0) return doubts
   const { drawCharts } = await import('../../../analysis/chart/files/draw-charts.ts')
   return [...doubts, ...(await drawCharts(out)).flatMap(({ warnings }) => warnings)]
+}
+
+/** A warning if the tables are about to lose the replications that `extend` has added. */
+function fewerReplications(out: string, study: StudyDescription): string[] {
+  const before = caught(Error, () => readManifest(out))
+  if (before instanceof Error || !before.command.startsWith('meanwhile extend ')) return []
+  const more = before.study.replications - study.replications
+  const text = `the tables leave out the replications that extend had added. They are still saved: extend --by ${more} puts them back.`
+  return more > 0 ? [text] : []
+}
+
+function outdatedWarnings(out: string): string[] {
+  const places = [...new Set(outdatedFiles(out).map((path) => path.replace(/^(charts\/[^/]+).*/, '$1')))]
+  const text = `${out} still has ${list(places)} of the earlier results. Repeat chart, export or report, or delete them.`
+  return places.length === 0 ? [] : [text]
 }
 
 /** One warning for all real runs in which the parts fell behind. */

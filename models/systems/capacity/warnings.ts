@@ -4,7 +4,7 @@ import { censoredFraction, type Remark, stillWaits, waitsMatter } from '../../co
 import { activeFaults } from '../parts/faults-of-system.ts'
 import { ownValues } from '../parts/system-parts.ts'
 import { roundedQuantity } from '../../contract/values/quantity.ts'
-import { type RunFindings, overloadedBy } from './bottleneck.ts'
+import { imbalanceOf, overloadedBy, type RunFindings } from './bottleneck.ts'
 import { type SufficientSize, sufficientSizeFromRun, burstsAt } from './measured-size.ts'
 import { describeSufficientSizes } from './tell-overload.ts'
 
@@ -41,7 +41,8 @@ export function backlogWarnings(findings: RunFindings): Remark[] {
   })
   const sufficientSizes = (part: string): readonly SufficientSize[] => {
     const overload = predicted.find((one) => one.part === part)
-    if (overload !== undefined) return [overload]
+    // The prediction assumes that all copies get the same load.
+    if (overload !== undefined && imbalanceOf(part, graph, findings) === 1) return [overload]
     const caused = waits.filter(({ causes }) => causes.includes(part))
     // Scale up by the unserved jobs, at the part where their fraction is largest.
     const served = smallest(caused.map(({ all }) => all.observed / (all.observed + all.waiting)))

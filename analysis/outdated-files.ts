@@ -1,0 +1,20 @@
+import { existsSync, readdirSync, statSync } from 'node:fs'
+import { join } from 'node:path'
+
+/** What `export` and `report` write into a results folder unless they are given another place. */
+const exported = ['long.csv', 'runs.dat', 'summary.dat', 'runs.parquet', 'report.html']
+
+/**
+ * The files in a results folder that were made on request from earlier results, and that a sweep does not make again: exports, and
+ * figures in another size or theme. A sweep rewrites `summary.csv` only if it changes, so these are the ones that are older.
+ * @returns paths from the folder, with forward slashes
+ */
+export function outdatedFiles(folder: string): string[] {
+  const changed = (path: string): number => statSync(join(folder, path), { throwIfNoEntry: false })?.mtimeMs ?? NaN
+  const charts = join(folder, 'charts')
+  const paths = existsSync(charts) ? readdirSync(charts, { recursive: true, encoding: 'utf8' }) : []
+  const figures = paths.map((path) => path.replaceAll('\\', '/')).filter((path) => /\/.*\./.test(path))
+  return [...figures.sort().map((path) => `charts/${path}`), ...exported].filter(
+    (path) => changed(path) < changed('summary.csv'),
+  )
+}

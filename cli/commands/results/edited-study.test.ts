@@ -1,0 +1,65 @@
+import { unzipSync } from 'fflate'
+import { execFileSync } from 'node:child_process'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterEach, beforeEach, expect, it } from 'vitest'
+import { scratchFolder } from '../../../analysis/scratch-folder.ts'
+import { distRoot } from '../../../models/catalogue/package-root.ts'
+import { runHere } from '../../testing/run-here.ts'
+
+const before = process.cwd()
+let folder: ReturnType<typeof scratchFolder>
+
+const write = (servers: number) =>
+  writeFileSync(
+    'wait.yaml',
+    `model: queueing/mmc
+title: Wait
+fix: { servers: ${servers} }
+vary: { arrivalRate: [2, 4] }
+run: { warmUp: 20s, horizon: 200s, replications: 5 }
+measure: [meanWait, utilisation]
+charts: [{ id: busy, kind: line, x: arrivalRate, y: utilisation }]
+claims: [{ claim: Busier., expect: "utilisation[arrivalRate == 4] > utilisation[arrivalRate == 2]" }]
+`,
+  )
+const run = (line: string) => runHere(...line.split(' '))
+const sweep = (more = '') => run(`sweep wait.yaml --executor serial${more}`)
+
+beforeEach(async () => {
+  folder = scratchFolder('edited')
+  process.chdir(folder.path)
+  write(8)
+  await sweep()
+})
+afterEach(() => {
+  process.chdir(before)
+  folder[Symbol.dispose]()
+})
+
+it('does not let the results of an earlier study pass for those of its file', async () => {
+  expect(await run('check wait.yaml')).toMatchObject({ code: 0, err: '' })
+  write(9)
+  const warning = expect.stringContaining('has the results of an earlier wait.yaml, with other servers.')
+  expect(await run('check wait.yaml')).toMatchObject({ code: 2, err: warning })
+  expect(await run('export wait.yaml --long')).toMatchObject({ code: 0, err: warning })
+})
+
+it('names the figures and exports that a sweep has outdated, and packs none of them', async () => {
+  await run('chart wait.yaml --size ieee-column --format svg')
+  await run('export wait.yaml --long')
+  expect((await sweep()).err).not.toContain('earlier results')
+  write(9)
+  expect((await sweep()).err).toContain('still has charts/ieee-column and long.csv of the earlier results')
+  expect((await run('pack wait.yaml')).err).toContain('leaves out charts/ieee-column/busy.svg')
+  const packed = Object.keys(unzipSync(readFileSync('wait-pack.zip'))).filter((path) => path.endsWith('busy.svg'))
+  expect(packed).toEqual([expect.stringMatching(/results\/charts\/busy\.svg$/)])
+})
+
+it('says when a sweep drops the replications that extend has added', async () => {
+  // As a process, so that the manifest has its command line.
+  execFileSync(process.execPath, [join(distRoot, 'cli/main.js'), 'extend', 'wait.yaml', '--by', '2'], {
+    stdio: 'ignore',
+  })
+  expect((await sweep()).err).toContain('extend --by 2 puts them back')
+})
