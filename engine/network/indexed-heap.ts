@@ -121,15 +121,16 @@ export class IndexedHeap {
     return tieBreak !== undefined && (tieBreak[a] === tieBreak[b] ? a < b : tieBreak[a]! < tieBreak[b]!)
   }
 
-  // `up` and `down` compare in place, so that a method is called only for equal keys.
+  // `up` and `down` compare in place, and skip the test for equal keys without `tieBreak`: it would cost flows a tenth.
   private up(i: number, item: number): void {
+    const breaksTies = this.tieBreak !== undefined
     const { items } = this
     const { keys, position } = this.index
     const key = keys[item]!
     while (i > 0) {
       const parent = (i - 1) >> 1
       const above = items[parent]!
-      if (keys[above]! <= key && !(keys[above] === key && this.winsTie(item, above))) break
+      if (keys[above]! <= key && !(breaksTies && keys[above] === key && this.winsTie(item, above))) break
       items[i] = above
       position[above] = i
       i = parent
@@ -139,6 +140,7 @@ export class IndexedHeap {
   }
 
   private down(i: number, item: number): void {
+    const breaksTies = this.tieBreak !== undefined
     const { items, size } = this
     const { keys, position } = this.index
     const key = keys[item]!
@@ -148,10 +150,11 @@ export class IndexedHeap {
       if (child + 1 < size) {
         const left = items[child]!
         const right = items[child + 1]!
-        if (keys[right]! < keys[left]! || (keys[right] === keys[left] && this.winsTie(right, left))) child++
+        if (keys[right]! < keys[left]! || (breaksTies && keys[right] === keys[left] && this.winsTie(right, left)))
+          child++
       }
       const below = items[child]!
-      if (keys[below]! >= key && !(keys[below] === key && this.winsTie(below, item))) break
+      if (keys[below]! >= key && !(breaksTies && keys[below] === key && this.winsTie(below, item))) break
       items[i] = below
       position[below] = i
       i = child
