@@ -94,6 +94,7 @@ function explainIssue(checked: Place, issue: z.core.$ZodIssue): StudyError {
   return given === undefined ? place.error(`"${name}" is missing; ${expected}`) : place.wrong(expected)
 }
 
+/** Whether an issue concerns the content of a value, which shows that the value has the right type. */
 function isInside({ path, code }: z.core.$ZodIssue): boolean {
   return path.length > 0 || ['unrecognized_keys', 'too_small', 'invalid_union'].includes(code)
 }

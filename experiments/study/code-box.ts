@@ -5,7 +5,7 @@ import { codeKeys } from './code-keys.ts'
 import { readMap, wrong } from './part-values.ts'
 import { choices, isMap, type Place } from './place.ts'
 
-/** A box of code as a study describes it, before it is bundled. */
+/** A box of code is a part of a system that runs the user's code. This is its entry in a study, before bundling. */
 export interface BoxOfStudy extends Omit<CodeBox, 'bundle'> {
   readonly sources: CodeSources
 }

@@ -1,4 +1,4 @@
-/** Keys of a box of code that are not parameters: what each accepts, and what it means. */
+/** Keys of a box of code (a part that runs the user's code) that are not parameters: what each accepts and means. */
 export const codeKeys: Readonly<Record<string, readonly [accepts: string, doc: string]>> = {
   code: [
     'a path such as ./checkout.ts, or "|" with the code below it',

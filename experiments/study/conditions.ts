@@ -8,7 +8,10 @@ import type { Place } from './place.ts'
 import type { ModuleFunction, StudyContent } from './schema.ts'
 import { explaining } from './study-error.ts'
 
-/** What `derive` and `where` make of a row of the design. */
+/**
+ * Applies two keys of a study to a row of its design, which is one combination of factor levels: `derive` computes
+ * further values from the row, and `where` decides whether it is run.
+ */
 export interface PointFilter {
   /** Whether the row meets `where`. */
   keeps(row: Assignment): boolean

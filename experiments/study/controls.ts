@@ -1,3 +1,8 @@
+/**
+ * Chooses and checks the control variates of a system (`run.control`): metrics whose exact mean is known from queueing
+ * formulas, and which therefore reduce the variance of other estimates.
+ * @module
+ */
 import type { ReplicationRule } from '../../analysis/record.ts'
 import { didYouMean } from '../../models/contract/values/suggest.ts'
 import type { Model } from '../../models/definition.ts'
@@ -8,10 +13,13 @@ import type { Assignment } from './design.ts'
 import type { Place } from './place.ts'
 import { mostControls } from './run.ts'
 
-/** Design points of a large design that are looked at. */
+/** The formulas are solved at no more than this many design points, evenly spread. */
 const mostPoints = 40
 
-/** An arrival rate says nothing of the work that arrives. With fewer replications it saves less than its degree of freedom costs. */
+/**
+ * Fewest replications at which an arrival rate is used as a control. It is a weak one, since it ignores service times:
+ * with fewer replications, the degree of freedom that it costs outweighs the gain.
+ */
 const fewestForRate = 10
 
 type Planned = Pick<ReplicationRule, 'min' | 'max'>

@@ -16,13 +16,16 @@ export function withTitle(source: StudySource, name: string): StudySource {
   }
 }
 
-/** Whether a study is a first look at a system, which gets charts unasked: it has no title, or its code stands in it. */
+/**
+ * Whether a study gets default charts: it has a system and no `charts`, and looks like a quick draft, because it has no
+ * title or has inline code.
+ */
 export function wantsDefaultCharts({ content }: StudySource): boolean {
   if (!isMap(content) || !isMap(content['system']) || 'charts' in content) return false
   return !('title' in content) || Object.values(content['system']).some(hasInlineCode)
 }
 
-/** The metrics of clients that a first look shows, by the id of their chart. Its runs may be too short for a percentile. */
+/** Client metrics by the id of their default chart, the preferred one first. Runs may be too short for percentiles. */
 const shown = { success: ['taskSuccess', 'success'], latency: ['meanTaskTime', 'meanLatency'] }
 
 /** Success and latency of the clients against the first factor; the second gives the curves, and the third the panels. */

@@ -4,7 +4,10 @@ import type { TwoLevelDesign } from './design/two-level.ts'
 import type { Place } from './place.ts'
 import { type DesignContent, designSchema, type StudyContent } from './schema.ts'
 
-/** How the design points of a study came about; what an analysis of effects needs to know. */
+/**
+ * The experimental design of a study: how its design points (the combinations of factor levels to run) were chosen. An
+ * analysis of effects needs this.
+ */
 export interface StudyDesign {
   readonly kind: DesignContent['kind']
   /** Names of the factors of each axis; factors in lockstep share one. */

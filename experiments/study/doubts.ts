@@ -1,4 +1,8 @@
-/* What no number of runs at a setting can make up for. Every command that gives a verdict is undecided where there is such a doubt. */
+/*
+ * A doubt is a reason to distrust a result that more replications cannot remove: the calibration does not support the
+ * setting, or the default warm-up or horizon hides a fault or a peak of the load. Every command that gives a verdict is
+ * undecided where there is a doubt.
+ */
 import { largest } from '../../analysis/extremes.ts'
 import { groupBy } from '../../analysis/group-by.ts'
 import { list } from '../../analysis/methods/words.ts'
@@ -44,7 +48,7 @@ export interface Episode {
   readonly to: number
 }
 
-/** Whether a window has half of an episode, or the episode fills a tenth of the window. */
+/** Whether the measurement window covers at least half of an episode, or the episode fills a tenth of the window. */
 export function isMeasured({ from, to }: Episode, { warmUp, horizon }: Window): boolean {
   return Math.min(to, horizon) - Math.max(from, warmUp) >= Math.min((to - from) / 2, (horizon - warmUp) / 10)
 }
@@ -75,7 +79,10 @@ export function changingLoads(resolved: Values): ChangingLoad[] {
   })
 }
 
-/** The faults and changes of load that the default warm-up or horizon hides. A stated one is part of the question, and hides nothing. */
+/**
+ * A message for each fault or change of load that the default warm-up or horizon hides. A warm-up or horizon that the
+ * user has stated is deliberate, and is not reported.
+ */
 export function missedByDefault(model: Model, values: Assignment, stated: Partial<Window>): string[] {
   const { resolved } = resolveParameters(model, values)
   const { faults, intensity } = activeFaults(model.system === undefined ? {} : resolved)

@@ -10,7 +10,7 @@ import { explaining } from './study-error.ts'
 const forms = 'a list such as [1, 2, 4], a range { range: 0.5..0.95, step: 0.05 }, or { log: 1..1024, factor: 2 }'
 
 /**
- * A factor, read by its parameter.
+ * Reads one entry under `vary`: a factor (a parameter that the study varies) and its levels, as a list or a range.
  * @param spans whether the design can take values anywhere in a range; else a range needs its step
  * @throws {StudyError} for a level the parameter does not take, no level at all, or one that occurs twice
  */
@@ -66,6 +66,9 @@ function rangeMeant(text: string): string | undefined {
   return plain !== text && fromText(plain) !== undefined ? plain : undefined
 }
 
+/**
+ * Turns `{ range, step }`, `{ log, factor }` or `{ log, points }` into levels, or a bare range into a span to sample.
+ */
 function expanded(place: Place, parameter: Parameter, given: Record<string, unknown>, spans: boolean): DesignFactor {
   const keys = Object.keys(given)
   const isLog = !keys.includes('range')

@@ -8,7 +8,11 @@ import type { RequestLog } from '../inputs/measurements/logs/request-log.ts'
 import { withSeconds } from '../inputs/table/date-times.ts'
 import { isValue, namesInComment, studyRows, withoutTotals } from '../inputs/table/study-table.ts'
 
-/** Reads what parameters name. @param text finds the text of a file by its path: see `StudyLibrary` */
+/**
+ * Makes the reader of the data files that parameter values name: it returns a whole text, or one column of a table or
+ * of a request log.
+ * @param text finds the text of a file by its path: see `StudyLibrary`
+ */
 export function inputReader(text: (path: string, mayBeLog?: boolean) => string | undefined): FileReader {
   return {
     text,
@@ -65,7 +69,7 @@ function fieldsAsked(
 /** `value where metric = duration`: a column, and which of the rows count. */
 const withCondition = /^(.*\S)\s+where\s+(\S.*?)\s*={1,2}\s*(["']?)(.*)\3$/i
 
-/** Of wrk, autocannon, oha and k6. */
+/** Recognises the summaries of wrk, autocannon, oha and k6, which have no column of single requests. */
 const summary = /^ +\d+ threads and \d+ connections|"(?:pipelining|requestsPerSec|root_group)":/m
 
 /** @throws RangeError when the table has no such column, or several and none is named */

@@ -12,7 +12,8 @@ import type { StudyError } from './study-error.ts'
 type Mention = readonly [name: string, error: (message: string) => StudyError]
 
 /**
- * The further percentiles that a study names: under `measure`, as a target of precision, in a chart or in a claim.
+ * The percentiles that a study names beyond those that its model declares, such as `p99.9Latency`: under `measure`, as
+ * a target of precision, in a chart or in a claim.
  * @throws {StudyError} for the first that is misspelt, or that the model cannot have
  */
 export function namedPercentiles(root: Place, content: StudyContent, model: Model): string[] {

@@ -37,6 +37,7 @@ export function openingValues({ content, source, model, description, points, des
     design.kind === 'file' || (content.together ?? content.derive ?? content.where ?? content.skip) !== undefined
   const distance = (point: Assignment): number => {
     const each = factors.map(({ name, levels }) => {
+      // Values under `opening` outweigh all others in the choice of the nearest point.
       const weight = Object.hasOwn(named, name) ? 1e6 : 1
       return weight * apart(point[name]!, wanted[name]!, levels)
     })

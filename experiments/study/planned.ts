@@ -16,7 +16,7 @@ export interface FoundModel {
   readonly data?: Readonly<Record<string, string>>
 }
 
-/** What the runs of a study are made and estimated by. */
+/** All that is needed to run a study and estimate its metrics: the model, the run rules and the design points. */
 export interface PlannedStudy {
   readonly model: Model
   readonly description: StudyDescription
@@ -44,7 +44,9 @@ type Decided = Omit<StudyDescription, 'model' | 'data' | 'parameters' | 'added' 
 const described = ({ metrics }: Model, names: readonly string[]): MetricDescription[] =>
   inModelOrder(metrics, names).map((name) => ({ name, ...metricNamed(metrics, name)! }))
 
-/** A study that also measures the further percentiles among some names. */
+/**
+ * Adds to the metrics of a study the percentiles among `names` that its model does not declare, such as `p99.9Wait`.
+ */
 export function measuringPercentiles<S extends PlannedStudy>(study: S, names: readonly string[]): S {
   const { model, description } = study
   const further = names.filter((name) => !Object.hasOwn(model.metrics, name))

@@ -8,7 +8,10 @@ import { placeInSystem, withArticle } from './part-values.ts'
 import { type Place, showGiven } from './place.ts'
 import type { StudyContent } from './schema.ts'
 
-/** Rejects a `like` that names no preset of its part, and says which parts have that preset. */
+/**
+ * A preset is a named set of parameter values, which a part selects with `like`. Rejects a `like` that names no preset
+ * of its part, and says which parts have that preset.
+ */
 export function checkPreset(place: Place, kind: PartKind, kinds: ReadonlyMap<string, PartKind>): void {
   const own = Object.keys(presetsOf(kind.parameters))
   const given = String(place.value)

@@ -62,6 +62,7 @@ function kindOfAll(levels: readonly Levels[string][]): Kind | undefined {
   return kinds.size === 1 ? ([...kinds][0] as Kind) : undefined
 }
 
+/** Turns the syntax tree of a claim into comparisons between sums of metrics, or into a condition on factors. */
 class Reader {
   readonly #metrics: readonly string[]
   readonly #kinds: ReadonlyMap<string, Kind | undefined>
@@ -157,6 +158,7 @@ class Reader {
   }
 }
 
+/** The margin within which the two sides of `==` count as equal; undefined for a claim without `==`. */
 function nearness({ within }: StudyClaim, relations: readonly Relation[]): Margin | undefined {
   const isEquality = relations.some(({ operator }) => operator === '==')
   if (isEquality && within === undefined)

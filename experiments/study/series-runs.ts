@@ -1,7 +1,9 @@
 import type { SeriesRow } from '../../analysis/csv/series.ts'
 import type { RunRecord, StudyDescription } from '../../analysis/record.ts'
 
-/** Which runs are made once more as time series, from the very start, besides those that make the estimates. */
+/**
+ * Which replications are run a second time to record time series. These start at time 0 and are not used in estimates.
+ */
 export interface SeriesRule {
   /** Equal intervals of [0, horizon] in which the metrics are observed. */
   readonly intervals: number

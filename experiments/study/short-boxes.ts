@@ -3,7 +3,10 @@ import { type Document, isMap, isScalar, type Pair, type Scalar, YAMLMap } from 
 /** The host of each URL in some code, and the first word of each package that it imports. */
 const namesInCode = /(?<=\w:\/\/(?:[^\s/@'"`]*@)?)[\w.-]+|(?<=\bfrom ['"]@?)\w+/g
 
-/** Writes out the boxes that are nothing but code, `agent: |`. Such a box calls the parts that its URLs and imports name. */
+/**
+ * Expands the short form of a box of code (a part that runs the user's code) in place: `agent: |` with code below it
+ * becomes `agent: { calls, code }`. The box calls the parts that its URLs and imports name.
+ */
 export function expandShortBoxes(document: Document): void {
   const system = document.get('system', true)
   if (!isMap(system)) return

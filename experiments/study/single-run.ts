@@ -28,14 +28,14 @@ export interface SingleRunOptions {
 
 type Values = Readonly<Record<string, PlainValue>>
 
-/** What a study says of each of its settings: see `setting.ts`. */
+/** What a study file contributes to a single setting: see `setting.ts`. Absent where a model is run without a study. */
 interface Written {
   readonly description: StudyDescription
   readonly stated: Partial<RunWindow>
   valuesAt(changes: Values): Values
 }
 
-/** One setting of a model, ready to be run. */
+/** One setting of a model (a value for every parameter) as a study with one design point, ready to be run. */
 export interface SingleRunStudy extends PlannedStudy {
   /** What finds the model: its name, or the path of its file. */
   readonly called: string

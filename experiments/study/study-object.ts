@@ -19,7 +19,7 @@ export async function studyOfObject(
   return readStudy('study', { file: 'study', content, error, place: () => undefined }, library)
 }
 
-/** What a study finds whose model is an object: that one, and the files there are. */
+/** The library for a study whose model is given as an object: every name of a model resolves to that one. */
 export function holding(model: Model, readText: StudyLibrary['readText'] = () => undefined): StudyLibrary {
   return { modelNames: async () => [model.name], findModel: async () => ({ model }), readText }
 }

@@ -8,7 +8,7 @@ import type { StudyPath, StudySource } from './text.ts'
 type Options = Readonly<Record<'fix' | 'vary' | 'run', Readonly<Record<string, unknown>>>>
 
 /**
- * For a sweep, whose design points stay as they are.
+ * Merges `--set` and the run options into the `fix` and `run` of a study, for a sweep. Its factors stay as they are.
  * @throws {StudyError} when the study varies or derives a parameter that is set
  */
 export function withSettings(source: StudySource, settings: Settings): StudySource {
@@ -78,6 +78,7 @@ function merge(content: Record<string, unknown>, key: string, added: object, kee
   else delete content[key]
 }
 
+/** A source with the changed content. Errors in values that came from options name the option instead of a line. */
 function withOptions(source: StudySource, content: unknown, options: Options): StudySource {
   const optionAt = ([key, at = '']: StudyPath): string | undefined => {
     if ((key !== 'fix' && key !== 'vary' && key !== 'run') || !Object.hasOwn(options[key], at)) return undefined

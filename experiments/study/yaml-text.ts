@@ -92,7 +92,10 @@ function warnOfCutText({ key, value }: Pair, warn: Reader['warn']): void {
 /** Quotes of word processors, around all of a text. */
 const curlyQuotes = /^(?:[“”„‟]([^“”„‟]*)[“”]|[‘’‚‛]([^‘’‚‛]*)[‘’]|«\s*([^«»]*?)\s*»)$/
 
-/** Makes of a value without quotes what was meant by it. */
+/**
+ * Repairs an unquoted value in place: removes curly quotes around it, and keeps an integer that is too long for a
+ * number as text. Rejects a text that YAML has cut at a comma.
+ */
 function settle(node: Scalar, text: string, fail: Fail): void {
   const { source = '', type, range } = node
   if (type === 'PLAIN' && text[range![1]] === ',') {

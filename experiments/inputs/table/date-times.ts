@@ -17,7 +17,7 @@ const forms = [
   /^(?<a>\d\d?)(?<mark>[-/])(?<b>\d\d?)\k<mark>(?<year>\d{4}|(?<=\/)\d\d)(?!\d)/,
   new RegExp(`^${weekday}(?<day>\\d\\d?)(?<mark>[-/ ])${month}\\k<mark>(?<year>\\d{4}|\\d\\d)`, 'i'),
   new RegExp(`^${weekday}${month} +(?<day>\\d\\d?),? +(?<year>\\d{4})`, 'i'),
-  // Syslog names no year; between two times lies as much in each, but for a leap day.
+  // Syslog omits the year. Any year will do: only a leap day changes the time between two dates.
   new RegExp(`^${weekday}${month} +(?<day>\\d\\d?)(?= +\\d\\d?:\\d\\d:\\d\\d)`, 'i'),
 ]
 /** `Mon Jan  5 09:00:00 2026`, as `date` writes it. */
@@ -112,7 +112,10 @@ function timeOfDay(text: string, place: string): DateTime | undefined {
   return [time.whole + time.seconds, time.whole + time.seconds]
 }
 
-/** Whether the day comes first (0) or the month (1): as all dates of the column can be, or do not differ by it. */
+/**
+ * Whether the day comes first (0) or the month (1): the order in which all dates of the column are valid.
+ * @throws RangeError if both orders are valid and give different intervals between the dates
+ */
 function orderOf(cells: readonly Cell[], times: readonly (DateTime | undefined)[], path: string): 0 | 1 {
   const known = times.flatMap((time, i) => (time === undefined ? [] : [{ time, i }]))
   const [wrongDay, wrongMonth] = [0, 1].map((order) => known.find(({ time }) => Number.isNaN(time[order])))

@@ -1,3 +1,7 @@
+/**
+ * What the readers of topology files share: text, rows, columns and quantities, with errors that name their place.
+ * @module
+ */
 import { checkOptions, type LinkRule, type OptionNames } from '../../../engine/index.ts'
 import { type TableForm, type TableRow, tableRows } from '../../../analysis/csv/table.ts'
 import { wholeText } from '../../../analysis/text-of-file.ts'

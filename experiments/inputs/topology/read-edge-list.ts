@@ -42,7 +42,7 @@ const known: OptionNames<EdgeListOptions> = {
  * Reads a topology from a table: a header, then a row for each edge, such as `a,b,10ms,1Gbps`; in place of commas there may
  * be semicolons, tabs or spaces.
  * @throws TopologyFileError naming file, line and column, when a column or a cell is missing or no such quantity, an
- *   edge is there twice or joins a host to itself, or a host is not among those given
+ *   edge is there twice, or a host is not among those given
  */
 export function readEdgeList(content: string | Uint8Array, options: EdgeListOptions): Topology {
   checkReader('readEdgeList', options, known)

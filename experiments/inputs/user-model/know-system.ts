@@ -9,7 +9,7 @@ import { compileModule, type FilesRead } from './compile.ts'
 import { importModule } from './register-model.ts'
 
 /**
- * A kind of part of the user.
+ * Compiles a user's file, and returns the kind of part that it exports by default.
  * @throws when the file is not there, does not compile, or has none
  */
 export async function loadPart(file: string, read?: FilesRead): Promise<PartKind> {
@@ -22,9 +22,10 @@ export async function loadPart(file: string, read?: FilesRead): Promise<PartKind
 }
 
 /**
- * The program of a system, which travels with its runs and stays beside its results: see `Model.program`.
- * @param parts files of those of its parts that are the user's
- * @param boxes those that run the user's code
+ * Generates the program of a system: a JavaScript module whose default export is its model. The program is sent to the
+ * workers with each run, and is saved with the results: see `Model.program`.
+ * @param parts the files that define the user's own kinds of parts
+ * @param boxes the parts that run the user's application code
  * @param sources hashes of the user's files that the boxes are made of, by path: they tell which one has changed
  */
 export async function programOfSystem(
@@ -33,7 +34,7 @@ export async function programOfSystem(
   boxes: readonly CodeBox[] = [],
   sources: Readonly<Record<string, string>> = {},
 ): Promise<string> {
-  // In texts of the user the name of this copy is a word like others.
+  // `ownCopy` is the import prefix of the running Meanwhile. Escape it in data, so that it is not taken for an import.
   const data = (value: object): string =>
     JSON.stringify(value, undefined, 2).replaceAll(ownCopy, ownCopy.replace(':', '\\u003a'))
   const kinds = [...parts.map((_, i) => `own${i}`), ...boxes.map((box) => `codePart(${data(box)})`)]

@@ -1,3 +1,7 @@
+/**
+ * Formats the results of queueing formulas for output: values, their stated errors, and why a part has no formula.
+ * @module
+ */
 import { groupBy } from '../../../analysis/group-by.ts'
 import { roundedQuantity } from '../../../models/contract/values/quantity.ts'
 import type { Formulas, FormulaValue, PartNote } from '../../../models/solver/answer.ts'
@@ -47,7 +51,10 @@ export function overloadText({ overloaded }: Formulas): string | undefined {
 export const unsolved = ({ withoutFormula, overloaded }: Formulas): PartNote[] =>
   withoutFormula.filter(({ part }) => !overloaded.some((one) => one.part === part))
 
-/** Notes of one or more design points as `web, api: text`. Of those that differ only in their numbers, the last one stands for all; so does one that adds a clause. */
+/**
+ * Formats the notes of one or more design points as `web, api: text`. Of notes that differ only in their numbers, the
+ * last is kept. A note is dropped if another one repeats it and adds a clause.
+ */
 export function noteTexts(notes: readonly PartNote[]): string[] {
   const alike = groupBy(notes, ({ part, text }) => `${part} ${text.replaceAll(/\d[\d.e+-]*\w*/g, '#')}`)
   const keys = [...alike.keys()]

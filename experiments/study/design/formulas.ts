@@ -13,7 +13,7 @@ export interface FormulaSubject {
   readonly description: Pick<StudyDescription, 'metrics'>
 }
 
-/** The tables, the charts and the checks of a sweep all ask for the same points. */
+/** Caches solutions by parameter object: the tables, charts and checks of a sweep all ask for the same points. */
 const solved = new WeakMap<
   object,
   { readonly model: Model; readonly key: string; readonly formulas: Formulas | undefined }
@@ -21,7 +21,10 @@ const solved = new WeakMap<
 
 const lastResolved = new WeakMap<Model, { readonly parameters: DesignPoint['parameters']; readonly resolved: Values }>()
 
-/** Design points are checked already, and differ in few of their parameters: to read them all again takes as long as to solve. */
+/**
+ * Resolves the parameters of a design point, and reuses those that equal the previous point's. Points differ in few
+ * parameters, and resolving all of them takes as long as solving.
+ */
 function resolvedAt(model: Model, parameters: DesignPoint['parameters']): Values {
   const last = lastResolved.get(model)
   const resolved: Record<string, unknown> = {}

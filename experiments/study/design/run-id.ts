@@ -9,7 +9,10 @@ export function pointId(parameters: ParameterValues, added?: ParameterValues): s
   return shortHash(canonicalJson(named(parameters, added)), 12)
 }
 
-/** The parameters that an id is made of. */
+/**
+ * The parameters that an id is made of. `added` lists those that a model gained later, each with the value that older
+ * runs count as having. At that value a parameter is left out, so that older runs keep their ids.
+ */
 function named(parameters: ParameterValues, added?: ParameterValues): ParameterValues {
   if (added === undefined) return parameters
   const kept: Record<string, PlainValue> = {}

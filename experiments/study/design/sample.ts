@@ -1,6 +1,6 @@
 import { shortHash } from '../../../models/contract/values/hash.ts'
 
-/** How many runs to do again: a share above 0 and up to 1, or a number of runs. */
+/** How many runs a check, such as a reproduction, repeats: a fraction above 0 and up to 1, or a number of runs. */
 export type SampleSize = { readonly share: number } | { readonly runs: number }
 
 /** Fewer runs than this say little, however small their share. */

@@ -52,6 +52,7 @@ export function wordsIn(text: string): Pick<Token, 'text' | 'at'>[] {
   return words.map(({ 0: found, index: at }) => ({ text: text.slice(at, at + found.length), at }))
 }
 
+/** Splits a text into pieces by the pattern `piece`, and makes tokens of them. A number and its unit become one. */
 class Scanner {
   readonly #text: string
   readonly #names: readonly string[]

@@ -12,6 +12,7 @@ export interface Tree {
 /** Operators, from those that bind least: a strength is a place in this list, from 1. */
 const levels = ['||', '&&', '== === != !==', '< <= > >=', '+ -', '* / %', '**']
 const strengths = new Map(levels.flatMap((signs, i) => signs.split(' ').map((sign) => [sign, i + 1])))
+/** The strengths of the operand of `not`, of comparisons such as `<`, and of `**`. */
 const [negation, order, power] = [3, 4, 7]
 
 /** Signs of print and of other languages that people write in place of those above. */
@@ -50,6 +51,7 @@ export function readTree(text: string, names: readonly string[]): Tree {
   return new Parser(text, tokens).whole()
 }
 
+/** A recursive-descent parser, with precedence climbing for the binary operators. */
 class Parser {
   readonly #text: string
   readonly #tokens: readonly Token[]

@@ -21,7 +21,10 @@ export async function findModel(given: string, folder = '.', read?: FilesRead): 
   return { model, ...modelData(model) }
 }
 
-/** The models of this machine, and the files beside a study. */
+/**
+ * The `StudyLibrary` for Node: finds the models, parts, code and data files that a study names.
+ * @param folder of the study, where its relative paths start
+ */
 export function onDisk(folder: string, read?: FilesRead): StudyLibrary {
   return {
     modelNames: async () => [...(await listModels()).map(({ name }) => name), ...projectModels(folder).keys()],
@@ -51,7 +54,7 @@ export function onDisk(folder: string, read?: FilesRead): StudyLibrary {
             import('../../../runtime/bundle/build-bundle.ts'),
             import('../../../runtime/box/code-part.ts'),
           ])
-          // A sweep that watches has to see the file being mended.
+          // Record the file before bundling, which may fail: a sweep in watch mode must notice when it is fixed.
           if (sources.inline === undefined) read?.add(resolve(folder, sources.code))
           boxes.push({ ...given, bundle: await buildBundle(folder, sources, ofCode) })
           for (const file of ofCode) read?.add(file)

@@ -32,14 +32,14 @@ function isStudy(given: string): boolean {
 }
 
 async function loadSystem(file: string, libraryIn: typeof onDisk): Promise<Study> {
-  // What reads studies takes as long to load as all else.
+  // Imported on demand: the study reader takes as long to load as everything else.
   const { loadStudy } = await import('./load-study.ts')
   const study = await loadStudy(file, {}, undefined, libraryIn)
   if (study.content.system !== undefined) return study
   throw new Error(`${file} is a study of ${study.model.name} and has no system of its own: name the model.`)
 }
 
-/** One setting, and the study that it is of, if any. */
+/** One setting (a value for every parameter), ready to run, and the study that it comes from, if any. */
 export interface NamedSetting extends SingleRunStudy {
   readonly from?: Study
 }

@@ -2,7 +2,7 @@ import type { MeasuredEstimate, MeasuredPoint } from '../../../analysis/csv/meas
 import type { MeasuredLoad } from '../../inputs/measurements/measured-load.ts'
 import { loadParameters, metricFor, type OverlayTarget, type Setting } from './overlay-target.ts'
 
-/** A measured point before it is held against the design of the study. */
+/** Metrics measured on a real system at one setting, before it is checked that the study simulates that setting. */
 export interface Observation extends Pick<MeasuredPoint, 'time' | 'confidence' | 'metrics'> {
   /** Of factors and other parameters, as far as it is known. */
   readonly setting: Setting
@@ -27,6 +27,7 @@ export function observationOf(
   target: OverlayTarget,
   load: Pick<MeasuredLoad, 'rate' | 'clients' | 'metrics'>,
 ): Observation {
+  // Two standard errors on each side give an interval of about 95 %; its ends are NaN without a standard error.
   const metrics = Object.entries(load.metrics).flatMap(([name, { value, standardError = NaN }]) => {
     const metric = metricFor(target, name)
     const estimate: MeasuredEstimate = { value, low: value - 2 * standardError, high: value + 2 * standardError }

@@ -8,7 +8,7 @@ import { ofOnlyServer } from '../../inputs/measurements/tables/column-roles.ts'
 /** Values of parameters, by their full names. */
 export type Setting = Readonly<Record<string, PlainValue>>
 
-/** The study that measurements are laid over. */
+/** The study in whose charts measurements of a real system are drawn. This file maps their names to its own. */
 export interface OverlayTarget {
   readonly description: StudyDescription
   /** Every parameter at each design point. */
@@ -19,7 +19,7 @@ export interface OverlayTarget {
   readonly windows?: number | undefined
 }
 
-/** The names among some that a name can stand for: itself, or those that have a part before it. */
+/** The full names that `given` can stand for: itself, or else those with a part before it, as `web.work` for `work`. */
 export function namesFor(given: string, names: readonly string[]): string[] {
   return names.includes(given) ? [given] : names.filter((name) => ofPart(name)[1] === given)
 }

@@ -173,6 +173,7 @@ function otherColumns(
   const isInferred = !isNamed && has('perSecond', 'throughput') && [rate, pace].some((name) => varies(target, name))
   const lines = column(lineColumn, (line) => line)
   if (has('rate') || (has('clients') && !isNamed) || isInferred) return readLoadTable(path, [...rest, lines])
+  // The reader needs a rate above 0 in every row, so 1 fills the gaps. This rate is removed again below.
   const offered = column('rate', (line) => Number(levels.get(rate)?.get(line)) || 1)
   const { loads, notes } = readLoadTable(path, [offered, ...rest, lines])
   return { loads: loads.map(({ rate: _, ...load }) => load), notes }

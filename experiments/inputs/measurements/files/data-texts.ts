@@ -1,3 +1,8 @@
+/**
+ * Reads data files from disk: unpacks gzip and zip, joins rotated logs, and rejects what would not fit in memory. Error
+ * messages begin with "it", because the caller puts the name of the file before them.
+ * @module
+ */
 import { isUtf8 } from 'node:buffer'
 import { closeSync, openSync, readFileSync, readSync, statSync } from 'node:fs'
 import { createRequire } from 'node:module'
@@ -133,7 +138,7 @@ export function joinedData(files: readonly string[], mayBeLog: boolean): Buffer 
   return Buffer.concat(parts.flatMap((part) => (part.at(-1) === 10 ? [part] : [part, Buffer.from('\n')])))
 }
 
-/** Smaller files are read without a look at them, bytes. */
+/** Files up to this size, in bytes, are read without an estimate of the memory that they need. */
 const small = 50_000_000
 /** Most characters that a text can have in Node, which are as many bytes of most files. */
 const longestText = 2 ** 29 - 25

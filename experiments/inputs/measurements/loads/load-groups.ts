@@ -1,3 +1,8 @@
+/**
+ * Splits the time of a load test or log into periods of nearly constant load, and groups periods of similar load. Each
+ * group becomes one measured load.
+ * @module
+ */
 import { largest } from '../../../../analysis/extremes.ts'
 import { average } from '../../../../analysis/statistics/moments.ts'
 import { median } from '../../../../analysis/statistics/sample-quantile.ts'
@@ -14,6 +19,7 @@ export interface Period {
   readonly drift?: number
 }
 
+/** Arrivals are counted in at most this many windows, which hold at least `fewestInWindow` requests on average. */
 const mostWindows = 600
 const fewestInWindow = 20
 /** A pause separates two tests if it is longer than this, s, and than `aroundPause` requests take on each side. */
@@ -105,6 +111,7 @@ export interface LoadGroups {
   readonly isStepped: boolean
 }
 
+/** A stepped test has at most this many levels; one that lasts `longestTest` or more, only `groupsOfVaryingLoad`. */
 const mostSteps = 24
 const groupsOfVaryingLoad = 8
 /** s */
@@ -161,6 +168,7 @@ function settled({ from, to, level }: Period): Period {
   return { from: from + Math.min((to - from) / 10, longestSettling), to, level }
 }
 
+/** Groups periods whose levels exceed the lowest of their group by at most the fraction `tolerance`. */
 function alike(periods: readonly Period[], tolerance: number): Period[][] {
   const groups: Period[][] = []
   for (const period of periods.toSorted((a, b) => a.level - b.level)) {

@@ -64,6 +64,7 @@ export function loadsOfLog({ path, format, requests: all, isClosed, notes }: Req
         'clients',
       )
     : undefined
+  // Several numbers of users are used as they are. A single one may hide a rate that a timer sets: see `isPaced`.
   const byRate =
     byUsers !== undefined && byUsers.loads.length > 1
       ? byUsers

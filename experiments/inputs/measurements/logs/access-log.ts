@@ -8,6 +8,9 @@ const entry =
   /\[(\d\d\/\w{3}\/\d{4}:[^\]]{8,30}|\d{4}-\d\d-\d\d[T ][^\]]{8,30})\]((?:[^"]|"[^" ]*"){0,200}?)"([^"\\]*(?:\\.[^"\\]*)*)" +(?:(\d+\.\d{3}) )?"?(\d{3})"?(?: +"?(\d+|-)"?(?= |$))?(.*)/
 /** Texts such as the user agent may hold any number. */
 const texts = /"(?:[\d.]+"|[^"\\]*(?:\\.[^"\\]*)*")/g
+/**
+ * A request time with a label, such as `rt=0.012`. Where a line has one, its other numbers are not read as durations.
+ */
 const named =
   /(?:^|\s)(?:rt|(?:request|req|response|resp)_?time|duration|latency|D)[=:] ?"?(\d[\d.]*(?: ?[muµn]?s\b)?)/i
 const numbers = /(?<=^|[\s"[(]|msec=|\*\*\d+\/)\d+(?:\.\d+)?(?: ?[muµn]?s)?(?=$|[\s"\])*,])/g
@@ -81,6 +84,7 @@ export function readAccessLog(path: string, text: string): RequestLog {
   return withMicroseconds(path, log, microseconds)
 }
 
+/** Completes a log without request times in a known unit. A whole number that varies may be Apache's `%D`. */
 function withMicroseconds(path: string, log: LogBuilder, microseconds: readonly number[]): RequestLog {
   const known = microseconds.filter((value) => value >= 0)
   const stride = Math.ceil(known.length / 1000)

@@ -1,3 +1,7 @@
+/**
+ * Reads the result files of JMeter (JTL), in CSV or XML. A sample is what JMeter records of one request.
+ * @module
+ */
 import { cellsOf, eachLine, hasOpenQuote, numberOf, separatorOf, timeReader } from './lines.ts'
 import { followsPlan, isFailure, LogBuilder, type RequestLog } from './request-log.ts'
 
@@ -141,6 +145,9 @@ function sampleAdder(log: LogBuilder): (sample: Sample, written: string, line: n
   }
 }
 
+/**
+ * Completes the log. The test counts as a closed loop if its number of threads is known and rarely changes direction.
+ */
 function finished(log: LogBuilder, format: string): RequestLog {
   // Threads are counted when a sample ends, which is the order of the file.
   const bySecond = new Map(log.requests.map(({ time, latency, users }) => [Math.floor(time + latency), users]))

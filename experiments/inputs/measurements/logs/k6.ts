@@ -1,3 +1,7 @@
+/**
+ * Reads the output of the load tester k6 (`--out csv` or `--out json`) as a log of requests. A VU is a virtual user.
+ * @module
+ */
 import { largest } from '../../../../analysis/extremes.ts'
 import { cellsOf, eachLine, numberOf, objectOf, separatorOf, timeReader } from './lines.ts'
 import { followsPlan, isFailure, LogBuilder, type LoggedRequest, type RequestLog } from './request-log.ts'

@@ -55,6 +55,7 @@ const oha: Tool = (result, place, notes) => {
   const [duration, mean] = [numberAt(summary.total), numberAt(summary.average)]
   // Little's law: without a rate, all connections are busy all the time.
   const busy = (requests / duration) * mean
+  // At the deadline, each busy connection has one request aborted. Without those, assume they were 98 % busy.
   const clients = aborted > 0 ? aborted : Math.round(busy / 0.98)
   const isClosed = busy > 0.9 * clients && busy < 1.02 * clients
   const found = isClosed ? `${clients} connections (closed loop)` : 'a fixed rate (open loop)'

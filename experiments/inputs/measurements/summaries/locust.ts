@@ -80,6 +80,10 @@ function intervalsOf(rows: readonly TableRow[], times: readonly number[], cell: 
   })
 }
 
+/**
+ * The loads in a `_stats_history.csv`, by number of users.
+ * @param isFull whether it has rows for single endpoints too, as with `--csv-full-history`
+ */
 function history(path: string, intervals: readonly Interval[], cell: Cell, isFull: boolean): Measurements {
   const periods: Period[] = []
   for (const { from, to, level } of intervals) {

@@ -46,7 +46,10 @@ const tokenTimes = Object.entries({
 export const isLatency = (name: string): boolean =>
   /^(?:mean|p[\d.]+)(?:Latency|FirstToken|PerToken|TokenGap)$/.test(name)
 
-/** The full name of a time such as `p99FirstToken`, if exactly one part has it. @param all metrics, with their parts */
+/**
+ * Prefixes a token time such as `p99FirstToken` with the name of the LLM server, if the system has exactly one.
+ * @param all the full names of the metrics, such as `llm.meanFirstToken`
+ */
 export function ofOnlyServer(name: string, all: readonly string[]): string | undefined {
   if (!isLatency(name) || name.endsWith('Latency')) return undefined
   const [part, ...others] = all.flatMap((one) => /^[^.]+(?=\.meanFirstToken$)/.exec(one) ?? [])

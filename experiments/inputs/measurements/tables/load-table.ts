@@ -63,6 +63,7 @@ export function readLoadTable(path: string, all: readonly Column[]): Measurement
   return { format: 'table of loads', loads: measured, notes }
 }
 
+/** The columns that have values, by their role or metric. One that is not recognised keeps its own name. */
 function byMeaning(path: string, all: readonly Column[]): Map<string, Column> {
   // The threads of wrk share its connections.
   const hasConnections = all.some(({ name }) => /^conn/i.test(name))
@@ -164,6 +165,7 @@ function otherNumbers({ path }: Table, column: Column): Numbers {
 
 function loadOf({ path, columns }: Table, numbers: ReadonlyMap<string, Numbers>, line: number): MeasuredLoad {
   const place = `${path}:${line}`
+  // The comparison with -Infinity drops both missing values and NaN.
   const row = [...numbers].flatMap(([key, column]) =>
     column.get(line)! >= -Infinity ? [[key, column.get(line)!] as const] : [],
   )
