@@ -1,3 +1,9 @@
+/**
+ * The 95 % intervals of a calibration, and advice on the unknowns that the measurements do not determine. The posterior
+ * is a mixture: each component fixes the integer unknowns and the size of the noise, and is normal in the logarithms of
+ * the other unknowns.
+ * @module
+ */
 import { largest, smallest } from '../../../analysis/extremes.ts'
 import { groupBy } from '../../../analysis/group-by.ts'
 import { incompleteGamma } from '../../../analysis/statistics/special-functions.ts'
@@ -113,6 +119,7 @@ function integerInterval(values: Vector, tried: Vector): Pick<Estimate, 'low' | 
 const normalCdf = (z: number): number =>
   Math.abs(z) > 8 ? Number(z > 0) : (1 + Math.sign(z) * incompleteGamma(0.5, (z * z) / 2)) / 2
 
+/** Inverts the distribution function `below` by bisection, within 4 of `near`: on logarithms, a factor of 55. */
 function quantile(below: (x: number) => number, p: number, near: number): number {
   let [low, high] = [near - 4, near + 4]
   while (high - low > 1e-5) {
@@ -136,6 +143,7 @@ const confoundedCorrelation = 0.8
 export const loadText = ({ isClosed }: Pick<Subject, 'isClosed'>, level: number): string =>
   isClosed ? `${level} ${level === 1 ? 'client' : 'clients'}` : roundedQuantity(level, '1/s')
 
+/** The unknowns with a wide or open interval, grouped where they are strongly correlated, and what to measure. */
 export function undeterminedOf(problem: Problem, estimates: readonly Estimate[], correlations: Matrix): Undetermined[] {
   const vague = estimates.flatMap(({ low, high }, i) =>
     low === null || high === null || high > wideFactor * low ? i : [],

@@ -98,6 +98,7 @@ export async function descend(simulator: Simulator, start: Vector, weights: Weig
   const { hopeless = Infinity, steps = 20 } = how
   const slopes = how.slopes ?? (await slopesAt(simulator, start))
   let fit: Fit = { point: start, residuals: await residualsAt(simulator, start), slopes }
+  // `radius` is the trust region, in logarithms. `isFresh`: the slopes were computed at the current point.
   let [radius, isFresh] = [1, how.slopes === undefined]
   for (let i = 0; i < steps && radius > 0.005; i++) {
     const cost = costOf(fit.residuals, weights)
@@ -113,6 +114,7 @@ export async function descend(simulator: Simulator, start: Vector, weights: Weig
     if (isFresh && step.cost > hopeless && cost - step.cost < 0.3 * cost) break
     const point = moved(unknowns, fit.point, step.by)
     const residuals = await residualsAt(simulator, point)
+    // The actual decrease of the cost, as a share of the decrease that the linear model predicts.
     const gained = (cost - costOf(residuals, weights)) / (cost - step.cost)
     const length = maxNorm(step.by)
     if (gained > 0) [fit, radius, isFresh] = [{ ...fit, point, residuals }, Math.min(1, 2 * radius), false]

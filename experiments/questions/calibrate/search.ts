@@ -5,7 +5,7 @@ import { Cholesky, sum, type Vector } from './matrix.ts'
 import type { Problem, Simulator } from './simulator.ts'
 import { moved, type Unknown, clamp } from './unknowns.ts'
 
-/** The walk from the best value of an integer ends at this multiple of it. */
+/** The search along an integer unknown goes up to about this multiple of its best value. */
 export const furthestMultiple = 16
 
 /** The first of some things with the lowest score. */
@@ -19,6 +19,7 @@ export const minBy = <T>(things: readonly T[], score: (thing: T) => number): T =
  */
 export async function roughFits(simulator: Simulator): Promise<Fit[]> {
   const { loads, unknowns } = simulator.problem
+  // The noise is not known yet, so every residual gets a standard deviation of 0.1, or about 10 %.
   const weights = loads.map(({ targets }) => new Cholesky(targets.length, (i, j) => (i === j ? 0.01 : 0)))
   const points = startsOf(simulator.problem)
   const results = await simulator.all(points)
@@ -33,6 +34,7 @@ export async function roughFits(simulator: Simulator): Promise<Fit[]> {
   const ranked = points.map((_, i) => i).toSorted((a, b) => costs[a]! - costs[b]!)
   const cost = ({ residuals }: Fit): number => costOf(residuals, weights)
   const fits: Fit[] = []
+  // Point 0 holds the study's own values, and is a start however it ranks.
   for (const i of new Set([...ranked.slice(0, Math.max(2, unknowns.length - 1)), 0]))
     fits.push(await descend(simulator, points[i]!, weights, { steps: 10 }))
   const walks = await walkIntegers(simulator, minBy(fits, cost), weights, { firstStep: 0.2, margin: 10 })
@@ -97,6 +99,7 @@ export async function walkIntegers(simulator: Simulator, from: Fit, weights: Wei
   return [...fits.values()]
 }
 
+/** The values of an integer unknown above `start` (`sign` 1) or below it (-1), in growing steps. */
 function* stepsFrom(unknown: Unknown, start: number, sign: number, firstStep: number): Generator<number> {
   for (let [value, step] = [start, firstStep]; value < furthestMultiple * start;) {
     const wanted = sign > 0 ? Math.max(value + 1, value * (1 + step)) : Math.min(value - 1, value / (1 + step))

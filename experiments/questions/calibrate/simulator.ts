@@ -18,6 +18,7 @@ import type { Subject } from './subject.ts'
 import type { Load, Target } from './targets.ts'
 import { type Unknown, type ParameterValues, valuesOfPoint } from './unknowns.ts'
 
+/** What a calibration fits. A point of its search has one value for each of `unknowns`, in that order. */
 export interface Problem {
   readonly subject: Subject
   readonly loads: readonly Load[]
@@ -218,6 +219,7 @@ export class Runs {
    */
   async recordsOf(specs: readonly RunSpec[]): Promise<readonly RunRecord[]> {
     let records: readonly RunRecord[] = []
+    // The sampler asks for all specs at its first call, and keeps their records at the second.
     const more = (done: readonly RunRecord[]): readonly RunSpec[] => ((records = done).length === 0 ? specs : [])
     for (const { id } of specs) {
       if (!this.ids.has(id) && this.journal?.has(id) === true) this.reused++

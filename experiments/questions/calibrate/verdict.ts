@@ -1,6 +1,7 @@
 /*
- * Whether the calibrated model fits. It is simulated once more at each load, and the judge is asked of each measured value whether
- * the simulated one is near it. Loads that more runs could decide get them.
+ * Whether the calibrated model fits. It is simulated once more at each load, and `judge` decides from the confidence
+ * interval whether each simulated value is near the measured one. An undecided load is simulated again with more
+ * requests, where that could decide it.
  */
 import { largest, smallest } from '../../../analysis/extremes.ts'
 import { judge, type Judgement, type Range, type Verdict } from '../../../analysis/judge.ts'

@@ -101,6 +101,11 @@ function widthOf({ estimate, good, bad }: Pick<Boundary, 'estimate' | 'good' | '
   return good === undefined || bad === undefined ? Infinity : Math.abs(bad.value - good.value) / 2 / estimate
 }
 
+/**
+ * One round of bracketing and bisection, with up to `count` replications of each value.
+ * @param tests by value; they keep their runs from round to round
+ * @param share of this round in the probability of error
+ */
 function* round(
   question: BoundaryQuestion,
   tests: Map<number, SequentialTest>,
@@ -158,6 +163,7 @@ function* round(
     const middle = (gapAt(crossing)[0] ?? [NaN]).reduce((a, b) => a + b) / 2
     const width = good && bad ? Math.abs(bad.value - good.value) : widths.widest * middle
     const step = Math.max(isWhole ? 1 : 0, precision * middle, endPrecision * width)
+    // Bisects the widest of three gaps: where the estimates cross, after `good`, and before `bad`.
     const [value] = [crossing, last + 1, first]
       .flatMap(gapAt)
       .filter(([a, b]) => Math.abs(a - b) > step)

@@ -12,7 +12,10 @@ import {
 import type { StudyContent } from '../../study/schema.ts'
 import { unbounded, asRange, type ValueOrRange, rangeOf } from './ranges.ts'
 
-/** What a design costs: an expression over parameters and the variables of `derive`. */
+/**
+ * What a design, one choice of the searched parameters, costs: an expression over parameters and the variables that the
+ * study defines under `derive`.
+ */
 export class Cost {
   readonly text: string
   /** The parameters that it depends on, also through `derive`, in the order of their first use. */

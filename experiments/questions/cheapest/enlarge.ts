@@ -1,3 +1,9 @@
+/**
+ * A step of the search for the cheapest design. A design is one level on each axis, such as a number of servers for
+ * each part. A higher level of an ordered axis is assumed to be no worse, so a design that fails rules out those below
+ * it: all that differ only by lower levels of such axes.
+ * @module
+ */
 import { type Evidence, negligibleExcess, type Trial } from './evidence.ts'
 import type { Space } from './space.ts'
 import type { Steps } from './sequential-test.ts'
@@ -30,10 +36,12 @@ export function* enlarge(
   ceiling: Trial | undefined,
 ): Steps<{ largest: Trial; needed: Trial } | undefined> {
   const { space, evidence } = context
+  // Following a predicted overload takes no runs, so the ceiling need not limit it.
   const isFree = evidence.seemsOverloaded(start)
   const limit = isFree || ceiling === undefined ? Infinity : ceiling.cost
   const ends = start.design.map((_, i) => space.highestBelow(start.design, i, limit))
   let [reached, needed] = [start, start]
+  /** Raises axis `i` to a level if the design still seems to fail there; otherwise ends the axis before it. */
   function* moves(i: number, level: number): Steps<boolean> {
     const next = evidence.at(reached.design.with(i, level))
     const isTaken = isFree
@@ -76,7 +84,11 @@ function staysOverloaded(evidence: Evidence, before: Trial, next: Trial): boolea
 /** Replications that decide a design far from the boundary, roughly. */
 const fewestToDecide = 6
 
-/** @param needed a design below it that has to be ruled out anyway */
+/**
+ * Whether `next` seems to miss the objective too. If it costs as much as the ceiling or more, it must also be decidable
+ * in about twice the runs of `needed`.
+ * @param needed a design below it that has to be ruled out anyway
+ */
 function* missesToo(evidence: Evidence, next: Trial, needed: Trial, ceiling: Trial | undefined): Steps<boolean> {
   const excess = yield* evidence.guess(next)
   if (next.verdict !== 'open') return next.fails

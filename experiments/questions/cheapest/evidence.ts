@@ -8,8 +8,10 @@ import { fewestForAnswer, SequentialTest, type Steps } from './sequential-test.t
 import type { Design, Space } from './space.ts'
 
 /**
- * The test of one design. Its verdict depends on its own runs only. By Bonferroni's inequality all intervals, of every metric at every look
- * at every design, hold together with the stated probability, whichever designs the search picks and although they share their random numbers.
+ * The test of one design: one level of each searched parameter. Its verdict depends on its own runs only, which are
+ * judged at several looks (interim analyses). By Bonferroni's inequality all intervals, of every metric at every look
+ * at every design, hold together with the stated probability, whichever designs the search picks and although they
+ * share their random numbers.
  */
 export class Trial extends SequentialTest {
   readonly design: Design
@@ -22,7 +24,10 @@ export class Trial extends SequentialTest {
   }
 }
 
-/** A relative excess that is too small to doubt a formula, or the order of an axis, for it. */
+/**
+ * The excess of a design is by how much it misses the objective, relative to the threshold. One of this size is too
+ * small to cast doubt on a formula, or on the assumption that more is no worse.
+ */
 export const negligibleExcess = 0.05
 
 /** An excess beyond this counts as no steady state. */

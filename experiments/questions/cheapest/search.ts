@@ -12,9 +12,12 @@ export const searchLimits = { simulated: 3000, examined: 50_000, undecided: 4 }
 const mostTies = 20
 
 /**
- * The search for the cheapest design of one space. It takes the cheapest design that is not ruled out. If that seems to miss the
- * objective, the test is made on the largest design above it that seems to miss it too, which then rules out all below. The first that
- * meets the objective is the answer.
+ * The search for the cheapest design of one space. A design is one level on each axis, such as a number of servers for
+ * each part. A higher level of an ordered axis is assumed to be no worse, so a design that fails rules out those below
+ * it: all that differ only by lower levels of such axes. "Seems" marks a guess, from a formula or a few runs.
+ *
+ * It takes the cheapest design that is not ruled out. If that seems to miss the objective, the test is made on the
+ * largest design above it that seems to miss it too. The first that meets the objective is the answer.
  */
 export class Search implements SearchContext {
   readonly space: Space
@@ -200,6 +203,7 @@ export class Search implements SearchContext {
 
   #isAtLimit(steps: number): boolean {
     if (this.evidence.trials.size > searchLimits.examined) return true
+    // The checks below go through all trials, so with many trials they are made at every 100th step only.
     if (steps % 100 !== 0 && this.evidence.trials.size > 1000) return false
     // If the runs cannot show that these meet the objective, they will hardly show it of the next.
     const { leftOpen } = this

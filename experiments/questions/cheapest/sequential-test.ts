@@ -2,6 +2,9 @@
  * Whether one setting meets an objective. It makes replications until the judge decides, or the budget is used up. Every search tests its
  * settings here, so that `best`, `limit`, `plan` and the explorer agree on what "meets" means.
  *
+ * A look is an interim analysis: the judge compares the confidence intervals of the replications so far with the
+ * objective. Each look spends a share of the allowed probability of error.
+ *
  * A setting without a steady state meets nothing. Only the parts that the objective names, and those that they call, count for that.
  * A default run is made longer where it is too short to decide; a stated one never is.
  */

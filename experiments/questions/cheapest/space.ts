@@ -83,13 +83,14 @@ export function reversed(axis: Axis): Axis {
  */
 export function shareOf({ count, most }: Axis, level: number): number {
   if (most === count) return 1 / count
+  // The initial levels share three quarters. Each doubling gets an equal part of the rest, for the levels that it adds.
   if (level < count) return 0.75 / count
   let added = count
   while (2 * added <= level) added *= 2
   return 0.25 / defaultRange.doublings / added
 }
 
-/** A level on each axis. */
+/** One candidate of the search: for each axis, the index of its level. */
 export type Design = readonly number[]
 
 /** What the study says of every design. */

@@ -1,6 +1,8 @@
 /**
  * The cheapest sizes that meet an objective under the planned load. It is the search of `best --minimise`, over sizes from their present
- * values up, with the added capacity or its price as the cost.
+ * values up, with the added capacity or its price as the cost. A size is a parameter that sets the capacity of a part:
+ * its servers, connections or copies. Ample sizes are so large that nothing queues: if they fail, the search is
+ * skipped, unless the study derives other parameters from them.
  */
 import { bottlenecks } from '../../../models/systems/capacity/bottleneck.ts'
 import { flowGraph } from '../../../models/systems/capacity/flow.ts'
@@ -185,7 +187,7 @@ function searchOf(
       between: (_, from, to) => ({ low: now + from, high: now + to }),
     }
   })
-  // Of what is free, no more than is needed.
+  // A size with a price of 0 gets a tiny one, so that the search takes no more of it than is needed.
   const priced = searched.map((size) => ({ ...size, price: size.price || 1e-6 }))
   const question = questionAlongAxes(setting, criterion, costText(priced, values), axes)
   return new Search(question, question.spaces[0]!)

@@ -5,7 +5,8 @@ import type { Formula } from './formula.ts'
 import type { Vocabulary } from './vocabulary.ts'
 
 /**
- * Reads a value of a level: a number with or without a unit, or an expression of parameters.
+ * Reads a value of a level: a number with or without a unit, or an expression of parameters. The level is what must
+ * reach a target in a rare-event question, such as the length of a queue.
  * @throws with the option and what is wrong
  */
 export function readAmount(option: string, given: string | number, level: Formula, { values }: Vocabulary): number {
@@ -49,7 +50,7 @@ export function readDuration(option: string, given: string | number): number {
 export const shownLevel = (value: number, unit = ''): string =>
   formatQuantity(Number.isInteger(value) ? value + 0 : Number(value.toPrecision(5)), unit)
 
-/** Writes the levels of the splitting algorithms, to which a falling level is given negated. */
+/** Formats a level as the splitting algorithms hold it. They know only rising levels, so a falling one is negated. */
 export const shownStage =
   (falls: boolean, unit: string | undefined) =>
   (level: number): string =>

@@ -16,7 +16,10 @@ export function nameOf(monitor: string): string {
 const kindOf = (monitor: Monitor): Quantity['kind'] =>
   monitor instanceof TimeWeighted ? 'state' : monitor instanceof Counter ? 'count' : 'observation'
 
-/** The quantities that the monitors of a simulation give: each monitor, the sums over copies, and the jobs inside each resource. */
+/**
+ * The quantities that a rare-event question can read from the monitors of a simulation: each monitor, the sums over
+ * copies, and the jobs inside each resource. A group is the monitors whose names differ only in the copy's number.
+ */
 export function ofMonitors(built: Built): Quantity[] {
   const groups = new Map<string, { readonly monitor: Monitor; readonly isCopy: boolean }>()
   for (const monitor of built.sim.monitors) {

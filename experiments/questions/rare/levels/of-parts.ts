@@ -18,12 +18,16 @@ interface Called {
   readonly room: number
 }
 
-/** The quantities of the parts of a system: the jobs inside each, its copies, and how many of these are down. */
+/**
+ * The quantities that a rare-event question can read from the parts of a system: the jobs inside each, its copies, and
+ * how many of these are down.
+ */
 export function ofParts({ system }: Model, values: Readonly<Record<string, PlainValue>>, built: Built): Quantity[] {
   const isScaled = Object.values(system?.parts ?? {}).some((part) => 'scales' in part)
   return built.parts.flatMap((part, index) => {
     const { name } = part
     const members = membersOf(built, index)()
+    // Only a part that others call counts the jobs inside it.
     if (typeof members[0]?.inside !== 'number') return []
     const { part: kind, only, byClass } = system!.parts[name]!
     const [hasCopies, isStation] = [part instanceof Copies, kind === 'station']

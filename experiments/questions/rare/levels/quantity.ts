@@ -12,7 +12,10 @@ export interface Built {
   readonly read: () => Given
 }
 
-/** Something that can be read between two events of a run. */
+/**
+ * A value that the expressions of a rare-event question can name, such as `web.waiting`. It is read between two events
+ * of a run. A path is one simulated trajectory of that question.
+ */
 export interface Quantity {
   readonly name: string
   /** What it is, as a noun phrase: `the number of jobs waiting at web`. */

@@ -15,7 +15,7 @@ import { type Formula, readFormula } from './formula.ts'
 import type { Built } from './quantity.ts'
 import { type Vocabulary, vocabularyOf, watchParts } from './vocabulary.ts'
 
-/** Where the paths of a question begin and end, with nothing left to a default. Plain data. */
+/** Where the paths (simulated trajectories) of a question begin and end, with nothing left to a default. Plain data. */
 export interface Framing {
   /** The expression whose value is the level. */
   readonly level: string
@@ -31,7 +31,7 @@ export interface Framing {
   /** Present if a path is one excursion: it begins when the level leaves `from` towards the target, and ends when it is back. */
   readonly excursion?: {
     readonly from: number
-    /** After the warm-up between this many excursions and twice as many pass first. */
+    /** A path first skips a random number of excursions after the warm-up: from this many to twice as many. */
     readonly skipped: number
   }
 }

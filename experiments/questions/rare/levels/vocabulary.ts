@@ -7,7 +7,10 @@ import { ofMonitors } from './of-monitors.ts'
 import { ofParts } from './of-parts.ts'
 import type { Built, Quantity } from './quantity.ts'
 
-/** What the names in an expression can stand for, at one design point of a model. */
+/**
+ * What the names in the expressions of a rare-event question can stand for, at one design point of a model. The chief
+ * expression is the level: the value that has to reach a target, such as the length of a queue.
+ */
 export interface Vocabulary {
   readonly model: Model
   /** Every parameter. */

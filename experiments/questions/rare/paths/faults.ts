@@ -1,6 +1,9 @@
 /**
  * Splitting clones the paths that it has, so it misses a cause that none of them meets. A fault that can change the level must
  * therefore be met by enough paths; otherwise the question is refused.
+ *
+ * The level is the value that must reach a target for the rare event. A path is one simulated trajectory: it begins at
+ * a fixed time, or is an excursion, which lasts from when the level leaves its base value until it is back.
  */
 import { largest, smallest } from '../../../../analysis/extremes.ts'
 import { type Duration, RandomStream } from '../../../../engine/index.ts'

@@ -1,6 +1,7 @@
 /**
  * Chooses where the paths of a rare-event question begin and end: its framing. A path is either one excursion of the
- * level in the steady state, or begins at a fixed time and ends after a duration or at a condition.
+ * level in the steady state, or begins at a fixed time and ends after a duration or at a condition. The level is the
+ * value that must reach the target; an excursion lasts from when it leaves its base value until it is back.
  *
  * `read-question.ts` parses the options. `survey.ts` records the level in a plain run, from which `steady-state.ts`
  * takes the base value, the warm-up and the rate of excursions. `faults.ts` checks that enough paths meet each fault.

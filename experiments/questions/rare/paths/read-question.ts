@@ -2,7 +2,10 @@ import { readAmount, readDuration } from '../levels/amounts.ts'
 import { type Formula, readFormula } from '../levels/formula.ts'
 import type { Vocabulary } from '../levels/vocabulary.ts'
 
-/** A question as the user gives it; values may have units. See docs/rare-events.md. */
+/**
+ * A rare-event question as the user gives it; values may have units. Its probability is that of one path, a simulated
+ * trajectory. By default that is an excursion: the level leaves `from` and returns. See docs/rare-events.md.
+ */
 export interface GivenQuestion {
   /** What is to reach the target: a name such as `web.inside`, or an expression. */
   readonly level: string

@@ -22,7 +22,11 @@ import {
 import type { ParsedQuestion, RunDefaults } from './read-question.ts'
 import { fewestOccurrences, leastShare } from './faults.ts'
 
-/** The excursions of a level in the steady state, as a plain run shows them. */
+/**
+ * The excursions of a level in the steady state, as a survey (one plain run, without splitting) shows them. The level
+ * is the value that must reach the target of a rare-event question. An excursion lasts from when it leaves its base
+ * value towards the target until it is back.
+ */
 export interface SteadyState {
   readonly framing: Framing
   readonly excursions: Rate & {
@@ -58,11 +62,13 @@ export function steadyState(
   const [rest = 0] = survey(vocabulary, { ...options, warmUp: 0, isEnough: () => true }).values
   const course = survey(vocabulary, { ...options, warmUp: Math.max(warmUp, ofSurvey), isEnough })
   const { events, values } = course
+  // `typicalValues` gives 21 evenly spaced quantiles, so index 10 is the median.
   const median = values.length === 0 ? rest : typicalValues(values)[10]!
   const sign = target < (words.from ?? (target === rest ? median : rest)) ? -1 : 1
   const rising = sign === 1 ? course : { ...course, values: values.map((value) => -value) }
   const base = words.from === undefined ? baseOf(rising, sign * rest, sign * target) : sign * words.from
   const excursions = excursionsFrom(base, rising)
+  // Adding 0 turns -0 into 0.
   const from = sign * base + 0
   const problem = problemOf(course, excursions.starts, words, { from, median, sign })
   if (problem !== undefined) return { problem, events }

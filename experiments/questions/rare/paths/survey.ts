@@ -1,3 +1,9 @@
+/**
+ * A survey is one plain run, without splitting, that records the level: the value that must reach the target of a
+ * rare-event question. The rest of this file analyses its excursions. Each lasts from when the level rises above a base
+ * value until it is back.
+ * @module
+ */
 import { closeRun } from '../../../../models/contract/metrics/run-end.ts'
 import type { Built } from '../levels/quantity.ts'
 import { SurveySimulation, type Vocabulary, watchParts } from '../levels/vocabulary.ts'

@@ -12,7 +12,11 @@ export interface RareValue {
   readonly high?: number
 }
 
-/** The answer at one design point. Plain data. */
+/**
+ * The answer to a rare-event question at one design point. Plain data. The level is the value that must reach the
+ * target, and a path is one simulated trajectory. An excursion is a path from when the level leaves its base value
+ * until it is back.
+ */
 export interface RareAnswer {
   /** The level of each factor of the study. */
   readonly factors: Readonly<Record<string, PlainValue>>
@@ -118,7 +122,7 @@ function rateOf(
   return { estimate, low: estimate / factor(probability.low), high: estimate * factor(probability.high!) }
 }
 
-/** What the plain run says of an estimate. */
+/** Warnings from the plain run that counted the excursions: it contradicts the estimate, or shows clusters. */
 function doubtsOf({ framing, subject, excursions, period }: Framed, { stages, relativeError }: RareEstimate): string[] {
   if (excursions === undefined || framing.excursion!.skipped === 0 || relativeError === undefined) return []
   const { tail, count, memory } = excursions

@@ -25,7 +25,8 @@ interface YAxis {
 
 /**
  * Draws the probability and the mean time between episodes against the factors, on a log scale: the first factor gives the x axis, the
- * second the curves, the third the panels.
+ * second the curves, the third the panels. An episode is one occurrence of the rare event: the level (the observed
+ * value) leaves its base and reaches the target before it is back.
  * @returns no chart without factors, or with more than a chart can show
  */
 export async function drawAnswers(study: StudyDescription, answers: readonly RareAnswer[]): Promise<RareChart[]> {

@@ -15,7 +15,10 @@ export type GivenSettings = Omit<SplittingSettings, 'levels'> & {
   readonly levels?: readonly (string | number)[] | undefined
 }
 
-/** The steps of an estimate: what each is given, and what it finds. Both are plain data. */
+/**
+ * The steps of a rare-event estimate: what each is given, and what it finds. Both are plain data. `frame` chooses where
+ * the simulated paths begin and end, `pilot` plans the splitting, and each `repetition` is one independent estimate.
+ */
 export interface TaskSteps {
   readonly frame: { given: { readonly words: GivenQuestion; readonly usual: RunDefaults }; found: Framed }
   readonly pilot: { given: { readonly framing: Framing; readonly settings: GivenSettings }; found: SplittingPlan }

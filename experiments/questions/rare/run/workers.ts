@@ -4,7 +4,7 @@ import { WorkerPool } from '../../../run/executor/worker-pool.ts'
 import { compiledRoot } from '../../../../models/catalogue/package-root.ts'
 import type { TaskResult, Task } from './task.ts'
 
-/** Where tasks are done. */
+/** Runs the tasks of a rare-event estimate. */
 export interface Performer {
   /** Rejects once it has been closed. */
   perform(task: Task): Promise<TaskResult>
@@ -15,10 +15,10 @@ export interface Performer {
 /** The compiled program of a worker. */
 export const workerModule = 'experiments/questions/rare/run/worker.js'
 
-/** MiB of one thread. */
+/** Heap limits of one thread, MiB: the range for the old generation, and the size of the young one. */
 const memory = { least: 64, most: 4096, young: 48 }
 
-/** Does tasks in so many threads. */
+/** Runs tasks in `jobs` worker threads, which share three quarters of the available memory. */
 export function workers(jobs: number): Performer {
   const share = Math.floor(((shareOfMachine().memory / 1_048_576) * 0.75) / jobs)
   const limit = Math.min(memory.most, Math.max(memory.least, share))

@@ -4,6 +4,8 @@ import type { Bias } from './question.ts'
 import type { Redraw } from './redraw.ts'
 
 // Importance sampling for a step that is rare in itself, such as a second failure during a repair: see docs/decisions/0007.
+// A clone is a copy of a simulated path that redraws the variates which have had no effect yet, each from one uniform.
+// A bias pushes one of these uniforms into a tail. Biases are fitted to earlier successes, or blind: from a fixed grid.
 
 /** The uniforms for the redraws of one clone. */
 export interface Biased {
@@ -57,6 +59,7 @@ export class Biasing {
     for (const { family, tail, odds, share } of mixture) {
       const members = families.get(family)!
       for (const at of members) {
+        // A biased uniform has the density odds / root².
         const root = odds + (1 - odds) * inTail(tail, uniforms[at]!)
         density += (share * odds) / (members.length * root * root)
       }

@@ -1,6 +1,8 @@
 import type { Fingerprint } from '../../../../engine/index.ts'
 
-// Which variates of a path are not yet part of its past: see docs/decisions/0007. The rules here only guess that; a replay checks each guess.
+// Splitting clones a path (a simulated trajectory) by replaying it. A variate that has been drawn but has had no effect
+// yet, such as the delay of a pending event, is hidden: a clone redraws it, so that its future is independent. The
+// rules here only guess which variates are hidden; a replay checks each guess. See docs/decisions/0007.
 
 /** The samplers whose variates can be times. All others, such as `bernoulli`, are seen as the uniforms that they use. */
 export const samplers = [

@@ -5,7 +5,10 @@ import { studentQuantile } from '../../../../analysis/statistics/student-t.ts'
 import { math } from '../../../../engine/index.ts'
 import { type Repetition, shownLevel, type SplittingPlan, type Stage } from './question.ts'
 
-/** A probability estimated by splitting. */
+/**
+ * A probability estimated by multilevel splitting: that a path (a simulated trajectory) reaches the target level. A
+ * stage leads from one level to the next; a repetition is one independent estimate over all stages.
+ */
 export interface RareEstimate {
   /** Mean of the repetitions, which is unbiased; 0 if no path reached the target. */
   readonly probability: number
@@ -99,7 +102,10 @@ const ROUGH = 0.5
 /** A stage that fewer paths pass costs almost what plain runs do. */
 const STEEP = 0.001
 
-/** The successes of clones that could not be biased are too rare to be seen. */
+/**
+ * The share of clones that may lose their bias, because the redrawn variates changed the past. Unbiased clones succeed
+ * too rarely to be seen, so a larger share may make the estimate too low.
+ */
 const MOST_REJECTED = 0.02
 
 /** What speaks against an estimate, and what to do about it. */

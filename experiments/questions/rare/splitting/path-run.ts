@@ -16,7 +16,10 @@ export interface Path {
   readonly replacements: readonly Replacement[]
 }
 
-/** A simulation that follows a path, one instant at each step. */
+/**
+ * A simulation that follows a path, one instant at each step. Splitting cannot copy a simulation, so it replays the
+ * path to get back to a state. The level measures how close the state is to the rare event.
+ */
 export class PathRun {
   readonly sim: SplitSimulation
   steps = 0

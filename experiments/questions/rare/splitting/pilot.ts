@@ -1,3 +1,11 @@
+/**
+ * The pilot of multilevel splitting: trial paths (simulated trajectories) that plan the stages, each from one level to
+ * the next. The floor is the highest level that all trial paths of a stage reach.
+ *
+ * A clone of a path redraws its hidden variates: those that were drawn but have had no effect yet. A proposal is one
+ * set of new values. A group of variates whose new values often change the past is barred: it is never redrawn.
+ * @module
+ */
 import { getOrInsert } from '../../../../models/contract/values/maps.ts'
 import {
   type Bias,

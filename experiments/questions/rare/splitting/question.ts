@@ -10,7 +10,10 @@ export interface Gauge {
   stops?(): boolean
 }
 
-/** How likely is it that the level reaches the target before the path ends? */
+/**
+ * A question for multilevel splitting: how likely is it that the level (see `Gauge`) reaches the target before the
+ * path, one simulated trajectory, ends? Paths that reach an intermediate level are cloned, by replaying them.
+ */
 export interface RareQuestion {
   readonly model: Model
   /** Those that differ from the defaults of the model. */
@@ -68,7 +71,7 @@ export interface Stage {
   readonly biases?: readonly Bias[]
 }
 
-/** A way to push one hidden variate of a clone into a tail of its distribution. */
+/** A way to push one hidden variate (drawn, but without effect so far) of a clone into a tail of its distribution. */
 export interface Bias {
   /** The variates of which one is chosen: stream, sampler and order of magnitude. */
   readonly family: string

@@ -2,7 +2,10 @@ import type { RandomStream } from '../../../../engine/index.ts'
 import type { Hidden, Replacement, Sampler } from './draws.ts'
 import { FedStream } from './generator.ts'
 
-/** A hidden variate, with its distribution conditional on the past. */
+/**
+ * A hidden variate, with its distribution conditional on the past. A variate is hidden if the past shows only that it
+ * exceeds `least`, like the delay of a pending event. A clone of a simulated path draws it again.
+ */
 export interface Redraw {
   readonly hidden: Hidden
   /** Whether `sample` is the quantile function; otherwise it ignores its argument. */

@@ -5,7 +5,10 @@ import { FedStream, PathGenerator } from './generator.ts'
 
 type SitesOfStream = Readonly<Record<Sampler, Site>>
 
-/** The sites of all streams of a model, which its simulations share. */
+/**
+ * The sites of all streams of a model, which its simulations share. A site is one sampler on the streams whose names
+ * differ only in their numbers. It says in which phases its variates are redrawn when splitting clones a run.
+ */
 export class Sites {
   private readonly barred: ReadonlySet<string>
   private readonly byName = new Map<string, SitesOfStream>()

@@ -26,7 +26,7 @@ export interface State {
 const MEMORY = 256e6
 /** Proposals for one clone, before it takes over the hidden variates as they are. */
 const PROPOSALS = 3
-/** Steps between two looks; building a simulation counts as `BUILD_STEPS`. */
+/** Steps between two calls of the checkpoint `look`; building a simulation counts as `BUILD_STEPS`. */
 const LOOK_STEPS = 4096
 const BUILD_STEPS = 256
 /** For simulations of fewer events the heap is the faster event list, since a ladder takes long to make. */
@@ -34,12 +34,20 @@ const FEW_EVENTS = 100
 
 const none: ReadonlySet<number> = new Set()
 
-/** Starts, continues and clones the paths of one pilot or repetition, and counts the cost. */
+/**
+ * Starts, continues and clones the paths (simulated trajectories) of one pilot or repetition, and counts the cost. A
+ * simulation cannot be copied, so a clone replays its parent's path with a proposal: new values for the hidden
+ * variates, which were drawn but have had no effect yet. It is accepted if the signature, a hash of the past, stays the
+ * same.
+ */
 export class Splitter {
   readonly random: RandomStream
   events = 0
   simulations = 0
-  /** Clones, and those whose first two proposals changed the past: a blind bias alone can, by a time too short for the clock. */
+  /**
+   * Clones, and those whose first two proposals changed the past. One failure does not count: a biased first proposal
+   * can fail merely by a time too short for the clock.
+   */
   clones = 0
   rejected = 0
   /** Is told of each proposal, and whether it left the past as it was. */
@@ -67,6 +75,7 @@ export class Splitter {
     this.maxEvents = settings.maxEvents
     this.sites = new Sites(barred)
     this.look = look
+    // The assumed bytes of an empty simulation: far more for a system with boxes of user code.
     this.live = new LiveRuns(memory, hasCode(question.model.system) ? 4e6 : 2e4)
     this.redrawOf = redrawer(this.random)
   }

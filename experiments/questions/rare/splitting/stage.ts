@@ -1,3 +1,9 @@
+/**
+ * The parts of one stage of fixed-effort splitting. A stage starts paths (simulated trajectories) from the states that
+ * reached the previous level, its floor, and follows them to the next level. A biased clone uses importance sampling on
+ * its hidden variates: those that were drawn but have had no effect yet.
+ * @module
+ */
 import { type Biased, Biasing } from './biasing.ts'
 import type { Bias } from './question.ts'
 import type { Splitter, State } from './splitter.ts'
