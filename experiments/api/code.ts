@@ -23,7 +23,7 @@ export { type CodeRun, type CodeTest, type Expectation, type LogLine, SeedFailed
  * @throws if an option or the study cannot be used
  */
 export async function simulateCode(test: CodeTest): Promise<CodeRun[]> {
-  // Every run with code imports this module.
+  // Loaded on demand, because every run with code imports this module and only tests need the runner.
   const { runSeeds } = await import('./code/simulate-code.ts')
   return await runSeeds(test)
 }

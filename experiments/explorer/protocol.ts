@@ -27,11 +27,11 @@ export interface Order {
   readonly study: string
   readonly replication: number
   readonly goal: Goal
-  /** Where it stops before. */
+  /** A condition that stops the run before it reaches the goal. */
   readonly until?: Condition | undefined
-  /** Whether pictures follow one another. */
+  /** Whether the page is playing the run as an animation, and so needs frames quickly. */
   readonly isPlaying: boolean
-  /** From when on views show something, s. */
+  /** Start of the visible time span, s. */
   readonly from: number
   /** Name of a process of which more is to be known. */
   readonly process?: string | undefined
@@ -93,7 +93,7 @@ export function* recordsOf(numbers: Float64Array, size: number): Generator<[numb
   for (let i = 0; i < numbers.length; i += size) yield numbers.subarray(i, i + size) as never
 }
 
-/** Numbers of a message. */
+/** How many numbers one message takes in `MessagesShown.messages`. */
 export const messageSize = 5
 
 /** Messages between nodes. */
@@ -104,7 +104,7 @@ export interface MessagesShown {
   readonly messages: Float64Array
 }
 
-/** Numbers of a node. */
+/** How many numbers one node takes in `NodesShown.nodes`. */
 export const nodeSize = 4
 
 /** The nodes of an overlay. */
@@ -113,7 +113,7 @@ export interface NodesShown {
   /** Each as four numbers: its own, x and y of its place, and the index of its state. */
   readonly nodes: Float64Array
   readonly states: readonly string[]
-  /** One in so many is there. */
+  /** Only every `step`-th node is included. */
   readonly step: number
   /** Edges of the zone of each, in the same order; empty where there are none. */
   readonly zones: Float64Array
@@ -121,7 +121,7 @@ export interface NodesShown {
   readonly links: Float64Array
 }
 
-/** Who does what after another: a row each. */
+/** A group of timelines, with one row for each server, thread or process. */
 export interface Rows {
   readonly name: string
   /** There are more than have a row. */

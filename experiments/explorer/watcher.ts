@@ -10,7 +10,10 @@ const longest = 250
 const isBefore = (goal: Goal, { events, time }: WatchedRun): boolean =>
   'event' in goal ? goal.event < events : goal.time < time
 
-/** Keeps the run that is being watched from one order to the next. */
+/**
+ * Lets the explorer page step through a run. Each `Order` says how far to advance, and is answered with a `Frame`: the
+ * state to draw. The run is kept from one order to the next.
+ */
 export class Watcher {
   private watched: { readonly study: string; readonly replication: number; readonly run: WatchedRun } | undefined
 

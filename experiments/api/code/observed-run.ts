@@ -13,14 +13,16 @@ export interface Wanted {
   readonly detail: Detail
   /** The most events to return, from the first on. */
   readonly events: number
-  /** The request whose story is told, unless an error has ended the run. */
+  /** Which request to describe in `story`. If an error ends the run, the error decides instead. */
   readonly story?: Interest
+  /** Whether to detect what the user's code does that the seed does not control. */
   readonly escapes?: boolean
 }
 
 export interface ObservedRun {
   readonly record: RunRecord
   readonly events: readonly CodeEvent[]
+  /** A timeline of what one request waited for, as text; empty unless it was asked for. */
   readonly story: string
   readonly escapes: readonly Escape[]
 }

@@ -10,7 +10,7 @@ export interface Step {
 /** What the code has done for one request, in all boxes. */
 export interface TracedRequest {
   readonly steps: Step[]
-  /** Its visits to boxes. */
+  /** Its visits to boxes (the parts that run the user's code), each from the request to the response. */
   readonly visits: Step[]
 }
 
@@ -60,6 +60,7 @@ export class Requests {
   add(event: CodeEvent): void {
     const { kind, copy, wait } = event
     if (kind === 'crash') return this.crash(event)
+    // Different clients use the same request numbers, so the time of entry is part of the key.
     const key = `${event.request} ${event.enteredAt}`
     if (kind === 'request' && isOfRequest(event) && !this.inFlight.has(key))
       this.inFlight.set(key, { steps: [], visits: [] })

@@ -1,4 +1,4 @@
-// The program of a `RunProcess`. It gets one order at a time, and ends when its parent does.
+// The child process of a `RunProcess`. It executes one run per message, and ends when its parent does.
 import type { RunSpec } from '../../study/design/plan.ts'
 import { observeRun, type Wanted } from './observed-run.ts'
 

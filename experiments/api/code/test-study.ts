@@ -12,7 +12,7 @@ import { StudyError } from '../../study/study-error.ts'
 import { type StudyPath, type StudySource, StudyText } from '../../study/text.ts'
 import type { CodeTest } from './code-test.ts'
 
-/** Keys of a study that are about its results. */
+/** Keys of a study that only concern the presentation and checking of its results; a test drops them. */
 const ofResults = ['charts', 'claims', 'lesson', 'measure']
 
 /** The options of a test, by the keys of a study that they replace. */

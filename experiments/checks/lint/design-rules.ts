@@ -8,6 +8,7 @@ import { fewOf, type LintRule } from './rule.ts'
 const pointsPerFactor = 10
 const fewestTrajectories = 4
 
+/** Lint rules about the experimental design: which combinations of parameter values a study simulates. */
 export const designRules: readonly LintRule[] = [
   {
     code: 'constant-factor',
@@ -56,6 +57,7 @@ export const designRules: readonly LintRule[] = [
     find({ study }, report) {
       const { twoLevel } = study.design
       if (twoLevel === undefined || twoLevel.resolution > 3) return
+      // A word is a product of factors in the defining relation, as a bit mask; `order` counts its bits.
       const shortest = twoLevel.words.filter((word) => order(word) === 3).length
       const text = `The fraction has resolution III (${shortest} words of three factors); use a larger fraction for resolution IV, or assume no interactions.`
       report(['design'], text)
@@ -67,6 +69,7 @@ export const designRules: readonly LintRule[] = [
     why: 'A Sobol sequence covers the space evenly only if the number of points is a power of two.',
     find({ study }, report) {
       const { kind, candidates } = study.design
+      // A power of two has exactly one bit set.
       if (kind !== 'sobol' || order(candidates) === 1) return
       const below = 2 ** Math.floor(Math.log2(candidates))
       report(['design'], `The design has ${candidates} points; use ${below} or ${2 * below}.`)

@@ -5,8 +5,10 @@ import type { SingleRunStudy } from '../../study/single-run.ts'
 import type { Study } from '../../study/study.ts'
 import type { LintRule } from './rule.ts'
 
+/** The code of the rule that reports an `Idle`, which is a setting that has no effect. */
 const codeOf = ({ trait }: Idle): string => (trait === 'key' ? 'one-key' : 'no-effect')
 
+/** Makes the `find` of the rule with this code. */
 const found =
   (code: string): LintRule['find'] =>
   ({ study }, report) => {

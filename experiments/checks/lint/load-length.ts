@@ -12,7 +12,7 @@ const code = 'load-length'
 /** Share of a run that may be left when a log has ended: the last requests take their time. */
 const restOfRun = 0.2
 
-/** Arrivals that are meant for another length than that of the run, by the names of their parameters. */
+/** A warning for each parameter whose load profile or log is too short or too long for the horizon. */
 function found(
   model: SingleRunStudy['model'],
   values: Readonly<Record<string, PlainValue>>,
@@ -25,7 +25,7 @@ function found(
   })
 }
 
-/** The same for a number of clients that changes. */
+/** The warning, if any, for a number of clients that changes over time. Its stages end at `saidUntil`, s. */
 function ofPopulation(name: string, value: unknown, horizon: number): string | undefined {
   if (!isChanging(value)) return undefined
   const { clients, saidUntil = Infinity } = value
@@ -40,6 +40,7 @@ function ofPopulation(name: string, value: unknown, horizon: number): string | u
 
 const time = (seconds: number): string => roundedQuantity(seconds, 's', 4)
 
+/** The warning, if any, for an arrival pattern. Its specified rates end at `saidUntil`, s. */
 function textOf(name: string, pattern: ArrivalPattern, horizon: number): string | undefined {
   const rate = (perSecond: number): string => roundedQuantity(perSecond, '1/s')
   const { end, saidUntil = Infinity, rates, isDrawn = false } = pattern
@@ -50,11 +51,12 @@ function textOf(name: string, pattern: ArrivalPattern, horizon: number): string 
     return `${name} is defined for ${time(saidUntil)} and then ${after}, because the run lasts until ${time(horizon)}: add "repeat" or "hold" at its end, or shorten the horizon.`
   }
   const [whole, seen] = [pattern.peak(), pattern.peak(horizon)]
+  // With `isDrawn`, the times are only means of random durations, so the time of the peak is unknown.
   if (isDrawn || whole.rate <= seen.rate) return undefined
   return `The run ends at ${time(horizon)}, before ${name} peaks: the rate is ${rate(whole.rate)} from ${time(whole.from)}, but at most ${rate(seen.rate)} during the run. Use a longer horizon.`
 }
 
-/** What a run does not show of its load, or adds to it, but for what its study accepts. */
+/** The warnings of this rule for a single run; none if its study accepts the rule. */
 export function loadLengthInRun({ model, values, description, accepted = [] }: SingleRunStudy): string[] {
   return accepted.includes(code) ? [] : found(model, values, description.horizon).map(({ text }) => text)
 }

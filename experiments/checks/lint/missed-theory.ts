@@ -12,9 +12,9 @@ import { addedSince } from '../../run/store/stored-ids.ts'
 import type { PlannedStudy } from '../../study/planned.ts'
 import { fewOf, type LintRule, pointText, runPath } from './rule.ts'
 
-/** Probability that chance alone lets this rule speak, among all estimates of a study. */
+/** Probability of a false alarm, over all estimates of a study together. */
 const byChance = 0.01
-/** Relative distance below which a closed form is as good as met: many leave out what hardly matters. */
+/** Relative distance within which an estimate agrees with its closed form: many formulas omit small effects. */
 const near = 0.05
 
 /** The value that a formula gives, and the ends of its stated error. */
@@ -41,7 +41,7 @@ function missed(summary: readonly SummaryRow[], expected: (row: SummaryRow) => E
     const isNear = Math.abs(stated.value - estimate) <= near * Math.abs(stated.value)
     if ((nearest >= low && nearest <= high) || isNear) return false
     const reach = (probability: number): number => studentQuantile(1 - probability / 2, replications - 1)
-    // The interval that all of them would keep together (Bonferroni).
+    // Widen the interval so that all compared intervals hold simultaneously (Bonferroni).
     const wider = reach(byChance / compared.length) / reach(1 - confidence)
     return Math.abs(nearest - estimate) > wider * (nearest < low ? estimate - low : high - estimate)
   })

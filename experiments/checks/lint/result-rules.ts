@@ -35,7 +35,7 @@ export const latencyOfFew: LintRule = {
   severity: 'warning',
   why: 'Client latency counts only successful requests, so it can improve when many requests fail.',
   find({ study, results }, report) {
-    // The default charts show both.
+    // The default charts show the success rate beside the latency.
     if (study.content.charts === undefined && study.description.charts.length > 0) return
     const rows = results?.summary.filter(({ method }) => method !== 'theory') ?? []
     const few = new Set(
@@ -54,7 +54,7 @@ export const latencyOfFew: LintRule = {
   },
 }
 
-/** Below this many runs' worth, pairs or controls do more harm than the chance in their estimate explains. */
+/** Efficiency relative to plain runs below which antithetic pairs or control variates count as harmful. */
 const harmful = 0.8
 
 const harmfulReduction: LintRule = {
@@ -134,7 +134,7 @@ export const resultRules: readonly LintRule[] = [
     severity: 'warning',
     why: 'The confidence interval is wider than 10 % of the mean: run more replications.',
     find({ results }, report) {
-      // Replications make no run longer.
+      // More replications do not help where the runs are too short.
       const isLong = ({ flags }: SummaryRow): boolean => !flags.includes('SHORT') && !isTooLow(flags)
       const missed = new Set(missedTheory(results?.summary ?? []))
       const rows = (results?.summary ?? []).filter(
@@ -179,7 +179,7 @@ export const hiddenEffect: LintRule = {
   why: 'If the confidence intervals are wider than the effect of a factor, the study cannot show whether there is one.',
   find({ study, results }, report) {
     if (results === undefined) return
-    // What more replications would narrow there is an interval around a wrong value.
+    // Skip metrics that miss their closed form: more replications would only narrow a biased interval.
     const missed = missedTheory(results.summary).map(({ metric }) => metric)
     const metrics = new Set(askedFor(study).filter((metric) => !missed.includes(metric)))
     const rows = results.summary.filter(
@@ -208,6 +208,7 @@ function askedFor({ description, content }: Study): readonly string[] {
   return drawn.length > 0 && content.charts !== undefined ? drawn : (content.measure ?? [])
 }
 
+/** How each metric varies with a factor, for each combination of the other factors. */
 function along({ description }: Study, factor: string, rows: readonly SummaryRow[]): Along[] {
   const others = description.factors.filter(({ name, follows }) => name !== factor && follows !== factor)
   const lines = groupBy(rows, ({ metric, factors }) =>

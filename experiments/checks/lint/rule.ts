@@ -44,7 +44,7 @@ export function runPath({ content }: Study, key: string): (string | number)[] {
   return content.run !== undefined && key in content.run ? ['run', key] : content.run === undefined ? [] : ['run']
 }
 
-/** Every rule asks again, and a large system has tens of thousands of parameters. */
+/** Caches the last resolved point: every rule asks for it, and a system can have tens of thousands of parameters. */
 const lastResolved = new WeakMap<Study, { readonly point: object; readonly resolved: Resolved<Parameters> }>()
 
 /** The parameters of a design point as the model's own functions take them. */

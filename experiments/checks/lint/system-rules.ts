@@ -9,6 +9,7 @@ import { pointText, resolvedPoint, type LintRule } from './rule.ts'
 
 type Found = Overload & { readonly point: Readonly<Record<string, PlainValue>> }
 
+/** Reports overloaded parts of a system: first those that the model predicts, then those seen only in the runs. */
 export const overloadedPart: LintRule = {
   code: 'overloaded-part',
   severity: 'warning',
@@ -20,6 +21,7 @@ export const overloadedPart: LintRule = {
     )
     const known = groupBy(found, ({ part }) => part)
     for (const [part, points] of known) {
+      // `enough` is the size that the part would need.
       const worst = points.reduce((a, b) => (b.enough > a.enough ? b : a))
       const where = {
         points: ` at ${points.length} of ${study.points.length} design points`,
@@ -38,7 +40,7 @@ export const overloadedPart: LintRule = {
 
 type Setting = Pick<SingleRunStudy, 'model' | 'values' | 'description' | 'accepted'>
 
-/** What is known beforehand of the parts that are overloaded in a run, but for what its study accepts. */
+/** Warnings about the parts that are predicted to be overloaded in a single run; none if its study accepts the rule. */
 export function overloadsInRun({ model, values, description, accepted = [] }: Setting): string[] {
   if (model.overloads === undefined || accepted.includes(overloadedPart.code)) return []
   const { resolved } = resolveParameters(model, values)

@@ -9,7 +9,10 @@ interface Package {
   readonly bin: Readonly<Record<string, string>>
 }
 
-/** This copy of Meanwhile as a package that `npm install` takes: reviewers of a pack need no other place to get it from. */
+/**
+ * This copy of Meanwhile as a tarball for `npm install`. It goes into a pack (an archive for reproducing a study), so
+ * that reviewers need no other source.
+ */
 export function ownPackage(): { readonly name: string; readonly bytes: Uint8Array } {
   if (compiledRoot === buildRoot)
     throw new Error(

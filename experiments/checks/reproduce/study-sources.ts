@@ -9,7 +9,10 @@ import { loadStudy } from '../../study/files/load-study.ts'
 import { isModule } from '../../study/files/module.ts'
 import type { Study } from '../../study/study.ts'
 
-/** A study and the files that it reads, by their paths in a pack: they lie to one another as they did. */
+/**
+ * A study and the files that it reads, by their paths in a pack (an archive for reproducing the study). The files keep
+ * their positions relative to each other.
+ */
 export interface StudySources {
   readonly study: Study
   /** Path of the study file in the pack. */
@@ -53,7 +56,7 @@ export async function sourcesOf(given: string, set: Settings = {}): Promise<Stud
   }
 }
 
-/** What lies around a study, by path in a pack. */
+/** The project files that go into a pack beside the study, by their paths in the pack. */
 export interface Surroundings extends Pick<StudySources, 'files' | 'contents'> {
   /** The package of Meanwhile that the project was installed from, where it is a file of the project. */
   readonly program: { readonly name: string; readonly bytes: Uint8Array } | undefined
@@ -81,6 +84,7 @@ export function surroundingsOf({ model, file }: Study): Surroundings {
   return { files, contents: [...contents, [`${folder.split(sep).join('/')}/`, 'the source of the model']], program }
 }
 
+/** The tarball inside the project that its package.json names as the `meanwhile` dependency, if any. */
 function installedFrom(root: string): Surroundings['program'] {
   const file = join(root, 'package.json')
   if (!existsSync(file)) return undefined

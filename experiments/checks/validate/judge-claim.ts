@@ -43,7 +43,7 @@ export interface JudgedResult {
   readonly needed: number
 }
 
-/** More replications than the width of the interval suggests: it is an estimate itself. */
+/** Safety factor on the replications needed, since the width of the interval is itself an estimate. */
 const reserve = 1.3
 
 /**
@@ -75,7 +75,7 @@ export function judgeClaim(
   })
 }
 
-/** Whatever the finished runs say, they are not the sample that the claim asks for. */
+/** A failed run makes the claim undecided, since the remaining runs are not the sample that it asks for. */
 function failureOf(runs: readonly RunRecord[]): Partial<ClaimResult> {
   const failure = runs.find(({ stop }) => stop === 'error')
   return failure === undefined ? {} : { verdict: 'undecided', error: failure.error ?? 'a run failed' }

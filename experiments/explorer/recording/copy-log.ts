@@ -3,7 +3,10 @@ import type { Frame, Job } from '../../../models/systems/calls/job.ts'
 import { Rates, type Slots, slotsOf } from './gauges.ts'
 import type { CopyRecording } from './recording.ts'
 
-/** A call of a part, for as long as it lasts or the calls that it has made do. */
+/**
+ * A call of a part, for as long as it lasts or the calls that it has made do. While it is open, it is stored in
+ * `job.frame`, like a stack frame, so that nested calls can find their caller.
+ */
 export class Call implements Frame {
   waited = 0
   readonly part: string
@@ -52,7 +55,7 @@ export function withOwnFrame(job: Job): Job {
 
 const kinds = ['present', 'servers', 'busy', 'wasted', 'batch', 'queue', 'calls', 'ended', 'failed'] as const
 
-/** Kinds without slots in which a call that has made no other is waiting. */
+/** Kinds of part that have no servers, but in which a call counts as queued unless it waits for a call of its own. */
 const holdBack = new Set(['balancer', 'rate-limiter', 'retry', 'cache'])
 
 /** Calls that are looked at for each sample on average: a longer queue is looked at less often. */
@@ -71,7 +74,7 @@ export class CopyLog extends Rates<(typeof kinds)[number]> {
   /** Calls that were seen on a server in this interval, and the abandoned ones among them. */
   private served = 0
   private abandoned = 0
-  /** What the last look has found, and the samples since. */
+  /** The result of the last scan of the open calls (`look`); `age` counts the samples since. */
   private found = { served: 0, abandoned: 0, waiting: 0 }
   private age = 0
 

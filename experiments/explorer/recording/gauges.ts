@@ -16,7 +16,7 @@ function gaugeOf(level: TimeWeighted): Gauge {
   }
 }
 
-/** The slots of one copy. */
+/** Gauges for the slots (servers, consumers or the like) of one copy of a part: capacity, use and queue. */
 export type Slots = Readonly<Record<'servers' | 'busy' | 'queue', Gauge> & { batch?: Gauge }>
 
 const none: Gauge = () => 0

@@ -19,7 +19,10 @@ interface Wire {
   readonly isParallel: boolean
 }
 
-/** Counts the calls on each wire of a system. It stands before the `call` of each part, so that other runs pay nothing. */
+/**
+ * Counts the calls on each wire (a pair of calling and called part) of a system. It wraps the `call` method of each
+ * part, so runs that are not recorded have no overhead.
+ */
 export class Traffic {
   /** Calls that last, in all parts. */
   open = 0

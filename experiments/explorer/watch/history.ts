@@ -98,6 +98,7 @@ function sample(
     // Some models search their whole network for their metrics, which is of no use while nothing happens.
     if (!isCumulative || sim.executed !== events) metrics = metricsOf(model, read, percentiles)
     samples.add(metrics, end / intervals)
+    // Resets the statistics, so that the next reading covers one interval only.
     if (!isCumulative) sim.endWarmUp()
     samples.begin()
     events = sim.executed

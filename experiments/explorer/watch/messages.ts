@@ -7,15 +7,18 @@ const most = 16_384
 
 const fates: readonly MessageFate[] = ['arrives', 'lost', 'refused']
 
-/** The messages of a run, as far as they can still be seen. */
+/**
+ * Keeps the latest network messages of a run in a ring buffer, for drawing. Each sender or receiver gets a lane: its
+ * line in a sequence diagram.
+ */
 export class Messages implements MessageObserver {
   private readonly sim: Simulation
   private readonly records = new Float64Array(most * messageSize)
   private count = 0
   private followed = 0
-  /** Names of those that have no place but their own line. */
+  /** The name of each lane, by its index. */
   private readonly lanes: string[] = []
-  /** The lines of those at the ends of a link, or of the hosts of a network, by their numbers. */
+  /** For each carrier (a link or a network), the lanes of its ends or hosts, by their numbers. */
   private readonly ends = new Map<object, readonly number[]>()
   nodes: Nodes | undefined
 
@@ -25,7 +28,7 @@ export class Messages implements MessageObserver {
   }
 
   message(carrier: object, from: number, to: number, sentAt: number, arrivesAt: number, fate: MessageFate): void {
-    // A run can make one at any time.
+    // A run can create a carrier at any time.
     if (!this.ends.has(carrier)) this.look()
     const ends = this.ends.get(carrier)!
     this.note(ends[from]!, ends[to]!, sentAt, arrivesAt, fates.indexOf(fate))
@@ -36,7 +39,7 @@ export class Messages implements MessageObserver {
     this.records.set([sentAt, arrivesAt, from, to, what], (this.count++ % most) * messageSize)
   }
 
-  /** Gives lines to those at the ends of what was made since the last time. */
+  /** Assigns lanes to the ends of the carriers created since the last call. */
   look(): void {
     const { carriers } = this.sim
     for (; this.followed < carriers.length; this.followed++) {
@@ -56,7 +59,7 @@ export class Messages implements MessageObserver {
     return this.count === 0 && this.lanes.length === 0 && this.nodes === undefined
   }
 
-  /** Those that were under way at some time from then on, s. */
+  /** The messages that were in flight at or after the time `from`, s. */
   shown(from: number): MessagesShown {
     const { nodes, records } = this
     const found = new Float64Array(Math.min(this.count, most) * messageSize)

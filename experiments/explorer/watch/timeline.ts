@@ -3,11 +3,11 @@ import { groupBy } from '../../../analysis/group-by.ts'
 import type { Workers } from '../../../models/systems/parts/spectator.ts'
 import type { Rows, Span } from '../protocol.ts'
 
-/** What one has done that is remembered, and how many there are a row for. */
+/** Most spans kept in a row, and most rows in a group. */
 const remembered = 300
 const mostRows = 24
 
-/** What somebody does, one thing after the other. */
+/** The timeline of one server, thread or process: its activities as consecutive spans. */
 class Row {
   private readonly spans: { from: number; to: number; what: string }[] = []
   /** Tells one thing from the next where both are called the same. */
@@ -28,7 +28,7 @@ class Row {
   }
 }
 
-/** Rows of those that come and go: who comes gets the first that is free. */
+/** Assigns rows to occupants that come and go: a newcomer gets the first free row, or none if all are taken. */
 class Seats {
   readonly rows: Row[] = []
   private readonly taken = new Map<unknown, Row>()
@@ -52,7 +52,7 @@ class Seats {
     return row
   }
 
-  /** Only these are still there. */
+  /** Frees the rows of all occupants that are not in `present`. */
   keep(time: number, present: ReadonlySet<unknown>): void {
     for (const who of this.taken.keys()) if (!present.has(who)) this.leave(time, who)
   }
@@ -66,7 +66,7 @@ class Seats {
   }
 }
 
-/** Who has the servers of a resource. */
+/** Tracks which processes hold the servers of a resource; `look` updates the rows after an event. */
 function serversOf(resource: Resource, monitors: readonly Monitor[]) {
   const { name } = resource
   const seats = new Seats()

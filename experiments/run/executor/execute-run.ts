@@ -16,7 +16,7 @@ import { lookAtTime, type TimeOfPart, type TimeSpent } from '../../../models/sys
 import { failedRun, runInStretches, runSpec } from './run-spec.ts'
 import { type Listener, watched } from './run-watch.ts'
 
-/** By name; those from outside by their program, for a worker may get another version. */
+/** Cache of loaded models. A user's model is keyed by its compiled program, since a worker may get several versions. */
 const models = new Map<string, Promise<Model>>()
 
 /**
@@ -40,7 +40,7 @@ async function firstLoad({ model, program }: RunSpec): Promise<Model> {
   return (program === undefined ? undefined : await plainSystem(program)) ?? (await loadModel(model, program))
 }
 
-/** The same with a model that is to be had somehow. */
+/** Like `executeRun`, with a function that loads the model. */
 export async function recordOf(
   load: () => Promise<Model>,
   spec: RunSpec,
@@ -102,6 +102,7 @@ export interface FollowedRun extends RunRecord {
   readonly timeSpent: { readonly parts: readonly TimeOfPart[]; readonly basis: TimeSpent['basis'] }
 }
 
+/** Does a run, and also measures in which parts its requests spend their time. */
 function following(model: Model, spec: RunSpec, eventList?: EventListKind, watch: RunObserver = {}): FollowedRun {
   let looker: TimeSpent | undefined
   const begins = (sim: Simulation): void => {

@@ -1,16 +1,19 @@
 import { getHeapStatistics, setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 
-/** For a listener to a run: says when this thread keeps more than a run may, typed arrays included. @param limit MiB */
+/**
+ * Makes a check that returns an error message if this thread retains more memory than a run may, typed arrays included.
+ * @param limit MiB
+ */
 export function memoryLimit(limit: number): () => string | undefined {
   const bytes = limit * 1_048_576
-  /** Bytes in use from which on it is worth to find out how many of them are garbage. */
+  /** Bytes in use at which the check forces a garbage collection, to see how many are really retained. */
   let suspicious = bytes
   return () => {
     if (bytesInUse() < suspicious) return undefined
     collectGarbage()
     const kept = bytesInUse()
-    // Each collection takes time: the next one is due after as many bytes as would be worth one, not at the next look.
+    // Collections are slow, so the next one waits until usage has grown by a tenth of the limit.
     suspicious = Math.max(bytes, kept + bytes / 10)
     return kept > bytes ? `the run exceeds its memory limit of ${limit} MiB (see --memory).` : undefined
   }

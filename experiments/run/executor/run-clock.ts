@@ -54,7 +54,7 @@ export class RunClock {
     return this.current === undefined ? 0 : this.current + this.share
   }
 
-  /** Has the run under way end at its next look, and no other begin. */
+  /** Tells the worker to end the current run at its next progress report, and to begin no other. */
   stop(): void {
     Atomics.store(this.#words, 1, 1)
   }

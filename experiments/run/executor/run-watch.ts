@@ -45,6 +45,7 @@ export function watched(
     return overloadText(drowning, overloads)
   }
   return {
+    /** Called every few thousand events. `drowning` is the longest of the queues that keep growing, if any. */
     look(sim, drowning) {
       const { now } = sim
       if (clock() - reportedAt < reportInterval) return

@@ -18,7 +18,7 @@ export interface ThreadExecutor extends Executor {
   readonly busy: number
 }
 
-/** Milliseconds of work that are sent to a worker at once: far above the cost of sending, far below a lunch break. */
+/** Milliseconds of work in a batch: far above the cost of sending it, yet short enough to keep results coming. */
 const targetTime = 100
 /** Milliseconds that running batches get to hand over what they have after an abort. */
 const grace = 500
@@ -71,6 +71,7 @@ async function* dispatch(
   unfinished: (record: RunRecord) => void = () => {},
 ): AsyncGenerator<RunRecord> {
   const returned: RunSpec[] = []
+  // Runs during which a worker died; each is retried alone.
   const suspects: RunSpec[] = []
   const arrived: BatchOutcome[] = []
   let running = 0

@@ -18,7 +18,7 @@ export class WorkerPool {
   #waiting: (() => void)[] = []
   #failure: NoWorker | undefined
 
-  /** @param file of a program that calls `answerWith` */
+  /** @param file a program that posts one message when it is ready, and then one answer to each message */
   constructor(file: string, size: number, limits: ResourceLimits) {
     this.#file = file
     this.#size = size

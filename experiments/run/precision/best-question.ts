@@ -7,7 +7,7 @@ import type { Study } from '../../study/study.ts'
 import { theoryValues } from '../../study/design/theory.ts'
 import { type BestSearch, firstOfBest } from './until-best.ts'
 
-/** What somebody asks of a study, in the words of the command line. */
+/** The options of `meanwhile best`, which finds the design point with the best mean, as given on the command line. */
 export interface BestWords {
   readonly metric: string
   /** Difference that does not matter: `5%` of the best mean, or a value such as `2ms`. */
@@ -54,6 +54,7 @@ export function bestSearch(study: Study, { metric: name, within, extreme, confid
   }
 }
 
+/** Parses `--within`, the indifference zone: a percentage of the best mean, or a value in the unit of the metric. */
 function readZone(given: string, unit: string): PrecisionTarget {
   const isShare = /%\s*$/.test(given)
   const example = unit === '1' ? '0.01' : `2${unit === 's' ? 'ms' : unit}`

@@ -61,13 +61,14 @@ export function distanceToTargets(
       const halfWidth = (found.high - found.low) / 2
       const target = targets[metric.name]!
       if (few.unseen === 0 || target === any) return distance({ mean: found.estimate, halfWidth }, target)
-      // Of a mean of 0 no share can be taken; it may be as large as what is unseen.
+      // All runs gave the same value, so `few.unseen`, the bound on what they may have missed, is the half-width. It is
+      // also the least mean, since a relative target is meaningless for a mean of 0.
       return distance({ mean: Math.max(Math.abs(found.estimate), few.unseen), halfWidth: few.unseen }, target)
     })
   return Math.max(0, largest(distances))
 }
 
-/** See `isPrecise`, which this is at most 1 for. */
+/** The half-width divided by the one that the target allows; at most 1 where `isPrecise` holds. */
 function distance(
   interval: { mean: number; halfWidth: number },
   { relative = 0, absolute = 0 }: PrecisionTarget,
@@ -81,7 +82,7 @@ function distance(
 /** A relative half-width of 0.1 % is as good as certain: nobody can see it in a chart. What no run has seen does not count. */
 const any: PrecisionTarget = { relative: 0.001 }
 
-/** The relative half-width of every metric, which is what is least certain where a study asks for nothing in particular. */
+/** Default targets for a study that names none: the same relative half-width for every metric. */
 export function anyTarget(metrics: readonly MetricDescription[]): Targets {
   return Object.fromEntries(metrics.map(({ name }) => [name, any]))
 }

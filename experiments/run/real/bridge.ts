@@ -9,7 +9,10 @@ import type { CodeProcess } from '../../../runtime/node/code-process.ts'
 import { type Destination, loopback } from './messages.ts'
 import type { Pacer } from './pacer.ts'
 
-/** Joins the real sockets of one copy to ends of connections in the simulation. */
+/**
+ * In a real run, each copy of the user's code is a child process with real sockets, while the other parts are
+ * simulated. A bridge relays bytes between the sockets of one copy and simulated connections.
+ */
 export class Bridge {
   readonly host: CodeProcess
   private readonly pacer: Pacer

@@ -107,7 +107,10 @@ export function workIn(cycles: readonly Cycle[]): number[] {
   return cycles.map(([processor, active]) => (isCoarse || processor === 0 ? active : Math.min(processor, active)))
 }
 
-/** The boxes of a system without its other parts. */
+/**
+ * A test bench for the boxes (the parts that run the user's code): every other part just passes calls on to the boxes
+ * behind it.
+ */
 class Bench {
   readonly cutShort: string[] = []
   private readonly sim: Simulation

@@ -3,7 +3,8 @@ import type { HttpRequest, HttpResponse } from '../../../runtime/network/message
 import type { Job } from '../../../models/systems/calls/job.ts'
 import { thrownText, Unavailable } from '../../../runtime/node/code-error.ts'
 
-// What the process of a copy and the process of the parts tell each other, besides the bytes of the code's own sockets.
+// IPC messages of a real run, between the parent, which simulates the parts, and a child, which runs one copy of the
+// user's code. The bytes of the code's own sockets go over TCP instead.
 
 export const loopback = '127.0.0.1'
 

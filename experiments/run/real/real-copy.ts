@@ -30,7 +30,10 @@ export interface CopyOptions {
   readonly utilisation?: ((level: number) => void) | undefined
 }
 
-/** One copy of a box in a process of its own, as the simulation sees it. That process lives as long as `host`. */
+/**
+ * One copy of a box (a part that runs the user's code) in a child process, as the simulation sees it. That process
+ * lives as long as `host`, its simulated counterpart.
+ */
 export class RealCopy implements Serving {
   readonly listeners: Listener[] = []
   /** Settles when its process and its port are gone. */

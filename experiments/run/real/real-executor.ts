@@ -39,7 +39,10 @@ export interface RealOptions {
   readonly remedy: string
 }
 
-/** Executes the runs of a system for real, one at a time, so that they do not compete for the machine. */
+/**
+ * Executes real runs, in which the user's code runs in real time and the other parts are simulated. They run one at a
+ * time, so that they do not compete for the machine.
+ */
 export function realExecutor(model: Model, { notice, remedy }: RealOptions): Executor {
   let share = (): number => 0
   return {

@@ -3,11 +3,12 @@ import { declaredAdded } from '../../../models/contract/model/added.ts'
 import { runId } from '../../study/design/run-id.ts'
 import type { Study } from '../../study/study.ts'
 
-/** What the ids of a study are made of, beside what a record tells. */
+/** A run id is a hash of the inputs of the run. These are the inputs that its record does not hold. */
 export interface IdRule {
   readonly data?: StudyDescription['data']
+  /** Parameters that the model gained later, each with the value at which it is left out of an id. */
   readonly added?: StudyDescription['added']
-  /** What the model itself says that it has gained: ids in a folder of its own are made by this. */
+  /** The added parameters that the model itself declares; a new results folder makes its ids with these. */
   readonly declared?: StudyDescription['added']
 }
 

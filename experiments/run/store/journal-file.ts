@@ -59,8 +59,9 @@ export class JournalFile {
   readonly #rule: IdRule | undefined
   /** Makes the ids of the runs to come; undefined where they are as written. */
   #idOf: ((run: RunRecord) => string) | undefined
-  /** Whether that has to be found out, from the next run: each version of the code may have had other parameters. */
+  /** Whether the next run must determine `#idOf`: each version of the code may have had other parameters. */
   #asksForNames = false
+  /** Whether the file is in format 1. */
   #idsHaveCode = false
 
   private constructor(path: string, rule?: IdRule, fd?: number) {

@@ -116,6 +116,7 @@ function read(file: string): Holder | undefined {
 }
 
 function isAlive({ pid, host, started }: Holder, thisHost: string): boolean {
+  // A process on another machine cannot be checked, so its lock is respected.
   if (host !== thisHost) return true
   if (!Number.isInteger(pid) || pid <= 0) return false
   try {

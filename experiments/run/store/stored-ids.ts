@@ -10,7 +10,10 @@ import { firstRecords } from './journal.ts'
 
 type Values = Readonly<Record<string, PlainValue>>
 
-/** The parameters that the model of some results has gained since: see `StudyDescription.added`. */
+/**
+ * The parameters that the model of some results has gained since, each with the value that those results count as
+ * having. At that value a parameter is left out of run ids, so the saved ids stay valid.
+ */
 export function addedSince(model: Model, { parameters, metrics, added }: StudyDescription): Values | undefined {
   const known = [...parameters, ...metrics].map(({ name }) => name)
   return orNothing({ ...missingParameters(model, known), ...added })
@@ -50,6 +53,7 @@ export function withTableIds<S extends Study>(study: S, columns: readonly string
   }
 }
 
+/** The study with its ids made for other `added` parameters; `windows` is keyed by point id, so it is re-keyed. */
 function named<S extends Study>(study: S, added: Values | undefined): S {
   const { added: before, windows, ...description } = study.description
   if (JSON.stringify(before) === JSON.stringify(added)) return study

@@ -11,6 +11,6 @@ export async function measuredOfSweep(study: Study, out: string): Promise<Overla
   if (study.content.measured === undefined) return { points: [], notes: [] }
   checkRoomForMeasurements(out, study.description)
   const { overlayOfStudy } = await import('../../study/measured/load-overlay.ts')
-  // A pack has the points among its results, and not the original files.
+  // A pack (an archive for reproducing a study) has the measured points in `results`, and lacks the original files.
   return overlayOfStudy(study, { saved: [out, ...(existsSync('pack.json') ? ['results'] : [])] })
 }

@@ -4,7 +4,7 @@ import type { RunRecord, RunRemark } from '../../../analysis/record.ts'
 /** An overloaded part of a system. */
 export interface OverloadedPart {
   readonly part: string
-  /** Those that are full by themselves: itself, or others for which it waits. */
+  /** The bottlenecks: the part itself, or others for which it waits. */
   readonly causes: readonly string[]
   /** Design points at which most of the runs show it. */
   readonly points: number
@@ -30,7 +30,7 @@ export function overloadedParts(records: readonly RunRecord[]): OverloadedPart[]
   return [...found.values()]
 }
 
-/** Remarks of a run on parts that are overloaded, the first for each cause last. */
+/** A run's remarks on overloaded parts, keyed by their causes. Reversed, so that a Map keeps the first of each key. */
 function remarksOf({ remarks = [] }: RunRecord): [string, RunRemark][] {
   return remarks
     .filter(({ kind }) => kind === 'censored' || kind === 'overloaded')

@@ -97,6 +97,7 @@ export function memoryStore(): RunStore {
   return { has, knows: has, read: (id) => records.get(id), append, refresh() {} }
 }
 
+/** Executes the rounds of runs that a sampler asks for, skips those that the store holds, and counts progress. */
 class Rounds {
   readonly #store: RunStore
   readonly #options: StudyOptions

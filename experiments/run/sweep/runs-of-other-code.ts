@@ -22,7 +22,11 @@ export interface TakeOverOptions {
 
 type Runs = readonly RunSpec[]
 
-/** Looks among wanted runs for saved ones that other code has made, and takes them over where that is asked for and right. */
+/**
+ * Makes the check that precedes each round of runs. It finds wanted runs that were saved by another version of the
+ * simulation code. With `sameCode` it repeats a sample, and reuses them all if the results are identical; otherwise it
+ * reports that they will be repeated.
+ */
 export function lookForOtherCode(journal: Journal, options: TakeOverOptions): (wanted: Runs) => Promise<void> {
   const { executor, sameCode = false, notice, signal, metrics } = options
   /** Code hashes already reported to the user. */

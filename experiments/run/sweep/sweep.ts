@@ -228,7 +228,10 @@ function removePartialFiles(folder: string): void {
     if (/^\..+\.\d+\.part$/.test(name)) rmSync(join(folder, name), { force: true })
 }
 
-/** With ten runs, a control that is worth nothing shows this gain in 2 % of the studies; with more runs, in fewer. */
+/**
+ * Thresholds for recommending control variates. With ten runs, a useless control shows this gain in 2 % of the studies;
+ * with more runs, in fewer.
+ */
 const least = { gain: 1.5, runs: 10 }
 
 /** Relative half-width below which nobody misses more runs. */

@@ -2,7 +2,7 @@ import { setTimeout } from 'node:timers/promises'
 import { Redis, type RedisOptions } from 'ioredis'
 import { publicUrl } from './public-url.ts'
 
-/** Milliseconds that Redis has for an answer when the user wants to leave, and until it is asked once more. */
+/** During shutdown, the time-out of a ping and the pause between two pings, ms. */
 const answerTime = 700
 
 /**
@@ -72,7 +72,7 @@ function connectionProblem(url: string, error: unknown, event: Error | undefined
   return new Error(text, { cause: error })
 }
 
-/** Settles as soon as Redis does not answer: for those who want to leave, and cannot wait until it is there again. */
+/** Resolves as soon as Redis fails to answer a ping, so that a shutdown need not wait for it to come back. */
 export async function absence(redis: Redis): Promise<void> {
   for (;;) {
     const answer = redis.ping().then(

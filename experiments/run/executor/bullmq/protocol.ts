@@ -35,10 +35,10 @@ export interface JobResult {
   readonly jobs: number
 }
 
-/** How the reason of a job that another code would do wrong begins. */
+/** Prefix of the failure reason when a worker refuses a job because its code differs from that of the sweep. */
 export const refusal = 'Refused: '
 
-/** Where the result of a run lies that this code has made. */
+/** The Redis key of the record of a run, by code hash and run id. */
 export const resultKey = (code: string, id: string): string => `meanwhile:result:${code}:${id}`
 
 /** Equal batches for equal code are one job. BullMQ takes no id of digits alone. */
@@ -52,7 +52,7 @@ export const decodeRecord = (text: string): RunRecord => fromJson(text) as RunRe
 /** Where Redis holds a file, such as recorded data, by the value that stands for it in the parameters of runs. */
 const fileKey = (value: string): string => `meanwhile:file:${value}`
 
-/** Milliseconds after which a sweep says again that it needs its files: another one that had them too may be over. */
+/** Milliseconds between renewals of the expiry of files: another sweep that shares them shortens it when it ends. */
 const renewal = 20_000
 
 /** The files that the runs of a sweep need: each is sent to Redis once, and not with every job. */

@@ -75,6 +75,7 @@ async function* submit(
   /** Jobs that have ended, with the reason if they failed. */
   const endedJobs = new Map<string, string | undefined>()
   let wake = (): void => {}
+  // A first guess, ms; it becomes a moving average over the completed jobs.
   let timePerRun = 40
   let hasNoWorkers = false
   let refused: string | undefined

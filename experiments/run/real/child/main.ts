@@ -48,12 +48,12 @@ const settling = 30
 
 const sendToParent = process.send!.bind(process)
 const send = (message: FromChild): void => void sendToParent(message, () => {})
-// Code that finds it takes its parent for a process manager.
+// Code that finds `process.send` would assume that it runs under a process manager.
 delete process.send
 
 const parent = process.ppid
 const [temporary = ''] = process.argv.splice(2)
-/** The process of the parts has been killed. This one leads a group, with all that the code has started. */
+/** Called when the parent is gone: removes the temporary folder, and kills this process and its group. */
 function endAll(): void {
   try {
     rmSync(temporary, { recursive: true, force: true })
@@ -64,7 +64,10 @@ function endAll(): void {
 process.on('disconnect', endAll)
 
 let steps = 0
-/** An endless loop would never hear of that. */
+/**
+ * A hook that the bundled code calls as it runs. Code in an endless loop never gets the `disconnect` event, so every
+ * 2^24 calls this checks whether the parent is gone.
+ */
 function step(): void {
   if ((++steps & 0xffffff) === 0 && process.ppid !== parent) endAll()
 }
@@ -79,6 +82,7 @@ let responders: Exports = {}
 let meter: CycleMeter | undefined
 const handlers = new Map<string, Handler>()
 
+/** Receives the exports of the user's code, and tells the parent which of them can serve requests. */
 function handOver(exports: Exports): void {
   served = servedBy(exports)
   const kinds = Object.entries(served).map(([name, one]) => [name, needsListen(one)])
@@ -86,6 +90,7 @@ function handOver(exports: Exports): void {
   setImmediate(() => send({ kind: 'exports', needsListen: Object.fromEntries(kinds) }))
 }
 
+/** Receives the user's functions that supply the responses of simulated parts, and tells the parent their names. */
 function respond(exports: Exports): void {
   responders = { ...(exports['default'] as object), ...exports }
   send({ kind: 'responders', names: Object.keys(responders).filter((name) => typeof responders[name] === 'function') })
