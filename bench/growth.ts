@@ -15,8 +15,8 @@ const SLACK = { alive: 1e6, rss: 16e6 }
 const SETTLING = 0.25
 
 /**
- * How memory grew from the first to the last third of the settled part of a run, by the medians of both, bytes.
- * @returns undefined when it is flat: growth within 2 % or what says nothing
+ * Detects a memory leak: compares the medians of the first and the last third of the settled part of a run.
+ * @returns the growth in bytes; undefined if it is within 2 % or `SLACK`
  */
 export function growth(samples: readonly MemorySample[]): { kind: 'alive' | 'rss'; bytes: number } | undefined {
   const settled = samples.slice(Math.floor(samples.length * SETTLING))

@@ -1,5 +1,6 @@
 import type { Result } from './measure.ts'
 
+/** Width of the column of names in the table that `npm run bench` prints. */
 const NAME = 32
 
 export function header(withBaseline: boolean): string {
@@ -31,7 +32,10 @@ export function row(result: Result, baseline?: Result): string {
   return [...columns, ...(baseline ? [`  ${(rate / baseline.rate).toFixed(2)}`] : [])].join('')
 }
 
-/** For each size of the hold model: how many times the exponential case each other law costs. */
+/**
+ * Lines on the hold benchmarks, in which each event schedules its successor. For each number of pending events: the
+ * cost of an event under each distribution of delays, relative to the exponential one.
+ */
 export function adversarial(results: readonly Result[]): string[] {
   const holds = results.flatMap(({ name, rate }) => {
     const [group, law, size, list] = name.split('/')

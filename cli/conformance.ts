@@ -4,7 +4,10 @@ import { join, resolve } from 'node:path'
 import { checkFlows, checkPackets } from '../engine/index.ts'
 import { packageRoot } from '../models/catalogue/package-root.ts'
 
-/** The kinds of case, by the name of their folder, and what compares one with the engine. */
+/**
+ * `npm run conformance` checks the engine's networks against the JSON cases in engine/network/conformance, or in the
+ * folder that MEANWHILE_CONFORMANCE names. These are the kinds of case, by subfolder, each with its check.
+ */
 const KINDS: Readonly<Record<string, (text: string) => string[]>> = { packets: checkPackets, flows: checkFlows }
 
 /** Disagreements shown of one file. */

@@ -40,7 +40,7 @@ export function rebuildWhenStale(): boolean {
   if (!isCheckout() || !existsSync(buildRoot)) return false
   const [orphans, stale] = [orphansIn(join(buildRoot, 'models'), sources), staleFiles()]
   if (orphans.length + stale.length > 0) {
-    // Its absence tells later commands, and the next build.
+    // The build writes this file. Its absence tells later commands, and the next build, that the bundle is stale.
     rmSync(factsFile, { force: true })
     // The compiler's record of what it has written no longer holds: it would keep an edit that has been undone since.
     rmSync(join(buildRoot, 'tsconfig.build.tsbuildinfo'), { force: true })

@@ -44,6 +44,7 @@ export async function runCommand(): Promise<void> {
   watchProcess()
   try {
     findCurrentFolder()
+    // In a checkout whose models have changed, the bundle is stale and hands over to the modules in build/.
     if (compiledRoot !== buildRoot && rebuildWhenStale())
       return await (await importBuilt<{ runCommand: typeof runCommand }>('cli/run-command.js')).runCommand()
     await makeProgram().parseAsync()

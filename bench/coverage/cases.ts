@@ -9,7 +9,10 @@ import { meanWait, waitQuantile } from '../../models/queueing/mmc/theory.ts'
 import { simulate } from '../../models/simulate.ts'
 import { around, type Interval, times } from './coverage.ts'
 
-/** A method on data whose true value is known. */
+/**
+ * The intervals that a method gave in repeated experiments on data whose true value is known. Their coverage is the
+ * fraction that contain `truth`; `nominal` is the confidence level that the method promises.
+ */
 export interface CoverageCase {
   readonly method: string
   readonly data: string
@@ -63,7 +66,7 @@ function normalInterval(values: readonly number[]): Interval {
   return around({ mean, halfWidth: (halfWidth * 1.95996) / studentQuantile(0.975, values.length - 1) })
 }
 
-/** EXPERIMENTS S4: coverage at nominal 95 % of batch means with 10, 20 and 40 batches, and of the naive interval. */
+/** Reference coverage on AR(1) data at nominal 95 %: batch means with 10, 20 and 40 batches, and the naive interval. */
 export const autoregressive = [
   { phi: 0.5, count: 1000, batches: [0.951, 0.951, 0.949], naive: 0.75 },
   { phi: 0.9, count: 1000, batches: [0.931, 0.923, 0.881], naive: 0.34 },
@@ -102,7 +105,7 @@ export function batchCases(
 
 const bar = (reference: number): readonly [number, number] => [reference - tolerance, reference + tolerance]
 
-/** Expected mean wait of the first 25 customers of M/M/1 with load 0.9 that begins empty (EXPERIMENTS S1). */
+/** Expected mean wait of the first 25 customers of M/M/1 with load 0.9 that begins empty. */
 const meanOf25 = 2.1225
 
 /**

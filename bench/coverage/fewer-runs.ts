@@ -13,7 +13,7 @@ import { smallest } from '../../analysis/extremes.ts'
 
 const seed = 'fewer-runs'
 const metric = { name: 'response', unit: 's', doc: 'What is compared.' }
-/** Whether something held, as an interval that holds 0 or does not. */
+/** Encodes a yes or no as an interval that contains the "truth" 0 or misses it, so coverage is the share of yeses. */
 const held = (is: boolean): Interval => (is ? { low: 0, high: 0 } : { low: 1, high: 1 })
 
 /** One run of M/M/c: its metrics, and what else an estimate looks at. */

@@ -2,7 +2,7 @@ import { erlangWait } from '../../models/contract/formulas/erlang.ts'
 
 type Levels = Readonly<Record<string, number>>
 
-/** A question for the search. */
+/** A test problem for `meanwhile best --minimise`: find the cheapest parameter values that meet `until`. */
 export interface DesignCase {
   readonly name: string
   /** The text of a study file. */

@@ -20,7 +20,7 @@ export interface Pair {
   readonly replications: number
 }
 
-/** Of the simulation's interval. Among thousands of values, one of 95 % would miss hundreds that are exact. */
+/** Confidence level of the simulation's interval. Among thousands of values, 95 % would miss hundreds of exact ones. */
 export const confidence = 0.999
 
 /** Whether the stated error and the interval of the simulation overlap. */

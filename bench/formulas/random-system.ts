@@ -27,8 +27,13 @@ export function drawSystem(seed: string, kind?: HardKind): DrawnSystem {
   return new Drawing(new RandomStream(seed, 'system'), kind).system()
 }
 
+/** The nominal total request rate of the clients, 1/s. */
 const rate = 100
 
+/**
+ * Draws one random system, from the clients downstream. A method that adds parts takes their arrival rate (1/s) and a
+ * `size`, the number of stations or pools to add. It returns the unloaded time of a call, by which callers are sized.
+ */
 class Drawing {
   private readonly parts: Record<string, PartOf> = {}
   private readonly stream: RandomStream

@@ -13,7 +13,7 @@ import { math } from '../../engine/index.ts'
 import { Cholesky, dot, type Vector } from '../../experiments/questions/calibrate/matrix.ts'
 import { type Architecture, derive } from '../../models/parts/llm-server/data-sheets.ts'
 
-/** A measured point with what the simulation gives there, s. */
+/** A load at which a real LLM server was measured, with the simulated values of the same metrics, s. */
 export interface Prediction extends MeasuredPoint {
   readonly simulated: Readonly<Record<MeasuredMetric, number>>
 }

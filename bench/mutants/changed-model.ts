@@ -9,14 +9,14 @@ const tsconfigRaw = {
   compilerOptions: { target: 'es2022', useDefineForClassFields: false, verbatimModuleSyntax: true },
 } as const
 
-/** One file of a model with another text. */
+/** A mutant of a model: one of its source files, with the text that replaces it. */
 export interface ChangedFile {
-  /** Below the root of the package. */
+  /** Relative to the root of the package. */
   readonly file: string
   readonly text: string
 }
 
-/** The files that say what a model does, below the root of the package. What it promises, and to whom, is left out. */
+/** The files of a model that may be mutated, relative to the package's root: all but its theory, claims and tests. */
 export function sourcesOf(model: string): string[] {
   return filesOf(model)
     .filter((name) => !/^(.*theory|validation|.*claims|.*\.test)\.ts$/.test(name))
@@ -29,8 +29,9 @@ function filesOf(model: string): string[] {
 }
 
 /**
- * A model as the text of one module that exports `model`, `loadClaims`, `loadTests` and `loadTheory`, a test of every model. It holds the folder of the model, of a part
- * all parts, for these import one another; all else is imported as it was compiled, so that it is loaded, and made quick, once.
+ * Bundles a model, or a mutant of it, into the text of one module that exports `model`, `loadClaims`, `loadTests` and
+ * `loadTheory` (the theory test that all models share). The bundle holds the model's folder; for a part it holds all
+ * parts, which import one another. Other compiled code stays external, so a process loads and optimises it only once.
  */
 export async function moduleOf(model: string, changed?: ChangedFile): Promise<string> {
   const folder = join(packageRoot, 'models', model)
@@ -55,12 +56,12 @@ export const loadTheory = () => import('../../catalogue/every-model/theory.test.
   return mendUsing(outputFiles[0]!.text)
 }
 
-/** What a text comes to once it is compiled: of two that are equal, one is no change. */
+/** Compiles and minifies a source text, so that mutants that amount to the same code can be recognised. */
 export function compiled(text: string): string {
   return transformSync(text, { loader: 'ts', tsconfigRaw, minifySyntax: true, minifyWhitespace: true }).code
 }
 
-/** Tests of every model get this one. */
+/** Replaces `loaded.ts`, the list of models for the shared tests, with a list of this model alone. */
 function alone(resolveDir: string): Plugin {
   const contents = `import model from './model.ts'
 import claims from './validation.ts'
@@ -74,6 +75,10 @@ export const loaded = new Map([['it', { model, claims }]])`
   }
 }
 
+/**
+ * Bundles the files in `folder`, with `changed` in place of its original. Other imports stay external where they have
+ * been compiled, and `vitest` becomes collected-tests.ts.
+ */
 function restApart(folder: string, changed: ChangedFile | undefined): Plugin {
   const apart = (file: string): { path: string; external: true } => ({ path: pathToFileURL(file).href, external: true })
   return {

@@ -6,15 +6,18 @@ import type { Claim, OrderClaim } from '../../models/claim.ts'
 import { isOrder } from '../../models/contract/model/order.ts'
 import type { Model } from '../../models/definition.ts'
 
-/** The start of the first run of a claim. */
+/**
+ * A cheap sample of a model's behaviour: the start of the first run of a validation claim. If a mutant gives the same
+ * glimpse as the original, the claim is taken not to catch it, and its full runs are skipped.
+ */
 export interface Glimpse {
   /** Share of the run length. */
   readonly share: number
-  /** What comes out of it for the metrics of the claim. */
+  /** The values of the metrics of the claim, as JSON. */
   readonly outcome: string
 }
 
-/** @returns a glimpse of a tenth of the run, or of all of it where a tenth says nothing */
+/** @returns a glimpse of a tenth of the run, or of the whole run if a tenth leaves a metric without a value */
 export function firstGlimpse(model: Model, claim: Claim | OrderClaim): Glimpse {
   const outcome = glimpse(model, claim, 0.1)
   return outcome.includes('null') ? { share: 1, outcome: glimpse(model, claim, 1) } : { share: 0.1, outcome }
@@ -31,13 +34,13 @@ function glimpse(model: Model, claim: Claim | OrderClaim, share: number): string
   return JSON.stringify(responses)
 }
 
-/** Replications after which most claims that still agree are told from those that do not. */
+/** Replications for a first verdict. The rest are made only if these land far from the expected value. */
 const few = 3
 
 /**
- * Whether a claim disagrees with a changed model, as `meanwhile validate` would say. Where the start of the first run is the same to
- * the last bit, or a few runs come near to what is expected, it says no without the rest.
- * @param begins is told of each run
+ * Whether a claim disagrees with a mutant, as `meanwhile validate` would say. It returns false early if the glimpse is
+ * identical to the original's, or if a few runs come near the expected value.
+ * @param begins called before each run
  */
 export function disagrees(model: Model, claim: Claim | OrderClaim, unchanged: Glimpse, begins: () => void): boolean {
   begins()
@@ -61,7 +64,10 @@ export function disagrees(model: Model, claim: Claim | OrderClaim, unchanged: Gl
   return first.some(missed) || (first.some(isFar) && judge(asked).some(missed))
 }
 
-/** Outside of an interval of some 95 % instead of 99.9 %, or on the wrong side. */
+/**
+ * Whether the mean misses its expected value at about 95 % confidence, or is on the wrong side of a comparison. With 3
+ * replications, the 95 % interval is about a seventh as wide as the 99.9 % one of `halfWidth`.
+ */
 function isFar({ mean, expected, halfWidth, comparison }: ClaimResult): boolean {
   if (mean === null || halfWidth === null) return true
   if (comparison !== undefined) return comparison.is === 'less' ? mean >= expected : mean <= expected

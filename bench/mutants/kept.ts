@@ -1,16 +1,16 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import type { Tried } from './report.ts'
 
-/** What came of the changes of a model, in the order of its sample. */
+/** The results of the mutants of one model, in the order in which they were drawn. */
 export interface Outcome {
-  /** Hash of the seed and of what was changed. */
+  /** Hash of the seed and of the source files that are mutated. */
   readonly sources: string
   /** Hash of the model with its tests and claims. */
   readonly whole: string
   readonly tried: readonly Tried[]
 }
 
-/** Outcomes by model, in a file, so that a run that was broken off can go on. */
+/** Saves the results of mutation testing by model in a JSON file, if one is given, so that a run can resume. */
 export class Kept {
   private readonly file: string | undefined
   private readonly outcomes: Record<string, Outcome>
@@ -23,8 +23,8 @@ export class Kept {
   }
 
   /**
-   * What is known of the first changes of a model: nothing of others than those that were tried, and what nobody noticed only as long as
-   * tests and claims are the same.
+   * The saved results that still hold, by position in the sample. None do once the seed or the sources have changed. A
+   * mutant that survived (`nobody` noticed it) becomes undefined once the tests or claims have changed.
    */
   known(model: string, { sources, whole }: Omit<Outcome, 'tried'>): readonly (Tried | undefined)[] {
     const before = this.outcomes[model]
@@ -47,7 +47,7 @@ function read(file: string): Record<string, Outcome> {
     const outcomes = JSON.parse(readFileSync(file, 'utf8')) as Record<string, Outcome>
     if (Object.values(outcomes).every(({ tried }) => Array.isArray(tried))) return outcomes
   } catch {
-    // It is said below.
+    // Invalid JSON gets the same error as other wrong content.
   }
   throw new Error(`${file}: expected what --json has written there. Name another file, or delete this one.`)
 }

@@ -48,7 +48,7 @@ await runProgram(USAGE, { all: false, count: '30', seed: 'mutants', json: undefi
   if (rows.length > 0) console.log(`\n${tableOf(rows)}`)
 })
 
-/** Tries the changes of a model of which nothing is known. */
+/** Tests the sampled mutants of a model, except those whose saved result still holds. */
 async function tryModel(model: string, kept: Kept, drawn: { count: number; seed: string }): Promise<Tried[]> {
   const hash = (...texts: string[]): string => shortHash(JSON.stringify(texts), 16)
   const sources = hash(drawn.seed, ...sourcesOf(model).map((file) => readFileSync(join(packageRoot, file), 'utf8')))

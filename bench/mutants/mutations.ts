@@ -40,10 +40,13 @@ const others: Readonly<Record<string, string>> = {
   '/=': '*=',
 }
 
-/** What only says something to people, or to the compiler: nobody need notice a change there. */
+/** Nodes that are not mutated: error messages, template strings, imports and types. */
 const silent = /^(ThrowStatement|TemplateLiteral|ImportDeclaration|TS.*)$/
 
-/** All changes of one place in what a file does: bodies of functions, without messages and types. */
+/**
+ * Every single mutation of the function bodies of a TypeScript file: a condition negated, a number raised by 1, a
+ * boolean flipped, a call removed, or an operator swapped.
+ */
 export function mutationsOf(text: string): Mutation[] {
   const found: Mutation[] = []
   const replace = ({ start, end }: Node, replacement: string): void => void found.push({ start, end, replacement })
@@ -55,7 +58,7 @@ export function mutationsOf(text: string): Mutation[] {
       replace(test, `!(${source(test)})`)
     if (type === 'Literal' && typeof value === 'number') replace(node, value === 0 ? '1' : `(${source(node)} + 1)`)
     if (type === 'Literal' && typeof value === 'boolean') replace(node, String(!value))
-    // What is called for its effect has none any more.
+    // Removes a call whose result is unused.
     if (type === 'ExpressionStatement' && (node['expression'] as Node).type === 'CallExpression') replace(node, ';')
     const other = others[String(operator)]
     if (other === undefined) return

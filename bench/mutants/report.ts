@@ -5,7 +5,7 @@ import { packageRoot } from '../../models/catalogue/package-root.ts'
 import type { Noticed } from './trial.ts'
 import { describeMutation, mutationsOf } from './mutations.ts'
 
-/** A change that was tried, and who noticed it first. */
+/** A mutant (a model with one small change in its code) that was tested, and what caught it first. */
 export interface Tried {
   readonly file: string
   readonly line: number
@@ -13,18 +13,21 @@ export interface Tried {
   readonly noticed: Noticed
 }
 
-/** Changes that make no difference that anybody could see, with the reason: by file, then by line before and after. */
+/**
+ * Equivalent mutants, which behave like the original and so do not count as missed. Maps a file, then a change (`line
+ * before  ->  line after`), to the reason.
+ */
 export type Equivalent = Readonly<Record<string, Readonly<Record<string, string>>>>
 
-/** Reads the list of them. */
+/** Reads the equivalent mutants from a YAML file. */
 export function readEquivalent(file: string): Equivalent {
   return (parse(readFileSync(file, 'utf8')) as Equivalent | null) ?? {}
 }
 
-/** What came of the changes of a model. */
+/** The mutants of one model, counted by what caught them: a test, a validation claim, or a time or memory limit. */
 export interface Row {
   readonly model: string
-  /** Without those that make no difference. */
+  /** Without the equivalent mutants that survived. */
   readonly changes: number
   readonly noticed: number
   readonly test: number

@@ -13,8 +13,8 @@ export interface Change extends ChangedFile {
 }
 
 /**
- * Some of the changes that a model can have. Which ones depends on the seed and on the lines alone, so that most stay the same when
- * others are written.
+ * Draws up to `count` distinct mutants of a model. Each is ranked by a hash of the seed, its file and the text of its
+ * change, so the sample stays mostly the same when other lines are edited.
  */
 export function sampleOf(model: string, { count, seed }: { count: number; seed: string }): Change[] {
   const chosen: Change[] = []
@@ -22,7 +22,8 @@ export function sampleOf(model: string, { count, seed }: { count: number; seed: 
   for (const { file, text, mutation } of shuffled(model, seed)) {
     if (chosen.length === count) break
     const changed = text.slice(0, mutation.start) + mutation.replacement + text.slice(mutation.end)
-    // One that does not compile, or to what is there already, is none: a `!(a === b)` beside `a !== b`, too.
+    // Skips a mutant that does not compile, or compiles to the original or to an earlier mutant: `!(a === b)` and `a
+    // !== b` are the same.
     const result = compiledOrNot(changed)
     if (result === undefined || seen.has(result)) continue
     seen.add(result)

@@ -1,4 +1,5 @@
-// A thread that ends its process once that has taken more CPU time than the last message allows, in ms: others may use the machine meanwhile.
+// The watchdog thread of trial-process.ts, against mutants that loop for ever. It kills its process once the total user
+// CPU time exceeds the last message, in ms. CPU time, unlike wall time, does not grow when the machine is busy.
 import { parentPort } from 'node:worker_threads'
 
 let latest = Infinity

@@ -5,19 +5,22 @@ import { buildRoot } from '../../models/catalogue/package-root.ts'
 import { type ChangedFile, moduleOf } from './changed-model.ts'
 import type { Glimpse } from './claim-looks.ts'
 
-/** Who noticed a change first. `time`: something took far longer than it does unchanged, or all memory. */
+/**
+ * What caught a mutant (a model with one small change in its code) first. `time`: its process died, as it does at the
+ * limit of CPU time or memory. `nobody`: it survived.
+ */
 export type Noticed = 'test' | 'claim' | 'time' | 'nobody'
 
-/** What a model does unchanged. Costs are in ms of CPU time. */
+/** Measurements of the original model, against which its mutants are judged. Costs are in ms of CPU time. */
 export interface Unchanged {
   readonly load: number
-  /** Of the model itself, and those of its theory. */
+  /** The cost of each test, in two lists: the model's own tests, then the shared theory tests. */
   readonly tests: readonly (readonly number[])[]
   /** The first run of each claim: what it costs, and what its start comes to. */
   readonly claims: readonly (Glimpse & { readonly cost: number })[]
 }
 
-/** The text of a module as `moduleOf` makes it; without `unchanged` it is that of the model as it is. */
+/** A request to the child process. `text` is from `moduleOf`: the original if `unchanged` is absent, else a mutant. */
 export interface Question {
   readonly text: string
   readonly unchanged?: Unchanged
@@ -25,12 +28,12 @@ export interface Question {
   readonly leeway?: number
 }
 
-/** One of the three. */
+/** The child's reply: `unchanged` or `problem` for the original, `noticed` for a mutant. */
 export type Answer = { readonly unchanged?: Unchanged; readonly problem?: string; readonly noticed?: Noticed }
 
-/** One process in which the engine stays loaded while models come and go. It ends with what is endless or takes all memory. */
+/** Tests the mutants of one model in a child process, which keeps the engine loaded and is replaced if it dies. */
 export interface Trial {
-  /** Has the tests of the model, and then its claims, look at a changed file. */
+  /** Runs the model's tests, and then its validation claims, on a mutant. */
   try(changed: ChangedFile): Promise<Noticed>
   end(): void
 }
@@ -67,7 +70,7 @@ function hire(): ChildProcess {
   })
 }
 
-/** @returns undefined when the process has ended over it */
+/** @returns undefined if the process exits before it answers */
 async function ask(child: ChildProcess, question: Question): Promise<Answer | undefined> {
   const over = new AbortController()
   try {

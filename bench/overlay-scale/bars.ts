@@ -1,6 +1,6 @@
 import type { MeasuredRun } from './measure-run.ts'
 
-/** A run that has to stay below limits on one core. */
+/** A large run of a peer-to-peer model, with the limits of time and memory that it must meet on one core. */
 export interface Bar extends Pick<MeasuredRun, 'model' | 'parameters' | 'horizon'> {
   readonly name: string
   /** What runs, for the table. */
@@ -9,7 +9,7 @@ export interface Bar extends Pick<MeasuredRun, 'model' | 'parameters' | 'horizon
   readonly seconds: number
   /** Largest resident set, bytes; Infinity where none is asked. */
   readonly bytes: number
-  /** What every such run must come to, whatever the seed: a fast wrong answer is none. */
+  /** Whether the results are right, whatever the seed: a fast run with wrong results does not pass. */
   readonly sound: (responses: Readonly<Record<string, number | null>>) => boolean
 }
 

@@ -2,7 +2,7 @@ import type { PlainValue } from '../../models/contract/parameters/parameter.ts'
 
 type Responses = Readonly<Record<string, number | null>>
 
-/** An overlay whose cost is measured at several sizes. */
+/** A peer-to-peer overlay whose CPU time per node and per event is measured at several numbers of nodes. */
 export interface GrowthCase {
   readonly name: string
   /** Panel of the chart. */
@@ -10,13 +10,13 @@ export interface GrowthCase {
   readonly model: string
   /** What counts as an event, in the plural. */
   readonly event: string
-  /** The run that tells what a node costs: what each node does in it does not depend on the size. */
+  /** Parameters of the run that gives the cost per node. The work of each node does not depend on the size. */
   perNode(nodes: number): Readonly<Record<string, PlainValue>>
-  /** The run that tells, with what it costs more than the other, what an event costs; left out: the same run. */
+  /** Parameters of a second run, whose extra time gives the cost per event. Without it, the first run gives both. */
   perEvent?(nodes: number): Readonly<Record<string, PlainValue>>
   /** End of the run, s; null: until the model ends by itself. */
   readonly horizon: number | null
-  /** Events of the run that tells of events. */
+  /** The number of events in the run that gives the cost per event. */
   events(nodes: number, responses: Responses): number
 }
 

@@ -39,7 +39,7 @@ async function measureRun({ model: name, parameters, horizon, seed, atLeast }: M
   }
   timed()
   if (times[0]! < atLeast) {
-    // The compiler is at work, and not only in the first run.
+    // Warms up the JIT compiler, which needs more than one short run; these times are discarded.
     for (let sum = 0; sum < atLeast; sum += times.at(-1)!) timed()
     times.length = 0
     for (let sum = 0; sum < atLeast || times.length < 3; sum += times.at(-1)!) timed()

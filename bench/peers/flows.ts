@@ -1,7 +1,7 @@
 import { FluidNetwork, Simulation } from '../../engine/index.ts'
 import { starFlows } from '../workloads/star-flows.ts'
 
-/** Runs before the one that is timed: the bar is that of compiled code. */
+/** Untimed runs, so that the timed one uses code that the JIT compiler has optimised. */
 const WARM_UPS = 10
 
 /**

@@ -20,11 +20,12 @@ function stopwatch(): () => { user_s: number; wall_s: number } {
   return () => ({ user_s: clock(), wall_s: (performance.now() - wall) / 1000 })
 }
 
-/** Runs before the one that is called compiled is over. */
+/** Runs after the first. The last of them gives `compiled_user_s`, the time once the JIT compiler is done. */
 const WARM_UPS = 3
 
 type Measured = Pick<Line, 'ops' | 'user_s' | 'wall_s' | 'check'> & Partial<Line>
 
+/** The hold model: a constant number of pending events, each of which schedules its successor. */
 function hold(pending: number, events: number): Measured {
   const sim = newSimulation()
   const random = new Draws(1, pending + events)

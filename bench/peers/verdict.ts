@@ -62,7 +62,10 @@ export function report(measured: Measured): string {
   return `\n### ${work.name}\n\n${markdown([head, ...rows])}`
 }
 
-/** One line a bar, and one an engine that came to another result. */
+/**
+ * Reports whether Meanwhile meets each bar (a least ratio of its speed to that of another engine), and names the
+ * engines whose result differs. Only those make `agree` false; a missed bar does not.
+ */
 export function judge(all: readonly Measured[]): { lines: string[]; agree: boolean } {
   const lines = ['', '### Bars', '']
   let agree = true

@@ -1,4 +1,4 @@
-/** A floor that the project sets itself: the rate of Meanwhile over that of a peer. */
+/** A speed target: the least rate of Meanwhile over that of a peer, which is another simulation engine. */
 export interface Bar {
   readonly peer: string
   readonly atLeast: number
@@ -41,6 +41,7 @@ function flows(name: string, count: string, rate: string, atLeast: number): Work
   }
 }
 
+/** The hold model: a constant number of pending events, each of which schedules its successor. */
 function hold(pending: string, events: string, atLeast: number): Work {
   const few = Number(pending) <= 10_000
   return {

@@ -3,7 +3,7 @@ import { copyFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { distRoot, packageRoot } from '../../models/catalogue/package-root.ts'
 
-/** Seconds that a command may take to begin on an idle machine. */
+/** The limit for the start-up time of a `meanwhile` command on an idle machine, s. */
 export const bar = 0.25
 
 /** Ends a run with its first event. */

@@ -1,7 +1,7 @@
 /** The side of a number on which a figure has to lie. */
 export type Bar = { readonly atLeast: number } | { readonly atMost: number }
 
-/** One row of the table of targets: a figure, how it is measured, and its bar. */
+/** A speed target of the project: a figure, how it is measured, and the bar (limit) that it has to meet. */
 export interface Target {
   /** The workload, as the table names it and `--filter` finds it. */
   readonly name: string

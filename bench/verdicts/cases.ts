@@ -42,6 +42,10 @@ export function root(falling: (x: number) => number, level: number, [low, high] 
 
 export const kinds = ['wait', 'percentile', 'time-out', 'loss', 'rare class', 'retries'] as const
 
+/**
+ * Draws a case. `job` is the mean service time (s), `offered` the load in erlangs, and `small` the share of requests
+ * that may fail or be late. Thresholds of time are `off` times the true value near a `typical` number of servers.
+ */
 export function caseOf(seed: string, kind: (typeof kinds)[number]): Case {
   const random = new RandomStream(seed, 'case')
   const between = (low: number, high: number): number => low * math.pow(high / low, random.uniform(0, 1))

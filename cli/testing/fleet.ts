@@ -34,7 +34,10 @@ export interface Started {
   readonly ended: Promise<number | null>
 }
 
-/** An installed copy with a study of 80 runs, `fleet.yaml`, whose results without any fleet are in `alone`; and `own.yaml`, whose model is a file beside it. */
+/**
+ * A fixture for tests of distributed sweeps: an installed copy with a study of 80 runs, `fleet.yaml`, and its results
+ * on one machine in `alone`, to compare with. `own.yaml` is a study whose model is a file beside it.
+ */
 export interface Fleet extends Omit<InstalledCopy, 'start'> {
   readonly total: number
   start(env: Readonly<Record<string, string>>, ...words: string[]): Started

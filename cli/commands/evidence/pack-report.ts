@@ -27,6 +27,10 @@ export interface PackOptions {
   study?: string
 }
 
+/**
+ * `meanwhile pack`: writes a pack, a zip file with results, their study and the program, from which others can
+ * reproduce them. Results without runs.csv are first computed again in a temporary folder.
+ */
 export async function packAndReport(folder: string, options: PackOptions): Promise<void> {
   if (hasManifest(folder) && readManifest(folder).study.real)
     throw new Error(
@@ -56,7 +60,7 @@ async function makeRows(folder: string, { study }: StudySources, out: string): P
   )
 }
 
-/** @param scratch whether the folder goes when the pack is there */
+/** @param scratch whether `results` is a temporary folder, which is deleted afterwards */
 async function packFolder(
   results: string,
   sources: StudySources,

@@ -35,6 +35,7 @@ async function rerun(id: string, options: { results: string[]; trace?: string })
   verdict(run, text.split('\n')[1]!)
 }
 
+/** Compares the new CSV row with the saved one. The id, their first column, may differ without counting. */
 function verdict({ row, folder, study }: FoundRun, again: string): void {
   if (row === undefined) {
     return study === undefined

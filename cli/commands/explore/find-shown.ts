@@ -26,7 +26,7 @@ import { studyFileIn } from '../study/own-folder.ts'
 
 /** What the explorer is to show. */
 export interface Shown {
-  /** The part of the page's address that brings the study: the name of a bundled one, the content of another. */
+  /** The fragment (`#...`) of the URL: the name of a bundled study, or the content of another. Empty: the home page. */
   readonly place: string
   /** The text of the module of a model that is not bundled. */
   readonly program?: string
@@ -67,7 +67,7 @@ export async function findShown(given?: string, options: RunOptions = { set: [] 
   return withModel(linkTo({ title: model.title, model: model.name }), model)
 }
 
-/** What somebody has copied from the page. @throws when a part of it is missing */
+/** Resolves the fragment of a link that was copied from the explorer. @throws when the link is truncated */
 async function findLinked(place: string): Promise<Shown> {
   const base = baseOf(place)
   if (base === '#draw') return { place }
@@ -177,6 +177,7 @@ function contentOf(model: Model, study: Study | undefined, values: Values, run: 
       const parameter = model.parameters[name]
       if (parameter === undefined) throw new Error(`The run sets ${name}, which ${model.name} no longer has.`)
       if (value === defaultOf(model.parameters, name, values)) return []
+      // A value that is read from a file carries `@` and a hash of the content.
       if (/@[0-9a-f]{16}\b/.test(String(value)))
         throw new Error(`${name} is read from a file, and the explorer reads no files.`)
       return [[name, parameter.format(value)]]

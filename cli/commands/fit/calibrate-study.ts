@@ -63,6 +63,10 @@ interface Given {
 const isYaml = (file: string): boolean => /\.ya?ml$/i.test(file)
 const [fewestRequests, mostRequests] = [2000, 100_000_000]
 
+/**
+ * `meanwhile calibrate`: fits the unknown parameters of a study to measurements of a real system, and prints them with
+ * the model's errors. Without `name`, it makes a starter study from the measurements.
+ */
 export async function calibrateStudy(name: string | undefined, options: CalibrateOptions): Promise<void> {
   const { out, vary: load, seed, requests } = options
   checkOptions(name, options)

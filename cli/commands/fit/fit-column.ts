@@ -25,6 +25,10 @@ export interface FitCommandOptions extends ColumnOptions {
   readonly json?: boolean
 }
 
+/**
+ * `meanwhile fit`: fits a distribution (a "law") to a column of a file, and returns the report, with a line to paste
+ * into a study. Arrival counts per interval become a load profile instead, and equal values need no fit.
+ */
 export async function fitColumn(
   file: string,
   name: string | undefined,
@@ -218,7 +222,7 @@ interface FittedColumn {
   readonly warnings: readonly string[]
 }
 
-/** Laws that are shown: those behind them are out of the question. */
+/** How many of the best candidates the ranking lists. */
 const mostShown = 5
 
 const figure = (value: number): string => String(Number(value.toPrecision(3)))

@@ -23,8 +23,9 @@ export interface MeasureCommandOptions extends SettingOptions {
 /** More requests than this tell no more of a distribution. */
 const mostCalls = 100_000
 
+/** The processor time per request of a box, which is a part of a system that runs the user's code. */
 interface BoxWork extends WorkLaw {
-  /** The keys for the box. */
+  /** YAML to paste into the box's entry in the study: `work`, and perhaps `byClass`. */
   readonly line: string
   readonly failed: number
   /** Present where its requests have several classes. */

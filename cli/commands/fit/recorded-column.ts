@@ -33,13 +33,18 @@ export interface RecordedColumn {
   readonly unit: string
   /** Ends of what can be, where they are known. */
   readonly ends: Ends | undefined
+  /** Whether the values may be counts: they have no dimension and are no interarrival times. */
   readonly mayCount: boolean
   readonly warnings: readonly string[]
   /** A value for people, with its unit. */
   shown(value: number): string
 }
 
-/** @throws Error that says where, what and what to do */
+/**
+ * Reads the values to fit from a column, in base units: the gaps between them with `--interarrival`, and only those
+ * within `--above` and `--below`.
+ * @throws Error that says where, what and what to do
+ */
 export function recordedColumn(file: string, column: string | undefined, options: ColumnOptions): RecordedColumn {
   const areArrivals = options.interarrival === true
   const found = columnValues(file, column, { given: options.unit, areArrivals })
@@ -112,6 +117,7 @@ const finest = 1e-6
 /** Times between arrivals, and how many of these stood later in the file than one that came after them. */
 function gapsBetween(times: Float64Array): { gaps: Float64Array; late: number } {
   const { sorted, late } = arrivalTimes(times)
+  // Times above 1e8 s (three years) are taken for Unix timestamps.
   const isDate = (sorted.at(-1) ?? 0) > 1e8
   const gaps = sorted.slice(1).map((time, i) => {
     const gap = time - sorted[i]!

@@ -10,7 +10,7 @@ const wiring = [
   ['calls', '', 'names of parts', 'Parts that the code may reach, each by its name as a host.'],
 ]
 
-/** What a box of code takes and measures, by the words of a study file. */
+/** `meanwhile describe code`: prints the study keys and metrics of a box, the part that runs the user's own code. */
 export function describeCode(): void {
   const kind = codeKind('code', '')
   const keys = Object.entries(codeKeys).map(([key, [accepts, doc]]) => [key, '', accepts, doc])

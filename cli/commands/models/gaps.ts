@@ -13,8 +13,9 @@ import { exitCodes, print } from '../../terminal/terminal.ts'
 type GapOfModel = ExplainedGap & { readonly model: string }
 
 /**
- * Prints what no claim of some models exercises, with the reasons of their READMEs.
- * @returns the exit code: whether there are gaps without a reason
+ * `meanwhile validate --gaps`: prints the gaps of some models, such as parameters and metrics that no validation claim
+ * covers, each with the reason that the model's README gives.
+ * @returns the exit code: `incomplete` if a gap has no reason
  */
 export async function tellGaps(names: readonly string[], json = false): Promise<number> {
   const gaps = (await Promise.all(names.map(gapsOfModel))).flat()

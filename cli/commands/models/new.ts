@@ -22,12 +22,13 @@ export function addNew(program: Command): void {
     .action(newModel)
 }
 
+/** Writes the model into the user's project or, in a checkout of Meanwhile, among the bundled models. */
 async function newModel(name: string): Promise<void> {
   const { projectSkeleton, skeleton } = await import('./skeleton.ts')
   checkName(name)
   const { projectOf } = await import('../../../experiments/inputs/user-model/register-model.ts')
   const project = projectOf('.')
-  // The command of a checkout that is called from no project at all means the checkout.
+  // Called outside any project, the `meanwhile` of a checkout adds the model to that checkout.
   const isOwn = project !== packageRoot && existsSync(join(project, 'package.json'))
   if (isOwn || !isCheckout()) {
     const written = writeNew(project, projectSkeleton(name))
@@ -59,6 +60,7 @@ export function checkName(name: string): void {
   )
 }
 
+/** Fills in the generated tables of the README of a new bundled model. */
 export async function fillTables(name: string): Promise<void> {
   const { loadClaims, loadModel, readReadme, writeReadme } = await import('../../../models/catalogue/registry.ts')
   const { freshReadme } = await import('../../../models/catalogue/readme.ts')

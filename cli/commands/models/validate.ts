@@ -66,7 +66,7 @@ async function validateModels(models: string[], options: ValidateOptions): Promi
     return
   }
   const began = Date.now()
-  // Before the workers start, which inherit it.
+  // Turns on the consistency checks at the end of each run. It is set before the workers start, which inherit it.
   process.env['MEANWHILE_AUDIT'] = '1'
   const executor = attended(threadExecutor({ jobs, memory }), 'validate')
   const chosen = {

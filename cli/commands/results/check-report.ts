@@ -48,7 +48,7 @@ export async function checkAndReport(target: string, options: CheckOptions): Pro
   else if (verdicts.includes('UNDECIDED') || isEdited) process.exitCode = exitCodes.incomplete
 }
 
-/** Only the journal, if there is one, knows how short the runs are. */
+/** Adds each run's remarks, such as that it was too short. The journal of the folder has them; runs.csv does not. */
 function withRemarks(runs: readonly RunRecord[], folder: string): RunRecord[] {
   const journal = Journal.reader(folder)
   const all = runs.map((run) => ({ ...run, remarks: journal.read(run.id)?.remarks ?? [] }))
@@ -86,7 +86,10 @@ function claimsOfResults({ manifest }: Results, where: string): StudyClaim[] | u
   return claims === undefined ? undefined : readClaims(claims, where)
 }
 
-/** A row for each place that decides its claim: all of a claim that does not pass, the first of one that does. */
+/**
+ * The table of verdicts. A claim is checked at several "places", or combinations of factor levels. The table shows up
+ * to five places that do not pass, or the first if all do. Left and Right are the two sides of the comparison.
+ */
 export function claimTable(checked: readonly CheckedClaim[]): string {
   const rows = checked.flatMap(({ claim, verdict, needed, places }) => {
     const open = places.filter((place) => place.verdict !== 'PASS')

@@ -5,6 +5,7 @@ import { Requests } from '../../../experiments/api/code/requests.ts'
 import { interestIn, storyOf } from '../../../experiments/api/code/story.ts'
 import { textFile } from './trace-file.ts'
 
+/** The trace of `meanwhile run --trace-code`. Call `begins` with the simulation before it runs. */
 export interface CodeTrace {
   begins(sim: Simulation): void
   /** What the most relevant request waited for. @param now the end of the run, s @param error that ended it */

@@ -55,6 +55,7 @@ async function limit(name: string, options: LimitOptions): Promise<void> {
   const at = test?.point?.parameters ?? study.values
   const { from, model, stated } = study
   const unsupported = from === undefined ? missedByDefault(model, at, stated) : doubtsAt(from, at, stated)
+  // A replayed log ends sooner by the factor that was found. Other arrivals have no end.
   const end = (patternOf(study, vary)?.end ?? Infinity) / made.mean
   const ends = `At this load the log ends at t=${Number(end.toPrecision(3))} s and arrivals stop: use a shorter --horizon.`
   const doubts = [...made.doubts, ...(end < study.description.horizon ? [ends] : [])]
@@ -120,6 +121,7 @@ function limitText(study: SingleRunStudy, { vary, until, smallest }: LimitQuesti
   const made = `${shown.length === 0 ? '' : sure}${many(runs, 'run')}${Number.isNaN(mean) ? '' : `, ${replications} of them at the limit`}.`
   if (Number.isNaN(mean)) return `${which}: ${verdict === 'none' ? 'not found' : 'undecided'}\n\n${made}`
   const [low, high] = [holdsAt ?? NaN, failsAt ?? NaN].sort((a, b) => a - b) as [number, number]
+  // Where a wide interval lies mostly on one side of the estimate, its ends say more than a ±.
   const isLopsided = halfWidth > 0.02 * mean && halfWidth > 0.8 * (high - low)
   const spread = (): string =>
     isLopsided ? ` [${written(low)}, ${written(high)}]` : ` ± ${written(Number(halfWidth.toPrecision(2)))}`

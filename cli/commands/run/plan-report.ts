@@ -14,7 +14,11 @@ const times = (factor: number): string => `${short(factor, 3)}x`
 const percent = (share: number): string =>
   `${short(100 * share, share > 0.99 && share < 1 ? 2 + Math.ceil(-Math.log10(1 - share)) : 4)} %`
 
-/** The answer as a page: what breaks, what is enough, how sure that is, and what comes afterwards. */
+/**
+ * The report of `meanwhile plan`: which part saturates under a peak load, which sizes (numbers of servers, copies or
+ * slots) meet the objective, how much headroom they leave, and how the current system recovers.
+ * @param isPriced whether the user gave prices, which changes the heading of the costs
+ */
 export function planText(plan: Plan, isPriced = false): string {
   const { unsupported, doubts } = plan
   const alone = plan.scenario.study.content.calibrated === undefined ? 'these runs' : 'the model'
@@ -39,6 +43,7 @@ function answer(plan: Plan): string[] {
   if (undecided.length > 0 || plan.stoppedAt !== undefined)
     return lines(bottleneckText(plan), `Undecided: no size is shown to meet ${text} under ${loadText(plan)}.`)
   const nowhere = `No size is enough for ${text} under ${loadText(plan)}.`
+  // `ample` is the trial with enough capacity to avoid all queueing: if even that fails, no size can help.
   if (!ample!.test.fails) return [nowhere, `${bottleneckText(plan)} No size that was tried helps.`.trim()]
   if (ample!.test.verdict === 'overloaded' && ample!.test.reason !== undefined)
     return [`${nowhere}\nEven with ample capacity: ${ample!.test.reason}`]
@@ -54,6 +59,7 @@ function answer(plan: Plan): string[] {
 
 function bottleneckText({ limits, full, scenario: { load } }: Plan): string {
   const [first] = limits
+  // `fullAt` and `load.by` are multiples of the usual load: where a part saturates, and the peak.
   if (first === undefined || first.fullAt >= load.by)
     return full.length === 0 ? '' : `Bottleneck: ${full.join(' and ')}.`
   const { part, comes: arrivalRate, does: capacity } = first

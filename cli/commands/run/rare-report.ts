@@ -19,8 +19,10 @@ const episode =
   'An episode is an excursion that reaches the target. It counts once, however many events, such as rejected jobs, it has.'
 
 /**
- * The answers and their cost. The question of a single design point has been printed before.
- * @param frames the question at each design point that has one
+ * The report of `meanwhile rare`: the estimates and their cost. The rare event is that a quantity (the level) reaches a
+ * target. An excursion lasts from when the level leaves its starting value until it is back.
+ * @param frames the question at each design point, with its defaults filled in; with only one point, the caller has
+ * already printed it
  */
 export function reportAnswers(
   answers: readonly RareAnswer[],

@@ -35,6 +35,11 @@ export interface RareCommand extends Omit<RareChoices, 'within'> {
   readonly jobs: number
 }
 
+/**
+ * `meanwhile rare`: estimates by splitting how likely a quantity (the level) is to reach a target, at each design
+ * point. Finished replications go into a journal, so the command can resume. A "frame" is the question at one design
+ * point, with its defaults filled in.
+ */
 export async function rare(name: string, options: RareCommand): Promise<void> {
   const subject = await loadSubject(name, assignments(options.set), options.bundled)
   const { model, points, description } = subject
@@ -151,6 +156,7 @@ const longPath = 3000
  */
 function noteLongPaths({ framing: { level, excursion, warmUp }, excursions, events }: Framed): void {
   if (excursions === undefined) return
+  // A path skips between `skipped` and twice as many excursions, so about 1.5 times `skipped` on average.
   const length = (events / excursions.count) * (1.5 * excursion!.skipped + warmUp * excursions.perSecond)
   if (length < longPath) return
   const advice = /^[\w.]+\.waiting$/.test(level)

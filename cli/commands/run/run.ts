@@ -95,7 +95,7 @@ async function run(name: string, settings: readonly string[], options: RunOption
   doubts.forEach(warn)
   if (watches(options)) return watch(study, options)
   const { warnOfIneffective, warnOfOverloads, warnOfRemarks } = await import('./remarks.ts')
-  // Long runs are worth a warning before they begin, and it is out of sight behind their results.
+  // Warns now, before runs that may take long, and again below, since the results push this warning out of sight.
   warnOfOverloads(study)
   const described = doubts.length === 0 ? study : { ...study, description: { ...study.description, doubts } }
   const { findings, interrupted } = await makeRuns(described, options)
@@ -104,7 +104,7 @@ async function run(name: string, settings: readonly string[], options: RunOption
   const isData = options.json === true || options.csv === true
   if (failures.length < records.length || isData) await show(study, findings, options)
   if (!isData) await showSoFar(study, failures)
-  // Jobs that still wait tell the same, with figures.
+  // A `censored` remark, about jobs still waiting at the end, already reports the overload with figures.
   if (!records.some(({ remarks = [] }) => remarks.some(({ kind }) => kind === 'censored'))) warnOfOverloads(study)
   warnOfRemarks(records)
   warnOfIneffective(study)
@@ -124,6 +124,7 @@ interface RunsMade {
   readonly interrupted?: Interrupted
 }
 
+/** Whether a queue is known to grow without bound. Closed-loop clients slow down, so their overloads do not count. */
 function isOverloaded({ model, values, description }: SingleRunStudy): boolean {
   const found = model.overloads?.(resolveParameters(model, values).resolved, description.horizon) ?? []
   return found.some(({ isClosed = false }) => !isClosed)
@@ -133,7 +134,7 @@ async function makeRuns(study: SingleRunStudy, options: RunOptions): Promise<Run
   const { runStudy } = await import('../../../experiments/run/sweep/run-study.ts')
   const { findingsOf } = await import('../../../experiments/run/sweep/findings.ts')
   const isAsked = study.model.system !== undefined && (options.json ?? options.csv ?? options.real) !== true
-  // To follow the requests that wait there takes several times the memory of the run.
+  // The latency breakdown follows single requests, which under overload takes several times the memory of the run.
   const isFollowed = isAsked && !isOverloaded(study)
   if (isAsked && !isFollowed) note('No latency breakdown: the system is overloaded.')
   const { replications, limits } = study.rules

@@ -60,6 +60,7 @@ export async function watchRun(
     }
     if (one.number < untilEvent) return
     reached = one
+    // Throwing ends the run; `reached` tells this apart from a real failure.
     throw new Error(`reached event ${one.number}`)
   }
   const observer = { trace: { event }, begins: (begun: Simulation): void => ((sim = begun), ofCode?.begins(begun)) }

@@ -18,7 +18,7 @@ const order = Object.keys(words)
 /** More design points than this are in the file alone. */
 const listed = 30
 
-/** The design points, the best first. */
+/** The table of `meanwhile best --metric`: the design points, the best first, with how far each may be behind. */
 export function standingTable(study: Study, { name, unit }: Quantity, rows: readonly StandingRow[]): string {
   const factors = study.description.factors.map((factor) => factor.name)
   const rank = ({ standing }: StandingRow): number => order.indexOf(standing)
@@ -37,7 +37,7 @@ export function standingTable(study: Study, { name, unit }: Quantity, rows: read
   return table([...columns, ''], lines) + more
 }
 
-/** What was found out, in a sentence or two. */
+/** Names the best design point, or the remaining candidates. `zone` is the largest difference that counts as a tie. */
 export function answer(
   study: Study,
   search: BestSearch,

@@ -13,7 +13,11 @@ import type { Model } from '../../../models/definition.ts'
 
 const costText = (cost: number): string => String(Number(cost.toPrecision(8)))
 
-/** The answers, the cheaper designs next to them, and what the search has assumed. */
+/**
+ * The report of `meanwhile best --minimise`: the answers, the cheaper designs next to them, and what was assumed. A
+ * design is one level of each searched parameter (an axis), and a trial is the test of a design against the objective.
+ * There is one search for each scenario, a combination of the factors that are not searched.
+ */
 export function cheapestText(question: CheapestQuestion, searches: readonly Search[]): string {
   const [first] = searches as [Search]
   const answers = searches.length === 1 ? oneAnswer(question, first) : answerTable(question, searches)

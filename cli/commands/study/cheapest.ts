@@ -25,7 +25,10 @@ export interface CheapestOptions extends ExecutorChoice {
   json?: boolean
 }
 
-/** `best --minimise --until`. */
+/**
+ * `meanwhile best --minimise --until`: searches for the cheapest design (a value for each searched parameter) that
+ * meets an objective, prints it and sets the exit code. The runs are saved, so the search can resume.
+ */
 export async function cheapest(name: string, options: CheapestOptions): Promise<void> {
   const { seed, replications, warmUp, horizon, fresh, reuse, sameCode } = options
   const [set, vary] = [assignments(options.set), assignments(options.vary ?? [], '--vary')]

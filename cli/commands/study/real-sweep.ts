@@ -32,7 +32,7 @@ function replicated(study: AllocatedStudy, replications: number | undefined): Al
   return { ...study, description: { ...description, replications }, rules }
 }
 
-/** Sweeps a study for real, and then in simulated time for comparison. */
+/** `meanwhile sweep --real`: runs the user's code in real time, then the same study in simulated time to compare. */
 export async function sweepForReal(
   asked: AllocatedStudy,
   options: ExecutorChoice & { plan?: boolean; replications?: number },

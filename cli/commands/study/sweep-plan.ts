@@ -127,6 +127,7 @@ function designLines({ design }: Study): string[] {
 /** The alias table of a fraction: what each effect that is estimated may in truth be. */
 function aliasLines({ twoLevel, generators, axes }: Study['design']): string[] {
   if (twoLevel === undefined || generators === undefined) return []
+  // By convention there is no factor I: that letter stands for the identity.
   const letter = (i: number): string => 'ABCDEFGHJKLMNOPQRSTU'[i]!
   const word = (mask: number): string => membersOf(mask).map(letter).join('')
   const names = axes.map((axis, i) => `${letter(i)} = ${axis.join('+')}`)

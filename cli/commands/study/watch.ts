@@ -45,8 +45,8 @@ export async function repeatOnChange(study: string, words: readonly string[]): P
 }
 
 /**
- * The files that a study with code reads, each in its folder.
- * @param read those that it has read so far: code that does not compile tells of none
+ * The folders to watch for a study with the user's code, each with a test for the files that matter.
+ * @param read collects the files read in all rounds so far, because code that does not compile reports none
  */
 async function placesOfCode(study: string, read: Set<string>): Promise<Watched[]> {
   if (!existsSync(study) || !/\bcode["']?\s*:/.test(readFileSync(study, 'utf8'))) return []
