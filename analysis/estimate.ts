@@ -158,7 +158,9 @@ function around(
   return { estimate: mean, low: mean - halfWidth, high: mean + halfWidth, method, count, infinite, flags }
 }
 
-/** What runs observed of a metric that is pooled over them, where they have something. */
+/**
+ * The sketches (histograms of observations, as text) that the runs have of a metric. Quantiles are pooled from them.
+ */
 export function sketchesOf(metric: string, runs: readonly RunRecord[]): string[] {
   return runs.flatMap(({ sketches = {} }) => (Object.hasOwn(sketches, metric) ? sketches[metric]! : []))
 }
@@ -172,7 +174,8 @@ function pooled(
 ): Estimate {
   const parsed = sketches.map((text) => parseSketch(text))
   const { count, estimate: found, halfWidth, effective, needed } = pooledQuantile(parsed, quantile, confidence)
-  // A sketch knows its observations to 0.8 %; a run its own quantile exactly, and that of all lies between those of the runs.
+  // A sketch is accurate to 0.8 %, but each run's own quantile is exact, and the pooled one lies between those. So the
+  // estimate is clamped to their range, if that moves it by at most 1 %.
   const between = Math.min(largest(values), Math.max(smallest(values), found))
   const estimate = Math.abs(between - found) <= 0.01 * Math.abs(found) ? between : found
   const base = around({ count, mean: estimate, halfWidth }, 'pooled+jackknife-t', { count, infinite: 0 })

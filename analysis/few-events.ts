@@ -5,7 +5,10 @@ import { fewestForInterval } from './statistics/mean-interval.ts'
 import { average } from './statistics/moments.ts'
 import { boundOfNone } from './statistics/proportion.ts'
 
-/** Events below which Student's interval over some ten runs is too often too short: their number alone has a skewness of 1 / sqrt(n) or more. */
+/**
+ * With fewer events than this in all runs, Student's interval is too often too narrow: a count of n events has a
+ * skewness of at least 1 / sqrt(n).
+ */
 const fewest = 20
 
 /** What is known of a metric beside its responses. */
@@ -28,7 +31,11 @@ export interface FewEvents {
   readonly unseen: number
 }
 
-/** @param found the estimate of the metric from these runs, none of which has failed */
+/**
+ * Checks whether the mean of a metric rests on too few events, such as rare failures, for its confidence interval. A
+ * run's `looks` is its number of independent observations.
+ * @param found the estimate of the metric from these runs, none of which has failed
+ */
 export function fewEventsOf(
   { name, unit }: MetricDescription,
   runs: readonly RunRecord[],
@@ -62,8 +69,8 @@ export function fewEvents(responses: readonly number[], { isShare, closedForm, .
 }
 
 /**
- * How many events all runs together can have seen, where each adds something to what is 0 without any: by the runs that have none, and by how
- * much the runs differ, which is more the fewer there are. Infinity for what can be negative.
+ * A rough upper estimate of the number of events in all runs, for a metric that is 0 without any. It uses the fraction
+ * of runs that are 0 and, if it is large, the variance between runs. Infinity if a value is negative.
  */
 function mostEvents(responses: readonly number[]): number {
   if (responses.some((value) => value < 0)) return Infinity
@@ -71,7 +78,7 @@ function mostEvents(responses: readonly number[]): number {
   const without = responses.filter((value) => value === 0).length
   const mean = average(responses)
   const variance = responses.reduce((sum, value) => sum + (value - mean) ** 2, 0) / (runs - 1)
-  // By the law of Poisson.
+  // For Poisson events with mean m per run, the fraction of runs without one is exp(-m).
   const byNone = runs * ln(runs / without)
   // Events of exponential size make the variance twice as large as equal ones. A few runs can differ by half their mean by chance.
   return variance > mean * mean ? Math.min(byNone, (2 * runs * mean * mean) / variance) : byNone

@@ -71,6 +71,8 @@ export function judge(condition: Condition, evidence: readonly Evidence[]): Judg
   const doubts = evidence.map(doubtsOf)
   const holdsIn = (ranges: readonly Range[]): boolean | undefined =>
     condition.holds(estimates, Object.fromEntries(evidence.map(({ metric }, i) => [metric, ranges[i]!])))
+  // No number of runs could prove a condition such as `success >= 100%`. So the bound is removed from the doubts, and
+  // reported as a caveat.
   const caveats = evidence.flatMap((one, i) => {
     if (!isAtEdge(one, doubts[i]!, (range) => holdsIn(evidence.map(exactly).with(i, range)))) return []
     const [bound] = doubts[i]!.splice(0, 1)
@@ -99,6 +101,7 @@ export function judge(condition: Condition, evidence: readonly Evidence[]): Judg
   const reason = flagged?.reason ?? 'the threshold is within the confidence interval'
   const open = { verdict: 'undecided', reason, ...(flagged?.kind === 'bound' && { isBounded: true as const }) } as const
   const replications = evidence.reduce((most, one) => Math.max(most, runsOf(one)), 1)
+  // Finds how many replications would decide, in steps of 25 %.
   for (let times = 1.25; times * replications < 1e9; times *= 1.25)
     if (holdsWith(['bound', 'noise'], times) !== undefined)
       return { ...open, wants: 'more runs', needed: Math.ceil(times * replications) }
@@ -120,6 +123,7 @@ function isAtEdge(
   holds: (range: Range) => boolean | undefined,
 ): boolean {
   if (doubt?.kind !== 'bound') return false
+  // A value just inside the edge: slightly above 0, or slightly below 1.
   const next = Math.abs(estimate - 1e-15)
   const touching = { low: Math.min(estimate, next), high: Math.max(estimate, next) }
   return holds({ low: estimate, high: estimate }) === true && holds(touching) === undefined

@@ -25,7 +25,10 @@ export function missingRows(results: string | Results, readQuantity?: QuantityRe
   return found
 }
 
-/** Lines with a letter or a digit in them. */
+/**
+ * Counts the lines with a letter or digit: roughly, any byte from `0` (0x30) on except `;` (0x3b). Rows of only
+ * separators, as spreadsheets leave them, do not count.
+ */
 function filledLines(bytes: Uint8Array): number {
   let lines = 0
   let filled = false

@@ -13,6 +13,7 @@ export function outdatedFiles(folder: string): string[] {
   const changed = (path: string): number => statSync(join(folder, path), { throwIfNoEntry: false })?.mtimeMs ?? NaN
   const charts = join(folder, 'charts')
   const paths = existsSync(charts) ? readdirSync(charts, { recursive: true, encoding: 'utf8' }) : []
+  // Only files in subfolders of `charts`: a sweep redraws those directly in it.
   const figures = paths.map((path) => path.replaceAll('\\', '/')).filter((path) => /\/.*\./.test(path))
   return [...figures.sort().map((path) => `charts/${path}`), ...exported].filter(
     (path) => changed(path) < changed('summary.csv'),

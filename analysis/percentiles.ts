@@ -2,8 +2,9 @@ import type { MetricDescription, RunRecord } from './record.ts'
 import { parseSketch, quantileOfRun } from './statistics/sketch.ts'
 
 /**
- * A run with a response for each further percentile among some metrics. They are always read from its sketches and never saved,
- * so that a run gives the same numbers whether it was made for them or before anybody asked.
+ * Adds to a run the percentiles that a study asks for but the model does not declare. Each is read from the sketch
+ * (histogram of observations) of the declared percentile that its `of` names. They are never saved, so a run gives the
+ * same numbers whether it was made before or after they were asked for.
  */
 export function withPercentiles<R extends Pick<RunRecord, 'responses' | 'sketches'>>(
   run: R,

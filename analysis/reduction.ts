@@ -1,7 +1,7 @@
 import { groupBy } from './group-by.ts'
 import type { RunRecord, StudyDescription } from './record.ts'
 
-/** How the estimates of a design point get narrower intervals out of as many runs. */
+/** The variance reduction at a design point: antithetic pairs or control variates, for narrower intervals. */
 export interface Reduction {
   /** Runs come in pairs, of which the second mirrors the random numbers of the first. */
   readonly pairs?: StudyDescription['pairs'] | undefined
@@ -46,6 +46,7 @@ function pairOf<R extends Pairable>(a: R, b: R): R {
     Object.entries(a.responses).map(([name, value]) => [name, ((value ?? NaN) + (b.responses[name] ?? NaN)) / 2]),
   )
   if (a.sketches === undefined || b.sketches === undefined) return { ...a, responses }
+  // A sketch is a histogram of observations as text. `parseSketch` merges texts that are joined by `|`.
   const others = b.sketches
   const sketches = Object.fromEntries(
     Object.entries(a.sketches).map(([name, text]) => [name, [text, others[name]!].join('|')]),

@@ -36,7 +36,7 @@ export function yRanges({ chart, data, grid }: Figure): Map<number, AxisRange> {
   return new Map([...axisGroups(data)].map(([group, panels]) => [group, range(panels)]))
 }
 
-/** The range of a numeric x axis; nothing on an axis of words. */
+/** The range of a numeric x axis; undefined for a categorical one. */
 export function xAxisRange(chart: ChartSpec, data: ChartData): AxisRange | undefined {
   if (data.xLabels !== undefined) return undefined
   const points = data.panels.flatMap((panel) => [
@@ -89,7 +89,7 @@ function xTicks(data: ChartData, range: AxisRange, grid: PanelGrid): Spec {
   const format = tickFormat(range)
   if (range.ticks === undefined && data.xTicks?.length !== 1) {
     const tickCount = Math.min(10, Math.max(3, Math.round(grid.width / (3.5 * grid.look.labelSize))))
-    // Between two and three servers there is nothing.
+    // Integer levels, such as numbers of servers, get no fractional ticks.
     const areWhole = data.xTicks?.every(({ value }) => Number.isInteger(value)) ?? false
     const isShort = range.high - range.low < tickCount
     return { ...numbered(format), tickCount, ...(areWhole && isShort ? { tickMinStep: 1 } : {}) }
@@ -112,7 +112,7 @@ function tickTexts(ticks: readonly number[], isLog: boolean, format: string): Sp
   return powers === undefined ? numbered(format) : written([...powers])
 }
 
-/** Ticks in a number format, whose `0M` is a plain 0. */
+/** Ticks in a d3 number format. The SI format `~s` would write zero as `0M`, so zero gets a label of its own. */
 function numbered(format: string): Spec {
   return format === '~s' ? { format, labelExpr: 'datum.value === 0 ? "0" : datum.label' } : { format }
 }

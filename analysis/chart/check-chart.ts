@@ -73,7 +73,9 @@ export function chartProblem(study: ChartableStudy, chart: ChartSpec): string | 
   return problem === undefined ? undefined : `Chart "${chart.id}": ${problem}`
 }
 
-/** Levels are values of parameters by now, which a file may write otherwise. */
+/**
+ * The schema without `where`: its levels are already parsed into parameter values, which a file may write differently.
+ */
 const words = chartSchema.omit({ where: true })
 
 function wordProblem(chart: ChartSpec): string | undefined {
@@ -133,6 +135,7 @@ function unknown(key: string, name: string, what: string, known: readonly string
   return `${key} is "${name}"; expected ${what} of the study: ${known.join(', ') || 'none'}.`
 }
 
+/** Finds a factor that is mapped twice, has no level left, or is not mapped so that its levels would overlap. */
 function mappingProblem(study: ChartableStudy, chart: ChartSpec): string | undefined {
   const onY = chart.kind === 'heatmap' ? yNames(chart) : []
   const mapped = [chart.x, ...onY, chart.by, chart.facet].filter((name) => name !== undefined)

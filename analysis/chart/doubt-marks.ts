@@ -6,7 +6,10 @@ import type { Offset } from './measured-layers.ts'
 import { type Figure, layer, type Spec } from './spec.ts'
 import { ink } from './theme.ts'
 
-/** A bound of a share that is nearer to it than this is hidden by the marker of its point. */
+/**
+ * The flags `AT-MOST=x` and `AT-LEAST=x` bound a fraction. A bound closer than this to the estimate gets no mark,
+ * because the marker of the point covers it.
+ */
 const visible = 0.01
 
 export function doubtMarkOf({ estimate, flags }: SummaryRow): { readonly doubt?: DoubtMark } {

@@ -11,7 +11,7 @@ import { fillColor, ink, seriesStyle, theoryColor, theoryDash, theoryWidth } fro
 import type { AxisRange } from './scales.ts'
 import { type Figure, layer, type PanelGrid, type Spec } from './spec.ts'
 
-/** Kinds of chart that are drawn as lines without markers: their points are too many, or are no measured ones. */
+/** Kinds of chart that are drawn as lines without markers: their points are too many, or are only corners of steps. */
 export const bareLines: readonly string[] = ['ecdf', 'timeseries', 'histogram']
 
 /** Whether a chart has filled areas, told apart by hatching, in place of lines and markers. */
@@ -84,7 +84,11 @@ function dashOf(figure: Figure, index: number): { mark: Spec; encoding: Spec } {
   return { mark: dash.length > 0 ? { strokeDash: dash } : {}, encoding: {} }
 }
 
-/** What is drawn in a panel, the lowest layer first. */
+/**
+ * The Vega-Lite layers of one panel, the lowest first: the simulated values with their intervals, closed forms
+ * (`theory`), measurements and annotations.
+ * @param range Of the y axis; intervals are clipped to it.
+ */
 export function layers(figure: Figure, panel: ChartPanel, range: AxisRange): Spec[] {
   const { chart, data, grid } = figure
   if (chart.kind === 'heatmap') return heatLayers(data, panel, grid)

@@ -11,7 +11,10 @@ export interface Limits {
   readonly high: number
 }
 
-/** How far beyond 1 an interval of a share may reach to be taken for one that is only too wide, where no single values are known. */
+/**
+ * Where the values of single runs are unknown, a metric counts as a fraction only if no interval ends more than this
+ * above 1.
+ */
 const overshoot = 0.05
 
 /** All values of some panels but the ends of their intervals. */
@@ -27,15 +30,16 @@ export function withIntervals(panels: readonly ChartPanel[]): ChartPoint[] {
   return panels.flatMap(({ points, measured = [] }) => [...points, ...measured])
 }
 
-/** The `observed` of a panel. */
+/** The smallest and largest finite value, times the `factor` of the shown unit; empty if there is none. */
 export function observedIn(values: readonly number[], factor: number): Pick<ChartPanel, 'observed'> {
   const finite = values.filter(Number.isFinite)
   return finite.length === 0 ? {} : { observed: [smallest(finite) * factor, largest(finite) * factor] }
 }
 
 /**
- * Student's interval of a wait of 0.1 s may reach below 0, where no wait is. Where all values are at least 0, also those of single
- * runs, the axis ends there, and at 1 where they are ratios up to 1.
+ * The natural bounds of a y axis, at which confidence intervals are clipped: Student's interval of a short wait may
+ * reach below 0. The lower bound is 0 if no value is negative, in single runs either. The upper bound is 1 if, in
+ * addition, all values are ratios of at most 1.
  * @param panels Those that share a y axis.
  */
 export function limitsOf(panels: readonly ChartPanel[]): Limits {

@@ -13,7 +13,7 @@ import type { ShownUnit } from './units.ts'
 /** A rate that was counted is never exactly the one that was set: within this fraction of a level, it is at that level. */
 export const rateTolerance = 0.05
 
-/** The measurements that have a place in a chart, and why others have none. */
+/** The measurements of a real system that a chart can draw beside the simulation, and why it leaves out the others. */
 export interface PlacedMeasurements {
   /** Every factor but that of a numeric x axis is at one of its levels, or unknown. */
   readonly points: readonly MeasuredPoint[]
@@ -21,7 +21,10 @@ export interface PlacedMeasurements {
   readonly notes: readonly string[]
 }
 
-/** The level that a measured value stands for; undefined when there is none. */
+/**
+ * The level of a factor that matches a measured value; undefined if none does. Rates match within `rateTolerance`,
+ * other numbers within rounding error.
+ */
 export function levelAt({ unit, levels }: Pick<Factor, 'unit' | 'levels'>, value: PlainValue): PlainValue | undefined {
   const same = levels.find((level) => String(level) === String(value))
   if (same !== undefined || typeof value !== 'number') return same
@@ -81,6 +84,7 @@ function atLevels(
   all: readonly MeasuredPoint[],
 ): { points: MeasuredPoint[]; strange: string[] } {
   const continuous = continuousFactor(study, chart)
+  // Factors that move in lockstep form a group, known by its first factor.
   const leader = (name: string | undefined): string | undefined =>
     study.factors.find((factor) => factor.name === name)?.follows ?? name
   const strange: string[] = []

@@ -4,6 +4,7 @@ import { renderSvg } from './render.ts'
 import { shownUnit } from './units.ts'
 import { largest, smallest } from '../extremes.ts'
 
+/** The input of a Q-Q plot, which compares measured values with a fitted probability distribution (`law`). */
 export interface QuantileChart {
   /** What was measured, for the y axis. */
   readonly name: string
@@ -11,6 +12,7 @@ export interface QuantileChart {
   readonly law: string
   /** Base unit, such as `s`; empty for none. */
   readonly unit: string
+  /** For each point, the quantile of the distribution and the measured value of the same rank. */
   readonly pairs: readonly { readonly law: number; readonly value: number }[]
 }
 

@@ -44,6 +44,7 @@ export function readEstimates(
   const gaps = new Gaps(chart)
   const x = xAxis(columns, rows)
   const marks = new MeasuredMarks(columns, measured, (point) => measuredX(chart, x, point))
+  // Closed forms lie between the levels of x, so a `where` on x must not filter them out.
   const { [chart.x]: _, ...elsewhere } = chart.where ?? {}
   const closedForms = keptRows(study, { ...chart, where: elsewhere }, between)
   const metrics = yMetrics(chart).map((name) => columns.metric(name))
@@ -91,6 +92,7 @@ export function readEstimates(
 
   const valuesOf = (names: readonly string[]): number[] =>
     rows.filter((row) => names.includes(row.metric)).map((row) => row.estimate)
+  // Single runs are read only if an interval crosses 0 or 1. They tell whether the axis may end there.
   const observed = (names: readonly string[]): number[] => {
     const mine = rows.filter(({ metric }) => names.includes(metric))
     const isInDoubt = mine.some(

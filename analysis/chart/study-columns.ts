@@ -38,7 +38,10 @@ export function numbers(values: readonly unknown[]): number[] {
   return values.filter((value) => typeof value === 'number')
 }
 
-/** What a chart takes from its study: the levels that its rows have, in order, and how they are written. */
+/**
+ * Splits the result rows of a chart into panels (one for each level of the factor `facet`) and series (one for each
+ * level of the factor `by`, or for each metric). It also gives the order, labels and units of the levels.
+ */
 export class StudyColumns {
   readonly study: StudyDescription
   readonly chart: ChartSpec

@@ -79,10 +79,11 @@ export function measuredLook(index: number, labelSize: number, count = 1): Reado
   return { shape: measuredStyle(index).shape, size, stroke: 'white', strokeWidth: count > 30 ? 0.15 : 0.25 }
 }
 
+/** Fills of the print theme. The near-whites differ on purpose: `hatched` finds the series of a fill by its colour. */
 const tones = ['#B8B8B8', '#FFFFFF', '#DDDDDD', '#FEFEFE', '#CCCCCC', '#FDFDFD', '#EEEEEE']
 
 /**
- * Fill of the bars and boxes of a series. In print these are tones, each of one hatching (see `hatched`).
+ * Fill of the bars and boxes of a series. In print these are greys, to which `hatched` in `render.ts` adds a pattern.
  * @param index Number of the series, counted from 0.
  */
 export function fillColor(index: number, theme: ChartTheme): string {

@@ -5,7 +5,7 @@ export interface ShownUnit {
   readonly factor: number
   /** Text of a value in a unit of its own, for values that no common unit fits: 64 B, 4 KiB, 1 MiB. */
   readonly text?: (value: number) => string
-  /** Present where the values are the only arguments of this law, such as `exponential`. */
+  /** Present where the values are the means of distributions of this name, such as `exponential`. */
   readonly law?: string
 }
 
@@ -54,8 +54,8 @@ export function levelUnit(unit: string, levels: readonly number[]): ShownUnit {
 }
 
 /**
- * The unit for levels that are the same law with another mean: exponential(0.0001), exponential(0.003). A title that names
- * the law leaves numbers to be read: 0.1, 3 ms. Nothing for any other levels.
+ * The unit for levels that are one distribution with different means: exponential(0.0001), exponential(0.003). The
+ * title then names the distribution, and the labels are only the means: 0.1, 3 ms. Undefined for other levels.
  */
 export function lawUnit(unit: string, levels: readonly unknown[]): ShownUnit | undefined {
   const [law] = lawOf(levels[0]) ?? []
@@ -65,7 +65,7 @@ export function lawUnit(unit: string, levels: readonly unknown[]): ShownUnit | u
   return { ...shownUnit(unit, means), law }
 }
 
-/** The name and the argument of a law that has no other than its mean. */
+/** The name and mean of a level such as `exponential(0.003)` or `deterministic(2)`; undefined for any other. */
 export function lawOf(level: unknown): readonly [law: string, argument: number] | undefined {
   const [, law, digits] = /^(exponential|deterministic)\((\d[\d.e+-]*)\)$/.exec(String(level)) ?? []
   return law === undefined || Number.isNaN(Number(digits)) ? undefined : [law, Number(digits)]

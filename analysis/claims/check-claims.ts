@@ -167,6 +167,10 @@ function noPointsText(points: readonly Point[], terms: Side['terms'], { at }: St
     : `no design point is ${empty.text}`
 }
 
+/**
+ * Tests one relation at one combination of the open factors (a "place"). The paired t-test comes first. If it decides,
+ * `judge` repeats it with the extra uncertainty that the flags of each estimate imply.
+ */
 function checkPlace(
   { factors, points }: Group,
   { left, operator, right }: Relation,
@@ -212,7 +216,7 @@ function checkPlace(
   if (plain.verdict === 'UNDECIDED' && unstable !== undefined)
     return { ...means, verdict: 'UNDECIDED', reason: `${unstable} has no steady state; ${ifUnstable}` }
   if (plain.verdict === 'UNDECIDED') return { ...means, ...plain, reason: lacks.join() }
-  // Both sides are linear in their terms.
+  // Both sides are linear in their terms, so `weights` is the coefficient of each term in `left - right`.
   const gapAt = (values: readonly number[]): number => sidesAt(values).reduce((a, b) => a - b)
   const zeros = terms.map(() => 0)
   const weights = terms.map((_, i) => gapAt(zeros.with(i, 1)) - gapAt(zeros))

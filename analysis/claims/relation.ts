@@ -11,7 +11,7 @@ import type { StudyClaim } from './claim.ts'
 /** Levels of factors by name. */
 export type Levels = Readonly<Record<string, PlainValue>>
 
-/** A metric at the points of a condition. */
+/** A metric at the design points that a condition selects. `isMeant` tests that condition on the levels of a point. */
 export interface Term {
   readonly metric: string
   /** As written: `meanWait[servers == 11]`. */
@@ -53,7 +53,7 @@ export type ClaimReader = (claim: StudyClaim, study: Pick<StudyDescription, 'met
 /** `PASS`: shown. `FAIL`: the opposite is shown. `UNDECIDED`: too few replications to tell. */
 export type ClaimVerdict = 'PASS' | 'FAIL' | 'UNDECIDED'
 
-/** A relation judged at one place. */
+/** The verdict on a relation at one "place": one combination of the factors that the claim does not name. */
 export interface Judgement {
   readonly verdict: ClaimVerdict
   /** Replications that would probably decide; only of UNDECIDED. */
@@ -61,8 +61,9 @@ export interface Judgement {
 }
 
 export interface PairedOptions {
-  /** Of the interval; a FAIL needs more, for there are `places` chances of one. */
+  /** Confidence level of the test for PASS. */
   readonly confidence: number
+  /** Number of tests in the claim. One FAIL fails the claim, so the test for FAIL is Bonferroni-corrected by it. */
   readonly places: number
   /** How near the sides have to be for `==`, in their unit or as a fraction of the right one. */
   readonly near: Margin | undefined

@@ -3,7 +3,7 @@ import { studentQuantile, studentTail } from '../statistics/student-t.ts'
 import type { SummaryRow } from '../summary.ts'
 import { falseAlarms } from './compare-metric.ts'
 
-/** An estimate that came out otherwise. */
+/** An estimate that differs between two summaries of a study. */
 export interface ChangedEstimate {
   readonly before: SummaryRow
   readonly after: SummaryRow
@@ -19,7 +19,7 @@ export interface ChangedEstimate {
 export interface EstimatesComparison {
   /** `identical`: to the last bit; `equivalent`: no difference that chance does not explain; `changed`: one at least. */
   readonly verdict: 'identical' | 'equivalent' | 'changed'
-  /** Those that came out otherwise, the surest first. */
+  /** The estimates that differ, the smallest p-value first. */
   readonly differences: readonly ChangedEstimate[]
   /** Rows that are only on one side. */
   readonly unmatched: number
@@ -62,7 +62,7 @@ function test(before: SummaryRow, after: SummaryRow): Tested {
   const difference = after.estimate - before.estimate
   const errors = [before, after].map(standardError)
   const variance = errors.reduce((sum, error) => sum + error * error, 0)
-  // Where there is no spread, or no interval, any difference is one.
+  // Without a standard error there is no test: any difference counts as significant.
   if (!(variance > 0)) {
     const p = difference === 0 || (Number.isNaN(before.estimate) && Number.isNaN(after.estimate)) ? 1 : 0
     return { before, after, difference, low: difference, high: difference, changed: false, p }

@@ -93,9 +93,9 @@ export function compareMetric(
 }
 
 /**
- * The verdict of a finding, once its p-value is adjusted. EQUIVALENT comes first: a change that is surely there and
- * surely within the margin is one that does not matter. It needs no adjustment: all that is called equivalent is wrong
- * only together with the one that is (intersection-union).
+ * The verdict of a finding, once its p-value is adjusted. EQUIVALENT is tested first: a significant change within the
+ * margin does not matter. Its p-value needs no adjustment, because the comparison as a whole is equivalent only if
+ * every metric is (an intersection-union test).
  * @param adjusted Holm's p-value.
  * @param tests Number of tests in the family.
  */
@@ -119,7 +119,7 @@ export function verdictOn(
   return { verdict: 'INCONCLUSIVE', reason, ...(needed !== undefined && { needed }) }
 }
 
-/** What is sooner decided with more replications, if the estimates stay: that it changed, or that it is equivalent. */
+/** Replications that would probably show a change or equivalence, whichever needs fewer, if the estimates stay. */
 function replicationsFor({ meanA, difference, spread }: Finding, tests: number, margin: Margin): number | undefined {
   const apart = Math.abs(difference)
   const size = margin.relative ? margin.size * Math.abs(meanA) : margin.size
@@ -240,7 +240,10 @@ export function replicates(metric: MetricDescription, runs: readonly RunRecord[]
   return { values: runs.map((run) => run.responses[name] ?? NaN), method: 'replication-t' }
 }
 
-/** The ratio, off by how much each run is off it; undefined where a run lacks one of the two metrics. */
+/**
+ * For each run, the ratio of totals plus the run's scaled residual (delta method); undefined where a run lacks one of
+ * the two metrics.
+ */
 function ratioReplicates(runs: readonly RunRecord[], [over, under]: readonly [string, string]): number[] | undefined {
   const pairs = runs.map((run) => [run.responses[over] ?? NaN, run.responses[under] ?? NaN] as const)
   const per = moments(pairs.map(([, below]) => below)).mean

@@ -3,7 +3,7 @@ import { studentQuantile } from '../statistics/student-t.ts'
 
 /** Probability with which the planned comparison shall decide. */
 const power = 0.8
-/** Beyond this no one waits. */
+/** Largest number of replications worth suggesting. */
 const most = 10_000_000
 
 /**
@@ -16,7 +16,7 @@ const most = 10_000_000
 export function neededReplications(spread: number, distance: number, tail: number): number | undefined {
   if (!(distance > 0)) return undefined
   const share = spread / distance
-  // With the normal quantiles, which are below those of Student's t: never too many, and only a few too few.
+  // Start from a lower bound: the normal quantiles are slightly below those of Student's t.
   const normal = -normalQuantile(tail) + normalQuantile(power)
   const least = Math.max(3, Math.ceil(normal * normal * share * share))
   if (!(least <= most)) return undefined

@@ -33,7 +33,10 @@ export function numberOf(cell: string): number | undefined {
   return Number.isNaN(value) || cell.trim() !== cell ? undefined : value
 }
 
-/** Digits without a zero before them, and no more than a number holds: `12.0` of pandas, `1E+12` of a spreadsheet. */
+/**
+ * Numbers as other programs rewrite them: `12.0` (pandas), `1E+12` (spreadsheets). No leading zeros, and at most 15
+ * digits before the point, so that an integer stays exact.
+ */
 const inOtherDigits = /^-?(?:0|[1-9]\d{0,14})(?:\.\d+)?(?:e[+-]?\d{1,2})?$/i
 
 /** A cell that reads as a number, `true` or `false` becomes one; any other is text. */

@@ -34,13 +34,16 @@ export interface TableOwner {
   readonly readQuantity?: QuantityReader | undefined
 }
 
-/** How a table with a column for each factor is laid out. */
+/**
+ * The layout of a CSV table that has a column for each factor (a parameter that the study varies) between the fixed
+ * columns `before` and `after`.
+ */
 export interface FactorTable {
   readonly before: readonly string[]
   readonly after: readonly string[]
   /** Said of a table with other columns, such as `this is not a summary of Meanwhile`. */
   readonly otherwise: string
-  /** Whether its rows lie between the levels, too. */
+  /** Whether a numeric factor may have any value, not only one of its declared levels. */
   readonly isBetweenLevels?: boolean
 }
 
@@ -53,7 +56,9 @@ export interface FactorLine {
   text(column: string): string
   /** The same as a number; NaN when it is empty. @throws AnalysisError when it is no number. */
   number(column: string): number
-  /** The same in a base unit, where the name of the column says another one, or else `unit`. */
+  /**
+   * A cell as a number in the unit `base`. It is converted from the unit in the column's header, or else from `unit`.
+   */
   quantity(column: string, base: string | undefined, unit?: string): number
 }
 
@@ -175,7 +180,7 @@ function inBase({ cell, unit, base, where, column }: Written, read?: QuantityRea
   try {
     if (read !== undefined) return read(`${cell} ${unit}`, base)
   } catch {
-    // The place in the table says more.
+    // The error below is more useful: it names the file, line and column.
   }
   throw new AnalysisError(
     `${where}: ${column} is ${cell} in the unit ${JSON.stringify(unit)}; expected it in "${base}".`,

@@ -3,7 +3,7 @@ import type { Arguments } from './family.ts'
 import type { Recording } from './recorded.ts'
 import { type Ends, makeSample } from './sample.ts'
 
-/** A law as simulations have it: with its moments, and to be drawn from. */
+/** A probability distribution ("law") with its moments and a random sampler. */
 export interface MadeLaw {
   readonly mean: number
   readonly variance: number
@@ -12,17 +12,22 @@ export interface MadeLaw {
 
 export type MakeLaw = (name: string, law: Arguments) => MadeLaw
 
+/** The bootstrap stops once this many samples fit at least as badly as the data. */
 const enoughBeyond = 10
-/** How far chance leads hardly depends on the number of values, once there are some hundred (Stephens 1974). */
+/** Largest bootstrap sample. Beyond some hundred values the statistic hardly depends on the size (Stephens 1974). */
 const mostValues = 1000
 const mostSamples = 199
-/** So many times the largest distance of the first samples is hopeless: the law of these distances falls off exponentially. */
+/**
+ * The bootstrap also stops if, after the `first` samples, the statistic of the data exceeds this many times their
+ * largest. Its tail falls off exponentially, so more samples would hardly reach it.
+ */
 const hopeless = 3
 const first = 19
 
 /**
- * The probability that a sample of this very law lies as far from the law fitted to it, by Anderson-Darling. Tables hold for laws that
- * were not fitted, and would call almost any fit a good one; so samples are drawn, recorded and fitted in the same way.
+ * The p-value of the Anderson-Darling test of a fitted distribution, by parametric bootstrap. Tables of critical values
+ * assume known parameters, and would accept almost any fit. So samples are drawn from the fitted distribution, then
+ * rounded and fitted in the same way as the data.
  * @source Stute, González Manteiga and Presedo Quindimil, Bootstrap based goodness-of-fit-tests, Metrika 40 (1993); it ends once ten
  *   lie beyond: Besag and Clifford, Sequential Monte Carlo p-values, Biometrika 78 (1991).
  */

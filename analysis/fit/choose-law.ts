@@ -16,6 +16,7 @@ import { weibull } from './families/weibull.ts'
 import type { Arguments, Family } from './family.ts'
 import type { Sample } from './sample.ts'
 
+/** The discrete families of distributions, tried only for counts. */
 export const counting: readonly Family[] = [geometric, poisson, zipf]
 
 export const continuous: readonly Family[] = [
@@ -35,7 +36,7 @@ export const continuous: readonly Family[] = [
   betaBeyondValues,
 ]
 
-/** The most likely law of a family, and how well it suits the sample. */
+/** The maximum-likelihood distribution ("law") of a family, and how well it fits the sample. */
 export interface Candidate extends Distances {
   readonly family: Family
   readonly law: Arguments
@@ -47,7 +48,10 @@ export interface Candidate extends Distances {
   readonly criterion: number
 }
 
-/** One law of each name that could have given the sample, the best first. */
+/**
+ * Fits each family to the sample and ranks the fits by BIC, the best first. Of families with one name, only the best
+ * stays; those that cannot have given the sample are left out.
+ */
 export function candidates(families: readonly Family[], sample: Sample): Candidate[] {
   const found = families.flatMap((family): Candidate[] => {
     const law = family.estimate(sample)

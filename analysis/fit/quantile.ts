@@ -2,7 +2,7 @@ import type { Candidate } from './choose-law.ts'
 import type { Sample } from './sample.ts'
 
 /**
- * The least value below which a share of a law lies, by halving: for a chart and a few figures, not for draws.
+ * The p-quantile of a distribution ("law"), by bisection. Fast enough for a chart, but not for drawing variates.
  * @param below Distribution function.
  * @param near A value in the midst of the law, to begin from.
  * @param spread How far its values lie apart, above 0.
@@ -29,6 +29,7 @@ export interface QuantilePair {
 
 /** Values at each end, where a law goes wrong first and where there are few: all are shown. */
 const atEnds = 10
+/** Number of further points, at evenly spaced ranks. */
 const between = 80
 
 /** The points of a Q-Q plot: on the diagonal where law and values agree. */

@@ -1,6 +1,9 @@
-/** Brings values into the form in which laws are fitted to them: ascending, above 0 where none is below, and without ties. */
+/**
+ * How measured values were rounded when they were recorded. `prepare` readies values for fitting a continuous
+ * distribution: it sorts them, spreads ties over the rounding step, and moves zeros above 0 if no value is negative.
+ */
 export interface Recording {
-  /** Of the clock or the scale; undefined for values that were not rounded. */
+  /** The resolution of the clock or scale; undefined for values that were not rounded. */
   readonly step: number | undefined
   /** @param values In any order. */
   prepare(values: Float64Array): Float64Array
@@ -12,7 +15,7 @@ export function recordingOf(values: Float64Array): Recording {
   return { step, prepare: (others) => spread(rounded(others, step).sort(), step) }
 }
 
-/** What was recorded as 0 was less than the least that was recorded otherwise. */
+/** Spreads zeros evenly between 0 and the smallest positive value, so that they have logarithms. */
 function aboveZero(sorted: Float64Array): Float64Array {
   const zeros = sorted[0] === 0 ? sorted.findIndex((value) => value > 0) : 0
   const least = sorted[zeros] ?? 0

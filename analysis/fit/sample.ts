@@ -1,7 +1,7 @@
 import ln from '@stdlib/math-base-special-ln'
 import { average } from '../statistics/moments.ts'
 
-/** Numbers that laws are fitted to, with what most of them ask for. */
+/** Values to which probability distributions are fitted, with the statistics that most fits need. */
 export interface Sample {
   /** Ascending. */
   readonly values: Float64Array
@@ -12,7 +12,7 @@ export interface Sample {
   readonly variance: number
   /** NaN without logarithms. */
   readonly meanLog: number
-  /** Ends of what can be, where they are known: 0 and 1 of a share. */
+  /** Bounds of the possible values, if known: 0 and 1 for a fraction. */
   readonly ends: Ends | undefined
 }
 

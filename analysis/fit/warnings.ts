@@ -3,7 +3,10 @@ import { average } from '../statistics/moments.ts'
 import { smallest } from '../extremes.ts'
 import { evenly } from './sample.ts'
 
-/** What speaks against a law, or against any law of independent values. */
+/**
+ * A warning about fitting a probability distribution ("law") to measured values: why the fit is poor, or why the values
+ * do not look independent and identically distributed.
+ */
 export type Doubt =
   | { readonly kind: 'few'; readonly count: number }
   /** The values were rounded to steps that are large against their spread. */
@@ -27,9 +30,10 @@ const certain = 3.29
 /** Correlations below this change little, however certain they are. */
 const weak = 0.1
 const mostPairs = 10_000
+/** Fraction of the variance that outliers must cause to be reported. */
 const muchOfVariance = 0.2
 
-/** What the order of the values tells. */
+/** Warns of a small sample, a trend, or lag-1 autocorrelation. The values are in the order of recording. */
 export function doubtsOfOrder(values: Float64Array): Doubt[] {
   const count = values.length
   const places = evenly(
@@ -138,9 +142,11 @@ interface Groups {
   readonly around: readonly [low: number, high: number]
 }
 
+/** Smallest fraction of the values that counts as a group. */
 const leastShare = 0.03
 /** Values around the middle of a group that are enough to tell a valley from chance. */
 const leastAround = 12
+/** Two groups count as separate if the density between them falls to this fraction of the lower peak. */
 const valley = 0.4
 
 /**

@@ -12,7 +12,8 @@ export type Files = ReadonlyMap<string, Uint8Array>
 export function zipFiles(files: Files): Uint8Array {
   const entries: Zippable = {}
   for (const [path, bytes] of [...files].sort(([a], [b]) => (a < b ? -1 : 1))) entries[path] = bytes
-  // A zip has local times: the first moment that it can hold, wherever it is made.
+  // Zip stores local times from 1980 on, so this date gives the same bytes in every time zone. `os` and `attrs` mark
+  // each entry as a regular Unix file with mode 644.
   return zipSync(entries, { level: 9, mtime: new Date(1980, 0, 1), os: 3, attrs: 0o100644 << 16 })
 }
 
@@ -78,6 +79,8 @@ function header(path: string, size: number, mode: number): Uint8Array {
   const octal = (value: number, digits: number): string => value.toString(8).padStart(digits, '0')
   // A long path is cut at a slash: at most 155 letters before it, at most 100 behind it.
   const cut = path.length <= 100 ? -1 : path.indexOf('/', path.length - 101)
+  // The fields by offset: name 0, mode 100, user 108, group 116, size 124, time 136, checksum 148 (spaces while it is
+  // summed), type 156, magic and version 257, path prefix 345.
   set(0, path.slice(cut + 1))
   set(100, octal(mode, 7))
   set(108, octal(0, 7))

@@ -8,7 +8,10 @@ import { checkSums, checksumsFile, listedFiles, sha256 } from './checksums.ts'
 import { packFile, packSchema } from './make-pack.ts'
 import { bytesOf, type Files, refuseLeaving, unzipFiles } from './archive.ts'
 
-/** A pack whose files are what was packed. `using` removes the copy that was opened; nothing of the user's. */
+/**
+ * A verified temporary copy of a pack: the archive of a study and its results that `meanwhile pack` makes. `using`
+ * removes the copy.
+ */
 export interface OpenPack extends Disposable {
   /** Folder of its results. */
   readonly results: string
@@ -80,7 +83,7 @@ function packedFiles(folder: string): Map<string, Uint8Array> {
   return files
 }
 
-/** Some programs write letters beyond ASCII in the names of files otherwise: the file beside it that has its content. */
+/** Some unzip programs change non-ASCII file names. Finds such a file in its folder by its checksum. */
 function renamed(path: string, sum: string): string | undefined {
   const folder = dirname(path)
   // oxlint-disable-next-line no-control-regex -- the letters of ASCII are a range

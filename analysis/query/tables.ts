@@ -25,7 +25,7 @@ export interface Copies {
 
 /**
  * SQL that makes those tables of `tableDocs` that a query names, over some results folders, each with a column `folder`.
- * @param copies Takes copies of files that only a more patient reader understands.
+ * @param copies Receives rewritten copies of files that are not in the CSV dialect that DuckDB is told to read.
  * @throws AnalysisError when a folder has no manifest, or a file that is needed is not there or cut off.
  */
 export function tableStatements(folders: readonly (string | Results)[], query: string, copies: Copies): string[] {
@@ -136,7 +136,10 @@ function readCsv(
 /** Larger files are judged by their first bytes. */
 const LOOKED_AT = 16_777_216
 
-/** The file, or a copy as we write it of one that a spreadsheet or an editor has saved again. */
+/**
+ * A path that DuckDB can read: the file itself if it looks as Meanwhile writes it, or else a rewritten copy. A
+ * spreadsheet or editor may have changed separators, line ends or encoding, or added blank rows.
+ */
 function asWritten(path: string, copies: Copies): string {
   let start: Buffer
   let file: number | undefined

@@ -11,7 +11,7 @@ const padding = 12
 /** What a part is: `4 × station`. */
 export const kindOf = ({ kind, copies }: DrawnPart): string => (copies > 1 ? `${copies} × ${kind}` : kind)
 
-/** Wide enough for the letters of any system, which are wider than those of a paper. */
+/** Width of a part's box. The factor 1.25 allows for system fonts, which are wider than the measured chart font. */
 export const widthOf = (part: DrawnPart): number =>
   Math.ceil(1.25 * Math.max(textWidth(part.name, fontSize), textWidth(kindOf(part), fontSize - 2))) + 2 * padding
 
@@ -97,7 +97,7 @@ interface Arrow {
   readonly kind: string
 }
 
-/** Where those stand who are pointed at. */
+/** The direction in which the arrows point. */
 type Direction = 'right' | 'down'
 
 type Place = readonly [x: number, y: number]

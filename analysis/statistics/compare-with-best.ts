@@ -19,22 +19,22 @@ export interface Standing {
 export interface BestQuestion {
   /** Replications from which the spread of each difference is learnt; an integer >= 2. */
   readonly first: number
-  /** Difference that does not matter, above 0, in the unit of the values. */
+  /** The indifference zone: a difference that does not matter, above 0, in the unit of the values. */
   readonly zone: number
   /** Probability with which all that is said holds, above 0 and below 1. */
   readonly confidence: number
 }
 
 /**
- * Compares systems with the best of them, that with the least expectation, however often it is asked while replications
- * are added. With the stated probability all standings ever given hold together: the best is never out, and nobody is further
- * `behind` it than said. To be out is final, and such a system needs no more replications. Once somebody left is behind by no more than the
- * zone it can be chosen; that is so at the latest when the first of the lines below is down to the zone.
+ * Sequential multiple comparisons with the best system: the one with the smallest expected value. It may be called
+ * again whenever replications are added. With the stated confidence, all standings ever returned hold together: the
+ * best system is never out, and none is further `behind` than stated. A system that is out stays out, and needs no more
+ * replications. One that is behind by at most the indifference zone can be chosen.
  *
- * The sum of the differences of two systems, less its drift, stays below a line a + r b for all numbers of replications r with a
- * probability that follows from a, b and the variance of the first differences. A line with b = zone / 2 is the best for differences
- * as small as the zone; steeper ones tell far larger differences apart much sooner, and share the error with it. Since the systems may
- * share their random numbers, it is the variance of the differences that counts, and Bonferroni's inequality joins lines and comparisons.
+ * The sum of the differences of two systems, less its drift, stays below a line a + r b for all numbers of replications
+ * r, with a probability that follows from a, b and the variance of the first differences. A line with b = zone / 2 is
+ * best for differences as small as the zone; steeper lines detect large differences much sooner. Using differences
+ * allows common random numbers. Bonferroni's inequality divides the error among lines and comparisons.
  * @param systems one number from each replication of each system, the same replication at the same place; NaN where there is none.
  *   A system that was out earlier may have fewer.
  * @param outs those that were out earlier

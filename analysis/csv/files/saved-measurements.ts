@@ -6,7 +6,10 @@ import type { StudyDescription } from '../../record.ts'
 import { measuredFile, type MeasuredPoint, measuredText } from '../measured.ts'
 import { readMeasured } from './read-tables.ts'
 
-/** Whether a folder has the `measured.csv` of a sweep. Users give that name to files of their own, which are left alone. */
+/**
+ * Whether a results folder has a `measured.csv` that Meanwhile wrote: measurements of a real system, saved for the
+ * charts. It is recognised by its header, because a user's own file of that name must be left alone.
+ */
 export function hasSavedMeasurements(folder: string): boolean {
   const path = join(folder, measuredFile)
   if (statSync(path, { throwIfNoEntry: false })?.isFile() !== true) return false
@@ -24,6 +27,7 @@ export function savedMeasurements(folder: string, study: StudyDescription): Meas
 
 /** @throws AnalysisError when saving measurements into a folder would overwrite a file of the user, or a factor has the name of a column */
 export function checkRoomForMeasurements(folder: string, study: StudyDescription): void {
+  // Called only for its check of the column names.
   measuredText(study, [])
   const path = join(folder, measuredFile)
   if (!existsSync(path) || hasSavedMeasurements(folder)) return

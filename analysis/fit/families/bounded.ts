@@ -5,6 +5,10 @@ import type { Arguments, Family } from '../family.ts'
 import { maximise } from '../maximise.ts'
 import type { Ends, Sample } from '../sample.ts'
 
+/**
+ * The bounded distributions (uniform, triangular, beta) each have two variants. `...BetweenEnds` takes the bounds that
+ * are known (`sample.ends`); the other estimates them from the values. `below` is the distribution function.
+ */
 const uniform: Omit<Family, 'estimated' | 'estimate'> = {
   name: 'uniform',
   logLikelihood([low = NaN, high = NaN], { values }) {
@@ -120,10 +124,10 @@ function meanLogDensity(a: number, b: number, { fromLow, fromHigh }: Distances):
  */
 function likelyShapes([low, high]: Ends, sample: Sample, least: number): { shapes: [number, number]; density: number } {
   const found = distances([low, high], sample)
-  // By roots, so that the least shapes are within reach.
+  // The search runs over square roots, so it needs no constraint to keep the shapes at or above `least`.
   const shapes = ([a = 0, b = 0]: readonly number[]): [number, number] => [least + a * a, least + b * b]
   const mean = (sample.mean - low) / (high - low)
-  // Those with the mean and the variance of the sample.
+  // Start from the method-of-moments estimates.
   const sum = (mean * (1 - mean) * (high - low) * (high - low)) / sample.variance - 1
   const start = [mean * sum, (1 - mean) * sum].map((shape) => Math.sqrt(Math.max(0.05, shape - least)))
   const best = shapes(maximise((at) => meanLogDensity(...shapes(at), found), start))
@@ -177,8 +181,8 @@ const farthest = 20
 function likelyEnds({ values }: Sample, logLikelihood: (ends: Ends) => number): Ends {
   const first = values[0]!
   const last = values.at(-1)!
-  // By the roots of how far they lie beyond the values, so that the least and the largest value are within reach.
-  // What is never below 0, such as a time, has no law that is.
+  // The search runs over square roots of the distances beyond the values, so the ends always enclose them. A sample
+  // without negative values, such as times, gets a lower end of at least 0.
   const floor = first < 0 ? -Infinity : 0
   const ends = ([before = 0, behind = 0]: readonly number[]): Ends => [
     Math.max(floor, first - (last - first) * before * before),

@@ -10,6 +10,7 @@ import { maximise } from '../maximise.ts'
 /** Most ranks of a Zipf law that is looked for: each is summed over again and again. */
 const mostRanks = 100_000
 
+/** A discrete distribution on the integers from `least` on, with `estimated` fitted parameters. */
 interface Counting {
   readonly name: string
   readonly estimated: number
@@ -22,8 +23,9 @@ interface Counting {
 }
 
 /**
- * A law of whole numbers, as a density: each number is spread over the unit around it, as equal values of the sample are, and 0
- * over the half above it. So it can be held against all others.
+ * Turns a discrete distribution into a density, so that its likelihood can be compared with continuous ones. The
+ * probability of k is spread over [k - 0.5, k + 0.5), like the ties of the sample. That of 0 is spread over [0, 0.5),
+ * which doubles its density.
  */
 function family({ name, estimated, least, estimate, logProbability, atMost }: Counting): Family {
   return {
@@ -76,7 +78,7 @@ export const poisson: Family = family({
   name: 'poisson',
   estimated: 1,
   least: 0,
-  // What was rounded to 0 stands at a quarter of a unit on average.
+  // Rounds the values back first: spread zeros average 0.25, which would bias the mean.
   estimate({ values }) {
     const sum = values.reduce((total, x) => total + Math.floor(x + 0.5), 0)
     return sum > 0 ? [sum / values.length] : undefined

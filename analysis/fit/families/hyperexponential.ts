@@ -16,17 +16,21 @@ function phases([mean = NaN, cv = NaN]: Arguments): readonly [Phase, Phase] {
   ]
 }
 
+/**
+ * Fits a mixture of two exponential distributions with balanced means. Its arguments are the mean and the coefficient
+ * of variation (cv), which is above 1. `below` is the distribution function.
+ */
 export const hyperexponential: Family = {
   name: 'hyperexponential',
   estimated: 2,
   estimate(sample) {
     const { logs, mean, variance } = sample
     if (logs === undefined || variance <= 0) return undefined
-    // By the root of what the squared coefficient of variation is above 1, its least: so 1 itself is within reach.
+    // The search runs over ln(mean) and sqrt(cv^2 - 1), so it needs no constraints.
     const law = ([logMean = 0, root = 0]: readonly number[]): Arguments => [exp(logMean), Math.sqrt(1 + root * root)]
     const start = [ln(mean), Math.sqrt(Math.max(0.1, variance / (mean * mean) - 1))]
     const [likely = NaN, cv = NaN] = law(maximise((at) => hyperexponential.logLikelihood(law(at), sample), start))
-    // With less it is the exponential law.
+    // A cv this close to 1 is the exponential distribution, which is fitted separately.
     return cv > 1.001 ? [likely, cv] : undefined
   },
   logLikelihood(law, { values }) {

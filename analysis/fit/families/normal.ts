@@ -20,10 +20,11 @@ function meanLogDensity(mean: number, variance: number, of: { mean: number; vari
   return -(ln(2 * Math.PI * variance) + (of.variance + off * off) / variance) / 2
 }
 
+/** Fits the normal distribution by maximum likelihood. `below` is the distribution function. */
 export const normal: Family = {
   name: 'normal',
   estimated: 2,
-  // A law with negative variates is none for durations and sizes.
+  // Data without negative values, such as durations, get no fit that could draw a negative one.
   estimate({ values, mean, variance }) {
     const sd = Math.sqrt(variance)
     return sd > 0 && (values[0]! < 0 || mean >= farFromZero * sd) ? [mean, sd] : undefined
@@ -41,6 +42,9 @@ function ofLogarithm(mean: number, cv: number): { mean: number; variance: number
   return { mean: ln(mean) - variance / 2, variance }
 }
 
+/**
+ * Fits the lognormal distribution. Its arguments are the mean and coefficient of variation of the values themselves.
+ */
 export const lognormal: Family = {
   name: 'lognormal',
   estimated: 2,

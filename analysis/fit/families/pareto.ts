@@ -2,6 +2,10 @@ import expm1 from '@stdlib/math-base-special-expm1'
 import ln from '@stdlib/math-base-special-ln'
 import type { Family } from '../family.ts'
 
+/**
+ * Fits the Pareto distribution (shape, minimum) by maximum likelihood: the minimum is the smallest value, and the shape
+ * is 1 / mean(ln(x / minimum)). The values must be positive and not all equal. `below` is the distribution function.
+ */
 export const pareto: Family = {
   name: 'pareto',
   estimated: 2,

@@ -11,12 +11,14 @@ function meanPower(logs: Float64Array, shape: number, reference: number): number
   return sum / logs.length
 }
 
+/** Fits the Weibull distribution (shape, scale) by maximum likelihood. `below` is the distribution function. */
 export const weibull: Family = {
   name: 'weibull',
   estimated: 2,
   estimate({ values, logs, meanLog }) {
     if (logs === undefined || !(values.at(-1)! > values[0]!)) return undefined
-    // For each shape the best scale is known, so that only the shape is looked for. Powers are taken of shares of the largest.
+    // The best scale follows from the shape, so only the shape is searched for. Values are divided by the largest so
+    // that their powers cannot overflow.
     const largest = logs.at(-1)!
     const logScale = (shape: number): number => largest + ln(meanPower(logs, shape, largest)) / shape
     const [logShape = 0] = maximise(([at = 0]) => at + exp(at) * (meanLog - logScale(exp(at))) - meanLog, [0], 0.2)
