@@ -3,7 +3,7 @@ import type { Scheduler } from '../time/scheduler.ts'
 import { DelegateWaiter, type Owner, Wait } from './waitable.ts'
 import type { Begun, EndListener } from './end-listener.ts'
 
-/** Waits for a single wait and tells of its end: what a process would do, without the process. */
+/** Runs a single wait for `sim.begin` and passes its result to a listener, without the cost of a process. */
 export class SingleWait<T> extends DelegateWaiter implements Begun<T> {
   readonly scheduler: Scheduler
   listener: EndListener<T> | undefined

@@ -1,6 +1,6 @@
 import { Wait, type Waiter } from './waitable.ts'
 
-/** A wait for something that is asked for by callbacks: it is begun when the wait begins, and given up with it. */
+/** Adapts a callback-based operation to `yield*`: it starts when the wait begins, and is cancelled with the wait. */
 export class CallbackWait<T> extends Wait<T> {
   private readonly what: string
   private readonly begin: (waiter: Waiter) => () => void

@@ -224,9 +224,12 @@ function combined<T>(create: () => Combination<T>): Waitable<T> {
   }
 }
 
-/** Whether who waits may still lose to another part, after it was served and before it hears of it. */
+/**
+ * Whether the waiter is one part of an `anyOf` or `allOf`, which may be given up after it was served but before it is
+ * woken.
+ */
 export function isPartOfCombination(waiter: Waiter | undefined): boolean {
-  // Most who wait are processes, which wait for themselves.
+  // Quick test first: most waiters are processes, which are their own owners.
   return waiter !== undefined && waiter.owner !== (waiter as unknown) && waiter instanceof Part
 }
 

@@ -50,6 +50,7 @@ export class Sleep extends Wait<void> {
   delay(duration: number): Delay {
     if (!(duration >= 0 && Number.isFinite(duration))) this.refuse(duration)
     let { spare } = this
+    // The last `Delay` is reused to save an allocation, unless its wait has yet to begin.
     if (!spare.begun) spare = this.spare = new Delay(this)
     spare.begun = false
     spare.duration = duration

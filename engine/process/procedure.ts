@@ -10,7 +10,7 @@ import { checkWorld, Wait, type ProcessBody, type Waiter } from './waitable.ts'
  */
 export abstract class Procedure<T> extends Wait<T> implements Arrival, Begun<T> {
   listener: EndListener<T> | undefined = undefined
-  /** Who waits for it, where that is a process. */
+  /** The waiter to wake at its end, unless it has a listener. */
   private waiter: Waiter | undefined = undefined
   /** Slot of the end of its pause, -1 without one. */
   private slot = -1
@@ -20,10 +20,10 @@ export abstract class Procedure<T> extends Wait<T> implements Arrival, Begun<T> 
   /** Begins within the current event. It may end at once. */
   protected abstract start(): void
 
-  /** Its pause is over. */
+  /** Called when the time set by `pause` or `pauseUntil` has come. */
   protected abstract resume(): void
 
-  /** It is given up: so is all that it waits for but a pause. */
+  /** Called when it is cancelled, to abandon whatever it waits for. A pending pause is already cancelled. */
   protected abstract giveUp(): void
 
   /** The waitable; like every wait, it can be used only once. */
@@ -31,7 +31,7 @@ export abstract class Procedure<T> extends Wait<T> implements Arrival, Begun<T> 
     return this as unknown as ProcessBody<T>
   }
 
-  /** It is over. */
+  /** Finishes it, and passes the result to its listener or its waiter. */
   protected end(value: T): void {
     this.done = true
     this.value = value
@@ -39,14 +39,14 @@ export abstract class Procedure<T> extends Wait<T> implements Arrival, Begun<T> 
     else this.waiter?.wake(value)
   }
 
-  /** Makes one that has ended ready to begin again. */
+  /** Resets a finished procedure, so that it can be reused. */
   protected rewind(): void {
     this.begun = this.done = false
     this.value = this
     this.listener = undefined
   }
 
-  /** It goes on after so many seconds. */
+  /** Schedules a call of `resume` after this delay. */
   protected pause(seconds: number): void {
     this.slot = this.scheduler.insert(seconds, this)
   }

@@ -1,17 +1,17 @@
 import { SimulationError } from '../errors.ts'
 import type { Scheduler } from './scheduler.ts'
 
-/** Events between two looks at the clock. */
+/** Events between two checks for a livelock. */
 const LOOK_INTERVAL = 1 << 20
-/** Looks in a row that find the clock where it was before it counts as a livelock: eight million events. */
+/** Consecutive checks without progress of the clock that count as a livelock: eight million events. */
 const LIVELOCK_LOOKS = 8
 
-/** Events between two looks of somebody who looks on: a few milliseconds of most models. */
+/** Events between two calls of the observer: a few milliseconds of real time in most models. */
 const ONLOOKER_INTERVAL = 1 << 12
 
 /**
- * Finds a livelock: the clock stands still while events go on. One look in a million events costs nothing. Who looks on has a look more
- * often, always after the same events, so that what it finds depends on the run alone.
+ * Detects a livelock: the clock stands still while events go on. The run loop calls `look` to check for one, about once
+ * in a million events. An optional observer is called more often, at fixed event counts, so that it is deterministic.
  */
 export class ClockWatch {
   /**
@@ -31,7 +31,7 @@ export class ClockWatch {
     this.scheduler = scheduler
   }
 
-  /** Has `look` called every few thousand events, between two of them. */
+  /** Sets the observer, which is called between events, once in a few thousand. */
   lookOn(look: () => void): void {
     this.observer = look
   }

@@ -9,6 +9,9 @@ const SLACK = 1024
 /**
  * Future event list in amortised constant time: a sorted batch of what comes next, a ladder of buckets for what comes
  * later, and a ring for events at the current instant.
+ *
+ * An event is a slot (slot-pool.ts): `stamp[slot]` is its time, `stamp[slot | 1]` its tie-breaking key, and
+ * `actions[slot >> 1]` its action. A cancelled event stays as a tombstone, without an action, until it is reached.
  */
 export class LadderList extends Ladder implements KeepingEventList {
   private readonly ring = new InstantRing()

@@ -133,6 +133,7 @@ export abstract class Ladder extends SortedBatch {
     while (slot >= 0 && this.count < most) {
       const following = link[slot]!
       const time = stamp[slot]!
+      // The time of a cancelled event is NaN, which is not equal to itself.
       if (time === time) this.append(time, slot)
       else this.freeTombstone(slot)
       slot = following

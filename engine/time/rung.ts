@@ -8,6 +8,7 @@ const SHRINK = 1 - 1e-9
 /**
  * One rung of the ladder: equal time intervals from `start`, a linked list of slots for each, and a list of everything
  * after `limit`. Buckets before `current` are used up; an event that would fall there belongs to a finer rung.
+ * The ladder is the event queue of ladder.ts. A slot is the index of an event, and `link[slot]` the next in its list.
  */
 export class Rung {
   start = 0

@@ -89,7 +89,8 @@ function cannotRun(): never {
 }
 
 /**
- * The parameters and metrics of a box of code. It needs nothing of Node, so that a page and the schema of study files can have it.
+ * The parameters and metrics of a box: a part of a system that runs the user's code, one process per copy. This
+ * imports nothing from Node, so that a web page and the schema of study files can use it.
  * @param make makes one copy; without it the kind only describes the box
  */
 export function codeKind(

@@ -13,7 +13,10 @@ import { type Ending, type Handler, handlerOf, servedBy, type Serving } from './
 import { type BoxSetting, runners } from './runner.ts'
 import { type Exports, startCode } from './start-code.ts'
 
-/** The user's code as a service: each job is one request to it. */
+/**
+ * The user's code as a service: each job is one request to it. There is one for each copy of a box (the part that runs
+ * the code); it starts the copy's simulated Node process, `host`, and starts a new one after a crash.
+ */
 export class CodeService implements Service {
   readonly name: string
   readonly sim: Simulation
@@ -110,7 +113,8 @@ export class CodeService implements Service {
     const [oldest] = this.open
     if (oldest === undefined || host.isOver) return []
     const waited = sim.now - oldest.since
-    // Where no event is left, nothing can come of waiting longer.
+    // A request is suspect once it has waited a quarter of the run and 10 times as long as the slowest finished one, or
+    // if no event is left that could end it.
     if (sim.pending > 0 && (waited < sim.now / 4 || waited < 10 * findings.longest)) return []
     const since = `request ${oldest.job.number} has waited since t=${Number(oldest.since.toPrecision(4))} s`
     // Under overload a request can wait as long, but then the code is never idle.

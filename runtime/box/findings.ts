@@ -24,7 +24,10 @@ function adviceOn(thrown: string): string {
   return 'If the code reads a response, declare its body under "respond"'
 }
 
-/** How the requests to all copies of a box have ended. A failed request is a result; it is remarked on where it looks like a mistake. */
+/**
+ * Counts how the requests to all copies of a box (a part that runs the user's code) have ended. Failures are normal
+ * results: the run ends with a remark on them only if some look like a mistake in the code, or if all requests failed.
+ */
 export class Findings {
   /** The longest time that the code has taken for a request, s. */
   longest = 0

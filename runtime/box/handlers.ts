@@ -47,7 +47,8 @@ type Exported = ((request: CodeRequest) => unknown) & {
 }
 
 /**
- * What serves the requests of a box: the export that `run` names, else a server that listens, else the default or only export.
+ * Chooses what serves the requests of a box (a part that runs the user's code): the export that `run` names, else a
+ * server that listens, else the default or only export.
  * @returns undefined while there is none; a server may still begin to listen
  */
 export function handlerOf(
@@ -67,6 +68,7 @@ export function handlerOf(
   }
   const exported = all[name] as Exported
   if (!needsListen(exported)) return remote?.(name) ?? ofExport(exported)
+  // Any port will do: requests go straight to the listener.
   if (listeners.length === 0) exported.listen!(3000)
   return ofServer(host, listeners)
 }
@@ -90,7 +92,7 @@ const isServed = (value: unknown): boolean =>
   typeof value === 'function' ||
   ['fetch', 'listen'].some((name) => typeof (value as Exports | undefined)?.[name] === 'function')
 
-/** Of express, fastify, koa or Hono. */
+/** Whether a value is an application of express, fastify, koa or Hono. */
 function isApplication(value: unknown): boolean {
   const { listen, fetch, route } = (value ?? {}) as Exports
   return typeof listen === 'function' || (typeof fetch === 'function' && typeof route === 'function')

@@ -7,7 +7,7 @@ import type { Serving } from './handlers.ts'
 import type { RequestLine } from './code-kind.ts'
 import type { CodeSetting, Exports } from './start-code.ts'
 
-/** What one copy of a box runs, and how. */
+/** What one copy of a box (a part that runs the user's code) runs, and how. */
 export interface BoxSetting extends CodeSetting {
   readonly bundle: CodeBundle
   /** The export that serves requests; undefined: whatever there is. */
@@ -15,7 +15,7 @@ export interface BoxSetting extends CodeSetting {
   readonly requestOf: (job: Job) => RequestLine
 }
 
-/** Runs the code of all boxes of a run elsewhere than in simulated time. */
+/** Replaces the simulated Node process for all boxes of a run, so that their code can run in real time. */
 export interface Runner {
   /** In place of `startCode`. */
   readonly start: (host: CodeProcess, setting: BoxSetting, started: (exports?: Exports) => void) => Serving
@@ -23,5 +23,5 @@ export interface Runner {
   adopt?(copy: Station): void
 }
 
-/** To be set before the model of a run is built. */
+/** The runner of each run that has one. Set it before the model is built. */
 export const runners = new WeakMap<Simulation, Runner>()

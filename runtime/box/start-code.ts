@@ -72,7 +72,10 @@ export function startCode(host: CodeProcess, setting: CodeSetting, started: (exp
   return network
 }
 
-/** Ends the run unless the module of responses answers for some part. */
+/**
+ * Ends the run with an error if the user's `respond` module, which supplies the bodies of responses, covers none of the
+ * parts that the code calls.
+ */
 export function checkAnswered(host: CodeProcess, setting: CodeSetting, answers: Answers): void {
   const parts = setting.services.map(({ name }) => name)
   const isAnswered = (name: string): boolean => typeof answers.functions[name] === 'function' || name in setting.respond
@@ -84,6 +87,7 @@ export function checkAnswered(host: CodeProcess, setting: CodeSetting, answers: 
     )
 }
 
+/** Advice for an error that the user's code threw while its top level ran. */
 export function remedyAtStart({ addOn }: CodeProcess, error: unknown): string {
   // Some packages catch the error of their add-on, and throw one of their own.
   if (addOn !== undefined && thrownText(error).includes(addOn))
@@ -99,6 +103,7 @@ function once<T>(make: () => T): () => T {
   return () => (made ??= make())
 }
 
+/** The simulated globals of one process, including a `require` that returns the simulated Node modules. */
 function globalsOf(network: Network, env: CodeSetting['env']): Record<string, unknown> {
   const { timers } = network
   const { host } = timers

@@ -1,3 +1,4 @@
+/** Matches esbuild's call at the end of a `using` block. Group 2 is its error flag, which the fix reads and resets. */
 const disposal = /(__callDispose\d*\(_stack\d*, _error\d*, (_hasError\d*))\)/g
 
 /**

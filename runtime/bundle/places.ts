@@ -27,7 +27,7 @@ export function placeIn(bundle: CodeBundle, stack: unknown): string | undefined 
     .flatMap((frame) => {
       const [, line, column] = /:(\d+):(\d+)\)?$/.exec(frame) ?? []
       if (line === undefined || !frame.includes(`${scriptName(bundle)}:`)) return []
-      // A guard shifts the columns of its line to the right, and the entry before is then on the same line.
+      // The calls that guard-loops.ts inserts shift columns to the right, but the nearest entry still has the line.
       const entry = maps.get(bundle)!.findEntry(Number(line) - 1, Number(column) - 1)
       const isKnown = 'originalSource' in entry && entry.generatedLine === Number(line) - 1
       return isKnown && !entry.originalSource.includes(':')

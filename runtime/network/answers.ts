@@ -1,7 +1,10 @@
-/** The `respond` of a box as a table: by part, bodies by patterns of requests, in which `*` stands for any text. */
+/** The option `respond` as a table: for each called part, response bodies by request pattern (`*` matches any text). */
 export type AnswerTable = Readonly<Record<string, Readonly<Record<string, unknown>>>>
 
-/** What the parts answer to the code of one process, where the study says. */
+/**
+ * Looks up the body of a response to the user's code. Simulated parts decide only the duration and outcome of a call,
+ * so the study declares the content under `respond`: as a table, or as a module with one function per part.
+ */
 export class Answers {
   /** The exports of a module given as `respond`, by the name of a part; set when it has been loaded. */
   functions: Readonly<Record<string, unknown>> = {}

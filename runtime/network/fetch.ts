@@ -8,7 +8,10 @@ import { type HttpRequest, type HttpResponse, isEventStream, noBytes } from './m
 const RealResponse = Response
 const redirects = new Set([301, 302, 303, 307, 308])
 
-/** A `Response` that makes a real one only for what is seldom asked: that takes longer than all the rest of a call. */
+/**
+ * A lightweight `Response`. It creates a real one only for rarely used members, because that takes longer than all the
+ * rest of a call.
+ */
 class FetchedResponse {
   readonly #answer: HttpResponse
   readonly #url: string
@@ -141,6 +144,7 @@ export function fetchOf(outgoing: Outgoing): typeof fetch {
         const location = redirects.has(answer.status) && redirect !== 'manual' ? answer.headers['location'] : undefined
         if (location === undefined)
           return resolve(new FetchedResponse(answer, url.href, redirected > 0) as unknown as Response)
+        // The Fetch standard allows 20 redirects.
         if (redirect === 'error' || redirected === 20)
           return reject(new TypeError('fetch failed', { cause: new Error('redirect') }))
         const next = new URL(location, url)

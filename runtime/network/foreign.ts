@@ -5,7 +5,8 @@ import { stackHere } from '../bundle/places.ts'
 import type { CodeProcess } from '../node/code-process.ts'
 import type { SimulatedSocket } from './socket.ts'
 
-// Clients of protocols that parts do not speak would wait for ever, or read garbage.
+// Detects that the user's code speaks a protocol that simulated parts do not, and ends the run with advice. Otherwise
+// its client would wait for ever, or read garbage.
 
 /** Protocols in which the server speaks first, with their usual ports and packages. */
 const greeting = [
@@ -15,7 +16,7 @@ const greeting = [
   { name: 'SMTP', ports: [25, 465, 587], packages: ['nodemailer'] },
 ]
 
-/** Binary protocols, by how the first message of a client begins. */
+/** Binary protocols, by the first bytes that a client sends, in hexadecimal. */
 const binary: Readonly<Record<string, RegExp>> = {
   AMQP: /^414d5150/,
   MongoDB: /^.{24}(d407|dd07)0000/,
@@ -53,6 +54,7 @@ export function checkGreeting(
  */
 export function checkText(host: CodeProcess, service: Service, bytes: Buffer, isAnswered: boolean): void {
   const start = bytes.toString('hex', 0, 16)
+  // Text has no control characters below the tab (9).
   const isText = isUtf8(bytes) && !bytes.some((byte) => byte < 9)
   const name = Object.keys(binary).find((one) => binary[one]!.test(start))
   if (isText || (isAnswered && name === undefined)) return

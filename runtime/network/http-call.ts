@@ -42,7 +42,7 @@ export function readable({ method, path, headers, body }: HttpRequest): object {
   }
 }
 
-/** A whole number stays as it is, even with an error of rounding. */
+/** Rounds up, but ignores a rounding error just above a whole number. */
 export const roundedUp = (value: number): number => Math.ceil(value * (1 - 1e-12))
 
 /** The fields that tell a caller when to try again. That of HTTP has whole seconds (RFC 9110, 10.2.3). */
@@ -64,6 +64,7 @@ export function callHttp(outgoing: Outgoing, service: Service, request: HttpRequ
   const text = `${method} ${path}`
   const partCall = { text, key: keyOf(path), write: method !== 'GET' && method !== 'HEAD', size: body.length, message }
   const job = outgoing.hosts.call(service, partCall, (outcome) => {
+    // If the user's code in another part has answered, the caller already has that response.
     if (message.endsAtBox(outcome)) return
     if (outcome !== undefined && breaksConnection(outcome.reason)) return onResponse(undefined)
     if (outcome !== undefined)

@@ -31,7 +31,10 @@ export interface Peer {
   reset(): void
 }
 
-/** What a job of the user's code carries through the parts, for a box of code at their end. */
+/**
+ * The payload of a job that the user's code sends. It matters if the job reaches a box: a part that also runs user
+ * code, and can read the request and set the response.
+ */
 export interface Message {
   readonly request?: HttpRequest
   /** Set by the box that has answered. */

@@ -14,7 +14,10 @@ import {
 /** Gets the response, within code of the process; undefined where the connection breaks. */
 export type OnResponse = (response: HttpResponse | undefined) => void
 
-/** A request of the code on its way. If a box of code answers it with server-sent events, they reach the caller as they are written. */
+/**
+ * An HTTP request of the user's code, carried as the payload of a job. If it reaches a box (a part that also runs user
+ * code), this brings the box's response back; server-sent events reach the caller as they are written.
+ */
 export class OutgoingRequest implements Message {
   readonly request: HttpRequest
   response: HttpResponse | undefined = undefined
@@ -46,6 +49,7 @@ export class OutgoingRequest implements Message {
       else if (written.push(bytes) === 1) host.sim.schedule(0, () => host.enter(this.onBehalfOf, () => this.pass()))
       return !this.isAbandoned && !host.isOver
     }
+    // An empty write schedules the delivery of the status and headers.
     write(noBytes)
     return write
   }
@@ -66,6 +70,7 @@ export class OutgoingRequest implements Message {
     return true
   }
 
+  /** Gives the caller the head of the response, the first time, and then all bytes written so far. */
   private pass(): void {
     if (this.isAbandoned) return
     if (this.rest === undefined) this.done({ ...this.head!, body: noBytes, rest: (this.rest = new BodyStream()) })

@@ -17,7 +17,10 @@ export interface Ending {
   fail(error: unknown): void
 }
 
-/** The client's end of a connection to an HTTP server of the code. */
+/**
+ * The simulator's end of a connection to an HTTP server that the user's code has started. It sends one request at a
+ * time. After a response it joins `idle`, the pool of keep-alive connections, unless the server closes it.
+ */
 export class ServerConnection implements Peer {
   private readonly server: Peer
   private readonly idle: ServerConnection[]
@@ -53,7 +56,7 @@ export class ServerConnection implements Peer {
     ending.answer({ status: Number(first[1]), headers, body })
   }
 
-  /** Gives the caller what has come of a stream. If that has gone, the server sees its connection close. */
+  /** Forwards the server-sent events received so far. If the caller has stopped reading, resets the connection. */
   private passOn(ending: Ending): void {
     const { begun } = this.reader
     if (begun === undefined) return

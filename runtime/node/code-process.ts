@@ -19,7 +19,7 @@ import { CodeError, thrownText, Unavailable } from './code-error.ts'
 import { drained, type Surroundings } from './drain.ts'
 import { type CodeEvent, type CodeTracer, tracerOf } from './trace.ts'
 
-/** Steps of loops between two looks at the real clock. */
+/** Calls of `step` between two checks of the real clock for an endless loop. */
 const stepsPerLook = 256
 
 /** What the user's code would have of a Node process: one copy of it, from its start to its crash or to the end of the run. */
@@ -227,7 +227,7 @@ export const patience = {
   bytes: 512 * 2 ** 20,
 }
 
-/** Real time between two looks at the heap, s. */
+/** Real time between two checks of the heap size, s. */
 const heapInterval = 0.02
 
 /** Tells when the code of a process goes on for too long at one instant. */

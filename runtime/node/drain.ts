@@ -1,7 +1,7 @@
 import { Socket } from 'node:net'
 import { runningCode } from '../../models/contract/model/running-code.ts'
 
-/** What happens in the user's code that Node would tell the whole process of. */
+/** Receives the process-wide events that the user's code causes, in place of the real Node process. */
 export interface Surroundings {
   /** An exception that nothing has caught. */
   uncaught(error: unknown): void
@@ -42,7 +42,11 @@ function emitInside(event: string, reason: unknown, promise: Promise<unknown>): 
 
 const refuseConnection = (): never => current!.escaped()
 
-/** Does something, and then all that it has left to promises and to `process.nextTick`. */
+/**
+ * Runs an action of the user's code, and then synchronously drains the promise jobs and `process.nextTick` callbacks,
+ * so that all of it happens within one simulation event. Meanwhile, uncaught errors and attempts to connect a real
+ * socket go to `surroundings`.
+ */
 export function drained(surroundings: Surroundings, action: () => void): void {
   const { emit, nextTick: usual } = process
   const { connect } = Socket.prototype

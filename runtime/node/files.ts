@@ -20,7 +20,7 @@ class Files {
   private readonly host: CodeProcess
   private readonly contents = new Map<string, Buffer[]>()
   private readonly folders = new Set([appFolder, '/tmp'])
-  /** By descriptor. */
+  /** Paths by file descriptor; 0 to 2 are the standard streams. */
   private readonly open = ['', '', '']
 
   constructor(host: CodeProcess) {
@@ -76,6 +76,7 @@ class Files {
 
   append(path: Path, data: string | Uint8Array): number {
     const bytes = Buffer.from(data)
+    // Standard output and standard error go to the log.
     if (path === 1 || path === 2) {
       if (this.host.isLogged) this.host.trace('log', bytes.toString().trimEnd())
     } else if (this.contents.get(this.pathOf(path))?.push(bytes) === undefined)

@@ -5,7 +5,7 @@ import { abortSignalOf } from './timeout-signal.ts'
 import { machine } from './node-process.ts'
 import type { Timers } from './timers.ts'
 
-/** When the garbage collector runs differs from run to run, so here it takes nothing that code can see. */
+/** A `WeakRef` that never loses its target: garbage collection would make runs differ. */
 class KeptRef<T extends object> {
   private readonly target: T
 
@@ -18,6 +18,7 @@ class KeptRef<T extends object> {
   }
 }
 
+/** A `FinalizationRegistry` that never calls back, for the same reason. */
 class SilentRegistry {
   register(): void {}
 
@@ -131,7 +132,7 @@ function stream(this: Blob): ReadableStream {
   })
 }
 
-/** Lends what a thread shares to a process. When the last one has ended, it is as it was before the first. */
+/** Saves the members in `shared` when the first simulated process starts, and restores them when the last one ends. */
 export function lendSharedState(host: CodeProcess): void {
   if (processes++ === 0) {
     saved = shared.map(([object, key]) => Reflect.get(object, key) as unknown)

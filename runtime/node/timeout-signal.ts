@@ -8,9 +8,13 @@ export interface Abortable {
   removeEventListener(type: 'abort', listener: () => void): void
 }
 
+/** The key under which the proxy of a signal returns its `TimeOut`. */
 const behind = Symbol('time-out')
 
-/** The state of `AbortSignal.timeout`. A real signal takes longer than all the rest of a call, so one is made only if more than `fetch` looks at it. */
+/**
+ * The state of `AbortSignal.timeout` in simulated time. Creating a real signal takes longer than all the rest of a
+ * call, so one is made only if something other than the simulated `fetch` uses it.
+ */
 class TimeOut implements Abortable {
   aborted = false
   readonly reason: unknown
@@ -42,6 +46,7 @@ class TimeOut implements Abortable {
   }
 }
 
+/** Makes a `TimeOut` look like an `AbortSignal`, by forwarding to the real one. */
 const asSignal: ProxyHandler<TimeOut> = {
   get(state, key) {
     if (key === behind) return state

@@ -4,6 +4,7 @@ import type { EventHandle } from '../../engine/index.ts'
 import type { CodeProcess } from './code-process.ts'
 
 type Callback = (...given: unknown[]) => void
+/** The longest delay that Node accepts, ms. It treats a longer one as 1 ms. */
 const longest = 2 ** 31 - 1
 
 /** What `setTimeout`, `setInterval` and `setImmediate` return. */
@@ -19,6 +20,7 @@ export class Timeout {
   private isRef = true
   private isClosed = false
   private hasRepeated = false
+  /** The id that links the start and the end of this timer in the trace. */
   private wait = 0
 
   constructor(timers: Timers, callback: Callback, given: readonly unknown[], delay: number, repeats: boolean) {
@@ -40,6 +42,7 @@ export class Timeout {
     if (host.isTraced) this.wait = host.trace('timer', `${this.delay} ms`)
   }
 
+  /** Updates the process's count of pending waits. Unreferenced timers and intervals that have fired do not count. */
   private count(change: number): void {
     if (this.isRef && !this.hasRepeated && this.handle !== undefined) this.timers.host.waits += change
   }

@@ -3,10 +3,13 @@ import { FaultGate } from '../../models/systems/calls/fault-gate.ts'
 import type { Service } from '../../models/systems/calls/service.ts'
 import { Remote } from '../../models/parts/remote/part.ts'
 
-/** The way of a connection from the code to its server: the called part, or the part behind it if that is a `remote`. */
+/**
+ * The path of a connection from the user's code to its server. The server is the called part, or the first part behind
+ * it that is no `remote` (a part that models a network).
+ */
 export class Route {
   readonly server: Service
-  /** Of the networks and of the server, where faults may strike them. */
+  /** The fault state (crashed, partitioned) of those parts on the path that faults can strike. */
   readonly gates: readonly FaultGate[]
   private readonly networks: Remote[] = []
 

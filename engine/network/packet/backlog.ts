@@ -1,13 +1,14 @@
 import type { QueueLimits } from './require.ts'
 
+/** Stands for an unlimited queue: 2^30 - 1, which V8 still stores as a small integer. */
 const MOST_PLACES = 0x3fffffff
-/** What sums of a few times may be off by, relative. */
+/** Relative tolerance for the rounding errors in a sum of a few times. */
 export const ROUNDINGS = 9e-16
 
 /**
  * Packets that wait for a transmission whose start is known: a drop-tail queue without an event when a packet leaves it.
- * Those that have begun are forgotten when somebody looks, or when the memory for them is full: many at once, which the
- * processor predicts, instead of one or two or none a packet, which it does not.
+ * Packets whose transmission has begun are removed lazily, when the queue is inspected or its buffer is full. Removing
+ * many at once suits branch prediction better than removing a few for each packet.
  */
 export class Backlog {
   /** Packets that had not begun when last looked at. */
@@ -19,7 +20,7 @@ export class Backlog {
   /** Index of the oldest, an even number. */
   private first = 0
 
-  /** Packets that may wait: an integer, which costs less to compare, and more than memory has room for where any may. */
+  /** The limit in packets, as an integer, which is faster to compare. `room` is the limit in bytes. */
   private readonly places: number
   private readonly room: number
   private readonly roomIsLimited: boolean
@@ -33,8 +34,8 @@ export class Backlog {
 
   /** Notes a packet that will begin at `start`; false when there is no room for it. */
   join(start: number, size: number, now: number): boolean {
-    // They begin in order, so there is no place exactly while the one that many places ahead has not begun. Where none
-    // may wait there is none ahead either, which is no number and not before now.
+    // Packets begin in order, so the queue is full exactly while the packet `places` positions ahead has not begun.
+    // With a limit of 0 the ring is empty: the read gives undefined, the comparison fails, and the packet is refused.
     const ahead = this.count - this.places
     if (ahead >= 0 && !(this.ring[(this.first + ahead * 2) & (this.ring.length - 1)]! <= now + now * ROUNDINGS))
       return false
@@ -63,7 +64,7 @@ export class Backlog {
     }
   }
 
-  /** Time that those who wait will yet have to, summed, seconds. */
+  /** The total remaining waiting time of the queued packets, seconds. */
   ahead(now: number): number {
     this.forget(now)
     let sum = 0

@@ -39,7 +39,7 @@ export abstract class Flight extends LinkRecord implements Arrival {
     this.receive(packet)
   }
 
-  /** Has a packet arrive after those before it. */
+  /** Appends a packet, which arrives no earlier than those before it. Its arrival time is kept in `packet.tail`. */
   protected follow(packet: Packet, arrival: number): void {
     if (!(arrival < Infinity)) this.scheduler.checkDelay(arrival)
     packet.tail = arrival
@@ -49,7 +49,7 @@ export abstract class Flight extends LinkRecord implements Arrival {
     } else {
       const last = this.last!
       last.following = packet
-      // Both times are rounded.
+      // Rounding errors must not let it overtake the packet before it.
       if (arrival < last.tail) packet.tail = last.tail
     }
     this.last = packet

@@ -243,7 +243,7 @@ export class Link extends Flight implements LinkOnMedium {
     sendInPackets(messages, bytes, mtu, onDelivered, onDropped, (...packet) => this.send(...packet, options))
   }
 
-  /** The way of a packet on a link that has more to it. */
+  /** The general form of `transmit`, for a link that is not `plain`. */
   private transmitWith(packet: Packet): void {
     const { sim, medium, sums } = this
     const { bytes } = packet
@@ -270,7 +270,7 @@ export class Link extends Flight implements LinkOnMedium {
       const start = packet.tail > free + time ? packet.tail - time : free
       medium.freeAt = start + time
       sums[waited]! += free - now
-      // Who observes changes nothing: the sum is that of the short path, to the last bit.
+      // An observer must not change results: add exactly what the short path in `transmit` would add.
       sums[busy]! += this.canBePlain ? time : start + time - free
       this.fly(packet, now, start, start + time)
       if (this.observer !== undefined) this.show(packet, now)
@@ -310,6 +310,7 @@ export class Link extends Flight implements LinkOnMedium {
     this.drop(packet, reason, kind)
   }
 
+  /** Reports a packet to the message observer, for which the ends of a link are hosts 0 and 1. */
   private show({ tail, lost: isLost }: Packet, sentAt: number): void {
     this.observer!.message(this, 0, 1, sentAt, tail, isLost ? 'lost' : 'arrives')
   }

@@ -19,10 +19,10 @@ export interface GilbertElliott {
   lossBad?: number
 }
 
-/** Decides of one packet of a link after the other whether it is lost. */
+/** Called once for each packet of a link, in order; returns whether that packet is lost. */
 export type LossProcess = () => boolean
 
-/** Spends two uniforms a packet whatever happens, so that two designs meet the same channel. */
+/** Always draws two random numbers per packet, so that runs that are compared see the same channel states. */
 function bursts(channel: Required<GilbertElliott>, stream: RandomStream): LossProcess {
   const { goodToBad, badToGood, lossGood, lossBad } = channel
   // From the long-run mixture, so that no warm-up is needed; a channel that never changes is good.

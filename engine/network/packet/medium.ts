@@ -7,7 +7,7 @@ import type { Packet } from './packet.ts'
 /** A link, as its medium sees it. */
 export interface LinkOnMedium extends Flight {
   readonly isUp: boolean
-  /** Who waits, where transmissions are events of their own. */
+  /** The waiting packets, if the medium has a `Transmitter`; otherwise undefined. */
   readonly queue: LinkQueue | undefined
   readonly timing: 'seconds' | 'ns-3'
   /** When a transmission that begins now will end, seconds. */
@@ -18,13 +18,13 @@ export interface LinkOnMedium extends Flight {
   transmissionTime(bytes: number): number
   /** Takes back the packets that have not left, in order, and what was counted of them. */
   recall(now: number): Packet[]
-  /** Has one of those go on. @param start when its transmission begins or has begun @param end when it will have left */
+  /** Reschedules a recalled packet. @param start when its transmission begins or began @param end when it ends */
   resume(packet: Packet, start: number, end: number): void
-  /** Counts what is yet to be transmitted, and to wait. */
+  /** Adds the remaining transmission and waiting times back to the statistics, after `recall` and `resume`. */
   expect(now: number): void
   /** Goes up or down. @returns the packets caught in the queue or in transmission, in order, which are yet to be told */
   changeState(up: boolean): Packet[]
-  /** Tells whoever wants to know that a packet will not arrive. */
+  /** Calls the `onDropped` of a packet, and returns the packet to its pool. */
   tell(packet: Packet, reason: DropReason): void
 }
 
@@ -71,7 +71,7 @@ export class Medium {
 
   /**
    * Internal: a link transmits at another rate from now on, also what is left of the packet in transmission.
-   * @param change makes the link know
+   * @param change sets the new bandwidth of the link
    */
   changeRate(now: number, change: () => void): void {
     const sending = this.links.flatMap((link) =>
@@ -159,7 +159,7 @@ export class Transmitter {
     for (let link = this.longestWaiting(asked); link !== undefined; link = this.longestWaiting(asked)) {
       const queue = link.queue!
       asked = queue.oldest!.turn
-      // Who is told of a packet that is dropped may send another: that one waits.
+      // The discipline may drop packets, whose callbacks may send more: set `busy` first, so that those wait.
       this.busy = link
       const packet = queue.first(now)
       if (packet !== undefined) {
@@ -181,7 +181,7 @@ export class Transmitter {
     link.launch(packet, end)
   }
 
-  /** The link on which somebody waits longest, of those who came after the one with that turn. */
+  /** The link with the oldest waiting packet, among those whose oldest packet has a `turn` after `asked`. */
   private longestWaiting(asked: number): LinkOnMedium | undefined {
     let longest: LinkOnMedium | undefined
     let first = Infinity

@@ -1,6 +1,8 @@
 import type { Clock } from '../../monitor/clock.ts'
 
-/** Sums that a link keeps, as indices; packets and bytes of a kind are neighbours. */
+/**
+ * Indices into `Ledger.sums`. Each kind up to `refused` has its packet count at the index, and its bytes at the next.
+ */
 export const Sum = {
   sent: 0,
   delivered: 2,
@@ -11,8 +13,9 @@ export const Sum = {
   refused: 10,
   /** Transmission times of all packets accepted, seconds. */
   busy: 12,
-  /** Waits of packets, from when the wait is known, seconds; and of how many, where that is later than it is sent. */
+  /** Total waiting time, seconds. A wait is added once it is known: on sending, or when the transmission begins. */
   waited: 13,
+  /** Transmissions begun; counted only on links that learn a packet's wait at that moment. */
   begun: 14,
 } as const
 
@@ -71,7 +74,7 @@ export class Ledger {
     return this.sums[sum]! - this.base[sum]!
   }
 
-  /** Adds a packet to those of a kind. What happens to every packet is added without a call. */
+  /** Counts a packet and its bytes. For speed, sent and delivered packets are usually added to `sums` directly. */
   count(kind: number, bytes: number): void {
     this.sums[kind]!++
     this.sums[kind + 1]! += bytes

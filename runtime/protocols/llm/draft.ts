@@ -42,9 +42,9 @@ export function parseDeclared(declared: unknown, round: number): DeclaredAnswer 
 
 /** Unless the study says otherwise, a model calls each tool once, but no more than this many. */
 const usualRounds = 3
-/** Characters of the strings in JSON that do not take the length of the answer. */
+/** Length of the filler strings in generated JSON, except for the one that grows to the length of the answer. */
 const shortText = 15
-/** Stands for the string that does. */
+/** Marks where the filler that grows goes. It is a private-use character. */
 const gap = '\u{E000}'
 
 function toolCallsOf(
@@ -57,7 +57,10 @@ function toolCallsOf(
   return needsTool || round < rounds ? [{ name: tools[round % tools.length]!.name }] : []
 }
 
-/** What a model says, before its length is known: a fixed start, filler, a fixed end, and tool calls. */
+/**
+ * The answer of a simulated language model, before its length is known: a fixed start, meaningless filler that grows
+ * with the tokens generated, a fixed end, and tool calls.
+ */
 export class Draft {
   private readonly seed: number
   private readonly start: string

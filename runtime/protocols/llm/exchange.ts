@@ -36,7 +36,11 @@ export function atOnce(host: CodeProcess, answer: () => void): HttpCall {
   return { giveUp() {} }
 }
 
-/** One request to a model as a job, and its answer in the form of the API. */
+/**
+ * One request of the user's code to a language model. It sends a job to the called part, which decides the timing and
+ * the token counts, and writes or streams the answer in the format of the API. The text is what the study declares
+ * under `respond`, or else filler.
+ */
 export class Exchange implements HttpCall {
   private readonly setting: ExchangeSetting
   private readonly host: CodeProcess
@@ -130,6 +134,7 @@ export class Exchange implements HttpCall {
     }
     if (outcome !== undefined) return this.fail(outcome)
     this.isServed = true
+    // Without usage, no `llm-server` has generated it (a cache hit, say): repeat the last answer to this prompt.
     if (this.tokens.usage === undefined) this.seed = this.earlier?.seed ?? this.seed
     this.advance()
   }
@@ -138,6 +143,7 @@ export class Exchange implements HttpCall {
     return this.setting.memory.generated.get(this.setting.question.prompt.hash)
   }
 
+  /** The rate-limit headers, if the job has met a quota. */
   private get fields(): Record<string, string> | undefined {
     const { quota } = this.tokens
     return quota && this.setting.api.provider.fieldsOf(quota, epoch + 1000 * this.host.sim.now)

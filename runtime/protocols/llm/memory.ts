@@ -8,7 +8,7 @@ export class Recent<K, V> {
   private young = new Map<K, V>()
   private old = new Map<K, V>()
 
-  /** @param least the size of the last entries that it has for certain */
+  /** @param least total size of the newest entries that are guaranteed to be kept */
   constructor(least: number) {
     this.least = least
   }
@@ -24,13 +24,13 @@ export class Recent<K, V> {
   }
 }
 
-/** What the providers of a run remember. */
+/** State that the simulated language-model APIs keep between requests; there is one for each run. */
 export class Memory {
   /** Conversations and items of the Responses API, by their ids. Sizes are bytes. */
   readonly stored = new Recent<string, readonly Fields[]>(100e6)
   /** The last answer that a server has generated for each key: a cache gives it again. */
   readonly generated = new Recent<number, { readonly seed: number; readonly output: number }>(100_000)
-  /** Of all filler text. */
+  /** Seeds the meaningless text of generated answers. */
   readonly seed: number
   requests = 0
 

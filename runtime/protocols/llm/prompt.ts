@@ -20,7 +20,10 @@ export const tokensIn = (text: string): number => Math.ceil(text.length / charac
 
 const attachment = /image|audio|file|document/
 
-/** What a model is given to read, as lengths and hashes. */
+/**
+ * The prompt of a language model, reduced to token counts and hashes. It is cut into segments, each identified by a
+ * hash of everything up to it, so that a server's prefix cache can tell how much two prompts share.
+ */
 export class Prompt {
   tokens = 0
   /** Stands for the model and for all that has been added. */
@@ -30,7 +33,7 @@ export class Prompt {
   private readonly segments: Segment[] = []
   private lastRole = ''
 
-  /** All of the prompt. A server has an answer in its cache as the end of the segment that it follows, and so it is counted here. */
+  /** All segments of the prompt. The last one is marked, because a server caches the answer as part of it. */
   get prefix(): readonly Segment[] {
     const last = this.segments.at(-1)
     return last === undefined ? [] : [...this.segments.slice(0, -1), { ...last, takesAnswer: true }]
@@ -47,6 +50,7 @@ export class Prompt {
   /** Adds a stretch whose length is known. */
   count(tokens: number): this {
     const { segments } = this
+    // An earlier answer extends the segment before it, as it does in the server's cache.
     const last = this.lastRole === 'assistant' ? segments.pop() : undefined
     if (last !== undefined) segments.push({ id: last.id, tokens: last.tokens + tokens })
     else if (tokens > 0) segments.push({ id: this.hash, tokens })

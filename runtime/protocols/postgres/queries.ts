@@ -42,7 +42,10 @@ export class Queries {
     this.send = send
   }
 
-  /** @param request on whose behalf the client has sent it */
+  /**
+   * Handles a Query (Q), Parse (P), Bind (B), Describe (D), Execute (E) or Close (C) message.
+   * @param request on whose behalf the client has sent it
+   */
   async handle({ type, fields }: ClientMessage, request: Job | undefined): Promise<SqlError | void> {
     if (type === 'Q') return await this.query(fields.text(), request)
     if (type === 'P') return this.parse(fields)

@@ -96,7 +96,7 @@ class PostgresSession implements Session {
     this.connection.client.reset()
   }
 
-  /** It breaks idle connections too, unless it is silent. */
+  /** A crash resets the connection even if it is idle, unless the crash is silent (callers are not told). */
   private readonly crashed = (): void => {
     if (!this.route.outage!.isSilent) this.reset()
   }
@@ -106,6 +106,7 @@ class PostgresSession implements Session {
     for (let next; (next = this.waiting.shift()) !== undefined;) {
       const [one, request] = next
       const { type } = one
+      // Message types: X is Terminate, S is Sync, H is Flush, and Q is a simple Query.
       if (type === '') this.startUp(one.fields)
       else if (type === 'X') this.connection.client.finish()
       else if (type === 'S') this.ready()
@@ -134,6 +135,7 @@ class PostgresSession implements Session {
     }
     for (let name; (name = fields.text()) !== '';)
       this.backend.timeouts.usual = timeoutIn(`${name}=${fields.text()}`) ?? this.backend.timeouts.usual
+    // AuthenticationOk, the server's parameters, and BackendKeyData for cancel requests.
     this.output.push(message('R', [int32(0)]), settings, message('K', [int32(this.id), int32(0)]))
     this.ready()
   }

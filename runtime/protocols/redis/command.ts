@@ -39,6 +39,7 @@ function ofKind(kind: Command['kind']): (least: number, most: number, run: Run) 
   return (least, most, run) => ({ kind, least, most, run })
 }
 
+/** These three define a command from the least and the most arguments that it takes, and its implementation. */
 export const reads = ofKind('read')
 export const writes = ofKind('write')
 export const ofConnection = ofKind('connection')

@@ -18,6 +18,7 @@ import { CommandReader, encode, error, map, nullArray, type Reply } from './resp
 /** Where the first key is among the words of a command, if it is not the first. */
 const keyPlaces = new Map(Object.entries({ lmpop: 1, blmpop: 2, eval: 2, evalsha: 2, fcall: 2 }))
 const nothing = (): void => {}
+/** Bytes of a command in RESP: `*N\r\n`, and `$LENGTH\r\nWORD\r\n` for each word. */
 const sizeOf = (words: readonly string[]): number =>
   words.reduce((sum, { length }) => sum + length + String(length).length + 5, String(words.length).length + 3)
 
@@ -107,6 +108,7 @@ export class RedisSession implements Session {
     return outcome
   }
 
+  /** A command that concerns only the connection is no job: it takes just the time of the network. */
   private *roundTrip(exchange: Exchange, size: number): ProcessBody<void> {
     yield* this.route.carry('there', size)
     this.settle(exchange, 'served')
@@ -123,6 +125,7 @@ export class RedisSession implements Session {
     this.advance()
   }
 
+  /** Executes the commands at the head of the inbox whose fate is known, until one blocks. */
   private advance(): void {
     const { client } = this
     while (this.inbox.head?.fate !== undefined && this.unblock === undefined) {

@@ -26,9 +26,11 @@ export class CoDel<Item extends Queued & Linked> extends DropTail<Item> {
   /** When waits will have been above target for an interval, seconds; Infinity while they are below. */
   private firstAbove = Infinity
   private dropping = false
+  /** The variables of RFC 8289: time of the next drop, and the drop count now and when dropping last began. */
   private dropNext = 0
   private count = 0
   private lastCount = 0
+  /** Size of the largest packet so far; it stands in for the MTU. */
   private largest = 0
 
   constructor(options: CoDelOptions, owner: QueueOwner) {
@@ -80,7 +82,7 @@ export class CoDel<Item extends Queued & Linked> extends DropTail<Item> {
 
   private startDropping(now: number): void {
     this.dropping = true
-    // Soon after the last spell, it goes on near the rate that was enough then.
+    // Within 16 intervals of the last dropping state (RFC 8289), resume near the drop rate that was enough then.
     const delta = this.count - this.lastCount
     this.count = delta > 1 && now - this.dropNext < 16 * this.interval ? delta : 1
     this.dropNext = this.after(now)

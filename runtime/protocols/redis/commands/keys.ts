@@ -3,7 +3,7 @@ import { type Command, type Commands, many, reads, reject, syntaxError, writes }
 import type { Database } from '../database.ts'
 import { ok, type Reply, status } from '../resp.ts'
 
-/** @param unit of its time, in ms @param isDate whether that counts from 1970 and not from now */
+/** EXPIRE and its variants. @param unit of its time, in ms @param isDate whether that counts from 1970, not from now */
 function expire(name: string, unit: number, isDate: boolean): Command {
   return writes(2, many, ({ db }, [key, time, ...rest]) => {
     const unknown = rest.find((word) => !/^(nx|xx|gt|lt)$/i.test(word))
@@ -21,7 +21,7 @@ function expire(name: string, unit: number, isDate: boolean): Command {
   })
 }
 
-/** The counterpart of `expire`. */
+/** TTL and its variants. As in Redis, the reply is -2 for a missing key, and -1 for one that never expires. */
 function expiry(unit: number, isDate: boolean): Command {
   return reads(1, 1, ({ db }, [key]) => {
     const at = db.entry(key)?.expiresAt
