@@ -31,6 +31,7 @@ interface Intervals {
   readonly after: 'repeat' | 'hold' | undefined
 }
 
+/** Splits the arguments of `profile` or `hourly`. @param usual interval length that the form fixes, s */
 function intervalsIn(inside: string, usual?: number): Intervals {
   const [, before = inside, word] = /^(.*\S)\s*,\s*(repeat|hold)$/is.exec(inside) ?? []
   const after = word?.toLowerCase() as Intervals['after']
@@ -70,7 +71,7 @@ function ofIntervals(example: string, usual?: number): ArrivalForm {
       const { values, length = 0, after } = intervalsIn(inside, usual)
       const rates = numbersOf(values).map((rate) => times * rate)
       const end = rates.length * length
-      // A day or a week by the hour is meant to repeat.
+      // Whole days are meant to repeat. For other data from a file, what follows its end is unspecified.
       const isOpen = after === undefined && namesColumn(values) && end % (24 * hour) !== 0
       return inIntervals(rates, length, { repeats: after !== 'hold', saidUntil: isOpen ? end : undefined })
     },
@@ -89,7 +90,7 @@ function numbersIn(text: string, interval: number, usual: number | undefined): s
     text
       .split(',')
       .map((number) => read(isBare(number.trim()) ? number + perInterval : number))
-      // What has been read is read again: there a number without a unit would be a count once more.
+      // The canonical text is parsed again later, so it needs the unit: a bare number would be taken as a count.
       .map((rate) => (usual === undefined ? `${rate}/s` : rate))
       .join(', ')
   )
@@ -165,6 +166,7 @@ function areEven(times: Float64Array): boolean {
   )
 }
 
+/** The forms of an arrivals parameter, by the name before the brackets. */
 export const arrivalForms: Readonly<Record<string, ArrivalForm>> = {
   steps: ofStages('steps', 'steps(2/s, 8/s at 5min)'),
   ramp: ofStages('ramp', 'ramp(2/s to 8/s in 5min)'),

@@ -49,6 +49,7 @@ export function intervalColumn(text: string, areCounts: boolean, given?: number)
 
 const saysRate = /(?<![a-z])(?:rates?|throughput|frequency|load|lambda|[rqt]ps|speed)(?![a-z])|Rate(?![a-z])/i
 
+/** Warns that numbers without a unit are read as rates, unless the name of the column says that they are. */
 function doubtRates(text: string, { path, column }: NamedColumn): void {
   if (saysRate.test(column.name)) return
   tellOfFile(
@@ -56,6 +57,7 @@ function doubtRates(text: string, { path, column }: NamedColumn): void {
   )
 }
 
+/** Warns that numbers without a unit are read as counts, if their name or their decimals suggest rates. */
 function doubtCounts(text: string, { path, column }: NamedColumn, rates: readonly number[], interval: number): void {
   const counts = rates.map((rate) => rate * interval)
   const length = formatQuantity(interval, 's')
@@ -105,7 +107,7 @@ function ratesOfAll(
 
 /** Lengths of intervals to choose from, s. */
 const lengths = [1, 10, 60, 300, 900, 3600]
-/** Of so many Poisson arrivals, chance makes a count differ by a tenth. */
+/** With this many Poisson arrivals the standard deviation is 10 % of the count. */
 const fewestInInterval = 100
 const mostIntervals = 1_000_000
 
@@ -141,7 +143,7 @@ interface IntervalCount {
   readonly hasRow: boolean
 }
 
-/** The counts of all intervals, and how many of them are none of the table. */
+/** The counts of all intervals, and how many of them had to be filled in. */
 export interface FilledCounts {
   readonly counts: readonly number[]
   /** Intervals without a row, which are read as having no arrivals. */
@@ -174,7 +176,10 @@ function filledCounts(all: readonly IntervalCount[]): FilledCounts {
   return { counts, empty, between }
 }
 
-/** The first and the last interval of what a monitoring tool saves is often cut. Fewer rows do not tell what is usual. */
+/**
+ * Monitoring tools often export an incomplete first and last interval. Detecting that takes `fewestRows` rows, and a
+ * drop of `timesUsual` times the usual change between neighbours.
+ */
 const [fewestRows, timesUsual] = [10, 4]
 
 /** Whether the first and the last count are lower than their neighbours by far more than counts next to each other usually differ. */
@@ -185,7 +190,7 @@ function cutEnds(counts: readonly (number | undefined)[]): readonly [first: bool
   if (known.length < fewestRows) return [false, false]
   const changes = inner.slice(1).map((count, i) => Math.abs(change(count, inner[i])))
   const usual = changes.toSorted((a, b) => a - b)[Math.floor(0.95 * changes.length)]!
-  // Whoever writes equal numbers means the last one too.
+  // If the counts hardly ever change (`usual` is 0), a different one at an end is taken to be intended.
   const isCut = (end?: number, next?: number): boolean =>
     end !== undefined && usual > 0 && change(next, end) > timesUsual * usual
   return [isCut(counts[0], known[1]), isCut(counts.at(-1), known.at(-2))]

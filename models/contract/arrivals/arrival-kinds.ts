@@ -97,7 +97,7 @@ export function inSteps(rates: Schedule, saidUntil?: number, mean = meanOf(rates
   })
 }
 
-/** Steps by which `rates` tells of each line of a ramp. */
+/** Number of constant steps by which `rates` approximates each straight segment of a ramp. */
 const steps = 50
 
 /** A Poisson process whose rate goes from one point to the next in a straight line. */
@@ -121,7 +121,7 @@ export function inRamps(points: readonly Change[], period: number): Arriving {
   }
 }
 
-/** In the long run; of what ends for good, until then. */
+/** The long-run mean rate; if the rate ends at 0, the mean until then. */
 function meanOf(rates: Schedule): number {
   const { changes, period } = rates
   const [end, last] = changes.at(-1)!
@@ -158,7 +158,7 @@ export function bursts([calm, busy, calmTime, busyTime]: readonly [number, numbe
   })
 }
 
-/** @param times s from the first of them on, ascending */
+/** Replays the arrival times of a log. @param times s from the first of them on, ascending */
 export function recorded(times: readonly number[]): Arriving {
   const end = times.at(-1)!
   return withPeak({

@@ -54,11 +54,12 @@ function withLengths(kind: 'steps' | 'ramp', parts: readonly string[]): readonly
   })
 }
 
-/** The stages so far. */
+/** Builds `Stages` from their texts, one at a time, and checks that each follows the previous one in time. */
 class StagesInOrder {
   private readonly points: Change[] = []
   /** When the last stage ends, or has begun where nothing says how long it lasts, s. */
   private now = 0
+  /** Whether the last stage has a known end, so that the next one needs no start time. */
   private isOver = true
   private readonly rate: (text: string) => number
   /** What a value is called in messages. */
@@ -141,7 +142,7 @@ export function stagesText({ points, period, ends }: Stages, forPeople: boolean,
     forPeople && unit === '1/s' ? formatQuantity(value, '1/s').replace(/^0$/, '0/s') : String(value)
   const time = (value: number): string => (forPeople ? formatQuantity(value, 's') : String(value))
   const parts = points.map(([at, value], i) => (i === 0 ? rate(value) : `${rate(value)} at ${time(at)}`))
-  // Of a sum of decimals less one of them the other is left, but for roundings.
+  // Rounded to nanoseconds, to remove the floating-point error of the subtraction.
   const length = ends === undefined ? '' : ` for ${time(Math.round(1e9 * (ends - points.at(-1)![0])) / 1e9)}`
   const again = period === Infinity ? '' : `, repeat at ${time(period)}`
   return `${parts.join(', ')}${length}${again}`

@@ -68,7 +68,7 @@ export function findColumn(header: readonly string[], name: string, base?: strin
   throw new RangeError(`"${name}" can be the column ${choice}: give its whole name`)
 }
 
-/** Columns called so but for capitals and what parts the words: `Arrival Rate` for `arrivalRate`. */
+/** The columns whose names match if case and separators are ignored: `Arrival Rate` for `arrivalRate`. */
 function alike(header: readonly string[], name: string, base: string | undefined): number[] {
   const bare = (text: string): string => text.toLowerCase().replace(/[\s_.-]+/g, '')
   return header.flatMap((cell, i) =>
@@ -93,10 +93,11 @@ export function withUnitOf({ unit }: Pick<ColumnName, 'unit'>, cell: string): st
   throw new ValueProblem(cell, 'units within it, and none in the name of the column', `has numbers without a unit`)
 }
 
+/** Aggregate functions that databases write around the name of a column, as in `avg(wait_ms)`. */
 const calls =
   /^(?:avg|average|mean|median|min|max|sum|total|count|std(?:dev)?\w*|p\d+|quantile|percentile\w*|any_value|first|last)$/i
 
-/** A name however its letters are composed, its spaces made and its plurals shown: `minute(s)`. */
+/** Normalises a name: Unicode form, white space, aggregate functions, labels, and plurals such as `minute(s)`. */
 function plainName(written: string): string {
   const text = written
     .normalize('NFKC')
@@ -139,6 +140,7 @@ function inBrackets(text: string, base: string | undefined, besideStatistics: bo
   return unit ?? (!saysTime && remarks.some((remark) => remark.test(said)) ? undefined : said)
 }
 
+/** What is wrong with the unit found in a name, as part of a message; undefined if nothing is. */
 function doubt(unit: string | undefined, base: string | undefined): string | undefined {
   const problem = unit === undefined ? undefined : unitProblem(unit, base)
   return problem && `says "${unit}", which ${problem.startsWith('has the unknown') ? 'is not a known unit' : problem}`
@@ -256,6 +258,7 @@ function rateIn(name: string, words: readonly Word[], period: string, base: stri
 
 const trimmedEnd = (text: string): string => text.replace(/[\s_.,:;|/-]+$/, '')
 
+/** The name without the words `from` to `to`, and without an `in` before them. */
 function without(name: string, words: readonly Word[], from: number, to: number): string {
   const first = /^in$/i.test(words[from - 1]?.text ?? '') ? from - 1 : from
   const head = name.slice(0, words[first]!.from)

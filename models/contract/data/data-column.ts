@@ -93,11 +93,12 @@ export function numbersOf(
   if (unit === undefined && column.unitWarning !== undefined) tellOfFile(column.unitWarning)
   const exponent = exponentOf(unit, base)
   const read = unit === undefined ? quantitiesOfOneKind(base) : (text: string) => parseQuantity(text, base)
-  // One number without a unit stands for all of them.
+  // Without a unit, the first non-zero bare number goes through `read`, which rejects a mix of bare numbers and units.
+  // The later ones can then take the fast path.
   let isBareKnown = unit !== undefined
   const numbers = cells.map(({ text, line }) => {
     const isNumber = isBare(text)
-    // The digits are moved as parseQuantity moves them, of millions of numbers in a moment.
+    // Fast path for millions of rows: shifts the decimal exponent, as `parseQuantity` does.
     if (isNumber && isBareKnown && exponent !== undefined && !/e/i.test(text)) return Number(`${text}e${exponent}`)
     try {
       const value = read(isNumber && unit !== undefined ? `${text} ${unit}` : text)

@@ -71,7 +71,7 @@ interface Row {
   readonly at: number
 }
 
-/** Without a first and a last row that are nearer to the next one than others: their intervals were cut. */
+/** Finds the usual time between rows (`step`), and drops a first or last row whose interval is incomplete. */
 function wholeOnes(rows: readonly Row[], path: string): { whole: readonly Row[]; step: number } {
   const steps = rows.slice(1).map(({ at }, i) => at - rows[i]!.at)
   const same = steps.indexOf(0)
@@ -105,13 +105,13 @@ function missingIn(rows: readonly Row[], step: number, path: string): Map<number
   return missing
 }
 
-/** Times that are written down as a clock showed them are not exactly as far apart as they should be. */
+/** Rounds to whole seconds if within 1 %: recorded times are never exactly evenly spaced. */
 function rounded(seconds: number): number {
   const whole = Math.round(seconds)
   return Math.abs(seconds - whole) < 0.01 * seconds ? whole : seconds
 }
 
-/** When the rows of a table are from, as another of its columns says. */
+/** The time of each row of a table, read from another of its columns. */
 interface RowTimes {
   /** Name of that column. */
   readonly name: string
@@ -125,7 +125,7 @@ interface RowTimes {
 const dateName = /(?:^|[^a-z])(?:date|datetime|day|time|timestamp|ts|when|start|from|bucket|datum|zeit)s?(?![a-z])/i
 /** Names of columns whose numbers are times of the rows: a `response time` is none. */
 const timeName = /^_?(?:time(?:[ _]?stamp)?|ts|t|epoch|second|minute|hour|day|interval|bucket)s?$/i
-/** Of the year 2000, in seconds since 1970: no other time is as large. */
+/** The start of the year 2000 in Unix time, s. Larger numbers are taken to be timestamps in seconds. */
 const since1970 = 946_684_800
 
 /**

@@ -37,14 +37,17 @@ export function unitOfLargeTimes(
   }
   const other = numbers.findIndex((number) => !isSince1970(number / scales[unit]))
   if (other < 0) return unit
-  // Sizes may be as large.
+  // The column need not hold times: sizes can be as large.
   if (base === undefined) return undefined
   const { text, line } = cells[other]!
   const expected = 'expected such a time in each row'
   throw new RangeError(`${path}:${line}: "${text}" is mixed with times in ${unit} since 1970; ${expected}`)
 }
 
-/** A spreadsheet that saves 46084.604167 means 14:30 of a day: in days such a number is a whole minute or second. */
+/**
+ * Throws if the numbers may be spreadsheet dates, which count days: 46084.604167 is 14:30 of a day. The evidence is a
+ * column named as a date, or fractions of a day that all come to whole minutes or seconds.
+ */
 function refuseDays(cells: Column['cells'], numbers: readonly number[], name: string, path: string): void {
   if (!numbers.every((number) => number >= firstDay && number <= lastDay)) return
   const isDate = /(?:^|[^a-z])(?:date|datum|fecha)s?(?![a-z])/i.test(name)

@@ -104,7 +104,7 @@ export function ofParts(parts: ReadonlyMap<string, Sufferer>): FaultLanguage<Par
   }
 }
 
-/** Work that is ten times as long has no unit; a delay has. */
+/** Whether the field `by` is a factor without a unit (`slow`, `load`), and not a time (`delay`). */
 const isFactor = (kind: string, field: string): boolean => field === 'by' && (kind === 'slow' || kind === 'load')
 
 const readers: Readonly<Record<string, (given: unknown) => unknown>> = {
@@ -113,6 +113,7 @@ const readers: Readonly<Record<string, (given: unknown) => unknown>> = {
     if (names.length > 0 && names.every((name) => typeof name === 'string')) return names
     throw new ValueProblem(given, 'the name of a part, or a list of names')
   },
+  // These borrow the readers of host faults for the same types: a boolean, a ratio and a duration.
   silent: fieldReaders['oneWay']!,
   share: fieldReaders['probability']!,
   after: fieldReaders['by']!,
@@ -148,7 +149,7 @@ function ownProblem(fault: PartFault): Found | undefined {
   return problem ? { ...problem, field: 'after' } : undefined
 }
 
-/** Those of the fields that there are. */
+/** Picks those of the fields that the fault defines. */
 function given<F extends PartFault, K extends keyof F>(fault: F, fields: readonly K[]): Pick<F, K> {
   return Object.fromEntries(
     fields.flatMap((field) => (fault[field] === undefined ? [] : [[field, fault[field]]])),

@@ -7,7 +7,7 @@ import type { Remark } from './remarks.ts'
 const queueName = /^(.*?)(?:\.\d+)?[. ]?(?:queue|putQueue|waiting|backlog)$/
 /** Shortest queue that counts as a runaway: shorter ones cost neither time nor memory. */
 const minRunawayLength = 2000
-/** Calls of `look` that are skipped between two counts, per thousand queues. */
+/** Calls of `look` that are skipped between two measurements of the queues, per thousand queues. */
 const looksPerCount = 4
 /** Least factor by which a growing queue lengthens while its age doubles; at a constant rate it is 2. */
 const minGrowth = 1.5
@@ -18,7 +18,7 @@ interface Queue {
   /** When it was first seen non-empty after it had been empty, s. The cause of the backlog came no later. */
   since: number
   waiting: number
-  /** Counts since then. */
+  /** Number of measurements since then. */
   counts: number
   /** Length when the number of counts was last a power of two. */
   earlier: number
@@ -46,7 +46,7 @@ export class GrowingQueues {
     this.#sim = sim
   }
 
-  /** To be called at each look at the run. */
+  /** To be called at regular event counts during the run. Only some of the calls measure the queues. */
   look(): void {
     if (this.#looksLeft-- > 0) return
     this.#findNew()

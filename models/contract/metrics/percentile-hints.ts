@@ -61,6 +61,7 @@ export function howToMeasure(
   return isPercentileOfThem ? ` Name ${name} in the study, such as under "measure", and sweep it again.` : ''
 }
 
+/** Whether a metric is a percentile of recorded observations, so that other percentiles can be read from them. */
 const isPooled = (metrics: Metrics, name: string): boolean =>
   metrics[name]!.quantile !== undefined && aroundPercentile(name) !== undefined
 

@@ -13,6 +13,7 @@ export interface RunEnd {
 
 const ends = new WeakMap<Simulation, RunEnd[]>()
 
+/** Registers what a part does at the end of this run. The functions below call all that are registered. */
 export function onRunEnd(sim: Simulation, end: RunEnd): void {
   if (!ends.has(sim)) ends.set(sim, [])
   ends.get(sim)!.push(end)

@@ -1,5 +1,6 @@
 import type { Quantiles } from '../../../engine/index.ts'
 
+// Two views of one double: the bucket of a value is read from the leading bits of its IEEE 754 form.
 const buffer = new Float64Array(1)
 const words = new Int32Array(buffer.buffer)
 buffer[0] = 1

@@ -11,7 +11,7 @@ import { caught } from '../values/value-problem.ts'
  * where the model has no open queue.
  */
 const mostTimes = 10
-/** A system whose jobs are few may run for longer than that, until this many have started. */
+/** A system with a low job rate may exceed the limit of `mostTimes`, until this many jobs have started. */
 const mostJobs = 100_000
 
 /**
@@ -33,13 +33,15 @@ export function defaultWindows(model: Model, points: readonly Readonly<Record<st
     if (ends && declared.warmUp > 0) return { warmUp: untilDone.warmUp, horizon: untilDone.horizon }
     if (!ends && run === untilDone) return { warmUp: steadyRun.warmUp, horizon: steadyRun.horizon }
     const rate = laws.steadyRate?.(resolved)
-    // A longer warm-up could hide the fault or the peak that a script is about.
+    // A model without a steady rate follows a script. Its job times do not count, since a longer warm-up could hide the
+    // fault or the peak that the script is about.
     let need = rate === undefined ? needOf(laws, resolved) : needOfRun(laws, resolved)
     if (need === undefined || !isShort(need, declared)) return declared
     const now = customers(laws.queues?.(resolved) ?? [])
     const scaled = (mostTimes * run.horizon) / (usual > 0 && now > 0 ? now / usual : 1)
     const most = Math.max(scaled, rate ? mostJobs / rate : 0)
-    // A run that would still be far too short is no better for being longer: it covers only its jobs.
+    // If even the longest allowed run is far too short for a slow time scale, give that up and cover only the job times
+    // that fit.
     if (need.measure > mostTimes * most && need.slow !== undefined) {
       const ofJobs = rate === undefined ? [] : (laws.jobTimes?.(resolved) ?? [])
       need = needOf({ slow: () => ofJobs.filter(({ measure }) => measure <= most) }, resolved)

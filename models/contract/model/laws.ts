@@ -53,11 +53,11 @@ export interface Laws<P, Name extends string> extends Pace<P> {
   }[]
 }
 
-/** Part of a law's value by which a run may miss it without any reason. */
+/** Relative difference between the two sides of a law that is always tolerated. */
 const slack = 0.02
-/** Standard errors of a count or of a mean service time that chance may take. */
+/** Further tolerance for sampling noise, in standard errors of a count or of a mean service time. */
 const errors = 5
-/** Mean times in the system's place, relative to the window, that customers at its two ends may be off by. */
+/** Further tolerance for customers present at the ends of the window, in units of mean time in system / window. */
 const ends = 10
 
 type Values = Readonly<Record<string, number | null>>

@@ -5,14 +5,15 @@ import type { Model } from './declaration.ts'
 import { relaxationTime } from '../run-length/open-queue.ts'
 import type { Window } from '../run-length/sufficient-window.ts'
 
-/** Whether a fraction is exactly 0 or 1. */
+/** Whether a fraction is exactly 0 or 1: the run saw no event of one kind, so it shows no variance. */
 export function isNone({ unit, quantile, proportion }: Metric, value: number | null): boolean {
   return unit === '1' && quantile === undefined && proportion !== true && (value === 0 || value === 1)
 }
 
 /**
- * The effective number of independent observations in a run, at least 1: its length over its slowest time scale. The slowest time is
- * that of the model's `slow` times and queues, or else the longest among its parameters, and in any case that between two arrivals.
+ * The "looks" of a run: its effective number of independent observations, at least 1, which is its length over its
+ * slowest time scale. The slowest time is that of the model's `slow` times and queues, or else the longest among its
+ * parameters, and in any case that between two arrivals.
  * @param timeless names of parameters that do not count
  */
 export function looksOf(

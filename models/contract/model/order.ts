@@ -7,7 +7,10 @@ import { metricNamed } from '../metrics/percentiles.ts'
 import { runLengthProblem } from '../run-length/run-length.ts'
 import { show } from '../values/value-problem.ts'
 
-/** One pair of settings of an order: the metric `is` less or greater `with` the first `than` with the second. */
+/**
+ * An order is a claim that ranks settings of the parameters by a metric. This is one pair of such settings: the metric
+ * `is` less or greater `with` the first `than` with the second.
+ */
 export interface Comparison {
   readonly with: Setting
   readonly is: 'less' | 'greater'
@@ -31,7 +34,7 @@ export function comparisonsOf(order: Order): Comparison[] {
   return series.slice(1).map((setting, before) => ({ with: setting, is, than: series[before]! }))
 }
 
-/** The settings at which a claim looks, each beside its own parameters: one without any where it compares none. */
+/** The settings that a claim compares, each on top of its own parameters; one empty setting if it compares none. */
 export function settingsOf(claim: Claim | OrderClaim): Setting[] {
   if (!isOrder(claim)) return [{}]
   return Object.values(claim.order).flatMap((order) => comparisonsOf(order).flatMap((one) => [one.with, one.than]))
@@ -121,7 +124,7 @@ function rareProblem({ rare, expected, run }: Claim & { readonly rare: RareEvent
   return `it expects ${show(expected)}; expected a probability above 0, such as { probability: 1e-9 }`
 }
 
-/** Types keep most of it from happening in TypeScript, and nothing does in JavaScript. */
+/** What is wrong with the form of an order. Models in JavaScript have no types that would catch it. */
 function orderProblem(metric: string, order: Order): string | undefined {
   const forms = "{ with: {...}, is: 'less', than: {...} }, { rises: [{...}, {...}] } or { falls: [{...}, {...}] }"
   if (['with', 'rises', 'falls'].filter((form) => Object.hasOwn(order, form)).length !== 1)

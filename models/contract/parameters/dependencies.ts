@@ -59,6 +59,7 @@ export function idleParameters(
     const [other, wanted] = missing
     const write = (value: PlainValue): string => parameters[other]!.format(value)
     const needed = `${prefix}${other} ${isNot(wanted) ? '!=' : '='} ${listed(wanted).map(write).join(' or ')}`
+    // The parameter `like` names a preset, which sets the defaults of other parameters.
     const like = String(values['like'])
     if (parameters[other]!.defaultBy?.some((by) => by.name === 'like' && by.values[like] === values[other]) === true) {
       const text = `"${prefix}${name}" contradicts like: ${like}, which sets ${other} to ${write(values[other]!)}: it needs ${needed}. Remove ${name} or like.`
@@ -111,7 +112,7 @@ const isNot = (wanted: Wanted): wanted is { readonly not: PlainValue } => typeof
 /** The values that are wanted, or the one that is not. */
 const listed = (wanted: Wanted): readonly PlainValue[] => (isNot(wanted) ? [wanted.not] : [wanted].flat())
 
-/** The first setting that a parameter lacks, of those that it needs, or that these need. */
+/** The first unmet condition for a parameter to have an effect, followed transitively; undefined if all are met. */
 function missingFor(
   name: string,
   dependsOn: Dependencies,

@@ -11,7 +11,7 @@ export interface SlowTime {
   readonly settle: number
   /** Measurement time needed after the warm-up. */
   readonly measure: number
-  /** Present where the system is nearly the same again after this time: see `Window`. */
+  /** Present if the system is nearly periodic: its period. Each replication is then measured at another phase. */
   readonly turn?: number
 }
 

@@ -17,7 +17,7 @@ export interface Window {
   readonly warmUp: number
   /** End time of the clock. */
   readonly horizon: number
-  /** Present where each replication is measured at another part of this time: see `RunWindow` in analysis/record.ts. */
+  /** A period of the system, if each replication is measured at another phase of it: see `windowOfReplication`. */
   readonly turn?: number
 }
 
@@ -130,6 +130,7 @@ function rounded(value: number, direction: 1 | -1): number {
 
 /** When a replication is measured. What reads results computes the same: `windowOf` in analysis/record.ts, which knows no models. */
 export function windowOfReplication({ warmUp, horizon, turn = 0 }: Window, replication: number): Window {
+  // Multiples of the golden ratio spread any number of replications evenly over the period.
   const later = Math.round(turn * ((replication * 0.618033988749895) % 1))
   return { warmUp: warmUp + later, horizon: horizon + later }
 }

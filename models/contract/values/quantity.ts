@@ -82,7 +82,7 @@ export function quantitiesOfOneKind(base: string): (text: string) => number {
     const value = parseQuantity(text, base)
     if (value === 0) return value
     if (isBare(text.trim())) bare ??= text.trim()
-    // Beside 1.2k stands 950.
+    // A prefix alone is no unit: 950 beside 1.2k is not ambiguous.
     else if (value !== Number.parseFloat(text) && !/\d\s*[kMGT]$/i.test(text.trim())) inUnit ??= text.trim()
     if (bare === undefined || inUnit === undefined) return value
     const meant = `${bare}${inUnit.replace(/^[-+\d.\s]+/, '')} or ${bare}${steps[base]?.find((unit) => scaleIsOne(unit, base)) ?? ''}`
@@ -141,6 +141,7 @@ function whatElse(unit: string, base: string): string {
   return `has the unknown unit "${unit}"${meant === undefined ? '' : ` (did you mean "${meant}"?)`}`
 }
 
+/** The units in which values are written, by base unit, in the order in which they are tried. */
 const steps: Readonly<Record<string, readonly string[]>> = {
   s: ['d', 'h', 'min', 's', 'ms', 'us', 'ns'],
   B: ['GiB', 'MiB', 'KiB', 'GB', 'MB', 'kB', 'B'],

@@ -5,7 +5,7 @@ export interface Scale {
   readonly denominator?: number
 }
 
-/** Of a unit that can mean two things: the number in both, each written so that it means one. */
+/** An ambiguous unit. Given the number, it spells out both meanings for a message: `5min or 5ms` for `5m`. */
 export type Doubt = (digits: string) => string
 
 /** What a unit means in a dimension; undefined when it is none of that dimension. */
@@ -20,6 +20,7 @@ interface Dimension {
   spelled(unit: string): Reading
 }
 
+/** The units that decimal prefixes make of a stem: `ms` and `us` of `s`. @param prefixes their powers of ten */
 const metric = (stem: string, prefixes: Readonly<Record<string, number>>, scale: Scale = {}): Record<string, Scale> =>
   Object.fromEntries(Object.entries(prefixes).map(([prefix, exponent]) => [prefix + stem, { ...scale, exponent }]))
 
@@ -138,7 +139,7 @@ function dataOf(unit: string, per = ''): Data | Doubt | undefined {
 }
 
 function sizeOf(unit: string): Reading {
-  // A page of 4K, a buffer of 64K: 1024 bytes, by all custom. Of k, M and G both are in use.
+  // K alone customarily means 1024 bytes, as in a 4K page. k, M, G and T can be decimal or binary.
   if (unit === 'K') return bytes['KiB']
   if (/^[kMGT]$/.test(unit)) return (digits) => `${digits}${unit}B or ${digits}${unit.toUpperCase()}iB`
   const data = dataOf(unit)

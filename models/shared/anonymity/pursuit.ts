@@ -7,6 +7,7 @@ export const sender = 0
 export class Pursuit {
   /** 1 if the sender is the top suspect after `rounds` paths, else 0. */
   readonly found: Tally
+  /** Paths until the sender has been the suspect `sightings` times, and until it first is the top suspect. */
   readonly untilExposed: Tally
   readonly untilAhead: Tally
   /** Paths of this sender so far. */
@@ -14,6 +15,7 @@ export class Pursuit {
   private readonly rounds: number
   private readonly sightings: number
   private readonly counts = new Map<number, number>()
+  /** The highest count of any suspect other than the sender. */
   private most = 0
   private isAhead = false
 

@@ -68,15 +68,18 @@ export class ThinkingClients {
     change(numbers.at(sim.now), sim.now)
   }
 
+  /** Draws a think time, s. */
   think(): number {
     return this.law.sample(this.stream) / this.pace
   }
 
+  /** The serial number for the next request. */
   number(): number {
     return this.sent++
   }
 }
 
+/** One closed-loop client: sends a request, waits for its outcome, thinks, and repeats. */
 class Client implements EndListener<Outcome> {
   private readonly all: ThinkingClients
   private readonly enteredAt: number
@@ -105,6 +108,7 @@ class Client implements EndListener<Outcome> {
   }
 
   private readonly ask = (): void => {
+    // `follow` has removed this client while it was thinking.
     if (this.left === 0) return
     const { all } = this
     const { sim } = all

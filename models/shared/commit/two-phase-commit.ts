@@ -59,6 +59,7 @@ export function* twoPhaseCommit(sim: Simulation, options: CommitOptions): Proces
   return commits
 }
 
+/** Phase one at a participant: the request to prepare, and its vote. */
 function* vote(one: Participant): ReturnType<Participant['prepare']> {
   yield* one.send()
   const answer = yield* one.prepare()
@@ -67,6 +68,7 @@ function* vote(one: Participant): ReturnType<Participant['prepare']> {
   return answer
 }
 
+/** Phase two at a participant. Only an outcome that is not the presumed one is forced to disk and acknowledged. */
 function* hear(one: Participant, commits: boolean, isPresumed: boolean): ProcessBody {
   yield* one.send()
   yield* one.end(commits)

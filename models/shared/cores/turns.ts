@@ -13,7 +13,10 @@ export interface TurnsOptions {
   readonly reservation?: number
 }
 
-/** @param rivals number of always busy competitors, >= 1; under round robin they run before the observed process */
+/**
+ * Makes the scheduler of one CPU that an observed process shares with competitors.
+ * @param rivals number of always busy competitors, >= 1; under round robin they run before the observed process
+ */
 export function turnsOf({ turns, weight, reservation = 0 }: TurnsOptions, rivals: number, stream: RandomStream): Turns {
   const shared = { 'round-robin': roundRobin, lottery, stride }[turns](weight, rivals, stream)
   if (reservation === 0) return shared

@@ -33,11 +33,13 @@ export function reachesWithin(target: number, time: number, { birth, death }: St
   let [short, squarings] = [time, 0]
   for (; short * fastest > 1; short /= 2) squarings++
   const jumps = matrix((from, to) => short * (from === to ? fastest - leaving[from]! : rates[from]![to]!))
+  // The Taylor series of exp(jumps) by Horner's rule, with 20 terms beyond the first that reaches the target.
   let series = matrix((from, to) => (from === to ? 1 : 0))
   for (let k = target + 20; k > 0; k--) {
     const next = product(jumps, series)
     series = matrix((from, to) => (from === to ? 1 : 0) + next[from]![to]! / k)
   }
+  // Scaling each row to a sum of 1 supplies the factor exp(-fastest * short), and stops rounding errors from growing.
   const normalised = (rows: number[][]): number[][] => matrix((from, to) => rows[from]![to]! / total(rows[from]!))
   let transitions = normalised(series)
   for (let i = 0; i < squarings; i++) transitions = normalised(product(transitions, transitions))

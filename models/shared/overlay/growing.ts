@@ -1,6 +1,6 @@
 type Column = Int32Array | Uint32Array | Uint16Array | Uint8Array | Float64Array
 
-/** A copy of at least the same length, padded with 0. The default length is twice the old one plus 1. */
+/** Grows a typed array: returns a copy padded with 0. The default length is twice the old one plus 1. */
 export function enlarge<C extends Column>(column: C, length = 2 * column.length + 1): C {
   const larger = new (column.constructor as new (length: number) => C)(length)
   larger.set(column as never)

@@ -50,6 +50,7 @@ export function bitsOf(count: number): number {
 /** Leading bits that two ids have in common, 0 to 52. */
 export function sharedBits(a: number, b: number): number {
   const [highA, highB] = [Math.floor(a / half), Math.floor(b / half)]
+  // A half has 26 bits, so clz32 counts 6 zeros too many; for the low half, 26 - 6 = 20 are added.
   if (highA !== highB) return Math.clz32(highA ^ highB) - 6
   const low = (a - highA * half) ^ (b - highB * half)
   return low === 0 ? idBits : Math.clz32(low) + 20

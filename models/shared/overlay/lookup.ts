@@ -42,7 +42,7 @@ export interface LookupRules {
   readonly timeout: number
 }
 
-/** A network at rest counts no bytes. */
+/** The traffic counter of a network; undefined if its routing tables are static ("at rest"). */
 type Counted = { readonly traffic: Traffic | undefined }
 
 /** Runs and counts the lookups of an overlay; the last ends the run. One event per hop, time-outs included. */

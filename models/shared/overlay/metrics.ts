@@ -21,7 +21,7 @@ export const runningMetrics = {
 
 /**
  * Starts measuring an overlay.
- * @param network undefined at rest
+ * @param network undefined if the routing tables are static
  * @returns a function that reads `runningMetrics` and the means over the lookups
  */
 export function observe(sim: Simulation, outcomes: Outcomes, network?: RunningNetwork) {

@@ -28,6 +28,7 @@ export function shownHops(sim: Simulation, between: Latency): Latency {
   if (tell === undefined) return between
   let [event, at] = [-1, 0]
   return (from, to) => {
+    // All hops of a path are computed in one event, so a new event starts a new path at the present time.
     if (event !== sim.executed) [event, at] = [sim.executed, sim.now]
     const time = between(from, to)
     if (from !== to) tell(from, to, at, (at += time))

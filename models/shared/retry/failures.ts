@@ -44,6 +44,7 @@ function write(some: readonly Reason[]): string {
 export function failureKinds(doc: string): Parameter<readonly Reason[]> {
   const kinds = reasons.map((reason) => `${reason}: ${meanings[reason]}`).join('; ')
   const options = { doc: `${doc} ${kinds}.`, default: 'all', unit: '' }
+  // There is no kind of parameter for a set of words; like weights, this one is a list written as text.
   return define('weights', options, expects, (input) => write(read(input)), read, String)
 }
 

@@ -19,6 +19,7 @@ export class Vote {
   private readonly options: VoteOptions
   private readonly decided: Once<Outcome>
   private readonly legs: Leg[] = []
+  /** Successes still needed, and failures that can still be tolerated. */
   private lacking: number
   private spare = 0
 
@@ -50,6 +51,7 @@ export class Vote {
     }
   }
 
+  /** Counts the outcome of one call; undefined is a success. */
   hear(leg: Leg, outcome: Outcome): void {
     const { decided, options } = this
     if (outcome === undefined) {

@@ -1,7 +1,7 @@
 import type { Values } from '../../contract/model/load.ts'
 import type { PartKind } from '../../systems/parts/part.ts'
 
-/** What the formulas know of the parameters of a kind of part. */
+/** What the formulas know of the parameters of a kind of part. Each list has names separated by spaces. */
 interface Known {
   /** Those that its role reads. */
   readonly read: string
@@ -82,6 +82,7 @@ export const knownParameters: Readonly<Record<string, Known | string>> = {
 /** The names in a list of `Known`. */
 export const namesIn = (list: string): string[] => (list === '' ? [] : list.split(' '))
 
+/** For each kind, the parameters that must keep their defaults, each with that default as `textOf` writes it. */
 const toCheck = new WeakMap<PartKind, readonly (readonly [name: string, usual: string])[]>()
 
 /**

@@ -30,7 +30,10 @@ function cacheRole(given: Given): Role | string {
   }
 }
 
-/** Only where all requests draw their keys alike and independently: not behind another cache, which takes the popular keys out. */
+/**
+ * The hit ratio of a cache for Zipf keys; undefined where the formula does not apply. All requests must draw their keys
+ * alike and independently, so not behind another cache, which takes the popular keys out.
+ */
 function hitsByKeys({ part, own: { size, policy, timeToLive }, requests, p, callers }: Given): number | undefined {
   const keys = requests[0]!.values['keys'] as Law
   const isIndependent =
@@ -42,6 +45,7 @@ function hitsByKeys({ part, own: { size, policy, timeToLive }, requests, p, call
   return size >= count || size < 10 ? undefined : hitsOf(count, exponent, size, Number(policy === 'lru'))
 }
 
+/** One of the reasons why a part has no formula, which the functions here return in place of a `Role`. */
 const changing = 'its load changes over time'
 
 /** Why the formulas do not cover a distribution of times. */
@@ -98,6 +102,7 @@ function balancer({ part, own, p }: Given): Role | string {
   if (services === 1) return { guard }
   const isEven = (weights as number[]).every((weight) => weight === weights[0])
   const isBlind = ['random', 'round-robin', 'weighted'].includes(policy)
+  // The number of copies of which the least loaded is taken: 1 is a random choice, Infinity compares all.
   const spread =
     policy === 'random' ? 1 : isBlind ? 'round-robin' : Number(/^best-of-(\d+)$/.exec(policy)?.[1] ?? Infinity)
   if (!isBlind && spread === Infinity && policy !== 'least-loaded')

@@ -98,7 +98,7 @@ export function expected({ first, probabilities }: States, value: (state: number
 export const probabilityOf = ({ first, probabilities }: States, state: number): number =>
   probabilities[state - first] ?? 0
 
-/** Computes each value once, when it is asked for. */
+/** Memoises a function of a number of jobs. 0 marks a value that is not computed yet. */
 export function lazily(compute: (n: number) => number): (n: number) => number {
   let known = new Float64Array(64)
   return (n) => {

@@ -53,10 +53,15 @@ interface Solved {
   /** For each population, for each class. */
   readonly throughputs: Float64Array
   readonly waits: number[][]
+  /** Whether the state probabilities of each station with several servers still add up to 1. */
   readonly isSound: boolean
 }
 
-/** @param without for each station with several servers, the throughputs of the network with one copy less of it */
+/**
+ * Mean value analysis for every population up to the full one. A population, the number of customers of each class, is
+ * an index in mixed radix (`strides`).
+ * @param without for each station with several servers, the throughputs of the network with one copy less of it
+ */
 function analyse(
   { classes, stations }: MultiClassNetwork,
   populations: number,

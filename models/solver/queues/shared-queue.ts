@@ -46,7 +46,7 @@ export interface Sender {
   readonly speedBefore?: ((jobs: number) => number) | undefined
 }
 
-/** What the jobs of one sender meet. */
+/** The losses and waits that the jobs of one sender meet at the queue. */
 export interface Met {
   /** The fraction of them that find no room, and of the others that wait. */
   readonly lost: number

@@ -33,6 +33,7 @@ function allowedBy({ name, given }: FlowNode, p: Values): number {
 function capacityOf(part: FlowNode, graph: FlowGraph, p: Values, known: Map<string, number>): number {
   const { name, kind, given, flow, calls } = part
   if (known.has(name)) return known.get(name)!
+  // Ends the recursion if calls go in a cycle.
   known.set(name, Infinity)
   const hasOwnWork = kind.name === 'station' && (given.only ?? given.byClass) === undefined && flow.places !== undefined
   const own = hasOwnWork
@@ -40,6 +41,7 @@ function capacityOf(part: FlowNode, graph: FlowGraph, p: Values, known: Map<stri
     : kind.name === 'rate-limiter'
       ? allowedBy(part, p)
       : Infinity
+  // The kinds of part whose jobs succeed only if their calls do.
   const always = [
     'open-clients',
     'closed-clients',

@@ -24,7 +24,7 @@ import { scvOf } from '../times/time.ts'
  * `inStep` and `closedCopies` are set from single systems.
  */
 export const weights = {
-  // Of a mean wait: see `doubtOf`.
+  // Of a mean wait. `doubtOf` has the condition under which each applies.
   always: 0.025,
   service: 0.03,
   arrivals: 0.08,
@@ -86,7 +86,10 @@ export interface Errors {
   stall: number
 }
 
-/** The error of each visit: that of each approximation, carried along the calls as the means are. */
+/**
+ * The stated error of each visit (the jobs of one kind of request at one part): how far its values by formula may be
+ * from the true ones. The error of each approximation is carried along the calls as the means are.
+ */
 export function errorsOf(solved: Solved): ReadonlyMap<Visit, Errors> {
   const { network, checks } = solved
   const errors = new Map(

@@ -8,7 +8,10 @@ type Metrics = Readonly<Record<string, (totals: Totals) => FormulaValue | undefi
 const slotsOf = ({ visits, copies }: Totals): number => visits[0]!.role.pool!.servers * copies
 const utilisation = (t: Totals): FormulaValue | undefined => (slotsOf(t) < Infinity ? t.busy(slotsOf(t)) : undefined)
 const calls = (t: Totals): FormulaValue => t.calls
-/** A fraction of the jobs that is 0 unless the guard of the part acts. */
+/**
+ * A fraction of the jobs that is 0 unless the part acts on a time-out, a failure or a limit (its guard). The formulas
+ * assume that it does not, so the value is 0, and the chance that it does sets the error.
+ */
 const unlessGuard = (t: Totals): FormulaValue =>
   t.mean(
     () => 0,

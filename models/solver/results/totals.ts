@@ -17,7 +17,10 @@ export function stated(value: number, error: number, method: string, most = Infi
   }
 }
 
-/** The means over the visits of one part, for all requests or those of one class. */
+/**
+ * Sums and means over the visits of one part, each with its stated error and the name of its method. A visit is the
+ * jobs of one kind of request at the part; the visits are those of all requests, or of one class.
+ */
 export class Totals {
   readonly visits: readonly Visit[]
   readonly copies: number

@@ -18,7 +18,10 @@ import { type Errors, errorsOf, type Solved, weights } from './errors.ts'
 import { isOwnMetric, metricsByKind } from './metrics.ts'
 import { stated, Totals } from './totals.ts'
 
-/** What is known of a part's response: all, nothing, or that some of its jobs never end because of an overload. */
+/**
+ * What is known of a visit: `all`; only the part's `own` metrics, which do not depend on its calls; that it is
+ * `stalled`, as some of its jobs never end because of an overload; or `nothing`, not even its load.
+ */
 export type Sight = (visit: Visit) => 'all' | 'own' | 'stalled' | 'nothing'
 
 /** Under overload these have a long-run value: of the overloaded part itself, and of the clients. */

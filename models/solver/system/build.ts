@@ -10,7 +10,11 @@ import { atOnce } from './responses.ts'
 /** Larger networks take too long. */
 const mostVisits = 2000
 
-/** The network of the parts whose load is known. A call to any other part takes no time in it. */
+/**
+ * Builds the layered queueing network of the parts whose load is known; a call to any other part takes no time in it.
+ * Following the calls from the clients, it makes one visit for each part, kind of request and limit. A limit caps the
+ * number of jobs: closed-loop clients, or servers that are held during calls.
+ */
 export function buildNetwork(reading: Reading, unknown: Unknown): Network {
   const { graph, p, roles } = reading
   const queues = queuesOf(reading, unknown)
@@ -94,6 +98,7 @@ function inflowOf(queue: Queue, limit: Limit | undefined): Inflow {
   return inflow
 }
 
+/** Records how a caller chooses among the copies of a queue. @throws NoFormula if its callers differ in that */
 function spreadOver(queue: Queue | undefined, caller: FlowNode, { choice }: Role): void {
   if (queue === undefined || queue.copies === 1) return
   const spread = caller.calls.length === 1 ? (choice?.spread ?? 1) : 1
@@ -101,7 +106,10 @@ function spreadOver(queue: Queue | undefined, caller: FlowNode, { choice }: Role
     throw new NoFormula(queue.name, 'its callers choose among its copies in different ways')
 }
 
-/** Where most of the jobs that a balancer counts are in other parts, it spreads them no better than in turn. */
+/**
+ * Marks a queue as misled if its balancer compares loads that include jobs which have moved on to other parts. Where
+ * those are most of the jobs, the balancer does no better than round robin.
+ */
 function noteMisled(queue: Queue, graph: FlowGraph): void {
   const { name, holds, spread = 1 } = queue
   const { calls, flow } = graph.get(name)!

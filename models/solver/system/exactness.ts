@@ -8,7 +8,7 @@ export type Theorem = 'product form' | 'M/M/c' | 'M/M/c/K' | 'Erlang B' | 'Polla
 
 const isRandom = ({ spread = 1 }: Queue): boolean => spread === 1
 
-/** Whether a part does something in trouble that changes the traffic even where nothing fails. */
+/** Whether the guard of a part can act: it has a time limit or a token bucket, or reacts to calls that do fail. */
 export const isGuarded = ({ role: { guard }, called }: Visit): boolean =>
   guard !== undefined &&
   (Math.min(guard.timeout ?? Infinity, guard.longestWait ?? Infinity) < Infinity ||
@@ -67,7 +67,10 @@ export function smoothVisits({ visits }: Network, acts: (visit: Visit) => boolea
   return arriving
 }
 
-/** Given that its service times have exact moments. @param smooth by `smoothVisits` */
+/**
+ * The theorem that covers a queue, provided that its service times have exact moments; undefined if none does.
+ * @param smooth the result of `smoothVisits`
+ */
 export function theoremOf(queue: Queue, smooth: ReadonlySet<Visit>): Theorem | undefined {
   const visits = visitsOf(queue)
   if (queue.limit !== undefined || !isRandom(queue) || queue.isOverloaded || queue.servers > mostServers)

@@ -15,7 +15,10 @@ export interface Check {
   readonly text: string
 }
 
-/** The fraction of jobs on which a guard may act; and the same if it can start a retry storm or open a breaker. */
+/**
+ * A guard is the time-out, retry, breaker or limiter of a part. It is negligible if it acts on at most this fraction of
+ * the jobs; `verySeldom` applies if it can start a retry storm or open a breaker.
+ */
 export const seldom = 1e-3
 const verySeldom = 1e-6
 
@@ -25,15 +28,16 @@ const verySeldom = 1e-6
  */
 function emptyBucket(load: number, burst: number): number {
   if (load >= 1) return 1
+  // The upper end of 700 keeps the exponential finite.
   const decay = bisect(0, 700, (x) => load * math.expm1(x) < x).low
   return math.exp(-decay * Math.max(0, burst - 1))
 }
 
-/** NaN if the distribution is not known. */
+/** The probability that a time exceeds a limit; NaN if its distribution is not known. */
 const tailAbove = (time: Time, limit: number): number =>
   limit === Infinity ? 0 : hasShape(time) ? tailOf(time.histogram(), limit) : NaN
 
-/** Undefined for a part that cannot act where nothing fails. */
+/** Estimates how often the guard of a part would act in the solved network; undefined if it cannot act. */
 export function checkGuard(visit: Visit, network: Network): Check | undefined {
   if (!isGuarded(visit)) return undefined
   const {

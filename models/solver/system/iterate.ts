@@ -28,7 +28,7 @@ import { serviceOf, shareWaits } from './waits.ts'
 import { groupsOf, slotsOf, type Solution, solveQueue } from './solve-queue.ts'
 
 const mostRounds = 40
-/** Later rounds go half of the way, which ends oscillations. */
+/** Rounds without damping. Later rounds go only half of the way, which ends oscillations. */
 const undamped = 5
 /** The terms that all rounds together may sum. */
 const mostTerms = 3_000_000
@@ -38,7 +38,8 @@ export const cycleOf = ({ think, visits }: Limit): number =>
   think + total(visits, ({ request, served }) => request.share * served.mean)
 
 /**
- * Solves a network: sets its rates, waits and times.
+ * Solves a layered queueing network by fixed-point iteration: sets its rates, waits and times. A limit caps the jobs in
+ * a subnetwork: closed-loop clients, or servers that are held during calls.
  * @param exactOnes the queues that a theorem covers, asked once the rates are known
  * @returns the change of the last round
  * @throws NoFormula
@@ -167,6 +168,7 @@ class Round {
         const rate = rateOf(visits)
         const calls = rate / jobs / groupsOf(queue)
         const serial = (groupsOf(queue) * total(visits, ({ serialRate }) => serialRate)) / rate
+        // 0 groups: the calls are mostly off the critical path, so the queue is no station of this subnetwork.
         const groups = serial < 0.25 ? 0 : Math.max(1, Math.round(serial))
         free -=
           (groups * calls * total(visits, (visit) => admittedOf(visit) * (visit.wait.mean + heldBy(visit).mean))) / rate

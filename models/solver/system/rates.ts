@@ -90,6 +90,10 @@ export function setRates(network: Network): void {
   }
 }
 
+/**
+ * The variability of the calls at one place in a caller's list, as an excess: the squared coefficient of variation of
+ * the times between them, less 1, so 0 for a Poisson process.
+ */
 function excessOfCall(caller: Visit, place: number): number {
   const { calls, role } = caller
   const { share, count } = calls[place]!
@@ -100,7 +104,11 @@ function excessOfCall(caller: Visit, place: number): number {
   return stream * Math.min(1, count)
 }
 
-/** The jobs of a visit are a random part of all that leave its queue. @param after the time from the start of their service */
+/**
+ * The excess (see `excessOfCall`) of the departures of a visit, whose jobs are a random part of all that leave its
+ * queue.
+ * @param after the time from the start of their service
+ */
 function excessOfDepartures(visit: Visit, after: (visit: Visit) => Time): number {
   const queue = visit.inflow?.queue
   if (queue === undefined || visit.rate === 0) return visit.excess
@@ -117,7 +125,10 @@ function excessOfDepartures(visit: Visit, after: (visit: Visit) => Time): number
 /** For each visit, the calls that lead to it, with their place among those of the caller. */
 type Callers = ReadonlyMap<Visit, readonly (readonly [caller: Visit, place: number])[]>
 
-/** Sets the `repeats` of all visits from their rates. A number of calls that is geometric with mean n has 2 (n - 1) others beside each. */
+/**
+ * Sets the `repeats` of all visits: the mean number of other calls that the same job makes to the part around a call. A
+ * number of calls that is geometric with mean n has 2 (n - 1) others beside each.
+ */
 function setRepeats({ visits, hasCycles }: Network, callers: Callers): void {
   const reached = new Map(hasCycles ? visits.map((visit) => [visit, behind(visit)]) : [])
   const rateFrom = ([caller, place]: readonly [Visit, number]): number =>
@@ -143,7 +154,7 @@ function setRepeats({ visits, hasCycles }: Network, callers: Callers): void {
   }
 }
 
-/** The requests of a session count as far as they follow each other faster than a queue forgets. */
+/** The requests of a session count as repeats to the extent that think times are short beside response times. */
 function repeatsOfSession({ role, served }: Visit): number {
   const { requests = 1, think = 0 } = role.source!
   return requests === 1 || served.mean === 0 ? 0 : (2 * (requests - 1) * served.mean) / (served.mean + think / 2)

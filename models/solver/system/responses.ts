@@ -55,7 +55,10 @@ export function waitingShare({ response: { ok }, idle }: Visit): number {
   return ok.variance > idle.variance ? 1 - idle.variance / ok.variance : 0
 }
 
-/** Calls in a row meet much the same queues. A mixture with n times the same wait has the variance that this correlation gives. */
+/**
+ * The response of a call that is made `times` times in a row. Such calls meet much the same queues, so their waits are
+ * correlated: mixing in the case that all take the same time gives the variance of that correlation.
+ */
 function responseOf({ to, times, optional }: Call): Response {
   const one = optional ? taking(timeOfAll(to.response)) : to.response
   const all = inARow(one, times)

@@ -58,6 +58,7 @@ export function solveNetwork(reading: Reading, unknown: Unknown): Solved {
   return { network, smooth, certain, theorems, checks, change }
 }
 
+/** Throws `NoFormula` for structures that the formulas do not cover, whatever the solution. */
 function refuseBeforehand({ visits, limits }: Network): void {
   for (const visit of visits) {
     const { fork } = visit.role
@@ -78,6 +79,7 @@ function refuseBeforehand({ visits, limits }: Network): void {
   }
 }
 
+/** Throws `NoFormula` where the solution cannot be trusted. @param change relative, in the last round */
 function refuseAfterwards({ visits, queues }: Network, change: number): void {
   for (const { name, load, limit, room, isOverloaded, inflows, spread = 1 } of queues) {
     const isOpen = inflows.every((inflow) => inflow.limit === undefined)

@@ -40,7 +40,11 @@ export interface Surroundings {
 /** The rates of a subnetwork with more jobs than this are not computed just to know its capacity. */
 const mostSlots = 1000
 
-/** @throws NoFormula, TooLarge */
+/**
+ * Finds the load, waits and losses of one queue in one round of the iteration: by a formula for open queues if nothing
+ * limits its jobs, and otherwise from the distribution of their number.
+ * @throws NoFormula, TooLarge
+ */
 export function solveQueue(queue: Queue, around: Surroundings): Solution {
   const { inflows, limit, room } = queue
   const visits = visitsOf(queue)
@@ -49,6 +53,7 @@ export function solveQueue(queue: Queue, around: Surroundings): Solution {
   const capacity =
     groups * (limit === undefined || slots > mostSlots ? slots / service.mean : around.departures.at(slots))
   const load = rateOf(visits) / capacity
+  // A solution in which all inflows meet the same wait and losses.
   const alike = (met: Partial<Solution['inflows'][number]>, more: Partial<Solution> = {}): Solution => {
     const each = { lost: 0, waitProbability: 0, wait: noTime, speed: () => 1, ...met }
     return {
@@ -87,7 +92,8 @@ interface IfOpen {
 }
 
 /**
- * A job that comes several times in a row brings a sum of service times: the variability of each, and the order in which copies get them, matter that much less.
+ * The wait in the queue if its arrivals were open. A job that comes several times in a row brings a sum of service
+ * times: the variability of each, and the order in which copies get them, matter that much less.
  */
 function asIfOpen(queue: Queue, open: OpenQueue): IfOpen {
   const plain = { ...open, arrivalScv: 1, serviceScv: 1, shape: () => 1 }

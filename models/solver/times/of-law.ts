@@ -48,6 +48,7 @@ const densities: Readonly<Record<string, (a: number, b: number, c: number, d: nu
   },
 }
 
+/** Discretises a density on a geometric grid. The width of a step is proportional to its time, and so is its mass. */
 function ofDensity([lowest, to, logarithm]: Density): Histogram {
   const from = lowest > 0 ? lowest : to / 2000
   const [lnFrom, width] = [ln(from), ln(to / from)]

@@ -24,7 +24,10 @@ export function kthSmallest(times: readonly Copied[], k: number): Time {
     : shapeless(mean, variance)
 }
 
-/** The k-th largest of independent times. */
+/**
+ * The k-th largest of independent times. It goes down through the points of all histograms; the mass at a point is the
+ * rise in the probability that at least k times are that long or longer.
+ */
 function kthOf(groups: readonly (readonly [Histogram, number])[], k: number): Histogram {
   const next = groups.map(([{ points }]) => points.length - 1)
   const tails = groups.map(() => 0)
@@ -48,7 +51,7 @@ function kthOf(groups: readonly (readonly [Histogram, number])[], k: number): Hi
   return bins.histogram()
 }
 
-/** For a whole exponent >= 0. */
+/** `base` to a whole exponent >= 0, by repeated squaring. */
 export function wholePower(base: number, exponent: number): number {
   let power = 1
   for (let square = base, rest = exponent; rest > 0; rest >>= 1, square *= square) if (rest & 1) power *= square
