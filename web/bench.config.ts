@@ -1,6 +1,8 @@
 import { defineConfig } from 'vitest/config'
 
-/** What is measured of the explorer, by a command of its own: no test depends on how fast a machine is. */
+/**
+ * The benchmarks of the explorer (`npm run bench:web`). They are separate, so that no test depends on machine speed.
+ */
 export default defineConfig({
   test: { root: import.meta.dirname, include: ['*.bench.ts'], testTimeout: 600_000 },
 })

@@ -1,3 +1,5 @@
+// Fixtures and helpers for the browser tests: they serve the built explorer and drive it in Chromium with Playwright.
+
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
@@ -106,6 +108,7 @@ export const it = withExplorer.skipIf(installed === undefined) as TestAPI<Fixtur
 /** Lets the page play by itself. */
 export const withMotion = (page: Page): Promise<void> => page.emulateMedia({ reducedMotion: 'no-preference' })
 
+/** Waits until all runs behind the table of estimates are done. */
 export const settled = (page: Page): Promise<unknown> => page.waitForSelector('[data-done=true]', { timeout: 90_000 })
 
 export const estimateOf = (page: Page, metric: string): Promise<string> =>
@@ -148,7 +151,7 @@ export async function expectSameTables(page: Page, folder: string, study?: strin
     expect(readFileSync(own[i]!, 'utf8')).toBe(readFileSync(join(folder, 'out', name), 'utf8'))
 }
 
-/** What axe finds on a page that keeps people out, each with the first place. */
+/** The serious and critical accessibility violations that axe finds, each with its first element. */
 export async function barriers(page: Page): Promise<string[]> {
   const found = await barriersNow(page)
   // A late run can dim a section while axe reads it. A real barrier is still there at a second look.

@@ -43,7 +43,7 @@ export default defineConfig({
     emptyOutDir: true,
     target: 'es2022',
     chunkSizeWarningLimit: 1000,
-    // What it adds asks for a document, which workers do not have.
+    // The preload helper uses `document`, which workers do not have.
     modulePreload: false,
     rollupOptions: {
       // One build for all, so that page, workers and models from outside, which import the last three, load the same files.
@@ -63,18 +63,19 @@ export default defineConfig({
         codeSplitting: {
           groups: [
             { name: 'core', test: inEngine('(?!network/(?!faults)|index).*ts$'), priority: 1 },
-            // Most systems take a link at most.
+            // Most systems need only the link of the network code, so it gets a chunk of its own.
             {
               name: 'link',
               test: inEngine('network/(?!faults|fluid|topology|transport|latency|index).*ts$'),
               priority: 1,
             },
             { name: 'network', test: inEngine('network/.*ts$') },
-            // Those of an area together: a file for each would hold hardly anything. Lessons are longer, and the first pages that people see.
+            // One chunk for the studies of each area, since they are tiny. Those in systems/ stay separate: they are
+            // longer, and the first pages that people see.
             { name: (id) => `studies-${/(\w+)[\\/][^\\/]+$/.exec(id)![1]}`, test: /(?<!systems[\\/][^\\/]+)\.yaml$/ },
           ],
         },
-        // Events are called after the functions that run in them.
+        // Events take their names from their callback functions.
         minify: {
           mangle: { keepNames: { function: true, class: false } },
           compress: { keepNames: { function: true, class: false } },

@@ -8,7 +8,7 @@ import type { Plugin } from 'vite'
 const name = 'virtual:home-runs'
 const stage = join(import.meta.dirname, '..', 'stage')
 
-/** Digits that nobody sees would be most of the module. */
+/** Rounds to five digits: further ones are never shown, and would be most of the module's size. */
 const rounded = (_key: string, value: unknown): unknown =>
   typeof value === 'number' && !Number.isInteger(value) ? Number(value.toPrecision(5)) : value
 
@@ -17,7 +17,10 @@ const banner = `import { createRequire as requireFrom } from 'node:module'
 const require = requireFrom(import.meta.url)
 const noModels = () => ({})`
 
-/** The simulator has `using`, which Node 20 cannot read. In one file, it runs several times as fast as in Vite's module runner. */
+/**
+ * Bundles `make-home-runs.ts` and runs it. Node 20 cannot parse the simulator's `using`, and one bundled file runs
+ * several times as fast as Vite's module runner.
+ */
 async function homeRuns(): Promise<unknown> {
   const folder = mkdtempSync(join(tmpdir(), 'meanwhile-home-runs-'))
   const outfile = join(folder, 'home-runs.mjs')
@@ -29,7 +32,7 @@ async function homeRuns(): Promise<unknown> {
       format: 'esm',
       platform: 'node',
       target: 'es2022',
-      // Events are called after the functions that run in them.
+      // Events take their names from their callback functions.
       keepNames: true,
       banner: { js: banner },
       define: { 'import.meta.dirname': JSON.stringify(stage), 'import.meta.glob': 'noModels' },

@@ -1,3 +1,7 @@
+// The editor's operations on parts: add, copy, remove and rename. Each takes the YAML text of a study and returns the
+// new text. An `Item` is a button of the palette, and a "product" is a preset such as Redis. A "service" is a part that
+// does work of its own: a station or a box of code.
+
 import { isMap, isPair, isScalar, isSeq, parseDocument } from 'yaml'
 import { keysOfCode } from '../../experiments/study/code-box.ts'
 import { presetsOf } from '../../models/systems/parts/presets.ts'
@@ -49,7 +53,10 @@ export interface Selection {
   readonly isChosen: boolean
 }
 
-/** Adds a part. Where the system has one like it, adds a copy of that, makes it the product, or only finds it. */
+/**
+ * Handles a press on a palette button. It adds the part, unless the system has a matching one: then it adds a copy of
+ * that, applies the button's preset to it, or only reports it as found.
+ */
 export function press(text: string, item: Item, selection?: Selection): Pressed {
   const read = readText(text)
   const name = existing(read, item, selection)
@@ -98,7 +105,7 @@ const chosenOf = (read: Read, selection: Selection | undefined): string | undefi
 const serviceFor = (read: Read, from: string | undefined): string | undefined =>
   (from === undefined ? inOrder(read) : downstream(read, [from])).find((name) => isService(read, name))
 
-/** The part in front of which one goes that passes calls on. */
+/** The part that a new forwarding part, such as a cache or a retry, is inserted in front of. */
 function targetOf(read: Read, { place }: Item, chosen: string | undefined): string | undefined {
   const all = inOrder(read)
   const services = all.filter((name) => isService(read, name))

@@ -53,6 +53,7 @@ export function newFault(
     targets.find((name) => name === chosen) ?? usual ?? targets.find((name) => isService(read, name)) ?? targets[0]
   if (target === undefined) return undefined
   const tenth = Number(((horizon - warmUp) / 10).toPrecision(1))
+  // Faults last about a tenth of the measured time, and start at about 20, 40, 60 and 80 % of it in turn.
   const at = Number((warmUp + tenth * (2 + 2 * (faultsIn(read.content).length % 4))).toPrecision(3))
   // Copies are there so that one may crash.
   const part = kind === 'crash' && copiesOf(read, target) > 1 ? `${target}.1` : target
@@ -66,6 +67,7 @@ export function faultProblem(
   value: string | undefined,
   { horizon }: Window,
 ): string | undefined {
+  // Checks the value with the reader of study files, against a placeholder part that accepts this kind of fault.
   const fields = Object.entries({ ...fault, part: 'any', parts: undefined, [key]: value })
   const language = ofParts(new Map([['any', { kinds: [fault.kind], hasCopies: false }]]))
   const given = Object.fromEntries(fields.filter(([, one]) => one !== undefined))

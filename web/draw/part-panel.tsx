@@ -156,7 +156,7 @@ interface NameFieldProps {
   readonly onName: (name: string) => void
 }
 
-/** A name, which counts once it is whole: every letter of it would be another part. */
+/** The field for a part's name. It renames the part only when the input is committed, not on every keystroke. */
 function NameField({ name, taken, onName }: NameFieldProps) {
   const [draft, setDraft] = useState<string | undefined>()
   const wanted = draft === undefined ? name : nameFrom(draft)
@@ -190,5 +190,6 @@ export function keyLabel({ parts }: Read, name: string, key: string): string {
   if (key === 'together') return 'Calls in parallel'
   if (key === 'servers' && parts[name]!.copies !== undefined) return 'Servers per copy'
   const entry = entryOfKind('parameters', parts[name]!.part, key)
+  // Strips the markers of the label table: a leading `~`, and the pattern for values after `|`.
   return entry === undefined ? partLabel(key) : withCapital(entry.replaceAll(/^~|\|.*/g, ''))
 }

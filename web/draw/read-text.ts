@@ -15,10 +15,10 @@ export const fileName = 'study.yaml'
 
 export type Parts = Readonly<Record<string, PartOf>>
 
-/** A text as far as it can be drawn. */
+/** The text of a study file, parsed leniently so that the editor can draw a system that is not valid yet. */
 export interface Read {
   readonly content: Content
-  /** What is a part, whether or not the study can be run with it. */
+  /** The entries under `system` that name a kind or are a box of code, whether or not the study can run with them. */
   readonly parts: Parts
   /** The built-in kinds of parts, and one for each box of code. */
   readonly kinds: ReadonlyMap<string, PartKind>

@@ -8,7 +8,7 @@ import { beginning } from './items.ts'
 import { type Read, tryToRead } from './read-text.ts'
 import { NotEditable, withLongBoxes } from './edit-text.ts'
 
-/** A drawing with all that its address holds. */
+/** The state of the system editor: the text of the study file, and all else that its URL holds. */
 export interface Drawing {
   readonly sheet: Sheet
   /** The part of an address that brings it back. */
@@ -17,7 +17,7 @@ export interface Drawing {
   readonly last: string | undefined
   /** The drawing that it is compared with. */
   readonly kept: Content | undefined
-  /** Makes that the present one. */
+  /** Makes the present drawing the one that later changes are compared with. */
   readonly keep: () => void
   /** Which chart the sweep shows. */
   readonly chart: unknown
@@ -82,7 +82,7 @@ export interface Sheet {
   readonly read: Read
   /** Whether that is the present one. */
   readonly isRead: boolean
-  /** @param names the edit; consecutive edits of one name, such as keystrokes, are undone together */
+  /** @param what names the edit; consecutive edits of one name, such as keystrokes, are undone together */
   readonly edit: (change: (text: string) => string, what?: string) => void
   /** Why the last change was not made. */
   readonly refusal: string | undefined

@@ -1,3 +1,6 @@
+// Queries on the call graph of the system in the editor. `Read` is its parsed study file, which may not be valid yet. A
+// kind's `calls` says whether it calls others: `nobody`, `optional`, `required`, or a `choice` among them.
+
 import { callsOf, isCodeKind } from '../../models/contract/model/description.ts'
 import type { PartKind } from '../../models/systems/parts/part.ts'
 import type { Read } from './read-text.ts'
@@ -12,6 +15,7 @@ export const calledBy = ({ drawn }: Read, name: string): readonly string[] =>
 export const callersOf = ({ drawn }: Read, name: string): string[] =>
   drawn.filter(({ calls }) => calls.includes(name)).map((part) => part.name)
 
+/** Whether a part is a source of requests: it calls others, and cannot be called. */
 export function isClients(read: Read, name: string): boolean {
   const kind = kindOf(read, name)
   return kind?.isCalled === false && kind.calls !== 'nobody'

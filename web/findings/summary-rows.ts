@@ -22,13 +22,14 @@ export interface Finding {
   readonly isOutside: boolean
   /** What a reader must know of the estimate. */
   readonly remarks: readonly string[]
+  /** The estimate of the baseline, the setting that this one is compared with. */
   readonly before: Uncertain | undefined
-  /** This setting less the other, replication by replication: both have met the same random numbers. */
+  /** This setting minus the baseline, paired by replication, since both use the same random numbers. */
   readonly difference: Uncertain | undefined
   readonly shown: ShownUnit
 }
 
-/** A wide interval can be seen; these cannot. */
+/** The flags of an estimate that are shown as remarks. A wide interval needs none, since the reader can see it. */
 const meanings: readonly (readonly [flag: string, words: string])[] = [
   ['UNSTABLE', 'no steady state'],
   ['SHORT', 'runs are too short'],

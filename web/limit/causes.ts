@@ -1,3 +1,6 @@
+// Sentences for a diagnosis, on what raises the load of a part or lowers its capacity: retries, faults, cache misses.
+// `seen` holds the mean metrics of the runs. A part "before" another calls it, directly or not; one "behind" is called.
+
 import { largest } from '../../analysis/extremes.ts'
 import { activeFaults } from '../../models/systems/parts/faults-of-system.ts'
 import type { PartFault } from '../../models/contract/faults/part-faults.ts'
@@ -37,11 +40,13 @@ export function moreCalls(seen: Measured, part: string): string | undefined {
   return `${perCent(failingBehind(seen, queue))} of the deliveries fail.`
 }
 
+/** The share of failed calls at the last station downstream of a queue. */
 function failingBehind(seen: Measured, queue: string): number {
   const last = seen.downstream(queue).findLast((one) => seen.kindOf(one) === 'station')
   return last === undefined ? 0 : seen.metric(last, 'failed')
 }
 
+/** The sentence on retry amplification: requests times the attempts of each layer of retries. */
 function multiplied(seen: Measured, retries: readonly string[]): string {
   // Only retries that call each other multiply.
   const innermost = retries.find(
@@ -76,6 +81,7 @@ export function faultOf(seen: Measured, part: string): string | undefined {
   return undefined
 }
 
+/** What a fault does, with `…` in place of its target; undefined for a change of load or a speed-up. */
 function inWords(fault: PartFault): string | undefined {
   if (fault.kind === 'slow') return fault.by > 1 ? `makes … ${figure(fault.by)} times slower` : undefined
   if (fault.kind === 'fail')

@@ -1,3 +1,5 @@
+// Test helpers for the limit search and the diagnosis: small systems, run in this thread instead of in web workers.
+
 import { planSettings, specOf } from '../../experiments/study/design/plan.ts'
 import { pointId } from '../../experiments/study/design/run-id.ts'
 import { type Executor, recordsOf } from '../../experiments/run/executor/executor.ts'

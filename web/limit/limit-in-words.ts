@@ -24,7 +24,7 @@ export interface LimitText {
   readonly value?: number
 }
 
-/** What a search has found, as far as its runs show it. */
+/** Phrases the result of a search for the highest load that meets an objective. A probe is one load that was tried. */
 export function limitInWords(answer: LimitAnswer): LimitText {
   const { load, limit, setting } = answer
   const { verdict, mean, halfWidth, probes, holdsAt } = limit
@@ -73,7 +73,7 @@ function subjectOf({ setting: { content, study }, load }: LimitQuestion): string
   return words.length === 0 || words.length > 2 ? 'It' : `With ${list(words)}, it`
 }
 
-/** An objective that says nothing of the clients may be met by a system that fails. */
+/** The verb of the answer. `holds` needs an objective about the clients: a failing system may meet any other. */
 function verbOf(question: LimitQuestion): string {
   const {
     setting: { study },
@@ -94,7 +94,7 @@ function recovers({ setting: { study } }: LimitQuestion): boolean {
   return ends.length > 0 && ends.every((end) => end <= study.description.warmUp)
 }
 
-/** By the runs just beyond the limit. */
+/** A sentence on the part that saturates first, diagnosed from the runs just beyond the limit. */
 function givesWay({ setting: { study }, objective, limit }: LimitAnswer): string {
   if (study.model.system === undefined) return ''
   const beyond = limit.probes.find(({ holds, test }) => !holds && test.runs.length > 0)?.test.runs
@@ -108,7 +108,7 @@ function givesWay({ setting: { study }, objective, limit }: LimitAnswer): string
   return headline === nothingFull ? ' No part is full there.' : ` No part is full there, but ${inSentence(headline)}`
 }
 
-/** A load that the traffic equations rule out has no runs. */
+/** Names the most overloaded part by the traffic equations, for a load that they ruled out without any run. */
 function overloaded({ probes }: Limit): string {
   const loads = Object.entries(probes.find(({ holds }) => !holds)?.test.overload?.loads ?? {})
   const [first] = loads.toSorted((a, b) => b[1] - a[1])

@@ -8,10 +8,10 @@ import { figure } from '../words/amounts.ts'
 import { withSmall } from '../words/labels.ts'
 import { thePart } from './the-part.ts'
 
-/** A parameter that says how much is asked of a system. */
+/** A parameter that sets the load on a system, such as an arrival rate, which the search for the limit can raise. */
 export interface Load {
   readonly parameter: string
-  /** Its value, or 1 where it is a pattern of arrivals, of which a factor is searched. */
+  /** Its present value. For a pattern of arrivals it is 1: the search varies a factor on the whole pattern. */
   readonly now: number
   readonly kind: 'rate' | 'factor' | 'pattern' | 'count'
   /** What stands behind a number of it: `requests per second`. */
@@ -45,7 +45,7 @@ export function loadsOf({ study, content }: Setting): Load[] {
     .toSorted((a, b) => Number(varied.includes(b.parameter)) - Number(varied.includes(a.parameter)))
 }
 
-/** The parts of a system at which requests begin. */
+/** The parts of a system at which requests begin. Only these have the metric `unfinished`. */
 export const clientsOf = ({ model }: Pick<Study, 'model'>): string[] =>
   Object.keys(model.system?.parts ?? {}).filter((part) => `${part}.unfinished` in model.metrics)
 

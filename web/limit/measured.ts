@@ -14,12 +14,17 @@ import type { Model } from '../../models/definition.ts'
 /** A measured rate within this fraction of the configured one is reported as the configured one. */
 const noise = 0.04
 
-/** The means of some runs of one setting of a system, read by part. */
+/**
+ * The mean metrics of some runs of one setting, by part, together with the call graph of the system. The diagnosis
+ * reads the arrival rate, capacity and utilisation of each part from it.
+ */
 export class Measured {
   readonly model: Model
   readonly runs: readonly RunRecord[]
+  /** The resolved parameters, by full name such as `web.servers`. */
   readonly p: Values
   readonly graph: FlowGraph
+  /** The mean of each metric over the runs, by full name such as `web.utilisation`. */
   readonly responses: Readonly<Record<string, number>>
   /** Those that follow from the setting alone. */
   readonly overloads: readonly Overload[]
@@ -185,6 +190,7 @@ export class Measured {
     return load.stretches.reduce((sum, stretch) => sum + within(stretch), 0) / (horizon - warmUp)
   }
 
+  /** The first of the exact values that is within `noise` of a measured one, or else the measured one. */
   private snapped(value: number, ...exact: readonly (number | undefined)[]): number {
     return exact.find((one = NaN) => Math.abs(value - one) < noise * value) ?? value
   }

@@ -24,10 +24,10 @@ export interface Condition {
   readonly bound: number
 }
 
-/** What has to hold in a run. */
+/** A service-level objective: a condition on the metrics of a run. A limit search raises the load `until` it fails. */
 export interface Objective {
   readonly until: Expression
-  /** The same for the judge. */
+  /** The same in the form that the statistical test (`judge`) takes. */
   readonly test: Test
   /** The same as bounds that all have to hold; empty where it is more than that. */
   readonly conditions: readonly Condition[]

@@ -11,6 +11,7 @@ const few = 0.005
 /** The headline where the runs show no more than this. */
 export const nothingFull = 'No part is full.'
 
+/** A rule of the diagnosis: its explanation of a missed objective, or undefined if the rule does not apply. */
 type Finding = (seen: Measured, parts: readonly string[]) => Reason | undefined
 
 /** The part with the highest value of something, if that is above a bound. */
@@ -21,6 +22,7 @@ function most(parts: readonly string[], of: (part: string) => number, above: num
 const firstFault = (seen: Measured, parts: readonly string[]): string | undefined =>
   parts.map((part) => faultOf(seen, part)).findLast((text) => text !== undefined)
 
+/** Applies where a queue is left at the end of the runs, and arrivals exceed the throughput by more than 5 %. */
 const backlog: Finding = (seen, parts) => {
   const part = parts.find((one) => seen.hasBacklog(one) && seen.arrivalRate(one) > 1.05 * seen.throughput(one))
   if (part === undefined) return undefined
@@ -124,7 +126,7 @@ const slowLlm: Finding = (seen, parts) => {
   return (isQueueing ? whyLlmIsFull : whyLlmIsSlow)(seen, part)
 }
 
-/** Calls wait for a notable share of the time that they work. */
+/** Applies where the mean wait at a part exceeds a quarter of its service time. */
 const waits: Finding = (seen, parts) => {
   const time = (one: string): number =>
     seen.slots(one) < Infinity

@@ -18,11 +18,11 @@ export interface Enough {
   readonly parameter: string
   readonly value: PlainValue
   readonly words: string
-  /** False if only the estimates meet it: the runs that a page can afford do not decide. */
+  /** Whether the runs show this with confidence. False if the point estimates meet it, but the runs were too few. */
   readonly isShown: boolean
 }
 
-/** Difference in the success rate of two runs that may be chance. */
+/** By how much a remedy may lower the success rate: a drop this small may be chance. */
 const chance = 0.02
 
 /** A setting that misses an objective. */
@@ -95,6 +95,7 @@ function roundNumbers(from: number, to: number): number[] {
 const wholeNumbers = (from: number, to: number): number[] =>
   from >= 1 && from < Infinity ? roundNumbers(from, to).filter(Number.isInteger) : []
 
+/** Fewer attempts, at each retry that amplifies the load on the diagnosed part. */
 function attempts({ seen, part }: Diagnosis): Remedy[] {
   const retries = part === undefined ? [] : retriesBefore(seen, part)
   return retries.map((retry) => {
@@ -109,6 +110,7 @@ function attempts({ seen, part }: Diagnosis): Remedy[] {
   })
 }
 
+/** More servers, slots or copies for the diagnosed part, if it lacks capacity. */
 function sizes({ seen, part, isFull }: Diagnosis): Remedy[] {
   if (part === undefined || isFull !== true) return []
   const { kind, flow, scaling } = seen.node(part)

@@ -5,7 +5,9 @@ import type { Content } from '../catalogue.ts'
 /** What the page needs of a worker. */
 export type AnyWorker = Pick<Worker, 'addEventListener' | 'terminate'> & { postMessage(message: unknown): void }
 
-/** The file of a worker of the page, and the path of its counterpart on the server. */
+/**
+ * Which worker: `worker` does whole runs, `watch` steps through one. It names both the script and the server's path.
+ */
 type Job = 'worker' | 'watch'
 
 const remedy = 'Save the study file next to the code, and open it with: meanwhile explore study.yaml'

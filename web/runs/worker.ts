@@ -1,3 +1,7 @@
+// The web worker of the pool. A `Task` is one run, answered with progress reports and then its record. A
+// `RecordingTask` is answered with time series for the diagram of a system; a reply without any means that it has
+// failed.
+
 import type { RunRecord } from '../../analysis/record.ts'
 import { failedRun } from '../../experiments/run/executor/run-spec.ts'
 import type { RecordingReply, RecordingTask } from '../../experiments/explorer/recording/recording.ts'
@@ -6,6 +10,7 @@ import type { Model } from '../../models/definition.ts'
 import type { Content } from '../catalogue.ts'
 import { studyOf } from './library.ts'
 
+/** The model of the last task, kept because the next task is usually of the same study. */
 let known: { readonly study: string; readonly model: Promise<Model> } | undefined
 
 function modelOf(study: string): Promise<Model> {

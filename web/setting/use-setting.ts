@@ -22,7 +22,7 @@ interface Whole {
 
 let latest: { readonly text: string; readonly whole: Promise<Whole> } | undefined
 
-/** A study of many points takes long to read, and a slider changes nothing that is asked of it here. */
+/** Cached, and regardless of `fix`: a study of many points takes long to read, and a slider changes only `fix`. */
 function wholeOf(content: Content): Promise<Whole> {
   const text = JSON.stringify({ ...content, fix: undefined })
   if (latest?.text !== text) latest = { text, whole: readWhole(content).catch(() => ({ levels: {} })) }
@@ -39,7 +39,10 @@ async function readWhole(content: Content): Promise<Whole> {
   }
 }
 
-/** @throws {StudyError} for the first problem */
+/**
+ * Reads the content of a study file as a setting: one design point, with its derived values.
+ * @throws {StudyError} for the first problem
+ */
 export async function settingOf(given: Content, replication?: number): Promise<Setting> {
   const { measure, levels } = await wholeOf(given)
   const derived = await derivedOf(given)

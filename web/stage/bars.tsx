@@ -16,7 +16,10 @@ function meanFrom({ series, step }: Run, metric: string, time: number): number |
 export const meanText = (warmUp: number, horizon: number): string =>
   warmUp === 0 ? 'Mean of this run' : `Mean of this run from ${timeText(warmUp, horizon)} on`
 
-/** Metrics of one run after its warm-up, on one scale for each unit; those of the baseline are dashed. */
+/**
+ * Bars for the means of some metrics in one run, after its warm-up. Metrics of the same unit share a scale. Dashed bars
+ * show the baseline, the setting that this one is compared with.
+ */
 export function Bars({ shown, metrics }: { readonly shown: Shown; readonly metrics: readonly string[] }) {
   const { setting, runs, before } = shown
   const { model, horizon } = runs[0]!

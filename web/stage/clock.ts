@@ -8,7 +8,10 @@ const duration = 25
 /** Simulated seconds per real second. */
 export const usualSpeed = (horizon: number): number => Number((horizon / duration).toPrecision(2))
 
-/** Where the play head of a stage stands. Only its listeners follow it: the page is not rendered for a frame. */
+/**
+ * The playback position in a run, and whether it plays. The stage is the view that replays a run. The clock notifies
+ * its listeners directly, so that an animation frame does not render the whole page.
+ */
 export class Clock {
   /** s */
   time = 0
@@ -20,7 +23,9 @@ export class Clock {
   speed = 1
   /** Times at which playing stops, s. */
   stops: readonly number[] = []
-  /** The time at which playing waits for a picture that takes long to compute, s. */
+  /**
+   * The latest time that playback may advance to, s. A view that is slow to compute sets it, so as not to lag behind.
+   */
   reach = (): number => Infinity
   private readonly listeners = new Set<() => void>()
 

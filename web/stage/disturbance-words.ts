@@ -2,7 +2,10 @@ import type { Disturbance } from '../../experiments/questions/explain/disturbanc
 import { partLabel } from '../words.ts'
 import { figure, perCent, quantity } from '../words/amounts.ts'
 
-/** What a disturbance is called on the curve, and the sentences for its beginning and its end. */
+/**
+ * The words for a disturbance, which is a fault or a rise in load: its label on the curve, and the sentences for its
+ * beginning and its end.
+ */
 export interface DisturbanceWords {
   readonly name: string
   readonly begins: string

@@ -7,7 +7,7 @@ import { disturbanceWords } from './disturbance-words.ts'
 import { type Outcome, troubleAtEnd } from './outcome.ts'
 import { clientsOf, partOf, recoveryIn, type Run } from './run.ts'
 
-/** What begins at one time of a run. */
+/** One entry in the timeline of a run: a sentence for each thing that begins or ends at this time. */
 export interface Moment {
   /** s */
   readonly time: number
@@ -16,7 +16,10 @@ export interface Moment {
   readonly isBad: boolean
 }
 
-/** A sign as a sentence. It names its part, unless that is the only one to send or to retry requests. */
+/**
+ * The symptom that a model declares for a metric (its sign), as a sentence. It names the part, unless that is the only
+ * one to send or to retry requests.
+ */
 function signText(model: Model, metric: string): string {
   // The command line names a quota by its key.
   const says = model.signs![metric]!.says.replace(/\w+PerMinute$/, (key) => `its limit of ${nameInWords(key)}`)
@@ -27,7 +30,11 @@ function signText(model: Model, metric: string): string {
   return isGeneral ? says[0]!.toUpperCase() + says.slice(1) : `${part}: ${says}`
 }
 
-/** The story of a run, in order of time. What comes again and again is told once. @param further what the curve adds */
+/**
+ * The timeline of a run: its disturbances (faults and rises in load), its symptoms and its recovery, in order of time.
+ * A repeated disturbance, or a symptom that occurs more than twice, is listed once.
+ * @param further one more entry, about the curve that is shown
+ */
 export function momentsOf(run: Run, further?: Outcome['line']): Moment[] {
   const { model, horizon, symptoms, disturbances } = run
   const recovery = recoveryIn(run)
@@ -37,6 +44,7 @@ export function momentsOf(run: Run, further?: Outcome['line']): Moment[] {
     const alike = symptoms.filter((other) => other.metric === metric)
     if (alike.length > 2 && symptom !== alike[0]) return []
     const level = metric.endsWith('.meanLatency') ? ` (${metricText(model, metric, mean, 2)})` : ''
+    // An end within 3 % of the horizon from the recovery is not mentioned: the recovery has its own entry.
     const endsWithRecovery = recovery?.kind === 'recovered' && Math.abs(recovery.at - until) <= 0.03 * horizon
     const end = until === Infinity || endsWithRecovery ? '' : `, until ${timeText(until, horizon)}`
     return [[from, signText(model, metric) + (alike.length > 2 ? ', on and off' : level + end)]]

@@ -9,16 +9,18 @@ import { withSmall } from '../words/labels.ts'
 import { disturbanceWords } from './disturbance-words.ts'
 import { clientsOf, observed, partOf, recoveryIn, type Run } from './run.ts'
 
-/** What a curve says, in words. */
+/**
+ * A summary of a metric's curve over one run, in words: whether the system recovers, or else how the metric behaves.
+ */
 export interface Outcome {
-  /** `steady`: there is nothing to say of recovery. */
+  /** `chance`: the replications disagree on recovery. `steady`: there is nothing to say of recovery. */
   readonly kind: Recovery['kind'] | 'chance' | 'steady'
   /** Without a full stop: `Recovered at 50 s`. */
   readonly result: string
   readonly detail?: string
   /** The time that it speaks of, s. */
   readonly time?: number
-  /** A line for the story of the run, of what no symptom tells. */
+  /** An entry for the timeline of the run, about something that no symptom covers. */
   readonly line?: readonly [time: number, text: string]
 }
 
@@ -107,7 +109,10 @@ function successFrom({ series, step }: Run, metric: string, time: number): numbe
   return average(later.map(({ share }, i) => share * weights[i]!)) / average(weights)
 }
 
-/** What a metric does in one run. */
+/**
+ * Describes the shape of a metric in one run: constant, zero from some time on, rising, falling, peaking or typical.
+ * The thresholds are heuristics. A success rate of clients is described as the share of requests that fail.
+ */
 export function courseOf(run: Run, metric: string): Outcome {
   const { model, horizon, step } = run
   const values = run.series[metric]!

@@ -2,7 +2,10 @@ import type { Picture } from '../catalogue.ts'
 import type { Setting } from '../setting/setting.ts'
 import { clientsOf, observed, type Run } from './run.ts'
 
-/** The picture of a setting's lesson. A lesson stays while its system is edited, so what it names may be gone. */
+/**
+ * What a lesson asks to be drawn: curves or bars of certain metrics. Undefined without a lesson, or if the reader has
+ * edited the system so that a metric or part that it names is gone.
+ */
 export function pictureOf({ content, study: { model } }: Setting): Picture | undefined {
   const picture = content.lesson?.picture
   if (picture === undefined) return undefined
@@ -38,6 +41,8 @@ export function metricsOverTime(picture: Picture | undefined, runs: readonly Run
   return metrics.length > 0 ? metrics.slice(0, 2) : Object.keys(series).slice(0, 1)
 }
 
-/** The metrics that can be chosen. The time to recover is one number for a run. */
+/**
+ * The metrics that the reader can choose for the curve. Not the time to recover, which is one number for a whole run.
+ */
 export const statisticsOf = ({ model, series }: Run): string[] =>
   Object.keys(model.metrics).filter((metric) => metric in series && !metric.endsWith('.recovery'))

@@ -11,7 +11,7 @@ export interface Box {
 /** About how wide a text of 13 px is. */
 export const textWidth = (text: string): number => 6.7 * text.length
 
-/** What a note should not cover, and how bad that would be. */
+/** Lines that a note, a text inside a plot, should not cover. `weight` is the penalty for each covered segment. */
 export interface Obstacle {
   readonly stretches: readonly (readonly Point[])[]
   readonly weight: number
@@ -42,14 +42,17 @@ export function placeFor(wanted: Box, plot: Box, obstacles: readonly Obstacle[])
     for (const top of along(plot.top + 10, plot.height - height - 14, wanted.top, 10)) {
       const box = { left, top, width, height }
       const covered = obstacles.reduce((sum, { stretches, weight }) => sum + weight * crossings(box, stretches), 0)
+      // A segment of weight 1 costs as much as a sideways shift of 1000 px. Vertical shifts count double.
       const cost = 1000 * covered + Math.abs(left - wanted.left) + 2 * Math.abs(top - wanted.top)
       if (cost < least) [best, least] = [box, cost]
     }
   return { ...best, isFree: obstacles.every(({ stretches, isFaint }) => isFaint || crossings(best, stretches) === 0) }
 }
 
+/** Pixels that a note keeps clear around itself. */
 const margin = 3
 
+/** How many line segments come near a box, judged by their bounding boxes. Points must run from left to right. */
 function crossings({ left, top, width, height }: Box, stretches: Obstacle['stretches']): number {
   let count = 0
   for (const points of stretches)

@@ -55,7 +55,10 @@ export function valueAt(values: IntervalValues, horizon: number, time: number): 
 /** The values that were observed. */
 export const observed = (values: IntervalValues): number[] => values.filter((value) => value !== null)
 
-/** One replication over time, and what `explain` finds in it. */
+/**
+ * One replication as time series, with what `meanwhile explain` finds in it. Disturbances are faults and rises in load;
+ * symptoms are periods in which a metric is abnormal by the thresholds of the model (`model.signs`).
+ */
 export interface Run {
   readonly model: Model
   /** s */
@@ -82,7 +85,7 @@ export const partOf = (metric: string): string => metric.split('.')[0]!
 export const clientsOf = (model: Model): string[] =>
   Object.keys(model.signs ?? {}).flatMap((metric) => (metric === `${partOf(metric)}.success` ? partOf(metric) : []))
 
-/** @param clients whose recovery it is; default all */
+/** Whether and when clients recover from the disturbances of a run. @param clients default: all */
 export function recoveryIn(run: Run, clients = clientsOf(run.model)): Recovery | undefined {
   const symptoms = run.symptoms.filter(({ metric }) => clients.includes(partOf(metric)))
   const windows = run.disturbances.flatMap((one) => one.windows).toSorted((a, b) => a.from - b.from)

@@ -7,7 +7,7 @@ import { observed, type IntervalValues } from './run.ts'
 /** Pixels left of the plot, for the labels of the axis and for Play; the same as `--gutter`. */
 export const gutter = 44
 
-/** Shares below this get an axis that fits them: a model may be about one as small as an unavailability. */
+/** Outside systems, a share that peaks below this, such as an unavailability, gets an axis that ends near its peak. */
 const small = 0.25
 
 /** From times and values to pixels. */

@@ -16,6 +16,7 @@ export interface Runs {
   readonly problem: string | undefined
 }
 
+/** The cached runs of one setting, shared by all components that show it. */
 interface Entry {
   /** By the index of a run in `seriesSpecs`: its series, or why it has none. */
   readonly results: Map<number, Series | string>
@@ -51,7 +52,7 @@ function reconcile(setting: Setting, entry: Entry): void {
   if (work !== undefined && work.upTo <= wanted) return
   work?.stop.abort()
   entry.work = undefined
-  // The first has the workers to itself, and where it fails the others would too.
+  // The first replication runs alone, so that its curve appears sooner. If it fails, the others are not started.
   const upTo = typeof results.get(0) === 'object' ? wanted : Math.min(1, wanted)
   const all = seriesSpecs(setting.study, setting.replication)
   const indexOf = (replication: number): number => all.findIndex((spec) => spec.replication === replication)
@@ -111,7 +112,7 @@ export function useRuns(setting: Setting | undefined, most: number): Runs {
   }
 }
 
-/** The runs that a stage draws. */
+/** The runs that are drawn: those of a setting, and one of the baseline, the setting that it is compared with. */
 export interface Shown {
   readonly setting: Setting
   /** The first replication, then the others. */
@@ -122,6 +123,7 @@ export interface Shown {
   readonly isChanged: boolean
 }
 
+/** Adds the disturbances and symptoms to the time series of each run. */
 function useExplained(setting: Setting | undefined, { series, indexes }: Runs): Run[] {
   return useMemo(() => {
     const specs = series.length === 0 ? [] : seriesSpecs(setting!.study, setting!.replication)

@@ -20,7 +20,7 @@ export interface OwnSweep {
   readonly metric: string
 }
 
-/** Which chart is shown. Links hold it, so its keys are released. */
+/** The chart that the reader has chosen. It is stored in links, so renaming a key breaks links that people have. */
 export interface Asked {
   /** What is run for the present setting; `study` is the sweep of the study file. */
   readonly sweep?: OwnSweep | 'study' | undefined
@@ -47,7 +47,7 @@ function sweepOf(value: unknown): Asked['sweep'] {
   return isSound ? { x, by, metric: value['metric'] } : undefined
 }
 
-/** What has the right shape in a value from an address. Names and levels are checked when the sweep is read. */
+/** Reads the choice from a link, and drops malformed fields. Names and levels are checked later, by `levelsOf`. */
 export function readAsked(value: unknown): Asked {
   if (!isMap(value)) return {}
   const { sweep, chart, logX, logY } = value
@@ -77,6 +77,7 @@ export function levelsOf({ study: { model } }: Setting, { name, levels }: Varied
   return readLevels(model.parameters[name]!, parameterLabel(model, name), levels)
 }
 
+/** The study for a sweep that the reader has defined: the present setting, with up to two parameters varied. */
 function ownContent(setting: Setting, { x, by, metric }: OwnSweep): Content {
   const varied = [x, by].filter((one) => one !== undefined)
   const levels = varied.map((one) => levelsOf(setting, one))

@@ -15,7 +15,7 @@ export interface Tick {
 }
 
 export interface Axis {
-  /** From 0 to 1 for what is on the axis. */
+  /** The position of a value: from 0 to 1 within the range of the axis. */
   place(value: PlainValue): number
   readonly ticks: readonly Tick[]
   readonly title: string
@@ -33,7 +33,10 @@ export const widthOf = (text: string): number =>
 export const hasBars = ({ chart, hasCategories, sheets }: Figure): boolean =>
   hasCategories && chart.kind !== 'box' && !hasLogY(chart) && sheets.every(({ lines }) => lines.length === 1)
 
-/** The values that the y axis must hold. An interval ends where the quantity does, and a closed form may leave the chart. */
+/**
+ * The values that the y axis must cover. Confidence intervals are clipped to the range of the quantity, such as 0 to 1
+ * for a share. Closed-form values far from the simulated ones are left out.
+ */
 function heightsOf({ chart, model, sheets }: Figure, { group, metric }: Sheet): number[] {
   const lines = sheets.filter((sheet) => sheet.group === group).flatMap((sheet) => sheet.lines)
   const dots = lines.flatMap((line) => line.dots).filter(({ y }) => y !== Infinity)

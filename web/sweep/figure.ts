@@ -24,10 +24,12 @@ export interface Line extends Curve {
   readonly style: number
 }
 
+/** One panel of a chart: a pair of axes with its curves. */
 export interface Sheet {
   readonly title: string
   /** What the y axis shows; the first of them where it shows several metrics. */
   readonly metric: Quantity
+  /** Panels of one group share their y axis. */
   readonly group: number
   readonly lines: readonly Line[]
   /** Where the present setting is on the x axis, if it is in this panel. */
@@ -54,7 +56,10 @@ function linesOf(model: Model, { plot, standing }: Layer, panel: Panel): Line[] 
   })
 }
 
-/** The curves of the same metrics in a published chart: of the same panel, else of that of the present setting, else of the first. */
+/**
+ * The published curves to draw under a panel of a new sweep. They come from the published panel with the same facet
+ * level, or else from that of the present setting, or else from the first.
+ */
 function earlierLines(model: Model, under: Layer, { chart }: Plot, panel: Panel): Line[] {
   const { facet } = under.plot.chart
   const isShown = ({ metric }: Curve): boolean => panel.curves.some((curve) => curve.metric.name === metric.name)

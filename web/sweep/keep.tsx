@@ -5,7 +5,7 @@ import { ValuesTable } from './tables.tsx'
 
 interface KeepProps {
   readonly shown: Shown
-  /** Whether all runs are there: only then are the files those of the command line. */
+  /** Whether all runs are done. Results can be saved only then, so that the files equal those of the command line. */
   readonly isWhole: boolean
 }
 
@@ -14,11 +14,11 @@ interface SaveProps {
   readonly type: string
   readonly make: () => string | Promise<string>
   readonly isWhole: boolean
-  /** Its words, where they are not the name. */
+  /** The text of the button. Default: the file name. */
   readonly children?: string
 }
 
-/** A button that makes a file and hands it over. */
+/** A button that generates a file and downloads it. */
 function Save({ name, type, make, isWhole, children }: SaveProps) {
   const [problem, setProblem] = useState<string | undefined>()
   const hand = async (): Promise<void> => {

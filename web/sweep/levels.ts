@@ -5,7 +5,10 @@ import { StudyError } from '../../experiments/study/study-error.ts'
 import type { Parameter, PlainValue } from '../../models/contract/parameters/parameter.ts'
 import { parsed } from '../words/values.ts'
 
-/** Levels as they stand under `vary`: a range as text, or a list. `1..1000 log 7` is `log 1..1000 points 7`. */
+/**
+ * Converts typed levels, the values of a parameter in a sweep, to their form under `vary` in a study file: a range as
+ * text, or a list. `1..1000 log 7` becomes `log 1..1000 points 7`.
+ */
 export function writtenLevels(text: string): string | string[] {
   const bare = text.trim().replace(/^\[(.*)]$/, '$1')
   if (/\.\.|…|\d\S*\s+to\s+\d/.test(bare.replaceAll(/\(.*?\)/g, '')))
@@ -17,7 +20,7 @@ export function writtenLevels(text: string): string | string[] {
     .filter((level) => level !== '')
 }
 
-/** A message about a place in a study file, for a field, which has neither keys nor items. */
+/** Rewords an error of the study reader for an input field: `Servers[0] ...` becomes `Level 1 ...`. */
 function inField(message: string, label: string): string {
   if (!message.startsWith(label)) return message
   const rest = message.slice(label.length)
@@ -65,6 +68,7 @@ function around({ kind, unit }: Parameter, value: PlainValue, count: number): nu
   const levels = places.map((place) =>
     Number((nearestRound(value * factor * 2 ** (2 * place - 1)) / factor).toPrecision(12)),
   )
+  // Drops levels within 11 % of the present value, which the caller adds.
   const others = levels.filter((level) => Math.abs(level / value - 1) > 0.11)
   return kind === 'integer' ? [...others.map(Math.round), ...(value === 1 ? [3, 4].slice(0, count - 2) : [])] : others
 }

@@ -1,3 +1,5 @@
+// The heading, subtitle and caption of a sweep's chart. The "setting" is the set of parameter values now on the page.
+
 import type { ChartSpec } from '../../analysis/chart/chart-spec.ts'
 import { chartMetrics, chartSource, yNames } from '../../analysis/chart/check-chart.ts'
 import { keptRows } from '../../analysis/chart/study-columns.ts'
@@ -88,7 +90,10 @@ function ratioInWords(ratio: number): string {
   return `${numberText(100 * Math.abs(ratio - 1), 2)}\u00A0% ${ratio < 1 ? 'lower' : 'higher'}`
 }
 
-/** The other curves against the present setting, at its place; undefined where none differs beyond the intervals. */
+/**
+ * A sentence that compares the other curves with that of the present setting, at its x value. Undefined if all their
+ * confidence intervals overlap with its own, or if too many curves differ.
+ */
 export function comparisonOf({ figure, chart: { by } }: Shown): string | undefined {
   const sheet = figure?.sheets.find(({ here }) => here !== undefined)
   if (!figure?.isPoint || sheet === undefined || by === undefined) return undefined

@@ -17,21 +17,24 @@ export interface Dot extends Pick<ChartPoint, 'y' | 'low' | 'high' | 'hasInterva
 
 export interface Curve {
   readonly metric: Quantity
-  /** The level of `by`. */
+  /** The level of the factor that tells the curves apart (`chart.by`). */
   readonly level: PlainValue | undefined
   readonly dots: readonly Dot[]
   readonly theory: readonly Dot[]
 }
 
 export interface Panel {
-  /** The level of `facet`. */
+  /** The level of the factor that tells the panels apart (`chart.facet`). */
   readonly level: PlainValue | undefined
   /** Panels of one group share their y axis. */
   readonly group: number
   readonly curves: readonly Curve[]
 }
 
-/** A chart as data, with the levels and values of its study rather than their texts. */
+/**
+ * A chart as data, with the levels and values of its study rather than their texts. A factor is a parameter that the
+ * study varies, and its levels are the values that it takes.
+ */
 export interface Plot {
   readonly chart: ChartSpec
   readonly x: Quantity & { readonly is: 'factor' | 'metric' | 'time' }
@@ -88,6 +91,7 @@ export function plotOf(findings: Findings, chart: ChartSpec): Plot {
   const isOfRuns = !isOverTime && data.runs !== undefined
   const rows = keptRows<AtFactors>(study, chart, isOverTime ? series : isOfRuns ? runRows() : summary)
   const columns = new StudyColumns(study, chart, rows)
+  // `readChart` still converts the time axis to a display unit; this factor converts it back to seconds.
   const perSecond = shownUnit(
     's',
     keptRows(study, chart, series).map(({ time }) => time),

@@ -13,14 +13,17 @@ export interface Difference {
   readonly present: PlainValue
 }
 
-/** Where the present setting stands in a chart. */
+/**
+ * How the present setting, the parameter values now on the page, relates to a chart: whether it is one of the simulated
+ * points, lies on one of the curves, or differs in a parameter that the chart holds constant.
+ */
 export interface Standing {
   /** Value of every parameter in the present setting. */
   readonly values: Values
   readonly differences: readonly Difference[]
-  /** Whether the runs of the chart are measured over another time than those of the setting. */
+  /** Whether the runs of the chart have another warm-up or horizon than those of the setting. */
   readonly hasOtherWindow: boolean
-  /** Whether the curve at the setting's levels of `by` and `facet` is one of this setting. */
+  /** Whether the setting belongs to the curve that has its levels of `chart.by` and `chart.facet`. */
   readonly hasCurve: boolean
   /** Whether the setting is one of the design points. */
   readonly isPoint: boolean

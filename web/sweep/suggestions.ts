@@ -8,7 +8,7 @@ import type { Asked, OwnSweep, Varied } from './asked.ts'
 import { levelsText, suggestedLevels, withLevel } from './levels.ts'
 import type { Swept } from './published.ts'
 
-/** Levels along the x axis, and of what tells curves apart. */
+/** About how many levels to suggest: for the x axis, and for the parameter that tells curves apart. */
 export const [many, few] = [7, 3]
 
 /** Whether a model takes a level together with the other values of a setting. */
@@ -21,7 +21,10 @@ function canRun({ model, points }: Setting['study'], name: string, level: PlainV
   }
 }
 
-/** A parameter with the levels that its study has, or else with some around its value; that is among them. */
+/**
+ * Suggests values over which to sweep a parameter: those of the published study, or else some around its present value.
+ * The present value is included, and values that the model rejects are left out.
+ */
 export function suggested({ study }: Setting, published: Swept | undefined, name: string, count: number): Varied {
   const parameter = study.model.parameters[name]!
   const value = study.points[0]![name]!
@@ -53,7 +56,10 @@ export function firstSweep(setting: Setting, published: Swept | undefined, chart
   }
 }
 
-/** What draws the present setting over a published chart: one curve, or the whole study where the chart needs its design. */
+/**
+ * The sweep that draws the present setting over a published chart. One curve is enough if x is a parameter or time; a
+ * heat map or a chart over a metric needs the whole study.
+ */
 export function sweepOver(setting: Setting, published: Swept, chart: ChartSpec): Asked {
   const sweep = firstSweep(setting, published, chart)
   const isOneCurve = chart.kind === 'timeseries' || (chart.kind !== 'heatmap' && sweep.x?.name === chart.x)

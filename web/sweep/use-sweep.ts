@@ -15,14 +15,17 @@ export interface Sweeping {
   /** Runs that are done, and of how many; 0 until that is known. */
   readonly done: number
   readonly total: number
-  /** Share of the simulated time that is done, told of runs that take long. */
+  /** Share of the simulated time that is done. Only long runs report it. */
   readonly share?: number
   readonly problem?: string
 }
 
-/** Milliseconds of rest after which a change counts: the runs of the setting itself go first. */
+/** Milliseconds from a change to the start of its sweep, so that the runs of the setting itself start first. */
 const rest = 250
-/** Milliseconds between two looks at the runs, at least; looks take at most a tenth of the page's time. */
+/**
+ * Least milliseconds between two updates of the results. The gap grows so that updates take at most a tenth of the
+ * time.
+ */
 const pace = 200
 
 async function sweep(content: Content, signal: AbortSignal, update: (news: Partial<Sweeping>) => void): Promise<void> {

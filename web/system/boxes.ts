@@ -4,15 +4,16 @@ import type { Setting } from '../setting/setting.ts'
 import { partLabel } from '../words.ts'
 import { hasBatchLimit, type PartValues, settingInWords } from './setting-in-words.ts'
 
-/** A part as the setting has it, before any run. */
+/** One box in the diagram of a system: a part with its configured values, before any run. */
 export interface Box extends DrawnPart {
   readonly label: string
+  /** Its main parameters in a few words, such as `4 servers, 40 ms`. */
   readonly words: string
   /** Slots of each copy: 0 for a kind without any, Infinity without a limit. */
   readonly servers: number
   /** Whether an autoscaler changes the number of its copies. */
   readonly isScaled: boolean
-  /** The `part` that it was made of. */
+  /** The part as it was given, before its copies and calls were adjusted. */
   readonly drawn: DrawnPart
 }
 
@@ -26,9 +27,13 @@ function serversOf(kind: string, own: PartValues | undefined): number {
   return slot === undefined ? Number(kind === 'code') : Number(own?.(slot) ?? 1)
 }
 
+/** Whether a part observes other parts instead of handling requests. */
 export const isWatcher = ({ kind }: DrawnPart): boolean => kind === 'autoscaler' || kind === 'health-check'
 
-/** @param parts drawn instead of those of the setting, which tells what it knows of them */
+/**
+ * The boxes of a diagram.
+ * @param parts drawn instead of those of the setting, which supplies values for those of the same name and kind
+ */
 export function boxesOf(setting: Setting | undefined, parts: readonly DrawnPart[] | undefined): Box[] {
   const { study } = setting ?? {}
   const known = study?.description.parts ?? []
@@ -40,6 +45,7 @@ export function boxesOf(setting: Setting | undefined, parts: readonly DrawnPart[
   const among = (others: readonly string[]): string[] => [...new Set(others)].filter((name) => names.has(name))
   const scalerOf = (name: string): DrawnPart | undefined =>
     all.find(({ kind, watches }) => kind === 'autoscaler' && watches.includes(name))
+  // Whether the first autoscaled part at or downstream of a part pulls its jobs.
   const pullsFrom = (name: string, seen = new Set([name])): boolean => {
     const scaler = scalerOf(name)
     if (scaler !== undefined) return values[`${scaler.name}.pulls`] === true

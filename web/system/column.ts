@@ -4,16 +4,17 @@ import { isWatcher } from './boxes.ts'
 import { inOrder } from './grid.ts'
 import { middleX, middleY, type Rect, type Route } from './paths.ts'
 
-/** A wire between parts that are no neighbours: it runs in a track at the left. */
+/** A wire, the line for a call, to a part that is not directly below its caller. It runs in a track at the left. */
 interface Detour {
   readonly from: string
   readonly to: string
+  /** From 0, next to the parts. Detours that overlap vertically get different tracks. */
   readonly track: number
   /** Which of the detours to its part it is. */
   readonly index: number
 }
 
-/** Where the parts of a system stand from top to bottom. */
+/** The layout of a system's diagram on a narrow screen: all parts in one column, from top to bottom. */
 export interface Column {
   readonly order: readonly DrawnPart[]
   readonly detours: readonly Detour[]
@@ -34,6 +35,7 @@ export function columnOf(parts: readonly DrawnPart[]): Column {
   const calls = order.flatMap(({ name: from, calls: called }) => called.map((to) => ({ from, to })))
   const far = calls.filter(({ from, to }) => place(to) !== place(from) + 1)
   const detours: Detour[] = []
+  // Shortest first, so that short detours get the inner tracks.
   for (const call of far.toSorted((a, b) => span(a)[1] - span(a)[0] - (span(b)[1] - span(b)[0]))) {
     const [first, last] = span(call)
     const beside = detours.filter((other) => span(other)[0] <= last + 0.5 && span(other)[1] + 0.5 >= first)

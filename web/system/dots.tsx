@@ -25,7 +25,10 @@ interface DotsProps {
   readonly isMoving: boolean
 }
 
-/** Requests and answers on all wires. They bypass Preact, because they move in every frame. */
+/**
+ * The dots that move along the wires of a system's diagram: requests in one lane, answers in the other. Their density
+ * shows the rate. They change in every animation frame, so their three SVG paths are set without Preact.
+ */
 export function Dots({ routes, loads, busiest, isMoving }: DotsProps) {
   const group = useRef<SVGGElement>(null)
   const lanes = useMemo(

@@ -7,14 +7,16 @@ export interface Cell {
   readonly row: number
 }
 
-/** A call from one part to another: it runs along one row, which it leaves only at its ends. */
+/**
+ * The wire for a call from one part to another, not a simulation run. It follows one row, and turns only at its ends.
+ */
 export interface Run {
   readonly from: string
   readonly to: string
   readonly row: number
 }
 
-/** Where the parts of a system stand from left to right. */
+/** The layout of a system's diagram from left to right: a cell for each part, and a row for each wire. */
 export interface Grid {
   readonly columns: number
   readonly rows: number
@@ -51,10 +53,13 @@ function ranksOf(order: readonly DrawnPart[]): Map<string, number> {
   return ranks
 }
 
-/** Rows of one band of a wrapped chain are less than this apart. */
+/**
+ * A chain of calls that is too long wraps, like text, into bands. Band n numbers its rows from n times this value, and
+ * rows for wires alone may be fractions. `gridOf` renumbers all rows consecutively at the end.
+ */
 const band = 1000
 
-/** Places are columns, and the gaps between them at the halves. */
+/** Which places of the grid are taken. Whole numbers are columns, and halves are the gaps between them. */
 class Places {
   private readonly taken = new Set<string>()
 

@@ -9,17 +9,23 @@ const speed = 70
 const closest = 7.5
 
 interface Dot {
+  /** Pixels from the start of the lane. */
   along: number
+  /** Its kind, as an index into `Mix`. */
   readonly look: number
 }
 
-/** The dots in one direction of a wire. They all have one speed, so that their density is the load. */
+/**
+ * The animated dots in one direction of a wire, the line for a call in a system's diagram. They all have one speed, so
+ * that their density shows the rate.
+ */
 export class Lane {
   private readonly points: readonly Point[]
   private readonly length: number
   private dots: Dot[] = []
-  /** How much of the next dot has come. */
+  /** Progress towards the next dot, which is added at 1. */
   private due = 0
+  /** From 0 to 1: chooses the kind of the next dot, see `add`. */
   private picked = 0
 
   constructor(points: readonly Point[]) {
@@ -44,6 +50,7 @@ export class Lane {
     for (const dot of this.dots) dot.along += by
     // Dots stand for the present rate, so none stay of a kind that has stopped.
     this.dots = this.dots.filter(({ along, look }) => along < this.length && mix[look]! > 0)
+    // Any rate above 0 gets a dot at least every 3 seconds.
     const gap = Math.min(gapOf(mix, busiest), mix.some((rate) => rate > 0) ? 3 * speed : Infinity)
     for (this.due += by / gap; this.due >= 1; this.due--) this.add(mix, Math.min(by, (this.due - 1) * gap))
   }

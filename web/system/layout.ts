@@ -6,7 +6,10 @@ import { columnOf, routesDown } from './column.ts'
 import { type Grid, gridOf, inOrder, type Run } from './grid.ts'
 import { middleX, middleY, type Point, type Rect, type Route } from './paths.ts'
 
-/** How a system stands in some width. The browser sizes the parts; the wires follow from where they are then. */
+/**
+ * The layout of a system's diagram for a given width. The browser sizes the parts by these styles; `routes` then
+ * computes the wires, the lines for calls, from the measured boxes.
+ */
 export interface Layout {
   /** Classes: `down` or `across`, the latter `tight` and `tightest` where parts and wires have to shrink. */
   readonly look: string
@@ -20,10 +23,10 @@ export interface Layout {
   routes(measured: Measured): Route[]
 }
 
-/** Pixels: the stage below which a system runs downwards, and the stage's padding on both sides. */
+/** Pixels: the width below which parts are stacked vertically, and the left and right padding together. */
 const narrow = 640
 const padding = 48
-/** Pixels that a column takes at least with the wire behind it, and from which on it need not shrink. */
+/** Pixels for a column with the wire after it: the minimum, and the width below which the look is `tight`. */
 const [least, roomy] = [144, 200]
 /** Pixels of a wire at least, of a part with servers, and of one with copies in one column or two. */
 const [wire, single, oneColumn, twoColumns] = [52, 190, 200, 330]
@@ -102,6 +105,7 @@ export function routesAcross(grid: Grid, parts: readonly DrawnPart[], measured: 
   return [...grid.runs.map((run) => callRoute(run, grid, measured)), ...watching]
 }
 
+/** Whether another part in the same column stands between a part and a row. */
 function isBlocked({ cells }: Grid, name: string, row: number): boolean {
   const own = cells.get(name)!
   return [...cells.values()].some((one) => one.column === own.column && (one.row - own.row) * (row - one.row) > 0)

@@ -1,3 +1,5 @@
+// Reads the load of parts and wires (calls between parts) from a recording, which holds the time series of one run.
+
 import type {
   FaultRecording,
   Recording,
@@ -58,7 +60,10 @@ const kinds = ['calls', 'repeated', 'answers', 'failures', 'late'] as const
 /** Each in 1/s: see `WireRecording`. */
 export type Flow = Readonly<Record<(typeof kinds)[number], number>>
 
-/** Intervals that a rate is the mean of at most, and the standard deviations of a Poisson count that chance explains. */
+/**
+ * A rate is smoothed over at most `longest` intervals. Smoothing stops at an interval whose count differs from the mean
+ * by more than `byChance` standard deviations of a Poisson count.
+ */
 const longest = 8
 const byChance = 2.5
 
@@ -94,6 +99,7 @@ export interface Load {
   /** 0 without a limit. */
   readonly servers: number
   readonly busy: number
+  /** Servers that are busy with a request whose caller has gone. */
   readonly wasted: number
   /** See `CopyRecording.batch`. */
   readonly batch: number
@@ -128,7 +134,10 @@ export const fullUtilisation = 0.97
 
 export const isFull = (load: Load): boolean => utilisationOf(load) >= fullUtilisation
 
-/** Reads a recording at a time. Parts that had other copies when it was made are left out. */
+/**
+ * Reads a recording at a time.
+ * @param isOld whether it is of an earlier setting: parts whose number of copies has changed since are left out
+ */
 export function loadsAt(recording: Recording, time: Time, boxes: readonly Box[], isOld: boolean): Loads {
   const read = readerAt(recording, time)
   const parts = new Map<string, PartLoad>()

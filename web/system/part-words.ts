@@ -1,3 +1,5 @@
+// The texts in the live diagram of a system: the load and state of each part, and the rates on each wire (call).
+
 import { counted, duration, figure, rate, wholePerCent } from '../words/amounts.ts'
 import type { Box } from './boxes.ts'
 import { type Flow, isFull, type Load, type Loads, type PartLoad, utilisationOf } from './loads.ts'
@@ -30,6 +32,7 @@ export function waitInWords({ kind }: Box, { queue, ended, failed }: Load): stri
 export function stateInWords(box: Box, { parts }: Loads): string {
   const load = parts.get(box.name)
   if (load === undefined || box.servers > 0) return ''
+  // By kind: the copies that an autoscaler has or is starting, the open breakers, or the servers taken out.
   const level = Math.round(load.level)
   if (box.kind === 'autoscaler') {
     const starting = level - (parts.get(box.watches[0] ?? '')?.copies.length ?? level)

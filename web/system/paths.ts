@@ -8,7 +8,7 @@ export interface Rect {
   readonly bottom: number
 }
 
-/** Where a number stands: its box, of which the text takes one side. */
+/** The place of the rate that labels a wire: a box, and the side of it that the text takes. */
 export interface Label {
   readonly left: number
   readonly width: number
@@ -17,7 +17,7 @@ export interface Label {
   readonly place: 'above' | 'below' | 'left' | 'right'
 }
 
-/** The way of a wire, in straight lines that meet at right angles. */
+/** The path of a wire, the line between two parts in a system's diagram, in segments that meet at right angles. */
 export interface Route {
   readonly from: string
   readonly to: string
@@ -33,7 +33,7 @@ export const middleY = ({ top, bottom }: Rect): number => (top + bottom) / 2
 
 const direction = ([x, y]: Point, [toX, toY]: Point): Point => [Math.sign(toX - x), Math.sign(toY - y)]
 
-/** The same way some pixels to its left, as seen from the caller. */
+/** A parallel path, `by` pixels to the left in the direction of travel; to the right if `by` is negative. */
 export function beside(points: readonly Point[], by: number): Point[] {
   return points.map((point, i) => {
     const before = i > 0 ? direction(points[i - 1]!, point) : undefined

@@ -5,7 +5,10 @@ import { needsNode } from '../runs/node-worker.ts'
 import { debounceMs, poolOf } from '../runs/pool.ts'
 import type { Setting } from '../setting/setting.ts'
 
-/** The recording of a setting's replication, or of an earlier setting until that is there. */
+/**
+ * The recording of a setting: time series of the load on each part and call in one replication. Until it is complete,
+ * that of an earlier setting.
+ */
 export interface Recorded {
   /** Of a whole run. */
   readonly recording: Recording | undefined

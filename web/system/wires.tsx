@@ -19,7 +19,10 @@ interface WiresProps {
 
 export const isClients = ({ kind }: Box): boolean => /-clients$|^sessions$|^agents$/.test(kind)
 
-/** The wires of a system with their numbers. Each caller says the same in words. */
+/**
+ * The lines between the parts of a system, labelled with the rates of calls and answers. They are hidden from screen
+ * readers, because the box of each caller has the same information as text.
+ */
 export function Wires({ boxes, routes, loads, busiest, isAverage, isMoving, isOld }: WiresProps) {
   return (
     <div class="wires" aria-hidden="true">

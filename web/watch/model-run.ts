@@ -16,7 +16,10 @@ const most = 20
 
 const kept = new Map<string, HistoryReply>()
 
-/** The statistics of a setting's run as far as they are known, or why it has none. Never those of another setting. */
+/**
+ * Simulates one run of a setting in a worker, and returns its history so far: the time series of its metrics and of the
+ * engine's monitors. Or else why it has failed. Never the history of another setting.
+ */
 export function useHistory(setting: Setting | undefined): HistoryReply | undefined {
   const [latest, setLatest] = useState<{ readonly key: string; readonly reply: HistoryReply } | undefined>()
   const key = setting?.key
@@ -105,7 +108,10 @@ export function stopsIn({ series, step }: Run, metric: string, warmUp: number): 
   return [...(warmUp > 0 ? [{ name: 'the warm-up ends', times: [warmUp] }] : []), ...(known.length > 0 ? extremes : [])]
 }
 
-/** The stretch of time that a view shows, s: a few jobs for each server, or the whole run if that is not much more. */
+/**
+ * The length of time that the view of servers and messages shows, s: about 20 events for each row, from 160 to 480 in
+ * all. If that is a quarter of the run or more, the whole run.
+ */
 export function spanOf({ end, intervals, done, events }: History, { rows }: Pick<Frame, 'rows'>): number {
   const count = rows.reduce((sum, group) => sum + group.rows.length, 0)
   const span = (((end * done) / intervals) * Math.max(160, 20 * Math.min(24, count))) / events

@@ -19,20 +19,23 @@ interface OverlayProps {
   readonly shown: NodesShown
   readonly messages: MessagesShown | undefined
   readonly now: number
-  /** How long what takes no time is seen, s. */
+  /** Simulated seconds for which a message stays visible after it has arrived. */
   readonly underWay: number
 }
 
-/** The token that colours the nodes in a state. */
+/** The name of the CSS colour for the nodes in a state. */
 const colourOf = (states: readonly string[], state: number): 'warn' | 'accent' | 'ink' | 'edge' =>
   states[state] === 'failed' ? 'warn' : state === 0 ? 'accent' : state === 1 ? 'ink' : 'edge'
 
-/** The nodes of an overlay where they stand, and messages on their way between them. */
+/**
+ * Draws an overlay network, such as a peer-to-peer ring: its nodes, coloured by state, and the messages between them.
+ */
 export function Overlay(props: OverlayProps) {
   const hasSent = useRef(false)
   hasSent.current ||= (props.messages?.messages.length ?? 0) > 0
   const { nodes, states, step } = props.shown
   const inState = states.map(() => 0)
+  // `nodes` is a flat array with four numbers for each node: id, x, y and the index of its state.
   for (let i = 3; i < nodes.length; i += nodeSize) inState[nodes[i]!]!++
   const words = states.map((state, i) => `${inFull(inState[i]!)} ${state}`)
   return (

@@ -10,7 +10,7 @@ const followed = 12
 /** Events after which it is known how fast they come. */
 const sample = 200
 
-/** Seconds of the wall clock that can be seen at once. */
+/** The width of the timelines, in seconds of playback. */
 export const seen = 12
 
 /** Milliseconds between two pictures when the reader prefers reduced motion. */
@@ -25,13 +25,16 @@ export interface Watched {
   readonly isPlaying: boolean
 }
 
-/** Plays one run in a worker at the chosen speed, a frame at a time. */
+/**
+ * Plays one run at the chosen speed. It sends a worker a goal, which is a time or a number of events, and gets back a
+ * frame: a snapshot of the run to draw. At most one request is outstanding.
+ */
 export class Player {
   private readonly worker: AnyWorker
   private readonly run: Pick<Order, 'study' | 'replication'>
   private readonly onChange: (watched: Watched) => void
   private watched: Watched = { time: 0, speed: 1, isPlaying: false }
-  /** First so many events, which tell the speed to begin with. */
+  /** Where the run is to go. The first goal is a sample of events, whose rate sets the initial speed. */
   private goal: Goal = { event: sample }
   private isSampled = false
   private until: Condition | undefined

@@ -6,7 +6,7 @@ import { Canvas, type Paper } from './canvas.tsx'
 export interface TimeWindow {
   readonly from: number
   readonly to: number
-  /** Where the run stands: behind it there is nothing yet. */
+  /** The current time of the run. Nothing is drawn after it. */
   readonly now: number
 }
 
@@ -35,7 +35,7 @@ interface TimelineProps {
   readonly onPick?: ((span: Span) => void) | undefined
 }
 
-/** A span is working while it is served, waiting while it is queued, and otherwise blocked. */
+/** Classifies a span by its description: working while it is served, waiting while it is queued, otherwise blocked. */
 const stateOf = (what: string): 'working' | 'waiting' | 'blocked' =>
   /: resource|waits/.test(what) ? 'waiting' : /: (?!delay|service|work)|blocks/.test(what) ? 'blocked' : 'working'
 

@@ -4,7 +4,10 @@ import type { Clock } from '../stage/clock.ts'
 import { fading, type TimeWindow, windowAt } from './timeline.tsx'
 import { hasView } from './view.tsx'
 
-/** Milliseconds between two pictures of a view that flows, and of one that would be a blur: that shows one moment after another. */
+/**
+ * Milliseconds between two updates of the view: `flowing` for a smooth animation, and `stepping` where playback is too
+ * fast to follow or the reader prefers reduced motion.
+ */
 const flowing = 30
 const stepping = 1000
 /** Seconds of the wall clock that a job needs on its way through the view to be followed by eye. */
@@ -16,7 +19,7 @@ const lead = 2.5
 export interface Sight {
   readonly frame: Frame
   readonly window: TimeWindow
-  /** The run is on its way to the play head, which is far from this. */
+  /** Whether this is outdated: the worker is still simulating towards a distant play head. */
   readonly isBehind: boolean
 }
 
@@ -24,12 +27,15 @@ interface Following {
   readonly worker: AnyWorker
   readonly run: Pick<Order, 'study' | 'replication'>
   readonly clock: Clock
-  /** Whether nothing is to flow. */
+  /** Whether the reader prefers reduced motion. */
   readonly isStill: boolean
   readonly onSight: (sight: Sight) => void
 }
 
-/** Keeps the run in a worker at the play head, and makes the play head wait where the machine is too slow. */
+/**
+ * Keeps the view of a model's servers, messages or nodes at the play head, the playback position of a clock. It asks a
+ * worker to simulate up to that time and gets back a frame, a snapshot to draw. Playback waits if the worker lags.
+ */
 export class ViewFollower {
   private readonly following: Following
   private readonly leave: () => void
@@ -89,6 +95,7 @@ export class ViewFollower {
     if (frame.isThere) {
       const isOfUse = frame.problem === undefined && (this.sight !== undefined || hasView(frame))
       this.show({ frame, window, isBehind: false })
+      // A run that has failed, or has nothing to draw, needs no more frames.
       return isOfUse ? this.follow() : this.close()
     }
     const { sight } = this

@@ -16,7 +16,7 @@ import './view.css'
 const room = 132
 const mostGroups = 3
 
-/** Whether a frame has something to draw. */
+/** Whether a frame, the snapshot of a run that a worker sends, has something to draw. */
 export const hasView = ({ nodes, messages, rows }: Frame): boolean =>
   nodes !== undefined || (messages?.lanes.length ?? 0) > 0 || rows.length > 0
 
@@ -76,6 +76,7 @@ const edge = 18
 /** Lines closer than this have no names. */
 const readable = 13
 
+/** Codes for the fate of a message. The third, 2, means that it found no room: a cross at its sender shows that. */
 const arrives = 0
 const isLost = 1
 

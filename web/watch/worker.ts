@@ -1,3 +1,6 @@
+// The web worker for watching one run. An `Order` moves the run to a time or an event, and is answered with a snapshot
+// to draw. A `HistoryOrder` simulates the whole run, and is answered with its time series, repeatedly as they grow.
+
 import { replicationOf } from '../../experiments/study/design/plan.ts'
 import { brokenFrame, type HistoryOrder, type HistoryReply, type Order } from '../../experiments/explorer/protocol.ts'
 import { historyOf } from '../../experiments/explorer/watch/history.ts'
@@ -7,6 +10,7 @@ import type { Content } from '../catalogue.ts'
 import { studyOf } from '../runs/library.ts'
 
 const watcher = new Watcher()
+/** The study of the last order, kept so that it is not parsed again for each snapshot. */
 let known: { readonly text: string; readonly study: Study } | undefined
 
 /** Milliseconds between two reports of a history that is not complete. */

@@ -1,6 +1,9 @@
 import type { Table } from './table.ts'
 
-/** Labels of the parameters whose names do not speak for themselves, by model; `any` serves all bundled models. */
+/**
+ * Labels of the parameters whose names do not speak for themselves, by model; `any` serves all bundled models. After
+ * `|` follows a pattern for phrasing a value, with `#` in its place.
+ */
 export const parametersOfModels: Table = {
   any: `think: Think time; work: Service time; service: Service time; rate: Arrival rate; cpu: CPU time; disk: Disk time
     meanUp: Mean uptime; meanDown: Mean downtime; discipline: Scheduling discipline; alpha: Zipf exponent
