@@ -158,7 +158,7 @@ function qualitySentences(data: ChartData): string[] {
   return [...sentences, ...marks, ...doubtSentences(rows, ['UNSTABLE'])]
 }
 
-function sentence(text: string): string {
+export function sentence(text: string): string {
   const trimmed = text.trim()
   return /[.!?]$/.test(trimmed) ? trimmed : `${trimmed}.`
 }

@@ -38,7 +38,7 @@ export async function quantileChart({ name, law, unit, pairs }: QuantileChart): 
     group: 0,
     // Each in a segment of its own, so that no line joins them.
     points: pairs.map((pair, i) => point(pair.law, pair.value, i)),
-    theory: [point(least, least, 0), point(most, most, 0)],
+    theory: [least, most].map((end) => ({ ...point(end, end, 0), alone: false })),
   }
   const data: ChartData = {
     panels: [panel],

@@ -176,7 +176,7 @@ const flagWords: Readonly<Record<string, string>> = {
   WIDE: 'have a half-width above 10 % of the estimate',
   UNSTABLE: 'have no value, because the system is unstable',
   SHORT: 'come from runs that are short relative to the slowest time scale of the system',
-  FEWTAIL: 'have no value (too few observations in the tail)',
+  FEWTAIL: 'have a rough interval or no value (too few observations in the tail)',
   'FEW-EVENTS': 'are based on too few events',
   'AT-MOST': 'are 0 because no run saw any event',
   'AT-LEAST': 'are 1 because no run saw a counterexample',

@@ -8,7 +8,7 @@
 import { join } from 'node:path'
 import { parse } from 'csv-parse/sync'
 import { writeWholeFile } from '../atomic-file.ts'
-import { chartCaption } from '../chart/caption.ts'
+import { chartCaption, sentence } from '../chart/caption.ts'
 import { chartSources } from '../chart/files/draw-charts.ts'
 import { drawnCsv } from '../chart/drawn-csv.ts'
 import { readChart } from '../chart/read-chart.ts'
@@ -122,10 +122,11 @@ async function pageChart(
   const caption = chartCaption(study, chart, data)
   const spec = screenSpec(chart, data, caption, screen)
   const fits = JSON.stringify(spec).length <= Math.min(largestSpec, room)
+  const title = chart.title === undefined ? '' : sentence(chart.title)
   return {
     id: chart.id,
-    title: chart.title === undefined ? '' : `${chart.title}.`,
-    caption: chart.caption === undefined && chart.title !== undefined ? caption.slice(chart.title.length + 2) : caption,
+    title,
+    caption: chart.caption === undefined && chart.title !== undefined ? caption.slice(title.length + 1) : caption,
     svg: await renderSvg({ ...chart, size: 'lncs', theme: 'light' }, data, chart.title ?? study.title, caption),
     ...(fits ? { spec } : {}),
     data: csvTable(parse(drawnCsv(chart, data)), chartFiles(chart.id).data),

@@ -120,7 +120,7 @@ const commands: Record<string, (one: Case, index: number) => Promise<Outcome>> =
 }
 
 await runProgram(usage, { filter: '', cases: '200', seed: 'verdicts', each: false }, async (options) => {
-  const count = countOf('--cases', options.cases)
+  const count = countOf('cases', options.cases)
   const rows = [
     '| command | cases | decided | wrong | wrong without a warning | clear and within the budget | decided of these |',
     '|---|---|---|---|---|---|---|',

@@ -36,6 +36,7 @@ export type Holds = 'study' | 'claims'
 export class StudyText implements StudySource {
   readonly file: string
   readonly content: unknown
+  readonly #text: string
   readonly #lines: readonly string[]
   readonly #counter = new LineCounter()
   readonly #document: Document
@@ -48,6 +49,7 @@ export class StudyText implements StudySource {
     // To the parser a return alone is no line end.
     const text = written.replace(/\r(?!\n)/g, '\n')
     this.file = file
+    this.#text = text
     this.#lines = text.split(/\r?\n/)
     this.#document = readYaml(text, this.#counter, {
       fail: (problem, offset) => this.#error(problem, offset),
@@ -96,7 +98,7 @@ export class StudyText implements StudySource {
     if (!isScalar(node) || typeof node.value !== 'string' || node.range?.[0] !== start) return 0
     // Folded and escaped texts differ from what is in the file; their start has to do.
     const quote = node.type === 'QUOTE_DOUBLE' || node.type === 'QUOTE_SINGLE' ? 1 : 0
-    const written = this.#lines.join('\n').slice(start + quote, start + quote + node.value.length)
+    const written = this.#text.slice(start + quote, start + quote + node.value.length)
     return written === node.value ? quote + offset : 0
   }
 

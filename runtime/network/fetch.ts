@@ -8,6 +8,10 @@ import { type HttpRequest, type HttpResponse, isEventStream, noBytes } from './m
 const RealResponse = Response
 const redirects = new Set([301, 302, 303, 307, 308])
 
+/** Whether a redirect turns a request into a GET without a body. @source Fetch standard, HTTP-redirect fetch */
+const becomesGet = (status: number, method: string): boolean =>
+  status === 303 ? method !== 'HEAD' : status < 303 && method === 'POST'
+
 /**
  * A lightweight `Response`. It creates a real one only for rarely used members, because that takes longer than all the
  * rest of a call.
@@ -148,9 +152,7 @@ export function fetchOf(outgoing: Outgoing): typeof fetch {
         if (redirect === 'error' || redirected === 20)
           return reject(new TypeError('fetch failed', { cause: new Error('redirect') }))
         const next = new URL(location, url)
-        const becomesGet =
-          answer.status === 303 ? request.method !== 'HEAD' : answer.status < 303 && request.method === 'POST'
-        const { method, body } = becomesGet ? { method: 'GET', body: noBytes } : request
+        const { method, body } = becomesGet(answer.status, request.method) ? { method: 'GET', body: noBytes } : request
         resolve(send(next, requestTo(next, method, request.headers, body), init, redirected + 1))
       })
       signal?.addEventListener('abort', abort)
@@ -245,7 +247,7 @@ async function dispatch(dispatcher: Dispatcher, ...given: Parameters<typeof fetc
     }
     if (redirect === 'error') break
     url = new URL(String(fields['location']), url)
-    if (status < 307) [method, body] = ['GET', null]
+    if (becomesGet(status, method)) [method, body] = ['GET', null]
   }
   throw new TypeError('fetch failed', { cause: new Error('redirect') })
 }

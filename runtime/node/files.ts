@@ -99,7 +99,9 @@ class Files {
       ),
     mkdirSync: (path: Path) => void this.folders.add(this.pathOf(path)),
     writeFileSync: (path: Path, data: string | Uint8Array) =>
-      void this.contents.set(this.pathOf(path), [Buffer.from(data)]),
+      void (path === 1 || path === 2
+        ? this.append(path, data)
+        : this.contents.set(this.pathOf(path), [Buffer.from(data)])),
     appendFileSync: (path: Path, data: string | Uint8Array) => void this.append(path, data),
     unlinkSync: (path: Path) => void (this.contents.delete(this.pathOf(path)) || this.missing(path, 'unlink')),
     rmSync: (path: Path) => void this.contents.delete(this.pathOf(path)),

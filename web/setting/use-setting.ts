@@ -64,7 +64,7 @@ export function useSetting(content: Content | undefined, replication?: number): 
   const last = useRef<Setting | undefined>(undefined)
   const read = useAwaited(
     async () => content && (await settingOf(content, replication).catch((error: Error) => error.message)),
-    [JSON.stringify(content)],
+    [JSON.stringify(content), replication],
   )
   if (typeof read !== 'string') last.current = read
   return { setting: content && last.current, problem: typeof read === 'string' ? read : undefined }

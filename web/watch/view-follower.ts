@@ -1,4 +1,4 @@
-import type { Frame, Order } from '../../experiments/explorer/protocol.ts'
+import { brokenFrame, type Frame, type Order } from '../../experiments/explorer/protocol.ts'
 import type { AnyWorker } from '../runs/node-worker.ts'
 import type { Clock } from '../stage/clock.ts'
 import { fading, type TimeWindow, windowAt } from './timeline.tsx'
@@ -50,6 +50,7 @@ export class ViewFollower {
     const { worker, clock } = following
     this.following = following
     worker.addEventListener('message', ({ data }: MessageEvent<Frame>) => this.take(data))
+    worker.addEventListener('error', ({ error, message }) => this.take(brokenFrame(error ?? message)))
     this.leave = clock.listen(() => this.follow())
     this.ask(windowAt(0, 0))
   }
@@ -90,7 +91,8 @@ export class ViewFollower {
 
   private take(frame: Frame): void {
     const { clock, onSight } = this.following
-    const window = this.asked!
+    // A worker can fail between two requests.
+    const window = this.asked ?? this.sight!.window
     this.asked = undefined
     if (frame.isThere) {
       const isOfUse = frame.problem === undefined && (this.sight !== undefined || hasView(frame))

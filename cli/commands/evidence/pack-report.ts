@@ -19,7 +19,7 @@ import { packageVersion } from '../../../models/catalogue/package-root.ts'
 import { costFile, runMinutes } from '../../../experiments/checks/reproduce/run-cost.ts'
 import { ownPackage } from '../../../experiments/checks/reproduce/own-package.ts'
 import { sourcesOf, type StudySources, surroundingsOf } from '../../../experiments/checks/reproduce/study-sources.ts'
-import { runSweep } from '../study/sweep-report.ts'
+import { reportFailures, runSweep } from '../study/sweep-report.ts'
 import { exitCodes, note, print, warn } from '../../terminal/terminal.ts'
 
 export interface PackOptions {
@@ -49,7 +49,9 @@ export async function packAndReport(folder: string, options: PackOptions): Promi
  */
 async function makeRows(folder: string, { study }: StudySources, out: string): Promise<boolean> {
   note(`${folder} has no runs.csv: repeating its runs.`)
-  const { complete, failures } = await runSweep(study, out, { jobs: threadsOfMachine() })
+  const result = await runSweep(study, out, { jobs: threadsOfMachine() })
+  const { complete, failures } = result
+  reportFailures(result)
   if (!complete) process.exitCode = exitCodes.interrupted
   if (!complete || failures.length > 0) return false
   const [before, after] = [folder, out].map((place) => readSummary(join(place, 'summary.csv')))

@@ -93,7 +93,7 @@ function installedFrom(root: string): Surroundings['program'] {
     Record<string, string>
   >
   const [, name] =
-    /^file:(?:\.\/)?(.+\.t(?:ar\.)?gz)$/.exec((dependencies ?? devDependencies)?.['meanwhile'] ?? '') ?? []
+    /^file:(?:\.\/)?(.+\.t(?:ar\.)?gz)$/.exec({ ...devDependencies, ...dependencies }['meanwhile'] ?? '') ?? []
   if (name === undefined || name.split('/').includes('..') || isAbsolute(name)) return undefined
   return existsSync(join(root, name)) ? { name, bytes: bytesOf(join(root, name)) } : undefined
 }

@@ -4,7 +4,7 @@ import { resolveParameters } from '../../../models/contract/model/resolve.ts'
 import { system } from '../../../models/parts/index.ts'
 import { simulate } from '../../../models/simulate.ts'
 import type { RunSpec } from '../../study/design/plan.ts'
-import { disturbancesOf } from './disturbances.ts'
+import { disturbancesOf, faultEntries } from './disturbances.ts'
 
 const horizon = 100
 
@@ -15,7 +15,8 @@ function runWith(faults: System['faults'] = 'none', parameters: object = {}) {
   const spec = { parameters: values, seed: 'disturbed', replication: 3, warmUp: 0, horizon }
   const disturbances = disturbancesOf(model, spec as RunSpec)
   const windows = disturbances.flatMap((one) => one.windows.map(({ from, until }) => [from, until] as const))
-  return { disturbances, windows, series: () => simulate(model, { ...spec, intervals: horizon }).series! }
+  const entries = faultEntries(model, values).map(({ text }) => text)
+  return { disturbances, windows, entries, series: () => simulate(model, { ...spec, intervals: horizon }).series! }
 }
 
 /** Of the seconds in which no window begins or ends: each, and whether it lies in one. */
@@ -63,4 +64,10 @@ describe('the disturbances of a run', () => {
     const { disturbances } = runWith([{ kind: 'crash', part: 'web', every: 0.001, for: 0.001 }])
     expect(disturbances).toMatchObject([{ windows: [{ from: 0.001, until: Infinity }], isIntermittent: true }])
   })
+})
+
+it('lists a fault with the duration that its intensity gives it, and none at an intensity of 0', () => {
+  const entriesAt = (intensity: number) =>
+    runWith([{ kind: 'crash', part: 'web', at: 10, for: 6 }], { intensity }).entries
+  expect([entriesAt(0.5), entriesAt(0)]).toEqual([['fault: crash web, for 3 s'], []])
 })

@@ -123,12 +123,14 @@ function faultsAt(model: Model, values: ParameterValues): readonly PartFault[] {
 
 /** Faults that come at a known time, once. */
 export function faultEntries(model: Model, values: ParameterValues): TimelineEntry[] {
-  return faultsAt(model, values).flatMap((fault) => {
+  const intensity = Number(values['intensity'] ?? 1)
+  return (intensity === 0 ? [] : faultsAt(model, values)).flatMap((fault) => {
     if (fault.kind === 'churn' || fault.every !== undefined) return []
     const by = 'by' in fault ? ` by ${String(fault.by)}` : ''
     const share =
       'share' in fault && fault.share !== undefined ? `, ${percent(Number(fault.share), 3)} of the calls` : ''
-    const lasts = fault.for === undefined ? '' : `, for ${String(fault.for)} s`
+    const duration = typeof fault.for === 'number' ? Number((fault.for * intensity).toPrecision(12)) : fault.for
+    const lasts = duration === undefined ? '' : `, for ${String(duration)} s`
     return [{ time: fault.at ?? 0, text: `fault: ${fault.kind} ${fault.parts.join(', ')}${by}${share}${lasts}` }]
   })
 }

@@ -35,7 +35,10 @@ export function explainPlan(specs: readonly RunSpec[], folder: string, ids?: IdR
   const missing = specs.filter(({ id }) => !current.has(id))
   const described = missing.map(describer([...savedRuns(folder, undefined, ids)]))
   const reasons = [...groupBy(described, ({ text }) => text)].map(([text, runs]) => ({
-    text: text.replace('%', ranges([...new Set(runs.flatMap(({ value }) => value ?? []))])),
+    text: text.replace(
+      /(?<=replications )%(?= are new)/,
+      ranges([...new Set(runs.flatMap(({ value }) => value ?? []))]),
+    ),
     runs: runs.length,
   }))
   return { total: specs.length, saved: specs.length - missing.length, reasons: reasons.sort((a, b) => b.runs - a.runs) }

@@ -170,7 +170,11 @@ async function writeResults(
   writeWholeFile(join(out, 'runs.csv'), runsText(study, runs))
   const [summaryFile, text] = [join(out, 'summary.csv'), summaryText(study, summary)]
   // Its time of change tells which figures and exports are out of date.
-  if (!existsSync(summaryFile) || readFileSync(summaryFile, 'utf8') !== text) writeWholeFile(summaryFile, text)
+  if (!existsSync(summaryFile) || readFileSync(summaryFile, 'utf8') !== text) {
+    writeWholeFile(summaryFile, text)
+    // `pack` has measured how long the earlier runs take.
+    rmSync(join(out, 'cost.json'), { force: true })
+  }
   if (theory.length > 0) writeWholeFile(join(out, 'theory.csv'), theoryText(study, theory))
   else rmSync(join(out, 'theory.csv'), { force: true })
   if (formulas.length > 0) writeWholeFile(join(out, 'formulas.csv'), formulasText(study, formulas))

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Model } from '../../../models/definition.ts'
 import { schemaOfModels } from '../schema-of-models.ts'
@@ -33,6 +33,8 @@ export async function writeSchema(project: string): Promise<void> {
   }
   const text = `${JSON.stringify(schema, undefined, 2)}\n`
   if (!existsSync(file) || readFileSync(file, 'utf8') !== text) writeFileSync(file, text)
+  // Otherwise it would stay stale, and every command would compile all models again.
+  else utimesSync(file, new Date(), new Date())
 }
 
 /** A model being edited may not load; running it reports why. */

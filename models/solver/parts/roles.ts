@@ -59,7 +59,7 @@ function sessions({ part, own: { requests, think } }: Given): Role | string {
   const { name, mean, variance } = requests as Law
   const values = variance === 0 ? [[mean, 1] as const] : name === 'empirical' ? valuesOf(requests) : undefined
   if (values === undefined && name !== 'geometric' && name !== 'zipf')
-    return 'the formulas hold only with requests that are constant, geometric, Zipf or empirical'
+    return 'the formulas hold only with requests that are constant, geometric, Zipf or empirical with listed values'
   const weighted = (of: (value: number) => number): number =>
     values!.reduce((total, [value, weight]) => total + weight * of(value), 0)
   const each = values === undefined ? mean : weighted((value) => Math.max(1, Math.round(value))) / weighted(() => 1)

@@ -68,12 +68,13 @@ function ofDensity([lowest, to, logarithm]: Density): Histogram {
   return bins.histogram()
 }
 
-/** The values of an empirical distribution with their weights; a time of a table has weight 1. */
-export function valuesOf(law: Law): (readonly [value: number, weight: number])[] {
-  return argumentsOf(law).map((entry) => {
+/** The values of an empirical distribution with their weights; a time of a table has weight 1. Undefined if they are in a file. */
+export function valuesOf(law: Law): (readonly [value: number, weight: number])[] | undefined {
+  const values = argumentsOf(law).map((entry) => {
     const [value = '', weight = '1'] = entry.split(' ')
-    return [Number(value), Number(weight)]
+    return [Number(value), Number(weight)] as const
   })
+  return values.some(([value]) => Number.isNaN(value)) ? undefined : values
 }
 
 /** The arguments of a distribution, as its canonical text has them. */
@@ -82,7 +83,7 @@ export const argumentsOf = (law: Law): string[] => /\((.*)\)/s.exec(String(law))
 function histogramOf(law: Law): Histogram {
   if (law.name === 'empirical') {
     const bins = new Bins()
-    for (const [value, weight] of valuesOf(law)) bins.add(value, weight)
+    for (const [value, weight] of valuesOf(law)!) bins.add(value, weight)
     return bins.histogram()
   }
   const [a = NaN, b = NaN, c = NaN, d = NaN] = argumentsOf(law).map(Number)
@@ -103,7 +104,8 @@ function remembered(law: Law): Histogram {
 export function timeOfLaw(law: Law): Time {
   const { name, mean, variance } = law
   if (variance === 0) return constant(mean)
-  const isKnown = name === 'empirical' || (Object.hasOwn(densities, name) && argumentsOf(law).length > 0)
+  const isKnown =
+    name === 'empirical' ? valuesOf(law) !== undefined : Object.hasOwn(densities, name) && argumentsOf(law).length > 0
   return isKnown ? timeOf(mean, variance, [], () => remembered(law)) : shapeless(mean, variance)
 }
 

@@ -53,3 +53,14 @@ it('finds the order statistics of equal and of different exponential times', () 
   const both = [one, time('exponential(2)')].map((each) => [each, 1] as const)
   expectNear(kthSmallest(both, 2).mean, 3 - 2 / 3)
 })
+
+it('knows only the moments of an empirical distribution whose values are in a file', () => {
+  const law = {
+    name: 'empirical',
+    mean: 2,
+    variance: 1,
+    sample: () => 2,
+    toString: () => 'empirical(log.csv-time@0123)',
+  }
+  expect(hasShape(timeOfLaw(law))).toBe(false)
+})
