@@ -24,6 +24,7 @@ export async function predict(point: MeasuredPoint, changes: Setting = {}): Prom
     model: 'parts/llm-server',
     fix: { ...settingOf(point), ...changes },
     measure: measuredMetrics.map((name) => `llm.${name}`),
+    // A stage lasts 600 s, so 10 / rate runs make 6000 requests.
     run: { ...windowOf(point), replications: Math.max(2, Math.round(10 / point.rate)) },
   } as StudyObject)
   const values = measuredMetrics.map((name) => [name, results.estimate(`llm.${name}`).estimate])
@@ -44,6 +45,7 @@ export function withConstants({ stepTime, overhead, cv }: Fitted): Setting {
   return { 'llm.stepTime': stepTime, 'llm.overhead': `lognormal(${overhead}, ${cv})` }
 }
 
+/** Signed relative error: 0.1 means that the simulated value is 10 % above the measured one. */
 export const errorOf = ({ simulated, measured }: Prediction, metric: MeasuredMetric): number =>
   simulated[metric] / measured[metric] - 1
 
@@ -70,6 +72,7 @@ export function guessed(model: Architecture, gpus: number): Fitted {
  * `meanwhile calibrate` cannot serve here: it needs one workload for all loads, in its steady state.
  */
 export async function fit(points: readonly MeasuredPoint[], start: Fitted): Promise<Fitted> {
+  // The unknowns are the logarithms of the constants over their starting values, so that these stay positive.
   const constants = ([step, mean, cv]: Vector): Fitted => ({
     stepTime: Number((start.stepTime * math.exp(step!)).toPrecision(3)),
     overhead: Number((start.overhead * math.exp(mean!)).toPrecision(2)),

@@ -20,6 +20,7 @@ export function checkoutCopy(): string {
     'docs/systems.md',
   ]
   parts.push('engine', 'models', 'runtime', 'experiments', 'analysis', 'bench', 'cli', 'tools', 'build', 'dist')
+  // Every model but queueing/mmc and the parts, in the sources, build/ and dist/.
   const isOtherModel = (path: string): boolean =>
     /^(build\/|dist\/)?models\/((?!queueing$|(?:contract|systems|catalogue|solver|shared|parts)$)[^/.]+|queueing\/(?!mmc$)[^/.]+)$/.test(
       relative(packageRoot, path),

@@ -2,7 +2,7 @@ import { runsText } from '../../../analysis/csv/runs-text.ts'
 import { doubtsIn } from '../../../analysis/doubts.ts'
 import { boundIn } from '../../../analysis/few-events.ts'
 import { toJson } from '../../../analysis/json.ts'
-import { fixedPercent, many } from '../../../analysis/methods/words.ts'
+import { fixedPercent, many, percent } from '../../../analysis/methods/words.ts'
 import type { RunRecord } from '../../../analysis/record.ts'
 import { intervalWords } from '../../../analysis/estimate.ts'
 import type { SummaryMethod } from '../../../analysis/summary.ts'
@@ -163,7 +163,7 @@ function methodText({ description }: SingleRunStudy, methods: readonly SummaryMe
   const runs = `${many(replications, 'replication')}${real ? ' measured in real time' : ''} from ${formatQuantity(warmUp, 's')} ${until}${later}`
   return replications < 3
     ? `${runs}; at least 3 are needed for an interval.`
-    : `${runs}; intervals are at ${fixedPercent(confidence)}: ${methods.map((method) => intervalWords[method]).join('; ')}.`
+    : `${runs}; intervals are at ${percent(confidence)}: ${methods.map((method) => intervalWords[method]).join('; ')}.`
 }
 
 const fileHash = /@[0-9a-f]{16}\b/

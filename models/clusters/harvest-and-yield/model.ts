@@ -71,7 +71,7 @@ function clusterOf(sim: Simulation, p: Settings) {
   // Partitions work on the same queries in lockstep, so one server represents them all. A query whose node fails resumes on another.
   const capacity = isReplicated ? p.nodes : 1
   const servers = new Resource(sim, { name: 'nodes', capacity, discipline: 'preemptive' })
-  /** Queries in the system: cheap and expensive. */
+  /** Queries in the system, by priority: under cheap-first the expensive ones are at 1; otherwise all are at 0. */
   const present: [number, number] = [0, 0]
   /** Fraction of the data on live nodes. */
   let data = 1

@@ -8,7 +8,11 @@ const geometric = 'Geometric distribution: Feller, vol. 1 (1968), VI.8'
 const paths: RunLength = { horizon: 2000, replications: 10 }
 const manyPaths: RunLength = { horizon: 10_000, replications: 10 }
 
-/** Fraction of paths that expose the sender with the defaults: 100 of 1000 members corrupt. */
+/**
+ * Fraction of paths that expose the sender with the defaults: n = 1000 members, c = 100 corrupt, p = 0.75. A corrupt member
+ * is on c / (n - p (n - c)) = 100 / 325 of the paths. It logs the sender, except with the probability p (n - c - 1) / n =
+ * 0.75 * 0.899, when it logs one of the 899 other honest members.
+ */
 const logged = (100 / 325) * (1 - 0.75 * 0.899)
 
 const claim = claimsWith({ run: paths })
