@@ -33,7 +33,7 @@ const programs = [
   'models/definition.js',
   'models/*/*/{model,validation}.js',
   // Speed is measured on the code that users run. These are not packed.
-  'bench/{measure,parts,llm-server,tiers/main,peers/meanwhile,overlay-scale/measure-run,ports/{bank,shop,tandem}}.js',
+  'bench/{main,measure,parts,llm-server,tiers/main,peers/meanwhile,overlay-scale/measure-run,ports/{bank,shop,tandem}}.js',
 ]
 
 /** What browsers import. No chunk of theirs may hold a module that needs Node. */
@@ -113,6 +113,7 @@ export async function bundle(): Promise<string[]> {
       dir: distRoot,
       chunkFileNames: ({ moduleIds }) => `${moduleIds.some(isOfBench) ? 'bench' : 'chunks'}/[name]-[hash].js`,
       comments: false,
+      minifyInternalExports: false,
       // Names and lines stay, for stack traces. One character outside ASCII would make Node read the whole chunk more slowly.
       minify: { compress: false, mangle: false, codegen: { removeWhitespace: false, asciiOnly: true } },
       codeSplitting: {
