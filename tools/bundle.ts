@@ -111,7 +111,8 @@ export async function bundle(): Promise<string[]> {
     preserveEntrySignatures: 'allow-extension',
     output: {
       dir: distRoot,
-      chunkFileNames: ({ moduleIds }) => `${moduleIds.some(isOfBench) ? 'bench' : 'chunks'}/[name]-[hash].js`,
+      chunkFileNames: ({ moduleIds, facadeModuleId }) =>
+        `${[...moduleIds, facadeModuleId ?? ''].some(isOfBench) ? 'bench' : 'chunks'}/[name]-[hash].js`,
       comments: false,
       minifyInternalExports: false,
       // Names and lines stay, for stack traces. One character outside ASCII would make Node read the whole chunk more slowly.
