@@ -36,7 +36,6 @@ export default defineModel({
       }
     }
 
-    /** One job after the other. */
     function* jobs(): ProcessBody {
       const parts = p.onReturn === 'checkpoint' ? p.checkpoints : 1
       const extra = p.onReturn === 'checkpoint' ? p.checkpointTime : 0

@@ -3,7 +3,7 @@ import { turnsOf } from '../../shared/cores/turns.ts'
 import type { Settings } from './parameters.ts'
 
 /**
- * Runs `work` seconds of CPU time against rivals that are always runnable.
+ * Runs `work` seconds of a slice's CPU time, competing with `rivals` other slices that are always runnable.
  * @returns the times from its wake-up until it runs, and until it ends, s
  */
 export function run(work: number, rivals: number, p: Settings, stream: RandomStream): { waited: number; took: number } {

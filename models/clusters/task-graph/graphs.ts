@@ -1,4 +1,4 @@
-/** A task of a list. */
+/** A node of a task graph, which is stored as an array of tasks. */
 export interface Task {
   /** Seconds. */
   readonly time: number
@@ -6,7 +6,6 @@ export interface Task {
   readonly needs: readonly number[]
 }
 
-/** `count` tasks without dependencies. */
 export function independent(count: number, draw: () => number): Task[] {
   return Array.from({ length: count }, () => ({ time: draw(), needs: [] }))
 }

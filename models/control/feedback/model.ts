@@ -106,6 +106,7 @@ function controllerOf(p: Settings): Controller {
 const SETTLED = 0.02
 /** Steps this small relative to the largest are rounding errors. */
 const NEGLIGIBLE = 1e-6
+/** A last step above this fraction of the largest means that the loop stopped abruptly instead of decaying. */
 const STILL = 0.01
 
 /**

@@ -76,7 +76,7 @@ function synchronise(sim: Simulation, p: Settings, clocks: Clocks) {
     clocks.adjust(clock, offset)
     clocks.judge(clock.ahead)
     bounds.record(bound)
-    // A bound of rounding size makes the ratio meaningless.
+    // An error bound as small as a rounding error makes the ratio meaningless.
     if (bound > 1e-9) shares.record(Math.abs(clock.ahead) / bound)
   }
 

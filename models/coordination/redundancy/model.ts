@@ -38,7 +38,7 @@ export default defineModel({
     const unavailable = sim.timeWeighted('unavailable')
     const survives = sim.timeWeighted('survives', 1)
     const losses = sim.counter('losses')
-    // A level for `meanwhile rare`.
+    // Lets `meanwhile rare` (rare-event splitting) measure how close a run is to an outage.
     const down = sim.timeWeighted('machines.down')
 
     function watch(up: number): void {

@@ -12,7 +12,7 @@ const busy = { ...calm, rate: 100, writeShare: 0.5 }
 const short = { warmUp: 10, horizon: 110, replications: 10 }
 /** A request of 10 ms behind all transparency layers. */
 const hidden = { ...calm, serviceTime: '10ms', lookup: '5ms', directory: 0.99, conversion: '2ms' }
-/** Replicas that are down half of the time, and so is a majority. */
+/** Each replica is down half of the time, so a majority is unavailable half of the time. */
 const often = { meanUp: '10s', meanDown: '10s', serviceTime: '1ms' }
 /** Replicas that are down for a tenth of the time. */
 const failing = { meanUp: '9s', meanDown: '1s', serviceTime: '1ms', writeShare: 0.5 }

@@ -1,7 +1,7 @@
 import { arrivals, type Counter, type EventHandle, type Simulation } from '../../../engine/index.ts'
 import type { Settings } from './parameters.ts'
 
-/** Upper limits on the messages accounted for in one step: a count, and a fraction of the backlog too small to matter. */
+/** To save events, one batch holds up to `most` messages and up to this `share` of the member's backlog. */
 const TOGETHER = { most: 500, share: 0.01 }
 
 /** A member that owns partitions. They are written and read round robin, so their messages are counted together. */

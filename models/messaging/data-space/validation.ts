@@ -7,7 +7,7 @@ const product = 'Truncation of reversible processes: Kelly, Reversibility and St
 
 const run: RunLength = { warmUp: 1000, horizon: 51_000, replications: 10 }
 
-/** Weights of -5 to 5 at a ratio of 0.8. */
+/** Unnormalised stationary probabilities of the states -5 to 5: each is 0.8 times the one before. */
 const weights = Array.from({ length: 11 }, (_, i) => math.pow(0.8, i - 5))
 const total = weights.reduce((sum, weight) => sum + weight)
 /** Expected value of a function of the state. */

@@ -77,7 +77,7 @@ export default [
     .gives({ sent: 1.15, deadLetters: 0.01 + 0.99 * 1e-5 }),
   claim('If 10 % of the attempts crash, 1 good message in 100 000 is dead-lettered after 5 deliveries.')
     .from(`${geometric}: c^R`)
-    // So few messages that a path follows only the first.
+    // The rate is so low that each trajectory of the rare-event estimate sees only the first message.
     .with({ ...calm, rate: 1e-6, crash: 0.1, visibility: '1s' })
     .reaches({ level: 'deliveries + queue.dead', to: 6, before: 'queue.done > 0' }, 1e-5),
   claim('Without a dead-letter queue, 1 % poison messages use up all spare capacity within 750 s.')

@@ -46,7 +46,7 @@ export default defineModel({
     layer.install(p.faults, { intensity: p.intensity })
 
     const quorate = sim.timeWeighted('quorum', 1)
-    // A level for `meanwhile rare`.
+    // Lets `meanwhile rare` (rare-event splitting) measure how close a run is to an outage.
     const down = sim.timeWeighted('hosts.down')
     const observe = (): void => {
       quorate.set(machines.up.level >= quorum ? 1 : 0)

@@ -25,7 +25,7 @@ const bus = {
 
 const claim = claimsWith({ run: { horizon: 60, replications: 3 } })
 
-/** Among processors of the CM-5, unless others are named. */
+/** Broadcasts among the processors of a CM-5 supercomputer, unless a claim sets other parameters. */
 const broadcast = claimsWith({ parameters: { operation: 'broadcast' }, run: { horizon: Infinity, replications: 3 } })
 
 export default [

@@ -29,7 +29,7 @@ export function startFlows(sim: Simulation, p: Sharing) {
   /** The longest latency of a flow so far, s. */
   let slowest = 0
 
-  /** Both directions of a half-duplex connection are its first link. */
+  /** Links 2k and 2k + 1 are the two directions of a connection; in half duplex both use link 2k. */
   const shared = (link: number): number => (p.duplex === 'half' ? link & ~1 : link)
   const links = (path: ArrayLike<number>): ArrayLike<number> => (p.duplex === 'half' ? Array.from(path, shared) : path)
 
@@ -48,7 +48,7 @@ export function startFlows(sim: Simulation, p: Sharing) {
       seen.meanFlows.add(-1)
       if (--left > 0) return
       batch.makespan = sim.now
-      // Here, so that averages over time are those of the batch and not of what comes after it.
+      // Stop now, so that time averages cover only the batch.
       sim.stop()
     }
     seen.meanFlows.add(1)
@@ -87,7 +87,6 @@ function mean(values: readonly number[]): number {
   return values.reduce((sum, each) => sum + each, 0) / values.length
 }
 
-/** Hosts, links and routes. */
 interface Pattern {
   readonly topology: Topology
   readonly routes: readonly Route[]
@@ -100,11 +99,10 @@ interface Route {
   readonly from: number
   readonly to: number
   readonly flows: number
-  /** Whether it is the long route of a parking lot. */
+  /** Whether it is the route that crosses every link of the parking-lot pattern, a line of links. */
   readonly long: boolean
 }
 
-/** Lays out the pattern of the parameters. */
 function patternOf(p: Sharing): Pattern {
   const { width, flows, bandwidth, otherBandwidth, latency } = p
   const links = { latency, bandwidth }

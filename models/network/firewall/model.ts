@@ -49,7 +49,7 @@ function filterPackets(sim: Simulation, p: Settings) {
     current.stop()
     current = watch()
   })
-  // Without refusals nothing else would be left to happen until the end of the warm-up.
+  // A far-off dummy event keeps the run alive until the warm-up ends, even if there are no refusals.
   sim.schedule(1e9, () => undefined)
   return { work, delay }
 }

@@ -73,7 +73,6 @@ export class Chain {
     return (this.bytes * 8) / (this.sim.now - this.since)
   }
 
-  /** Sends one packet. */
   enter(): void {
     const { p, streams } = this
     const packet = this.idle.pop() ?? new ChainPacket(this, p.hops)
@@ -98,7 +97,6 @@ export class Chain {
     this.idle.push(packet)
   }
 
-  /** Records a dropped or lost packet. */
   dropped(packet: ChainPacket, reason: string): void {
     if (reason === 'lost') this.lostOnWires.increment()
     else this.dropsInQueues.increment()

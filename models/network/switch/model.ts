@@ -54,13 +54,13 @@ function portsOf(sim: Simulation, p: Settings) {
   const passed = sim.counter('passed')
   /** How long frames have waited, slots. */
   const wait = sim.tally('wait')
-  /** Frames that wait, slot by slot. */
+  /** Number of waiting frames, sampled in each slot. */
   const waiting = sim.tally('waiting')
   const arrivals = sim.stream('arrivals')
   const destinations = sim.stream('destinations')
   const choices = sim.stream('choices')
   const isByBoth = p.medium === 'switched' && p.queues === 'destination'
-  /** By input, by output, or by both. */
+  /** The queues: one per input, per output, or per pair of both (virtual output queues). */
   const lines = Array.from({ length: isByBoth ? p.ports * p.ports : p.ports }, () => new Line<Frame>())
   let inside = 0
 

@@ -18,6 +18,7 @@ export class Averaging {
   /** Where a node is in `alive`, -1 once it has crashed. */
   private readonly place: Int32Array
   private readonly order: Int32Array
+  /** The fixed neighbours of each node, `node * neighbours + i`; empty if any node can be a partner. */
   private readonly views: Int32Array
   private readonly rules: Aggregation
   private readonly streams: AveragingStreams
@@ -36,7 +37,6 @@ export class Averaging {
     for (let i = 0; i < this.views.length; i++) this.views[i] = this.other((i / neighbours) | 0, streams.overlay)
   }
 
-  /** One cycle. */
   step(): void {
     const { pairing, nodes, crash } = this.rules
     if (crash > 0) this.crashSome(crash)
@@ -62,7 +62,7 @@ export class Averaging {
     return sum / this.living
   }
 
-  /** Sample variance of the values of the living. */
+  /** Sample variance of the values of the live nodes. */
   get variance(): number {
     const { mean } = this
     let squares = 0

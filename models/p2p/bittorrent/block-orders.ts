@@ -9,7 +9,8 @@ import type { Pieces } from './pieces.ts'
 
 /**
  * Block transfers: a peer has up to `pipeline` outstanding requests per uploader and finishes started pieces first. In
- * the end-game it duplicates requests and cancels them on arrival. An interrupted block is lost.
+ * the end-game, when all that it lacks is requested, it duplicates requests and cancels them on arrival. An interrupted
+ * block is lost. A `half` is one direction of a connection; `half ^ 1` is the other.
  * @param stream chooses the blocks to request again
  * @param wasted called with the number of wasted bits
  */
@@ -192,10 +193,10 @@ export function blockOrders(
 export class Blocks {
   readonly perPiece: number
   private readonly pieces: Pieces
-  /** How often a block has been requested and is awaited, or `arrived`; `peer * pieces * perPiece + block`. */
+  /** Outstanding requests per block, or the marker `arrived` (the type's maximum); a row of all blocks per peer. */
   private asked: Uint8Array | Uint32Array
   private readonly arrived: number
-  /** Blocks of a begun piece that are neither requested nor there, `peer * pieces + piece`. */
+  /** Blocks of a begun piece that are neither requested nor received, `peer * pieces + piece`. */
   private left = new Uint16Array(0)
 
   /** @param maxUploaders maximum number of outstanding requests for one block */
@@ -227,12 +228,11 @@ export class Blocks {
     return piece * perPiece + place
   }
 
-  /** Duplicates the request for a block (end-game). */
   askAgain(peer: number, block: number): void {
     this.asked[peer * this.pieces.count * this.perPiece + block]!++
   }
 
-  /** How many neighbours a peer has requested a block that has not arrived. */
+  /** Number of a peer's outstanding requests for a block; 0 once it has arrived. */
   timesAsked(peer: number, block: number): number {
     const times = this.asked[peer * this.pieces.count * this.perPiece + block]!
     return times === this.arrived ? 0 : times

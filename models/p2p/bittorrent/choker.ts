@@ -10,13 +10,14 @@ import type { Transfers } from './transfers.ts'
 /** The score of a neighbour that gets no regular slot. */
 const SNUBBED = -Infinity
 
-/** What rounding may leave of a credit that is used up, bit. */
+/** Rounding tolerance: less credit than this counts as none, bit. */
 const NO_CREDIT = 1
 
 /**
  * Decides whom a peer uploads to. A leecher gives its regular slots to the neighbours it receives most from, measured
  * over the last two choke intervals, and each optimistic slot to a random other one. Only interested neighbours are
- * considered, and snubbing ones only for optimistic slots.
+ * considered, and snubbing ones (long silent) only for optimistic slots. To choke a neighbour is to stop uploading to
+ * it. A `half` is one direction of a connection, from the near peer to the far one; `half ^ 1` is the other.
  */
 export class Choker extends Slots {
   /** Bits counted on a half by the last choke round and by the one before. */
@@ -27,7 +28,7 @@ export class Choker extends Slots {
   private readonly transfers: Transfers
   private readonly rules: Rules
   private readonly stream: RandomStream
-  /** Outcome of a round, see there. */
+  /** The halves that `round` has chosen, and the kind of slot for each. */
   chosen = new Int32Array(16)
   chosenSlots = new Uint8Array(16)
   private chosenCount = 0
@@ -58,7 +59,7 @@ export class Choker extends Slots {
     this.markBefore[half] = 0
   }
 
-  /** A leecher has become a seed: from now on it is what it sends that counts. */
+  /** A leecher has become a seed: scores now count bits sent. Marking twice resets both marks. */
   becomeSeed(peer: number): void {
     const list = this.connections.lists[peer]!
     for (let i = this.connections.degree[peer]! - 1; i >= 0; i--) this.transfers.recentlyUsed[list[i]!] = 1
@@ -196,7 +197,6 @@ export class Choker extends Slots {
     chosen[longest] = chosen[--this.chosenCount]!
   }
 
-  /** Moves a candidate to the chosen. */
   private take(at: number): void {
     const { candidates, scores } = this
     this.chosen[this.chosenCount++] = candidates[at]!
@@ -217,7 +217,7 @@ export class Choker extends Slots {
     return this.transfers.recentlyUsed[half] === 0 ? 0 : this.counted(half, counted) - this.markBefore[half]!
   }
 
-  /** Remembers what has been counted, so that older bits count no more. */
+  /** Records the bit counts at this round, so that scores cover only the last two intervals. */
   private mark(peer: number): void {
     const { lastMark, markBefore } = this
     const { recentlyUsed, piece } = this.transfers

@@ -8,9 +8,10 @@ import { type TransferCallbacks, Transfers } from './transfers.ts'
  * Rates computed locally from the two ends of a transfer. An uplink is split equally among its transfers. A downlink is
  * either split equally too (a transfer gets the smaller share) or shared max-min fairly among the uplink offers.
  * Capacity that one end cannot use is not reassigned.
- * Rates change only when a transfer starts or ends without a successor on the same half. `flush` applies the changes at
- * the end of an event, at a cost independent of swarm size. Each transfer has one pending event, which stays in place
- * when the transfer slows down and reschedules itself when it fires early.
+ * Rates change only when a transfer starts or ends without a successor on the same half (one direction of a
+ * connection; `half ^ 1` is the other). `flush` applies the changes at the end of an event, at a cost independent of
+ * swarm size. Each transfer has one pending event, which stays in place when the transfer slows down and reschedules
+ * itself when it fires early.
  */
 export class LastMileTransfers extends Transfers {
   private readonly equal: boolean
@@ -44,7 +45,6 @@ export class LastMileTransfers extends Transfers {
     })
   }
 
-  /** Applies the changes of this event to all rates they touch. */
   override flush(): void {
     const { senders, receivers } = this
     const { end } = this.connections
@@ -87,7 +87,7 @@ export class LastMileTransfers extends Transfers {
     }
   }
 
-  /** The level at which all transfers into a receiver, none above what it is offered, add up to the capacity. */
+  /** Max-min fair cap on the rates into a receiver (water filling); Infinity if all uplink offers fit. */
   private waterLevel(receiver: number, capacity: number): number {
     const count = this.downloads[receiver]!
     if (count > this.offers.length) this.offers = new Float64Array(2 * count)

@@ -21,7 +21,7 @@ export function openLedger(sim: Simulation, peers: Peers, fileBits: number) {
     /** Download times by class of those who completed, s. */
     downloads: [[], [], []] as number[][],
     squaresGiven: 0,
-    /** Bits sent by leechers and by origins, received by all, and wasted. */
+    /** Bits sent by leechers and by origins (initial seeds), received by all, and wasted. */
     uploaded: 0,
     fromOrigins: 0,
     downloaded: 0,
@@ -60,7 +60,7 @@ export function openLedger(sim: Simulation, peers: Peers, fileBits: number) {
     else if (role === Role.origin) seen.fromOrigins += bits
   }
 
-  /** Responses at this moment. */
+  /** The current values of the metrics. */
   function read() {
     const { downloads, downloaded } = seen
     const times = downloads.flat().sort((a, b) => a - b)
@@ -95,7 +95,6 @@ export function openLedger(sim: Simulation, peers: Peers, fileBits: number) {
     leecherJoined: (peer: number) => count(peer, 1),
     leecherEnded,
     moved,
-    /** Reports wasted bits. */
     wasted: (bits: number) => void (seen.vain += bits),
     read,
     /** Resets the statistics, but not the current population. */

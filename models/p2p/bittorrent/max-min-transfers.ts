@@ -10,10 +10,10 @@ const LEAST = 1
 /** Max-min fair rates over all links. A change can affect any peer, so an event's cost may grow with the swarm. */
 export class MaxMinTransfers extends Transfers {
   private readonly fluid: Fluid
-  /** Capacity of each link as the fluid model knows it, bit/s: the uplink of a peer is constraint 2 p, its downlink 2 p + 1. */
+  /** Link capacities in the fluid model, bit/s: the uplink of peer p is constraint 2 p, its downlink 2 p + 1. */
   private known = new Float64Array(0)
   private activity = new Float64Array(0)
-  /** Bits of the piece in flight that have not been counted. */
+  /** Bits of the piece in flight not yet counted as sent, by `half`: one direction of a connection. */
   private uncounted = new Float64Array(0)
   /** Pending completion callbacks of transfers that were stopped at the instant they completed. */
   private stale = new Uint8Array(0)

@@ -7,7 +7,7 @@ const hajek =
 const zhu =
   'Zhu and Hajek, Stability of a peer-to-peer communication system, IEEE Trans. Information Theory 58(7), 2012, for pieces that take a fixed time to send'
 
-/** Nearly all lack the first piece, which takes the only seed 1 s to send to one of them. */
+/** The "one club": peers that lack only the first piece. The only seed needs 1 s to send it to one of them. */
 const club = {
   arrivals: 'poisson',
   oneClub: 600,

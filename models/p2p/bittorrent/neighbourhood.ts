@@ -7,7 +7,8 @@ import { Slot } from './slots.ts'
 import type { Tables } from './tables.ts'
 
 /**
- * Neighbour management: tracker requests, and opening and closing connections.
+ * Neighbour management: tracker requests, and opening and closing connections. A `half` is one direction of a
+ * connection, from the near peer to the far one; `half ^ 1` is the other.
  * @param couldServe called for a peer with a free slot that has a new neighbour
  */
 export function makeNeighbourhood(

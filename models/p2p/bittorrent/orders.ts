@@ -1,10 +1,10 @@
-/** The requests of peers to their uploaders, for whole pieces or for blocks. */
+/** Requests of peers to their uploaders, for whole pieces or blocks. A `half` is one direction of a connection. */
 export interface Orders {
   /** Starts requesting on a half that has just been unchoked. There must be something to request. */
   begin(half: number): void
   /**
    * What was in flight has arrived.
-   * @returns the piece that is complete by it, -1 when none is
+   * @returns the piece that this completes, or -1
    */
   arrived(half: number): number
   /** Requests more after an arrival. False if there is nothing left; then `stop` the half. */
@@ -17,7 +17,7 @@ export interface Orders {
    * @returns whether the receiver must request something again
    */
   stop(half: number, arrived: boolean): boolean
-  /** Halves that have nothing left to wait for, because others sent it: `stop` them. Emptied by the reader. */
+  /** Halves whose requests other uploaders have all satisfied. The caller stops or restarts them and clears this. */
   readonly done: number[]
   /** Whether an unchoked half may be idle because requests take a round trip. */
   readonly pauses: boolean

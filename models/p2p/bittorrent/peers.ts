@@ -51,7 +51,7 @@ export class Peers {
     resize(this.capacity)
   }
 
-  /** An id for a new peer with all columns 0. */
+  /** Allocates an id and resets its counters and events. The caller sets its role, links, slots and join time. */
   add(): number {
     const peer = this.free.pop() ?? this.next++
     if (peer === this.capacity) this.grow()
@@ -66,7 +66,6 @@ export class Peers {
     return peer
   }
 
-  /** Frees the id of a peer that has left. */
   remove(peer: number): void {
     this.present[peer] = 0
     this.free.push(peer)

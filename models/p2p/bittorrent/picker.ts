@@ -8,7 +8,7 @@ export class Picker {
   private readonly rules: Rules
   private readonly stream: RandomStream
   private readonly ties: Int32Array
-  /** How often each origin has sent each piece, or how many blocks of it, `origin * pieces + piece`; empty when seeds are not smart. */
+  /** Requests by `origin * pieces + piece`, so that a smart initial seed sends its least-sent piece; else empty. */
   private readonly timesSent: Int32Array
 
   constructor(pieces: Pieces, rules: Rules, stream: RandomStream) {
@@ -92,6 +92,7 @@ export class Picker {
       for (let rest = this.wanted(sender, receiver, i); rest !== 0; rest &= rest - 1) {
         const piece = i * 32 + 31 - Math.clz32(rest & -rest)
         const copies = rarest ? availability[receiver * count + piece]! : 0
+        // Copies fit in 16 bits, so they only break ties between pieces sent equally often.
         const weight = smart ? timesSent[sender * count + piece]! * 65_536 + copies : copies
         if (weight > least) continue
         if (weight < least) {

@@ -40,7 +40,7 @@ export class Pieces {
     })
   }
 
-  /** A new peer, whose row is empty, has all pieces but one. */
+  /** Gives a new peer all pieces but one. */
   fillBut(peer: number, piece: number): void {
     this.reset(peer, true)
     this.have[peer * this.words + (piece >>> 5)]! &= ~(1 << (piece & 31))
@@ -119,7 +119,7 @@ export class Pieces {
     this.inFlight[peer]!--
   }
 
-  /** Nothing of a begun piece is there or requested any more. */
+  /** Clears the begun mark of a piece of which nothing is received or requested. */
   forget(peer: number, piece: number): void {
     this.begun[peer * this.words + (piece >>> 5)]! &= ~(1 << (piece & 31))
   }

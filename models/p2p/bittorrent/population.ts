@@ -22,7 +22,6 @@ export function makePopulation(sim: Simulation, crowd: BitTorrent, swarm: Swarm,
   /** Leechers of the flash crowd that have not ended. */
   let left = crowd.leechers
 
-  /** Schedules the arrivals. */
   function start(): void {
     if (crowd.arrivals === 'poisson') {
       if (crowd.oneClub > 0) sim.schedule(0, () => admit(crowd.oneClub, 0))

@@ -4,19 +4,17 @@ import type { Orders } from './orders.ts'
 import { Slot } from './slots.ts'
 import type { Tables } from './tables.ts'
 
-/** Starts and ends uploads on halves; freed slots are filled at the end of an event. */
+/** Starts and ends uploads, each on a `half` (one direction of a connection). Freed slots fill at an event's end. */
 export function makeServices(sim: Simulation, tables: Tables & { readonly choker: Choker }, orders: Orders) {
   const { peers, connections, pieces, transfers, choker } = tables
   /** Peers that may have a slot to fill, and peers that a neighbour with a free slot could serve now. */
   const idle: number[] = []
   const waiting: number[] = []
 
-  /** A peer may have a slot to fill. */
   function mayServe(peer: number): void {
     idle.push(peer)
   }
 
-  /** A neighbour with a free slot may have something for a peer. */
   function mayBeServed(peer: number): void {
     waiting.push(peer)
   }
@@ -50,7 +48,7 @@ export function makeServices(sim: Simulation, tables: Tables & { readonly choker
     idle.push(end[half ^ 1]!)
   }
 
-  /** Ends a service before what is in flight has arrived. */
+  /** Ends an upload before what is in flight has arrived. */
   function interrupt(half: number): void {
     orders.stop(half, false)
     choker.vacate(half)

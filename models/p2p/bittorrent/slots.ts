@@ -2,11 +2,11 @@ import type { Connections } from './connections.ts'
 import { enlarge } from '../../shared/overlay/growing.ts'
 import type { Peers } from './peers.ts'
 
-/** How a slot was won. */
+/** Kinds of upload slot: a regular one goes to a preferred neighbour, an optimistic one to a random neighbour. */
 export const Slot = { none: 0, regular: 1, optimistic: 2 } as const
 export type Slot = (typeof Slot)[keyof typeof Slot]
 
-/** The upload slots of all peers: who holds which, and which are free. */
+/** The upload slots of all peers. A slot is held by a `half`: one direction of a connection, away from its peer. */
 export class Slots {
   /** Which slot a half occupies. */
   slot = new Uint8Array(0)
@@ -26,7 +26,7 @@ export class Slots {
     })
   }
 
-  /** The half takes a slot of its near peer. */
+  /** The half takes a slot of its sender. */
   occupy(half: number, slot: Slot, now: number): void {
     const peer = this.connections.end[half ^ 1]!
     this.slot[half] = slot
@@ -43,7 +43,6 @@ export class Slots {
     this.occupy(half, slot, since)
   }
 
-  /** The half gives its slot back. */
   vacate(half: number): void {
     const peer = this.connections.end[half ^ 1]!
     if (this.slot[half] === Slot.regular) this.peers.regularUsed[peer]!--

@@ -15,7 +15,6 @@ import { Slot } from './slots.ts'
 import type { TransferCallbacks, Transfers } from './transfers.ts'
 import type { Tables } from './tables.ts'
 
-/** Callbacks for what happens in a swarm. */
 export interface Observer {
   /** The last piece has arrived. Now the peer either leaves or becomes a seed: call one of the two. */
   completed(peer: number): void
@@ -69,7 +68,7 @@ export class Swarm {
   }
 
   /**
-   * Adds a peer. The origins must be the first to join. Call `settleUp` when all who join at this instant are in.
+   * Adds a peer. Origins (initial seeds) must join first. Call `settleUp` after the last join of this instant.
    * @param lacking the only piece that a leecher lacks; -1: it lacks all
    */
   join(role: Role, speed: Speed, { up, down }: Links, lacking = -1): number {
@@ -171,6 +170,7 @@ export class Swarm {
     for (let peer = 0; peer < this.peers.capacity; peer++) this.transfers.settleUploads(peer)
   }
 
+  /** A piece or block has arrived over a `half`: one direction of a connection; `half ^ 1` is the other. */
   private arrived(half: number): void {
     const { pieces, choker, orders } = this
     const receiver = this.connections.end[half]!

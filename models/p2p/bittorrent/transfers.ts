@@ -3,7 +3,6 @@ import type { Connections } from './connections.ts'
 import { enlarge } from '../../shared/overlay/growing.ts'
 import type { Peers } from './peers.ts'
 
-/** Callbacks for transfers. */
 export interface TransferCallbacks {
   /** A piece is complete: must call `proceed` or `stop` for the half. */
   readonly arrived: (half: number) => void
@@ -11,7 +10,7 @@ export interface TransferCallbacks {
   readonly moved: (sender: number, bits: number) => void
 }
 
-/** Pieces or blocks in flight, at most one per half-connection, and the bits sent. Subclasses set the rates. */
+/** Pieces or blocks in flight, at most one per `half` (direction of a connection). Subclasses set the rates. */
 export abstract class Transfers {
   /** Piece in flight, -1 when the half is idle. */
   piece = new Int32Array(0)
@@ -28,7 +27,7 @@ export abstract class Transfers {
   /** Bits of the pieces that were begun on the half, and of those that have arrived, since it was connected. */
   begun = new Float64Array(0)
   delivered = new Float64Array(0)
-  /** 1 where the half or its twin has carried data since the reader last cleared this flag. */
+  /** 1 where either direction has carried data since the choker last cleared this flag. */
   recentlyUsed = new Uint8Array(0)
   /** When something last arrived over the half; when it was connected if nothing has, s. */
   lastAt = new Float64Array(0)

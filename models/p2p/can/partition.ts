@@ -6,9 +6,9 @@ export class Partition {
   readonly dimensions: number
   /** Zones ever made; those that were removed keep their number. */
   zones = 1
-  /** Zones that are there. */
+  /** Zones not removed. */
   live = 1
-  /** boxes[(zone * dimensions + i) * 2] and the one behind: lower and upper bound in dimension i. */
+  /** boxes[(zone * dimensions + i) * 2] and the next entry: lower and upper bound in dimension i. */
   readonly boxes: Float64Array
   /** Tree node of a zone, -1 when it was removed. */
   private readonly nodeOf: Int32Array
@@ -34,7 +34,6 @@ export class Partition {
     this.depth = new Uint8Array(2 * capacity)
   }
 
-  /** False for a zone that was removed. */
   has(zone: number): boolean {
     return this.nodeOf[zone]! >= 0
   }
@@ -245,7 +244,7 @@ export class Partition {
   }
 }
 
-/** Siblings are an odd number and the even one behind it. */
+/** Sibling nodes are numbered 2k - 1 and 2k. */
 function sibling(node: number): number {
   return node % 2 === 1 ? node + 1 : node - 1
 }

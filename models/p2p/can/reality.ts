@@ -3,7 +3,7 @@ import type { Latency } from '../../shared/overlay/underlay.ts'
 import type { Can } from './parameters.ts'
 import { Partition } from './partition.ts'
 
-/** One coordinate space and the members of its zones. */
+/** A reality: one of a CAN's independent coordinate spaces, divided into zones that nodes own. */
 export class Reality {
   readonly partition: Partition
   /** Zone of each node. */
@@ -106,7 +106,7 @@ export class Reality {
     return largest
   }
 
-  /** The smallest neighbour of a zone, whose timer runs out first; the first of several. */
+  /** The smallest neighbour of a zone, whose take-over timer expires first; ties go to the first. */
   private smallestAround(zone: number): number {
     const { partition, near } = this
     partition.neighbours(zone, near)

@@ -16,9 +16,9 @@ export class Router {
   private readonly p: Can
   private readonly contact: Contact
   private readonly anyDead: boolean
-  /** Zone, in each reality, of the node where the message stands. */
+  /** Zone of the message's current node in each reality (independent coordinate space). */
   private readonly zones: Int32Array
-  /** Zones whose members were all found dead from where the message stands: zone * realities + reality. */
+  /** Zones whose members were all found dead from the current node: zone * realities + reality. */
   private readonly avoid: number[] = []
 
   /** @param dead 1 for each node that is down without others knowing */
@@ -42,7 +42,7 @@ export class Router {
     let node = origin
     this.enter(node, 0, this.realities[0]!.zoneOf[node]!)
     let left = this.distance(point)
-    // Measured to centres, a message may go round in circles: it is then back where it was after 1, 2, 4, 8, ... hops.
+    // Routing by zone centres can loop. Brent's cycle detection: compare with the node at hop 1, 2, 4, 8, ...
     let mark = node
     let markAt = 1
     while (left > 0) {
@@ -116,7 +116,7 @@ export class Router {
     for (let r = 0; r < zones.length; r++) if (r !== reality) zones[r] = this.realities[r]!.zoneOf[node]!
   }
 
-  /** Squared distance to a point from the nearest zone of the node where the message stands; 0 where that owns it. */
+  /** Squared distance to a point from the nearest zone of the current node; 0 if that node owns the point. */
   private distance(point: Float64Array): number {
     let least = Infinity
     for (let r = 0; r < this.realities.length; r++) {

@@ -16,10 +16,10 @@ export interface Space {
   readonly takeOverRequests: number
 }
 
-/** Keys by which the share that is lost is estimated. */
+/** Sample size for estimating the fraction of lost keys. */
 const sampledKeys = 10_000
 
-/** Joins all nodes one by one in each reality, then applies simultaneous failures and take-overs. */
+/** Joins all nodes in each reality (independent coordinate space), then applies failures and take-overs at once. */
 export function populate(sim: Simulation, p: Can): Space {
   const points = sim.stream('joins')
   const realities = Array.from({ length: p.realities }, () => joined(p, points))

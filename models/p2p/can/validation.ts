@@ -43,7 +43,7 @@ const volumes: Claim[] = [-3, -2, -1, 0, 1, 2].map((countedVolume) => {
         `Exact mean (growth-theory.ts); ${paper}, figure on uniform partitioning: about 40 % at the mean, 8 times at most; ${independent}`,
       )
       .with({ ...noTraffic, nodes: 1 << 16, dimensions: 3, countedVolume })
-      // There are few of the smallest and of the largest.
+      // The smallest and largest zones are rare, so they need more replications.
       .run({ ...run, replications: countedVolume === -3 || countedVolume === 2 ? 10 : 4 })
       .precision(0.15)
       .gives({ shareAtVolume: share })

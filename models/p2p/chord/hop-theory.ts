@@ -26,13 +26,13 @@ interface ShortStretches {
   law(n: number, m: number): Float64Array
 }
 
-/** The laws that are known for a reach: a table for more points continues that for fewer. */
+/** Cache of T(n, m) by `reach` (see `hopDistribution`), extended when more points are needed. */
 const knownLaws = memoized((_reach: number): Float64Array[] => [])
-/** More hops than any of these stretches takes with a probability that a double can tell from 0. */
+/** Length of a hop distribution for a short stretch: more hops have negligible probability. */
 const SHORT_HOPS = 30
 /** Probabilities below this are left out. */
 const negligible = 1e-17
-/** Nor does a ring of 2^40 nodes need more than this. */
+/** Length of a hop distribution for a whole ring: enough for 2^40 nodes. */
 const LONG_HOPS = 96
 
 /**

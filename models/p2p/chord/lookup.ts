@@ -27,7 +27,7 @@ class Due {
   fetch(overlay: Overlay): void {
     const { lookups, count } = this
     let read = 0
-    // The key and the list are objects of their own.
+    // The key and the `avoid` list are separate heap objects, so prefetch them too.
     for (let i = 0; i < count; i++) {
       const lookup = lookups[i]!
       read += lookup.key + lookup.avoid.length
@@ -47,7 +47,7 @@ class ChordLookup extends LookupUnderWay {
     this.due = due
   }
 
-  /** The kernel reads this shortly before the event, maybe more than once. */
+  /** Prefetch hook: the kernel reads this shortly before the event, maybe more than once. */
   get processBody(): object {
     this.due.add(this)
     return this

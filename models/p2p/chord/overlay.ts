@@ -10,7 +10,7 @@ export interface Request {
 
 /** The current routing tables. Nodes are numbers; -1 means none. */
 export interface Overlay {
-  /** Where bytes are counted; not at rest. */
+  /** Counts the bytes of messages; undefined for a static ring. */
   readonly traffic: Traffic | undefined
   idOf(node: number): number
   /** Distance from one node to another, a full circle from a node to itself. */
@@ -35,7 +35,7 @@ export interface Overlay {
   isOwner(node: number, key: number): boolean
 }
 
-/** Distance from a node to a key. A node requested its own id does not know that it is the owner: a full circle. */
+/** Distance from a node to a key. Its own id is a full circle away, so that lookup is routed like any other. */
 export function distanceToKey(overlay: Overlay, node: number, key: number): number {
   return clockwise(overlay.idOf(node), key) || idSpace
 }
@@ -85,7 +85,7 @@ function closestFinger(overlay: Overlay, node: number, distance: number, avoid: 
   return isAmong(avoid, successor) ? -1 : successor
 }
 
-/** Most lookups meet no dead node, and `includes` is a call. */
+/** Skips the call of `includes` in the common case that a lookup has met no dead node. */
 function isAmong(avoid: readonly number[], node: number): boolean {
   return avoid.length > 0 && avoid.includes(node)
 }

@@ -66,7 +66,7 @@ function dealHosts(positions: number, share: number, stream: RandomStream): Uint
 }
 
 /**
- * The tables of a ring at rest: correct, except that nodes may have died without anyone knowing yet.
+ * The tables of a static ring: correct, except that nodes may have died without anyone knowing yet.
  * @param successors length of the successor lists; they hold everybody in a smaller ring
  */
 export function atRest({ routed: ring, dead }: Pick<Population, 'routed' | 'dead'>, successors: number): Overlay {

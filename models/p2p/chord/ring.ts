@@ -2,7 +2,7 @@ import { bitsOf, clockwise, idBits, idSpace } from '../../shared/overlay/identif
 
 export { clockwise, idBits, idSpace, randomId, randomIds } from '../../shared/overlay/identifiers.ts'
 
-/** Fingers that span less than this share of the mean gap between nodes are left to the successor. */
+/** Finger levels kept beyond log2 of the node count. Shorter fingers would nearly always point to the successor. */
 const spareBits = 8
 
 /** `count` ids in ascending order, as far apart as they can be. */
@@ -11,7 +11,7 @@ export function evenIds(count: number): Float64Array {
 }
 
 /**
- * A ring at rest: positions 0 to size - 1 in the order of their ids, each with a correct finger table. The successor list
+ * A static ring: positions 0 to size - 1 in id order, each with a correct finger table. The successor list
  * of a position needs no memory: it is the positions that follow.
  */
 export class Ring {
@@ -68,7 +68,6 @@ export class Ring {
     return level < levels ? ids[fingers[position * levels + level]!]! : 0
   }
 
-  /** The entry of the successor list that is `step` places after a position. */
   successor(position: number, step = 1): number {
     const next = position + step
     return next < this.size ? next : next % this.size
@@ -105,6 +104,7 @@ export class Ring {
 /** Largest exponent b with 2^b < distance, for a distance of 2 to idSpace. */
 export function exponentBelow(distance: number): number {
   const last = distance - 1
+  // `clz32` takes 32 bits, so look at the upper 32 of the 52 first.
   const high = Math.floor(last / 0x100000)
   return high > 0 ? 51 - Math.clz32(high) : 31 - Math.clz32(last)
 }

@@ -139,7 +139,7 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
     this.copyList(node, successor)
     const source = this.roster.slotOf(successor) * this.levels
     this.fingers.copyWithin(slot * this.levels, source, source + this.levels)
-    // Fingers that end between the successor and its own successor, which that does not keep.
+    // Levels that the successor does not keep, because they would point to its own successor.
     const beyond = this.successor(successor, 1)
     for (let level = this.reaching(successor); level < this.reaching(node); level++) {
       this.fingers[slot * this.levels + level] = beyond
@@ -188,7 +188,7 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
     this.copyList(node, successor)
   }
 
-  /** Fingers that did not reach beyond the old successor but do beyond the new one mean the old. */
+  /** The successor changes to a nearer node: fingers that fall between the two now point to the old successor. */
   private stepOver(node: number, old: number, next: number): void {
     const start = this.roster.slotOf(node) * this.levels
     const last = this.levelsBeyond(this.distance(node, next))

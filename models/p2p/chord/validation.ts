@@ -8,7 +8,7 @@ const exactLaw = 'Exact distribution of the path length on a ring of random ids 
 const sigcomm = 'Stoica et al., Chord, SIGCOMM 2001'
 const ton = 'Stoica et al., Chord, IEEE/ACM Transactions on Networking 11(1), 2003'
 
-/** Millions of lookups each; its means are good to two digits after the point. */
+/** Each reference value comes from millions of lookups and is accurate to two decimal places. */
 const independent = 'Independent Monte-Carlo program, written from the description of the protocol'
 
 const run = { horizon: Infinity, replications: 20 } as const

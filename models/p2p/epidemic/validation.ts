@@ -6,7 +6,7 @@ const printed: Tolerance = {
   relative: 0.05,
   reason: 'means of a Monte-Carlo study of 1000 sites, printed with two or three digits',
 }
-/** Residues of a few sites in a thousand. */
+/** For residues (the fraction of sites never informed) of a few in a thousand. */
 const fewDigits: Tolerance = { relative: 0.1, reason: 'printed with one or two digits' }
 
 const runs = (replications: number): RunLength => ({ horizon: Infinity, replications })
@@ -36,7 +36,7 @@ function everywhere(sentence: string, exchange: string, sites: number, lastDelay
     .gives({ lastDelay, residue: 0 })
 }
 
-/** The same for a network small enough to solve the Markov chain of informed sites. */
+/** Time to inform all of 1000 sites: few enough to solve the Markov chain of informed sites exactly. */
 function thousand(sentence: string, exchange: string, lastDelay: number, replications: number): Claim {
   return claim(sentence)
     .from('exact: mean absorption time of the Markov chain of the number of informed sites (cover.test.ts)')

@@ -25,7 +25,6 @@ export function iterativeLookups(
   between: Latency,
   p: Kademlia,
 ): LookUp {
-  /** Nodes heard of. */
   const list = new Shortlist(Math.min(dead.length, ROOM))
   /** The current lookup. Replies to earlier ones are ignored. */
   let current: Lookup | undefined

@@ -58,7 +58,7 @@ function sizeProblem({ protocol, nodes, bucketSize }: Kademlia): string | undefi
   return `nodes x bucketSize = ${nodes * bucketSize}: expected at most ${mostContacts} while the protocol runs.`
 }
 
-/** Builds the overlay and starts its lookups. @returns the network, unless it is at rest */
+/** Builds the overlay and starts its lookups. @returns the network, unless it is static */
 function start(sim: Simulation, p: Kademlia, outcomes: Outcomes): Running | undefined {
   const nodes = p.protocol === 'running' ? presentAtStart(p) : p.nodes
   const tables = new Tables(nodes, p.bucketSize, sim.stream('ids'), sim.stream('contacts'))

@@ -21,7 +21,7 @@ class Request {
   serial = 0
   origin = 0
   node = 0
-  /** Its node is known not to answer. */
+  /** The node is dead, so the request will time out. */
   late = false
   readonly arrive: () => void
 
@@ -39,7 +39,7 @@ export class Searches extends Lookups<Search, Running, Kademlia> {
     return new Search(this, 4 * bucketSize + 16 * parallel + 64)
   }
 
-  /** Begins with what the origin knows. */
+  /** Starts a lookup from the origin's own contacts. */
   advance(search: Search): void {
     const { network, sim } = this
     const { list, origin, key } = search

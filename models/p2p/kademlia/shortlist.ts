@@ -53,13 +53,13 @@ export class Shortlist {
     this.size = end + 1
   }
 
-  /** Place of a node, -1 where it has been forgotten. */
+  /** Index of a node; -1 if it is not on the list. */
   placeOf(node: number): number {
     for (let place = 0; place < this.size; place++) if (this.nodes[place] === node) return place
     return -1
   }
 
-  /** Place of the closest node that is not known to be dead. The origin is never. */
+  /** Index of the closest node not known to be dead. The origin is never marked dead. */
   closest(): number {
     let place = 0
     while (this.states[place] === DEAD) place++
@@ -79,7 +79,7 @@ export class Shortlist {
     return -1
   }
 
-  /** Place of the node that the lookup has found; -1 while it has to go on. */
+  /** Index of the node that the lookup has found; -1 while it must continue. */
   result({ until, bucketSize }: Pick<Kademlia, 'until' | 'bucketSize'>): number {
     const place = this.closest()
     return (until === 'closest' ? this.states[place] === ANSWERED : this.complete(bucketSize)) ? place : -1

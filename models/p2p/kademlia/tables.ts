@@ -1,7 +1,7 @@
 import type { RandomStream } from '../../../engine/index.ts'
 import { Redraw, idSpace, lowerBound, randomIds, xorDistance } from '../../shared/overlay/identifiers.ts'
 
-/** Buckets of a node: more than a million nodes have, whose ids share 20 bits and some more by chance. */
+/** Upper bound on the buckets of a node: ids have 52 bits. */
 const mostLevels = 53
 
 /**
@@ -17,7 +17,7 @@ export class Tables {
   private readonly seed: number
   private readonly redraw = new Redraw()
   private readonly picks: Int32Array
-  /** Of the contacts of a bucket, their ids first. */
+  /** Scratch space for sorting a bucket: holds the ids of its contacts, then their distances from the key. */
   private readonly distances: Float64Array
   /** Bounds of the buckets of a node, by level, and whether the key lies on that side. */
   private readonly lows = new Int32Array(mostLevels)

@@ -4,7 +4,7 @@ import type { EntryCount, Roster } from '../../shared/overlay/roster.ts'
 import type { Latency } from '../../shared/overlay/underlay.ts'
 import { type TableParameters, circular, widthOf } from './tables.ts'
 
-/** Rows beyond those the number of nodes needs, in bits: one node in 2^8 has an entry that belongs deeper. */
+/** Rows beyond those the number of nodes needs, in bits: only one node in 2^8 has an entry that needs more. */
 const spareBits = 8
 
 /** Leaf sets (nearest first on each side) and routing tables of live nodes, as rows by slot; -1 where empty. */
@@ -47,7 +47,7 @@ export class RoutingState {
     this.table.fill(-1, slot * entries, (slot + 1) * entries)
   }
 
-  /** A node knows another, which is alive, and puts it wherever it belongs. */
+  /** Adds a live node to the leaf set (the nodes with the nearest ids) and routing table of `node`, where it fits. */
   learn(node: number, other: number): void {
     if (node === other) return
     this.putLeaf(node, other, false)

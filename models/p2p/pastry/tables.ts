@@ -6,7 +6,7 @@ import type { Pastry } from './parameters.ts'
 /** What the tables depend on. */
 export type TableParameters = Pick<Pastry, 'nodes' | 'digitBits' | 'leafSet' | 'candidates'>
 
-/** Nodes whose routing tables are counted in a run. */
+/** Sample size for the mean number of routing table entries. */
 const countedTables = 200
 
 /** Distance of two ids on the circle, 0 to idSpace / 2. */
@@ -15,7 +15,7 @@ export function circular(a: number, b: number): number {
   return straight < idSpace / 2 ? straight : idSpace - straight
 }
 
-/** Width of the ids that share the digits up to and with that of a row. @param base digits are 0 to base - 1 */
+/** Size of an id range that shares its first `row + 1` digits. @param base digits are 0 to base - 1 */
 export function widthOf(row: number, base: number): number {
   let width = idSpace
   for (let digit = 0; digit <= row; digit++) width /= base

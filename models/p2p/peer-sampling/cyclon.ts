@@ -22,7 +22,7 @@ export class Cyclon {
     this.reply = entries(length)
   }
 
-  /** The shuffle that a node begins in a cycle. */
+  /** One shuffle. A view is a node's list of known peers; a descriptor is an entry: a peer and its freshness. */
   exchange(node: number): void {
     const { views } = this
     if (views.count[node] === 0) return

@@ -4,7 +4,7 @@ import type { PeerSampling } from './parameters.ts'
 import { choosePartner } from './selection.ts'
 
 /**
- * The framework of 2007: nodes send half of their views and then drop what is too much, first old descriptors (healer),
+ * Nodes send half of their views (lists of known peers), then drop the excess: first old descriptors (healer),
  * then what they sent (swapper), then any (blind). Views are in no order; descriptors grow older with each exchange.
  * @source Jelasity, Voulgaris, Guerraoui, Kermarrec and van Steen, Gossip-based peer sampling, ACM TOCS 25(3), 2007,
  *   figure 1
@@ -33,7 +33,6 @@ export class HalfViews {
     this.merged = entries(views.size + half)
   }
 
-  /** The exchange that a node begins in a cycle. */
   exchange(node: number): void {
     const { views } = this
     const { propagation } = this.rules

@@ -5,9 +5,9 @@ import type { PeerSampling } from './parameters.ts'
 import { choosePartner } from './selection.ts'
 
 /**
- * The framework of 2004: nodes send whole views and themselves, and keep some of all that they then know. Views are kept in
- * order, the freshest first, of two equally fresh ones either. Freshness is the cycle in which a descriptor was made or,
- * where hops count, one less the hops.
+ * Nodes send themselves and their whole views (lists of known peers), and keep part of the union. Views are kept in
+ * order, freshest first, ties at random. Freshness is the cycle in which a descriptor was made or,
+ * where hops count, 1 minus the hops that it has travelled.
  * @source Jelasity, Guerraoui, Kermarrec and van Steen, The peer sampling service, Middleware 2004, section 3
  */
 export class WholeViews {
@@ -31,7 +31,6 @@ export class WholeViews {
     this.other = entries(most)
   }
 
-  /** The exchange that a node begins in a cycle. */
   exchange(node: number, cycle: number): void {
     const { propagation } = this.rules
     const partner = choosePartner(this.views, node, this.rules, this.stream)
@@ -86,7 +85,7 @@ export class WholeViews {
     views.count[node] = kept
     let at = viewSelection === 'tail' ? length - kept : 0
     for (let i = 0; i < kept; at++) {
-      // At random: each with the chance that makes all subsets equally likely.
+      // Selection sampling: all subsets are equally likely.
       if (viewSelection === 'rand' && stream.uniform01() * (length - at) >= kept - i) continue
       views.peer[to + i] = peer[at]!
       views.freshness[to + i++] = freshness[at]!

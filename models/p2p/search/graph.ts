@@ -82,6 +82,7 @@ class Pairs {
   readonly from: Int32Array
   readonly to: Int32Array
   count = 0
+  /** Index of a pair plus 1; 0 marks an empty slot. */
   private readonly table: Int32Array
   /** Result of the prefetch, stored so that the compiler does not eliminate the read. */
   protected seen = 0
@@ -114,7 +115,7 @@ class Pairs {
     return (hash ^ (hash >>> 15)) & (this.table.length - 1)
   }
 
-  /** Does nothing when the pair is there, or is a node twice. */
+  /** Does nothing for a duplicate or a self-loop. */
   add(one: number, other: number): void {
     if (one === other) return
     const a = Math.min(one, other)

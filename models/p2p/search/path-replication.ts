@@ -10,9 +10,9 @@ import { QueriedObjects } from './replication.ts'
 export class PathReplication extends QueriedObjects {
   /** Copies of each object, the owner's not counted. */
   readonly count: Int32Array
-  /** Objects by place, -1 where there is none yet: `slot[node * storage + i]`. */
+  /** The object stored in each cache slot: `slot[node * storage + i]`. */
   private readonly slot: Int32Array
-  /** Place that is overwritten next, by node. */
+  /** Slot that is overwritten next, by node. */
   private readonly oldest: Int32Array
   private readonly owner: Int32Array
   private readonly nodes: number
@@ -30,7 +30,7 @@ export class PathReplication extends QueriedObjects {
     this.count = new Int32Array(q.length)
     this.slot = new Int32Array(nodes * storage)
     this.oldest = new Int32Array(nodes)
-    // Start: every place taken, each object as often as the others.
+    // Initially every slot holds a uniformly random object.
     for (let i = 0; i < this.slot.length; i++) this.count[(this.slot[i] = (stream.uniform01() * q.length) | 0)]!++
     this.owner = Int32Array.from(q, () => (stream.uniform01() * nodes) | 0)
   }

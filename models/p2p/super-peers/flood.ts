@@ -1,7 +1,7 @@
 import { FetchedRows, TOGETHER } from '../../shared/graph/rows.ts'
 import type { Overlay } from './overlay.ts'
 
-/** Floods among clusters, one at a time. Message counts and one bit per cluster keep a million peers in L2 cache. */
+/** Floods one query at a time among clusters (super-peers with their clients), in arrays compact enough to cache. */
 export class Flood {
   /** Messages that carry a query, by the cluster that gets them and by the one that sends them. */
   readonly received: Int32Array
@@ -12,7 +12,7 @@ export class Flood {
   duplicates = 0
   /** Clusters that the last query has reached, the one that asks included. */
   tail = 0
-  /** These clusters in the order in which they got it: `queue[0 .. tail)`; and the place in it of the one each has it from. */
+  /** These clusters in order of arrival, `queue[0 .. tail)`, and for each the queue index of its sender. */
   readonly queue: Int32Array
   readonly from: Int32Array
   private readonly overlay: Overlay
@@ -34,13 +34,11 @@ export class Flood {
     this.reached = new Int32Array((clusters + 31) >>> 5)
   }
 
-  /** Forgets what has been counted. */
   reset(): void {
     this.forgetMessages()
     this.forwarded = this.duplicates = 0
   }
 
-  /** Forgets how many messages each cluster has got and sent. */
   forgetMessages(): void {
     this.received.fill(0)
     this.sent.fill(0)

@@ -5,7 +5,7 @@ import type { Clusters } from './clusters.ts'
 /**
  * Super-peers that choose themselves by gossip. At first every peer serves itself alone. In each cycle every super-peer with
  * room left looks for one of lower capacity, takes over clients of it as far as there is room, and the other too when that has
- * no client left and there is room still. The clients of a super-peer form a chain.
+ * no client left and there is room still. The clients of a super-peer form a linked list.
  * @param capacity clients that each peer can serve, itself not counted
  * @param attempts random super-peers that one looks at in a cycle
  * @source Montresor, A robust protocol for building superpeer overlay topologies, P2P 2004
@@ -64,7 +64,6 @@ export function selfOrganisation(capacity: Int32Array, attempts: number, stream:
     }
   }
 
-  /** The clusters that there are now. */
   function clusters(): Clusters {
     const cluster = new Int32Array(peers).fill(-1)
     for (let i = 0; i < count; i++) {

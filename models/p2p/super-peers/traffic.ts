@@ -60,14 +60,13 @@ export class Traffic {
     return bytes.map((each, cluster) => each + messages[cluster]! * this.rules.queryBytes)
   }
 
-  /** Turns the messages of floods into bytes, before a count of 32 bits is full. */
+  /** Turns the messages of floods into bytes, before their 32-bit counters overflow. */
   private settle(): void {
     this.receivedBytes.set(this.received)
     this.sentBytes.set(this.sent)
     this.flood.forgetMessages()
   }
 
-  /** Forgets what has been counted. */
   reset(): void {
     this.flood.reset()
     this.receivedBytes.fill(0)

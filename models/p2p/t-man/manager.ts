@@ -5,7 +5,7 @@ import { Views } from '../../shared/gossip/views.ts'
 import type { TMan } from './parameters.ts'
 import type { Target } from './target.ts'
 
-/** Each node keeps its closest peers in the target, sorted by distance, and exchanges views with close peers. */
+/** T-Man: each node keeps a view of its closest peers in the target topology, and exchanges it with close peers. */
 export class TopologyManager {
   private readonly rules: TMan
   private readonly target: Target
@@ -136,7 +136,6 @@ export class TopologyManager {
 
 /** The peer-sampling layer: gives a node random peers. */
 export interface Sampling {
-  /** A cycle passes. */
   cycle(): void
   /** A random peer as the node sees it, perhaps the node itself. */
   peerOf(node: number): number

@@ -139,7 +139,6 @@ export function oneAtATime(sim: Simulation, choice: Choice, slice: number) {
   let since = 0
   let end: EventHandle | undefined
 
-  /** A job arrives. */
   function submit(job: Job): void {
     if (current === undefined) {
       busy.set(1)

@@ -1,5 +1,5 @@
 /**
- * Probability that three single servers in series hold a number of customers in all before they are empty again, after an arrival
+ * Probability that three single servers in series reach `target` customers in total before emptying, after an arrival
  * to the empty network. The first-step equations of the Markov chain are solved by Gauss-Seidel iteration from 0, which subtracts nothing.
  * @param rates of service, per second
  * @source Parekh and Walrand, IEEE Transactions on Automatic Control 34(1), 1989: overflow of the total in a network of queues.
@@ -11,7 +11,7 @@ export function overflowProbability(
 ): number {
   const [first, second, third] = rates
   const [across, along] = [(target + 1) * (target + 1), target + 1]
-  /** By the numbers at the three stations. */
+  /** Overflow probability by state: `a * across + b * along + c` for a, b and c customers at the stations. */
   const chances = new Float64Array(across * (target + 1))
   for (let before = -1; chances[across]! > before * (1 + 1e-10);) {
     before = chances[across]!

@@ -46,7 +46,8 @@ export default [
     .with({ secondService: '150ms' })
     .run({ warmUp: 100, horizon: 5100, replications: 12 })
     .gives({ secondCustomers: 0.75 + 0.5625 / 0.5 }),
-  // The total is a good level because the slowest station is the last: Glasserman and Kou, ACM TOMACS 5(1), 1995, on other orders.
+  // Rare-event splitting can use the total number of customers as its level because the slowest station is the last.
+  // For other orders see Glasserman and Kou, ACM TOMACS 5(1), 1995.
   claim('At 5, 10 and 20 % load three stations in series hold 14 customers in about two of a billion busy periods.')
     .from('The first-step equations of the Markov chain, solved in overflow.ts')
     .with({

@@ -20,7 +20,7 @@ export class Call {
   readonly startedAt: number
   /** Duration of each execution of this call, s: a retry of a slow call is slow too. */
   readonly work: number
-  /** Time that an execution at the second server takes, s. */
+  /** Duration of a hedged execution, s: a copy of the request sent to a second server when the reply is slow. */
   readonly hedgeWork: number
   /** Undefined in an open load, where every call comes from another client. */
   readonly caller: Caller | undefined
@@ -28,7 +28,6 @@ export class Call {
   requests = 0
   /** Replies sent by the server. */
   replies = 0
-  /** Acknowledgements sent. */
   acknowledgements = 0
   /** Times that the procedure was executed for this call. */
   executions = 0

@@ -131,6 +131,7 @@ export const formulas = {
   }),
 }
 
+/** Restricts a formula to undisturbed settings and finite results; undefined otherwise. */
 function applied(formula: Formula): (p: Settings) => number | undefined {
   return (p) => {
     const schedule = scheduleOf(p)
@@ -140,7 +141,7 @@ function applied(formula: Formula): (p: Settings) => number | undefined {
   }
 }
 
-/** A run that ends after some number of calls has no steady state to take averages over time from. */
+/** Like `applied`, for time averages: a run that ends after a fixed number of calls has no steady state. */
 function inSteadyState(formula: Formula): (p: Settings) => number | undefined {
   const inside = applied(formula)
   return (p) => (p.calls > 0 ? undefined : inside(p))

@@ -65,7 +65,7 @@ export function openLedger(sim: Simulation, p: Settings) {
 
 export type Ledger = ReturnType<typeof openLedger>
 
-/** Counts what happens within the slice of time; sweeping its start draws a time series. */
+/** Counts events in the window of `sliceLength` seconds from `sliceStart`; sweeping the start gives a time series. */
 export function makeSlice(sim: Simulation, { sliceStart: start, sliceLength }: Settings) {
   const end = start + sliceLength
   let count = 0

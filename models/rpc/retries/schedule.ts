@@ -12,7 +12,7 @@ export interface Schedule {
   readonly longestPauses: readonly number[]
 }
 
-/** Attempts that are still reached with this probability, times the growth of the gaps, are not worth summing. */
+/** Sums omit an attempt if the probability of reaching it, times the growth of the gaps, is below this. */
 const negligible = 1e-15
 const manyAttempts = 2000
 

@@ -3,7 +3,7 @@ import type { Call } from './call.ts'
 import { type Ledger, makeSlice } from './ledger.ts'
 import { limit, type Settings } from './parameters.ts'
 
-/** What one execution adds to the variable that the procedure increments: the usual example of an operation that must not be repeated. */
+/** What each execution adds to a variable: the usual example of an operation that is not idempotent. */
 export const increment = 1000
 
 /** Where a server is connected. */
@@ -38,7 +38,6 @@ export function makeServer(sim: Simulation, p: Settings, { ledger, table, send, 
     sim.schedule(p.outageStart + p.outageLength, () => servers.setCapacity(limit(p.servers)))
   }
 
-  /** A request has arrived. */
   function receiveRequest(call: Call): void {
     server.arrivals.increment()
     server.arrivalsInSlice.increment()
@@ -47,7 +46,6 @@ export function makeServer(sim: Simulation, p: Settings, { ledger, table, send, 
     execute(call)
   }
 
-  /** The acknowledgement of a reply has arrived. */
   function receiveAcknowledgement(call: Call): void {
     table?.acknowledge(call)
     if (call.replyTimer === undefined) return

@@ -18,7 +18,7 @@ const database = {
   backoff: 'none',
 } satisfies Record<string, PlainValue>
 
-/** Rates of the published system over those that are simulated: thresholds stay as they are. */
+/** The published call rates and capacity are divided by this, which keeps the utilisation and saves events. */
 const scale = 20
 
 const claim = claimsWith({ source: hotOs, parameters: database, run: { warmUp: 60, horizon: 160, replications: 10 } })

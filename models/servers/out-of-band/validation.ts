@@ -8,7 +8,7 @@ const mg1 = 'Pollaczek and Khinchine: Kleinrock, Queueing Systems vol. 1 (1975),
 const unit = { urgentService: 'exponential(1s)', bulkService: 'exponential(1s)' }
 /** A third of the messages is urgent, at a load of 80 %. */
 const many = { ...unit, urgentRate: 0.3, bulkRate: 0.5 }
-/** One in twenty. */
+/** One message in twenty is urgent, at the same load. */
 const few = { ...unit, urgentRate: 0.04, bulkRate: 0.76 }
 const run = { warmUp: 500, horizon: 45_500, replications: 30 }
 

@@ -28,7 +28,6 @@ export function makeClients(sim: Simulation, p: Settings) {
   const dirty = new Uint8Array(p.clients)
   let server: Server
 
-  /** Starts the workload. */
   function begin(given: Server): void {
     server = given
     for (let client = 0; client < p.clients; client++) {

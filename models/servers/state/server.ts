@@ -26,7 +26,7 @@ export function makeServer(sim: Simulation, p: Settings, clients: CopyHolders) {
     consistency: sim.counter('consistency messages'),
     /** Of these, requests to read and their replies. */
     extensions: sim.counter('extension messages'),
-    /** Leases or callbacks that the server must track. */
+    /** Leases (promises to tell a client before its file changes) and callbacks (leases without expiry) in force. */
     records: sim.timeWeighted('records'),
     /** Number of the last write, by file. */
     versions: new Int32Array(p.clients / p.sharing),
@@ -73,6 +73,7 @@ export function makeServer(sim: Simulation, p: Settings, clients: CopyHolders) {
   function write(client: number, flushed: (waited: number) => void): void {
     work(p.serverTime, () => {
       const file = fileOf(client)
+      // `missing` starts at 1 for the server's own approval, given below.
       const write: Write = { client, arrivedAt: sim.now, flushed, missing: 1 }
       waiting[file]!++
       if (asks && p.sharing > 1) askOthers(file, write)

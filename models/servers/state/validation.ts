@@ -8,7 +8,7 @@ const renewal = 'Renewal theory: Feller, An Introduction to Probability Theory, 
 
 /** Table 2 of Gray and Cheriton, the V system: the defaults of the model. */
 const table2 = { readRate: 0.864, writeRate: 0.039 }
-/** t_s less propagation, processing and the uncertainty of clocks. */
+/** The lease term at the client, s: the server's term t_s less propagation, processing and clock uncertainty. */
 const atClient = (term: number): number => Math.max(0, term - (0.001 + 2 * 0.00025) - 0.1)
 
 const run = { warmUp: 100, horizon: 3100, replications: 10 }
@@ -71,7 +71,7 @@ const dropped = (refreshLoss: number, missedRefreshes: number, hours: number): C
   )
     .from('Independent losses: k in a row have probability p^k')
     .with({ readRate: 0, writeRate: 0, clients: 100, refreshInterval: '60s', missedRefreshes, refreshLoss })
-    // One refresh in a thousand or ten is followed by a false expiry: there must be many of them.
+    // False expiries are rare, so the run must cover many refreshes.
     .run({ warmUp: 3600, horizon: hours * 3600, replications: 10 })
     .gives({ falseExpiry: math.pow(refreshLoss, missedRefreshes) })
 

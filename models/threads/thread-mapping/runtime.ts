@@ -13,6 +13,7 @@ export interface Program {
 }
 
 const NOBODY = -1
+/** In `mounted`: the kernel thread runs an upcall, which tells the user-level scheduler that a thread has blocked. */
 const UPCALL = -2
 
 /**

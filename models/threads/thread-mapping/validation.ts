@@ -23,7 +23,7 @@ const manyToOne: Claim[] = [
       .from(`Effect of a blocking call: ${anderson}; X = 1 / (C + B)`)
       .with({ mapping: 'many-to-one', threads, cores: 4, cpu: 'deterministic(2ms)', blocking: 'deterministic(8ms)' })
       .run({ warmUp: 2.005, horizon: 12.005, replications: 3 })
-      // Requests end at 10, 20, ... ms, and what ends at the horizon itself is not counted: on both sides of the window.
+      // Requests end at 10, 20, ... ms, so the window is shifted by 5 ms: none ends exactly at an edge.
       .gives({ throughput: 100, meanCycle: threads / 100 }),
   ),
   claim('Threads on one kernel thread waste three of four cores, and four fifths of the fourth.')

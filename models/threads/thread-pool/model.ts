@@ -68,7 +68,7 @@ export default defineModel({
       switchOverhead: cores.switching.rate / p.cores,
       switchesPerRequest: perRequest(cores.switches.count),
       creationsPerRequest: perRequest(pool.created.count),
-      // Operational analysis: of a request's time with a thread, the share without waiting that is spent on a core.
+      // Threads needed to keep all cores busy: cores x (1 + blocking time / CPU time).
       knee: cores.busy.mean === 0 ? undefined : p.cores * (1 + pool.blockedThreads.mean / cores.busy.mean),
     })
   },

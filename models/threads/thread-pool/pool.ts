@@ -56,7 +56,7 @@ export class Pool {
   /** Idle threads, most recently idle last; each has a keep-alive timer in `ends`. */
   private readonly idle: number[] = []
   private readonly ends: (EventHandle | undefined)[]
-  /** Threads that do not exist, first to be created last. */
+  /** Stack of the numbers of threads that can still be created. */
   private readonly absent: number[]
   private readonly queue = new Line<Request>()
 

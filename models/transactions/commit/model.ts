@@ -107,7 +107,7 @@ function transactionsOf(sim: Simulation, p: Settings): (counts: Counts) => Proce
     yield* log.force(record.decision)
   }
 
-  /** The second phase there, for which the client does not wait. The decision is on that disk with the next force. */
+  /** The remote second phase; the client does not wait for it. The next forced log write stores the decision. */
   function* end(counts: Counts): ProcessBody {
     yield* sim.delay(p.remoteIpc.sample(network))
     yield* tellServers(counts)

@@ -3,7 +3,7 @@ import { claimsWith, rows, type Claim, type Tolerance } from '../../claim.ts'
 const paper = 'Haskin et al., "Recovery management in QuickSilver", ACM TOCS 6(1), 1988'
 const short = { warmUp: 1, horizon: 5, replications: 3 }
 
-/** What the rows of each table are for: size and number of operations. */
+/** Size and number of operations for each row of the paper's tables. */
 const operationsOfRows = rows(['32B', 1], ['32B', 10], ['1024B', 1], ['1024B', 10])
 
 const claim = claimsWith({ run: short })

@@ -1,7 +1,7 @@
 import type { ProcessBody, Simulation, Tally, TimeWeighted } from '../../../engine/index.ts'
 import { losesManager, type Settings } from './parameters.ts'
 
-/** What crashed clients leave behind: the metrics of the model. */
+/** Metrics: orphans (server handles of crashed clients), time to free them, and whether only some writes persist. */
 export interface Left {
   readonly orphans: TimeWeighted
   readonly delay: Tally
@@ -22,12 +22,12 @@ export class Client {
   private written = 0
   /** Number of servers that have voted, in server order. */
   private votes = 0
-  /** Whether the log of its manager says that it commits. */
+  /** Whether its transaction manager has logged the commit. */
   private isCommitted = false
   /** Whether a surviving manager carries out the remaining steps. */
   private isManaged = false
 
-  /** @param steps that it does before it dies */
+  /** @param steps number of steps that it completes before it crashes */
   constructor(sim: Simulation, p: Settings, left: Left, steps: number) {
     this.sim = sim
     this.p = p

@@ -77,7 +77,7 @@ function showKeys(sim: Simulation, before: readonly Server[], after: readonly Se
 /** A server among those that share the keys. */
 interface Server {
   readonly name: string
-  /** 32 bits of its own, for `rendezvous`. */
+  /** A 32-bit value that rendezvous hashing mixes with the hash of the key. */
   readonly salt: number
 }
 
@@ -101,7 +101,10 @@ function schemeOf(sim: Simulation, p: Settings, name: string): (servers: readonl
   }
 }
 
-/** @source Thaler, Ravishankar, Using name-based mappings to increase hit rates, IEEE/ACM ToN 6(1), 1998. */
+/**
+ * Rendezvous hashing: the server whose hash with the key is highest.
+ * @source Thaler, Ravishankar, Using name-based mappings to increase hit rates, IEEE/ACM ToN 6(1), 1998.
+ */
 function highest(key: number, servers: readonly Server[]): Server {
   const hash = mixed(key)
   let [best, most] = [servers[0]!, -Infinity]

@@ -66,7 +66,7 @@ export default defineModel({
     return () => ({
       edgeHits: edges.caches[0]!.seen.hits,
       parentHits: edges.parent?.seen.hits,
-      // Some requests that arrived during the warm-up miss at the parent or the home edge after it.
+      // Clamped at 0: a request from the warm-up may miss at the parent or the home edge after it.
       hits: Math.max(0, 1 - edges.misses.count / asked.count),
       originRequests: sent.count,
       originBytes: sent.count * p.objectSize,

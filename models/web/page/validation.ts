@@ -2,7 +2,7 @@ import { claim } from '../../claim.ts'
 
 const kurose = 'Kurose and Ross, Computer Networking (3rd ed. 2005), section 2.2'
 const nielsen = 'Nielsen et al., SIGCOMM 1997, abstract'
-/** Round trips alone take time. */
+/** Only round trips take time. */
 const wide = { bandwidth: 'unlimited', initialWindow: 'unlimited' }
 
 export default [

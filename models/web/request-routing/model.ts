@@ -7,7 +7,7 @@ interface Place {
   readonly y: number
 }
 
-/** The shorter way round. */
+/** Distance along one axis of length 1 that wraps around. */
 function around(difference: number): number {
   const way = Math.abs(difference)
   return way > 0.5 ? 1 - way : way

@@ -29,7 +29,7 @@ export default defineModel({
     const answers = sim.stream('answers')
     const weights = zipfShares(p.resolvers, p.skew)
     const ask = (): void => {
-      // A share of 1 is the mean one.
+      // Load of each replica relative to the mean: 1 is an even share.
       const shares = Array.from({ length: p.replicas }, () => 0)
       for (const weight of weights) shares[answers.integer(0, p.replicas - 1)]! += weight * p.replicas
       squares.record(shares.reduce((sum, share) => sum + share * share, 0) / p.replicas)

@@ -29,7 +29,7 @@ export default defineModel({
       fetches: fetches.count / reads.count,
       stale: stale.count / reads.count,
       readTime: (2 * p.delay * fetches.count) / reads.count,
-      // Those that are overwritten after the end of the warm-up may have been made before it.
+      // Clamped at 0: a change made during the warm-up may be overwritten after it.
       kept: Math.max(0, 1 - lost.count / changes.count),
     })
   },
