@@ -1,8 +1,12 @@
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
+import { hasManifest, readManifest } from './manifest.ts'
 
 /** What `export` and `report` write into a results folder unless they are given another place. */
 const exported = ['long.csv', 'runs.dat', 'summary.dat', 'runs.parquet', 'report.html']
+
+/** How far the times of files may be from the clock, ms: FAT rounds them to 2 s. */
+const timeResolution = 2000
 
 /**
  * The files in a results folder that were made on request from earlier results, and that a sweep does not make again: exports, and
@@ -11,6 +15,9 @@ const exported = ['long.csv', 'runs.dat', 'summary.dat', 'runs.parquet', 'report
  */
 export function outdatedFiles(folder: string): string[] {
   const changed = (path: string): number => statSync(join(folder, path), { throwIfNoEntry: false })?.mtimeMs ?? NaN
+  // A sweep writes the manifest last. In a copy or a clone the summary is newer, and the times of files tell nothing.
+  if (hasManifest(folder) && changed('summary.csv') > Date.parse(readManifest(folder).created) + timeResolution)
+    return []
   const charts = join(folder, 'charts')
   const paths = existsSync(charts) ? readdirSync(charts, { recursive: true, encoding: 'utf8' }) : []
   // Only files in subfolders of `charts`: a sweep redraws those directly in it.

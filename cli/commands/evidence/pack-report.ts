@@ -19,7 +19,7 @@ import { packageVersion } from '../../../models/catalogue/package-root.ts'
 import { costFile, runMinutes } from '../../../experiments/checks/reproduce/run-cost.ts'
 import { ownPackage } from '../../../experiments/checks/reproduce/own-package.ts'
 import { sourcesOf, type StudySources, surroundingsOf } from '../../../experiments/checks/reproduce/study-sources.ts'
-import { reportFailures, runSweep } from '../study/sweep-report.ts'
+import { runSweep } from '../study/sweep-report.ts'
 import { exitCodes, note, print, warn } from '../../terminal/terminal.ts'
 
 export interface PackOptions {
@@ -50,8 +50,11 @@ export async function packAndReport(folder: string, options: PackOptions): Promi
 async function makeRows(folder: string, { study }: StudySources, out: string): Promise<boolean> {
   note(`${folder} has no runs.csv: repeating its runs.`)
   const result = await runSweep(study, out, { jobs: threadsOfMachine() })
-  const { complete, failures } = result
-  reportFailures(result)
+  const { complete, failures, total } = result
+  if (failures.length > 0) {
+    warn(`${failures.length} of ${total} runs failed, so no pack was written. The first: ${failures[0]!.error}`)
+    process.exitCode = exitCodes.incomplete
+  }
   if (!complete) process.exitCode = exitCodes.interrupted
   if (!complete || failures.length > 0) return false
   const [before, after] = [folder, out].map((place) => readSummary(join(place, 'summary.csv')))
@@ -117,7 +120,7 @@ async function studyOf(folder: string, given: string | undefined): Promise<Study
   const changed = changesSince(sources.study, folder)
   if (changed.length > 0) {
     throw new Error(
-      `${file} does not match these results: ${changed.join(', ')} ${changed.length === 1 ? 'differs' : 'differ'}. Run it again, or specify the right file with --study <file>.`,
+      `${file} does not match these results: it differs in ${list(changed)}. Run it again, or specify the right file with --study <file>.`,
     )
   }
   return sources

@@ -1,5 +1,5 @@
-import { readFileSync, writeFileSync } from 'node:fs'
-import { basename, join, resolve } from 'node:path'
+import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
+import { basename, dirname, join, resolve } from 'node:path'
 import { parseDocument } from 'yaml'
 import {
   compareRuns,
@@ -217,7 +217,11 @@ function adjusted(file: string, overrides: Settings, scratch: string): string {
     const key = Object.entries(runOptions).find(([, flag]) => flag === name)?.[0]
     document.setIn(key === undefined ? ['fix', name] : ['run', key], key === 'replications' ? Number(text) : text)
   }
-  const copy = join(scratch, basename(file))
+  // The study names its code and data by paths from its own folder.
+  const [from, to] = [resolve(dirname(file)), join(scratch, 'study')]
+  mkdirSync(to)
+  for (const name of readdirSync(from)) if (name !== basename(file)) symlinkSync(join(from, name), join(to, name))
+  const copy = join(to, basename(file))
   writeFileSync(copy, document.toString())
   return copy
 }

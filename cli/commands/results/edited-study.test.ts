@@ -1,6 +1,6 @@
 import { unzipSync } from 'fflate'
 import { execFileSync } from 'node:child_process'
-import { readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync, utimesSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { scratchFolder } from '../../../analysis/scratch-folder.ts'
@@ -43,6 +43,8 @@ it('does not let the results of an earlier study pass for those of its file', as
   const warning = expect.stringContaining('has the results of an earlier wait.yaml, with other servers.')
   expect(await run('check wait.yaml')).toMatchObject({ code: 2, err: warning })
   expect(await run('export wait.yaml --long')).toMatchObject({ code: 0, err: warning })
+  write(0)
+  expect(await run('check wait.yaml')).toMatchObject({ code: 2, err: expect.stringContaining('can no longer be read') })
 })
 
 it('names the figures and exports that a sweep has outdated, and packs none of them', async () => {
@@ -54,6 +56,13 @@ it('names the figures and exports that a sweep has outdated, and packs none of t
   expect((await run('pack wait.yaml')).err).toContain('leaves out charts/ieee-column/busy.svg')
   const packed = Object.keys(unzipSync(readFileSync('wait-pack.zip'))).filter((path) => path.endsWith('busy.svg'))
   expect(packed).toEqual([expect.stringMatching(/results\/charts\/busy\.svg$/)])
+})
+
+it('packs all figures of a clone, whose files are written in the order of their names', async () => {
+  await run('chart wait.yaml --size ieee-column --format svg')
+  const later = new Date(Date.now() + 60_000)
+  utimesSync('results/wait/summary.csv', later, later)
+  expect((await run('pack wait.yaml')).err).not.toContain('leaves out')
 })
 
 it('says when a sweep drops the replications that extend has added', async () => {

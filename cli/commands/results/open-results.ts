@@ -5,7 +5,7 @@
  * on two git revisions.
  * @module
  */
-import { existsSync, statSync } from 'node:fs'
+import { existsSync, readFileSync, statSync } from 'node:fs'
 import { list } from '../../../analysis/methods/words.ts'
 import { commandLine, settingWords } from '../../../analysis/command-line.ts'
 import type { Results } from '../../../analysis/manifest.ts'
@@ -34,9 +34,15 @@ export async function warnIfEdited(given: string, folder: string): Promise<boole
   const { hasManifest } = await import('../../../analysis/manifest.ts')
   const { changesSince, studyOfFolder } = await import('../../../experiments/run/store/study-of-folder.ts')
   if (!hasManifest(folder)) return false
-  // Results can be read without their model, and a file may hold nothing but claims.
-  const study = (await studyOfFolder(given, folder).catch(() => undefined))?.study
-  if (study === undefined) return false
+  const found = await studyOfFolder(given, folder).catch((error: Error) => error)
+  if (found instanceof Error) {
+    // A file may hold nothing but claims, and results can be read without their model.
+    const isStudy = existsSync(given) && /^(model|system):|defineStudy/m.test(readFileSync(given, 'utf8'))
+    if (!isStudy || /there is no model/i.test(found.message)) return false
+    warn(`${folder} has the results of an earlier ${given}, which can no longer be read: ${found.message}`)
+    return true
+  }
+  const { study } = found
   const overrides = settingWords(study.description.set)
   if (overrides.length > 0) note(`${folder} was run with ${commandLine(overrides)}.`)
   const changed = changesSince(study, folder)

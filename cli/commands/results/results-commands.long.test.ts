@@ -220,12 +220,12 @@ describe('pack and reproduce', () => {
 
   it('refuse to pack with another study, or with none', async () => {
     expect((await run('pack', at('small'), '--study', at('other.yaml'))).err).toContain(
-      'other.yaml does not match these results: seed differs.',
+      'other.yaml does not match these results: it differs in seed.',
     )
     const edited = study('a').replace('vary:', 'fix: { serviceRate: 2/s }\nvary:')
     writeFileSync(at('edited.yaml'), edited)
     expect((await run('pack', at('small'), '--study', at('edited.yaml'))).err).toContain(
-      'edited.yaml does not match these results: serviceRate differs.',
+      'edited.yaml does not match these results: it differs in serviceRate.',
     )
     rmSync(at('other.yaml'))
     expect((await run('pack', at('other'))).err).toContain(

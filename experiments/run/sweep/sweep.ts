@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { caught } from '../../../models/contract/values/value-problem.ts'
 import { list } from '../../../analysis/methods/words.ts'
+import { changesSince } from '../store/study-of-folder.ts'
 import { outdatedFiles } from '../../../analysis/outdated-files.ts'
 import { writeWholeFile } from '../../../analysis/atomic-file.ts'
 import { chartMetrics } from '../../../analysis/chart/check-chart.ts'
@@ -118,7 +119,7 @@ export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promi
       const nothing = { complete: false, summary: [], overloaded: [], warnings: [] }
       return { out, description, ...counts, ...nothing, ...(shard && { shard }) }
     }
-    const dropped = fewerReplications(out, findings.description)
+    const dropped = fewerReplications(out, study)
     if (study.rules.budget !== undefined || study.allocate !== undefined) writeAllocation(out, allocation)
     else if (study.allocation === undefined) removeAllocation(out)
     const codeHash = commonCodeHash(journal, findings.runs, out)
@@ -201,12 +202,12 @@ async function writeResults(
 }
 
 /** A warning if the tables are about to lose the replications that `extend` has added. */
-function fewerReplications(out: string, study: StudyDescription): string[] {
+function fewerReplications(out: string, study: Study): string[] {
   const before = caught(Error, () => readManifest(out))
   if (before instanceof Error || !before.command.startsWith('meanwhile extend ')) return []
-  const more = before.study.replications - study.replications
+  const more = before.study.replications - study.description.replications
   const text = `the tables leave out the replications that extend had added. They are still saved: extend --by ${more} puts them back.`
-  return more > 0 ? [text] : []
+  return more > 0 && changesSince(study, out).length === 0 ? [text] : []
 }
 
 function outdatedWarnings(out: string): string[] {
