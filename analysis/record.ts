@@ -29,7 +29,8 @@ export interface RunRemark {
    * refuses many jobs, or is full at times and has them wait for long; `law`: the responses break a law that the model declares for them; `unstable`: more work arrives than can be done, so that nothing settles;
    * `short`: the run is too short against the time in which the system forgets what was before; `unseeded`: the model asks for
    * numbers that no seed governs; `code`: requests fail in the user's code as if by a mistake; `late`: in a real run the parts fell behind the wall clock;
-   * `unrecovered`: the run ended before a part had recovered, so that the metric that is its subject is only a lower bound.
+   * `unrecovered`: the run ended before a part had recovered, so that the metric that is its subject is only a lower bound;
+   * `ineffective`: a part could never do what it is set to do.
    */
   readonly kind:
     | 'leak'
@@ -43,6 +44,7 @@ export interface RunRemark {
     | 'unrecovered'
     | 'code'
     | 'late'
+    | 'ineffective'
   /** Name of the resource, of the statistic or of the law. */
   readonly subject: string
   /** One sentence with figures. */

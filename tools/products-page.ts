@@ -47,7 +47,7 @@ export async function withProducts(text: string): Promise<string> {
   return withTable(indexed, 'products', sections.join('\n\n'), page)
 }
 
-function paragraphs({ like, part, heading, source, sets, options, omits, claims }: ProductPart): string[] {
+function paragraphs({ like, part, heading, source, evidence, sets, options, omits, claims }: ProductPart): string[] {
   const code = (words: string): string => `\`${words}\``
   const rows = sets.map((row) => [
     code(`${row.key}: ${row.value}`),
@@ -55,7 +55,7 @@ function paragraphs({ like, part, heading, source, sets, options, omits, claims 
   ])
   return [
     `### ${code(`{ part: ${part}, like: ${like} }`)}`,
-    `[${heading}](${source}).`,
+    `[${heading}](${source}). ${evidence}`,
     ...(rows.length === 0 ? [] : [markdownTable(['Sets', 'What the product does'], rows)]),
     ...(options.length === 0
       ? []

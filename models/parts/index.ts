@@ -37,7 +37,17 @@ export type { Branch } from '../systems/calls/calls.ts'
 export { Job } from '../systems/calls/job.ts'
 export { definePart, type PartKind } from '../systems/parts/part.ts'
 export { type Preset, type Presets, withPresets } from '../systems/parts/presets.ts'
-export { type Failure, failure, type Outcome, type Reason, type Service } from '../systems/calls/service.ts'
+export {
+  asResponse,
+  errorResponse,
+  type Failure,
+  failure,
+  kindOf,
+  type Outcome,
+  type Reason,
+  type Service,
+  statusOf,
+} from '../systems/calls/service.ts'
 export { Mix } from '../shared/anonymity/mix.ts'
 export {
   type CommitLog,

@@ -1,7 +1,7 @@
 import { Procedure, type ProcessBody, type Simulation } from '../../engine/index.ts'
 import type { Job } from '../../models/systems/calls/job.ts'
 import { poolOf, sharedBy } from '../../models/systems/calls/seen.ts'
-import { type Failure, failure, type Outcome, type Service } from '../../models/systems/calls/service.ts'
+import { errorResponse, failure, type Outcome, type Service } from '../../models/systems/calls/service.ts'
 import type { Remark } from '../../models/contract/metrics/remarks.ts'
 import { onRunEnd } from '../../models/contract/metrics/run-end.ts'
 import type { HttpRequest, HttpResponse, Message } from '../network/message.ts'
@@ -21,7 +21,6 @@ export class CodeService implements Service {
   readonly name: string
   readonly sim: Simulation
   readonly findings: Findings
-  readonly failed: Failure
   /** Requests that the code has been given and has not answered, oldest first. */
   readonly open = new Set<CodeCall>()
   host: CodeProcess
@@ -38,7 +37,6 @@ export class CodeService implements Service {
     this.name = name
     this.sim = sim
     this.setting = setting
-    this.failed = failure(name, 'failed')
     this.findings = sharedBy(sim, `${poolOf(name)}.code`, () => new Findings(sim, poolOf(name), setting.bundle))
     this.host = this.start()
     onRunEnd(sim, { remarks: () => this.checkProgress(), close: () => this.host.end() })
@@ -179,20 +177,27 @@ class CodeCall extends Procedure<Outcome> implements Ending {
     const message = this.job.payload as Message | undefined
     if (message !== undefined && response !== undefined && !this.job.isOver) message.response = response
     const status = response?.status ?? 200
-    this.finish(status < 400 ? undefined : status, response === undefined ? 'ok' : String(status))
+    if (status < 400) return this.finish(undefined, undefined, response === undefined ? 'ok' : String(status))
+    const retryAfter = Number(response!.headers['retry-after'])
+    this.finish(
+      { ...errorResponse(this.service.name, status), ...(retryAfter > 0 && { retryAfter }) },
+      status,
+      String(status),
+    )
   }
 
-  readonly fail = (error: unknown): void => {
+  readonly fail = (error: unknown, kind?: 'down' | 'lost'): void => {
     if (error instanceof Unavailable) this.host.fail(error.what, error.remedy, error.stack)
-    else this.finish({ error }, this.host.isTraced ? thrownText(error) : '')
+    else
+      this.finish(failure(this.service.name, kind ?? 'failed'), { error }, this.host.isTraced ? thrownText(error) : '')
   }
 
-  private finish(problem: number | { error: unknown } | undefined, text: string): void {
+  private finish(outcome: Outcome, problem: number | { error: unknown } | undefined, text: string): void {
     const { service, host } = this
     if (this.done || host.isOver) return
     if (host.isTraced) host.trace('response', text, undefined, this.job)
     service.open.delete(this)
     service.findings.count(this.since, service.sim.now, problem)
-    host.outside(() => this.done || this.end(problem === undefined ? undefined : service.failed))
+    host.outside(() => this.done || this.end(outcome))
   }
 }

@@ -135,7 +135,7 @@ function ofServer(host: CodeProcess, listeners: readonly Listener[]): Handler {
     const { connect } = (job.payload ?? {}) as Message
     const listener = (connect && listeners.find(({ speaksHttp }) => !speaksHttp)) ?? listeners[0]
     if (listener === undefined)
-      return ending.fail(systemError('ECONNREFUSED', 'connect ECONNREFUSED: no server listens'))
+      return ending.fail(systemError('ECONNREFUSED', 'connect ECONNREFUSED: no server listens'), 'down')
     if (connect !== undefined) {
       connect(listener.accept)
       return ending.answer(undefined)

@@ -1,6 +1,6 @@
 import { STATUS_CODES } from 'node:http'
 import { Readable } from 'node:stream'
-import { systemError } from '../node/code-error.ts'
+import { connectionError } from '../node/code-error.ts'
 import { abortableOf } from '../node/timeout-signal.ts'
 import { callHttp, type HttpCall, type Outgoing } from './http-call.ts'
 import { type HttpRequest, type HttpResponse, isEventStream, noBytes } from './message.ts'
@@ -113,7 +113,7 @@ function streamedBody(rest: NonNullable<HttpResponse['rest']>, call: HttpCall, e
   rest.read({
     receive: (bytes) => controller?.enqueue(new Uint8Array(bytes)),
     finish: () => (controller?.close(), end()),
-    reset: () => fail(new TypeError('terminated', { cause: systemError('ECONNRESET', 'read ECONNRESET') })),
+    reset: () => fail(new TypeError('terminated', { cause: connectionError() })),
   })
   return { stream, fail }
 }
@@ -133,7 +133,7 @@ export function fetchOf(outgoing: Outgoing): typeof fetch {
         reject(signal!.reason)
       }
       const forget = (): void => signal?.removeEventListener('abort', abort)
-      const call = callHttp(outgoing, service, request, (answer) => {
+      const call = callHttp(outgoing, service, request, (answer, isRefused) => {
         if (signal?.aborted) return
         if (answer?.rest !== undefined) {
           rest = streamedBody(answer.rest, call, forget)
@@ -142,9 +142,7 @@ export function fetchOf(outgoing: Outgoing): typeof fetch {
         }
         forget()
         if (answer === undefined)
-          return reject(
-            new TypeError('fetch failed', { cause: systemError('ECONNRESET', `read ECONNRESET from ${url.host}`) }),
-          )
+          return reject(new TypeError('fetch failed', { cause: connectionError(isRefused, url.host) }))
         const location = redirects.has(answer.status) && redirect !== 'manual' ? answer.headers['location'] : undefined
         if (location === undefined)
           return resolve(new FetchedResponse(answer, url.href, redirected > 0) as unknown as Response)

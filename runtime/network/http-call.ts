@@ -1,4 +1,4 @@
-import type { Failure, Reason, Service } from '../../models/systems/calls/service.ts'
+import { type Failure, kindOf, type Service, statusOf as ownStatus } from '../../models/systems/calls/service.ts'
 import type { Answers } from './answers.ts'
 import { breaksConnection, type Hosts } from './hosts.ts'
 import { type HttpRequest, keyOf, noBytes, plainResponse, responseOf } from './message.ts'
@@ -25,11 +25,10 @@ export type HttpApi = (
   done: OnResponse,
 ) => HttpCall | undefined
 
-const statuses: Readonly<Partial<Record<Reason, number>>> = { refused: 503, open: 503, limited: 429, 'timed-out': 504 }
 const empty = plainResponse({})
 
-/** What a proxy would answer for a failure of a part. */
-export const statusOf = ({ reason }: Failure): number => statuses[reason] ?? 500
+/** The status that code gets for a failure. A part with a time-out answers as a proxy does. */
+export const statusOf = (failure: Failure): number => ownStatus(failure) ?? 504
 
 /** The request as functions of the user get it: with its body as text, and as a value if that is JSON. */
 export function readable({ method, path, headers, body }: HttpRequest): object {
@@ -59,14 +58,15 @@ export function callHttp(outgoing: Outgoing, service: Service, request: HttpRequ
   }
   const { method, path, body } = request
   const onResponse: OnResponse =
-    method === 'HEAD' ? (response) => done(response && { ...response, body: noBytes }) : done
+    method === 'HEAD' ? (response, isRefused) => done(response && { ...response, body: noBytes }, isRefused) : done
   const message = new OutgoingRequest(outgoing.hosts.host, request, onResponse)
   const text = `${method} ${path}`
   const partCall = { text, key: keyOf(path), write: method !== 'GET' && method !== 'HEAD', size: body.length, message }
   const job = outgoing.hosts.call(service, partCall, (outcome) => {
     // If the user's code in another part has answered, the caller already has that response.
     if (message.endsAtBox(outcome)) return
-    if (outcome !== undefined && breaksConnection(outcome.reason)) return onResponse(undefined)
+    if (outcome !== undefined && breaksConnection(kindOf(outcome)))
+      return onResponse(undefined, outcome.reason === 'down')
     if (outcome !== undefined)
       return onResponse(plainResponse({ error: outcome.reason }, statusOf(outcome), retryFields(outcome)))
     const declared = outgoing.answers.of(service.name, text, () => readable(request))

@@ -27,8 +27,8 @@ export interface Peer {
   receive(bytes: Buffer): void
   /** The other end sends no more. */
   finish(): void
-  /** The other end is gone, or has given up with data unread. */
-  reset(): void
+  /** The other end is gone, or has given up with data unread. @param isRefused whether it never accepted the connection */
+  reset(isRefused?: boolean): void
 }
 
 /**

@@ -11,8 +11,8 @@ import {
   type Write,
 } from './message.ts'
 
-/** Gets the response, within code of the process; undefined where the connection breaks. */
-export type OnResponse = (response: HttpResponse | undefined) => void
+/** Gets the response, within code of the process; undefined where the connection breaks or is refused. */
+export type OnResponse = (response: HttpResponse | undefined, isRefused?: boolean) => void
 
 /**
  * An HTTP request of the user's code, carried as the payload of a job. If it reaches a box (a part that also runs user
@@ -64,7 +64,10 @@ export class OutgoingRequest implements Message {
       return true
     }
     // Behind a retry or a fallback, the response of a box can be that of an attempt that did not count.
-    if (response === undefined || !(response.status < 400 ? outcome === undefined : outcome?.reason === 'failed'))
+    if (
+      response === undefined ||
+      !(response.status < 400 ? outcome === undefined : outcome?.status === response.status)
+    )
       return false
     this.done(response)
     return true

@@ -68,8 +68,8 @@ const http: Protocol = {
     const serve = (): void => {
       const request = waiting[0]
       if (request === undefined) return
-      call = callHttp(connection, service, request, (response) => {
-        if (response === undefined) return client.reset()
+      call = callHttp(connection, service, request, (response, isRefused) => {
+        if (response === undefined) return client.reset(isRefused)
         client.receive(responseBytes(response, request.method))
         if (response.rest === undefined) return next()
         response.rest.read({

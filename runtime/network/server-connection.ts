@@ -14,7 +14,8 @@ import type { Listener } from './net.ts'
 /** How a request has ended in the code: with a response, if anybody reads one, or with what was thrown. */
 export interface Ending {
   answer(response: HttpResponse | undefined): void
-  fail(error: unknown): void
+  /** @param kind how the caller sees it; by default as status 500 */
+  fail(error: unknown, kind?: 'down' | 'lost'): void
 }
 
 /**
@@ -76,7 +77,7 @@ export class ServerConnection implements Peer {
   reset(): void {
     const place = this.idle.indexOf(this)
     if (place >= 0) this.idle.splice(place, 1)
-    this.ending?.fail(systemError('ECONNRESET', 'the server has closed the connection without a response'))
+    this.ending?.fail(systemError('ECONNRESET', 'the server has closed the connection without a response'), 'lost')
     this.ending = undefined
   }
 }

@@ -1,5 +1,5 @@
 import { Duplex, type DuplexOptions } from 'node:stream'
-import { systemError } from '../node/code-error.ts'
+import { connectionError } from '../node/code-error.ts'
 import type { Timeout, Timers } from '../node/timers.ts'
 import type { Peer } from './message.ts'
 
@@ -46,10 +46,10 @@ export class SimulatedSocket extends Duplex {
         this.push(bytes)
       }),
     finish: () => this.soon(() => (this.push(null), this.read(0))),
-    reset: () =>
+    reset: (isRefused) =>
       this.soon(() => {
         this.peer = undefined
-        this.destroy(systemError('ECONNRESET', 'read ECONNRESET', { syscall: 'read' }))
+        this.destroy(connectionError(isRefused))
       }),
   }
 

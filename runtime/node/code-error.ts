@@ -33,3 +33,9 @@ export function thrownText(thrown: unknown): string {
 export function systemError(code: string, message: string, more: object = {}): Error {
   return Object.assign(new Error(message), { code }, more)
 }
+
+/** The error of a connection that was refused, or that broke. */
+export function connectionError(isRefused = false, host?: string): Error {
+  const [syscall, code] = isRefused ? ['connect', 'ECONNREFUSED'] : ['read', 'ECONNRESET']
+  return systemError(code, `${syscall} ${code}${host === undefined ? '' : ` ${host}`}`, { syscall })
+}

@@ -29,7 +29,12 @@ export type PartFault =
   | (Struck & { readonly kind: 'loss'; readonly probability: number })
   | (Struck & { readonly kind: 'delay'; readonly by: Duration })
   | (Struck & { readonly kind: 'slow' | 'load'; readonly by: number })
-  | (Struck & { readonly kind: 'fail'; readonly share?: number; readonly after?: Duration })
+  | (Struck & {
+      readonly kind: 'fail'
+      readonly share?: number
+      readonly after?: Duration
+      readonly with?: number | 'down' | 'lost'
+    })
 
 /** A fault as a study file writes it: `{ kind: 'slow', part: 'web.3', by: 10, at: '1min', for: '20s' }`. */
 export interface FaultOf {
@@ -75,9 +80,9 @@ export const partFaultKinds: Readonly<
   },
   load: { doc: 'The request rate is multiplied by a factor.', must: ['parts', 'by'], may: ['pick', ...when] },
   fail: {
-    doc: 'The part answers a fraction of the calls with an error, without serving them.',
+    doc: 'The part fails a fraction of the calls without serving them: with an HTTP status (500 by default), a refused connection (down), or a connection that breaks after the request (lost).',
     must: ['parts'],
-    may: ['share', 'after', 'pick', ...when],
+    may: ['share', 'with', 'after', 'pick', ...when],
   },
 }
 
@@ -112,6 +117,11 @@ const readers: Readonly<Record<string, (given: unknown) => unknown>> = {
     const names = Array.isArray(given) ? (given as unknown[]) : [given]
     if (names.length > 0 && names.every((name) => typeof name === 'string')) return names
     throw new ValueProblem(given, 'the name of a part, or a list of names')
+  },
+  with: (given) => {
+    if (given === 'down' || given === 'lost') return given
+    if (/^[45]\d\d$/.test(String(given))) return Number(given)
+    throw new ValueProblem(given, 'an HTTP status from 400 to 599, down (a refused connection) or lost (a broken one)')
   },
   // These borrow the readers of host faults for the same types: a boolean, a ratio and a duration.
   silent: fieldReaders['oneWay']!,

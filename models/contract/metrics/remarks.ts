@@ -7,9 +7,20 @@ export interface Remark {
    * `leak`: servers never released by processes that ended; `stuck`: servers in use though no events remain;
    * `censored`: unfinished waits bias a mean downwards; `overloaded`: a part rejects many jobs, or saturates in bursts;
    * `law` and `unstable`: see `brokenLaws`; `short`: see `shortRun`; `code`: requests fail in the user's code as if by a mistake;
-   * `unrecovered`: the run ended before a part had recovered from its faults, so that this metric is only a lower bound.
+   * `unrecovered`: the run ended before a part had recovered from its faults, so that this metric is only a lower bound;
+   * `ineffective`: a part could never do what it is set to do.
    */
-  readonly kind: 'leak' | 'stuck' | 'censored' | 'overloaded' | 'law' | 'unstable' | 'short' | 'code' | 'unrecovered'
+  readonly kind:
+    | 'leak'
+    | 'stuck'
+    | 'censored'
+    | 'overloaded'
+    | 'law'
+    | 'unstable'
+    | 'short'
+    | 'code'
+    | 'unrecovered'
+    | 'ineffective'
   /** Name of the resource, of the statistic or of the law. */
   readonly subject: string
   /** One sentence with figures. */

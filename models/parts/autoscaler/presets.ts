@@ -24,9 +24,9 @@ const rulesOfHpa = {
     source: hpa,
   },
   scaleUpLimit: {
-    value: '100% or 4 per 15s',
-    doc: 'The default behavior.scaleUp.policies double the pods or add four in 15 s, whichever is more.',
-    source: hpa,
+    value: '100% or to 4',
+    doc: 'Without a behavior field, each decision at most doubles the pods or goes to four (calculateScaleUpLimit).',
+    source: 'https://github.com/kubernetes/kubernetes/blob/master/pkg/controller/podautoscaler/horizontal.go',
   },
 } satisfies Preset['sets']
 
@@ -48,6 +48,7 @@ export const presets = {
       'averageUtilization: 60': 'target: 60%',
       'minReplicas: 2, maxReplicas: 20': 'min: 2, max: 20',
       'time until a pod is ready': 'startUp: 30s',
+      'any behavior field, which brings in the default scaleUp.policies': 'scaleUpLimit: 100% or 4 per 15s',
       'scaleDown.stabilizationWindowSeconds: 60': 'scaleDownWindow: 1min',
       'scaleUp.stabilizationWindowSeconds: 60': 'scaleUpWindow: 1min',
       'scaleUp.policies: 2 Pods in 60 s': 'scaleUpLimit: 2 per 1min',
@@ -96,6 +97,7 @@ export const presets = {
       'Kafka topic with 12 partitions': 'max: 12',
       'cpu trigger at 60 %': 'follows: working, target: 60%, min: 1',
       'time until a pod is ready': 'startUp: 10s',
+      'any behavior field, which brings in the default scaleUp.policies': 'scaleUpLimit: 100% or 4 per 15s',
       'behavior.scaleDown.stabilizationWindowSeconds: 60': 'scaleDownWindow: 1min',
       'behavior.scaleUp.policies that never bind': 'scaleUpLimit: unlimited',
     },

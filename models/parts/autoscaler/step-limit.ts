@@ -8,6 +8,8 @@ interface Step {
   /** Copies, or per cent of those at the start of the period. */
   readonly size: number
   readonly isPercent: boolean
+  /** Whether `size` is the number of copies to scale to, and not a change. */
+  readonly isTotal: boolean
   /** In s; 0: at each decision. */
   readonly period: number
 }
@@ -20,7 +22,7 @@ export interface StepLimit {
 }
 
 const expects =
-  'copies or a percentage per period, such as 4 per 1min or 10% per 1min; several joined by "or" or "and"; or unlimited'
+  'copies or a percentage per period, such as 4 per 1min or 10% per 1min, or a total, such as to 4; several joined by "or" or "and"; or unlimited'
 
 function read(input: unknown): StepLimit {
   const refuse = (found?: string): never => {
@@ -33,10 +35,15 @@ function read(input: unknown): StepLimit {
   const steps: Step[] = []
   // From the end, for a step without a period has that of the next.
   for (const term of text.split(/\s+(?:and|or)\s+/).toReversed()) {
-    const [, whole, percent, per] =
-      /^(?:(\d+)|(\d+(?:\.\d+)?) ?%)(?:(?:\s+per\s+|\s*\/\s*)(.+))?$/.exec(term) ?? refuse()
+    const [, to, whole, percent, per] =
+      /^(?:(to )?(\d+)|(\d+(?:\.\d+)?) ?%)(?:(?:\s+per\s+|\s*\/\s*)(.+))?$/.exec(term) ?? refuse()
     const period = per === undefined ? (steps[0]?.period ?? 0) : (periodOf(per) ?? refuse(`has the period "${per}"`))
-    steps.unshift({ size: Number(whole ?? percent), isPercent: percent !== undefined, period })
+    steps.unshift({
+      size: Number(whole ?? percent),
+      isPercent: percent !== undefined,
+      isTotal: to !== undefined,
+      period,
+    })
   }
   return { steps, isStrict }
 }
@@ -48,9 +55,9 @@ function periodOf(text: string): number | undefined {
 }
 
 function write({ steps, isStrict }: StepLimit): string {
-  const terms = steps.map(({ size, isPercent, period }, i) => {
+  const terms = steps.map(({ size, isPercent, isTotal, period }, i) => {
     const isImplied = period === (steps[i + 1]?.period ?? 0)
-    return `${size}${isPercent ? '%' : ''}${isImplied ? '' : ` per ${formatQuantity(period, 's')}`}`
+    return `${isTotal ? 'to ' : ''}${size}${isPercent ? '%' : ''}${isImplied ? '' : ` per ${formatQuantity(period, 's')}`}`
   })
   return terms.join(isStrict ? ' and ' : ' or ') || 'unlimited'
 }
@@ -78,7 +85,8 @@ export function allowedChange(
   copiesAgo: (time: number) => number,
 ): number {
   if (steps.length === 0) return Infinity
-  const changes = steps.map(({ size, isPercent, period }) => {
+  const changes = steps.map(({ size, isPercent, isTotal, period }) => {
+    if (isTotal) return direction * (size - copiesAgo(0))
     const before = copiesAgo(period)
     const used = direction * (copiesAgo(0) - before)
     return size === 0 ? 0 : (isPercent ? Math.ceil((before * size) / 100) : size) - used

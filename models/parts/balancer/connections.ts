@@ -115,7 +115,8 @@ export class Connections {
   /** The servers among which the policy chooses; undefined if there are some, and all are full. */
   private freeFor({ job, failed }: ProxiedJob): readonly Server[] | undefined {
     const { rotation } = this
-    const { nextServer, maxConnections, wait } = this.p
+    const { maxConnections, wait } = this.p
+    const nextServer = this.nextServer(failed)
     const last = failed.at(-1)
     let servers = rotation.available
     if (last !== undefined && nextServer === 'untried-only')
@@ -132,10 +133,17 @@ export class Connections {
     return last !== undefined && nextServer === 'other' ? preferring(servers, (server) => server !== last) : servers
   }
 
+  /** @source HAProxy, `stream_choose_redispatch` */
+  private nextServer(failed: readonly Server[]): Settings['nextServer'] {
+    const { nextServer, policy, attempts } = this.p
+    if (nextServer !== 'redispatch') return nextServer
+    return policy === 'hash' && failed.length + 1 < attempts ? 'same' : 'other'
+  }
+
   private connect(proxied: ProxiedJob, free: readonly Server[]): void {
     if (free.length === 0) return
     // A retry on the same server does not advance the policy.
-    const stays = this.p.nextServer === 'same' && free[0] === proxied.failed.at(-1)
+    const stays = this.nextServer(proxied.failed) === 'same' && free[0] === proxied.failed.at(-1)
     const server = (proxied.server = stays ? free[0]! : this.rotation.choose(free, proxied.job))
     server.connections.inside++
     this.detector?.called(server)

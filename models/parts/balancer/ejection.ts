@@ -11,6 +11,9 @@ export abstract class Detector {
   protected readonly rotation: Rotation
   private readonly ejected: TimeWeighted
 
+  /** The number of servers when not even one could be ejected; 0 if that never happened. */
+  unable = 0
+
   /** @param ejected number of ejected servers */
   constructor(sim: Simulation, p: Settings, rotation: Rotation, ejected: TimeWeighted) {
     this.sim = sim
@@ -34,6 +37,7 @@ export abstract class Detector {
     const { servers } = this.rotation
     const ejected = servers.filter(({ isEjected }) => isEjected).length
     const isAllowed = (ejected + 1) / servers.length <= this.p.maxEjected || (ejected === 0 && this.p.alwaysEjectsOne)
+    if (!isAllowed && ejected === 0) this.unable = servers.length
     if (!isAllowed || !servers.includes(server)) return false
     this.ejected.add(1)
     this.rotation.eject(server, true)

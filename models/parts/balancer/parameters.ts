@@ -32,6 +32,13 @@ export const later = {
     ),
     defaultBy: [{ name: 'policy', values: { 'peak-ewma': 'own-calls' } }],
   },
+  smooth: boolean(
+    'Whether equal weights also get the smooth weighted round-robin of nginx, in which a retry does not use up a turn.',
+  ),
+  distinctSamples: boolean({
+    default: true,
+    doc: 'Whether the services that a best-of policy samples all differ; if false, each is drawn independently.',
+  }),
   decay: duration('10s', 'Time constant of the latency average under the peak-ewma policy.', { above: 0 }),
   backups: count(0, 'services', 'Number of backup servers: the last services, used only when no other is available.'),
   slowStart: duration('0s', 'Time in which the weight of a new or recovered service rises linearly to its full value.'),
@@ -47,14 +54,18 @@ export const later = {
     unlimited: true,
   }),
   nextServer: choice(
-    ['untried-only', 'other', 'same'],
-    'Where a job goes after a failed attempt: to a service not yet tried (each at most once), to any other than the last if there is one, or to the same.',
+    ['untried-only', 'other', 'same', 'redispatch'],
+    'Where a job goes after a failed attempt: to a service not yet tried (each at most once), to any other than the last if there is one, or to the same. redispatch is other, but under the hash policy only for the last attempt.',
   ),
   pause: duration('0s', 'Pause before another attempt at the service that has just failed.'),
   retryOn: failureKinds('The failures after which another attempt is made.'),
   retriesWrites: boolean({ default: true, doc: 'Whether a write is sent again after a service has accepted it.' }),
   countsCallerTimeouts: boolean(
     'Whether a time-out of the calling part, such as a retry, counts as a failure of the service and frees its connection.',
+  ),
+  unavailable: choice(
+    ['pass', '502', '503'],
+    'HTTP status that a proxy answers if it gets no connection; after a broken one it answers 502, and after a time-out 504. pass: it is a library in its caller, and passes these failures on.',
   ),
 
   maxFails: withZeroForNone(
@@ -63,7 +74,7 @@ export const later = {
   ejectOn: failureKinds('The failures that count towards the ejection of a service.'),
   detection: choice(
     ['recent', 'consecutive'],
-    'How failures eject a service. recent: failures less than ejectionTime apart add up, and one probe ends an ejection. consecutive: a success resets the count, and repeated ejections last longer.',
+    'How failures eject a service. recent: failures less than ejectionTime apart add up, one probe ends an ejection, and a status in ejectOn counts only if another attempt follows. consecutive: a success resets the count, and repeated ejections last longer.',
   ),
   ejectionTime: duration('10s', 'Time for which a failing service is taken out of rotation.', { above: 0 }),
   maxEjectionTime: duration('5min', 'Limit to the ejection time, which grows with each consecutive ejection.', {
@@ -96,6 +107,8 @@ const sweeps = ejects.map((setting) => ({ ...setting, detection: 'consecutive' }
 export const dependsOn: Dependencies<typeof ownParameters> = {
   points: { policy: 'hash' },
   load: { policy: ['least-loaded', 'best-of-2', 'best-of-3', 'best-of-5', 'peak-ewma'] },
+  smooth: { policy: ['round-robin', 'weighted'] },
+  distinctSamples: { policy: ['best-of-2', 'best-of-3', 'best-of-5'] },
   decay: { policy: 'peak-ewma' },
   slowStart: { policy: { not: 'hash' } },
   slowStartFloor: { slowStart: { not: 0 } },
@@ -122,6 +135,7 @@ export const dependsOn: Dependencies<typeof ownParameters> = {
 /** Whether the balancer needs to know how its calls end. Otherwise it passes them on, without an event. */
 export const followsCalls = (p: Settings): boolean =>
   p.attempts > 1 ||
+  p.unavailable !== 'pass' ||
   p.load === 'own-calls' ||
   p.policy === 'peak-ewma' ||
   Math.min(p.timeout, p.maxConnections, p.maxFails, p.deviations) < Infinity

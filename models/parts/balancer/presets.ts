@@ -10,8 +10,10 @@ export const presets: Presets<typeof ownParameters> = {
     product: 'nginx upstream',
     version: '1.31',
     source: 'https://nginx.org/en/docs/http/ngx_http_upstream_module.html',
+    runAgainst: 'nginx 1.22',
     sets: {
       policy: { value: 'round-robin', doc: 'An upstream without a balancing directive uses weighted round-robin.' },
+      smooth: { value: true, doc: 'A retry chooses among the untried servers, and keeps the order of turns.' },
       load: { value: 'own-calls', doc: 'least_conn counts the connections of this nginx.', alternatives: [] },
       timeout: { value: '60s', doc: 'proxy_read_timeout is 60 s.', source: nginxProxy },
       attempts: {
@@ -19,6 +21,12 @@ export const presets: Presets<typeof ownParameters> = {
         doc: 'proxy_next_upstream passes a request on after an error or a time-out, and proxy_next_upstream_tries sets no limit.',
         source: nginxProxy,
       },
+      retryOn: {
+        value: 'down lost timed-out',
+        doc: 'proxy_next_upstream is "error timeout": a response goes to the client, whatever its status.',
+        source: nginxProxy,
+      },
+      unavailable: { value: '502', doc: 'Without a connection to any server, nginx answers 502.', alternatives: [] },
       nextServer: { value: 'untried-only', doc: 'A request goes to each server at most once.', alternatives: [] },
       retriesWrites: {
         value: false,
@@ -26,6 +34,10 @@ export const presets: Presets<typeof ownParameters> = {
         source: nginxProxy,
       },
       maxFails: { value: 1, doc: 'With max_fails=1, a single failure makes a server unavailable.' },
+      ejectOn: {
+        value: 'down lost timed-out',
+        doc: 'Errors and time-outs always count as failures, and a status only if proxy_next_upstream lists it.',
+      },
       detection: {
         value: 'recent',
         doc: 'fail_timeout is the period in which failures are counted, and for which the server is unavailable.',
@@ -51,20 +63,24 @@ export const presets: Presets<typeof ownParameters> = {
       'proxy_next_upstream_tries 2': 'attempts: 2',
       'proxy_next_upstream off': 'attempts: 1',
       'proxy_next_upstream non_idempotent': 'retriesWrites: true',
-      'faults stand for 5xx responses that proxy_next_upstream does not list':
-        'retryOn: all but failed, ejectOn: all but failed',
+      'proxy_next_upstream error': 'retryOn: down lost',
+      'proxy_next_upstream error timeout http_500':
+        'retryOn: down lost timed-out 500, ejectOn: down lost timed-out 500',
+      'proxy_next_upstream error timeout http_404': 'retryOn: down lost timed-out 404',
       'slow_start=30s (NGINX Plus)': 'slowStart: 30s',
     },
     omits:
-      'Every failure counts as an error of the connection; nginx passes 5xx responses to the client unless they are listed. Worker processes share their state, as with a zone; fail_timeout is not rounded to whole seconds, and a failure does not lower the effective weight.',
+      'Worker processes share their state, as with a zone; fail_timeout is not rounded to whole seconds, and a failure does not lower the effective weight.',
   },
   haproxy: {
     product: 'HAProxy backend with option redispatch',
     version: '3.2',
     source: 'https://docs.haproxy.org/3.2/configuration.html',
+    runAgainst: 'HAProxy 2.6',
     sets: {
       policy: { value: 'round-robin', doc: 'balance is roundrobin up to version 3.2.' },
       load: { value: 'own-calls', doc: 'leastconn counts the connections of this HAProxy.', alternatives: [] },
+      distinctSamples: { value: false, doc: 'The two draws of balance random are independent.', alternatives: [] },
       slowStartFloor: { value: '1%', doc: 'During slowstart the weight rises from almost nothing.' },
       wait: {
         value: 'unlimited',
@@ -72,12 +88,13 @@ export const presets: Presets<typeof ownParameters> = {
       },
       attempts: { value: 4, doc: 'retries is 3.' },
       nextServer: {
-        value: 'other',
-        doc: 'With option redispatch, a retry selects another server than the one that has just failed.',
-        alternatives: ['same'],
+        value: 'redispatch',
+        doc: 'With option redispatch, a retry selects another server; under a hash policy only the last retry does.',
+        alternatives: ['same', 'other'],
       },
       pause: { value: '1s', doc: 'A retry on the same server waits for a turn-around time of 1 s.' },
-      retryOn: { value: 'all but timed-out', doc: 'retry-on does not include response-timeout.' },
+      retryOn: { value: 'down', doc: 'retry-on is conn-failure: a request that has been sent is not retried.' },
+      unavailable: { value: '503', doc: 'Without a connection to any server, HAProxy answers 503.', alternatives: [] },
       failsOpen: { value: false, doc: 'If all servers are down, HAProxy answers 503.', alternatives: [] },
     },
     options: {
@@ -89,13 +106,14 @@ export const presets: Presets<typeof ownParameters> = {
       'timeout server 30s': 'timeout: 30s',
       'retries 1': 'attempts: 2',
       'no option redispatch': 'nextServer: same',
-      'retry-on all-retryable-errors': 'retryOn: all',
-      'faults stand for 5xx responses that retry-on does not list': 'retryOn: down refused',
+      'retry-on all-retryable-errors': 'retryOn: down lost timed-out 500 502 503 504',
+      'retry-on conn-failure 503': 'retryOn: down 503',
+      'option redispatch 1': 'nextServer: other',
       'backup, with option allbackups': 'backups: 1',
       'slowstart 30s': 'slowStart: 30s',
     },
     omits:
-      'Every failure but a time-out counts as a failed connection; HAProxy retries 5xx responses only if they are listed. Only a health check takes servers out: for check, add a health-check part with like: haproxy. There is one queue, and none for each server.',
+      'Only a health check takes servers out: for check, add a health-check part with like: haproxy. There is one queue, and none for each server.',
   },
   envoy: {
     product: 'Envoy cluster with outlier detection',
@@ -109,6 +127,17 @@ export const presets: Presets<typeof ownParameters> = {
         source: `${envoyBalancing}/load_balancers`,
         alternatives: [],
       },
+      distinctSamples: {
+        value: false,
+        doc: 'The two draws of LEAST_REQUEST are independent.',
+        source: `${envoyBalancing}/load_balancers`,
+        alternatives: [],
+      },
+      retryOn: {
+        value: 'down lost timed-out 5xx',
+        doc: 'If there are retries, retry_on: 5xx covers server errors, resets, failed connections and per_try_timeout.',
+        source: `${envoyDocs}/configuration/http/http_filters/router_filter`,
+      },
       timeout: {
         value: '15s',
         doc: 'The timeout of a route is 15 s.',
@@ -119,6 +148,10 @@ export const presets: Presets<typeof ownParameters> = {
         doc: 'A per_try_timeout, which is the time-out of a retry part in front, counts as a failure of the host.',
       },
       maxFails: { value: 5, doc: 'consecutive_5xx is 5.' },
+      ejectOn: {
+        value: 'down lost timed-out 5xx',
+        doc: 'Failed connections, resets and time-outs count like 5xx responses; 429 and other 4xx do not count.',
+      },
       detection: {
         value: 'consecutive',
         doc: 'Envoy counts consecutive failures, and multiplies the ejection time by the number of recent ejections.',

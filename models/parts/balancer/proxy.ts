@@ -1,8 +1,11 @@
 import type { ProcessBody, Simulation } from '../../../engine/index.ts'
 import { AbandonableCall, type CallContext, TimedCall } from '../../systems/calls/attempt.ts'
 import type { Job } from '../../systems/calls/job.ts'
-import { failure, type Failure, type Outcome, type Reason } from '../../systems/calls/service.ts'
-import { unsent } from '../../shared/retry/failures.ts'
+import { asResponse, failure, type Failure, kindOf, type Outcome } from '../../systems/calls/service.ts'
+import { isAmong, isUnsent } from '../../shared/retry/failures.ts'
+import type { Remark } from '../../contract/metrics/remarks.ts'
+import { onRunEnd } from '../../contract/metrics/run-end.ts'
+import { poolOf } from '../../systems/calls/seen.ts'
 import { getOrInsert } from '../../contract/values/maps.ts'
 import { Connections, type ProxiedJob } from './connections.ts'
 import { Detector, RecentFailures } from './ejection.ts'
@@ -38,6 +41,7 @@ export class Proxy implements CallContext {
     this.full = failure(name, 'refused')
     this.detector = detectorOf(sim, p, rotation, seen)
     this.connections = new Connections(sim, p, rotation, this.detector, seen)
+    if (p.maxEjected > 0 && p.maxEjected < 1) onRunEnd(sim, { remarks: () => this.remarks(poolOf(name)) })
     if (p.wait > 0) sim.inspected({ inspect: ({ censored }) => this.connections.report(censored, name) })
   }
 
@@ -56,7 +60,7 @@ export class Proxy implements CallContext {
         const isFull = !connections.open(proxied)
         if (isFull && p.wait > 0) yield* this.queue(proxied)
         const { server } = proxied
-        if (server === undefined) return outcome ?? this.reject(isFull)
+        if (server === undefined) return this.answer(this.reject(isFull, outcome))
         if (server === failed.at(-1) && p.pause > 0) yield* this.sim.delay(p.pause)
         if (job.dropped) return outcome ?? this.full
         // A copy that was removed while the job waited would never serve it.
@@ -67,11 +71,18 @@ export class Proxy implements CallContext {
         if (failed.length > 0) seen.repeated.increment()
         outcome = yield* this.attempt(proxied, server)
         failed.push(server)
-        if (failed.length >= p.attempts || !this.triesAgain(job, outcome, server)) return outcome
+        if (!this.triesAgain(job, outcome, failed.length)) return outcome && this.answer(outcome)
       }
     } finally {
       connections.close(proxied)
     }
+  }
+
+  private remarks(name: string): Remark[] {
+    const servers = this.detector?.unable ?? 0
+    if (servers < 2) return []
+    const text = `${name} ejects no failing server, because maxEjected, ${Math.round(100 * this.p.maxEjected)} %, of ${servers} servers is less than one. Raise it, or set alwaysEjectsOne.`
+    return [{ kind: 'ineffective', subject: name, text }]
   }
 
   private *queue(proxied: ProxiedJob): ProcessBody {
@@ -84,9 +95,19 @@ export class Proxy implements CallContext {
     }
   }
 
-  private reject(isFull: boolean): Failure {
+  /** No server is left. @param last the failure of the last attempt, which a proxy has discarded by now */
+  private reject(isFull: boolean, last: Outcome): Failure {
+    if (last !== undefined) return this.p.unavailable === 'pass' ? last : this.down
     this.seen.turnedAway.increment()
     return isFull ? this.full : this.down
+  }
+
+  /** What the caller gets for a failure. */
+  private answer(cause: Failure): Failure {
+    const { unavailable } = this.p
+    if (unavailable === 'pass') return cause
+    if (cause === this.full) return { ...cause, status: Number(unavailable) }
+    return asResponse(cause, cause.reason === 'timed-out' ? 504 : cause.reason === 'lost' ? 502 : Number(unavailable))
   }
 
   private *attempt(proxied: ProxiedJob, server: Server): ProcessBody<Outcome> {
@@ -96,7 +117,7 @@ export class Proxy implements CallContext {
     const settle = (outcome: Outcome): void => {
       if (proxied.server === undefined) return
       if (p.policy === 'peak-ewma') observeLatency(server, sim.now - since, sim.now, p.decay)
-      const hasFailed = outcome !== undefined && p.ejectOn.includes(this.reasonOf(outcome, server))
+      const hasFailed = outcome !== undefined && this.countsAgainstServer(job, outcome, failed.length + 1)
       // Work that its caller has cancelled says nothing about the server.
       if (!job.dropped) this.detector?.ended(server, hasFailed)
       this.connections.close(proxied)
@@ -107,15 +128,20 @@ export class Proxy implements CallContext {
     return outcome
   }
 
-  /** A server reports the failure of a part behind it with an error response. */
-  private reasonOf(outcome: Failure, server: Server): Reason {
-    return outcome === this.late || outcome.part === server.name ? outcome.reason : 'failed'
+  /** @source nginx, `ngx_http_upstream_test_next`: a response that goes to the client is no failure, even if it is listed */
+  private countsAgainstServer(job: Job, outcome: Failure, attempts: number): boolean {
+    const { ejectOn, detection } = this.p
+    if (!isAmong(outcome, ejectOn)) return false
+    return detection !== 'recent' || ejectOn.includes(kindOf(outcome)) || this.triesAgain(job, outcome, attempts)
   }
 
-  private triesAgain(job: Job, outcome: Outcome, server: Server): boolean {
-    if (outcome === undefined || job.isOver) return false
-    const reason = this.reasonOf(outcome, server)
-    return this.p.retryOn.includes(reason) && (!job.write || this.p.retriesWrites || unsent.includes(reason))
+  /** @param attempts so far */
+  private triesAgain(job: Job, outcome: Outcome, attempts: number): boolean {
+    const { retryOn, retriesWrites, nextServer, unavailable } = this.p
+    if (outcome === undefined || job.isOver || attempts >= this.p.attempts || !isAmong(outcome, retryOn)) return false
+    if (unavailable !== 'pass' && nextServer === 'untried-only' && attempts >= this.rotation.servers.length)
+      return false
+    return !job.write || retriesWrites || isUnsent(outcome, retryOn)
   }
 }
 

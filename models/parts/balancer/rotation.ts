@@ -169,11 +169,12 @@ function policyOf(sim: Simulation, name: string, p: Settings): Policy {
   const isEven = p.slowStart === 0 && weights.every((weight) => weight === weights[0])
   if (policy === 'hash') return hash(sim, name, p)
   if (policy === 'round-robin' || policy === 'weighted')
-    return isEven ? even.roundRobin(followsCalls(p)) : weighted.roundRobin()
+    return isEven && !p.smooth ? even.roundRobin(followsCalls(p)) : weighted.roundRobin()
   const stream = sim.stream(`${name}.choice`)
   if (policy === 'random') return (isEven ? even : weighted).random(stream)
   if (policy === 'peak-ewma') return weighted.bestOf(2, (server) => expectedLatency(server, sim.now, p.decay), stream)
-  if (!isEven) return weighted.bestOf(samples[policy], ({ load }) => load.inside, stream)
+  const bestOf = p.distinctSamples || policy === 'least-loaded' ? weighted.bestOf : weighted.bestOfAny
+  if (!isEven || bestOf === weighted.bestOfAny) return bestOf(samples[policy], ({ load }) => load.inside, stream)
   return policy === 'least-loaded' ? even.leastLoaded(stream) : even.bestOf(samples[policy], stream)
 }
 

@@ -35,6 +35,15 @@ export function bestOf(few: number, cost: Cost, stream: RandomStream): Policy {
   }
 }
 
+/** The same for a few that are drawn independently, so that one may come up twice; ties go to the first. */
+export const bestOfAny = (few: number, cost: Cost, stream: RandomStream): Policy => ({
+  choose: (servers) =>
+    cheapest(
+      Array.from({ length: few }, () => drawn(servers, stream)),
+      cost,
+    )[0]!,
+})
+
 function cheapest(servers: readonly Server[], cost: Cost): Server[] {
   const found: Server[] = []
   let least = Infinity

@@ -103,6 +103,7 @@ export const presets = {
     product: 'nginx limit_conn',
     version: '1.22.1',
     source: 'https://nginx.org/en/docs/http/ngx_http_limit_conn_module.html',
+    runAgainst: 'nginx 1.22',
     sets: {
       size: { value: 'unlimited', doc: 'There is no limit until a limit_conn directive sets one.' },
       wait: { value: '0s', doc: 'limit_conn rejects a request above the limit at once.', alternatives: [] },

@@ -96,6 +96,7 @@ export const presets = {
     product: 'nginx proxy_cache',
     version: '1.31.4',
     source: 'https://nginx.org/en/docs/http/ngx_http_proxy_module.html#proxy_cache_path',
+    runAgainst: 'nginx 1.22',
     sets: {
       size: {
         value: 'unlimited',

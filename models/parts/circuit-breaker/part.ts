@@ -7,6 +7,7 @@ import { definePart } from '../../systems/parts/part.ts'
 import { withPresets } from '../../systems/parts/presets.ts'
 import { observations } from '../../systems/calls/seen.ts'
 import { answer, type Failure, failure, type Outcome, type Service } from '../../systems/calls/service.ts'
+import { isAmong } from '../../shared/retry/failures.ts'
 import type { Breaker, Step } from '../../shared/circuit-breaker/breaker.ts'
 import { added, canOpen, check, dependsOn, own } from './parameters.ts'
 import { presets } from './presets.ts'
@@ -126,8 +127,8 @@ export class CircuitBreaker extends CalledPart<typeof parameters> implements Ser
     const { p, seen } = this
     if (this.timeout < Infinity || this.probeTimeout < Infinity)
       (outcome === this.calling.late ? seen.tooLate : seen.inTime).increment()
-    if (outcome !== undefined && p.ignores.includes(outcome.reason)) return undefined
-    const step = this.breaker.learn(pass, outcome === undefined || !p.failOn.includes(outcome.reason), isSlow)
+    if (outcome !== undefined && isAmong(outcome, p.ignores)) return undefined
+    const step = this.breaker.learn(pass, outcome === undefined || !isAmong(outcome, p.failOn), isSlow)
     this.note(step)
     return step
   }

@@ -7,9 +7,9 @@ import { Copies } from '../../systems/calls/copies.ts'
 import type { Job } from '../../systems/calls/job.ts'
 import { definePart } from '../../systems/parts/part.ts'
 import { observations, poolOf } from '../../systems/calls/seen.ts'
-import { type Failure, failure, type Outcome, type Reason, type Service } from '../../systems/calls/service.ts'
+import { type Failure, failure, type Outcome, type Service } from '../../systems/calls/service.ts'
 import { choice } from '../../definition.ts'
-import { failureKinds } from '../../shared/retry/failures.ts'
+import { type FailureKinds, failureKinds, isAmong } from '../../shared/retry/failures.ts'
 
 const parameters = {
   fallbackOn: failureKinds(
@@ -51,7 +51,7 @@ type Seen = ReturnType<typeof observe>
 
 /** The settings for some requests, and the statistics that count them. */
 interface Treatment {
-  readonly fallbackOn: readonly Reason[]
+  readonly fallbackOn: FailureKinds
   readonly hasDefault: boolean
   readonly counted: readonly Seen[]
 }
@@ -100,12 +100,12 @@ export class Fallback extends CalledPart<typeof parameters> implements Service {
       for (const service of this.among.members) {
         asked++
         outcome = yield* service.call(job)
-        if (!isAmong(outcome, fallbackOn)) break
+        if (outcome === undefined || !isAmong(outcome, fallbackOn)) break
       }
     } finally {
       this.inside--
     }
-    const isDefault = hasDefault && isAmong(outcome, fallbackOn)
+    const isDefault = hasDefault && outcome !== undefined && isAmong(outcome, fallbackOn)
     for (const seen of counted) {
       seen.ended.increment()
       if (asked > 1 || isDefault) seen.passedOn.increment()
@@ -115,9 +115,6 @@ export class Fallback extends CalledPart<typeof parameters> implements Service {
     return isDefault ? undefined : outcome
   }
 }
-
-const isAmong = (outcome: Outcome, reasons: readonly Reason[]): boolean =>
-  outcome !== undefined && reasons.includes(outcome.reason)
 
 export default definePart({
   name: 'fallback',

@@ -10,6 +10,7 @@ import { definePart } from '../../systems/parts/part.ts'
 import { withPresets } from '../../systems/parts/presets.ts'
 import { observations } from '../../systems/calls/seen.ts'
 import { failure, type Outcome, type Service } from '../../systems/calls/service.ts'
+import { failureKinds, isAmong } from '../../shared/retry/failures.ts'
 import { boolean, count, duration } from '../../definition.ts'
 import { presets } from './presets.ts'
 
@@ -24,6 +25,7 @@ const own = {
     default: true,
     doc: 'Whether the balancer may still use unhealthy services when too few are healthy; if false, it never does.',
   }),
+  failOn: failureKinds('The failures that fail a check.'),
   class: classMix('Class of the checks, by which stations can give them a service time of their own.'),
 }
 
@@ -117,8 +119,8 @@ export class HealthCheck {
   }
 
   private judge(service: Service, record: Record, outcome: Outcome): void {
-    const { misses, passes } = this.p
-    const isWell = outcome === undefined
+    const { misses, passes, failOn } = this.p
+    const isWell = outcome === undefined || !isAmong(outcome, failOn)
     this.seen.checks.increment()
     if (!isWell) this.seen.failures.increment()
     if (isWell !== record.isAvoided) record.against = 0
@@ -138,7 +140,7 @@ export default definePart({
   name: 'health-check',
   title: 'Probes services, and removes failing ones from a load balancer',
   parameters,
-  added: { failsOpen: true, class: 'none' },
+  added: { failsOpen: true, class: 'none', failOn: 'all' },
   metrics,
   looksAt: () => ({}),
   calls: 'nobody',

@@ -5,6 +5,7 @@ export const presets = {
     product: 'HAProxy check with option httpchk',
     version: '3.2',
     source: 'https://docs.haproxy.org/3.2/configuration.html',
+    runAgainst: 'HAProxy 2.6',
     sets: {
       every: { value: '2s', doc: 'inter is 2 s.' },
       timeout: { value: 'interval', doc: 'Without timeout check, inter is also the time-out of a check.' },
@@ -16,8 +17,9 @@ export const presets = {
       'inter 500ms': 'every: 500ms',
       'fall 2 rise 3': 'misses: 2, passes: 3',
       'timeout check 1s': 'timeout: 1s',
+      'check without option httpchk': 'failOn: down',
     },
-    omits: 'fastinter, downinter, and checks that only open a TCP connection.',
+    omits: 'fastinter and downinter. A check that only opens a connection still takes the time of a request.',
   },
   kubernetes: {
     product: 'Kubernetes readiness probe',
@@ -37,6 +39,7 @@ export const presets = {
     options: {
       'periodSeconds: 5, timeoutSeconds: 2': 'every: 5s, timeout: 2s',
       'failureThreshold: 1, successThreshold: 2': 'misses: 1, passes: 2',
+      tcpSocket: 'failOn: down',
     },
     omits:
       'Liveness probes, and the time that a change takes to reach the proxies. A new pod gets requests before its first probe.',

@@ -1,7 +1,8 @@
 import type { EventHandle, Once, Simulation } from '../../../engine/index.ts'
 import { type Cancels, AbandonableCall } from '../../systems/calls/attempt.ts'
 import type { Job } from '../../systems/calls/job.ts'
-import type { Outcome, Reason, Service } from '../../systems/calls/service.ts'
+import type { Outcome, Service } from '../../systems/calls/service.ts'
+import { type FailureKinds, isAmong } from '../../shared/retry/failures.ts'
 import type { Throttle } from '../../shared/retry/throttle.ts'
 
 /** The settings that all races of one hedge share. */
@@ -10,7 +11,7 @@ export interface Rules {
   /** Time without a reply before the next call, s. */
   readonly after: number
   /** The failures after which the race continues; undefined: all. */
-  readonly retryOn: readonly Reason[] | undefined
+  readonly retryOn: FailureKinds | undefined
   readonly throttle: Throttle | undefined
   /** Called when a slower call also succeeds. */
   readonly onLate: () => void
@@ -49,7 +50,7 @@ export class Race {
     if (outcome === undefined) {
       throttle?.succeeded()
       this.winner = service
-    } else if (retryOn?.includes(outcome.reason) ?? true) {
+    } else if (retryOn === undefined || isAmong(outcome, retryOn)) {
       throttle?.failed()
       // The other calls may still succeed.
       if (this.sendNext(true) || this.inFlight > 0) return

@@ -65,6 +65,7 @@ export const presets = {
     product: 'nginx limit_req',
     version: '1.22.1',
     source: 'https://nginx.org/en/docs/http/ngx_http_limit_req_module.html',
+    runAgainst: 'nginx 1.22',
     sets: {
       policy: { value: 'leaky-bucket', doc: 'limit_req delays excess requests so that they pass at the rate.' },
       burst: { value: 0, doc: 'burst is 0, so a request less than 1 / rate after the last admitted one is rejected.' },

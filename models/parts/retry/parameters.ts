@@ -50,7 +50,7 @@ export const ownParameters = {
   retryOn: failureKinds('The failures that are retried.'),
   retriesWrites: boolean({
     default: true,
-    doc: 'Whether writes are retried like reads. If false, a write is retried only if it was rejected or its server is down.',
+    doc: 'Whether writes are retried like reads. If false, a write is retried only if it was rejected or got no connection.',
   }),
   nextServer: choice(
     ['any', 'other', 'untried', 'untried-only'],

@@ -15,16 +15,16 @@ export const libraries = {
       backoffCap: { value: '1s', doc: 'maxBackoff is 1 s in the example.' },
       jitter: { value: '20%', doc: 'Each back-off, once capped, is multiplied by a random factor from 0.8 to 1.2.' },
       retryOn: {
-        value: 'all but timed-out limited',
-        doc: 'retryableStatusCodes is UNAVAILABLE in the example; a server that fails counts as that, whereas DEADLINE_EXCEEDED and RESOURCE_EXHAUSTED are final.',
+        value: 'down lost 502 503 504',
+        doc: 'retryableStatusCodes is UNAVAILABLE in the example: a failed connection, or one of these statuses. A rate limit counts as RESOURCE_EXHAUSTED.',
       },
     },
     options: {
       retryThrottling: 'maxTokens: 10, tokenRatio: 0.1',
       'deadline of the call': 'deadline: 1s',
       'deadline, with servers that stop cancelled calls': 'deadline: 1s, cancels: all',
-      'retryableStatusCodes with RESOURCE_EXHAUSTED': 'retryOn: all but timed-out',
-      'servers that fail with a code that is not retryable': 'retryOn: down lost refused',
+      'retryableStatusCodes with RESOURCE_EXHAUSTED': 'retryOn: down lost 429 502 503 504',
+      'retryableStatusCodes with INTERNAL or UNKNOWN': 'retryOn: down lost 5xx',
     },
     omits: 'Transparent retries, server pushback, and the limit of 5 that clients put on maxAttempts by default.',
   },
@@ -47,6 +47,10 @@ export const libraries = {
       backoffBase: { value: '1s', doc: 'The first back-off is at most 1 s in the SDK for Python.' },
       backoffCap: { value: '20s', doc: 'The back-off is at most 20 s.' },
       jitter: { value: 'full', doc: 'Each back-off is multiplied by a random factor from 0 to 1.' },
+      retryOn: {
+        value: 'down lost timed-out 429 500 502 503 504',
+        doc: 'Connection errors, time-outs, throttling and the transient statuses are retried.',
+      },
       quota: { value: 500, doc: 'Each client has a retry quota of 500 tokens, which only successful calls refill.' },
       retryCost: { value: 5, doc: 'A retry takes 5 tokens.' },
       timeoutCost: { value: 10, doc: 'A retry after a time-out takes 10 tokens.' },
@@ -55,10 +59,11 @@ export const libraries = {
       'max_attempts = 5': 'attempts: 5',
       'SDK for JavaScript': 'backoffBase: 100ms',
       'AWS_NEW_RETRIES_2026=true': 'backoffBase: 50ms, retryCost: 14, timeoutCost: 14',
+      'retry_mode = legacy, the default of botocore': 'attempts: 5, quota: unlimited',
       'no retry quota': 'quota: unlimited',
     },
     omits:
-      'The rate limiter of the adaptive mode, and the separate back-off and cost that some SDKs have for throttling errors.',
+      'This is the standard mode, but botocore uses the legacy mode, with 5 attempts, unless retry_mode is set. The rate limiter of the adaptive mode, and the separate back-off and cost that some SDKs have for throttling errors.',
   },
   resilience4j: {
     product: 'Resilience4j Retry',
@@ -138,9 +143,10 @@ export const libraries = {
 
 /** Both SDKs come from one generator, and differ only in the longest retry-after that they honour. */
 const sets: Preset<keyof typeof ownParameters>['sets'] = {
-  attempts: {
-    value: 3,
-    doc: 'maxRetries is 2, for time-outs, connection errors and the statuses 408, 409, 429 and 5xx.',
+  attempts: { value: 3, doc: 'maxRetries is 2.' },
+  retryOn: {
+    value: 'down lost timed-out 408 409 429 5xx',
+    doc: 'Connection errors, time-outs and these statuses are retried.',
   },
   timeout: { value: '10min', doc: 'timeout is 10 minutes for each attempt.' },
   cancels: { value: 'all', doc: 'A time-out aborts the request and closes its connection.' },

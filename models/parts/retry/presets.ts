@@ -10,6 +10,7 @@ export const presets = {
     product: 'nginx proxy_next_upstream',
     version: '1.31.5',
     source: 'https://nginx.org/en/docs/http/ngx_http_proxy_module.html#proxy_next_upstream',
+    runAgainst: 'nginx 1.22',
     sets: {
       attempts: { value: 'unlimited', doc: 'proxy_next_upstream_tries is 0, which sets no limit.' },
       nextServer: {
@@ -19,8 +20,8 @@ export const presets = {
       timeout: { value: '60s', doc: 'proxy_read_timeout is 60 s.' },
       backoff: { value: 'none', doc: 'The next server is tried at once.', alternatives: [] },
       retryOn: {
-        value: 'all but limited',
-        doc: 'proxy_next_upstream is "error timeout"; a server that fails counts as an error, and http_429 is off.',
+        value: 'down lost timed-out',
+        doc: 'proxy_next_upstream is "error timeout": a response goes to the client, whatever its status.',
       },
       retriesWrites: {
         value: false,
@@ -30,15 +31,14 @@ export const presets = {
     options: {
       'proxy_next_upstream_tries 3': 'attempts: 3',
       'proxy_next_upstream off': 'attempts: 1',
-      'proxy_next_upstream error': 'retryOn: all but timed-out limited',
-      'proxy_next_upstream error timeout, with servers that answer 500': 'retryOn: all but failed limited',
-      'proxy_next_upstream error timeout http_429': 'retryOn: all',
+      'proxy_next_upstream error': 'retryOn: down lost',
+      'proxy_next_upstream error timeout http_500 http_429': 'retryOn: down lost timed-out 429 500',
       'proxy_next_upstream error timeout non_idempotent': 'retriesWrites: true',
       'proxy_read_timeout 5s': 'timeout: 5s',
       'proxy_next_upstream_timeout 10s': 'deadline: 10s',
     },
     omits:
-      'proxy_next_upstream_timeout lets the attempt in progress finish, whereas deadline ends it. For max_fails use a balancer with like: nginx, which also retries by itself and needs no retry in front.',
+      'proxy_next_upstream_timeout lets the attempt in progress finish, whereas deadline ends it. For max_fails use a balancer with like: nginx, which also retries by itself and needs no retry in front. With any other, smooth: true gives the order of turns of nginx.',
   },
   envoy: {
     product: 'Envoy route with retry_on: 5xx',
@@ -56,8 +56,8 @@ export const presets = {
       backoffCap: { value: '250ms', doc: 'max_interval is ten times the default base_interval.' },
       jitter: { value: 'full', doc: 'The back-off has full jitter.' },
       retryOn: {
-        value: 'all but limited',
-        doc: 'retry_on: 5xx covers server errors, resets, failed connections and per_try_timeout, but not status 429.',
+        value: 'down lost timed-out 5xx',
+        doc: 'retry_on: 5xx covers server errors, resets, failed connections and per_try_timeout, but no 4xx status.',
       },
       concurrentRetries: {
         value: 3,
@@ -73,7 +73,8 @@ export const presets = {
     options: {
       'num_retries: 3': 'attempts: 4',
       'per_try_timeout: 1s': 'timeout: 1s',
-      'retry_on: connect-failure,refused-stream': 'retryOn: down refused',
+      'retry_on: connect-failure': 'retryOn: down',
+      'retry_on: gateway-error': 'retryOn: down lost timed-out 502 503 504',
       'retry_host_predicate: previous_hosts': 'nextServer: untried',
       'max_retries: 10': 'concurrentRetries: 10',
       retry_budget: 'budget: 20%',

@@ -1,6 +1,6 @@
 import { Job, type Tried } from '../../systems/calls/job.ts'
-import type { Failure, Outcome } from '../../systems/calls/service.ts'
-import { isAll, unsent } from '../../shared/retry/failures.ts'
+import { type Failure, kindOf, type Outcome } from '../../systems/calls/service.ts'
+import { isAll, isAmong, isUnsent } from '../../shared/retry/failures.ts'
 import type { Limits } from './limits.ts'
 import type { Settings } from './parameters.ts'
 import { countAttempt, countJob, type Seen } from './seen.ts'
@@ -40,15 +40,16 @@ export class SelectiveTries extends Tries {
     return super.triesAgain(outcome)
   }
 
-  protected override admitsRetry({ reason }: Failure): boolean {
+  protected override admitsRetry(failure: Failure): boolean {
     const { host, p } = this
     const { limits } = host
-    if (!p.retryOn.includes(reason) || host.sim.now >= (this.times?.deadline ?? Infinity)) return false
+    if (!isAmong(failure, p.retryOn) || host.sim.now >= (this.times?.deadline ?? Infinity)) return false
     // A failure counts against the throttle even if it was the last attempt.
     limits.throttle?.failed()
-    if (this.attempts >= p.attempts || (this.job.write && !p.retriesWrites && !unsent.includes(reason))) return false
+    if (this.attempts >= p.attempts || (this.job.write && !p.retriesWrites && !isUnsent(failure, p.retryOn)))
+      return false
     if (p.nextServer === 'untried-only' && !this.hasUntriedServer) return false
-    const cost = reason === 'timed-out' ? p.timeoutCost : p.retryCost
+    const cost = kindOf(failure) === 'timed-out' ? p.timeoutCost : p.retryCost
     if (!limits.admit(cost, host.inside)) return false
     this.cost = cost
     this.counted = limits

@@ -13,7 +13,7 @@ import { calledBy } from '../../systems/calls/calls.ts'
 import type { Job } from '../../systems/calls/job.ts'
 import { readOptions } from '../../systems/parts/options.ts'
 import { poolOf, sharedBy } from '../../systems/calls/seen.ts'
-import { type Failure, failure, Occupied, type Outcome, type Service } from '../../systems/calls/service.ts'
+import { asResponse, type Failure, failure, Occupied, type Outcome, type Service } from '../../systems/calls/service.ts'
 import { Blocked } from './blocked.ts'
 import { type ClassSeen, StationSeen } from './seen.ts'
 import { check, parameters, roomOf } from './parameters.ts'
@@ -179,7 +179,7 @@ export class Station extends Occupied implements Service {
     try {
       const outcome = yield* next.call(job)
       visit.count(outcome)
-      return outcome
+      return outcome && asResponse(outcome)
     } finally {
       blocked.giveBack(job)
     }

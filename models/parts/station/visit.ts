@@ -10,7 +10,7 @@ import {
 } from '../../../engine/index.ts'
 import { brokenInvariant } from '../../contract/model/audit.ts'
 import type { Job } from '../../systems/calls/job.ts'
-import type { Failure, Outcome, Service } from '../../systems/calls/service.ts'
+import { asResponse, type Failure, type Outcome, type Service } from '../../systems/calls/service.ts'
 import type { Blocked } from './blocked.ts'
 import type { StationSeen } from './seen.ts'
 
@@ -134,7 +134,8 @@ export class Visit extends Stint<Outcome> implements EndListener<Outcome> {
     this.call = undefined
     this.count(outcome)
     this.leave()
-    this.waiter!.wake(outcome)
+    // The code of a box has the name of its station, and is the same server.
+    this.waiter!.wake(outcome === undefined || outcome.part === this.resource.name ? outcome : asResponse(outcome))
   }
 
   /** It stays on its server until the next station has room. */

@@ -34,10 +34,10 @@ export const knownParameters: Readonly<Record<string, Known | string>> = {
     fixed: 'order room prefetch partitions',
   },
   balancer: {
-    read: 'policy weights load timeout attempts maxFails deviations',
+    read: 'policy distinctSamples weights load timeout attempts maxFails deviations',
     idle:
       'like points decay slowStartFloor wait nextServer pause retryOn retriesWrites countsCallerTimeouts ejectOn detection ' +
-      'ejectionTime maxEjectionTime interval maxEjected alwaysEjectsOne panicBelow failsOpen',
+      'ejectionTime maxEjectionTime interval maxEjected alwaysEjectsOne panicBelow failsOpen unavailable smooth',
     fixed: 'backups slowStart maxConnections',
   },
   cache: {

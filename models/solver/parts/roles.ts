@@ -107,6 +107,7 @@ function balancer({ part, own, p }: Given): Role | string {
     policy === 'random' ? 1 : isBlind ? 'round-robin' : Number(/^best-of-(\d+)$/.exec(policy)?.[1] ?? Infinity)
   if (!isBlind && spread === Infinity && policy !== 'least-loaded')
     return `the formulas do not cover the policy ${policy}`
+  if (policy.startsWith('best-of') && !own['distinctSamples']) return 'it may sample a copy twice'
   if (part.calls.length > 1)
     return isBlind
       ? { guard, choice: { shares: part.to.map(({ calls }) => calls), spread } }

@@ -14,6 +14,13 @@ export type Called = Service & {
   readonly bypass?: ((job: Job) => ProcessBody<Outcome>) | undefined
 }
 
+/** A fault that fails calls. */
+interface Failing {
+  readonly error: Failure
+  /** Draws after which time a call fails, s; undefined if it does not. */
+  time(): number | undefined
+}
+
 const gates = new WeakMap<Service, FaultGate>()
 
 /** Intercepts the calls of a part to inject faults. It replaces `call` on this one object, so others pay nothing. */
@@ -24,7 +31,7 @@ export class FaultGate {
   private readonly part: Called
   private readonly service: Pick<Service, 'call'>
   private readonly down: Failure
-  private readonly failed: Failure
+  private readonly lost: Failure
   /** Open while the part is up. */
   readonly up: Gate
   /** Open while calls and answers get through. */
@@ -35,8 +42,7 @@ export class FaultGate {
   private looksAtAll = false
   /** Draws how much later each call comes. */
   private delays: readonly (() => number)[] = []
-  /** Draws after which time a call is answered wrongly; undefined: it is answered well. */
-  private wrongs: readonly (() => number | undefined)[] = []
+  private failing: readonly Failing[] = []
   /** Jobs that wait here, which the part counts as inside. */
   held = 0
   private downs = 0
@@ -51,7 +57,7 @@ export class FaultGate {
     const { name, call } = part
     this.service = { call: (job) => call.call(part, job) }
     this.down = failure(name, 'down')
-    this.failed = failure(name, 'failed')
+    this.lost = failure(name, 'lost')
     this.up = sim.gate(`${name} is up`, { open: true })
     this.way = sim.gate(`the way to ${name}`, { open: true })
     part.call = (job) => (this.isIdle ? this.service.call(job) : this.pass(job))
@@ -108,25 +114,25 @@ export class FaultGate {
     return () => (this.delays = this.delays.filter((one) => one !== draw))
   }
 
-  fail(draw: () => number | undefined): () => void {
-    this.wrongs = [...this.wrongs, draw]
-    return () => (this.wrongs = this.wrongs.filter((one) => one !== draw))
+  fail(fault: Failing): () => void {
+    this.failing = [...this.failing, fault]
+    return () => (this.failing = this.failing.filter((one) => one !== fault))
   }
 
   private get isIdle(): boolean {
-    return !this.looksAtAll && this.delays.length === 0 && this.wrongs.length === 0
+    return !this.looksAtAll && this.delays.length === 0 && this.failing.length === 0
   }
 
   private *pass(job: Job): ProcessBody<Outcome> {
     for (const delay of this.delays) yield* this.hold(this.sim.delay(delay()))
     if (!this.way.isOpen) yield* this.hold(this.way)
-    if (this.downs > 0) return yield* this.unserved(job)
-    for (const wrong of this.wrongs) {
-      const after = wrong()
+    if (this.downs > 0) return yield* this.unserved(job, this.down)
+    for (const { error, time } of this.failing) {
+      const after = time()
       if (after === undefined) continue
       if (after > 0) yield* this.hold(this.sim.delay(after))
-      this.part.missed?.(this.failed, job)
-      return this.part.bypass === undefined ? this.failed : yield* this.part.bypass(job)
+      this.part.missed?.(error, job)
+      return this.part.bypass === undefined ? error : yield* this.part.bypass(job)
     }
     const outcome = yield* this.works === undefined ? this.service.call(job) : this.work(job, this.works)
     if (!this.way.isOpen) yield* this.hold(this.way)
@@ -146,13 +152,13 @@ export class FaultGate {
       // Whoever cancels this call cancels the work.
       work.cancel()
     }
-    return yield* this.unserved(job)
+    return yield* this.unserved(job, this.lost)
   }
 
-  private *unserved(job: Job): ProcessBody<Outcome> {
-    this.part.missed?.(this.down, job)
+  private *unserved(job: Job, error: Failure): ProcessBody<Outcome> {
+    this.part.missed?.(error, job)
     if (this.silences > 0) yield* this.hold(this.up)
-    return this.part.bypass === undefined ? this.down : yield* this.part.bypass(job)
+    return this.part.bypass === undefined ? error : yield* this.part.bypass(job)
   }
 
   /** Balancers count a job that waits here. */

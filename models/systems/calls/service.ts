@@ -2,6 +2,9 @@
  * How parts call each other. A part knows only the `Service` that it calls, and every call is `yield* service.call(job)`. The
  * `Outcome` returns along the same path: a failure is a value, and only faults of a program are thrown.
  *
+ * A failure reaches its caller as an error response, a refused connection (`down`), one that broke after the request (`lost`), or
+ * a time-out. A server turns the last three into an error response for its own caller (`asResponse`); a library passes them on.
+ *
  * `job.ts` is the request, and `clients-seen.ts` counts its end. `calls.ts` makes one service of several, and `copies.ts` is a pool of
  * equal parts. `attempt.ts` adds time-outs. `fault-gate.ts` injects faults by replacing a part's `call`, and `recovery.ts` measures the
  * time until it is over. Invariant: a call ends or is cancelled once, and `inside` counts the jobs until then (`call-audit.ts`).
@@ -19,6 +22,8 @@ export interface Failure {
   readonly reason: Reason
   /** Name of the part that says so. */
   readonly part: string
+  /** Present if a server has accepted the call and answered with this HTTP status. `reason` and `part` then tell where it began. */
+  readonly status?: number
   /** After how long the part expects to accept the call, s: the `retry-after` of HTTP. Undefined if it does not say. */
   readonly retryAfter?: number
   /** Present if an LLM cannot take the request because it is too long: the most tokens that it takes. */
@@ -80,6 +85,24 @@ export function* answer(outcome: Outcome): ProcessBody<Outcome> {
 export function failure(part: string, reason: Reason): Failure {
   return Object.freeze({ reason, part })
 }
+
+/** The error response of a part with an HTTP status from 400 on. */
+export function errorResponse(part: string, status: number): Failure {
+  return Object.freeze({ reason: status === 429 ? 'limited' : 'failed', part, status })
+}
+
+const statuses: Readonly<Partial<Record<Reason, number>>> = { failed: 500, refused: 503, open: 503, limited: 429 }
+
+/** The HTTP status of a failure; undefined if its caller gets no response. */
+export const statusOf = ({ status, reason }: Failure): number | undefined => status ?? statuses[reason]
+
+/** A failure as its caller sees it: a crash or a time-out behind the server that it called is an error response. */
+export const kindOf = ({ status, reason }: Failure): Reason =>
+  status === undefined || reason in statuses ? reason : 'failed'
+
+/** What a server answers after a call of its own has failed: the same status or, if there was none, the given one. */
+export const asResponse = (cause: Failure, otherwise = 500): Failure =>
+  cause.status === undefined ? { ...cause, status: statusOf(cause) ?? otherwise } : cause
 
 /** A call as the body of a process, which others can join. */
 export function* calling(service: Pick<Service, 'call'>, job: Job): ProcessBody<Outcome> {

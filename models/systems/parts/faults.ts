@@ -21,6 +21,7 @@ import { Copies } from '../calls/copies.ts'
 import { type Called, FaultGate } from '../calls/fault-gate.ts'
 import { type Measured, Recovery } from '../calls/recovery.ts'
 import { poolOf } from '../calls/seen.ts'
+import { errorResponse, failure } from '../calls/service.ts'
 
 /** What a part may have for faults to change. */
 interface FaultFactors {
@@ -146,8 +147,11 @@ export class Faults {
       case 'delay':
         return this.gate(part).delay(() => draw(fault.by, draws))
       case 'fail': {
-        const { share = 1, after = 0 } = fault
-        return this.gate(part).fail(() => (share >= 1 || draws.uniform01() < share ? draw(after, draws) : undefined))
+        const { share = 1, after = 0, with: how = 500 } = fault
+        const error = typeof how === 'number' ? errorResponse(part.name, how) : failure(part.name, how)
+        const time = (): number | undefined =>
+          share >= 1 || draws.uniform01() < share ? draw(after, draws) : undefined
+        return this.gate(part).fail({ error, time })
       }
     }
   }

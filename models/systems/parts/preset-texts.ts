@@ -7,6 +7,8 @@ export interface PresetText {
   /** The product and the version that was read. */
   readonly heading: string
   readonly source: string
+  /** How it is known to match the product, in a sentence. */
+  readonly evidence: string
   readonly sets: readonly { key: string; value: string; doc: string; source: string | undefined }[]
   /** A setting of the product, and the keys to write for it. */
   readonly options: readonly [setting: string, keys: string][]
@@ -16,10 +18,14 @@ export interface PresetText {
 /** The presets of a kind of part, with their values as people write them. */
 export function presetsOfPart({ parameters }: PartKind): PresetText[] {
   return Object.entries(presetsOf(parameters)).map(
-    ([like, { product, version, source, sets, options = {}, omits }]) => ({
+    ([like, { product, version, source, runAgainst, sets, options = {}, omits }]) => ({
       like,
       heading: `${product} (${version})`,
       source,
+      evidence:
+        runAgainst === undefined
+          ? 'Read in its source or documentation, and not run against it.'
+          : `Run against ${runAgainst}.`,
       sets: Object.entries(sets).map(([key, row]) => {
         const parameter = parameters[key]!
         return { key, value: parameter.format(parameter.parse(row!.value)), doc: row!.doc, source: row!.source }

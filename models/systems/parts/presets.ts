@@ -24,6 +24,8 @@ export interface Preset<Key extends string = string> {
   readonly version: string
   /** Address of the documentation. */
   readonly source: string
+  /** The program and version that tests run it against, such as `nginx 1.22`. Default: it was only read. */
+  readonly runAgainst?: string
   readonly sets: { readonly [K in Key]?: PresetValue }
   /** Settings of the product that are off by default, each with the keys to write for it: `{ least_conn: 'policy: least-loaded' }`. */
   readonly options?: Readonly<Record<string, string>>
