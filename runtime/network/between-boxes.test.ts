@@ -152,3 +152,20 @@ describe('node:net', () => {
     expect(await logOf(app, greets)).toEqual(['10 hello'])
   })
 })
+
+describe('a failure of code', () => {
+  const first = (fails: string): string => server(`if (n++ > 0) return response.end('again'); ${fails}`)
+  const limited = `response.writeHead(429, { 'retry-after': 2 }).end('no')`
+
+  it.each([
+    ['request.socket.destroy()', 'lost', '20 200 again'],
+    ['request.socket.destroy()', 'failed', '10 fetch failed'],
+    [`response.writeHead(503).end('no')`, '503', '20 200 again'],
+    [`response.writeHead(404).end('no')`, '5xx', '10 404 no'],
+    [limited, 'limited', '2020 200 again'],
+    [limited, 'failed', '10 429 no'],
+  ])('has a kind for the parts: %s, with retryOn: %s', async (fails, retryOn, line) => {
+    const api = { part: 'retry', backoff: 'none', retryAfter: true, retryOn, calls: 'back' }
+    expect(await logOf(calls('/'), first(fails), { parts: { api } })).toEqual([line])
+  })
+})

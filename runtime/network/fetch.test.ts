@@ -34,7 +34,14 @@ describe('a failure of a part', () => {
       '5 503 false {"error":"open"}',
     ],
     ['failed', { faults: [{ kind: 'fail', part: 'api', at: 0.001 }] }, '5 500 false {"error":"failed"}'],
-    ['down', { faults: [{ kind: 'crash', part: 'api', at: 0.002 }] }, `2 ${broken}`],
+    ['a status', { faults: [{ kind: 'fail', part: 'api', with: 404 }] }, '5 404 false {"error":"failed"}'],
+    ['a crash', { faults: [{ kind: 'crash', part: 'api', at: 0.002 }] }, `2 ${broken}`],
+    ['down', { faults: [{ kind: 'crash', part: 'api', at: 0.002 }] }, '5 TypeError fetch failed ECONNREFUSED'],
+    [
+      'down behind the part',
+      { parts: { ...before(station()) }, faults: [{ kind: 'crash', part: 'back' }] },
+      '10 500 false {"error":"failed"}',
+    ],
     [
       'lost',
       {

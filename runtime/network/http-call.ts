@@ -68,7 +68,7 @@ export function callHttp(outgoing: Outgoing, service: Service, request: HttpRequ
     if (outcome !== undefined && breaksConnection(kindOf(outcome)))
       return onResponse(undefined, outcome.reason === 'down')
     if (outcome !== undefined)
-      return onResponse(plainResponse({ error: outcome.reason }, statusOf(outcome), retryFields(outcome)))
+      return onResponse(plainResponse({ error: kindOf(outcome) }, statusOf(outcome), retryFields(outcome)))
     const declared = outgoing.answers.of(service.name, text, () => readable(request))
     if (declared === undefined) return onResponse(empty)
     void Promise.resolve(declared).then(responseOf).then(onResponse)

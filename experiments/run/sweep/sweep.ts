@@ -195,7 +195,7 @@ async function writeResults(
     }),
   )
   removePartialFiles(out)
-  const doubts = [...unseededIn(runs), ...lateWarnings(runs), ...outdatedWarnings(out)]
+  const doubts = [...unseededIn(runs), ...lateWarnings(runs), ...ineffectiveParts(runs), ...outdatedWarnings(out)]
   if (study.charts.length === 0) return doubts
   const { drawCharts } = await import('../../../analysis/chart/files/draw-charts.ts')
   return [...doubts, ...(await drawCharts(out)).flatMap(({ warnings }) => warnings)]
@@ -214,6 +214,12 @@ function outdatedWarnings(out: string): string[] {
   const places = [...new Set(outdatedFiles(out).map((path) => path.replace(/^(charts\/[^/]+).*/, '$1')))]
   const text = `${out} still has ${list(places)} of the earlier results. Repeat chart, export or report, or delete them.`
   return places.length === 0 ? [] : [text]
+}
+
+function ineffectiveParts(runs: readonly RunRecord[]): Set<string> {
+  return new Set(
+    runs.flatMap(({ remarks = [] }) => remarks.flatMap(({ kind, text }) => (kind === 'ineffective' ? text : []))),
+  )
 }
 
 /** One warning for all real runs in which the parts fell behind. */

@@ -60,10 +60,10 @@ describe('a system with workers that are scaled by the backlog', () => {
   const run = (horizon: number, parameters: Readonly<Record<string, PlainValue>> = {}) =>
     simulate(model, { parameters, seed: '1', replication: 0, warmUp: 0, horizon }).responses
 
-  it('clears 1000 messages in 67 s, as the workers grow to 5, 10, 20 and 40', () => {
-    // By 55 s they have done 10 + 15 x (5 + 10 + 20) = 535; 40 workers need 12 s for the rest.
-    expect(run(66.5)['queue.done']! * 66.5).toBeCloseTo(535 + 11 * 40, 6)
-    expect(run(67.5)['queue.done']! * 67.5).toBeCloseTo(1000, 6)
+  it('clears 1000 messages in 73 s, as the workers grow to 4, 8, 16, 32 and 41', () => {
+    // By 55 s they have done 10 + 15 x (4 + 8 + 16) = 430, and by 70 s 910; 41 workers need 3 s for the rest.
+    expect(run(66.5)['queue.done']! * 66.5).toBeCloseTo(430 + 11 * 32, 6)
+    expect(run(73.5)['queue.done']! * 73.5).toBeCloseTo(1000, 6)
   })
 
   it('clears them in 20 s on average without the limit on scaling up', () => {

@@ -50,8 +50,14 @@ export default [
     .with({ 'autoscaler.like': 'kubernetes', 'autoscaler.target': '63%', 'web.copies': 7 })
     .run({ warmUp: 20, horizon: 200, replications: 3 })
     .gives({ 'autoscaler.copies': 7, 'web.utilisation': 4.5 / 7 }),
-  claim('Kubernetes grows from one pod to 5, 10, 20 and 40, in steps of 15 s.')
+  claim('Kubernetes grows from one pod to 4, 8, 16 and 32, in steps of 15 s.')
+    .from('Kubernetes, calculateScaleUpLimit in horizontal.go: twice the pods, or four')
+    .with({ 'autoscaler.like': 'kubernetes', 'autoscaler.target': '5%', 'autoscaler.startUp': '1s', 'web.copies': 1 })
+    .run({ warmUp: 0, horizon: 75, replications: 3 })
+    .gives({ 'autoscaler.copies': (1 + 4 + 8 + 16 + 32) / 5 }),
+  claim('With a behavior field, Kubernetes grows from one pod to 5, 10, 20 and 40.')
     .from(`${hpa}, default behavior: 4 pods or 100 % per 15 s, whichever is more`)
+    .with({ 'autoscaler.scaleUpLimit': '100% or 4 per 15s' })
     .with({ 'autoscaler.like': 'kubernetes', 'autoscaler.target': '5%', 'autoscaler.startUp': '1s', 'web.copies': 1 })
     .run({ warmUp: 0, horizon: 75, replications: 3 })
     .gives({ 'autoscaler.copies': (1 + 5 + 10 + 20 + 40) / 5 }),

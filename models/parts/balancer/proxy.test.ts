@@ -1,14 +1,16 @@
 import { describe, expect, it } from 'vitest'
 import { Simulation } from '../../../engine/index.ts'
 import { failure, type Reason, type Service } from '../../systems/calls/service.ts'
-import { Balancer, copies, Job, Retry, Station } from '../index.ts'
+import { simulate } from '../../simulate.ts'
+import { Balancer, copies, Job, Retry, Station, system } from '../index.ts'
 import { callsAt, type Sent } from '../testing/calls-at.ts'
 
 /** How a server answers a call at a time: after so many seconds, or at once with a failure. */
 type Behaviour = (now: number) => number | Reason
 
 const well: Behaviour = () => 0
-const broken: Behaviour = () => 'failed'
+const broken: Behaviour = () => 'lost'
+const down: Behaviour = () => 'down'
 const takes =
   (seconds: number): Behaviour =>
   () =>
@@ -52,7 +54,7 @@ describe('failover', () => {
     const { calls, ends } = run(nginx, [broken, broken, broken], [0, 9])
     expect(calls).toBe('a@0 b@0 c@0')
     expect(ends).toEqual([
-      [0, 'failed'],
+      [0, 'lost'],
       [9, 'down'],
     ])
   })
@@ -62,12 +64,12 @@ describe('failover', () => {
   })
 
   it('of nginx sends a write again only if the server has not accepted it', () => {
-    expect(run(nginx, [() => 'down', broken, well], [[0, { write: true }]]).calls).toBe('a@0 b@0')
+    expect(run(nginx, [down, broken, well], [[0, { write: true }]]).calls).toBe('a@0 b@0')
   })
 
   it('of HAProxy makes three retries, a second apart at the same server, and none after a time-out', () => {
-    expect(run(haproxy, [broken, broken], [0]).calls).toBe('a@0 b@0 a@0 b@0')
-    expect(run({ ...haproxy, nextServer: 'same' }, [broken, well], [0]).calls).toBe('a@0 a@1 a@2 a@3')
+    expect(run(haproxy, [down, down], [0]).calls).toBe('a@0 b@0 a@0 b@0')
+    expect(run({ ...haproxy, nextServer: 'same' }, [down, well], [0]).calls).toBe('a@0 a@1 a@2 a@3')
     expect(run({ ...haproxy, timeout: 5 }, [takes(9), well], [0]).ends).toEqual([[5, 'timed-out']])
   })
 
@@ -75,7 +77,14 @@ describe('failover', () => {
     const make = (sim: Simulation): Service => {
       const web = copies('web', 2, (name) => new Station(sim, { name, work: 2, room: 1 }))
       sim.schedule(2.25, () => web.remove())
-      return new Balancer(sim, { name: 'balancer', ...haproxy, nextServer: 'same', weights: '1:2', calls: web })
+      return new Balancer(sim, {
+        name: 'balancer',
+        ...haproxy,
+        retryOn: 503,
+        nextServer: 'same',
+        weights: '1:2',
+        calls: web,
+      })
     }
     expect(callsAt(make, [0, 0, 1.5]).at(-1)).toEqual([4.5, undefined])
   })
@@ -91,7 +100,7 @@ describe('failover', () => {
 
 describe('ejection by recent failures', () => {
   it('lasts for the ejection time, after which one call probes the server', () => {
-    const slowFrom10: Behaviour = (now) => (now < 10 ? 'failed' : 1)
+    const slowFrom10: Behaviour = (now) => (now < 10 ? 'lost' : 1)
     expect(run(nginx, [slowFrom10, well], [0, ...bursts(4, 9, 11, 13)]).timesOf('a')).toEqual([0, 11, 13, 13])
   })
 
@@ -205,5 +214,46 @@ describe('a balancer that follows its calls', () => {
     // From t = 1 the estimate of a is exp(-(t - 1) / 10) s. That of b is 0.25 exp(-0.075) s at each job: equal at t = 15.6.
     const { timesOf } = run({ policy: 'peak-ewma' }, [takes(1), takes(0.25)], [0, ...eachSecond(20)])
     expect(timesOf('a')).toEqual([0, 16])
+  })
+})
+
+describe('a balancer in a system', () => {
+  function runOf(like: string, fault: object, balancer: object = {}) {
+    const parts = {
+      clients: { part: 'open-clients', rate: 100, calls: 'lb' },
+      lb: { part: 'balancer', like, ...balancer, calls: 'near' },
+      near: { part: 'remote', copies: 4, latency: 0.001, calls: 'web' },
+      web: { part: 'station', servers: 8, work: 0.001, calls: 'db' },
+      db: { part: 'station', work: 0 },
+    }
+    const faults = [{ kind: 'fail' as const, share: 0.5, ...fault }]
+    return simulate(system({ name: 'test/proxy', title: 'Proxy', parts, faults }), {
+      parameters: {},
+      seed: '1',
+      replication: 0,
+      warmUp: 0,
+      horizon: 2,
+    })
+  }
+  const ejects = (...given: Parameters<typeof runOf>): boolean => runOf(...given).responses['lb.ejected']! > 0
+
+  it('sees a failed connection through a network, but an error response for one behind the server', () => {
+    expect(['web', 'db'].map((part) => ejects('nginx', { part, with: 'down' }))).toEqual([true, false])
+  })
+
+  it('like Envoy ejects for 5xx, and not for 4xx', () => {
+    const seen = [500, 503, 429, 404].map((status) =>
+      ejects('envoy', { part: 'web', with: status }, { maxEjected: 0.5 }),
+    )
+    expect(seen).toEqual([true, true, false, false])
+  })
+
+  it('like Envoy says that a tenth of four servers is none', () => {
+    expect(runOf('envoy', { part: 'web' }).remarks).toContainEqual(
+      expect.objectContaining({
+        kind: 'ineffective',
+        text: expect.stringContaining('10 %, of 4 servers is less than one'),
+      }),
+    )
   })
 })

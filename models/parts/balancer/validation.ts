@@ -16,6 +16,7 @@ const oneBroken = {
   'web.work': 'exponential(50ms)',
   faults: '[{kind: fail, part: web.3, at: 0}]',
 }
+const oneDown = { ...oneBroken, faults: '[{kind: crash, part: web.3, at: 0}]' }
 const briefest = { warmUp: 5, horizon: 25, replications: 10 }
 const brief = { warmUp: 10, horizon: 110, replications: 10 }
 
@@ -76,17 +77,16 @@ export default [
     .with({ 'clients.rate': 100, 'balancer.policy': 'weighted', 'balancer.weights': '3:1' })
     .run(brief)
     .gives({ 'web.busiest': 0.75 }),
-  claim('nginx hides a failing server from its clients, and probes it once in ten seconds.')
+  claim('nginx hides a crashed server from its clients, and probes it once in ten seconds.')
     .from(
       'Arithmetic: max_fails=1 and fail_timeout=10s; the idle server gets one of the first requests after each ejection',
     )
-    .with({ ...oneBroken, 'balancer.like': 'nginx', 'balancer.policy': 'least-loaded' })
+    .with({ ...oneDown, 'balancer.like': 'nginx', 'balancer.policy': 'least-loaded' })
     .run({ warmUp: 15, horizon: 65, replications: 10 })
     .gives({ 'clients.success': 1, 'balancer.retries': 0.1, 'balancer.ejected': 1 }),
   claim('nginx passes error responses to its clients unless proxy_next_upstream lists them.')
     .from('Arithmetic: one turn of ten fails')
     .with({ ...oneBroken, 'balancer.like': 'nginx' })
-    .with({ 'balancer.retryOn': 'all but failed', 'balancer.ejectOn': 'all but failed' })
     .run(briefest)
     .gives({ 'clients.success': 0.9 }),
   claim('nginx with max_conns=5 on two servers rejects a request only if all ten connections are in use.')
@@ -123,14 +123,14 @@ export default [
     })
     .run(brief)
     .gives({ 'clients.success': 1, 'web.utilisation': 0.25 }),
-  claim('HAProxy without health checks keeps calling a failing server, and retries each of these requests at the next.')
+  claim('HAProxy without health checks keeps calling a crashed server, and retries each of these requests at the next.')
     .from('Arithmetic: a round of ten turns serves nine requests')
-    .with({ ...oneBroken, 'balancer.like': 'haproxy' })
+    .with({ ...oneDown, 'balancer.like': 'haproxy' })
     .run({ warmUp: 1, horizon: 61, replications: 10 })
     .gives({ 'clients.success': 1, 'balancer.retries': 90 / 9 }),
-  claim('HAProxy without redispatch makes its three retries at the failing server, in vain.')
+  claim('HAProxy without redispatch makes its three retries at the crashed server, in vain.')
     .from('Arithmetic: one turn of ten fails')
-    .with({ ...oneBroken, 'balancer.like': 'haproxy', 'balancer.nextServer': 'same' })
+    .with({ ...oneDown, 'balancer.like': 'haproxy', 'balancer.nextServer': 'same' })
     .run(briefest)
     .gives({ 'clients.success': 0.9, 'balancer.retries': 3 * 9 }),
   claim('HAProxy with maxconn 1 turns two servers into one queue.')

@@ -34,12 +34,12 @@ describe('a fault', () => {
     const crash = { kind: 'crash', part: 'web', at: 1, for: 5 } as const
     const calls = [0.5, 3, 6]
     expect(callsAt(struck(crash), calls)).toEqual([
-      [1, 'down'],
+      [1, 'lost'],
       [3, 'down'],
       [8, undefined],
     ])
     expect(callsAt(struck({ ...crash, silent: true }), calls)).toEqual([
-      [6, 'down'],
+      [6, 'lost'],
       [6, 'down'],
       [8, undefined],
     ])

@@ -10,7 +10,7 @@ describe('the next server', () => {
   function callsOfEach(options: object): number[] {
     let servers!: Scripted[]
     const make = (sim: Simulation): Retry => {
-      servers = ['a', 'b', 'c'].map((name) => Object.assign(new Scripted(sim, [['failed', 0]]), { name }))
+      servers = ['a', 'b', 'c'].map((name) => Object.assign(new Scripted(sim, [['lost', 0]]), { name }))
       const calls = new Balancer(sim, { name: 'balancer', policy: 'hash', calls: servers })
       return new Retry(sim, { name: 'retry', attempts: 4, ...options, calls })
     }
@@ -39,7 +39,7 @@ describe('the next server', () => {
         balancer: { part: 'balancer', policy, calls: 'web' },
         web: { part: 'station', copies: 10, servers: 8, work: 'exponential(50ms)' },
       },
-      faults: [{ kind: 'fail', part: 'web.3', at: 0 }],
+      faults: [{ kind: 'fail', part: 'web.3', with: 'lost', at: 0 }],
     })
     const { responses } = simulate(model, { warmUp: 0, horizon: 1 })
     expect([responses['clients.success'], responses['retry.tries']! > 1]).toEqual([1, true])

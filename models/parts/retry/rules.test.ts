@@ -53,7 +53,15 @@ describe('the failures that are retried', () => {
     expect(['none', 'down', 'lost, down', ['down', 'lost'], 'all but lost', 'all'].map(attempts)).toEqual([
       1, 2, 3, 3, 2, 4,
     ])
-    expect(() => attempts('down 503')).toThrow('has "503", which is no kind of failure')
+    expect(() => attempts('down 203')).toThrow('has "203", which is no kind of failure')
+  })
+
+  it('can be named by their status', () => {
+    const replies: Reply[] = [['refused', 0], failed, ['limited', 0], ['down', 0], 0]
+    const attempts = (retryOn: unknown): number => run({ attempts: 9, retryOn }, replies).times.length
+    expect(
+      [503, '5xx', [429, '5xx'], 'refused 500', 'all but 4xx', 'all but 500', 'all but 502'].map(attempts),
+    ).toEqual([2, 3, 4, 3, 3, 2, 5])
   })
 
   it('exclude a write that may have been executed, if writes are not retried', () => {

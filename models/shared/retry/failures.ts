@@ -14,16 +14,14 @@ const meanings: Readonly<Record<Reason, string>> = {
 }
 
 /** A set of failures: kinds, and HTTP statuses such as `502` or `5xx`. A minus sign excepts a status from the kinds. */
-export type FailureKinds = readonly (Reason | `${number}${string}` | `-${string}`)[]
+export type FailureKinds = readonly (Reason | number | `${number}${string}` | `-${string}`)[]
 
 /** Whether a failure is in a set. */
 export function isAmong(failure: Failure, kinds: FailureKinds): boolean {
-  const status = String(statusOf(failure))
-  // Statuses come last.
-  for (let i = kinds.length - 1; i >= 0 && !(kinds[i]! in meanings); i--) {
-    const named = kinds[i]!.slice(-3)
-    if (named === status || named === `${status[0]}xx`) return kinds[i]![0] !== '-'
-  }
+  const status = statusOf(failure)
+  if (status !== undefined && kinds !== reasons)
+    for (const word of kinds.map(String))
+      if (word.endsWith(String(status)) || word.endsWith(`${Math.floor(status / 100)}xx`)) return !word.startsWith('-')
   return kinds.includes(kindOf(failure))
 }
 
@@ -38,7 +36,7 @@ export const isUnsent = ({ reason, status }: Failure, kinds: FailureKinds): bool
 
 const reasons = Object.keys(meanings) as Reason[]
 const expects = `all, none, or some of ${reasons.join(', ')} and HTTP statuses, such as down lost 5xx or all but timed-out`
-const isStatus = (word: string): boolean => /^[45](\d\d|xx)$/.test(word)
+const isStatus = (word: string | number): boolean => /^[45](\d\d|xx)$/.test(String(word))
 
 function read(input: unknown): FailureKinds {
   if (input === 'all') return reasons
@@ -57,7 +55,7 @@ function read(input: unknown): FailureKinds {
 /** The shorter way to write them. */
 function write(some: FailureKinds): string {
   const others = reasons.filter((reason) => !some.includes(reason))
-  const excepted = some.flatMap((word) => (word.startsWith('-') ? word.slice(1) : []))
+  const excepted = some.map(String).flatMap((word) => (word.startsWith('-') ? word.slice(1) : []))
   if (excepted.length > 0) return `all but ${[...others, ...excepted].join(' ')}`
   if (others.length === 0) return 'all'
   if (some.length === 0) return 'none'
