@@ -7,7 +7,7 @@ import { quantile, quantilePairs } from '../../../analysis/fit/quantile.ts'
 import { onDisk } from '../../../experiments/study/files/library.ts'
 import { inputReader } from '../../../experiments/study/input-reader.ts'
 import { columnName } from '../../../models/contract/data/column-name.ts'
-import { namedColumn, referenceText, unitIn } from '../../../models/contract/data/data-column.ts'
+import { namedColumn, referenceText, unitIn, valuesOf } from '../../../models/contract/data/data-column.ts'
 import { withFiles } from '../../../models/contract/data/input-texts.ts'
 import { rowTimes } from '../../../models/contract/data/even-rows.ts'
 import { isThing } from '../../../models/contract/values/units.ts'
@@ -163,8 +163,10 @@ function isLoad(place: string): boolean {
   try {
     const { path, name = '', column } = namedColumn(place, '1/s')
     if (column.areArrivals) return /^(?:requests|arrivals)\b/i.test(name)
-    const counts = isThing(columnName(column.name, '1/s', column.header).name.split(/[\s_]/).at(-1)!)
-    return (counts || unitIn(column, path, '1/s') !== undefined) && rowTimes(path, column, '')?.isKnown === true
+    const noun = columnName(column.name, '1/s', column.header).name.replace(/[ _]?(?:count|total)$/i, '')
+    const counts = isThing(noun.split(/[\s_]|(?<=[a-z])(?=[A-Z])/).at(-1)!)
+    const isRate = unitIn(column, path, '1/s') !== undefined || /\d\/(?:s|min)$/.test(valuesOf(column)[0]!.text)
+    return (counts || isRate) && rowTimes(path, column, '')?.isKnown === true
   } catch {
     // Whatever is wrong with it is said where it is fitted.
     return false

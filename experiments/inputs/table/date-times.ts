@@ -1,4 +1,8 @@
 import { show } from '../../../models/contract/values/value-problem.ts'
+import { plainNumbers } from './plain-numbers.ts'
+
+/** No number or date has more characters, so no pattern is tried on a longer cell. */
+export const longestValue = 100
 
 interface Cell {
   readonly text: string
@@ -52,6 +56,7 @@ function clockOf(text: string): Clock | undefined {
 type DateTime = readonly [dayFirst: number, monthFirst: number]
 
 function dateTimeOf(cell: string): DateTime | undefined {
+  if (cell.length > longestValue) return undefined
   const text = cell.replace(/^\[(.*)\]$/, '$1').replace(yearLast, '$1 $5 $3$4')
   const match = forms.map((form) => form.exec(text)).find((found) => found !== null)
   if (match === undefined) return undefined
@@ -79,12 +84,13 @@ const compactDate =
   /^(?:19|20)\d{2}(?:0[1-9]|1[0-2])(?:0[1-9]|[12]\d|3[01])(?:(?:[01]\d|2[0-3])(?:[0-5]\d){1,2}(?:\d{3})?)?$/
 
 /**
- * Puts seconds in the place of dates and times: since 1970 for a date, which is one of UTC unless it says otherwise. Other cells
- * stay as they are.
+ * Puts seconds in the place of dates and times: since 1970 for a date, which is one of UTC unless it says otherwise. Numbers
+ * lose their formatting (`plainNumbers`), and other cells stay as they are.
  * @param path for messages
  * @throws RangeError for dates such as 01/02/2026 where the column does not show whether the day or the month comes first
  */
-export function withSeconds<Each extends Cell>(cells: readonly Each[], path: string): Each[] {
+export function withSeconds<Each extends Cell>(written: readonly Each[], path: string): Each[] {
+  const cells = plainNumbers(written)
   const areCompact = cells.length > 0 && cells.every(({ text }) => compactDate.test(text))
   const times = cells.map(({ text, line }) => {
     if (!areCompact && !/[-/:.\sT]\d/i.test(text.slice(1))) return undefined
@@ -103,7 +109,7 @@ export function withSeconds<Each extends Cell>(cells: readonly Each[], path: str
 }
 
 function timeOfDay(text: string, place: string): DateTime | undefined {
-  const time = /^\d+:\d\d/.test(text) ? clockOf(text) : undefined
+  const time = text.length <= longestValue && /^\d+:\d\d/.test(text) ? clockOf(text) : undefined
   if (time === undefined) return undefined
   if (/^\d+:\d+$/.test(text))
     throw new RangeError(

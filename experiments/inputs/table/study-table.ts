@@ -1,24 +1,43 @@
 /**
  * Reads the data tables that users supply, as scripts and spreadsheets write them.
  *
- * On top of `analysis/csv/table.ts`, it accepts columns separated by spaces and names in a comment, and drops index
- * columns and rows of totals. `date-times.ts` converts dates to seconds, and rejects ambiguous ones. It reads no files.
+ * On top of `analysis/csv/table.ts`, it accepts columns separated by spaces, names in a comment and JSON Lines
+ * (`json-rows.ts`), and drops index columns and rows of totals. `known-tables.ts` adds the units that a format implies.
+ * `plain-numbers.ts` removes the formatting of numbers, and `date-times.ts` converts dates to seconds. Neither guesses
+ * at an ambiguous cell. It reads no files.
  * @module
  */
 import { type TableRow, tableRows } from '../../../analysis/csv/table.ts'
 import type { Fail } from '../../../analysis/text-of-file.ts'
 import { columnName } from '../../../models/contract/data/column-name.ts'
 import { dimensions, readingOf } from '../../../models/contract/values/units.ts'
-import { isDateTime } from './date-times.ts'
+import { excerpt } from '../../../models/contract/data/input-texts.ts'
+import { isDateTime, longestValue } from './date-times.ts'
+import { jsonRows } from './json-rows.ts'
+import { withKnownHeader } from './known-tables.ts'
+
+/** Characters in the name of a column, which may be a query with its labels. */
+const longestName = 1000
 
 /** The rows of a table, separated by commas or the like, or by spaces; skips the index column of pandas and R. */
 export function studyRows(text: string, fail: Fail): TableRow[] {
-  const spaced = betweenSpaces(text.replace(/\r\n?/g, '\n'))
-  return withoutIndex(tableRows(spaced ?? text, fail, { comments: true, spaces: spaced !== undefined }))
+  const lines = text.replace(/\r\n?/g, '\n')
+  const rows = jsonRows(lines, fail) ?? separatedRows(lines, fail)
+  const long = rows[0]?.cells.find((cell) => cell.length > longestName)
+  if (long === undefined) return withKnownHeader(rows)
+  const found = `"${excerpt(long)}" has ${long.length} characters`
+  throw fail(rows[0]!.line, `${found}; expected a table with the names of its columns in the first row`)
+}
+
+function separatedRows(text: string, fail: Fail): TableRow[] {
+  const spaced = betweenSpaces(text)
+  const briefly: Fail = (line, problem) => fail(line, problem.replace(/[^"]{200,}/g, excerpt))
+  return withoutIndex(tableRows(spaced ?? text, briefly, { comments: true, spaces: spaced !== undefined }))
 }
 
 /** Whether a cell is a number, with a unit or without, a date or a time: no name of a column. */
 export function isValue(cell: string): boolean {
+  if (cell.length > longestValue) return false
   const [, unit] = /^[-+\u2212]?(?:\d+\.?\d*|\.\d+)(?:e[-+]?\d+)?\s*(.*)$/i.exec(cell) ?? []
   const isQuantity = unit === '' || Object.keys(dimensions).some((base) => unit && readingOf(unit, base) !== undefined)
   return isQuantity || isDateTime(cell)
@@ -26,7 +45,7 @@ export function isValue(cell: string): boolean {
 
 /** What is one cell although it has spaces: `[05/Jan/2026:09:00:00 +0000]`, a date with its time, `latency (ms)`. */
 const joined: readonly (readonly [RegExp, string])[] = [
-  [/(^| )\[([^\]"\n]*)\](?= |$)/gm, '$1"$2"'],
+  [/(^| )\[([^[\]"\n]*)\](?= |$)/gm, '$1"$2"'],
   [/(\d{1,4}([-/.])\d\d?\2\d{1,4}) (?=\d\d?:\d\d)/g, '$1T'],
   [/(\S) +(?=\([^()\s\d]*\)(?: |$))/gm, '$1'],
 ]
@@ -34,7 +53,7 @@ const joined: readonly (readonly [RegExp, string])[] = [
 /** The text as a table whose cells are parted by spaces; undefined unless its first rows have equally many. */
 function betweenSpaces(text: string): string | undefined {
   const first: string[] = []
-  for (const [line] of text.matchAll(/^(?!\s*#).*\S.*$/gm)) if (first.push(line.trim()) === 20) break
+  for (const [line] of text.matchAll(/^[^\S\n]*[^\s#].*$/gm)) if (first.push(line.trim()) === 20) break
   const isParted = first.every((line) => / /.test(line) && !/[,;\t]/.test(line.replace(/"[^"]*"/g, '')))
   if (!isParted || first.length < 2 || first.slice(0, 2).some(isValue)) return undefined
   const withJoined = (part: string): string =>
@@ -62,8 +81,8 @@ function withoutIndex(rows: TableRow[]): TableRow[] {
 export function namesInComment(text: string, { cells, line }: TableRow): TableRow | undefined {
   const above = text.split(/\r\n?|\n/, line - 1)
   const comments = above.flatMap((written, i) => {
-    const [, said] = /^\s*#+\s*(.*\S)/.exec(written) ?? []
-    return said === undefined || isValue(said) ? [] : [{ said, line: i + 1 }]
+    const said = /^\s*#+(.*)/.exec(written)?.[1]!.trim()
+    return !said || said.length > longestName || isValue(said) ? [] : [{ said, line: i + 1 }]
   })
   if (cells.length === 1) {
     // A sentence is no name, unless it ends in the unit.
@@ -87,6 +106,8 @@ function saysUnit(name: string): boolean {
 const label =
   /^(?:(?:grand|sub)[ -]?)?(?:totals?|sum|aggregated?|overall|average|avg|mean|median|count|min(?:imum)?|max(?:imum)?|std(?:dev)?|summe|gesamt|insgesamt)\s*[:=]?$/i
 
+const mostTotals = 20
+
 /**
  * Takes the last rows away that sum up those above: a total is no value.
  * @param index of the column that is read
@@ -97,7 +118,7 @@ export function withoutTotals(
   index: number,
 ): { rows: readonly TableRow[]; totals: TableRow[] } {
   let end = rows.length
-  while (end > 1 && sumsUp(rows[end - 1]!, rows.slice(0, end - 1), index)) end--
+  while (end > Math.max(1, rows.length - mostTotals) && sumsUp(rows[end - 1]!, rows.slice(0, end - 1), index)) end--
   return { rows: rows.slice(0, end), totals: rows.slice(end) }
 }
 

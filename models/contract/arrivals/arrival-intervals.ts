@@ -1,4 +1,5 @@
 import {
+  hasNoUnit,
   isReadColumn,
   namedColumn,
   type NamedColumn,
@@ -9,7 +10,7 @@ import {
 } from '../data/data-column.ts'
 import { evenRows, type EvenRows } from '../data/even-rows.ts'
 import { tellOfFile } from '../data/input-texts.ts'
-import { formatQuantity, isBare, roundedQuantity } from '../values/quantity.ts'
+import { formatQuantity, roundedQuantity } from '../values/quantity.ts'
 
 /** Rates of equal intervals, read from a column of a file. */
 export interface IntervalColumn {
@@ -41,10 +42,45 @@ export function intervalColumn(text: string, areCounts: boolean, given?: number)
   const bareUnit = areCounts ? `/${Math.round(1e9 * interval)}ns` : undefined
   const { numbers } = numbersOf({ ...column, cells }, path, '1/s', unit, bareUnit)
   const saysNoUnit =
-    (unit ?? unitIn(column, path, '1/s')) === undefined && valuesOf(column).every((cell) => isBare(cell.text))
+    (unit ?? unitIn(column, path, '1/s')) === undefined && valuesOf(column).every((cell) => hasNoUnit(cell.text))
+  if (saysNoUnit && isCounter(text, named, numbers, interval))
+    return { value: valueOfNumbers(named, increases(named, rows, numbers, areCounts ? 1 : 1 / interval)), interval }
   if (saysNoUnit && areCounts) doubtCounts(text, named, numbers, interval)
   if (saysNoUnit && !areCounts) doubtRates(text, named)
   return { value: valueOfNumbers(named, ratesOfAll(named, rows, numbers, areCounts)), interval }
+}
+
+/** The names of Prometheus counters, and of other running totals. */
+const saysCounter = /_total\b|_seconds_count\b|cumulative/i
+/** With fewer rows, a load may well rise all the time. */
+const fewestRising = 5
+
+/** Whether a column is a running total: its name says so, and it falls only at a few restarts. Doubts are reported. */
+function isCounter(text: string, { path, column }: NamedColumn, values: readonly number[], interval: number): boolean {
+  const falls = values.flatMap((value, i) => (value < values[i - 1]! ? [value / values[i - 1]!] : []))
+  const rises = values.filter((value, i) => value > values[i - 1]!).length
+  const mayBe = rises > falls.length && falls.length <= 1 + values.length / 20 && falls.every((share) => share < 0.5)
+  const isNamed = saysCounter.test(column.name) && !/(?:rate|increase|delta)\(/.test(column.name)
+  const asCounts = `for counts per interval write ${text} (1/${formatQuantity(interval, 's')})`
+  const about = `${path}: "${column.name || text}"`
+  if (isNamed) tellOfFile(`${about} ${mayBe ? `is read as a counter, by its increases; ${asCounts}` : 'does not rise like a counter, so its values are read as they are'}.`)
+  else if (falls.length === 0 && rises >= fewestRising)
+    tellOfFile(`${about} never falls; if it is a running total, end its name with _total.`)
+  return isNamed && mayBe
+}
+
+/** The increases of a counter, spread evenly over intervals without a value. After a restart it counts from 0. */
+function increases({ column }: NamedColumn, rows: EvenRows, values: readonly number[], scale: number): number[] {
+  const withValue = new Set(valuesOf(column).map(({ line }) => line))
+  let [next, intervals] = [0, 0]
+  return rows.cells.flatMap(({ line }, i) => {
+    intervals += 1 + (rows.missing.get(i) ?? 0)
+    if (!withValue.has(line)) return []
+    const [before, value, length] = [values[next - 1], values[next++]!, intervals]
+    intervals = 0
+    if (before === undefined) return []
+    return Array.from({ length }, () => (scale * (value < before ? value : value - before)) / length)
+  })
 }
 
 const saysRate = /(?<![a-z])(?:rates?|throughput|frequency|load|lambda|[rqt]ps|speed)(?![a-z])|Rate(?![a-z])/i

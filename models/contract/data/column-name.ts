@@ -1,6 +1,7 @@
 import { unitProblem } from '../values/quantity.ts'
 import { changesRate, dimensions, isThing, readingOf } from '../values/units.ts'
 import { ValueProblem } from '../values/value-problem.ts'
+import { excerpt } from './input-texts.ts'
 
 /** The name of a column as people write it, in its parts. */
 export interface ColumnName {
@@ -10,8 +11,31 @@ export interface ColumnName {
   readonly unit: string | undefined
 }
 
-const brackets = /\s*(?:\(([^()]*)\)|\[([^[\]]*)\]|\{([^{}]*)\}|<([^<>]*)>|【([^】]*)】|〔([^〕]*)〕)\s*/g
+const brackets = /\s*(?:\(([^()]*)\)|\[([^[\]]*)\]|\{([^{}]*)\}|<([^<>]*)>|【([^【】]*)】|〔([^〔〕]*)〕)\s*/g
 const statistics = /(?:^|[\s_.([-]|(?<=[a-z])(?=[A-Z]))(?:max|maximum|avg|average|mean|med|median|p\d+)(?![a-z])/i
+
+/** A longer name, without its labels, is not searched for a unit. This bounds the work of the patterns below. */
+const longestName = 200
+
+const headersWithStatistics = new WeakMap<readonly string[], boolean>()
+
+/** Remembered, because it is asked for each column of a header. */
+function hasStatistics(header: readonly string[]): boolean {
+  if (!headersWithStatistics.has(header)) headersWithStatistics.set(header, header.some((name) => statistics.test(name)))
+  return headersWithStatistics.get(header)!
+}
+
+/** A PromQL function over a range, by which Grafana names a series: `sum(rate(http_requests_total[5m]))`. */
+const query = /\b(i?rate|increase)\(([\w:]+)\[([^[\]]*)\]\)/
+
+/** The unit of a query's result; undefined where it does further arithmetic, or counts seconds or bytes. */
+function unitOfQuery(text: string): string | undefined {
+  const [, call, metric = '', range = ''] = query.exec(text)!
+  if (/[*/]/.test(text)) return undefined
+  if (text.startsWith('histogram_quantile')) return /_((?:milli)?seconds)_bucket$/.exec(metric)?.[1]
+  if (/_(?:sum|(?:seconds|bytes)_total)$/.test(metric)) return undefined
+  return call === 'increase' ? `/${range.replace(/m$/, 'min')}` : '1/s'
+}
 
 /**
  * Takes the name of a column apart: `latency (ms)`, `latency_ms`, `latencyMs`, `RTT in ms`, `requests per hour`.
@@ -32,10 +56,15 @@ function partsOf(
   header: readonly string[],
 ): ColumnName & { readonly problem?: ValueProblem | undefined } {
   const plain = plainName(written)
+  if (plain.length > longestName) return { name: plain, unit: undefined }
+  if (query.test(plain)) {
+    const unit = unitOfQuery(plain)
+    return { name: plain, unit: unit !== undefined && base !== '' && isUnit(unit, base) ? unit : undefined }
+  }
   const inside = Array.from(plain.matchAll(brackets), (match) => match.slice(1).join('').trim())
   const outside = plain.replace(brackets, ' ').trim()
   if (base === '') return { name: outside, unit: undefined }
-  const besideStatistics = [plain, ...header].some((name) => statistics.test(name))
+  const besideStatistics = statistics.test(plain) || hasStatistics(header)
   const unitInside = inside.map((text) => inBrackets(text, base, besideStatistics)).find((unit) => unit !== undefined)
   const { unit, rest: name } =
     unitInside === undefined
@@ -64,7 +93,7 @@ export function findColumn(header: readonly string[], name: string, base?: strin
   const found = named.length > 0 ? named : alike(header, wanted, base)
   if (found.length < 2) return found[0] ?? -1
   if (written.length > 0) throw new RangeError(`there are ${found.length} columns "${name}": rename all but one`)
-  const choice = found.map((i) => `"${header[i]}"`).join(' or ')
+  const choice = found.slice(0, mostShown).map((i) => `"${excerpt(header[i]!)}"`).join(' or ')
   throw new RangeError(`"${name}" can be the column ${choice}: give its whole name`)
 }
 
@@ -76,10 +105,13 @@ function alike(header: readonly string[], name: string, base: string | undefined
   )
 }
 
+const mostShown = 30
+
 /** What columns are called in messages: their names without units, or whole where two would be equal. */
 export function shownNames(header: readonly string[]): string {
-  const names = header.map((cell) => partsOf(cell, undefined, header).name)
-  return names.map((name, i) => (names.indexOf(name) === names.lastIndexOf(name) ? name : header[i])).join(', ')
+  const names = header.slice(0, mostShown).map((cell) => partsOf(cell, undefined, header).name)
+  const shown = names.map((name, i) => excerpt(names.indexOf(name) === names.lastIndexOf(name) ? name : header[i]!))
+  return `${shown.join(', ')}${header.length > mostShown ? ', ...' : ''}`
 }
 
 /**
@@ -88,7 +120,7 @@ export function shownNames(header: readonly string[]): string {
  */
 export function withUnitOf({ unit }: Pick<ColumnName, 'unit'>, cell: string): string {
   if (unit === undefined) return cell
-  if (/^[-+\u2212]?(?:\d+\.?\d*|\.\d+)(?:e[-+]?\d+)?$/i.test(cell)) return `${cell} ${unit}`
+  if (/^[-+\u2212]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[-+]?\d+)?$/i.test(cell)) return `${cell} ${unit}`
   if (!/[(,]\s*[-+.\de]+\s*[,)]/i.test(cell)) return cell
   throw new ValueProblem(cell, 'units within it, and none in the name of the column', `has numbers without a unit`)
 }
@@ -108,8 +140,8 @@ function plainName(written: string): string {
     .replace(/^(\w+)\(([^()]*)\)$/, (whole, call: string, name: string) =>
       calls.test(call) ? `${name} ${call.replace(/^min$/i, 'minimum')}` : whole,
     )
-    .replace(/\{[^{}]*=[^{}]*\}/g, '')
-  return text.replace(/(\p{L}+)\(s\)/gu, (whole, word: string) =>
+    .replace(/\{[^{}=]*=[^{}]*\}/g, '')
+  return text.replace(/(?<!\p{L})(\p{L}+)\(s\)/gu, (whole, word: string) =>
     isThing(word) || (word.length > 2 && readingOf(word, 's') !== undefined) ? `${word}s` : whole,
   )
 }

@@ -4,8 +4,8 @@ import { caught, ValueProblem } from '../values/value-problem.ts'
 import { type Law, laws, parseLaw } from '../../../engine/index.ts'
 import { getOrInsert } from '../values/maps.ts'
 import { columnName } from './column-name.ts'
-import { type Column, fileValue, readColumn, tellOfFile, textOfValue } from './input-texts.ts'
-import { unitOfLargeTimes } from './time-scale.ts'
+import { type Column, excerpt, fileValue, readColumn, tellOfFile, textOfValue } from './input-texts.ts'
+import { secondsSince1970, unitOfLargeTimes } from './time-scale.ts'
 
 /** A column of a file, as distributions and arrivals name it: `waits.csv service (ms)`. */
 interface ColumnReference {
@@ -70,6 +70,17 @@ export function valuesOf({ cells }: Column): Column['cells'] {
   return cells.filter(({ text }) => !noValue.test(text))
 }
 
+const longestNumber = 100
+
+/** Whether a cell is a number without a unit, such as `1200` or `1.2k`. */
+export const hasNoUnit = (text: string): boolean => text.length <= longestNumber && isBare(withoutPrefix(text))
+
+/** A prefix alone is no unit: `1.2k` is 1200 in the unit of its column. */
+function withoutPrefix(text: string): string {
+  const power = { k: 3, K: 3, M: 6, G: 9 }[text.at(-1)!]
+  return power !== undefined && /^[\d.]+\s?.$/.test(text) ? `${text.slice(0, -1).trim()}e${power}` : text
+}
+
 /**
  * The numbers of a column in the base unit. A cell with a unit of its own says more than the head of its column.
  * @param path for messages
@@ -96,7 +107,10 @@ export function numbersOf(
   // Without a unit, the first non-zero bare number goes through `read`, which rejects a mix of bare numbers and units.
   // The later ones can then take the fast path.
   let isBareKnown = unit !== undefined
-  const numbers = cells.map(({ text, line }) => {
+  const numbers = cells.map(({ text: written, line }) => {
+    if (written.length > longestNumber)
+      throw new RangeError(`${path}:${line}: "${excerpt(written)}" has ${written.length} characters; expected a number`)
+    const text = unit === undefined || base === 'B' ? written : withoutPrefix(written)
     const isNumber = isBare(text)
     // Fast path for millions of rows: shifts the decimal exponent, as `parseQuantity` does.
     if (isNumber && isBareKnown && exponent !== undefined && !/e/i.test(text)) return Number(`${text}e${exponent}`)
@@ -162,11 +176,21 @@ export function columnValue(text: string, base: string, areArrivals = false): st
   const named = namedColumn(text, base, areArrivals)
   const { path, unit, column } = named
   const { numbers, missing } = numbersOf(column, path, base, unit)
+  if (base === 's') doubtSeconds(named)
   if (missing > 0)
     tellOfFile(
       `${path}: ${missing} of ${column.cells.length} cells of "${column.name}" have no value and are left out.`,
     )
   return valueOfNumbers(named, numbers)
+}
+
+/** Warns that times are read in seconds where nothing says their unit. */
+function doubtSeconds({ path, name, unit, column }: NamedColumn): void {
+  if ((unit ?? column.unitWarning ?? unitIn(column, path, 's')) !== undefined) return
+  const bare = column.cells.find(({ text }) => hasNoUnit(text) && Number(text) !== 0)
+  if (bare === undefined || secondsSince1970(Number(bare.text)) > 0) return
+  const example = referenceText({ path, name, unit: 'ms' }, 's')
+  tellOfFile(`${path}: times without a unit are read in seconds; to state the unit, write for example ${example}.`)
 }
 
 /** Whether the text stands for a column that has been read. */
@@ -184,6 +208,11 @@ export function valueOfNumbers({ path, name }: NamedColumn, numbers: readonly nu
 function columnOf({ path, name, unit }: ColumnReference, base: string, areArrivals: boolean): Column | undefined {
   const column = caught(Error, () => readColumn(path, name, base, areArrivals))
   if (!(column instanceof Error)) return column
+  if (name === undefined && base === '1/s') {
+    // A series of a monitoring tool has one column beside its times.
+    const second = caught(Error, () => readColumn(path, '2', base))
+    if (!(second instanceof Error) && second?.header.length === 2 && /time|date/i.test(second.header[0]!)) return second
+  }
   if (name === undefined || unit === undefined) throw column
   const withUnit = caught(Error, () => readColumn(path, `${name} (${unit})`, base))
   if (withUnit instanceof Error) throw column

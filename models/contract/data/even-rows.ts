@@ -18,6 +18,7 @@ export interface EvenRows {
 
 /** Share of an interval by which the times of rows may be off. */
 const slack = 0.25
+const mostMissing = 100_000
 
 const time = (seconds: number): string => roundedQuantity(seconds, 's')
 
@@ -100,6 +101,8 @@ function missingIn(rows: readonly Row[], step: number, path: string): Map<number
       throw new RangeError(
         `${path}:${line}: this row is ${time(times * step)} after the one before it; expected ${time(step)}, as between the other rows`,
       )
+    if (at - rows[0]!.at > (rows.length + mostMissing) * step)
+      throw new RangeError(`${path}:${line}: over ${mostMissing} rows are missing before this one; check its time`)
     if (whole > 1) missing.set(i, whole - 1)
   }
   return missing
@@ -135,9 +138,12 @@ const since1970 = 946_684_800
  * @throws RangeError for times that cannot be read
  */
 export function rowTimes(path: string, { header, name }: Column, condition: string): RowTimes | undefined {
-  for (const [i, cell] of header.entries()) {
-    const mayBe = i === 0 || dateName.test(cell) || timeName.test(cell)
-    const times = mayBe && (cell !== name || name === '') ? timesIn(path, `${i + 1}${condition}`) : undefined
+  const candidates = header.flatMap((cell, i) =>
+    (i === 0 || dateName.test(cell) || timeName.test(cell)) && (cell !== name || name === '') ? [i + 1] : [],
+  )
+  // Each one reads the file again.
+  for (const number of candidates.slice(0, 10)) {
+    const times = timesIn(path, `${number}${condition}`)
     if (times !== undefined) return times
   }
   return undefined

@@ -66,6 +66,11 @@ export function tellOfFile(sentence: string): void {
   for (const messages of listeners) messages.add(sentence)
 }
 
+/** A text from a file as a message shows it: short, and without control characters. */
+export function excerpt(text: string): string {
+  return (text.length > 80 ? `${text.slice(0, 60)}...` : text).replace(/\p{Cc}/gu, '\uFFFD')
+}
+
 /** Collects the messages about files. */
 export interface FileListener {
   /** The sentences since this was last called, each once. */

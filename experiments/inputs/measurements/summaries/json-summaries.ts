@@ -1,10 +1,20 @@
-import { objectOf } from '../logs/lines.ts'
+import { excerpt } from '../../../../models/contract/data/input-texts.ts'
+import { type Json, objectsIn } from '../../table/json-rows.ts'
 import { MeasurementError, type Measurements } from '../measured-load.ts'
-import { loadOfRun, notesOfFailures, type RunSummary } from './run-summary.ts'
+import { latencyMetric } from '../tables/column-roles.ts'
+import { type Causes, isLimitedBy } from './littles-law.ts'
+import { loadOfRun, notesOfLoads, type RunSummary } from './run-summary.ts'
 
-type Json = Readonly<Record<string, unknown>>
-/** Reads the result of one tool; undefined for that of another. */
-type Tool = (result: Json, place: string, notes: string[]) => RunSummary | undefined
+/** Reads the result of one run. @param above the text before it, which may have the command */
+type Reader = (result: Json, place: string, notes: string[], above: string) => RunSummary
+
+/** A load tester that writes its result as JSON. */
+interface Tool extends Causes {
+  readonly format: string
+  /** The keys by which it is recognised. */
+  readonly has: readonly string[]
+  readonly read: Reader
+}
 
 const objectAt = (value: unknown): Json => (typeof value === 'object' && value !== null ? (value as Json) : {})
 const numberAt = (value: unknown): number => (typeof value === 'number' ? value : NaN)
@@ -17,8 +27,7 @@ function percentilesOf(values: Json, perSecond: number): RunSummary['percentiles
   ])
 }
 
-const autocannon: Tool = (result, place, notes) => {
-  if (!('connections' in result && 'latency' in result && 'requests' in result)) return undefined
+const autocannon: Reader = (result, place, notes) => {
   const latency = objectAt(result.latency)
   const answered = numberAt(objectAt(result.requests).total)
   const [duration, errors] = [numberAt(result.duration), numberAt(result.errors) || 0]
@@ -43,9 +52,16 @@ const autocannon: Tool = (result, place, notes) => {
   }
 }
 
-const oha: Tool = (result, place, notes) => {
+/** Whether a rate is within 0.5 % of one that people choose: 100, 150, 200, 250 and so on. */
+function isRound(rate: number): boolean {
+  const leading = Number(rate.toExponential().split('e')[0])
+  return Math.abs(Math.round(2 * leading) / (2 * leading) - 1) < 0.005
+}
+
+const ohaConnections = 50
+
+const oha: Reader = (result, place, notes, above) => {
   const summary = objectAt(result.summary)
-  if (!('requestsPerSec' in summary)) return undefined
   const count = (counts: unknown, isCounted: (key: string) => boolean): number =>
     Object.entries(objectAt(counts)).reduce((sum, [key, value]) => sum + (isCounted(key) ? numberAt(value) : 0), 0)
   // Requests that were under way when the time was up did not fail.
@@ -57,13 +73,21 @@ const oha: Tool = (result, place, notes) => {
   const busy = (requests / duration) * mean
   // At the deadline, each busy connection has one request aborted. Without those, assume they were 98 % busy.
   const clients = aborted > 0 ? aborted : Math.round(busy / 0.98)
-  const isClosed = busy > 0.9 * clients && busy < 1.02 * clients
+  // At a fixed rate the requests in flight can be any number, so a round rate counts for more. With -n, the time
+  // includes the last response.
+  const rates = [numberAt(summary.requestsPerSec), ...(aborted > 0 ? [] : [requests / (duration - mean)])]
+  const isPaced = rates[0]! > 0 && rates.some(isRound) && Math.abs(busy / ohaConnections - 0.99) > 0.02
+  const isClosed = !isPaced && busy > 0.9 * clients && busy < 1.02 * clients
+  const stated = loadOfOha(above)
   const found = isClosed ? `${clients} connections (closed loop)` : 'a fixed rate (open loop)'
-  notes.push(`${place}: oha does not record its load; throughput and latency indicate ${found}.`)
+  if (stated === undefined)
+    notes.push(
+      `${place}: oha does not record its load; throughput and latency indicate ${found}. To state it, put the command above the result, as in "oha -q 100" or "oha -c 20".`,
+    )
   const percentiles = result.latencyPercentilesSuccessful ?? result.latencyPercentiles ?? result.latencyDistribution
   return {
     place,
-    load: isClosed ? { clients } : { rate: requests / duration },
+    load: stated ?? (isClosed ? { clients } : { rate: requests / duration }),
     duration,
     requests,
     failed: errors + count(result.statusCodeDistribution, (status) => Number(status) >= 400),
@@ -72,10 +96,17 @@ const oha: Tool = (result, place, notes) => {
   }
 }
 
+/** The load that a command of oha sets; undefined for other text. */
+function loadOfOha(text: string): RunSummary['load'] | undefined {
+  const command = text.split('\n').findLast((line) => /(?:^|[\s/])oha\s/.test(line))
+  if (command === undefined) return undefined
+  const option = (letter: string): number => Number(new RegExp(`\\s-${letter}[ =]?([\\d.]+)`).exec(command)?.[1])
+  return option('q') > 0 ? { rate: option('q') } : { clients: (option('c') || ohaConnections) * (option('p') || 1) }
+}
+
 /** Of `--summary-export`, and of `handleSummary`, which has the numbers under `values`. */
-const k6: Tool = (result, place, notes) => {
+const k6: Reader = (result, place, notes) => {
   const metrics = objectAt(result.metrics)
-  if (!('http_reqs' in metrics)) return undefined
   const metric = (name: string): Json => objectAt(objectAt(metrics[name]).values ?? metrics[name])
   const [requests, rate] = [numberAt(metric('http_reqs').count), numberAt(metric('http_reqs').rate)]
   const successful = 'http_req_duration{expected_response:true}'
@@ -85,6 +116,9 @@ const k6: Tool = (result, place, notes) => {
   // Little's law: in a closed loop with a constant number of VUs, all of them are in an iteration.
   const busy = (numberAt(metric('iterations').rate) * numberAt(metric('iteration_duration').avg)) / 1000
   const isClosed = busy > 0.9 * clients && !('dropped_iterations' in metrics)
+  const blocked = numberAt(metric('http_req_blocked').avg)
+  if (blocked > 0.2 * numberAt(latency.avg))
+    notes.push(`${place}: k6's latencies leave out ${Math.round(blocked)}ms of waiting for a connection (http_req_blocked).`)
   if (!isClosed)
     notes.push(`${place}: a summary of k6 gives one mean rate; for a test with stages, save --out csv instead.`)
   return {
@@ -99,40 +133,57 @@ const k6: Tool = (result, place, notes) => {
   }
 }
 
-const tools = { 'autocannon JSON': autocannon, 'oha JSON': oha, 'k6 summary': k6 }
+/** Of `vllm bench serve --save-result`. */
+const vllm: Reader = (result, place) => {
+  const times = Object.entries(result).flatMap(([key, value]) => {
+    const metric = key.endsWith('_ms') ? latencyMetric(key) : undefined
+    return metric === undefined ? [] : [[metric, numberAt(value) / 1000] as const]
+  })
+  const [duration, completed] = [numberAt(result.duration), numberAt(result.completed)]
+  const requests = numberAt(result.num_prompts) || completed + (numberAt(result.failed) || 0)
+  // Without a limit, the rate is "inf" and the concurrency is null.
+  const [rate, clients] = [numberAt(result.request_rate), numberAt(result.max_concurrency)]
+  if (!(rate > 0 || clients > 0))
+    throw new MeasurementError(place, 'all prompts were sent at once; measure with --request-rate or --max-concurrency')
+  const mean = times.find(([metric]) => metric === 'meanLatency')?.[1] ?? NaN
+  const load = rate > 0 && !isLimitedBy(clients, rate, requests / duration, mean) ? { rate } : { clients }
+  return { place, load, duration, requests, failed: requests - completed, mean: NaN, percentiles: [], times }
+}
+
+const tools: readonly Tool[] = [
+  { format: 'autocannon JSON', has: ['connections', 'latency', 'requests'], read: autocannon },
+  { format: 'oha JSON', has: ['summary.requestsPerSec'], read: oha, tooFew: 'oha may have run at a fixed rate (-q)' },
+  {
+    format: 'k6 summary',
+    has: ['metrics.http_reqs'],
+    read: k6,
+    tooMany: 'each VU may send requests in parallel, as with http.batch',
+  },
+  {
+    format: 'vLLM benchmark',
+    has: ['request_throughput', 'completed'],
+    read: vllm,
+    tooFew: 'the test may have too few prompts to keep them busy',
+  },
+]
+
+const hasKey = (result: Json, key: string): boolean =>
+  key.split('.').reduce<unknown>((value, name) => objectAt(value)[name], result) !== undefined
 
 /** Results in JSON: one, a list of them, or several one after another; undefined for text that is not JSON. */
 export function readJsonSummaries(path: string, text: string): Measurements | undefined {
-  if (!/^\s*\[?\s*\{\s*"/m.test(text.slice(0, 65_536))) return undefined
+  if (!/^[^\S\r\n]*(?:\[ *)?\{\s*"/m.test(text.slice(0, 65_536))) return undefined
   const notes: string[] = []
-  const runs = objectsIn(text).map(({ written, line }) => {
+  const objects = objectsIn(text, (line, problem) => new MeasurementError(`${path}:${line}`, problem))
+  const runs = objects.map(({ value, line, above }) => {
     const place = `${path}:${line}`
-    const result = objectOf(written)
-    if (result === undefined)
-      throw new MeasurementError(place, 'this JSON is incomplete or invalid; save the whole output')
-    for (const [format, tool] of Object.entries(tools)) {
-      const summary = tool(result, place, notes)
-      if (summary !== undefined) return { format, load: loadOfRun(summary) }
-    }
-    const expected = 'the output of k6, autocannon or oha, or an access log with a time and a status on each line'
-    throw new MeasurementError(
-      place,
-      `JSON with the keys ${Object.keys(result).slice(0, 8).join(', ')} is unknown; expected ${expected}`,
-    )
+    const tool = tools.find(({ has }) => has.every((key) => hasKey(value, key)))
+    if (tool !== undefined) return { tool, load: loadOfRun(tool.read(value, place, notes, above)) }
+    const keys = Object.keys(value).slice(0, 8).map(excerpt).join(', ')
+    const expected = 'the output of k6, autocannon, oha or vLLM, or an access log with a time and a status on each line'
+    throw new MeasurementError(place, `JSON with the keys ${keys} is unknown; expected ${expected}`)
   })
+  const { tool } = runs[0]!
   const loads = runs.map(({ load }) => load)
-  return { format: runs[0]!.format, loads, notes: [...notes, ...notesOfFailures(loads)] }
-}
-
-/** The outermost objects of a text, and the line on which each begins. */
-function objectsIn(text: string): { written: string; line: number }[] {
-  const objects: { written: string; line: number }[] = []
-  let [depth, from, line, first] = [0, 0, 1, 1]
-  for (const { 0: mark, index } of text.matchAll(/"[^"\\\n]*(?:\\.[^"\\\n]*)*"|[{}\n]/g)) {
-    if (mark === '\n') line++
-    else if (mark === '{' && depth++ === 0) [from, first] = [index, line]
-    else if (mark === '}' && depth > 0 && --depth === 0)
-      objects.push({ written: text.slice(from, index + 1), line: first })
-  }
-  return depth > 0 ? [...objects, { written: text.slice(from), line: first }] : objects
+  return { format: tool.format, loads, notes: [...notes, ...notesOfLoads(loads, tool)] }
 }

@@ -1,10 +1,12 @@
 import type { TableRow } from '../../../../analysis/csv/table.ts'
 import { average } from '../../../../analysis/statistics/moments.ts'
+import { excerpt } from '../../../../models/contract/data/input-texts.ts'
 import { batchCount, withStandardErrors } from '../loads/request-loads.ts'
 import { loadGroups, type Period, placeOf } from '../loads/load-groups.ts'
 import { timeReader } from '../logs/lines.ts'
 import { type MeasuredLoad, MeasurementError, type Measurements } from '../measured-load.ts'
-import { loadOfRun, notesOfFailures } from './run-summary.ts'
+import { columnsOf } from '../tables/result-table.ts'
+import { loadOfRun, notesOfLoads } from './run-summary.ts'
 
 /** The number in a row under the first of some names that the file has. */
 type Cell = (row: TableRow, ...names: string[]) => number
@@ -28,14 +30,21 @@ export function readLocust(path: string, header: TableRow, rows: readonly TableR
   const names = header.cells.map((name) => name.toLowerCase())
   if (!names.includes('requests/s') || !names.includes('name') || !names.some((name) => name.endsWith('response time')))
     return undefined
-  // Decimal commas are points by now.
-  const cell: Cell = (row, ...some) =>
-    Number.parseFloat(row.cells[names.findIndex((name) => some.includes(name))]?.replace(/[,\s]/g, '') ?? '')
   const totals = rows.filter(({ cells }) => /^(?:aggregated|total)$/i.test(cells[names.indexOf('name')] ?? ''))
   if (totals.length === 0) throw new MeasurementError(path, 'has no row "Aggregated"; use the file as Locust wrote it')
+  const columns = columnsOf(header, totals).map(({ cells }) => new Map(cells.map(({ line, text }) => [line, text])))
+  const textOf = (row: TableRow, some: readonly string[]): string =>
+    columns[names.findIndex((name) => some.includes(name))]?.get(row.line) ?? ''
+  const cell: Cell = (row, ...some) => {
+    const text = textOf(row, some)
+    // Only means and rates have decimals, so in other cells a comma separates thousands.
+    if (!text.includes(',') || !/average|\/s/.test(some[0]!)) return Number.parseFloat(text.replaceAll(',', ''))
+    const problem = `"${excerpt(text)}" may have a decimal comma or one between thousands`
+    throw new MeasurementError(`${path}:${row.line}`, `${problem}; use the file as Locust wrote it`)
+  }
   if (names.includes('user count')) {
     const timeOf = timeReader()
-    const times = totals.map(({ cells }) => timeOf(cells[names.indexOf('timestamp')]))
+    const times = totals.map((row) => timeOf(textOf(row, ['timestamp'])))
     return history(path, intervalsOf(totals, times, cell), cell, totals.length < rows.length)
   }
   const loads = totals.map((row) => {
@@ -51,7 +60,7 @@ export function readLocust(path: string, header: TableRow, rows: readonly TableR
     })
   })
   const note = `${path} does not say how many users ran, so its load is the achieved rate; _stats_history.csv has the users.`
-  return { format: locustStatistics, loads, notes: [note, ...notesOfFailures(loads)] }
+  return { format: locustStatistics, loads, notes: [note, ...notesOfLoads(loads)] }
 }
 
 /** Differences of the running totals, which are exact; Locust's current rates lag behind. */
@@ -121,7 +130,7 @@ function history(path: string, intervals: readonly Interval[], cell: Cell, isFul
     : loads.length > 1
       ? [`${path}: its percentiles mix all loads and are left out; run Locust with --csv-full-history to get them.`]
       : []
-  return { format: locustHistory, loads, notes: [...notes, ...notesOfFailures(loads)] }
+  return { format: locustHistory, loads, notes: [...notes, ...notesOfLoads(loads)] }
 }
 
 function sumOf(intervals: readonly Interval[], valueOf: (interval: Interval) => number): number {

@@ -1,10 +1,12 @@
 /**
  * Readers for the summaries that load testers print: `wrk.ts`, `json-summaries.ts` and `locust.ts`. Each returns
- * undefined for other formats. This file turns the summary of one run into a `MeasuredLoad`.
+ * undefined for other formats. This file turns the summary of one run into a `MeasuredLoad`, and `littles-law.ts`
+ * checks that its numbers agree with each other.
  * @module
  */
 import { isPercentile } from '../../../../models/contract/metrics/percentiles.ts'
 import { type MeasuredLoad, MeasurementError } from '../measured-load.ts'
+import { type Causes, notesOfLittlesLaw } from './littles-law.ts'
 
 /** What a load tester reports at the end of a run. */
 export interface RunSummary {
@@ -18,11 +20,15 @@ export interface RunSummary {
   /** s; NaN where it is not reported. */
   readonly mean: number
   readonly percentiles: readonly (readonly [percent: number, seconds: number])[]
+  /** Further times by their metrics, s. */
+  readonly times?: readonly (readonly [metric: string, seconds: number])[]
 }
 
 /** Percentiles that a run has too few requests for are left out. @throws MeasurementError for a run without requests */
-export function loadOfRun({ place, load, duration, requests, failed, mean, percentiles }: RunSummary): MeasuredLoad {
-  if (!(requests > 0 && duration > 0 && failed >= 0))
+export function loadOfRun(run: RunSummary): MeasuredLoad {
+  const { place, load, duration, requests, failed, mean, percentiles, times = [] } = run
+  const level = 'rate' in load ? load.rate : load.clients
+  if (!(failed >= 0 && [requests, duration, level].every((value) => value > 0 && value < Infinity)))
     throw new MeasurementError(place, 'this run reports no finished requests; remove it or repeat the test')
   const known = percentiles
     .filter(([percent]) => percent >= 50 && isPercentile(String(percent)) && requests * (100 - percent) >= 100)
@@ -30,12 +36,13 @@ export function loadOfRun({ place, load, duration, requests, failed, mean, perce
   const latencies = [
     ['meanLatency', mean] as const,
     ...known.map(([percent, value]) => [`p${percent}Latency`, value] as const),
+    ...times,
   ]
   const succeeded = Math.max(0, requests - failed)
   const values = [
     ['throughput', succeeded / duration] as const,
     ['success', succeeded / requests] as const,
-    ...latencies.filter(([, value]) => value > 0 && succeeded > 0),
+    ...latencies.filter(([, value]) => value > 0 && value < Infinity && succeeded > 0),
   ]
   return {
     ...load,
@@ -46,10 +53,10 @@ export function loadOfRun({ place, load, duration, requests, failed, mean, perce
   }
 }
 
-/** Simulated latencies are those of successful requests, whereas summaries count failed ones too. */
-export function notesOfFailures(loads: readonly MeasuredLoad[]): string[] {
+/** What makes the loads of a summary doubtful. */
+export function notesOfLoads(loads: readonly MeasuredLoad[], causes?: Causes): string[] {
+  // Simulated latencies are those of successful requests, whereas summaries count failed ones too.
   const failing = loads.find(({ metrics }) => metrics.success!.value < 0.95)
-  return failing
-    ? [`${failing.place}: over 5 % of the requests failed, and the reported latencies may include them.`]
-    : []
+  const note = `${failing?.place}: over 5 % of the requests failed, and the reported latencies may include them.`
+  return [...(failing ? [note] : []), ...notesOfLittlesLaw(loads, causes)]
 }

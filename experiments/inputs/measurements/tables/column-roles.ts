@@ -15,6 +15,7 @@ export type Role =
 /** The words of a name in small letters, with a space between them: `p99 latency ms` of `p99Latency (ms)`. */
 export function wordsOf(name: string): string {
   return name
+    .slice(0, 200)
     .normalize('NFKC')
     .replace(/^clients\./, '')
     .replace(/VUs/g, 'vus')
@@ -77,8 +78,10 @@ const perTime = String.raw`\b(?:rps|qps|tps|rpm)\b|(?:^|\b(?:req|reqs|requests?|
 /** The first that matches counts. */
 const roles: readonly (readonly [Role, RegExp])[] = [
   ['ignored', /^(?:run|trial|repetition|replication|rep|step|stage|test|id|no|index)$/],
-  ['ignored', /\b(?:max|maximum|minimum|std|stdev|stddev|sd|deviation)\b(?! (?:vus|users))|^min\b|\blatency min\b/],
+  ['ignored', /\b(?:max|maximum|minimum|std|stdev|stddev|sd|deviation)\b(?! (?:vus|users|concurrency))|^min\b|\blatency min\b/],
   ['ignored', /^(?:received|sent) kb\/sec$/],
+  // Benchmarks of LLM servers count tokens too.
+  ['ignored', /\b(?:tokens?|tok|output|input) (?:throughput|per s|\/ ?s)|\btok(?:ens?)?\/s/],
   ['failures', /\b(?:err|errors?|fail|fails|failed|failures?|ko)\b/],
   [
     'throughput',
@@ -95,7 +98,7 @@ const roles: readonly (readonly [Role, RegExp])[] = [
     /\b(?:offered|target|arrivals?|requested|lambda)\b|^(?:λ|load|(?:request |req |input )?rate)(?: |$)(?!avg|average)/,
   ],
   ['perSecond', new RegExp(perTime)],
-  ['requests', /^(?:(?:total|number of|num|n) )?(?:requests|reqs|samples|count|request count)$/],
+  ['requests', /^(?:(?:total|number of|num|n) )?(?:requests|reqs|samples|prompts|count|request count)$/],
   ['duration', new RegExp(`^(?:test |run )?duration(?: in)?(?: ${time}| min)?$`)],
 ]
 

@@ -5,11 +5,12 @@
  * @module
  */
 import { unitIn, valuesOf } from '../../../../models/contract/data/data-column.ts'
-import type { Column } from '../../../../models/contract/data/input-texts.ts'
+import { type Column, excerpt } from '../../../../models/contract/data/input-texts.ts'
 import { getOrInsert } from '../../../../models/contract/values/maps.ts'
 import { dimensions } from '../../../../models/contract/values/units.ts'
 import { caught } from '../../../../models/contract/values/value-problem.ts'
 import { type MeasuredLoad, MeasurementError, type Measurements } from '../measured-load.ts'
+import { isLimitedBy, notesOfLittlesLaw } from '../summaries/littles-law.ts'
 import { isLatency, latencyMetric, type Role, roleOf, wordsOf } from './column-roles.ts'
 import { lacksUnit, missingUnit, nameOf, numbersByLine } from './result-table.ts'
 
@@ -32,7 +33,7 @@ export function readLoadTable(path: string, all: readonly Column[]): Measurement
   if (!['rate', 'clients', 'throughput'].some((key) => columns.has(key))) {
     const found = `no column says the load, among ${all
       .slice(0, 12)
-      .map(({ name }) => `"${name}"`)
+      .map(({ name }) => `"${excerpt(name)}"`)
       .join(', ')}`
     throw new MeasurementError(`${path}:${all[0]!.line}`, `${found}; expected "rate" or "users", as in: ${example}`)
   }
@@ -40,7 +41,7 @@ export function readLoadTable(path: string, all: readonly Column[]): Measurement
   const load = columns.get('rate')
   if (load !== undefined && wordsOf(load.name) === 'load' && lacksUnit(load, path, '1/s'))
     notes.push(`"${load.name}" is read as requests per second; call it "users" if it counts concurrent users.`)
-  if (load !== undefined && columns.has('clients'))
+  if (load !== undefined && columns.has('clients') && load.name !== 'request_rate')
     notes.push(
       `"${load.name}" is read as the offered load; call it "throughput" if "${columns.get('clients')!.name}" set the load.`,
     )
@@ -58,18 +59,20 @@ export function readLoadTable(path: string, all: readonly Column[]): Measurement
   const measured = loads.filter(({ metrics }) => Object.keys(metrics).length > 0)
   if (measured.length === 0)
     throw new MeasurementError(path, `has loads but nothing measured at them; expected columns such as: ${example}`)
-  for (const { place } of loads.filter((one) => !measured.includes(one)))
+  for (const { place } of loads.filter(({ metrics }) => Object.keys(metrics).length === 0))
     notes.push(`${place} has no measured value and is left out.`)
-  return { format: 'table of loads', loads: measured, notes }
+  return { format: 'table of loads', loads: measured, notes: [...new Set(notes), ...notesOfLittlesLaw(measured)] }
 }
 
 /** The columns that have values, by their role or metric. One that is not recognised keeps its own name. */
 function byMeaning(path: string, all: readonly Column[]): Map<string, Column> {
   // The threads of wrk share its connections.
   const hasConnections = all.some(({ name }) => /^conn/i.test(name))
-  const filled = all.filter(
-    (column) => valuesOf(column).length > 0 && !(hasConnections && /^threads$/i.test(column.name)),
-  )
+  const isVllm = all.some(({ name }) => name === 'request_throughput')
+  const filled = all
+    .map(withoutInfinity)
+    .filter((column) => valuesOf(column).length > 0 && !(hasConnections && /^threads$/i.test(column.name)))
+    .filter(({ name }) => !(isVllm && /^(?:completed|request_goodput:?|total_throughput)$/.test(name)))
   const keys = filled.map((column) => latencyMetric(column.name) ?? roleOf(column.name) ?? nameOf(column))
   // `rps` is what was offered, unless another column says that.
   const open: Role = keys.includes('rate') || keys.includes('clients') ? 'throughput' : 'rate'
@@ -86,6 +89,12 @@ function byMeaning(path: string, all: readonly Column[]): Map<string, Column> {
     } else if (isShare(column)) columns.set(key, column)
   }
   return columns
+}
+
+/** A rate of `inf` is no limit: the number of users sets the load. */
+function withoutInfinity(column: Column): Column {
+  if (roleOf(column.name) !== 'rate') return column
+  return { ...column, cells: column.cells.map(({ text, line }) => ({ text: text.replace(/^inf(?:inity)?$/i, ''), line })) }
 }
 
 function numbersIn(table: Table, key: string, column: Column): Numbers {
@@ -125,7 +134,7 @@ function latencyUnit({ path, columns, notes }: Table, key: string, column: Colum
 function isShare({ name, cells }: Column): boolean {
   return (
     /%|rat(?:e|io)|pct|percent|fraction|share|availab/i.test(name) ||
-    cells.some(({ text }) => /%|\.\d*[1-9]/.test(text))
+    cells.some(({ text }) => /%|\.0*[1-9]/.test(text))
   )
 }
 
@@ -134,7 +143,7 @@ function shares({ path, columns, notes }: Table, column: Column): Numbers {
   const { name } = column
   const isRate = /\/ ?s|per s/.test(wordsOf(name))
   const isPercent = /%|pct|percent/i.test(name) || column.cells.some(({ text }) => text.includes('%'))
-  const cells = column.cells.map(({ text, line }) => ({ text: text.replace(/\s*%$/, ''), line }))
+  const cells = column.cells.map(({ text, line }) => ({ text: text.replace(/%$/, '').trim(), line }))
   const numbers = numbersByLine({ ...column, cells }, path, '')
   const divided = (by: (line: number) => number): Numbers =>
     new Map([...numbers].map(([line, value]) => [line, value === 0 ? 0 : value / by(line)]))
@@ -163,7 +172,8 @@ function otherNumbers({ path }: Table, column: Column): Numbers {
   return new Map()
 }
 
-function loadOf({ path, columns }: Table, numbers: ReadonlyMap<string, Numbers>, line: number): MeasuredLoad {
+function loadOf(table: Table, numbers: ReadonlyMap<string, Numbers>, line: number): MeasuredLoad {
+  const { path, columns } = table
   const place = `${path}:${line}`
   // The comparison with -Infinity drops both missing values and NaN.
   const row = [...numbers].flatMap(([key, column]) =>
@@ -172,7 +182,13 @@ function loadOf({ path, columns }: Table, numbers: ReadonlyMap<string, Numbers>,
   const { rate: offered, clients, duration, requests, failures, ...values } = Object.fromEntries(row)
   if (failures !== undefined) values.success ??= 1 - failures
   const saysLoad = columns.has('rate') || columns.has('clients')
-  const rate = saysLoad ? offered : values.throughput! / (values.success || 1)
+  const { throughput = NaN, success = 1, meanLatency = NaN } = values
+  const isOfAll = throughput >= 0 && countsFailures(table, throughput / offered!, success)
+  if (isOfAll) values.throughput = throughput * success
+  const finished = isOfAll ? throughput : throughput / (success || 1)
+  const isLimited = isLimitedBy(clients, offered, finished, meanLatency)
+  if (isLimited) table.notes.push(`${place}: by Little's law, its ${clients} users set the load, and not its rate.`)
+  const rate = isLimited ? undefined : saysLoad ? offered : finished
   if (!(rate! > 0 || clients! > 0)) throw new MeasurementError(place, 'the row has no load; expected a number above 0')
   return {
     // At a given rate, the number of connections is only a limit.
@@ -182,6 +198,21 @@ function loadOf({ path, columns }: Table, numbers: ReadonlyMap<string, Numbers>,
     metrics: Object.fromEntries(Object.entries(values).map(([name, value]) => [name, { value }])),
     place,
   }
+}
+
+/**
+ * Whether the column of the throughput counts failed requests too, by its name or because it is too high without them.
+ * @param ofOffered the throughput as a share of the offered rate; NaN without one
+ */
+function countsFailures({ columns, notes }: Table, ofOffered: number, success: number): boolean {
+  const { name } = columns.get('throughput')!
+  if (/\ball\b/.test(wordsOf(name))) return true
+  if (success > 0.99 || /good|success|\bok\b|request throughput/.test(wordsOf(name))) return false
+  const isOfAll = ofOffered > (1 + success) / 2 && ofOffered < 1.05
+  if (isOfAll) notes.push(`"${name}" is close to the offered rate despite failures, so it is read as including them.`)
+  else if (!(ofOffered <= 1.05 * success))
+    notes.push(`"${name}" is read as successful requests; call it "${name} (all requests)" if it includes failures.`)
+  return isOfAll
 }
 
 /** Names of columns that say what was tested. */
@@ -194,12 +225,14 @@ const setting =
  */
 export function withRepetitions(table: Measurements, columns: readonly Column[]): Measurements {
   const settings = columns.filter(({ name }) => setting.test(wordsOf(name)))
+    .map(({ name, cells }) => ({ name, texts: new Map(cells.map(({ line, text }) => [line, text])) }))
+  const lineOf = (place: string): number => Number(place.slice(place.lastIndexOf(':') + 1))
   const firsts = new Map<string, string>()
   let repeated: string | undefined
   for (const { rate, clients, place } of table.loads) {
     const first = getOrInsert(firsts, `${rate} ${clients}`, () => place)
     if (first === place) continue
-    const other = settings.find((column) => textAt(column, first) !== textAt(column, place))
+    const other = settings.find(({ texts }) => texts.get(lineOf(first)) !== texts.get(lineOf(place)))
     if (other !== undefined)
       throw new MeasurementError(
         place,
@@ -208,8 +241,4 @@ export function withRepetitions(table: Measurements, columns: readonly Column[])
     repeated ??= `${place} repeats the load of ${first}; such rows are averaged.`
   }
   return repeated === undefined ? table : { ...table, notes: [...table.notes, repeated] }
-}
-
-function textAt({ cells }: Column, place: string): string | undefined {
-  return cells.find(({ line }) => place.endsWith(`:${line}`))?.text
 }

@@ -17,7 +17,7 @@ function sumsUp({ name }: Column): boolean {
 
 /** A table with a row for each request, with its time and its latency; undefined for other tables. */
 export function readRequestTable(path: string, columns: readonly Column[]): RequestLog | undefined {
-  const fields = logFields(columns.map(({ name }) => name))
+  const fields = logFields(columns.map(({ name }) => name.replace(/^(start|arrival|end).?time(?:stamp)?|\(s\)$/gi, '$1')))
   const [time, latency] = [columns[fields.time], columns[fields.latency]]
   if (time === undefined || latency === undefined || columns.some(sumsUp)) return undefined
   const log = new LogBuilder(path)

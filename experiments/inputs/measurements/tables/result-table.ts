@@ -1,11 +1,13 @@
 import type { TableRow } from '../../../../analysis/csv/table.ts'
 import { columnName, isUnit } from '../../../../models/contract/data/column-name.ts'
-import { numbersOf, unitIn, valuesOf } from '../../../../models/contract/data/data-column.ts'
+import { hasNoUnit, numbersOf, unitIn, valuesOf } from '../../../../models/contract/data/data-column.ts'
 import type { Column } from '../../../../models/contract/data/input-texts.ts'
-import { isBare } from '../../../../models/contract/values/quantity.ts'
 import { caught, ValueProblem } from '../../../../models/contract/values/value-problem.ts'
+import { plainNumbers } from '../../table/plain-numbers.ts'
 import { studyRows } from '../../table/study-table.ts'
 import { MeasurementError } from '../measured-load.ts'
+
+const mostColumns = 500
 
 /**
  * The header and rows of a table as people keep their results: below a title, in Markdown, with a row of units, or joined from
@@ -15,11 +17,15 @@ export function resultRows(path: string, text: string): TableRow[] {
   const fail = (line: number, problem: string): Error => new MeasurementError(`${path}:${line}`, problem)
   const [first, ...others] = studyRows(withoutTitle(withoutMarkdown(text.replace(/\r\n?/g, '\n'))), fail)
   if (first === undefined) return []
+  if (first.cells.length > mostColumns)
+    throw fail(first.line, `this row has ${first.cells.length} cells; expected at most ${mostColumns} columns`)
   // k6 writes p(95), which is no unit in brackets.
   const header = { ...first, cells: first.cells.map((name) => name.replace(/p\(([\d.]+)\)/, 'p$1')) }
   const rows = others.filter(({ cells }) => cells.some((cell, i) => cell !== first.cells[i]))
-  if (header.cells.includes('# Samples')) return ofJMeterReport(header, rows)
-  const units = rows[0]?.cells.map((cell) => cell.replace(/^[([](.*)[)\]]$/, '$1')) ?? []
+  // JMeter's aggregate and summary reports have a row for each label, and one for all.
+  const totals = header.cells.includes('# Samples') ? rows.filter(({ cells }) => cells[0] === 'TOTAL') : []
+  if (totals.length > 0) return [header, ...totals]
+  const units = rows[0]?.cells.map((cell) => cell.slice(0, 40).replace(/^[([](.*)[)\]]$/, '$1')) ?? []
   if (!units.some((cell) => isUnit(cell, 's')) || units.some((cell) => /^[-+]?[\d.]+$/.test(cell)))
     return [header, ...rows]
   const named = (name: string, i: number): string =>
@@ -27,15 +33,8 @@ export function resultRows(path: string, text: string): TableRow[] {
   return [{ ...header, cells: header.cells.map(named) }, ...rows.slice(1)]
 }
 
-/** The totals of JMeter's aggregate or summary report, whose times are in ms. */
-function ofJMeterReport(header: TableRow, rows: readonly TableRow[]): TableRow[] {
-  const cells = header.cells.map((name) => (/^(?:Average|Median|\d+% Line)$/.test(name) ? `${name} (ms)` : name))
-  const totals = rows.filter((row) => row.cells[0] === 'TOTAL')
-  return [{ ...header, cells }, ...(totals.length > 0 ? totals : rows)]
-}
-
 function withoutMarkdown(text: string): string {
-  const rule = /^[ |:-]*\|[ :]*--[ |:-]*$/m
+  const rule = /^(?=[ |:-]*$).*\|[ :]*--/m
   const bare = text.replace(/^```.*$/gm, '')
   if (!rule.test(bare.slice(0, 65_536))) return bare
   const cellsIn = (line: string): string =>
@@ -61,7 +60,7 @@ export function columnsOf(header: TableRow, rows: readonly TableRow[]): Column[]
     name,
     header: header.cells,
     line: header.line,
-    cells: rows.map(({ cells, line }) => ({ text: cells[i] ?? '', line })),
+    cells: plainNumbers(rows.map(({ cells, line }) => ({ text: cells[i] ?? '', line }))),
   }))
 }
 
@@ -73,7 +72,7 @@ export function nameOf({ name, header }: Column, base?: string): string {
 
 /** Whether a column has numbers whose unit neither its name nor they themselves say. */
 export function lacksUnit(column: Column, path: string, base: string): boolean {
-  const hasBare = valuesOf(column).some(({ text }) => isBare(text) && Number(text) !== 0)
+  const hasBare = valuesOf(column).some(({ text }) => hasNoUnit(text) && Number(text) !== 0)
   return hasBare && unitIn(column, path, base) === undefined
 }
 

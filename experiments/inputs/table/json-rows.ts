@@ -1,0 +1,64 @@
+import type { TableRow } from '../../../analysis/csv/table.ts'
+import type { Fail } from '../../../analysis/text-of-file.ts'
+import { caught } from '../../../models/contract/values/value-problem.ts'
+
+export type Json = Readonly<Record<string, unknown>>
+
+/** An outermost object of a text. */
+export interface JsonObject {
+  readonly value: Json
+  /** The line on which it begins. */
+  readonly line: number
+  /** The text between the previous object and this one. */
+  readonly above: string
+}
+
+/** The outermost objects of a text: one, a list of them, or several one after another. */
+export function objectsIn(text: string, fail: Fail): JsonObject[] {
+  const objects: JsonObject[] = []
+  const invalid = (at: number): Error => fail(at, 'this JSON is incomplete or invalid; save the whole output')
+  let [depth, from, end, line, first] = [0, 0, 0, 1, 1]
+  let isInString = false
+  for (let i = 0; i < text.length; i++) {
+    const mark = text[i]
+    if (mark === '\n') line++
+    else if (mark === '"') isInString = depth > 0 && !isInString
+    else if (isInString) i += mark === '\\' ? 1 : 0
+    else if (mark === '{' && depth++ === 0) [from, first] = [i, line]
+    else if (mark === '}' && depth > 0 && --depth === 0) {
+      const value = caught(SyntaxError, () => JSON.parse(text.slice(from, i + 1)) as Json)
+      if (value instanceof SyntaxError) throw invalid(first)
+      objects.push({ value, line: first, above: text.slice(end, from) })
+      end = i + 1
+    }
+  }
+  if (depth > 0) throw invalid(first)
+  return objects
+}
+
+const mostKeys = 200
+
+/** JSON Lines, or a list of objects, as a table with a column for each key; undefined for other text. */
+export function jsonRows(text: string, fail: Fail): TableRow[] | undefined {
+  if (!/^\s*(?:\[\s*)?\{\s*"/.test(text)) return undefined
+  const keys = new Set<string>()
+  let previous = 0
+  const records = objectsIn(text, fail).map(({ value, line }) => {
+    const cells = new Map(cellsOf(value, '', 3))
+    for (const key of cells.keys()) keys.add(key)
+    if (keys.size > mostKeys) throw fail(line, `this JSON has over ${mostKeys} keys; expected an object for each row`)
+    // Rows are known by their lines, so objects on one line are numbered on.
+    return { cells, line: (previous = Math.max(line, previous + 1)) }
+  })
+  const header = [...keys]
+  const rows = records.map(({ cells, line }) => ({ cells: header.map((key) => cells.get(key) ?? ''), line }))
+  return [{ cells: header, line: rows[0]!.line }, ...rows]
+}
+
+/** The values of an object, those within others as `usage.tokens`. A list is no value. */
+function cellsOf(object: Json, prefix: string, depth: number): [string, string][] {
+  return Object.entries(object).flatMap(([key, value]): [string, string][] => {
+    if (typeof value !== 'object' || value === null) return [[prefix + key, String(value ?? '')]]
+    return Array.isArray(value) || depth === 1 ? [[prefix + key, '']] : cellsOf(value as Json, `${prefix}${key}.`, depth - 1)
+  })
+}

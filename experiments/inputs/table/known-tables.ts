@@ -1,0 +1,46 @@
+import type { TableRow } from '../../../analysis/csv/table.ts'
+
+/** A table whose format says what its header does not. */
+interface KnownTable {
+  /** The columns by which it is recognised. */
+  readonly has: readonly string[]
+  /** Columns, and the unit or remark that their names get in brackets. */
+  readonly says: readonly (readonly [columns: RegExp, unit: string])[]
+}
+
+const knownTables: readonly KnownTable[] = [
+  // JMeter's aggregate and summary reports
+  {
+    has: ['# Samples'],
+    says: [
+      [/^(?:Average|Median|[\d.]+% Line)$/, 'ms'],
+      [/^Throughput$/, 'all requests'],
+    ],
+  },
+  // The Azure Functions invocation trace of 2021
+  { has: ['app', 'func', 'end_timestamp', 'duration'], says: [[/^(?:end_timestamp|duration)$/, 's']] },
+  // The LLM traces of Mooncake
+  { has: ['timestamp', 'input_length', 'output_length', 'hash_ids'], says: [[/^timestamp$/, 'ms']] },
+  // vllm bench serve
+  { has: ['request_rate', 'request_throughput'], says: [[/^duration$/, 's']] },
+]
+
+/** The rows of a table with one header, which states the units that are known from its format. */
+export function withKnownHeader(all: TableRow[]): TableRow[] {
+  const [header, ...rows] = withoutCloudWatchRows(all)
+  if (header === undefined) return all
+  const { says = [] } = knownTables.find(({ has }) => has.every((name) => header.cells.includes(name))) ?? {}
+  const cells = header.cells.map((name) => {
+    const unit = says.find(([columns]) => columns.test(name))?.[1]
+    return unit === undefined ? name : `${name} (${unit})`
+  })
+  return [{ ...header, cells }, ...rows]
+}
+
+/** CloudWatch's console describes each series in the rows Id, StatusCode, Messages, Full label and Label. */
+function withoutCloudWatchRows(rows: TableRow[]): TableRow[] {
+  const at = rows.slice(0, 5).findIndex(({ cells }) => cells[0] === 'Label')
+  if (at < 0 || rows[0]!.cells[0] !== 'Id') return rows
+  const { cells, line } = rows[at]!
+  return [{ cells: cells.with(0, 'time'), line }, ...rows.slice(at + 1)]
+}
