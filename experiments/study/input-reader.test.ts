@@ -161,6 +161,7 @@ describe('a table as people have it', () => {
     seconds('user,wait\na,3\nb,-\nc,5\nTotal,8\n', 'wait')
     expect(told.take()).toEqual([
       'log.csv:5: the row "Total 8" is a total and is ignored.',
+      'log.csv: times without a unit are read in seconds; to state the unit, write for example log.csv wait (ms).',
       'log.csv: 1 of 3 cells of "wait" have no value and are left out.',
     ])
   })

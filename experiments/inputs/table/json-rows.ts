@@ -26,7 +26,9 @@ export function objectsIn(text: string, fail: Fail): JsonObject[] {
     else if (isInString) i += mark === '\\' ? 1 : 0
     else if (mark === '{' && depth++ === 0) [from, first] = [i, line]
     else if (mark === '}' && depth > 0 && --depth === 0) {
-      const value = caught(SyntaxError, () => JSON.parse(text.slice(from, i + 1)) as Json)
+      // Python writes numbers that JSON does not have.
+      const written = text.slice(from, i + 1).replace(/": ?(?:NaN|-?Infinity)\b/g, '":null')
+      const value = caught(SyntaxError, () => JSON.parse(written) as Json)
       if (value instanceof SyntaxError) throw invalid(first)
       objects.push({ value, line: first, above: text.slice(end, from) })
       end = i + 1
@@ -40,7 +42,7 @@ const mostKeys = 200
 
 /** JSON Lines, or a list of objects, as a table with a column for each key; undefined for other text. */
 export function jsonRows(text: string, fail: Fail): TableRow[] | undefined {
-  if (!/^\s*(?:\[\s*)?\{\s*"/.test(text)) return undefined
+  if (!/^\s*(?:(?:#|\/\/).*\n\s*)*(?:\[\s*)?\{\s*"/.test(text.slice(0, 65_536))) return undefined
   const keys = new Set<string>()
   let previous = 0
   const records = objectsIn(text, fail).map(({ value, line }) => {
@@ -59,6 +61,8 @@ export function jsonRows(text: string, fail: Fail): TableRow[] | undefined {
 function cellsOf(object: Json, prefix: string, depth: number): [string, string][] {
   return Object.entries(object).flatMap(([key, value]): [string, string][] => {
     if (typeof value !== 'object' || value === null) return [[prefix + key, String(value ?? '')]]
-    return Array.isArray(value) || depth === 1 ? [[prefix + key, '']] : cellsOf(value as Json, `${prefix}${key}.`, depth - 1)
+    return Array.isArray(value) || depth === 1
+      ? [[prefix + key, '']]
+      : cellsOf(value as Json, `${prefix}${key}.`, depth - 1)
   })
 }

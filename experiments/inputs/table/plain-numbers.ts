@@ -29,7 +29,10 @@ export function plainNumbers<Cell extends { readonly text: string }>(cells: read
   return cells.map((cell, i) => {
     const text = texts[i]!.replace(withMarks, withPoint)
       .replace(short, (_, digits: string, prefix: string) => scaled(digits, prefix))
-      .replace(rate, (_, digits: string, prefix: string, per) => `${scaled(digits, prefix)}/${per === 'm' ? 'min' : per}`)
+      .replace(
+        rate,
+        (_, digits: string, prefix: string, per) => `${scaled(digits, prefix)}/${per === 'm' ? 'min' : per}`,
+      )
     return text === cell.text ? cell : { ...cell, text }
   })
 }

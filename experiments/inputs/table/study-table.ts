@@ -15,28 +15,36 @@ import { excerpt } from '../../../models/contract/data/input-texts.ts'
 import { isDateTime, longestValue } from './date-times.ts'
 import { jsonRows } from './json-rows.ts'
 import { withKnownHeader } from './known-tables.ts'
+import { plainNumbers } from './plain-numbers.ts'
 
 /** Characters in the name of a column, which may be a query with its labels. */
 const longestName = 1000
+const mostColumns = 2000
 
 /** The rows of a table, separated by commas or the like, or by spaces; skips the index column of pandas and R. */
 export function studyRows(text: string, fail: Fail): TableRow[] {
   const lines = text.replace(/\r\n?/g, '\n')
   const rows = jsonRows(lines, fail) ?? separatedRows(lines, fail)
-  const long = rows[0]?.cells.find((cell) => cell.length > longestName)
-  if (long === undefined) return withKnownHeader(rows)
-  const found = `"${excerpt(long)}" has ${long.length} characters`
-  throw fail(rows[0]!.line, `${found}; expected a table with the names of its columns in the first row`)
+  const { cells = [], line = 1 } = rows[0] ?? {}
+  const long = cells.find((cell) => cell.length > longestName)
+  if (long === undefined && cells.length <= mostColumns) return withKnownHeader(rows)
+  const found =
+    long === undefined ? `this row has ${cells.length} cells` : `"${excerpt(long)}" has ${long.length} characters`
+  throw fail(line, `${found}; expected a table with the names of its columns in the first row`)
 }
 
 function separatedRows(text: string, fail: Fail): TableRow[] {
-  const spaced = betweenSpaces(text)
+  const spaced = betweenSpaces(text, fail)
   const briefly: Fail = (line, problem) => fail(line, problem.replace(/[^"]{200,}/g, excerpt))
   return withoutIndex(tableRows(spaced ?? text, briefly, { comments: true, spaces: spaced !== undefined }))
 }
 
 /** Whether a cell is a number, with a unit or without, a date or a time: no name of a column. */
 export function isValue(cell: string): boolean {
+  return isPlainValue(plainNumbers([{ text: cell }])[0]!.text)
+}
+
+function isPlainValue(cell: string): boolean {
   if (cell.length > longestValue) return false
   const [, unit] = /^[-+\u2212]?(?:\d+\.?\d*|\.\d+)(?:e[-+]?\d+)?\s*(.*)$/i.exec(cell) ?? []
   const isQuantity = unit === '' || Object.keys(dimensions).some((base) => unit && readingOf(unit, base) !== undefined)
@@ -51,11 +59,14 @@ const joined: readonly (readonly [RegExp, string])[] = [
 ]
 
 /** The text as a table whose cells are parted by spaces; undefined unless its first rows have equally many. */
-function betweenSpaces(text: string): string | undefined {
+function betweenSpaces(text: string, fail: Fail): string | undefined {
   const first: string[] = []
   for (const [line] of text.matchAll(/^[^\S\n]*[^\s#].*$/gm)) if (first.push(line.trim()) === 20) break
   const isParted = first.every((line) => / /.test(line) && !/[,;\t]/.test(line.replace(/"[^"]*"/g, '')))
-  if (!isParted || first.length < 2 || first.slice(0, 2).some(isValue)) return undefined
+  if (!isParted || first.length < 2 || first.slice(0, 2).some(isPlainValue)) return undefined
+  const [, name, unit] = /^(\S+) ([mun]?s)$/.exec(first[0]!) ?? []
+  if (unit !== undefined && first.slice(1).every((line) => /^[1-9]\d{0,2} \d{3}(?:\.\d+)?$/.test(line)))
+    throw fail(1, `"${first[1]}" can be one number or two: write the header as "${name} (${unit})", or use commas`)
   const withJoined = (part: string): string =>
     joined.reduce((written, [form, cell]) => written.replace(form, cell), part)
   const sizes = first.map(
@@ -106,6 +117,8 @@ function saysUnit(name: string): boolean {
 const label =
   /^(?:(?:grand|sub)[ -]?)?(?:totals?|sum|aggregated?|overall|average|avg|mean|median|count|min(?:imum)?|max(?:imum)?|std(?:dev)?|summe|gesamt|insgesamt)\s*[:=]?$/i
 
+export const isTotal = (cell: string): boolean => label.test(cell)
+
 const mostTotals = 20
 
 /**
@@ -124,7 +137,7 @@ export function withoutTotals(
 
 function sumsUp({ cells }: TableRow, above: readonly TableRow[], index: number): boolean {
   const all = cells.map((cell, i) => ({ cell, i }))
-  if (all.some(({ cell, i }) => label.test(cell) && above.every((row) => row.cells[i] !== cell))) return true
+  if (all.some(({ cell, i }) => isTotal(cell) && above.every((row) => row.cells[i] !== cell))) return true
   // Without a word for it: nothing stands beside the sum, where all rows above have something.
   const others = all.filter(({ i }) => i !== index)
   const value = Number(cells[index])

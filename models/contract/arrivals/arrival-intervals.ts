@@ -34,7 +34,7 @@ export function intervalColumn(text: string, areCounts: boolean, given?: number)
   const named = namedColumn(text, '1/s')
   const { path, unit, column } = named
   if (column.areArrivals) {
-    const { rates, interval } = countedArrivals(named, given)
+    const { rates, interval } = countedArrivals(text, named, given)
     return { value: valueOfNumbers(named, rates), interval }
   }
   const rows = evenRows(named, given)
@@ -51,7 +51,7 @@ export function intervalColumn(text: string, areCounts: boolean, given?: number)
 }
 
 /** The names of Prometheus counters, and of other running totals. */
-const saysCounter = /_total\b|_seconds_count\b|cumulative/i
+const saysCounter = /[_ ]total\b|_seconds_count\b|cumulative/i
 /** With fewer rows, a load may well rise all the time. */
 const fewestRising = 5
 
@@ -61,9 +61,12 @@ function isCounter(text: string, { path, column }: NamedColumn, values: readonly
   const rises = values.filter((value, i) => value > values[i - 1]!).length
   const mayBe = rises > falls.length && falls.length <= 1 + values.length / 20 && falls.every((share) => share < 0.5)
   const isNamed = saysCounter.test(column.name) && !/(?:rate|increase|delta)\(/.test(column.name)
-  const asCounts = `for counts per interval write ${text} (1/${formatQuantity(interval, 's')})`
+  const asCounts = `for counts per interval write ${text} (1/${formatQuantity(interval, 's').replace(/^1(?=[a-z])/, '')})`
   const about = `${path}: "${column.name || text}"`
-  if (isNamed) tellOfFile(`${about} ${mayBe ? `is read as a counter, by its increases; ${asCounts}` : 'does not rise like a counter, so its values are read as they are'}.`)
+  if (isNamed)
+    tellOfFile(
+      `${about} ${mayBe ? `is read as a counter, by its increases; ${asCounts}` : 'does not rise like a counter, so its values are read as they are'}.`,
+    )
   else if (falls.length === 0 && rises >= fewestRising)
     tellOfFile(`${about} never falls; if it is a running total, end its name with _total.`)
   return isNamed && mayBe
@@ -152,8 +155,12 @@ const mostIntervals = 1_000_000
  * @param given length of the intervals, s; default: the shortest whose counts are more than noise
  * @throws RangeError where the log is shorter than one interval
  */
-function countedArrivals({ path, column }: NamedColumn, given?: number): { rates: number[]; interval: number } {
-  const times = column.cells.map(({ text }) => Number(text))
+function countedArrivals(
+  text: string,
+  { path, column }: NamedColumn,
+  given?: number,
+): { rates: number[]; interval: number } {
+  const times = column.cells.map((cell) => Number(cell.text))
   const length = times.at(-1)!
   const fitting = lengths.filter((one, i) => i === 0 || one <= length / 4)
   const interval = given ?? fitting.find((one) => (times.length * one) / length >= fewestInInterval) ?? fitting.at(-1)!
@@ -165,7 +172,9 @@ function countedArrivals({ path, column }: NamedColumn, given?: number): { rates
       `${path} covers ${roundedQuantity(length, 's')}; expected 1 to ${mostIntervals} intervals of ${shown}`,
     )
   if (given === undefined)
-    tellOfFile(`${path}: requests are counted per ${shown}; for other intervals write profile(${path}, 5min).`)
+    tellOfFile(
+      `${path}: requests are counted per ${shown}; to choose the interval, give it, as in profile(${text}, ${shown}).`,
+    )
   const counts = new Float64Array(count)
   for (const time of times) if (time < count * interval) counts[Math.floor(time / interval)]!++
   return { rates: Array.from(counts, (arrivals) => arrivals / interval), interval }

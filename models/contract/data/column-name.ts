@@ -21,7 +21,11 @@ const headersWithStatistics = new WeakMap<readonly string[], boolean>()
 
 /** Remembered, because it is asked for each column of a header. */
 function hasStatistics(header: readonly string[]): boolean {
-  if (!headersWithStatistics.has(header)) headersWithStatistics.set(header, header.some((name) => statistics.test(name)))
+  if (!headersWithStatistics.has(header))
+    headersWithStatistics.set(
+      header,
+      header.some((name) => statistics.test(name)),
+    )
   return headersWithStatistics.get(header)!
 }
 
@@ -93,7 +97,10 @@ export function findColumn(header: readonly string[], name: string, base?: strin
   const found = named.length > 0 ? named : alike(header, wanted, base)
   if (found.length < 2) return found[0] ?? -1
   if (written.length > 0) throw new RangeError(`there are ${found.length} columns "${name}": rename all but one`)
-  const choice = found.slice(0, mostShown).map((i) => `"${excerpt(header[i]!)}"`).join(' or ')
+  const choice = found
+    .slice(0, mostShown)
+    .map((i) => `"${excerpt(header[i]!)}"`)
+    .join(' or ')
   throw new RangeError(`"${name}" can be the column ${choice}: give its whole name`)
 }
 

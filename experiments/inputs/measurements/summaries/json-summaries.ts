@@ -118,7 +118,9 @@ const k6: Reader = (result, place, notes) => {
   const isClosed = busy > 0.9 * clients && !('dropped_iterations' in metrics)
   const blocked = numberAt(metric('http_req_blocked').avg)
   if (blocked > 0.2 * numberAt(latency.avg))
-    notes.push(`${place}: k6's latencies leave out ${Math.round(blocked)}ms of waiting for a connection (http_req_blocked).`)
+    notes.push(
+      `${place}: k6's latencies leave out ${Math.round(blocked)}ms of waiting for a connection (http_req_blocked).`,
+    )
   if (!isClosed)
     notes.push(`${place}: a summary of k6 gives one mean rate; for a test with stages, save --out csv instead.`)
   return {

@@ -39,9 +39,12 @@ function contradiction({ clients, rate, duration, metrics, place }: MeasuredLoad
   const found = `by Little's law, ${product} = ${figure(inFlight)} requests were in flight`
   const units = 'check the units of the latency and the throughput'
   if (clients === undefined)
-    return inFlight > mostInFlight || latency > duration! ? `${place}: ${found}, which is unlikely; ${units}.` : undefined
+    return inFlight > mostInFlight || latency > duration!
+      ? `${place}: ${found}, which is unlikely; ${units}.`
+      : undefined
   const problem = `${found}, with ${clients} ${clients === 1 ? 'user' : 'users'}`
-  if (inFlight > wrongUnit * clients && causes.tooMany === undefined) throw new MeasurementError(place, `${problem}; ${units}`)
+  if (inFlight > wrongUnit * clients && causes.tooMany === undefined)
+    throw new MeasurementError(place, `${problem}; ${units}`)
   const { tooMany = 'the users may be those of one of several load generators, or send requests in parallel' } = causes
   if (inFlight > slack * clients) return `${place}: ${problem}; ${tooMany}.`
   const isIdle = meanLatency !== undefined && (slack * inFlight) / (success?.value ?? 1) < clients
@@ -50,7 +53,11 @@ function contradiction({ clients, rate, duration, metrics, place }: MeasuredLoad
 
 /** Whether a test with a rate and a limit on its users was a closed loop: it fell behind, and all of them were busy. */
 export function isLimitedBy(clients = NaN, rate = NaN, throughput: number, meanLatency: number): boolean {
-  return slack * throughput < rate && slack * throughput * meanLatency > clients && throughput * meanLatency < slack * clients
+  return (
+    slack * throughput < rate &&
+    slack * throughput * meanLatency > clients &&
+    throughput * meanLatency < slack * clients
+  )
 }
 
 /** The think time of one script is the same at every load. */

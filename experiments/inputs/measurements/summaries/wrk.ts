@@ -43,7 +43,7 @@ export function readWrk(path: string, text: string): Measurements | undefined {
     const load = loadOfRun({ ...summary, place, load: isOpen ? { rate } : { clients } })
     if (!(achieved * summary.mean > slack * clients)) return load
     const mean = clients / achieved
-    const found = `${place}: by Little's law, the mean latency on ${clients} connections is at most ${roundedQuantity(mean, 's')}`
+    const found = `${place}: by Little's law, its connections allow a mean latency of at most ${roundedQuantity(mean, 's')}`
     if (isOpen) {
       notes.push(`${found}; wrk2 adds the wait for a free connection. Repeat the test with more connections.`)
       return load
@@ -54,7 +54,11 @@ export function readWrk(path: string, text: string): Measurements | undefined {
   })
   if (loads.length === 0)
     throw new MeasurementError(path, 'no run of wrk has its line "... requests in ..."; save the whole output')
-  return { format: isWrk2(text) ? 'wrk2 output' : 'wrk output', loads, notes: [...notes, ...notesOfLoads(loads, { tooFew })] }
+  return {
+    format: isWrk2(text) ? 'wrk2 output' : 'wrk output',
+    loads,
+    notes: [...notes, ...notesOfLoads(loads, { tooFew })],
+  }
 }
 
 function summaryOf(run: string): Omit<RunSummary, 'place' | 'load'> | undefined {
@@ -66,7 +70,9 @@ function summaryOf(run: string): Omit<RunSummary, 'place' | 'load'> | undefined 
   const unanswered = numberAt(/connect \d+, read (\d+)/) + numberAt(/read \d+, write (\d+)/)
   const [, mean, meanUnit] = new RegExp(String.raw`Latency\s+${time}`).exec(run) ?? []
   // With -U, wrk2 goes on with latencies that are not corrected for coordinated omission.
-  const rows = run.split('Uncorrected Latency')[0]!.matchAll(new RegExp(String.raw`^[^\S\r\n]*([\d.]+)%\s+${time}`, 'gm'))
+  const rows = run
+    .split('Uncorrected Latency')[0]!
+    .matchAll(new RegExp(String.raw`^[^\S\r\n]*([\d.]+)%\s+${time}`, 'gm'))
   return {
     duration: perSecond > 0 ? Number(count) / perSecond : secondsOf(length, unit),
     requests: Number(count) + unanswered,

@@ -18,7 +18,7 @@ export function wordsOf(name: string): string {
     .slice(0, 200)
     .normalize('NFKC')
     .replace(/^clients\./, '')
-    .replace(/VUs/g, 'vus')
+    .replace(/VUs|E2E[Ll]?/g, (word) => ` ${word.toLowerCase()}`)
     .replace(/(?<=[a-z\d])(?=[A-Z])/g, ' ')
     .toLowerCase()
     .replace(/(?<=\d)[_,](?=\d)/g, '.')
@@ -78,7 +78,10 @@ const perTime = String.raw`\b(?:rps|qps|tps|rpm)\b|(?:^|\b(?:req|reqs|requests?|
 /** The first that matches counts. */
 const roles: readonly (readonly [Role, RegExp])[] = [
   ['ignored', /^(?:run|trial|repetition|replication|rep|step|stage|test|id|no|index)$/],
-  ['ignored', /\b(?:max|maximum|minimum|std|stdev|stddev|sd|deviation)\b(?! (?:vus|users|concurrency))|^min\b|\blatency min\b/],
+  [
+    'ignored',
+    /\b(?:max|maximum|minimum|std|stdev|stddev|sd|deviation)\b(?! (?:vus|users|concurrency))|^min\b|\blatency min\b/,
+  ],
   ['ignored', /^(?:received|sent) kb\/sec$/],
   // Benchmarks of LLM servers count tokens too.
   ['ignored', /\b(?:tokens?|tok|output|input) (?:throughput|per s|\/ ?s)|\btok(?:ens?)?\/s/],

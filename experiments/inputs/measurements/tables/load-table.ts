@@ -94,7 +94,10 @@ function byMeaning(path: string, all: readonly Column[]): Map<string, Column> {
 /** A rate of `inf` is no limit: the number of users sets the load. */
 function withoutInfinity(column: Column): Column {
   if (roleOf(column.name) !== 'rate') return column
-  return { ...column, cells: column.cells.map(({ text, line }) => ({ text: text.replace(/^inf(?:inity)?$/i, ''), line })) }
+  return {
+    ...column,
+    cells: column.cells.map(({ text, line }) => ({ text: text.replace(/^inf(?:inity)?$/i, ''), line })),
+  }
 }
 
 function numbersIn(table: Table, key: string, column: Column): Numbers {
@@ -133,8 +136,7 @@ function latencyUnit({ path, columns, notes }: Table, key: string, column: Colum
 
 function isShare({ name, cells }: Column): boolean {
   return (
-    /%|rat(?:e|io)|pct|percent|fraction|share|availab/i.test(name) ||
-    cells.some(({ text }) => /%|\.0*[1-9]/.test(text))
+    /%|rat(?:e|io)|pct|percent|fraction|share|availab/i.test(name) || cells.some(({ text }) => /%|\.0*[1-9]/.test(text))
   )
 }
 
@@ -224,7 +226,8 @@ const setting =
  * @throws MeasurementError where they are of different systems or requests, which a mean would mix
  */
 export function withRepetitions(table: Measurements, columns: readonly Column[]): Measurements {
-  const settings = columns.filter(({ name }) => setting.test(wordsOf(name)))
+  const settings = columns
+    .filter(({ name }) => setting.test(wordsOf(name)))
     .map(({ name, cells }) => ({ name, texts: new Map(cells.map(({ line, text }) => [line, text])) }))
   const lineOf = (place: string): number => Number(place.slice(place.lastIndexOf(':') + 1))
   const firsts = new Map<string, string>()

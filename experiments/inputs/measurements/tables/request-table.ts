@@ -1,6 +1,7 @@
 import type { Column } from '../../../../models/contract/data/input-texts.ts'
 import { secondsSince1970 } from '../../../../models/contract/data/time-scale.ts'
 import { withSeconds } from '../../table/date-times.ts'
+import { isTotal } from '../../table/study-table.ts'
 import { isFailure, LogBuilder, logFields, type RequestLog } from '../logs/request-log.ts'
 import { latencyMetric, roleOf } from './column-roles.ts'
 import { lacksUnit, missingUnit, numbersByLine } from './result-table.ts'
@@ -16,11 +17,17 @@ function sumsUp({ name }: Column): boolean {
 }
 
 /** A table with a row for each request, with its time and its latency; undefined for other tables. */
-export function readRequestTable(path: string, columns: readonly Column[]): RequestLog | undefined {
-  const fields = logFields(columns.map(({ name }) => name.replace(/^(start|arrival|end).?time(?:stamp)?|\(s\)$/gi, '$1')))
+export function readRequestTable(path: string, all: readonly Column[]): RequestLog | undefined {
+  const last = all[0]!.cells.length - 1
+  const hasTotal = all.some(({ cells }) => isTotal(cells[last]!.text) && cells[last - 1]?.text !== cells[last]!.text)
+  const columns = hasTotal ? all.map((column) => ({ ...column, cells: column.cells.slice(0, last) })) : all
+  const fields = logFields(
+    columns.map(({ name }) => name.replace(/^(start|arrival|end).?time(?:stamp)?|\(s\)$/gi, '$1')),
+  )
   const [time, latency] = [columns[fields.time], columns[fields.latency]]
   if (time === undefined || latency === undefined || columns.some(sumsUp)) return undefined
   const log = new LogBuilder(path)
+  if (hasTotal) log.notes.push(`${path}:${all[0]!.cells[last]!.line} is a total and is ignored.`)
   const isOha = time.name === 'request-start' && latency.name === 'request-duration'
   const dated = { ...time, cells: withSeconds(time.cells, path) }
   const times = numbersByLine(dated, path, 's')
