@@ -122,7 +122,7 @@ describe('a column', () => {
 describe('any text', () => {
   /** The messages of the readers that refuse it. Other errors than those for users are thrown. */
   function messagesOf(text: string): string[] {
-    const readers = [() => readMeasurements('f.csv', text), () => seconds(text), () => rates(text)]
+    const readers: (() => unknown)[] = [() => readMeasurements('f.csv', text), () => seconds(text), () => rates(text)]
     return readers.flatMap((read) => {
       const result = caught(RangeError, () => caught(ValueProblem, read))
       return result instanceof Error ? [result.message] : []
@@ -131,7 +131,7 @@ describe('any text', () => {
 
   function expectClear(text: string): void {
     for (const message of messagesOf(text)) {
-      expect(message, JSON.stringify(text.slice(0, 300))).toMatch(/f\.csv|^"wait" can be the column/)
+      expect(message).toMatch(/f\.csv|^"wait" can be the column/)
       expect(message.length).toBeLessThan(600)
     }
   }

@@ -84,8 +84,8 @@ const compactDate =
   /^(?:19|20)\d{2}(?:0[1-9]|1[0-2])(?:0[1-9]|[12]\d|3[01])(?:(?:[01]\d|2[0-3])(?:[0-5]\d){1,2}(?:\d{3})?)?$/
 
 /**
- * Puts seconds in the place of dates and times: since 1970 for a date, which is one of UTC unless it says otherwise. Numbers
- * lose their formatting (`plainNumbers`), and other cells stay as they are.
+ * Puts seconds in the place of dates and times: since 1970 for a date, which is one of UTC unless it says otherwise.
+ * Numbers lose their formatting (`plainNumbers`), and other cells stay as they are.
  * @param path for messages
  * @throws RangeError for dates such as 01/02/2026 where the column does not show whether the day or the month comes first
  */

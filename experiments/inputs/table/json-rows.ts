@@ -28,9 +28,9 @@ export function objectsIn(text: string, fail: Fail): JsonObject[] {
     else if (mark === '}' && depth > 0 && --depth === 0) {
       // Python writes numbers that JSON does not have.
       const written = text.slice(from, i + 1).replace(/": ?(?:NaN|-?Infinity)\b/g, '":null')
-      const value = caught(SyntaxError, () => JSON.parse(written) as Json)
+      const value = caught(SyntaxError, () => JSON.parse(written) as unknown)
       if (value instanceof SyntaxError) throw invalid(first)
-      objects.push({ value, line: first, above: text.slice(end, from) })
+      objects.push({ value: value as Json, line: first, above: text.slice(end, from) })
       end = i + 1
     }
   }

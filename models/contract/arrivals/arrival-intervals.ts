@@ -61,12 +61,11 @@ function isCounter(text: string, { path, column }: NamedColumn, values: readonly
   const rises = values.filter((value, i) => value > values[i - 1]!).length
   const mayBe = rises > falls.length && falls.length <= 1 + values.length / 20 && falls.every((share) => share < 0.5)
   const isNamed = saysCounter.test(column.name) && !/(?:rate|increase|delta)\(/.test(column.name)
-  const asCounts = `for counts per interval write ${text} (1/${formatQuantity(interval, 's').replace(/^1(?=[a-z])/, '')})`
+  const length = formatQuantity(interval, 's').replace(/^1(?=[a-z])/, '')
   const about = `${path}: "${column.name || text}"`
-  if (isNamed)
-    tellOfFile(
-      `${about} ${mayBe ? `is read as a counter, by its increases; ${asCounts}` : 'does not rise like a counter, so its values are read as they are'}.`,
-    )
+  if (isNamed && mayBe)
+    tellOfFile(`${about} is read as a counter, by its increases; for counts per interval write ${text} (1/${length}).`)
+  else if (isNamed) tellOfFile(`${about} does not rise like a counter, so its values are read as they are.`)
   else if (falls.length === 0 && rises >= fewestRising)
     tellOfFile(`${about} never falls; if it is a running total, end its name with _total.`)
   return isNamed && mayBe

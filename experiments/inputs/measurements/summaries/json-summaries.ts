@@ -80,10 +80,9 @@ const oha: Reader = (result, place, notes, above) => {
   const isClosed = !isPaced && busy > 0.9 * clients && busy < 1.02 * clients
   const stated = loadOfOha(above)
   const found = isClosed ? `${clients} connections (closed loop)` : 'a fixed rate (open loop)'
+  const remedy = 'To state it, put the command above the result, as in "oha -q 100" or "oha -c 20".'
   if (stated === undefined)
-    notes.push(
-      `${place}: oha does not record its load; throughput and latency indicate ${found}. To state it, put the command above the result, as in "oha -q 100" or "oha -c 20".`,
-    )
+    notes.push(`${place}: oha does not record its load; throughput and latency indicate ${found}. ${remedy}`)
   const percentiles = result.latencyPercentilesSuccessful ?? result.latencyPercentiles ?? result.latencyDistribution
   return {
     place,

@@ -43,7 +43,8 @@ export function readWrk(path: string, text: string): Measurements | undefined {
     const load = loadOfRun({ ...summary, place, load: isOpen ? { rate } : { clients } })
     if (!(achieved * summary.mean > slack * clients)) return load
     const mean = clients / achieved
-    const found = `${place}: by Little's law, its connections allow a mean latency of at most ${roundedQuantity(mean, 's')}`
+    const most = roundedQuantity(mean, 's')
+    const found = `${place}: by Little's law, its connections allow a mean latency of at most ${most}`
     if (isOpen) {
       notes.push(`${found}; wrk2 adds the wait for a free connection. Repeat the test with more connections.`)
       return load
