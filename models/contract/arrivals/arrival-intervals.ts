@@ -1,4 +1,5 @@
 import {
+  hasNoUnit,
   isReadColumn,
   namedColumn,
   type NamedColumn,
@@ -9,7 +10,7 @@ import {
 } from '../data/data-column.ts'
 import { evenRows, type EvenRows } from '../data/even-rows.ts'
 import { tellOfFile } from '../data/input-texts.ts'
-import { formatQuantity, isBare, roundedQuantity } from '../values/quantity.ts'
+import { formatQuantity, roundedQuantity } from '../values/quantity.ts'
 
 /** Rates of equal intervals, read from a column of a file. */
 export interface IntervalColumn {
@@ -33,7 +34,7 @@ export function intervalColumn(text: string, areCounts: boolean, given?: number)
   const named = namedColumn(text, '1/s')
   const { path, unit, column } = named
   if (column.areArrivals) {
-    const { rates, interval } = countedArrivals(named, given)
+    const { rates, interval } = countedArrivals(text, named, given)
     return { value: valueOfNumbers(named, rates), interval }
   }
   const rows = evenRows(named, given)
@@ -41,10 +42,47 @@ export function intervalColumn(text: string, areCounts: boolean, given?: number)
   const bareUnit = areCounts ? `/${Math.round(1e9 * interval)}ns` : undefined
   const { numbers } = numbersOf({ ...column, cells }, path, '1/s', unit, bareUnit)
   const saysNoUnit =
-    (unit ?? unitIn(column, path, '1/s')) === undefined && valuesOf(column).every((cell) => isBare(cell.text))
+    (unit ?? unitIn(column, path, '1/s')) === undefined && valuesOf(column).every((cell) => hasNoUnit(cell.text))
+  if (saysNoUnit && isCounter(text, named, numbers, interval))
+    return { value: valueOfNumbers(named, increases(named, rows, numbers, areCounts ? 1 : 1 / interval)), interval }
   if (saysNoUnit && areCounts) doubtCounts(text, named, numbers, interval)
   if (saysNoUnit && !areCounts) doubtRates(text, named)
   return { value: valueOfNumbers(named, ratesOfAll(named, rows, numbers, areCounts)), interval }
+}
+
+/** The names of Prometheus counters, and of other running totals. */
+const saysCounter = /[_ ]total\b|_seconds_count\b|cumulative/i
+/** With fewer rows, a load may well rise all the time. */
+const fewestRising = 5
+
+/** Whether a column is a running total: its name says so, and it falls only at a few restarts. Doubts are reported. */
+function isCounter(text: string, { path, column }: NamedColumn, values: readonly number[], interval: number): boolean {
+  const falls = values.flatMap((value, i) => (value < values[i - 1]! ? [value / values[i - 1]!] : []))
+  const rises = values.filter((value, i) => value > values[i - 1]!).length
+  const mayBe = rises > falls.length && falls.length <= 1 + values.length / 20 && falls.every((share) => share < 0.5)
+  const isNamed = saysCounter.test(column.name) && !/(?:rate|increase|delta)\(/.test(column.name)
+  const length = formatQuantity(interval, 's').replace(/^1(?=[a-z])/, '')
+  const about = `${path}: "${column.name || text}"`
+  if (isNamed && mayBe)
+    tellOfFile(`${about} is read as a counter, by its increases; for counts per interval write ${text} (1/${length}).`)
+  else if (isNamed) tellOfFile(`${about} does not rise like a counter, so its values are read as they are.`)
+  else if (falls.length === 0 && rises >= fewestRising)
+    tellOfFile(`${about} never falls; if it is a running total, end its name with _total.`)
+  return isNamed && mayBe
+}
+
+/** The increases of a counter, spread evenly over intervals without a value. After a restart it counts from 0. */
+function increases({ column }: NamedColumn, rows: EvenRows, values: readonly number[], scale: number): number[] {
+  const withValue = new Set(valuesOf(column).map(({ line }) => line))
+  let [next, intervals] = [0, 0]
+  return rows.cells.flatMap(({ line }, i) => {
+    intervals += 1 + (rows.missing.get(i) ?? 0)
+    if (!withValue.has(line)) return []
+    const [before, value, length] = [values[next - 1], values[next++]!, intervals]
+    intervals = 0
+    if (before === undefined) return []
+    return Array.from({ length }, () => (scale * (value < before ? value : value - before)) / length)
+  })
 }
 
 const saysRate = /(?<![a-z])(?:rates?|throughput|frequency|load|lambda|[rqt]ps|speed)(?![a-z])|Rate(?![a-z])/i
@@ -116,8 +154,12 @@ const mostIntervals = 1_000_000
  * @param given length of the intervals, s; default: the shortest whose counts are more than noise
  * @throws RangeError where the log is shorter than one interval
  */
-function countedArrivals({ path, column }: NamedColumn, given?: number): { rates: number[]; interval: number } {
-  const times = column.cells.map(({ text }) => Number(text))
+function countedArrivals(
+  text: string,
+  { path, column }: NamedColumn,
+  given?: number,
+): { rates: number[]; interval: number } {
+  const times = column.cells.map((cell) => Number(cell.text))
   const length = times.at(-1)!
   const fitting = lengths.filter((one, i) => i === 0 || one <= length / 4)
   const interval = given ?? fitting.find((one) => (times.length * one) / length >= fewestInInterval) ?? fitting.at(-1)!
@@ -129,7 +171,9 @@ function countedArrivals({ path, column }: NamedColumn, given?: number): { rates
       `${path} covers ${roundedQuantity(length, 's')}; expected 1 to ${mostIntervals} intervals of ${shown}`,
     )
   if (given === undefined)
-    tellOfFile(`${path}: requests are counted per ${shown}; for other intervals write profile(${path}, 5min).`)
+    tellOfFile(
+      `${path}: requests are counted per ${shown}; to choose the interval, give it, as in profile(${text}, ${shown}).`,
+    )
   const counts = new Float64Array(count)
   for (const time of times) if (time < count * interval) counts[Math.floor(time / interval)]!++
   return { rates: Array.from(counts, (arrivals) => arrivals / interval), interval }
