@@ -76,7 +76,7 @@ export const parametersOfParts: Table = {
     partitions: Partitions`,
   'rate-limiter': `policy: Limiting algorithm; rate: Rate limit; burst: Burst size; burstCounts: Calls that count as a burst
     period: Window length; wait: Maximum wait for a token; delay: Calls without delay; nodelay: Forward bursts at once
-    perKey: Limit per key; guaranteed: Guaranteed share; target: Latency target; late: Tolerated late calls
+    status: Status of a rejection; perKey: Limit per key; guaranteed: Guaranteed share; target: Latency target; late: Tolerated late calls
     tolerance: Latency tolerance; minLimit: Minimum concurrency limit; maxLimit: Maximum concurrency limit
     probeEvery: Time between latency probes; requestsPerMinute: Requests per minute; tokensPerMinute: Tokens per minute
     inputTokensPerMinute: Input tokens per minute; outputTokensPerMinute: Output tokens per minute

@@ -57,7 +57,10 @@ export const later = {
     ['untried-only', 'other', 'same', 'redispatch'],
     'Where a job goes after a failed attempt: to a service not yet tried (each at most once), to any other than the last if there is one, or to the same. redispatch is other, but under the hash policy only for the last attempt.',
   ),
-  pause: duration('0s', 'Pause before another attempt at the service that has just failed.'),
+  pause: duration(
+    '0s',
+    'Pause before another attempt at the service that has just failed; in a proxy, only after a refused connection.',
+  ),
   retryOn: failureKinds('The failures after which another attempt is made.'),
   retriesWrites: boolean({ default: true, doc: 'Whether a write is sent again after a service has accepted it.' }),
   countsCallerTimeouts: boolean(

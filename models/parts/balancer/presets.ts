@@ -92,7 +92,10 @@ export const presets: Presets<typeof ownParameters> = {
         doc: 'With option redispatch, a retry selects another server; under a hash policy only the last retry does.',
         alternatives: ['same', 'other'],
       },
-      pause: { value: '1s', doc: 'A retry on the same server waits for a turn-around time of 1 s.' },
+      pause: {
+        value: '1s',
+        doc: 'A retry of a failed connection on the same server waits for a turn-around time of 1 s.',
+      },
       retryOn: { value: 'down', doc: 'retry-on is conn-failure: a request that has been sent is not retried.' },
       unavailable: { value: '503', doc: 'Without a connection to any server, HAProxy answers 503.', alternatives: [] },
       failsOpen: { value: false, doc: 'If all servers are down, HAProxy answers 503.', alternatives: [] },

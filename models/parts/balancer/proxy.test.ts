@@ -79,8 +79,9 @@ describe('failover', () => {
       sim.schedule(2.25, () => web.remove())
       return new Balancer(sim, {
         name: 'balancer',
-        ...haproxy,
-        retryOn: 503,
+        policy: 'round-robin',
+        attempts: 4,
+        pause: 1,
         nextServer: 'same',
         weights: '1:2',
         calls: web,

@@ -61,7 +61,8 @@ export class Proxy implements CallContext {
         if (isFull && p.wait > 0) yield* this.queue(proxied)
         const { server } = proxied
         if (server === undefined) return this.answer(this.reject(isFull, outcome))
-        if (server === failed.at(-1) && p.pause > 0) yield* this.sim.delay(p.pause)
+        const pauses = p.pause > 0 && (p.unavailable === 'pass' || (outcome && kindOf(outcome)) === 'down')
+        if (pauses && server === failed.at(-1)) yield* this.sim.delay(p.pause)
         if (job.dropped) return outcome ?? this.full
         // A copy that was removed while the job waited would never serve it.
         if ((isFull || failed.length > 0) && !this.rotation.servers.includes(server)) {

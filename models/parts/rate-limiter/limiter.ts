@@ -64,7 +64,7 @@ export class RateLimiter implements Service {
     this.name = name
     this.sim = sim
     this.next = calledBy(sim, options)
-    this.limited = failure(name, 'limited')
+    this.limited = { ...failure(name, 'limited'), ...(p.status === '503' && { status: 503 }) }
     this.seen = observe(sim, name)
     const limitsOf = (own: Settings): Limits => ({
       rates: new PerKey(own.perKey, () => limitOf(own)),
@@ -195,7 +195,7 @@ export class RateLimiter implements Service {
     if (!p.retryAfter || due === Infinity) return this.limited
     // The tolerance keeps a rounding error from adding a step.
     const steps = Math.max(1, Math.ceil((due - 5e-10) / p.retryAfterStep))
-    return { reason: 'limited', part: this.name, retryAfter: Number((steps * p.retryAfterStep).toPrecision(15)) }
+    return { ...this.limited, retryAfter: Number((steps * p.retryAfterStep).toPrecision(15)) }
   }
 
   /** @param time when the caller receives the rejection, s */

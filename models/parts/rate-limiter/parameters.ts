@@ -124,6 +124,7 @@ export const parameters = withPresets(
       doc: "Whether prompt tokens that are read from the server's prefix cache count towards the quota.",
     }),
     countsRefused: boolean('Whether a call that the quota rejects still uses up a request, if one is left.'),
+    status: choice(['429', '503'], 'HTTP status of a rejection, by which proxies and retries in front decide.'),
     retryAfter: byPolicy(
       boolean(
         'Whether a rejection says when the call would pass, as the header retry-after does; true by default with the quota policy.',
@@ -172,6 +173,7 @@ export const dependsOn: Dependencies<typeof parameters> = {
   countsRefused: limitsRequests,
   retryAfter: { policy: [...rates, 'quota'] },
   retryAfterStep: { retryAfter: true },
+  status: { policy: { not: 'quota' } },
 }
 
 export function check({ policy, burst, burstCounts, period, minLimit, maxLimit }: Settings): string | undefined {

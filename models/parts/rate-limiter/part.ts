@@ -67,6 +67,7 @@ export default definePart({
     refunds: true,
     countsCached: true,
     countsRefused: false,
+    status: '429',
     retryAfter: false,
     retryAfterStep: 0.001,
   },

@@ -117,7 +117,7 @@ const ofNginx = [
 /** Without ejections, nginx is a retry in front of a plain balancer. */
 const retrying = (name: string, servers: Behaviour[], details: Details = {}): Scenario =>
   nginx(name, servers, { part: 'retry', each: ['max_fails=0'], ...details })
-const zone = 'limit_req_zone $uri zone=z:1m rate=1r/m; limit_req_status 429;'
+const zone = 'limit_req_zone $uri zone=z:1m rate=1r/m;'
 const limiting = (name: string, words: string, details: Details = {}): Scenario =>
   nginx(name, [200], {
     part: 'rate-limiter',
@@ -162,6 +162,7 @@ const ofOtherParts = [
     chance: 'order',
   }),
   limiting('no burst', '', { keys: 3 }),
+  limiting('another status', '; limit_req_status 429', { options: ['limit_req_status 429'] }),
   limiting('a burst', 'burst=20 nodelay', { options: ['burst=20 nodelay'] }),
   nginx('connections for each key', ['holds'], {
     part: 'bulkhead',

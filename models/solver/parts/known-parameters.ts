@@ -68,7 +68,7 @@ export const knownParameters: Readonly<Record<string, Known | string>> = {
     idle:
       'like burstCounts period wait delay nodelay perKey discipline guaranteed target late tolerance minLimit maxLimit probeEvery ' +
       'requestsPerMinute tokensPerMinute inputTokensPerMinute outputTokensPerMinute requestBurst reserves refunds countsCached ' +
-      'countsRefused retryAfter retryAfterStep',
+      'countsRefused status retryAfter retryAfterStep',
     fixed: 'policy shedAbove',
   },
   agents: 'the calls of agents depend on the length of their conversations',
