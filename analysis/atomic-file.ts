@@ -1,4 +1,15 @@
-import { closeSync, fsyncSync, mkdirSync, openSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import {
+  closeSync,
+  fsyncSync,
+  mkdirSync,
+  mkdtempSync,
+  openSync,
+  renameSync,
+  rmdirSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { fileError } from './errors.ts'
 import { sleep } from './sleep.ts'
@@ -28,6 +39,25 @@ export function writeWholeFile(path: string, content: string | Uint8Array): void
     rename(temporary, join(folder, basename(path)))
   } catch (cause) {
     discard(temporary)
+    throw fileError(`Cannot write ${path}`, cause)
+  }
+}
+
+/**
+ * Tries whether a file, or files in a folder, could be written. Missing folders count as made; nothing is left behind.
+ * @throws AnalysisError with the reason if not
+ */
+export function checkWritable(path: string, kind: 'file' | 'folder'): void {
+  const find = (at: string) => statSync(at, { throwIfNoEntry: false })
+  try {
+    let folder = resolve(path)
+    if (kind === 'file') {
+      if (find(path) !== undefined) closeSync(openSync(path, 'r+'))
+      folder = dirname(folder)
+    }
+    while (find(folder) === undefined && folder !== dirname(folder)) folder = dirname(folder)
+    rmdirSync(mkdtempSync(join(folder, '.meanwhile-')))
+  } catch (cause) {
     throw fileError(`Cannot write ${path}`, cause)
   }
 }

@@ -28,3 +28,11 @@ export function fileError(doing: string, cause: unknown): AnalysisError {
   const detail = cause instanceof Error ? cause.message : String(cause)
   return new AnalysisError(`${doing}: ${reason === undefined ? detail : `${reason} (${code})`}.`, { cause })
 }
+
+/** @param found the format number of a file; one without has format 1 @throws if it is above the one that we write */
+export function refuseNewerFormat(path: string, found: unknown, known: number): void {
+  if (Number(found) > known)
+    throw new AnalysisError(
+      `${path} has format ${Number(found)}, and this version of Meanwhile reads up to ${known}. Update Meanwhile, or choose another folder.`,
+    )
+}

@@ -48,6 +48,6 @@ function decoded(bytes: Uint8Array, encoding: string): string | undefined {
 
 function lostCharacter(text: string, fail: Fail, problem: string): Error {
   const before = text.slice(0, text.indexOf('\ufffd')).split(/\r\n?|\n/)
-  const word = /[^\s,;"<>]*\ufffd[^\s,;"<>]*/.exec(text)![0]
+  const word = /[^\s,;"<>]{0,39}\ufffd[^\s,;"<>]*/.exec(text)![0]
   return fail(before.length, `"${word.slice(0, 40)}" ${problem}`)
 }

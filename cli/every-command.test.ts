@@ -120,7 +120,11 @@ claims: [{ claim: The shop is quick., expect: clients.meanLatency < 1s }]
 
   it('finds code repeatable', () => expect(run('repeatable', 'code.yaml')).toMatch(/^Repeatable/))
 
-  it('measures code', () => expect(run('measure', 'code.yaml', '--calls', '20')).toMatch(/^web: 20 requests/))
+  it('measures code, and says first that files are real', () => {
+    const ended = copy.run('measure', 'code.yaml', '--calls', '20')
+    expect(outputOf(ended)).toMatch(/^web: 20 requests/)
+    expect(ended.err).toMatch(/^Running the code for real.* Files are real/)
+  })
 
   it('does the runs of a Slurm task', async () => {
     const { specs } = planOf(await loadStudy(join(copy.folder, 'shop.yaml')))

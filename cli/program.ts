@@ -48,7 +48,7 @@ import { addValidate } from './commands/models/validate.ts'
 import { addWarmUp } from './commands/run/warm-up.ts'
 import { addWhy } from './commands/evidence/why.ts'
 import { addWorker } from './commands/study/worker.ts'
-import { warn } from './terminal/terminal.ts'
+import { printable, warn } from './terminal/terminal.ts'
 
 /** The commands as `help --all` lists them. */
 const groups = {
@@ -108,7 +108,7 @@ export function makeProgram(): Command {
         return Help.prototype.formatHelp.call(helper, command, helper)
       },
     })
-    .configureOutput({ outputError: (text, write) => write(withOtherName(text)) })
+    .configureOutput({ outputError: (text, write) => write(printable(withOtherName(text))) })
     .exitOverride()
     .addHelpText('after', () => (showsAll ? '' : '\nAll commands: meanwhile help --all'))
     .examples([

@@ -1,6 +1,8 @@
-import { relative } from 'node:path'
+import { spawnSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
+import { join, relative } from 'node:path'
 import { expect, it } from 'vitest'
-import { buildRoot } from '../models/catalogue/package-root.ts'
+import { buildRoot, packageRoot } from '../models/catalogue/package-root.ts'
 import { publicTypes } from './package-files.ts'
 
 it('finds the declarations that the exports lead to, and no others', () => {
@@ -14,4 +16,18 @@ it('finds the declarations that the exports lead to, and no others', () => {
   ]
   expect(reached.filter((path) => !isPublic(path))).toEqual([])
   expect(['cli/program', 'models/queueing/mmc/validation'].filter(isPublic)).toEqual([])
+})
+
+it('ships declarations that compile without @types/node', () => {
+  const manifest = readFileSync(join(packageRoot, 'package.json'), 'utf8')
+  const entries = Array.from(manifest.matchAll(/"types": "(\.\/dist.*)"/g), ([, path]) =>
+    path!.replace('*', 'queueing/mmc'),
+  )
+  const options = ['--ignoreConfig', '--noEmit', '--strict', '--module', 'nodenext', '--types', '']
+  const tsc = join(packageRoot, 'node_modules/typescript/bin/tsc')
+  const { status, stdout } = spawnSync(process.execPath, [tsc, ...options, ...entries], {
+    cwd: packageRoot,
+    encoding: 'utf8',
+  })
+  expect([status, stdout]).toEqual([0, ''])
 })

@@ -3,7 +3,7 @@
  * reads from large packages. Those go to `dist/node_modules`, where Node and the compiler look first.
  * @module
  */
-import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { globSync } from 'tinyglobby'
 import { buildRoot, distRoot, packageRoot } from '../models/catalogue/package-root.ts'
@@ -59,7 +59,13 @@ function licences(files: readonly string[]): string {
 
 /** @param bundled the files whose code is in the bundle */
 export function copyPackageFiles(bundled: readonly string[]): void {
-  for (const file of publicTypes()) cpSync(file, join(distRoot, relative(buildRoot, file)))
+  for (const file of publicTypes()) {
+    const path = relative(buildRoot, file)
+    // Beside its public types, the runtime declares internal ones that need @types/node, which a user may not have.
+    const header = path.startsWith('runtime') ? '// @ts-nocheck\n' : ''
+    mkdirSync(dirname(join(distRoot, path)), { recursive: true })
+    writeFileSync(join(distRoot, path), header + readFileSync(file, 'utf8'))
+  }
   for (const file of filesOfPackages()) cpSync(file, join(distRoot, relative(packageRoot, file)))
   writeFileSync(join(distRoot, 'LICENSES.txt'), licences(bundled))
 }

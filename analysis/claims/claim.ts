@@ -13,7 +13,7 @@ export const claimSchema = z.strictObject({
     .union(
       [
         z.number().gt(0, { error: nearness }),
-        z.string().regex(/^\d*\.?\d+\s*[%a-z\u00b5\u03bc/]+$/i, { error: nearness }),
+        z.string().regex(/^(?:\d*\.)?\d+\s*[%a-z\u00b5\u03bc/]+$/i, { error: nearness }),
       ],
       {
         error: nearness,

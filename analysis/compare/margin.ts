@@ -45,7 +45,7 @@ export function readMargins(texts: readonly string[], metrics: readonly string[]
 }
 
 function readMargin(given: string, text: string): Margin {
-  const [, digits, percent] = /^(\d*\.?\d+(?:e[+-]?\d+)?)(%?)$/i.exec(text.trim()) ?? []
+  const [, digits, percent] = /^((?:\d*\.)?\d+(?:e[+-]?\d+)?)(%?)$/i.exec(text.trim()) ?? []
   const size = Number(digits)
   if (digits === undefined || !(size > 0)) throw badMargin(given)
   return percent === '%' ? { size: size / 100, relative: true } : { size, relative: false }

@@ -33,7 +33,7 @@ export function tableRows(written: string, fail: Fail, { comments, spaces, exact
     : lines
   // A spreadsheet may declare the separator in the first line.
   const note = /^\uFEFF?sep=(.)\n/i.exec(text)
-  const first = text.slice(note?.[0].length).match(comments ? /^(?!\s*#).*\S.*$/m : /^.*\S.*$/m)?.[0] ?? ''
+  const first = text.slice(note?.[0].length).match(comments ? /^[^\S\n]*[^\s#].*/m : /^[^\S\n]*\S.*/m)?.[0] ?? ''
   if (first.startsWith('```')) {
     const line = text.slice(0, text.indexOf(first)).split('\n').length
     throw fail(line, 'a line of ``` is a Markdown fence, not part of the table; remove it')

@@ -136,7 +136,7 @@ function figuresOf({ study }: Manifest, charts: readonly string[], results: stri
     const files = charts.filter((path) => path.startsWith(`charts/${chart.id}.`))
     if (files.length === 0) {
       throw new AnalysisError(
-        `${results} has no file of chart "${chart.id}", which its study declares. Draw it with: meanwhile chart ${results}`,
+        `${results} has no file of chart "${chart.id}", which its study declares. Draw it with: ${commandLine(['meanwhile', 'chart', results])}`,
       )
     }
     return { id: chart.id, title: chart.title ?? chart.id, files: files.map((path) => `results/${path}`) }

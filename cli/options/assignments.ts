@@ -3,10 +3,7 @@ export function assignments(set: readonly string[], option = '--set'): Record<st
   const values = new Map<string, string>()
   for (const text of set) {
     const equals = text.indexOf('=')
-    if (equals < 1)
-      throw new Error(
-        `${option} ${text}: expected name=value, such as servers=12. (Give the model or study before ${option}.)`,
-      )
+    if (equals < 1) throw new Error(`${option} ${text}: expected name=value, such as servers=12.`)
     const name = text.slice(0, equals)
     if (values.has(name))
       throw new Error(`${option} ${text}: ${name} is already set to ${values.get(name)}; give it once.`)

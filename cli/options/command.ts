@@ -1,11 +1,25 @@
-import { Command as PlainCommand, Option } from 'commander'
+import { Command as PlainCommand, Option, type ParseOptionsResult } from 'commander'
 import { largest } from '../../analysis/extremes.ts'
 import { sharedOptions } from './options.ts'
+
+/** A path or a link may have an equals sign too, but behind a slash. */
+const isAssignment = (word: string): boolean => /^[^=/\\]+=/.test(word)
 
 /** A command of the program, whose help shows how it is used. */
 export class Command extends PlainCommand {
   override createCommand(name?: string): Command {
     return new Command(name)
+  }
+
+  /** A list of assignments takes all words up to the next option. This returns the file in `--set a=1 shop.yaml`. */
+  override parseOptions(words: string[]): ParseOptionsResult {
+    const parsed = super.parseOptions(words)
+    for (const option of this.options.filter(({ variadic, flags }) => variadic && flags.includes('='))) {
+      const values = (this.getOptionValue(option.attributeName()) ?? []) as string[]
+      const at = values.findLastIndex((word) => !isAssignment(word))
+      if (at > 0 && parsed.operands.every(isAssignment)) parsed.operands.unshift(...values.splice(at, 1))
+    }
+    return parsed
   }
 
   /** Adds options that other commands have too. */

@@ -6,6 +6,7 @@
  * @module
  */
 import { InvalidArgumentError, Option } from 'commander'
+import { checkWritable } from '../../analysis/atomic-file.ts'
 import { runOptions, type Settings } from '../../analysis/command-line.ts'
 import type { EventListKind } from '../../engine/index.ts'
 import { threadsOfMachine } from '../../experiments/run/executor/machine.ts'
@@ -120,6 +121,18 @@ function shardOf(text: string): Shard {
   } catch (problem) {
     throw new InvalidArgumentError((problem as Error).message)
   }
+}
+
+/** Refuses a file that cannot be written, before the command does its work. */
+export function outputFile(path: string): string {
+  checkWritable(path, 'file')
+  return path
+}
+
+/** The same for a folder. */
+export function outputFolder(path: string): string {
+  checkWritable(path, 'folder')
+  return path
 }
 
 export function positiveInteger(text: string): number {

@@ -1,5 +1,6 @@
 import { createRequire } from 'node:module'
 import type { SingleBar } from 'cli-progress'
+import { printable } from './terminal.ts'
 
 /** How far some runs have come. */
 export interface Progress {
@@ -41,7 +42,7 @@ export class ProgressLine {
         gracefulExit: false,
         stream: process.stderr,
       })
-      this.#bar.start(1, progress.share, { title: progress.title, words })
+      this.#bar.start(1, progress.share, { title: printable(progress.title), words })
     } else this.#bar.update(progress.share, { words })
   }
 

@@ -1,6 +1,6 @@
 /**
  * Output and exit codes of all commands. Data goes to standard output (`print`); progress, warnings and errors go to
- * standard error, so that a pipe gets the data alone.
+ * standard error, so that a pipe gets the data alone. All text passes through `printable`, since it may quote a user's file.
  * `table.ts` aligns columns. `attended.ts` wraps an executor with a progress bar (`progress.ts`) and the handling of ^C
  * (`interrupt.ts`). `findings.ts` and `formulas.ts` format lint findings and answers by formula.
  * @module
@@ -25,19 +25,29 @@ export const exitCodes = {
 // Compared with true: createColors(undefined) would decide by itself, and colour the logs of CI.
 const colours = pc.createColors(process.stderr.isTTY === true && pc.isColorSupported)
 
+/** Replaces control characters, which a terminal would obey, with their escapes in JSON. Tabs and line ends stay. */
+export function printable(text: string): string {
+  return text.replaceAll(/(?![\t\n]|\r\n)\p{Cc}/gu, (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`)
+}
+
 /** Writes data to standard output: what a pipe or a file should get. */
 export function print(text: string): void {
-  process.stdout.write(`${text}\n`)
+  process.stdout.write(`${printable(text)}\n`)
+}
+
+/** Writes CSV to standard output. A pipe or a file gets it unchanged, since CSV has no escapes. */
+export function printCsv(text: string): void {
+  process.stdout.write(process.stdout.isTTY ? printable(text) : text)
 }
 
 /** Writes to standard error: progress and remarks. */
 export function note(text: string): void {
-  process.stderr.write(`${text}\n`)
+  process.stderr.write(`${printable(text)}\n`)
 }
 
 /** Writes a remark that should not be overlooked. */
 export function warn(text: string): void {
-  note(`${colours.yellow('warning:')} ${text}`)
+  process.stderr.write(`${colours.yellow('warning:')} ${printable(text)}\n`)
 }
 
 /** Reports that the user stopped a command, and sets the exit code. */
@@ -54,7 +64,8 @@ export function reportError(error: unknown): void {
   type Located = { readonly message: string; readonly line?: number | undefined }
   const { line, others = [] } = Object(error) as Located & { others?: readonly Located[] }
   const all = [{ message, line }, ...others].sort((a, b) => (a.line ?? 0) - (b.line ?? 0))
-  for (const one of all.slice(0, mostErrors)) note(`${colours.red('error:')} ${one.message}`)
+  for (const one of all.slice(0, mostErrors))
+    process.stderr.write(`${colours.red('error:')} ${printable(one.message)}\n`)
   if (all.length > mostErrors) note(`... and ${all.length - mostErrors} more errors.`)
   if (process.env['MEANWHILE_DEBUG'] === '1' && error instanceof Error) note(error.stack ?? '')
 }

@@ -1,3 +1,4 @@
+import { checkWordLengths } from '../../models/contract/values/value-problem.ts'
 import type { PlainValue } from '../../models/definition.ts'
 import { didYouMean } from '../../models/contract/values/suggest.ts'
 import type { TwoLevelDesign } from './design/two-level.ts'
@@ -43,6 +44,7 @@ const kinds = ['full', 'one-at-a-time', '2k', '2k-p', 'lhs', 'sobol', 'morris']
  */
 export function readDesign(place: Place, { design = 'full' }: StudyContent): DesignContent {
   if (typeof design !== 'string') return checkMap(place, design)
+  place.checked(() => checkWordLengths(design))
   const text = design.trim()
   if (/\.csv$/i.test(text)) return { kind: 'file', file: text }
   const [, kind = '', , number] = /^([\w-]+)\s*(\(\s*([^)]*?)\s*\))?$/.exec(text) ?? []

@@ -1,7 +1,7 @@
 import type { Parameter, PlainValue } from '../../models/definition.ts'
 import { tellOfFile } from '../../models/contract/data/input-texts.ts'
 import { quantitiesOfOneKind } from '../../models/contract/values/quantity.ts'
-import { show, ValueProblem } from '../../models/contract/values/value-problem.ts'
+import { checkWordLengths, show, ValueProblem } from '../../models/contract/values/value-problem.ts'
 import { boundTexts, logLevels, rangeLevels } from './design/levels.ts'
 import type { DesignFactor } from './design/space.ts'
 import { choices, type Place } from './place.ts'
@@ -16,6 +16,8 @@ const forms = 'a list such as [1, 2, 4], a range { range: 0.5..0.95, step: 0.05 
  */
 export function readFactor(place: Place, parameter: Parameter, spans: boolean): DesignFactor {
   const written = place.value
+  const texts = typeof written === 'object' ? Object.values(written ?? {}) : [written]
+  place.checked(() => texts.forEach(checkWordLengths))
   if (Array.isArray(written)) {
     if (written.length === 0) throw place.error(`${place.name} has no levels; expected ${forms}`)
     const levels = written.map((level: unknown, i) => {

@@ -84,6 +84,7 @@ export interface StudyLibrary {
   /**
    * What it takes to make a model of the parts that a study lists; without it there are only models.
    * @param ownParts paths of files with kinds of parts, from the folder of the study; each is a kind by its path and by its name
+   * @throws an error whose `ownPart` is the path that cannot be loaded
    * @param only names of the kinds that are needed; the other built-in ones may be left out
    */
   systems?(ownParts: readonly string[], only?: readonly string[]): Promise<Systems>
@@ -239,8 +240,9 @@ export async function systemsFor(place: Place, library: StudyLibrary, only?: rea
   const system = place.value as Readonly<Record<string, unknown>>
   const own = ownParts(system)
   const systems = await library.systems?.(own, only).catch((problem: unknown) => {
+    const { message, ownPart = own[0] } = problem as Error & { ownPart?: string }
     const kinds = Object.keys(system).map((part) => place.at(part, 'part'))
-    throw kinds.find(({ value }) => value === own[0])!.error((problem as Error).message)
+    throw kinds.find(({ value }) => value === ownPart)!.error(message)
   })
   if (systems === undefined) throw place.keyError('a system cannot be read here; expected a model')
   for (const name of Object.keys(system).filter((one) => isCodeBox(system[one]))) {

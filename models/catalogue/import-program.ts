@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { SourceMap } from 'node:module'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -25,9 +25,11 @@ export function importProgram(text: string): Promise<Readonly<Record<string, unk
       exports: Record<string, { default: string }>
     }
     const own = text.replaceAll(/"meanwhile:([^"]*)"/g, (_, path: string) => {
-      const entry = exports[path === '' ? '.' : `.${path}`]
-      if (entry === undefined) throw new Error(`There is no "meanwhile${path}" to import.`)
-      return JSON.stringify(pathToFileURL(join(compiledRoot, entry.default.replace('./dist/', ''))).href)
+      // The one pattern among the exports is that of the bundled models.
+      const file = join(compiledRoot, exports[`.${path}`]?.default.replace('./dist/', '') ?? `${path}/model.js`)
+      if (!existsSync(file) && exports[`.${path}`] === undefined)
+        throw new Error(`There is no "meanwhile${path}" to import.`)
+      return JSON.stringify(pathToFileURL(file).href)
     })
     const source = `${own}\n//# sourceURL=${ownCopy}${name}\n`
     module = import(/* @vite-ignore */ `data:text/javascript;base64,${Buffer.from(source).toString('base64')}`)

@@ -78,7 +78,7 @@ interface TypeScript {
 function wantsMetadata(folder: string, name = 'tsconfig.json'): boolean {
   const file = join(folder, name)
   if (!existsSync(file)) return name === 'tsconfig.json' && dirname(folder) !== folder && wantsMetadata(dirname(folder))
-  const text = readFileSync(file, 'utf8').replaceAll(/^\s*(\/\/.*|\/\*[^]*?\*\/)/gm, '')
+  const text = readFileSync(file, 'utf8').replaceAll(/^[ \t]*(\/\/.*|\/\*[^]*?\*\/)/gm, '')
   const own = /"emitDecoratorMetadata"\s*:\s*(\w+)/.exec(text)?.[1]
   const base = /"extends"\s*:\s*"(\..*?)(\.json)?"/.exec(text)?.[1]
   return own === undefined ? base !== undefined && wantsMetadata(dirname(file), `${base}.json`) : own === 'true'
@@ -98,7 +98,7 @@ function typeScriptOf(path: string): TypeScript {
  * @throws if the file needs TypeScript, and there is none
  */
 function withDecoratorMetadata(path: string, source: string): string | undefined {
-  if (!/\.[mc]?ts$/.test(path) || !/^\s*(export\s+)?@\w/m.test(source) || !wantsMetadata(dirname(path)))
+  if (!/\.[mc]?ts$/.test(path) || !/^[ \t]*(export\s+)?@\w/m.test(source) || !wantsMetadata(dirname(path)))
     return undefined
   const { transpileModule } = typeScriptOf(path)
   if (transpileModule === undefined)

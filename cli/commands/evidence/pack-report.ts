@@ -1,6 +1,7 @@
 import { strToU8 } from 'fflate'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
+import { commandLine } from '../../../analysis/command-line.ts'
 import { outdatedFiles } from '../../../analysis/outdated-files.ts'
 import { list, many } from '../../../analysis/methods/words.ts'
 import { changesSince } from '../../../experiments/run/store/study-of-folder.ts'
@@ -92,7 +93,9 @@ async function packFolder(
   )
   const outdated = outdatedFiles(results).filter((path) => path.startsWith('charts/'))
   if (outdated.length > 0)
-    warn(`the pack leaves out ${list(outdated)}: older than summary.csv. Draw them again with meanwhile chart.`)
+    warn(
+      `the pack leaves out ${list(outdated)}: older than summary.csv. Draw them again with: ${commandLine(['meanwhile', 'chart', results])}`,
+    )
   for (const file of sources.unreachable)
     warn(`the study reads ${file}, a path that exists only on this machine: make it relative to the study's folder.`)
   if (manifest.version !== packageVersion())

@@ -1,3 +1,4 @@
+import { outputFile } from '../../options/options.ts'
 import type { Command } from '../../options/command.ts'
 import { resultsFolder } from '../results/open-results.ts'
 import type { PackOptions } from './pack-report.ts'
@@ -9,7 +10,7 @@ export function addPack(program: Command): void {
     .description(
       'archive the results, the study and software versions in a zip file that others can verify with meanwhile reproduce',
     )
-    .option('-o, --out <file>', 'zip file to write (default: <study>-pack.zip)')
+    .option('-o, --out <file>', 'zip file to write (default: <study>-pack.zip)', outputFile)
     .option('--study <file>', "study file to include, if it cannot be found by the study's name")
     .addHelpText(
       'after',

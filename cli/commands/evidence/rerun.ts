@@ -1,8 +1,9 @@
+import { commandLine } from '../../../analysis/command-line.ts'
 import type { RunRecord, StudyDescription } from '../../../analysis/record.ts'
 import type { FoundRun } from '../../../experiments/run/store/find-run.ts'
 import type { Command } from '../../options/command.ts'
 import { makeRun } from '../../options/chosen-executor.ts'
-import { exitCodes, note } from '../../terminal/terminal.ts'
+import { exitCodes, note, printCsv } from '../../terminal/terminal.ts'
 
 export function addRerun(program: Command): void {
   program
@@ -30,7 +31,7 @@ async function rerun(id: string, options: { results: string[]; trace?: string })
   const { withPercentiles } = await import('../../../analysis/percentiles.ts')
   const study = run.study ?? (await describe(run))
   const text = runsText(study, [withPercentiles(record, study.metrics)])
-  process.stdout.write(text)
+  printCsv(text)
   if (record.error !== undefined) note(`error: ${record.error}`)
   verdict(run, text.split('\n')[1]!)
 }
@@ -40,7 +41,9 @@ function verdict({ row, folder, study }: FoundRun, again: string): void {
   if (row === undefined) {
     return study === undefined
       ? note(`${folder} has no runs.csv yet, so there is no row to compare with.`)
-      : note(`${folder} has no rows to compare with. To compare its estimates: meanwhile reproduce ${folder}`)
+      : note(
+          `${folder} has no rows to compare with. To compare its estimates: ${commandLine(['meanwhile', 'reproduce', folder])}`,
+        )
   }
   const [before, now] = [row, again].map((text) => ({
     id: text.slice(0, text.indexOf(',')),

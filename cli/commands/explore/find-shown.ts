@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { stringify } from 'yaml'
+import { commandLine } from '../../../analysis/command-line.ts'
 import { hasManifest, type Manifest } from '../../../analysis/manifest.ts'
 import { baseOf, linkToView } from '../../../experiments/explorer/view-link.ts'
 import { registerModel } from '../../../experiments/inputs/user-model/register-model.ts'
@@ -135,9 +136,10 @@ async function runOfResults(id: string, root: string): Promise<ShownRun> {
   const found = await findRun(id, [root], 'Name the folder of its results before --run.')
   const { spec, folder, codeHash } = found
   const { seed, replication } = spec
+  const rerun = commandLine(['meanwhile', 'rerun', spec.id, '--results', folder, '--trace', 'run.json'])
   if (spec.twinOf !== undefined)
     throw new Error(
-      `Run ${spec.id} is the antithetic twin of replication ${spec.twinOf}, and the explorer shows no twins. Trace it with: meanwhile rerun ${spec.id} --trace run.json`,
+      `Run ${spec.id} is the antithetic twin of replication ${spec.twinOf}, and the explorer shows no twins. Trace it with: ${rerun}`,
     )
   const system = found.model.system && (await studyOfResults(folder))
   const { model } = system ?? found

@@ -15,6 +15,7 @@ import type { ThreadModel, ThreadReply } from '../../../experiments/explorer/thr
 import { compiledRoot } from '../../../models/catalogue/package-root.ts'
 import type { Study } from '../../../experiments/study/study.ts'
 import { filesOfRun } from '../../../models/contract/parameters/programs.ts'
+import { hasLocalHost } from './serve-page.ts'
 
 type Handler = (request: IncomingMessage, response: ServerResponse) => void
 type Subject = Pick<Study['content'], 'system' | 'faults'>
@@ -71,7 +72,9 @@ export function runForPage({ model, content, file }: Study): Handler {
   }
 }
 
-/** Guards against cross-site requests and DNS rebinding: other sites can send requests to this machine too. */
-function isFromPage({ method, headers: { host = '', origin } }: IncomingMessage): boolean {
-  return method === 'POST' && /^(127\.0\.0\.1|localhost)(:\d+)?$/.test(host) && origin === `http://${host}`
+/** Guards against cross-site requests: other sites can send requests to this machine too. */
+function isFromPage(request: IncomingMessage): boolean {
+  return (
+    request.method === 'POST' && hasLocalHost(request) && request.headers.origin === `http://${request.headers.host}`
+  )
 }

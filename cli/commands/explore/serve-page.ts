@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { createServer, type RequestListener, type Server } from 'node:http'
+import { createServer, type IncomingMessage, type RequestListener, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { extname } from 'node:path'
 import { spawn } from 'node:child_process'
@@ -60,6 +60,7 @@ export async function servePage({ port, program, workers, site }: Served): Promi
   const files = new Map(pageFiles().map((file) => [`/${file}`, file]))
   files.set('/', 'index.html')
   const server = createServer((request, response) => {
+    if (!hasLocalHost(request)) return void response.writeHead(403).end()
     const path = (request.url ?? '').split('?', 1)[0]!
     if (workers?.has(path)) return workers.get(path)!(request, response)
     const isBrought = path === '/own.js' && brought !== undefined
@@ -74,6 +75,11 @@ export async function servePage({ port, program, workers, site }: Served): Promi
   })
   await listen(server, port === undefined ? [...usualPorts, 0] : [Number(port)])
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}/`
+}
+
+/** Guards against DNS rebinding: a site whose name resolves to this machine could otherwise read the user's model. */
+export function hasLocalHost({ headers: { host = '' } }: IncomingMessage): boolean {
+  return /^(127\.0\.0\.1|localhost)(:\d+)?$/.test(host)
 }
 
 /** Takes the first of the ports that is free. */

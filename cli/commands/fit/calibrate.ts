@@ -1,5 +1,5 @@
 import type { Command } from '../../options/command.ts'
-import { positiveInteger } from '../../options/options.ts'
+import { outputFile, positiveInteger } from '../../options/options.ts'
 import type { CalibrateOptions } from './calibrate-study.ts'
 
 export function addCalibrate(program: Command): void {
@@ -19,7 +19,7 @@ export function addCalibrate(program: Command): void {
     )
     .formerly('--load <name>')
     .option('--set <name=value...>', 'override parameters of the study; of an unknown, its starting value', [])
-    .option('--out <file>', 'write the study with the calibrated values')
+    .option('--out <file>', 'write the study with the calibrated values', outputFile)
     .option(
       '--results <folder>',
       'results folder for the chart and the saved runs (default: results/<study>-calibration)',

@@ -4,7 +4,7 @@ import { groupBy } from '../../../analysis/group-by.ts'
 import { toJson } from '../../../analysis/json.ts'
 import { planOf } from '../../../experiments/study/design/plan.ts'
 import { type MeasuredCall, measureWork } from '../../../experiments/run/real/measure.ts'
-import { checkHasCode } from '../../../experiments/run/real/real-executor.ts'
+import { checkHasCode, filesAreReal } from '../../../experiments/run/real/real-executor.ts'
 import { roundedQuantity } from '../../../models/contract/values/quantity.ts'
 import { settingOf, type SettingOptions } from '../../options/options.ts'
 import { interruptible } from '../../terminal/interrupt.ts'
@@ -39,7 +39,7 @@ export async function measureAndReport(file: string, options: MeasureCommandOpti
     throw new Error(`--calls ${calls}: expected ${fewestValues} to ${mostCalls}.`)
   const study = await settingOf(file, { ...options, replications: 1 })
   checkHasCode(study.model, file)
-  note(`Running the code for real, one request at a time: up to ${time(2 * timeLimit)} for each box.`)
+  note(`Running the code for real, one request at a time: up to ${time(2 * timeLimit)} for each box. ${filesAreReal}`)
   const found = await interruptible((signal) =>
     measureWork(study.model, planOf(study).specs[0]!, { calls, timeLimit, signal }),
   )

@@ -1,6 +1,6 @@
 import type { Command } from '../../options/command.ts'
 import { wallTime } from '../../options/executor-options.ts'
-import { positiveInteger } from '../../options/options.ts'
+import { outputFile, positiveInteger } from '../../options/options.ts'
 import type { MeasureCommandOptions } from './measure-report.ts'
 
 export function addMeasure(program: Command): void {
@@ -16,7 +16,7 @@ export function addMeasure(program: Command): void {
       wallTime('Expected a time above 0, such as 30s or 10min.'),
       10,
     )
-    .option('--samples <file>', 'write the processor time of every measured request to a CSV file')
+    .option('--samples <file>', 'write the processor time of every measured request to a CSV file', outputFile)
     .takes('json')
     .examples([
       ['meanwhile measure checkout.yaml', 'a line for each box of the study'],

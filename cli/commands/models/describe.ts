@@ -4,6 +4,7 @@
  * `describe` loads `describe-formulas.ts` and `describe-code.ts` only when it needs them.
  * @module
  */
+import { commandLine } from '../../../analysis/command-line.ts'
 import type { KnownModel } from '../../../experiments/inputs/user-model/register-model.ts'
 import type { StudyClaim } from '../../../analysis/claims/claim.ts'
 import { many } from '../../../analysis/methods/words.ts'
@@ -128,7 +129,7 @@ async function describePart(given: string, all: boolean, noModel: Error): Promis
     if (options.length > 0) printTable(['For its setting', 'Write'], options, all)
     if (omits !== undefined) print(`${wrapped(`Not modelled: ${omits}`)}\n`)
   }
-  if (!all) print(`In full: meanwhile describe ${name} --all`)
+  if (!all) print(`In full: ${commandLine(['meanwhile', 'describe', name, '--all'])}`)
   print(`In a system: { part: ${name}, ... }   Example model with claims: meanwhile describe parts/${name}`)
 }
 
@@ -178,14 +179,15 @@ async function printModel(
   })
   const lines = [...(all ? claims : []), ...more].map(claimLine)
   if (all || lines.length > 0) print(lines.length === 0 ? 'Claims: none.' : `Claims:\n${lines.join('\n')}`)
-  if (more.length > 0) print(`Check them against the results: meanwhile check ${given}`)
+  if (more.length > 0) print(`Check them against the results: ${commandLine(['meanwhile', 'check', given])}`)
   const rest = [
     hasTables ? 'Accepted values' : 'Parameters, metrics',
     ...(claims.length > 0 ? [many(claims.length, 'claim')] : []),
   ]
-  if (!all) print(`${rest.join(', ')} and full texts: meanwhile describe ${given} --all`)
+  if (!all) print(`${rest.join(', ')} and full texts: ${commandLine(['meanwhile', 'describe', given, '--all'])}`)
   const swept = ofStudy === undefined ? bundledStudies().find((study) => study.name === name)?.name : given
-  print(`Try: meanwhile run ${given}${swept === undefined ? '' : `   or: meanwhile sweep ${swept}`}`)
+  const sweep = swept === undefined ? '' : `   or: ${commandLine(['meanwhile', 'sweep', swept])}`
+  print(`Try: ${commandLine(['meanwhile', 'run', given])}${sweep}`)
 }
 
 function claimLine({ claim, expected, source }: ClaimFacts): string {

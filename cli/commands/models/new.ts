@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
+import { commandLine } from '../../../analysis/command-line.ts'
 import { packageRoot } from '../../../models/catalogue/package-root.ts'
 import type { Command } from '../../options/command.ts'
 import { importBuilt, isCheckout, rebuildWhenStale } from '../../rebuild.ts'
@@ -33,7 +34,8 @@ async function newModel(name: string): Promise<void> {
   if (isOwn || !isCheckout()) {
     const written = writeNew(project, projectSkeleton(name))
     print(written.join('\n'))
-    return print(`\nTry: meanwhile run ${name}, meanwhile validate ${name}, meanwhile sweep ${written.at(-1)}`)
+    const sweep = commandLine(['meanwhile', 'sweep', written.at(-1)!])
+    return print(`\nTry: meanwhile run ${name}, meanwhile validate ${name}, ${sweep}`)
   }
   const files = skeleton(name)
   const written = writeNew(packageRoot, files)

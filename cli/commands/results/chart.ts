@@ -1,5 +1,6 @@
 import { join } from 'node:path'
 import { InvalidArgumentError, Option } from 'commander'
+import { outputFolder } from '../../options/options.ts'
 import type { ChartFormat } from '../../../analysis/chart/files/draw-charts.ts'
 import { chartSizes, chartThemes, type ChartSize, type ChartTheme } from '../../../analysis/chart/paper-look.ts'
 import type { MeasuredPoint } from '../../../analysis/csv/measured.ts'
@@ -47,7 +48,7 @@ export function addChart(program: Command): void {
       '--measured <files...>',
       'show measurements of a real system (load tests, access logs, tables or results folders); writes into charts/measured',
     )
-    .option('--out <folder>', 'write into <folder>/charts instead of the results folder')
+    .option('--out <folder>', 'write into <folder>/charts instead of the results folder', outputFolder)
     .examples([
       ['meanwhile chart results/queueing/mmc', 'SVG, PDF, PNG, Vega-Lite, CSV and caption of every chart'],
       ['meanwhile chart results/queueing/mmc wait --size ieee-column --format pdf', 'charts/ieee-column/wait.pdf'],

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
+import { commandLine } from '../../../analysis/command-line.ts'
 import { checkClaims, type CheckedClaim } from '../../../analysis/claims/check-claims.ts'
 import { readClaims, type StudyClaim } from '../../../analysis/claims/claim.ts'
 import { readSomeRecords, readSummary } from '../../../analysis/csv/files/read-tables.ts'
@@ -64,9 +65,8 @@ async function whatToCheck(
   const study = isFolder ? undefined : findStudy(target)
   const folder = options.results ?? (study === undefined ? target : join('results', ...study.name.split('/')))
   if (study !== undefined && !hasManifest(folder) && (await savedTables(folder)) === undefined) {
-    throw new Error(
-      `No results of ${study.name} in ${folder}. Produce them with: meanwhile sweep ${target} --out ${folder}`,
-    )
+    const sweep = commandLine(['meanwhile', 'sweep', target, '--out', folder])
+    throw new Error(`No results of ${study.name} in ${folder}. Produce them with: ${sweep}`)
   }
   const results = await openResults(folder)
   const file = options.claims ?? study?.file

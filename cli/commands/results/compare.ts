@@ -1,3 +1,4 @@
+import { outputFile, outputFolder } from '../../options/options.ts'
 import type { Command } from '../../options/command.ts'
 import type { CompareCommandOptions } from './compare-report.ts'
 import { resultsFolder } from './open-results.ts'
@@ -18,9 +19,13 @@ export function addCompare(program: Command): void {
     .option('--ignore <parameter...>', 'parameters that are allowed to differ between the two sets of results', [])
     .option('--all', 'also list metrics that are identical')
     .takes('json')
-    .option('--csv-file <file>', 'also write the comparison as CSV, one row per metric and design point')
+    .option('--csv-file <file>', 'also write the comparison as CSV, one row per metric and design point', outputFile)
     .formerly('--csv <file>')
-    .option('--out <folder>', 'folder for the results of the git revisions (default: results/compare/<study>)')
+    .option(
+      '--out <folder>',
+      'folder for the results of the git revisions (default: results/compare/<study>)',
+      outputFolder,
+    )
     .takes('jobs')
     .addHelpText(
       'after',

@@ -1,5 +1,6 @@
 import { join } from 'node:path'
 import { Option } from 'commander'
+import { outputFile } from '../../options/options.ts'
 import { writeWholeFile } from '../../../analysis/atomic-file.ts'
 import type { Command } from '../../options/command.ts'
 import { note } from '../../terminal/terminal.ts'
@@ -24,6 +25,7 @@ export function addExport(program: Command): void {
     .option(
       '--out <file>',
       'file to write (default: in the results folder, named by format: long.csv; runs.dat and summary.dat; runs.parquet)',
+      outputFile,
     )
     .addHelpText(
       'after',

@@ -24,7 +24,9 @@ export async function resultsFolder(given: string): Promise<string> {
   const study = findStudy(given)
   const folder = (await import('../study/own-folder.ts')).ownFolder(study, 'Give the folder of its results instead.')
   if (!existsSync(folder))
-    throw new Error(`No results of ${study.name} in ${folder}. Produce them with: meanwhile sweep ${given}`)
+    throw new Error(
+      `No results of ${study.name} in ${folder}. Produce them with: ${commandLine(['meanwhile', 'sweep', given])}`,
+    )
   await warnIfEdited(given, folder)
   return folder
 }

@@ -1,3 +1,4 @@
+import { outputFile } from '../../options/options.ts'
 import { parseQuantity } from '../../../models/contract/values/quantity.ts'
 import type { Command } from '../../options/command.ts'
 import { exitCodes, print, warn } from '../../terminal/terminal.ts'
@@ -8,7 +9,7 @@ export function addReport(program: Command): void {
     .command('report')
     .argument('<results>', 'results folder, or the study whose results are in results/<study>')
     .description('write a self-contained HTML report with interactive charts, estimates, methods and provenance')
-    .option('--out <file>', 'file to write (default: report.html in the results folder)')
+    .option('--out <file>', 'file to write (default: report.html in the results folder)', outputFile)
     .examples([['meanwhile report results/queueing/mmc', 'writes report.html, which works offline']])
     .action(report)
 }

@@ -1,7 +1,8 @@
 import { Option } from 'commander'
+import { outputFile } from '../../options/options.ts'
 import type { Command } from '../../options/command.ts'
 import { right, table } from '../../terminal/table.ts'
-import { note, print } from '../../terminal/terminal.ts'
+import { note, print, printCsv } from '../../terminal/terminal.ts'
 import { openResults, resultsFolder } from './open-results.ts'
 
 interface SqlOptions {
@@ -18,7 +19,7 @@ export function addSql(program: Command): void {
     .description('run a read-only SQL query on results folders')
     .addOption(new Option('--csv', 'print the query result as CSV').conflicts(['json', 'parquet']))
     .addOption(new Option('--json', 'print a JSON array with one object per row').conflicts('parquet'))
-    .option('--parquet <file>', 'write the query result to a Parquet file')
+    .option('--parquet <file>', 'write the query result to a Parquet file', outputFile)
     .addHelpText(
       'after',
       '\nTables:\n' +
@@ -51,7 +52,7 @@ async function sql(query: string, results: readonly string[], options: SqlOption
     print(toJson(rows.map((row) => Object.fromEntries(columns.map((name, i) => [name, row[i]])))))
   } else if (options.csv === true) {
     const { csvText } = await import('../../../analysis/csv/csv-text.ts')
-    process.stdout.write(csvText(columns, rows))
+    printCsv(csvText(columns, rows))
   } else {
     const numeric = columns.map((_, i) => rows.some((row) => typeof row[i] === 'number'))
     const headings = columns.map((heading, i) => (numeric[i] === true ? right(heading) : heading))

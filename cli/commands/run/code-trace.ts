@@ -1,3 +1,4 @@
+import { printable } from '../../terminal/terminal.ts'
 import type { Simulation } from '../../../engine/index.ts'
 import { traceCode } from '../../../runtime/node/trace.ts'
 import { eventLine } from '../../../experiments/api/code/event-text.ts'
@@ -45,5 +46,8 @@ export function openCodeTrace(path: string, warmUp: number): CodeTrace {
 /** The standard error is written after the run, when no progress bar is drawn there any more. */
 function bufferedStderr(): ReturnType<typeof textFile> {
   const lines: string[] = []
-  return { write: (line) => void lines.push(line), close: () => lines.forEach((line) => process.stderr.write(line)) }
+  return {
+    write: (line) => void lines.push(line),
+    close: () => lines.forEach((line) => process.stderr.write(printable(line))),
+  }
 }

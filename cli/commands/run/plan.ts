@@ -1,10 +1,11 @@
-import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
+import { commandLine } from '../../../analysis/command-line.ts'
+import { writeWholeFile } from '../../../analysis/atomic-file.ts'
 import type { Plan } from '../../../experiments/questions/plan/plan.ts'
 import type { Sizes } from '../../../experiments/questions/plan/plan-answer.ts'
 import type { Command } from '../../options/command.ts'
 import { assignments } from '../../options/assignments.ts'
-import { noteOpenFactors, positiveInteger, type SettingOptions } from '../../options/options.ts'
+import { noteOpenFactors, outputFile, positiveInteger, type SettingOptions } from '../../options/options.ts'
 import { addSearchOptions, searching, type SearchOptions } from '../../options/search-options.ts'
 import { exitCodes, note, print, warn } from '../../terminal/terminal.ts'
 
@@ -78,10 +79,10 @@ async function plan(name: string, options: PlanOptions): Promise<void> {
   if (found.verdict !== 'enough') process.exitCode = exitCodes.incomplete
 }
 
-/** The study file that `--out` names, which may be a folder. @throws when that is the study which is planned for */
+/** The study file that `--out` names, which may be a folder. @throws if it is the input, or cannot be written */
 function outFile(out: string, study: string): string {
   const file = /\.ya?ml$/i.test(out) ? out : join(out, 'plan.yaml')
-  if (resolve(file) !== resolve(study)) return file
+  if (resolve(file) !== resolve(study)) return outputFile(file)
   throw new Error(`--out ${out}: this would overwrite the input study: choose another name.`)
 }
 
@@ -90,8 +91,7 @@ async function write(found: Plan, file: string): Promise<void> {
   const { studyOfPlan, studyText } = await import('../../../experiments/questions/plan/comparison.ts')
   const { copyInputs } = await import('../../../experiments/questions/plan/copy-inputs.ts')
   const chart = `${file.replace(/\.ya?ml$/i, '')}.svg`
-  mkdirSync(dirname(file), { recursive: true })
-  writeFileSync(file, studyText(studyOfPlan(found)))
+  writeWholeFile(file, studyText(studyOfPlan(found)))
   const { study, files } = found.scenario
   const missing = copyInputs(study.file, files, dirname(file))
   if (missing.length > 0)
@@ -99,8 +99,9 @@ async function write(found: Plan, file: string): Promise<void> {
       `${file} reads ${missing.join(', ')}, which was not copied: it is outside the study's folder, or a different file has that name. Write ${file} next to the study, or copy the file yourself.`,
     )
   if (found.chart === undefined) warn(`There is no chart: ${found.noChart}`)
-  else writeFileSync(chart, found.chart)
-  note(`${found.chart === undefined ? '' : `Chart: ${chart}. `}Study: ${file}; run it with: meanwhile sweep ${file}`)
+  else writeWholeFile(chart, found.chart)
+  const sweep = commandLine(['meanwhile', 'sweep', file])
+  note(`${found.chart === undefined ? '' : `Chart: ${chart}. `}Study: ${file}; run it with: ${sweep}`)
 }
 
 function read<T>(option: string, value: () => T): T {

@@ -25,7 +25,7 @@ import {
   type ThreadOptions,
 } from '../../options/options.ts'
 import { Interrupted } from '../../terminal/interrupt.ts'
-import { exitCodes, note, print, stop, warn } from '../../terminal/terminal.ts'
+import { exitCodes, note, print, printCsv, stop, warn } from '../../terminal/terminal.ts'
 
 interface RunOptions extends SettingOptions, ThreadOptions {
   metric?: string[]
@@ -173,7 +173,7 @@ async function show(asked: SingleRunStudy, findings: Findings, { json, csv }: Ru
   const replications = Math.max(asked.description.replications, findings.runs.length)
   const study = { ...asked, description: { ...findings.description, replications } }
   if (json === true) print(output.asJson(study, findings))
-  else if (csv === true) process.stdout.write(output.asCsv(findings))
+  else if (csv === true) printCsv(output.asCsv(findings))
   else {
     print(output.asTable(study, findings))
     const followed = findings.runs.find((run): run is FollowedRun => 'timeSpent' in run)

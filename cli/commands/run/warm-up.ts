@@ -2,7 +2,13 @@ import { InvalidArgumentError } from 'commander'
 import { percent } from '../../../analysis/methods/words.ts'
 import type { Command } from '../../options/command.ts'
 import { chosenExecutor } from '../../options/chosen-executor.ts'
-import { positiveInteger, settingOf, type SettingOptions, type ThreadOptions } from '../../options/options.ts'
+import {
+  outputFile,
+  positiveInteger,
+  settingOf,
+  type SettingOptions,
+  type ThreadOptions,
+} from '../../options/options.ts'
 import { formatNumber, right, table } from '../../terminal/table.ts'
 import { exitCodes, print } from '../../terminal/terminal.ts'
 
@@ -22,7 +28,11 @@ export function addWarmUp(program: Command): void {
     .takes('horizon')
     .option('--longest <share>', 'longest warm-up to consider, as a fraction of the run length (up to 0.5)', share, 0.2)
     .formerly('--at-most <share>')
-    .option('--csv-file <file>', 'write the mean time series and their moving averages as CSV, for a Welch plot')
+    .option(
+      '--csv-file <file>',
+      'write the mean time series and their moving averages as CSV, for a Welch plot',
+      outputFile,
+    )
     .formerly('--csv <file>')
     .takes('jobs', 'memory', 'eventList')
     .examples([

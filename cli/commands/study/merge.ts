@@ -25,9 +25,9 @@ async function merge(name: string, folders: string[], options: { out?: string })
   const result = await mergeParts(study, { out, reuse: folders, command: givenCommand() })
   if (result.complete) return reportSweep(result, study)
   const sweep = commandLine(['meanwhile', 'sweep', name, ...settingWords(study.description.set), '--out', out])
+  const why = commandLine(['meanwhile', 'why', name, '--results', out])
   note(
-    `${result.missing} of ${result.total} runs are missing. Run the missing shards (meanwhile why ${name} --results ` +
-      `${out} lists the runs), or run the rest with ${sweep}.`,
+    `${result.missing} of ${result.total} runs are missing. Run the missing shards (${why} lists the runs), or run the rest with: ${sweep}`,
   )
   process.exitCode = exitCodes.incomplete
 }

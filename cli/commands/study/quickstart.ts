@@ -1,3 +1,4 @@
+import { outputFolder } from '../../options/options.ts'
 import type { Command } from '../../options/command.ts'
 import { formatHalfWidth, formatNumber, formatPoint, right, table } from '../../terminal/table.ts'
 import { note, print, stop } from '../../terminal/terminal.ts'
@@ -8,7 +9,7 @@ export function addQuickstart(program: Command): void {
     .description('run one or two bundled studies from each area and summarise the results')
     .option('--all', 'run every bundled study (about ten minutes)', false)
     .takes('jobs')
-    .option('--out <folder>', 'folder for the results', 'results/quickstart')
+    .option('--out <folder>', 'folder for the results', outputFolder, 'results/quickstart')
     .examples([['meanwhile quickstart', 'CSV, summary and charts in results/quickstart']])
     .action(quickstart)
 }

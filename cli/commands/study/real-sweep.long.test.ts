@@ -27,7 +27,7 @@ describe('sweep --real', () => {
 
   it('says how long it takes, marks its results, and draws them over the simulated ones', async () => {
     const { code, err } = await runHere('sweep', file, '--real', '--out', out, '--jobs', '1')
-    expect(err).toContain('2 runs for real, one at a time: about 200ms.')
+    expect(err).toContain('2 runs for real, one at a time: about 200ms. Files are real')
     expect(code).toBe(0)
     expect(JSON.parse(readFileSync(join(out, 'manifest.json'), 'utf8')).study.real).toBe(true)
     expect((await runHere('methods', out)).out).toMatch(/^We measured the code/)

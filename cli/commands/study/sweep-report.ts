@@ -1,4 +1,5 @@
 import { join } from 'node:path'
+import { commandLine } from '../../../analysis/command-line.ts'
 import { chartMetrics } from '../../../analysis/chart/check-chart.ts'
 import { many } from '../../../analysis/methods/words.ts'
 import { gainsOf } from '../../../analysis/summary.ts'
@@ -88,7 +89,7 @@ function reportShard(result: SweepResult, { index, count }: Shard): void {
   const { out, description, missing } = result
   print(`${description.name}: shard ${index} of ${count} is done; results so far: ${out}`)
   if (missing > 0) print(`Runs still missing from other shards: ${missing}`)
-  print(`When all shards are done: meanwhile merge <study> --out ${out}`)
+  print(`When all shards are done: ${commandLine(['meanwhile', 'merge', 'STUDY', '--out', out])}`)
   reportFailures(result)
 }
 

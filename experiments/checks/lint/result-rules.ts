@@ -1,3 +1,4 @@
+import { commandLine } from '../../../analysis/command-line.ts'
 import { chartMetrics } from '../../../analysis/chart/check-chart.ts'
 import { ofPart } from '../../../analysis/chart/text.ts'
 import { savedMeasurements } from '../../../analysis/csv/files/saved-measurements.ts'
@@ -196,7 +197,8 @@ export const hiddenEffect: LintRule = {
       const written = (value: number): string => roundedQuantity(value, unit, 2)
       const others = new Set(worst.map((one) => one.metric)).size - 1
       const and = others === 0 ? '' : `, and likewise for ${others} other ${others === 1 ? 'metric' : 'metrics'}`
-      const text = `The effect of "${name}" on ${metric} is hidden by noise: the intervals are ± ${written(halfWidth)}, the means ${written(range)} apart${and}. Use about ${Number(needed.toPrecision(2))} replications, or proportionally longer runs. "meanwhile contrast ${results.folder} --factor ${name}" may already show it, using common random numbers.`
+      const contrast = commandLine(['meanwhile', 'contrast', results.folder, '--factor', name])
+      const text = `The effect of "${name}" on ${metric} is hidden by noise: the intervals are ± ${written(halfWidth)}, the means ${written(range)} apart${and}. Use about ${Number(needed.toPrecision(2))} replications, or proportionally longer runs. "${contrast}" may already show it, using common random numbers.`
       report(['vary', name], text)
     }
   },

@@ -139,7 +139,7 @@ function refuseHeader({ cells, line }: TableRow, { from, to }: EdgeColumns, file
 /** Rejects adjacency lists (igraph's LGL, `# Oslo`; or `Oslo 2` above dictionaries), which would parse as edges. */
 function refuseNeighbours(text: string, rows: readonly TableRow[], { from, to }: EdgeColumns, file: string): void {
   const cell = (row: TableRow, column: string | number | undefined): string => row.cells[Number(column) - 1] ?? ''
-  const isBelowHost = /^\s*#\s*\S+\s*$/m.exec(text.trimStart())?.index === 0
+  const isBelowHost = /^\s*#\s*\S+[^\S\r\n]*(?:[\r\n]|$)/.test(text)
   const isNumber = (written: string): boolean => /^[-+.\d]+(?:e[-+]?\d+)?$/i.test(written)
   const isLgl =
     isBelowHost && rows.every((row) => isNumber(cell(row, to))) && !rows.every((row) => isNumber(cell(row, from)))
@@ -153,9 +153,10 @@ function refuseNeighbours(text: string, rows: readonly TableRow[], { from, to }:
 
 /** Two hosts and a dictionary, parted by spaces, tabs, commas or semicolons. */
 const edge = /^\s*([^\s,;]+)(?:\s*[,;]\s*|\s+)([^\s,;]+)(?:\s*[,;]\s*|\s+)\{(.*)\}\s*$/
-const endsInDictionary = /\{.*\}\s*$/
+const endsInDictionary = /^[^{]*\{.*\}\s*$/
 const quoted = String.raw`'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"`
-const entry = new RegExp(String.raw`\s*(${quoted})\s*:\s*(${quoted}|[^'"(){}[\],]+?)\s*(?:,|$)`, 'y')
+const word = String.raw`[^'"(){}[\],\s]+`
+const entry = new RegExp(String.raw`\s*(${quoted})\s*:\s*(${quoted}|${word}(?:\s+${word})*)\s*(?:,|$)`, 'y')
 
 /**
  * The edges of a list that has the data of each in a dictionary behind it, as NetworkX writes them: `Oslo Bergen {'latency': 0.007}`.

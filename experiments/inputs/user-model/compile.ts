@@ -1,8 +1,11 @@
+import { readFileSync } from 'node:fs'
 import { dirname, relative, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Message, Plugin } from 'esbuild'
 import { withSourceExcerpt } from '../../../analysis/source-excerpt.ts'
+import { type Fail, textOfFile } from '../../../analysis/text-of-file.ts'
 import { ownCopy } from '../../../models/catalogue/import-program.ts'
+import { caught } from '../../../models/contract/values/value-problem.ts'
 import { mendUsing } from '../../../runtime/bundle/mend-using.ts'
 
 /** Collects the absolute paths of the user's files that are read, for callers that must copy them. */
@@ -21,6 +24,19 @@ const thisCopy: Plugin = {
       path: ownCopy + path.slice('meanwhile'.length),
       external: true,
     }))
+  },
+}
+
+/** Imported data is decoded like any other file of the user. esbuild would take every file for UTF-8. */
+const decodedData: Plugin = {
+  name: 'data',
+  setup(build) {
+    build.onLoad({ filter: /\.(csv|txt|json)$/ }, ({ path }) => {
+      const fail: Fail = (line, problem) => new Error(`${relative(process.cwd(), path)}, line ${line}: ${problem}.`)
+      const contents = caught(Error, () => textOfFile(readFileSync(path), fail))
+      if (contents instanceof Error) return { errors: [{ text: contents.message }] }
+      return { contents, loader: path.endsWith('.json') ? 'json' : 'text' }
+    })
   },
 }
 
@@ -48,12 +64,11 @@ export async function compileModule(
       format: 'esm',
       platform: 'node',
       target: 'node20',
-      loader: { '.csv': 'text', '.txt': 'text' },
       sourcemap: 'inline',
       sourcesContent: false,
       logLevel: 'silent',
       metafile: true,
-      plugins: [thisCopy],
+      plugins: [thisCopy, decodedData],
       ...(options.inPlace === true && { define: { 'import.meta.url': JSON.stringify(pathToFileURL(file).href) } }),
     })
     for (const input of Object.keys(metafile.inputs))

@@ -3,11 +3,12 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { loadModel } from '../../../models/catalogue/registry.ts'
+import { runCode } from '../../run/store/code-hash.ts'
 import { registerModel, projectModels } from './register-model.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'meanwhile-models-'))
 
-function write(path: string, text: string): void {
+function write(path: string, text: string | Buffer): void {
   mkdirSync(dirname(join(folder, path)), { recursive: true })
   writeFileSync(join(folder, path), text)
 }
@@ -68,6 +69,25 @@ describe('a model of the user', () => {
   it('that reads files where it lies is told to import them', async () => {
     write('reads.ts', "new URL('data.txt', import.meta.url)\nexport default { name: 'a/b', build() {} }")
     await expect(registerModel('./reads.ts', folder)).rejects.toThrow('import data (.json, .csv, .txt)')
+  })
+
+  it('imports data in UTF-16, and refuses data that is not Unicode, as every reader does', async () => {
+    write('towns.ts', "import title from './towns.csv'\nexport default { name: 'a/b', title, build() {} }")
+    write('towns.csv', Buffer.from('\ufefftown\nMálaga', 'utf16le'))
+    expect((await registerModel('./towns.ts', folder)).model.title).toBe('town\nMálaga')
+    write('towns.csv', Buffer.from('town\nMálaga', 'latin1'))
+    await expect(registerModel('./towns.ts', folder)).rejects.toThrow(/towns\.csv, line 2: "M.laga" is not UTF-8/)
+  })
+
+  it('can import a bundled model, whose code then counts as its own', async () => {
+    const derived = (name: string) => {
+      write('derived.ts', `import base from 'meanwhile/models/${name}'\nexport default { ...base, name: 'my/queue' }`)
+      return registerModel('./derived.ts', folder)
+    }
+    const { name, program, parameters } = (await derived('queueing/mmc')).model
+    expect(parameters).toHaveProperty('servers')
+    expect(Object.keys(runCode({ model: name, program: program! }).parts).join()).toContain('queueing/mmc/model')
+    await expect(derived('queueing/none')).rejects.toThrow('There is no "meanwhile/models/queueing/none" to import.')
   })
 
   it('that is not there is told of with those that are', async () => {

@@ -1,4 +1,5 @@
 import { dirname } from 'node:path'
+import { commandLine } from '../../../analysis/command-line.ts'
 import type { Settings } from '../../../analysis/command-line.ts'
 import type { PartFault } from '../../../models/contract/faults/part-faults.ts'
 import { withFiles } from '../../../models/contract/data/input-texts.ts'
@@ -63,7 +64,7 @@ export async function scenarioOf(file: string, options: ScenarioOptions): Promis
   const { content, name } = study
   if (content.system === undefined)
     throw new Error(
-      `A plan needs a system of parts, but ${file} uses the model ${study.model.name}. To find a model's highest load: meanwhile limit ${study.model.name} --vary PARAMETER --until CONDITION`,
+      `A plan needs a system of parts, but ${file} uses the model ${study.model.name}. To find a model's highest load: ${commandLine(['meanwhile', 'limit', file])} --vary PARAMETER --until CONDITION`,
     )
   const library = onDisk(dirname(study.file), read)
   const { kinds } = await systemsFor(new Place(study.source, ['system']), library)

@@ -9,6 +9,9 @@ import { boxesOf, runForReal } from './real-run.ts'
 /** Real time that one command may take, s. */
 const longestTime = 2 * 3600
 
+/** What every command says before it runs code for real. */
+export const filesAreReal = 'Files are real: the code can read, overwrite and delete yours.'
+
 /** @throws unless a model has code that could run for real @param option by which the user has asked for it */
 export function checkHasCode(model: Model, option: string): void {
   if (boxesOf(model).length > 0) return
@@ -49,7 +52,7 @@ export function realExecutor(model: Model, { notice, remedy }: RealOptions): Exe
     async *execute(specs, signal, unfinished) {
       const list = [...specs]
       const seconds = list.reduce((sum, { horizon }) => sum + horizon, 0)
-      notice(timeOfRuns(list.length, seconds, remedy))
+      notice(`${timeOfRuns(list.length, seconds, remedy)} ${filesAreReal}`)
       const isStopped = (): boolean => signal?.aborted === true
       for (const spec of list) {
         if (isStopped()) return

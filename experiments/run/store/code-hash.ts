@@ -48,12 +48,20 @@ export const entriesOfPrograms = {
   withCode: ['runtime/box/code-part.js'],
 } as const
 
+const bundledModel = new RegExp(`"${ownCopy}/(models/[^"]+)"`, 'g')
+
 /** A model from outside, and what it may use of the package: everything that it can import. */
 function codeOfProgram(program: string): RunCode {
   const usesParts = program.includes(`"${ownCopy}/parts"`)
   const sources = sourcesOfCode(program)
   const { always, withParts, withCode } = entriesOfPrograms
-  const { parts } = codeOf([...always, ...(usesParts ? withParts : []), ...(sources === undefined ? [] : withCode)])
+  const bundled = Array.from(program.matchAll(bundledModel), ([, folder]) => `${folder}/model.js`)
+  const { parts } = codeOf([
+    ...always,
+    ...bundled,
+    ...(usesParts ? withParts : []),
+    ...(sources === undefined ? [] : withCode),
+  ])
   const all = { 'the model': syntaxHash(program), ...sources, ...parts }
   return { hash: shortHash(JSON.stringify(all), 16), parts: all }
 }

@@ -1,7 +1,7 @@
 import { closeSync, constants, fdatasyncSync, fstatSync, ftruncateSync, openSync, readSync, writeSync } from 'node:fs'
 import { hostname } from 'node:os'
 import type { Settings } from '../../../analysis/command-line.ts'
-import { fileError } from '../../../analysis/errors.ts'
+import { fileError, refuseNewerFormat } from '../../../analysis/errors.ts'
 import { fromJson, toJson } from '../../../analysis/json.ts'
 import type { RunRecord } from '../../../analysis/record.ts'
 import { runId } from '../../study/design/run-id.ts'
@@ -100,6 +100,7 @@ export class JournalFile {
       }
       const data = tryParse(bytes.toString())
       if (offset === 0) {
+        refuseNewerFormat(this.path, data?.['journal'], format)
         this.#idsHaveCode = data?.['journal'] === 1
         if (this.#idsHaveCode) this.#idOf = (run) => runId({ ...run, added: this.#rule?.added })
         this.#asksForNames = this.#rule !== undefined && !this.#idsHaveCode

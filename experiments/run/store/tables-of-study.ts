@@ -1,5 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
+import { commandLine } from '../../../analysis/command-line.ts'
 import { readLines, readRecords } from '../../../analysis/csv/files/read-tables.ts'
 import { buildManifest, hasManifest, type Results } from '../../../analysis/manifest.ts'
 import { packageVersion } from '../../../models/catalogue/package-root.ts'
@@ -26,7 +27,7 @@ export async function savedTables(folder: string): Promise<Results | undefined> 
   const study = withTableIds(await parseStudy({ name: called, file }, textOf(file, 'study ')), header!.cells)
   const { description } = study
   const records = readRecords(runs, description)
-  const command = `meanwhile sweep ${file}`
+  const command = commandLine(['meanwhile', 'sweep', file])
   const code = { commit: null, dirty: null }
   const created = new Date(0)
   const manifest = buildManifest({ command, version: packageVersion(), study: description, records, code, created })

@@ -47,7 +47,7 @@ export function readTokens(text: string, names: readonly string[]): Token[] {
 
 /** What may be names in an expression, which need not be readable. A percentile with a decimal comma is one word. */
 export function wordsIn(text: string): Pick<Token, 'text' | 'at'>[] {
-  const pieces = [...text.replaceAll(/(?<=p\d+),(?=\d+[A-Z][a-z]{2})/g, '.').matchAll(piece)]
+  const pieces = [...text.replaceAll(/,(?<=p\d+,)(?=\d+[A-Z][a-z]{2})/g, '.').matchAll(piece)]
   const words = pieces.filter(([found]) => /^[\p{L}_$]/u.test(found))
   return words.map(({ 0: found, index: at }) => ({ text: text.slice(at, at + found.length), at }))
 }

@@ -42,7 +42,13 @@ export function onDisk(folder: string, read?: FilesRead): StudyLibrary {
       ])
       const partKinds = await loadKinds(only)
       const files = ownParts.map((path) => resolve(folder, path))
-      const own = await Promise.all(files.map((file) => loadPart(file, read)))
+      const own = await Promise.all(
+        files.map((file, i) =>
+          loadPart(file, read).catch((problem: Error) =>
+            Promise.reject(Object.assign(problem, { ownPart: ownParts[i] })),
+          ),
+        ),
+      )
       const kinds = own.flatMap((kind, i) => [[ownParts[i]!, kind] as const, [kind.name, kind] as const])
       const all = new Map([...partKinds, ...kinds])
       const boxes: CodeBox[] = []

@@ -13,7 +13,7 @@ import { lawOf, withColumn } from '../data/data-column.ts'
 import { describeQuantity, formatQuantity, parseQuantity, quantitiesOfOneKind } from '../values/quantity.ts'
 import { ourNameFor } from '../values/synonyms.ts'
 import { dimensions } from '../values/units.ts'
-import { caught, expecting, readOrRefuse, ValueProblem } from '../values/value-problem.ts'
+import { caught, checkWordLengths, expecting, readOrRefuse, ValueProblem } from '../values/value-problem.ts'
 
 /** A parameter value as it stands in files and on the command line. A distribution, or a list of faults, is its text. */
 export type PlainValue = number | string | boolean
@@ -215,7 +215,11 @@ export function define<T>(
   const canonical = caught(ValueProblem, () => parse(options.default))
   // A default that its own parameter rejects stays as it is: `defineModel` reports it with the parameter's name.
   const usual = canonical instanceof ValueProblem ? options.default : canonical
-  return { kind, unit, doc, default: usual, expects, choices: [], parse, resolve, format }
+  const guarded = (input: unknown): PlainValue => {
+    if (kind !== 'text') checkWordLengths(input)
+    return parse(input)
+  }
+  return { kind, unit, doc, default: usual, expects, choices: [], parse: guarded, resolve, format }
 }
 
 function inRange(

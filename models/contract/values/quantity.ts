@@ -8,7 +8,7 @@
  * @module
  */
 import { dimensions, readingOf, type Scale } from './units.ts'
-import { ValueProblem } from './value-problem.ts'
+import { longestWord, ValueProblem } from './value-problem.ts'
 
 const numberThenUnit = /^([+-]?)(\d+\.?\d*|\.\d+)(?:e([+-]?\d+))?\s*(.*)$/is
 
@@ -43,6 +43,7 @@ export function baseUnitInsteadOf(unit: string): string | undefined {
  */
 export function parseQuantity(text: string, base: string): number {
   const written = text.trim().replace(/^\u2212/, '-')
+  if (written.length > longestWord) throw new ValueProblem(text, describeQuantity(base), 'is too long')
   const match = numberThenUnit.exec(written)
   if (match === null) throw new ValueProblem(text, describeQuantity(base), numberSlip(written))
   const [, sign = '', digits = '', power = '0', unit = ''] = match
@@ -63,7 +64,7 @@ export function parseQuantity(text: string, base: string): number {
   return value
 }
 
-const bareNumber = /^[-+]?(?:\d+\.?\d*|\.\d+)(?:e[-+]?\d+)?$/i
+const bareNumber = /^[-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[-+]?\d+)?$/i
 
 /** Whether a text is a number without a unit. */
 export function isBare(text: string): boolean {

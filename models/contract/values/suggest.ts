@@ -15,6 +15,7 @@ export function suggest(given: string, candidates: readonly string[]): string | 
   // Two slips in a short word, about one in three letters in a long one: more is a different word.
   let bestDistance = (given.length <= 2 ? 1 : Math.max(2, Math.floor(given.length / 3))) + 1
   for (const candidate of candidates) {
+    if (Math.abs(wanted.length - candidate.length) >= bestDistance) continue
     const distance = editDistance(wanted, candidate.toLowerCase())
     if (distance < bestDistance) {
       best = candidate

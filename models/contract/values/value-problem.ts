@@ -49,14 +49,27 @@ export function expecting<T>(given: unknown, expected: string, read: () => T): T
   return value
 }
 
+export const longestWord = 1000
+const longestGap = 200
+const longRun = new RegExp(String.raw`(?<![^\s,;])[^\s,;]{${longestWord + 1}}|(?<!\s)\s{${longestGap + 1}}`)
+
+/**
+ * Guards the patterns that read values, whose time grows faster than the length of a word or of a run of spaces.
+ * @throws {ValueProblem} for a text with one that is longer than any value needs
+ */
+export function checkWordLengths(given: unknown): void {
+  if (typeof given === 'string' && given.length > longestGap && longRun.test(given))
+    throw new ValueProblem(given, `at most ${longestWord} characters in a word, and ${longestGap} spaces in a row`)
+}
+
 /** A place inside a list or map as people write it: `[0].at`. */
 export function placeText(at: readonly (string | number)[]): string {
   return at.map((key) => (typeof key === 'number' ? `[${key}]` : `.${key}`)).join('')
 }
 
-/** A value as it is quoted in messages: text in double quotes, everything else as JSON would write it. */
+/** A value as it is quoted in messages: text in double quotes, everything else as JSON would write it. A long text is cut. */
 export function show(value: unknown): string {
-  if (typeof value === 'string') return `"${value}"`
+  if (typeof value === 'string') return value.length > longestWord ? `"${value.slice(0, 60)}..."` : `"${value}"`
   if (typeof value === 'object' && value !== null) return JSON.stringify(value)
   return String(value)
 }

@@ -19,7 +19,7 @@ export interface Formula {
 }
 
 /** `web.3.busy` as one name for the parser, with the same length. */
-const joinCopies = (text: string): string => text.replaceAll(/(?<=[\p{L}_][\p{L}\p{N}_]*)\.(?=\d)/gu, '$')
+const joinCopies = (text: string): string => text.replaceAll(/\.(?<=[\p{L}_][\p{L}\p{N}_]*\.)(?=\d)/gu, '$')
 
 /**
  * Reads an expression over quantities and parameters.

@@ -1,12 +1,16 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { fileError } from '../../../../analysis/errors.ts'
+import { checkWritable } from '../../../../analysis/atomic-file.ts'
+import { refuseNewerFormat } from '../../../../analysis/errors.ts'
 import { shortHash } from '../../../../models/contract/values/hash.ts'
 import type { Model } from '../../../../models/definition.ts'
 import { codeOf, runCodeHash } from '../../../run/store/code-hash.ts'
 import { lockFolder } from '../../../run/store/lock.ts'
 import type { ResultCache } from './ask.ts'
 import { workerModule } from './workers.ts'
+
+/** The format of journal.jsonl and rare.json. It is the first key of both; files without it have format 1. */
+export const rareFormat = 1
 
 /** The results of finished tasks in a folder. */
 export interface TaskJournal extends ResultCache {
@@ -26,21 +30,20 @@ const read = (_: string, value: unknown): unknown =>
 /**
  * Keeps results in a folder, one a line, so that a command can be resumed. A line that a crash has cut off is ignored.
  * @param fresh whether to delete those that are there
- * @throws when the folder cannot be written, or is in use
+ * @throws when the folder cannot be written, is in use, or has a newer format
  */
 export function openJournal(folder: string, { name, program }: Model, fresh: boolean): TaskJournal {
   const code = shortHash(runCodeHash(name, program) + codeOf([workerModule]).hash, 16)
   const file = join(folder, 'journal.jsonl')
-  try {
-    mkdirSync(resolve(folder), { recursive: true })
-  } catch (cause) {
-    throw fileError(`Cannot create ${folder}`, cause)
-  }
+  checkWritable(folder, 'folder')
+  if (!fresh) for (const path of [file, join(folder, 'rare.json')]) refuseNewerFormat(path, formatOf(path), rareFormat)
+  mkdirSync(resolve(folder), { recursive: true })
   const close = lockFolder(folder)
   if (fresh) rmSync(file, { force: true })
   const text = existsSync(file) ? readFileSync(file, 'utf8') : ''
   const known = new Map(text.split('\n').flatMap((line) => entriesOf(line, code)))
-  if (text !== '' && !text.endsWith('\n')) appendFileSync(file, '\n')
+  if (text === '') appendFileSync(file, `${JSON.stringify({ format: rareFormat })}\n`)
+  else if (!text.endsWith('\n')) appendFileSync(file, '\n')
   return {
     get: (key) => known.get(key),
     set(key, result) {
@@ -50,6 +53,10 @@ export function openJournal(folder: string, { name, program }: Model, fresh: boo
     code,
     close,
   }
+}
+
+function formatOf(path: string): string | undefined {
+  return existsSync(path) ? /^\s*\{\s*"format":\s*(\d+)/.exec(readFileSync(path, 'utf8'))?.[1] : undefined
 }
 
 function entriesOf(line: string, wanted: string): [key: string, result: unknown][] {

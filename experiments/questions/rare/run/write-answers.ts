@@ -1,5 +1,6 @@
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
+import { rareFormat } from './journal.ts'
 import { writeWholeFile } from '../../../../analysis/atomic-file.ts'
 import { type Columns, factorText } from '../../../../analysis/csv/factor-table.ts'
 import { packageVersion } from '../../../../models/catalogue/package-root.ts'
@@ -55,6 +56,7 @@ export async function writeAnswers(
   writeWholeFile(join(folder, 'rare.csv'), factorText(factors, {}, columns, answers))
   writeWholeFile(join(folder, 'levels.csv'), factorText<(typeof levels)[number]>(factors, {}, levelColumns, levels))
   const record = {
+    format: rareFormat,
     version: packageVersion(),
     study: name,
     model,

@@ -7,6 +7,7 @@
  * @module
  */
 import { Queue, QueueEvents } from 'bullmq'
+import { commandLine } from '../../../../analysis/command-line.ts'
 import type { RunRecord } from '../../../../analysis/record.ts'
 import { runCode } from '../../store/code-hash.ts'
 import { packageVersion } from '../../../../models/catalogue/package-root.ts'
@@ -227,7 +228,9 @@ async function* submit(
     if (workers === 0 && refused !== undefined) throw new Error(refused)
     if (workers === 0 && !hasNoWorkers) {
       const shown = publicUrl(url)
-      notice(`No worker is connected to ${shown}. Start some: meanwhile worker --redis ${shown}`)
+      notice(
+        `No worker is connected to ${shown}. Start some: ${commandLine(['meanwhile', 'worker', '--redis', shown])}`,
+      )
     }
     hasNoWorkers = workers === 0
     for (const id of inFlight.keys()) {
