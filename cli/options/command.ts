@@ -17,7 +17,7 @@ export class Command extends PlainCommand {
     for (const option of this.options.filter(({ variadic, flags }) => variadic && flags.includes('='))) {
       const values = (this.getOptionValue(option.attributeName()) ?? []) as string[]
       const at = values.findLastIndex((word) => !isAssignment(word))
-      if (at > 0 && parsed.operands.every(isAssignment)) parsed.operands.unshift(...values.splice(at, 1))
+      if (at > 0 && parsed.operands.every(isAssignment)) parsed.operands.unshift(values.splice(at, 1)[0]!)
     }
     return parsed
   }

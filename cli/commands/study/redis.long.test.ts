@@ -77,7 +77,8 @@ describe.skipIf(redisProblem !== undefined)(`a sweep on a real Redis${skipped}`,
     const jobs = redis.ask('--raw', 'KEYS', 'bull:meanwhile:runs-*').split('\n')
     expect(jobs.length).toBeGreaterThan(1)
     for (const job of jobs) expect(redis.ask('--raw', 'HGET', job, 'data').length).toBeLessThan(20_000)
-    const worker = fleet.start(redis.env, 'worker', '--jobs', '1')
+    const proposed = /Start some: meanwhile (.*)/.exec(sweep.said())![1]!
+    const worker = fleet.start({}, ...proposed.split(' '), '--jobs', '1')
     expect(await sweep.ended).toBe(0)
     worker.child.kill('SIGTERM')
     await worker.ended
