@@ -74,7 +74,7 @@ describe.skipIf(!hasDuckDb)('a query', () => {
   })
 
   it('can be kept as Parquet', async () => {
-    const file = join(root, 'runs.parquet')
+    const file = join(root, 'new', 'runs.parquet')
     await writeParquet(file, 'select * from runs;', folders)
     expect(readFileSync(file).subarray(0, 4).toString()).toBe('PAR1')
     const { rows } = await queryResults(`select count(*), max(servers) from '${file}'`, folders)

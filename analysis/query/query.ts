@@ -5,6 +5,8 @@
  * DuckDB is an optional dependency, loaded on first use. A query cannot change the results; only `writeParquet` writes.
  * @module
  */
+import { mkdirSync } from 'node:fs'
+import { dirname, resolve } from 'node:path'
 import type { DuckDBConnection } from '@duckdb/node-api'
 import { AnalysisError } from '../errors.ts'
 import type { Results } from '../manifest.ts'
@@ -48,6 +50,7 @@ export async function writeParquet(
 ): Promise<void> {
   const query = withoutComments(sql).trim().replace(/;+$/, '')
   const copy = `COPY (${query}) TO ${sqlText(path)} (FORMAT parquet, COMPRESSION zstd)`
+  mkdirSync(dirname(resolve(path)), { recursive: true })
   await withTables(folders, sql, loadDuckDb, (connection) => connection.run(copy))
 }
 

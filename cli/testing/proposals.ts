@@ -45,7 +45,7 @@ measure: [clients.success]
 
 const sweep = "meanwhile sweep 'my shop.yaml' --out 'my out'"
 const draw = "meanwhile sweep 'my chart.yaml' --out 'my out'"
-const pack = "meanwhile pack 'my out' --study 'my chart.yaml' -o a.zip"
+const pack = "meanwhile pack 'my out' -o a.zip"
 const real = "meanwhile sweep 'my code.yaml' --real --out 'my out'"
 const unzip = `for (const [name, bytes] of Object.entries(require('fflate').unzipSync(fs.readFileSync('a.zip'))))
   fs.writeFileSync(path.basename(name), bytes)`

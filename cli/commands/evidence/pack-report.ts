@@ -20,6 +20,7 @@ import { packageVersion } from '../../../models/catalogue/package-root.ts'
 import { costFile, runMinutes } from '../../../experiments/checks/reproduce/run-cost.ts'
 import { ownPackage } from '../../../experiments/checks/reproduce/own-package.ts'
 import { sourcesOf, type StudySources, surroundingsOf } from '../../../experiments/checks/reproduce/study-sources.ts'
+import { studyFileIn } from '../study/own-folder.ts'
 import { reportFailures, runSweep } from '../study/sweep-report.ts'
 import { exitCodes, note, print, warn } from '../../terminal/terminal.ts'
 
@@ -109,7 +110,7 @@ async function packFolder(
  */
 async function studyOf(folder: string, given: string | undefined): Promise<StudySources> {
   const { study, command } = readManifest(folder)
-  const inCommand = /^meanwhile (?:sweep|extend|merge|best) (\S+)/.exec(command)?.[1]
+  const inCommand = /^meanwhile (?:sweep|extend|merge|best) ([^\s'-]\S*)/.exec(command)?.[1] ?? studyFileIn(command)
   const candidates = given === undefined ? [study.name, ...(inCommand === undefined ? [] : [inCommand])] : [given]
   const name = candidates.find(exists)
   if (name === undefined) {
