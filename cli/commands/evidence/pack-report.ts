@@ -1,6 +1,7 @@
 import { strToU8 } from 'fflate'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
+import { commandLine } from '../../../analysis/command-line.ts'
 import { outdatedFiles } from '../../../analysis/outdated-files.ts'
 import { list, many } from '../../../analysis/methods/words.ts'
 import { changesSince } from '../../../experiments/run/store/study-of-folder.ts'
@@ -20,6 +21,7 @@ import { costFile, runMinutes } from '../../../experiments/checks/reproduce/run-
 import { ownPackage } from '../../../experiments/checks/reproduce/own-package.ts'
 import { sourcesOf, type StudySources, surroundingsOf } from '../../../experiments/checks/reproduce/study-sources.ts'
 import { runSweep } from '../study/sweep-report.ts'
+import { studyFileIn } from '../study/own-folder.ts'
 import { exitCodes, note, print, warn } from '../../terminal/terminal.ts'
 
 export interface PackOptions {
@@ -95,7 +97,9 @@ async function packFolder(
   )
   const outdated = outdatedFiles(results).filter((path) => path.startsWith('charts/'))
   if (outdated.length > 0)
-    warn(`the pack leaves out ${list(outdated)}: older than summary.csv. Draw them again with meanwhile chart.`)
+    warn(
+      `the pack leaves out ${list(outdated)}: older than summary.csv. Draw them again with: ${commandLine(['meanwhile', 'chart', results])}`,
+    )
   for (const file of sources.unreachable)
     warn(`the study reads ${file}, a path that exists only on this machine: make it relative to the study's folder.`)
   if (manifest.version !== packageVersion())
@@ -109,7 +113,7 @@ async function packFolder(
  */
 async function studyOf(folder: string, given: string | undefined): Promise<StudySources> {
   const { study, command } = readManifest(folder)
-  const inCommand = /^meanwhile (?:sweep|extend|merge|best) (\S+)/.exec(command)?.[1]
+  const inCommand = /^meanwhile (?:sweep|extend|merge|best) ([^\s'-]\S*)/.exec(command)?.[1] ?? studyFileIn(command)
   const candidates = given === undefined ? [study.name, ...(inCommand === undefined ? [] : [inCommand])] : [given]
   const name = candidates.find(exists)
   if (name === undefined) {
