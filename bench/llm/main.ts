@@ -38,7 +38,7 @@ async function constantsTable(): Promise<string> {
   for (const [name, server] of Object.entries(measuredServers)) {
     console.error(`Fitting ${name} ...`)
     const points = measuredPoints.filter(({ preset, isFitted }) => preset === name && isFitted)
-    const found = inWords(await fit(points, guessed(server.model, server.gpus)))
+    const found = inWords(await fit(points, guessed(server.sheet)))
     rows.push([name, ...found].map((text) => `\`${text}\``))
     if (found.join() === inWords(server).join()) continue
     console.error(`  The fit gives ${found.join(' and ')}: update models/parts/llm-server/presets.ts.`)
@@ -71,10 +71,8 @@ async function summaryTable(predictions: readonly Prediction[]): Promise<string>
       'clients.prefixTokens': isCached ? question : 0,
       'clients.keys': 'zipf(1, 0)',
     })
-  const unfitted = ({ preset }: MeasuredPoint): Setting => {
-    const { model, gpus } = measuredServers[preset as keyof typeof measuredServers]
-    return withConstants(guessed(model, gpus))
-  }
+  const unfitted = ({ preset }: MeasuredPoint): Setting =>
+    withConstants(guessed(measuredServers[preset as keyof typeof measuredServers].sheet))
   const cases = {
     'The presets, with the workload as it was measured': others,
     'The presets, with `prefixTokens` equal to `promptTokens`, after a warm-up': await predictAll(warm, prompts(true)),

@@ -11,7 +11,7 @@ import {
 import type { Fitted } from '../../models/parts/llm-server/presets.ts'
 import { math } from '../../engine/index.ts'
 import { Cholesky, dot, type Vector } from '../../experiments/questions/calibrate/matrix.ts'
-import { type Architecture, derive } from '../../models/parts/llm-server/data-sheets.ts'
+import { type DataSheet, derive, ruleOfThumb } from '../../models/parts/llm-server/data-sheet.ts'
 
 /** A load at which a real LLM server was measured, with the simulated values of the same metrics, s. */
 export interface Prediction extends MeasuredPoint {
@@ -63,8 +63,8 @@ const widths = [0.1, 0.4, 0.7]
 const damping = 0.001
 
 /** The rule of thumb for a server without measurements, which is also where the fit starts. */
-export function guessed(model: Architecture, gpus: number): Fitted {
-  return { stepTime: derive(model, gpus).weightTime + 50e-6 * model.layers, overhead: 0.008, cv: 0.3 }
+export function guessed(sheet: DataSheet): Fitted {
+  return { stepTime: derive(sheet).stepTime, overhead: ruleOfThumb.overhead, cv: ruleOfThumb.cv }
 }
 
 /**

@@ -54,7 +54,7 @@ claims:
   - claim: The token budget bounds the time between two tokens.
     expect: chatServer.chat.p99.9TokenGap < 30ms + chatServer.maxBatchTokens * 88.2us
     source: >-
-      Agrawal et al., Sarathi-Serve, OSDI 2024; a step takes at most 30 ms for the weights and a full KV cache, and 88.2 us for each
+      Agrawal et al., Sarathi-Serve, OSDI 2024; a step takes at most 30 ms for the weights and the contexts, and 88.2 us for each
       token at the end of a document
   - claim: Whatever the budget, more than one chat in a hundred waits over a second behind a document.
     expect: chatServer.chat.p99FirstToken > 1s

@@ -7,7 +7,7 @@ import type { Model } from '../../definition.ts'
 import { simulate } from '../../simulate.ts'
 import { system } from '../index.ts'
 import { flow } from './capacity.ts'
-import { parameters } from './parameters.ts'
+import { parameters, settingsOf } from './parameters.ts'
 
 const speeds = { stepTime: '100ms', decodeTime: '1ms', prefillTime: '0.1ms', contextTime: 1e-6, overhead: 0 }
 
@@ -54,7 +54,7 @@ describe('the capacity of an LLM server', () => {
   })
 
   it('is limited by the memory for the history of a conversation, though that needs no prefill', () => {
-    const p = readOptions('llm', parameters, { ...speeds, cacheTokens: 100_000 })
+    const p = settingsOf(readOptions('llm', parameters, { ...speeds, cacheTokens: 100_000 }))
     const tightest = (history: number) => flow(p, { prompt: 10_000, output: 200, shared: 9900, history }).tightest
     expect([tightest(0)?.parameter, tightest(9000)?.parameter]).toEqual(['maxSequences', 'cacheTokens'])
   })

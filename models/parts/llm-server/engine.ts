@@ -52,7 +52,7 @@ export class Engine implements Decisions {
   admitted(sequence: Sequence, cached: number): void {
     const waited = this.endWait(sequence)
     if (this.p.separatePrefill) this.beginPrefill(sequence, cached)
-    if (sequence.cached !== undefined) return
+    if (sequence.cached !== undefined || sequence.isCopy) return
     sequence.cached = cached
     sequence.job.waits = false
     for (const seen of sequence.seen) {
@@ -96,7 +96,7 @@ export class Engine implements Decisions {
     else this.gaps.add(sequence.seen, now - sequence.lastTokenAt)
     sequence.lastTokenAt = now
     if (sequence.generated === sequence.output) this.finish(sequence)
-    sequence.onToken?.(sequence.job, sequence.generated)
+    if (!sequence.isCopy) sequence.onToken?.(sequence.job, sequence.generated, sequence.cached!)
   }
 
   private finish(sequence: Sequence): void {
@@ -125,9 +125,9 @@ export class Engine implements Decisions {
   }
 
   /** @returns how long it has waited, s */
-  private endWait({ job, queuedAt }: Sequence): number {
+  private endWait({ job, queuedAt, isCopy }: Sequence): number {
     const waited = this.sim.now - queuedAt
-    if (job.frame !== undefined) job.frame.waited += waited
+    if (job.frame !== undefined && !isCopy) job.frame.waited += waited
     return waited
   }
 

@@ -25,12 +25,15 @@ export class KvCache {
     return this.size - this.used
   }
 
-  /** How many tokens of a waiting sequence are cached; undefined if there is no room for all of it. */
-  lookUp({ text, pending }: Sequence): number | undefined {
+  /**
+   * How many tokens of a waiting sequence are cached; undefined if there is no room for all of it.
+   * @param reusable how many of those that are found it may use
+   */
+  lookUp({ text, pending }: Sequence, reusable?: (found: number) => number): number | undefined {
     this.evict()
     // The last token is always processed, because that yields the next one.
     const { cached, held } = this.tree.find(text, pending - 1)
-    return pending - held <= this.free ? cached : undefined
+    return pending - held <= this.free ? (reusable?.(cached) ?? cached) : undefined
   }
 
   /** Gives a waiting sequence the tokens that `lookUp` has found. */

@@ -97,6 +97,7 @@ export function settingOf({ preset, maxBatchTokens, question, output, rate }: Me
   const prompt = workload.systemPrompt + question
   return {
     'llm.like': preset,
+    'llm.maxSequences': 128,
     'llm.maxBatchTokens': maxBatchTokens,
     'clients.rate': rate,
     'clients.promptTokens': prompt,

@@ -1,6 +1,6 @@
 import { definePart } from '../../systems/parts/part.ts'
 import { flow } from './capacity.ts'
-import { parameters } from './parameters.ts'
+import { added, check, parameters, settingsOf } from './parameters.ts'
 import { requestMetrics } from './request-seen.ts'
 import { metrics } from './seen.ts'
 import { LlmServer } from './server.ts'
@@ -13,6 +13,8 @@ export default definePart({
   caution:
     'Every prompt is new unless the clients state prefixTokens.\nTo compare with a load test that repeats its prompts, set that to the repeated length, or expect errors of 30 % and more.',
   parameters,
+  added,
+  check,
   metrics,
   byClass: { metrics: Object.keys(requestMetrics) as (keyof typeof requestMetrics)[] },
   dependsOn: { chunkedPrefill: { separatePrefill: false }, asyncScheduling: { separatePrefill: false } },
@@ -21,13 +23,14 @@ export default definePart({
     utilisation: { above: 0.98, says: 'the batch is full' },
     preemptions: { above: 0, says: 'the KV cache is full, and requests are preempted' },
   },
-  tellRejections(name, p, of) {
+  tellRejections(name, given, of) {
     if (!(of('tooLong') > of('failed') / 2)) return undefined
+    const p = settingsOf(given)
     const limit = p.maxContext <= p.cacheTokens ? 'maxContext' : 'cacheTokens'
     return `${name} fails ${Math.round(100 * of('tooLong'))} % of its requests, because prompt and answer do not fit into ${p[limit]} tokens. Raise ${name}.${limit}, or shorten the requests.`
   },
   places: 'copies',
-  flow,
+  flow: (p, asked) => flow(settingsOf(p), asked),
   calls: 'nobody',
   suffers: ['slow'],
   make: (sim, options) => new LlmServer(sim, options),

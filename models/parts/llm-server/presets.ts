@@ -1,6 +1,6 @@
-import type { Preset, Presets, PresetValue } from '../../systems/parts/presets.ts'
+import type { Preset, Presets } from '../../systems/parts/presets.ts'
 import { roundedQuantity } from '../../contract/values/quantity.ts'
-import { type Architecture, derive, llama70b, llamaScout, mistralNemo, qwen7b } from './data-sheets.ts'
+import { type DataSheet, derive, type Derived, derivedNames, ruleOfThumb } from './data-sheet.ts'
 
 /** What data sheets cannot tell: the fixed time of a step and the mean overhead of a request, s, and the overhead's coefficient of variation. */
 export interface Fitted {
@@ -9,62 +9,144 @@ export interface Fitted {
   readonly cv: number
 }
 
-/** The servers of measured.ts. `npm run bench:llm` repeats their fit. */
-export const measuredServers = {
-  'llama-3.1-70b-4xh100': { model: llama70b, gpus: 4, stepTime: 0.0162, overhead: 0.0072, cv: 0.25 },
-  'llama-4-scout-2xh100': { model: llamaScout, gpus: 2, stepTime: 0.008, overhead: 0.0084, cv: 0.19 },
-  'mistral-nemo-2xh100': { model: mistralNemo, gpus: 2, stepTime: 0.0058, overhead: 0.0054, cv: 0.16 },
-  'qwen-2.5-7b-1xh100': { model: qwen7b, gpus: 1, stepTime: 0.00663, overhead: 0.0081, cv: 0.62 },
-} as const
+interface Server extends Fitted {
+  readonly model: string
+  readonly maxContext: number
+  readonly sheet: DataSheet
+}
 
-type Server = Fitted & { readonly model: Architecture; readonly gpus: number }
+/** @source NVIDIA's figures for the H100 SXM, as listed at https://glennklockwood.com/garden/processors/h100 */
+const h100 = { gpuMemory: 80 * 1024 * 1024 * 1024, gpuBandwidth: 8 * 3.35e12, gpuTeraflops: 989, gpuLink: 8 * 450e9 }
+const usual = { ...h100, bytesPerWeight: 2, kvHeads: 8, headSize: 128 }
+
+/** The servers of measured.ts, with the sizes in the config.json of their models. `npm run bench:llm` repeats their fit. */
+export const measuredServers = {
+  'llama-3.1-70b-4xh100': {
+    model: 'Llama 3.1 70B',
+    maxContext: 131_072,
+    sheet: { ...usual, gpus: 4, parameters: 70.6e9, layers: 80, hiddenSize: 8192, heads: 64 },
+    stepTime: 0.0162,
+    overhead: 0.0072,
+    cv: 0.25,
+  },
+  'llama-4-scout-2xh100': {
+    model: 'Llama 4 Scout in FP8',
+    maxContext: 10_485_760,
+    sheet: {
+      ...usual,
+      gpus: 2,
+      parameters: 109e9,
+      // A token skips 15 of the 16 experts of each layer, and each expert has three matrices.
+      activeParameters: 109e9 - 48 * 15 * 3 * 5120 * 8192,
+      expertShare: 1 / 16,
+      bytesPerWeight: 1,
+      fp8: true,
+      layers: 48,
+      hiddenSize: 5120,
+      heads: 40,
+    },
+    stepTime: 0.008,
+    overhead: 0.0084,
+    cv: 0.19,
+  },
+  'mistral-nemo-2xh100': {
+    model: 'Mistral NeMo 12B',
+    maxContext: 131_072,
+    sheet: { ...usual, gpus: 2, parameters: 12.2e9, layers: 40, hiddenSize: 5120, heads: 32 },
+    stepTime: 0.0058,
+    overhead: 0.0054,
+    cv: 0.16,
+  },
+  'qwen-2.5-7b-1xh100': {
+    model: 'Qwen2.5 7B',
+    maxContext: 32_768,
+    sheet: { ...usual, gpus: 1, parameters: 7.6e9, layers: 28, hiddenSize: 3584, heads: 28, kvHeads: 4 },
+    stepTime: 0.00663,
+    overhead: 0.0081,
+    cv: 0.62,
+  },
+} satisfies Record<string, Server>
 
 const time = (seconds: number): string => roundedQuantity(seconds, 's')
 
+/** The value of a parameter that follows from the data sheet. */
+export const derivedWord = 'derived'
+
+const vllmSource = 'https://github.com/vllm-project/vllm/blob/main/vllm/engine/arg_utils.py'
+const perToken = 'From data sheets: two operations per active parameter, and the traffic between GPUs.'
+
+const origins: Readonly<Record<keyof Derived, { doc: string; source?: string }>> = {
+  maxSequences: {
+    doc: 'max_num_seqs is 1024 on GPUs with 70 GiB or more, except the A100, and else 256.',
+    source: vllmSource,
+  },
+  maxBatchTokens: {
+    doc: 'max_num_batched_tokens of vllm serve is 8192 on those GPUs, and else 2048.',
+    source: vllmSource,
+  },
+  cacheTokens: { doc: 'From data sheets: what the weights leave of 92 % of the memory (gpu_memory_utilization).' },
+  stepTime: { doc: 'From data sheets: reading the weights, and 50 us a layer as a rule of thumb.' },
+  decodeTime: { doc: perToken },
+  prefillTime: { doc: perToken },
+  contextTime: { doc: 'From data sheets: reading the keys and values of a token.' },
+  attentionTime: { doc: 'From data sheets: the operations of attention.' },
+  expertTime: { doc: 'From data sheets: reading the weights of all routed experts.' },
+}
+
+const vllm: Preset = {
+  product: 'vLLM with the model and GPUs of a data sheet',
+  version: '2026',
+  source: vllmSource,
+  sets: {
+    ...Object.fromEntries(derivedNames.map((name) => [name, { value: derivedWord, ...origins[name] }])),
+    overhead: {
+      value: `lognormal(${time(ruleOfThumb.overhead)}, ${ruleOfThumb.cv})`,
+      doc: 'A rule of thumb, read from the measured servers.',
+    },
+    tokenizeTime: { value: '2us', doc: 'A round figure: a core tokenizes 500,000 tokens per second.' },
+    providerCaching: { value: false, doc: 'vLLM reuses every cached prefix, with or without cache_control.' },
+  },
+  options: {
+    '--no-enable-prefix-caching': 'prefixCaching: false',
+    '--no-async-scheduling': 'asyncScheduling: false',
+  },
+  omits:
+    'Speculative decoding, the offloading of the KV cache, and sliding-window or latent attention. No speed is measured: expect errors of 10 to 20 %.',
+}
+
 /** @param origin where the fitted constants come from, as a sentence */
-function vllm({ model, gpus, stepTime, overhead, cv }: Server, origin: string): Preset {
-  const { tokenTime, contextTime, attentionTime, expertTime, cacheTokens } = derive(model, gpus)
-  const perToken: PresetValue = {
-    value: time(tokenTime),
-    doc: 'From data sheets: two operations per active parameter, and the traffic between GPUs.',
-  }
+function fitted({ model, maxContext, sheet, stepTime, overhead, cv }: Server, origin: string): Preset {
+  const derived = derive(sheet)
+  const rows = derivedNames
+    .filter((name) => derived[name] > 0)
+    .map((name) => [name, { value: name.endsWith('Time') ? time(derived[name]) : derived[name], ...origins[name] }])
   return {
-    product: `vLLM with ${model.name} on ${gpus} H100`,
-    version: '2026',
+    ...vllm,
+    product: `vLLM with ${model} on ${sheet.gpus} H100`,
     source: 'https://github.com/inference-sim/inference-sim',
     sets: {
-      maxSequences: { value: 128, doc: 'The measured servers ran with max_num_seqs=128.' },
-      maxBatchTokens: { value: 2048, doc: 'Most measured servers ran with max_num_batched_tokens=2048.' },
-      cacheTokens: { value: cacheTokens, doc: 'From data sheets: what the weights leave of 90 % of the memory.' },
-      maxContext: { value: model.maxContext, doc: 'This is max_position_embeddings of the model.' },
+      ...Object.fromEntries(rows),
+      maxContext: { value: maxContext, doc: 'This is max_position_embeddings of the model.' },
       stepTime: { value: time(stepTime), doc: origin },
-      decodeTime: perToken,
-      prefillTime: perToken,
-      contextTime: { value: time(contextTime), doc: 'From data sheets: reading the keys and values of a token.' },
-      attentionTime: { value: time(attentionTime), doc: 'From data sheets: the operations of attention.' },
-      ...(model.experts && {
-        expertTime: { value: time(expertTime), doc: 'From data sheets: reading the weights of all routed experts.' },
-        expertShare: { value: model.experts.share, doc: 'This is num_experts_per_tok over num_local_experts.' },
+      ...(sheet.expertShare !== undefined && {
+        expertShare: { value: sheet.expertShare, doc: 'This is num_experts_per_tok over num_local_experts.' },
       }),
       overhead: { value: `lognormal(${time(overhead)}, ${cv})`, doc: origin },
-      tokenizeTime: { value: '2us', doc: 'A round figure: a core tokenizes 500,000 tokens per second.' },
-    },
-    options: {
-      '--no-enable-prefix-caching': 'prefixCaching: false',
-      '--no-async-scheduling': 'asyncScheduling: false',
+      tokenizeTime: vllm.sets['tokenizeTime'],
+      providerCaching: vllm.sets['providerCaching'],
     },
     omits:
-      'Speculative decoding and the offloading of the KV cache. Nearly all measured prompts were cached, so the time of a prefill is not fitted. To match a load test that repeats its prompts, give the clients prefixTokens; otherwise expect errors of 30 % and more.',
+      'Speculative decoding and the offloading of the KV cache. The measured batches had at most 70 sequences. Nearly all measured prompts were cached, so the time of a prefill is not fitted. To match a load test that repeats its prompts, give the clients prefixTokens; otherwise expect errors of 30 % and more.',
   }
 }
 
 /** The same server on another number of GPUs: only the reading of the weights in its fixed time changes. */
 function onGpus(server: Server, gpus: number): Server {
-  const change = derive(server.model, gpus).weightTime - derive(server.model, server.gpus).weightTime
-  return { ...server, gpus, stepTime: server.stepTime + change }
+  const sheet = { ...server.sheet, gpus }
+  return { ...server, sheet, stepTime: server.stepTime + derive(sheet).stepTime - derive(server.sheet).stepTime }
 }
 
-/** A hosted API, the measured servers, and one that is scaled from them. */
+/** A hosted API, vLLM by its data sheet, the measured servers, and one that is scaled from them. */
 export const presets: Presets = {
   hosted: {
     product: 'A hosted LLM API',
@@ -82,10 +164,11 @@ export const presets: Presets = {
     options: { '100 tokens per second': 'stepTime: 10ms', 'a first token after about 1 s': 'overhead: 1s' },
     omits: 'The speeds are not measured. Those of real APIs differ by model and change with the hour of the day.',
   },
+  vllm,
   ...Object.fromEntries(
-    Object.entries(measuredServers).map(([name, server]) => [name, vllm(server, 'Fitted to two measured points.')]),
+    Object.entries(measuredServers).map(([name, server]) => [name, fitted(server, 'Fitted to two measured points.')]),
   ),
-  'llama-3.1-70b-8xh100': vllm(
+  'llama-3.1-70b-8xh100': fitted(
     onGpus(measuredServers['llama-3.1-70b-4xh100'], 8),
     'Not measured: it follows from the fit for 4 GPUs.',
   ),

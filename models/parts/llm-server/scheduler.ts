@@ -104,7 +104,9 @@ export class Scheduler {
         queue.shift()
         continue
       }
-      const cached = this.running < this.slots ? cache.lookUp(next) : undefined
+      const isNew = next.cached === undefined && !next.isCopy
+      const reusable = p.providerCaching && isNew ? next.job.tokens?.reusable : undefined
+      const cached = this.running < this.slots ? cache.lookUp(next, reusable) : undefined
       const tokens = cached === undefined ? 0 : this.firstChunk(next.pending - cached)
       this.isFull = tokens === 0
       if (this.isFull) return

@@ -1,5 +1,6 @@
 import type { Once } from '../../../engine/index.ts'
 import type { Job } from '../../systems/calls/job.ts'
+import type { Tokens } from '../../systems/calls/tokens.ts'
 import type { Span, Stretch } from './prefix-tree.ts'
 import type { RequestSeen } from './request-seen.ts'
 
@@ -24,6 +25,8 @@ export class Sequence {
   lastTokenAt = NaN
   /** Its place in the order in which requests joined the queue. */
   number = 0
+  /** Whether it is a further choice of a request, whose wait and prompt are counted with the first. */
+  isCopy = false
   readonly job: Job
   readonly prompt: number
   /** Length of the whole answer, tokens. */
@@ -32,7 +35,7 @@ export class Sequence {
   readonly sharable: number
   /** Its prefix, and then the rest. */
   readonly text: readonly Stretch[]
-  readonly onToken: ((job: object, count: number) => void) | undefined
+  readonly onToken: Tokens['onToken']
   readonly arrivedAt: number
   /** The statistics of all requests, and those of its class. */
   readonly seen: readonly RequestSeen[]
@@ -60,6 +63,12 @@ export class Sequence {
     this.arrivedAt = arrivedAt
     this.seen = seen
     this.finished = finished
+  }
+
+  /** A further choice of the same request, of the same length. */
+  copy(finished: Once): Sequence {
+    const { job, prompt, output, arrivedAt, seen } = this
+    return Object.assign(new Sequence(job, { prompt, output, arrivedAt, seen, finished }), { isCopy: true })
   }
 
   /** Tokens to process before it generates the next one. */

@@ -5,7 +5,7 @@ import { poolOf, sharedBy } from '../../systems/calls/seen.ts'
 import { type Failure, failure, type Outcome, type Service } from '../../systems/calls/service.ts'
 import { drawWhole } from '../../shared/clients/prompting.ts'
 import { Engine } from './engine.ts'
-import { longestContext, mostSequences, parameters } from './parameters.ts'
+import { check, longestContext, mostSequences, parameters, type Settings, settingsOf } from './parameters.ts'
 import { RequestSeen } from './request-seen.ts'
 import { Levels, ServerSeen } from './seen.ts'
 import { Sequence } from './sequence.ts'
@@ -20,6 +20,7 @@ export class LlmServer extends CalledPart<typeof parameters> implements Service 
   readonly servers: { readonly capacity: number; readonly busy: TimeWeighted; readonly queue: TimeWeighted }
   /** For an autoscaler: its utilisation over time. */
   readonly load: TimeWeighted
+  declare protected p: Settings
   private readonly engine: Engine
   /** The statistics in which the requests of each class count, and those without one. */
   private readonly classes = new Map<string, readonly RequestSeen[]>()
@@ -32,7 +33,8 @@ export class LlmServer extends CalledPart<typeof parameters> implements Service 
   private isRetired = false
 
   constructor(sim: Simulation, options: Options<typeof parameters>) {
-    super(sim, parameters, options)
+    super(sim, parameters, options, check)
+    this.p = settingsOf(this.p)
     const { name, p } = this
     const pool = poolOf(name)
     this.seen = sharedBy(sim, name, () => new ServerSeen(sim, pool))
@@ -92,6 +94,7 @@ export class LlmServer extends CalledPart<typeof parameters> implements Service 
       this.seen.unfit.increment()
       return this.count(job, this.tooLong)
     }
+    const choices = [sequence]
     let isAdded = false
     this.inside++
     job.waits = true
@@ -100,13 +103,15 @@ export class LlmServer extends CalledPart<typeof parameters> implements Service 
       if (overhead > 0) yield* sim.delay(overhead)
       if (!engine.scheduler.hasRoom) return this.count(job, this.full)
       isAdded = true
-      engine.add(sequence)
-      yield* sequence.finished
+      while (choices.length < (job.tokens?.choices ?? 1))
+        choices.push(sequence.copy(sim.once(`answer of ${this.name}`)))
+      for (const choice of choices) engine.add(choice)
+      for (const choice of choices) yield* choice.finished
       recordAnswer(sequence)
       return this.count(job, undefined)
     } finally {
       job.waits = false
-      if (isAdded && sequence.state !== 'over') engine.cancel(sequence)
+      for (const choice of choices) if (isAdded && choice.state !== 'over') engine.cancel(choice)
       if (--this.inside === 0 && this.isRetired) this.levels.present.set(0)
     }
   }

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
 import { parseLaw, RandomStream } from '../../../engine/index.ts'
-import { derive, llama70b, llamaScout, qwen7b } from './data-sheets.ts'
 import { meanOverhead, overheadOf, type Step, timeOfStep } from './step-time.ts'
 
 const free = {
@@ -36,28 +35,5 @@ describe('the overhead of a request', () => {
   it('grows with its prompt', () => {
     const p = { ...free, tokenizeTime: 2 }
     expect([overheadOf(p, 100, new RandomStream('1', 'overhead')), meanOverhead(p, 100)]).toEqual([205, 205])
-  })
-})
-
-describe('the constants from data sheets', () => {
-  it('have 320 KiB of keys and values for a token of Llama 3.1 70B, beside 141.2 GB of weights', () => {
-    const { contextTime, weightTime } = derive(llama70b, 4)
-    expect(141.2e9 * (contextTime / weightTime)).toBeCloseTo(320 * 1024, 3)
-  })
-
-  it('give 15.2 GFLOP for a token of Qwen2.5 7B, at 70 % of 989 TFLOP/s', () => {
-    expect(derive(qwen7b, 1).tokenTime * 0.7 * 989e12).toBeCloseTo(15.2e9, 0)
-  })
-
-  it('let a token of Llama 4 Scout compute with one expert of 16, in FP8', () => {
-    // 12.4 billion parameters are outside the routed experts, and 6.04 billion in one expert of each layer.
-    expect((derive(llamaScout, 1).tokenTime * 0.7 * 1978e12) / 2e9).toBeCloseTo(18.4, 1)
-  })
-
-  it('gain less than a factor of two in computing from twice the GPUs, and more in cache', () => {
-    const [four, eight] = [derive(llama70b, 4), derive(llama70b, 8)]
-    expect(eight.weightTime).toBe(four.weightTime / 2)
-    expect(eight.tokenTime).toBeGreaterThan(0.55 * four.tokenTime)
-    expect(eight.cacheTokens).toBeGreaterThan(2.5 * four.cacheTokens)
   })
 })

@@ -104,8 +104,8 @@ export const oneRequest: Charge = { requests: 1, tokens: 0, inputTokens: 0, outp
 /** What a call is charged at admission, when its output and its cached tokens are not yet known. */
 export function estimate(tokens: Tokens | undefined, { reserves }: Settings): Charge {
   if (tokens === undefined) return oneRequest
-  const { prompt, maxOutput } = tokens
-  const output = reserves === 'prompt' || maxOutput === Infinity ? 0 : maxOutput
+  const { prompt, maxOutput, choices = 1 } = tokens
+  const output = reserves === 'prompt' || maxOutput === Infinity ? 0 : choices * maxOutput
   const all = reserves === 'larger' ? Math.max(prompt, output) : prompt + output
   return { requests: 1, tokens: all, inputTokens: prompt, outputTokens: output }
 }
@@ -116,7 +116,8 @@ export function settled(tokens: Tokens | undefined, isServed: boolean, paid: Cha
   // All attempts of a request share `usage`, so after a failure it is that of another one.
   const usage = isServed ? tokens.usage : undefined
   const input = tokens.prompt - (p.countsCached ? 0 : (usage?.cached ?? 0))
-  const output = isServed ? (usage?.output ?? Math.min(tokens.output ?? 0, tokens.maxOutput)) : 0
+  const each = isServed ? (usage?.output ?? Math.min(tokens.output ?? 0, tokens.maxOutput)) : 0
+  const output = each * (tokens.choices ?? 1)
   const least = p.refunds ? oneRequest : paid
   return {
     requests: 1,

@@ -8,10 +8,17 @@ export interface Tokens {
   readonly maxOutput: number
   /** The start of the prompt that other requests may share, in order; together at most `prompt` tokens. */
   readonly prefix: readonly Segment[]
+  /** How many answers the caller wants (`n`); `output`, `maxOutput` and the usage are those of each. Default: 1. */
+  readonly choices?: number | undefined
+  /** The rules of the provider's prompt cache: how many of the tokens that a server finds cached it reuses. Default: all. */
+  readonly reusable?: ((found: number) => number) | undefined
   /** Whether no other request has this prompt, though others have its key, as the turns of a conversation do: no cache has its answer. */
   readonly isUnique?: boolean
-  /** Set by a caller that streams. Is told of each token as the server generates it. @param job the attempt that it belongs to @param count its tokens so far */
-  readonly onToken?: ((job: object, count: number) => void) | undefined
+  /**
+   * Is told of each token as the server generates it.
+   * @param job the attempt that it belongs to @param count its tokens so far @param cached as in its `Usage`
+   */
+  readonly onToken?: ((job: object, count: number, cached: number) => void) | undefined
   /** Set by the server when it has ended an attempt well, before its callers hear of it; undefined until then. */
   usage: Usage | undefined
   /** Set by a rate limiter with a quota when it admits or rejects an attempt: what a provider puts into its headers. */

@@ -1,5 +1,5 @@
 import type { Recent } from './memory.ts'
-import type { Fields, Prompt } from './prompt.ts'
+import { type Fields, fieldsOf, listOf, type Prompt } from './prompt.ts'
 import type { Provider } from './providers.ts'
 
 /** A function that the model may call. */
@@ -18,6 +18,12 @@ export interface Question {
   readonly tools?: readonly Tool[]
   /** Whether it has to call one. */
   readonly needsTool?: boolean
+  /** Whether it may call only one in an answer. */
+  readonly isOneCall?: boolean
+  /** The caller's `n`, as it was given. */
+  readonly choices?: unknown
+  /** The text, or the list of texts, at which the answer ends. */
+  readonly stop?: unknown
   /** The JSON schema of the answer, if that has to be JSON. */
   readonly schema?: unknown
   /** Is told of the answer, where later requests can refer to it. @param bytes of the request */
@@ -43,21 +49,35 @@ export interface Heading {
   readonly prompt: number
 }
 
+/** What the prompt cache has done for a request, known with its first token. */
+export interface CacheUsage {
+  /** Tokens of the prompt that were read from it. */
+  readonly cached: number
+  /** Further tokens that were written to it at breakpoints, by their lifetime in s. */
+  readonly written: Readonly<Record<number, number>>
+}
+
+export const writtenIn = ({ written }: CacheUsage): number => Object.values(written).reduce((a, b) => a + b, 0)
+
 /** What a model has answered, whatever its API. */
-export interface Answer extends Heading {
+export interface Answer extends Heading, CacheUsage {
   readonly text: string
   readonly toolCalls: readonly ToolCall[]
   /** Whether it has reached `max_tokens`. */
   readonly isCut: boolean
-  /** Tokens of the prompt that were in the prefix cache. */
-  readonly cached: number
-  /** Tokens generated. */
+  /** The stop sequence at which it has ended. */
+  readonly stop: string | undefined
+  /** Tokens generated for each choice. */
   readonly output: number
 }
 
+/** The memory that a stored answer takes, roughly, in bytes. @param bytes of its request @param items of its conversation */
+export const storedSize = ({ text }: Answer, bytes: number, items: number): number =>
+  bytes + text.length + 1000 + 8 * items
+
 /** Writes one answer as server-sent events. */
 export interface Events {
-  begin(): string
+  begin(cache: CacheUsage): string
   text(piece: string): string
   /** All its text has been written. */
   end(answer: Answer): string
@@ -88,6 +108,22 @@ export const event = (value: Fields & { type: string }): string => `event: ${val
 export function choiceOf(tools: readonly Tool[], mode: unknown, name: unknown): Pick<Question, 'tools' | 'needsTool'> {
   if (name !== undefined) return { tools: tools.filter((tool) => tool.name === name), needsTool: true }
   return { tools: mode === 'none' ? [] : tools, needsTool: mode === 'required' || mode === 'any' }
+}
+
+/** The tools that a `tool_choice` of OpenAI leaves, in the form of either of its APIs. */
+export function openaiChoiceOf(
+  tools: readonly Tool[],
+  request: Fields,
+): Pick<Question, 'tools' | 'needsTool' | 'isOneCall'> {
+  const nameOf = (tool: unknown): unknown => fieldsOf(fieldsOf(tool)['function'] ?? tool)['name']
+  const choice = request['tool_choice']
+  const isOneCall = request['parallel_tool_calls'] === false
+  // An object without a name forces a tool that is no function.
+  const forced = typeof choice === 'object' && choice !== null ? (nameOf(choice) ?? '') : undefined
+  if (fieldsOf(choice)['type'] !== 'allowed_tools') return { isOneCall, ...choiceOf(tools, choice, forced) }
+  const { mode, tools: listed } = fieldsOf(fieldsOf(choice)['allowed_tools'] ?? choice)
+  const allowed = tools.filter(({ name }) => listOf(listed).some((tool) => nameOf(tool) === name))
+  return { isOneCall, ...choiceOf(allowed, mode, undefined) }
 }
 
 /** The schema that a format of answers asks for; undefined for text. */

@@ -2,7 +2,8 @@
  * The HTTP APIs of OpenAI and Anthropic. This file recognises a request and picks its `Api` (api.ts): chat.ts,
  * responses.ts or messages.ts. That reads the request into a `Prompt` (prompt.ts), which keeps only lengths and hashes.
  * exchange.ts sends the job, and writes or streams the answer as the server generates tokens. draft.ts makes its text,
- * and providers.ts the errors and rate-limit headers. memory.ts keeps what later requests refer to.
+ * and providers.ts the errors and rate-limit headers. caching.ts has the providers' rules for their prompt caches, and
+ * memory.ts keeps what later requests refer to. A field of unsupported.ts ends the run.
  *
  * No language model runs: an answer is what `respond` declares, or filler. Tokens are estimated from characters.
  * @module
@@ -12,6 +13,7 @@ import type { HttpApi, HttpCall } from '../../network/http-call.ts'
 import { type HttpRequest, keyOf, plainResponse } from '../../network/message.ts'
 import { leadsToModel } from '../../network/hosts.ts'
 import type { Api } from './api.ts'
+import { claudeRules, openaiRules, PromptCache } from './caching.ts'
 import { chat, completions, inputsOf, promptOf } from './chat.ts'
 import { atOnce, Exchange } from './exchange.ts'
 import { Memory } from './memory.ts'
@@ -24,6 +26,8 @@ import { openai } from './providers.ts'
 /** Of text-embedding-3-small. */
 const usualDimensions = 1536
 const mostDimensions = 16_384
+/** The most that OpenAI gives. */
+const mostChoices = 128
 
 /** A vector of length 1 that depends only on the input. Those of different inputs are nearly orthogonal. */
 function vectorOf(input: unknown, dimensions: number): Float32Array {
@@ -51,15 +55,20 @@ const embeddings: Api = {
 
 const apis: readonly Api[] = [chat, responses, messages, completions, embeddings, countTokens]
 
-/** @returns nothing unless it is JSON that names a model; Azure has that in the path */
+/** @returns nothing unless it is JSON that names a model or a stored prompt; Azure has the model in the path */
 function bodyOf({ path, body }: HttpRequest): Fields | undefined {
   try {
     const fields = fieldsOf(JSON.parse(body.toString()))
-    return typeof fields['model'] === 'string' || path.includes('/deployments/') ? fields : undefined
+    return typeof (fields['model'] ?? fieldsOf(fields['prompt'])['id']) === 'string' || path.includes('/deployments/')
+      ? fields
+      : undefined
   } catch {
     return undefined
   }
 }
+
+const isCount = (value: unknown, least: number): value is number =>
+  typeof value === 'number' && value >= least && Math.floor(value) === value
 
 /** The APIs of OpenAI and Anthropic, which are known by the end of the path and the form of the body, at any host. */
 export const languageModels: HttpApi = (outgoing, service, request, done) => {
@@ -80,7 +89,19 @@ export const languageModels: HttpApi = (outgoing, service, request, done) => {
   }
   if (typeof question === 'string') return refuse(question)
   const maxOutput = question.maxOutput ?? Infinity
-  if (typeof maxOutput !== 'number' || maxOutput < 1 || Math.floor(maxOutput) !== maxOutput)
-    return refuse(`Invalid maximum of output tokens: expected an integer >= 1, but got ${JSON.stringify(maxOutput)}.`)
-  return new Exchange({ outgoing, service, request, done, api, body, question, memory, maxOutput })
+  // With no tokens, a request to Anthropic only fills the prompt cache.
+  const least = api === messages && body['stream'] !== true ? 0 : 1
+  if (!isCount(maxOutput, least))
+    return refuse(
+      `Invalid maximum of output tokens: expected an integer >= ${least}, but got ${JSON.stringify(maxOutput)}.`,
+    )
+  const choices = question.choices ?? 1
+  if (!isCount(choices, 1) || choices > mostChoices)
+    return refuse(`Invalid 'n': expected an integer from 1 to ${mostChoices}, but got ${JSON.stringify(choices)}.`)
+  // Gateways offer Claude through the API of OpenAI.
+  const isClaude = api.provider !== openai || String(body['model']).includes('claude')
+  const rules = (isClaude ? claudeRules : openaiRules)(body, question.prompt)
+  if (typeof rules === 'string') return refuse(rules)
+  const cache = new PromptCache(memory.cacheEntries, question.prompt, rules)
+  return new Exchange({ outgoing, service, request, done, api, body, question, memory, maxOutput, choices, cache })
 }

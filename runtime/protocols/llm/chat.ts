@@ -1,15 +1,29 @@
 // The chat completions and the older completions of OpenAI, which vLLM and most other servers also have.
-import { type Answer, type Api, choiceOf, data, type Events, type Heading, schemaOf, type ToolCall } from './api.ts'
+import {
+  type Answer,
+  type Api,
+  data,
+  type Events,
+  type Heading,
+  openaiChoiceOf,
+  schemaOf,
+  type ToolCall,
+  writtenIn,
+} from './api.ts'
 import { fieldsOf, listOf, Prompt } from './prompt.ts'
 import { openai } from './providers.ts'
 
-const usageOf = ({ prompt, cached, output }: Answer): object => ({
-  prompt_tokens: prompt,
-  completion_tokens: output,
-  total_tokens: prompt + output,
-  prompt_tokens_details: { cached_tokens: cached },
-  completion_tokens_details: { reasoning_tokens: 0 },
-})
+function usageOf(answer: Answer): object {
+  const { request, prompt, cached } = answer
+  const output = answer.output * Number(request['n'] ?? 1)
+  return {
+    prompt_tokens: prompt,
+    completion_tokens: output,
+    total_tokens: prompt + output,
+    prompt_tokens_details: { cached_tokens: cached, cache_write_tokens: writtenIn(answer) },
+    completion_tokens_details: { reasoning_tokens: 0 },
+  }
+}
 
 const reasonOf = ({ isCut, toolCalls }: Answer): string =>
   isCut ? 'length' : toolCalls.length > 0 ? 'tool_calls' : 'stop'
@@ -20,12 +34,9 @@ const callOf = ({ id, name, arguments: given }: ToolCall): object => ({
   function: { name, arguments: given },
 })
 
-/** The most choices that OpenAI gives. */
-const mostChoices = 128
-
 /** A response or a chunk. @param choice is given as often as the request asks */
 function envelope({ id, created, request }: Heading, object: string, choice?: object, usage?: object): object {
-  const length = choice === undefined ? 0 : Math.min(Number(request['n']) || 1, mostChoices)
+  const length = choice === undefined ? 0 : Number(request['n'] ?? 1)
   const choices = []
   for (let index = 0; index < length; index++) choices.push({ index, logprobs: null, finish_reason: null, ...choice })
   const prefix = object === 'text_completion' ? 'cmpl' : 'chatcmpl'
@@ -52,7 +63,8 @@ export const chat: Api = {
   path: '/chat/completions',
   provider: openai,
   work: 'generates',
-  read({ model, messages, tools, tool_choice: choice, response_format: format, max_completion_tokens, max_tokens }) {
+  read(request) {
+    const { model, messages, tools, response_format: format, max_completion_tokens, max_tokens, n, stop } = request
     if (!Array.isArray(messages)) return undefined
     const schema = schemaOf(fieldsOf(format))
     const prompt = new Prompt().mark(String(model)).definition(tools).definition(schema)
@@ -61,8 +73,8 @@ export const chat: Api = {
     const functions = listOf(tools)
       .map((tool) => fieldsOf(fieldsOf(tool)['function']))
       .flatMap(({ name, parameters }) => (typeof name === 'string' ? { name, schema: parameters } : []))
-    const chosen = fieldsOf(fieldsOf(choice)['function'])['name']
-    return { prompt, maxOutput: max_completion_tokens ?? max_tokens, schema, ...choiceOf(functions, choice, chosen) }
+    const maxOutput = max_completion_tokens ?? max_tokens
+    return { prompt, maxOutput, schema, choices: n, stop, ...openaiChoiceOf(functions, request) }
   },
   write(answer) {
     const { text, toolCalls } = answer
@@ -91,8 +103,8 @@ export const completions: Api = {
   provider: openai,
   work: 'generates',
   // The default of this API alone is 16 tokens.
-  read: ({ model, prompt, max_tokens: maxOutput = 16 }) =>
-    prompt === undefined ? undefined : { prompt: promptOf(model, prompt), maxOutput },
+  read: ({ model, prompt, max_tokens: maxOutput = 16, n, stop }) =>
+    prompt === undefined ? undefined : { prompt: promptOf(model, prompt), maxOutput, choices: n, stop },
   write: (answer) =>
     envelope(answer, 'text_completion', { text: answer.text, finish_reason: reasonOf(answer) }, usageOf(answer)),
   events: (heading) => eventsOf(heading, 'text_completion', (text = '') => ({ text })),

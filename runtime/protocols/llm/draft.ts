@@ -57,6 +57,17 @@ function toolCallsOf(
   return needsTool || round < rounds ? [{ name: tools[round % tools.length]!.name }] : []
 }
 
+/** A text before the first of the stop sequences in it, and that sequence. */
+function upToStop(text: string | undefined, sequences: unknown): [text: string | undefined, stop?: string] {
+  if (text === undefined) return [text]
+  const found = [sequences ?? []]
+    .flat()
+    .map(String)
+    .filter((one) => one !== '' && text.includes(one))
+  const [stop] = found.toSorted((a, b) => text.indexOf(a) - text.indexOf(b))
+  return stop === undefined ? [text] : [text.slice(0, text.indexOf(stop)), stop]
+}
+
 /**
  * The answer of a simulated language model, before its length is known: a fixed start, meaningless filler that grows
  * with the tokens generated, a fixed end, and tool calls.
@@ -68,6 +79,7 @@ export class Draft {
   private readonly end: string | undefined
   private readonly toolCalls: readonly ToolCall[]
   private readonly isDeclared: boolean
+  private readonly stop: string | undefined
   private written = ''
 
   /** @param id of the answer @param seed of its filler */
@@ -76,7 +88,10 @@ export class Draft {
     this.isDeclared = declared.text !== undefined || declared.toolCalls !== undefined
     let strings = 0
     const short = (): string => filler(seed + ++strings, 0, shortText)
-    this.toolCalls = toolCallsOf(question, declared).map(({ name, arguments: given }, i) => {
+    const [said, stop] = upToStop(declared.text, question.stop)
+    this.stop = stop
+    const calls = stop === undefined ? toolCallsOf(question, declared) : []
+    this.toolCalls = calls.slice(0, question.isOneCall ? 1 : undefined).map(({ name, arguments: given }, i) => {
       const schema = question.tools?.find((tool) => tool.name === name)?.schema
       return {
         id: `${id}_${i}`,
@@ -85,7 +100,7 @@ export class Draft {
       }
     })
     const text =
-      declared.text ??
+      said ??
       (question.schema === undefined
         ? gap
         : this.toolCalls.length > 0
@@ -107,14 +122,17 @@ export class Draft {
    * @param reachesLimit whether they are all that the caller allows
    * @returns also the text that is new
    */
-  finish(output: number, reachesLimit: boolean): Pick<Answer, 'text' | 'toolCalls' | 'isCut'> & { piece: string } {
+  finish(
+    output: number,
+    reachesLimit: boolean,
+  ): Pick<Answer, 'text' | 'toolCalls' | 'isCut' | 'stop'> & { piece: string } {
     const { start, end = '', toolCalls } = this
     if (reachesLimit && (!this.isDeclared || tokensIn(start) > output))
-      return { piece: this.upTo(output), text: this.written, toolCalls: [], isCut: true }
+      return { piece: this.upTo(output), text: this.written, toolCalls: [], isCut: true, stop: undefined }
     const others = toolCalls.reduce((sum, call) => sum + call.name.length + call.arguments.length, end.length)
     const least = start.length + (end === '' ? 0 : 1)
     const piece = this.write(Math.max(least, output * charactersPerToken - others)) + end
-    return { piece, text: this.written + end, toolCalls, isCut: false }
+    return { piece, text: this.written + end, toolCalls, isCut: false, stop: this.stop }
   }
 
   private write(length: number): string {

@@ -7,13 +7,16 @@ import { type HttpCall, type Outgoing } from '../../network/http-call.ts'
 import { type HttpRequest, noBytes, plainResponse, responseOf } from '../../network/message.ts'
 import { epoch } from '../../node/clock.ts'
 import type { CodeProcess } from '../../node/code-process.ts'
-import type { Api, Events, Heading, Question } from './api.ts'
+import type { Api, CacheUsage, Events, Heading, Question } from './api.ts'
+import type { PromptCache } from './caching.ts'
 import { Draft, mixed, parseDeclared } from './draft.ts'
 import type { Memory } from './memory.ts'
 import type { Fields } from './prompt.ts'
+import { unsupportedIn } from './unsupported.ts'
 
 /** Tokens of an answer that no server has generated. */
 const usualOutput = 100
+const uncached: CacheUsage = { cached: 0, written: {} }
 
 /** A request of the code to a model. */
 export interface ExchangeSetting {
@@ -27,6 +30,8 @@ export interface ExchangeSetting {
   readonly memory: Memory
   /** Tokens; Infinity without a limit. */
   readonly maxOutput: number
+  readonly choices: number
+  readonly cache: PromptCache
 }
 
 /** Answers a request that is no job. */
@@ -57,11 +62,13 @@ export class Exchange implements HttpCall {
   private stream: BodyStream | undefined = undefined
   /** Tokens of the attempt that has come furthest. */
   private generated = 0
+  /** Of the first attempt that has generated a token. */
+  private cacheUsage: CacheUsage | undefined = undefined
   private isServed = false
   private isOver = false
 
   constructor(setting: ExchangeSetting) {
-    const { outgoing, service, request, api, body, question, memory, maxOutput } = setting
+    const { outgoing, service, request, api, body, question, memory, maxOutput, choices, cache } = setting
     const { tokens: prompt, prefix, hash: key } = question.prompt
     const { host } = outgoing.hosts
     this.setting = setting
@@ -70,9 +77,19 @@ export class Exchange implements HttpCall {
     const created = Math.floor(epoch / 1000 + host.sim.now)
     this.heading = { id: String(memory.requests).padStart(8, '0'), request: body, created, prompt }
     this.events = body['stream'] === true ? api.events?.(this.heading) : undefined
-    const onToken = this.events && this.tokenListener()
+    const onToken = this.tokenListener()
+    const reusable = (found: number): number => cache.read(found, host.sim.now)
     const output = api.work === 'generates' ? undefined : 0
-    this.tokens = { prompt, output, maxOutput: output ?? maxOutput, prefix, onToken, usage: undefined }
+    this.tokens = {
+      prompt,
+      output,
+      maxOutput: output ?? maxOutput,
+      choices,
+      prefix,
+      reusable,
+      onToken,
+      usage: undefined,
+    }
     this.message = new OutgoingRequest(host, request, setting.done)
     if (api.work === 'counts') {
       atOnce(host, () => this.ended(undefined))
@@ -118,8 +135,10 @@ export class Exchange implements HttpCall {
     const { host } = this
     const { request } = host
     const onTokens = (): void => host.enter(request, () => this.advance())
-    return (attempt, count) => {
-      if (count <= this.generated || this.isOver || (attempt as Job).isOver) return
+    return (attempt, count, cached) => {
+      // Other requests can read what this one writes as soon as its response begins.
+      this.cacheUsage ??= { cached, written: this.setting.cache.write(cached, host.sim.now) }
+      if (this.events === undefined || count <= this.generated || this.isOver || (attempt as Job).isOver) return
       this.generated = count
       host.sim.schedule(0, onTokens)
     }
@@ -151,6 +170,8 @@ export class Exchange implements HttpCall {
 
   private fail(failure: Failure): void {
     const { api, done } = this.setting
+    if (failure.maxContext !== undefined && this.setting.body['truncation'] === 'auto')
+      this.refuse('"truncation" and a prompt that is too long')
     const { status, body, fields } =
       failure.maxContext === undefined
         ? api.provider.failed(failure, this.tokens.quota)
@@ -159,6 +180,16 @@ export class Exchange implements HttpCall {
     if (this.stream === undefined) return done(plainResponse(body, status, { ...this.fields, ...fields }))
     this.send(this.events!.fail(body))
     this.stream.finish()
+  }
+
+  /** Ends the run. @param what the request has */
+  private refuse(what: string): never {
+    const { service, request } = this.setting
+    this.host.refuse(
+      `sends ${service.name} a request to ${request.path} with ${what}, which is not simulated`,
+      'Leave that out, and state its time and tokens at the llm-server; or declare the whole body of the answer under "respond"',
+      '',
+    )
   }
 
   /** Sends what there is to send. */
@@ -188,6 +219,8 @@ export class Exchange implements HttpCall {
           'Give a text, { json: VALUE }, { toolCalls: [{ name: NAME, arguments: VALUE }] }, { toolRounds: NUMBER }, a list of these, or a whole body',
           '',
         )
+      const unsupported = parsed && api.work === 'generates' && unsupportedIn(body, question)
+      if (unsupported) this.refuse(unsupported)
       this.draft =
         parsed === undefined
           ? { whole }
@@ -209,9 +242,8 @@ export class Exchange implements HttpCall {
     const { usage } = this.tokens
     const known = usage?.output ?? this.earlier?.output
     const output = Math.min(Math.max(known ?? usualOutput, this.generated), this.tokens.maxOutput)
-    const { piece, text, toolCalls, isCut } = draft.finish(output, known !== undefined && output === maxOutput)
-    const { id, request, created, prompt } = this.heading
-    const answer = { id, request, created, prompt, text, toolCalls, isCut, output, cached: usage?.cached ?? 0 }
+    const { piece, ...said } = draft.finish(output, known !== undefined && output === maxOutput)
+    const answer = { ...this.heading, ...said, ...(this.cacheUsage ?? uncached), output }
     if (usage !== undefined) memory.generated.set(question.prompt.hash, { seed: this.seed, output })
     question.answered?.(answer, this.setting.request.body.length)
     this.close()
@@ -225,7 +257,7 @@ export class Exchange implements HttpCall {
   private sendText(piece: string): void {
     if (this.stream === undefined) {
       this.stream = new BodyStream()
-      this.send(this.events!.begin())
+      this.send(this.events!.begin(this.cacheUsage ?? uncached))
       const headers = { 'content-type': 'text/event-stream; charset=utf-8', ...this.fields }
       this.setting.done({ status: 200, headers, body: noBytes, rest: this.stream })
     }

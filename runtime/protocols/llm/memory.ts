@@ -1,4 +1,5 @@
 import type { Simulation } from '../../../engine/index.ts'
+import type { CacheEntry } from './caching.ts'
 import type { Fields } from './prompt.ts'
 
 /** A map that forgets old entries, so that a long run does not fill the memory. */
@@ -26,10 +27,12 @@ export class Recent<K, V> {
 
 /** State that the simulated language-model APIs keep between requests; there is one for each run. */
 export class Memory {
-  /** Conversations and items of the Responses API, by their ids. Sizes are bytes. */
+  /** Conversations and items of the Responses API, and threads of Anthropic, by their ids. Sizes are bytes. */
   readonly stored = new Recent<string, readonly Fields[]>(100e6)
   /** The last answer that a server has generated for each key: a cache gives it again. */
   readonly generated = new Recent<number, { readonly seed: number; readonly output: number }>(100_000)
+  /** The prefixes that requests have written at their breakpoints, by their hashes. */
+  readonly cacheEntries = new Recent<number, CacheEntry>(1_000_000)
   /** Seeds the meaningless text of generated answers. */
   readonly seed: number
   requests = 0

@@ -18,6 +18,15 @@ const charactersPerSegment = 128 * charactersPerToken
 
 export const tokensIn = (text: string): number => Math.ceil(text.length / charactersPerToken)
 
+/** The end of a block of a prompt: a tool, a message, or a part of a message. */
+interface BlockEnd {
+  /** Of the prompt up to here. */
+  readonly tokens: number
+  readonly hash: number
+  /** The block as it was sent, which may have a breakpoint for the cache. */
+  readonly block: Fields
+}
+
 const attachment = /image|audio|file|document/
 
 /**
@@ -30,6 +39,7 @@ export class Prompt {
   hash = 0x811c9dc5
   /** Answers with tool calls whose results have come back since the user last spoke. */
   round = 0
+  readonly blocks: BlockEnd[] = []
   private readonly segments: Segment[] = []
   private lastRole = ''
 
@@ -68,7 +78,8 @@ export class Prompt {
 
   /** Adds the tools or the schema of a request, if it has any. */
   definition(value: unknown): this {
-    return value ? this.text(JSON.stringify(value, withoutCacheControl)) : this
+    for (const one of value ? [value].flat() : []) this.text(JSON.stringify(one, withoutBreakpoints)).endBlock(one)
+    return this
   }
 
   /** @param role `tool` for the result of a tool @param content text, or blocks in the form of any of the APIs */
@@ -76,7 +87,16 @@ export class Prompt {
     if (role === 'user') this.round = 0
     else if (role === 'tool' && this.lastRole !== 'tool') this.round++
     this.lastRole = role
-    return this.mark(role).content(content, tokensPerMessage)
+    this.mark(role)
+    const blocks = Array.isArray(content) ? content : [content]
+    for (const [i, block] of blocks.entries()) this.content(block, i === 0 ? tokensPerMessage : 0).endBlock(block)
+    return this
+  }
+
+  private endBlock(block: unknown): void {
+    // A breakpoint within the result of a tool counts for the whole result.
+    const inner = listOf(fieldsOf(block)['content']).find((one) => fieldsOf(one)['cache_control'])
+    this.blocks.push({ tokens: this.tokens, hash: this.hash, block: fieldsOf(inner ?? block) })
   }
 
   private content(content: unknown, more: number): this {
@@ -90,10 +110,11 @@ export class Prompt {
     const plain =
       text ?? thinking ?? inner ?? (fieldsOf(source)['type'] === 'text' ? fieldsOf(source)['data'] : undefined)
     if (plain !== undefined) return this.content(plain, more)
-    const json = JSON.stringify(content, withoutCacheControl)
+    const json = JSON.stringify(content, withoutBreakpoints)
     return attachment.test(String(type)) ? this.mark(json).count(tokensPerAttachment + more) : this.text(json, more)
   }
 }
 
-/** Callers move Anthropic's marks for the cache from one request to the next, and the prompt stays the same. */
-const withoutCacheControl = (key: string, value: unknown): unknown => (key === 'cache_control' ? undefined : value)
+/** Callers move the breakpoints for the cache from one request to the next, and the prompt stays the same. */
+const withoutBreakpoints = (key: string, value: unknown): unknown =>
+  key === 'cache_control' || key === 'prompt_cache_breakpoint' ? undefined : value

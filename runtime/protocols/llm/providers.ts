@@ -1,5 +1,5 @@
 import type { Failure } from '../../../models/systems/calls/service.ts'
-import type { QuotaLimit, QuotaState, Tokens } from '../../../models/systems/calls/tokens.ts'
+import type { Allowance, QuotaLimit, QuotaState, Tokens } from '../../../models/systems/calls/tokens.ts'
 import { retryFields, roundedUp, statusOf } from '../../network/http-call.ts'
 import type { Fields } from './prompt.ts'
 
@@ -105,6 +105,19 @@ const anthropicError = (status: number, message: string): Refusal => ({
   body: { type: 'error', error: { type: anthropicTypes[status] ?? 'api_error', message } },
 })
 
+/** Anthropic rounds the remaining tokens to thousands. Without a limit on all tokens, it reports the sum of input and output. */
+function anthropicLimits({ limits: { requests, ...ofTokens } }: QuotaState): QuotaState {
+  const both = Object.values(ofTokens)
+  const sum = (figure: keyof Allowance): number => both.reduce((total, one) => total + one[figure], 0)
+  const reset = Math.max(...both.map((one) => one.reset))
+  const all = { tokens: { limit: sum('limit'), remaining: sum('remaining'), reset }, ...ofTokens }
+  const rounded = (both.length === 0 ? [] : Object.entries(all)).map(([name, one]) => [
+    name,
+    { ...one, remaining: Math.min(one.limit, 1000 * Math.round(one.remaining / 1000)) },
+  ])
+  return { limits: { ...(requests && { requests }), ...Object.fromEntries(rounded) } }
+}
+
 /** @source Claude API reference, "Errors" and "Rate limits", which has `retry-after` in seconds only */
 export const anthropic: Provider = {
   failed(failure, quota) {
@@ -116,7 +129,7 @@ export const anthropic: Provider = {
   invalid: (message) => anthropicError(400, message),
   fieldsOf: (quota, now) =>
     quotaFields(
-      quota,
+      anthropicLimits(quota),
       (limit, figure) => `anthropic-ratelimit-${limit}-${figure}`,
       (reset) => new Date(1000 * roundedUp(now / 1000 + reset)).toISOString().replace('.000', ''),
     ),

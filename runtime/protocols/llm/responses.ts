@@ -1,10 +1,18 @@
 // The Responses API of OpenAI.
-import { type Answer, type Api, choiceOf, event, type Events, type Heading, schemaOf, type ToolCall } from './api.ts'
+import {
+  type Answer,
+  type Api,
+  event,
+  type Events,
+  type Heading,
+  openaiChoiceOf,
+  schemaOf,
+  storedSize,
+  type ToolCall,
+  writtenIn,
+} from './api.ts'
 import { type Fields, fieldsOf, listOf, Prompt } from './prompt.ts'
 import { openai } from './providers.ts'
-
-/** The memory that a stored response takes besides its texts, roughly. */
-const [bytesPerResponse, bytesPerItem] = [1000, 8]
 
 const partOf = (text: string): object => ({ type: 'output_text', text, annotations: [], logprobs: [] })
 
@@ -49,7 +57,7 @@ function write(answer: Answer): object {
     output: [...(text === '' ? [] : [textOf(answer)]), ...toolCalls.map(callOf)],
     usage: {
       input_tokens: prompt,
-      input_tokens_details: { cached_tokens: cached },
+      input_tokens_details: { cached_tokens: cached, cache_write_tokens: writtenIn(answer) },
       output_tokens: output,
       output_tokens_details: { reasoning_tokens: 0 },
       total_tokens: prompt + output,
@@ -106,8 +114,8 @@ export const responses: Api = {
   provider: openai,
   work: 'generates',
   read(request, stored) {
-    const { model, instructions, input, tools, tool_choice: choice, previous_response_id: previous } = request
-    if (input === undefined && previous === undefined) return undefined
+    const { model, instructions, input, tools, previous_response_id: previous } = request
+    if ((input ?? previous ?? request['prompt'] ?? request['conversation']) === undefined) return undefined
     // Other ids come from bodies that the study declares.
     if (/^resp_0\d{7}$/.test(String(previous)) && stored.get(String(previous)) === undefined)
       return `Previous response with id '${String(previous)}' not found.`
@@ -124,12 +132,11 @@ export const responses: Api = {
     const answered = (answer: Answer, bytes: number): void => {
       if (request['store'] === false) return
       const output = [...(answer.text === '' ? [] : [textOf(answer) as Fields]), ...answer.toolCalls.map(callOf)]
-      const size = bytes + answer.text.length + bytesPerResponse + bytesPerItem * items.length
       for (const item of output) stored.set(String(item['id']), [item])
-      stored.set(`resp_${answer.id}`, [...items, ...output], size)
+      stored.set(`resp_${answer.id}`, [...items, ...output], storedSize(answer, bytes, items.length))
     }
     const maxOutput = request['max_output_tokens']
-    return { prompt, maxOutput, schema, answered, ...choiceOf(functions, choice, fieldsOf(choice)['name']) }
+    return { prompt, maxOutput, schema, answered, ...openaiChoiceOf(functions, request) }
   },
   write,
   events,

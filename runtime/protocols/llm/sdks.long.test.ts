@@ -118,13 +118,25 @@ describe('the SDKs of OpenAI and Anthropic', () => {
   it(
     'find the last prompt and its answer in the prefix cache',
     logs(
-      `const first = await openai.responses.create({ model: 'm', input: 'x'.repeat(4000) })
+      `const first = await openai.responses.create({ model: 'm', input: 'x'.repeat(4400) })
     const { usage } = await openai.responses.create({ model: 'm', input: 'more', previous_response_id: first.id })
     log(usage.input_tokens, usage.input_tokens_details.cached_tokens)
-    for (const end of ['a', 'b']) log((await anthropic.messages.create({ ...ask, system: 'y'.repeat(1100) + end })).usage.cache_read_input_tokens)`,
+    const system = [{ type: 'text', text: 'y'.repeat(4400), cache_control: { type: 'ephemeral' } }]
+    for (const _ of [1, 2]) log((await anthropic.messages.create({ ...ask, system })).usage.cache_read_input_tokens)`,
       {},
       // The last token of an answer is never read by the model, and so is not in the cache.
-      [`600 ${1004 + 24 + 5} ${1004 + 19}`, '900 0', `1200 ${4 + 2 * 128}`],
+      [`600 ${1104 + 24 + 5} ${1104 + 19}`, '900 0', '1200 1104'],
+    ),
+  )
+
+  it(
+    'get a block of thinking before the text, if they ask for one',
+    logs(
+      `const thinks = { ...ask, max_tokens: 2000, thinking: { type: 'enabled', budget_tokens: 1024 } }
+    for (const { content } of [await anthropic.messages.create(thinks), await anthropic.messages.stream(thinks).finalMessage()])
+      log(content.map(({ type, text }) => text?.length ?? type))`,
+      {},
+      ['600 ["thinking",80]', '600 ["thinking",80]'],
     ),
   )
 
