@@ -5,11 +5,12 @@ description: >-
   A server on twice the GPUs (tensor parallelism) is less than twice as fast, because its GPUs must exchange their results. So it
   answers sooner under a light load, and saturates earlier. That holds for a chat, and for a guardrail model that answers with one
   token, for which it has been measured. The server on eight GPUs is scaled from the one on four by data sheets, and is not fitted
-  to that measurement. The length of the chat's answers is ours.
+  to that measurement. The length of the chat's answers is ours, and so are the limits of a step, which holds one prompt.
+  With vLLM's larger defaults, the large server saturates at 11 requests per second, and the two small ones at 12.
 system:
   users: { part: open-clients, rate: 4/s, promptTokens: 2048, outputTokens: 200, calls: router }
   router: { part: balancer, policy: least-loaded, calls: server }
-  server: { part: llm-server, like: llama-3.1-70b-4xh100, copies: 2 }
+  server: { part: llm-server, like: llama-3.1-70b-4xh100, copies: 2, maxSequences: 128, maxBatchTokens: 2048 }
 vary:
   users.rate: [1, 4, 6, 8, 9, 10, 11, 16]
   users.outputTokens: [200, 1]

@@ -62,7 +62,8 @@ describe('a server with a data sheet', () => {
 
   it('has the constants of the preset for the same model, but for the fitted one that it is given', () => {
     const [own, preset] = [settings({ ...sheet, stepTime: '6.63ms' }), settings({ like: 'qwen-2.5-7b-1xh100' })]
-    for (const name of derivedNames) expect(own[name].toPrecision(3), name).toBe(preset[name].toPrecision(3))
+    const rounded = (p: Settings): string[] => derivedNames.map((name) => `${name} ${p[name].toPrecision(3)}`)
+    expect(rounded(own)).toEqual(rounded(preset))
   })
 
   it.each([

@@ -1,4 +1,6 @@
 import type { RunLength, Setting } from '../../claim.ts'
+import { derive } from './data-sheet.ts'
+import { measuredServers } from './presets.ts'
 
 /** The metrics that were measured at each point. */
 export const measuredMetrics = [
@@ -92,13 +94,15 @@ export const measuredPoints: readonly MeasuredPoint[] = Object.entries(table).fl
  */
 const workload = { prompts: 45, systemPrompt: 100, seconds: 600 }
 
-/** The parameters of `parts/llm-server` that repeat a measurement. */
+/** The parameters of `parts/llm-server` that repeat a measurement. The server is taken to use 90 % of its memory, vLLM's earlier default. */
 export function settingOf({ preset, maxBatchTokens, question, output, rate }: MeasuredPoint): Setting {
   const prompt = workload.systemPrompt + question
+  const { sheet } = measuredServers[preset as keyof typeof measuredServers]
   return {
     'llm.like': preset,
     'llm.maxSequences': 128,
     'llm.maxBatchTokens': maxBatchTokens,
+    'llm.cacheTokens': derive({ ...sheet, gpuMemoryShare: 0.9 }).cacheTokens,
     'clients.rate': rate,
     'clients.promptTokens': prompt,
     'clients.prefixTokens': prompt,

@@ -5,7 +5,7 @@ import { bisect } from '../../shared/formulas/bisection.ts'
 import { zipfShares } from '../../shared/formulas/caching.ts'
 import { pollaczekKhinchine } from '../../shared/formulas/pollaczek-khinchine.ts'
 import { type MeasuredMetric, type MeasuredPoint, measuredPoints, settingOf } from './measured.ts'
-import { presets } from './presets.ts'
+import { measuredServers, presets } from './presets.ts'
 
 /** The time of a step: fixed, for each generating sequence, and for each prompt token, s. */
 const [step, decode, prefill] = [0.02, 0.0001, 0.00005]
@@ -90,10 +90,20 @@ function claimOfFit(preset: string): Claim {
     .gives({ 'llm.meanFirstToken': meanFirstToken, 'llm.meanPerToken': meanPerToken })
 }
 
+function claimOfSheet(point: MeasuredPoint): Claim {
+  const { model, sheet } = measuredServers[point.preset as keyof typeof measuredServers]
+  return measuredClaim(`By its data sheet alone, ${model} is as fast as it was measured to be.`)
+    .from(`The BLIS project (inference-sim/inference-sim), experiment ${point.experiment}`)
+    .with({ ...settingOf(point), 'llm.like': 'vllm' })
+    .with(Object.fromEntries(Object.entries(sheet).map(([name, value]) => [`llm.${name}`, value])))
+    .gives(Object.fromEntries(metricsOf(point).map((name) => [`llm.${name}`, point.measured[name]])))
+}
+
 /** Claims on the presets that have no measurement apart from those of their fit. */
 const presetClaims = [
   claimOfFit('mistral-nemo-2xh100'),
   claimOfFit('qwen-2.5-7b-1xh100'),
+  claimOfSheet(measuredPoints.find(({ experiment, isCold }) => experiment === 61 && !isCold)!),
   presetClaim('A hosted API is as fast at 50 requests per second as for a single one.')
     .from('Arithmetic: 400 ms, a step of 20 ms with 15 ms for the prompt, half a step of waiting, and 49 steps')
     .with({ 'llm.like': 'hosted', 'clients.rate': 50, 'clients.outputTokens': 50 })
