@@ -106,10 +106,6 @@ const vllm: Preset = {
     tokenizeTime: { value: '2us', doc: 'A round figure: a core tokenizes 500,000 tokens per second.' },
     providerCaching: { value: false, doc: 'vLLM reuses every cached prefix, with or without cache_control.' },
   },
-  options: {
-    '--no-enable-prefix-caching': 'prefixCaching: false',
-    '--no-async-scheduling': 'asyncScheduling: false',
-  },
   omits:
     'Speculative decoding, the offloading of the KV cache, and sliding-window or latent attention. No speed is measured: expect errors of 10 to 20 %.',
 }
@@ -121,8 +117,8 @@ function fitted({ model, maxContext, sheet, stepTime, overhead, cv }: Server, or
     .filter((name) => derived[name] > 0)
     .map((name) => [name, { value: name.endsWith('Time') ? time(derived[name]) : derived[name], ...origins[name] }])
   return {
-    ...vllm,
     product: `vLLM with ${model} on ${sheet.gpus} H100`,
+    version: vllm.version,
     source: 'https://github.com/inference-sim/inference-sim',
     sets: {
       ...Object.fromEntries(rows),
@@ -134,6 +130,10 @@ function fitted({ model, maxContext, sheet, stepTime, overhead, cv }: Server, or
       overhead: { value: `lognormal(${time(overhead)}, ${cv})`, doc: origin },
       tokenizeTime: vllm.sets['tokenizeTime'],
       providerCaching: vllm.sets['providerCaching'],
+    },
+    options: {
+      '--no-enable-prefix-caching': 'prefixCaching: false',
+      '--no-async-scheduling': 'asyncScheduling: false',
     },
     omits:
       'Speculative decoding and the offloading of the KV cache. The measured batches had at most 70 sequences. Nearly all measured prompts were cached, so the time of a prefill is not fitted. To match a load test that repeats its prompts, give the clients prefixTokens; otherwise expect errors of 30 % and more.',

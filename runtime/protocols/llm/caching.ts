@@ -1,13 +1,6 @@
 // What the providers reuse of a prefix that a server has cached.
-import type { Recent } from './memory.ts'
+import type { CacheEntry, Recent } from './memory.ts'
 import { type Fields, fieldsOf, type Prompt } from './prompt.ts'
-
-/** A prefix that a request has written to the provider's cache, in tokens and seconds. */
-export interface CacheEntry {
-  readonly tokens: number
-  readonly lifetime: number
-  usedAt: number
-}
 
 /** The place of a breakpoint among the blocks of a prompt, and the lifetime of its entry, s. */
 interface Breakpoint {

@@ -1,5 +1,4 @@
 import type { Simulation } from '../../../engine/index.ts'
-import type { CacheEntry } from './caching.ts'
 import type { Fields } from './prompt.ts'
 
 /** A map that forgets old entries, so that a long run does not fill the memory. */
@@ -23,6 +22,13 @@ export class Recent<K, V> {
     this.size += size
     this.young.set(key, value)
   }
+}
+
+/** A prefix that a request has written to the provider's cache, in tokens and seconds. */
+export interface CacheEntry {
+  readonly tokens: number
+  readonly lifetime: number
+  usedAt: number
 }
 
 /** State that the simulated language-model APIs keep between requests; there is one for each run. */

@@ -109,7 +109,7 @@ const anthropicError = (status: number, message: string): Refusal => ({
 function anthropicLimits({ limits: { requests, ...ofTokens } }: QuotaState): QuotaState {
   const both = Object.values(ofTokens)
   const sum = (figure: keyof Allowance): number => both.reduce((total, one) => total + one[figure], 0)
-  const reset = Math.max(...both.map((one) => one.reset))
+  const reset = both.reduce((latest, one) => Math.max(latest, one.reset), 0)
   const all = { tokens: { limit: sum('limit'), remaining: sum('remaining'), reset }, ...ofTokens }
   const rounded = (both.length === 0 ? [] : Object.entries(all)).map(([name, one]) => [
     name,
