@@ -106,6 +106,10 @@ describe('a server with a data sheet', () => {
     expect(() => settings({ ...sheet, ...change })).toThrow(message)
   })
 
+  it('is Llama 3.1 70B on four H100 if it has no figure at all', () => {
+    expect(settings({ like: 'vllm' })).toMatchObject(derive(llama70b))
+  })
+
   it('is needed for a derived value', () => {
     expect(() => settings({ stepTime: 'derived' })).toThrow('llm.stepTime needs like: vllm')
   })

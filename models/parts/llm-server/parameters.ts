@@ -4,7 +4,7 @@ import { withPresets } from '../../systems/parts/presets.ts'
 import { boolean, choice, count } from '../../definition.ts'
 import { tokenLaw } from '../../shared/clients/prompting.ts'
 import { type DataSheet, derive, type Derived, derivedNames, sheetParameters, sheetProblem } from './data-sheet.ts'
-import { derivedWord, presets } from './presets.ts'
+import { derivedWord, measuredServers, presets } from './presets.ts'
 import { stepParameters } from './step-time.ts'
 
 const limit = { unlimited: true } as const
@@ -65,11 +65,13 @@ export const added = {
 
 type Given = Resolved<typeof parameters>
 
+/** The first figure of a data sheet that is given. */
+const firstFigure = (p: Given): string | undefined =>
+  Object.entries(sheetParameters).find(([name, one]) => p[name as keyof Given] !== one.resolve(one.default))?.[0]
+
 export function check(p: Given): string | undefined {
-  if (p.like === 'vllm') return sheetProblem(p)
-  const [stated] =
-    Object.entries(sheetParameters).find(([name, one]) => p[name as keyof Given] !== one.resolve(one.default)) ?? []
-  const name = stated ?? derivedNames.find((one) => p[one] === undefined)
+  if (p.like === 'vllm') return firstFigure(p) && sheetProblem(p)
+  const name = firstFigure(p) ?? derivedNames.find((one) => p[one] === undefined)
   return name && `${name} needs like: vllm, which derives the speeds from a whole data sheet; like is ${p.like}.`
 }
 
@@ -79,7 +81,7 @@ export type Settings = Given & Derived
 /** @param p that `check` accepts */
 export function settingsOf(p: Given): Settings {
   if (p.like !== 'vllm') return p as Settings
-  const derived = derive(p as DataSheet)
+  const derived = derive(firstFigure(p) ? (p as DataSheet) : measuredServers['llama-3.1-70b-4xh100'].sheet)
   return { ...p, ...(Object.fromEntries(derivedNames.map((name) => [name, p[name] ?? derived[name]])) as Derived) }
 }
 

@@ -94,7 +94,7 @@ const origins: Readonly<Record<keyof Derived, { doc: string; source?: string }>>
 }
 
 const vllm: Preset = {
-  product: 'vLLM with the model and GPUs of a data sheet',
+  product: 'vLLM with your data sheet, or else Llama 3.1 70B on 4 H100',
   version: '2026',
   source: vllmSource,
   sets: {
