@@ -148,6 +148,7 @@ function llmLimits({ seen, part, isFull }: Diagnosis): Remedy[] {
   if (key === undefined) return []
   const parameter = `${part}.${key}`
   const now = Number(seen.p[parameter])
+  if (Number.isNaN(now)) return []
   const words = (value: number): string =>
     `${withCapital(valueInWords(seen.model, parameter, value))} instead of ${inFull(now)}`
   const steps = wholeNumbers(now, farthest * now).map((value) => ({ value, words: words(value) }))

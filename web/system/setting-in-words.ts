@@ -138,7 +138,7 @@ function quota(own: PartValues): string {
 
 /** Whether an LLM server can be full. */
 export const hasBatchLimit = (own: PartValues): boolean =>
-  ['maxSequences', 'maxBatchTokens', 'cacheTokens'].some((name) => Number.isFinite(own(name)))
+  ['maxSequences', 'maxBatchTokens', 'cacheTokens'].some((name) => own(name) !== Infinity)
 
 /** `Llama 3.1 70B on 4 H100`, `hosted, 50 tokens/s`, `batches of up to 128`. */
 function llmServer(own: PartValues): string {

@@ -68,7 +68,11 @@ export const parametersOfParts: Table = {
     promptTokens: Default prompt tokens; outputTokens: Default output tokens; stepTime: Fixed time of a step
     decodeTime: Step time per sequence; prefillTime: Step time per prompt token; contextTime: Step time per context token
     attentionTime: Step time per pair of tokens; expertTime: Time to read all experts; expertShare: Share of experts per token
-    overhead: Overhead per request; tokenizeTime: Overhead per prompt token`,
+    overhead: Overhead per request; tokenizeTime: Overhead per prompt token; providerCaching: Cache rules of the provider
+    parameters: Model parameters; activeParameters: Active parameters; bytesPerWeight: Bytes per weight; fp8: Computes in FP8
+    layers: Layers; hiddenSize: Hidden size; heads: Attention heads; kvHeads: KV heads; headSize: Head size
+    bytesPerKvValue: Bytes per KV value; gpus: GPUs; gpuMemory: GPU memory; gpuBandwidth: GPU memory bandwidth
+    gpuTeraflops: GPU rate in TFLOPS; gpuLink: Bandwidth between GPUs; gpuMemoryShare: Share of GPU memory in use`,
   'open-clients': `rate: Requests per second`,
   queue: `consumers: Consumers; visibility: Visibility time-out; late: Late acknowledgements
     deliveries: Deliveries per message|# deliveries; pause: Redelivery delay; order: Ordering guarantee
