@@ -7,6 +7,11 @@ const utf16: readonly [encoding: string, begins: (bytes: Uint8Array) => boolean]
   ['utf-16be', ([a, b]) => (a === 0xfe && b === 0xff) || (a === 0 && b !== 0)],
 ]
 
+/** The kind of UTF-16 that the first bytes of a text show; undefined for other encodings. */
+export function utf16Of(bytes: Uint8Array): string | undefined {
+  return utf16.find(([, begins]) => bytes.length > 1 && begins(bytes))?.[0]
+}
+
 /** The encoding that XML declares. */
 const declaration = /^<\?xml[^>]*\sencoding\s*=\s*["']([\w.:-]+)["']/
 
@@ -15,7 +20,7 @@ const declaration = /^<\?xml[^>]*\sencoding\s*=\s*["']([\w.:-]+)["']/
  * declares. Other encodings cannot be told from each other, so they are refused rather than guessed.
  */
 export function textOfFile(bytes: Uint8Array, fail: Fail): string {
-  const encoding = utf16.find(([, begins]) => bytes.length > 1 && begins(bytes))?.[0]
+  const encoding = utf16Of(bytes)
   if (encoding !== undefined) return new TextDecoder(encoding).decode(bytes)
   const text = decoded(bytes, 'utf-8')
   if (text !== undefined) return text

@@ -1,35 +1,53 @@
 import type { TableRow } from '../../analysis/csv/table.ts'
-import { findColumn, shownNames } from '../../models/contract/data/column-name.ts'
+import { findColumn, isUnit, shownNames } from '../../models/contract/data/column-name.ts'
 import { type Column, type FileReader, tellOfFile } from '../../models/contract/data/input-texts.ts'
 
-import { logColumn, logColumnNames, type LogField, logFieldOf } from '../inputs/measurements/logs/log-column.ts'
-import { type LogFormat, logFormatOf } from '../inputs/measurements/logs/read-log.ts'
-import type { RequestLog } from '../inputs/measurements/logs/request-log.ts'
+import { inMemory, type LogText } from '../inputs/measurements/logs/lines.ts'
+import { logColumn, logColumnNames, logFieldOf, selectionOf } from '../inputs/measurements/logs/log-column.ts'
+import type { LogOptions } from '../inputs/measurements/logs/log-format.ts'
+import { asTable, findLog, type FoundLog } from '../inputs/measurements/logs/read-log.ts'
+import type { LogField, RequestLog } from '../inputs/measurements/logs/request-log.ts'
 import { withSeconds } from '../inputs/table/date-times.ts'
 import { isValue, namesInComment, studyRows, withoutTotals } from '../inputs/table/study-table.ts'
+
+/** Finds the text of a file by its path; undefined when there is none. */
+export interface TextReader {
+  (path: string): string | undefined
+  /** The texts of the files that a path stands for, in chunks: a log may be too large for one text. */
+  readonly parts?: (path: string) => readonly LogText[] | undefined
+}
 
 /**
  * Makes the reader of the data files that parameter values name: it returns a whole text, or one column of a table or
  * of a request log.
- * @param text finds the text of a file by its path: see `StudyLibrary`
+ * @param text see `StudyLibrary`
+ * @param logs what the user says of logs
  */
-export function inputReader(text: (path: string, mayBeLog?: boolean) => string | undefined): FileReader {
+export function inputReader(text: TextReader, logs: LogOptions = {}): FileReader {
   return {
     text,
-    column(path, called, base, areArrivals = false) {
-      const written = text(path, true)
-      if (written === undefined) return undefined
-      const format = logFormatOf(written)
-      if (format === undefined) return columnOf(written, path, called, base)
+    column(path, called, base, areArrivals = false, unit) {
+      const whole = text.parts === undefined ? text(path) : undefined
+      const parts = whole === undefined ? text.parts?.(path) : [inMemory(whole)]
+      if (parts === undefined) return undefined
+      const options = { ...logs, ...(unit !== undefined && !areArrivals && isUnit(unit, 's') && { unit }) }
+      const [found, ...others] = parts.map((part) => findLog(path, part, options))
+      const table = (): string => whole ?? text(path)!
+      if (found === undefined || others.some((other) => kindOf(other) !== kindOf(found))) {
+        const written = table()
+        return asTable(path, written, options, () => columnOf(written, path, called, base))
+      }
       const usual = areArrivals || base === '1/s' ? 'time' : base === 'B' ? 'bytes' : 'latency'
-      const asked = called === undefined ? ({ field: usual } as const) : fieldsAsked(format, path, called)
+      const asked = called === undefined ? ({ field: usual } as const) : fieldsAsked(found, path, called, unit)
       if (asked === undefined) {
-        const own = columnOf(text(path)!, path, called, base)
+        const own = columnOf(table(), path, called, base)
         const unitWarning = `${path}: JMeter writes "${own.name}" in ms; give that unit, or name no column to get the whole response time.`
         return /^(?:elapsed|Latency)$/.test(own.name) ? { ...own, unitWarning } : own
       }
-      const log = logIn(format, path, written)
-      const column = logColumn(log, asked.field, 'condition' in asked ? asked.condition : undefined)
+      const condition = 'condition' in asked ? asked.condition : undefined
+      const selection = selectionOf(asked.field, condition)
+      const log = remembered(parts, [path, options, selection], () => found.read(selection, joined(parts)))
+      const column = logColumn(log, asked.field, condition)
       if (log.isCoarse && column.areArrivals && base !== '1/s')
         tellOfFile(`${path} has whole seconds only, so its arrivals are spread at random within each second.`)
       return column
@@ -37,25 +55,43 @@ export function inputReader(text: (path: string, mayBeLog?: boolean) => string |
   }
 }
 
-/** The log that was read last, for as long as there is memory to spare: a study names several of its columns. */
-let last: WeakRef<{ readonly text: string; readonly log: RequestLog }> | undefined
+/** Equal for files that can be joined. */
+const kindOf = (log: FoundLog | undefined): string => `${log?.name} ${log?.header}`
 
-function logIn(format: LogFormat, path: string, text: string): RequestLog {
-  const known = last?.deref()
-  if (known?.log.path === path && known.text === text) return known.log
-  const log = format.read(path, text)
-  last = new WeakRef({ text, log })
+/** The parts of a rotated log, one after another. */
+function joined(parts: readonly LogText[]): LogText {
+  return {
+    *chunks() {
+      for (const [i, part] of parts.entries()) {
+        if (i > 0) yield '\n'
+        yield* part.chunks()
+      }
+    },
+  }
+}
+
+/** The logs that were read, for as long as there is memory to spare: a study names several columns, at each point. */
+const known = new Map<string, WeakRef<RequestLog>>()
+
+function remembered(parts: readonly LogText[], question: unknown, read: () => RequestLog): RequestLog {
+  if (parts.some(({ version }) => version === undefined)) return read()
+  const key = JSON.stringify([parts.map(({ version }) => version), question])
+  const log = known.get(key)?.deref() ?? read()
+  known.set(key, new WeakRef(log))
   return log
 }
 
 /** What is asked of a log of requests; undefined for one of its own columns, by name or number, which is read as in any table. */
 function fieldsAsked(
-  { header }: LogFormat,
+  { header }: FoundLog,
   path: string,
   called: string,
+  unit: string | undefined,
 ): { field: LogField; condition?: [LogField, string] } | undefined {
   const [, name = called, by, , wanted = ''] = withCondition.exec(called) ?? []
-  const own = header?.[findColumn(header, name)]
+  // A warning proposes these words for every log, also for one of JMeter, which has a `Latency` of its own.
+  const isProposed = name === 'latency' && by === 'success' && unit === undefined
+  const own = isProposed ? undefined : header?.[findColumn(header, name)]
   if (own !== undefined || /^\d+$/.test(name)) return undefined
   const fieldOf = (one: string): LogField => {
     const field = logFieldOf(one)

@@ -39,3 +39,12 @@ export type MeasuredEntry = z.infer<typeof measuredEntry>
 
 /** Measurements for charts: the path of a file or results folder, a map with `file`, `label`, `columns` and `at`, or a list of these. */
 export type MeasuredInput = z.infer<typeof measuredSchema>
+
+/** The key `logs` of a study. */
+export const logsSchema = keys('a map, such as { unit: ms }', {
+  pattern: optional(
+    "The pattern of a line, as in nginx's log_format, for a log of no known format.",
+    text('a pattern, such as $time $status $latency_ms'),
+  ),
+  unit: optional('The unit of the request times, where the format does not fix it.', text('a unit, such as ms')),
+})

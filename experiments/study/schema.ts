@@ -7,7 +7,7 @@ import type { PlainValue } from '../../models/contract/parameters/parameter.ts'
 import type { Model } from '../../models/definition.ts'
 import type { PartKind } from '../../models/systems/parts/part.ts'
 import { calibratedSchema } from './calibrated-schema.ts'
-import { measuredEntry, measuredSchema } from './measured-schema.ts'
+import { logsSchema, measuredEntry, measuredSchema } from './measured-schema.ts'
 import { either, integer, keys, listOf, mapOf, optional, quantity } from './schema-forms.ts'
 import { explained, type JsonSchema, schemaOfModels } from './schema-of-models.ts'
 import { schemaOfSystem } from './schema-of-system.ts'
@@ -252,6 +252,7 @@ export const studySchema = keys('a map of keys', {
     'Measurements of a real system to show in the charts: load tests, access logs, tables or results folders.',
     measuredSchema,
   ),
+  logs: optional('How to read the logs that the study names, in parameters and under `measured`.', logsSchema),
   calibrated: optional(
     'Written by `meanwhile calibrate`: the measured range of load, and how well the model fits. Answers beyond it say so.',
     calibratedSchema,
@@ -285,6 +286,7 @@ export function keysAt([key, inner, below]: readonly (string | number)[]): reado
   if (key === undefined) return Object.keys(studySchema.shape)
   if (key === 'charts') return chartKeys
   if (key === 'measured') return Object.keys(measuredEntry.shape)
+  if (key === 'logs') return Object.keys(logsSchema.shape)
   if (key === 'calibrated') return Object.keys(calibratedSchema.shape)
   if (key === 'claims') return claimKeys
   if (key === 'design') return [...new Set(designSchema.options.flatMap(({ shape }) => Object.keys(shape)))]

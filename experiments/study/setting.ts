@@ -23,7 +23,7 @@ import { noParameter } from './values.ts'
 export function valuesAt({ source, content, model, fixed, readText }: Study, overrides: Assignment): Assignment {
   const filter = pointFilter(new Place(source), content, model, fixed)
   const row = parsed(model, overrides)
-  return withFiles(inputReader(readText), () => resolveParameters(model, filter.given(row)).values)
+  return withFiles(inputReader(readText, content.logs), () => resolveParameters(model, filter.given(row)).values)
 }
 
 /** Expressions need numbers, and an override may be a text such as `10ms`. */

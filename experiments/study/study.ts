@@ -30,7 +30,7 @@ import { defaultCharts, wantsDefaultCharts, withTitle } from './defaults.ts'
 import { pointsWithLongerWindows } from './default-windows.ts'
 import type { Assignment, StudyDesign } from './design.ts'
 import { drawnParts } from './drawn-parts.ts'
-import { inputReader } from './input-reader.ts'
+import { inputReader, type TextReader } from './input-reader.ts'
 import { namedPercentiles } from './named-percentiles.ts'
 import { choices, Place } from './place.ts'
 import { type FoundModel, plannedStudy, type PlannedStudy, withRatioParts } from './planned.ts'
@@ -89,11 +89,8 @@ export interface StudyLibrary {
   systems?(ownParts: readonly string[], only?: readonly string[]): Promise<Systems>
   /** Set if boxes of code are only described, and not bundled: a second attempt to read a system then costs little. */
   readonly describesCode?: boolean
-  /**
-   * The text of a file by its path from the folder of the study; undefined when there is none.
-   * @param mayBeLog whether a log of requests is read line by line, and may therefore be larger than a table
-   */
-  readonly readText: (path: string, mayBeLog?: boolean) => string | undefined
+  /** The text of a file by its path from the folder of the study; undefined when there is none. */
+  readonly readText: TextReader
 }
 
 /**
@@ -124,7 +121,8 @@ export async function readStudy(
     if (error instanceof StudyError) problems.push(error)
     else if (problems.length === 0) throw error
   }
-  const further = found && withFiles(inputReader(library.readText), () => problemsOfKeys(root, content!, found.model))
+  const further =
+    found && withFiles(inputReader(library.readText, content!.logs), () => problemsOfKeys(root, content!, found.model))
   throw together([...problems, ...(further ?? [])])
 }
 
@@ -162,7 +160,7 @@ async function studyOf(
   const run = readRun(root.at('run'), content.run ?? {}, model, metrics)
   // Only these studies need the solvers to be read.
   const controls = run.control !== undefined && hasFormulas(model) ? await import('./controls.ts') : undefined
-  const { design, ...planned } = withFiles(inputReader(library.readText), () => {
+  const { design, ...planned } = withFiles(inputReader(library.readText, content.logs), () => {
     const { points, factors, design } = pointsOf(root, content, model, run.seed, library.readText)
     checkContradictions(root, content, model, points)
     const { control: named = [], ...others } = run
@@ -219,7 +217,10 @@ async function findSystem(
   const place = root.at('system')
   const partsWith = async (only?: readonly string[]): Promise<[Systems, System['parts']]> => {
     const systems = await systemsFor(place, library, only)
-    return [systems, withFiles(inputReader(library.readText), () => readParts(place, system, systems.kinds))]
+    return [
+      systems,
+      withFiles(inputReader(library.readText, content.logs), () => readParts(place, system, systems.kinds)),
+    ]
   }
   const named = Object.keys(system).map((part) => String(place.at(part, 'part').value))
   const isPlain = ownParts(system).length === 0 && (library.describesCode ?? !Object.values(system).some(isCodeBox))

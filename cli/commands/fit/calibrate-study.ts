@@ -15,6 +15,8 @@ import {
 } from '../../../experiments/questions/calibrate/calibrated-study.ts'
 import { starterOf } from '../../../experiments/questions/calibrate/starter.ts'
 import { loadMeasurements } from '../../../experiments/inputs/measurements/files/load-measurements.ts'
+import { unitQuestion } from '../../../experiments/inputs/measurements/logs/latency-unit.ts'
+import type { LogOptions } from '../../../experiments/inputs/measurements/logs/log-format.ts'
 import type { MeasuredLoad, Measurements } from '../../../experiments/inputs/measurements/measured-load.ts'
 import { copyInputs } from '../../../experiments/questions/plan/copy-inputs.ts'
 import { textOf } from '../../../experiments/study/files/library.ts'
@@ -34,7 +36,7 @@ import { noCapacityText } from '../../../experiments/study/calibrated.ts'
 import { roundedQuantity } from '../../../models/contract/values/quantity.ts'
 import { right, table } from '../../terminal/table.ts'
 
-export interface CalibrateOptions extends ThreadOptions {
+export interface CalibrateOptions extends ThreadOptions, LogOptions {
   readonly measured: readonly string[]
   readonly unknown?: readonly string[]
   readonly servers?: number
@@ -71,10 +73,14 @@ export async function calibrateStudy(name: string | undefined, options: Calibrat
   const { out, vary: load, seed, requests } = options
   checkOptions(name, options)
   const set = assignments(options.set)
-  const measurements = loadMeasurements(options.measured)
+  const read = new Set<string>()
+  const study = name === undefined ? undefined : await loadStudy(name, {}, read)
+  const logs = logsOf(study, options)
+  const measurements = loadMeasurements(options.measured, '.', logs)
   requireRequestTimes(measurements, options.measured)
   measurements.notes.forEach((text) => note(text))
-  const given = await (name === undefined ? starter(measurements, options) : own(name, measurements, options))
+  const given =
+    study === undefined ? await starter(measurements, options) : own(study, [...read], measurements, options)
   const { limits } = given.study.rules
   const executor = await chosenExecutor(Infinity, { ...options, limits, expectsOverload: true })
   const results = options.results ?? join('results', `${given.study.name}-calibration`)
@@ -93,9 +99,9 @@ export async function calibrateStudy(name: string | undefined, options: Calibrat
     print(options.json === true ? calibrationJson(found) : calibrationText(found, name === undefined))
     found.warnings.forEach(warn)
     if (found.calibrated.fit !== 'fits') process.exitCode = exitCodes.incomplete
-    if (out !== undefined) write(out, given, found, options)
+    if (out !== undefined) write(out, given, found, options, logs)
     if (options.chart !== false)
-      await draw(found, options.measured, { out: results, executor, signal, command: givenCommand() })
+      await draw(found, options.measured, logs, { out: results, executor, signal, command: givenCommand() })
     signal.throwIfAborted()
     if (given.objective !== undefined) proposePlan(found, given.objective, out)
   } catch (problem) {
@@ -137,8 +143,16 @@ function checkOptions(name: string | undefined, { measured, unknown, servers, ou
     throw new Error(`--out ${out}: this would overwrite the input study: choose another name.`)
 }
 
-function requireRequestTimes({ requests, format }: Measurements, [file]: readonly string[]): void {
+/** The options go before the key `logs` of the study. */
+function logsOf(study: Study | undefined, { pattern, unit }: LogOptions): LogOptions | undefined {
+  const logs = { ...study?.content.logs, ...(pattern && { pattern }), ...(unit && { unit }) }
+  return Object.keys(logs).length > 0 ? logs : undefined
+}
+
+function requireRequestTimes({ requests, format, notes }: Measurements, [file]: readonly string[]): void {
   if (requests === undefined || requests.latencies !== undefined) return
+  const question = unitQuestion(notes)
+  if (question !== undefined) throw new Error(question)
   const nginx = `For nginx, put this into its http block:
   log_format timed '$remote_addr - $remote_user [$time_local] "$request" $status $body_bytes_sent "$http_referer" "$http_user_agent" rt=$request_time';
   access_log /var/log/nginx/access.log timed;
@@ -153,9 +167,7 @@ async function starter({ loads }: Measurements, { servers, out = 'shop.yaml' }: 
   return { ...made, text: made.text + made.run, study, files: [] }
 }
 
-async function own(name: string, { loads }: Measurements, { unknown = [], out }: CalibrateOptions): Promise<Given> {
-  const read = new Set<string>()
-  const study = await loadStudy(name, {}, read)
+function own(study: Study, files: string[], { loads }: Measurements, { unknown = [], out }: CalibrateOptions): Given {
   const unknowns = unknown.flatMap((names) => names.split(',').map((one) => one.trim())).filter(Boolean)
   if (unknowns.length === 0)
     throw new Error(`Name the parameters to find with --unknown, such as web.work,database.servers.`)
@@ -168,13 +180,19 @@ async function own(name: string, { loads }: Measurements, { unknown = [], out }:
     throw new Error(
       `--out cannot write the value of ${varied}, because ${study.file} varies it. Take it out of "vary".`,
     )
-  return { study, text: textOf(study.file, 'study '), unknowns, loads, files: [...read] }
+  return { study, text: textOf(study.file, 'study '), unknowns, loads, files }
 }
 
 const from = (study: string, files: readonly string[]): string[] => files.map((file) => relative(dirname(study), file))
 
-function write(out: string, { text, study, files }: Given, found: Calibration, options: CalibrateOptions): void {
-  const further = { set: assignments(options.set), measured: from(out, options.measured) }
+function write(
+  out: string,
+  { text, study, files }: Given,
+  found: Calibration,
+  options: CalibrateOptions,
+  logs?: LogOptions,
+): void {
+  const further = { set: assignments(options.set), measured: from(out, options.measured), logs }
   mkdirSync(dirname(out), { recursive: true })
   writeWholeFile(out, calibratedText(text, study, found, further))
   const missing = copyInputs(study.file, files, dirname(out))
@@ -183,9 +201,14 @@ function write(out: string, { text, study, files }: Given, found: Calibration, o
 }
 
 /** The values are printed by now, so a chart that cannot be drawn is only a warning. */
-async function draw(found: Calibration, measured: readonly string[], options: SweepOptions): Promise<void> {
+async function draw(
+  found: Calibration,
+  measured: readonly string[],
+  logs: LogOptions | undefined,
+  options: SweepOptions,
+): Promise<void> {
   try {
-    const study = await comparisonStudy(found, from(found.problem.subject.study.file, measured))
+    const study = await comparisonStudy(found, from(found.problem.subject.study.file, measured), logs)
     const { complete, out } = await sweep(study, options)
     if (complete) note(`Chart: ${join(out, 'charts', 'calibration.svg')}`)
   } catch (problem) {

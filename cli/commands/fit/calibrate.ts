@@ -8,6 +8,8 @@ export function addCalibrate(program: Command): void {
     .argument('[study]', 'study file with the unknown parameters (default: clients and one pool of servers)')
     .description('find unknown parameters of a system from a load test or an access log')
     .requiredOption('--measured <file...>', 'results of load tests, access logs, or CSV files with a row for each load')
+    .option('--pattern <pattern>', "pattern of a line of your own log, such as '$time $status $latency_ms'")
+    .option('--unit <unit>', 'unit of the request times in a log, such as ms, if its format does not fix it')
     .option(
       '--unknown <names...>',
       'parameters to find, such as web.work,database.servers; of a distribution its mean, and with web.work.cv its shape',

@@ -35,7 +35,7 @@ export async function fitColumn(
   options: FitCommandOptions,
 ): Promise<FittedColumn> {
   const { interarrival = false, unit, ends, above, below } = options
-  const isPlain = !interarrival && [unit, ends, above, below].every((given) => given === undefined)
+  const isPlain = !interarrival && [unit, ends, above, below, options.pattern].every((given) => given === undefined)
   const load = isPlain ? loadColumn(file, name) : undefined
   if (load !== undefined) return load
   const column = recordedColumn(file, name, options)

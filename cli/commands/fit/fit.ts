@@ -22,6 +22,7 @@ export function addFit(program: Command): void {
     .option('--interarrival', 'treat the column as arrival times and fit the interarrival times')
     .formerly('--gaps')
     .option('--unit <unit>', 'unit of the values, such as ms, if the file does not state it')
+    .option('--pattern <pattern>', "pattern of a line of your own log, such as '$time $status $latency_ms'")
     .option('--above <value>', 'use only values above this threshold, such as 0')
     .option('--below <value>', 'use only values below this threshold, such as a time-out of 30s')
     .option('--ends <low,high>', 'lower and upper bound of the distribution, such as 0,1 for a fraction', readEnds)

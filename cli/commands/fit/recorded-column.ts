@@ -3,6 +3,7 @@ import type { Ends } from '../../../analysis/fit/sample.ts'
 import { isBare, parseQuantity, roundedQuantity } from '../../../models/contract/values/quantity.ts'
 import { largest, smallest } from '../../../analysis/extremes.ts'
 import { arrivalTimes } from '../../../models/contract/arrivals/arrival-times.ts'
+import type { LogColumn } from '../../../experiments/inputs/measurements/logs/log-column.ts'
 import { onDisk } from '../../../experiments/study/files/library.ts'
 import { inputReader } from '../../../experiments/study/input-reader.ts'
 import { numbersOf, unitIn, valuesOf } from '../../../models/contract/data/data-column.ts'
@@ -14,6 +15,7 @@ import type { ColumnSource } from './study-line.ts'
 export interface ColumnOptions {
   readonly interarrival?: boolean
   readonly unit?: string
+  readonly pattern?: string
   readonly ends?: Ends
   /** Only values above and below these are looked at. */
   readonly above?: string
@@ -47,7 +49,7 @@ export interface RecordedColumn {
  */
 export function recordedColumn(file: string, column: string | undefined, options: ColumnOptions): RecordedColumn {
   const areArrivals = options.interarrival === true
-  const found = columnValues(file, column, { given: options.unit, areArrivals })
+  const found = columnValues(file, column, { given: options.unit, pattern: options.pattern, areArrivals })
   const { gaps: all, late } = areArrivals ? gapsBetween(found.numbers) : { gaps: found.numbers, late: 0 }
   const gaps = within(all, limitOf('above', options, found) ?? -Infinity, limitOf('below', options, found) ?? Infinity)
   const name = `${areArrivals ? 'gaps of ' : ''}${column ?? file}`
@@ -60,7 +62,7 @@ export function recordedColumn(file: string, column: string | undefined, options
   const most = largest(gaps)
   return {
     name,
-    place: { file, column, given: options.unit, unit, areArrivals },
+    place: { file, column, given: areArrivals && found.isLog ? undefined : options.unit, unit, areArrivals },
     values: gaps,
     leftOut: all.length - gaps.length,
     least,
@@ -68,13 +70,18 @@ export function recordedColumn(file: string, column: string | undefined, options
     unit,
     ends: endsOf(options.ends, found, [least, most]),
     mayCount: (found.unit ?? '1') === '1' && !areArrivals,
-    warnings: warningsOf(found, late, areArrivals),
+    warnings: [...warningsOf(found, late, areArrivals), ...patternAdvice(options)],
     shown: (value) => roundedQuantity(value, unit),
   }
 }
 
 function within(values: Float64Array, above: number, below: number): Float64Array {
-  return values.filter((value) => value > above && value < below)
+  return those(values, (value) => value > above && value < below)
+}
+
+/** As `filter`, which collects the values on the heap even where it keeps them all. */
+function those(values: Float64Array, isKept: (value: number) => boolean): Float64Array {
+  return values.every(isKept) ? values : values.filter(isKept)
 }
 
 /** A limit with its unit, or in that of the column. */
@@ -96,6 +103,12 @@ function endsOf(given: Ends | undefined, { unit, factor }: ColumnValues, [least,
   const ends = [given[0] * factor, given[1] * factor] as const
   if (least >= ends[0] && most <= ends[1]) return ends
   throw new Error(`--ends ${given.join(',')}: the values range from ${least / factor} to ${most / factor}.`)
+}
+
+function patternAdvice({ pattern }: ColumnOptions): string[] {
+  return pattern === undefined
+    ? []
+    : [`A study that names this file needs: logs: { pattern: ${JSON.stringify(pattern)} }`]
 }
 
 function warningsOf({ unit, missing }: ColumnValues, late: number, areArrivals: boolean): string[] {
@@ -135,6 +148,7 @@ interface ColumnValues {
   readonly factor: number
   /** Cells without a value. */
   readonly missing: number
+  readonly isLog?: boolean
 }
 
 /**
@@ -147,11 +161,24 @@ interface ColumnValues {
 function columnValues(
   path: string,
   name: string | undefined,
-  { given, areArrivals }: { readonly given: string | undefined; readonly areArrivals: boolean },
+  { given, pattern, areArrivals }: { given: string | undefined; pattern: string | undefined; areArrivals: boolean },
 ): ColumnValues {
   const base = areArrivals ? 's' : undefined
-  const column = inputReader(onDisk('.').readText).column(path, name, base, areArrivals)
+  // With arrival times, a unit is that of a table's times, or of the request times that a log subtracts from its own.
+  const logs = { pattern, unit: areArrivals ? given : undefined }
+  const column: LogColumn | undefined = inputReader(onDisk('.').readText, logs).column(
+    path,
+    name,
+    base,
+    areArrivals,
+    given,
+  )
   if (column === undefined) throw new Error(`There is no file "${path}".`)
+  if (column.seconds !== undefined && (given === undefined || areArrivals || column.name === 'latency')) {
+    const numbers = those(column.seconds, (value) => value >= 0)
+    const factor = areArrivals ? 1 : parseQuantity(`1 ${given ?? 's'}`, 's')
+    return { numbers, unit: 's', factor, isLog: true, missing: column.seconds.length - numbers.length }
+  }
   const [first] = valuesOf(column)
   if (first === undefined) throw new Error(`${path} has no values${name === undefined ? '' : ` in "${name}"`}.`)
   // A study takes what says nothing for a time.

@@ -50,7 +50,17 @@ export interface Measurements {
 export class MeasurementError extends RangeError {
   /** @param place a path, with its line where there is one: `load-test.csv:4` */
   constructor(place: string, problem: string) {
-    super(`${place}: ${problem}`)
+    super(visible(`${place}: ${problem}`))
     this.name = 'MeasurementError'
   }
+}
+
+/** Writes control characters as escapes, so that the text of a file cannot act on a terminal. */
+export function visible(text: string): string {
+  return text.replace(/(?!\n)[\p{Cc}\p{Bidi_C}]/gu, (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`)
+}
+
+/** The beginning of a text from a file, in quotes, for messages. */
+export function excerpt(text: string): string {
+  return visible(JSON.stringify(text.length > 60 ? `${text.slice(0, 60)}...` : text))
 }

@@ -11,9 +11,11 @@
 import { secondsSince1970 } from '../../../models/contract/data/time-scale.ts'
 import { distinctLoads } from './loads/repeated-loads.ts'
 import { loadsOfLog } from './loads/request-loads.ts'
-import { logFormatOf } from './logs/read-log.ts'
-import type { RequestLog } from './logs/request-log.ts'
-import { MeasurementError, type Measurements } from './measured-load.ts'
+import { inMemory } from './logs/lines.ts'
+import type { LogOptions } from './logs/log-format.ts'
+import { asTable, findLog, unknownFormat } from './logs/read-log.ts'
+import { joinedLogs, type RequestLog } from './logs/request-log.ts'
+import { MeasurementError, type Measurements, visible } from './measured-load.ts'
 import { readJsonSummaries } from './summaries/json-summaries.ts'
 import { locustHistory, locustStatistics, readLocust } from './summaries/locust.ts'
 import { readWrk } from './summaries/wrk.ts'
@@ -26,38 +28,33 @@ import { columnsOf, resultRows } from './tables/result-table.ts'
  * @param path for messages
  * @throws RangeError that says where, what and what to do
  */
-export function readMeasurements(path: string, text: string): Measurements {
-  return combined([readSource(path, text)])
+export function readMeasurements(path: string, text: string, options: LogOptions = {}): Measurements {
+  return combined([findLog(path, inMemory(text), options)?.read() ?? readSummary(path, text, options)])
 }
 
-/** Reads one of several files that belong together: see `combined`. */
-export function readSource(path: string, text: string): Source {
-  return (
-    logFormatOf(text)?.read(path, text) ?? readWrk(path, text) ?? readJsonSummaries(path, text) ?? readTable(path, text)
-  )
+/** Reads a file that is no log. */
+export function readSummary(path: string, text: string, options: LogOptions): Source {
+  const summary = readWrk(path, text) ?? readJsonSummaries(path, text)
+  if (summary !== undefined) return summary
+  const start = text.slice(0, 65_536)
+  const report = reports.find(([form]) => form.test(start))?.[1]
+  if (report !== undefined) throw new MeasurementError(path, `this is ${report}`)
+  return asTable(path, text, options, () => readTable(path, text, options))
 }
 
 /** Reports for people, by a line of each, and how to get a file that can be read. */
 const reports: readonly (readonly [RegExp, string])[] = [
-  [/^\s*http_req_duration\.{3}/m, 'the report that k6 prints; run k6 with --out csv=results.csv'],
-  [/^Running \S+ test @.*\s+\d+ connections/m, 'the report that autocannon prints; run it with --json'],
-  [/^\s*Success rate:.*\s+Total:/m, 'the report that oha prints; run it with --output-format json'],
+  [/^[ \t]*http_req_duration\.{3}/m, 'the report that k6 prints; run k6 with --out csv=results.csv'],
+  [/^Running \S+ test @.*\r?\n *\d+ connections/m, 'the report that autocannon prints; run it with --json'],
+  [/^[ \t]*Success rate:.*\r?\n[ \t]*Total:/m, 'the report that oha prints; run it with --output-format json'],
   [/^Type\s+Name\s+# reqs/m, 'the report that Locust prints; run it with --csv results'],
   [/^\s*<(?:!doctype html|html)/i, 'a web page; use the file of results from which it was made'],
 ]
-const formats =
-  'the output of k6, JMeter, Locust, autocannon, oha or wrk, an access log, or a table with a row for each load'
 
-function readTable(path: string, text: string): Source {
-  const report = reports.find(([form]) => form.test(text.slice(0, 65_536)))?.[1]
-  if (report !== undefined) throw new MeasurementError(path, `this is ${report}`)
+function readTable(path: string, text: string, options: LogOptions): Source {
   const [header, ...rows] = resultRows(path, text)
   if (header === undefined) throw new MeasurementError(path, 'the file is empty')
-  if (header.cells.length < 2)
-    throw new MeasurementError(
-      `${path}:${header.line}`,
-      `${JSON.stringify(header.cells[0]!.slice(0, 80))} is of no known format; expected ${formats}`,
-    )
+  if (header.cells.length < 2) throw unknownFormat(path, text, options)
   if (/^[\d.]+$/.test(header.cells[0]!))
     throw new MeasurementError(
       `${path}:${header.line}`,
@@ -85,7 +82,7 @@ export function combined(sources: readonly Source[]): Measurements {
   if (hasHistory && sources.some(({ format }) => format === locustStatistics))
     notes.push("Locust's history is used, and not its statistics of the whole test.")
   const all = [
-    ...(accessLogs.length > 0 ? [loadsOfLog(joined(accessLogs))] : []),
+    ...(accessLogs.length > 0 ? [loadsOfLog(joinedLogs(accessLogs))] : []),
     ...logs.filter((log) => !isAccessLog(log)).map(loadsOfLog),
     ...sources.flatMap((source) => (isLog(source) || (hasHistory && source.format === locustStatistics) ? [] : source)),
   ]
@@ -94,7 +91,7 @@ export function combined(sources: readonly Source[]): Measurements {
     format: [...new Set(all.map(({ format }) => format))].join(', '),
     loads: distinctLoads(all.flatMap(({ loads }) => loads)),
     ...(all.length === 1 && requests !== undefined && { requests }),
-    notes: [...new Set([...notes, ...all.flatMap((one) => one.notes)])],
+    notes: [...new Set([...notes, ...all.flatMap((one) => one.notes)])].map(visible),
   }
 }
 
@@ -119,22 +116,12 @@ function withoutCopies(logs: readonly RequestLog[], notes: string[]): RequestLog
 
 /** Whether two logs share most of the shorter one's time. Times that count from the start of a test say nothing of that. */
 function overlap(a: RequestLog, b: RequestLog): boolean {
-  const [from, to] = [0, -1].map((i) => [a.requests.at(i)!.time, b.requests.at(i)!.time]) as [number[], number[]]
+  const [from, to] = [0, -1].map((i) => [a, b].map((log) => log.start + log.arrivals.at(i)!)) as [number[], number[]]
   const shared = Math.min(to[0]!, to[1]!) - Math.max(from[0]!, from[1]!)
   return secondsSince1970(to[0]!) > 0 && shared > Math.max(1, Math.min(to[0]! - from[0]!, to[1]! - from[1]!) / 2)
 }
 
 function areEqual(a: RequestLog, b: RequestLog): boolean {
-  return a.requests.length === b.requests.length && a.requests.every(({ time }, i) => time === b.requests[i]!.time)
-}
-
-function joined(logs: readonly RequestLog[]): RequestLog {
-  const first = logs[0]!
-  if (logs.length === 1) return first
-  return {
-    ...first,
-    path: `${first.path} and ${logs.length - 1} more`,
-    requests: logs.flatMap(({ requests }) => requests).sort((a, b) => a.time - b.time),
-    notes: logs.flatMap(({ notes }) => notes),
-  }
+  const isAsLong = a.start === b.start && a.arrivals.length === b.arrivals.length
+  return isAsLong && a.arrivals.every((time, i) => time === b.arrivals[i])
 }

@@ -1,4 +1,5 @@
 import { isMap, isScalar, parseDocument, stringify } from 'yaml'
+import type { LogOptions } from '../../inputs/measurements/logs/log-format.ts'
 import type { Settings } from '../../../analysis/command-line.ts'
 import { largest } from '../../../analysis/extremes.ts'
 import type { Study } from '../../study/study.ts'
@@ -34,7 +35,7 @@ function sweepOf({ problem: { subject, loads } }: Calibration, measured: readonl
 }
 
 /** The calibrated setting under a range of loads, with a chart of the measured points over its curves. */
-export function comparisonStudy(found: Calibration, measured: readonly string[]): Promise<Study> {
+export function comparisonStudy(found: Calibration, measured: readonly string[], logs?: LogOptions): Promise<Study> {
   const { subject, loads } = found.problem
   const { study } = subject
   const { calibrated } = found
@@ -48,6 +49,7 @@ export function comparisonStudy(found: Calibration, measured: readonly string[])
     run,
     calibrated: subject.load === calibrated.load ? calibrated : undefined,
     ...sweepOf(found, measured),
+    ...(logs && { logs }),
   }
   return withContent({ ...study, name: `${study.name}-calibration` }, content)
 }
@@ -61,7 +63,7 @@ export function calibratedText(
   text: string,
   { content, model }: Study,
   found: Calibration,
-  { set, measured }: { set: Settings; measured: readonly string[] },
+  { set, measured, logs }: { set: Settings; measured: readonly string[]; logs?: LogOptions | undefined },
 ): string {
   const { load } = found.problem.subject
   const values = Object.entries({ ...set, ...writtenValues(found) }).filter(
@@ -69,7 +71,13 @@ export function calibratedText(
   )
   const written = values.reduce((before, [name, value]) => withValue(before, name, value), text)
   const document = parseDocument(written)
-  if (content.calibrated !== undefined || (isMap(document.contents) && document.contents.flow === true)) {
+  const hasOtherLogs = content.logs !== undefined && JSON.stringify(content.logs) !== JSON.stringify(logs)
+  if (
+    content.calibrated !== undefined ||
+    hasOtherLogs ||
+    (isMap(document.contents) && document.contents.flow === true)
+  ) {
+    if (logs !== undefined) document.set('logs', logs)
     document.set('calibrated', found.calibrated)
     return document.toString({ lineWidth: 0 })
   }
@@ -79,7 +87,8 @@ export function calibratedText(
   const sweeps = isPlain && Object.hasOwn(model.parameters, load) && !Object.hasOwn(content.fix ?? {}, load)
   const lines = (keys: object, indent = ''): string[] =>
     Object.entries(keys).map(([key, value]) => `${indent}${key}: ${inLine(value)}`)
-  const added = [...lines(sweeps ? sweepOf(found, measured) : {}), 'calibrated:', ...lines(found.calibrated, '  ')]
+  const keys = { ...(sweeps && sweepOf(found, measured)), ...(logs && !content.logs && { logs }) }
+  const added = [...lines(keys), 'calibrated:', ...lines(found.calibrated, '  ')]
   return `${written.trimEnd()}\n${added.join('\n')}\n`
 }
 

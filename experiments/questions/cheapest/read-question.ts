@@ -63,7 +63,9 @@ export async function questionOf(
   const read = await readStudy(name, source, library, () => noPoints)
   const criterion = criterionOf(read, statesWindow(read), words)
   const { study } = criterion
-  const { cost, spaces } = withFiles(inputReader(library.readText), () => readSpaces(study, words.minimise, set))
+  const { cost, spaces } = withFiles(inputReader(library.readText, study.content.logs), () =>
+    readSpaces(study, words.minimise, set),
+  )
   if (words.exhaustive === true) for (const space of spaces) space.isOrdered.fill(false)
   const size = spaces.length * spaces[0]!.size
   if (size > mostDesigns)

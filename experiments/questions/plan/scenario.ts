@@ -12,7 +12,7 @@ import type { Assignment } from '../../study/design.ts'
 import { changingLoads, isMeasured } from '../../study/doubts.ts'
 import { onDisk } from '../../study/files/library.ts'
 import { loadStudy } from '../../study/files/load-study.ts'
-import { inputReader } from '../../study/input-reader.ts'
+import { inputReader, type TextReader } from '../../study/input-reader.ts'
 import { Place } from '../../study/place.ts'
 import { settingOfStudy } from '../../study/setting.ts'
 import type { SingleRunOptions, SingleRunStudy } from '../../study/single-run.ts'
@@ -70,9 +70,11 @@ export async function scenarioOf(file: string, options: ScenarioOptions): Promis
   const { parts } = study.model.system!
   const clients = Object.keys(parts).filter((part) => kinds.get(parts[part]!.part)!.suffers?.includes('load'))
   if (clients.length === 0) throw new Error(`${file}: the system has no client part whose load could change.`)
-  const reader = inputReader(
-    (path, mayBeLog) => library.readText(path, mayBeLog) ?? onDisk('.').readText(path, mayBeLog),
-  )
+  const [own, here] = [library.readText, onDisk('.').readText]
+  const either: TextReader = Object.assign((path: string) => own(path) ?? here(path), {
+    parts: (path: string) => own.parts!(path) ?? here.parts!(path),
+  })
+  const reader = inputReader(either, content.logs)
   const settingWith = (window: Pick<SingleRunOptions, 'warmUp' | 'horizon'>): SingleRunStudy =>
     withFiles(reader, () => settingOfStudy(study, { parameters: set, seed, replications, ...window }))
   const readWith = async (more: object): Promise<void> => {

@@ -1,13 +1,16 @@
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync, readFileSync, statSync } from 'node:fs'
 import { relative, resolve } from 'node:path'
 import { type Fail, textOfFile } from '../../../analysis/text-of-file.ts'
 import { shortHash } from '../../../models/contract/values/hash.ts'
 import { listModels, UnknownModelError } from '../../../models/catalogue/registry.ts'
-import { dataText, joinedData, roomProblem } from '../../inputs/measurements/files/data-texts.ts'
+import { onlyData, roomProblem } from '../../inputs/measurements/files/data-texts.ts'
+import { distinctTexts, fileTexts } from '../../inputs/measurements/files/log-texts.ts'
 import { matchingPaths } from '../../inputs/measurements/files/matching-paths.ts'
+import { MeasurementError } from '../../inputs/measurements/measured-load.ts'
 import type { CodeBox } from '../../../runtime/box/code-part.ts'
 import type { FilesRead } from '../../inputs/user-model/compile.ts'
 import { registerModel, projectModels, remembered } from '../../inputs/user-model/register-model.ts'
+import type { TextReader } from '../input-reader.ts'
 import { modelData } from './model-data.ts'
 import type { FoundModel, StudyLibrary } from '../study.ts'
 import { StudyError } from '../study-error.ts'
@@ -69,16 +72,29 @@ export function onDisk(folder: string, read?: FilesRead): StudyLibrary {
         },
       }
     },
-    readText(path, mayBeLog = false) {
-      const files = matchingPaths(path, folder).map((one) => resolve(folder, one))
-      if (files.length === 0) return undefined
-      for (const file of files) read?.add(file)
-      return dataText(
-        bytesOf('', path, () => joinedData(files, mayBeLog)),
-        failIn(path),
-      )
-    },
+    readText: textReader(folder, read),
   }
+}
+
+function textReader(folder: string, read?: FilesRead): TextReader {
+  const inFiles = <T>(path: string, use: (files: string[]) => T): T | undefined => {
+    const files = matchingPaths(path, folder).map((one) => resolve(folder, one))
+    for (const file of files) read?.add(file)
+    return files.length === 0 ? undefined : readable('', path, () => use(files))
+  }
+  /** Pipes, which can be read only once. */
+  const held = new Map<string, Buffer>()
+  const text = (path: string): string | undefined => {
+    const bytes = held.get(path) ?? inFiles(path, onlyData)
+    return bytes && textOfFile(bytes, failIn(path))
+  }
+  const parts: TextReader['parts'] = (path) =>
+    inFiles(path, (files) => {
+      const all = files.flatMap((file) => fileTexts(file, path))
+      if (files.length === 1 && !statSync(files[0]!).isFile() && all.length === 1) held.set(path, all[0]!.bytes())
+      return distinctTexts(all)
+    })
+  return Object.assign(text, { parts })
 }
 
 /** The same for a study that is only described: its code is not bundled, which takes a second, and so cannot run. */
@@ -119,7 +135,7 @@ function hashesOf(folder: string, files: ReadonlySet<string>): Record<string, st
 
 /** @param what a word before the name of the file in messages, with a space behind it */
 export function textOf(file: string, what: string, shown = file): string {
-  const bytes = bytesOf(what, shown, () => {
+  const bytes = readable(what, shown, () => {
     const problem = roomProblem(file)
     if (problem !== undefined) throw new Error(`it ${problem}`)
     return readFileSync(file)
@@ -127,10 +143,11 @@ export function textOf(file: string, what: string, shown = file): string {
   return textOfFile(bytes, failIn(shown))
 }
 
-function bytesOf(what: string, shown: string, read: () => Buffer): Buffer {
+function readable<T>(what: string, shown: string, read: () => T): T {
   try {
     return read()
   } catch (error) {
+    if (error instanceof MeasurementError) throw error
     throw new StudyError(`The ${what}file "${shown}" cannot be read: ${(error as Error).message}`, shown)
   }
 }

@@ -16,6 +16,7 @@ import { list, many } from '../../../analysis/methods/words.ts'
 import type { PlainValue, Quantity } from '../../../analysis/record.ts'
 import { caught } from '../../../models/contract/values/value-problem.ts'
 import { matchingPaths } from '../../inputs/measurements/files/matching-paths.ts'
+import type { LogOptions } from '../../inputs/measurements/logs/log-format.ts'
 import type { MeasuredEntry, MeasuredInput } from '../measured-schema.ts'
 import { Place } from '../place.ts'
 import type { Study } from '../study.ts'
@@ -36,6 +37,7 @@ export interface Overlay {
 export interface OverlayOptions {
   /** Where relative paths start. */
   readonly folder: string
+  readonly logs?: LogOptions | undefined
   /** Results folders whose `measured.csv` stands in for a file that is gone. */
   readonly saved?: readonly string[] | undefined
   /** Whether charts may follow that the study does not declare, as in a program. */
@@ -51,7 +53,7 @@ export function overlayOfStudy(study: Study, options: Omit<OverlayOptions, 'fold
     options.isForAnyChart === true || study.description.charts.some(({ kind }) => kind === 'timeseries')
   const target = { ...study, windows: isOverTime ? study.rules.series?.intervals : undefined }
   const place = new Place(study.source).at('measured')
-  return loadOverlay(target, place, { ...options, folder: dirname(study.file) })
+  return loadOverlay(target, place, { ...options, folder: dirname(study.file), logs: study.content.logs })
 }
 
 /**
@@ -123,7 +125,7 @@ function readFiles(
     const missing = given.find((path) => matchingPaths(path, folder).length === 0)
     if (missing !== undefined) return [savedInstead(target, missing, origin, options)]
     const paths = [...new Set(given.flatMap((path) => matchingPaths(path, folder)))]
-    return observeFiles(target, paths, folder, columns).map((observed) => {
+    return observeFiles(target, paths, folder, columns, options.logs).map((observed) => {
       const { points, notes } = inDesign(target, observed, at)
       const overlay = { points: points.map((point) => ({ ...origin, ...point })), notes }
       if (target.description.charts.length > 0 || options.isForAnyChart !== true)

@@ -3,10 +3,12 @@ import { resolve } from 'node:path'
 import { some } from '../../../analysis/chart/measured.ts'
 import { hasManifest } from '../../../analysis/manifest.ts'
 import type { Quantity } from '../../../analysis/record.ts'
+import { textOfFile } from '../../../analysis/text-of-file.ts'
 import type { Column } from '../../../models/contract/data/input-texts.ts'
 import { caught } from '../../../models/contract/values/value-problem.ts'
-import { dataFiles, dataText } from '../../inputs/measurements/files/data-texts.ts'
+import { dataFiles } from '../../inputs/measurements/files/data-texts.ts'
 import { loadMeasurements } from '../../inputs/measurements/files/load-measurements.ts'
+import type { LogOptions } from '../../inputs/measurements/logs/log-format.ts'
 import {
   type MeasuredRequests,
   type MeasuredValue,
@@ -37,12 +39,14 @@ export function observeFiles(
   paths: readonly string[],
   folder: string,
   columns: ReadonlyMap<Quantity, string>,
+  logs?: LogOptions,
 ): ObservedFile[] {
   const source = some(paths)
-  const read = caught(RangeError, () => loadMeasurements(paths, folder))
+  const read = caught(RangeError, () => loadMeasurements(paths, folder, logs))
   // Only the study knows what columns such as `policy` or `database.utilisation` are.
   const mayBeTable = read instanceof Error || read.format.includes('table of loads')
-  if (mayBeTable && paths.length > 1) return paths.flatMap((path) => observeFiles(target, [path], folder, columns))
+  if (mayBeTable && paths.length > 1)
+    return paths.flatMap((path) => observeFiles(target, [path], folder, columns, logs))
   const file = resolve(folder, paths[0]!)
   if (hasManifest(file)) return [{ source, ...readResultsFolder(target, file) }]
   const all = mayBeTable ? tableIn(file, source) : undefined
@@ -69,7 +73,7 @@ function tableIn(file: string, path: string): Column[] | undefined {
   const columns = caught(Error, () => {
     const [only, ...others] = statSync(file).size > largestTable ? [] : dataFiles(file)
     if (only === undefined || others.length > 0 || only.bytes.length > largestTable) return undefined
-    const [header, ...rows] = resultRows(path, dataText(only.bytes, fail))
+    const [header, ...rows] = resultRows(path, textOfFile(only.bytes, fail))
     return rows.length === 0 ? undefined : columnsOf(header!, rows)
   })
   return columns instanceof Error ? undefined : columns

@@ -182,7 +182,7 @@ export function valueOfNumbers({ path, name }: NamedColumn, numbers: readonly nu
 
 /** A column that is called so, or one whose name has the unit as well, where there are several: `latency (ms)` beside `latency (s)`. */
 function columnOf({ path, name, unit }: ColumnReference, base: string, areArrivals: boolean): Column | undefined {
-  const column = caught(Error, () => readColumn(path, name, base, areArrivals))
+  const column = caught(Error, () => readColumn(path, name, base, areArrivals, unit))
   if (!(column instanceof Error)) return column
   if (name === undefined || unit === undefined) throw column
   const withUnit = caught(Error, () => readColumn(path, `${name} (${unit})`, base))

@@ -38,8 +38,15 @@ export interface FileReader {
    * @param name of the column, with or without its unit; without one the table has to have a single column, or be a log of requests
    * @param base what the column is read as; undefined for whatever it holds
    * @param areArrivals whether a log gives its arrival times where no column is named, and not its latencies
+   * @param unit of its numbers, as the user says; a log needs it where its format does not fix it
    */
-  column(path: string, name: string | undefined, base?: string, areArrivals?: boolean): Column | undefined
+  column(
+    path: string,
+    name: string | undefined,
+    base?: string,
+    areArrivals?: boolean,
+    unit?: string,
+  ): Column | undefined
 }
 
 /** Texts by the value that stands for them. What is known here can only be right: the value has the hash of the text. */
@@ -118,8 +125,9 @@ export function readColumn(
   name: string | undefined,
   base: string,
   areArrivals = false,
+  unit?: string,
 ): Column | undefined {
-  return read.column(path, name, base, areArrivals)
+  return read.column(path, name, base, areArrivals, unit)
 }
 
 /** The text that a value stands for, if it is at hand. */

@@ -1,15 +1,12 @@
 /**
- * Reads data files from disk: unpacks gzip and zip, joins rotated logs, and rejects what would not fit in memory. Error
- * messages begin with "it", because the caller puts the name of the file before them.
+ * Reads whole data files from disk: unpacks gzip and zip, and rejects what would not fit in memory. Error messages begin
+ * with "it", because the caller puts the name of the file before them.
  * @module
  */
-import { isUtf8 } from 'node:buffer'
 import { closeSync, openSync, readFileSync, readSync, statSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { getHeapStatistics } from 'node:v8'
 import { unzipSync } from 'fflate'
-import { type Fail, textOfFile } from '../../../../analysis/text-of-file.ts'
-import { logFormatOf } from '../logs/read-log.ts'
 
 /** Most bytes of a file, and of all files in an archive, when unpacked. A text in Node holds little more. */
 const mostBytes = 500_000_000
@@ -30,7 +27,7 @@ const others: readonly (readonly [begins: string, offset: number, name: string])
   ['ustar', 257, 'tar'],
 ]
 
-const has = (bytes: Buffer, begins: string, offset = 0): boolean =>
+export const has = (bytes: Buffer, begins: string, offset = 0): boolean =>
   bytes.toString('latin1', offset, offset + begins.length) === begins
 
 function isPacked(start: Buffer): boolean {
@@ -38,9 +35,7 @@ function isPacked(start: Buffer): boolean {
 }
 
 const tooLarge = (what: string): Error =>
-  new Error(
-    `it ${what}; expected at most ${mostBytes / 1e6} MB. Keep a part of its lines; of k6's output, those with http_req_duration, vus and dropped_iterations are enough`,
-  )
+  new Error(`it ${what}; expected at most ${mostBytes / 1e6} MB. Only a log, plain or as gzip, may be larger`)
 
 /**
  * The content of gzip, the files in a zip, or else the bytes themselves.
@@ -50,10 +45,15 @@ function unpacked(bytes: Buffer): Unpacked[] {
   const files = has(bytes, 'PK\x03\x04') ? unzipped(bytes) : [{ member: '', bytes }]
   return files.map(({ member, bytes: packed }) => {
     const content = has(packed, '\x1f\x8b') ? gunzipped(packed) : packed
-    const other = others.find(([begins, offset]) => has(content, begins, offset))
-    if (other !== undefined) throw new Error(`it is packed with ${other[2]}; unpack it, or use gzip or zip`)
+    checkPacking(content)
     return { member, bytes: content }
   })
+}
+
+/** @throws Error for the first bytes of an archive that is not read */
+export function checkPacking(start: Buffer): void {
+  const other = others.find(([begins, offset]) => has(start, begins, offset))
+  if (other !== undefined) throw new Error(`it is packed with ${other[2]}; unpack it, or use gzip or zip`)
 }
 
 function gunzipped(bytes: Buffer): Buffer {
@@ -88,54 +88,40 @@ function unzipped(bytes: Buffer): Unpacked[] {
   }))
 }
 
-const isLog = (bytes: Buffer): boolean => logFormatOf(bytes.toString('utf8', 0, 65_536)) !== undefined
-
 /**
  * The content of a file of data, or of the files in a zip.
- * @param mayBeLog false where it is read as a table, whatever it is
+ * @param isTable false where it may be a log, which needs far less memory
  * @throws Error that says what is wrong with "it", at once where it is too large
  */
-export function dataFiles(file: string, mayBeLog = true): Unpacked[] {
+export function dataFiles(file: string, isTable = true): Unpacked[] {
   const { size } = statSync(file)
   // A pipe has no size, and can be read only once.
-  const start = size > 0 ? beginningOf(file) : Buffer.alloc(0)
-  // Logs are read line by line, and need far less memory than tables.
-  const problem = isPacked(start) || (mayBeLog && isLog(start)) ? undefined : roomProblem(file)
+  const start = size > 0 ? firstBytes(file) : Buffer.alloc(0)
+  const problem = isPacked(start) ? undefined : roomProblem(file)
   if (problem !== undefined) throw new Error(`it ${problem}`)
   if (size > mostBytes) throw tooLarge(`has ${Math.floor(size / 1e6)} MB`)
   const files = unpacked(readFileSync(file))
-  for (const { bytes } of isPacked(start) ? files : []) {
-    const found = mayBeLog && isLog(bytes) ? undefined : tableProblem(bytes.length, bytes.subarray(0, 65_536))
+  for (const { bytes } of isTable && isPacked(start) ? files : []) {
+    const found = tableProblem(bytes.length, bytes.subarray(0, 65_536))
     if (found !== undefined) throw new Error(`unpacked, it ${found}`)
   }
   return files
 }
 
-/** Servers log the bytes that clients send, in any encoding. Other files are refused unless they are Unicode. */
-export function dataText(bytes: Buffer, fail: Fail): string {
-  return !isUtf8(bytes) && isLog(bytes) ? bytes.toString('latin1') : textOfFile(bytes, fail)
-}
-
 /**
- * The content of one file, or of the parts of a rotated log one after another.
+ * The content of the one file among some that is not empty, or a copy of it.
  * @throws Error that says what is wrong with "it"
  */
-export function joinedData(files: readonly string[], mayBeLog: boolean): Buffer {
-  const parts: Buffer[] = []
-  let size = 0
+export function onlyData(files: readonly string[]): Buffer {
+  let only: Buffer = Buffer.alloc(0)
   for (const file of files) {
-    for (const { bytes } of dataFiles(file, mayBeLog)) {
-      size += bytes.length
-      if (size > mostBytes) throw tooLarge('stands for files that are too large together')
-      // A rotated log may have been copied before it was packed.
-      if (bytes.length > 0 && !parts.some((part) => part.equals(bytes))) parts.push(bytes)
+    for (const { bytes } of dataFiles(file)) {
+      if (only.length === 0) only = bytes
+      else if (bytes.length > 0 && !only.equals(bytes))
+        throw new Error('it stands for several files, and only logs of one format are joined; name a single file')
     }
   }
-  if (parts.length <= 1) return parts[0] ?? Buffer.alloc(0)
-  const formats = new Set(parts.map((part) => logFormatOf(part.toString('utf8', 0, 65_536))?.kind))
-  if (!mayBeLog || formats.size > 1 || formats.has(undefined))
-    throw new Error(`it stands for ${parts.length} files, and only logs of one format are joined; name a single file`)
-  return Buffer.concat(parts.flatMap((part) => (part.at(-1) === 10 ? [part] : [part, Buffer.from('\n')])))
+  return only
 }
 
 /** Files up to this size, in bytes, are read without an estimate of the memory that they need. */
@@ -152,7 +138,7 @@ const ofCell = 125
 export function roomProblem(file: string, room = getHeapStatistics().heap_size_limit): string | undefined {
   // A missing file is reported by its reader.
   const size = statSync(file, { throwIfNoEntry: false })?.size ?? 0
-  const problem = size <= small ? undefined : tableProblem(size, beginningOf(file), room)
+  const problem = size <= small ? undefined : tableProblem(size, firstBytes(file), room)
   return problem && `${problem}: head -n 1000000 "${file}" > part.csv`
 }
 
@@ -168,7 +154,7 @@ function tableProblem(size: number, beginning: Buffer, room = getHeapStatistics(
   return `has ${mega(size)}; expected at most ${mega(most)} of such rows. A sample of a million rows is enough`
 }
 
-function beginningOf(path: string): Buffer {
+export function firstBytes(path: string): Buffer {
   const bytes = Buffer.alloc(65_536)
   const file = openSync(path, 'r')
   try {

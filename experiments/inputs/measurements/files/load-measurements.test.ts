@@ -9,6 +9,7 @@ import { listenToFiles, withFiles } from '../../../../models/contract/data/input
 import { arrivalPattern } from '../../../../models/definition.ts'
 import { onDisk } from '../../../study/files/library.ts'
 import { inputReader } from '../../../study/input-reader.ts'
+import { readMeasurements } from '../read-measurements.ts'
 import { loadMeasurements } from './load-measurements.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'meanwhile-measurements-'))
@@ -30,7 +31,10 @@ const files = {
   'logs.zip': zipSync({ b: strToU8(log(30, 60)), a: strToU8(log(0, 30)), '__MACOSX/._a': strToU8('x') }),
   'book.xlsx': zipSync({ '[Content_Types].xml': strToU8('<a/>') }),
   'results.jtl': 'timeStamp,elapsed,label,Latency\n1767603600500,250,a,7\n1767603600000,125,b,8\n',
-  'large.log': log(0, 60),
+  'failures.jtl': 'timeStamp,elapsed,success,Latency\n1767603600500,250,true,7\n1767603600000,125,false,8\n',
+  'morgan.log': log(0, 10).replace(/0\.125 .*/g, '12.500'),
+  'escapes.log': log(0, 1).replaceAll('GET /', 'GET /\u001b[2J\u009b'),
+  'large.csv': 'rate,p99 (ms)\n' + '1,2\n'.repeat(20_000),
 }
 for (const [name, content] of Object.entries(files)) writeFileSync(join(folder, name), content)
 
@@ -46,9 +50,26 @@ describe('files of measurements', () => {
     },
   )
 
-  it('are refused when missing, too large or a workbook', () => {
-    truncateSync(join(folder, 'large.log'), 600e6)
-    expect(() => loadMeasurements(['large.log'], folder)).toThrow('it has 600 MB; expected at most 500 MB')
+  it('are read in chunks that end within lines and characters, from gzip of several members', () => {
+    const text = log(0, 150).replaceAll('caf', '\u20ac'.repeat(20))
+    writeFileSync(
+      join(folder, 'long.gz'),
+      Buffer.concat([text.slice(0, 9999), text.slice(9999)].map((part) => gzipSync(part))),
+    )
+    expect(loadMeasurements(['long.gz'], folder).requests).toEqual(readMeasurements('long', text).requests)
+  })
+
+  it('are read as far as gzip goes, and refused where it is damaged', () => {
+    const [packed, stored] = [gzipSync(log(0, 60)), gzipSync(log(0, 60), { level: 0 })]
+    writeFileSync(join(folder, 'cut.gz'), packed.subarray(0, packed.length / 2))
+    expect(loadMeasurements(['cut.gz'], folder).requests!.arrivals.length).toBeGreaterThan(50)
+    writeFileSync(join(folder, 'damaged.gz'), stored.fill('7', 5000, 5001))
+    expect(() => loadMeasurements(['damaged.gz'], folder)).toThrow('damaged gzip')
+  })
+
+  it('are refused when missing, too large a table or a workbook', () => {
+    truncateSync(join(folder, 'large.csv'), 600e6)
+    expect(() => loadMeasurements(['large.csv'], folder)).toThrow('it has 600 MB; expected at most')
     expect(() => loadMeasurements(['no*.log'], folder)).toThrow('no*.log: there is no such file')
     expect(() => loadMeasurements(['book.xlsx'], folder)).toThrow('save the sheet as CSV')
   })
@@ -73,6 +94,24 @@ describe('a parameter that names a log', () => {
     expect(numbers('results.jtl elapsed')).toEqual([250, 125])
     expect(told.take().join()).toContain('JMeter writes "elapsed" in ms')
     told.stop()
+  })
+
+  it('gets whole response times with the words that the warning about failures proposes', () => {
+    const told = listenToFiles()
+    numbers('failures.jtl')
+    const [, words] = /"([^"]*)" leaves them out/.exec(told.take().join())!
+    told.stop()
+    expect(numbers(`failures.jtl ${words}`)).toEqual([0.25])
+  })
+
+  it('can state the unit that the format leaves open', () => {
+    expect(() => numbers('morgan.log')).toThrow('state the unit')
+    expect(numbers('morgan.log latency (ms)')).toEqual(Array.from({ length: 40 }, () => 0.0125))
+    expect(() => numbers('whole.log latency (ms)')).toThrow('is in s, and not in ms')
+  })
+
+  it('shows the escape bytes of paths as text', () => {
+    expect(() => numbers('escapes.log latency where path = /a')).toThrow(String.raw`it has /\u001b[2J\u009b`)
   })
 
   it.each(['trace(logs.zip)', 'profile(access.log.2.gz)', 'profile(whole.log, 20s)'])(

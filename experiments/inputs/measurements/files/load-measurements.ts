@@ -1,13 +1,16 @@
 /**
- * Reads measurement files from disk. `matching-paths.ts` expands `*`. `data-texts.ts` unpacks gzip and zip, decodes the
- * text, and rejects files that are too large for memory. Parsing is left to the parent folder.
+ * Reads measurement files from disk. `matching-paths.ts` expands `*`. `log-texts.ts` streams a log; `data-texts.ts`
+ * reads any other file whole, and rejects those that are too large for memory. Parsing is left to the parent folder.
  * @module
  */
 import { statSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { combined, readSource, type Source } from '../read-measurements.ts'
-import { MeasurementError, type Measurements } from '../measured-load.ts'
-import { dataFiles, dataText, type Unpacked } from './data-texts.ts'
+import { textOfFile } from '../../../../analysis/text-of-file.ts'
+import type { LogOptions } from '../logs/log-format.ts'
+import { findLog } from '../logs/read-log.ts'
+import { combined, readSummary, type Source } from '../read-measurements.ts'
+import { MeasurementError, type Measurements, visible } from '../measured-load.ts'
+import { fileTexts } from './log-texts.ts'
 import { matchingPaths } from './matching-paths.ts'
 
 /** Locust writes these beside its statistics. */
@@ -19,7 +22,7 @@ const withoutMeasurements = /^\s*$|^"?(?:Method"?,"?Name"?,"?Error|Count"?,"?Mes
  * @param folder where relative paths start
  * @throws RangeError that says where, what and what to do
  */
-export function loadMeasurements(paths: readonly string[], folder = '.'): Measurements {
+export function loadMeasurements(paths: readonly string[], folder = '.', options: LogOptions = {}): Measurements {
   const found = paths.flatMap((path) => {
     const files = matchingPaths(path, folder)
     if (files.length === 0) throw new MeasurementError(path, 'there is no such file')
@@ -28,11 +31,17 @@ export function loadMeasurements(paths: readonly string[], folder = '.'): Measur
   const sources: Source[] = []
   const empty: string[] = []
   for (const path of new Set(found)) {
-    for (const { member, bytes } of contentOf(path, folder)) {
-      const name = member === '' ? path : `${path}/${member}`
-      const text = dataText(bytes, (line, problem) => new MeasurementError(`${name}:${line}`, problem))
-      if (withoutMeasurements.test(text)) empty.push(name)
-      else sources.push(readSource(name, text))
+    const file = resolve(folder, path)
+    if (statSync(file).isDirectory())
+      throw new MeasurementError(path, `this is a folder; name its files, as in ${join(path, '*.csv')}`)
+    for (const content of readable(path, () => fileTexts(file, path))) {
+      const name = content.member === '' ? path : `${path}/${content.member}`
+      const log = findLog(name, content, options)
+      const fail = (line: number, problem: string): Error => new MeasurementError(`${name}:${line}`, problem)
+      const text = log === undefined ? textOfFile(readable(name, content.bytes), fail) : ''
+      if (log !== undefined) sources.push(log.read())
+      else if (withoutMeasurements.test(text)) empty.push(visible(name))
+      else sources.push(readSummary(name, text, options))
     }
   }
   if (sources.length === 0) throw new MeasurementError(paths.join(', '), 'there are no measurements in it')
@@ -40,13 +49,11 @@ export function loadMeasurements(paths: readonly string[], folder = '.'): Measur
   return { ...all, notes: [...all.notes, ...empty.map((name) => `${name} has no measurements and is left out.`)] }
 }
 
-function contentOf(path: string, folder: string): Unpacked[] {
-  const file = resolve(folder, path)
-  if (statSync(file).isDirectory())
-    throw new MeasurementError(path, `this is a folder; name its files, as in ${join(path, '*.csv')}`)
+function readable<T>(path: string, read: () => T): T {
   try {
-    return dataFiles(file)
+    return read()
   } catch (error) {
+    if (error instanceof MeasurementError) throw error
     throw new MeasurementError(path, `cannot be read: ${(error as Error).message}`)
   }
 }

@@ -10,9 +10,19 @@ export function matchingPaths(path: string, folder: string): string[] {
   if (existsSync(resolve(folder, path))) return [path]
   const parent = resolve(folder, dirname(path))
   if (!path.includes('*') || !existsSync(parent) || !statSync(parent).isDirectory()) return []
-  const parts = basename(path)
-    .split('*')
-    .map((part) => part.replace(/\W/g, '\\$&'))
-  const names = readdirSync(parent).filter((name) => new RegExp(`^${parts.join('.*')}$`).test(name))
+  const names = readdirSync(parent).filter((name) => matches(name, basename(path).split('*')))
   return names.sort().map((name) => join(dirname(path), name))
+}
+
+/** Whether a name consists of some parts, with any characters between them. */
+function matches(name: string, [first, ...others]: readonly string[]): boolean {
+  const last = others.pop()
+  if (last === undefined) return name === first
+  let from = first!.length
+  for (const part of others) {
+    const found = name.indexOf(part, from)
+    if (found < 0) return false
+    from = found + part.length
+  }
+  return name.startsWith(first!) && name.slice(from).endsWith(last)
 }

@@ -8,7 +8,7 @@
  */
 import { average, moments } from '../../../../analysis/statistics/moments.ts'
 import { sortedQuantile } from '../../../../analysis/statistics/sample-quantile.ts'
-import { timeBetween } from '../../../../models/contract/arrivals/arrival-times.ts'
+import { roundedQuantity } from '../../../../models/contract/values/quantity.ts'
 import type { RequestLog } from '../logs/request-log.ts'
 import {
   type MeasuredLoad,
@@ -34,36 +34,27 @@ const fewestRequests = 30
 /** Share by which two plateaus of one rate may differ. */
 const rateTolerance = 0.04
 
-/** Requests, with the ascending times at which the successful ones ended. */
+/** Requests, with room for a number for each, which one step after the other uses. */
 interface Observed extends MeasuredRequests {
-  readonly ends: Float64Array
+  readonly scratch: Float64Array
 }
 
 /** The loads in a log of single requests. Latencies are those of successful requests, as clients report them. */
-export function loadsOfLog({ path, format, requests: all, isClosed, notes }: RequestLog): Measurements {
-  const start = all[0]!.time
-  const hasLatencies = all.some(({ latency }) => latency >= 0)
-  const column = (valueOf: (request: (typeof all)[number]) => number): Float64Array =>
-    new Float64Array(all.map(valueOf))
-  const requests: MeasuredRequests = {
-    arrivals: column(({ time }) => timeBetween(start, time)),
-    ...(hasLatencies && { latencies: column(({ latency }) => latency) }),
-    succeeded: new Uint8Array(all.map(({ succeeded }) => Number(succeeded))),
-  }
-  const { arrivals, latencies, succeeded } = requests
-  const ends = arrivals.map((time, i) => time + (latencies?.[i] || 0)).filter((_, i) => succeeded[i] === 1)
-  const observed = { ...requests, ends: ends.sort() }
-  const byUsers = isClosed
-    ? loadsIn(
-        path,
-        observed,
-        periodsOfUsers(
-          arrivals,
-          column(({ users }) => users),
-        ),
-        'clients',
-      )
-    : undefined
+export function loadsOfLog({
+  path,
+  format,
+  start,
+  arrivals,
+  latencies,
+  succeeded,
+  users,
+  notes,
+}: RequestLog): Measurements {
+  if (Number.isNaN(start))
+    throw new MeasurementError(path, 'its lines have no times, so the load is unknown; log the time of each request')
+  const requests: MeasuredRequests = { arrivals, ...(latencies && { latencies }), succeeded }
+  const observed = { ...requests, scratch: new Float64Array(arrivals.length) }
+  const byUsers = users && loadsIn(path, observed, periodsOfUsers(arrivals, users), 'clients')
   // Several numbers of users are used as they are. A single one may hide a rate that a timer sets: see `isPaced`.
   const byRate =
     byUsers !== undefined && byUsers.loads.length > 1
@@ -74,7 +65,7 @@ export function loadsOfLog({ path, format, requests: all, isClosed, notes }: Req
   if (loads.length === 0)
     throw new MeasurementError(
       path,
-      `too few requests (${all.length}), or too short a time, to show a load; record for longer`,
+      `too few requests (${arrivals.length}), or too short a time, to show a load; record for longer`,
     )
   const missing = `${path} has no request times, so only arrivals are known: log $request_time (nginx) or %D (Apache).`
   const isRounded = loads.some(({ metrics }) => metrics.p50Latency?.value === 0)
@@ -83,8 +74,36 @@ export function loadsOfLog({ path, format, requests: all, isClosed, notes }: Req
     format,
     loads,
     requests,
-    notes: [...notes, note, ...(hasLatencies ? [] : [missing]), ...(isRounded ? [rounded] : [])],
+    notes: [...notes, note, ...(latencies ? littleNotes(path, loads) : [missing]), ...(isRounded ? [rounded] : [])],
   }
+}
+
+/**
+ * Checks a closed loop by Little's law: users = throughput × (latency + think time). The think time that follows cannot
+ * be negative, and should not grow with the load.
+ */
+function littleNotes(path: string, loads: readonly MeasuredLoad[]): string[] {
+  const checked = loads.flatMap(({ clients, metrics: { throughput, meanLatency, success } }) => {
+    if (clients === undefined || !throughput?.value || !meanLatency || success!.value < 0.95) return []
+    const [latency, cycle] = [meanLatency.value, (clients * success!.value) / throughput.value]
+    return [{ clients, latency, think: cycle - latency, inProgress: throughput.value * latency }]
+  })
+  const [low, high] = [checked[0], checked.at(-1)]
+  const excess = checked.findLast(({ clients, inProgress }) => inProgress > 1.2 * clients + 0.5)
+  if (excess !== undefined) {
+    const found = `by Little's law ${excess.inProgress.toFixed(1)} requests are in progress where the file has ${excess.clients} users`
+    const causes =
+      'the test ran on several machines and counts the users of one, or each user sends requests in parallel'
+    return [
+      `${path}: ${found}, so its loads are too low. Most likely ${causes}; give the true numbers in a table of loads.`,
+    ]
+  }
+  if (low === undefined || high!.think <= 1.5 * low.think + high!.latency / 2) return []
+  const [before, after] = [low, high!].map(
+    ({ clients, think }) => `${roundedQuantity(Math.max(0, think), 's')} at ${clients} users`,
+  )
+  const causes = 'they wait for a connection, a timer limits the rate, or the load generator is overloaded'
+  return [`${path}: by Little's law users spend ${before} and ${after} outside their requests. Most likely ${causes}.`]
 }
 
 /** A fixed number of users sends more only where responses come sooner. Otherwise a timer sets the rate. */
@@ -101,14 +120,20 @@ function loadsIn(
   kind: 'rate' | 'clients',
 ): { loads: MeasuredLoad[]; note: string } {
   const { groups, isStepped } = loadGroups(periods, kind === 'rate' ? rateTolerance : 0)
-  const all = groups.map((group) => {
+  const parts = groups.map((group) => [group, ...batchesOf(group, batchCount)])
+  const ends = sortedEnds(observed)
+  const throughputs = parts.map((ofGroup) => ofGroup.map((part) => countIn(ends, part) / lengthOf(part)))
+  const all = groups.map((group, g) => {
     const [duration, requests] = [lengthOf(group), countIn(observed.arrivals, group)]
-    const batches = batchesOf(group, batchCount).map((batch) => metricsIn(observed, batch, requests))
+    const [whole, ...batches] = parts[g]!.map((part, i) => ({
+      throughput: throughputs[g]![i]!,
+      ...metricsIn(observed, part, requests),
+    }))
     return {
       [kind]: kind === 'rate' ? requests / duration : Math.round(levelOf(group)),
       duration,
       requests,
-      metrics: withStandardErrors(metricsIn(observed, group, requests), batches),
+      metrics: withStandardErrors(whole!, batches),
       place: placeOf(path, group),
     }
   })
@@ -120,24 +145,30 @@ function loadsIn(
   return { loads, note: `${path}: loads are taken from ${how}, with ${used} of ${observed.arrivals.length} requests.` }
 }
 
+/** The ascending times at which the successful requests ended. Valid until the scratch is used again. */
+function sortedEnds({ arrivals, latencies, succeeded, scratch }: Observed): Float64Array {
+  let count = 0
+  for (let i = 0; i < arrivals.length; i++)
+    if (succeeded[i] === 1) scratch[count++] = arrivals[i]! + (latencies?.[i] || 0)
+  return scratch.subarray(0, count).sort()
+}
+
 /** @param total requests of the whole load, which decides what percentiles it has */
 function metricsIn(
-  { arrivals, latencies, succeeded, ends }: Observed,
+  { arrivals, latencies, succeeded, scratch }: Observed,
   periods: readonly Period[],
   total: number,
 ): Record<string, number> {
-  const times: number[] = []
-  let good = 0
+  let [good, timed] = [0, 0]
   for (const { from, to } of periods) {
     for (let i = firstFrom(arrivals, from); arrivals[i]! < to; i++) {
       good += succeeded[i]!
-      if (succeeded[i] === 1 && latencies !== undefined && latencies[i]! >= 0) times.push(latencies[i]!)
+      if (succeeded[i] === 1 && latencies !== undefined && latencies[i]! >= 0) scratch[timed++] = latencies[i]!
     }
   }
-  const sorted = new Float64Array(times).sort()
+  const sorted = scratch.subarray(0, timed).sort()
   const known = percentiles.filter((percent) => total * (100 - percent) >= 100)
   return {
-    throughput: countIn(ends, periods) / lengthOf(periods),
     success: good / countIn(arrivals, periods),
     meanLatency: average(sorted),
     ...Object.fromEntries(known.map((percent) => [`p${percent}Latency`, sortedQuantile(sorted, percent / 100)])),

@@ -2,8 +2,9 @@
  * Reads the result files of JMeter (JTL), in CSV or XML. A sample is what JMeter records of one request.
  * @module
  */
-import { cellsOf, eachLine, hasOpenQuote, numberOf, separatorOf, timeReader } from './lines.ts'
-import { followsPlan, isFailure, LogBuilder, type RequestLog } from './request-log.ts'
+import { getOrInsert } from '../../../../models/contract/values/maps.ts'
+import { cellsOf, hasOpenQuote, numberOf, separatorOf, splitAt, timeReader } from './lines.ts'
+import { type LogFormat, type Recogniser, usersFollowPlan } from './log-format.ts'
 
 /** The fields of a sample by their names in XML, with those in CSV. */
 const inCsv = {
@@ -30,14 +31,14 @@ const defaults: Readonly<Record<number, string>> = {
 }
 
 /** How a JTL in CSV is laid out. */
-export interface JtlLayout {
+interface JtlLayout {
   /** Undefined for a file without one. */
   readonly header: string | undefined
   readonly separator: string
   readonly names: readonly string[]
 }
 
-export function jtlLayout(lines: readonly string[]): JtlLayout | undefined {
+function jtlLayout(lines: readonly string[]): JtlLayout | undefined {
   const header = lines.slice(0, 10).find((written) => /\btimeStamp\b/i.test(written) && /\belapsed\b/i.test(written))
   if (header === undefined) return lines.slice(0, 10).map(layoutOfSample).find(Boolean)
   const separator = separatorOf(header)
@@ -65,59 +66,51 @@ function wholeOf(text: string | undefined): number {
   return numberOf(text?.replace(/^[1-9]\d{0,2}(?:[,.\s]\d{3})+$/, (grouped) => grouped.replace(/\D/g, '')))
 }
 
-export function readJtlCsv(path: string, text: string, { header, separator, names }: JtlLayout): RequestLog {
-  const log = new LogBuilder(path)
-  const add = sampleAdder(log)
+export const jmeterCsv: Recogniser = (lines) => {
+  const layout = jtlLayout(lines)
+  if (layout === undefined) return undefined
+  const { header, separator, names } = layout
   const places = new Map(Object.entries(inCsv).map(([field, name]) => [field, names.indexOf(name)]))
   let begun = ''
-  let parent: { label?: string | undefined; thread?: string | undefined } = {}
-  eachLine(text, (part, line) => {
-    // A message in quotes may go on over several lines.
+  let parent: { label: string; thread?: string | undefined } | undefined
+  const format = ofSamples('JMeter CSV', (part) => {
+    // A message in quotes may go on over several lines, but not into the next sample.
+    if (begun.length > 65_536 || /^\d{13}\D\d/.test(part)) begun = ''
     const written = begun === '' ? part : `${begun} ${part}`
     begun = hasOpenQuote(part) === (begun === '') ? written : ''
-    if (begun !== '' || written === header) return
+    if (begun !== '' || written === header) return 'other'
     const cells = cellsOf(written, separator)
-    if (cells.every((cell) => cell === '')) return
+    if (cells.every((cell) => cell === '')) return 'other'
     const sample: Sample = (field) => cells[places.get(field)!]
+    const [label = '', thread] = [sample('lb'), sample('tn')]
     // Redirects and embedded resources follow their sample as `label-0`, `label-1`.
-    if (
-      sample('tn') === parent.thread &&
-      /^(.*?)(?:-\d+)+$/.exec(sample('lb')?.replace(parent.label!, '') ?? '')?.[1] === ''
-    )
-      return
-    parent = { label: sample('lb'), thread: sample('tn') }
-    if (cells.length <= places.get('s')!) log.skip(written, line)
-    else if (!isTransaction(sample)) add(sample, written, line)
+    const isPart = parent && label.startsWith(parent.label) && /^(?:-\d+)+$/.test(label.slice(parent.label.length))
+    if (isPart && thread === parent!.thread) return 'other'
+    parent = { label, thread }
+    return cells.length <= places.get('s')! ? undefined : isTransaction(sample) ? 'other' : sample
   })
-  return finished(log, 'JMeter CSV')
-}
-
-export function isJtlXml(lines: readonly string[]): boolean {
-  return lines.slice(0, 5).some((written) => written.includes('<testResults'))
+  const cells = cellsOf(header ?? lines[0]!, separator)
+  return cells.some((cell) => /^\d+$/.test(cell)) ? format : { ...format, header: cells }
 }
 
 /** Reads the tags one by one: the file of a test that was stopped has no end, and responses are often invalid XML. */
-export function readJtlXml(path: string, text: string): RequestLog {
-  const log = new LogBuilder(path)
-  const add = sampleAdder(log)
-  /** For each open sample, whether it is a request, so that those within are parts of it. */
-  const open: boolean[] = []
-  let [line, lineEnd] = [1, text.indexOf('\n')]
-  for (const { 0: tag, 1: closes, index } of text.matchAll(
-    /<(\/?)(?:httpSample|sample)\b(?:[^<>"']|"[^"<]*"|'[^'<]*')*>/g,
-  )) {
-    for (; lineEnd >= 0 && lineEnd < index; line++) lineEnd = text.indexOf('\n', lineEnd + 1)
-    if (closes) open.pop()
-    else {
-      const values = new Map(
-        Array.from(tag.matchAll(/(\w+)\s*=\s*(["'])(.*?)\2/gs), ([, name, , value]) => [name, value]),
-      )
-      const sample: Sample = (field) => values.get(field)
-      if (!isTransaction(sample) && !open.includes(true)) add(sample, tag, line)
-      if (!tag.endsWith('/>')) open.push(!isTransaction(sample))
-    }
-  }
-  return finished(log, 'JMeter XML')
+export const jmeterXml: Recogniser = (lines) => {
+  if (!lines.slice(0, 5).some((written) => written.includes('<testResults'))) return undefined
+  /** Samples that are open, and how many of them are outside the request that is open, whose parts do not count. */
+  let [depth, outside] = [0, Infinity]
+  const format = ofSamples('JMeter XML', (tag) => {
+    const closes = /^(\/?)(?:httpSample|sample)\b/.exec(tag)?.[1]
+    if (closes === '/' && --depth <= outside) outside = Infinity
+    if (closes !== '') return 'other'
+    if (!tag.endsWith('>')) return undefined
+    const attributes = tag.matchAll(/\s(\w+)\s*=\s*("[^"]*"|'[^']*')/g)
+    const values = new Map(Array.from(attributes, ([, name, value]) => [name, value!.slice(1, -1)]))
+    const sample: Sample = (field) => values.get(field)
+    const isRequest = depth <= outside && !isTransaction(sample)
+    if (!tag.endsWith('/>')) [outside, depth] = [isRequest ? depth : outside, depth + 1]
+    return isRequest ? sample : 'other'
+  })
+  return { ...format, split: splitAt('<') }
 }
 
 /** A Transaction Controller sums up samples that are listed as well. */
@@ -125,32 +118,41 @@ function isTransaction(sample: Sample): boolean {
   return sample('rm')?.startsWith('Number of samples in transaction') === true
 }
 
-function sampleAdder(log: LogBuilder): (sample: Sample, written: string, line: number) => void {
-  const timeOf = timeReader()
-  return (sample, written, line) => {
-    const [time, latency] = [timeOf(sample('ts')), wholeOf(sample('t')) / 1000]
-    if (!(time > 0 && latency >= 0)) return log.skip(written, line)
-    const [status = '', name = '', success] = [sample('rc'), sample('lb'), sample('s')]
-    const succeeded = success ? /^(?:true|1|wahr|vrai)$/i.test(success) : !isFailure(status)
-    log.requests.push({
-      time,
-      latency,
-      users: wholeOf(sample('na')),
-      succeeded,
-      status,
-      name,
-      bytes: wholeOf(sample('by')),
-      line,
-    })
+function ofSamples(name: string, sampleOf: (written: string) => Sample | 'other' | undefined): LogFormat {
+  /** A remote machine puts its address before the names of its threads: `host-Group 1-7`. The addresses, by group. */
+  const hosts = new Map<string, Set<string>>()
+  let machines = 1
+  return {
+    name,
+    logged: 'start',
+    unit: 'ms',
+    fieldsOf(written) {
+      const sample = sampleOf(written)
+      if (typeof sample !== 'function') return sample
+      const [latency, success] = [wholeOf(sample('t')), sample('s')]
+      if (!(latency >= 0)) return undefined
+      const [, host, group] = /^([\w.:-]{1,255})-([^-]* \d+)-\d+$/.exec(sample('tn') ?? '') ?? []
+      if (host !== undefined && hosts.size < 1000 && machines < 1000)
+        machines = Math.max(machines, getOrInsert(hosts, group!, () => new Set()).add(host).size)
+      return {
+        time: sample('ts') ?? '',
+        latency,
+        status: sample('rc'),
+        succeeded: success ? /^(?:true|1|wahr|vrai)$/i.test(success) : undefined,
+        name: sample('lb'),
+        bytes: wholeOf(sample('by')),
+        users: wholeOf(sample('na')),
+      }
+    },
+    finish(log) {
+      const isClosed = usersFollowPlan(log)
+      if (isClosed && machines > 1) {
+        for (let i = 0; i < log.count; i++) log.users![i]! *= machines
+        log.notes.push(
+          `${log.path}: JMeter ran on ${machines} machines, so the users are ${machines} times allThreads.`,
+        )
+      }
+      return { isClosed }
+    },
   }
-}
-
-/**
- * Completes the log. The test counts as a closed loop if its number of threads is known and rarely changes direction.
- */
-function finished(log: LogBuilder, format: string): RequestLog {
-  // Threads are counted when a sample ends, which is the order of the file.
-  const bySecond = new Map(log.requests.map(({ time, latency, users }) => [Math.floor(time + latency), users]))
-  const users = [...bySecond].sort(([a], [b]) => a - b).map(([, count]) => count)
-  return log.finish(format, 'start', users.every((count) => count >= 0) && users.some(Boolean) && followsPlan(users))
 }

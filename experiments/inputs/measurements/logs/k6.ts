@@ -3,8 +3,9 @@
  * @module
  */
 import { largest } from '../../../../analysis/extremes.ts'
-import { cellsOf, eachLine, numberOf, objectOf, separatorOf, timeReader } from './lines.ts'
-import { followsPlan, isFailure, LogBuilder, type LoggedRequest, type RequestLog } from './request-log.ts'
+import { cellsOf, numberOf, objectOf, separatorOf, timeReader } from './lines.ts'
+import { followsPlan, type LogFormat, type Recogniser } from './log-format.ts'
+import type { LogBuilder } from './request-log.ts'
 
 /** A value of a metric, with its tags. */
 interface Point {
@@ -14,81 +15,100 @@ interface Point {
   readonly tag: (name: string) => string | undefined
 }
 
-/** Nine of ten lines are of other metrics, and are not taken apart. */
-const wanted = /\b(?:http_req_duration|grpc_req_duration|vus|vus_max|dropped_iterations)\b/
+/** Most lines are of other metrics, and are not taken apart. */
+const wanted = /\b(?:http_req_duration|http_req_blocked|grpc_req_duration|vus|vus_max|dropped_iterations)\b/
 
-/** The header of `--out csv`. */
-export function k6Header(lines: readonly string[]): string | undefined {
-  return lines.find((written) => /\bmetric_name\b/i.test(written) && /\bmetric_value\b/i.test(written))
-}
-
-export function isK6Json(lines: readonly string[]): boolean {
-  return lines
-    .slice(0, 5)
-    .some((written) => /"type": ?"(?:Metric|Point)"/.test(written) && written.includes('"metric"'))
-}
-
-export function readK6Csv(path: string, text: string, header: string): RequestLog {
-  const separator = separatorOf(header)
-  const places = new Map(cellsOf(header.toLowerCase(), separator).map((name, i) => [name, i]))
-  return readPoints(path, text, 'k6 CSV', (written) => {
+export const k6Csv: Recogniser = (lines) => {
+  const first = lines.find((written) => /\bmetric_name\b/i.test(written) && /\bmetric_value\b/i.test(written))
+  if (first === undefined) return undefined
+  const separator = separatorOf(first)
+  const header = cellsOf(first, separator)
+  const places = new Map(header.map((name, i) => [name.toLowerCase(), i]))
+  const format = ofPoints('k6 CSV', (written) => {
     const cells = cellsOf(written, separator)
     const tag = (name: string): string | undefined => cells[places.get(name) ?? -1]
     return { metric: tag('metric_name') ?? '', time: tag('timestamp'), value: numberOf(tag('metric_value')), tag }
   })
+  return { ...format, header }
 }
 
-export function readK6Json(path: string, text: string): RequestLog {
-  return readPoints(path, text, 'k6 JSON', (written) => {
+export const k6Json: Recogniser = (lines) => {
+  const isK6 = (written: string): boolean => /"type": ?"(?:Metric|Point)"/.test(written) && written.includes('"metric"')
+  if (!lines.slice(0, 5).some(isK6)) return undefined
+  return ofPoints('k6 JSON', (written) => {
     const { type, metric, data } = objectOf(written) ?? { metric: wanted.exec(written)![0] }
-    const { time, value = NaN, tags } = (data ?? {}) as { time?: string; value?: number; tags?: Record<string, string> }
-    return { metric: type === 'Metric' ? '' : String(metric), time, value, tag: (name) => tags?.[name] }
-  })
-}
-
-function readPoints(path: string, text: string, format: string, pointOf: (written: string) => Point): RequestLog {
-  const log = new LogBuilder(path)
-  const timeOf = timeReader()
-  const vus: { time: number; value: number }[] = []
-  const scenarios = new Set<string | undefined>()
-  let [allocated, dropped] = [0, 0]
-  eachLine(text, (written, line) => {
-    if (!wanted.test(written)) return
-    const { metric, time: logged, value, tag } = pointOf(written)
-    if (!wanted.test(metric)) return
-    const time = timeOf(logged)
-    if (!(time > 0 && value >= 0)) log.skip(written, line)
-    else if (metric === 'vus') vus.push({ time, value })
-    else if (metric === 'vus_max') allocated = Math.max(allocated, value)
-    else if (metric === 'dropped_iterations') dropped += value
-    else if (!/^::(?:setup|teardown)/.test(tag('group') ?? '')) {
-      const [status = '', expected] = [tag('status'), tag('expected_response')]
-      const byStatus = metric.startsWith('grpc') ? status === '0' : !isFailure(status)
-      const succeeded = expected ? expected.toLowerCase() === 'true' : byStatus
-      const name = tag('name') ?? ''
-      scenarios.add(tag('scenario'))
-      log.requests.push({ time, latency: value / 1000, users: NaN, succeeded, status, name, bytes: NaN, line })
+    const { time, value, tags } = (data ?? {}) as { time?: unknown; value?: unknown; tags?: Record<string, unknown> }
+    const text = (one: unknown): string | undefined => (typeof one === 'string' ? one : undefined)
+    return {
+      metric: type === 'Metric' ? '' : (text(metric) ?? ''),
+      time: typeof time === 'number' ? String(time) : text(time),
+      value: typeof value === 'number' ? value : numberOf(text(value)),
+      tag: (name) => text(tags?.[name]),
     }
   })
-  // The file does not name the executor. Those with an arrival rate keep spare VUs, or else drop iterations.
-  const users = vus.sort((a, b) => a.time - b.time).map(({ value }) => value)
-  const usesAll = largest(users) >= (scenarios.size > 1 ? 1 : 0.9 * allocated)
-  const isClosed = users.length > 0 && dropped === 0 && usesAll && followsPlan(users)
-  if (isClosed)
-    setUsers(
-      log.requests.sort((a, b) => a.time - b.time),
-      vus,
-    )
-  if (dropped > 0)
-    log.notes.push(`${path}: k6 dropped ${dropped} iterations for lack of VUs; rates count the requests that it sent.`)
-  return log.finish(format, 'end', isClosed)
+}
+
+function ofPoints(name: string, pointOf: (written: string) => Point): LogFormat {
+  const timeOf = timeReader()
+  const vus: { time: number; value: number }[] = []
+  const blocked: number[] = []
+  const scenarios = new Set<string | undefined>()
+  let [allocated, dropped] = [0, 0]
+  return {
+    name,
+    logged: 'end',
+    unit: 'ms',
+    fieldsOf(written) {
+      if (!wanted.test(written)) return 'other'
+      const { metric, time: logged, value, tag } = pointOf(written)
+      if (!wanted.test(metric) || /^::(?:setup|teardown)/.test(tag('group') ?? '')) return 'other'
+      const time = timeOf(logged)
+      if (!(time > 0 && value >= 0)) return undefined
+      if (metric === 'vus') vus.push({ time, value })
+      else if (metric === 'vus_max') allocated = Math.max(allocated, value)
+      else if (metric === 'dropped_iterations') dropped += value
+      else if (metric === 'http_req_blocked') blocked.push(value / 1000)
+      else {
+        const [status, expected] = [tag('status'), tag('expected_response')]
+        const byStatus = metric.startsWith('grpc') ? status === '0' : undefined
+        const succeeded = expected ? expected.toLowerCase() === 'true' : byStatus
+        if (scenarios.size < 2) scenarios.add(tag('scenario'))
+        return { time, latency: value, status, succeeded, name: tag('name') }
+      }
+      return 'other'
+    },
+    finish(log) {
+      addBlocked(log, blocked)
+      // The file does not name the executor. Those with an arrival rate keep spare VUs, or else drop iterations.
+      const users = vus.sort((a, b) => a.time - b.time).map(({ value }) => value)
+      const usesAll = largest(users) >= (scenarios.size > 1 ? 1 : 0.9 * allocated)
+      const isClosed = users.length > 0 && dropped === 0 && usesAll && followsPlan(users)
+      if (isClosed) setUsers(log, vus)
+      const lack = `k6 dropped ${dropped} iterations for lack of VUs; rates count the requests that it sent`
+      if (dropped > 0) log.notes.push(`${log.path}: ${lack}.`)
+      return { isClosed }
+    },
+  }
+}
+
+/** `http_req_duration` leaves out the wait for a connection. It counts where it is more than a tenth of the total. */
+function addBlocked({ path, count, latencies, notes }: LogBuilder, blocked: readonly number[]): void {
+  const waited = blocked.reduce((sum, time) => sum + time, 0)
+  const share = waited / latencies.subarray(0, count).reduce((sum, time) => sum + time, waited)
+  if (!(share > 0.1)) return
+  // Each request has one point of each metric, but for the last of a file that is cut.
+  const arePaired = Math.abs(blocked.length - count) <= 1
+  for (let i = 0; arePaired && i < count; i++) latencies[i]! += blocked[i] ?? 0
+  const wait = `requests waited for a connection (http_req_blocked) for ${Math.round(100 * share)} % of their time`
+  notes.push(`${path}: ${wait}; this is ${arePaired ? 'added to' : 'missing from'} http_req_duration.`)
 }
 
 /** k6 counts its VUs once a second; each request gets the mean of the counts around it. */
-function setUsers(requests: readonly LoggedRequest[], vus: readonly { time: number; value: number }[]): void {
+function setUsers(log: LogBuilder, vus: readonly { time: number; value: number }[]): void {
+  log.sort()
   let i = 0
-  for (const request of requests) {
-    while (i + 1 < vus.length && vus[i + 1]!.time <= request.time) i++
-    request.users = Math.round((vus[i]!.value + (vus[i + 1] ?? vus[i]!).value) / 2)
-  }
+  log.users = Float32Array.from({ length: log.count }, (_, request) => {
+    while (i + 1 < vus.length && vus[i + 1]!.time <= log.times[request]!) i++
+    return Math.round((vus[i]!.value + (vus[i + 1] ?? vus[i]!).value) / 2)
+  })
 }

@@ -1,22 +1,80 @@
 import { secondsSince1970 } from '../../../../models/contract/data/time-scale.ts'
 import { secondsOfDate } from '../../table/date-times.ts'
 
-/** Calls `visit` with each line that is not blank and its number, without making a list of them. */
-export function eachLine(text: string, visit: (written: string, line: number) => void): void {
-  const lineEnd = text.includes('\n') ? '\n' : '\r'
-  for (let from = 0, line = 1; from < text.length; line++) {
-    const found = text.indexOf(lineEnd, from)
-    const to = found < 0 ? text.length : found
-    const written = text.slice(from, to).trim()
-    if (written !== '') visit(written, line)
-    from = to + 1
+/** The text of a file, in pieces, so that a large one is never in memory as a whole. */
+export interface LogText {
+  /** Starts at the beginning with each call. */
+  chunks(): Iterable<string>
+  /** Changes when the text does; without it, nothing that was read is kept for later. */
+  readonly version?: string
+}
+
+export const inMemory = (text: string): LogText => ({ chunks: () => [text] })
+
+/** The characters by which a format is recognised. */
+export function beginningOf(text: LogText): string {
+  let start = ''
+  for (const chunk of text.chunks()) {
+    start += withoutHoles(chunk)
+    if (start.length >= 65_536) break
+  }
+  return start.slice(0, 65_536)
+}
+
+/** A log that is truncated while its server writes on has NUL bytes in place of the old lines. */
+const withoutHoles = (chunk: string): string => (chunk.includes('\0') ? chunk.replace(/\0+/g, '') : chunk)
+
+/** Calls `visit` with each record of a text that is not blank, and the line on which it starts. */
+export type Splitter = (text: LogText, visit: (written: string, line: number) => void) => void
+
+/** Characters of a record beyond these are dropped. */
+const longestRecord = 4_000_000
+
+/** Splits at a character; by default, into lines. */
+export function splitAt(mark?: string): Splitter {
+  return (text, visit) => {
+    const start = beginningOf(text)
+    const end = mark ?? (start.includes('\r') && !start.includes('\n') ? '\r' : '\n')
+    let [begun, line] = ['', 1]
+    const complete = (record: string): void => {
+      const written = record.trim()
+      if (written !== '') visit(written, line)
+      line += mark === undefined ? 1 : record.split('\n').length - 1
+      begun = ''
+    }
+    for (const raw of text.chunks()) {
+      const chunk = withoutHoles(raw)
+      let from = 0
+      for (let to; (to = chunk.indexOf(end, from)) >= 0; from = to + 1) complete(begun + chunk.slice(from, to))
+      if (begun.length < longestRecord) begun += chunk.slice(from)
+    }
+    complete(begun)
   }
 }
 
-/** The lines by which a format is recognised. */
-export function firstLines(text: string): string[] {
+/** Splits an array of JSON into its objects, however they are spread over lines. */
+export const splitArray: Splitter = (text, visit) => {
+  let [begun, depth, line, firstLine, isQuoted, isEscaped] = ['', 0, 1, 1, false, false]
+  for (const chunk of text.chunks()) {
+    let from = 0
+    for (let i = 0; i < chunk.length; i++) {
+      const character = chunk[i]
+      if (character === '\n') line++
+      if (isEscaped) isEscaped = false
+      else if (character === '"') isQuoted = !isQuoted
+      else if (isQuoted) isEscaped = character === '\\'
+      else if (character === '{' && depth++ === 0) [begun, from, firstLine] = ['', i, line]
+      else if (character === '}' && --depth === 0) visit(begun + chunk.slice(from, i + 1), firstLine)
+    }
+    if (depth > 0 && begun.length < longestRecord) begun += chunk.slice(from)
+  }
+  if (depth > 0) visit(begun, firstLine)
+}
+
+/** The first records of a text. */
+export function firstLines(start: string, split = splitAt()): string[] {
   const lines: string[] = []
-  eachLine(text.slice(0, 65_536), (written) => lines.push(written))
+  split(inMemory(start), (written) => lines.push(written))
   return lines.slice(0, 200)
 }
 
@@ -31,7 +89,10 @@ export function cellsOf(written: string, separator: string): string[] {
   const cells: string[] = []
   for (let i = 0; i < pieces.length; i++) {
     let cell = pieces[i]!.trimStart()
-    while (cell.startsWith('"') && hasOpenQuote(cell) && i + 1 < pieces.length) cell += separator + pieces[++i]
+    for (let isOpen = cell.startsWith('"') && hasOpenQuote(cell); isOpen && i + 1 < pieces.length;) {
+      cell += separator + pieces[++i]
+      isOpen = !hasOpenQuote(pieces[i]!)
+    }
     cells.push(cell.startsWith('"') ? cell.trimEnd().slice(1, -1).replaceAll('""', '"').trim() : cell.trimEnd())
   }
   return cells
@@ -61,6 +122,7 @@ export function timeReader(): (text: string | undefined) => number {
   let last = ''
   let seconds = NaN
   return (text = '') => {
+    if (text.length > 64) return NaN
     // A spreadsheet that shows 1.77666E+12 has lost the time.
     if (/^\d+(?:[.,]\d+)?$|^\d[.,]\d{9,}e\+?\d+$/i.test(text)) return secondsSince1970(numberOf(text))
     const fraction = /(?<=:\d\d)[.,]\d+/.exec(text)?.[0]

@@ -1,6 +1,7 @@
-import { timeBetween } from '../../../../models/contract/arrivals/arrival-times.ts'
 import { type Column, tellOfFile } from '../../../../models/contract/data/input-texts.ts'
-import { logFields, type LoggedRequest, type RequestLog } from './request-log.ts'
+import { excerpt, visible } from '../measured-load.ts'
+import { unitQuestion } from './latency-unit.ts'
+import { type LogField, logFields, type RequestLog, type Selection } from './request-log.ts'
 
 const headings = {
   time: 'time (s)',
@@ -11,9 +12,6 @@ const headings = {
   success: 'success',
 } as const
 
-/** A column that every log of requests has. */
-export type LogField = keyof typeof headings
-
 export const logColumnNames = 'time, latency, bytes, status, path, success'
 
 /** The field that a name such as `latency` or `request_time` stands for; undefined for other names. */
@@ -22,35 +20,59 @@ export function logFieldOf(name: string): LogField | undefined {
   return Object.entries(logFields([name])).find(([, place]) => place === 0)?.[0] as LogField | undefined
 }
 
-function textOf(request: LoggedRequest, field: LogField, start: number): string {
-  if (field === 'time') return String(timeBetween(start, request.time))
-  const value = field === 'success' ? request.succeeded : request[field]
-  return Number.isNaN(value) ? '' : String(value)
+/** What the reader has to keep for a column, beside times and latencies. */
+export function selectionOf(field: LogField, condition: Selection['condition']): Selection | undefined {
+  const isKept = field === 'time' || field === 'latency'
+  return isKept && condition === undefined ? undefined : { field: isKept ? undefined : field, condition }
+}
+
+/** A column of a log. Its cells are made only when they are used. */
+export interface LogColumn extends Column {
+  /** Times and latencies without the detour through text, s; NaN where a request has none. */
+  readonly seconds?: Float64Array
 }
 
 /**
  * A field of the requests as a column, in the order of arrival. Times are those of arrival, from the first one on.
- * @param condition which requests count: a field and its value
+ * @param log read with `selectionOf` the field and the condition
  * @throws RangeError where no request has the field, or meets the condition
  */
-export function logColumn(log: RequestLog, field: LogField, condition?: readonly [LogField, string]): Column {
-  const { path, format, requests: all } = log
-  const start = all[0]!.time
-  const requests = condition ? all.filter((request) => textOf(request, condition[0], start) === condition[1]) : all
-  if (condition !== undefined && requests.length === 0) {
-    const kinds = [...new Set(all.map((request) => textOf(request, condition[0], start)))]
-    const some = `${kinds.slice(0, 8).join(', ')}${kinds.length > 8 ? ', ...' : ''}`
+export function logColumn(log: RequestLog, field: LogField, condition?: Selection['condition']): LogColumn {
+  const { path, format, selected, succeeded } = log
+  const chosen = <Values extends Float64Array | Int32Array>(values: Values): Values =>
+    condition ? (values.filter((_, i) => selected!.indices[i]! >= 0) as Values) : values
+  if (condition !== undefined && selected!.texts.length === 0) {
+    const some = selected!.seen.map((text, i) => (i < 8 ? excerpt(text).slice(1, -1) : '...')).join(', ')
     throw new RangeError(`${path} has no request with ${headings[condition[0]]} = ${condition[1]}; it has ${some}`)
   }
-  const cells = requests.map((request) => ({ text: textOf(request, field, start), line: request.line }))
-  if (cells.every(({ text }) => text === '')) {
+  const all = field === 'latency' ? log.latencies : field === 'time' && log.start >= 0 ? log.arrivals : undefined
+  const seconds = all && chosen(all)
+  if (!(seconds?.some((value) => value >= 0) ?? selected?.texts.some(Boolean))) {
     const remedy = 'log $request_time (nginx) or %D (Apache), or use its column "time" for the arrivals'
+    const question = unitQuestion(log.notes)
     const problem = field === 'latency' ? `request times: ${remedy}` : headings[field]
-    throw new RangeError([...log.notes, `${path} (${format}) has no ${problem}`].join(' '))
+    const message = [...log.notes, `${path} (${format}) has no ${problem}`].join(' ')
+    throw new RangeError(visible((field === 'latency' && question?.slice(0, -1)) || message))
   }
-  log.notes.forEach(tellOfFile)
-  const failed = requests.filter(({ succeeded }) => !succeeded).length
-  if (field === 'latency' && failed > 0 && condition === undefined)
-    tellOfFile(`${path}: ${failed} of ${all.length} requests failed; "latency where success = true" leaves them out.`)
-  return { cells, name: headings[field], header: Object.values(headings), line: 1, areArrivals: field === 'time' }
+  for (const note of log.notes) tellOfFile(visible(note))
+  const failed = succeeded.length - succeeded.reduce((sum, one) => sum + one, 0)
+  if (field === 'latency' && failed > 0 && condition === undefined) {
+    const remedy = '"latency where success = true" leaves them out'
+    tellOfFile(`${path}: ${failed} of ${succeeded.length} requests failed; ${remedy}.`)
+  }
+  // The unit that the user stated is that of the file. These cells are converted, and so have their own.
+  const unit = field === 'latency' && log.hasStatedUnit ? ' s' : ''
+  let cells: Column['cells'] | undefined
+  return {
+    get cells() {
+      return (cells ??= seconds
+        ? Array.from(seconds, (value) => ({ text: Number.isNaN(value) ? '' : `${value}${unit}`, line: 1 }))
+        : Array.from(chosen(selected!.indices), (index) => ({ text: visible(selected!.texts[index]!), line: 1 })))
+    },
+    ...(seconds && { seconds }),
+    name: unit ? 'latency' : headings[field],
+    header: Object.values(headings),
+    line: 1,
+    areArrivals: field === 'time',
+  }
 }

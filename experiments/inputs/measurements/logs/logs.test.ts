@@ -1,10 +1,16 @@
 import { describe, expect, it } from 'vitest'
-import { logFormatOf } from './read-log.ts'
-import type { RequestLog } from './request-log.ts'
+import { inMemory } from './lines.ts'
+import { logColumn } from './log-column.ts'
+import { findLog } from './read-log.ts'
+import type { LogField, RequestLog } from './request-log.ts'
 
-const read = (...lines: string[]): RequestLog => logFormatOf(lines.join('\n'))!.read('log', lines.join('\n'))
-const latencies = ({ requests }: RequestLog): number[] =>
-  requests.toSorted((a, b) => a.line - b.line).map(({ latency }) => latency)
+const read = (...lines: string[]): RequestLog => findLog('log', inMemory(lines.join('\n')))!.read()
+const latencies = (log: RequestLog): number[] => [...(log.latencies ?? log.arrivals.map(() => NaN))]
+
+function column(field: LogField, ...lines: string[]): string[] {
+  const log = findLog('log', inMemory(lines.join('\n')))!.read({ field, condition: undefined })
+  return logColumn(log, field).cells.map(({ text }) => text)
+}
 
 /** 5 January 2026, 09:00 UTC. */
 const nine = 1_767_603_600
@@ -27,14 +33,14 @@ describe('an access log', () => {
 
   it('of nginx is written when a request ends, and that of Apache has its start', () => {
     const [nginx, apache] = [read(combined('5.000')), read(combined('5000000'))]
-    expect([nginx, apache].map(({ requests }) => Math.floor(requests[0]!.time) - nine)).toEqual([-5, 0])
+    expect([nginx, apache].map(({ start }) => Math.floor(start) - nine)).toEqual([-5, 0])
     expect(latencies(apache)).toEqual([5])
     expect(apache.notes.join()).toContain('%D')
   })
 
   it('has exact arrivals with $msec', () => {
-    const { requests, isCoarse } = read(combined(`0.250 ${nine}.750`))
-    expect([requests[0]!.time, isCoarse]).toEqual([nine + 0.5, false])
+    const { start, isCoarse } = read(combined(`0.250 ${nine}.750`))
+    expect([start, isCoarse]).toEqual([nine + 0.5, false])
   })
 
   it.each([
@@ -46,12 +52,12 @@ describe('an access log', () => {
   })
 
   it('counts server errors and clients that gave up as failures, but not a missing page', () => {
-    const { requests } = read(...[404, 499, 503].map((status) => combined('0.100', status)))
-    expect(requests.filter(({ succeeded }) => succeeded).map(({ status }) => status)).toEqual(['404'])
+    const succeeded = [404, 499, 503].map((status) => read(combined('0.100', status)).succeeded[0])
+    expect(succeeded).toEqual([1, 0, 0])
   })
 
   it('tells of a line that is cut, and is refused where most are', () => {
-    expect(read(combined('0.100'), '10.0.0.1 - - [05/Ja').notes).toEqual([
+    expect(read(combined('rt=0.100'), '10.0.0.1 - - [05/Ja').notes).toEqual([
       'log:2 cannot be read as a request and is left out.',
     ])
     expect(() => read(combined('0.100'), 'a', 'b')).toThrow('log:2: 2 lines cannot be read as nginx access log')
@@ -67,35 +73,33 @@ describe('an access log', () => {
   ])('in JSON has a request time only where its unit is known: %j', (entry, seconds) => {
     const log = read(JSON.stringify(entry))
     expect(latencies(log)[0]).toEqual(seconds)
-    expect(Math.abs(log.requests[0]!.time - nine)).toBeLessThan(1)
+    expect(Math.abs(log.start - nine)).toBeLessThan(1)
   })
 })
 
 describe('the output of k6', () => {
-  const csv = (vus: readonly number[], ...more: string[]): RequestLog =>
-    read(
-      'metric_name,timestamp,metric_value,name,expected_response,status',
-      ...vus.flatMap((count, i) => [
-        `vus,${nine + i},${count},,,`,
-        `http_req_waiting,${nine + i},90.5,a,true,200`,
-        `http_req_duration,${nine + i},100.000000,"/a?b=1,2",${i > 0},200`,
-      ]),
-      ...more,
-    )
+  const csv = (vus: readonly number[], ...more: string[]): string[] => [
+    'metric_name,timestamp,metric_value,name,expected_response,status',
+    ...vus.flatMap((count, i) => [
+      `vus,${nine + i},${count},,,`,
+      `http_req_waiting,${nine + i},90.5,a,true,200`,
+      `http_req_duration,${nine + i},100.000000,"/a?b=1,2",${i > 0},200`,
+    ]),
+    ...more,
+  ]
 
   it('has a request for each http_req_duration', () => {
-    expect(csv([1, 1]).requests).toMatchObject([
-      { latency: 0.1, name: '/a?b=1,2', succeeded: false },
-      { succeeded: true },
-    ])
+    expect(latencies(read(...csv([1, 1])))).toEqual([0.1, 0.1])
+    expect(column('name', ...csv([1, 1]))).toEqual(['/a?b=1,2', '/a?b=1,2'])
+    expect(column('success', ...csv([1, 1]))).toEqual(['false', 'true'])
   })
 
   it('is of a closed loop only where all VUs run to a plan', () => {
     const most = (count: number): string => `vus_max,${nine},${count},,,`
-    expect(csv([2, 2, 4, 4, 1], most(4)).isClosed).toBe(true)
-    expect(csv([2, 2, 4, 4, 1], most(50)).isClosed).toBe(false)
-    expect(csv([2, 4, 1, 3, 2], most(4)).isClosed).toBe(false)
-    expect(csv([4, 4, 4], most(4), `dropped_iterations,${nine},1,,,`).isClosed).toBe(false)
+    expect('users' in read(...csv([2, 2, 4, 4, 1], most(4)))).toBe(true)
+    expect('users' in read(...csv([2, 2, 4, 4, 1], most(50)))).toBe(false)
+    expect('users' in read(...csv([2, 4, 1, 3, 2], most(4)))).toBe(false)
+    expect('users' in read(...csv([4, 4, 4], most(4), `dropped_iterations,${nine},1,,,`))).toBe(false)
   })
 
   it('in JSON has the end of each request', () => {
@@ -104,7 +108,7 @@ describe('the output of k6', () => {
       JSON.stringify({ type: 'Metric', data: { name: 'http_req_duration' }, metric: 'http_req_duration' }),
       JSON.stringify({ metric: 'http_req_duration', type: 'Point', data }),
     )
-    expect(log).toMatchObject({ requests: [{ time: nine + 0.5, latency: 0.25 }], notes: [] })
+    expect(log).toMatchObject({ start: nine + 0.5, latencies: Float64Array.of(0.25), notes: [] })
   })
 })
 
@@ -116,7 +120,12 @@ describe('a JTL of JMeter', () => {
     'grpThreads,allThreads,URL,Latency,IdleTime,Connect'
 
   it('is the same with and without its header', () => {
-    const expected = { isClosed: true, requests: [{ time: nine + 0.5, latency: 0.25, users: 3, succeeded: true }] }
+    const expected = {
+      start: nine + 0.5,
+      latencies: Float64Array.of(0.25),
+      users: Float32Array.of(3),
+      succeeded: Uint8Array.of(1),
+    }
     expect(read(header, row('home', 250))).toMatchObject(expected)
     expect(read(row('home', 250))).toMatchObject(expected)
     expect(latencies(read('A title', `${row('home', 250).replace(',250,', ',"1,250",')},`))).toEqual([1.25])
@@ -126,9 +135,9 @@ describe('a JTL of JMeter', () => {
     const sum = '"Number of samples in transaction : 2, number of failing samples : 1"'
     const rows = [row('home', 250), row('home-0', 50), row('buy', 500, '"no,\n""never"""', false), row('all', 750, sum)]
     const log = read(header, ...rows)
-    expect(log.requests.map(({ latency, succeeded }) => [latency, succeeded])).toEqual([
-      [0.25, true],
-      [0.5, false],
+    expect([latencies(log), [...log.succeeded]]).toEqual([
+      [0.25, 0.5],
+      [1, 0],
     ])
   })
 
@@ -139,9 +148,10 @@ describe('a JTL of JMeter', () => {
       `<httpSample t="250" ts="${nine}100" s="true" lb="a > b"><httpSample t="50" ts="${nine}100"/></httpSample></sample>`,
       `<httpSample t="500" ts="${nine}200" s="false"/>`,
     )
-    expect(log.requests.map(({ latency, line }) => [latency, line])).toEqual([
-      [0.25, 3],
-      [0.5, 4],
-    ])
+    expect(latencies(log)).toEqual([0.25, 0.5])
+  })
+
+  it('loses only the sample whose quote is never closed', () => {
+    expect(latencies(read(header, row('a', 250, '"cut'), row('b', 500), row('c', 750)))).toEqual([0.5, 0.75])
   })
 })

@@ -1,44 +1,171 @@
 /**
- * Readers for logs of single requests: k6, JMeter, and access logs as text or JSON. Each has a file of its own.
+ * The reader for logs of single requests. A format is a small description (`log-format.ts`): how to recognise it, the
+ * fields of a line, their unit, and what counts as a failure. The formats are listed in `recognisers`.
  *
- * This file recognises the format by the first lines. The readers use the helpers of `lines.ts`, and return a
- * `RequestLog` (`request-log.ts`). `log-column.ts` presents one field of a log as a column of data.
+ * The text comes in chunks (`lines.ts`), loses the prefixes of Docker and syslog (`prefixes.ts`), and becomes typed
+ * columns (`request-log.ts`). `latency-unit.ts` settles the unit where the format does not. `log-column.ts` presents one
+ * field as a column of data. Time is linear in the length of the text, and memory in the number of requests.
  * @module
  */
-import { isAccessLog, readAccessLog } from './access-log.ts'
-import { isJtlXml, jtlLayout, readJtlCsv, readJtlXml } from './jmeter.ts'
-import { jsonLogKeys, readJsonLog } from './json-log.ts'
-import { isK6Json, k6Header, readK6Csv, readK6Json } from './k6.ts'
-import { cellsOf, firstLines, separatorOf } from './lines.ts'
-import type { RequestLog } from './request-log.ts'
+import { isBare } from '../../../../models/contract/values/quantity.ts'
+import { excerpt, MeasurementError } from '../measured-load.ts'
+import { commonLog } from './common-log.ts'
+import { jmeterCsv, jmeterXml } from './jmeter.ts'
+import { k6Csv, k6Json } from './k6.ts'
+import { perSecond, secondsOf, settleUnit } from './latency-unit.ts'
+import { beginningOf, firstLines, type LogText, numberOf, splitArray, splitAt, timeReader } from './lines.ts'
+import type { LogFormat, LogOptions } from './log-format.ts'
+import { jsonLog, patternExample, patternLog } from './named-fields.ts'
+import { unwrapped } from './prefixes.ts'
+import { isFailure, LogBuilder, type RequestLog, type Selection } from './request-log.ts'
+import { gatling, hey, textLog } from './text-formats.ts'
 
-/** A format that lists single requests. */
-export interface LogFormat {
-  /** Equal for files that can be joined. */
-  readonly kind: string
-  /** The names of its own columns, where it is a table with a header. */
-  readonly header?: readonly string[]
-  read(path: string, text: string): RequestLog
+const recognisers = [k6Json, jmeterXml, k6Csv, jmeterCsv, gatling, hey, textLog, commonLog, jsonLog]
+
+/** A log that has been recognised. */
+export interface FoundLog extends Pick<LogFormat, 'name' | 'header'> {
+  /** Call it once. @param whole the text to read in place of the first one, which it continues */
+  read(selection?: Selection, whole?: LogText): RequestLog
 }
 
-/** Recognises a log of single requests by its first lines; undefined for other files. */
-export function logFormatOf(start: string): LogFormat | undefined {
-  const lines = firstLines(start)
-  if (isK6Json(lines)) return { kind: 'k6 JSON', read: readK6Json }
-  if (isJtlXml(lines)) return { kind: 'JMeter XML', read: readJtlXml }
-  const k6 = k6Header(lines)
-  if (k6 !== undefined)
-    return { kind: k6, header: cellsOf(k6, separatorOf(k6)), read: (path, text) => readK6Csv(path, text, k6) }
-  const jtl = jtlLayout(lines)
-  if (jtl !== undefined) {
-    const cells = cellsOf(jtl.header ?? lines[0]!, jtl.separator)
-    const header = cells.some((cell) => /^\d+$/.test(cell)) ? {} : { header: cells }
-    return { kind: jtl.names.join(), ...header, read: (path, text) => readJtlCsv(path, text, jtl) }
+/**
+ * Recognises a log of single requests by its first lines; undefined for what may be a table or a summary.
+ * @throws RangeError for a file that is none of these
+ */
+export function findLog(path: string, text: LogText, options: LogOptions = {}): FoundLog | undefined {
+  const start = beginningOf(text)
+  const raw = firstLines(start)
+  const bare = raw.map((line) => unwrapped(line).written)
+  const found = (format: LogFormat | undefined, isWrapped: boolean): FoundLog | undefined =>
+    format && {
+      ...format,
+      read: (selection, whole = text) => read(new LogBuilder(path, selection), whole, format, isWrapped, options),
+    }
+  const known = (lines: readonly string[]): LogFormat | undefined =>
+    recognisers.reduce<LogFormat | undefined>((format, recognise) => format ?? recognise(lines, options), undefined)
+  const hasPrefixes = bare.some((written, i) => written !== raw[i])
+  const own = (hasPrefixes && found(behindPrefix(bare, options), true)) || found(patternLog(raw, options), false)
+  const log = own ?? ((hasPrefixes && found(known(bare), true)) || found(known(raw) ?? arrayOf(start), false))
+  if (log === undefined) refuseOthers(path, start, options)
+  if (log === undefined || own !== undefined || options.pattern === undefined) return log
+  const unused = `${path}: no line matches the pattern, so the file is read as ${log.name}.`
+  return { ...log, read: (...given) => withNote(log.read(...given), unused) }
+}
+
+const withNote = (log: RequestLog, note: string): RequestLog => ({ ...log, notes: [note, ...log.notes] })
+
+/** What looks like a prefix may be a part of the pattern, such as a time at the start of a line. */
+function behindPrefix(bare: readonly string[], options: LogOptions): LogFormat | undefined {
+  const format = patternLog(bare, options)
+  const timeOf = timeReader()
+  const hasTime = (written: string): boolean => {
+    const fields = format!.fieldsOf(written)
+    return typeof fields === 'object' && (fields.time === undefined || timeOf(String(fields.time)) > 0)
   }
-  if (isAccessLog(lines)) {
-    const header = /[["]/.test(lines[0]!) ? {} : { header: lines[0]!.replace(/^#+ */, '').split(/ +(?!\()/) }
-    return { kind: 'access log', ...header, read: readAccessLog }
+  return format && bare.some(hasTime) ? format : undefined
+}
+
+/** An array of entries of Google Cloud, as `gcloud logging read --format=json` writes it. */
+function arrayOf(start: string): LogFormat | undefined {
+  const isArray = start.trimStart().startsWith('[') && start.includes('"httpRequest"')
+  const format = isArray ? jsonLog(firstLines(start, splitArray), {}) : undefined
+  return format && { ...format, split: splitArray }
+}
+
+function read(log: LogBuilder, text: LogText, format: LogFormat, isWrapped: boolean, { unit }: LogOptions): RequestLog {
+  const timeOf = timeReader()
+  const divisor = perSecond(format.unit ?? 's')
+  const { split = splitAt() } = format
+  let [withoutUnit, withUnit, withoutTime] = [0, 0, 0]
+  log.isMixed = isWrapped
+  split(text, (record, line) => {
+    const outer = isWrapped && format.split === undefined ? unwrapped(record) : undefined
+    const fields = format.fieldsOf(outer?.written ?? record)
+    if (fields === 'other') return
+    if (fields === undefined) return log.skip(record, line)
+    const { time: logged = outer?.time, latency: given = '', status = '', name = '', bytes = '', users = NaN } = fields
+    const time = typeof logged === 'string' ? timeOf(logged) : (logged ?? line)
+    const hasUnit = typeof given === 'string' && given.endsWith('s')
+    const latency = hasUnit ? secondsOf(given) : (typeof given === 'string' ? numberOf(given) : given) / divisor
+    if (!Number.isFinite(time) || latency === Infinity) return log.skip(record, line)
+    if (logged === undefined) withoutTime++
+    if (latency > 0 && hasUnit) withUnit++
+    else if (latency > 0) withoutUnit++
+    log.add({
+      time,
+      latency: latency >= 0 ? latency : NaN,
+      users,
+      succeeded: fields.succeeded ?? !isFailure(status),
+      status,
+      name,
+      bytes: typeof bytes === 'number' || isBare(bytes) ? Number(bytes) : NaN,
+      line,
+    })
+  })
+  const meaning = { ...format, ...format.finish?.(log) }
+  const isUnclear = meaning.unit === undefined && withoutUnit > withUnit
+  settleUnit(log, isUnclear ? meaning.unclear : undefined, unit, withoutTime === 0)
+  const whole = log.finish(meaning.name, withoutTime > 0 ? 'none' : meaning.logged, meaning.isClosed)
+  return { ...whole, hasStatedUnit: isUnclear && unit !== undefined }
+}
+
+/** Binary files of load testers, by their beginning without NUL bytes. */
+const binaries: readonly (readonly [RegExp, string])[] = [
+  [
+    /^\p{Cc}{1,8}3\.\d+\.\d/u,
+    "this is Gatling's binary simulation.log; only the text of older versions is read. Copy the numbers of its report into a table of loads",
+  ],
+  [
+    /^.{0,20}Result.{0,20}Attack.{0,20}Seq/s,
+    "this is vegeta's binary output; convert it to JSON or CSV with vegeta's encode command",
+  ],
+]
+
+/** Refuses at once what no reader of tables should spend time on. */
+function refuseOthers(path: string, start: string, options: LogOptions): void {
+  const isBinary = /[^\P{Cc}\s\u001b\u0080-\u009f]/u.test(start.slice(0, 200).trimEnd().slice(0, -1))
+  const binary = isBinary && binaries.find(([form]) => form.test(start))
+  if (binary) throw new MeasurementError(path, binary[1])
+  const [first = ''] = firstLines(start)
+  const isLong = !/^[[{<]/.test(first) && first.split(/[\s,;|]/).some((word) => word.length > 1000)
+  if (isBinary || isLong) throw unknownFormat(path, start, options)
+}
+
+/** The error for a file of no known format. */
+export function unknownFormat(path: string, start: string, { pattern }: LogOptions): MeasurementError {
+  const line = excerpt(firstLines(start.slice(0, 65_536))[0] ?? '')
+  if (pattern !== undefined)
+    return new MeasurementError(path, `no line matches the pattern ${pattern}\nThe file begins with ${line}`)
+  return new MeasurementError(
+    path,
+    `this is not a format that I know. It begins with ${line}
+  Known logs: nginx, Apache, Tomcat, morgan, Envoy, Istio, HAProxy, AWS ALB, Google Cloud, Caddy, Traefik, pino, other JSON lines.
+  Known load tests: k6, JMeter, Gatling, Locust, hey, vegeta, wrk, autocannon, oha. And tables with a header.
+  For another log, state the pattern of a line, as in --pattern '${patternExample}' (in a study: "pattern" under "logs")`,
+  )
+}
+
+/** Reads a text as a table. If that fails and it does not look like one, the error says so, and nothing of CSV. */
+export function asTable<T>(path: string, text: string, options: LogOptions, readTable: () => T): T {
+  try {
+    return readTable()
+  } catch (problem) {
+    const lines = firstLines(text.slice(0, 65_536)).slice(0, 10)
+    const isJson = /^(?:\{|\[\s*(?:[{[\]]|$))/.test(lines[0] ?? '[')
+    if (isJson || lines.slice(0, 5).some(isHeader) || lines.every(isRow)) throw problem
+    throw unknownFormat(path, text, options)
   }
-  const keys = jsonLogKeys(lines)
-  return keys && { kind: 'JSON access log', read: (path, text) => readJsonLog(path, text, keys) }
+}
+
+/** Short names, none of which is a number or holds a time. */
+function isHeader(written: string): boolean {
+  const names = written.split(/[,;\t|]/.test(written) ? /[,;\t|]/ : / +/)
+  const isName = (name: string): boolean =>
+    name.length <= 200 && !/\d\d:\d\d|\d{7}|^[\d.]+$|\S "|^\W*\[/.test(name.trim())
+  return names.every(isName) && (names.length <= 3 || /[,;\t|]|\S {2}/.test(written) || !/[.:!]/.test(written))
+}
+
+/** Values between separators, or numbers between spaces. */
+function isRow(written: string): boolean {
+  return written.split(/[,;\t|]/).every((cell) => cell.trim().split(/ +/).length <= 3 || !/[a-df-z]{3}/i.test(cell))
 }

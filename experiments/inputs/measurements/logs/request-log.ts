@@ -1,14 +1,21 @@
+/**
+ * The requests of a log, as typed columns: 17 bytes for each request, and nothing of the text of its line. Status, path
+ * and size are kept only where a `Selection` asks for them.
+ * @module
+ */
 import { RandomStream } from '../../../../engine/index.ts'
-import { MeasurementError } from '../measured-load.ts'
+import { timeBetween } from '../../../../models/contract/arrivals/arrival-times.ts'
+import { getOrInsert } from '../../../../models/contract/values/maps.ts'
+import { excerpt, type MeasuredRequests, MeasurementError } from '../measured-load.ts'
 
 /** A request in a log. Numbers that the log does not have are NaN. */
 export interface LoggedRequest {
-  /** Seconds since 1970: as logged while the file is read, and of the arrival in a `RequestLog`. */
-  time: number
+  /** Seconds since 1970, as logged. */
+  readonly time: number
   /** s */
-  latency: number
+  readonly latency: number
   /** Concurrent users at that time. */
-  users: number
+  readonly users: number
   readonly succeeded: boolean
   readonly status: string
   /** Its path, or its name in the load test. */
@@ -17,76 +24,229 @@ export interface LoggedRequest {
   readonly line: number
 }
 
+/** A column that every log of requests has. */
+export type LogField = keyof typeof names
+
+/** A further field to keep, and the field and value of the requests that count. */
+export interface Selection {
+  readonly field: LogField | undefined
+  readonly condition: readonly [LogField, string] | undefined
+}
+
+/** What a `Selection` found. */
+export interface Selected {
+  /** For each request, the index of its field in `texts`; -1 where it does not meet the condition. */
+  readonly indices: Int32Array
+  readonly texts: readonly string[]
+  /** The first few values of the field of the condition. */
+  readonly seen: readonly string[]
+}
+
 /** A file that lists single requests. */
-export interface RequestLog {
+export interface RequestLog extends MeasuredRequests {
   readonly path: string
   readonly format: string
-  /** In the order of arrival. */
-  readonly requests: readonly LoggedRequest[]
-  /** Whether a number of users made the requests, each waiting for its response. */
-  readonly isClosed: boolean
+  /** The first arrival, in seconds since 1970; NaN where the lines have no times, and only their order is known. */
+  readonly start: number
+  /** Present where a number of users made the requests, each waiting for its response: how many there were. */
+  readonly users?: Float32Array
+  readonly selected?: Selected
   /** Whether the file has whole seconds only, so that the times within each second are random. */
   readonly isCoarse: boolean
+  /** Whether the unit of the latencies is the one that the user stated. */
+  readonly hasStatedUnit?: boolean
   readonly notes: readonly string[]
 }
 
-/** Server errors, time-outs, rejections for overload, and nginx's code for a client that gave up. */
+/** Server errors, time-outs, rejections for overload, nginx's code for a client that gave up, and no response. */
 export function isFailure(status: string): boolean {
   const code = Number(status)
-  return code >= 500 || code === 408 || code === 429 || code === 499 || (code === 0 && status !== '')
+  return code >= 500 || code === 408 || code === 429 || code === 499 || (code <= 0 && status !== '') || status === '-'
+}
+
+type Numbers = Float64Array | Float32Array | Int32Array | Uint8Array
+
+/** A large step costs nothing, since the system provides memory only when it is written, and leaves little garbage. */
+function grown<Column extends Numbers>(column: Column): Column {
+  const larger = new (column.constructor as new (length: number) => Column)(8 * column.length)
+  larger.set(column)
+  return larger
 }
 
 /** Collects the requests of a file, and the lines that cannot be read. */
 export class LogBuilder {
-  readonly requests: LoggedRequest[] = []
+  readonly path: string
   readonly notes: string[] = []
-  private readonly path: string
+  /** Requests so far. The columns are longer. */
+  count = 0
+  times = new Float64Array(512)
+  latencies = new Float64Array(512)
+  users: Float32Array | undefined
+  /** Whether most lines may be of other things, as in the output of a container. */
+  isMixed = false
+  private succeeded = new Uint8Array(512)
+  private indices: Int32Array | undefined
+  private readonly texts = new Map<string, number>()
+  private readonly seen = new Set<string>()
+  private readonly selection: Selection | undefined
   private skipped = 0
   private firstSkipped = { written: '', line: 0 }
 
-  constructor(path: string) {
+  constructor(path: string, selection?: Selection) {
     this.path = path
+    this.selection = selection
+  }
+
+  add(request: LoggedRequest): void {
+    const i = this.count++
+    if (i === this.times.length) {
+      this.times = grown(this.times)
+      this.latencies = grown(this.latencies)
+      this.succeeded = grown(this.succeeded)
+      this.users &&= grown(this.users)
+      this.indices &&= grown(this.indices)
+    }
+    this.times[i] = request.time
+    this.latencies[i] = request.latency
+    this.succeeded[i] = Number(request.succeeded)
+    if (request.users >= 0) (this.users ??= new Float32Array(this.times.length))[i] = request.users
+    if (this.selection) (this.indices ??= new Int32Array(this.times.length))[i] = this.select(request, this.selection)
+  }
+
+  private select(request: LoggedRequest, { field, condition }: Selection): number {
+    if (condition !== undefined) {
+      const value = textOf(request, condition[0])
+      if (this.seen.size < 9) this.seen.add(value)
+      if (value !== condition[1]) return -1
+    }
+    const text = field === undefined ? '' : textOf(request, field)
+    // The key is a copy, because a slice would keep its whole chunk of the file in memory.
+    return this.texts.get(text) ?? getOrInsert(this.texts, structuredClone(text), () => this.texts.size)
   }
 
   skip(written: string, line: number): void {
-    if (this.skipped++ === 0) this.firstSkipped = { written: written.slice(0, 100), line }
+    if (this.skipped++ === 0) this.firstSkipped = { written: excerpt(written), line }
+  }
+
+  /** Orders the requests by their times. */
+  sort(): void {
+    const others = [this.latencies, this.succeeded, this.users, this.indices].filter((column) => column !== undefined)
+    sortByTime(this.times.subarray(0, this.count), others)
   }
 
   /**
    * @param logged whether the time of a line is the start or the end of its request
    * @throws MeasurementError where most lines could not be read
    */
-  finish(format: string, logged: 'start' | 'end', isClosed = false): RequestLog {
-    const { path, requests, notes, skipped } = this
+  finish(format: string, logged: 'start' | 'end' | 'none', isClosed = false): RequestLog {
+    const { path, count, notes, skipped } = this
     const { written, line } = this.firstSkipped
-    if (skipped > requests.length) {
-      const problem = `${skipped} lines cannot be read as ${format}, such as ${JSON.stringify(written)}`
+    if (skipped > count && (count === 0 || !this.isMixed)) {
+      const problem = `${skipped} lines cannot be read as ${format}, such as ${written}`
       throw new MeasurementError(`${path}:${line}`, `${problem}; use the file as the tool wrote it`)
     }
-    if (requests.length === 0) throw new MeasurementError(path, `this ${format} has no requests`)
+    if (count === 0) throw new MeasurementError(path, `this ${format} has no requests`)
     if (skipped === 1) notes.push(`${path}:${line} cannot be read as a request and is left out.`)
     if (skipped > 1)
       notes.push(`${path}: ${skipped} lines cannot be read as requests and are left out, first line ${line}.`)
-    const isCoarse = requests.every(({ time }) => Number.isInteger(time))
+    const [times, latencies] = [this.times.subarray(0, count), this.latencies.subarray(0, count)]
+    const isCoarse = logged !== 'none' && times.every(Number.isInteger)
     // Given their number, Poisson arrivals are uniform within a second. At its start they would be one burst.
     const stream = new RandomStream('measurements', 'within a second')
-    for (const request of requests) {
-      if (isCoarse) request.time += stream.uniform(0, 1)
-      if (logged === 'end') request.time -= request.latency || 0
+    for (let i = 0; i < count; i++) {
+      if (isCoarse) times[i]! += stream.uniform(0, 1)
+      if (logged === 'end') times[i]! -= latencies[i] || 0
     }
-    return { path, format, requests: requests.sort((a, b) => a.time - b.time), isClosed, isCoarse, notes }
+    this.sort()
+    const start = fromFirst(times)
+    const selected = this.indices && {
+      indices: this.indices.subarray(0, count),
+      texts: [...this.texts.keys()],
+      seen: [...this.seen],
+    }
+    return {
+      path,
+      format,
+      start: logged === 'none' ? NaN : start,
+      arrivals: times,
+      ...(latencies.some((latency) => latency >= 0) && { latencies }),
+      succeeded: this.succeeded.subarray(0, count),
+      ...(isClosed && this.users && { users: this.users.subarray(0, count) }),
+      ...(selected && { selected }),
+      isCoarse,
+      notes,
+    }
   }
 }
 
-/** Whether a number of users follows a plan, as in a closed loop. In an open loop it goes up and down with the latency. */
-export function followsPlan(users: readonly number[]): boolean {
-  let [turns, direction] = [0, 0]
-  for (let i = 1; i < users.length; i++) {
-    const step = Math.sign(users[i]! - users[i - 1]!)
-    if (step * direction < 0) turns++
-    direction = step || direction
+function textOf(request: LoggedRequest, field: LogField): string {
+  const value = field === 'success' ? request.succeeded : request[field]
+  return Number.isNaN(value) ? '' : String(value)
+}
+
+/** Subtracts the first of ascending times from all, and returns it. */
+function fromFirst(times: Float64Array): number {
+  const start = times[0]!
+  for (let i = 0; i < times.length; i++) times[i] = timeBetween(start, times[i]!)
+  return start
+}
+
+/** A stable merge sort of indices, applied in place. The built-in sort with a comparison needs three times the memory. */
+function sortByTime(times: Float64Array, others: readonly Numbers[]): void {
+  const [order, left] = [new Uint32Array(times.length), new Uint32Array(times.length >>> 1)]
+  const sort = (from: number, to: number): void => {
+    if (to - from === 1) order[from] = from
+    if (to - from <= 1) return
+    const middle = (from + to) >>> 1
+    sort(from, middle)
+    sort(middle, to)
+    let [next, right, size] = [middle, middle, 0]
+    while (next > from && times[order[next - 1]!]! > times[order[middle]!]!) left[size++] = order[--next]!
+    while (size > 0)
+      order[next++] = right < to && times[order[right]!]! < times[left[size - 1]!]! ? order[right++]! : left[--size]!
   }
-  return turns <= 1 + users.length / 20
+  sort(0, times.length)
+  const columns = [times, ...others]
+  for (let first = 0; first < times.length; first++) {
+    // Follows one cycle of the permutation, and marks its places as done.
+    for (let i = first; order[i] !== i;) {
+      const source = order[i]!
+      order[i] = i
+      if (source === first) break
+      for (const column of columns) {
+        const value = column[i]!
+        column[i] = column[source]!
+        column[source] = value
+      }
+      i = source
+    }
+  }
+}
+
+/** The parts of one log as a whole. */
+export function joinedLogs(logs: readonly RequestLog[]): RequestLog {
+  const first = logs[0]!
+  if (logs.length === 1) return first
+  const count = logs.reduce((sum, log) => sum + log.arrivals.length, 0)
+  const [arrivals, latencies, succeeded] = [new Float64Array(count), new Float64Array(count), new Uint8Array(count)]
+  let next = 0
+  for (const log of logs) {
+    for (let i = 0; i < log.arrivals.length; i++, next++) {
+      arrivals[next] = log.start + log.arrivals[i]!
+      latencies[next] = log.latencies?.[i] ?? NaN
+      succeeded[next] = log.succeeded[i]!
+    }
+  }
+  sortByTime(arrivals, [latencies, succeeded])
+  return {
+    ...first,
+    path: `${first.path} and ${logs.length - 1} more`,
+    start: fromFirst(arrivals),
+    arrivals,
+    ...(logs.some((log) => log.latencies) && { latencies }),
+    succeeded,
+    notes: logs.flatMap(({ notes }) => notes),
+  }
 }
 
 /** Names of the fields of a request, in small letters without marks, the best first. */
@@ -114,6 +274,7 @@ export type LogFields = Readonly<Record<keyof typeof names, number>>
 export function logFields(written: readonly string[]): LogFields {
   const bare = written.map((name) =>
     name
+      .slice(0, 100)
       .toLowerCase()
       .replace(/[µμ]/, 'u')
       .replace(/[^a-z\d]/g, ''),

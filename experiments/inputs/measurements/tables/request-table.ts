@@ -36,7 +36,7 @@ export function readRequestTable(path: string, columns: readonly Column[]): Requ
       !isFailure(status) && !/^(?:false|0|no)$/i.test(success) && !/^(?:err|fail|time.?out|ko)/i.test(status)
     const request = { time: times.get(line) ?? NaN, latency: latencies.get(line) ?? NaN }
     if (Number.isNaN(request.time) || request.latency < 0) log.skip(text, line)
-    else log.requests.push({ ...request, users: NaN, succeeded, status, name: '', bytes: NaN, line })
+    else log.add({ ...request, users: NaN, succeeded, status, name: '', bytes: NaN, line })
   }
   const isEnd = /^end/i.test(time.name)
   if (!isEnd && !/start|arrival/i.test(time.name))

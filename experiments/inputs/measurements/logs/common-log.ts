@@ -1,0 +1,109 @@
+/**
+ * Reads the Common Log Format and its extensions, as nginx, Apache, Tomcat and morgan write them. The format does not
+ * name its further fields, so the request time is found by the way it is written.
+ * @module
+ */
+import { secondsSince1970 } from '../../../../models/contract/data/time-scale.ts'
+import { type Fields, type LogFormat, pathOf, type Recogniser } from './log-format.ts'
+
+const date = /\[(\d\d\/\w{3}\/\d{4}:[^\]]{8,30}|\d{4}-\d\d-\d\d[T ][^\]]{8,30})\]/
+/** What follows the date: further fields, request, status, bytes, further fields. */
+const entry =
+  /^((?:[^"]|"[^" ]*"){0,200}?)"([^"\\]*(?:\\.[^"\\]*)*)" +(?:(\d+\.\d{3}) )?"?(\d{3}|-(?= -))"?(?: +"?(\d+|-)"?(?= |$))?(.*)/
+/** Texts such as the user agent may hold any number. */
+const texts = /"(?:[\d.]+"|[^"\\]*(?:\\.[^"\\]*)*"?)/g
+/** A request time with a label, such as `rt=0.012`. Where a line has one, its other numbers are no durations. */
+const named =
+  /(?:^|\s)(?:(rt|request_time)|(?:request|req|response|resp)_?time|duration|latency|D)[=:] ?"?(\d[\d.]*(?: ?[muµn]?s\b)?)/i
+const numbers = /(?<=^|[\s"[(]|msec=|\*\*\d{1,9}\/)\d+(?:\.\d+)?(?: ?[muµn]?s)?(?=$|[\s"\])*,])/g
+
+/** A line, with the numbers in its further fields. */
+interface Entry {
+  readonly fields: Fields
+  /** Whether only nginx writes such a line: with `rt=`, `$msec`, or the times of the upstream. */
+  readonly isNginx: boolean
+  readonly withUnit: string | undefined
+  /** The largest number with three decimals, as nginx's times of the upstream are parts of its `$request_time`. */
+  readonly decimal: number
+  /** The only other number, or Apache's `%D` behind its `%T`. Other pairs are bytes in and out. */
+  readonly other: number
+}
+
+function entryOf(written: string): Entry | undefined {
+  const found = date.exec(written)
+  const [, before, request, early = '', status, bytes, after] =
+    (found && entry.exec(written.slice(found.index + found[0].length, 65_536))) ?? []
+  if (request === undefined) return undefined
+  const bare = `${before} ${early} ${after}`.replace(texts, (text) => (/^"[\d.]+"$/.test(text) ? text : '""'))
+  const all: string[] = bare.match(numbers) ?? []
+  const [, labelOfNginx, labelled] = named.exec(bare) ?? []
+  const end = all.find((text) => /^\d{10}\.\d{3}$/.test(text))
+  const others: number[] = []
+  let [decimal, decimals] = [NaN, 0]
+  let withUnit: string | undefined
+  for (const text of labelled === undefined ? all : [labelled]) {
+    if (text.endsWith('s')) withUnit = text
+    else if (/^\d{1,6}\.\d{3}$/.test(text)) [decimal, decimals] = [Math.max(Number(text), decimal || 0), decimals + 1]
+    else if (text !== end) others.push(Number(text))
+  }
+  const [first = NaN, second = NaN] = others
+  const time = (end && secondsSince1970(Number(end))) || found![1]
+  return {
+    fields: { time, status, name: pathOf(request), bytes: bytes === '-' ? 0 : bytes },
+    isNginx: decimals > 1 || (decimals > 0 && (labelOfNginx ?? end) !== undefined),
+    withUnit,
+    decimal,
+    other: others.length === 1 ? first : others.length === 2 && first === Math.floor(second / 1e6) ? second : NaN,
+  }
+}
+
+export const commonLog: Recogniser = (lines, { unit }) => {
+  const entries = lines.flatMap((written) => (written.startsWith('{') ? [] : (entryOf(written) ?? [])))
+  if (!entries.some(({ fields }) => fields.name)) return undefined
+  const header = /[["]/.test(lines[0]!) ? {} : { header: lines[0]!.replace(/^#+ */, '').split(/ +(?![ (])/) }
+  const others = entries.filter((one) => one.other >= 0 && !one.withUnit && !(one.decimal >= 0)).map((one) => one.other)
+  // A port is the same in many lines.
+  const varies = unit !== undefined || new Set(others).size > Math.min(2, others.length - 1)
+  const hasOther = varies && others.length > entries.length / 2 && !entries.some(({ decimal }) => decimal > 0)
+  return { ...(hasOther ? withOtherNumber(others.every(Number.isInteger)) : withDecimals()), ...header }
+}
+
+const field = 'the extra number in each line'
+
+/** A whole number is likely `%D`: microseconds in Apache and from Tomcat 10 on, and milliseconds before. */
+function withOtherNumber(isWhole: boolean): LogFormat {
+  return {
+    name: 'access log',
+    logged: isWhole ? 'start' : 'end',
+    unclear: isWhole ? { field: `${field} (%D)`, guess: 'us' } : { field },
+    fieldsOf(written) {
+      const line = entryOf(written)
+      return line && { ...line.fields, latency: line.withUnit ?? line.other }
+    },
+  }
+}
+
+/** Three decimals are seconds in nginx, and milliseconds in morgan. */
+function withDecimals(): LogFormat {
+  let [decimals, ofNginx, withUnit, hadMsec] = [0, 0, 0, false]
+  return {
+    name: 'access log',
+    logged: 'start',
+    unclear: { field, guess: 's' },
+    fieldsOf(written) {
+      const line = entryOf(written)
+      // A line that is cut may have lost only its `$msec`.
+      const isCut = hadMsec && typeof line?.fields.time !== 'number'
+      hadMsec = typeof line?.fields.time === 'number'
+      if (line === undefined || isCut) return undefined
+      if (line.decimal >= 0) decimals++
+      if (line.isNginx) ofNginx++
+      if (line.withUnit !== undefined) withUnit++
+      return { ...line.fields, latency: line.withUnit ?? line.decimal }
+    },
+    finish() {
+      if (decimals === 0 || withUnit > decimals) return {}
+      return { name: 'nginx access log', logged: 'end', unit: ofNginx > decimals / 2 ? 's' : undefined }
+    },
+  }
+}

@@ -1,0 +1,92 @@
+/**
+ * The unit of the request times in a log is known from its format, stated by the user, or guessed. A guess is reported,
+ * and is dropped for a question where the times do not bear it out. Little's law, L = λW, gives the requests in progress.
+ * @module
+ */
+import { median } from '../../../../analysis/statistics/sample-quantile.ts'
+import { parseQuantity, roundedQuantity } from '../../../../models/contract/values/quantity.ts'
+import { caught, ValueProblem } from '../../../../models/contract/values/value-problem.ts'
+import { excerpt } from '../measured-load.ts'
+import type { Meaning } from './log-format.ts'
+import type { LogBuilder } from './request-log.ts'
+
+const usual: Readonly<Record<string, number>> = { s: 1, ms: 1e3, us: 1e6, µs: 1e6, ns: 1e9 }
+
+/** Seconds of a time with its unit, such as `12 ms`; NaN for other text. */
+export function secondsOf(text: string): number {
+  const [, number, unit] = /^([\d.]+) ?([muµn]?s)$/.exec(text) ?? []
+  if (unit !== undefined) return Number(number) / usual[unit]!
+  const seconds = text.length > 40 ? NaN : caught(ValueProblem, () => parseQuantity(text, 's'))
+  return typeof seconds === 'number' ? seconds : NaN
+}
+
+/** How many of a unit make a second. @throws RangeError unless it is one of time */
+export function perSecond(unit: string): number {
+  const seconds = secondsOf(`1 ${unit}`)
+  if (!(seconds > 0)) throw new RangeError(`${excerpt(unit)} is no unit of request times; expected s, ms, us or ns`)
+  return seconds < 1 ? Math.round(1 / seconds) : 1 / seconds
+}
+
+/** A guess holds only for a median in this range, s. Outside it, milliseconds are as likely. */
+const plausible = { s: [0, 2], us: [0.002, 60] } as const
+/** More requests than this in progress at once are hardly those of one service. */
+const mostInProgress = 10_000
+/** Fewer requests say nothing of a rate. */
+const fewestRequests = 10
+const unknown = 'is unknown, so it is not read as the request time'
+
+/**
+ * Converts the latencies to seconds where their unit is unclear, or drops them; and checks them by Little's law.
+ * @param unclear undefined where they are in seconds already
+ */
+export function settleUnit(
+  log: LogBuilder,
+  unclear: Meaning['unclear'],
+  stated: string | undefined,
+  hasTimes: boolean,
+): void {
+  const { path, notes, count } = log
+  const latencies = log.latencies.subarray(0, count)
+  const unit = unclear && (stated ?? unclear.guess)
+  const divisor = perSecond(unit ?? 's')
+  if (divisor !== 1) for (let i = 0; i < count; i++) latencies[i]! /= divisor
+  const { typical, inProgress, span } = statisticsOf(log)
+  const hasRate = hasTimes && count >= fewestRequests && span > 0
+  const isAbsurd = hasRate && (inProgress > mostInProgress || typical > Math.max(2, span))
+  const little = hasRate ? `, and by Little's law ${Number(inProgress.toPrecision(2))} are in progress at once` : ''
+  const reading = `a typical request takes ${roundedQuantity(typical || 0, 's')}${little}`
+  if (unclear === undefined || stated !== undefined) {
+    const causes = 'the unit of the request times may be wrong, or they are those of long-lived connections'
+    if (isAbsurd) notes.push(`${path}: ${reading}, in a log of ${roundedQuantity(span, 's')}: ${causes}.`)
+    return
+  }
+  const { field, guess } = unclear
+  const remedy = `state the unit, as in --unit ms (in a study: "unit" under "logs")`
+  const [low, high] = plausible[guess ?? 's']
+  if (guess !== undefined && !isAbsurd && typical >= low && (typical <= high || count < fewestRequests)) {
+    notes.push(`${path}: the unit of ${field} is taken to be ${guess}, so ${reading}. If it is another, ${remedy}.`)
+    return
+  }
+  const doubt = guess === undefined ? '' : ` In ${guess}, ${reading}.`
+  notes.push(`${path}: the unit of ${field} ${unknown}.${doubt} If it is that, ${remedy}.`)
+  latencies.fill(NaN)
+}
+
+/** The note that asks for a unit, for the message of what cannot do without latencies. */
+export function unitQuestion(notes: readonly string[]): string | undefined {
+  return notes.find((note) => note.includes(unknown))
+}
+
+/** The median latency of a sample, the time that the log covers, and the mean number of requests in progress. */
+function statisticsOf({ count, times, latencies }: LogBuilder): { typical: number; span: number; inProgress: number } {
+  const sample: number[] = []
+  const stride = Math.ceil(count / 1000)
+  let [first, last, total] = [Infinity, -Infinity, 0]
+  for (let i = 0; i < count; i++) {
+    first = Math.min(first, times[i]!)
+    last = Math.max(last, times[i]!)
+    total += latencies[i] || 0
+    if (i % stride === 0 && latencies[i]! >= 0) sample.push(latencies[i]!)
+  }
+  return { typical: sample.length > 0 ? median(sample) : NaN, span: last - first, inProgress: total / (last - first) }
+}

@@ -1,0 +1,171 @@
+/**
+ * Logs whose fields have names: lines of JSON, and lines that follow a pattern of the user's. `logFields` tells the
+ * fields by their names, and a name such as `duration_ms` gives the unit.
+ * @module
+ */
+import { columnName } from '../../../../models/contract/data/column-name.ts'
+import { caught, ValueProblem } from '../../../../models/contract/values/value-problem.ts'
+import { excerpt } from '../measured-load.ts'
+import { objectOf } from './lines.ts'
+import { type Fields, type Meaning, pathOf, type Recogniser } from './log-format.ts'
+import { type LogField, logFields } from './request-log.ts'
+import { envoyReset } from './text-formats.ts'
+
+type Entry = Readonly<Record<string, unknown>>
+type Keys = Readonly<Partial<Record<LogField, string | undefined>>>
+
+/** A program whose JSON is documented. */
+interface JsonFormat extends Partial<Meaning> {
+  /** Keys that show the program. The first is that of the latency. */
+  readonly signs: readonly [latency: string, other: string]
+  /** Those that `logFields` does not know. */
+  readonly keys?: Keys
+  /** Failures that the status does not show. */
+  readonly failed?: (value: (key: string) => string) => boolean
+}
+
+const documented: readonly JsonFormat[] = [
+  { signs: ['duration', 'resp_headers'], unit: 's' }, // Caddy
+  { signs: ['duration', 'response_flags'], unit: 'ms', failed: (value) => envoyReset.test(value('response_flags')) },
+  { signs: ['Duration', 'DownstreamStatus'], unit: 'ns' }, // Traefik
+  {
+    signs: ['responseTime', 'res.statusCode'], // pino-http, Fastify
+    unit: 'ms',
+    failed: (value) => value('res.statusCode') === '' || value('msg') === 'request aborted',
+  },
+  {
+    signs: ['httpRequest.latency', 'timestamp'], // Google Cloud, which leaves out a status of 0
+    keys: { status: 'httpRequest.status', name: 'httpRequest.requestUrl', bytes: 'httpRequest.responseSize' },
+    logged: 'start',
+    failed: (value) => value('httpRequest.status') === '',
+  },
+  {
+    name: 'vegeta JSON',
+    signs: ['latency', 'attack'],
+    keys: { bytes: 'bytes_in' },
+    unit: 'ns',
+    logged: 'start',
+    failed: (value) => value('error') !== '',
+  },
+]
+
+/** The keys of an entry; those of an object within it also as `request.uri`. */
+function keysOf(entry: Entry): string[] {
+  return Object.entries(entry).flatMap(([key, value]) =>
+    typeof value === 'object' && value !== null ? Object.keys(value).map((inner) => `${key}.${inner}`) : [key],
+  )
+}
+
+function valueAt(entry: Entry, key: string | undefined): string {
+  if (key === undefined) return ''
+  const dot = key.indexOf('.')
+  const value = entry[key] ?? (entry[key.slice(0, dot)] as Entry | undefined)?.[key.slice(dot + 1)]
+  return value === undefined || typeof value === 'object' ? '' : String(value)
+}
+
+/** The name of each field among some names. */
+function keysAmong(names: readonly string[]): Keys {
+  return Object.fromEntries(Object.entries(logFields(names)).map(([field, place]) => [field, names[place]]))
+}
+
+function meaningOf({ time = '', latency = '' }: Keys): Meaning {
+  const unit = caught(ValueProblem, () => columnName(latency.slice(-100), 's').unit)
+  return {
+    name: 'access log',
+    logged: /start|arrival/i.test(time) ? 'start' : 'end',
+    unit: typeof unit === 'string' ? unit : undefined,
+    unclear: { field: excerpt(latency) },
+  }
+}
+
+function fieldsBy(keys: Keys, value: (key: string | undefined) => string, hasFailed = false): Fields {
+  return {
+    time: keys.time && value(keys.time),
+    latency: value(keys.latency),
+    status: value(keys.status),
+    succeeded: hasFailed || value(keys.success) === 'false' ? false : undefined,
+    name: pathOf(value(keys.name)),
+    bytes: value(keys.bytes),
+  }
+}
+
+/** An object of JSON for each request. The first that describes one gives the keys; servers log other events too. */
+export const jsonLog: Recogniser = (lines) => {
+  for (const written of lines) {
+    const entry = objectOf(written) ?? {}
+    const names = keysOf(entry)
+    const known = documented.find(({ signs }) => signs.every((key) => key in entry || names.includes(key)))
+    const keys: Keys = { ...keysAmong(names), ...(known && { latency: known.signs[0], ...known.keys }) }
+    // The result of a load test has a start and a duration too.
+    if (!keys.time || !(keys.latency ?? keys.status) || names.some((key) => /\bp99\b/.test(key))) continue
+    const meaning = meaningOf(keys)
+    return {
+      name: known?.name ?? 'JSON access log',
+      // Apache's %t is in brackets.
+      logged: known?.logged ?? (valueAt(entry, keys.time).startsWith('[') ? 'start' : meaning.logged),
+      unit: known?.unit ?? meaning.unit,
+      unclear: { ...meaning.unclear!, guess: mayBeNginx(lines, keys.latency ?? '') ? 's' : undefined },
+      fieldsOf(line) {
+        const object = objectOf(line)
+        if (object === undefined) return undefined
+        const value = (key: string | undefined): string => valueAt(object, key)
+        if (value(keys.latency) === '' && value(keys.status) === '') return 'other'
+        return fieldsBy(keys, value, known?.failed?.(value))
+      },
+    }
+  }
+  return undefined
+}
+
+/** nginx writes seconds with three decimals, which a collector of logs may shorten. */
+function mayBeNginx(lines: readonly string[], key: string): boolean {
+  const values = lines.slice(0, Math.max(1, lines.length - 1)).flatMap((written) => written.split(`"${key}"`).slice(1))
+  if (/^(?:request|upstream_response)_time$/.test(key)) return values.some((rest) => /^\s*:\s*"?\d+\./.test(rest))
+  return values.length > 0 && values.every((rest) => /^\s*:\s*"?(?:\d+\.\d{3}(?!\d)|-?")/.test(rest))
+}
+
+export const patternExample = '$remote_addr [$time] "$request" $status $latency_ms'
+
+/** The beginning of a date that has spaces within. */
+const spacedDate = /(?:[\d./-]{8,10}(?: -)?|\w{3} \d\d?) \d\d:\d\d:\d\d(?:[.,]\d+)?(?: [-+]\d{4})?|\S{20} [-+]\d{4}/y
+
+/**
+ * Lines that follow a pattern. A variable ends where the text behind it first occurs, so a line is read in one pass.
+ * @throws RangeError for a pattern that names neither a time nor a latency
+ */
+export const patternLog: Recogniser = (lines, { pattern, unit }) => {
+  if (pattern === undefined) return undefined
+  // Variables that touch, as in `$uri$is_args$args`, are one.
+  const [first = '', ...parts] = oneSpace(pattern.trim()).split(/\$\{?(\w+)\}?(?:\$\{?\w+\}?)*/)
+  const names = parts.filter((_, i) => i % 2 === 0)
+  const keys = keysAmong(names)
+  if (!keys.time && !keys.latency)
+    throw new RangeError(
+      `The pattern ${excerpt(pattern)} has no $time or $latency; expected one such as ${patternExample}`,
+    )
+  const fieldsOf = (line: string): Fields | undefined => {
+    const written = oneSpace(line)
+    if (!written.startsWith(first)) return undefined
+    const values = new Map<string | undefined, string>()
+    for (let i = 0, from = first.length; i < parts.length; i += 2) {
+      const [name, behind] = [parts[i]!, parts[i + 1]!]
+      spacedDate.lastIndex = from
+      const least = name === keys.time && spacedDate.test(written) ? spacedDate.lastIndex : from
+      // The last variable ends at a space, and the rest of the line is ignored.
+      const to = (behind === '' ? `${written} ` : written).indexOf(behind || ' ', least)
+      if (to < 0) return undefined
+      values.set(name, written.slice(from, to).trim())
+      from = to + behind.length
+    }
+    const fields = fieldsBy(keys, (key) => values.get(key) ?? '')
+    const isValid =
+      /^(?:-?\d{0,3}|[a-z_]+)$/i.test(fields.status!) && /^(?:-|[\d.,]+ ?[a-zµ]*)?$/.test(`${fields.latency}`)
+    return isValid && (!keys.time || /\d/.test(`${fields.time}`)) ? fields : undefined
+  }
+  if (!lines.some(fieldsOf)) return undefined
+  const meaning = meaningOf(keys)
+  const isNginx = unit === undefined && /^(?:request|upstream_response)_time$/.test(keys.latency ?? '')
+  return { ...meaning, ...(isNginx && { unit: 's' }), fieldsOf }
+}
+
+const oneSpace = (text: string): string => text.replace(/\s{2,}|\t/g, ' ')
