@@ -2,7 +2,7 @@ import type { TableRow } from '../../analysis/csv/table.ts'
 import { findColumn, isUnit, shownNames } from '../../models/contract/data/column-name.ts'
 import { type Column, type FileReader, tellOfFile } from '../../models/contract/data/input-texts.ts'
 
-import { inMemory, type LogText } from '../inputs/measurements/logs/lines.ts'
+import { beginningOf, inMemory, type LogText } from '../inputs/measurements/logs/lines.ts'
 import { logColumn, logColumnNames, logFieldOf, selectionOf } from '../inputs/measurements/logs/log-column.ts'
 import type { LogOptions } from '../inputs/measurements/logs/log-format.ts'
 import { asTable, findLog, type FoundLog } from '../inputs/measurements/logs/read-log.ts'
@@ -32,15 +32,14 @@ export function inputReader(text: TextReader, logs: LogOptions = {}): FileReader
       if (parts === undefined) return undefined
       const options = { ...logs, ...(unit !== undefined && !areArrivals && isUnit(unit, 's') && { unit }) }
       const [found, ...others] = parts.map((part) => findLog(path, part, options))
-      const table = (): string => whole ?? text(path)!
-      if (found === undefined || others.some((other) => kindOf(other) !== kindOf(found))) {
-        const written = table()
-        return asTable(path, written, options, () => columnOf(written, path, called, base))
-      }
+      const ofTable = (): Column => columnOf(whole ?? text(path)!, path, called, base)
+      if (found === undefined) return asTable(path, beginningOf(joined(parts)), options, ofTable)
+      // The reader of whole texts says that these cannot be joined.
+      if (others.some((other) => kindOf(other) !== kindOf(found))) return ofTable()
       const usual = areArrivals || base === '1/s' ? 'time' : base === 'B' ? 'bytes' : 'latency'
       const asked = called === undefined ? ({ field: usual } as const) : fieldsAsked(found, path, called, unit)
       if (asked === undefined) {
-        const own = columnOf(table(), path, called, base)
+        const own = ofTable()
         const unitWarning = `${path}: JMeter writes "${own.name}" in ms; give that unit, or name no column to get the whole response time.`
         return /^(?:elapsed|Latency)$/.test(own.name) ? { ...own, unitWarning } : own
       }
@@ -83,7 +82,7 @@ function remembered(parts: readonly LogText[], question: unknown, read: () => Re
 
 /** What is asked of a log of requests; undefined for one of its own columns, by name or number, which is read as in any table. */
 function fieldsAsked(
-  { header }: FoundLog,
+  { otherKeys, header = otherKeys }: FoundLog,
   path: string,
   called: string,
   unit: string | undefined,

@@ -90,22 +90,23 @@ function unzipped(bytes: Buffer): Unpacked[] {
 
 /**
  * The content of a file of data, or of the files in a zip.
- * @param isTable false where it may be a log, which needs far less memory
  * @throws Error that says what is wrong with "it", at once where it is too large
  */
-export function dataFiles(file: string, isTable = true): Unpacked[] {
+export function dataFiles(file: string): Unpacked[] {
   const { size } = statSync(file)
   // A pipe has no size, and can be read only once.
   const start = size > 0 ? firstBytes(file) : Buffer.alloc(0)
   const problem = isPacked(start) ? undefined : roomProblem(file)
   if (problem !== undefined) throw new Error(`it ${problem}`)
   if (size > mostBytes) throw tooLarge(`has ${Math.floor(size / 1e6)} MB`)
-  const files = unpacked(readFileSync(file))
-  for (const { bytes } of isTable && isPacked(start) ? files : []) {
-    const found = tableProblem(bytes.length, bytes.subarray(0, 65_536))
-    if (found !== undefined) throw new Error(`unpacked, it ${found}`)
-  }
-  return files
+  return unpacked(readFileSync(file))
+}
+
+/** @throws Error for bytes that would not fit in memory as a table, which needs far more than a log */
+export function tableBytes(bytes: Buffer): Buffer {
+  const problem = tableProblem(bytes.length, bytes.subarray(0, 65_536))
+  if (problem !== undefined) throw new Error(`unpacked, it ${problem}`)
+  return bytes
 }
 
 /**
@@ -116,7 +117,7 @@ export function onlyData(files: readonly string[]): Buffer {
   let only: Buffer = Buffer.alloc(0)
   for (const file of files) {
     for (const { bytes } of dataFiles(file)) {
-      if (only.length === 0) only = bytes
+      if (only.length === 0) only = tableBytes(bytes)
       else if (bytes.length > 0 && !only.equals(bytes))
         throw new Error('it stands for several files, and only logs of one format are joined; name a single file')
     }

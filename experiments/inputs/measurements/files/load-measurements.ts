@@ -6,11 +6,12 @@
 import { statSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { textOfFile } from '../../../../analysis/text-of-file.ts'
+import { beginningOf } from '../logs/lines.ts'
 import type { LogOptions } from '../logs/log-format.ts'
-import { findLog } from '../logs/read-log.ts'
+import { asTable, findLog } from '../logs/read-log.ts'
 import { combined, readSummary, type Source } from '../read-measurements.ts'
 import { MeasurementError, type Measurements, visible } from '../measured-load.ts'
-import { fileTexts } from './log-texts.ts'
+import { type FileText, fileTexts } from './log-texts.ts'
 import { matchingPaths } from './matching-paths.ts'
 
 /** Locust writes these beside its statistics. */
@@ -36,17 +37,21 @@ export function loadMeasurements(paths: readonly string[], folder = '.', options
       throw new MeasurementError(path, `this is a folder; name its files, as in ${join(path, '*.csv')}`)
     for (const content of readable(path, () => fileTexts(file, path))) {
       const name = content.member === '' ? path : `${path}/${content.member}`
-      const log = findLog(name, content, options)
-      const fail = (line: number, problem: string): Error => new MeasurementError(`${name}:${line}`, problem)
-      const text = log === undefined ? textOfFile(readable(name, content.bytes), fail) : ''
-      if (log !== undefined) sources.push(log.read())
-      else if (withoutMeasurements.test(text)) empty.push(visible(name))
-      else sources.push(readSummary(name, text, options))
+      const source = findLog(name, content, options)?.read() ?? wholeSource(name, content, options)
+      if (source === undefined) empty.push(visible(name))
+      else sources.push(source)
     }
   }
   if (sources.length === 0) throw new MeasurementError(paths.join(', '), 'there are no measurements in it')
   const all = combined(sources)
   return { ...all, notes: [...all.notes, ...empty.map((name) => `${name} has no measurements and is left out.`)] }
+}
+
+/** A file that is no log; undefined where it holds no measurements. */
+function wholeSource(path: string, content: FileText, options: LogOptions): Source | undefined {
+  const fail = (line: number, problem: string): Error => new MeasurementError(`${path}:${line}`, problem)
+  const text = asTable(path, beginningOf(content), options, () => textOfFile(readable(path, content.bytes), fail))
+  return withoutMeasurements.test(text) ? undefined : readSummary(path, text, options)
 }
 
 function readable<T>(path: string, read: () => T): T {

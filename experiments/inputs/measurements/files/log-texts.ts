@@ -10,7 +10,7 @@ import { Gunzip } from 'fflate'
 import { utf16Of } from '../../../../analysis/text-of-file.ts'
 import { beginningOf, type LogText } from '../logs/lines.ts'
 import { MeasurementError } from '../measured-load.ts'
-import { checkPacking, dataFiles, firstBytes, has } from './data-texts.ts'
+import { checkPacking, dataFiles, firstBytes, has, onlyData, tableBytes } from './data-texts.ts'
 
 /** A file, or a member of an archive. */
 export interface FileText extends LogText {
@@ -31,16 +31,16 @@ export function fileTexts(file: string, path: string): FileText[] {
   // A pipe has no size, and can be read only once.
   const start = size > 0 ? firstBytes(file) : undefined
   if (start === undefined || has(start, 'PK\x03\x04'))
-    return dataFiles(file, false).map(({ member, bytes }) => ({
+    return dataFiles(file).map(({ member, bytes }) => ({
       member,
       chunks: () => decoded(slices(bytes)),
-      bytes: () => bytes,
+      bytes: () => tableBytes(bytes),
     }))
   const content = (): Iterable<Uint8Array> => (has(start, '\x1f\x8b') ? gunzipped(read(file), path) : read(file))
   const [first = Buffer.alloc(0)] = content()
   checkPacking(Buffer.from(first))
   const version = `${file} ${size} ${mtimeMs}`
-  return [{ member: '', version, chunks: () => decoded(content()), bytes: () => dataFiles(file)[0]!.bytes }]
+  return [{ member: '', version, chunks: () => decoded(content()), bytes: () => onlyData([file]) }]
 }
 
 /** The texts that are not empty, each once: a rotated log may have been copied before it was packed. */

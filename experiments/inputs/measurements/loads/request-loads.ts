@@ -9,6 +9,7 @@
 import { average, moments } from '../../../../analysis/statistics/moments.ts'
 import { sortedQuantile } from '../../../../analysis/statistics/sample-quantile.ts'
 import { roundedQuantity } from '../../../../models/contract/values/quantity.ts'
+import { unitQuestion } from '../logs/latency-unit.ts'
 import type { RequestLog } from '../logs/request-log.ts'
 import {
   type MeasuredLoad,
@@ -74,7 +75,12 @@ export function loadsOfLog({
     format,
     loads,
     requests,
-    notes: [...notes, note, ...(latencies ? littleNotes(path, loads) : [missing]), ...(isRounded ? [rounded] : [])],
+    notes: [
+      ...notes,
+      note,
+      ...(latencies ? littleNotes(path, loads) : unitQuestion(notes) ? [] : [missing]),
+      ...(isRounded ? [rounded] : []),
+    ],
   }
 }
 

@@ -3,6 +3,7 @@
  * name its further fields, so the request time is found by the way it is written.
  * @module
  */
+import { largest } from '../../../../analysis/extremes.ts'
 import { secondsSince1970 } from '../../../../models/contract/data/time-scale.ts'
 import { type Fields, type LogFormat, pathOf, type Recogniser } from './log-format.ts'
 
@@ -18,8 +19,9 @@ const named =
 const numbers = /(?<=^|[\s"[(]|msec=|\*\*\d{1,9}\/)\d+(?:\.\d+)?(?: ?[muµn]?s)?(?=$|[\s"\])*,])/g
 
 /** A line, with the numbers in its further fields. */
-interface Entry {
-  readonly fields: Fields
+interface Entry extends Fields {
+  /** Filled in by the format, which knows which number it is. */
+  latency: string | number
   /** Whether only nginx writes such a line: with `rt=`, `$msec`, or the times of the upstream. */
   readonly isNginx: boolean
   readonly withUnit: string | undefined
@@ -31,36 +33,41 @@ interface Entry {
 
 function entryOf(written: string): Entry | undefined {
   const found = date.exec(written)
-  const [, before, request, early = '', status, bytes, after] =
-    (found && entry.exec(written.slice(found.index + found[0].length, 65_536))) ?? []
-  if (request === undefined) return undefined
+  const parts = found && entry.exec(written.slice(found.index + found[0].length, 65_536))
+  if (parts === null) return undefined
+  // An array pattern would run an iterator for each line.
+  const { 1: before, 2: request, 3: early = '', 4: status, 5: bytes, 6: after } = parts
   const bare = `${before} ${early} ${after}`.replace(texts, (text) => (/^"[\d.]+"$/.test(text) ? text : '""'))
   const all: string[] = bare.match(numbers) ?? []
-  const [, labelOfNginx, labelled] = named.exec(bare) ?? []
+  const label = named.exec(bare)
   const end = all.find((text) => /^\d{10}\.\d{3}$/.test(text))
   const others: number[] = []
-  let [decimal, decimals] = [NaN, 0]
+  const decimals: number[] = []
   let withUnit: string | undefined
-  for (const text of labelled === undefined ? all : [labelled]) {
+  for (const text of label === null ? all : [label[2]!]) {
     if (text.endsWith('s')) withUnit = text
-    else if (/^\d{1,6}\.\d{3}$/.test(text)) [decimal, decimals] = [Math.max(Number(text), decimal || 0), decimals + 1]
+    else if (/^\d{1,6}\.\d{3}$/.test(text)) decimals.push(Number(text))
     else if (text !== end) others.push(Number(text))
   }
-  const [first = NaN, second = NaN] = others
+  const { 0: first = NaN, 1: second = NaN } = others
   const time = (end && secondsSince1970(Number(end))) || found![1]
   return {
-    fields: { time, status, name: pathOf(request), bytes: bytes === '-' ? 0 : bytes },
-    isNginx: decimals > 1 || (decimals > 0 && (labelOfNginx ?? end) !== undefined),
+    time,
+    latency: NaN,
+    status,
+    name: pathOf(request),
+    bytes: bytes === '-' ? 0 : bytes,
+    isNginx: decimals.length > 1 || (decimals.length > 0 && (label?.[1] ?? end) !== undefined),
     withUnit,
-    decimal,
+    decimal: decimals.length > 0 ? largest(decimals) : NaN,
     other: others.length === 1 ? first : others.length === 2 && first === Math.floor(second / 1e6) ? second : NaN,
   }
 }
 
 export const commonLog: Recogniser = (lines, { unit }) => {
   const entries = lines.flatMap((written) => (written.startsWith('{') ? [] : (entryOf(written) ?? [])))
-  if (!entries.some(({ fields }) => fields.name)) return undefined
-  const header = /[["]/.test(lines[0]!) ? {} : { header: lines[0]!.replace(/^#+ */, '').split(/ +(?![ (])/) }
+  if (!entries.some(({ name }) => name)) return undefined
+  const header = /[["]/.test(lines[0]!) ? {} : { header: lines[0]!.replace(/^#+ */, '').split(/(?<! ) +(?![ (])/) }
   const others = entries.filter((one) => one.other >= 0 && !one.withUnit && !(one.decimal >= 0)).map((one) => one.other)
   // A port is the same in many lines.
   const varies = unit !== undefined || new Set(others).size > Math.min(2, others.length - 1)
@@ -78,7 +85,8 @@ function withOtherNumber(isWhole: boolean): LogFormat {
     unclear: isWhole ? { field: `${field} (%D)`, guess: 'us' } : { field },
     fieldsOf(written) {
       const line = entryOf(written)
-      return line && { ...line.fields, latency: line.withUnit ?? line.other }
+      if (line !== undefined) line.latency = line.withUnit ?? line.other
+      return line
     },
   }
 }
@@ -93,13 +101,14 @@ function withDecimals(): LogFormat {
     fieldsOf(written) {
       const line = entryOf(written)
       // A line that is cut may have lost only its `$msec`.
-      const isCut = hadMsec && typeof line?.fields.time !== 'number'
-      hadMsec = typeof line?.fields.time === 'number'
+      const isCut = hadMsec && typeof line?.time !== 'number'
+      hadMsec = typeof line?.time === 'number'
       if (line === undefined || isCut) return undefined
       if (line.decimal >= 0) decimals++
       if (line.isNginx) ofNginx++
       if (line.withUnit !== undefined) withUnit++
-      return { ...line.fields, latency: line.withUnit ?? line.decimal }
+      line.latency = line.withUnit ?? line.decimal
+      return line
     },
     finish() {
       if (decimals === 0 || withUnit > decimals) return {}

@@ -68,7 +68,7 @@ export function settleUnit(
     return
   }
   const doubt = guess === undefined ? '' : ` In ${guess}, ${reading}.`
-  notes.push(`${path}: the unit of ${field} ${unknown}.${doubt} If it is that, ${remedy}.`)
+  notes.push(`${path}: the unit of ${field} ${unknown}.${doubt} To use it, ${remedy}.`)
   latencies.fill(NaN)
 }
 

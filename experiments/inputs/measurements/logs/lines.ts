@@ -104,7 +104,7 @@ export function hasOpenQuote(written: string): boolean {
 
 /** A number with a decimal point or comma; NaN for other text, and for none. */
 export function numberOf(text: string | undefined): number {
-  return text ? Number(text.includes('.') ? text.replaceAll(',', '') : text.replace(',', '.')) : NaN
+  return text ? Number(text.includes('.') ? text.replace(/,/g, '') : text.replace(',', '.')) : NaN
 }
 
 /** The object on a line of JSON; undefined for anything else. */
@@ -122,6 +122,7 @@ export function timeReader(): (text: string | undefined) => number {
   let last = ''
   let seconds = NaN
   return (text = '') => {
+    if (text === last) return seconds
     if (text.length > 64) return NaN
     // A spreadsheet that shows 1.77666E+12 has lost the time.
     if (/^\d+(?:[.,]\d+)?$|^\d[.,]\d{9,}e\+?\d+$/i.test(text)) return secondsSince1970(numberOf(text))

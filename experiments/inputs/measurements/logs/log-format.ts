@@ -41,6 +41,8 @@ export interface Meaning {
 export interface LogFormat extends Meaning {
   /** The names of its own columns, where it is a table with a header. */
   readonly header?: readonly string[]
+  /** The keys of its JSON that are no field of a request. They can be read as columns of a table. */
+  readonly otherKeys?: readonly string[]
   /** Where a record is not a line. */
   readonly split?: Splitter
   /** Gives `other` for a record of something else, and undefined for one that cannot be read. */

@@ -97,9 +97,15 @@ export const jsonLog: Recogniser = (lines) => {
     const known = documented.find(({ signs }) => signs.every((key) => key in entry || names.includes(key)))
     const keys: Keys = { ...keysAmong(names), ...(known && { latency: known.signs[0], ...known.keys }) }
     // The result of a load test has a start and a duration too.
-    if (!keys.time || !(keys.latency ?? keys.status) || names.some((key) => /\bp99\b/.test(key))) continue
+    if (
+      !keys.time ||
+      !(keys.latency ?? keys.status) ||
+      names.some((key) => /(?<![a-z\d])p99|throughput|num_prompts/.test(key))
+    )
+      continue
     const meaning = meaningOf(keys)
     return {
+      otherKeys: names.filter((key) => Object.values(logFields([key])).every((place) => place < 0)),
       name: known?.name ?? 'JSON access log',
       // Apache's %t is in brackets.
       logged: known?.logged ?? (valueAt(entry, keys.time).startsWith('[') ? 'start' : meaning.logged),

@@ -7,7 +7,6 @@
  * field as a column of data. Time is linear in the length of the text, and memory in the number of requests.
  * @module
  */
-import { isBare } from '../../../../models/contract/values/quantity.ts'
 import { excerpt, MeasurementError } from '../measured-load.ts'
 import { commonLog } from './common-log.ts'
 import { jmeterCsv, jmeterXml } from './jmeter.ts'
@@ -23,7 +22,7 @@ import { gatling, hey, textLog } from './text-formats.ts'
 const recognisers = [k6Json, jmeterXml, k6Csv, jmeterCsv, gatling, hey, textLog, commonLog, jsonLog]
 
 /** A log that has been recognised. */
-export interface FoundLog extends Pick<LogFormat, 'name' | 'header'> {
+export interface FoundLog extends Pick<LogFormat, 'name' | 'header' | 'otherKeys'> {
   /** Call it once. @param whole the text to read in place of the first one, which it continues */
   read(selection?: Selection, whole?: LogText): RequestLog
 }
@@ -98,12 +97,14 @@ function read(log: LogBuilder, text: LogText, format: LogFormat, isWrapped: bool
       succeeded: fields.succeeded ?? !isFailure(status),
       status,
       name,
-      bytes: typeof bytes === 'number' || isBare(bytes) ? Number(bytes) : NaN,
+      bytes: bytes === '' ? NaN : Number(bytes),
       line,
     })
   })
   const meaning = { ...format, ...format.finish?.(log) }
   const isUnclear = meaning.unit === undefined && withoutUnit > withUnit
+  if (unit !== undefined && (meaning.unit ?? unit) !== unit)
+    log.notes.push(`${log.path}: the format fixes the unit of its request times, so the stated one is not used.`)
   settleUnit(log, isUnclear ? meaning.unclear : undefined, unit, withoutTime === 0)
   const whole = log.finish(meaning.name, withoutTime > 0 ? 'none' : meaning.logged, meaning.isClosed)
   return { ...whole, hasStatedUnit: isUnclear && unit !== undefined }

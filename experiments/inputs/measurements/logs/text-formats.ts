@@ -119,7 +119,7 @@ export const gatling: Recogniser = (lines) => {
   }
 }
 
-/** `hey -o csv`. Its times count from the start of the test. */
+/** `hey -o csv`. Its times count from the start of the test; early versions have none. */
 export const hey: Recogniser = (lines) => {
   const first = lines.slice(0, 10).find((written) => /^"?response-time\W+DNS\+dialup/i.test(written))
   if (first === undefined) return undefined
@@ -137,7 +137,8 @@ export const hey: Recogniser = (lines) => {
       const cells = cellsOf(written, separator)
       if (written === first || cells.every((cell) => cell === '')) return 'other'
       const latency = numberOf(cells[0])
-      return latency >= 0 ? { time: numberOf(cells[offset!]), latency, status: cells[status!] } : undefined
+      const time = offset === -1 ? undefined : numberOf(cells[offset!])
+      return latency >= 0 ? { time, latency, status: cells[status!] } : undefined
     },
     finish(log) {
       log.notes.push(`${log.path}: hey does not list requests that got no response, so failures may be missing.`)
