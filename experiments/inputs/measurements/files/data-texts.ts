@@ -1,6 +1,6 @@
 /**
- * Reads whole data files from disk: unpacks gzip and zip, and rejects what would not fit in memory. Error messages begin
- * with "it", because the caller puts the name of the file before them.
+ * Reads whole data files from disk: unpacks gzip and zip, and rejects what would not fit in memory. Error messages
+ * begin with "it", because the caller puts the name of the file before them.
  * @module
  */
 import { closeSync, openSync, readFileSync, readSync, statSync } from 'node:fs'

@@ -312,15 +312,12 @@ describe('any other file', () => {
       try {
         found = readMeasurements('log', text, format[1])
       } catch (error) {
-        expect(error, text).toBeInstanceOf(RangeError)
-        expect((error as Error).message, text).toMatch(/^log[:\s](?:\P{Cc}|\n){10,700}$/u)
+        expect(error).toBeInstanceOf(RangeError)
+        expect((error as Error).message).toMatch(/^log[:\s](?:\P{Cc}|\n){10,700}$/u)
         continue
       }
       const values = found.loads.flatMap(({ metrics }) => Object.values(metrics).map(({ value }) => value))
-      expect(
-        values.filter((value) => !(value >= 0 && value < Infinity)),
-        text,
-      ).toEqual([])
+      expect(values.filter((value) => !(value >= 0 && value < Infinity))).toEqual([])
     }
   })
 })

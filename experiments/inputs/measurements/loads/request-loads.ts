@@ -85,8 +85,8 @@ export function loadsOfLog({
 }
 
 /**
- * Checks a closed loop by Little's law: users = throughput × (latency + think time). The think time that follows cannot
- * be negative, and should not grow with the load.
+ * Checks a closed loop by Little's law: users = throughput × (latency + think time). The think time that follows
+ * cannot be negative, and should not grow with the load.
  */
 function littleNotes(path: string, loads: readonly MeasuredLoad[]): string[] {
   const checked = loads.flatMap(({ clients, metrics: { throughput, meanLatency, success } }) => {

@@ -98,7 +98,7 @@ function addBlocked({ path, count, latencies, notes }: LogBuilder, blocked: read
   if (!(share > 0.1)) return
   // Each request has one point of each metric, but for the last of a file that is cut.
   const arePaired = Math.abs(blocked.length - count) <= 1
-  for (let i = 0; arePaired && i < count; i++) latencies[i]! += blocked[i] ?? 0
+  if (arePaired) for (let i = 0; i < count; i++) latencies[i]! += blocked[i] ?? 0
   const wait = `requests waited for a connection (http_req_blocked) for ${Math.round(100 * share)} % of their time`
   notes.push(`${path}: ${wait}; this is ${arePaired ? 'added to' : 'missing from'} http_req_duration.`)
 }

@@ -22,7 +22,7 @@ export function beginningOf(text: LogText): string {
 }
 
 /** A log that is truncated while its server writes on has NUL bytes in place of the old lines. */
-const withoutHoles = (chunk: string): string => (chunk.includes('\0') ? chunk.replace(/\0+/g, '') : chunk)
+const withoutHoles = (chunk: string): string => chunk.replaceAll('\0', '')
 
 /** Calls `visit` with each record of a text that is not blank, and the line on which it starts. */
 export type Splitter = (text: LogText, visit: (written: string, line: number) => void) => void

@@ -3,8 +3,8 @@
  * fields of a line, their unit, and what counts as a failure. The formats are listed in `recognisers`.
  *
  * The text comes in chunks (`lines.ts`), loses the prefixes of Docker and syslog (`prefixes.ts`), and becomes typed
- * columns (`request-log.ts`). `latency-unit.ts` settles the unit where the format does not. `log-column.ts` presents one
- * field as a column of data. Time is linear in the length of the text, and memory in the number of requests.
+ * columns (`request-log.ts`). `latency-unit.ts` settles the unit where the format does not. `log-column.ts` presents
+ * one field as a column of data. Time is linear in the length of the text, and memory in the number of requests.
  * @module
  */
 import { excerpt, MeasurementError } from '../measured-load.ts'
@@ -124,7 +124,8 @@ const binaries: readonly (readonly [RegExp, string])[] = [
 
 /** Refuses at once what no reader of tables should spend time on. */
 function refuseOthers(path: string, start: string, options: LogOptions): void {
-  const isBinary = /[^\P{Cc}\s\u001b\u0080-\u009f]/u.test(start.slice(0, 200).trimEnd().slice(0, -1))
+  // Colours, and the mark with which DOS ends a file, are text.
+  const isBinary = /(?!\s|.\[)\p{Cc}./u.test(start.slice(0, 200))
   const binary = isBinary && binaries.find(([form]) => form.test(start))
   if (binary) throw new MeasurementError(path, binary[1])
   const [first = ''] = firstLines(start)

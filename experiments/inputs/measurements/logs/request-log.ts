@@ -191,7 +191,7 @@ function fromFirst(times: Float64Array): number {
   return start
 }
 
-/** A stable merge sort of indices, applied in place. The built-in sort with a comparison needs three times the memory. */
+/** A stable merge sort of indices, applied in place. The built-in sort would copy them onto the heap. */
 function sortByTime(times: Float64Array, others: readonly Numbers[]): void {
   const [order, left] = [new Uint32Array(times.length), new Uint32Array(times.length >>> 1)]
   const sort = (from: number, to: number): void => {

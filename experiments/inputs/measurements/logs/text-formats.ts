@@ -149,7 +149,7 @@ export const hey: Recogniser = (lines) => {
   }
 }
 
-/** The most requests at once, if Little's law shows nearly as many on average; else 0, as a rate limit held them back. */
+/** The most requests at once, if Little's law shows nearly as many on average; else 0: a rate limit applied. */
 function busyWorkers({ count, times, latencies }: LogBuilder): number {
   // hey rounds to 0.1 ms, so a worker's next request may seem to begin before its last has ended.
   const ends = Float64Array.from({ length: count }, (_, i) => times[i]! + latencies[i]! - 0.000_15).sort()
