@@ -72,8 +72,8 @@ const ofServers: Readonly<Record<string, Format>> = {
 const formats: Readonly<Record<string, Format>> = {
   ...ofServers,
   'a pattern with a unit': [
-    ({ start, ms, ok }) => `${iso(start)} ${ms} ${ok}`,
-    { pattern: '$start $duration $success', unit: 'ms' },
+    ({ start, ms, ok }) => `${iso(start)}\t\t${ms} ${ok}`,
+    { pattern: String.raw`$start\t$user\t$duration $success`, unit: 'ms' },
   ],
   'morgan behind Docker': [
     ({ end, ms, ok }) => `${iso(end)} \u001b[0mGET /a \u001b[32m${ok ? 200 : 500}\u001b[0m ${ms}.000 ms - 9`,

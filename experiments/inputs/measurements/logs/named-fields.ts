@@ -6,7 +6,7 @@
 import { columnName } from '../../../../models/contract/data/column-name.ts'
 import { caught, ValueProblem } from '../../../../models/contract/values/value-problem.ts'
 import { excerpt } from '../measured-load.ts'
-import { objectOf } from './lines.ts'
+import { objectOf, timeReader } from './lines.ts'
 import { type Fields, type Meaning, pathOf, type Recogniser } from './log-format.ts'
 import { type LogField, logFields } from './request-log.ts'
 import { envoyReset } from './text-formats.ts'
@@ -142,13 +142,14 @@ const spacedDate = /(?:[\d./-]{8,10}(?: -)?|\w{3} \d\d?) \d\d:\d\d:\d\d(?:[.,]\d
 export const patternLog: Recogniser = (lines, { pattern, unit }) => {
   if (pattern === undefined) return undefined
   // Variables that touch, as in `$uri$is_args$args`, are one.
-  const [first = '', ...parts] = oneSpace(pattern.trim()).split(/\$\{?(\w+)\}?(?:\$\{?\w+\}?)*/)
+  const [first = '', ...parts] = oneSpace(pattern.trim().replaceAll('\\t', '\t')).split(/\$\{?(\w+)\}?(?:\$\{?\w+\}?)*/)
   const names = parts.filter((_, i) => i % 2 === 0)
   const keys = keysAmong(names)
   if (!keys.time && !keys.latency)
     throw new RangeError(
       `The pattern ${excerpt(pattern)} has no $time or $latency; expected one such as ${patternExample}`,
     )
+  const timeOf = timeReader()
   const fieldsOf = (line: string): Fields | undefined => {
     const written = oneSpace(line)
     if (!written.startsWith(first)) return undefined
@@ -166,7 +167,7 @@ export const patternLog: Recogniser = (lines, { pattern, unit }) => {
     const fields = fieldsBy(keys, (key) => values.get(key) ?? '')
     const isValid =
       /^(?:-?\d{0,3}|[a-z_]+)$/i.test(fields.status!) && /^(?:-|[\d.,]+ ?[a-zµ]*)?$/.test(`${fields.latency}`)
-    return isValid && (!keys.time || /\d/.test(`${fields.time}`)) ? fields : undefined
+    return isValid && (!keys.time || timeOf(`${fields.time}`) > 0) ? fields : undefined
   }
   if (!lines.some(fieldsOf)) return undefined
   const meaning = meaningOf(keys)
@@ -174,4 +175,4 @@ export const patternLog: Recogniser = (lines, { pattern, unit }) => {
   return { ...meaning, ...(isNginx && { unit: 's' }), fieldsOf }
 }
 
-const oneSpace = (text: string): string => text.replace(/\s{2,}|\t/g, ' ')
+const oneSpace = (text: string): string => text.replace(/ {2,}/g, ' ')

@@ -43,7 +43,7 @@ export function findLog(path: string, text: LogText, options: LogOptions = {}): 
   const known = (lines: readonly string[]): LogFormat | undefined =>
     recognisers.reduce<LogFormat | undefined>((format, recognise) => format ?? recognise(lines, options), undefined)
   const hasPrefixes = bare.some((written, i) => written !== raw[i])
-  const own = (hasPrefixes && found(behindPrefix(bare, options), true)) || found(patternLog(raw, options), false)
+  const own = (hasPrefixes && found(patternLog(bare, options), true)) || found(patternLog(raw, options), false)
   const log = own ?? ((hasPrefixes && found(known(bare), true)) || found(known(raw) ?? arrayOf(start), false))
   if (log === undefined) refuseOthers(path, start, options)
   if (log === undefined || own !== undefined || options.pattern === undefined) return log
@@ -52,17 +52,6 @@ export function findLog(path: string, text: LogText, options: LogOptions = {}): 
 }
 
 const withNote = (log: RequestLog, note: string): RequestLog => ({ ...log, notes: [note, ...log.notes] })
-
-/** What looks like a prefix may be a part of the pattern, such as a time at the start of a line. */
-function behindPrefix(bare: readonly string[], options: LogOptions): LogFormat | undefined {
-  const format = patternLog(bare, options)
-  const timeOf = timeReader()
-  const hasTime = (written: string): boolean => {
-    const fields = format!.fieldsOf(written)
-    return typeof fields === 'object' && (fields.time === undefined || timeOf(String(fields.time)) > 0)
-  }
-  return format && bare.some(hasTime) ? format : undefined
-}
 
 /** An array of entries of Google Cloud, as `gcloud logging read --format=json` writes it. */
 function arrayOf(start: string): LogFormat | undefined {

@@ -121,12 +121,12 @@ export const gatling: Recogniser = (lines) => {
 
 /** `hey -o csv`. Its times count from the start of the test; early versions have none. */
 export const hey: Recogniser = (lines) => {
-  const first = lines.slice(0, 10).find((written) => /^"?response-time\W+DNS\+dialup/i.test(written))
+  const first = lines.slice(0, 10).find((written) => /response.time/i.test(written) && /DNS.dialup/i.test(written))
   if (first === undefined) return undefined
   const separator = separatorOf(first)
   const header = cellsOf(first, separator)
-  const [status, offset] = ['status-code', 'offset'].map((name) =>
-    header.findIndex((one) => one.toLowerCase() === name),
+  const [total, status, offset] = [/^response.time$/i, /^status.code$/i, /^offset$/i].map((name) =>
+    header.findIndex((one) => name.test(one)),
   )
   return {
     name: 'hey CSV',
@@ -136,7 +136,7 @@ export const hey: Recogniser = (lines) => {
     fieldsOf(written) {
       const cells = cellsOf(written, separator)
       if (written === first || cells.every((cell) => cell === '')) return 'other'
-      const latency = numberOf(cells[0])
+      const latency = numberOf(cells[total!])
       const time = offset === -1 ? undefined : numberOf(cells[offset!])
       return latency >= 0 ? { time, latency, status: cells[status!] } : undefined
     },
