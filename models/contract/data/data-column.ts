@@ -206,7 +206,7 @@ export function valueOfNumbers({ path, name }: NamedColumn, numbers: readonly nu
 
 /** A column that is called so, or one whose name has the unit as well, where there are several: `latency (ms)` beside `latency (s)`. */
 function columnOf({ path, name, unit }: ColumnReference, base: string, areArrivals: boolean): Column | undefined {
-  const column = caught(Error, () => readColumn(path, name, base, areArrivals))
+  const column = caught(Error, () => readColumn(path, name, base, areArrivals, unit))
   if (!(column instanceof Error)) return column
   if (name === undefined && base === '1/s') {
     // A series of a monitoring tool has one column beside its times.
