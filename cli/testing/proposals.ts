@@ -96,7 +96,7 @@ export const proposals: readonly Proposal[] = [
   },
   {
     of: ['cli/commands/fit/calibrate-study.ts', 'calibrate'],
-    script: "sed /^vary/d 'my shop.yaml' > shop.yaml; meanwhile calibrate --measured 'my test.csv' shop.yaml",
+    script: "sed /^vary/d 'my shop.yaml' > 'my one.yaml'; meanwhile calibrate --measured 'my test.csv' 'my one.yaml'",
     message: /before the options: (.*)/,
     fill: { '...': "'my test.csv' --unknown web.work --requests 16000" },
   },

@@ -54,7 +54,8 @@ export const isLlm = (seen: Measured, part: string): boolean => seen.kindOf(part
 export function bindingLimit(seen: Measured, part: string): keyof typeof fullLimits {
   const sequences = seen.metric(part, 'batchSize') / Number(seen.p[`${part}.maxSequences`])
   // A limit that is derived from a data sheet has no number among the parameters.
-  if (Number.isNaN(sequences)) return (seen.node(part).flow.tightest?.parameter ?? 'cacheTokens') as keyof typeof fullLimits
+  if (Number.isNaN(sequences))
+    return (seen.node(part).flow.tightest?.parameter ?? 'cacheTokens') as keyof typeof fullLimits
   const cache = seen.metric(part, 'cacheUsage')
   const isOfSteps = Math.max(sequences, cache) < 0.7 * seen.metric(part, 'utilisation')
   if (isOfSteps && Number(seen.p[`${part}.maxBatchTokens`]) < Infinity) return 'maxBatchTokens'

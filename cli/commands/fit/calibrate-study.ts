@@ -128,7 +128,9 @@ function proposePlan(
 function checkOptions(name: string | undefined, { measured, unknown, servers, out, requests }: CalibrateOptions): void {
   const study = [...measured, ...(unknown ?? [])].find(isYaml)
   if (study !== undefined)
-    throw new Error(`Give the study before the options: meanwhile calibrate ${study} --measured ...`)
+    throw new Error(
+      `Give the study before the options: ${commandLine(['meanwhile', 'calibrate', study])} --measured ...`,
+    )
   if (requests !== undefined && (requests < fewestRequests || requests > mostRequests))
     throw new Error(`--requests ${requests}: expected ${fewestRequests} to ${mostRequests}.`)
   if (name === undefined && unknown !== undefined)

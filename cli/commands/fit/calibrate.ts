@@ -1,5 +1,5 @@
 import type { Command } from '../../options/command.ts'
-import { outputFile, positiveInteger } from '../../options/options.ts'
+import { outputFile, outputFolder, positiveInteger } from '../../options/options.ts'
 import type { CalibrateOptions } from './calibrate-study.ts'
 
 export function addCalibrate(program: Command): void {
@@ -25,6 +25,7 @@ export function addCalibrate(program: Command): void {
     .option(
       '--results <folder>',
       'results folder for the chart and the saved runs (default: results/<study>-calibration)',
+      outputFolder,
     )
     .formerly('--chart <folder>')
     .option('--no-chart', 'draw no chart')

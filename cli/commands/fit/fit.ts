@@ -11,6 +11,7 @@ import { InvalidArgumentError } from 'commander'
 import type { Ends } from '../../../analysis/fit/sample.ts'
 import type { Command } from '../../options/command.ts'
 import { print, warn } from '../../terminal/terminal.ts'
+import { outputFile } from '../../options/options.ts'
 import type { FitCommandOptions } from './fit-column.ts'
 
 export function addFit(program: Command): void {
@@ -45,7 +46,7 @@ function readEnds(text: string): Ends {
 }
 
 function readChart(text: string): string {
-  if (/\.(?:svg|png|pdf)$/i.test(text)) return text
+  if (/\.(?:svg|png|pdf)$/i.test(text)) return outputFile(text)
   throw new InvalidArgumentError('Expected a file that ends in .svg, .png or .pdf.')
 }
 

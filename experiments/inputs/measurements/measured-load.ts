@@ -61,6 +61,6 @@ export function visible(text: string): string {
 }
 
 /** The beginning of a text from a file, in quotes, for messages. */
-export function excerpt(text: string): string {
+export function quotedExcerpt(text: string): string {
   return visible(JSON.stringify(text.length > 60 ? `${text.slice(0, 60)}...` : text))
 }

@@ -51,7 +51,7 @@ export function expecting<T>(given: unknown, expected: string, read: () => T): T
 
 export const longestWord = 1000
 const longestGap = 200
-const longRun = new RegExp(String.raw`(?<![^\s,;])[^\s,;]{${longestWord + 1}}|(?<!\s)\s{${longestGap + 1}}`)
+const longRun = new RegExp(String.raw`(?<![^\s,;:])[^\s,;:]{${longestWord + 1}}|(?<!\s)\s{${longestGap + 1}}`)
 
 /**
  * Guards the patterns that read values, whose time grows faster than the length of a word or of a run of spaces.

@@ -2,7 +2,7 @@ import type { ProcessBody, RandomStream, Simulation, TimeWeighted } from '../../
 import { CalledPart, type Options } from '../../systems/parts/called-part.ts'
 import type { Job } from '../../systems/calls/job.ts'
 import { poolOf, sharedBy } from '../../systems/calls/seen.ts'
-import { type Failure, failure, type Outcome, type Service } from '../../systems/calls/service.ts'
+import { errorResponse, type Failure, failure, type Outcome, type Service } from '../../systems/calls/service.ts'
 import { drawWhole } from '../../shared/clients/prompting.ts'
 import { Engine } from './engine.ts'
 import { check, longestContext, mostSequences, parameters, type Settings, settingsOf } from './parameters.ts'
@@ -53,7 +53,7 @@ export class LlmServer extends CalledPart<typeof parameters> implements Service 
     this.outputs = sim.stream(`${pool}.outputTokens`)
     this.overheads = sim.stream(`${pool}.overhead`)
     this.full = failure(name, 'refused')
-    this.tooLong = Object.freeze({ ...failure(name, 'failed'), maxContext: longestContext(p) })
+    this.tooLong = Object.freeze({ ...errorResponse(name, 400), maxContext: longestContext(p) })
   }
 
   /** Multiplies the time of the steps that start from now on. */

@@ -1,5 +1,5 @@
 import type { Job } from '../../../models/systems/calls/job.ts'
-import type { Failure, Outcome, Service } from '../../../models/systems/calls/service.ts'
+import { type Failure, kindOf, type Outcome, type Service } from '../../../models/systems/calls/service.ts'
 import type { Tokens } from '../../../models/systems/calls/tokens.ts'
 import { BodyStream, type OnResponse, OutgoingRequest } from '../../network/outgoing-request.ts'
 import { breaksConnection, leadsToModel } from '../../network/hosts.ts'
@@ -147,7 +147,7 @@ export class Exchange implements HttpCall {
   private ended(outcome: Outcome): void {
     if (this.isOver) return
     if (this.stream === undefined && this.message.endsAtBox(outcome)) return this.close()
-    if (outcome !== undefined && breaksConnection(outcome.reason)) {
+    if (outcome !== undefined && breaksConnection(kindOf(outcome))) {
       this.close()
       return this.stream === undefined ? this.setting.done(undefined) : this.stream.reset()
     }

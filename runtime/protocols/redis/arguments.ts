@@ -18,7 +18,7 @@ export function atLeast(least: number, text: string | undefined, problem: string
 export const howMany = (text: string): number => atLeast(0, text, 'value is out of range, must be positive')
 
 export function float(text: string | undefined, problem = 'value is not a valid float'): number {
-  if (/^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i.test(text ?? syntaxError())) return Number(text)
+  if (/^[+-]?(\d+(\.\d*)?|\.\d+)(e[+-]?\d+)?$/i.test(text ?? syntaxError())) return Number(text)
   if (!/^[+-]?inf(inity)?$/i.test(text!)) reject(problem)
   return text!.startsWith('-') ? -Infinity : Infinity
 }

@@ -7,7 +7,7 @@
 import { median } from '../../../../analysis/statistics/sample-quantile.ts'
 import { parseQuantity, roundedQuantity } from '../../../../models/contract/values/quantity.ts'
 import { caught, ValueProblem } from '../../../../models/contract/values/value-problem.ts'
-import { excerpt } from '../measured-load.ts'
+import { quotedExcerpt } from '../measured-load.ts'
 import type { Meaning } from './log-format.ts'
 import type { LogBuilder } from './request-log.ts'
 
@@ -24,7 +24,8 @@ export function secondsOf(text: string): number {
 /** How many of a unit make a second. @throws RangeError unless it is one of time */
 export function perSecond(unit: string): number {
   const seconds = secondsOf(`1 ${unit}`)
-  if (!(seconds > 0)) throw new RangeError(`${excerpt(unit)} is no unit of request times; expected s, ms, us or ns`)
+  if (!(seconds > 0))
+    throw new RangeError(`${quotedExcerpt(unit)} is no unit of request times; expected s, ms, us or ns`)
   return seconds < 1 ? Math.round(1 / seconds) : 1 / seconds
 }
 

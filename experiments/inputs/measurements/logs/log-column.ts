@@ -1,5 +1,5 @@
 import { type Column, tellOfFile } from '../../../../models/contract/data/input-texts.ts'
-import { excerpt, visible } from '../measured-load.ts'
+import { quotedExcerpt, visible } from '../measured-load.ts'
 import { unitQuestion } from './latency-unit.ts'
 import { type LogField, logFields, type RequestLog, type Selection } from './request-log.ts'
 
@@ -42,7 +42,7 @@ export function logColumn(log: RequestLog, field: LogField, condition?: Selectio
   const chosen = <Values extends Float64Array | Int32Array>(values: Values): Values =>
     condition ? (values.filter((_, i) => selected!.indices[i]! >= 0) as Values) : values
   if (condition !== undefined && selected!.texts.length === 0) {
-    const some = selected!.seen.map((text, i) => (i < 8 ? excerpt(text).slice(1, -1) : '...')).join(', ')
+    const some = selected!.seen.map((text, i) => (i < 8 ? quotedExcerpt(text).slice(1, -1) : '...')).join(', ')
     throw new RangeError(`${path} has no request with ${headings[condition[0]]} = ${condition[1]}; it has ${some}`)
   }
   const all = field === 'latency' ? log.latencies : field === 'time' && log.start >= 0 ? log.arrivals : undefined

@@ -5,7 +5,7 @@
  */
 import { columnName } from '../../../../models/contract/data/column-name.ts'
 import { caught, ValueProblem } from '../../../../models/contract/values/value-problem.ts'
-import { excerpt } from '../measured-load.ts'
+import { quotedExcerpt } from '../measured-load.ts'
 import { objectOf, timeReader } from './lines.ts'
 import { type Fields, type Meaning, pathOf, type Recogniser } from './log-format.ts'
 import { type LogField, logFields } from './request-log.ts'
@@ -74,7 +74,7 @@ function meaningOf({ time = '', latency = '' }: Keys): Meaning {
     name: 'access log',
     logged: /start|arrival/i.test(time) ? 'start' : 'end',
     unit: typeof unit === 'string' ? unit : undefined,
-    unclear: { field: excerpt(latency) },
+    unclear: { field: quotedExcerpt(latency) },
   }
 }
 
@@ -147,7 +147,7 @@ export const patternLog: Recogniser = (lines, { pattern, unit }) => {
   const keys = keysAmong(names)
   if (!keys.time && !keys.latency)
     throw new RangeError(
-      `The pattern ${excerpt(pattern)} has no $time or $latency; expected one such as ${patternExample}`,
+      `The pattern ${quotedExcerpt(pattern)} has no $time or $latency; expected one such as ${patternExample}`,
     )
   const timeOf = timeReader()
   const fieldsOf = (line: string): Fields | undefined => {

@@ -7,7 +7,7 @@
  * one field as a column of data. Time is linear in the length of the text, and memory in the number of requests.
  * @module
  */
-import { excerpt, MeasurementError } from '../measured-load.ts'
+import { quotedExcerpt, MeasurementError } from '../measured-load.ts'
 import { commonLog } from './common-log.ts'
 import { jmeterCsv, jmeterXml } from './jmeter.ts'
 import { k6Csv, k6Json } from './k6.ts'
@@ -124,14 +124,14 @@ function refuseOthers(path: string, start: string, options: LogOptions): void {
 
 /** The error for a file of no known format. */
 export function unknownFormat(path: string, start: string, { pattern }: LogOptions): MeasurementError {
-  const line = excerpt(firstLines(start.slice(0, 65_536))[0] ?? '')
+  const line = quotedExcerpt(firstLines(start.slice(0, 65_536))[0] ?? '')
   if (pattern !== undefined)
     return new MeasurementError(path, `no line matches the pattern ${pattern}\nThe file begins with ${line}`)
   return new MeasurementError(
     path,
     `this is not a format that I know. It begins with ${line}
   Known logs: nginx, Apache, Tomcat, morgan, Envoy, Istio, HAProxy, AWS ALB, Google Cloud, Caddy, Traefik, pino, other JSON lines.
-  Known load tests: k6, JMeter, Gatling, Locust, hey, vegeta, wrk, autocannon, oha. And tables with a header.
+  Known load tests: k6, JMeter, Gatling, Locust, hey, vegeta, wrk, autocannon, oha, vLLM. And tables with a header.
   For another log, state the pattern of a line, as in --pattern '${patternExample}' (in a study: "pattern" under "logs")`,
   )
 }

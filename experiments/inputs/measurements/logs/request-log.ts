@@ -6,7 +6,7 @@
 import { RandomStream } from '../../../../engine/index.ts'
 import { timeBetween } from '../../../../models/contract/arrivals/arrival-times.ts'
 import { getOrInsert } from '../../../../models/contract/values/maps.ts'
-import { excerpt, type MeasuredRequests, MeasurementError } from '../measured-load.ts'
+import { quotedExcerpt, type MeasuredRequests, MeasurementError } from '../measured-load.ts'
 
 /** A request in a log. Numbers that the log does not have are NaN. */
 export interface LoggedRequest {
@@ -125,7 +125,7 @@ export class LogBuilder {
   }
 
   skip(written: string, line: number): void {
-    if (this.skipped++ === 0) this.firstSkipped = { written: excerpt(written), line }
+    if (this.skipped++ === 0) this.firstSkipped = { written: quotedExcerpt(written), line }
   }
 
   /** Orders the requests by their times. */
