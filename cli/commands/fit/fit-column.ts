@@ -1,3 +1,4 @@
+import { statSync } from 'node:fs'
 import { type Fit, fitLaws } from '../../../analysis/fit/fit-laws.ts'
 import { laws, parseLaw, Simulation } from '../../../engine/index.ts'
 import { formatQuantity, roundedQuantity } from '../../../models/contract/values/quantity.ts'
@@ -36,7 +37,9 @@ export async function fitColumn(
 ): Promise<FittedColumn> {
   const { interarrival = false, unit, ends, above, below } = options
   const isPlain = !interarrival && [unit, ends, above, below, options.pattern].every((given) => given === undefined)
-  const load = isPlain ? loadColumn(file, name) : undefined
+  // A pipe can be read only once.
+  const isPipe = statSync(file, { throwIfNoEntry: false })?.isFIFO() === true
+  const load = isPlain && !isPipe ? loadColumn(file, name) : undefined
   if (load !== undefined) return load
   const column = recordedColumn(file, name, options)
   const { values, least, most, shown, warnings } = column

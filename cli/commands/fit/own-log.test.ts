@@ -41,6 +41,23 @@ describe.each([
     await runHere(...(await proposed('calibrate', '--measured', file, '--out', out, ...quick)))
     const { points } = overlayOfStudy(await loadStudy(out))
     expect(points[0]!.metrics['clients.meanLatency']!.value).toBeCloseTo(0.04, 2)
+    await runHere(
+      'sweep',
+      out,
+      '--executor',
+      'serial',
+      '--horizon',
+      '20s',
+      '--warm-up',
+      '1s',
+      '--replications',
+      '2',
+      '--out',
+      `${file}.sweep`,
+    )
+    const chart = ['chart', `${file}.sweep`, '--format', 'svg', '--measured', file]
+    const option = (await proposed('fit', file, 'latency')).slice(-2)
+    expect(await runHere(...chart, ...option)).toMatchObject({ code: 0, out: expect.stringContaining('measured') })
     writeFileSync(out, readFileSync(out, 'utf8').replace(/"lognormal\(.*?\)"/, `"empirical(${file})"`))
     expect(JSON.stringify((await loadStudy(out)).model.system!.parts)).toContain('.log')
   })

@@ -3,6 +3,7 @@ import { InvalidArgumentError, Option } from 'commander'
 import { outputFolder } from '../../options/options.ts'
 import type { ChartFormat } from '../../../analysis/chart/files/draw-charts.ts'
 import { chartSizes, chartThemes, type ChartSize, type ChartTheme } from '../../../analysis/chart/paper-look.ts'
+import type { LogOptions } from '../../../experiments/inputs/measurements/logs/log-format.ts'
 import type { MeasuredPoint } from '../../../analysis/csv/measured.ts'
 import type { Results } from '../../../analysis/manifest.ts'
 import { parseQuantity } from '../../../models/contract/values/quantity.ts'
@@ -19,7 +20,7 @@ const formats: Readonly<Record<string, ChartFormat>> = {
   csv: 'data',
 }
 
-interface ChartCommandOptions {
+interface ChartCommandOptions extends LogOptions {
   theme?: ChartTheme
   size?: ChartSize
   format?: ChartFormat[]
@@ -48,6 +49,11 @@ export function addChart(program: Command): void {
       '--measured <files...>',
       'show measurements of a real system (load tests, access logs, tables or results folders); writes into charts/measured',
     )
+    .option(
+      '--pattern <pattern>',
+      "for --measured: pattern of a line of your own log, such as '$time $status $latency_ms'",
+    )
+    .option('--unit <unit>', 'for --measured: unit of the request times in a log, if its format does not fix it')
     .option('--out <folder>', 'write into <folder>/charts instead of the results folder', outputFolder)
     .examples([
       ['meanwhile chart results/queueing/mmc', 'SVG, PDF, PNG, Vega-Lite, CSV and caption of every chart'],
@@ -66,19 +72,21 @@ function readFormats(text: string): ChartFormat[] {
   })
 }
 
-async function measuredPoints(results: Results, files: string[]): Promise<readonly MeasuredPoint[]> {
+async function measuredPoints(results: Results, files: string[], logs: LogOptions): Promise<readonly MeasuredPoint[]> {
   const { overlayOf, targetOfResults } = await import('../../../experiments/study/measured/overlay-of-results.ts')
-  const { points, notes } = overlayOf(targetOfResults(results), files)
+  const { points, notes } = overlayOf(targetOfResults(results), files, logs)
   for (const text of notes) note(text)
   return points
 }
 
 async function chart(given: string, ids: string[], options: ChartCommandOptions): Promise<void> {
-  const { theme, size, format, out } = options
+  const { theme, size, format, out, pattern, unit } = options
+  if ((pattern ?? unit) !== undefined && options.measured === undefined)
+    throw new Error('--pattern and --unit describe a log: name one with --measured.')
   const { drawCharts } = await import('../../../analysis/chart/files/draw-charts.ts')
   const chosen = { ids: ids.length > 0 ? ids : undefined, theme, size, formats: format, out }
   const results = await openResults(given)
-  const measured = options.measured && (await measuredPoints(results, options.measured))
+  const measured = options.measured && (await measuredPoints(results, options.measured, { pattern, unit }))
   const drawn = await drawCharts(results, { ...chosen, measured, readQuantity: parseQuantity })
   if (drawn.length === 0) warn('the study declares no charts.')
   for (const { files, warnings } of drawn) {

@@ -7,6 +7,7 @@ import { firstProblem } from '../check-shape.ts'
 import { type MeasuredInput, measuredSchema } from '../measured-schema.ts'
 import { Place } from '../place.ts'
 import { StudyError } from '../study-error.ts'
+import type { LogOptions } from '../../inputs/measurements/logs/log-format.ts'
 import { loadOverlay, type Overlay } from './load-overlay.ts'
 import type { OverlayTarget } from './overlay-target.ts'
 import { settingIn } from './results-folder.ts'
@@ -15,12 +16,12 @@ import { settingIn } from './results-folder.ts'
  * Reads measurements that are named outside a study file, with paths from the current folder.
  * @throws {StudyError} when a file cannot be read, or fits no chart
  */
-export function overlayOf(target: OverlayTarget, measured: MeasuredInput): Overlay {
+export function overlayOf(target: OverlayTarget, measured: MeasuredInput, logs?: LogOptions): Overlay {
   const error = (_: unknown, message: string): StudyError => new StudyError(message, 'measured')
   const place = new Place({ file: 'measured', content: { measured }, error, place: () => undefined }).at('measured')
   const issues = measuredSchema.safeParse(measured).error?.issues
   if (issues !== undefined) throw firstProblem(place, issues)
-  return loadOverlay(target, place, { folder: '.' })
+  return loadOverlay(target, place, { folder: '.', logs })
 }
 
 /** The study of a results folder, as far as measurements are matched with it. */

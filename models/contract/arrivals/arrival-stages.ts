@@ -30,6 +30,8 @@ export type StageUnit = '1/s' | 'clients'
 export function readStages(kind: 'steps' | 'ramp', text: string, unit: StageUnit = '1/s'): Stages {
   const stages = new StagesInOrder(kind, unit)
   const parts = text.split(',').map((part) => part.trim())
+  // The patterns of a stage take cubic time.
+  if (parts.some((part) => part.length > 200)) throw new ValueProblem(text, 'stages of at most 200 characters each')
   const end = ending.exec(parts.at(-1)!)
   for (const part of withLengths(kind, end === null ? parts : parts.slice(0, -1))) stages.add(part)
   return end?.[1] === undefined ? stages.lasting(end !== null) : stages.repeated(end[2])
