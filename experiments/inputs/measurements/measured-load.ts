@@ -62,5 +62,6 @@ export function visible(text: string): string {
 
 /** The beginning of a text from a file, in quotes, for messages. */
 export function quotedExcerpt(text: string): string {
-  return visible(JSON.stringify(text.length > 60 ? `${text.slice(0, 60)}...` : text))
+  const shown = visible(JSON.stringify(text.slice(0, 61))).slice(1, -1)
+  return `"${shown.length > 60 ? `${shown.slice(0, 60)}...` : shown}"`
 }

@@ -48,8 +48,8 @@ lesson:
   teaser: nginx turns 2 % of errors into 40 %
   headline: Healthy servers fail now and then. Why does nginx answer 502?
   story: >-
-    Four servers behind nginx share 25 requests per second. Each answers one in 50 with status 500, and nginx is told to retry these
-    on another server (proxy_next_upstream http_500). Yet four in ten requests fail, and the servers are nearly idle.
+    Four servers behind nginx share 25 requests per second. Each answers one request in 50 with status 500, and nginx is told to retry
+    these on another server (proxy_next_upstream http_500). Yet four in ten requests fail, and the servers are nearly idle.
   picture: { overTime: [clients.success] }
   objective: clients.success > 99%
   try: Switch off the ejection of servers, as max_fails=0 does. Do more requests succeed, or fewer?

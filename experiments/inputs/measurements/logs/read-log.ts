@@ -130,9 +130,9 @@ export function unknownFormat(path: string, start: string, { pattern }: LogOptio
   return new MeasurementError(
     path,
     `this is not a format that I know. It begins with ${line}
-  Known logs: nginx, Apache, Tomcat, morgan, Envoy, Istio, HAProxy, AWS ALB, Google Cloud, Caddy, Traefik, pino, other JSON lines.
-  Known load tests: k6, JMeter, Gatling, Locust, hey, vegeta, wrk, autocannon, oha, vLLM. And tables with a header.
-  For another log, state the pattern of a line, as in --pattern '${patternExample}' (in a study: "pattern" under "logs")`,
+  Logs: nginx, Apache, Tomcat, morgan, Envoy, Istio, HAProxy, AWS ALB, Google Cloud, Caddy, Traefik, pino, other JSON.
+  Load tests: k6, JMeter, Gatling, Locust, hey, vegeta, wrk, autocannon, oha, vLLM. Tables with a header.
+  State the pattern of any other log, as in --pattern '${patternExample}' (in a study: "pattern" under "logs")`,
   )
 }
 
