@@ -12,7 +12,10 @@ export interface Recording {
 export function recordingOf(values: Float64Array): Recording {
   const step = roundingStep(values.toSorted())
   if (step === undefined) return { step, prepare: (others) => aboveZero(others.toSorted()) }
-  return { step, prepare: (others) => spread(rounded(others, step).sort(), step) }
+  // The middles of bins, such as 0.5, 1.5 and 2.5, are no multiples of their step.
+  const rest = values[0]! - step * Math.round(values[0]! / step)
+  const offset = Math.abs(rest) > step / 100 ? rest : 0
+  return { step, prepare: (others) => spread(rounded(others, step, offset).sort(), step) }
 }
 
 /** Spreads zeros evenly between 0 and the smallest positive value, so that they have logarithms. */
@@ -47,8 +50,8 @@ function roundingStep(sorted: Float64Array): number | undefined {
 }
 
 /** Values as a clock with this step records them. */
-function rounded(values: Float64Array, step: number): Float64Array {
-  return values.map((value) => Math.round(value / step) * step)
+function rounded(values: Float64Array, step: number, offset: number): Float64Array {
+  return values.map((value) => Math.round((value - offset) / step) * step + offset)
 }
 
 /**

@@ -40,6 +40,10 @@ export function inputReader(text: TextReader, logs: LogOptions = {}): FileReader
       const asked = called === undefined ? ({ field: usual } as const) : fieldsAsked(found, path, called, unit)
       if (asked === undefined) {
         const own = ofTable()
+        if (own.name === 'Latency' && called !== own.name)
+          tellOfFile(
+            `${path}: JMeter's "Latency" is the time to the first byte; name no column to get the whole response time.`,
+          )
         const unitWarning = `${path}: JMeter writes "${own.name}" in ms; give that unit, or name no column to get the whole response time.`
         return /^(?:elapsed|Latency)$/.test(own.name) ? { ...own, unitWarning } : own
       }

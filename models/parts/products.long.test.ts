@@ -24,7 +24,10 @@ function stationsOf(sim: Simulation, { servers }: Scenario): Station[] {
   const faults = servers.flatMap((does, i) =>
     does === 'down' || does === 'lost' || Number(does) >= 400 ? { kind: 'fail', part: `s${i}`, with: does } : [],
   )
-  new Faults(sim, [db, ...stations]).install([{ kind: 'crash', part: 'db' }, ...faults] as never)
+  const silent = servers.flatMap((does, i) =>
+    does === 'unreachable' ? { kind: 'crash', part: `s${i}`, silent: true } : [],
+  )
+  new Faults(sim, [db, ...stations]).install([{ kind: 'crash', part: 'db' }, ...silent, ...faults] as never)
   return stations
 }
 
@@ -47,24 +50,30 @@ function runSimulated(scenario: Scenario): Counts {
   const sim = new Simulation({ seed: scenario.name })
   const counts: Counts = { calls: servers.map(() => 0), statuses: {} }
   let end = sim.once<number | string>('the end')
-  const counted = stationsOf(sim, scenario).map((station, i) => ({
-    name: station.name,
-    inside: 0,
-    call(job: Job) {
-      if (servers[i] !== 'down' && job.kind !== 'check') counts.calls[i]!++
-      if (servers[i] === 'holds') end.succeed('held')
-      return station.call(job)
-    },
-  }))
-  const front = frontOf(sim, scenario, counted)
+  const stations = stationsOf(sim, scenario)
+  const countCalls = () => {
+    for (const [i, station] of stations.entries()) {
+      const { call } = station
+      station.call = (job) => {
+        if (servers[i] !== 'down' && servers[i] !== 'unreachable' && job.kind !== 'check') counts.calls[i]!++
+        if (servers[i] === 'holds') end.succeed('held')
+        return call.call(station, job)
+      }
+    }
+  }
+  const front = frontOf(sim, scenario, stations)
   function* send(job: Job, done: typeof end) {
     const outcome = yield* front.call(job)
     // A retry is a part of nginx, which answers for it.
-    done.succeed(outcome === undefined ? 200 : (statusOf(outcome) ?? (outcome.reason === 'timed-out' ? 504 : 502)))
+    const ofRetry = scenario.part === 'retry' ? (outcome?.reason === 'timed-out' ? 504 : 502) : 'no status'
+    done.succeed(outcome === undefined ? 200 : (statusOf(outcome) ?? ofRetry))
   }
   function* client() {
     let sent = 0
-    for (const step of [{ pause: 0.1 }, ...steps]) {
+    // By now the faults have replaced `call`, so that the calls that they fail are counted too.
+    yield* sim.delay(0.1)
+    countCalls()
+    for (const step of steps) {
       if (typeof step !== 'number') yield* sim.delay(step.pause)
       else
         for (let i = 0; i < step; i++) {
@@ -82,20 +91,22 @@ function runSimulated(scenario: Scenario): Counts {
 }
 
 describe.each(['nginx', 'haproxy'])('the presets of %s, beside the real program', (like) => {
-  const own = scenarios
-    .filter((one) => one.like === like)
-    .map((one) => ({ ...one, title: `${one.part ?? 'balancer'}: ${one.name}` }))
+  const own = scenarios.filter((one) => one.like === like)
   const isInstalled = spawnSync(like, ['-v']).status === 0
 
-  it.runIf(isInstalled).concurrent.for(own)('$title', { timeout: 60_000 }, async (scenario, { expect: check }) => {
-    const [real, simulated] = [await runReal(scenario), runSimulated(scenario)]
-    if (scenario.chance === 'order') for (const { calls } of [real, simulated]) calls.sort((a, b) => a - b)
-    if (scenario.chance !== 'counts') return void check(simulated).toEqual(real)
-    // Two binomial counts: they differ by more than 4.5 standard deviations once in 100 000 times.
-    const all = real.calls.reduce((sum, calls) => sum + calls)
-    for (const [i, calls] of real.calls.entries())
-      check(Math.abs(simulated.calls[i]! - calls)).toBeLessThan(4.5 * Math.sqrt(2 * calls * (1 - calls / all)))
-  })
+  it.runIf(isInstalled).concurrent.for(own.map((one) => [`${one.part ?? 'balancer'}: ${one.name}`, one] as const))(
+    '%s',
+    { timeout: 60_000 },
+    async ([, scenario], { expect: check }) => {
+      const [real, simulated] = [await runReal(scenario), runSimulated(scenario)]
+      if (scenario.chance === 'order') for (const { calls } of [real, simulated]) calls.sort((a, b) => a - b)
+      if (scenario.chance !== 'counts') return void check(simulated).toEqual(real)
+      // Two binomial counts: they differ by more than 4.5 standard deviations once in 100 000 times.
+      const all = real.calls.reduce((sum, calls) => sum + calls)
+      for (const [i, calls] of real.calls.entries())
+        check(Math.abs(simulated.calls[i]! - calls)).toBeLessThan(4.5 * Math.sqrt(2 * calls * (1 - calls / all)))
+    },
+  )
 
   it('have a scenario for every setting of balancing and retrying', () => {
     const untried = ['balancer', 'retry'].flatMap((part) =>

@@ -160,6 +160,7 @@ describe('a failure of code', () => {
   it.each([
     ['request.socket.destroy()', 'lost', '20 200 again'],
     ['request.socket.destroy()', 'failed', '10 fetch failed'],
+    [`response.write('n', () => request.socket.destroy())`, 'lost', '10 500 {"error":"failed"}'],
     [`response.writeHead(503).end('no')`, '503', '20 200 again'],
     [`response.writeHead(404).end('no')`, '5xx', '10 404 no'],
     [limited, 'limited', '2020 200 again'],

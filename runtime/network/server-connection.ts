@@ -77,7 +77,9 @@ export class ServerConnection implements Peer {
   reset(): void {
     const place = this.idle.indexOf(this)
     if (place >= 0) this.idle.splice(place, 1)
-    this.ending?.fail(systemError('ECONNRESET', 'the server has closed the connection without a response'), 'lost')
+    // Once a response has begun, a proxy neither retries the request nor ejects the server.
+    const kind = this.reader.begun === undefined ? 'lost' : undefined
+    this.ending?.fail(systemError('ECONNRESET', 'the server has closed the connection without a response'), kind)
     this.ending = undefined
   }
 }

@@ -36,10 +36,10 @@ export async function fitColumn(
   options: FitCommandOptions,
 ): Promise<FittedColumn> {
   const { interarrival = false, unit, ends, above, below } = options
-  const isPlain = !interarrival && [unit, ends, above, below, options.pattern].every((given) => given === undefined)
+  const isPlain = !interarrival && [unit, ends, above, below].every((given) => given === undefined)
   // A pipe can be read only once.
   const isPipe = statSync(file, { throwIfNoEntry: false })?.isFIFO() === true
-  const load = isPlain && !isPipe ? loadColumn(file, name) : undefined
+  const load = isPlain && !isPipe ? loadColumn(file, name, options.pattern) : undefined
   if (load !== undefined) return load
   const column = recordedColumn(file, name, options)
   const { values, least, most, shown, warnings } = column
@@ -142,11 +142,11 @@ async function drawQuantiles(
 }
 
 /** The study line for a column of arrival counts per interval (a fit would lose their timing); else undefined. */
-function loadColumn(file: string, name: string | undefined): FittedColumn | undefined {
+function loadColumn(file: string, name: string | undefined, pattern?: string): FittedColumn | undefined {
   const place = referenceText({ path: file, name, unit: undefined }, '1/s')
   const written = `profile(${place})`
   const parameter = arrivalPattern({ default: 1, doc: 'Arrivals.' })
-  const value = withFiles(inputReader(onDisk('.').readText), () =>
+  const value = withFiles(inputReader(onDisk('.').readText, { pattern }), () =>
     isLoad(place) ? parameter.parse(written) : undefined,
   )
   if (value === undefined) return undefined

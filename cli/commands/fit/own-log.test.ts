@@ -62,3 +62,39 @@ describe.each([
     expect(JSON.stringify((await loadStudy(out)).model.system!.parts)).toContain('.log')
   })
 })
+
+it('takes the pattern for a load profile too', async () => {
+  const { out } = await runHere('fit', own, 'requests', '--pattern', '$addr [$time] "$path" $status $latency_ms')
+  expect(out).toContain('profile(')
+})
+
+it('reads JSON Lines with times from their start as a table', async () => {
+  const file = saved('trace.jsonl', (_, ms) => JSON.stringify({ arrival_s: ms / 100, duration_ms: ms }))
+  expect((await runHere('fit', file, 'duration')).out).toContain('100 values from 10ms to 70ms')
+})
+
+it('applies the key logs of a study to --set', async () => {
+  const study = join(folder, 'set.yaml')
+  const system =
+    '{ users: { part: open-clients, rate: 1/s, calls: web }, web: { part: station, servers: 9, work: 1s } }'
+  writeFileSync(study, `system: ${system}\nlogs: { unit: ms }\nrun: { horizon: 200s, replications: 1 }`)
+  const { out } = await runHere(
+    'run',
+    study,
+    '--set',
+    `web.work=empirical(${morgan})`,
+    '--measure',
+    'users.meanLatency',
+  )
+  expect(out).toMatch(/meanLatency +0\.0[34]/)
+})
+
+it('says that arrival times without a unit are read as seconds', async () => {
+  const file = saved('times.csv', (date, ms) => String(Date.parse(date) - 1_767_603_600_000 + ms))
+  expect((await runHere('fit', file, '--interarrival')).err).toContain('are read as seconds')
+})
+
+it('does not move the middles of bins to multiples of their width', async () => {
+  const file = saved('bins.csv', (_, ms) => `${5 + 10 * Math.floor(ms / 10)}ms`)
+  expect((await runHere('fit', file)).out).toMatch(/uniform\(1[01](\.\d+)?ms, 7[5-9]/)
+})

@@ -60,5 +60,5 @@ describe('what fit proposes works:', () => {
 it('refuses a first line of a megabyte with a short message', async () => {
   const { code, err } = await run('fit', file('x'.repeat(1e6)), 'latency')
   expect([code, err.length < 400]).toEqual([1, true])
-  expect(err).toContain('has 1000000 characters; expected a table')
+  expect(err).toContain('a word of over 1000 characters')
 })

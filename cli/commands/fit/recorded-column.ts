@@ -1,6 +1,7 @@
 import { fewestValues } from '../../../analysis/fit/fit-laws.ts'
 import type { Ends } from '../../../analysis/fit/sample.ts'
 import { isBare, parseQuantity, roundedQuantity } from '../../../models/contract/values/quantity.ts'
+import { secondsSince1970 } from '../../../models/contract/data/time-scale.ts'
 import { largest, smallest } from '../../../analysis/extremes.ts'
 import { arrivalTimes } from '../../../models/contract/arrivals/arrival-times.ts'
 import type { LogColumn } from '../../../experiments/inputs/measurements/logs/log-column.ts'
@@ -111,12 +112,14 @@ function patternAdvice({ pattern }: ColumnOptions): string[] {
     : [`A study that names this file needs: logs: { pattern: ${JSON.stringify(pattern)} }`]
 }
 
-function warningsOf({ unit, missing }: ColumnValues, late: number, areArrivals: boolean): string[] {
+function warningsOf({ unit, missing, isGuessed }: ColumnValues, late: number, areArrivals: boolean): string[] {
   const warnings: string[] = []
   if (missing === 1) warnings.push('1 empty cell is ignored.')
   if (missing > 1) warnings.push(`${missing} empty cells are ignored.`)
   if (late === 1) warnings.push('1 timestamp is out of order: all were sorted.')
   if (late > 1) warnings.push(`${late} timestamps are out of order: all were sorted.`)
+  if (isGuessed)
+    warnings.push('The times have no unit, and are read as seconds. If they are not, use --unit ms or similar.')
   if (unit === undefined && !areArrivals)
     warnings.push(
       'The values have no unit, and a study reads bare times as seconds. Use --unit ms or similar, or --unit 1 for counts.',
@@ -149,6 +152,8 @@ interface ColumnValues {
   /** Cells without a value. */
   readonly missing: number
   readonly isLog?: boolean
+  /** Whether they are arrival times whose unit nothing states. */
+  readonly isGuessed?: boolean
 }
 
 /**
@@ -189,7 +194,9 @@ function columnValues(
     throw new Error(`--unit ${given}: there is no such unit; expected one such as ms, s, KiB, Mbps or %.`)
   const { numbers, missing } = withAdvice(() => numbersOf(column, path, unit ?? '1', given))
   const factor = unit === undefined || written === undefined ? 1 : parseQuantity(`1 ${written}`, unit)
-  return { numbers: Float64Array.from(numbers), unit, factor, missing }
+  const isGuessed =
+    areArrivals && written === undefined && isBare(first.text) && !(secondsSince1970(Number(first.text)) > 0)
+  return { numbers: Float64Array.from(numbers), unit, factor, missing, isGuessed }
 }
 
 function withAdvice<T>(read: () => T): T {

@@ -14,7 +14,7 @@ export interface Described extends ModelFacts {
 
 /** A study with the settings of `--set`, whose files are those of the current folder. */
 export const withSet = (study: Study, set: Readonly<Record<string, string>>): Study =>
-  withFiles(inputReader(onDisk('.').readText), () => pinned(study, set))
+  withFiles(inputReader(onDisk('.').readText, study.content.logs), () => pinned(study, set))
 
 /** Adds the answer of a system to its facts, and says of each metric whether it has a formula. */
 export function withFormulas(facts: ModelFacts, study: PlannedStudy): Described {

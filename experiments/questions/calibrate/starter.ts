@@ -27,7 +27,9 @@ export function starterOf(measured: readonly MeasuredLoad[], servers: number | u
     Math.min(metrics['throughput']?.value ?? rate ?? 0, rate ?? Infinity)
   const usable = loads.filter((load) => rateOf(load) > 0 && latenciesOf(load).length > 0)
   if (usable.length === 0)
-    throw new Error('Without a study, the measurements need a rate or a throughput, and latencies above 0.')
+    throw new Error(
+      'Without a study, the measurements need a rate or a throughput, and latencies above 0. For the times of tokens, give a study with an llm-server.',
+    )
   const peak = largest(usable.map(rateOf))
   const busiest = usable.find((load) => rateOf(load) === peak)!
   const [, work] = latenciesOf(usable[0]!)[0]!

@@ -50,14 +50,18 @@ export interface NamedSetting extends SingleRunStudy {
  */
 export async function singleRun(given: string, options: SingleRunOptions): Promise<NamedSetting> {
   // Files in the options are those of the current folder.
-  const reader = inputReader(onDisk('.').readText)
+  const { readText } = onDisk('.')
   if (isStudy(given)) {
     const [{ loadStudy }, { settingOfStudy }] = [await import('./load-study.ts'), await import('../setting.ts')]
     const from = await loadStudy(given)
-    return { ...withFiles(reader, () => settingOfStudy(from, options)), from, called: given }
+    return {
+      ...withFiles(inputReader(readText, from.content.logs), () => settingOfStudy(from, options)),
+      from,
+      called: given,
+    }
   }
   const found = await findModel(given)
   const { name } = found.model
   const isPath = !(isBundled(name) || projectModels().has(name))
-  return { ...withFiles(reader, () => studyOfRun(found, options)), ...(isPath && { called: given }) }
+  return { ...withFiles(inputReader(readText), () => studyOfRun(found, options)), ...(isPath && { called: given }) }
 }

@@ -2,7 +2,7 @@ import { weights, withZeroForNone } from '../../contract/parameters/parameter.ts
 import type { Dependencies } from '../../contract/parameters/dependencies.ts'
 import type { Resolved } from '../../contract/model/declaration.ts'
 import { amount, boolean, choice, count, duration, share } from '../../definition.ts'
-import { failureKinds } from '../../shared/retry/failures.ts'
+import { envoyProblem, failureKinds } from '../../shared/retry/failures.ts'
 
 const choosing = {
   policy: choice(
@@ -50,6 +50,11 @@ export const later = {
   }),
 
   timeout: duration('unlimited', 'Time-out of each attempt; the service continues its work.', { above: 0 }),
+  connectTimeout: duration(
+    'unlimited',
+    'Time after which a connection to a service that is partitioned, or has crashed silently, counts as refused.',
+    { above: 0 },
+  ),
   attempts: count(1, 'attempts', 'Maximum attempts per job, including the first; more than 1 enables failover.', {
     unlimited: true,
   }),
@@ -68,8 +73,9 @@ export const later = {
   ),
   unavailable: choice(
     ['pass', '502', '503'],
-    'HTTP status that a proxy answers if it gets no connection; after a broken one it answers 502, and after a time-out 504. pass: it is a library in its caller, and passes these failures on.',
+    'HTTP status that a proxy answers if it gets no connection; after a time-out it answers 504. pass: it is a library in its caller, and passes these failures on.',
   ),
+  broken: choice(['502', '503'], 'HTTP status that a proxy answers if the connection to a service breaks.'),
 
   maxFails: withZeroForNone(
     count('unlimited', 'failures', 'Failed calls after which a service is ejected (passive health check).'),
@@ -120,6 +126,7 @@ export const dependsOn: Dependencies<typeof ownParameters> = {
   pause: { nextServer: { not: 'untried-only' } },
   retryOn: failsOver,
   retriesWrites: failsOver,
+  broken: { unavailable: { not: 'pass' } },
   ejectOn: ejects,
   countsCallerTimeouts: [
     ...ejects,
@@ -141,7 +148,7 @@ export const followsCalls = (p: Settings): boolean =>
   p.unavailable !== 'pass' ||
   p.load === 'own-calls' ||
   p.policy === 'peak-ewma' ||
-  Math.min(p.timeout, p.maxConnections, p.maxFails, p.deviations) < Infinity
+  Math.min(p.timeout, p.connectTimeout, p.maxConnections, p.maxFails, p.deviations) < Infinity
 
 /** @param services that are named one by one; a single name may stand for any number of copies */
 export function check(p: Settings & { readonly like: string }, services: readonly unknown[] = []): string | undefined {
@@ -154,5 +161,5 @@ export function check(p: Settings & { readonly like: string }, services: readonl
     return `backups is ${p.backups}: expected fewer than the ${length} services that it calls.`
   if (p.attempts === Infinity && p.nextServer !== 'untried-only')
     return `attempts is unlimited: expected a number with nextServer: ${p.nextServer}, or a job that always fails would never end.`
-  return undefined
+  return envoyProblem(p)
 }

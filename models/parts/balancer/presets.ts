@@ -15,6 +15,7 @@ export const presets: Presets<typeof ownParameters> = {
       policy: { value: 'round-robin', doc: 'An upstream without a balancing directive uses weighted round-robin.' },
       smooth: { value: true, doc: 'A retry chooses among the untried servers, and keeps the order of turns.' },
       load: { value: 'own-calls', doc: 'least_conn counts the connections of this nginx.', alternatives: [] },
+      connectTimeout: { value: '60s', doc: 'proxy_connect_timeout is 60 s.', source: nginxProxy },
       timeout: { value: '60s', doc: 'proxy_read_timeout is 60 s.', source: nginxProxy },
       attempts: {
         value: 'unlimited',
@@ -59,6 +60,7 @@ export const presets: Presets<typeof ownParameters> = {
       'max_fails=0': 'maxFails: unlimited',
       'max_conns=10': 'maxConnections: 10',
       backup: 'backups: 1',
+      'proxy_connect_timeout 2s': 'connectTimeout: 2s',
       'proxy_read_timeout 2s': 'timeout: 2s',
       'proxy_next_upstream_tries 2': 'attempts: 2',
       'proxy_next_upstream off': 'attempts: 1',
@@ -86,6 +88,7 @@ export const presets: Presets<typeof ownParameters> = {
         value: 'unlimited',
         doc: 'Requests beyond the maxconn of all servers queue, until timeout queue if set.',
       },
+      connectTimeout: { value: '5s', doc: "timeout connect has no default; Debian's configuration sets 5 s." },
       attempts: { value: 4, doc: 'retries is 3.' },
       nextServer: {
         value: 'redispatch',
@@ -106,6 +109,7 @@ export const presets: Presets<typeof ownParameters> = {
       'balance random (the default from 3.3)': 'policy: best-of-2',
       'hash-type consistent': 'policy: hash',
       'maxconn 10 on each server, timeout queue 5s': 'maxConnections: 10, wait: 5s',
+      'timeout connect 2s': 'connectTimeout: 2s',
       'timeout server 30s': 'timeout: 30s',
       'retries 1': 'attempts: 2',
       'no option redispatch': 'nextServer: same',
@@ -141,6 +145,13 @@ export const presets: Presets<typeof ownParameters> = {
         doc: 'If there are retries, retry_on: 5xx covers server errors, resets, failed connections and per_try_timeout.',
         source: `${envoyDocs}/configuration/http/http_filters/router_filter`,
       },
+      connectTimeout: {
+        value: '5s',
+        doc: 'connect_timeout is 5 s.',
+        source: `${envoyDocs}/faq/configuration/timeouts`,
+      },
+      unavailable: { value: '503', doc: 'Without a connection to a host, Envoy answers 503.', alternatives: ['pass'] },
+      broken: { value: '503', doc: 'After a reset of the connection to a host, Envoy answers 503.' },
       timeout: {
         value: '15s',
         doc: 'The timeout of a route is 15 s.',
@@ -192,6 +203,7 @@ export const presets: Presets<typeof ownParameters> = {
       'enforcing_success_rate: 0': 'deviations: unlimited',
       'healthy_panic_threshold: 0': 'panicBelow: 0%',
       'slow_start_window: 60s': 'slowStart: 60s',
+      'a retry part in front with retry_on: connect-failure or reset': 'unavailable: pass',
       'num_retries: 2 with previous_hosts': 'attempts: 3',
     },
     omits:

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { Simulation } from '../../../engine/index.ts'
-import { failure, type Reason, type Service } from '../../systems/calls/service.ts'
+import { answer, calling, failure, type Reason, type Service, statusOf } from '../../systems/calls/service.ts'
 import { simulate } from '../../simulate.ts'
 import { Balancer, copies, Job, Retry, Station, system } from '../index.ts'
 import { callsAt, type Sent } from '../testing/calls-at.ts'
@@ -92,6 +92,12 @@ describe('failover', () => {
 
   it('ends when the caller has left', () => {
     expect(run({ ...nginx, timeout: 2 }, [takes(9), well], [0], { timeout: 1 }).calls).toBe('a@0')
+  })
+
+  it("refuses a 5xx that is not Envoy's", () => {
+    expect(() => run({ like: 'envoy', attempts: 2, retryOn: '5xx' }, [well], [])).toThrow(
+      'expected down lost timed-out 5xx',
+    )
   })
 
   it('needs a limit unless each server is tried once', () => {
@@ -242,6 +248,15 @@ describe('a balancer in a system', () => {
     expect(['web', 'db'].map((part) => ejects('nginx', { part, with: 'down' }))).toEqual([true, false])
   })
 
+  it('takes a rejection behind the server for an error response, which has its status', () => {
+    const full = { part: 'db', with: 429 }
+    expect(['limited', 'failed', 429].map((ejectOn) => ejects('envoy', full, { ejectOn, maxEjected: 0.5 }))).toEqual([
+      false,
+      true,
+      true,
+    ])
+  })
+
   it('like Envoy ejects for 5xx, and not for 4xx', () => {
     const seen = [500, 503, 429, 404].map((status) =>
       ejects('envoy', { part: 'web', with: status }, { maxEjected: 0.5 }),
@@ -257,4 +272,18 @@ describe('a balancer in a system', () => {
       }),
     )
   })
+})
+
+it.each([
+  ['none', [undefined, undefined]],
+  ['envoy', [503, 503]],
+])('answers a refused and a broken connection like %s', (like, statuses) => {
+  const statusAfter = (reason: Reason): number | undefined => {
+    const sim = new Simulation({ seed: '1' })
+    const calls = [{ name: 'a', inside: 0, call: () => answer(failure('a', reason)) }]
+    const call = sim.spawn(calling(new Balancer(sim, { name: 'balancer', like, calls }), new Job(0, 0)))
+    sim.run(1)
+    return statusOf(call.value!)
+  }
+  expect([statusAfter('down'), statusAfter('lost')]).toEqual(statuses)
 })

@@ -1,5 +1,6 @@
 import type { ProcessBody, Simulation } from '../../../engine/index.ts'
 import { AbandonableCall, type CallContext, TimedCall } from '../../systems/calls/attempt.ts'
+import { FaultGate } from '../../systems/calls/fault-gate.ts'
 import type { Job } from '../../systems/calls/job.ts'
 import { asResponse, failure, type Failure, kindOf, type Outcome } from '../../systems/calls/service.ts'
 import { isAmong, isUnsent } from '../../shared/retry/failures.ts'
@@ -72,7 +73,8 @@ export class Proxy implements CallContext {
         if (failed.length > 0) seen.repeated.increment()
         outcome = yield* this.attempt(proxied, server)
         failed.push(server)
-        if (!this.triesAgain(job, outcome, failed.length)) return outcome && this.answer(outcome)
+        if (!this.triesAgain(job, outcome && asSeen(outcome, server), failed.length))
+          return outcome && this.answer(outcome)
       }
     } finally {
       connections.close(proxied)
@@ -105,10 +107,13 @@ export class Proxy implements CallContext {
 
   /** What the caller gets for a failure. */
   private answer(cause: Failure): Failure {
-    const { unavailable } = this.p
+    const { unavailable, broken } = this.p
     if (unavailable === 'pass') return cause
     if (cause === this.full) return { ...cause, status: Number(unavailable) }
-    return asResponse(cause, cause.reason === 'timed-out' ? 504 : cause.reason === 'lost' ? 502 : Number(unavailable))
+    return asResponse(
+      cause,
+      cause.reason === 'timed-out' ? 504 : Number(cause.reason === 'lost' ? broken : unavailable),
+    )
   }
 
   private *attempt(proxied: ProxiedJob, server: Server): ProcessBody<Outcome> {
@@ -123,10 +128,23 @@ export class Proxy implements CallContext {
       if (!job.dropped) this.detector?.ended(server, hasFailed)
       this.connections.close(proxied)
     }
+    if (p.connectTimeout < Infinity && FaultGate.isUnreachable(server.service) && !(yield* this.connect(server))) {
+      settle(this.down)
+      return this.down
+    }
     const call = new ServerCall(this, server.service, job, sim.deadline(p.timeout), failed.length)
     const outcome = yield* call.follow(() => p.countsCallerTimeouts && settle(this.late)).wait
-    settle(outcome)
+    settle(outcome && asSeen(outcome, server))
     return outcome
+  }
+
+  /** Sends a SYN again after 1, 2, 4, ... s, as TCP does (RFC 6298). @returns whether the server has answered in time */
+  private *connect({ service }: Server): ProcessBody<boolean> {
+    for (let [pause, left] = [1, this.p.connectTimeout]; FaultGate.isUnreachable(service); pause *= 2) {
+      yield* this.sim.delay(Math.min(pause, left))
+      if ((left -= pause) <= 0) return false
+    }
+    return true
   }
 
   /** @source nginx, `ngx_http_upstream_test_next`: a response that goes to the client is no failure, even if it is listed */
@@ -145,6 +163,10 @@ export class Proxy implements CallContext {
     return !job.write || retriesWrites || isUnsent(outcome, retryOn)
   }
 }
+
+/** A rejection by a part behind a server is that server's error response, and only its status is known. */
+const asSeen = (outcome: Failure, server: Server): Failure =>
+  outcome.status === undefined || outcome.part === server.name ? outcome : { ...outcome, reason: 'failed' }
 
 function detectorOf(sim: Simulation, p: Settings, rotation: Rotation, { out }: Seen): Detector | undefined {
   if (p.maxFails === Infinity && p.deviations === Infinity) return undefined

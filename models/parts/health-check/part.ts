@@ -4,6 +4,7 @@ import type { Resolved } from '../../contract/model/declaration.ts'
 import { orWord } from '../../contract/parameters/parameter.ts'
 import { type CallContext, TimedCall } from '../../systems/calls/attempt.ts'
 import { Copies } from '../../systems/calls/copies.ts'
+import { FaultGate } from '../../systems/calls/fault-gate.ts'
 import { Job } from '../../systems/calls/job.ts'
 import { type PartOptions, readOptions } from '../../systems/parts/options.ts'
 import { definePart } from '../../systems/parts/part.ts'
@@ -120,7 +121,9 @@ export class HealthCheck {
 
   private judge(service: Service, record: Record, outcome: Outcome): void {
     const { misses, passes, failOn } = this.p
-    const isWell = outcome === undefined || !isAmong(outcome, failOn)
+    // A check that only connects passes at a slow server, but not at one that cannot be reached.
+    const isCutOff = failOn.includes('down') && FaultGate.isUnreachable(service)
+    const isWell = outcome === undefined || !(isCutOff || isAmong(outcome, failOn))
     this.seen.checks.increment()
     if (!isWell) this.seen.failures.increment()
     if (isWell !== record.isAvoided) record.against = 0

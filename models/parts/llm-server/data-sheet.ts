@@ -122,6 +122,10 @@ export function sheetProblem(given: Given): string | undefined {
     return `${missing.join(', ')} ${missing.length > 1 ? 'are' : 'is'} missing from the data sheet of like: vllm. "meanwhile describe llm-server" explains each figure.`
   const sheet = given as DataSheet
   const { parameters, activeParameters, heads, kvHeads, gpus, gpuTeraflops } = sheet
+  // The projections of the queries and of the output alone have that many.
+  const fewest = 2 * sheet.layers * sheet.hiddenSize * heads * sheet.headSize
+  if (parameters < fewest)
+    return `parameters is ${parameters}: expected more than ${fewest.toPrecision(2)}, for these layers and heads. 8 billion is 8e9.`
   if (kvHeads > heads) return `kvHeads is ${kvHeads}: expected at most heads, ${heads}.`
   if (heads % gpus !== 0)
     return `gpus is ${gpus}: expected a divisor of heads, ${heads}. For several servers, give copies.`

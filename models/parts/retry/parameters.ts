@@ -2,7 +2,7 @@ import type { Dependencies } from '../../contract/parameters/dependencies.ts'
 import { cancellations } from '../../systems/calls/attempt.ts'
 import { amount, boolean, choice, count, duration, rate, type Resolved } from '../../definition.ts'
 import { backoffParameters, type BackoffSettings } from '../../shared/retry/backoff.ts'
-import { failureKinds } from '../../shared/retry/failures.ts'
+import { envoyProblem, failureKinds } from '../../shared/retry/failures.ts'
 import { throttleParameters } from '../../shared/retry/throttle.ts'
 import { define, type Parameter, type PlainValue } from '../../contract/parameters/parameter.ts'
 import { parseQuantity } from '../../contract/values/quantity.ts'
@@ -152,6 +152,6 @@ export function check(p: Settings & { readonly like: string }): string | undefin
     return `backoff is ${p.backoff}, but backoffBase is 0 with like: finagle, so no retry would wait: expected a backoffBase too, such as 100ms.`
   const takesTime = p.backoff !== 'none' && p.backoffBase > 0
   const runsOut = hasWindowBudget(p) || p.quota < Infinity || p.maxTokens < Infinity || p.nextServer === 'untried-only'
-  if (p.attempts < Infinity || takesTime || runsOut) return undefined
+  if (p.attempts < Infinity || takesTime || runsOut) return envoyProblem(p)
   return 'attempts is unlimited: expected a back-off (with backoffBase above 0), a budget of recent requests such as budget: 0.1, a quota, or nextServer: untried-only. Otherwise a call that fails at once is retried for ever.'
 }

@@ -82,7 +82,7 @@ export const presets = {
       'base_interval: 100ms': 'backoffBase: 100ms, backoffCap: 1s',
     },
     omits:
-      'The back-off doubles as in the source code (up to 25, 50, 100 ms), whereas the documentation gives 25, 75, 175 ms. previous_hosts draws again only host_selection_retry_max_attempts times, whereas nextServer always finds an untried server.',
+      'The back-off doubles as in the source code (up to 25, 50, 100 ms), whereas the documentation gives 25, 75, 175 ms. previous_hosts draws again only host_selection_retry_max_attempts times, whereas nextServer always finds an untried server. To retry failed connections but no 503, give a balancer like Envoy behind it unavailable: pass.',
   },
   ...libraries,
   ...sdks,

@@ -9,6 +9,7 @@ import { type AddressInfo, connect } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { Worker } from 'node:worker_threads'
 import type { Behaviour, Counts, Scenario } from './scenarios.ts'
 
 /** The configuration of nginx: one process, so that all requests share its state. */
@@ -40,6 +41,21 @@ function serverOf(behaviour: Behaviour, onCall: () => void): Server {
     else if (behaviour !== 'hangs' && behaviour !== 'holds')
       response.writeHead(behaviour === 'database down' ? 500 : Number(behaviour), { connection: 'close' }).end()
   })
+}
+
+/** A port whose listen queue is full, so that Linux ignores further connections. Its thread never accepts one. */
+async function unreachablePort(): Promise<{ port: number; close(): void }> {
+  const worker = new Worker(
+    `const server = require('node:net').createServer().listen({ port: 0, host: '127.0.0.1', backlog: 1 }, () => {
+      require('node:worker_threads').parentPort.postMessage(server.address().port)
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0)
+    })`,
+    { eval: true, execArgv: [] },
+  )
+  const [port] = (await once(worker, 'message')) as [number]
+  const queued = [0, 1].map(() => connect(port, '127.0.0.1').on('error', () => {}))
+  await Promise.all(queued.map((socket) => once(socket, 'connect')))
+  return { port, close: () => void worker.terminate() }
 }
 
 /** @returns once a Unix socket accepts connections @throws if the program has ended */
@@ -78,6 +94,8 @@ export async function runReal(scenario: Scenario): Promise<Counts> {
       'connect',
     )
   }
+  const unreachable = behaviours.includes('unreachable') ? await unreachablePort() : undefined
+  if (unreachable !== undefined) ports[behaviours.indexOf('unreachable')] = unreachable.port
   const folder = mkdtempSync(join(tmpdir(), 'proxy-'))
   const [file, socketPath] = [join(folder, 'config'), join(folder, 'socket')]
   writeFileSync(file, (like === 'nginx' ? nginx : haproxy)(scenario, ports, folder))
@@ -105,6 +123,7 @@ export async function runReal(scenario: Scenario): Promise<Counts> {
     return counts
   } finally {
     program.kill('SIGKILL')
+    unreachable?.close()
     for (const server of [...servers, keeper]) server.close().closeAllConnections()
     rmSync(folder, { recursive: true, force: true, maxRetries: 3 })
   }

@@ -3,9 +3,9 @@
 
 /**
  * What a server does with a request: answers with a status, refuses the connection (`down`), closes it after the request
- * (`lost`), or never answers. The client waits for one that `hangs`, and sends the next request if one `holds` it.
+ * (`lost`), never accepts it (`unreachable`), or never answers. The client waits for one that `hangs`, and sends the next request if one `holds` it.
  */
-export type Behaviour = number | 'down' | 'lost' | 'hangs' | 'holds' | 'database down'
+export type Behaviour = number | 'down' | 'lost' | 'unreachable' | 'hangs' | 'holds' | 'database down'
 
 export interface Scenario {
   readonly name: string
@@ -69,6 +69,11 @@ const ofNginx = [
     nginx(`all: ${one}`, [one, one, one]),
     nginx(`a sole server: ${one}`, [one]),
   ]),
+  nginx('a write to a host that cannot be reached', ['unreachable', 200], {
+    ...directive('proxy_connect_timeout 2s'),
+    write: true,
+    steps: [4],
+  }),
   nginx('a time-out', ['hangs', 200], timesOut),
   nginx('a time-out of a write', ['hangs', 200], { ...timesOut, write: true }),
   nginx('a time-out that is not listed', ['hangs', 200], {
@@ -207,6 +212,7 @@ const ofHaproxy = [
     haproxy(`all retryable errors: ${one}`, [one, one], { ...retryOn('all-retryable-errors'), steps: [2] }),
     checking(`one of three: ${one}`, [200, one, 200]),
   ]),
+  haproxy('a host that cannot be reached', ['unreachable', 200], { ...setting('timeout connect 2s'), steps: [2] }),
   haproxy('a time-out', ['hangs', 200], shortTimeOut),
   haproxy('a time-out is retryable', ['hangs', 200], both(retryOn('all-retryable-errors'), shortTimeOut)),
   haproxy('503 is listed, writes', [503, 200], { ...retryOn('conn-failure 503'), write: true }),
@@ -249,7 +255,7 @@ const ofHaproxy = [
   }),
   checking('a server that hangs', ['hangs', 200]),
   checking('all servers fail', [500, 'down']),
-  checking('a check that only connects', [500, 'down', 200], {
+  checking('a check that only connects', [500, 'down', 'unreachable', 200], {
     options: ['inter 500ms', 'check without option httpchk'],
     backend: '',
   }),

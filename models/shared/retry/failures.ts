@@ -72,3 +72,10 @@ export function failureKinds(doc: string): Parameter<FailureKinds> {
 
 /** Whether a set has every failure. */
 export const isAll = (some: FailureKinds): boolean => write(some) === 'all'
+
+/** In Envoy's configuration `5xx` also stands for failed connections. @returns what is wrong if `retryOn` has it without them */
+export function envoyProblem({ like, retryOn }: { like: string; retryOn: FailureKinds }): string | undefined {
+  return like === 'envoy' && retryOn.includes('5xx') && !retryOn.includes('down')
+    ? "retryOn has 5xx without down, but Envoy's retry_on: 5xx covers failed connections too: expected down lost timed-out 5xx, or single statuses such as 503."
+    : undefined
+}

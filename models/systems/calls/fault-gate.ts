@@ -74,6 +74,12 @@ export class FaultGate {
     return this.silences > 0
   }
 
+  /** Whether an attempt to connect to a part gets no answer. */
+  static isUnreachable(part: Service): boolean {
+    const gate = gates.get(part)
+    return gate !== undefined && (gate.isSilent || !gate.way.isOpen)
+  }
+
   /** Prepares for what concerns jobs that are inside when it begins. @param crashes whether it ends them */
   expect(crashes: boolean): void {
     this.looksAtAll = true

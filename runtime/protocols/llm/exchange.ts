@@ -149,7 +149,7 @@ export class Exchange implements HttpCall {
     if (this.stream === undefined && this.message.endsAtBox(outcome)) return this.close()
     if (outcome !== undefined && breaksConnection(kindOf(outcome))) {
       this.close()
-      return this.stream === undefined ? this.setting.done(undefined) : this.stream.reset()
+      return this.stream === undefined ? this.setting.done(undefined, outcome.reason === 'down') : this.stream.reset()
     }
     if (outcome !== undefined) return this.fail(outcome)
     this.isServed = true

@@ -216,7 +216,7 @@ describe("Little's law in a closed loop", () => {
         (start, _, users) => `${start},200,Group 1-1,${users / 2}`,
       ),
     )
-    expect(notes.join()).toMatch(/8\.0 requests are in progress where the file has 4 users.*several machines/)
+    expect(notes.join()).toMatch(/= 2 requests were in flight, with 1 user;.*several machines/)
   })
 
   it('names the cause of time that the latencies lack', () => {
@@ -226,7 +226,7 @@ describe("Little's law in a closed loop", () => {
         (start, _, users) => `${start},200,Group 1-1,${users}`,
       ),
     )
-    expect(notes.join()).toMatch(/at 8 users outside their requests.*wait for a connection/)
+    expect(notes.join()).toMatch(/users spend 60\dms between requests.*wait for connections/)
   })
 
   it("counts k6's wait for a connection", () => {
@@ -319,5 +319,28 @@ describe('any other file', () => {
       const values = found.loads.flatMap(({ metrics }) => Object.values(metrics).map(({ value }) => value))
       expect(values.filter((value) => !(value >= 0 && value < Infinity))).toEqual([])
     }
+  })
+})
+
+describe('a status that is not of HTTP', () => {
+  const read = (key: string, good: unknown, bad: unknown): Measurements =>
+    readMeasurements(
+      'log',
+      requests.map(({ end, ms, ok }) => json({ time: iso(end), duration_ms: ms, [key]: ok ? good : bad })).join('\n'),
+    )
+
+  it.each([
+    ['status', 'OK', 'UNAVAILABLE'],
+    ['status', 'success', 'error'],
+    ['success', 'True', 'False'],
+    ['code', 0, 14],
+  ])('tells failures: %s is %s or %s', (key, good, bad) => {
+    expect([...read(key, good, bad).requests!.succeeded]).toEqual(requests.map(({ ok }) => Number(ok)))
+  })
+
+  it('is reported if its meaning is unknown', () => {
+    expect(read('status', 'ok', 'kaputt').notes.join()).toContain(
+      'the status "kaputt" is unknown, and counts as a success',
+    )
   })
 })

@@ -8,8 +8,8 @@
  */
 import { average, moments } from '../../../../analysis/statistics/moments.ts'
 import { sortedQuantile } from '../../../../analysis/statistics/sample-quantile.ts'
-import { roundedQuantity } from '../../../../models/contract/values/quantity.ts'
 import { unitQuestion } from '../logs/latency-unit.ts'
+import { notesOfLittlesLaw } from '../summaries/littles-law.ts'
 import type { RequestLog } from '../logs/request-log.ts'
 import {
   type MeasuredLoad,
@@ -78,39 +78,21 @@ export function loadsOfLog({
     notes: [
       ...notes,
       note,
-      ...(latencies ? littleNotes(path, loads) : unitQuestion(notes) ? [] : [missing]),
+      ...(latencies
+        ? notesOfLittlesLaw(
+            loads.filter(({ clients }) => clients !== undefined),
+            { tooMany },
+          )
+        : unitQuestion(notes)
+          ? []
+          : [missing]),
       ...(isRounded ? [rounded] : []),
     ],
   }
 }
 
-/**
- * Checks a closed loop by Little's law: users = throughput × (latency + think time). The think time that follows
- * cannot be negative, and should not grow with the load.
- */
-function littleNotes(path: string, loads: readonly MeasuredLoad[]): string[] {
-  const checked = loads.flatMap(({ clients, metrics: { throughput, meanLatency, success } }) => {
-    if (clients === undefined || !throughput?.value || !meanLatency || success!.value < 0.95) return []
-    const [latency, cycle] = [meanLatency.value, (clients * success!.value) / throughput.value]
-    return [{ clients, latency, think: cycle - latency, inProgress: throughput.value * latency }]
-  })
-  const [low, high] = [checked[0], checked.at(-1)]
-  const excess = checked.findLast(({ clients, inProgress }) => inProgress > 1.2 * clients + 0.5)
-  if (excess !== undefined) {
-    const found = `by Little's law ${excess.inProgress.toFixed(1)} requests are in progress where the file has ${excess.clients} users`
-    const causes =
-      'the test ran on several machines and counts the users of one, or each user sends requests in parallel'
-    return [
-      `${path}: ${found}, so its loads are too low. Most likely ${causes}; give the true numbers in a table of loads.`,
-    ]
-  }
-  if (low === undefined || high!.think <= 1.5 * low.think + high!.latency / 2) return []
-  const [before, after] = [low, high!].map(
-    ({ clients, think }) => `${roundedQuantity(Math.max(0, think), 's')} at ${clients} users`,
-  )
-  const causes = 'they wait for a connection, a timer limits the rate, or the load generator is overloaded'
-  return [`${path}: by Little's law users spend ${before} and ${after} outside their requests. Most likely ${causes}.`]
-}
+const tooMany =
+  'most likely the test ran on several machines and counts the users of one, or each user sends requests in parallel'
 
 /** A fixed number of users sends more only where responses come sooner. Otherwise a timer sets the rate. */
 function isPaced(loads: readonly MeasuredLoad[]): boolean {

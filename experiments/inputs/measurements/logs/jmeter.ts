@@ -72,7 +72,8 @@ export const jmeterCsv: Recogniser = (lines) => {
   const { header, separator, names } = layout
   const places = new Map(Object.entries(inCsv).map(([field, name]) => [field, names.indexOf(name)]))
   let begun = ''
-  let parent: { label: string; thread?: string | undefined } | undefined
+  /** The label of the last sample of each thread. */
+  const parents = new Map<string | undefined, string>()
   const format = ofSamples('JMeter CSV', (part) => {
     // A message in quotes may go on over several lines, but not into the next sample.
     if (begun.length > 65_536 || /^\d{13}\D\d/.test(part)) begun = ''
@@ -84,9 +85,11 @@ export const jmeterCsv: Recogniser = (lines) => {
     const sample: Sample = (field) => cells[places.get(field)!]
     const [label = '', thread] = [sample('lb'), sample('tn')]
     // Redirects and embedded resources follow their sample as `label-0`, `label-1`.
-    const isPart = parent && label.startsWith(parent.label) && /^(?:-\d+)+$/.test(label.slice(parent.label.length))
-    if (isPart && thread === parent!.thread) return 'other'
-    parent = { label, thread }
+    const parent = parents.get(thread)
+    if (parent !== undefined && label.startsWith(parent) && /^(?:-\d+)+$/.test(label.slice(parent.length)))
+      return 'other'
+    if (parents.size > 10_000) parents.clear()
+    parents.set(thread, label)
     return cells.length <= places.get('s')! ? undefined : isTransaction(sample) ? 'other' : sample
   })
   const cells = cellsOf(header ?? lines[0]!, separator)

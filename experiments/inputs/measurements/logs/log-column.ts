@@ -48,7 +48,8 @@ export function logColumn(log: RequestLog, field: LogField, condition?: Selectio
   const all = field === 'latency' ? log.latencies : field === 'time' && log.start >= 0 ? log.arrivals : undefined
   const seconds = all && chosen(all)
   if (!(seconds?.some((value) => value >= 0) ?? selected?.texts.some(Boolean))) {
-    const remedy = 'log $request_time (nginx) or %D (Apache), or use its column "time" for the arrivals'
+    const remedy =
+      'log $request_time (nginx) or %D (Apache), state the pattern of a line with --pattern, or use its column "time" for the arrivals'
     const question = unitQuestion(log.notes)
     const problem = field === 'latency' ? `request times: ${remedy}` : headings[field]
     const message = [...log.notes, `${path} (${format}) has no ${problem}`].join(' ')

@@ -8,7 +8,7 @@ import { caught, ValueProblem } from '../../../../models/contract/values/value-p
 import { quotedExcerpt } from '../measured-load.ts'
 import { objectOf, timeReader } from './lines.ts'
 import { type Fields, type Meaning, pathOf, type Recogniser } from './log-format.ts'
-import { type LogField, logFields } from './request-log.ts'
+import { isDenial, type LogField, logFields } from './request-log.ts'
 import { envoyReset } from './text-formats.ts'
 
 type Entry = Readonly<Record<string, unknown>>
@@ -83,10 +83,18 @@ function fieldsBy(keys: Keys, value: (key: string | undefined) => string, hasFai
     time: keys.time && value(keys.time),
     latency: value(keys.latency),
     status: value(keys.status),
-    succeeded: hasFailed || value(keys.success) === 'false' ? false : undefined,
+    succeeded: hasFailed || isDenial(value(keys.success)) ? false : undefined,
     name: pathOf(value(keys.name)),
     bytes: value(keys.bytes),
   }
+}
+
+/** Statuses that are all from 0 to 16 are gRPC's codes, or exit codes: only 0 is a success. In HTTP, 0 is no response. */
+function withGrpcCodes(statuses: readonly string[]): (fields: Fields) => Fields {
+  const given = statuses.filter(Boolean)
+  if (given.length === 0 || !given.every((status) => Number(status) >= 0 && Number(status) <= 16))
+    return (fields) => fields
+  return (fields) => ({ ...fields, succeeded: fields.succeeded ?? Number(fields.status) === 0 })
 }
 
 /** An object of JSON for each request. The first that describes one gives the keys; servers log other events too. */
@@ -103,7 +111,10 @@ export const jsonLog: Recogniser = (lines) => {
       names.some((key) => /(?<![a-z\d])p99|throughput|num_prompts/.test(key))
     )
       continue
+    // With times that count from its start, it is a table.
+    if (known === undefined && !(timeReader()(valueAt(entry, keys.time)) > 0)) continue
     const meaning = meaningOf(keys)
+    const ofGrpc = withGrpcCodes(lines.map((line) => valueAt(objectOf(line) ?? {}, keys.status)))
     return {
       otherKeys: names.filter((key) => Object.values(logFields([key])).every((place) => place < 0)),
       name: known?.name ?? 'JSON access log',
@@ -116,7 +127,8 @@ export const jsonLog: Recogniser = (lines) => {
         if (object === undefined) return undefined
         const value = (key: string | undefined): string => valueAt(object, key)
         if (value(keys.latency) === '' && value(keys.status) === '') return 'other'
-        return fieldsBy(keys, value, known?.failed?.(value))
+        const fields = fieldsBy(keys, value, known?.failed?.(value))
+        return known === undefined ? ofGrpc(fields) : fields
       },
     }
   }
@@ -172,7 +184,12 @@ export const patternLog: Recogniser = (lines, { pattern, unit }) => {
   if (!lines.some(fieldsOf)) return undefined
   const meaning = meaningOf(keys)
   const isNginx = unit === undefined && /^(?:request|upstream_response)_time$/.test(keys.latency ?? '')
-  return { ...meaning, ...(isNginx && { unit: 's' }), fieldsOf }
+  const ofGrpc = withGrpcCodes(lines.map((line) => fieldsOf(line)?.status ?? ''))
+  const withCodes = (line: string): Fields | undefined => {
+    const fields = fieldsOf(line)
+    return fields && ofGrpc(fields)
+  }
+  return { ...meaning, ...(isNginx && { unit: 's' }), fieldsOf: withCodes }
 }
 
 const oneSpace = (text: string): string => text.replace(/ {2,}/g, ' ')

@@ -119,7 +119,9 @@ function refuseOthers(path: string, start: string, options: LogOptions): void {
   if (binary) throw new MeasurementError(path, binary[1])
   const [first = ''] = firstLines(start)
   const isLong = !/^[[{<]/.test(first) && first.split(/[\s,;|]/).some((word) => word.length > 1000)
-  if (isBinary || isLong) throw unknownFormat(path, start, options)
+  const long = `this is not a format that I know: it begins with a word of over 1000 characters, ${quotedExcerpt(first)}`
+  if (isLong && !isBinary) throw new MeasurementError(path, long)
+  if (isBinary) throw unknownFormat(path, start, options)
 }
 
 /** The error for a file of no known format. */

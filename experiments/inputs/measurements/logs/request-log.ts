@@ -58,11 +58,21 @@ export interface RequestLog extends MeasuredRequests {
   readonly notes: readonly string[]
 }
 
+/** Words for an outcome, with the names of gRPC's codes for the errors of a server. */
+const failureWord =
+  /^(?:err|fail|time[ d_-]*out|ko$|false$|abort|cancel|unavailable|deadline|internal|unknown|resource.?exhausted|data.?loss|unimplemented)/i
+
+/** Whether a field that says "success" denies it. */
+export const isDenial = (success: string): boolean => /^(?:false|falsch|faux|f|no?|0)$/i.test(success)
+
 /** Server errors, time-outs, rejections for overload, nginx's code for a client that gave up, and no response. */
 export function isFailure(status: string): boolean {
   const code = Number(status)
-  return code >= 500 || code === 408 || code === 429 || code === 499 || (code <= 0 && status !== '') || status === '-'
+  if (Number.isNaN(code)) return status === '-' || failureWord.test(status)
+  return code >= 500 || code === 408 || code === 429 || code === 499 || (code <= 0 && status !== '')
 }
+
+const usualStatus = /^(?:\d*|ok|true|succe\w+|complete\w*|done)$/i
 
 type Numbers = Float64Array | Float32Array | Int32Array | Uint8Array
 
@@ -89,6 +99,7 @@ export class LogBuilder {
   private readonly texts = new Map<string, number>()
   private readonly seen = new Set<string>()
   private readonly selection: Selection | undefined
+  private oddStatus: string | undefined
   private skipped = 0
   private firstSkipped = { written: '', line: 0 }
 
@@ -99,6 +110,10 @@ export class LogBuilder {
 
   add(request: LoggedRequest): void {
     const i = this.count++
+    if (request.succeeded && this.oddStatus === undefined && !usualStatus.test(request.status)) {
+      this.oddStatus = quotedExcerpt(request.status)
+      this.notes.push(`${this.path}:${request.line}: the status ${this.oddStatus} is unknown, and counts as a success.`)
+    }
     if (i === this.times.length) {
       this.times = grown(this.times)
       this.latencies = grown(this.latencies)

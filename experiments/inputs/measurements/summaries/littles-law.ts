@@ -65,7 +65,12 @@ function growingThinkTime(loads: readonly MeasuredLoad[]): string[] {
   const all = loads
     .map(({ clients = NaN, metrics: { throughput, success, meanLatency }, place }) => {
       const cycle = (clients * (success?.value ?? 1)) / (throughput?.value ?? NaN)
-      return { clients, place, cycle, think: Math.max(0, cycle - (meanLatency?.value ?? NaN)) }
+      return {
+        clients,
+        place,
+        cycle,
+        think: Math.max(0, Math.round(1e6 * (cycle - (meanLatency?.value ?? NaN))) / 1e6),
+      }
     })
     .filter(({ think }) => Number.isFinite(think))
     .sort((a, b) => a.clients - b.clients)

@@ -2,7 +2,7 @@ import type { Column } from '../../../../models/contract/data/input-texts.ts'
 import { secondsSince1970 } from '../../../../models/contract/data/time-scale.ts'
 import { withSeconds } from '../../table/date-times.ts'
 import { isTotal } from '../../table/study-table.ts'
-import { isFailure, LogBuilder, logFields, type RequestLog } from '../logs/request-log.ts'
+import { isDenial, isFailure, LogBuilder, logFields, type RequestLog } from '../logs/request-log.ts'
 import { latencyMetric, roleOf } from './column-roles.ts'
 import { lacksUnit, missingUnit, numbersByLine } from './result-table.ts'
 
@@ -39,8 +39,7 @@ export function readRequestTable(path: string, all: readonly Column[]): RequestL
   const latencies = numbersByLine(latency, path, 's')
   for (const [i, { text, line }] of time.cells.entries()) {
     const [status = '', success = ''] = [fields.status, fields.success].map((place) => columns[place]?.cells[i]!.text)
-    const succeeded =
-      !isFailure(status) && !/^(?:false|0|no)$/i.test(success) && !/^(?:err|fail|time.?out|ko)/i.test(status)
+    const succeeded = !isFailure(status) && !isDenial(success)
     const request = { time: times.get(line) ?? NaN, latency: latencies.get(line) ?? NaN }
     if (Number.isNaN(request.time) || request.latency < 0) log.skip(text, line)
     else log.add({ ...request, users: NaN, succeeded, status, name: '', bytes: NaN, line })
