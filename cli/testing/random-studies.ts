@@ -29,9 +29,9 @@ export const runKeys = {
   limits: fc.constant({ time: '1min' }),
 }
 
-/** Keys that choose among several design points, describe a study, or say what is done with its runs. */
+/** Keys that choose among several design points, describe a study or its logs, or say what is done with its runs. */
 export const withoutEffect = {
-  keys: 'title question description together where also skip design measure charts measured calibrated claims opening lesson accept',
+  keys: 'title question description together where also skip design measure charts measured logs calibrated claims opening lesson accept',
   runKeys: 'intervals control series budget',
 }
 

@@ -60,7 +60,9 @@ describe('a job with tokens', () => {
   })
 
   it.each([...forwarding, ['batcher', {}] as const])('gets retry-after back through a %s', (kind, options) => {
-    expect(through(part(kind, options), limited).outcomes).toEqual(Array.from({ length: 100 }, () => limited))
+    // A station is a server, and passes it on as a response.
+    const passed = kind === 'station' ? { ...limited, status: 429 } : limited
+    expect(through(part(kind, options), limited).outcomes).toEqual(Array.from({ length: 100 }, () => passed))
   })
 
   it('keeps them in a long queue, also after its caller has timed out', () => {

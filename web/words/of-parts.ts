@@ -60,7 +60,7 @@ export const parametersOfParts: Table = {
   fallback: `fallbackOn: Failures that fall back|fallback on #; defaultAnswer: Default answer`,
   'fan-out': `width: Servers asked; needs: Replies needed; picks: Choice of servers`,
   'health-check': `every: Check interval; timeout: Check time-out; misses: Failed checks to remove
-    passes: Passed checks to restore; class: Request class of checks|checks of #`,
+    passes: Passed checks to restore; failOn: Failures that fail a check; class: Request class of checks|checks of #`,
   hedge: `after: Hedging delay; more: Hedged requests; picks: First server; retryOn: Failures that hedge at once`,
   'llm-server': `like: Model and hardware; maxSequences: Maximum batch size|batches of up to #; maxBatchTokens: Tokens per step
     chunkedPrefill: Chunked prefill; asyncScheduling: Asynchronous scheduling; separatePrefill: Separate prefill

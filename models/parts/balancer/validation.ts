@@ -133,6 +133,12 @@ export default [
     .with({ ...oneDown, 'balancer.like': 'haproxy', 'balancer.nextServer': 'same' })
     .run(briefest)
     .gives({ 'clients.success': 0.9, 'balancer.retries': 3 * 9 }),
+  claim('With redispatch 1, a hash sends the first retry of HAProxy to another server.')
+    .from('Arithmetic: one server is down, and a retry avoids it')
+    .with({ ...oneDown, 'balancer.like': 'haproxy', 'balancer.policy': 'hash', 'balancer.nextServer': 'other' })
+    .with({ 'balancer.attempts': 2, 'clients.keys': 'uniform(0, 100000)' })
+    .run(briefest)
+    .gives({ 'clients.success': 1, 'clients.meanLatency': 0.05 }),
   claim('HAProxy with maxconn 1 turns two servers into one queue.')
     .from('M/M/2 at 50 % load: Kleinrock, Queueing Systems vol. 1 (1975), section 3.5')
     .with({ 'clients.rate': 100, 'balancer.like': 'haproxy', 'balancer.maxConnections': 1 })

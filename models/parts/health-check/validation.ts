@@ -47,4 +47,9 @@ export default [
     .with({ faults: '[{kind: fail, part: web.1, at: 0}]', 'balancer.policy': 'least-loaded', 'check.like': 'haproxy' })
     .run({ warmUp: 6, horizon: 66, replications: 10 })
     .gives({ 'clients.success': 1, 'check.avoided': 1 }),
+  claim('A check that only connects leaves a server that answers with errors in rotation.')
+    .from('Arithmetic: one turn of two fails')
+    .with({ faults: '[{kind: fail, part: web.1, at: 0}]', 'balancer.policy': 'round-robin', 'check.failOn': 'down' })
+    .run({ warmUp: 60, horizon: 120, replications: 10 })
+    .gives({ 'clients.success': 0.5, 'check.avoided': 0 }),
 ]

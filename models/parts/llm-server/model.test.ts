@@ -202,7 +202,7 @@ describe('an LLM server', () => {
       new Faults(sim, [llm]).install([{ kind: 'crash', part: 'llm', at: '1.25s', for: '0.25s' }])
     const shared = { prefix: prefix([1, 8]) }
     const { reasons, times, cached } = serve({}, [shared, { ...shared, at: 1.75 }], crash)
-    expect([reasons[0], times.join(' '), cached[1]]).toEqual(['down', '1 2.75,3.75,4.75', 0])
+    expect([reasons[0], times.join(' '), cached[1]]).toEqual(['lost', '1 2.75,3.75,4.75', 0])
   })
 
   it('keeps its metrics for each class', () => {

@@ -1,5 +1,5 @@
 // Situations in which the presets of nginx and HAProxy must do what the programs do. One client sends requests, each
-// after the end of the one before. `../products.long.test.ts` runs them through both, and compares counts.
+// after the end of the one before. `products.long.test.ts` runs them through both, and compares counts.
 
 /**
  * What a server does with a request: answers with a status, refuses the connection (`down`), closes it after the request

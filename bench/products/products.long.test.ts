@@ -2,10 +2,19 @@ import { spawnSync } from 'node:child_process'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { Simulation } from '../../engine/index.ts'
-import { presetsOf } from '../systems/parts/presets.ts'
-import { Balancer, Faults, HealthCheck, Job, partKinds, type Service, Station, statusOf } from './index.ts'
-import { runReal } from './testing/real-proxies.ts'
-import { type Counts, type Scenario, scenarios } from './testing/scenarios.ts'
+import { presetsOf } from '../../models/systems/parts/presets.ts'
+import {
+  Balancer,
+  Faults,
+  HealthCheck,
+  Job,
+  partKinds,
+  type Service,
+  Station,
+  statusOf,
+} from '../../models/parts/index.ts'
+import { runReal } from './real-proxies.ts'
+import { type Counts, type Scenario, scenarios } from './scenarios.ts'
 
 const presetOf = (part: string, like: string) => presetsOf(partKinds.get(part)!.parameters)[like]!
 
