@@ -4,6 +4,7 @@ import { type Manifest, readManifest } from '../../../analysis/manifest.ts'
 import type { PlainValue, StudyDescription } from '../../../analysis/record.ts'
 import { missingParameters } from '../../../models/contract/model/added.ts'
 import type { Model } from '../../../models/definition.ts'
+import { presetsOf } from '../../../models/systems/parts/presets.ts'
 import { pointId } from '../../study/design/run-id.ts'
 import type { Study } from '../../study/study.ts'
 import { firstRecords } from './journal.ts'
@@ -39,6 +40,48 @@ export function withStoredIds<S extends Study>(study: S, out: string | undefined
       for (const [name, value] of Object.entries(found ?? {})) if (!isNamed(name)) added[name] ??= value
   }
   return named(study, orNothing(added))
+}
+
+/**
+ * A study with the values that its presets had when the runs in a folder were saved, so that these can be resumed.
+ * @param notice is told which values these are
+ */
+export function withSavedPresets<S extends Study>(study: S, out: string, notice?: (text: string) => void): S {
+  const { model, description } = study
+  const saved = firstRecords(out).find((record) => record.model === model.name)?.parameters
+  if (saved === undefined) return study
+  const values = { ...missingParameters(model, Object.keys(saved)), ...saved }
+  const changed = new Set<string>()
+  const restored = (point: Values): Values => {
+    const before = Object.keys(point).flatMap((like) => {
+      if (!like.endsWith('.like') || point[like] !== saved[like]) return []
+      const { sets = {} } = presetsOf({ like: model.parameters[like]! })[String(point[like])] ?? {}
+      return Object.entries(sets).flatMap(([key, row]) => {
+        const name = like.replace(/like$/, key)
+        const { parse } = model.parameters[name]!
+        const isOld = !(name in saved) || (row!.was !== undefined && saved[name] === parse(row!.was))
+        const isOfPreset = point[name] === parse(row!.value) && description.factors.every((one) => one.name !== name)
+        if (!isOld || !isOfPreset || point[name] === values[name]) return []
+        changed.add(name)
+        return [[name, values[name]!] as const]
+      })
+    })
+    return { ...point, ...Object.fromEntries(before) }
+  }
+  const points = study.points.map(restored)
+  if (changed.size === 0) return study
+  notice?.(
+    `A preset has been corrected since the runs in ${out} were saved. With --same-code all runs keep the earlier values of ${[...changed].join(', ')}; leave it out to get the corrected ones.`,
+  )
+  const windows = study.points.flatMap((point, i) => {
+    const window = description.windows?.[pointId(point, description.added)]
+    return window === undefined ? [] : [[pointId(points[i]!, description.added), window] as const]
+  })
+  return {
+    ...study,
+    points,
+    description: { ...description, ...(description.windows && { windows: Object.fromEntries(windows) }) },
+  }
 }
 
 /** A study as it was when its `runs.csv` with these columns was written: parameters and metrics that came later are left out. */

@@ -37,7 +37,7 @@ import { idRuleOf } from '../store/id-rule.ts'
 import { saveInputs } from '../store/input-files.ts'
 import { Journal } from '../store/journal.ts'
 import type { Shard } from '../store/shard.ts'
-import { withStoredIds } from '../store/stored-ids.ts'
+import { withSavedPresets, withStoredIds } from '../store/stored-ids.ts'
 import type { Findings } from './findings.ts'
 import { measuredOfSweep } from './measured-of-sweep.ts'
 import { type OverloadedPart, overloadedParts } from './overloaded-parts.ts'
@@ -92,7 +92,8 @@ const chartDelay = 200
  */
 export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promise<SweepResult> {
   const { out, fresh = false, shard, reuse = [], merging = false } = options
-  const study = withStoredIds(withDoubts(asked), fresh ? undefined : out, reuse)
+  const resumed = options.sameCode === true && !fresh ? withSavedPresets(asked, out, options.notice) : asked
+  const study = withStoredIds(withDoubts(resumed), fresh ? undefined : out, reuse)
   const { description } = study
   const points = pointsOf(study)
   // Before the folder is touched: a closed form with a mistake should show at once.

@@ -24,10 +24,15 @@ export const presets: Presets<typeof ownParameters> = {
       },
       retryOn: {
         value: 'down lost timed-out',
+        was: 'all',
         doc: 'proxy_next_upstream is "error timeout": a response goes to the client, whatever its status.',
         source: nginxProxy,
       },
-      unavailable: { value: '502', doc: 'Without a connection to any server, nginx answers 502.', alternatives: [] },
+      unavailable: {
+        value: '502',
+        doc: 'Without a connection to any server, nginx answers 502.',
+        alternatives: ['pass'],
+      },
       nextServer: { value: 'untried-only', doc: 'A request goes to each server at most once.', alternatives: [] },
       retriesWrites: {
         value: false,
@@ -37,6 +42,7 @@ export const presets: Presets<typeof ownParameters> = {
       maxFails: { value: 1, doc: 'With max_fails=1, a single failure makes a server unavailable.' },
       ejectOn: {
         value: 'down lost timed-out',
+        was: 'all',
         doc: 'Errors and time-outs always count as failures, and a status only if proxy_next_upstream lists it.',
       },
       detection: {
@@ -82,7 +88,7 @@ export const presets: Presets<typeof ownParameters> = {
     sets: {
       policy: { value: 'round-robin', doc: 'balance is roundrobin up to version 3.2.' },
       load: { value: 'own-calls', doc: 'leastconn counts the connections of this HAProxy.', alternatives: [] },
-      distinctSamples: { value: false, doc: 'The two draws of balance random are independent.', alternatives: [] },
+      distinctSamples: { value: false, doc: 'The two draws of balance random are independent.' },
       slowStartFloor: { value: '1%', doc: 'During slowstart the weight rises from almost nothing.' },
       wait: {
         value: 'unlimited',
@@ -92,6 +98,7 @@ export const presets: Presets<typeof ownParameters> = {
       attempts: { value: 4, doc: 'retries is 3.' },
       nextServer: {
         value: 'redispatch',
+        was: 'other',
         doc: 'With option redispatch, a retry selects another server; under a hash policy only the last retry does.',
         alternatives: ['same', 'other'],
       },
@@ -99,8 +106,16 @@ export const presets: Presets<typeof ownParameters> = {
         value: '1s',
         doc: 'A retry of a failed connection on the same server waits for a turn-around time of 1 s.',
       },
-      retryOn: { value: 'down', doc: 'retry-on is conn-failure: a request that has been sent is not retried.' },
-      unavailable: { value: '503', doc: 'Without a connection to any server, HAProxy answers 503.', alternatives: [] },
+      retryOn: {
+        value: 'down',
+        was: 'all but timed-out',
+        doc: 'retry-on is conn-failure: a request that has been sent is not retried.',
+      },
+      unavailable: {
+        value: '503',
+        doc: 'Without a connection to any server, HAProxy answers 503.',
+        alternatives: ['pass'],
+      },
       failsOpen: { value: false, doc: 'If all servers are down, HAProxy answers 503.', alternatives: [] },
     },
     options: {
@@ -138,10 +153,10 @@ export const presets: Presets<typeof ownParameters> = {
         value: false,
         doc: 'The two draws of LEAST_REQUEST are independent.',
         source: `${envoyBalancing}/load_balancers`,
-        alternatives: [],
       },
       retryOn: {
         value: 'down lost timed-out 5xx',
+        was: 'all',
         doc: 'If there are retries, retry_on: 5xx covers server errors, resets, failed connections and per_try_timeout.',
         source: `${envoyDocs}/configuration/http/http_filters/router_filter`,
       },
@@ -164,6 +179,7 @@ export const presets: Presets<typeof ownParameters> = {
       maxFails: { value: 5, doc: 'consecutive_5xx is 5.' },
       ejectOn: {
         value: 'down lost timed-out 5xx',
+        was: 'all',
         doc: 'Failed connections, resets and time-outs count like 5xx responses; 429 and other 4xx do not count.',
       },
       detection: {
