@@ -36,7 +36,7 @@ export const parametersOfParts: Table = {
     deviations: Outlier threshold; maxEjected: Maximum share ejected; alwaysEjectsOne: Always allow one ejection
     panicBelow: Panic threshold; smooth: Smooth round-robin
     distinctSamples: Sample distinct servers; unavailable: Status without a connection
-    broken: Status after a broken connection; connectTimeout: Connect time-out`,
+    broken: Status after a broken connection; connectTimeout: Connect time-out; timeoutCoversConnect: Time-out covers connecting`,
   batcher: `size: Batch size; wait: Maximum wait for a batch; maxBytes: Maximum data per batch; inFlight: Batches in flight`,
   bulkhead: `size: Concurrent calls; wait: Maximum wait for a slot; sizePerKey: Concurrent calls per key
     target: CoDel target delay; interval: CoDel interval; codel: CoDel variant; setUp: Connection set-up time

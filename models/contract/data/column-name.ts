@@ -117,7 +117,9 @@ const mostShown = 30
 /** What columns are called in messages: their names without units, or whole where two would be equal. */
 export function shownNames(header: readonly string[]): string {
   const names = header.slice(0, mostShown).map((cell) => partsOf(cell, undefined, header).name)
-  const shown = names.map((name, i) => excerpt(names.indexOf(name) === names.lastIndexOf(name) ? name : header[i]!))
+  const shown = names.map((name, i) =>
+    excerpt(name && names.indexOf(name) === names.lastIndexOf(name) ? name : header[i]!),
+  )
   return `${shown.join(', ')}${header.length > mostShown ? ', ...' : ''}`
 }
 

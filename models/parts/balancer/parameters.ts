@@ -55,6 +55,9 @@ export const later = {
     'Time after which a connection to a service that is partitioned, or has crashed silently, counts as refused.',
     { above: 0 },
   ),
+  timeoutCoversConnect: boolean(
+    'Whether the time-out of an attempt also ends a wait for a connection, if it is the shorter.',
+  ),
   attempts: count(1, 'attempts', 'Maximum attempts per job, including the first; more than 1 enables failover.', {
     unlimited: true,
   }),
@@ -126,6 +129,7 @@ export const dependsOn: Dependencies<typeof ownParameters> = {
   pause: { nextServer: { not: 'untried-only' } },
   retryOn: failsOver,
   retriesWrites: failsOver,
+  timeoutCoversConnect: { connectTimeout: { not: 'unlimited' } },
   broken: { unavailable: { not: 'pass' } },
   ejectOn: ejects,
   countsCallerTimeouts: [

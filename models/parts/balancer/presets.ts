@@ -165,6 +165,7 @@ export const presets: Presets<typeof ownParameters> = {
         doc: 'connect_timeout is 5 s.',
         source: `${envoyDocs}/faq/configuration/timeouts`,
       },
+      timeoutCoversConnect: { value: true, doc: 'The timeout of a route includes the time to connect.' },
       unavailable: { value: '503', doc: 'Without a connection to a host, Envoy answers 503.', alternatives: ['pass'] },
       broken: { value: '503', doc: 'After a reset of the connection to a host, Envoy answers 503.' },
       timeout: {

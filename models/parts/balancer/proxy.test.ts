@@ -257,6 +257,12 @@ describe('a balancer in a system', () => {
     ])
   })
 
+  it('like Envoy, but not like HAProxy, times out while it connects', () => {
+    const cutOff = { kind: 'partition', part: 'near', share: undefined }
+    const hasTimedOut = (like: string) => runOf(like, cutOff, { timeout: 0.5 }).responses['clients.success'] === 0
+    expect(['envoy', 'haproxy'].map(hasTimedOut)).toEqual([true, false])
+  })
+
   it('like Envoy ejects for 5xx, and not for 4xx', () => {
     const seen = [500, 503, 429, 404].map((status) =>
       ejects('envoy', { part: 'web', with: status }, { maxEjected: 0.5 }),

@@ -128,7 +128,8 @@ export class Proxy implements CallContext {
       if (!job.dropped) this.detector?.ended(server, hasFailed)
       this.connections.close(proxied)
     }
-    if (p.connectTimeout < Infinity && FaultGate.isUnreachable(server.service) && !(yield* this.connect(server))) {
+    const limitsConnect = p.connectTimeout < (p.timeoutCoversConnect ? p.timeout : Infinity)
+    if (limitsConnect && FaultGate.isUnreachable(server.service) && !(yield* this.connect(server))) {
       settle(this.down)
       return this.down
     }

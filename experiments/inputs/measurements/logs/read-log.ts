@@ -119,7 +119,7 @@ function refuseOthers(path: string, start: string, options: LogOptions): void {
   if (binary) throw new MeasurementError(path, binary[1])
   const [first = ''] = firstLines(start)
   const isLong = !/^[[{<]/.test(first) && first.split(/[\s,;|]/).some((word) => word.length > 1000)
-  const long = `this is not a format that I know: it begins with a word of over 1000 characters, ${quotedExcerpt(first)}`
+  const long = `this is not a format that I know. It begins with ${quotedExcerpt(first)}\n  That is a word of over 1000 characters. If the file is a log, state its lines with --pattern`
   if (isLong && !isBinary) throw new MeasurementError(path, long)
   if (isBinary) throw unknownFormat(path, start, options)
 }
