@@ -14,6 +14,10 @@ export const parameters = {
     '0s',
     'Processor time of a request, for which it holds the event loop of its copy before the code runs.',
   ),
+  workPerCall: durations(
+    '0s',
+    'Further processor time for each call to a part, for which the answer holds the event loop before the code gets it.',
+  ),
   room: count('unlimited', 'jobs', 'Maximum number of requests in one copy; further requests are rejected.'),
   request: requestMix(
     'HTTP request that a server gets from clients, or a list of them with shares; {id}, {key}, {size}, {class} and {setUp.FIELD} are filled in.',
@@ -29,8 +33,11 @@ export const parameters = {
 const { meanWait, queueLength, meanTime, calls, failed } = station.metrics
 const metrics = {
   utilisation: { unit: '1', doc: 'Time-average fraction of the event loops of the copies that are busy with work.' },
-  meanWait: { ...meanWait, doc: 'Mean time that a request waits for the event loop.' },
-  queueLength: { ...queueLength, doc: 'Time-average number of requests waiting for an event loop.' },
+  meanWait: { ...meanWait, doc: 'Mean time that a request, or an answer with workPerCall, waits for the event loop.' },
+  queueLength: {
+    ...queueLength,
+    doc: 'Time-average number of requests, and answers with workPerCall, waiting for an event loop.',
+  },
   meanTime,
   calls,
   failed: {
@@ -77,8 +84,8 @@ export function codeKind(
     title: `The code of ${file}`,
     parameters: { ...parameters, ...(Object.fromEntries(variables) as object) },
     metrics,
-    added: { setUp: 'none', expect: 'none' },
-    byClass: { parameters: ['work', 'request', 'setUp', 'expect'] },
+    added: { workPerCall: '0s', setUp: 'none', expect: 'none' },
+    byClass: { parameters: ['work', 'workPerCall', 'request', 'setUp', 'expect'] },
     signs: { utilisation: { above: 0.98, says: 'the event loop is always busy' } },
     places: 'copies',
     // Only the code knows how often it calls each part.

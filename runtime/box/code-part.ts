@@ -1,7 +1,7 @@
 /**
  * A box: the part of a system that runs the user's code. code-kind.ts declares its parameters and metrics, and needs no
  * Node. Each copy is a station with one server, the event loop, which passes a job on to code-service.ts after its
- * `work`. start-code.ts evaluates the bundle with simulated globals, and handlers.ts turns a job into a call of an
+ * `work`. The answers to the code's calls take that server too, for `workPerCall`. start-code.ts evaluates the bundle with simulated globals, and handlers.ts turns a job into a call of an
  * exported function or a request to a server. clients.ts makes the requests of clients, as requests.ts and
  * expectation.ts read them from the study. findings.ts collects remarks for the end of the run.
  *
@@ -9,13 +9,14 @@
  * time. A `Runner` (runner.ts) replaces start-code.ts when the code runs in real time.
  * @module
  */
-import type { ProcessBody, Simulation } from '../../engine/index.ts'
+import type { EventHandle, ProcessBody, Simulation } from '../../engine/index.ts'
 import type { Resolved } from '../../models/contract/model/declaration.ts'
 import type { PlainValue } from '../../models/contract/parameters/parameter.ts'
 import { readByClass } from '../../models/systems/parts/classes.ts'
 import { readOptions } from '../../models/systems/parts/options.ts'
 import type { PartKind } from '../../models/systems/parts/part.ts'
 import type { Job } from '../../models/systems/calls/job.ts'
+import { poolOf } from '../../models/systems/calls/seen.ts'
 import type { Outcome, Service } from '../../models/systems/calls/service.ts'
 import { Station } from '../../models/parts/station/part.ts'
 import type { CodeBundle } from '../bundle/bundle.ts'
@@ -48,8 +49,12 @@ class CodeCopy extends Station {
   private readonly code: CodeService
   private readonly loop: EventLoop
   private isLeaving = false
-  /** Requests that have left. */
+  /** Requests that have left, and answers that no longer hold the event loop. */
   private gone = 0
+  /** For each answer that holds the event loop or waits to, the function that ends that. */
+  private readonly answers = new Set<() => void>()
+  /** Draws the `workPerCall` of a class of requests, s. */
+  private readonly drawPerCall: (kind: string) => number
 
   constructor(sim: Simulation, box: CodeBox, options: Options) {
     const { name, classes, byClass, calls: called = [] } = options
@@ -82,7 +87,12 @@ class CodeCopy extends Station {
     super(sim, { ...own, servers: 1, holds: false, calls: code })
     this.code = code
     this.loop = loop
-    if ([p, ...(ofClasses?.values() ?? [])].some(({ work }) => work.mean > 0)) loop.workload = this
+    this.drawPerCall = (kind) => {
+      const { workPerCall } = ofClasses?.get(kind) ?? p
+      return workPerCall.mean === 0 ? 0 : workPerCall.sample(sim.stream(`${poolOf(name)}.workPerCall`))
+    }
+    const all = [p, ...(ofClasses?.values() ?? [])]
+    if (all.some(({ work, workPerCall }) => work.mean + workPerCall.mean > 0)) loop.workload = this
     runners.get(sim)?.adopt?.(this)
   }
 
@@ -91,7 +101,45 @@ class CodeCopy extends Station {
   }
 
   get pending(): number {
-    return this.inside - this.withoutServer
+    return this.inside - this.withoutServer + this.answers.size
+  }
+
+  answered(kind: string, worked: (seconds: number) => void): void {
+    const drawn = this.drawPerCall(kind)
+    if (drawn === 0) return
+    const { sim, answers, loop } = this
+    let event: EventHandle | undefined
+    const end = (): void => {
+      answers.delete(end)
+      this.gone++
+      if (event !== undefined) {
+        sim.cancel(event)
+        this.workers!.add(-1)
+      }
+      lease.release()
+      loop.progress()
+    }
+    loop.arrives()
+    answers.add(end)
+    const lease = this.servers.request(() => {
+      const seconds = drawn * this.slowdown
+      this.workers!.add(1)
+      event = sim.schedule(seconds, () => {
+        worked(seconds)
+        end()
+      })
+    })
+  }
+
+  /** Ends its process, and the work for the answers to that: the last first, so that no other gets the event loop. */
+  private end(): void {
+    this.code.host.end()
+    for (const end of [...this.answers].toReversed()) end()
+  }
+
+  override jobsHeld(): [number, number] {
+    const jobs = super.jobsHeld()[0] - this.answers.size
+    return [jobs, jobs]
   }
 
   override call(job: Job): ProcessBody<Outcome> {
@@ -103,7 +151,7 @@ class CodeCopy extends Station {
   crashed(): void {
     const { host } = this.code
     if (host.isTraced) host.trace('crash', '')
-    host.end()
+    this.end()
   }
 
   override restart(): void {
@@ -126,7 +174,7 @@ class CodeCopy extends Station {
   }
 
   private endIfDone(): void {
-    if (this.isLeaving && this.inside === 0) this.code.sim.schedule(0, () => this.code.host.end())
+    if (this.isLeaving && this.inside === 0) this.code.sim.schedule(0, () => this.end())
   }
 }
 

@@ -107,7 +107,8 @@ export class Hosts {
     host.waitsNoTime()
     host.waits++
     let success = 'ok'
-    const ended = (outcome: Outcome): void =>
+    const ended = (outcome: Outcome): void => {
+      host.answered(request)
       host.enter(request, () => {
         host.waits--
         if (host.isTraced) {
@@ -118,6 +119,7 @@ export class Hosts {
         }
         done(outcome)
       })
+    }
     host.outside(() => {
       const begun = sim.begin(service.call(job), { ended })
       partCall.onBegun?.(() =>

@@ -63,6 +63,8 @@ export class CodeProcess implements Surroundings {
   private readonly busyBefore: number
   /** For each open request, the time up to which its waits for the loop are counted, s. */
   private readonly countedUntil = new WeakMap<Frame, number>()
+  /** For each open request, the work for its answers that is not yet taken off its waits, s. */
+  private readonly ownWork = new WeakMap<Frame, number>()
 
   constructor(sim: Simulation, name: string, bundle: CodeBundle, loop = new EventLoop(sim)) {
     this.loop = loop
@@ -128,10 +130,21 @@ export class CodeProcess implements Surroundings {
     this.loop.queue(phase, () => {
       this.waits--
       if (frame !== undefined) {
-        frame.waited += this.sim.now - Math.max(since, this.countedUntil.get(frame) ?? since)
+        const span = this.sim.now - Math.max(since, this.countedUntil.get(frame) ?? since)
+        frame.waited += Math.max(0, span - (this.ownWork.get(frame) ?? 0))
+        this.ownWork.delete(frame)
         this.countedUntil.set(frame, this.sim.now)
       }
       this.enter(request, callback)
+    })
+  }
+
+  /** A call has ended. The callback that reads its answer waits for its `workPerCall`, as for all that is in the workload. */
+  answered(request: Job | undefined): void {
+    if (this.isOver) return
+    const frame = request?.frame
+    this.loop.workload.answered?.(request?.kind ?? '', (seconds) => {
+      if (frame !== undefined) this.ownWork.set(frame, (this.ownWork.get(frame) ?? 0) + seconds)
     })
   }
 

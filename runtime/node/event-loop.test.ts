@@ -71,6 +71,45 @@ it('a timer goes before an answer that is older, as both have waited for the sam
   expect(await logOf(source, '100ms', [0, 101])).toEqual(['1201 TimeoutError'])
 })
 
+describe('workPerCall', () => {
+  const twoCalls = `export default async ({ number }) => { for (const i of [1, 2]) { await fetch('http://db/'); console.log(i) } }`
+
+  it('holds the event loop before the code gets each answer, in turn with requests', async () => {
+    // Both requests work first. The answers to the one come at 15 and 45 ms, those to the other at 25 and 65 ms.
+    expect(await logOf(twoCalls, '10ms', [0, 1], { workPerCall: '20ms' })).toEqual([
+      '1040 1',
+      '1060 1',
+      '1080 2',
+      '1100 2',
+    ])
+  })
+
+  it('delays timers, and counts as processor time', async () => {
+    const source = `export default () => { fetch('http://db/'); setTimeout(() => console.log(process.cpuUsage().user), 10) }`
+    expect(await logOf(source, '0s', [0], { workPerCall: '30ms' })).toEqual(['1035 30000'])
+  })
+
+  it('gives the mean latency of an open Jackson network', async () => {
+    const parts = {
+      clients: { part: 'open-clients', rate: '200/s', calls: 'app' },
+      app: { work: 'exponential(1ms)', workPerCall: 'exponential(1ms)', calls: 'db' },
+      db: { part: 'station', servers: 1000, work: '5ms' },
+    }
+    const { responses } = await runCode(twoCalls, { parts, horizon: 100, isTraced: false })
+    // Three visits of 1 ms to a server with a utilisation of 0.6, and two delays.
+    expect(responses['clients.meanLatency']! / (0.003 / (1 - 0.6) + 0.01)).toBeCloseTo(1, 1)
+    expect(responses['app.utilisation']).toBeCloseTo(0.6, 1)
+  })
+
+  it('ends with the process in a crash', async () => {
+    const source = `for (const _ of [1, 2, 3]) fetch('http://db/')`
+    const parts = { app: { workPerCall: '3s', calls: 'db' }, db: { part: 'station', servers: 3, work: '0s' } }
+    const faults = [{ kind: 'crash', part: 'app', at: 4, for: 100 }] as const
+    const { responses } = await runCode(source, { parts, faults })
+    expect(responses['app.utilisation']).toBeCloseTo(0.4, 9)
+  })
+})
+
 it('perf_hooks sees the work of requests', async () => {
   const source = `import { monitorEventLoopDelay, performance } from 'node:perf_hooks'
     const delay = monitorEventLoopDelay({ resolution: 30 })

@@ -3,12 +3,17 @@ import { Order, type Simulation } from '../../engine/index.ts'
 /** The phases of Node's event loop in which callbacks run: `check` is that of `setImmediate`. */
 export type Phase = 'timers' | 'poll' | 'check'
 
-/** The requests of a copy, which hold its event loop one after the other, each for its `work`. */
+/** What holds the event loop of a copy, one after the other: requests for their `work`, and answers for their `workPerCall`. */
 export interface Workload {
-  /** Requests that are no longer pending. */
+  /** Those that are no longer pending. */
   readonly done: number
-  /** Requests that work, or wait to. */
+  /** Those that work, or wait to. */
   readonly pending: number
+  /**
+   * Adds the answer to a call.
+   * @param worked is told how long it has held the loop, s
+   */
+  answered?(kind: string, worked: (seconds: number) => void): void
 }
 
 interface Waiting {
@@ -48,7 +53,7 @@ export class EventLoop {
     return this.waiting === 0 && this.workload.pending === 0
   }
 
-  /** Seconds for which requests have held it. */
+  /** Seconds for which the workload has held it. */
   get busyTime(): number {
     return this.worked + (this.workload.pending > 0 ? this.sim.now - this.busySince : 0)
   }
@@ -60,7 +65,7 @@ export class EventLoop {
     this.waiting++
   }
 
-  /** A request is about to join the workload. */
+  /** A request or an answer is about to join the workload. */
   arrives(): void {
     if (this.workload.pending > 0) return
     this.busySince = this.sim.now

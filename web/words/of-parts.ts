@@ -56,7 +56,8 @@ export const parametersOfParts: Table = {
     probeFailures: Tolerated probe failures; probeTimeout: Probe time-out; halfOpen: Other calls while half-open
     opensWhen: Opening rule; buckets: Window buckets; counts: Calls in the window; lateOutcomes: Late outcomes`,
   'closed-clients': `number: Clients; starts: Clients at the start|clients start #`,
-  code: `work: ~processor time; request: ~HTTP request; setUp: ~set-up requests; expect: ~conditions of success`,
+  code: `work: ~processor time; workPerCall: ~processor time per call; request: ~HTTP request; setUp: ~set-up requests
+    expect: ~conditions of success`,
   fallback: `fallbackOn: Failures that fall back|fallback on #; defaultAnswer: Default answer`,
   'fan-out': `width: Servers asked; needs: Replies needed; picks: Choice of servers`,
   'health-check': `every: Check interval; timeout: Check time-out; misses: Failed checks to remove

@@ -24,12 +24,12 @@ export interface MeasureCommandOptions extends SettingOptions {
 const mostCalls = 100_000
 
 /** The processor time per request of a box, which is a part of a system that runs the user's code. */
-interface BoxWork extends WorkLaw {
-  /** YAML to paste into the box's entry in the study: `work`, and perhaps `byClass`. */
+interface BoxWork extends RequestWork {
+  /** YAML to paste into the box's entry in the study: `work`, and perhaps `workPerCall` and `byClass`. */
   readonly line: string
   readonly failed: number
   /** Present where its requests have several classes. */
-  readonly byClass?: Readonly<Record<string, WorkLaw>>
+  readonly byClass?: Readonly<Record<string, RequestWork>>
 }
 
 /** Measures the boxes of a study, prints their laws and sets the exit code. */
@@ -72,22 +72,52 @@ export async function measureAndReport(file: string, options: MeasureCommandOpti
 const time = (seconds: number): string => roundedQuantity(seconds, 's')
 
 function boxWork(calls: readonly MeasuredCall[]): BoxWork {
-  const lawOf = (some: readonly MeasuredCall[]): WorkLaw => workLaw(Float64Array.from(some, ({ work }) => work))
-  const key = ({ law }: WorkLaw): string => `work: ${law.includes('(') ? JSON.stringify(law) : law}`
-  const whole = { ...lawOf(calls), failed: calls.filter(({ failed }) => failed).length }
+  const whole = { ...requestWork(calls), failed: calls.filter(({ failed }) => failed).length }
+  const keys = ({ inTurns, law }: RequestWork): string[] => {
+    const laws =
+      inTurns === undefined ? { work: law } : { work: inTurns.work.law, workPerCall: inTurns.workPerCall.law }
+    return Object.entries(laws).map(([key, one]) => `${key}: ${one.includes('(') ? JSON.stringify(one) : one}`)
+  }
+  const line = keys(whole).join('\n')
   const groups = [...groupBy(calls, (call) => call.class)]
   const classes = groups.filter(([name, { length }]) => name !== '' && length >= fewestValues)
-  if (groups.length < 2 || classes.length === 0) return { line: key(whole), ...whole }
-  const laws = classes.map(([name, some]) => [name, lawOf(some)] as const)
-  const byClass = laws.map(([name, law]) => `${name}: { ${key(law)} }`).join(', ')
-  return { line: `${key(whole)}\nbyClass: { ${byClass} }`, ...whole, byClass: Object.fromEntries(laws) }
+  if (groups.length < 2 || classes.length === 0) return { line, ...whole }
+  const laws = classes.map(([name, some]) => [name, requestWork(some)] as const)
+  // A class whose time is not divided must not inherit the box's time for calls.
+  const ownKeys = (work: RequestWork): string[] =>
+    whole.inTurns !== undefined && work.inTurns === undefined ? [...keys(work), 'workPerCall: 0s'] : keys(work)
+  const byClass = laws.map(([name, work]) => `${name}: { ${ownKeys(work).join(', ')} }`).join(', ')
+  return { line: `${line}\nbyClass: { ${byClass} }`, ...whole, byClass: Object.fromEntries(laws) }
 }
 
-function described(name: string, { line, values, mean, median, p99, verdict }: BoxWork): string {
+/** The processor time of whole requests. */
+interface RequestWork extends WorkLaw {
+  /** Where they call parts: the same time, divided into that before the first answer and that for each call. */
+  readonly inTurns?: { readonly work: WorkLaw; readonly workPerCall: WorkLaw; readonly callsPerRequest: number }
+}
+
+export function requestWork(requests: readonly Pick<MeasuredCall, 'work' | 'turns' | 'calls'>[]): RequestWork {
+  const whole = workLaw(Float64Array.from(requests, ({ work }) => work))
+  const calls = requests.reduce((sum, one) => sum + one.calls, 0)
+  const later = requests.flatMap(({ turns }) => turns.slice(1)).filter((turn) => turn > 0)
+  if (Math.min(calls, later.length) < fewestValues) return whole
+  const work = workLaw(Float64Array.from(requests, ({ turns }) => turns[0]!))
+  // Several answers can come in one turn, and one in several: the sum is kept.
+  const workPerCall = workLaw(Float64Array.from(later, (turn) => (turn * later.length) / calls))
+  return { ...whole, inTurns: { work, workPerCall, callsPerRequest: calls / requests.length } }
+}
+
+function described(name: string, { line, values, mean, median, p99, verdict, inTurns }: BoxWork): string {
   const head = `${name}: ${values} requests, processor time ${time(mean)} on average, median ${time(median)}, 99th percentile ${time(p99)}`
+  const lines = line.replaceAll(/^/gm, '  ')
+  if (inTurns !== undefined) {
+    const isRough = inTurns.work.verdict === 'none' || inTurns.workPerCall.verdict === 'none'
+    const doubt = isRough ? ['No distribution fits closely; these are the nearest with the same means.'] : []
+    return [`${head}; ${Number(inTurns.callsPerRequest.toFixed(2))} calls per request`, lines, ...doubt].join('\n\n')
+  }
   const doubt =
     'No distribution fits closely; this is the nearest with the same mean. For the measured values themselves, use --samples and empirical(...).'
-  return [head, line.replaceAll(/^/gm, '  '), ...(verdict === 'none' ? [doubt] : [])].join('\n\n')
+  return [head, lines, ...(verdict === 'none' ? [doubt] : [])].join('\n\n')
 }
 
 /** By how much the mean of a law may differ from the measured one, which decides the capacity of a box. */

@@ -7,14 +7,16 @@ export function addMeasure(program: Command): void {
   program
     .command('measure')
     .argument('<study>', 'path of a study whose system has a box with your code')
-    .description('measure the processor time of your code per request, and print it as the "work" of each box')
+    .description(
+      'measure the processor time of your code per request, and print it as "work" and "workPerCall" of each box',
+    )
     .takes('set', 'seed')
     .option('--calls <n>', 'requests to measure for each box, after as many to warm it up', positiveInteger, 3000)
     .option(
       '--time-limit <duration>',
       'wall-clock seconds after which the warm-up of a box ends early, and likewise its measurement',
       wallTime('Expected a time above 0, such as 30s or 10min.'),
-      10,
+      60,
     )
     .option('--samples <file>', 'write the processor time of every measured request to a CSV file', outputFile)
     .takes('json')

@@ -35,6 +35,10 @@ export interface MeasureOptions {
 export interface MeasuredCall {
   /** Processor time of the event loop, s. */
   readonly work: number
+  /** That time in turns: the first begins with the request, and each other one with bytes from a part. */
+  readonly turns: readonly number[]
+  /** Calls to parts from this request to the next. */
+  readonly calls: number
   /** Empty without classes. */
   readonly class: string
   readonly failed: boolean
@@ -75,7 +79,7 @@ export async function measureWork(
     for (const [name, copy] of copies) {
       const cycles = sim.once<Cycle[]>()
       copy.ask({ kind: 'cycles' }, ({ value }) => cycles.succeed(value as Cycle[]))
-      measured.set(name, bench.callsTo(name, workIn(yield* cycles)))
+      measured.set(name, bench.callsTo(name, yield* cycles))
     }
     found = { boxes: measured, cutShort: bench.cutShort, warnings: remarksOfParts(sim).map(({ text }) => text) }
     sim.stop()
@@ -122,27 +126,34 @@ class Bench {
   private readonly sim: Simulation
   private readonly services = new Map<string, CodeService>()
   /** Every request to each box, in order. */
-  private readonly sent = new Map<string, { class: string; failed: boolean; counts: boolean }[]>()
+  private readonly sent = new Map<string, { class: string; failed: boolean; counts: boolean; calls: number }[]>()
   private isWarm = false
   /** When the code last called a part, s. */
   private calledAt = 0
 
   constructor(sim: Simulation, system: System, boxes: ReadonlyMap<string, BoxRequests>) {
     this.sim = sim
-    const standIn = ({ name }: Service): Service => {
+    const standIn = (caller: string, { name }: Service): Service => {
       const behind = boxesBehind(system, name).filter((box) => boxes.has(box))
-      return { name, inside: 0, call: (job) => ((this.calledAt = sim.now), this.send(behind, job)) }
+      const call = (job: Job): ProcessBody<Outcome> => {
+        this.calledAt = sim.now
+        const request = this.sent.get(caller)!.at(-1)
+        if (request !== undefined) request.calls++
+        return this.send(behind, job)
+      }
+      return { name, inside: 0, call }
     }
     for (const [name, { setting }] of boxes) {
       addDatabases(sim, setting.databases)
-      this.services.set(name, new CodeService(sim, name, { ...setting, services: setting.services.map(standIn) }))
+      const services = setting.services.map((service) => standIn(name, service))
+      this.services.set(name, new CodeService(sim, name, { ...setting, services }))
       this.sent.set(name, [])
     }
   }
 
   private *send(boxes: readonly string[], job: Job): ProcessBody<Outcome> {
     for (const name of boxes) {
-      const call = { class: job.kind, failed: false, counts: this.isWarm }
+      const call = { class: job.kind, failed: false, counts: this.isWarm, calls: 0 }
       const [sent, service] = [this.sent.get(name)!, this.services.get(name)!]
       const { setUps } = service.clients
       const place = sent.push(call) - 1
@@ -184,11 +195,15 @@ class Bench {
     }
   }
 
-  /** @param work of each request to the box but the last */
-  callsTo(name: string, work: readonly number[]): MeasuredCall[] {
-    return this.sent
-      .get(name)!
-      .flatMap(({ counts, ...call }, i) => (counts && i < work.length ? [{ work: work[i]!, ...call }] : []))
+  /** @param cycles of each request to the box but the last */
+  callsTo(name: string, cycles: readonly Cycle[]): MeasuredCall[] {
+    return workIn(cycles).flatMap((work, i) => {
+      const sent = this.sent.get(name)![i]
+      if (sent?.counts !== true) return []
+      const [, active, turns] = cycles[i]!
+      const { class: kind, failed, calls } = sent
+      return [{ work, turns: turns.map((turn) => (turn * work) / active), calls, class: kind, failed }]
+    })
   }
 }
 

@@ -26,8 +26,11 @@ export interface CallResult {
   readonly thrown?: Thrown
 }
 
-/** The time for which the event loop worked from one request to the next, s, by two clocks. */
-export type Cycle = readonly [processor: number, active: number]
+/**
+ * The time for which the event loop worked from one request to the next, s, by two clocks. The second is also given in
+ * turns: the first begins with the request, and each other one with bytes from a part.
+ */
+export type Cycle = readonly [processor: number, active: number, turns: readonly number[]]
 
 /** Calls that are answered with a `CallResult`. */
 export type ChildCall =

@@ -75,14 +75,14 @@ describe('the work of a request', () => {
   it('is the lower of processor time and active time, unless processor time comes in ticks', () => {
     expect(
       workIn([
-        [3, 2],
-        [1, 4],
+        [3, 2, []],
+        [1, 4, []],
       ]),
     ).toEqual([2, 1])
     expect(
       workIn([
-        [0, 2],
-        [1, 4],
+        [0, 2, []],
+        [1, 4, []],
       ]),
     ).toEqual([2, 4])
   })

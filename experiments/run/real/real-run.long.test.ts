@@ -178,6 +178,19 @@ describe('measuring work', () => {
     )
   })
 
+  it('tells the work before the first answer from that after it', async () => {
+    const app = `const spin = (ms) => { for (const { user } = process.cpuUsage(); process.cpuUsage().user < user + 1000 * ms; ); }
+      export default async () => { await (await fetch('http://db/')).text(); spin(40); await (await fetch('http://db/')).text() }`
+    const { study, spec } = await given(
+      'clients: { part: open-clients, rate: 1/s, calls: app }, app: { code: ./app.js, calls: db }, db: { part: station, work: 1h }',
+      { 'app.js': app },
+    )
+    const requests = (await measureWork(study.model, spec, { calls: 9, timeLimit: 1000 }))!.boxes.get('app')!
+    expect(requests.map(({ calls, turns }) => [calls, turns.length])).toEqual(requests.map(() => [2, 3]))
+    for (const { work, turns } of requests) expect(turns[0]! + turns[1]! + turns[2]!).toBeCloseTo(work, 9)
+    expect(requests.filter(({ work, turns }) => turns[1]! > work / 2).length).toBeGreaterThan(4)
+  })
+
   it('sends the set-up first, and judges responses by "expect"', async () => {
     const app = `import http from 'node:http'
       http.createServer(({ url }, response) => response.end(JSON.stringify({ token: 'abc', url }))).listen(80)`

@@ -34,14 +34,29 @@ function reportUtilisation(send: (level: number) => void): void {
 /** Notes the work of this process from the start of each request to the start of the next. They have to come one at a time. */
 class CycleMeter {
   readonly cycles: Cycle[] = []
-  private before: Cycle | undefined = undefined
+  /** Both clocks at the start of this request, and the second at the start of this turn, s. */
+  private processor = NaN
+  private active = NaN
+  private turnBegan = NaN
+  private turns: number[] | undefined = undefined
+
+  /** Called when bytes come from a part; ends a turn. */
+  readonly endTurn = (): void => {
+    const now = performance.eventLoopUtilization().active / 1000
+    this.turns?.push(now - this.turnBegan)
+    this.turnBegan = now
+  }
 
   /** Called at the start of each request; ends the cycle of the previous one. */
   readonly begin = (): void => {
     const { user, system } = process.cpuUsage()
-    const now: Cycle = [(user + system) / 1e6, performance.eventLoopUtilization().active / 1000]
-    if (this.before !== undefined) this.cycles.push([now[0] - this.before[0], now[1] - this.before[1]])
-    this.before = now
+    const processor = (user + system) / 1e6
+    this.endTurn()
+    if (this.turns !== undefined)
+      this.cycles.push([processor - this.processor, this.turnBegan - this.active, this.turns])
+    this.processor = processor
+    this.active = this.turnBegan
+    this.turns = []
   }
 }
 
@@ -99,9 +114,9 @@ function respond(exports: Exports): void {
 }
 
 function start({ bundle, port, isMetered }: Extract<ToChild, { kind: 'start' }>): void {
-  redirectConnections(port)
-  redirectServers(send)
   if (isMetered) subscribe('http.server.request.start', (meter = new CycleMeter()).begin)
+  redirectConnections(port, meter?.endTurn)
+  redirectServers(send)
   // Node loads its `fetch` when it is first used, which would delay the first requests.
   void new Response()
   const given = {

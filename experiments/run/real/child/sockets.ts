@@ -7,8 +7,8 @@ import { addressOf, callbackOf } from '../../../../runtime/network/net.ts'
 import { type Destination, type FromChild, loopback } from '../messages.ts'
 
 /** Leads every TCP connection of this process to one port, where its first line says which part is meant. */
-export function redirectConnections(port: number): void {
-  const { connect } = net.Socket.prototype
+export function redirectConnections(port: number, onBytes: (() => void) | undefined): void {
+  const { connect, push } = net.Socket.prototype
   net.Socket.prototype.connect = function (this: net.Socket, ...all: unknown[]) {
     // `net.connect` passes its arguments on as a list.
     const given = Array.isArray(all[0]) ? (all[0] as unknown[]) : all
@@ -17,6 +17,8 @@ export function redirectConnections(port: number): void {
     const destination: Destination = { host: isPath ? path : (host ?? 'localhost'), port: meant, stack: stackHere() }
     const done = callbackOf(given)
     if (done !== undefined) this.once('connect', done)
+    if (onBytes !== undefined)
+      this.push = (bytes, encoding) => (bytes !== null && onBytes(), push.call(this, bytes, encoding))
     Reflect.apply(connect, this, [{ ...options, host: loopback, port, family: 4, localAddress: undefined }])
     // Or the code's first bytes would wait for that line to be acknowledged.
     this.setNoDelay().write(`${JSON.stringify(destination)}\n`)
