@@ -43,6 +43,11 @@ export function requireProbability(owner: string, option: string, value: number)
   requireNumber(value >= 0 && value <= 1, owner, option, value, 'a probability from 0 to 1')
 }
 
+/** Refuses what is no number of seconds >= 0. Infinity is one. */
+export function checkPatience(owner: string, value: number, option = 'patience'): void {
+  requireNumber(value >= 0, owner, option, value, 'a number of seconds >= 0')
+}
+
 /** What was given, for a message: text is in quotes, which tell it from a number, and so are lists and objects by their content. */
 export function shown(value: unknown): string {
   if (typeof value === 'string') return `${JSON.stringify(value)} (text)`

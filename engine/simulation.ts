@@ -10,7 +10,7 @@ import { TimeWeighted } from './monitor/time-weighted.ts'
 import { WaitTally } from './monitor/wait-tally.ts'
 import type { MessageObserver } from './network/message-observer.ts'
 import { SingleWait } from './process/begun.ts'
-import { allOf, anyOf, type First } from './process/condition.ts'
+import { allOf, anyOf, type First, type Spawn } from './process/condition.ts'
 import { Sleep, Until } from './process/delay.ts'
 import type { Begun, EndListener } from './process/end-listener.ts'
 import { Gate } from './process/gate.ts'
@@ -21,6 +21,7 @@ import { unfinished } from './process/roster.ts'
 import { Scope } from './process/scope.ts'
 import { Signal } from './process/signal.ts'
 import { Wait, type ProcessBody, type ValueOf, type Waitable } from './process/waitable.ts'
+import { type timedOut, Within } from './process/within.ts'
 import { RandomStream } from './random/stream.ts'
 import type { ClosingReport, Inspected } from './resource/closing-report.ts'
 import { perform, refuseAction, type Action, type EventHandle, type KeepingEventList } from './time/event-list.ts'
@@ -93,6 +94,7 @@ export class Simulation {
   messageObserver: MessageObserver | undefined = undefined
   private readonly warmUpEnd: (() => void)[] = []
   private spawned = 0
+  private readonly spawnPart: Spawn = (body) => this.spawn(body)
   private stopping = false
   /** Time of the last event of this run, at the latest. As an argument of the run loop it would be unboxed for every event. */
   private limit = Infinity
@@ -343,6 +345,15 @@ export class Simulation {
   }
 
   /**
+   * Waits for something, but at most `duration` seconds: `const item = yield* sim.within(2, store.get())`. After that the wait
+   * is cancelled, as in `anyOf`, and the result is `timedOut`. What takes exactly that long is in time.
+   * @param duration seconds, >= 0; Infinity: no limit
+   */
+  within<T>(duration: number, waitable: Waitable<T>): Waitable<T | typeof timedOut> {
+    return new Within(this.scheduler, duration, waitable, this.spawnPart) as Waitable<T | typeof timedOut>
+  }
+
+  /**
    * Waits for the first of the waitables, and returns its index and value. The others are cancelled: requests leave
    * their queues, delays are cancelled, and so is the process of a part that is a generator.
    * @param waitables as separate arguments, or a list of any length
@@ -350,7 +361,7 @@ export class Simulation {
   anyOf<T>(waitables: readonly Waitable<T>[]): Waitable<First<T>>
   anyOf<W extends readonly Waitable<unknown>[]>(...waitables: W): Waitable<First<ValueOf<W[number]>>>
   anyOf(...waitables: readonly Parts[]): Waitable<First<unknown>> {
-    return anyOf(this.scheduler, listOf(waitables), (body) => this.spawn(body))
+    return anyOf(this.scheduler, listOf(waitables), this.spawnPart)
   }
 
   /**
@@ -360,7 +371,7 @@ export class Simulation {
   allOf<T>(waitables: readonly Waitable<T>[]): Waitable<T[]>
   allOf<W extends readonly Waitable<unknown>[]>(...waitables: W): Waitable<{ -readonly [I in keyof W]: ValueOf<W[I]> }>
   allOf(...waitables: readonly Parts[]): Waitable<never> {
-    return allOf(this.scheduler, listOf(waitables), (body) => this.spawn(body)) as Waitable<never>
+    return allOf(this.scheduler, listOf(waitables), this.spawnPart) as Waitable<never>
   }
 
   /** The random stream with this name. It depends only on the seed and the name, not on when it is requested. */

@@ -1,8 +1,8 @@
 // One teller, and customers who leave when their patience runs out: half of them do. The same as bank.py.
-import { arrivals, Reneged, Resource, Simulation, type ProcessBody } from '../../engine/index.ts'
-import { report } from './report.ts'
+import { arrivals, Resource, Simulation, type ProcessBody } from '../../engine/index.ts'
+import { LONGER, report } from './report.ts'
 
-const CUSTOMERS = 200_000
+const CUSTOMERS = 200_000 * LONGER
 const MEAN_GAP = 10
 const MEAN_WORK = 12
 
@@ -12,11 +12,7 @@ const works = sim.stream('service')
 const teller = new Resource(sim, { name: 'teller', capacity: 1 })
 
 function* customer(): ProcessBody {
-  try {
-    yield* teller.serve(works.exponential(MEAN_WORK), { patience: patiences.uniform(1, 3) })
-  } catch (error) {
-    if (!(error instanceof Reneged)) throw error
-  }
+  yield* teller.tryServe(works.exponential(MEAN_WORK), { patience: patiences.uniform(1, 3) })
 }
 
 arrivals(sim, { rate: 1 / MEAN_GAP, stream: sim.stream('arrivals'), limit: CUSTOMERS }, () => sim.spawn(customer()))

@@ -10,6 +10,9 @@ export interface Report {
   readonly statistics: Readonly<Record<string, number>>
 }
 
+/** A port simulates so many times as long as its original. Its run then takes some seconds, of which the compiler's share is small. */
+export const LONGER = 40
+
 /** Times one run, with the compiler's and the garbage collector's threads, and prints its report. */
 export function report(run: () => void, statistics: () => Report['statistics']): void {
   const before = process.cpuUsage()

@@ -1,9 +1,9 @@
 // Machines make parts until a failure interrupts them. A repair preempts the mechanic's chores. The same as shop.py.
 import { Interrupted, Resource, Simulation, type Process, type ProcessBody } from '../../engine/index.ts'
-import { report } from './report.ts'
+import { LONGER, report } from './report.ts'
 
 const MACHINES = 10
-const WEEKS = 400
+const WEEKS = 400 * LONGER
 // In minutes.
 const WEEK = 7 * 24 * 60
 const MEAN_TIME_TO_FAILURE = 300

@@ -1,8 +1,8 @@
 // Two stations in series serve urgent jobs first, and 30 % of the jobs that leave start over. The same as tandem.py.
 import { arrivals, Resource, Simulation, type ProcessBody } from '../../engine/index.ts'
-import { report } from './report.ts'
+import { LONGER, report } from './report.ts'
 
-const HORIZON = 400_000
+const HORIZON = 400_000 * LONGER
 const URGENT = 0
 const NORMAL = 1
 

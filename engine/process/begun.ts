@@ -8,8 +8,8 @@ export class SingleWait<T> extends DelegateWaiter implements Begun<T> {
   readonly scheduler: Scheduler
   listener: EndListener<T> | undefined
   private wait: Wait<T> | undefined
-  /** Never set: a wait cannot end within `sim.begin`, so its result goes only to the listener. */
-  readonly value = undefined
+  /** The result of a wait that was over at once. Any other goes only to the listener. */
+  readonly value: T | undefined = undefined
 
   constructor(scheduler: Scheduler, wait: Wait<T>, listener: EndListener<T> | undefined) {
     super()
@@ -17,8 +17,8 @@ export class SingleWait<T> extends DelegateWaiter implements Begun<T> {
     this.listener = listener
     this.wait = wait
     // The first result of a wait is the wait itself.
-    wait.next(undefined)
-    wait.attach(this)
+    if (wait.next(undefined).done) [this.wait, this.value] = [undefined, wait.value as T]
+    else wait.attach(this)
   }
 
   get done(): boolean {

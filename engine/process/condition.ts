@@ -17,7 +17,7 @@ class Part extends DelegateWaiter {
   /** The wait, until it is over. */
   wait: Wait | undefined = undefined
   /** The wait, once it is over. */
-  private ended: Wait | undefined = undefined
+  ended: Wait | undefined = undefined
   /** The process that runs a part that is a generator. */
   process: Process<unknown> | undefined = undefined
   private readonly whole: Combination<unknown>
@@ -35,6 +35,10 @@ class Part extends DelegateWaiter {
 
   get scheduler(): Scheduler {
     return this.whole.scheduler
+  }
+
+  override get mayLose(): boolean {
+    return true
   }
 
   wake(value: unknown): void {
@@ -55,12 +59,6 @@ class Part extends DelegateWaiter {
     if (wait === undefined) return
     wait.detach(this)
     this.process?.cancel()
-  }
-
-  /** Takes back what it has brought: an item returns to its store, a lease to its resource. */
-  undo(value: unknown): void {
-    if (this.ended?.undo !== undefined) this.ended.undo()
-    else if (isDisposable(value)) value[Symbol.dispose]()
   }
 }
 
@@ -114,7 +112,7 @@ abstract class Combination<T> extends Wait<T> {
   }
 
   override undo(): void {
-    for (const [index, value] of this.held()) this.parts[index]!.undo(value)
+    for (const [index, value] of this.held()) undo(this.parts[index]!.ended, value)
   }
 
   /** Takes the value of one part. If that ends the whole, it gives up the other parts and wakes the waiter. */
@@ -141,10 +139,7 @@ abstract class Combination<T> extends Wait<T> {
   private beginPart(index: number, waitable: Waitable<unknown>): boolean {
     const part = new Part(this as Combination<unknown>, index)
     this.parts.push(part)
-    if (typeof (waitable as Partial<Waitable<unknown>> | undefined)?.[Symbol.iterator] !== 'function') {
-      const hint = typeof waitable === 'function' ? ', not the function that makes it: call it' : ''
-      throw new SimulationError(`${this.word}Of, part ${index + 1}: expected something to wait for${hint}.`)
-    }
+    if (!isWaitable(waitable)) refuseWaitable(`${this.word}Of, part ${index + 1}`, waitable)
     if (isGenerator(waitable)) part.process = this.spawn(waitable)
     const first = (part.process ?? waitable)[Symbol.iterator]().next()
     if (first.done) return this.settle(index, first.value)
@@ -227,18 +222,24 @@ function combined<T>(create: () => Combination<T>): Waitable<T> {
   }
 }
 
-/**
- * Whether the waiter is one part of an `anyOf` or `allOf`, which may be given up after it was served but before it is
- * woken.
- */
-export function isPartOfCombination(waiter: Waiter | undefined): boolean {
-  // Quick test first: most waiters are processes, which are their own owners.
-  return waiter !== undefined && waiter.owner !== (waiter as unknown) && waiter instanceof Part
+/** A generator has several waits to go through, so it needs a process; any other waitable is a single wait. */
+export function isGenerator(waitable: Waitable<unknown>): waitable is ProcessBody<unknown> {
+  return !(waitable instanceof Wait) && 'next' in waitable
 }
 
-/** A generator has several waits to go through, so it needs a process; any other waitable is a single wait. */
-function isGenerator(waitable: Waitable<unknown>): waitable is ProcessBody<unknown> {
-  return !(waitable instanceof Wait) && 'next' in waitable
+export const isWaitable = (given: unknown): boolean =>
+  typeof (given as Partial<Waitable<unknown>> | undefined)?.[Symbol.iterator] === 'function'
+
+/** @throws SimulationError that says what was expected */
+export function refuseWaitable(where: string, given: unknown): never {
+  const hint = typeof given === 'function' ? ', not the function that makes it: call it' : ''
+  throw new SimulationError(`${where}: expected something to wait for${hint}.`)
+}
+
+/** Takes back what a wait has brought: an item returns to its store, a lease to its resource. */
+export function undo(ended: Wait | undefined, value: unknown): void {
+  if (ended?.undo !== undefined) ended.undo()
+  else if (isDisposable(value)) value[Symbol.dispose]()
 }
 
 function isDisposable(value: unknown): value is Disposable {

@@ -1,6 +1,6 @@
 import type { Scheduler } from '../time/scheduler.ts'
-import { ListedWait, settled, WaitList } from './wait-list.ts'
-import type { Waitable } from './waitable.ts'
+import { WaitList } from './wait-list.ts'
+import { settled, type Waitable } from './waitable.ts'
 
 /**
  * Lets processes pass while it is open and blocks them while it is closed, like a traffic light. Created by `sim.gate`;
@@ -9,12 +9,13 @@ import type { Waitable } from './waitable.ts'
 export class Gate implements Waitable<void> {
   readonly name: string
   private readonly scheduler: Scheduler
-  private readonly waits = new WaitList()
+  private readonly waits: WaitList
   private opened: boolean
 
   constructor(scheduler: Scheduler, name: string, opened: boolean) {
     this.scheduler = scheduler
     this.name = name
+    this.waits = new WaitList(scheduler, `gate "${name}"`)
     this.opened = opened
   }
 
@@ -29,15 +30,14 @@ export class Gate implements Waitable<void> {
 
   /** Lets `yield*` wait until the gate is open. */
   [Symbol.iterator](): Generator<Waitable<unknown>, void, unknown> {
-    if (this.opened) return settled(false, undefined)
-    return new ListedWait<void>(this.scheduler, this.waits, `gate "${this.name}"`)[Symbol.iterator]()
+    return this.opened ? settled(undefined) : this.waits.wait()
   }
 
   /** Opens the gate: all current waiters pass in FIFO order, later in this instant, even if it closes again first. */
   open(): void {
     this.opened = true
     this.scheduler.tells()
-    this.waits.wakeAll(this.scheduler, undefined)
+    this.waits.wakeAll(undefined)
   }
 
   /** Closes the gate to later arrivals. */

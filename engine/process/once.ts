@@ -1,7 +1,7 @@
 import { SimulationError } from '../errors.ts'
 import type { Scheduler } from '../time/scheduler.ts'
-import { ListedWait, settled, WaitList } from './wait-list.ts'
-import type { Waitable } from './waitable.ts'
+import { WaitList } from './wait-list.ts'
+import { settled, type Waitable } from './waitable.ts'
 
 const PENDING = 0
 const TRIGGERED = 1
@@ -14,8 +14,7 @@ const PROCESSED = 2
 export class Once<T = void> implements Waitable<T> {
   readonly name: string
   private readonly scheduler: Scheduler
-  private readonly endOf: { readonly name: string } | undefined
-  private readonly waits = new WaitList()
+  private readonly waits: WaitList
   private state = PENDING
   private failed = false
   private result: unknown = undefined
@@ -23,7 +22,7 @@ export class Once<T = void> implements Waitable<T> {
   /** @param endOf the process whose end it represents, if any */
   constructor(scheduler: Scheduler, name: string, endOf?: { readonly name: string }) {
     this.scheduler = scheduler
-    this.endOf = endOf
+    this.waits = new WaitList(scheduler, name, endOf)
     this.name = name
   }
 
@@ -49,8 +48,9 @@ export class Once<T = void> implements Waitable<T> {
 
   /** Lets `yield*` wait until it has happened. */
   [Symbol.iterator](): Generator<Waitable<unknown>, T, unknown> {
-    if (this.state === PROCESSED) return settled(this.failed, this.result as T)
-    return new ListedWait<T>(this.scheduler, this.waits, this.name, this.endOf)[Symbol.iterator]()
+    if (this.state !== PROCESSED) return this.waits.wait()
+    if (this.failed) throw this.result
+    return settled(this.result as T)
   }
 
   /** Triggers it: all waiters resume in a later event of this instant, in order of arrival. */
@@ -99,9 +99,6 @@ export class Once<T = void> implements Waitable<T> {
     this.state = PROCESSED
     // A failure that nobody hears of must not pass in silence.
     if (this.failed && this.waits.size === 0) throw this.result
-    for (const wait of this.waits.takeAll()) {
-      if (this.failed) wait.waiter?.fail(this.result)
-      else wait.waiter?.wake(this.result)
-    }
+    this.waits.resumeAll(this.failed, this.result)
   }
 }

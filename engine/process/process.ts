@@ -1,7 +1,7 @@
 /**
  * Processes: generators that wait in simulated time with `yield*`. Read waitable.ts first: a `Wait` is one wait for
  * something, and a `Waiter` is what it resumes. This file has the usual waiter, the process.
- * What a process can wait for is in delay.ts, once.ts, signal.ts, gate.ts and condition.ts (combinations of waits).
+ * What a process can wait for is in delay.ts, once.ts, signal.ts, gate.ts, condition.ts (combinations) and within.ts (time-outs).
  * procedure.ts and begun.ts wait without a generator; scope.ts ends related processes together.
  *
  * Invariants: a process has one wait at a time, and a `Wait` is used once. A wait that is given up is detached: it
@@ -191,7 +191,7 @@ export class Process<T = unknown> implements Waitable<T>, Waiter {
     return this.waiting === undefined || this.runs ? 'nothing, it runs' : this.waiting.describe(this)
   }
 
-  /** The event that starts the process or ends its wait. */
+  /** Runs the body until it waits again or ends. This is the event that starts the process or ends its wait. */
   arrive(): void {
     const { scheduler } = this
     scheduler.latest = this.slot
@@ -217,33 +217,28 @@ export class Process<T = unknown> implements Waitable<T>, Waiter {
     this.end(result.value)
   }
 
-  /** Runs the body until it waits again or ends: the general form of `arrive`. */
-  private step(throwing: boolean, value: unknown): void {
+  /** Throws an error where the body waits, and then any error of a wait that cannot begin. */
+  fail(failure: unknown): void {
     const { scheduler } = this
     scheduler.latest = this.slot
     scheduler.inProcess = true
     scheduler.onResume?.(this)
-    for (;;) {
+    for (let error = failure; ;) {
       this.waiting = undefined
       let result: IteratorResult<Waitable<unknown>, T>
       try {
-        result = throwing ? this.generator().throw(value) : resume.call(this.processBody, value)
+        result = this.generator().throw(error)
         if (!result.done) this.waiting = this.asWait(result.value)
-      } catch (error) {
-        this.endFailed(error)
-        return
+      } catch (thrown) {
+        return this.endFailed(thrown)
       }
-      if (result.done) {
-        this.end(result.value)
-        return
-      }
+      if (result.done) return this.end(result.value)
       try {
         this.waiting!.attach(this)
         scheduler.inProcess = false
         return
-      } catch (error) {
-        throwing = true
-        value = error
+      } catch (thrown) {
+        error = thrown
       }
     }
   }
@@ -251,7 +246,7 @@ export class Process<T = unknown> implements Waitable<T>, Waiter {
   /** The body has thrown `error`, or the wait that it asked for could not begin: at a full queue, for instance. */
   private recover(wait: Wait | undefined, error: unknown): void {
     if (wait === undefined) this.endFailed(error)
-    else this.step(true, error)
+    else this.fail(error)
   }
 
   private asWait(yielded: unknown): Wait {
@@ -274,8 +269,7 @@ export class Process<T = unknown> implements Waitable<T>, Waiter {
     // A body that is no generator could not be resumed, so it has not begun: made one, it can.
     if (!isGenerator(this.processBody)) {
       this.processBody = asGenerator(this.processBody)
-      this.step(false, undefined)
-      return
+      return this.wake(undefined)
     }
     this.scheduler.inProcess = false
     this.finish()
@@ -313,6 +307,11 @@ export class Process<T = unknown> implements Waitable<T>, Waiter {
     return this
   }
 
+  /** A process takes the result of every wait that ends. */
+  get mayLose(): boolean {
+    return false
+  }
+
   arriveAt(time: number): void {
     this.scheduler.events.insertKept(time, Order.normal, this.slot)
   }
@@ -326,11 +325,8 @@ export class Process<T = unknown> implements Waitable<T>, Waiter {
   }
 
   wake(value: unknown): void {
-    this.step(false, value)
-  }
-
-  fail(error: unknown): void {
-    this.step(true, error)
+    this.arrival = value
+    this.arrive()
   }
 
   /** Internal: implements `interrupt`: throws an error where the process waits, within this instant. */
@@ -342,6 +338,6 @@ export class Process<T = unknown> implements Waitable<T>, Waiter {
   throwNow(error: Interrupted): void {
     if (this.done) return
     this.waiting?.detach(this)
-    this.step(true, error)
+    this.fail(error)
   }
 }

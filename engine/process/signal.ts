@@ -1,16 +1,17 @@
 import type { Scheduler } from '../time/scheduler.ts'
-import { ListedWait, WaitList } from './wait-list.ts'
+import { WaitList } from './wait-list.ts'
 import type { Waitable } from './waitable.ts'
 
 /** A repeatable broadcast: `fire` wakes all processes waiting at that moment. Created by `sim.signal`. */
 export class Signal<T = void> implements Waitable<T> {
   readonly name: string
   private readonly scheduler: Scheduler
-  private readonly waits = new WaitList()
+  private readonly waits: WaitList
 
   constructor(scheduler: Scheduler, name: string) {
     this.scheduler = scheduler
     this.name = name
+    this.waits = new WaitList(scheduler, `signal "${name}"`)
   }
 
   /** Number of waiting processes. */
@@ -20,12 +21,12 @@ export class Signal<T = void> implements Waitable<T> {
 
   /** Lets `yield*` wait until the signal is fired next. */
   [Symbol.iterator](): Generator<Waitable<unknown>, T, unknown> {
-    return new ListedWait<T>(this.scheduler, this.waits, `signal "${this.name}"`)[Symbol.iterator]()
+    return this.waits.wait()
   }
 
   /** Wakes all current waiters, in FIFO order, later in this instant; later arrivals wait for the next firing. */
   fire(value: T): void {
     this.scheduler.tells()
-    this.waits.wakeAll(this.scheduler, value)
+    this.waits.wakeAll(value)
   }
 }

@@ -1,88 +1,116 @@
+import type { Arrival } from '../time/event-list.ts'
 import type { Scheduler } from '../time/scheduler.ts'
-import { checkWorld, Wait, type Waitable, type Waiter } from './waitable.ts'
+import { checkWorld, type ProcessBody, Wait, type Waiter } from './waitable.ts'
 
-/** A wait for something that many can wait for: a `Once`, a `Signal`, a `Gate`. */
-export class ListedWait<T> extends Wait<T> {
+/** One wait in a `WaitList`. The first of those that are woken together is also their event. */
+class ListedWait extends Wait implements Arrival {
+  /** Undefined once it is given up. */
   waiter: Waiter | undefined = undefined
-  private readonly scheduler: Scheduler
+  previous: ListedWait | undefined = undefined
+  following: ListedWait | undefined = undefined
+  /** The `round` of the list in which it was added. */
+  round = 0
+  /** What its event passes to the waiters. */
+  result: unknown = undefined
   private readonly list: WaitList
-  private readonly what: string
-  private readonly process: { readonly name: string } | undefined
 
-  /** @param process whose end is waited for, where it is one */
-  constructor(scheduler: Scheduler, list: WaitList, what: string, process?: { readonly name: string }) {
+  constructor(list: WaitList) {
     super()
-    this.process = process
-    this.scheduler = scheduler
     this.list = list
-    this.what = what
   }
 
   override get awaited(): { readonly name: string } | undefined {
-    return this.process
+    return this.list.process
   }
 
   attach(waiter: Waiter): void {
-    checkWorld(waiter, this.scheduler, this.what)
+    checkWorld(waiter, this.list.scheduler, this.list.what)
     this.waiter = waiter
-    this.list.add(this as ListedWait<unknown>)
+    this.list.add(this)
   }
 
   detach(): void {
     this.waiter = undefined
-    this.list.remove(this as ListedWait<unknown>)
+    this.list.remove(this)
+  }
+
+  arrive(): void {
+    resumeAll(this, false, this.result)
   }
 
   describe(): string {
-    return this.what
+    return this.list.what
   }
 }
 
-/** Waits in order of arrival; leaving is O(1), the order of the others is kept. */
+function resumeAll(first: ListedWait | undefined, failed: boolean, result: unknown): void {
+  for (let wait = first; wait !== undefined; wait = wait.following) {
+    if (failed) wait.waiter?.fail(result)
+    else wait.waiter?.wake(result)
+  }
+}
+
+/** The waits for a `Once`, a `Signal` or a `Gate`, linked in order of arrival. */
 export class WaitList {
-  /** Who waits alone, as in most lists: to make a set for one takes longer than its wait. */
-  private single: ListedWait<unknown> | undefined = undefined
-  /** All of them, once there were two. */
-  private several: Set<ListedWait<unknown>> | undefined = undefined
+  readonly scheduler: Scheduler
+  /** For reports, such as `signal "unchoked"`. */
+  readonly what: string
+  /** The process whose end is waited for, where it is one. */
+  readonly process: { readonly name: string } | undefined
+  size = 0
+  private first: ListedWait | undefined = undefined
+  private last: ListedWait | undefined = undefined
+  /** How often the list was emptied. */
+  private round = 0
 
-  get size(): number {
-    return this.several?.size ?? (this.single === undefined ? 0 : 1)
+  constructor(scheduler: Scheduler, what: string, process?: { readonly name: string }) {
+    this.scheduler = scheduler
+    this.what = what
+    this.process = process
   }
 
-  add(wait: ListedWait<unknown>): void {
-    if (this.several !== undefined) this.several.add(wait)
-    else if (this.single === undefined) this.single = wait
-    else {
-      this.several = new Set([this.single, wait])
-      this.single = undefined
-    }
+  /** The iterator of a new wait. */
+  wait<T>(): ProcessBody<T> {
+    return new ListedWait(this) as unknown as ProcessBody<T>
   }
 
-  remove(wait: ListedWait<unknown>): void {
-    if (this.several !== undefined) this.several.delete(wait)
-    else if (this.single === wait) this.single = undefined
+  add(wait: ListedWait): void {
+    wait.round = this.round
+    wait.previous = this.last
+    if (this.last === undefined) this.first = wait
+    else this.last.following = wait
+    this.last = wait
+    this.size++
   }
 
-  /** Empties the list and returns its former content. A wait given up before its turn has no waiter any more. */
-  takeAll(): Iterable<ListedWait<unknown>> {
-    const { single, several = single === undefined ? [] : [single] } = this
-    this.single = this.several = undefined
-    return several
+  /** A wait of an earlier round stays linked to the others, and is skipped when they are woken. */
+  remove({ round, previous, following }: ListedWait): void {
+    if (round !== this.round) return
+    if (previous === undefined) this.first = following
+    else previous.following = following
+    if (following === undefined) this.last = previous
+    else following.previous = previous
+    this.size--
   }
 
-  /** Wakes all who wait now, in order of arrival, in a later event of this instant. */
-  wakeAll(scheduler: Scheduler, value: unknown): void {
-    if (this.size === 0) return
-    const waits = this.takeAll()
-    scheduler.schedule(0, () => {
-      for (const wait of waits) wait.waiter?.wake(value)
-    })
+  /** Wakes all who wait now, in a later event of this instant. */
+  wakeAll(value: unknown): void {
+    const first = this.takeAll()
+    if (first === undefined) return
+    first.result = value
+    this.scheduler.insertNow(first)
   }
-}
 
-/** An iterator that is over at once: nothing is waited for, and the process goes on within the same event. */
-// oxlint-disable-next-line require-yield
-export function* settled<T>(failed: boolean, result: T): Generator<Waitable<unknown>, T, unknown> {
-  if (failed) throw result
-  return result
+  /** Wakes all who wait now within the current event, or throws the result in them. */
+  resumeAll(failed: boolean, result: unknown): void {
+    resumeAll(this.takeAll(), failed, result)
+  }
+
+  private takeAll(): ListedWait | undefined {
+    const { first } = this
+    this.first = this.last = undefined
+    this.size = 0
+    this.round++
+    return first
+  }
 }

@@ -44,6 +44,8 @@ export interface Waiter extends Arrival {
   readonly owner: Owner | undefined
   /** The scheduler of its simulation. */
   readonly scheduler: Scheduler
+  /** Whether it is one part of an `anyOf` or `allOf`, which may be given up after it was served but before it is woken. */
+  readonly mayLose: boolean
   /** Schedules its event, which ends the wait. @param time seconds, finite and not before now */
   arriveAt(time: number): void
   /** Like `arriveAt`, at the current instant. */
@@ -122,6 +124,27 @@ export abstract class Wait<T = unknown> {
   abstract describe(waiter: Waiter): string
 }
 
+/** An iterator that is over at once, and its own result: the process goes on within the same event. */
+class Settled {
+  readonly done = true
+  readonly value: unknown
+
+  constructor(value: unknown) {
+    this.value = value
+  }
+
+  [Symbol.iterator](): this {
+    return this
+  }
+
+  next(): this {
+    return this
+  }
+}
+
+/** What `yield*` gets when nothing has to be waited for. */
+export const settled = <T>(value: T): ProcessBody<T> => new Settled(value) as unknown as ProcessBody<T>
+
 /** A waiter that is not a process. It takes a slot of the event list only while its own event is pending. */
 export abstract class DelegateWaiter implements Waiter {
   arrival: unknown = undefined
@@ -131,6 +154,10 @@ export abstract class DelegateWaiter implements Waiter {
   abstract readonly scheduler: Scheduler
   abstract wake(value: unknown): void
   abstract fail(error: unknown): void
+
+  get mayLose(): boolean {
+    return false
+  }
 
   arriveAt(time: number): void {
     this.slot = this.scheduler.events.insert(time, Order.normal, this)

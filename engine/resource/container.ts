@@ -2,9 +2,9 @@ import { requireNumber, SimulationError, shown } from '../errors.ts'
 import { checkOptions, type OptionNames } from '../options.ts'
 import type { TimeWeighted } from '../monitor/time-weighted.ts'
 import type { WaitTally } from '../monitor/wait-tally.ts'
-import { isPartOfCombination } from '../process/condition.ts'
 import { Wait, type Waitable, type Waiter } from '../process/waitable.ts'
 import type { Simulation } from '../simulation.ts'
+import type { Arrival } from '../time/event-list.ts'
 import { reportWaits, withoutDaemons, type ClosingReport } from './closing-report.ts'
 import { Priority, type Ranked } from './disciplines/priority.ts'
 import { LevelWaits } from './level-waits.ts'
@@ -31,8 +31,14 @@ export interface MoveOptions {
 
 const knownOfMove: OptionNames<MoveOptions> = { priority: true }
 
+function priorityOf({ name }: Container, given: MoveOptions): number {
+  const { priority = 0 } = checkOptions('Container, put or get', given, knownOfMove)
+  if (priority - priority === 0) return priority
+  throw new SimulationError(`Container "${name}", priority = ${priority}: expected a finite number.`)
+}
+
 /** A put (positive change) or a get (negative change) that waits its turn. */
-class Move extends Wait<void> implements Ranked {
+class Move extends Wait<void> implements Ranked, Arrival {
   turn = 0
   place = 0
   readonly change: number
@@ -48,15 +54,12 @@ class Move extends Wait<void> implements Ranked {
   private readonly container: Container
   private served = false
 
-  constructor(container: Container, change: number, given: MoveOptions) {
-    const { priority = 0 } = checkOptions('Container, put or get', given, knownOfMove)
+  constructor(container: Container, change: number, given: MoveOptions | undefined) {
+    const priority = given === undefined ? 0 : priorityOf(container, given)
     super()
     this.container = container
     this.change = change
     this.priority = priority
-    if (!(priority - priority === 0)) {
-      throw new SimulationError(`Container "${container.name}", priority = ${priority}: expected a finite number.`)
-    }
   }
 
   attach(waiter: Waiter): void {
@@ -77,11 +80,15 @@ class Move extends Wait<void> implements Ranked {
   /** Marks it as served. A later event of this instant serves the opposite queue and resumes the process. */
   serve(): void {
     this.served = true
-    this.container.sim.schedule(0, () => {
-      if (this.isTentative && this.waiter !== undefined) this.container.confirm(this)
-      this.container.serveOpposite(this)
-      this.waiter?.wake(undefined)
-    })
+    const { scheduler } = this.container.sim
+    scheduler.tells()
+    scheduler.insertNow(this)
+  }
+
+  arrive(): void {
+    if (this.isTentative && this.waiter !== undefined) this.container.confirm(this)
+    this.container.serveOpposite(this)
+    this.waiter?.wake(undefined)
   }
 
   describe(): string {
@@ -154,12 +161,12 @@ export class Container {
   }
 
   /** Adds an amount > 0; waits for room. */
-  put(amount: number, options: MoveOptions = {}): Waitable<void> {
+  put(amount: number, options?: MoveOptions): Waitable<void> {
     return new Move(this, this.checked('put', amount), options)
   }
 
   /** Takes an amount > 0; waits until there is enough. */
-  get(amount: number, options: MoveOptions = {}): Waitable<void> {
+  get(amount: number, options?: MoveOptions): Waitable<void> {
     return new Move(this, -this.checked('get', amount), options)
   }
 
@@ -290,7 +297,7 @@ export class Container {
 
   private grant(move: Move): void {
     this.waitOf(move).record(this.sim.now - move.since)
-    move.isTentative = isPartOfCombination(move.waiter)
+    move.isTentative = move.waiter!.mayLose
     if (move.isTentative) this.reserved += Math.abs(move.change)
     if (!move.isTentative || move.change < 0) this.contents.set(this.within(this.contents.level + move.change))
     move.serve()

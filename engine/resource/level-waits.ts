@@ -1,8 +1,7 @@
 import { requireNumber } from '../errors.ts'
 import type { TimeWeighted } from '../monitor/time-weighted.ts'
 import { CallbackWait } from '../process/callback-wait.ts'
-import { settled } from '../process/wait-list.ts'
-import { checkWorld, type Waitable, type Waiter } from '../process/waitable.ts'
+import { checkWorld, settled, type Waitable, type Waiter } from '../process/waitable.ts'
 import type { Simulation } from '../simulation.ts'
 
 /** One wait for a level. */
@@ -44,7 +43,7 @@ export class LevelWaits {
     const { what, most } = this
     requireNumber(level >= 0 && level <= most, what, `the level to ${verb}`, level, `a number from 0 to ${most}`)
     const wait = (): Waitable<void> => this.wait(`${what} to ${verb} ${level}`, isReached)
-    return { [Symbol.iterator]: () => (isReached() ? settled(false, undefined) : wait()[Symbol.iterator]()) }
+    return { [Symbol.iterator]: () => (isReached() ? settled(undefined) : wait()[Symbol.iterator]()) }
   }
 
   private wait(what: string, isReached: () => boolean): Waitable<void> {

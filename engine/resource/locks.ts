@@ -3,12 +3,12 @@ import { checkOptions, type OptionNames } from '../options.ts'
 import type { Counter } from '../monitor/counter.ts'
 import type { TimeWeighted } from '../monitor/time-weighted.ts'
 import type { WaitTally } from '../monitor/wait-tally.ts'
-import { settled } from '../process/wait-list.ts'
-import { Wait, type Waitable, type Waiter } from '../process/waitable.ts'
+import { type ProcessBody, settled, Wait, type Waitable, type Waiter } from '../process/waitable.ts'
 import type { Simulation } from '../simulation.ts'
 import type { EventHandle } from '../time/event-list.ts'
 import { reportUsers, reportWaits, type ClosingReport } from './closing-report.ts'
 import { findCircle } from './deadlock.ts'
+import { Fifo, type Linked } from './disciplines/fifo.ts'
 import type { Lease } from './request.ts'
 
 /** Options of locks. */
@@ -30,65 +30,158 @@ export interface LockOptions {
 
 const knownOfLock: OptionNames<LockOptions> = { shared: true }
 
-/** The holders of the lock on a key, and its queue. */
-interface Lock<O, K> {
-  readonly key: K
-  readonly holders: Map<O, LockRequest<O, K>>
+/** The lock on a key. */
+class Lock<O, K> {
+  /** The leases, in order of their grant. */
+  readonly holders = new Fifo<LockRequest<O, K>>()
   /** Whether it is held exclusively. */
-  isExclusive: boolean
+  isExclusive = false
   /** Waiting requests, in order of service. */
-  readonly queue: LockRequest<O, K>[]
+  readonly queue = new Fifo<LockRequest<O, K>>()
+
+  get isIdle(): boolean {
+    return this.holders.length === 0 && this.queue.length === 0
+  }
 }
 
-/** A request for a lock: a waitable that becomes the lease once granted. */
-class LockRequest<O, K> extends Wait<Lease> implements Lease {
-  readonly units = 1
+/** What an owner holds and waits for. */
+class Account<O, K> {
+  /** Its leases, in order of their grant. */
+  readonly leases = new Fifo<Entry<O, K>>()
+  waiting: LockRequest<O, K> | undefined = undefined
+  /** Its order among the owners that hold locks: by the grant since which it has held one. */
+  turn = 0
+
+  get isIdle(): boolean {
+    return this.leases.length === 0 && this.waiting === undefined
+  }
+
+  /** Its lease of a lock. Either list can be long, but seldom both, so they are searched in step. */
+  leaseOf(lock: Lock<O, K>): LockRequest<O, K> | undefined {
+    let entry = this.leases.first()
+    let holder = lock.holders.first()
+    for (; entry !== undefined && holder !== undefined; entry = entry.following, holder = holder.following) {
+      if (entry.lease.lock === lock) return entry.lease
+      if (holder.account === this) return holder
+    }
+    return undefined
+  }
+}
+
+/** A lease among those of its owner. */
+interface Entry<O, K> extends Linked {
+  following: Entry<O, K> | undefined
+  readonly lease: LockRequest<O, K>
+}
+
+/**
+ * A map whose entries are made on demand. Idle ones stay until it has doubled: to delete each from a `Map` and make it
+ * again takes longer than all the rest of a lock.
+ */
+class Table<Key, T extends { readonly isIdle: boolean }> {
+  readonly entries = new Map<Key, T>()
+  private readonly Class: new () => T
+  private sweepAt = 64
+
+  constructor(Class: new () => T) {
+    this.Class = Class
+  }
+
+  of(key: Key): T {
+    return this.entries.get(key) ?? this.add(key)
+  }
+
+  private add(key: Key): T {
+    const { entries } = this
+    if (entries.size >= this.sweepAt) {
+      for (const [other, entry] of entries) if (entry.isIdle) entries.delete(other)
+      this.sweepAt = Math.max(64, 2 * entries.size)
+    }
+    const entry = new this.Class()
+    entries.set(key, entry)
+    return entry
+  }
+}
+
+/** What `acquire` returns. The lock is asked for when the wait begins. */
+class Asking<O, K> implements Waitable<Lease> {
+  readonly locks: Locks<O, K>
   readonly owner: O
-  readonly lock: Lock<O, K>
+  readonly key: K
   readonly shared: boolean
+
+  constructor(locks: Locks<O, K>, owner: O, key: K, shared: boolean) {
+    this.locks = locks
+    this.owner = owner
+    this.key = key
+    this.shared = shared
+  }
+
+  [Symbol.iterator](): ProcessBody<Lease> {
+    return this.locks.ask(this)
+  }
+}
+
+/** A request for a lock: a waitable that becomes the lease once granted. It is in the queue of its lock, then among its holders. */
+class LockRequest<O, K> extends Wait<Lease> implements Lease, Linked {
+  previous: Linked | undefined = undefined
+  following: LockRequest<O, K> | undefined = undefined
+  readonly units = 1
+  readonly asking: Asking<O, K>
+  readonly account: Account<O, K>
+  readonly lock: Lock<O, K>
+  /** Its entry in the account, while it is a lease. */
+  entry: Entry<O, K> | undefined = undefined
   /** Start of the wait, then of the use, seconds. */
   since: number
   /** How long it waited, seconds. */
   waited = 0
   /** The waiter, which also identifies the holder of the lock. */
   waiter: Waiter | undefined
-  private readonly locks: Locks<O, K>
-  /** The event that tells the waiter how the wait has ended. */
-  private told: EventHandle | undefined = undefined
+  private isGranted = false
+  /** The event that throws `Deadlock` in the waiter. */
+  private refusal: EventHandle | undefined = undefined
 
-  constructor(locks: Locks<O, K>, lock: Lock<O, K>, owner: O, shared: boolean) {
+  constructor(asking: Asking<O, K>, lock: Lock<O, K>, account: Account<O, K>) {
     super()
-    this.locks = locks
+    this.asking = asking
     this.lock = lock
-    this.owner = owner
-    this.shared = shared
-    this.since = locks.sim.now
-    this.waiter = locks.sim.currentProcess
+    this.account = account
+    this.since = asking.locks.sim.now
+    this.waiter = asking.locks.sim.currentProcess
   }
 
   attach(waiter: Waiter): void {
     this.waiter = waiter
-    this.locks.enter(this)
+    this.asking.locks.enter(this)
   }
 
-  detach(): void {
-    if (this.told === undefined) return this.locks.abandon(this)
-    this.locks.sim.cancel(this.told)
-    this.locks.undo(this)
+  detach(waiter: Waiter): void {
+    const { locks } = this.asking
+    if (this.refusal !== undefined) locks.sim.cancel(this.refusal)
+    else if (!this.isGranted) locks.abandon(this)
+    else {
+      waiter.cancelArrival()
+      locks.undo(this)
+    }
   }
 
   /** The wait ends with the lock, in a later event of this instant. */
   grant(lease: Lease): void {
-    this.told = this.locks.sim.schedule(0, () => this.waiter!.wake(lease))
+    const waiter = this.waiter!
+    this.isGranted = true
+    waiter.scheduler.tells()
+    waiter.arrival = lease
+    waiter.arriveNow()
   }
 
   /** It ends with an error. */
   refuse(error: Deadlock): void {
-    this.told = this.locks.sim.schedule(0, () => this.waiter!.fail(error))
+    this.refusal = this.asking.locks.sim.schedule(0, () => this.waiter!.fail(error))
   }
 
   release(): void {
-    this.locks.giveBack(this)
+    this.asking.locks.giveBack(this)
   }
 
   [Symbol.dispose](): void {
@@ -96,7 +189,7 @@ class LockRequest<O, K> extends Wait<Lease> implements Lease {
   }
 
   describe(): string {
-    return `lock ${String(this.lock.key)} of "${this.locks.name}"`
+    return `lock ${String(this.asking.key)} of "${this.asking.locks.name}"`
   }
 }
 
@@ -115,12 +208,11 @@ export class Locks<O = unknown, K = unknown> {
   /** Number of deadlock victims. */
   readonly deadlocks: Counter
   private readonly victim: (circle: readonly O[]) => O
-  /** The locks that are held, by key. */
-  private readonly locks = new Map<K, Lock<O, K>>()
-  /** The leases of each owner; owners are in the order of their first lease. */
-  private readonly leases = new Map<O, Set<LockRequest<O, K>>>()
-  /** The waiting request of each owner. */
-  private readonly requests = new Map<O, LockRequest<O, K>>()
+  private readonly locks = new Table<K, Lock<O, K>>(Lock)
+  private readonly accounts = new Table<O, Account<O, K>>(Account)
+  /** How many leases there are, and how many there have been. */
+  private held = 0
+  private grants = 0
   /** Internal: whether it is in `sim.inspectable`. If not, it registers again when it has something to report. */
   isListed = true
 
@@ -128,7 +220,7 @@ export class Locks<O = unknown, K = unknown> {
     const { name, victim } = checkOptions('Locks', given, { name: true, victim: true })
     this.sim = sim
     this.name = name
-    this.victim = victim ?? ((circle) => [...this.leases.keys()].findLast((owner) => circle.includes(owner))!)
+    this.victim = victim ?? ((circle) => this.youngestOf(circle))
     this.queue = sim.timeWeighted(`${name}.queue`)
     this.wait = sim.waits(`${name}.wait`)
     this.deadlocks = sim.counter(`${name}.deadlocks`)
@@ -140,44 +232,56 @@ export class Locks<O = unknown, K = unknown> {
    * event. `Deadlock` is thrown here if the owner becomes a victim.
    * @param owner such as a transaction; it can wait for only one lock at a time
    */
-  acquire(owner: O, key: K, given: LockOptions = {}): Waitable<Lease> {
-    const { shared = false } = checkOptions('Lock', given, knownOfLock)
+  acquire(owner: O, key: K, given?: LockOptions): Waitable<Lease> {
+    const shared = given !== undefined && (checkOptions('Lock', given, knownOfLock).shared ?? false)
     if (key === undefined)
       throw new SimulationError(`Locks "${this.name}", acquire(${shown(owner)}): expected an owner and a key.`)
-    return { [Symbol.iterator]: () => this.ask(owner, key, shared) }
+    return new Asking(this, owner, key, shared)
   }
 
   /** Releases all locks of an owner. */
   release(owner: O): void {
-    for (const lease of this.leases.get(owner) ?? []) this.giveBack(lease)
+    for (let entry = this.accounts.entries.get(owner)?.leases.first(); entry !== undefined;) {
+      const { lease, following } = entry
+      this.giveBack(lease)
+      entry = following
+    }
+  }
+
+  /** Internal: the wait for a lock begins. */
+  ask(asking: Asking<O, K>): ProcessBody<Lease> {
+    if (!this.isListed) this.sim.inspected(this)
+    const lock = this.locks.of(asking.key)
+    const request = new LockRequest(asking, lock, this.accounts.of(asking.owner))
+    const lease = request.account.leaseOf(lock)
+    const isNext = lock.queue.length === 0 || lease !== undefined
+    return isNext && isFree(request, lease) ? settled(this.grant(request, lease)) : request[Symbol.iterator]()
   }
 
   /** Internal: ends a lease. */
   giveBack(lease: LockRequest<O, K>): void {
-    const { lock, owner } = lease
-    if (lock.holders.get(owner) !== lease) return
-    lock.holders.delete(owner)
-    const leases = this.leases.get(owner)!
-    leases.delete(lease)
-    if (leases.size === 0) this.leases.delete(owner)
+    const { lock, account, entry } = lease
+    if (entry === undefined) return
+    lease.entry = undefined
+    lock.holders.leave(lease)
+    account.leases.leave(entry)
+    this.held--
     this.serve(lock)
-    if (lock.holders.size === 0) this.locks.delete(lock.key)
   }
 
   /** Internal: a request has to wait. */
   enter(request: LockRequest<O, K>): void {
-    const { lock, owner } = request
-    const other = this.requests.get(owner)
-    if (other !== undefined)
+    const { lock, account } = request
+    if (account.waiting !== undefined)
       throw new SimulationError(
-        `${request.describe()}: its owner already waits for ${other.describe()}, and can wait for only one.`,
+        `${request.describe()}: its owner already waits for ${account.waiting.describe()}, and can wait for only one.`,
       )
     // An upgrade goes first: the others would have to wait for its owner anyway.
-    if (lock.holders.has(owner)) lock.queue.unshift(request)
-    else lock.queue.push(request)
-    this.requests.set(owner, request)
+    if (account.leaseOf(lock) === undefined) lock.queue.join(request)
+    else lock.queue.rejoin(request)
+    account.waiting = request
     this.queue.add(1)
-    this.resolveDeadlocks(owner)
+    if (account.leases.length > 0) this.resolveDeadlocks(request)
   }
 
   /** Internal: a request is given up; it may have held back those behind it. */
@@ -188,8 +292,8 @@ export class Locks<O = unknown, K = unknown> {
 
   /** Internal: a request was granted, but its process ended before it resumed. Restores what the owner held before. */
   undo(request: LockRequest<O, K>): void {
-    const { lock, owner } = request
-    const lease = lock.holders.get(owner)
+    const { lock, account } = request
+    const lease = account.leaseOf(lock)
     this.wait.forget(request.waited)
     if (lease === request) this.giveBack(request)
     else if (lease !== undefined) {
@@ -200,91 +304,98 @@ export class Locks<O = unknown, K = unknown> {
 
   /** Internal: whether `inspect` has nothing to report, so that the simulation may drop it from `sim.inspectable`. */
   get isIdle(): boolean {
-    return this.leases.size === 0 && this.requests.size === 0
+    return this.held === 0 && this.queue.level === 0
   }
 
   /** Internal: implements `sim.inspect`. */
   inspect(report: ClosingReport, ended: boolean): void {
-    for (const leases of this.leases.values()) reportUsers(report, this.name, leases, ended)
-    reportWaits(report, this.wait, this.requests.values(), this.sim.now)
+    const accounts = [...this.accounts.entries.values()].toSorted((a, b) => a.turn - b.turn)
+    const leases = accounts.flatMap((account) => Array.from(account.leases, ({ lease }) => lease))
+    const waits = accounts.flatMap(({ waiting }) => waiting ?? [])
+    reportUsers(report, this.name, leases, ended)
+    reportWaits(report, this.wait, waits, this.sim.now)
   }
 
-  private ask(owner: O, key: K, shared: boolean): Generator<Waitable<unknown>, Lease, unknown> {
-    if (!this.isListed) this.sim.inspected(this)
-    let lock = this.locks.get(key)
-    if (lock === undefined) this.locks.set(key, (lock = { key, holders: new Map(), isExclusive: false, queue: [] }))
-    const request = new LockRequest(this, lock, owner, shared)
-    const isNext = lock.queue.length === 0 || lock.holders.has(owner)
-    return isNext && isFree(request) ? settled(false, this.grant(request)) : request[Symbol.iterator]()
-  }
-
-  private grant(request: LockRequest<O, K>): Lease {
-    const { lock, owner, shared, since } = request
+  /** @param lease what its owner holds of the lock already */
+  private grant(request: LockRequest<O, K>, lease: LockRequest<O, K> | undefined): Lease {
+    const { lock, account, asking, since } = request
     const { now } = this.sim
     request.waited = now - since
     this.wait.record(request.waited)
-    const lease = lock.holders.get(owner)
-    lock.isExclusive = !shared || (lease !== undefined && lock.isExclusive)
+    lock.isExclusive = !asking.shared || (lease !== undefined && lock.isExclusive)
     if (lease !== undefined) return lease
     request.since = now
-    lock.holders.set(owner, request)
-    const leases = this.leases.get(owner)
-    if (leases === undefined) this.leases.set(owner, new Set([request]))
-    else leases.add(request)
+    lock.holders.join(request)
+    if (account.leases.length === 0) account.turn = ++this.grants
+    account.leases.join((request.entry = { previous: undefined, following: undefined, lease: request }))
+    this.held++
     return request
   }
 
-  private serve({ queue }: Lock<O, K>): void {
-    for (let next = queue[0]; next !== undefined && isFree(next); next = queue[0]) {
+  private serve(lock: Lock<O, K>): void {
+    for (let next = lock.queue.first(); next !== undefined; next = lock.queue.first()) {
+      const lease = next.account.leaseOf(lock)
+      if (!isFree(next, lease)) return
       this.leaveQueue(next)
-      next.grant(this.grant(next))
+      next.grant(this.grant(next, lease))
     }
   }
 
   private leaveQueue(request: LockRequest<O, K>): void {
-    const { queue } = request.lock
-    queue.splice(queue.indexOf(request), 1)
-    this.requests.delete(request.owner)
+    request.lock.queue.leave(request)
+    request.account.waiting = undefined
     this.queue.add(-1)
   }
 
-  /** Aborts one victim in each cycle that the owner's request has closed in the wait-for graph. */
-  private resolveDeadlocks(owner: O): void {
-    while (this.isWaitedFor(owner)) {
-      const circle = findCircle(owner, (one) => this.blockersOf(one))
+  /** Aborts one victim in each cycle that a request has closed in the wait-for graph. */
+  private resolveDeadlocks({ account, asking }: LockRequest<O, K>): void {
+    while (isWaitedFor(account)) {
+      const circle = findCircle(asking.owner, (one) => blockersOf(this.accounts.of(one)))
       if (circle.length === 0) return
       const victim = this.victim(circle)
       if (!circle.includes(victim))
         throw new SimulationError(
           `Locks "${this.name}", victim(...) = ${shown(victim)}: expected a member of the cycle.`,
         )
-      const request = this.requests.get(victim)!
+      const request = this.accounts.of(victim).waiting!
       this.deadlocks.increment()
       request.refuse(new Deadlock(request.describe(), circle.length))
       this.abandon(request)
     }
   }
 
-  private isWaitedFor(owner: O): boolean {
-    for (const { lock } of this.leases.get(owner) ?? []) if (lock.queue.length > 0) return true
-    return false
-  }
-
-  /**
-   * The owners that block an owner: the holders of its lock and those queued ahead, except where both would share it.
-   */
-  private blockersOf(owner: O): O[] {
-    const request = this.requests.get(owner)
-    if (request === undefined) return []
-    const { lock, shared } = request
-    const earlier = lock.queue.slice(0, lock.queue.indexOf(request)).filter((one) => !(one.shared && shared))
-    const holders = lock.isExclusive || !shared ? lock.holders.keys() : []
-    return [...holders, ...earlier.map((one) => one.owner)].filter((one) => one !== owner)
+  /** The last to acquire its first lock. One that only waits is no victim. */
+  private youngestOf(circle: readonly O[]): O {
+    const turnOf = (owner: O): number => {
+      const { leases, turn } = this.accounts.of(owner)
+      return leases.length === 0 ? 0 : turn
+    }
+    return circle.reduce((youngest, owner) => (turnOf(owner) > turnOf(youngest) ? owner : youngest))
   }
 }
 
-/** Whether a request is compatible with the current holders of its lock. */
-function isFree<O, K>({ lock: { holders, isExclusive }, owner, shared }: LockRequest<O, K>): boolean {
-  const others = holders.has(owner) ? holders.size - 1 : holders.size
-  return others === 0 || (shared && !isExclusive)
+/** Whether a request is compatible with the current holders of its lock. @param lease that of its owner among them */
+function isFree<O, K>({ lock, asking }: LockRequest<O, K>, lease: Lease | undefined): boolean {
+  const others = lease === undefined ? lock.holders.length : lock.holders.length - 1
+  return others === 0 || (asking.shared && !lock.isExclusive)
+}
+
+function isWaitedFor<O, K>({ leases }: Account<O, K>): boolean {
+  for (let entry = leases.first(); entry !== undefined; entry = entry.following)
+    if (entry.lease.lock.queue.length > 0) return true
+  return false
+}
+
+/** The owners that block an owner: the holders of its lock and those queued ahead, except where both would share it. */
+function blockersOf<O, K>(account: Account<O, K>): O[] {
+  const { waiting } = account
+  if (waiting === undefined) return []
+  const { lock, asking } = waiting
+  const blockers: O[] = []
+  if (lock.isExclusive || !asking.shared)
+    for (let one = lock.holders.first(); one !== undefined; one = one.following)
+      if (one.account !== account) blockers.push(one.asking.owner)
+  for (let one = lock.queue.first()!; one !== waiting; one = one.following!)
+    if (!(one.asking.shared && asking.shared)) blockers.push(one.asking.owner)
+  return blockers
 }

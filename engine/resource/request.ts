@@ -1,4 +1,12 @@
-import { Preempted, Reneged, requireNumber, SimulationError, shown, type Baulked, type Rejected } from '../errors.ts'
+import {
+  checkPatience,
+  Preempted,
+  Reneged,
+  requireNumber,
+  SimulationError,
+  type Baulked,
+  type Rejected,
+} from '../errors.ts'
 import type { OptionNames } from '../options.ts'
 import type { Counter } from '../monitor/counter.ts'
 import { Wait, type Waitable, type Waiter } from '../process/waitable.ts'
@@ -218,7 +226,7 @@ export class Request extends Wait<ServerRequest> implements ServerRequest, Queue
     this.endPatience()
     this.since = this.resource.sim.now
     this.holding = true
-    this.tell(this.waiter!)
+    this.tell(this.waiter!, this)
   }
 
   /** Takes the servers as a member of a group, whether queued or not; the group notifies the waiter. */
@@ -269,9 +277,9 @@ export class Request extends Wait<ServerRequest> implements ServerRequest, Queue
   }
 
   /** Schedules the waiter to resume with the result. */
-  protected tell(waiter: Waiter): void {
+  protected tell(waiter: Waiter, result: this | undefined): void {
     this.told = true
-    waiter.arrival = this
+    waiter.arrival = result
     waiter.arriveNow()
   }
 
@@ -306,10 +314,4 @@ export class Request extends Wait<ServerRequest> implements ServerRequest, Queue
 /** @throws SimulationError for NaN, and for strings, which would sort "10" before "9" */
 function checkPriority(resource: string, priority: number): void {
   requireNumber(priority <= Infinity, `Resource "${resource}"`, 'priority', priority, 'a number; lower is served first')
-}
-
-/** @throws SimulationError unless the patience is a number of seconds >= 0 */
-export function checkPatience(what: string, patience: number): void {
-  if (patience >= 0 && typeof patience === 'number') return
-  throw new SimulationError(`${what}, patience = ${shown(patience)}: expected a number of seconds >= 0.`)
 }

@@ -2,7 +2,7 @@
  * What processes compete for. A `Resource` is a number of servers with a queue. This file has its public methods, and
  * `admission.ts` decides who is granted a server, queued, rejected or preempted. A `Request` (`request.ts`) waits in a
  * queue of `disciplines/`, and is listed in `users.ts` while it holds servers. `service.ts`, `stint.ts` and
- * `customers.ts` join the wait and the work in one object, for speed.
+ * `customers.ts` join the wait and the work in one object, for speed. `trying.ts` has the forms that return a refusal.
  *
  * Other resources have a file each: `store.ts`, `container.ts`, `batch.ts`, `locks.ts` and `processor-sharing.ts`.
  * `seize.ts` takes several at once. `closing-report.ts` and `deadlock.ts` report what is wrong at the end of a run.
@@ -22,7 +22,8 @@ import { LevelWaits } from './level-waits.ts'
 import { acquireOptions, type AcquireOptions, ORDINARY, Request, type ServerRequest } from './request.ts'
 import type { ResourceOptions } from './resource-options.ts'
 import { Schedule } from './schedule.ts'
-import { type ServeOptions, Service, type Visit } from './service.ts'
+import { type Served, type ServeOptions, Service, type Visit } from './service.ts'
+import { type Trying, TryingRequest, TryingService } from './trying.ts'
 
 const requestOptions: OptionNames<RequestOptions> = { ...acquireOptions, onRefused: true, onPreempted: true }
 const serveOptions: OptionNames<ServeOptions> = { ...acquireOptions, onPreemption: true }
@@ -99,6 +100,19 @@ export class Resource extends Admission {
   }
 
   /**
+   * Like `acquire`, but the wait returns undefined, later in the same instant, where that throws: the request baulks, is
+   * rejected or reneges. A lease that is preempted later still throws `Preempted`.
+   *
+   * @example
+   * using lease = yield* desk.tryAcquire({ patience: 3 })
+   * if (lease === undefined) return
+   */
+  tryAcquire(options: AcquireOptions = ORDINARY): Trying<ServerRequest> {
+    if (options !== ORDINARY) this.checkRequest('tryAcquire', options, acquireOptions)
+    return new TryingRequest(this, options) as Trying<ServerRequest>
+  }
+
+  /**
    * Like `acquire`, in callback style (the fast path), with the same queue and statistics.
    *
    * @example
@@ -123,6 +137,15 @@ export class Resource extends Admission {
   serve(work: number | (() => number), options: ServeOptions = ORDINARY): Visit {
     if (options !== ORDINARY) this.checkRequest('serve', options, serveOptions)
     return new Service(this, work, options) as unknown as Visit
+  }
+
+  /**
+   * Like `serve`, but the wait returns undefined, later in the same instant, where that throws: the customer baulks, is
+   * rejected, reneges, or leaves after a preemption.
+   */
+  tryServe(work: number | (() => number), options: ServeOptions = ORDINARY): Trying<Served> & Served {
+    if (options !== ORDINARY) this.checkRequest('tryServe', options, serveOptions)
+    return new TryingService(this, work, options) as unknown as Trying<Served> & Served
   }
 
   /**

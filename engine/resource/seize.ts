@@ -1,8 +1,8 @@
-import { Reneged, SimulationError } from '../errors.ts'
+import { checkPatience, Reneged, SimulationError } from '../errors.ts'
 import { Wait, type Waitable, type Waiter } from '../process/waitable.ts'
 import type { Simulation } from '../simulation.ts'
 import type { EventHandle } from '../time/event-list.ts'
-import { checkPatience, Request, type Group, type Lease } from './request.ts'
+import { Request, type Group, type Lease } from './request.ts'
 
 /** Requests to several resources that are granted at one instant; while they wait, none of them holds a server. */
 class Seizure extends Wait<Lease> implements Lease, Group {
@@ -140,7 +140,9 @@ class Seizure extends Wait<Lease> implements Lease, Group {
  * @param requests made by `acquire`, each for a different resource; they never preempt
  */
 export function seize(...requests: readonly Waitable<Lease>[]): Waitable<Lease> {
-  const members = requests.filter((request) => request instanceof Request)
+  const members = requests.filter(
+    (request): request is Request => request instanceof Request && !('refusal' in request),
+  )
   const resources = new Set(members.map(({ resource }) => resource))
   if (members.length === 0 || members.length < requests.length || resources.size < members.length) {
     throw new SimulationError(

@@ -88,7 +88,8 @@ export class Get<T> extends Wait<T> implements Linked, Arrival {
   since = 0
   waiter: Waiter | undefined = undefined
   private readonly store: Host<T>
-  private served: { readonly item: T } | undefined = undefined
+  private served = false
+  private item: T | undefined = undefined
   /** How many items were ahead of the one it took, so that a returned item gets its old position. */
   ahead = 0
   /** Whether it is part of a combination and may still lose. The room of its item stays reserved until it wins. */
@@ -108,24 +109,25 @@ export class Get<T> extends Wait<T> implements Linked, Arrival {
   detach(): void {
     this.waiter = undefined
     // If it is interrupted after being served but before resuming, the item goes back, so nothing is lost.
-    if (this.served === undefined) this.store.abandonGet(this)
-    else this.store.giveBack(this, this.served.item)
+    if (this.served) this.store.giveBack(this, this.item!)
+    else this.store.abandonGet(this)
   }
 
   override undo(): void {
-    this.store.takeBack(this.served!.item)
+    this.store.takeBack(this.item!)
   }
 
   /** Gives it its item. A later event of this instant admits the puts and resumes the process. */
   serve(item: T): void {
-    this.served = { item }
+    this.served = true
+    this.item = item
     tell(this.store.sim.scheduler, this)
   }
 
   arrive(): void {
     if (this.isTentative && this.waiter !== undefined) this.store.reserved--
     this.store.servePuts()
-    this.waiter?.wake(this.served!.item)
+    this.waiter?.wake(this.item)
   }
 
   describe(): string {

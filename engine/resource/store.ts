@@ -3,7 +3,6 @@ import { checkOptions, type OptionNames } from '../options.ts'
 import type { Counter } from '../monitor/counter.ts'
 import type { TimeWeighted } from '../monitor/time-weighted.ts'
 import type { WaitTally } from '../monitor/wait-tally.ts'
-import { isPartOfCombination } from '../process/condition.ts'
 import type { Waitable } from '../process/waitable.ts'
 import type { Simulation } from '../simulation.ts'
 import { type ClosingReport, reportWaits, withoutDaemons } from './closing-report.ts'
@@ -283,14 +282,14 @@ export class Store<T> extends StoreItems<T> {
 
   /** Internal: serves gets while items match. */
   serveGets(): void {
-    if (this.gets.length === 0) return
-    for (const get of this.gets) {
-      if (this.size === 0) return
+    for (let get = this.gets.first(); get !== undefined && this.size > 0;) {
+      const following = get.following as Get<T> | undefined
       const index = this.find(get.accepts)
-      if (index < 0) continue
-      this.gets.leave(get)
-      this.getQueue.add(-1)
-      this.serve(get, index)
+      if (index >= 0) {
+        this.abandonGet(get)
+        this.serve(get, index)
+      }
+      get = following
     }
   }
 
@@ -311,7 +310,7 @@ export class Store<T> extends StoreItems<T> {
 
   private admit(put: Put<T>): void {
     this.putWait.record(this.sim.now - put.since)
-    if (isPartOfCombination(put.waiter)) {
+    if (put.waiter!.mayLose) {
       put.isTentative = true
       this.reserved++
     } else this.add(put.item)
@@ -321,7 +320,7 @@ export class Store<T> extends StoreItems<T> {
   private serve(get: Get<T>, index: number): void {
     this.getWait.record(this.sim.now - get.since)
     if (index > this.head) get.ahead = index - this.head
-    if (isPartOfCombination(get.waiter)) {
+    if (get.waiter!.mayLose) {
       get.isTentative = true
       this.reserved++
     }

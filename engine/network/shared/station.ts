@@ -1,6 +1,5 @@
 import { SimulationError, shown } from '../../errors.ts'
-import { settled } from '../../process/wait-list.ts'
-import { checkWorld, Wait, type Waitable, type Waiter } from '../../process/waitable.ts'
+import { settled, checkWorld, Wait, type Waitable, type Waiter } from '../../process/waitable.ts'
 import { Fifo, type Linked } from '../../resource/disciplines/fifo.ts'
 import type { Simulation } from '../../simulation.ts'
 import type { MediumRecord } from './medium-record.ts'
@@ -145,7 +144,7 @@ export class Frame extends Wait<boolean> implements Linked {
   }
 
   override [Symbol.iterator](): Generator<Waitable<unknown>, boolean, unknown> {
-    return this.outcome === undefined ? super[Symbol.iterator]() : settled(false, this.outcome)
+    return this.outcome === undefined ? super[Symbol.iterator]() : settled(this.outcome)
   }
 
   attach(waiter: Waiter): void {

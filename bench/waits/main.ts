@@ -1,0 +1,17 @@
+/**
+ * What each kind of wait costs beyond what V8 needs for generators. Six small models are written twice: for Meanwhile
+ * (meanwhile.ts), and for a kernel that does the least that they need (minimal.ts). `../targets/` compares their times.
+ *
+ * `node build/bench/waits/main.js meanwhile|minimal MODEL` runs one of them, and prints a report as the ports do.
+ * @module
+ */
+import { report } from '../ports/report.ts'
+import type { Models } from './models.ts'
+
+const [kernel, name] = process.argv.slice(2) as [string, keyof Models]
+const { models } = await (kernel === 'minimal' ? import('./minimal.ts') : import('./meanwhile.ts'))
+let mean = NaN
+report(
+  () => (mean = models[name]()),
+  () => ({ mean }),
+)
