@@ -96,8 +96,6 @@ export class Simulation {
   private spawned = 0
   private readonly spawnPart: Spawn = (body) => this.spawn(body)
   private stopping = false
-  /** Time of the last event of this run, at the latest. As an argument of the run loop it would be unboxed for every event. */
-  private limit = Infinity
   /** Whether the run was ended by `pause`. */
   isPaused = false
   private readonly clockWatch: ClockWatch
@@ -125,6 +123,7 @@ export class Simulation {
     this.sleep = new Sleep(this.scheduler)
     this.clockWatch = new ClockWatch(this.scheduler)
     this.observation = new Observation(this.scheduler, trace, fingerprint)
+    this.scheduler.hash = this.observation.loopHash
     this.antithetic = antithetic
   }
 
@@ -431,11 +430,12 @@ export class Simulation {
     this.inRun = true
     this.stopping = false
     this.isPaused = false
-    this.limit = inclusive || until === Infinity ? until : nextDown(until)
+    this.scheduler.limit = inclusive || until === Infinity ? until : nextDown(until)
     try {
       this.loop()
     } finally {
       this.inRun = false
+      this.scheduler.lastSkipped = 0
     }
     if (this.stopping) return 'stopped'
     if (this.pending === 0) {
@@ -456,11 +456,12 @@ export class Simulation {
     if (!(time < until)) return this.run(until)
     this.inRun = true
     this.stopping = false
-    this.limit = time
+    this.scheduler.limit = time
     try {
       this.loop()
     } finally {
       this.inRun = false
+      this.scheduler.lastSkipped = 0
     }
     return this.stopping ? 'stopped' : undefined
   }
@@ -497,11 +498,12 @@ export class Simulation {
   stop(): void {
     this.stopping = true
     this.isPaused = false
+    this.scheduler.lastSkipped = 0
   }
 
   /** For observers: pauses the run after the current event. `isPaused` is then true, unless the model stopped the run in that event. */
   pause(): void {
-    this.stopping = true
+    this.stop()
     this.isPaused = true
   }
 
@@ -567,10 +569,12 @@ export class Simulation {
 
   /** Runs up to `count` events that nobody looks at. @returns false when none is left */
   private runPlain(count: number): boolean {
-    const { events, limit } = this
-    const hash = this.observation.loopHash
+    const { events, scheduler } = this
+    const { limit, hash } = scheduler
+    const last = events.taken + count
+    scheduler.lastSkipped = this.isSplit ? 0 : last
     // With `=== false`, V8 need not test for other falsy values.
-    for (let i = 0; i < count && this.stopping === false; i++) {
+    while (events.taken < last && this.stopping === false) {
       const action = events.take(limit)
       if (action === undefined) return false
       // The lowest 32 bits of a key are those of its insertion number: there is no need for a division.
@@ -582,9 +586,9 @@ export class Simulation {
 
   /** Runs one event, for a trace or after a look at the clock. @returns false when none is left */
   private runObserved(): boolean {
-    const { events, clockWatch, limit } = this
+    const { events, clockWatch } = this
     const { watch, loopHash: hash } = this.observation
-    const action = events.take(limit)
+    const action = events.take(this.scheduler.limit)
     if (action === undefined) return false
     if (this.executed === clockWatch.nextLook) clockWatch.look(events.now, this.executed)
     if (hash !== undefined) hash.add(events.now, events.key)

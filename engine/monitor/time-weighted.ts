@@ -17,6 +17,8 @@ export class TimeWeighted {
   private highest: number
   /** Integral up to the last reset. */
   private earlier = 0
+  /** Internal: whether `watch` was called, so that a change may schedule events. */
+  isWatched = false
 
   /** @param initial level from now on. @throws RangeError unless it is finite. */
   constructor(name: string, clock: Clock, initial = 0) {
@@ -47,6 +49,7 @@ export class TimeWeighted {
   /** Calls `callback` after each change of the level. An unwatched level has no overhead. */
   watch(callback: () => void): void {
     const { set } = this
+    this.isWatched = true
     this.set = (x) => {
       set.call(this, x)
       callback()

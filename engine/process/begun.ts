@@ -16,6 +16,7 @@ export class SingleWait<T> extends DelegateWaiter implements Begun<T> {
     this.scheduler = scheduler
     this.listener = listener
     this.wait = wait
+    scheduler.skipNone()
     // The first result of a wait is the wait itself.
     if (wait.next(undefined).done) [this.wait, this.value] = [undefined, wait.value as T]
     else wait.attach(this)

@@ -141,6 +141,7 @@ abstract class Combination<T> extends Wait<T> {
     this.parts.push(part)
     if (!isWaitable(waitable)) refuseWaitable(`${this.word}Of, part ${index + 1}`, waitable)
     if (isGenerator(waitable)) part.process = this.spawn(waitable)
+    this.scheduler.skipNone()
     const first = (part.process ?? waitable)[Symbol.iterator]().next()
     if (first.done) return this.settle(index, first.value)
     const wait = first.value as unknown as Wait

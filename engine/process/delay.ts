@@ -35,6 +35,8 @@ export class Delay implements Waitable<void> {
 export class Sleep extends Wait<void> {
   private readonly scheduler: Scheduler
   private duration = NaN
+  /** When the wait that begins will end, seconds. */
+  private end = NaN
   private spare: Delay
 
   constructor(scheduler: Scheduler) {
@@ -74,13 +76,14 @@ export class Sleep extends Wait<void> {
     // The first call begins the wait of a process, every other one ends that of some process.
     if (this.begun) return OVER as unknown as this
     this.begun = true
-    return this
+    const { scheduler } = this
+    this.end = later(scheduler.events.now, this.duration)
+    return scheduler.skipsTo(this.end) ? (OVER as unknown as this) : this
   }
 
   attach(waiter: Waiter): void {
     if (waiter.scheduler !== this.scheduler) checkWorld(waiter, this.scheduler, `a delay of ${this.duration} s`)
-    const { events } = this.scheduler
-    waiter.arriveAt(later(events.now, this.duration))
+    waiter.arriveAt(this.end)
   }
 
   detach(waiter: Waiter): void {

@@ -58,6 +58,13 @@ export interface Waiter extends Arrival {
   fail(error: unknown): void
 }
 
+/** Wakes a waiter as the last thing that the present event does, so that a process may skip its next wait. */
+export function wakeLast(waiter: Waiter | undefined, value: unknown): void {
+  if (waiter === undefined) return
+  if (waiter.owner === (waiter as unknown)) waiter.scheduler.events.takenSlot = waiter.slot
+  waiter.wake(value)
+}
+
 /** @throws SimulationError when a process of one simulation waits for something of another: their clocks differ */
 export function checkWorld(waiter: Waiter, scheduler: Scheduler, what: string): void {
   if (waiter.scheduler === scheduler) return
@@ -77,12 +84,15 @@ export abstract class Wait<T = unknown> {
 
   /** Iterator protocol: the first call begins the wait, the second ends it. */
   next(value: unknown): this {
-    if (this.begun) {
-      this.done = true
-      this.value = value
-    } else {
-      this.begun = true
-    }
+    if (this.begun) return this.over(value)
+    this.begun = true
+    return this
+  }
+
+  /** Ends the wait, as an iterator. */
+  protected over(value: unknown): this {
+    this.begun = this.done = true
+    this.value = value
     return this
   }
 

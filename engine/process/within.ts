@@ -36,12 +36,13 @@ export class Within extends Wait implements Arrival {
   }
 
   override next(value: unknown): this {
-    if (this.begun) return super.next(value)
+    if (this.begun) return this.over(value)
     this.begun = true
     const { waitable } = this
     if (isGenerator(waitable)) this.process = this.spawn(waitable)
+    this.scheduler.skipNone()
     const first = (this.process ?? waitable)[Symbol.iterator]().next()
-    if (first.done) return super.next(first.value)
+    if (first.done) return this.over(first.value)
     this.wait = first.value as unknown as Wait
     return this
   }

@@ -2,7 +2,7 @@ import { requireNumber, SimulationError, shown } from '../errors.ts'
 import { checkOptions, type OptionNames } from '../options.ts'
 import type { TimeWeighted } from '../monitor/time-weighted.ts'
 import type { WaitTally } from '../monitor/wait-tally.ts'
-import { Wait, type Waitable, type Waiter } from '../process/waitable.ts'
+import { Wait, type Waitable, type Waiter, wakeLast } from '../process/waitable.ts'
 import type { Simulation } from '../simulation.ts'
 import type { Arrival } from '../time/event-list.ts'
 import { reportWaits, withoutDaemons, type ClosingReport } from './closing-report.ts'
@@ -62,6 +62,12 @@ class Move extends Wait<void> implements Ranked, Arrival {
     this.priority = priority
   }
 
+  override next(value: unknown): this {
+    if (this.begun || this.container.skips(this)) return this.over(value)
+    this.begun = true
+    return this
+  }
+
   attach(waiter: Waiter): void {
     this.waiter = waiter
     this.container.enter(this)
@@ -88,7 +94,7 @@ class Move extends Wait<void> implements Ranked, Arrival {
   arrive(): void {
     if (this.isTentative && this.waiter !== undefined) this.container.confirm(this)
     this.container.serveOpposite(this)
-    this.waiter?.wake(undefined)
+    wakeLast(this.waiter, undefined)
   }
 
   describe(): string {
@@ -181,6 +187,17 @@ export class Container {
   /** Like `reaches`, until the level is at most the given one. */
   fallsTo(level: number): Waitable<void> {
     return this.levelWaits.fallsTo(level)
+  }
+
+  /** Internal: does a put or get without an event, if it can: see `Scheduler.skipsTo`. */
+  skips(move: Move): boolean {
+    const { scheduler } = this.sim
+    const { contents } = this
+    if (!this.isIdle || contents.isWatched || !this.fits(move) || !scheduler.skipsTo(scheduler.events.now)) return false
+    scheduler.tells()
+    this.waitOf(move).record(0)
+    contents.set(this.within(contents.level + move.change))
+    return true
   }
 
   /** Internal: a request joins its queue. */

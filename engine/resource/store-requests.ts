@@ -1,4 +1,4 @@
-import { Wait, type Waiter } from '../process/waitable.ts'
+import { Wait, type Waiter, wakeLast } from '../process/waitable.ts'
 import type { Arrival } from '../time/event-list.ts'
 import type { Scheduler } from '../time/scheduler.ts'
 import type { Linked } from './disciplines/fifo.ts'
@@ -13,6 +13,10 @@ interface Host<T> {
   readonly sim: { readonly scheduler: Scheduler }
   /** Room reserved for items whose removal is not yet final. */
   reserved: number
+  readonly size: number
+  skipsPut(item: T): boolean
+  skipsWait(): boolean
+  takeFirst(): T
   enterPut(put: Put<T>): void
   confirmPut(put: Put<T>): void
   abandonPut(put: Put<T>): void
@@ -50,6 +54,12 @@ export class Put<T> extends Wait<void> implements Linked, Arrival {
     this.item = item
   }
 
+  override next(value: unknown): this {
+    if (this.begun || this.store.skipsPut(this.item)) return this.over(value)
+    this.begun = true
+    return this
+  }
+
   attach(waiter: Waiter): void {
     this.waiter = waiter
     this.store.enterPut(this)
@@ -70,7 +80,7 @@ export class Put<T> extends Wait<void> implements Linked, Arrival {
   arrive(): void {
     if (this.isTentative && this.waiter !== undefined) this.store.confirmPut(this)
     this.store.serveGets()
-    this.waiter?.wake(undefined)
+    wakeLast(this.waiter, undefined)
   }
 
   describe(): string {
@@ -101,6 +111,14 @@ export class Get<T> extends Wait<T> implements Linked, Arrival {
     this.accepts = accepts
   }
 
+  override next(value: unknown): this {
+    if (this.begun) return this.over(value)
+    const { store } = this
+    if (this.accepts === undefined && store.size > 0 && store.skipsWait()) return this.over(store.takeFirst())
+    this.begun = true
+    return this
+  }
+
   attach(waiter: Waiter): void {
     this.waiter = waiter
     this.store.enterGet(this)
@@ -127,7 +145,7 @@ export class Get<T> extends Wait<T> implements Linked, Arrival {
   arrive(): void {
     if (this.isTentative && this.waiter !== undefined) this.store.reserved--
     this.store.servePuts()
-    this.waiter?.wake(this.item)
+    wakeLast(this.waiter, this.item)
   }
 
   describe(): string {

@@ -195,6 +195,28 @@ export class Store<T> extends StoreItems<T> {
     return true
   }
 
+  /** Internal: whether the running process skips the event of a put or get that need not wait: see `Scheduler.skipsTo`. */
+  skipsWait(): boolean {
+    const { scheduler } = this.sim
+    if (!this.isIdle || this.level.isWatched || !scheduler.skipsTo(scheduler.events.now)) return false
+    scheduler.tells()
+    return true
+  }
+
+  /** Internal: does a put without an event, if it can. */
+  skipsPut(item: T): boolean {
+    if (!this.hasRoom || !this.skipsWait()) return false
+    this.putWait.record(0)
+    this.add(item)
+    return true
+  }
+
+  /** Internal: does a get whose event is skipped. */
+  takeFirst(): T {
+    this.getWait.record(0)
+    return this.take(this.head)
+  }
+
   /** Internal: implements `put`. */
   enterPut(put: Put<T>): void {
     put.since = this.sim.now

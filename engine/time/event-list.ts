@@ -68,6 +68,13 @@ export interface FutureEventList {
 
 /** A list in which what is scheduled again and again, one event at a time, can keep its slot. */
 export interface KeepingEventList extends FutureEventList {
+  /** Slot of the event taken last, or -1. The scheduler also sets it: see `Scheduler.skipsTo`. */
+  takenSlot: number
+  /**
+   * Counts an event of the class `normal` as inserted and taken, if it would be the very next one.
+   * @returns its key; -1, and nothing happens, if the list cannot tell that at once
+   */
+  takeAtOnce(time: number): number
   /** A slot for all events of an action. */
   keepSlot(action: Action): number
   /** Adds the next event of a slot that is kept. */

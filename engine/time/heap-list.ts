@@ -25,6 +25,7 @@ export class HeapList implements KeepingEventList {
   key = -1
   size = 0
   taken = 0
+  takenSlot = -1
   private readonly heap = new Heap<Entry>((a, b) => a.time - b.time || a.key - b.key)
   private readonly entries = new Map<number, Entry>()
   private readonly keepers = new Map<number, Action>()
@@ -60,6 +61,10 @@ export class HeapList implements KeepingEventList {
 
   insertKeptNow(order: Order, slot: number): void {
     this.insertKept(this.now, order, slot)
+  }
+
+  takeAtOnce(): number {
+    return -1
   }
 
   cancelKept(slot: number): number {

@@ -1,6 +1,6 @@
 import type { Action, EventHandle, KeepingEventList } from './event-list.ts'
 import { Ladder } from './ladder.ts'
-import { KEY_STRIDE, type Order, ORDER_CLASSES } from './order.ts'
+import { KEY_STRIDE, Order, ORDER_CLASSES } from './order.ts'
 import { KEPT } from './slot-pool.ts'
 
 /** Tombstones may outnumber the pending events by this many before they are swept out of the buckets. */
@@ -100,6 +100,7 @@ export class LadderList extends Ladder implements KeepingEventList {
         this.head = head + 1
         this.now = time
         this.taken++
+        this.takenSlot = slot
         // `freeUnlessKept`, in place: V8 inlines the actions into the run loop first, and would then call it.
         if (link[slot | 1] === KEPT) return action
         actions[slot >> 1] = undefined
@@ -109,6 +110,15 @@ export class LadderList extends Ladder implements KeepingEventList {
       }
     }
     return this.takeElsewhere(limit)
+  }
+
+  takeAtOnce(time: number): number {
+    const { head } = this
+    const isNext = head < this.tail ? time < this.times[head]! : time === this.now || this.size === 0
+    if (!isNext || this.ring.occupied !== 0) return -1
+    this.now = time
+    this.taken++
+    return Order.normal * KEY_STRIDE + this.insertions++
   }
 
   /** An event of the present instant is next. */
@@ -121,6 +131,7 @@ export class LadderList extends Ladder implements KeepingEventList {
       if (action !== undefined) {
         this.slots[head - 1] = slot
         this.taken++
+        this.takenSlot = slot
         this.freeUnlessKept(slot)
         return action
       }
@@ -157,6 +168,7 @@ export class LadderList extends Ladder implements KeepingEventList {
       }
       this.now = time
       this.taken++
+      this.takenSlot = slot
       this.freeUnlessKept(slot)
       return action
     }

@@ -33,6 +33,8 @@ export abstract class SlotPool {
   /** Events inserted so far. The subclass counts them, and puts each event's number into its key. */
   protected insertions = 0
   private allocated = 0
+  /** See `KeepingEventList`. */
+  takenSlot = -1
 
   /** A slot for one event of an action. */
   protected takeSlot(action: Action): number {
@@ -47,6 +49,8 @@ export abstract class SlotPool {
   keepSlot(action: Action): number {
     const slot = this.takeSlot(action)
     this.link[slot | 1] = KEPT
+    // It may be the slot of the present event, which was another's.
+    this.takenSlot = -1
     return slot
   }
 
