@@ -125,6 +125,8 @@ export abstract class Wait<T = unknown> {
   abstract detach(waiter: Waiter): void
   /** Undoes the effect of a completed wait whose result will not be delivered; by default does nothing. */
   undo?(): void
+  /** Whether it has been served, and ends within this instant. A wait for a store or a container has this. */
+  endsNow?(): boolean
   /** The resource or process that is waited for, if any. */
   get awaited(): { readonly name: string } | undefined {
     return undefined

@@ -17,7 +17,7 @@ export class Within extends Wait implements Arrival {
   private readonly duration: number
   private readonly waitable: Waitable<unknown>
   private readonly spawn: Spawn
-  private readonly delegate = new Delegate(this)
+  private delegate: Delegate | undefined = undefined
   /** The wait that is limited. */
   private wait: Wait | undefined = undefined
   /** The process that runs the waitable, if that is a generator. */
@@ -39,8 +39,11 @@ export class Within extends Wait implements Arrival {
     if (this.begun) return this.over(value)
     this.begun = true
     const { waitable } = this
-    if (isGenerator(waitable)) this.process = this.spawn(waitable)
-    this.scheduler.skipNone()
+    // A wait that says when it ends at once gets no time-out then, so it may as well skip its event.
+    if ((waitable as Partial<Wait>).endsNow === undefined) {
+      if (isGenerator(waitable)) this.process = this.spawn(waitable)
+      this.scheduler.skipNone()
+    }
     const first = (this.process ?? waitable)[Symbol.iterator]().next()
     if (first.done) return this.over(first.value)
     this.wait = first.value as unknown as Wait
@@ -50,20 +53,22 @@ export class Within extends Wait implements Arrival {
   attach(waiter: Waiter): void {
     checkWorld(waiter, this.scheduler, 'a time-out')
     this.waiter = waiter
-    this.wait!.attach(this.delegate)
+    const wait = this.wait!
+    wait.attach((this.delegate = new Delegate(this)))
+    if (this.duration === Infinity || wait.endsNow?.() === true) return
     const { events } = this.scheduler
     // Late in its instant: what ends exactly at the time-out has ended in time.
-    if (this.duration < Infinity) this.slot = events.insert(afterTimeOut(events.now, this.duration), Order.late, this)
+    this.slot = events.insert(afterTimeOut(events.now, this.duration), Order.late, this)
   }
 
   detach(): void {
     this.cancelTimeOut()
-    this.wait!.detach(this.delegate)
+    this.wait!.detach(this.delegate!)
     this.process?.cancel()
   }
 
   override undo(): void {
-    if (this.delegate.hasEnded) undo(this.wait, this.delegate.arrival)
+    if (this.delegate?.hasEnded) undo(this.wait, this.delegate.arrival)
   }
 
   arrive(): void {
@@ -82,7 +87,7 @@ export class Within extends Wait implements Arrival {
   }
 
   describe(): string {
-    return `${this.wait!.describe(this.delegate)}, for at most ${this.duration} s`
+    return `${this.wait!.describe(this.delegate!)}, for at most ${this.duration} s`
   }
 }
 

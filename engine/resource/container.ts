@@ -83,6 +83,10 @@ class Move extends Wait<void> implements Ranked, Arrival {
     if (this.change < 0) this.container.takeBack(-this.change)
   }
 
+  override endsNow(): boolean {
+    return this.served
+  }
+
   /** Marks it as served. A later event of this instant serves the opposite queue and resumes the process. */
   serve(): void {
     this.served = true

@@ -71,6 +71,10 @@ export class Put<T> extends Wait<void> implements Linked, Arrival {
     else this.store.abandonPut(this)
   }
 
+  override endsNow(): boolean {
+    return this.admitted
+  }
+
   /** Marks it as admitted. A later event of this instant serves the gets and resumes the process. */
   admit(): void {
     this.admitted = true
@@ -133,6 +137,10 @@ export class Get<T> extends Wait<T> implements Linked, Arrival {
 
   override undo(): void {
     this.store.takeBack(this.item!)
+  }
+
+  override endsNow(): boolean {
+    return this.served
   }
 
   /** Gives it its item. A later event of this instant admits the puts and resumes the process. */
