@@ -21,28 +21,38 @@ interface World {
   waiting(): number
 }
 
-/** Web servers that call a database, which can do 800 requests a second; whoever has no answer in time leaves. */
-function system(rate: number, timeout = '1s'): World {
+/**
+ * Web servers that call a database, which can do 800 requests a second; whoever has no answer in time leaves.
+ * @param timeout null for no retry at all, and a balancer that has to follow each call to its end
+ */
+function system(rate: number, timeout: string | null): World {
   const sim = new Simulation({ seed: '1' })
   const database = new Station(sim, { name: 'database', servers: 8, work: 'exponential(10ms)' })
   const make = (name: string): Station =>
     new Station(sim, { name, servers: 4, work: 'exponential(10ms)', calls: database })
   const web = copies('web', 4, make)
-  const balancer = new Balancer(sim, { name: 'balancer', policy: 'round-robin', calls: web })
-  const retry = new Retry(sim, { name: 'retry', attempts: 1, timeout, calls: balancer })
-  const clients = new OpenClients(sim, { name: 'clients', rate, calls: retry })
+  const balancer = new Balancer(sim, {
+    name: 'balancer',
+    policy: timeout === null ? 'least-loaded' : 'round-robin',
+    calls: web,
+  })
+  const calls = timeout === null ? balancer : new Retry(sim, { name: 'retry', attempts: 1, timeout, calls: balancer })
+  const clients = new OpenClients(sim, { name: 'clients', rate, calls })
   return { sim, clients, waiting: () => web.members.reduce((sum, { servers }) => sum + servers.queueLength, 0) }
 }
 
 /** Microseconds of processor time, those of the garbage collector included, for each of many requests. */
-function timeOf(rate: number): number {
+function timeOf(rate: number, timeout: string | null = '1s'): number {
   const requests = 300_000
-  const { sim } = system(rate)
+  const { sim } = system(rate, timeout)
   const before = process.cpuUsage()
   sim.run(requests / rate)
   const { user, system: kernel } = process.cpuUsage(before)
   return (user + kernel) / requests
 }
+
+/** The time of a request at 125 % of the capacity over that at 75 %, where all callers wait. */
+export const slowdownWithoutRetry = (): number => timeOf(1000, null) / timeOf(600, null)
 
 /** Bytes for each that waits in a queue which grows. */
 function bytesOf(timeout: string): number {

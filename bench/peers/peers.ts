@@ -1,6 +1,9 @@
 import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'
 
+/** The interpreter for SimPy. Debian's packages belong to Debian's, whichever python3 comes first in the path. */
+export const python = process.env['BENCH_PYTHON'] ?? '/usr/bin/python3'
+
 /** An engine to compare with, as far as this machine has it. */
 export interface Peer {
   readonly name: string
@@ -45,8 +48,6 @@ export const peers: readonly Peer[] = [
     title: 'SimPy on CPython',
     needs: 'python3-simpy3',
     build(programs) {
-      // Debian's package belongs to Debian's interpreter, whichever python3 comes first in the path.
-      const python = '/usr/bin/python3'
       execFileSync(python, ['-c', 'import simpy'], { stdio: 'pipe' })
       return [python, join(programs, 'simpy_bench.py')]
     },

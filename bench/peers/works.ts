@@ -113,6 +113,7 @@ export const works: readonly Work[] = [
     },
     bars: [
       { peer: 'priority_queue', atLeast: 1 },
+      { peer: 'coroutines', atLeast: 0.6 },
       { peer: 'SimPy', atLeast: 10 },
     ],
     bytesAtMost: 700,

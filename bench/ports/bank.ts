@@ -1,7 +1,8 @@
 // One teller, and customers who leave when their patience runs out: half of them do. The same as bank.py.
 import { arrivals, Resource, Simulation, type ProcessBody } from '../../engine/index.ts'
-import { LONGER, report } from './report.ts'
+import { report } from './report.ts'
 
+const LONGER = 24
 const CUSTOMERS = 200_000 * LONGER
 const MEAN_GAP = 10
 const MEAN_WORK = 12
@@ -19,4 +20,5 @@ arrivals(sim, { rate: 1 / MEAN_GAP, stream: sim.stream('arrivals'), limit: CUSTO
 report(
   () => sim.run(),
   () => ({ reneged: teller.reneged.count / CUSTOMERS, meanWait: teller.wait.mean }),
+  LONGER,
 )

@@ -7,16 +7,15 @@
 export interface Report {
   /** CPU time of the run, seconds. */
   readonly seconds: number
+  /** A port simulates so many times as long as its original, so that it too runs for seconds. */
+  readonly longer?: number
   readonly statistics: Readonly<Record<string, number>>
 }
 
-/** A port simulates so many times as long as its original. Its run then takes some seconds, of which the compiler's share is small. */
-export const LONGER = 40
-
 /** Times one run, with the compiler's and the garbage collector's threads, and prints its report. */
-export function report(run: () => void, statistics: () => Report['statistics']): void {
+export function report(run: () => void, statistics: () => Report['statistics'], longer = 1): void {
   const before = process.cpuUsage()
   run()
   const seconds = process.cpuUsage(before).user / 1e6
-  console.log(JSON.stringify({ seconds, statistics: statistics() } satisfies Report))
+  console.log(JSON.stringify({ seconds, longer, statistics: statistics() } satisfies Report))
 }

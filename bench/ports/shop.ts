@@ -1,7 +1,8 @@
 // Machines make parts until a failure interrupts them. A repair preempts the mechanic's chores. The same as shop.py.
 import { Interrupted, Resource, Simulation, type Process, type ProcessBody } from '../../engine/index.ts'
-import { LONGER, report } from './report.ts'
+import { report } from './report.ts'
 
+const LONGER = 6
 const MACHINES = 10
 const WEEKS = 400 * LONGER
 // In minutes.
@@ -59,4 +60,5 @@ sim.spawn(chores())
 report(
   () => sim.run(WEEKS * WEEK),
   () => ({ weeklyParts: parts / MACHINES / WEEKS }),
+  LONGER,
 )

@@ -1,7 +1,8 @@
 // Two stations in series serve urgent jobs first, and 30 % of the jobs that leave start over. The same as tandem.py.
 import { arrivals, Resource, Simulation, type ProcessBody } from '../../engine/index.ts'
-import { LONGER, report } from './report.ts'
+import { report } from './report.ts'
 
+const LONGER = 10
 const HORIZON = 400_000 * LONGER
 const URGENT = 0
 const NORMAL = 1
@@ -30,4 +31,5 @@ arrivals(sim, { rate: 0.5, stream: sim.stream('arrivals') }, () =>
 report(
   () => sim.run(HORIZON),
   () => ({ urgentResponse: responses[URGENT].mean, normalResponse: responses[NORMAL].mean }),
+  LONGER,
 )

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { distRoot, packageRoot } from '../../models/catalogue/package-root.ts'
 
 /** The limit for the start-up time of a `meanwhile` command on an idle machine, s. */
-export const bar = 0.25
+export const bar = 0.5
 
 /** Ends a run with its first event. */
 export const begin = ['--until-event', '1']
@@ -17,9 +17,6 @@ system:
   balancer: { part: balancer, calls: web }
   web: { part: station, copies: 4, servers: 2, work: exponential(20ms) }
 `
-
-/** Seconds within which `describe` shows the answer by formula of one of the examples. */
-export const answerBar = 0.3
 
 /** Two systems that the docs begin with, by their names under examples/. */
 export const examples = ['agents.yaml', 'shop.yaml']

@@ -6,12 +6,14 @@ import { works } from '../peers/works.ts'
 import { packageRoot } from '../../models/catalogue/package-root.ts'
 import { runFresh } from '../fresh-process.ts'
 import type { Report } from '../ports/report.ts'
+import type { Models } from '../waits/models.ts'
 import { inTurn, NotInstalled, type Target } from './target.ts'
 
 /** The event list and processes, against other engines. */
 export const kernel: readonly Target[] = [
   againstPeer('M/M/1, callbacks', 'priority_queue', 'goal'),
   againstPeer('100 000 processes', 'priority_queue', 'goal'),
+  againstPeer('100 000 processes', 'coroutines', 'goal'),
   againstPeer('100 000 processes', 'SimPy', 'limit'),
   { ...againstPeer('M/M/1, generators with Resource', 'SimPy', 'goal'), rounds: 3 },
 ]
@@ -60,7 +62,7 @@ type Tolerances = Readonly<Record<string, number>>
 
 /** Ports of SimPy programs, against their originals. */
 export const ports: readonly Target[] = [
-  port('a bank with reneging', 'bank', 10, { reneged: 0.02, meanWait: 0.06 }),
+  port('a bank with reneging', 'bank', 15, { reneged: 0.02, meanWait: 0.06 }),
   port('a machine shop with interrupts', 'shop', 10, { weeklyParts: 0.008 }),
   port('two stations with priorities', 'tandem', 20, { urgentResponse: 0.025, normalResponse: 0.04 }),
 ]
@@ -84,8 +86,33 @@ function port(name: string, program: string, atLeast: number, tolerances: Tolera
           () => JSON.parse(execFileSync(python, args, { encoding: 'utf8' })) as Report,
         )
         requireAgreement(own, other, tolerances)
-        return other.seconds / own.seconds
+        return (other.seconds * own.longer!) / own.seconds
       }
+    },
+  }
+}
+
+/** Each kind of wait, against a minimal kernel on the same generators. */
+export const waits: readonly Target[] = [
+  wait('two processes and a Store', 'store', 1.25, 'limit'),
+  wait('two processes and a Container', 'container', 1.4, 'limit'),
+  wait('a Store with a time-out', 'timeOut', 1.4, 'goal'),
+  wait('8 processes and a Signal', 'signal', 1.4, 'goal'),
+  wait('8 processes and a Resource', 'resource', 1.4, 'goal'),
+  wait('8 processes and two locks', 'lock', 1.4, 'goal'),
+]
+
+function wait(name: string, model: keyof Models, atMost: number, kind: Target['kind']): Target {
+  const run = (kernel: string) => (): Report => runFresh(join('waits', 'main.js'), [kernel, model])
+  return {
+    name,
+    unit: 'times the time of a minimal kernel',
+    bar: { atMost },
+    kind,
+    prepare: () => (round) => {
+      const [own, other] = inTurn(round, run('meanwhile'), run('minimal'))
+      requireAgreement(own, other, { mean: 0.08 })
+      return own.seconds / other.seconds
     },
   }
 }
@@ -103,6 +130,6 @@ function requireAgreement(own: Report, other: Report, tolerances: Tolerances): v
   for (const [name, tolerance] of Object.entries(tolerances)) {
     const [here, there] = [own.statistics[name] ?? NaN, other.statistics[name] ?? NaN]
     if (!(Math.abs(here / there - 1) <= tolerance))
-      throw new Error(`The results differ: ${name} is ${here} here and ${there} in SimPy.`)
+      throw new Error(`The results differ: ${name} is ${here} here and ${there} in the other program.`)
   }
 }

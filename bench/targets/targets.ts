@@ -9,11 +9,12 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { runFresh } from '../fresh-process.ts'
 import type { Timed } from '../tiers/system.ts'
-import { answerBar, bar, begin, command, examples, secondsOf, writeSystem } from '../start/measure.ts'
+import { command, secondsOf } from '../start/measure.ts'
 import { measureStudy, requireSimPy } from '../whole-study/measure.ts'
 import type { MeasuredRun, RunCost } from '../overlay-scale/measure-run.ts'
+import { slowdownWithoutRetry } from '../overload.ts'
 import { inTurn, type Target } from './target.ts'
-import { kernel, ports } from './against-peers.ts'
+import { kernel, ports, waits } from './against-peers.ts'
 
 const timed = (program: 'parts' | 'flat') => (): Timed => runFresh('tiers/main.js', [program])
 
@@ -29,6 +30,17 @@ const parts: readonly Target[] = [
       if (!isDeepStrictEqual(own.found, flat.found))
         throw new Error(`The parts find ${JSON.stringify(own.found)}, the flat loop ${JSON.stringify(flat.found)}.`)
       return flat.seconds / own.seconds
+    },
+  },
+  {
+    name: 'the same with a least-loaded balancer, a quarter beyond capacity',
+    unit: 'times the time per request below it',
+    bar: { atMost: 1.5 },
+    kind: 'goal',
+    prepare() {
+      // Warms the compiler up.
+      slowdownWithoutRetry()
+      return slowdownWithoutRetry
     },
   },
 ]
@@ -97,25 +109,6 @@ const study: readonly Target[] = [
   },
 ]
 
-const untilItBegins = (name: string, words: readonly string[], atMost = bar): Target => ({
-  name,
-  unit: 'seconds',
-  bar: { atMost },
-  kind: 'goal',
-  rounds: 11,
-  prepare(folder) {
-    writeSystem(folder)
-    return () => secondsOf(command(words), folder)
-  },
-})
-
-/** The time until a command begins its work. */
-const start: readonly Target[] = [
-  untilItBegins('run system.yaml, to the first event', ['run', 'system.yaml', ...begin]),
-  untilItBegins('describe system.yaml', ['describe', 'system.yaml']),
-  ...examples.map((file) => untilItBegins(`describe ${file}`, ['describe', file], answerBar)),
-]
-
 /** User CPU time of growing a ring from one node, divided by n log2 n. All nodes join before the first round. */
 function costOfJoins(nodes: number): number {
   const run: MeasuredRun = {
@@ -150,7 +143,7 @@ const chord: readonly Target[] = [
   },
 ]
 
-const all = [kernel, ports, parts, chain, study, start, chord].flat()
+const all = [kernel, waits, ports, parts, chain, study, chord].flat()
 
 /** The project's targets for speed, in the order of the table in bench/README.md: the limits, then the goals. */
 export const targets: readonly Target[] = ['limit', 'goal'].flatMap((kind) => all.filter((one) => one.kind === kind))

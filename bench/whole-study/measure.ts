@@ -4,11 +4,10 @@ import { join } from 'node:path'
 import { parse } from 'csv-parse/sync'
 import { scratchFolder } from '../../analysis/scratch-folder.ts'
 import { packageRoot } from '../../models/catalogue/package-root.ts'
+import { python } from '../peers/peers.ts'
 import { inTurn, NotInstalled } from '../targets/target.ts'
 
 const here = join(packageRoot, 'bench', 'whole-study')
-/** Debian's packages belong to Debian's interpreter: python3-simpy3, python3-numpy and python3-matplotlib. */
-const python = '/usr/bin/python3'
 /** So far apart may two means of ten runs be that had other random numbers: near full load their intervals are ±13 %. */
 const nearness = 0.2
 
