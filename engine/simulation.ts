@@ -40,6 +40,9 @@ const MOST_LISTED = 10_000
  */
 const STRETCH = 256
 
+/** The scheduler of the innermost run. A process of an outer run must not skip a wait that one of the inner run begins by mistake. */
+let innermost: Scheduler | undefined
+
 /** Seconds up to which a double holds every nanosecond. */
 const LATEST_START = 9_007_199
 
@@ -345,7 +348,8 @@ export class Simulation {
 
   /**
    * Waits for something, but at most `duration` seconds: `const item = yield* sim.within(2, store.get())`. After that the wait
-   * is cancelled, as in `anyOf`, and the result is `timedOut`. What takes exactly that long is in time.
+   * is cancelled, as in `anyOf`, and the result is `timedOut`: test it with `item === timedOut`.
+   * What takes exactly that long is in time.
    * @param duration seconds, >= 0; Infinity: no limit
    */
   within<T>(duration: number, waitable: Waitable<T>): Waitable<T | typeof timedOut> {
@@ -427,16 +431,10 @@ export class Simulation {
     }
     if (this.inRun)
       throw new SimulationError('This simulation is already running: inside an event, call schedule, not run.')
-    this.inRun = true
     this.stopping = false
     this.isPaused = false
     this.scheduler.limit = inclusive || until === Infinity ? until : nextDown(until)
-    try {
-      this.loop()
-    } finally {
-      this.inRun = false
-      this.scheduler.lastSkipped = 0
-    }
+    this.loop()
     if (this.stopping) return 'stopped'
     if (this.pending === 0) {
       this.reportStall()
@@ -454,15 +452,9 @@ export class Simulation {
   runInstant(until: number): StopReason | undefined {
     const time = this.events.peekTime()
     if (!(time < until)) return this.run(until)
-    this.inRun = true
     this.stopping = false
     this.scheduler.limit = time
-    try {
-      this.loop()
-    } finally {
-      this.inRun = false
-      this.scheduler.lastSkipped = 0
-    }
+    this.loop()
     return this.stopping ? 'stopped' : undefined
   }
 
@@ -561,9 +553,19 @@ export class Simulation {
   private loop(): void {
     const { clockWatch } = this
     const isWatched = this.observation.watch !== undefined
-    while (!this.stopping) {
-      const plain = isWatched ? 0 : Math.min(clockWatch.nextLook - 1 - this.executed, STRETCH)
-      if (!(plain > 0 ? this.runPlain(plain) : this.runObserved())) return
+    const outer = innermost
+    outer?.skipNone()
+    innermost = this.scheduler
+    this.inRun = true
+    try {
+      while (!this.stopping) {
+        const plain = isWatched ? 0 : Math.min(clockWatch.nextLook - 1 - this.executed, STRETCH)
+        if (!(plain > 0 ? this.runPlain(plain) : this.runObserved())) return
+      }
+    } finally {
+      this.inRun = false
+      this.scheduler.lastSkipped = 0
+      innermost = outer
     }
   }
 

@@ -75,6 +75,16 @@ describe('a wait that skips its event', () => {
     expect(plain.skipped).toBe(0)
   })
 
+  it('is not one that a process of an inner simulation begins', () => {
+    const [outer, inner] = [new Simulation({ seed: 'outer' }), new Simulation({ seed: 'inner' })]
+    function* nesting(): ProcessBody {
+      yield* outer.delay(1)
+      inner.runUntil(outer.delay(5))
+    }
+    outer.spawn(nesting())
+    expect(() => outer.run()).toThrow('it belongs to another simulation')
+  })
+
   it('does not hide a loop in which the clock stands still', () => {
     const sim = new Simulation({ seed: 'loop' })
     function* loop(): ProcessBody {

@@ -1,6 +1,15 @@
 import { SimulationError } from '../errors.ts'
 import type { Scheduler } from '../time/scheduler.ts'
-import { DelegateWaiter, type Owner, type ProcessBody, Wait, type Waitable, type Waiter } from './waitable.ts'
+import {
+  DelegateWaiter,
+  isSingle,
+  type Owner,
+  type ProcessBody,
+  settled,
+  Wait,
+  type Waitable,
+  type Waiter,
+} from './waitable.ts'
 import type { Process } from './process.ts'
 
 /** Starts a process for a part that is a generator. */
@@ -37,7 +46,7 @@ class Part extends DelegateWaiter {
     return this.whole.scheduler
   }
 
-  override get mayLose(): boolean {
+  get mayLose(): boolean {
     return true
   }
 
@@ -140,9 +149,10 @@ abstract class Combination<T> extends Wait<T> {
     const part = new Part(this as Combination<unknown>, index)
     this.parts.push(part)
     if (!isWaitable(waitable)) refuseWaitable(`${this.word}Of, part ${index + 1}`, waitable)
-    if (isGenerator(waitable)) part.process = this.spawn(waitable)
     this.scheduler.skipNone()
-    const first = (part.process ?? waitable)[Symbol.iterator]().next()
+    const iterator = waitable[Symbol.iterator]()
+    if (!isSingle(iterator)) part.process = this.spawn(iterator)
+    const first = (part.process?.[Symbol.iterator]() ?? iterator).next()
     if (first.done) return this.settle(index, first.value)
     const wait = first.value as unknown as Wait
     wait.attach(part)
@@ -214,22 +224,16 @@ export function allOf<T>(scheduler: Scheduler, waitables: readonly Waitable<T>[]
 
 function combined<T>(create: () => Combination<T>): Waitable<T> {
   return {
-    *[Symbol.iterator]() {
+    [Symbol.iterator]() {
       const combination = create()
       const { over, value } = combination.begin()
-      if (over) return value as T
-      return yield* combination as unknown as Waitable<T>
+      return over ? settled(value as T) : combination[Symbol.iterator]()
     },
   }
 }
 
-/** A generator has several waits to go through, so it needs a process; any other waitable is a single wait. */
-export function isGenerator(waitable: Waitable<unknown>): waitable is ProcessBody<unknown> {
-  return !(waitable instanceof Wait) && 'next' in waitable
-}
-
 export const isWaitable = (given: unknown): boolean =>
-  typeof (given as Partial<Waitable<unknown>> | undefined)?.[Symbol.iterator] === 'function'
+  typeof (given as Partial<Waitable<unknown>> | undefined)?.[Symbol.iterator] === 'function' && !Array.isArray(given)
 
 /** @throws SimulationError that says what was expected */
 export function refuseWaitable(where: string, given: unknown): never {

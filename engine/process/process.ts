@@ -219,6 +219,7 @@ export class Process<T = unknown> implements Waitable<T>, Waiter {
 
   /** Throws an error where the body waits, and then any error of a wait that cannot begin. */
   fail(failure: unknown): void {
+    if (this.done) return
     const { scheduler } = this
     scheduler.latest = this.slot
     scheduler.inProcess = true
@@ -280,6 +281,7 @@ export class Process<T = unknown> implements Waitable<T>, Waiter {
 
   private finish(): void {
     this.done = true
+    this.waiting = undefined
     this.scheduler.events.free(this.slot)
   }
 
@@ -307,11 +309,6 @@ export class Process<T = unknown> implements Waitable<T>, Waiter {
     return this
   }
 
-  /** A process takes the result of every wait that ends. */
-  get mayLose(): boolean {
-    return false
-  }
-
   arriveAt(time: number): void {
     this.scheduler.events.insertKept(time, Order.normal, this.slot)
   }
@@ -325,6 +322,8 @@ export class Process<T = unknown> implements Waitable<T>, Waiter {
   }
 
   wake(value: unknown): void {
+    // A `finally` block of a process that was cancelled for it may have ended it.
+    if (this.done) return
     this.arrival = value
     this.arrive()
   }

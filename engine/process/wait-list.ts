@@ -84,8 +84,11 @@ export class WaitList {
   }
 
   /** A wait of an earlier round stays linked to the others, and is skipped when they are woken. */
-  remove({ round, previous, following }: ListedWait): void {
+  remove(wait: ListedWait): void {
+    const { round, previous, following } = wait
     if (round !== this.round) return
+    wait.round = -1
+    wait.previous = wait.following = undefined
     if (previous === undefined) this.first = following
     else previous.following = following
     if (following === undefined) this.last = previous

@@ -45,7 +45,7 @@ export interface Waiter extends Arrival {
   /** The scheduler of its simulation. */
   readonly scheduler: Scheduler
   /** Whether it is one part of an `anyOf` or `allOf`, which may be given up after it was served but before it is woken. */
-  readonly mayLose: boolean
+  readonly mayLose?: boolean
   /** Schedules its event, which ends the wait. @param time seconds, finite and not before now */
   arriveAt(time: number): void
   /** Like `arriveAt`, at the current instant. */
@@ -84,16 +84,16 @@ export abstract class Wait<T = unknown> {
 
   /** Iterator protocol: the first call begins the wait, the second ends it. */
   next(value: unknown): this {
-    if (this.begun) return this.over(value)
+    if (this.begun) return Wait.over(this, value)
     this.begun = true
     return this
   }
 
-  /** Ends the wait, as an iterator. */
-  protected over(value: unknown): this {
-    this.begun = this.done = true
-    this.value = value
-    return this
+  /** Ends a wait, as an iterator. It is static, so that it takes no name from users' subclasses. */
+  protected static over<W extends Wait>(wait: W, value: unknown): W {
+    wait.begun = wait.done = true
+    wait.value = value
+    return wait
   }
 
   /** Lets `yield*` wait for it. */
@@ -157,6 +157,9 @@ class Settled {
 /** What `yield*` gets when nothing has to be waited for. */
 export const settled = <T>(value: T): ProcessBody<T> => new Settled(value) as unknown as ProcessBody<T>
 
+/** Whether an iterator is at most one wait. Any other may have several to go through, and so needs a process. */
+export const isSingle = (iterator: object): boolean => iterator instanceof Wait || iterator instanceof Settled
+
 /** A waiter that is not a process. It takes a slot of the event list only while its own event is pending. */
 export abstract class DelegateWaiter implements Waiter {
   arrival: unknown = undefined
@@ -166,10 +169,6 @@ export abstract class DelegateWaiter implements Waiter {
   abstract readonly scheduler: Scheduler
   abstract wake(value: unknown): void
   abstract fail(error: unknown): void
-
-  get mayLose(): boolean {
-    return false
-  }
 
   arriveAt(time: number): void {
     this.slot = this.scheduler.events.insert(time, Order.normal, this)

@@ -36,6 +36,32 @@ describe('sim.within', () => {
     expect([log, sim.now]).toEqual([[0.3, 0.6], 0.6])
   })
 
+  it('waits for all steps of a scope, and so does anyOf', () => {
+    const scope = sim.scope()
+    function* child(depth: number): ProcessBody {
+      yield* sim.delay(1)
+      if (depth > 0) scope.spawn(child(depth - 1))
+    }
+    scope.spawn(child(5))
+    expect([sim.runUntil(sim.within(2.5, scope)), sim.now]).toEqual([timedOut, 2.5])
+    expect([sim.runUntil(sim.anyOf(scope, sim.delay(9))).index, sim.now]).toEqual([0, 6])
+  })
+
+  it('does not resume a process that the end of its generator has cancelled', () => {
+    function* child(): ProcessBody {
+      try {
+        yield* sim.delay(5)
+      } finally {
+        parent.cancel()
+      }
+    }
+    const parent = sim.spawn(sim.within(1, child()) as ProcessBody<unknown>)
+    const ran: number[] = []
+    sim.schedule(2, () => [1, 2, 3, 4, 5, 6].forEach((i) => sim.schedule(i, () => ran.push(i))))
+    sim.run()
+    expect(ran).toEqual([1, 2, 3, 4, 5, 6])
+  })
+
   it('takes no event for what is over at once', () => {
     const open = sim.gate('door', { open: true })
     expect([sim.runUntil(sim.within(0, open)), sim.executed]).toEqual([undefined, 1])
@@ -78,7 +104,8 @@ describe('sim.within', () => {
 
   it('says what a process waits for, and what is wrong with its arguments', () => {
     sim.spawn(sim.within(Infinity, store.get()) as ProcessBody<unknown>, 'reader')
-    expect(() => sim.run()).toThrow('reader (store "mail", for at most Infinity s)')
+    expect(() => sim.run()).toThrow('reader (store "mail")')
+    expect(() => sim.within(1, [store.get()] as never)).toThrow('expected something to wait for')
     expect(() => sim.within(-1, store.get())).toThrow('sim.within, duration = -1: expected a number of seconds >= 0.')
     expect(() => sim.within(1, store.get as never)).toThrow('expected something to wait for, not the function')
   })

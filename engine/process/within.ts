@@ -1,11 +1,11 @@
-import { checkPatience } from '../errors.ts'
+import { checkPatience, SimulationError } from '../errors.ts'
 import type { Arrival } from '../time/event-list.ts'
 import { afterTimeOut } from '../time/later.ts'
 import { Order } from '../time/order.ts'
 import type { Scheduler } from '../time/scheduler.ts'
-import { isGenerator, isWaitable, refuseWaitable, type Spawn, undo } from './condition.ts'
+import { isWaitable, refuseWaitable, type Spawn, undo } from './condition.ts'
 import type { Process } from './process.ts'
-import { checkWorld, DelegateWaiter, type Owner, Wait, type Waitable, type Waiter } from './waitable.ts'
+import { checkWorld, DelegateWaiter, isSingle, type Owner, Wait, type Waitable, type Waiter } from './waitable.ts'
 
 /** What `sim.within` returns when the time is up. */
 export const timedOut: unique symbol = Symbol('timedOut')
@@ -36,21 +36,21 @@ export class Within extends Wait implements Arrival {
   }
 
   override next(value: unknown): this {
-    if (this.begun) return this.over(value)
+    if (this.begun) return Wait.over(this, value)
     this.begun = true
     const { waitable } = this
     // A wait that says when it ends at once gets no time-out then, so it may as well skip its event.
-    if ((waitable as Partial<Wait>).endsNow === undefined) {
-      if (isGenerator(waitable)) this.process = this.spawn(waitable)
-      this.scheduler.skipNone()
-    }
-    const first = (this.process ?? waitable)[Symbol.iterator]().next()
-    if (first.done) return this.over(first.value)
+    if ((waitable as Partial<Wait>).endsNow === undefined) this.scheduler.skipNone()
+    const iterator = waitable[Symbol.iterator]()
+    if (!isSingle(iterator)) this.process = this.spawn(iterator)
+    const first = (this.process?.[Symbol.iterator]() ?? iterator).next()
+    if (first.done) return Wait.over(this, first.value)
     this.wait = first.value as unknown as Wait
     return this
   }
 
   attach(waiter: Waiter): void {
+    if (!this.begun) throw new SimulationError('sim.within(...) needs yield*, with the star.')
     checkWorld(waiter, this.scheduler, 'a time-out')
     this.waiter = waiter
     const wait = this.wait!
@@ -62,8 +62,12 @@ export class Within extends Wait implements Arrival {
   }
 
   detach(): void {
+    const { delegate } = this
+    // The end of the process may give this wait up again.
+    this.delegate = undefined
+    if (delegate === undefined) return
     this.cancelTimeOut()
-    this.wait!.detach(this.delegate!)
+    this.wait!.detach(delegate)
     this.process?.cancel()
   }
 
@@ -87,7 +91,8 @@ export class Within extends Wait implements Arrival {
   }
 
   describe(): string {
-    return `${this.wait!.describe(this.delegate!)}, for at most ${this.duration} s`
+    const what = this.wait!.describe(this.delegate!)
+    return this.duration === Infinity ? what : `${what}, for at most ${this.duration} s`
   }
 }
 
@@ -110,8 +115,8 @@ class Delegate extends DelegateWaiter {
     return this.within.scheduler
   }
 
-  override get mayLose(): boolean {
-    return this.within.waiter!.mayLose
+  get mayLose(): boolean {
+    return this.within.waiter!.mayLose === true
   }
 
   wake(value: unknown): void {

@@ -63,7 +63,7 @@ class Move extends Wait<void> implements Ranked, Arrival {
   }
 
   override next(value: unknown): this {
-    if (this.begun || this.container.skips(this)) return this.over(value)
+    if (this.begun || this.container.skips(this)) return Wait.over(this, value)
     this.begun = true
     return this
   }
@@ -318,7 +318,7 @@ export class Container {
 
   private grant(move: Move): void {
     this.waitOf(move).record(this.sim.now - move.since)
-    move.isTentative = move.waiter!.mayLose
+    move.isTentative = move.waiter!.mayLose === true
     if (move.isTentative) this.reserved += Math.abs(move.change)
     if (!move.isTentative || move.change < 0) this.contents.set(this.within(this.contents.level + move.change))
     move.serve()

@@ -174,6 +174,7 @@ export class Resource extends Admission {
   }
 
   private checkRequest<O extends AcquireOptions>(method: string, options: O, known: OptionNames<O>): void {
+    if (typeof options !== 'object') checkOptions(`Resource "${this.name}", ${method}`, options, known)
     // The usual ones are compared, not looked up, because this is a hot path.
     for (const name in options) {
       if (name !== 'priority' && name !== 'patience' && !(name in known))

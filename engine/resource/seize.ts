@@ -146,7 +146,7 @@ export function seize(...requests: readonly Waitable<Lease>[]): Waitable<Lease> 
   const resources = new Set(members.map(({ resource }) => resource))
   if (members.length === 0 || members.length < requests.length || resources.size < members.length) {
     throw new SimulationError(
-      'seize(...): expected requests made by acquire(), at least one, each for a different resource; ask one resource for several servers with { units }.',
+      'seize(...): expected requests made by acquire(), not by tryAcquire(), at least one, each for a different resource; ask one resource for several servers with { units }.',
     )
   }
   return new Seizure(members) as unknown as Waitable<Lease>

@@ -118,10 +118,6 @@ export abstract class Stint<T> extends Request implements Arrival, Waiter, Begun
     return undefined
   }
 
-  get mayLose(): boolean {
-    return false
-  }
-
   get scheduler(): Scheduler {
     return this.resource.sim.scheduler
   }

@@ -332,7 +332,7 @@ export class Store<T> extends StoreItems<T> {
 
   private admit(put: Put<T>): void {
     this.putWait.record(this.sim.now - put.since)
-    if (put.waiter!.mayLose) {
+    if (put.waiter!.mayLose === true) {
       put.isTentative = true
       this.reserved++
     } else this.add(put.item)
@@ -342,7 +342,7 @@ export class Store<T> extends StoreItems<T> {
   private serve(get: Get<T>, index: number): void {
     this.getWait.record(this.sim.now - get.since)
     if (index > this.head) get.ahead = index - this.head
-    if (get.waiter!.mayLose) {
+    if (get.waiter!.mayLose === true) {
       get.isTentative = true
       this.reserved++
     }

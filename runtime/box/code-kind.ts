@@ -4,7 +4,7 @@ import type { Simulation } from '../../engine/index.ts'
 import { codeKindOf } from '../../models/contract/model/description.ts'
 import type { PartOptions } from '../../models/systems/parts/options.ts'
 import { type Connections, definePart, type PartKind } from '../../models/systems/parts/part.ts'
-import { count, durations } from '../../models/definition.ts'
+import { count, durations, times } from '../../models/definition.ts'
 import station, { type Station } from '../../models/parts/station/part.ts'
 import { expectation } from './expectation.ts'
 import { requestMix, requestSequence } from './requests.ts'
@@ -14,7 +14,7 @@ export const parameters = {
     '0s',
     'Processor time of a request, for which it holds the event loop of its copy before the code runs.',
   ),
-  workPerCall: durations(
+  workPerCall: times(
     '0s',
     'Further processor time for each call to a part, for which the answer holds the event loop before the code gets it.',
   ),

@@ -1,9 +1,10 @@
 /**
  * A box: the part of a system that runs the user's code. code-kind.ts declares its parameters and metrics, and needs no
  * Node. Each copy is a station with one server, the event loop, which passes a job on to code-service.ts after its
- * `work`. The answers to the code's calls take that server too, for `workPerCall`. start-code.ts evaluates the bundle with simulated globals, and handlers.ts turns a job into a call of an
- * exported function or a request to a server. clients.ts makes the requests of clients, as requests.ts and
- * expectation.ts read them from the study. findings.ts collects remarks for the end of the run.
+ * `work`. The answers to the code's calls take that server too, for `workPerCall`. start-code.ts evaluates the bundle
+ * with simulated globals, and handlers.ts turns a job into a call of an exported function or a request to a server.
+ * clients.ts makes the requests of clients, as requests.ts and expectation.ts read them from the study. findings.ts
+ * collects remarks for the end of the run.
  *
  * Invariant: each copy, and each restart after a crash, evaluates the bundle anew. The code itself takes no simulated
  * time. A `Runner` (runner.ts) replaces start-code.ts when the code runs in real time.

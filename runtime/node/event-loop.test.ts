@@ -101,6 +101,16 @@ describe('workPerCall', () => {
     expect(responses['app.utilisation']).toBeCloseTo(0.6, 1)
   })
 
+  it('is blamed for the overload that it causes', async () => {
+    const parts = {
+      clients: { part: 'open-clients', rate: '20/s', calls: 'app' },
+      app: { work: '1ms', workPerCall: '1s', calls: 'db' },
+      db: { part: 'station', servers: 2, work: '50ms' },
+    }
+    const { remarks } = await runCode(twoCalls, { parts, isTraced: false })
+    expect(remarks!.map(({ text }) => text).join()).toContain('app is overloaded:')
+  })
+
   it('ends with the process in a crash', async () => {
     const source = `for (const _ of [1, 2, 3]) fetch('http://db/')`
     const parts = { app: { workPerCall: '3s', calls: 'db' }, db: { part: 'station', servers: 3, work: '0s' } }

@@ -1,4 +1,5 @@
 import { smallest } from '../../contract/values/extremes.ts'
+import { isCodeKind } from '../../contract/model/description.ts'
 import { copiesDownForGood } from './copies-down.ts'
 import { type FlowGraph, downstreamTimesOf } from './flow.ts'
 import type { Overload, Shown } from '../../contract/model/load.ts'
@@ -69,7 +70,9 @@ export function bottlenecks(
     const totalSlots =
       (isSizedByCopies(graph.get(name)!) ? slots : slotsOfCopy(graph.get(name)!, p)) * copiesOf(name, p)
     const rate = responses[`${name}.calls`] ?? responses[`${name}.done`] ?? 0
-    const own = responses[`${name}.working`] ?? (rate * work) / totalSlots
+    // The event loop of a box waits for nobody, and also works for the answers to its calls.
+    const metric = isCodeKind(graph.get(name)!.kind.name) ? 'utilisation' : 'working'
+    const own = responses[`${name}.${metric}`] ?? (rate * work) / totalSlots
     const mean = own + (holds ? (rate * downstreamTimes.get(name)!) / totalSlots : 0)
     return mean * imbalanceOf(name, graph, { p, responses })
   }
