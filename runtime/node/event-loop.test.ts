@@ -104,11 +104,15 @@ describe('workPerCall', () => {
   it('is blamed for the overload that it causes', async () => {
     const parts = {
       clients: { part: 'open-clients', rate: '20/s', calls: 'app' },
-      app: { work: '1ms', workPerCall: '1s', calls: 'db' },
+      app: { work: '1ms', workPerCall: '200ms', calls: 'db' },
       db: { part: 'station', servers: 2, work: '50ms' },
     }
-    const { remarks } = await runCode(twoCalls, { parts, isTraced: false })
-    expect(remarks!.map(({ text }) => text).join()).toContain('app is overloaded:')
+    const { remarks } = await runCode(twoCalls, { parts, horizon: 60, isTraced: false })
+    const [, copies] = /app is overloaded: .*app.copies=(\d+) would be enough/.exec(
+      remarks!.map(({ text }) => text).join(),
+    )!
+    // The load is 20/s times 0.4 s.
+    expect(Number(copies)).toBeGreaterThan(8)
   })
 
   it('ends with the process in a crash', async () => {

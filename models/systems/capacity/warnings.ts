@@ -1,4 +1,5 @@
-import type { Censored } from '../../../engine/index.ts'
+import type { Censored, Law } from '../../../engine/index.ts'
+import { isCodeKind } from '../../contract/model/description.ts'
 import { smallest } from '../../contract/values/extremes.ts'
 import { censoredFraction, type Remark, stillWaits, waitsMatter } from '../../contract/metrics/remarks.ts'
 import { activeFaults } from '../parts/faults-of-system.ts'
@@ -39,13 +40,21 @@ export function backlogWarnings(findings: RunFindings): Remark[] {
     const causes = bottlenecksOf(name)
     return all.waiting < all.observed && causes.every(isClosed) ? [] : [{ name, all, causes }]
   })
+  // With workPerCall, a request to a box waits once for each of its turns.
+  const jobsServed = (name: string, { observed }: Censored): number => {
+    if (!isCodeKind(graph.get(name)!.kind.name) || (p[`${name}.workPerCall`] as Law).mean === 0) return observed
+    const of = (metric: string): number => findings.responses[`${name}.${metric}`] ?? 0
+    return of('calls') * (1 - of('failed')) * (findings.measured ?? NaN)
+  }
   const sufficientSizes = (part: string): readonly SufficientSize[] => {
     const overload = predicted.find((one) => one.part === part)
     // The prediction assumes that all copies get the same load.
     if (overload !== undefined && imbalanceOf(part, graph, findings) === 1) return [overload]
     const caused = waits.filter(({ causes }) => causes.includes(part))
     // Scale up by the unserved jobs, at the part where their fraction is largest.
-    const served = smallest(caused.map(({ all }) => all.observed / (all.observed + all.waiting)))
+    const served = smallest(
+      caused.map(({ name, all }) => jobsServed(name, all) / (jobsServed(name, all) + all.waiting)),
+    )
     return sufficientSizeFromRun(part, findings, served)
   }
   const ofParts = waits.map(({ name, all, causes }): Remark => {
