@@ -4,7 +4,7 @@ import { runFlat } from './flat.ts'
 import { type Found, system, type Timed } from './system.ts'
 
 /**
- * `node build/bench/tiers/main.js parts|flat`: simulates 600 000 requests four times, and prints the last run as JSON. It uses compiled code,
+ * `node dist/bench/tiers/main.js parts|flat`: simulates 600 000 requests four times, and prints the last run as JSON. It uses compiled code,
  * as every run of a sweep does except a worker's first.
  */
 

@@ -2,7 +2,7 @@
  * What each kind of wait costs beyond what V8 needs for generators. Six small models are written twice: for Meanwhile
  * (meanwhile.ts), and for a kernel that does the least that they need (minimal.ts). `../targets/` compares their times.
  *
- * `node build/bench/waits/main.js meanwhile|minimal MODEL` runs one of them, and prints a report as the ports do.
+ * `node dist/bench/waits/main.js meanwhile|minimal MODEL` runs one of them, and prints a report as the ports do.
  * @module
  */
 import { report } from '../ports/report.ts'
