@@ -226,7 +226,7 @@ export class Request extends Wait<ServerRequest> implements ServerRequest, Queue
     this.endPatience()
     this.since = this.resource.sim.now
     this.holding = true
-    this.tell(this.waiter!, this)
+    this.tell(this.waiter!)
   }
 
   /** Takes the servers as a member of a group, whether queued or not; the group notifies the waiter. */
@@ -277,9 +277,9 @@ export class Request extends Wait<ServerRequest> implements ServerRequest, Queue
   }
 
   /** Schedules the waiter to resume with the result. */
-  protected tell(waiter: Waiter, result: this | undefined): void {
+  protected tell(waiter: Waiter): void {
     this.told = true
-    waiter.arrival = result
+    waiter.arrival = this
     waiter.arriveNow()
   }
 

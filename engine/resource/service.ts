@@ -103,7 +103,7 @@ export class Service extends Request implements Served, Arrival {
     this.stop()
     this.resource.leaveInKernel(this)
     // User code comes after releases, capacity changes and admissions of the instant.
-    this.tell(this.waiter!, this)
+    this.tell(this.waiter!)
   }
 
   /** Stops the service. @returns how long the server was held, seconds */

@@ -9,6 +9,7 @@ export interface Trying<T> extends Waitable<T | undefined>, Pick<ServerRequest, 
   readonly refusal: Baulked | Rejected | Reneged | Preempted | undefined
 }
 
+/** A request that keeps its refusal and resumes its waiter with undefined, instead of throwing. */
 export class TryingRequest extends Request {
   refusal: unknown = undefined
 
@@ -18,10 +19,12 @@ export class TryingRequest extends Request {
 
   protected override tellOf(refusal: unknown): void {
     this.refusal = refusal
-    this.tell(this.waiter!, undefined)
+    this.tell(this.waiter!)
+    this.waiter!.arrival = undefined
   }
 }
 
+/** The same for a whole visit. */
 export class TryingService extends Service {
   refusal: unknown = undefined
 
@@ -31,6 +34,7 @@ export class TryingService extends Service {
 
   protected override tellOf(refusal: unknown): void {
     this.refusal = refusal
-    this.tell(this.waiter!, undefined)
+    this.tell(this.waiter!)
+    this.waiter!.arrival = undefined
   }
 }
