@@ -111,6 +111,7 @@ function wait(name: string, model: keyof Models, atMost: number, kind: Target['k
     kind,
     prepare: () => (round) => {
       const [own, other] = inTurn(round, run('meanwhile'), run('minimal'))
+      // Four standard deviations of the difference for the noisiest mean, the queue length of M/M/1 at a load of 0.9.
       requireAgreement(own, other, { mean: 0.08 })
       return own.seconds / other.seconds
     },

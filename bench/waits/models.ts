@@ -14,4 +14,5 @@ export interface Models {
   signal(): number
 }
 
+/** Times are in seconds. `gap` is the mean interarrival time, and `thinking` the mean think time. */
 export const setting = { horizon: 3e6, gap: 1 / 0.9, patience: 1, users: 8, thinking: 8, keys: 2 } as const

@@ -322,7 +322,7 @@ export class Process<T = unknown> implements Waitable<T>, Waiter {
   }
 
   wake(value: unknown): void {
-    // A `finally` block of a process that was cancelled for it may have ended it.
+    // A time-out first cancels its child process, whose `finally` block may cancel this one.
     if (this.done) return
     this.arrival = value
     this.arrive()

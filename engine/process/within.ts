@@ -39,7 +39,7 @@ export class Within extends Wait implements Arrival {
     if (this.begun) return Wait.over(this, value)
     this.begun = true
     const { waitable } = this
-    // A wait that says when it ends at once gets no time-out then, so it may as well skip its event.
+    // A put or get that is served at once needs no time-out, so it may skip its event. Any other wait must not.
     if ((waitable as Partial<Wait>).endsNow === undefined) this.scheduler.skipNone()
     const iterator = waitable[Symbol.iterator]()
     if (!isSingle(iterator)) this.process = this.spawn(iterator)
@@ -63,7 +63,7 @@ export class Within extends Wait implements Arrival {
 
   detach(): void {
     const { delegate } = this
-    // The end of the process may give this wait up again.
+    // A `finally` block of the cancelled process may cause a second call.
     this.delegate = undefined
     if (delegate === undefined) return
     this.cancelTimeOut()
