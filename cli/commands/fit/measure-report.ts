@@ -3,7 +3,7 @@ import { fewestValues, fitLaws, type Verdict } from '../../../analysis/fit/fit-l
 import { groupBy } from '../../../analysis/group-by.ts'
 import { toJson } from '../../../analysis/json.ts'
 import { planOf } from '../../../experiments/study/design/plan.ts'
-import { type MeasuredCall, measureWork } from '../../../experiments/run/real/measure.ts'
+import { type LoadedCalls, type MeasuredCall, measureWork } from '../../../experiments/run/real/measure.ts'
 import { checkHasCode, filesAreReal } from '../../../experiments/run/real/real-executor.ts'
 import { roundedQuantity } from '../../../models/contract/values/quantity.ts'
 import { settingOf, type SettingOptions } from '../../options/options.ts'
@@ -16,6 +16,7 @@ import { lawText } from './study-line.ts'
 export interface MeasureCommandOptions extends SettingOptions {
   readonly calls: number
   readonly timeLimit: number
+  readonly utilisation: number
   readonly samples?: string
   readonly json?: boolean
 }
@@ -28,27 +29,41 @@ interface BoxWork extends RequestWork {
   /** YAML to paste into the box's entry in the study: `work`, and perhaps `workPerCall` and `byClass`. */
   readonly line: string
   readonly failed: number
+  /** Absent if the times are those of single requests. */
+  readonly underLoad?: UnderLoad | undefined
   /** Present where its requests have several classes. */
   readonly byClass?: Readonly<Record<string, RequestWork>>
 }
 
 /** Measures the boxes of a study, prints their laws and sets the exit code. */
 export async function measureAndReport(file: string, options: MeasureCommandOptions): Promise<void> {
-  const { calls, timeLimit, samples } = options
+  const { calls, timeLimit, utilisation: load, samples } = options
   if (calls < fewestValues || calls > mostCalls)
     throw new Error(`--calls ${calls}: expected ${fewestValues} to ${mostCalls}.`)
   const study = await settingOf(file, { ...options, replications: 1 })
   checkHasCode(study.model, file)
-  note(`Running the code for real, one request at a time: up to ${time(2 * timeLimit)} for each box. ${filesAreReal}`)
+  note(
+    `Running the code for real, with one request at a time and then under load: up to ${time(3 * timeLimit)} for each box. ${filesAreReal}`,
+  )
   const found = await interruptible((signal) =>
-    measureWork(study.model, planOf(study).specs[0]!, { calls, timeLimit, signal }),
+    measureWork(study.model, planOf(study).specs[0]!, { calls, timeLimit, load, signal }),
   )
   if (found === undefined) return stop('Stopped.')
-  const all = [...found.boxes]
-  const boxes = all.filter(([, { length }]) => length >= fewestValues).map(([name, of]) => [name, boxWork(of)] as const)
+  const { loaded } = found
+  const doubts = typeof loaded === 'string' ? [`The times are those of single requests. Under load: ${loaded}`] : []
+  const all = [...found.boxes].map(([name, single]): [string, readonly MeasuredCall[], UnderLoad?] => {
+    if (typeof loaded === 'string' || single.length < fewestValues) return [name, single]
+    const change = changeUnderLoad(single, loaded.get(name))
+    if (typeof change !== 'string') return [name, single.map((call) => scaled(call, change.factor)), change]
+    doubts.push(`The times of ${name} are those of single requests, because ${change}.`)
+    return [name, single]
+  })
+  const boxes = all
+    .filter(([, { length }]) => length >= fewestValues)
+    .map(([name, of, underLoad]) => [name, { ...boxWork(of), underLoad }] as const)
   if (options.json === true) print(toJson({ unit: 's', boxes: Object.fromEntries(boxes) }))
   else if (boxes.length > 0) print(boxes.map(([name, work]) => described(name, work)).join('\n\n'))
-  found.warnings.forEach(warn)
+  for (const text of [...found.warnings, ...doubts]) warn(text)
   for (const [name, { failed, values }] of boxes)
     if (failed > 0) warn(`${failed} of the ${values} measured requests to ${name} failed; their times are included.`)
   for (const [name, { length }] of all) {
@@ -70,6 +85,42 @@ export async function measureAndReport(file: string, options: MeasureCommandOpti
 }
 
 const time = (seconds: number): string => roundedQuantity(seconds, 's')
+
+/** A busy process finds its caches warm and handles several sockets in one turn, so it usually needs less time for a request. */
+interface UnderLoad {
+  /** 1/s */
+  readonly rate: number
+  /** Of the event loop. */
+  readonly utilisation: number
+  /** Its processor time, over that of as many single requests with as many calls. */
+  readonly factor: number
+}
+
+/** A rise in the share of failures beyond this, and beyond chance, means that the code takes other paths under load. */
+const moreFailures = 0.02
+
+/** @returns why the two phases cannot be compared, if so */
+export function changeUnderLoad(single: readonly MeasuredCall[], loaded: LoadedCalls | undefined): UnderLoad | string {
+  if (loaded === undefined || loaded.calls.length < fewestValues)
+    return `it got fewer than ${fewestValues} under load: raise --time-limit or --calls`
+  const means = (of: (call: MeasuredCall) => number): [number, number] => [
+    average(single.map(of)),
+    average(loaded.calls.map(of)),
+  ]
+  const [failed, failedLoaded] = means((call) => Number(call.failed))
+  const standardError = Math.sqrt(failed * (1 - failed) * (1 / single.length + 1 / loaded.calls.length))
+  if (failedLoaded > failed + moreFailures + 3 * standardError)
+    return `${Math.round(100 * failedLoaded)} % of its requests failed under load: try a lower --utilisation`
+  const [work, workLoaded] = means((call) => call.work)
+  const [calls, callsLoaded] = means((call) => call.calls)
+  const [first] = means(({ turns }) => turns[0]!)
+  const expected = calls === 0 ? work : first + ((work - first) * callsLoaded) / calls
+  return { rate: loaded.rate, utilisation: loaded.rate * workLoaded, factor: workLoaded / expected }
+}
+
+function scaled(call: MeasuredCall, factor: number): MeasuredCall {
+  return { ...call, work: call.work * factor, turns: call.turns.map((turn) => turn * factor) }
+}
 
 function boxWork(calls: readonly MeasuredCall[]): BoxWork {
   const whole = { ...requestWork(calls), failed: calls.filter(({ failed }) => failed).length }
@@ -107,9 +158,13 @@ export function requestWork(requests: readonly Pick<MeasuredCall, 'work' | 'turn
   return { ...whole, inTurns: { work, workPerCall, callsPerRequest: calls / requests.length } }
 }
 
-function described(name: string, { line, values, mean, median, p99, verdict, inTurns }: BoxWork): string {
+function described(name: string, { line, values, mean, median, p99, verdict, inTurns, underLoad }: BoxWork): string {
   const head = `${name}: ${values} requests, processor time ${time(mean)} on average, median ${time(median)}, 99th percentile ${time(p99)}`
-  const lines = line.replaceAll(/^/gm, '  ')
+  const scope =
+    underLoad === undefined
+      ? ''
+      : `\n\nThese times hold at ${Number(underLoad.rate.toPrecision(3))} requests per second, a utilisation of ${Math.round(100 * underLoad.utilisation)} %. They are ${underLoad.factor.toFixed(2)} times those of single requests.`
+  const lines = line.replaceAll(/^/gm, '  ') + scope
   if (inTurns !== undefined) {
     const isRough = inTurns.work.verdict === 'none' || inTurns.workPerCall.verdict === 'none'
     const doubt = isRough ? ['No distribution fits closely; these are the nearest with the same means.'] : []

@@ -1,6 +1,6 @@
 import type { Command } from '../../options/command.ts'
 import { wallTime } from '../../options/executor-options.ts'
-import { outputFile, positiveInteger } from '../../options/options.ts'
+import { fraction, outputFile, positiveInteger } from '../../options/options.ts'
 import type { MeasureCommandOptions } from './measure-report.ts'
 
 export function addMeasure(program: Command): void {
@@ -14,9 +14,15 @@ export function addMeasure(program: Command): void {
     .option('--calls <n>', 'requests to measure for each box, after as many to warm it up', positiveInteger, 3000)
     .option(
       '--time-limit <duration>',
-      'wall-clock seconds after which the warm-up of a box ends early, and likewise its measurement',
+      'wall-clock seconds after which each phase of a box ends early: the warm-up, single requests, and the load',
       wallTime('Expected a time above 0, such as 30s or 10min.'),
       60,
+    )
+    .option(
+      '--utilisation <share>',
+      'load at which the times are to hold, as a share of the capacity that single requests show',
+      fraction,
+      0.7,
     )
     .option('--samples <file>', 'write the processor time of every measured request to a CSV file', outputFile)
     .takes('json')

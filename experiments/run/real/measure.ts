@@ -1,4 +1,5 @@
-import { type ProcessBody, Simulation } from '../../../engine/index.ts'
+import { average } from '../../../analysis/statistics/moments.ts'
+import { type ProcessBody, Simulation, timedOut } from '../../../engine/index.ts'
 import { callsOf, isCodeKind, type System } from '../../../models/contract/model/description.ts'
 import { Job } from '../../../models/systems/calls/job.ts'
 import type { Outcome, Service } from '../../../models/systems/calls/service.ts'
@@ -23,11 +24,16 @@ const longestCall = 30
 /** The code has started when it has called no part for this long, or else after the second time, s. */
 const [quiet, longestSettling] = [0.5, 10]
 
+/** Under load, further requests wait while this many are open. An M/M/1 queue at 70 % has more for 0.2 % of the time. */
+const mostOpen = 16
+
 export interface MeasureOptions {
   /** Requests to each box that are measured. As many warm it up. */
   readonly calls: number
-  /** Real time after which the warm-up of a box ends, and its measurement too, s. */
+  /** Real time after which each phase of a box ends, s. */
   readonly timeLimit: number
+  /** The rate of a last phase, as a share of the capacity that single requests have shown. Without it there is no such phase. */
+  readonly load?: number | undefined
   readonly signal?: AbortSignal | undefined
 }
 
@@ -44,16 +50,26 @@ export interface MeasuredCall {
   readonly failed: boolean
 }
 
+/** Overlapping requests to a box. A call or a turn counts for the latest request, so only their sums have a meaning. */
+export interface LoadedCalls {
+  readonly calls: readonly MeasuredCall[]
+  /** 1/s */
+  readonly rate: number
+}
+
 export interface MeasuredWork {
   /** By the name of the box; no calls for one that gets no requests. */
   readonly boxes: ReadonlyMap<string, readonly MeasuredCall[]>
+  /** The same boxes under load; or the message of the error that has ended that phase. */
+  readonly loaded: ReadonlyMap<string, LoadedCalls> | string
   /** Boxes that have had fewer than half of the requests of their warm-up. */
   readonly cutShort: readonly string[]
   readonly warnings: readonly string[]
 }
 
 /**
- * Runs one copy of each box for real, with one request at a time and parts that answer at once. The requests are those of a simulated run.
+ * Runs one copy of each box for real, with parts that answer at once: with one request at a time, and then under load.
+ * The requests are those of a simulated run.
  * @returns undefined when the signal has stopped it
  * @throws {CodeError} for what also ends a run
  */
@@ -72,16 +88,29 @@ export async function measureWork(
   })
   const bench = new Bench(sim, model.system!, boxes)
   let found: MeasuredWork | undefined
-  function* measure(): ProcessBody<void> {
-    yield* bench.settle()
-    for (const [name, { requests }] of boxes) if (requests.length > 0) yield* bench.drive(name, requests, options)
+  function* callsIn(phase: Phase): ProcessBody<Map<string, MeasuredCall[]>> {
     const measured = new Map<string, MeasuredCall[]>()
     for (const [name, copy] of copies) {
       const cycles = sim.once<Cycle[]>()
       copy.ask({ kind: 'cycles' }, ({ value }) => cycles.succeed(value as Cycle[]))
-      measured.set(name, bench.callsTo(name, yield* cycles))
+      measured.set(name, bench.callsTo(name, yield* cycles, phase))
     }
-    found = { boxes: measured, cutShort: bench.cutShort, warnings: remarksOfParts(sim).map(({ text }) => text) }
+    return measured
+  }
+  function* measure(): ProcessBody<void> {
+    const entries = [...boxes].filter(([, { requests }]) => requests.length > 0)
+    yield* bench.settle()
+    for (const [name, { requests }] of entries) yield* bench.drive(name, requests, options)
+    const single = yield* callsIn('single')
+    const warnings = remarksOfParts(sim).map(({ text }) => text)
+    const loaded = new Map<string, LoadedCalls>()
+    found = { boxes: single, loaded, cutShort: bench.cutShort, warnings }
+    for (const [name, { requests }] of entries) {
+      const rate = (options.load ?? 0) / average(single.get(name)!.map(({ work }) => work))
+      if (rate > 0) yield* bench.load(name, requests, rate, options)
+    }
+    for (const [name, calls] of yield* callsIn('loaded'))
+      if (calls.length > 0) loaded.set(name, { calls, rate: calls.length / bench.loadedFor.get(name)! })
     sim.stop()
   }
   function* stretches(): Generator<void, void, void> {
@@ -90,7 +119,9 @@ export async function measureWork(
       sim.schedule(0, () => sim.spawn(measure()))
       while (sim.run() === 'stopped' && sim.isPaused) yield
     } catch (error) {
-      throw (error as Error).name === 'ProcessFailed' ? (error as Error).cause : error
+      const cause = (error as Error).name === 'ProcessFailed' ? (error as Error).cause : error
+      if (found === undefined) throw cause
+      found = { ...found, loaded: (cause as Error).message }
     } finally {
       closeRun(sim)
     }
@@ -100,7 +131,7 @@ export async function measureWork(
   options.signal?.addEventListener('abort', stop)
   try {
     await pacer.run(stretches())
-    return found
+    return options.signal?.aborted ? undefined : found
   } finally {
     options.signal?.removeEventListener('abort', stop)
     await Promise.all([...copies.values()].map(({ gone }) => gone))
@@ -116,6 +147,8 @@ export function workIn(cycles: readonly Cycle[]): number[] {
   return cycles.map(([processor, active]) => (isCoarse || processor === 0 ? active : Math.min(processor, active)))
 }
 
+type Phase = 'ignored' | 'single' | 'loaded'
+
 /**
  * A test bench for the boxes (the parts that run the user's code): every other part just passes calls on to the boxes
  * behind it.
@@ -126,8 +159,10 @@ class Bench {
   private readonly sim: Simulation
   private readonly services = new Map<string, CodeService>()
   /** Every request to each box, in order. */
-  private readonly sent = new Map<string, { class: string; failed: boolean; counts: boolean; calls: number }[]>()
-  private isWarm = false
+  private readonly sent = new Map<string, { class: string; failed: boolean; phase: Phase; calls: number }[]>()
+  private phase: Phase = 'ignored'
+  /** For how long each box has been under load, s. */
+  readonly loadedFor = new Map<string, number>()
   /** When the code last called a part, s. */
   private calledAt = 0
 
@@ -153,13 +188,15 @@ class Bench {
 
   private *send(boxes: readonly string[], job: Job): ProcessBody<Outcome> {
     for (const name of boxes) {
-      const call = { class: job.kind, failed: false, counts: this.isWarm, calls: 0 }
+      const call = { class: job.kind, failed: false, phase: this.phase, calls: 0 }
       const [sent, service] = [this.sent.get(name)!, this.services.get(name)!]
       const { setUps } = service.clients
       const place = sent.push(call) - 1
       const outcome = yield* service.call(job)
       // The requests of its set-up have reached the code before it.
-      for (let i = setUps; i < service.clients.setUps; i++) sent.splice(place, 0, { ...call, counts: false })
+      for (let i = setUps; i < service.clients.setUps; i++) sent.splice(place, 0, { ...call, phase: 'ignored' })
+      if (call.phase === 'loaded' && service.clients.setUps > setUps)
+        throw new Error(`${name} still needs set-ups, whose time would count too. Give the clients fewer keys.`)
       call.failed = outcome !== undefined
       if (call.failed) return outcome
     }
@@ -177,29 +214,55 @@ class Bench {
   *drive(name: string, requests: BoxRequests['requests'], { calls, timeLimit }: MeasureOptions): ProcessBody<void> {
     const { sim } = this
     let number = 0
-    for (const [count, isWarm] of [
-      [calls, false],
-      [calls, true],
-      [1, false],
+    for (const [count, phase] of [
+      [calls, 'ignored'],
+      [calls, 'single'],
+      [1, 'ignored'],
     ] as const) {
-      this.isWarm = isWarm
-      if (isWarm && number < calls / 2) this.cutShort.push(name)
-      for (let i = 0, end = sim.now + timeLimit; i < count && sim.now < end; i++) {
-        const job = Object.assign(new Job(number, sim.now), requests[number++ % requests.length])
-        const { index } = yield* sim.anyOf(this.send([name], job), sim.delay(longestCall))
-        if (index === 0) continue
-        throw new Error(
-          `${name} has not answered request ${job.number} within ${longestCall} s. It gets one request at a time here: check that it serves requests, and does not wait for further ones.`,
-        )
-      }
+      this.phase = phase
+      if (phase === 'single' && number < calls / 2) this.cutShort.push(name)
+      for (let i = 0, end = sim.now + timeLimit; i < count && sim.now < end; i++)
+        yield* this.request(name, requests, number++)
     }
   }
 
+  /** Sends further requests as a Poisson process. @param rate 1/s */
+  *load(name: string, requests: BoxRequests['requests'], rate: number, options: MeasureOptions): ProcessBody<void> {
+    const { sim, sent, loadedFor } = this
+    const before = new Map([...sent].map(([box, { length }]) => [box, length]))
+    const [start, stream] = [sim.now, sim.stream(`${name}.load`)]
+    let [due, count, number] = [start, 0, before.get(name)!]
+    const next = (): ProcessBody<void> => this.request(name, requests, number++)
+    function* client(): ProcessBody<void> {
+      while (count++ < options.calls && Math.max(sim.now, due) < start + options.timeLimit) {
+        yield* sim.until(Math.max(sim.now, (due += stream.exponential(1 / rate))))
+        yield* next()
+      }
+    }
+    this.phase = 'loaded'
+    yield* sim.allOf(Array.from({ length: mostOpen }, client))
+    for (const [box, { length }] of sent)
+      if (length > before.get(box)!) loadedFor.set(box, (loadedFor.get(box) ?? 0) + sim.now - start)
+    this.phase = 'ignored'
+    yield* next()
+  }
+
+  private *request(name: string, requests: BoxRequests['requests'], number: number): ProcessBody<void> {
+    const { sim } = this
+    const job = Object.assign(new Job(number, sim.now), requests[number % requests.length])
+    if ((yield* sim.within(longestCall, this.send([name], job))) !== timedOut) return
+    const advice =
+      ' It gets one request at a time here: check that it serves requests, and does not wait for further ones.'
+    throw new Error(
+      `${name} has not answered request ${number} within ${longestCall} s.${this.phase === 'loaded' ? '' : advice}`,
+    )
+  }
+
   /** @param cycles of each request to the box but the last */
-  callsTo(name: string, cycles: readonly Cycle[]): MeasuredCall[] {
+  callsTo(name: string, cycles: readonly Cycle[], phase: Phase): MeasuredCall[] {
     return workIn(cycles).flatMap((work, i) => {
       const sent = this.sent.get(name)![i]
-      if (sent?.counts !== true) return []
+      if (sent?.phase !== phase) return []
       const [, active, turns] = cycles[i]!
       const { class: kind, failed, calls } = sent
       return [{ work, turns: turns.map((turn) => (turn * work) / active), calls, class: kind, failed }]

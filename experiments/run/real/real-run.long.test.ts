@@ -191,6 +191,27 @@ describe('measuring work', () => {
     expect(requests.filter(({ work, turns }) => turns[1]! > work / 2).length).toBeGreaterThan(4)
   })
 
+  const overlapping = (action: string) =>
+    given('clients: { part: open-clients, rate: 1/s, calls: app }, app: { code: ./app.js, ENV }', {
+      'app.js': `${noting} let open = 0
+        export default async () => { note(++open); ${action}; await new Promise((done) => setTimeout(done, 50)); open-- }`,
+    })
+
+  it('lets requests overlap only under load, and at most 16', async () => {
+    const { study, spec, notes } = await overlapping('')
+    const { loaded } = (await measureWork(study.model, spec, { calls: 20, timeLimit: 1000, load: 100 }))!
+    expect((loaded as Exclude<typeof loaded, string>).get('app')!.calls).toHaveLength(20)
+    expect(new Set(notes().slice(0, 41))).toEqual(new Set([1]))
+    expect(Math.max(...(notes() as number[]))).toSatisfy((most: number) => most > 1 && most <= 16)
+  })
+
+  it('keeps the times of single requests if the code ends under load', async () => {
+    const { study, spec } = await overlapping('if (open > 1) process.exit(3)')
+    const { boxes, loaded } = (await measureWork(study.model, spec, { calls: 10, timeLimit: 1000, load: 100 }))!
+    expect(boxes.get('app')).toHaveLength(10)
+    expect(loaded).toContain('has exited with code 3')
+  })
+
   it('sends the set-up first, and judges responses by "expect"', async () => {
     const app = `import http from 'node:http'
       http.createServer(({ url }, response) => response.end(JSON.stringify({ token: 'abc', url }))).listen(80)`

@@ -31,7 +31,7 @@ function reportUtilisation(send: (level: number) => void): void {
   }, interval)
 }
 
-/** Notes the work of this process from the start of each request to the start of the next. They have to come one at a time. */
+/** Notes the work of this process from the start of each request to the start of the next. */
 class CycleMeter {
   readonly cycles: Cycle[] = []
   /** Both clocks at the start of this request, and the second at the start of this turn, s. */
