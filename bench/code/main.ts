@@ -59,6 +59,7 @@ const drainings: Readonly<Record<string, Way>> = {
 
 const rounds = Number(process.argv[2] ?? 7)
 const rate = 1000
+const programs = join(packageRoot, 'bench', 'code', 'programs')
 const around = (calls: string) =>
   ({
     clients: { part: 'open-clients', rate, keys: 'zipf(1000, 1)', calls },
@@ -66,7 +67,7 @@ const around = (calls: string) =>
   }) as const
 
 async function withCode(code: string, run: string | undefined, request = '/'): Promise<Model> {
-  const bundle = await buildBundle(join(packageRoot, 'bench', 'code', 'programs'), { code })
+  const bundle = await buildBundle(programs, { code })
   const kind = codePart({ name: 'app', bundle, run })
   const parts = { ...around('app'), app: { part: kind.name, request, calls: 'server' } }
   return system({ name: 'bench/code', title: code, parts }, [kind])
@@ -99,6 +100,31 @@ const bare = system({ name: 'bench/parts', title: 'parts', parts: around('server
 const beyondParts = (model: Model, requests: number) => async (): Promise<number> =>
   (await perRequest(model, requests)) - (await perRequest(bare, requests))
 
+const table = 'CREATE TABLE stock (id int PRIMARY KEY, n int); INSERT INTO stock SELECT generate_series(0, 999), 0'
+const sqlBundle = await buildBundle(programs, { code: 'sql.mjs' })
+
+/** Ten clients without pauses, on a real database. @param horizon s @returns the time of the run, µs */
+async function withSql(run: string, horizon: number): Promise<{ time: number; statements: number }> {
+  const databases = { server: { part: 'server', scripts: [{ path: 'table.sql', text: table }] } }
+  const kind = codePart({ name: 'app', bundle: sqlBundle, run, databases })
+  const clients = { part: 'closed-clients', number: 10, think: '0s', calls: 'app' }
+  const parts = { ...around('app'), clients, app: { part: kind.name, calls: 'server' } }
+  const model = system({ name: 'bench/sql', title: run, parts }, [kind])
+  let statements = NaN
+  const time = await timeOf((done) => {
+    const { responses } = simulate(model, { parameters: {}, seed: '1', replication: 0, warmUp: 0, horizon })
+    if (responses['clients.success'] !== 1) throw new Error(`${run}: not all requests have succeeded.`)
+    statements = responses['server.calls']! * horizon
+    done()
+  })
+  return { time, statements }
+}
+
+const perStatement = (run: string, horizon: number) => async (): Promise<number> => {
+  const [short, long] = [await withSql(run, 0.2), await withSql(run, horizon)]
+  return (long.time - short.time) / (long.statements - short.statements)
+}
+
 const rows: [what: string, measure: () => Promise<number>, bar?: number][] = [
   ['a fetch through p-retry', beyondParts(await withCode('retry.mjs', 'plain'), 100_000), 25],
   ['the same with AbortSignal.timeout', beyondParts(await withCode('retry.mjs', 'timed'), 100_000), 25],
@@ -108,6 +134,10 @@ const rows: [what: string, measure: () => Promise<number>, bar?: number][] = [
     500,
   ],
   ['a response through the package openai', beyondParts(await withCode('openai.mjs', undefined), 5000), 1000],
+  ['the start of a run with sql', async () => (await withSql('single', 0.02)).time, 1.5e6],
+  ['a statement on one row', perStatement('single', 4), 1000],
+  ['the same in ten overlapping transactions', perStatement('overlapping', 4), 1000],
+  ['the same where all ten wait for one row', perStatement('hotRow', 20), 1000],
   ...Object.entries(drainings).map(([way, drain]): (typeof rows)[number] => [
     `three promise jobs, settled by ${way}`,
     async () => (await timeOf((done) => drain(200_000, done))) / 200_000,
@@ -120,6 +150,8 @@ for (let round = 0; round <= rounds; round++)
   for (const [i, [, measure]] of rows.entries()) times[i]!.push(await measure())
 for (const [i, [what, , bar]] of rows.entries()) {
   const time = median(times[i]!.slice(1))
-  console.log(`${time.toPrecision(3).padStart(6)} µs  ${what}${bar === undefined ? '' : ` (at most ${bar})`}`)
+  console.log(
+    `${String(Number(time.toPrecision(3))).padStart(7)} µs  ${what}${bar === undefined ? '' : ` (at most ${bar})`}`,
+  )
   if (time > (bar ?? Infinity)) process.exitCode = 1
 }

@@ -222,12 +222,13 @@ export class Backend {
   /** With `sql`: tries the statement until it need not wait. @returns never, if the server has crashed meanwhile */
   private async evaluate(statement: Statement, bytes: Buffer): Promise<Result | SqlError> {
     const { sim } = this.connection.hosts.host
-    let [slept, since, lock] = [0, 0, undefined as string | undefined]
+    let [slept, since, last] = [0, 0, undefined as Wait | undefined]
     while (!this.isReleased) {
       const what = `sends "${statement.plain.slice(0, 80)}"`
-      const outcome = this.refusing(what, () => this.sql!.execute(statement, bytes, slept))
+      const outcome = this.refusing(what, () => this.sql!.execute(statement, bytes, slept, last))
       if (!('holders' in outcome)) return outcome
-      if (outcome.lock !== lock) [since, lock] = [sim.now, outcome.lock]
+      if (outcome.lock !== last?.lock) since = sim.now
+      last = outcome
       slept += outcome.sleep ?? 0
       const error = await this.wait(outcome, sim.now - since)
       if (error !== undefined) return error

@@ -1,9 +1,9 @@
-import type { Database, Lock, Session, Wait } from './database.ts'
+import type { Database, Lock, RowLock, Session, Wait } from './database.ts'
 import type { Engine } from './engine.ts'
 import type { Hooks } from './hooks.ts'
 
 /** @source PostgreSQL 19: locktag.h, lockdefs.h, transam.h, guc.h, wait_classes.h, latch.h and htup_details.h */
-const lockTypes = { relation: 0, transaction: 5, advisory: 10 }
+const lockTypes = { relation: 0, tuple: 4, transaction: 5, advisory: 10 }
 const lockModes = { accessShare: 1, rowExclusive: 3, share: 5 }
 /** For each mode, from ACCESS SHARE to ACCESS EXCLUSIVE, those with which it conflicts. */
 const conflicting = ['', '8', '78', '5678', '45678', '34678', '345678', '2345678', '12345678']
@@ -26,6 +26,8 @@ export class Attempt implements Hooks {
   private readonly session: Session
   private slept: number
   private lastLock = { type: 0, id: 0 }
+  /** PostgreSQL holds a lock on a tuple only while it is about to wait for that row. */
+  private row: RowLock | undefined = undefined
 
   /** @param slept the time that earlier attempts have spent in `pg_sleep`, s */
   constructor(database: Database, session: Session, slept: number) {
@@ -57,6 +59,12 @@ export class Attempt implements Hooks {
     const type = engine.memory.HEAPU8[tag + 14]!
     // A transaction may lock its own id on the way to another lock.
     if (type !== lockTypes.transaction || mode === lockModes.share) this.lastLock = { type, id: engine.word(tag) }
+    if (type === lockTypes.tuple)
+      this.row = {
+        table: engine.word(tag + 4),
+        ctid: `(${engine.word(tag + 8)},${engine.word(tag + 12) & 0xffff})`,
+        mode,
+      }
     const isOfUser = engine.word(tag + 4) >= firstUserOid
     if (type === lockTypes.relation) this.locksTable ||= mode > lockModes.rowExclusive - Number(!isOfUser)
     const isAdvisory = type === lockTypes.advisory
@@ -87,7 +95,9 @@ export class Attempt implements Hooks {
 
   LockRelease(tag: number, mode: number): number | void {
     const { session } = this
-    if (this.engine.memory.HEAPU8[tag + 14] !== lockTypes.advisory) return undefined
+    const type = this.engine.memory.HEAPU8[tag + 14]
+    if (type === lockTypes.tuple) this.row = undefined
+    if (type !== lockTypes.advisory) return undefined
     const index = session.sessionLocks.findIndex((held) => held.key === this.keyOf(tag) && held.mode === mode)
     if (index >= 0) session.sessionLocks = session.sessionLocks.toSpliced(index, 1)
     return Number(index >= 0)
@@ -105,7 +115,7 @@ export class Attempt implements Hooks {
     const { type, id } = this.lastLock
     const holders = type === lockTypes.transaction ? [database.parked.get(id) ?? []].flat() : database.parked.values()
     const others = [...new Set(holders)].filter((holder) => holder !== this.session)
-    this.interrupt({ lock: `${type} ${id}`, holders: event >>> 24 === waitClasses.lock ? others : [] })
+    this.interrupt({ lock: `${type} ${id}`, row: this.row, holders: event >>> 24 === waitClasses.lock ? others : [] })
   }
 
   set_config_with_handle(nameAt: number, valueAt: number, source: number, action: number): void {

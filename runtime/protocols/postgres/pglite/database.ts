@@ -10,12 +10,14 @@
  * transaction that cannot be parked is *pinned*: all others wait for its end, and the run warns of that.
  * @module
  */
+import { isDeepStrictEqual } from 'node:util'
 import type { Simulation } from '../../../../engine/index.ts'
 import type { Remark } from '../../../../models/contract/metrics/remarks.ts'
 import { onRunEnd } from '../../../../models/contract/metrics/run-end.ts'
 import { sharedBy } from '../../../../models/systems/calls/seen.ts'
 import { CodeError } from '../../../node/code-error.ts'
 import type { SessionState } from '../state.ts'
+import { message } from '../wire.ts'
 import { Engine } from './engine.ts'
 import { bytesOf, snapshotOf, type SqlSetting } from './snapshot.ts'
 
@@ -45,12 +47,21 @@ export interface Session {
   park(): void
 }
 
+/** A version of a row, and the mode in which a statement wants to lock it. */
+export interface RowLock {
+  /** Its object id. */
+  readonly table: number
+  readonly ctid: string
+  readonly mode: number
+}
+
 /** Why a statement cannot run yet. */
 export interface Wait {
   /** The lock; undefined for `pg_sleep`, and for a wait for a pinned transaction. */
   readonly lock?: string
   /** In which it asks for a `Lock`. */
   readonly mode?: number
+  readonly row?: RowLock | undefined
   /** Whether the holders only wait for the lock too, in front of it. */
   readonly isQueued?: boolean
   /** It is repeated when one of these releases something. */
@@ -94,6 +105,8 @@ export class Database {
   applied: string | undefined = undefined
   /** What ALTER DATABASE and ALTER ROLE have set: the role or empty text, the name and the value. */
   private defaults: string[][] = []
+  /** The latest wait for a row that has passed to a new holder, and the wait for that holder. */
+  private handOver: { readonly from: Wait; readonly to: Wait } | undefined = undefined
   private name: string | undefined = undefined
   /** Statements since the warm-up that have waited for a pinned transaction, and why the first had to. */
   private heldUp = { count: 0, cause: '' }
@@ -153,8 +166,28 @@ export class Database {
     this.applied = this.owner === undefined ? sql : undefined
   }
 
+  /** Notes that a statement has to wait again, if that is for the same row. */
+  noteHandOver(from: Wait, to: Wait): void {
+    const { row } = from
+    if (row === undefined || row.table !== to.row?.table || row.mode !== to.row.mode || this.owner !== undefined) return
+    const latest = this.engine.send(message('Q', [`SELECT currtid2(${row.table}::regclass::text, '${row.ctid}')`]))
+    if (latest.texts[0]?.[0] === to.row.ctid) this.handOver = { from, to }
+  }
+
+  /**
+   * As in PostgreSQL, those who wait for a row follow it to its next holder. Once one of them has found that holder, the others
+   * need not repeat their statements, so the cost of a release does not grow with the queue.
+   * @returns the wait that follows one that has ended, if that is known
+   */
+  waitAfter({ lock, row }: Wait, session: Session): Wait | undefined {
+    if (this.handOver === undefined) return undefined
+    const { from, to } = this.handOver
+    return lock === from.lock && isDeepStrictEqual(row, from.row) && !to.holders.includes(session) ? to : undefined
+  }
+
   /** Wakes those who wait for a session. */
   released(holder: Session): void {
+    if (this.handOver?.to.holders.includes(holder)) this.handOver = undefined
     for (const { holders, wake } of this.waiting.values()) if (holders.includes(holder)) wake()
   }
 

@@ -12,6 +12,10 @@ const scenarios: Readonly<Record<string, string>> = {
     b TABLE t | a TABLE t | a COMMIT | b TABLE t | a BEGIN | a DELETE FROM t | b TABLE t | a TABLE t | a ROLLBACK | a TABLE t`,
   'a writer waits for a row': `a BEGIN | a UPDATE t SET n = n + 1 | b& UPDATE t SET n = n * 10 RETURNING n | c TABLE t
     a UPDATE t SET n = n + 1 | a COMMIT | b TABLE t`,
+  'a queue follows its row from holder to holder': `a BEGIN | a UPDATE t SET n = 1 WHERE id = 1 | b BEGIN | b& UPDATE t SET n = n + 10 WHERE id = 1
+    c& UPDATE t SET n = n + 100 WHERE id = 1 | d& UPDATE t SET n = n + 1000 WHERE id = 1 | a ROLLBACK | b TABLE t | b COMMIT | c SELECT 1 | d TABLE t`,
+  'a queue does not follow to another row': `a BEGIN | a DELETE FROM t WHERE id = 1 | b BEGIN | b SELECT * FROM t WHERE id = 2 FOR UPDATE
+    c& DELETE FROM t | d& DELETE FROM t WHERE id = 1 | a COMMIT | d TABLE t | b COMMIT | c TABLE t`,
   'an insert waits for an equal key': `a BEGIN | a INSERT INTO t VALUES (3, 1) | b& INSERT INTO t VALUES (3, 2) | a COMMIT
     a BEGIN | a INSERT INTO t VALUES (4, 1) | b& INSERT INTO t VALUES (4, 2) | a ROLLBACK | b TABLE t`,
   'NOWAIT, SKIP LOCKED and lock_timeout': `a BEGIN | a SELECT * FROM t WHERE id = 1 FOR UPDATE | b SELECT * FROM t FOR UPDATE NOWAIT
@@ -87,8 +91,8 @@ const body = `
   const logs = {}
   for (const [name, steps] of Object.entries(all)) {
     // Answers on two connections can come in either order, so a notification is noted after a step of its own connection.
-    const [log, heard, pending] = [[], { a: [], b: [], c: [] }, {}]
-    const clients = { a: await connect(heard.a), b: await connect(heard.b), c: await connect(heard.c) }
+    const [log, heard, pending] = [[], { a: [], b: [], c: [], d: [] }, {}]
+    const clients = { a: await connect(heard.a), b: await connect(heard.b), c: await connect(heard.c), d: await connect(heard.d) }
     await clients.a.query('DROP TABLE IF EXISTS t, u; CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 0), (2, 0)')
     for (const [index, step] of steps.split(/[|\\n]/).entries()) {
       const [, who, isLeft, text] = /(.)(&?) (.*)/.exec(step.trim())

@@ -62,9 +62,9 @@ export class SqlSession implements Session {
 
   /**
    * Runs a statement now, unless it has to wait. After an error, call `rollBack`.
-   * @param bytes its messages @param slept the time that it has spent in `pg_sleep`, s
+   * @param bytes its messages @param slept the time that it has spent in `pg_sleep`, s @param ended its last wait
    */
-  execute(statement: Statement, bytes: Buffer, slept: number): Result | SqlError | Wait {
+  execute(statement: Statement, bytes: Buffer, slept: number, ended: Wait | undefined): Result | SqlError | Wait {
     const { database, engine, state } = this
     const { command, words } = statement
     this.check(words)
@@ -77,8 +77,11 @@ export class SqlSession implements Session {
       state.changes.push({ kind: command === 'LISTEN' ? 'listen' : 'unlisten', channel: lastName(statement) })
       return state.status === 'I' ? (this.publish(), { tag: command }) : { tag: command }
     }
+    const next = ended && database.waitAfter(ended, this)
+    if (next !== undefined) return this.checked(next, statement)
     if (!this.isOpen) this.resume()
     const result = this.attempt(statement, bytes, slept)
+    if (ended !== undefined && 'holders' in result) database.noteHandOver(ended, result)
     if (!('tag' in result)) return result
     if (state.status === 'I' && command === 'BEGIN') {
       state.status = 'T'
