@@ -47,7 +47,7 @@ export class CodeService implements Service {
     this.name = name
     this.sim = sim
     this.setting = setting
-    this.findings = sharedBy(sim, `${poolOf(name)}.code`, () => new Findings(sim, poolOf(name), setting.bundle))
+    this.findings = sharedBy(sim, `${poolOf(name)}.code`, () => new Findings(sim, poolOf(name), setting))
     this.host = this.start()
     onRunEnd(sim, { remarks: () => this.checkProgress(), close: () => this.host.end() })
   }

@@ -30,6 +30,16 @@ it.each([
   expect(warningsOf(await runCode(source, { parts, horizon: 1 }))).toMatch(advice)
 })
 
+it('a 404 after a query without rows points to the database, and not to the request', async () => {
+  const source = `import pg from 'pg'
+    const pool = new pg.Pool({ host: 'db' })
+    export default async () => (await pool.query('SELECT * FROM users')).rows[0] ?? new Response('', { status: 404 })`
+  const around = { ...parts, app: { calls: 'db' }, db: { part: 'station', work: '1ms' } }
+  expect(warningsOf(await runCode(source, { parts: around, horizon: 1 }))).toMatch(
+    /the status 404\. The code lacked rows from db.*\nThe query "SELECT \* FROM users" never got a row/,
+  )
+})
+
 it('an exit at the start points to the settings of the box', async () => {
   expect(await failureOf('if (!process.env.DATABASE_URL) process.exit(1)')).toContain(
     'calls process.exit(1). If it starts in Node, check "env"',

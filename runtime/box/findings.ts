@@ -5,7 +5,9 @@ import type { CodeBundle } from '../bundle/bundle.ts'
 import { placeIn } from '../bundle/places.ts'
 import type { HttpResponse } from '../network/message.ts'
 import { thrownText } from '../node/code-error.ts'
+import { gapsOf } from '../protocols/postgres/gaps.ts'
 import { jsonOf, memberAt } from './expectation.ts'
+import type { BoxSetting } from './runner.ts'
 
 /** How a request has failed: with a status, with what was thrown, or by a condition of `expect`. */
 export type Problem = number | { readonly error?: unknown; readonly unmet?: string }
@@ -20,7 +22,8 @@ function isMistake(problem: Problem): boolean {
 
 function adviceOnStatus(status: number): string {
   if (status === 401 || status === 403) return 'Give "request" of the box a line with a header, or log in with "setUp"'
-  if (status === 429 || status === 503) return 'It limits or sheds its load, or passes on that a part behind it does'
+  if (status === 429 || status === 503)
+    return 'It limits or sheds its load, or passes on that a part behind it does. A refused request has still done its "work", so put only the time before that decision there'
   if (status < 500) return 'Check "request" of the box, which is the request that its server gets'
   return 'If the code reads a response, declare its body under "respond". "meanwhile run --trace-code -" shows what it logs'
 }
@@ -58,8 +61,10 @@ export class Findings {
   private limited = 0
   private hasKeys = false
 
-  constructor(sim: Simulation, name: string, bundle: CodeBundle) {
-    const texts = (): string[] => [this.ofLateServer(name), this.ofFailures(name, bundle), this.ofClients(name)].flat()
+  constructor(sim: Simulation, name: string, { bundle, services }: BoxSetting) {
+    const withoutRows = (): string | undefined => services.find((one) => gapsOf(sim, one.name).lacksRows)?.name
+    const texts = (): string[] =>
+      [this.ofLateServer(name), this.ofFailures(name, bundle, withoutRows()), this.ofClients(name)].flat()
     onRunEnd(sim, { remarks: () => texts().map((text) => ({ kind: 'code', subject: name, text })) })
     sim.onWarmUpEnd(() => (this.before = { all: this.all, failures: this.failures }))
   }
@@ -95,7 +100,8 @@ export class Findings {
     return [withErrors > 0 ? errors : [], limited > 0 && !hasKeys ? address : []].flat()
   }
 
-  private ofFailures(name: string, bundle: CodeBundle): string[] {
+  /** @param withoutRows a database from which the code has lacked rows */
+  private ofFailures(name: string, bundle: CodeBundle, withoutRows: string | undefined): string[] {
     const { all, failures, mistakes, first, before } = this
     const measured = all - before.all
     const haveAllFailed = failures === all || (measured > 0 && failures - before.failures === measured)
@@ -106,14 +112,17 @@ export class Findings {
         : failures === all
           ? `All ${all} requests to ${name}`
           : `After the warm-up, all ${measured} requests to ${name}`
-    return [`${count} failed, the first with ${described(first, bundle)}.`]
+    const [what, advice] = described(first, bundle)
+    const mayLackRows = withoutRows !== undefined && (typeof first !== 'number' || first === 404 || first === 500)
+    const cause = `The code lacked rows from ${withoutRows}, which can be the cause: see the warning on that`
+    return [`${count} failed, the first with ${what}. ${mayLackRows ? cause : advice}.`]
   }
 }
 
-function described(problem: Problem, bundle: CodeBundle): string {
-  if (typeof problem === 'number') return `the status ${problem}. ${adviceOnStatus(problem)}`
+function described(problem: Problem, bundle: CodeBundle): [what: string, advice: string] {
+  if (typeof problem === 'number') return [`the status ${problem}`, adviceOnStatus(problem)]
   const { error, unmet } = problem
-  if (unmet !== undefined) return `a response that does not meet ${unmet}. Check "expect" of the box`
+  if (unmet !== undefined) return [`a response that does not meet ${unmet}`, 'Check "expect" of the box']
   const place = placeIn(bundle, (error as Error | undefined)?.stack) ?? bundle.entry
-  return `${thrownText(error)} (${place}). ${adviceOn(thrownText(error))}`
+  return [`${thrownText(error)} (${place})`, adviceOn(thrownText(error))]
 }

@@ -37,6 +37,11 @@ class Gaps {
     if (selected.length > 0 && rows.length > 0 && !rows.some(fits)) this.misfit ??= statement
   }
 
+  /** Whether the code has lacked rows that it may need. */
+  get lacksRows(): boolean {
+    return this.misfit !== undefined || [...this.empty.values()].some((count) => count > 0)
+  }
+
   private remarks(part: string): Remark[] {
     const quoted = (sql: string): string => `"${sql.length > 120 ? `${sql.slice(0, 60)} ... ${sql.slice(-55)}` : sql}"`
     const remedy = `Give ${part} a database with "sql: [schema.sql, seed.sql]"`
