@@ -1,4 +1,5 @@
 import type { Simulation } from '../../../engine/index.ts'
+import type { ParkingService } from '../../systems/calls/attempt.ts'
 import { calledBy } from '../../systems/calls/calls.ts'
 import { clientMetrics, clientSigns, ClientsSeen, Request } from '../../systems/calls/clients-seen.ts'
 import { type PartOptions, readOptions } from '../../systems/parts/options.ts'
@@ -24,14 +25,16 @@ export class OpenClients {
     const { name } = options
     const { rate, pace } = readOptions(name, parameters, options)
     this.name = name
-    const next = calledBy(sim, options)
+    const next: ParkingService = calledBy(sim, options)
     const describe = describer(sim, options)
     this.seen = new ClientsSeen(sim, name, options.classes)
     this.source = new Arrivals(sim, name, { rate, pace }, (number) => {
       const request = new Request(number, sim.now, this.seen)
       this.seen.inside++
       describe(request)
-      sim.begin(next.call(request), request)
+      // A long queue stores the request as numbers: see `station/shelf.ts`.
+      const called = next.routeCall?.(request) ?? next
+      if (called.parkRequest?.(request) !== true) sim.begin(called.call(request), request)
     })
   }
 

@@ -1,4 +1,5 @@
 import { OrphanedCall, type Parking, TimedCaller } from '../../systems/calls/attempt.ts'
+import { type ClientsSeen, Request } from '../../systems/calls/clients-seen.ts'
 import type { Job } from '../../systems/calls/job.ts'
 
 /** Rows of the largest block and of the first: a long queue is never copied, and a short one takes little memory. */
@@ -47,7 +48,7 @@ interface Keeper<Waiter> {
   takeOut(records: Records<Waiter>, index: number): void
 }
 
-/** A block of rows. Each has the arrival time and the work of a visit, and its waiter or, once it is abandoned, its job's fields. */
+/** A block of rows. Each has the arrival time and the work of a visit, and its waiter, its job's fields or both. */
 export class Records<Waiter> implements Parking {
   /** The rows in [first, last) are waiting, except those that were cancelled. */
   first = 0
@@ -103,8 +104,8 @@ export class Records<Waiter> implements Parking {
     }
   }
 
-  /** Stores what is needed to rebuild the job after it is abandoned. */
-  describe(index: number, job: Job, attempt: number, onLate: () => void): void {
+  /** Stores what is needed to rebuild the job. @param onLate of a call that may be abandoned */
+  describe(index: number, job: Job, attempt: number, onLate?: () => void): void {
     this.numbers[index * NUMBERS + NUMBER] = job.number
     this.numbers[index * NUMBERS + ENTERED_AT] = job.enteredAt
     this.numbers[index * NUMBERS + ATTEMPT] = attempt
@@ -114,7 +115,7 @@ export class Records<Waiter> implements Parking {
     this.priority.set(index, job.priority)
     this.write.set(index, job.write)
     this.deadline.set(index, job.deadline)
-    this.onLate.set(index, onLate)
+    if (onLate !== undefined) this.onLate.set(index, onLate)
   }
 
   /** The caller has timed out: the row keeps its job's fields and drops the caller, which can then be collected. */
@@ -165,7 +166,18 @@ export class Records<Waiter> implements Parking {
     const { numbers } = this
     const from = index * NUMBERS
     const job = new OrphanedCall(numbers[from + NUMBER]!, numbers[from + ENTERED_AT]!, this.onLate.at(index))
-    job.attempt = numbers[from + ATTEMPT]!
+    return this.described(job, index)
+  }
+
+  /** Rebuilds a parked request. */
+  requestAt(index: number, clients: ClientsSeen): Request {
+    const { numbers } = this
+    const from = index * NUMBERS
+    return this.described(new Request(numbers[from + NUMBER]!, numbers[from + ENTERED_AT]!, clients), index)
+  }
+
+  private described<J extends Job>(job: J, index: number): J {
+    job.attempt = this.numbers[index * NUMBERS + ATTEMPT]!
     job.key = this.key.at(index)
     job.kind = this.kind.at(index)
     job.size = this.bytes.at(index)

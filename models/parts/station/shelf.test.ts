@@ -98,6 +98,42 @@ it('makes the same run whether calls are parked in a long queue or made as objec
   fc.assert(fc.property(settings, same), { seed: 1, numRuns: 25 })
 })
 
+/** Two stations that open-loop clients overload for a while, directly and through a balancer. */
+function flooded(room: number, plainly: boolean): { parked: number; run: unknown } {
+  const sim = new Simulation({ seed: 'requests', fingerprint: true })
+  const jobs: unknown[] = []
+  const call: Service['call'] = (job) => (jobs.push(Object.entries(job).filter(([key]) => key !== 'clients')), answered)
+  let parked = 0
+  const stations = ['one', 'two'].map((name) => {
+    const station = new Station(sim, { name, room, work: 'exponential(15ms)', calls: { name: 'log', inside: 0, call } })
+    const { shelf } = station
+    const { parkRequest } = shelf
+    shelf.parkRequest = (request) => (parked++, parkRequest.call(shelf, request))
+    if (plainly) station.call = station.call.bind(station)
+    return station
+  })
+  const calls = new Balancer(sim, { name: 'balancer', policy: 'least-loaded', calls: stations })
+  const varied = { class: 'page', keys: 'uniform(0, 9)', size: 'uniform(1, 9)', priority: 'uniform(0, 2)', writes: 0.3 }
+  const clients = [
+    new OpenClients(sim, { name: 'varied', rate: 300, ...varied, calls }),
+    new OpenClients(sim, { name: 'direct', rate: 50, calls: stations[0]! }),
+    new OpenClients(sim, { name: 'prompts', rate: 20, promptTokens: 100, calls }),
+  ]
+  sim.run(3)
+  const { censored } = sim.inspect()
+  for (const one of clients) one.pace = 0.1
+  sim.run(15)
+  const latencies = clients.map(({ seen }) => [seen.meanLatency, seen.success, seen.unfinished])
+  const waits = stations.map(({ seen }) => [seen.meanWait, seen.meanTime, seen.queueLength])
+  return { parked, run: { fingerprint: sim.fingerprint, jobs, latencies, waits, censored } }
+}
+
+it.each([Infinity, 80])('makes the same run whether requests are parked or stay objects, with room for %d', (room) => {
+  const [parking, plain] = [flooded(room, false), flooded(room, true)]
+  expect([parking.parked > 100, plain.parked]).toEqual([true, 0])
+  expect(parking.run).toEqual(plain.run)
+})
+
 it('works as long as its law says, though it looks at what it has drawn only when the work begins', () => {
   const sim = new Simulation({ seed: 'lazy' })
   const station = new Station(sim, { name: 'station', work: 'lognormal(1s, 2)' })

@@ -2,20 +2,22 @@
  * Long queues of a station. Behind the first 32, a waiting job is a row of numbers (`records.ts`), not an object: under overload
  * millions wait, and the garbage collector would copy them all. The `Visit` is rebuilt when the job is served or cancelled.
  *
- * A row is waited for by a `Ticket` (an ordinary call), by a `TimedCaller` (a parked attempt), or by nobody (an abandoned call).
+ * A row is waited for by a `Ticket` (an ordinary call), by a `TimedCaller` (a parked attempt), by open-loop clients
+ * (a parked request), or by nobody (an abandoned call).
  * Invariant: `length` is the number of rows that are not cancelled, and they leave in the order of the plain queue.
  * A visit that a process waits for is never stored. `shelf.test.ts` compares the results with those of the plain queue.
  * @module
  */
 import type { Begun, EndListener, Shelf } from '../../../engine/index.ts'
 import { AbandonableCall, type Parking, type TimedCaller } from '../../systems/calls/attempt.ts'
+import { ClientsSeen, type Request } from '../../systems/calls/clients-seen.ts'
 import { Job } from '../../systems/calls/job.ts'
 import type { Outcome } from '../../systems/calls/service.ts'
 import { Records } from './records.ts'
 import { type Host, Visit } from './visit.ts'
 
 /** Who waits for a visit on the shelf. */
-type Waiting = Ticket | TimedCaller
+type Waiting = Ticket | TimedCaller | ClientsSeen
 
 /** The handle that a caller holds of a visit on the shelf. */
 class Ticket implements Begun<Outcome> {
@@ -96,6 +98,15 @@ export class VisitShelf implements Shelf<Visit> {
     return records
   }
 
+  /** Stores a request of open-loop clients, whose object can then be collected while it is young. */
+  parkRequest(request: Request): void {
+    const { station } = this
+    const records = this.room()
+    records.push(station.clock.now, station.drawLazily(), request.clients)
+    records.describe(records.newest, request, request.attempt)
+    this.length++
+  }
+
   put(visit: Visit): boolean {
     const { job } = visit
     if (!(job instanceof AbandonableCall && job.isOrphaned && visit.listener === job)) return false
@@ -167,8 +178,9 @@ export class VisitShelf implements Shelf<Visit> {
   }
 
   /** Rebuilds the job and its visit. @param caller undefined if the call was abandoned */
-  private remake(records: Records<Waiting>, index: number, caller: TimedCaller | undefined): Visit {
-    const job = caller?.unpark() ?? records.orphanAt(index)
+  private remake(records: Records<Waiting>, index: number, caller: TimedCaller | ClientsSeen | undefined): Visit {
+    const job =
+      caller instanceof ClientsSeen ? records.requestAt(index, caller) : (caller?.unpark() ?? records.orphanAt(index))
     job.waits = true
     const visit = new Visit(this.station, job).restore(job)
     if (job instanceof AbandonableCall) job.work = visit

@@ -7,9 +7,10 @@ import {
   type Simulation,
   type TimeWeighted,
 } from '../../../engine/index.ts'
-import type { Parking, TimedCaller } from '../../systems/calls/attempt.ts'
+import { isPlain, type Parking, type TimedCaller } from '../../systems/calls/attempt.ts'
 import type { Options } from '../../systems/parts/called-part.ts'
 import { calledBy } from '../../systems/calls/calls.ts'
+import type { Request } from '../../systems/calls/clients-seen.ts'
 import type { Job } from '../../systems/calls/job.ts'
 import { readOptions } from '../../systems/parts/options.ts'
 import { poolOf, sharedBy } from '../../systems/calls/seen.ts'
@@ -132,13 +133,26 @@ export class Station extends Occupied implements Service {
     return this.rules === undefined ? new Visit(this, job) : new RuledVisit(this, this.rules, job)
   }
 
-  /** See `ParkingService`. Faults and observers replace `call`, and have to see every call. */
+  /** See `ParkingService`. */
   parkCall(caller: TimedCaller): Parking | undefined {
-    const isPlain = this.call === ownCall && this.blocker === undefined && this.rules === undefined
-    if (!isPlain || this.blocked !== undefined || this.inside >= this.room) return undefined
-    if (!this.servers.joinShelf()) return undefined
+    return this.admitToShelf() ? this.shelf.park(caller) : undefined
+  }
+
+  /** See `ParkingService`. */
+  parkRequest(request: Request): boolean {
+    if (!isPlain(request) || !this.admitToShelf()) return false
+    this.shelf.parkRequest(request)
+    return true
+  }
+
+  /** Counts a job that is about to be parked. @returns false if the queue is short, or the job needs a visit */
+  private admitToShelf(): boolean {
+    // Faults and observers replace `call`, and have to see every call.
+    const canPark = this.call === ownCall && this.blocker === undefined && this.rules === undefined
+    if (!canPark || this.blocked !== undefined || this.inside >= this.room) return false
+    if (!this.servers.joinShelf()) return false
     this.inside++
-    return this.shelf.park(caller)
+    return true
   }
 
   override jobsHeld(): [number, number] {

@@ -8,6 +8,7 @@
  * @module
  */
 import { type Begun, type EndListener, Order, Procedure, type Simulation } from '../../../engine/index.ts'
+import type { Request } from './clients-seen.ts'
 import { Job } from './job.ts'
 import type { Failure, Outcome, Service } from './service.ts'
 
@@ -128,6 +129,8 @@ export interface ParkingService extends Service {
   routeCall?(job: Job): ParkingService
   /** Queues the present attempt of a caller. @returns undefined if that has to be an ordinary call */
   parkCall?(caller: TimedCaller): Parking | undefined
+  /** Queues a request that nothing else refers to. @returns false if that has to be an ordinary call */
+  parkRequest?(request: Request): boolean
 }
 
 /** Makes calls with a time-out, one at a time. */

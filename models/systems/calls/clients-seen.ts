@@ -75,7 +75,7 @@ export class ClientsSeen extends Occupied {
 
 /** A job that reports its end to its clients. */
 export class Request extends Job implements EndListener<Outcome> {
-  private readonly clients: ClientsSeen
+  readonly clients: ClientsSeen
   private hasEnded = false
 
   constructor(number: number, enteredAt: number, clients: ClientsSeen) {
