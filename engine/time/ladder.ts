@@ -197,7 +197,7 @@ export abstract class Ladder extends SortedBatch {
   }
 }
 
-/** Lists of buckets that are followed side by side. */
+/** Lists of buckets that are followed side by side, at most. */
 const LISTS = 8
 /** Events that are read ahead at most: what they need has to fit into the fast caches. */
 const EVENTS = 128
@@ -219,8 +219,11 @@ class ReadAhead {
     let found = 0
     let bucket = rung.current
     // `~slot >>> 31` is 1 for a slot and 0 for the end of a list. A branch would have to wait for each read.
-    for (; bucket < buckets && count < LISTS; bucket++) count += ~(slots[count] = heads[bucket]!) >>> 31
+    for (; bucket < buckets && count < rung.lists; bucket++) count += ~(slots[count] = heads[bucket]!) >>> 31
     for (let i = 0; i < count && count < EVENTS; i++) count += ~(slots[count] = link[slots[i]!]!) >>> 31
+    // Fewer lists where buckets are full, so that each is read to its end.
+    if (count >= EVENTS) rung.lists = Math.max(1, rung.lists - 1)
+    else if (2 * count < EVENTS) rung.lists = Math.min(LISTS, rung.lists + 1)
     // Each step has a loop of its own, so that many of its reads are under way at the same time.
     let bodies = 0
     for (let i = 0; i < count; i++) {

@@ -22,6 +22,8 @@ export class Rung {
   overflow = -1
   /** First bucket whose events have not been prefetched into the processor cache; ladder.ts advances it. */
   unread = 0
+  /** Non-empty buckets that are prefetched together; ladder.ts adapts it. */
+  lists = 8
   /** Number of buckets in use; `heads` may be longer. */
   buckets = 0
   /** First slot of each bucket, -1 for an empty one. */
