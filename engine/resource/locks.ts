@@ -3,7 +3,7 @@ import { checkOptions, type OptionNames } from '../options.ts'
 import type { Counter } from '../monitor/counter.ts'
 import type { TimeWeighted } from '../monitor/time-weighted.ts'
 import type { WaitTally } from '../monitor/wait-tally.ts'
-import { type ProcessBody, settled, Wait, type Waitable, type Waiter } from '../process/waitable.ts'
+import { type ProcessBody, Wait, type Waitable, type Waiter } from '../process/waitable.ts'
 import type { Simulation } from '../simulation.ts'
 import type { EventHandle } from '../time/event-list.ts'
 import { reportUsers, reportWaits, type ClosingReport } from './closing-report.ts'
@@ -30,48 +30,78 @@ export interface LockOptions {
 
 const knownOfLock: OptionNames<LockOptions> = { shared: true }
 
-/** The lock on a key. */
+/**
+ * The lock on a key. Like an account, it refers only to the latest of its leases, which are linked to each other: every
+ * reference from an old object to a new one costs a write barrier of the garbage collector.
+ */
 class Lock<O, K> {
-  /** The leases, in order of their grant. */
-  readonly holders = new Fifo<LockRequest<O, K>>()
+  latest: LockRequest<O, K> | undefined = undefined
   /** Whether it is held exclusively. */
   isExclusive = false
   /** Waiting requests, in order of service. */
   readonly queue = new Fifo<LockRequest<O, K>>()
 
   get isIdle(): boolean {
-    return this.holders.length === 0 && this.queue.length === 0
+    return this.latest === undefined && this.queue.length === 0
+  }
+
+  add(lease: LockRequest<O, K>): void {
+    lease.previous = this.latest
+    if (this.latest !== undefined) this.latest.following = lease
+    this.latest = lease
+  }
+
+  remove(lease: LockRequest<O, K>): void {
+    const { previous, following } = lease
+    if (previous !== undefined) previous.following = following
+    if (following === undefined) this.latest = previous
+    else following.previous = previous
+    lease.previous = lease.following = undefined
   }
 }
 
 /** What an owner holds and waits for. */
 class Account<O, K> {
-  /** Its leases, in order of their grant. */
-  readonly leases = new Fifo<Entry<O, K>>()
+  /** The lease that was granted last. */
+  latest: LockRequest<O, K> | undefined = undefined
   waiting: LockRequest<O, K> | undefined = undefined
   /** Its order among the owners that hold locks: by the grant since which it has held one. */
   turn = 0
 
   get isIdle(): boolean {
-    return this.leases.length === 0 && this.waiting === undefined
+    return this.latest === undefined && this.waiting === undefined
+  }
+
+  get earliest(): LockRequest<O, K> | undefined {
+    let lease = this.latest
+    while (lease?.earlier !== undefined) lease = lease.earlier
+    return lease
+  }
+
+  add(lease: LockRequest<O, K>): void {
+    lease.earlier = this.latest
+    if (this.latest !== undefined) this.latest.later = lease
+    this.latest = lease
+  }
+
+  remove(lease: LockRequest<O, K>): void {
+    const { earlier, later } = lease
+    if (earlier !== undefined) earlier.later = later
+    if (later === undefined) this.latest = earlier
+    else later.earlier = earlier
+    lease.earlier = lease.later = undefined
   }
 
   /** Its lease of a lock. Either list can be long, but seldom both, so they are searched in step. */
   leaseOf(lock: Lock<O, K>): LockRequest<O, K> | undefined {
-    let entry = this.leases.first()
-    let holder = lock.holders.first()
-    for (; entry !== undefined && holder !== undefined; entry = entry.following, holder = holder.following) {
-      if (entry.lease.lock === lock) return entry.lease
+    let lease = this.latest
+    let holder = lock.latest
+    for (; lease !== undefined && holder !== undefined; lease = lease.earlier, holder = holder.previous) {
+      if (lease.lock === lock) return lease
       if (holder.account === this) return holder
     }
     return undefined
   }
-}
-
-/** A lease among those of its owner. */
-interface Entry<O, K> extends Linked {
-  following: Entry<O, K> | undefined
-  readonly lease: LockRequest<O, K>
 }
 
 /**
@@ -124,21 +154,22 @@ class Asking<O, K> implements Waitable<Lease> {
 
 /** A request for a lock: a waitable that becomes the lease once granted. It is in the queue of its lock, then among its holders. */
 class LockRequest<O, K> extends Wait<Lease> implements Lease, Linked {
-  previous: Linked | undefined = undefined
+  previous: LockRequest<O, K> | undefined = undefined
   following: LockRequest<O, K> | undefined = undefined
   readonly units = 1
   readonly asking: Asking<O, K>
   readonly account: Account<O, K>
   readonly lock: Lock<O, K>
-  /** Its entry in the account, while it is a lease. */
-  entry: Entry<O, K> | undefined = undefined
+  /** Its neighbours among the leases of its owner, in order of their grant. */
+  earlier: LockRequest<O, K> | undefined = undefined
+  later: LockRequest<O, K> | undefined = undefined
+  isHeld = false
   /** Start of the wait, then of the use, seconds. */
   since: number
-  /** How long it waited, seconds. */
-  waited = 0
+  /** How long it was queued, seconds; undefined unless it was granted from the queue. */
+  waited: number | undefined = undefined
   /** The waiter, which also identifies the holder of the lock. */
   waiter: Waiter | undefined
-  private isGranted = false
   /** The event that throws `Deadlock` in the waiter. */
   private refusal: EventHandle | undefined = undefined
 
@@ -151,6 +182,11 @@ class LockRequest<O, K> extends Wait<Lease> implements Lease, Linked {
     this.waiter = asking.locks.sim.currentProcess
   }
 
+  /** One that is granted at once is over before its wait begins. */
+  override next(value: unknown): this {
+    return this.done === true ? this : super.next(value)
+  }
+
   attach(waiter: Waiter): void {
     this.waiter = waiter
     this.asking.locks.enter(this)
@@ -159,7 +195,7 @@ class LockRequest<O, K> extends Wait<Lease> implements Lease, Linked {
   detach(waiter: Waiter): void {
     const { locks } = this.asking
     if (this.refusal !== undefined) locks.sim.cancel(this.refusal)
-    else if (!this.isGranted) locks.abandon(this)
+    else if (this.waited === undefined) locks.abandon(this)
     else {
       waiter.cancelArrival()
       locks.undo(this)
@@ -169,7 +205,6 @@ class LockRequest<O, K> extends Wait<Lease> implements Lease, Linked {
   /** The wait ends with the lock, in a later event of this instant. */
   grant(lease: Lease): void {
     const waiter = this.waiter!
-    this.isGranted = true
     waiter.scheduler.tells()
     waiter.arrival = lease
     waiter.arriveNow()
@@ -241,10 +276,10 @@ export class Locks<O = unknown, K = unknown> {
 
   /** Releases all locks of an owner. */
   release(owner: O): void {
-    for (let entry = this.accounts.entries.get(owner)?.leases.first(); entry !== undefined;) {
-      const { lease, following } = entry
+    for (let lease = this.accounts.entries.get(owner)?.earliest; lease !== undefined;) {
+      const { later } = lease
       this.giveBack(lease)
-      entry = following
+      lease = later
     }
   }
 
@@ -255,18 +290,23 @@ export class Locks<O = unknown, K = unknown> {
     const request = new LockRequest(asking, lock, this.accounts.of(asking.owner))
     const lease = request.account.leaseOf(lock)
     const isNext = lock.queue.length === 0 || lease !== undefined
-    return isNext && isFree(request, lease) ? settled(this.grant(request, lease)) : request[Symbol.iterator]()
+    if (isNext && isFree(request, lease)) {
+      this.wait.record(0)
+      request.value = this.grant(request, lease)
+      request.done = true
+    }
+    return request as unknown as ProcessBody<Lease>
   }
 
   /** Internal: ends a lease. */
   giveBack(lease: LockRequest<O, K>): void {
-    const { lock, account, entry } = lease
-    if (entry === undefined) return
-    lease.entry = undefined
-    lock.holders.leave(lease)
-    account.leases.leave(entry)
+    const { lock, account } = lease
+    if (lease.isHeld === false) return
+    lease.isHeld = false
+    lock.remove(lease)
+    account.remove(lease)
     this.held--
-    this.serve(lock)
+    if (lock.queue.length > 0) this.serve(lock)
   }
 
   /** Internal: a request has to wait. */
@@ -281,7 +321,7 @@ export class Locks<O = unknown, K = unknown> {
     else lock.queue.rejoin(request)
     account.waiting = request
     this.queue.add(1)
-    if (account.leases.length > 0) this.resolveDeadlocks(request)
+    if (account.latest !== undefined) this.resolveDeadlocks(request)
   }
 
   /** Internal: a request is given up; it may have held back those behind it. */
@@ -294,7 +334,7 @@ export class Locks<O = unknown, K = unknown> {
   undo(request: LockRequest<O, K>): void {
     const { lock, account } = request
     const lease = account.leaseOf(lock)
-    this.wait.forget(request.waited)
+    this.wait.forget(request.waited!)
     if (lease === request) this.giveBack(request)
     else if (lease !== undefined) {
       lock.isExclusive = false
@@ -310,7 +350,8 @@ export class Locks<O = unknown, K = unknown> {
   /** Internal: implements `sim.inspect`. */
   inspect(report: ClosingReport, ended: boolean): void {
     const accounts = [...this.accounts.entries.values()].toSorted((a, b) => a.turn - b.turn)
-    const leases = accounts.flatMap((account) => Array.from(account.leases, ({ lease }) => lease))
+    const leases: LockRequest<O, K>[] = []
+    for (const { earliest } of accounts) for (let one = earliest; one !== undefined; one = one.later) leases.push(one)
     const waits = accounts.flatMap(({ waiting }) => waiting ?? [])
     reportUsers(report, this.name, leases, ended)
     reportWaits(report, this.wait, waits, this.sim.now)
@@ -318,16 +359,13 @@ export class Locks<O = unknown, K = unknown> {
 
   /** @param lease what its owner holds of the lock already */
   private grant(request: LockRequest<O, K>, lease: LockRequest<O, K> | undefined): Lease {
-    const { lock, account, asking, since } = request
-    const { now } = this.sim
-    request.waited = now - since
-    this.wait.record(request.waited)
+    const { lock, account, asking } = request
     lock.isExclusive = !asking.shared || (lease !== undefined && lock.isExclusive)
     if (lease !== undefined) return lease
-    request.since = now
-    lock.holders.join(request)
-    if (account.leases.length === 0) account.turn = ++this.grants
-    account.leases.join((request.entry = { previous: undefined, following: undefined, lease: request }))
+    if (account.latest === undefined) account.turn = ++this.grants
+    lock.add(request)
+    account.add(request)
+    request.isHeld = true
     this.held++
     return request
   }
@@ -337,6 +375,9 @@ export class Locks<O = unknown, K = unknown> {
       const lease = next.account.leaseOf(lock)
       if (!isFree(next, lease)) return
       this.leaveQueue(next)
+      const { now } = this.sim
+      this.wait.record((next.waited = now - next.since))
+      next.since = now
       next.grant(this.grant(next, lease))
     }
   }
@@ -367,8 +408,8 @@ export class Locks<O = unknown, K = unknown> {
   /** The last to acquire its first lock. One that only waits is no victim. */
   private youngestOf(circle: readonly O[]): O {
     const turnOf = (owner: O): number => {
-      const { leases, turn } = this.accounts.of(owner)
-      return leases.length === 0 ? 0 : turn
+      const { latest, turn } = this.accounts.of(owner)
+      return latest === undefined ? 0 : turn
     }
     return circle.reduce((youngest, owner) => (turnOf(owner) > turnOf(youngest) ? owner : youngest))
   }
@@ -376,13 +417,12 @@ export class Locks<O = unknown, K = unknown> {
 
 /** Whether a request is compatible with the current holders of its lock. @param lease that of its owner among them */
 function isFree<O, K>({ lock, asking }: LockRequest<O, K>, lease: Lease | undefined): boolean {
-  const others = lease === undefined ? lock.holders.length : lock.holders.length - 1
-  return others === 0 || (asking.shared && !lock.isExclusive)
+  const isAlone = lock.latest === lease && lock.latest?.previous === undefined
+  return isAlone || (asking.shared && !lock.isExclusive)
 }
 
-function isWaitedFor<O, K>({ leases }: Account<O, K>): boolean {
-  for (let entry = leases.first(); entry !== undefined; entry = entry.following)
-    if (entry.lease.lock.queue.length > 0) return true
+function isWaitedFor<O, K>({ latest }: Account<O, K>): boolean {
+  for (let lease = latest; lease !== undefined; lease = lease.earlier) if (lease.lock.queue.length > 0) return true
   return false
 }
 
@@ -393,8 +433,10 @@ function blockersOf<O, K>(account: Account<O, K>): O[] {
   const { lock, asking } = waiting
   const blockers: O[] = []
   if (lock.isExclusive || !asking.shared)
-    for (let one = lock.holders.first(); one !== undefined; one = one.following)
+    for (let one = lock.latest; one !== undefined; one = one.previous)
       if (one.account !== account) blockers.push(one.asking.owner)
+  // In order of their grant.
+  blockers.reverse()
   for (let one = lock.queue.first()!; one !== waiting; one = one.following!)
     if (!(one.asking.shared && asking.shared)) blockers.push(one.asking.owner)
   return blockers
