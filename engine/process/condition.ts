@@ -1,4 +1,4 @@
-import { SimulationError } from '../errors.ts'
+import { ProcessFailed, SimulationError } from '../errors.ts'
 import type { Scheduler } from '../time/scheduler.ts'
 import {
   DelegateWaiter,
@@ -67,7 +67,7 @@ class Part extends DelegateWaiter {
     this.wait = undefined
     if (wait === undefined) return
     wait.detach(this)
-    this.process?.cancel()
+    if (this.process !== undefined) cancelPart(this.process)
   }
 }
 
@@ -239,6 +239,18 @@ export const isWaitable = (given: unknown): boolean =>
 export function refuseWaitable(where: string, given: unknown): never {
   const hint = typeof given === 'function' ? ', not the function that makes it: call it' : ''
   throw new SimulationError(`${where}: expected something to wait for${hint}.`)
+}
+
+/**
+ * Cancels the process of a generator that is no longer waited for.
+ * @throws ProcessFailed when one of its `finally` blocks throws
+ */
+export function cancelPart(process: Process<unknown>): void {
+  try {
+    process.cancel()
+  } catch (error) {
+    throw error instanceof ProcessFailed ? error : new ProcessFailed(process.name, process.scheduler.now, error)
+  }
 }
 
 /** Takes back what a wait has brought: an item returns to its store, a lease to its resource. */

@@ -102,6 +102,23 @@ describe('sim.within', () => {
     expect([getter.done, store.size]).toEqual([false, 0])
   })
 
+  it.each([
+    ['within', (body: ProcessBody) => sim.within(1, body)],
+    ['anyOf', (body: ProcessBody) => sim.anyOf(body, sim.delay(1))],
+  ])('names the process and the time when a generator that %s cancels fails to clean up', (_, limited) => {
+    const cleanUp = (): void => {
+      throw new RangeError('broken')
+    }
+    function* slow(): ProcessBody {
+      try {
+        yield* sim.delay(5)
+      } finally {
+        cleanUp()
+      }
+    }
+    expect(() => sim.runUntil<unknown>(limited(slow()))).toThrow('"process-2" failed at t=1 s: RangeError: broken')
+  })
+
   it('says what a process waits for, and what is wrong with its arguments', () => {
     sim.spawn(sim.within(Infinity, store.get()) as ProcessBody<unknown>, 'reader')
     expect(() => sim.run()).toThrow('reader (store "mail")')

@@ -3,7 +3,7 @@ import type { Arrival } from '../time/event-list.ts'
 import { afterTimeOut } from '../time/later.ts'
 import { Order } from '../time/order.ts'
 import type { Scheduler } from '../time/scheduler.ts'
-import { isWaitable, refuseWaitable, type Spawn, undo } from './condition.ts'
+import { cancelPart, isWaitable, refuseWaitable, type Spawn, undo } from './condition.ts'
 import type { Process } from './process.ts'
 import { checkWorld, DelegateWaiter, isSingle, type Owner, Wait, type Waitable, type Waiter } from './waitable.ts'
 
@@ -36,7 +36,7 @@ export class Within extends Wait implements Arrival {
   }
 
   override next(value: unknown): this {
-    if (this.begun) return Wait.over(this, value)
+    if (this.begun === true) return Wait.over(this, value)
     this.begun = true
     const { waitable } = this
     // A put or get that is served at once needs no time-out, so it may skip its event. Any other wait must not.
@@ -44,7 +44,7 @@ export class Within extends Wait implements Arrival {
     const iterator = waitable[Symbol.iterator]()
     if (!isSingle(iterator)) this.process = this.spawn(iterator)
     const first = (this.process?.[Symbol.iterator]() ?? iterator).next()
-    if (first.done) return Wait.over(this, first.value)
+    if (first.done === true) return Wait.over(this, first.value)
     this.wait = first.value as unknown as Wait
     return this
   }
@@ -68,7 +68,7 @@ export class Within extends Wait implements Arrival {
     if (delegate === undefined) return
     this.cancelTimeOut()
     this.wait!.detach(delegate)
-    this.process?.cancel()
+    if (this.process !== undefined) cancelPart(this.process)
   }
 
   override undo(): void {
