@@ -27,11 +27,15 @@ export class WaitTally extends Tally {
     const { now } = this.clock
     if (now === this.instant) this.others.push(this.last)
     else {
-      if (this.others.length > 0) for (const each of this.others.splice(0)) if (each === each) this.settled.record(each)
+      if (this.others.length > 0) this.settleOthers()
       if (this.last === this.last) this.settled.record(this.last)
       this.instant = now
     }
     this.last = x
+  }
+
+  private settleOthers(): void {
+    for (const each of this.others.splice(0)) if (each === each) this.settled.record(each)
   }
 
   /** Forgets a wait of this instant. */

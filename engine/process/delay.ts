@@ -21,7 +21,7 @@ export class Delay implements Waitable<void> {
   }
 
   [Symbol.iterator](): Generator<Waitable<unknown>, void, unknown> {
-    if (this.begun) throw new TypeError('A delay can be waited for only once: create a new one each time')
+    if (this.begun === true) throw new TypeError('A delay can be waited for only once: create a new one each time')
     this.begun = true
     // Structurally an iterator whose results are the object itself; `yield*` needs no more.
     return this.sleep.begin(this.duration) as unknown as Generator<Waitable<unknown>, void, unknown>
@@ -54,7 +54,7 @@ export class Sleep extends Wait<void> {
     if (!(duration >= 0 && Number.isFinite(duration))) this.refuse(duration)
     let { spare } = this
     // The last `Delay` is reused to save an allocation, unless its wait has yet to begin.
-    if (!spare.begun) spare = this.spare = new Delay(this)
+    if (spare.begun === false) spare = this.spare = new Delay(this)
     spare.begun = false
     spare.duration = duration
     return spare
@@ -74,7 +74,7 @@ export class Sleep extends Wait<void> {
 
   override next(_value: unknown): this {
     // The first call begins the wait of a process, every other one ends that of some process.
-    if (this.begun) return OVER as unknown as this
+    if (this.begun === true) return OVER as unknown as this
     this.begun = true
     const { scheduler } = this
     this.end = later(scheduler.events.now, this.duration)

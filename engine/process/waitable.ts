@@ -84,8 +84,10 @@ export abstract class Wait<T = unknown> {
 
   /** Iterator protocol: the first call begins the wait, the second ends it. */
   next(value: unknown): this {
-    if (this.begun) return Wait.over(this, value)
-    this.begun = true
+    if (this.begun === true) {
+      this.done = true
+      this.value = value
+    } else this.begun = true
     return this
   }
 
@@ -98,8 +100,7 @@ export abstract class Wait<T = unknown> {
 
   /** Lets `yield*` wait for it. */
   [Symbol.iterator](): Generator<Waitable<unknown>, T, unknown> {
-    if (this.begun)
-      throw new TypeError(`This ${this.constructor.name} can be waited for only once: create a new one each time`)
+    if (this.begun === true) refuseReuse(this)
     // Structurally an iterator whose results are the object itself; `yield*` needs no more.
     return this as unknown as Generator<Waitable<unknown>, T, unknown>
   }
@@ -134,6 +135,10 @@ export abstract class Wait<T = unknown> {
 
   /** What is waited for, for reports, such as `signal "unchoked"`. */
   abstract describe(waiter: Waiter): string
+}
+
+function refuseReuse(wait: Wait): never {
+  throw new TypeError(`This ${wait.constructor.name} can be waited for only once: create a new one each time`)
 }
 
 /** An iterator that is over at once, and its own result: the process goes on within the same event. */

@@ -36,7 +36,8 @@ export function normalQuantile(p: number): number {
   }
   // 1 - p is exact for p >= 1/2.
   const z = tailQuantile(q < 0 ? p : 1 - p)
-  return q < 0 ? -z : z
+  // Without the plus, V8 would box the result of the central range too.
+  return q < 0 ? -z : +z
 }
 
 /** z with P(Z > z) = p, for p < 0.075. */

@@ -146,8 +146,12 @@ export class RandomStream {
    * @throws RangeError unless the mean is a finite number > 0.
    */
   exponential(mean: number): number {
-    if (!(mean > 0 && mean < Infinity)) this.reject(`exponential(mean = ${shown(mean)})`, POSITIVE)
+    if (!(mean > 0 && mean < Infinity)) this.rejectMean(mean)
     return -mean * ln(1 - this.uniform01())
+  }
+
+  private rejectMean(mean: number): never {
+    this.reject(`exponential(mean = ${shown(mean)})`, POSITIVE)
   }
 
   /**

@@ -55,7 +55,7 @@ export class Put<T> extends Wait<void> implements Linked, Arrival {
   }
 
   override next(value: unknown): this {
-    if (this.begun || this.store.skipsPut(this.item)) return Wait.over(this, value)
+    if (this.begun === true || this.store.skipsPut(this.item)) return Wait.over(this, value)
     this.begun = true
     return this
   }
@@ -116,7 +116,7 @@ export class Get<T> extends Wait<T> implements Linked, Arrival {
   }
 
   override next(value: unknown): this {
-    if (this.begun) return Wait.over(this, value)
+    if (this.begun === true) return Wait.over(this, value)
     const { store } = this
     if (this.accepts === undefined && store.size > 0 && store.skipsWait()) return Wait.over(this, store.takeFirst())
     this.begun = true

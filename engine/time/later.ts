@@ -15,12 +15,14 @@ export function later(now: number, delay: number): number {
   const rest = nanoseconds - (nanoseconds + 6_755_399_441_055_744 - 6_755_399_441_055_744)
   // Two roundings, of the delay and of the product, are off by 2.2e-16 of it at most.
   if (Math.abs(rest) > nanoseconds * 3e-16) return now + delay
-  return decimalSum(now, delay)
+  // Without the plus, V8 would box the other result too, unless it inlines this call.
+  return +decimalSum(now, delay)
 }
 
 function decimalSum(now: number, delay: number): number {
   const sum = now + delay
-  const [from, span] = [Math.round(now * 1e9), Math.round(delay * 1e9)]
+  const from = Math.round(now * 1e9)
+  const span = Math.round(delay * 1e9)
   const decimal = (from + span) / 1e9
   if (decimal === sum || !(Math.abs(from + span) < MOST_NANOSECONDS)) return sum
   return from / 1e9 === now && span / 1e9 === delay ? decimal : sum
