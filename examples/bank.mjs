@@ -1,5 +1,5 @@
 // A bank with two tellers. Customers renege: each leaves when their patience runs out.
-import { arrivals, holding, Reneged, Resource, Simulation } from 'meanwhile'
+import { arrivals, Resource, Simulation } from 'meanwhile'
 
 const minute = 60
 const sim = new Simulation({ seed: 'bank' })
@@ -9,14 +9,13 @@ const service = sim.stream('service')
 const served = sim.counter('served')
 
 function* customer() {
-  const request = tellers.acquire({ patience: patience.uniform(1 * minute, 5 * minute) })
+  const lease = yield* tellers.tryAcquire({ patience: patience.uniform(1 * minute, 5 * minute) })
+  if (lease === undefined) return
   try {
-    yield* holding(request, function* () {
-      yield* sim.delay(service.exponential(4 * minute))
-    })
+    yield* sim.delay(service.exponential(4 * minute))
     served.increment()
-  } catch (error) {
-    if (!(error instanceof Reneged)) throw error
+  } finally {
+    lease.release()
   }
 }
 
