@@ -1,9 +1,10 @@
-import { execFileSync } from 'node:child_process'
+import { execFileSync, spawnSync } from 'node:child_process'
 import { join } from 'node:path'
 import { lineOf, meanwhileCommand, peerNamed, programs } from '../peers/commands.ts'
 import { disagreeing, ratio } from '../peers/verdict.ts'
 import { works } from '../peers/works.ts'
-import { packageRoot } from '../../models/catalogue/package-root.ts'
+import { distRoot, packageRoot } from '../../models/catalogue/package-root.ts'
+import { sharedCore } from '../compare/pair.ts'
 import { runFresh } from '../fresh-process.ts'
 import type { Report } from '../ports/report.ts'
 import type { Models } from '../waits/models.ts'
@@ -103,19 +104,35 @@ export const waits: readonly Target[] = [
 ]
 
 function wait(name: string, model: keyof Models, atMost: number, kind: Target['kind']): Target {
-  const run = (kernel: string) => (): Report => runFresh(join('waits', 'main.js'), [kernel, model])
   return {
     name,
     unit: 'times the time of a minimal kernel',
     bar: { atMost },
     kind,
     prepare: () => (round) => {
-      const [own, other] = inTurn(round, run('meanwhile'), run('minimal'))
+      const [own, other] = onBothKernels(model, round)
       // Four standard deviations of the difference for the noisiest mean, the queue length of M/M/1 at a load of 0.9.
       requireAgreement(own, other, { mean: 0.08 })
       return own.seconds / other.seconds
     },
   }
+}
+
+/**
+ * Runs a model on both kernels at once on one core, as `--compare` does, so that a change in its speed affects them
+ * alike. That is fair, since they take similar times and need little memory. Without `taskset` they take turns.
+ */
+function onBothKernels(model: keyof Models, round: number): [own: Report, minimal: Report] {
+  const program = join('waits', 'main.js')
+  const core = sharedCore()
+  const run = (kernel: string) => (): Report => runFresh(program, [kernel, model])
+  if (core === undefined) return inTurn(round, run('meanwhile'), run('minimal'))
+  const script = '"$0" "$1" meanwhile "$2" & "$0" "$1" minimal "$2" >&3; wait'
+  const args = ['-c', core, 'sh', '-c', script, process.execPath, join(distRoot, 'bench', program), model]
+  const { output } = spawnSync('taskset', args, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe', 'pipe'] })
+  const [, own, stderr, minimal] = output
+  if (!own || !minimal) throw new Error(/^\w*Error\b.*/m.exec(stderr!)?.[0] ?? 'A program printed no report.')
+  return [JSON.parse(own) as Report, JSON.parse(minimal) as Report]
 }
 
 function pythonWithSimPy(folder: string): string {
