@@ -1,38 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { RandomStream } from '../../../engine/index.ts'
 import { durations } from '../../../models/definition.ts'
-import { changeUnderLoad, requestWork, workLaw } from './measure-report.ts'
+import { requestWork, workLaw } from './measure-report.ts'
 
 const work = durations('0s', 'Work.')
-
-describe('the time under load', () => {
-  const requests = (turns: number[], failures = 0) =>
-    Array.from({ length: 100 }, (_, i) => ({
-      work: turns.reduce((a, b) => a + b),
-      turns,
-      calls: turns.length - 1,
-      class: '',
-      failed: i < failures,
-    }))
-
-  it('is a multiple of that of single requests', () => {
-    expect(changeUnderLoad(requests([4]), { calls: requests([3]), rate: 0.25 })).toEqual({
-      rate: 0.25,
-      utilisation: 0.75,
-      factor: 0.75,
-    })
-  })
-
-  it('is not lowered by calls that a cache has saved, since a simulated run saves them too', () => {
-    expect(changeUnderLoad(requests([4, 2, 2]), { calls: requests([4, 2]), rate: 0.1 })).toMatchObject({ factor: 1 })
-  })
-
-  it('is not used if the code sheds load, but is if it fails as often as before', () => {
-    const loaded = { calls: requests([1], 30), rate: 0.1 }
-    expect(changeUnderLoad(requests([4]), loaded)).toMatch(/^30 % of its requests failed under load/)
-    expect(changeUnderLoad(requests([4], 25), loaded)).toMatchObject({ factor: 0.25 })
-  })
-})
 
 describe('the time of requests that call parts', () => {
   const requests = (turns: number[], calls: number) =>

@@ -3,7 +3,7 @@ import { fewestValues, fitLaws, type Verdict } from '../../../analysis/fit/fit-l
 import { groupBy } from '../../../analysis/group-by.ts'
 import { toJson } from '../../../analysis/json.ts'
 import { planOf } from '../../../experiments/study/design/plan.ts'
-import { type LoadedCalls, type MeasuredCall, measureWork } from '../../../experiments/run/real/measure.ts'
+import { type MeasuredCall, measureWork } from '../../../experiments/run/real/measure.ts'
 import { checkHasCode, filesAreReal } from '../../../experiments/run/real/real-executor.ts'
 import { roundedQuantity } from '../../../models/contract/values/quantity.ts'
 import { settingOf, type SettingOptions } from '../../options/options.ts'
@@ -11,6 +11,7 @@ import { interruptible } from '../../terminal/interrupt.ts'
 import { exitCodes, note, print, stop, warn } from '../../terminal/terminal.ts'
 import { average } from '../../../analysis/statistics/moments.ts'
 import { parseLaw, Simulation } from '../../../engine/index.ts'
+import { scaledToLoad, type UnderLoad } from '../../../experiments/run/real/under-load.ts'
 import { lawText } from './study-line.ts'
 
 export interface MeasureCommandOptions extends SettingOptions {
@@ -49,15 +50,7 @@ export async function measureAndReport(file: string, options: MeasureCommandOpti
     measureWork(study.model, planOf(study).specs[0]!, { calls, timeLimit, load, signal }),
   )
   if (found === undefined) return stop('Stopped.')
-  const { loaded } = found
-  const doubts = typeof loaded === 'string' ? [`The times are those of single requests. Under load: ${loaded}`] : []
-  const all = [...found.boxes].map(([name, single]): [string, readonly MeasuredCall[], UnderLoad?] => {
-    if (typeof loaded === 'string' || single.length < fewestValues) return [name, single]
-    const change = changeUnderLoad(single, loaded.get(name))
-    if (typeof change !== 'string') return [name, single.map((call) => scaled(call, change.factor)), change]
-    doubts.push(`The times of ${name} are those of single requests, because ${change}.`)
-    return [name, single]
-  })
+  const { all, doubts } = scaledToLoad(found)
   const boxes = all
     .filter(([, { length }]) => length >= fewestValues)
     .map(([name, of, underLoad]) => [name, { ...boxWork(of), underLoad }] as const)
@@ -70,6 +63,13 @@ export async function measureAndReport(file: string, options: MeasureCommandOpti
     if (length === 0) warn(`${name} gets no request by HTTP or as a call of a function, so it has no work to measure.`)
     else if (length < fewestValues)
       warn(`${name} got ${length} requests, and a fit needs ${fewestValues}: raise --time-limit or --calls.`)
+  }
+  for (const [name, of] of all) {
+    const rare = [...groupBy(of, (call) => call.class)].filter(([, { length }]) => length < fewestValues)
+    if (rare.length > 0 && of.length >= fewestValues)
+      warn(
+        `${name} got too few requests of these classes to give them their own times: ${rare.map(([kind]) => kind || 'none').join(', ')}. Raise --calls.`,
+      )
   }
   for (const name of found.cutShort)
     warn(
@@ -85,42 +85,6 @@ export async function measureAndReport(file: string, options: MeasureCommandOpti
 }
 
 const time = (seconds: number): string => roundedQuantity(seconds, 's')
-
-/** A busy process finds its caches warm and handles several sockets in one turn, so it usually needs less time for a request. */
-interface UnderLoad {
-  /** 1/s */
-  readonly rate: number
-  /** Of the event loop. */
-  readonly utilisation: number
-  /** Its processor time, over that of as many single requests with as many calls. */
-  readonly factor: number
-}
-
-/** A rise in the share of failures beyond this, and beyond chance, means that the code takes other paths under load. */
-const moreFailures = 0.02
-
-/** @returns why the two phases cannot be compared, if so */
-export function changeUnderLoad(single: readonly MeasuredCall[], loaded: LoadedCalls | undefined): UnderLoad | string {
-  if (loaded === undefined || loaded.calls.length < fewestValues)
-    return `it got fewer than ${fewestValues} under load: raise --time-limit or --calls`
-  const means = (of: (call: MeasuredCall) => number): [number, number] => [
-    average(single.map(of)),
-    average(loaded.calls.map(of)),
-  ]
-  const [failed, failedLoaded] = means((call) => Number(call.failed))
-  const standardError = Math.sqrt(failed * (1 - failed) * (1 / single.length + 1 / loaded.calls.length))
-  if (failedLoaded > failed + moreFailures + 3 * standardError)
-    return `${Math.round(100 * failedLoaded)} % of its requests failed under load: try a lower --utilisation`
-  const [work, workLoaded] = means((call) => call.work)
-  const [calls, callsLoaded] = means((call) => call.calls)
-  const [first] = means(({ turns }) => turns[0]!)
-  const expected = calls === 0 ? work : first + ((work - first) * callsLoaded) / calls
-  return { rate: loaded.rate, utilisation: loaded.rate * workLoaded, factor: workLoaded / expected }
-}
-
-function scaled(call: MeasuredCall, factor: number): MeasuredCall {
-  return { ...call, work: call.work * factor, turns: call.turns.map((turn) => turn * factor) }
-}
 
 function boxWork(calls: readonly MeasuredCall[]): BoxWork {
   const whole = { ...requestWork(calls), failed: calls.filter(({ failed }) => failed).length }
@@ -163,16 +127,18 @@ function described(name: string, { line, values, mean, median, p99, verdict, inT
   const scope =
     underLoad === undefined
       ? ''
-      : `\n\nThese times hold at ${Number(underLoad.rate.toPrecision(3))} requests per second, a utilisation of ${Math.round(100 * underLoad.utilisation)} %. They are ${underLoad.factor.toFixed(2)} times those of single requests.`
-  const lines = line.replaceAll(/^/gm, '  ') + scope
+      : `\n\nMeasured at ${Number(underLoad.rate.toPrecision(3))} requests per second, a utilisation of ${Math.round(100 * underLoad.utilisation)} %. The times are ${underLoad.factor.toFixed(2)} of those of single requests.`
+  const lines = line.replaceAll(/^/gm, '  ')
   if (inTurns !== undefined) {
     const isRough = inTurns.work.verdict === 'none' || inTurns.workPerCall.verdict === 'none'
     const doubt = isRough ? ['No distribution fits closely; these are the nearest with the same means.'] : []
-    return [`${head}; ${Number(inTurns.callsPerRequest.toFixed(2))} calls per request`, lines, ...doubt].join('\n\n')
+    return (
+      [`${head}; ${Number(inTurns.callsPerRequest.toFixed(2))} calls per request`, lines, ...doubt].join('\n\n') + scope
+    )
   }
   const doubt =
     'No distribution fits closely; this is the nearest with the same mean. For the measured values themselves, use --samples and empirical(...).'
-  return [head, lines, ...(verdict === 'none' ? [doubt] : [])].join('\n\n')
+  return [head, lines, ...(verdict === 'none' ? [doubt] : [])].join('\n\n') + scope
 }
 
 /** By how much the mean of a law may differ from the measured one, which decides the capacity of a box. */

@@ -1,4 +1,4 @@
-import { average } from '../../../analysis/statistics/moments.ts'
+import { largest } from '../../../analysis/extremes.ts'
 import { type ProcessBody, Simulation, timedOut } from '../../../engine/index.ts'
 import { callsOf, isCodeKind, type System } from '../../../models/contract/model/description.ts'
 import { Job } from '../../../models/systems/calls/job.ts'
@@ -8,6 +8,7 @@ import type { Model } from '../../../models/definition.ts'
 import type { RunSpec } from '../../study/design/plan.ts'
 import { CodeService } from '../../../runtime/box/code-service.ts'
 import { type BoxSetting, runners } from '../../../runtime/box/runner.ts'
+import { CodeError } from '../../../runtime/node/code-error.ts'
 import { addDatabases } from '../../../runtime/protocols/postgres/pglite/database.ts'
 import { poolOf } from '../../../models/systems/calls/seen.ts'
 import { simulate } from '../../../models/simulate.ts'
@@ -26,6 +27,9 @@ const [quiet, longestSettling] = [0.5, 10]
 
 /** Under load, further requests wait while this many are open. An M/M/1 queue at 70 % has more for 0.2 % of the time. */
 const mostOpen = 16
+
+/** Real time after which no further run is simulated for its requests, s. */
+const longestSampling = 5
 
 export interface MeasureOptions {
   /** Requests to each box that are measured. As many warm it up. */
@@ -69,16 +73,16 @@ export interface MeasuredWork {
 
 /**
  * Runs one copy of each box for real, with parts that answer at once: with one request at a time, and then under load.
- * The requests are those of a simulated run.
+ * The requests are those of simulated runs.
  * @returns undefined when the signal has stopped it
- * @throws {CodeError} for what also ends a run
+ * @throws {CodeError} for what also ends a run, unless that happens only under load
  */
 export async function measureWork(
   model: Model,
   spec: RunSpec,
   options: MeasureOptions,
 ): Promise<MeasuredWork | undefined> {
-  const boxes = await requestsOfBoxes(model, spec, 10 * options.calls)
+  const boxes = await requestsOfBoxes(model, spec, 3 * options.calls + 2)
   const sim = new Simulation({ seed: spec.seed })
   const pacer = new Pacer(sim)
   const copies = new Map<string, RealCopy>()
@@ -100,14 +104,31 @@ export async function measureWork(
   function* measure(): ProcessBody<void> {
     const entries = [...boxes].filter(([, { requests }]) => requests.length > 0)
     yield* bench.settle()
-    for (const [name, { requests }] of entries) yield* bench.drive(name, requests, options)
-    const single = yield* callsIn('single')
+    let single = yield* callsIn('single')
+    /** For each box that clients call, the rate that saturates it or a box behind it, 1/s. */
+    const capacities = new Map<string, number>()
+    for (const [name, { requests }] of entries) {
+      const before = single
+      yield* bench.drive(name, requests, options)
+      single = yield* callsIn('single')
+      const added = (box: string): MeasuredCall[] => single.get(box)!.slice(before.get(box)!.length)
+      const busyTimes = [...single.keys()].map((box) => added(box).reduce((sum, { work }) => sum + work, 0))
+      capacities.set(name, added(name).length / largest(busyTimes))
+    }
     const warnings = remarksOfParts(sim).map(({ text }) => text)
+    for (const [name, { requests }] of entries)
+      if (
+        requests.length < 3 * Math.min(options.calls, single.get(name)!.length) &&
+        requests.some(({ key }) => key !== 0)
+      )
+        warnings.push(
+          `The study gave only ${requests.length} requests for ${name}, so they were repeated. If the code caches, its times are too low: raise the rate of the clients.`,
+        )
     const loaded = new Map<string, LoadedCalls>()
     found = { boxes: single, loaded, cutShort: bench.cutShort, warnings }
-    for (const [name, { requests }] of entries) {
-      const rate = (options.load ?? 0) / average(single.get(name)!.map(({ work }) => work))
-      if (rate > 0) yield* bench.load(name, requests, rate, options)
+    for (const [name, box] of entries) {
+      const rate = (options.load ?? 0) * capacities.get(name)!
+      if (rate > 0) yield* bench.load(name, box, rate, options)
     }
     for (const [name, calls] of yield* callsIn('loaded'))
       if (calls.length > 0) loaded.set(name, { calls, rate: calls.length / bench.loadedFor.get(name)! })
@@ -120,8 +141,8 @@ export async function measureWork(
       while (sim.run() === 'stopped' && sim.isPaused) yield
     } catch (error) {
       const cause = (error as Error).name === 'ProcessFailed' ? (error as Error).cause : error
-      if (found === undefined) throw cause
-      found = { ...found, loaded: (cause as Error).message }
+      if (found === undefined || !(cause instanceof CodeError)) throw cause
+      found = { ...found, loaded: cause.message }
     } finally {
       closeRun(sim)
     }
@@ -196,7 +217,7 @@ class Bench {
       // The requests of its set-up have reached the code before it.
       for (let i = setUps; i < service.clients.setUps; i++) sent.splice(place, 0, { ...call, phase: 'ignored' })
       if (call.phase === 'loaded' && service.clients.setUps > setUps)
-        throw new Error(`${name} still needs set-ups, whose time would count too. Give the clients fewer keys.`)
+        throw new CodeError(`${name} still needs set-ups, whose time would count too.`)
       call.failed = outcome !== undefined
       if (call.failed) return outcome
     }
@@ -227,11 +248,19 @@ class Bench {
   }
 
   /** Sends further requests as a Poisson process. @param rate 1/s */
-  *load(name: string, requests: BoxRequests['requests'], rate: number, options: MeasureOptions): ProcessBody<void> {
+  *load(
+    name: string,
+    { setting, requests: all }: BoxRequests,
+    rate: number,
+    options: MeasureOptions,
+  ): ProcessBody<void> {
     const { sim, sent, loadedFor } = this
     const before = new Map([...sent].map(([box, { length }]) => [box, length]))
     const [start, stream] = [sim.now, sim.stream(`${name}.load`)]
     let [due, count, number] = [start, 0, before.get(name)!]
+    // A new key would bring the time of its set-up.
+    const isByKey = all.some((one) => setting.behaviourOf(one as Job).setUp.some(({ text }) => text.includes('{key}')))
+    const requests = isByKey ? all.slice(0, number - this.services.get(name)!.clients.setUps) : all
     const next = (): ProcessBody<void> => this.request(name, requests, number++)
     function* client(): ProcessBody<void> {
       while (count++ < options.calls && Math.max(sim.now, due) < start + options.timeLimit) {
@@ -243,18 +272,19 @@ class Bench {
     yield* sim.allOf(Array.from({ length: mostOpen }, client))
     for (const [box, { length }] of sent)
       if (length > before.get(box)!) loadedFor.set(box, (loadedFor.get(box) ?? 0) + sim.now - start)
-    this.phase = 'ignored'
+    // It ends the cycle of the one before, and is marked so that it does not count.
     yield* next()
+    sent.get(name)!.at(-1)!.phase = 'ignored'
   }
 
   private *request(name: string, requests: BoxRequests['requests'], number: number): ProcessBody<void> {
     const { sim } = this
     const job = Object.assign(new Job(number, sim.now), requests[number % requests.length])
     if ((yield* sim.within(longestCall, this.send([name], job))) !== timedOut) return
-    const advice =
-      ' It gets one request at a time here: check that it serves requests, and does not wait for further ones.'
+    const problem = `${name} has not answered request ${number} within ${longestCall} s.`
+    if (this.phase === 'loaded') throw new CodeError(problem)
     throw new Error(
-      `${name} has not answered request ${number} within ${longestCall} s.${this.phase === 'loaded' ? '' : advice}`,
+      `${problem} It gets one request at a time here: check that it serves requests, and does not wait for further ones.`,
     )
   }
 
@@ -286,12 +316,15 @@ interface BoxRequests {
 }
 
 /**
- * Simulates a run in which no code runs, and every box answers at once.
- * @param most requests after which it ends
+ * Simulates runs in which no code runs, and every box answers at once.
+ * @param needed requests for each box: if some were repeated, the code would find them in its caches
  * @returns by the name of the box
  */
-async function requestsOfBoxes(model: Model, spec: RunSpec, most: number): Promise<Map<string, BoxRequests>> {
+async function requestsOfBoxes(model: Model, spec: RunSpec, needed: number): Promise<Map<string, BoxRequests>> {
   const boxes = new Map<string, BoxRequests>()
+  const end = performance.now() + 1000 * longestSampling
+  const hasEnough = (): boolean =>
+    [...boxes.values()].every(({ requests: { length } }) => length === 0 || length >= needed)
   let count = 0
   const begins = (sim: Simulation): unknown =>
     runners.set(sim, {
@@ -301,13 +334,18 @@ async function requestsOfBoxes(model: Model, spec: RunSpec, most: number): Promi
         if (!boxes.has(name)) boxes.set(name, { setting, requests: [] })
         const note: Handler = ({ key, size, kind, write }, _request, ending) => {
           boxes.get(name)!.requests.push({ key, size, kind, write })
-          if (++count >= most) sim.stop()
+          if (++count % (4 * needed) === 0 && (hasEnough() || performance.now() > end)) sim.stop()
           ending.answer(undefined)
         }
         started({ [setting.run ?? 'default']: note })
         return { listeners: [], remote: () => note }
       },
     })
-  await outsidePromises(model, () => simulate(model, { ...runOf(spec), warmUp: 0 }, { begins }))
+  let { replication } = spec
+  do
+    await outsidePromises(model, () =>
+      simulate(model, { ...runOf(spec), replication: replication++, warmUp: 0 }, { begins }),
+    )
+  while (!hasEnough() && performance.now() < end)
   return boxes
 }

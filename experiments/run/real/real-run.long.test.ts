@@ -191,6 +191,25 @@ describe('measuring work', () => {
     expect(requests.filter(({ work, turns }) => turns[1]! > work / 2).length).toBeGreaterThan(4)
   })
 
+  it('repeats no key although the horizon is short', async () => {
+    const { study, spec, notes } = await given(
+      `clients: { part: open-clients, rate: 5/s, keys: 'uniform(0, 1000000000)', calls: app }, app: { code: ./app.js, ENV }`,
+      { 'app.js': `${noting} export default ({ key }) => note(key)` },
+      '2s',
+    )
+    await measureWork(study.model, spec, { calls: 20, timeLimit: 1000, load: 0.7 })
+    expect(new Set(notes()).size).toBe(62)
+  })
+
+  it('sends under load only keys that have had their set-up', async () => {
+    const { study, spec } = await given(
+      `clients: { part: open-clients, rate: 1/s, keys: 'uniform(0, 1000000000)', calls: app }, app: { code: ./app.js, setUp: 'POST /login/{key}' }`,
+      { 'app.js': `require('http').createServer((_, response) => response.end()).listen(80)` },
+    )
+    const { loaded } = (await measureWork(study.model, spec, { calls: 10, timeLimit: 1000, load: 0.7 }))!
+    expect(loaded).toBeInstanceOf(Map)
+  })
+
   const overlapping = (action: string) =>
     given('clients: { part: open-clients, rate: 1/s, calls: app }, app: { code: ./app.js, ENV }', {
       'app.js': `${noting} let open = 0
