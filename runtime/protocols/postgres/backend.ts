@@ -227,7 +227,7 @@ export class Backend {
       const what = `sends "${statement.plain.slice(0, 80)}"`
       const outcome = this.refusing(what, () => this.sql!.execute(statement, bytes, slept, last))
       if (!('holders' in outcome)) return outcome
-      if (outcome.lock !== last?.lock) since = sim.now
+      if (outcome.lock !== last?.lock && !outcome.continues) since = sim.now
       last = outcome
       slept += outcome.sleep ?? 0
       const error = await this.wait(outcome, sim.now - since)

@@ -47,6 +47,26 @@ describe('a part with sql', { timeout: 60_000 }, () => {
     expect(log).toEqual(['20 9', '50 9', '160 8'])
   })
 
+  it('repeats a statement at most twice, however long the queue of its row', async () => {
+    const script = `await a('CREATE SEQUENCE attempts')
+      await Promise.all(Array.from({ length: 10 }, async () => {
+        const c = await connect()
+        await c('BEGIN'); await c("UPDATE stock SET n = n + sign(nextval('attempts'))"); await c('COMMIT')
+      }))
+      log(await a('SELECT n, last_value FROM stock, attempts'))`
+    // The first needs one attempt, the second two, and the others three. Without the hand-over they need 55.
+    expect((await logOf(script))[0]).toMatch(/ 20,27$/)
+  })
+
+  it.each([
+    ['', 1],
+    [' FOR UPDATE', 0],
+  ])('warns only of a subquery without a lock that is evaluated again: "%s"', async (lock, warnings) => {
+    const script = `await a('BEGIN'); await a('UPDATE stock SET n = 1'); b('UPDATE stock SET n = (SELECT n FROM stock${lock}) + 1'); await sleep(50); await a('COMMIT')`
+    const { remarks = [] } = await runCode(bundle, around(script))
+    expect(remarks.filter(({ text }) => text.includes('a lost update'))).toHaveLength(warnings)
+  })
+
   it('keeps only what was committed when it crashes', async () => {
     const script = `await a('UPDATE stock SET n = 1'); await a('BEGIN'); await a('UPDATE stock SET n = 2')
       log(await b('UPDATE stock SET n = 3')); await sleep(200); log(await (await connect())('SELECT n FROM stock FOR UPDATE'))`

@@ -62,6 +62,8 @@ export interface Wait {
   /** In which it asks for a `Lock`. */
   readonly mode?: number
   readonly row?: RowLock | undefined
+  /** Whether `lock_timeout` counts on: all but the first in the queue of an unchanged row wait for one lock, that on its tuple. */
+  readonly continues?: boolean
   /** Whether the holders only wait for the lock too, in front of it. */
   readonly isQueued?: boolean
   /** It is repeated when one of these releases something. */
@@ -107,6 +109,8 @@ export class Database {
   private defaults: string[][] = []
   /** The latest wait for a row that has passed to a new holder, and the wait for that holder. */
   private handOver: { readonly from: Wait; readonly to: Wait } | undefined = undefined
+  /** The first statement whose subquery was evaluated again after a wait for a row. */
+  reread: string | undefined = undefined
   private name: string | undefined = undefined
   /** Statements since the warm-up that have waited for a pinned transaction, and why the first had to. */
   private heldUp = { count: 0, cause: '' }
@@ -119,7 +123,7 @@ export class Database {
       this.version = this.engine.run('SHOW server_version').texts[0]![0]!
     })
     sim.onWarmUpEnd(() => (this.heldUp.count = 0))
-    onRunEnd(sim, { remarks: () => this.remarks() })
+    onRunEnd(sim, { remarks: () => [...this.remarks(), ...this.remarksOnRaces()] })
   }
 
   /**
@@ -182,7 +186,8 @@ export class Database {
   waitAfter({ lock, row }: Wait, session: Session): Wait | undefined {
     if (this.handOver === undefined) return undefined
     const { from, to } = this.handOver
-    return lock === from.lock && isDeepStrictEqual(row, from.row) && !to.holders.includes(session) ? to : undefined
+    if (lock !== from.lock || !isDeepStrictEqual(row, from.row) || to.holders.includes(session)) return undefined
+    return { ...to, continues: row!.ctid === to.row!.ctid }
   }
 
   /** Wakes those who wait for a session. */
@@ -213,6 +218,13 @@ export class Database {
   /** Counts a statement that waits where PostgreSQL might have gone on, or failed. */
   holdUp(cause: string): void {
     if (this.heldUp.count++ === 0) this.heldUp.cause = cause
+  }
+
+  private remarksOnRaces(): Remark[] {
+    const { part, reread } = this
+    if (reread === undefined) return []
+    const text = `"${reread.slice(0, 120)}" has waited for a row in ${part}, and its subquery then saw the newest rows. In PostgreSQL it keeps the earlier ones, so a lost update or a job that is taken twice may be missing here. FOR UPDATE in the subquery prevents that.`
+    return [{ kind: 'code', subject: `${part} races`, text }]
   }
 
   private remarks(): Remark[] {

@@ -14,6 +14,8 @@ const scenarios: Readonly<Record<string, string>> = {
     a UPDATE t SET n = n + 1 | a COMMIT | b TABLE t`,
   'a queue follows its row from holder to holder': `a BEGIN | a UPDATE t SET n = 1 WHERE id = 1 | b BEGIN | b& UPDATE t SET n = n + 10 WHERE id = 1
     c& UPDATE t SET n = n + 100 WHERE id = 1 | d& UPDATE t SET n = n + 1000 WHERE id = 1 | a ROLLBACK | b TABLE t | b COMMIT | c SELECT 1 | d TABLE t`,
+  'lock_timeout counts on in the queue of an unchanged row': `a BEGIN | a TABLE t FOR UPDATE | b BEGIN | b& TABLE t FOR UPDATE | c& TABLE t FOR UPDATE
+    d SET lock_timeout = 800 | d& TABLE t FOR UPDATE | a SELECT pg_sleep(0.5) | a COMMIT | b SELECT pg_sleep(0.6) | b COMMIT | c SELECT 1 | d SELECT 1`,
   'a queue does not follow to another row': `a BEGIN | a DELETE FROM t WHERE id = 1 | b BEGIN | b SELECT * FROM t WHERE id = 2 FOR UPDATE
     c& DELETE FROM t | d& DELETE FROM t WHERE id = 1 | a COMMIT | d TABLE t | b COMMIT | c TABLE t`,
   'an insert waits for an equal key': `a BEGIN | a INSERT INTO t VALUES (3, 1) | b& INSERT INTO t VALUES (3, 2) | a COMMIT

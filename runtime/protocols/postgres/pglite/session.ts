@@ -181,6 +181,8 @@ export class SqlSession implements Session {
       throw new Error(`a transaction ${this.pin} runs alone, and so cannot wait for a lock of another`)
     if (wait.holders.length === 0)
       throw new Error('a transaction that overlaps with others cannot alter or lock a table that it has written to')
+    if (wait.row !== undefined && /\( ?SELECT\b/.test(words) && !/\bFOR (NO KEY )?UPDATE\b[^(]*\)/.test(words))
+      this.database.reread ??= plain
     const level = this.state.status === 'I' ? this.state.settings.get('default_transaction_isolation') : this.begin.sql
     const strict = /REPEATABLE READ|SERIALIZABLE/i.exec(level ?? '')
     if (strict !== null) this.database.holdUp(`at ${strict[0].toUpperCase()}`)
