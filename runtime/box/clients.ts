@@ -27,6 +27,8 @@ interface Session {
   readonly cookies: Map<string, string>
   /** Its requests that have succeeded. */
   done: number
+  /** The process that got the latest of its requests. */
+  host: CodeProcess
   /** The requests that wait for it; undefined unless it is under way. */
   waiting: ((failure?: Failure) => void)[] | undefined
 }
@@ -88,9 +90,12 @@ export class Clients {
       bodies: [],
       cookies: new Map(),
       done: 0,
+      host,
       waiting: undefined,
     }))
     if (session.waiting !== undefined || session.done === steps.length) return session
+    if (session.host.isOver) session.done = 0
+    session.host = host
     session.waiting = []
     // It is no part of the request that has caused it.
     const own = Object.assign(new Job(job.number, -1), { key: job.key, kind: job.kind, size: job.size })

@@ -113,7 +113,7 @@ export class Findings {
           ? `All ${all} requests to ${name}`
           : `After the warm-up, all ${measured} requests to ${name}`
     const [what, advice] = described(first, bundle)
-    const mayLackRows = withoutRows !== undefined && (typeof first !== 'number' || first === 404 || first === 500)
+    const mayLackRows = withoutRows !== undefined && (first === 404 || advice.includes('"respond"'))
     const cause = `The code lacked rows from ${withoutRows}, which can be the cause: see the warning on that`
     return [`${count} failed, the first with ${what}. ${mayLackRows ? cause : advice}.`]
   }

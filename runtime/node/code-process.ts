@@ -264,7 +264,7 @@ export class CodeProcess implements Surroundings {
 
 /** Limits that tell an endless loop from work. They hold for one process, while the simulated clock stands still. */
 export const patience = {
-  /** Real time that it may compute, s. Processor time must pass it too, so that a busy machine ends no run. */
+  /** Real time that it may compute, s. The processor time of all threads must pass it too, for a machine that is busy with other programs. */
   seconds: 5,
   /** Times that it may wait for no time at all. */
   waits: 500_000,

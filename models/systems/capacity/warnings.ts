@@ -42,7 +42,9 @@ export function backlogWarnings(findings: RunFindings): Remark[] {
   })
   // With workPerCall, a request to a box waits once for each of its turns.
   const jobsServed = (name: string, { observed }: Censored): number => {
-    if (!isCodeKind(graph.get(name)!.kind.name) || (p[`${name}.workPerCall`] as Law).mean === 0) return observed
+    const worksPerCall = (key: string): boolean =>
+      key.startsWith(`${name}.`) && /(?<!\.env)\.workPerCall$/.test(key) && (p[key] as Law).mean > 0
+    if (!isCodeKind(graph.get(name)!.kind.name) || !Object.keys(p).some(worksPerCall)) return observed
     const of = (metric: string): number => findings.responses[`${name}.${metric}`] ?? 0
     return of('calls') * (1 - of('failed')) * (findings.measured ?? NaN)
   }
