@@ -23,7 +23,7 @@ interface World {
 
 /**
  * Web servers that call a database, which can do 800 requests a second; whoever has no answer in time leaves.
- * @param timeout null for no retry at all, and a balancer that has to follow each call to its end
+ * @param timeout null for no retry at all, and a least-loaded balancer
  */
 function system(rate: number, timeout: string | null): World {
   const sim = new Simulation({ seed: '1' })
@@ -51,7 +51,7 @@ function timeOf(rate: number, timeout: string | null = '1s'): number {
   return (user + kernel) / requests
 }
 
-/** The time of a request at 125 % of the capacity over that at 75 %, where all callers wait. */
+/** The time per arrival at 125 % of the capacity, where a fifth still wait at the end, over that at 75 %. */
 export const slowdownWithoutRetry = (): number => timeOf(1000, null) / timeOf(600, null)
 
 /** Bytes for each that waits in a queue which grows. */

@@ -34,7 +34,7 @@ const parts: readonly Target[] = [
   },
   {
     name: 'the same with a least-loaded balancer, a quarter beyond capacity',
-    unit: 'times the time per request below it',
+    unit: 'times the time per arriving request below it',
     bar: { atMost: 1.5 },
     kind: 'goal',
     prepare() {

@@ -1,5 +1,5 @@
 /**
- * What each kind of wait costs beyond what V8 needs for generators. Six small models are written twice: for Meanwhile
+ * What each kind of wait costs beyond a plain kernel on generators. Six small models are written twice: for Meanwhile
  * (meanwhile.ts), and for a kernel that does the least that they need (minimal.ts). `../targets/` compares their times.
  *
  * `node dist/bench/waits/main.js meanwhile|minimal MODEL` runs one of them, and prints a report as the ports do.

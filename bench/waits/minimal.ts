@@ -1,4 +1,5 @@
-// The models on the minimal kernel. As in Meanwhile, a wait that need not wait still takes an event, unless it is for a lock.
+// The models on the minimal kernel. A wait that need not wait still takes an event, unless it is for a lock.
+// Meanwhile counts the same events, but skips the suspension for one that would come next; this kernel never does.
 import {
   type Body,
   cancel,

@@ -80,6 +80,7 @@ export abstract class Wait<T = unknown> {
   done = false
   /** As iterator result: this wait while it lasts, afterwards what it returned. */
   value: unknown = this
+  /** Hot paths compare such flags with `true`: V8 does not know that a field is a boolean, and would test for every falsy value. */
   protected begun = false
 
   /** Iterator protocol: the first call begins the wait, the second ends it. */

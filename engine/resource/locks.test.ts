@@ -56,6 +56,43 @@ describe('a lock', () => {
     expect([locks.wait.count, locks.wait.sum, locks.queue.integral, locks.queue.level]).toEqual([6, 44, 44, 0])
   })
 
+  it('keeps its holder and its queue while many other keys and owners come and go', () => {
+    owner('a', [
+      [0, 'x'],
+      [500, 'y'],
+    ])
+    owner('b', [[1, 'x']])
+    for (let i = 0; i < 200; i++) owner(`other ${i}`, [[i, `key ${i}`]])
+    owner('c', [[300, 'x']])
+    sim.run()
+    expect(log.filter(([event]) => event.endsWith('has x'))).toEqual([
+      ['a has x', 0],
+      ['b has x', 510],
+      ['c has x', 520],
+    ])
+  })
+
+  it('ends the deadlocks with its readers in the order of their grants', () => {
+    owner('a', [
+      [0, 'y'],
+      [5, 'x'],
+    ])
+    owner('b', [
+      [1, 'x', shared],
+      [3, 'y', shared],
+    ])
+    owner('c', [
+      [2, 'x', shared],
+      [1, 'y', shared],
+    ])
+    sim.run()
+    expect(log.slice(3)).toEqual([
+      ['b gives way', 5],
+      ['c gives way', 5],
+      ['a has x', 5],
+    ])
+  })
+
   it('comes to who shares it and wants it alone before it comes to others', () => {
     owner('a', [[0, 'x', shared]])
     owner('b', [

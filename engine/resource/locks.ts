@@ -106,7 +106,7 @@ class Account<O, K> {
 
 /**
  * A map whose entries are made on demand. Idle ones stay until it has doubled: to delete each from a `Map` and make it
- * again takes longer than all the rest of a lock.
+ * again takes longer than all the rest of a lock. Until then their keys cannot be collected.
  */
 class Table<Key, T extends { readonly isIdle: boolean }> {
   readonly entries = new Map<Key, T>()

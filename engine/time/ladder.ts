@@ -1,4 +1,4 @@
-import { Rung } from './rung.ts'
+import { LISTS, Rung } from './rung.ts'
 import { SortedBatch } from './sorted-batch.ts'
 import type { Arrival } from './event-list.ts'
 import type { SlotPool } from './slot-pool.ts'
@@ -197,8 +197,6 @@ export abstract class Ladder extends SortedBatch {
   }
 }
 
-/** Lists of buckets that are followed side by side, at most. */
-const LISTS = 8
 /** Events that are read ahead at most: what they need has to fit into the fast caches. */
 const EVENTS = 128
 

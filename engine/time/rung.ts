@@ -2,6 +2,8 @@ import type { SlotPool } from './slot-pool.ts'
 
 /** Buckets of a rung at most: beyond it a bucket holds several events and is spread over a finer rung when its turn comes. */
 const MAX_BUCKETS = 1 << 20
+/** Lists of buckets that are prefetched side by side, at most. */
+export const LISTS = 8
 /** Slightly under one, so that the latest event of a rung falls inside its last bucket whatever the rounding. */
 const SHRINK = 1 - 1e-9
 
@@ -23,7 +25,7 @@ export class Rung {
   /** First bucket whose events have not been prefetched into the processor cache; ladder.ts advances it. */
   unread = 0
   /** Non-empty buckets that are prefetched together; ladder.ts adapts it. */
-  lists = 8
+  lists = LISTS
   /** Number of buckets in use; `heads` may be longer. */
   buckets = 0
   /** First slot of each bucket, -1 for an empty one. */
