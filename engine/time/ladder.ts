@@ -1,7 +1,6 @@
 import { LISTS, Rung } from './rung.ts'
 import { SortedBatch } from './sorted-batch.ts'
 import type { Arrival } from './event-list.ts'
-import type { SlotPool } from './slot-pool.ts'
 
 /** A bucket with at most this many events is sorted; a fuller one is spread over a rung of its own. */
 const BATCH_SIZE = 48
@@ -199,6 +198,8 @@ export abstract class Ladder extends SortedBatch {
 
 /** Events that are read ahead at most: what they need has to fit into the fast caches. */
 const EVENTS = 128
+/** Pending events from which it pays to read full buckets to their end: at 10 000 that costs up to 5 %. */
+const UNCACHED_EVENTS = 1 << 18
 
 /**
  * Reads what the events of the next buckets will need, so that the processor fetches it from memory all at once. JavaScript
@@ -210,7 +211,7 @@ class ReadAhead {
   private readonly slots = new Int32Array(EVENTS + LISTS)
 
   /** Reads the buckets of a rung from the current one on. @returns the first bucket that was not read */
-  read(rung: Rung, { link, stamp, actions }: SlotPool): number {
+  read(rung: Rung, { link, stamp, actions, size }: Ladder): number {
     const { slots } = this
     const { heads, buckets } = rung
     let count = 0
@@ -220,7 +221,7 @@ class ReadAhead {
     for (; bucket < buckets && count < rung.lists; bucket++) count += ~(slots[count] = heads[bucket]!) >>> 31
     for (let i = 0; i < count && count < EVENTS; i++) count += ~(slots[count] = link[slots[i]!]!) >>> 31
     // Fewer lists where buckets are full, so that each is read to its end.
-    if (count >= EVENTS) rung.lists = Math.max(1, rung.lists - 1)
+    if (count >= EVENTS && size > UNCACHED_EVENTS) rung.lists = Math.max(1, rung.lists - 1)
     else if (2 * count < EVENTS) rung.lists = Math.min(LISTS, rung.lists + 1)
     // Each step has a loop of its own, so that many of its reads are under way at the same time.
     let bodies = 0
