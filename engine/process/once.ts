@@ -1,4 +1,4 @@
-import { SimulationError } from '../errors.ts'
+import { Interrupted, ProcessFailed, SimulationError } from '../errors.ts'
 import type { Scheduler } from '../time/scheduler.ts'
 import { WaitList } from './wait-list.ts'
 import { settled, type Waitable } from './waitable.ts'
@@ -15,6 +15,7 @@ export class Once<T = void> implements Waitable<T> {
   readonly name: string
   private readonly scheduler: Scheduler
   private readonly waits: WaitList
+  private readonly endOf: { readonly name: string } | undefined
   private state = PENDING
   private failed = false
   private result: unknown = undefined
@@ -24,6 +25,7 @@ export class Once<T = void> implements Waitable<T> {
     this.scheduler = scheduler
     this.waits = new WaitList(scheduler, name, endOf)
     this.name = name
+    this.endOf = endOf
   }
 
   /** True from the moment it succeeded or failed. */
@@ -97,8 +99,17 @@ export class Once<T = void> implements Waitable<T> {
 
   private process(): void {
     this.state = PROCESSED
-    // A failure that nobody hears of must not pass in silence.
-    if (this.failed && this.waits.size === 0) throw this.result
-    this.waits.resumeAll(this.failed, this.result)
+    if (this.failed && this.waits.size === 0) this.reportFailure()
+    else this.waits.resumeAll(this.failed, this.result)
+  }
+
+  /**
+   * A failure that nobody hears of must not pass in silence. That of a process gets here if its waiters have left
+   * within the same instant; an interrupt is then dropped, as it is when it comes too late for a process.
+   */
+  private reportFailure(): void {
+    const { endOf, result } = this
+    if (endOf === undefined || result instanceof ProcessFailed) throw result
+    if (!(result instanceof Interrupted)) throw new ProcessFailed(endOf.name, this.scheduler.now, result)
   }
 }

@@ -119,6 +119,28 @@ describe('sim.within', () => {
     expect(() => sim.runUntil<unknown>(limited(slow()))).toThrow('"process-2" failed at t=1 s: RangeError: broken')
   })
 
+  describe('if its work fails in the instant in which the caller leaves', () => {
+    function failWith(error: Error): void {
+      function* work(): ProcessBody {
+        yield* sim.delay(1)
+        throw error
+      }
+      const caller = sim.spawn(sim.within(5, work()) as ProcessBody<unknown>)
+      sim.run(0.5)
+      sim.scheduleAt(1, () => caller.cancel())
+    }
+
+    it('drops an interrupt', () => {
+      failWith(new Interrupted())
+      expect(() => sim.run()).not.toThrow()
+    })
+
+    it('names the process for any other error', () => {
+      failWith(new RangeError('broken'))
+      expect(() => sim.run()).toThrow('"process-2" failed at t=1 s: RangeError: broken')
+    })
+  })
+
   it('says what a process waits for, and what is wrong with its arguments', () => {
     sim.spawn(sim.within(Infinity, store.get()) as ProcessBody<unknown>, 'reader')
     expect(() => sim.run()).toThrow('reader (store "mail")')
