@@ -169,6 +169,9 @@ describe('the dependency rule', () => {
         target.startsWith(area === 'solver' ? 'models/solver/' : `models/${area}/${name}/`) ||
         // Systems are put together from parts; a part stands for itself.
         (target === 'models/parts/index.ts' && !path.endsWith('/part.ts')) ||
+        // The service is the one part that is made of others.
+        (path.startsWith('models/parts/service/') &&
+          /^models\/parts\/(station|retry|balancer|bulkhead|remote)\//.test(target)) ||
         target.startsWith('models/shared/')
       )
     }

@@ -77,6 +77,7 @@ export class ProcessorSharing {
   private readonly waiting = new Set<Job>()
   private readonly complete = (): void => this.completeFirst()
   private sharing = 0
+  private isSuspended = false
   /** Internal: whether it is in `sim.inspectable`. If not, it registers again when it has something to report. */
   isListed = true
   private started = 0
@@ -117,6 +118,13 @@ export class ProcessorSharing {
    */
   run(work: number, onDone: () => void): void {
     this.start(this.checked(work), onDone)
+  }
+
+  /** Stops the cores, or starts them again. Meanwhile none is busy, and the jobs keep their progress. */
+  suspend(isSuspended: boolean): void {
+    this.advance()
+    this.isSuspended = isSuspended
+    this.changed()
   }
 
   /** Internal: implements `serve`. */
@@ -192,6 +200,7 @@ export class ProcessorSharing {
   }
 
   private rate(): number {
+    if (this.isSuspended) return 0
     return this.sharing <= this.cores ? 1 : this.cores / this.sharing
   }
 
@@ -210,7 +219,7 @@ export class ProcessorSharing {
   private changed(): void {
     const { sim, finishes } = this
     if (this.completion !== undefined) sim.cancel(this.completion)
-    this.busy.set(Math.min(this.sharing, this.cores))
+    this.busy.set(this.isSuspended ? 0 : Math.min(this.sharing, this.cores))
     while (finishes.length > 0 && finishes.peek()!.onDone === undefined) finishes.pop()
     const first = finishes.peek()
     if (first === undefined) {
@@ -220,6 +229,6 @@ export class ProcessorSharing {
       return
     }
     const left = Math.max(0, first.finish - this.virtualTime)
-    this.completion = sim.schedule(left / this.rate(), this.complete)
+    this.completion = this.isSuspended ? undefined : sim.schedule(left / this.rate(), this.complete)
   }
 }

@@ -20,6 +20,9 @@ export function checkShape(study: Place): StudyContent {
     throw study.at('model').error('"model" is missing; expected the name of a model, such as queueing/mmc')
   if (model !== undefined && system !== undefined)
     throw study.at('system').keyError('the study has both a model and a system; expected one of the two')
+  for (const key of ['defaults', 'zones'] as const)
+    if (system === undefined && result.data[key] !== undefined)
+      throw study.at(key).keyError(`${key} apply to the parts of a system, and the study has no system; remove them`)
   if (system !== undefined || faults === undefined) return result.data
   const problem = 'faults apply to the parts of a system, and the study has no system'
   throw study.at('faults').keyError(`${problem}; a model's faults are a parameter under "fix"`)

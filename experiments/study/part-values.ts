@@ -20,7 +20,21 @@ export const withArticle = (kind: string): string =>
 /** Where a system sets a parameter such as `web.work` or `web.batch.work`; undefined if it does not. */
 export function placeInSystem(system: StudyContent['system'], parameter: string): string[] | undefined {
   const [part = '', ...rest] = parameter.split('.')
-  const keys = [part, ...(rest.length === 2 && rest[0] !== 'env' ? ['byClass'] : []), ...rest]
-  const written = keys.reduce((value: unknown, key) => (isMap(value) ? value[key] : undefined), system)
-  return rest.length === 0 || written === undefined ? undefined : ['system', ...keys]
+  const keys = [[], ['byClass'], ['endpoints']]
+    .map((group) => [part, ...group, ...rest])
+    .find((path) => path.reduce((value: unknown, key) => (isMap(value) ? value[key] : undefined), system) !== undefined)
+  return rest.length === 0 || keys === undefined ? undefined : ['system', ...keys]
+}
+
+/** Reads a whole number from 1 on. */
+export function readCount(place: Place): number {
+  const count = typeof place.value === 'string' ? Number(place.value) : place.value
+  if (typeof count === 'number' && Number.isSafeInteger(count) && count >= 1) return count
+  throw wrong(place, 'an integer >= 1')
+}
+
+/** Reads true or false. */
+export function readSwitch(place: Place): boolean {
+  if (typeof place.value === 'boolean') return place.value
+  throw wrong(place, 'true or false')
 }

@@ -3,22 +3,38 @@ import type { PartKind } from '../../models/systems/parts/part.ts'
 import { noPreset, presetsOf } from '../../models/systems/parts/presets.ts'
 import { codeKeys } from './code-keys.ts'
 import { choicesAmong, describedParameters, explained, type JsonSchema } from './schema-of-models.ts'
+import { parametersUnder } from './services.ts'
 
 const call = {
   anyOf: [
     { type: 'string' },
     {
       type: 'object',
-      required: ['to'],
+      anyOf: ['to', 'calls', 'together'].map((key) => ({ required: [key] })),
       properties: {
-        to: { type: 'string', description: 'Name of the downstream part to call.' },
-        times: { description: 'Number of times the call is made, in sequence.' },
+        to: { type: 'string', description: 'Name of the downstream part to call, or of its endpoint: catalog.get.' },
+        calls: { description: 'A group of calls that are made in sequence.' },
+        together: { description: 'A stage of calls that are made in parallel.' },
+        timeout: { description: 'Time-out of the call, including its retries.' },
+        times: { description: 'Number of times the call is made, in sequence, or a distribution such as poisson(5).' },
         share: { description: 'Fraction of jobs that make this call, such as 25%.' },
         optional: { description: 'Whether the job still succeeds if this call fails.' },
       },
       additionalProperties: false,
     },
   ],
+}
+
+/** The fraction of the requests for each endpoint. */
+const mix = { type: 'object', additionalProperties: { type: ['string', 'number'], pattern: '^[0-9.]+ ?%?$' } }
+
+function schemaOfClient(all: Parameters): JsonSchema {
+  const parameters = parametersUnder('client.', all)
+  if (Object.keys(parameters).length === 0) return {}
+  const allOf = [describedParameters(parameters), choicesAmong(parameters)].map((properties) => ({ properties }))
+  return {
+    client: { description: 'How each copy calls others: time-outs, retries and balancing.', type: 'object', allOf },
+  }
 }
 
 /** `like`, with the product of each preset. */
@@ -68,8 +84,14 @@ export function schemaOfSystem(kinds: readonly PartKind[], code: PartKind): Json
         },
         calls: {
           description: 'Downstream part, or list of parts, that this part calls.',
-          anyOf: [...call.anyOf, { type: 'array', items: call }],
+          anyOf: [...call.anyOf, { type: 'array', items: call }, mix],
         },
+        endpoints: {
+          description:
+            'Endpoints of a service or station, each with its work, delay and calls, such as { get: { work: 2ms } }.',
+        },
+        pools: { description: 'Connections that each copy of a service has to other parts, such as { redis: 10 }.' },
+        zone: { description: 'The zone or zones of this part, or none. Default: all zones if it has copies.' },
         sql: {
           description:
             'SQL files that fill a real PostgreSQL in a station that code calls, such as [schema.sql, seed.sql]; or "empty".',
@@ -93,12 +115,15 @@ export function schemaOfSystem(kinds: readonly PartKind[], code: PartKind): Json
           if: { properties: { part: { const: name } }, required: ['part'] },
           // oxlint-disable-next-line unicorn/no-thenable -- a word of JSON Schema
           then: {
-            allOf: [{ properties: describedParameters(parameters) }, { properties: choicesAmong(parameters) }],
+            allOf: [describedParameters, choicesAmong].map((schema) => ({
+              properties: schema(parametersUnder('', parameters)),
+            })),
             properties: {
               ...Object.fromEntries(
                 Object.entries(refersTo).map(([word, { doc }]) => [word, { description: `The name of ${doc}.` }]),
               ),
               ...schemaOfPresets(parameters),
+              ...schemaOfClient(parameters),
               ...schemaByClass(parameters, byClass?.parameters),
             },
           },

@@ -222,6 +222,14 @@ export const studySchema = keys('a map of keys', {
     'The parts of a system and the calls between them; an alternative to "model".',
     mapOf('a map of parts, such as { clients: { part: open-clients, calls: web } }', z.unknown()),
   ),
+  defaults: optional(
+    'What all services of a system share, such as { service: { copies: 3, cpu: 200m } }.',
+    z.unknown(),
+  ),
+  zones: optional(
+    'The zones over which copies are spread, such as { names: [a, b, c], latency: 0.5ms, routing: local }.',
+    z.unknown(),
+  ),
   faults: optional('Faults to inject into the parts of a system, and when they occur.', z.unknown()),
   title: text('a title (text)').describe(
     'One-line title of the study, shown in lists and reports. With a system it defaults to the name of the file.',

@@ -45,7 +45,7 @@ import { readFreeFactors } from './read-free-factors.ts'
 import { readRun } from './run.ts'
 import type { StudyContent } from './schema.ts'
 import { readEach, StudyError, together } from './study-error.ts'
-import { readParts } from './system.ts'
+import { type Layout, readParts } from './system.ts'
 import type { StudySource } from './text.ts'
 import { readValues } from './values.ts'
 import { ExpressionProblem } from './expression/expression.ts'
@@ -231,7 +231,7 @@ async function findSystem(
   const { title, system = {}, faults } = content
   const place = root.at('system')
   const set = Object.keys({ ...content.fix, ...content.vary, ...content.derive })
-  const partsWith = async (only?: readonly string[]): Promise<[Systems, System['parts']]> => {
+  const partsWith = async (only?: readonly string[]): Promise<[Systems, Layout]> => {
     const systems = await systemsFor(place, library, only)
     return [
       systems,
@@ -241,10 +241,10 @@ async function findSystem(
   const named = Object.keys(system).map((part) => String(place.at(part, 'part').value))
   const isPlain = ownParts(system).length === 0 && (library.describesCode ?? !Object.values(system).some(isCodeBox))
   // The kinds in use are enough for a sound system. A message may need all: which other part has a preset, say.
-  const [systems, parts] = await (isPlain ? partsWith(named).catch(() => partsWith()) : partsWith())
-  if (faults === undefined) return systems.find({ name, title, parts })
-  const read = root.at('faults').readAs(faultsOf(partsOf({ parts }, systems.kinds)))
-  return systems.find({ name, title, parts, faults: String(read) })
+  const [systems, layout] = await (isPlain ? partsWith(named).catch(() => partsWith()) : partsWith())
+  if (faults === undefined) return systems.find({ name, title, ...layout })
+  const read = root.at('faults').readAs(faultsOf(partsOf(layout, systems.kinds)))
+  return systems.find({ name, title, ...layout, faults: String(read) })
 }
 
 /**

@@ -1,21 +1,17 @@
-import { parseQuantity } from '../../models/contract/values/quantity.ts'
 import { defaultOf } from '../../models/contract/parameters/defaults.ts'
 import type { PlainValue } from '../../models/contract/parameters/parameter.ts'
 import type { PartKind, Reference } from '../../models/systems/parts/part.ts'
-import {
-  type CallOf,
-  callsOf,
-  codeKindOf,
-  isCodeKind,
-  type PartOf,
-  type System,
-} from '../../models/contract/model/description.ts'
+import { callsOf, codeKindOf, isCodeKind, type PartOf, type System } from '../../models/contract/model/description.ts'
 import { fallbackMistake } from '../../models/parts/fallback/calls.ts'
 import { groupBy } from '../../analysis/group-by.ts'
-import { partsOf } from '../../models/systems/parts/system-parts.ts'
+import { callsMistake, isStructured, limits } from '../../models/systems/parts/check-calls.ts'
+import { defaultsName, isService, partsOf, speltOut } from '../../models/systems/parts/system-parts.ts'
+import { spreadProblem } from '../../models/systems/parts/zones.ts'
+import { isMix, readCalls, readMix, readName } from './calls.ts'
+import { nestedKeys, parametersUnder, readDefaults, readNested, readZone, readZones, withStated } from './services.ts'
 import { hasInlineCode, isCodeBox, isInlineCode, keysOfCode } from './code-box.ts'
-import { readMap, withArticle, wrong } from './part-values.ts'
-import { choices, isMap, Place, showGiven } from './place.ts'
+import { readCount, readMap, readSwitch, withArticle, wrong } from './part-values.ts'
+import { choices, isMap, Place } from './place.ts'
 import { checkPreset } from './presets.ts'
 import { readSql } from './sql-key.ts'
 import { readEach } from './study-error.ts'
@@ -25,31 +21,77 @@ type Kinds = ReadonlyMap<string, PartKind>
 
 /** Keys of a part beside its parameters. */
 const keysOfPart = ['part', 'calls', 'together', 'copies', 'only', 'byClass']
-const keysOfCall = ['to', 'times', 'share', 'optional']
+
+/** What a study says of its system, but for the faults. */
+export type Layout = Pick<System, 'parts' | 'defaults' | 'zones'>
 
 /**
- * Reads the parts of the system that a study describes.
+ * Reads the parts, defaults and zones of the system that a study describes.
  * @param kinds of parts that there are, by name
  * @param set names of the parameters that the study sets elsewhere
  * @throws {StudyError} for the problems of all parts, or else the first of how they call each other
  */
-export function readParts(place: Place, system: Given, kinds: Kinds, set: readonly string[] = []): System['parts'] {
+export function readParts(place: Place, system: Given, kinds: Kinds, set: readonly string[] = []): Layout {
   const names = Object.keys(system)
   if (names.length === 0)
     throw place.error('the system has no parts; expected some, such as { clients: { part: open-clients } }')
-  const parts = Object.fromEntries(readEach(names, (name) => [name, readPart(place.at(name), system, kinds)]))
+  const root = new Place(place.source, place.path.slice(0, -1))
+  const services = names.flatMap((name) => kinds.get(String(place.at(name, 'part').value)) ?? []).filter(isService)
+  if (services.length > limits.services)
+    throw place.keyError(`the system has ${services.length} services; the limit is ${limits.services}`)
+  for (const key of ['zones', 'defaults'].filter((one) => names.includes(one) && root.at(one).value !== undefined))
+    throw place.at(key).keyError(`the parameters of "${key}" begin with this name; give the part another`)
+  const zones = readZones(root.at('zones'))
+  const parts = Object.fromEntries(readEach(names, (name) => [name, readPart(place.at(name), system, kinds, zones)]))
+  const defaults = withImpliedDefaults(readDefaults(root.at('defaults'), services[0], zones), services[0], set)
   for (const name of set) addImplied(parts, name, kinds)
+  const layout = { parts, ...(defaults && { defaults }), ...(zones && { zones }) }
+  const all = partsOf(layout, kinds)
   checkCalls(place, parts, kinds)
-  checkCircles(place, parts, kinds)
+  const mistake = callsMistake(all) ?? fallbackMistake(parts)
+  if (mistake !== undefined) throw placeOfCall(place, mistake.at).error(mistake.text)
+  if (!all.some(isStructured)) checkCircles(place, parts, kinds)
   checkClasses(place, parts, kinds)
-  return parts
+  for (const part of all) {
+    const copies = `${part.name}.copies`
+    const isSet = set.includes(copies) || (part.inherited.includes('copies') && set.includes(defaultsName('copies')))
+    const problem = isSet ? undefined : spreadProblem(part, { [copies]: part.given.copies })
+    if (problem !== undefined) throw place.at(part.name, 'copies').error(problem)
+  }
+  return layout
 }
 
-/** Gives a part a parameter that it has only where it is stated: `web.copies`, or one of a class, `web.batch.work`. */
+/** The place of a call. A single step or a mix is a list in the description, and a map in the study. */
+const placeOfCall = (system: Place, keys: readonly (string | number)[]): Place =>
+  keys.reduce((place, key) => (typeof key === 'number' && !Array.isArray(place.value) ? place : place.at(key)), system)
+
+/** States the defaults that the study sets elsewhere, such as `defaults.service.client.budget`. */
+function withImpliedDefaults(
+  defaults: System['defaults'],
+  kind: PartKind | undefined,
+  set: readonly string[],
+): System['defaults'] {
+  if (kind === undefined) return defaults
+  let service = defaults?.service
+  for (const key of ['copies', ...Object.keys(kind.parameters)].filter((one) => set.includes(defaultsName(one)))) {
+    const usual = key === 'copies' ? 1 : defaultOf(kind.parameters, key, speltOut({ ...service, part: kind.name }))
+    service = withStated(service ?? {}, key, usual)
+  }
+  return service && { service }
+}
+
+/** Gives a part a parameter that it has only where it is stated: `web.copies`, `web.cpu`, a pool, or one of a class, `web.batch.work`. */
 function addImplied(parts: Record<string, PartOf>, parameter: string, kinds: Kinds): void {
   const [name = '', second = '', key] = parameter.split('.')
   if (!Object.hasOwn(parts, name)) return
   const part = parts[name]!
+  if (isService(kinds.get(part.part)!)) {
+    if (second === 'pools' && key !== undefined) parts[name] = withStated(part, `pools.${key}`, 'unlimited')
+    return
+  }
+  const { parameters, declare } = kinds.get(part.part)!
+  if (declare !== undefined && key === undefined && ['cpu', 'cores', 'delay'].includes(second) && second in parameters)
+    parts[name] = withStated(part, second, parameters[second]!.default)
   if (second === 'copies' && key === undefined) parts[name] = { ...part, copies: part.copies ?? 1 }
   if (key === undefined) return
   const { kind, classes } = partsOf({ parts }, kinds).find((one) => one.name === name)!
@@ -59,7 +101,7 @@ function addImplied(parts: Record<string, PartOf>, parameter: string, kinds: Kin
   parts[name] = { ...part, byClass: { ...part.byClass, [second]: values } }
 }
 
-function readPart(place: Place, system: Given, kinds: Kinds): PartOf {
+function readPart(place: Place, system: Given, kinds: Kinds, zones: System['zones']): PartOf {
   const { key: name, value: given } = place
   if (!/^[a-z][a-zA-Z0-9]*$/.test(name))
     throw place.keyError(`"${name}" cannot be the name of a part; expected letters and digits, such as webServer`)
@@ -68,10 +110,14 @@ function readPart(place: Place, system: Given, kinds: Kinds): PartOf {
   if (!isMap(given)) throw wrong(place, 'a map such as { part: station }')
   const isCode = isCodeBox(given)
   const kind = isCode ? kinds.get(codeKindOf(name))! : kindOf(place, given['part'], kinds)
-  const { parameters, refersTo = {} } = kind
+  const { refersTo = {} } = kind
+  const parameters = isService(kind) ? parametersUnder('', kind.parameters) : kind.parameters
+  const nested = nestedKeys(kind)
   // A part of your own is named by its file.
   const more = given['part'] === kind.name ? `. For details: meanwhile describe ${kind.name}` : ''
   const parameter = (at: Place, others: readonly string[] = []): PlainValue => {
+    if (isService(kind) && Object.hasOwn(kind.parameters, `client.${at.key}`))
+      throw at.keyError(`"${at.key}" says how a service calls others; write client: { ${at.key}: ... } in the caller`)
     if (at.key === 'like') checkPreset(at, kind, kinds)
     if (Object.hasOwn(parameters, at.key)) return at.readAs(parameters[at.key]!)
     const known = [...Object.keys(parameters), ...others].filter(
@@ -86,33 +132,45 @@ function readPart(place: Place, system: Given, kinds: Kinds): PartOf {
     if (Object.hasOwn(parameters, key)) read[key] = parameter(at)
     else if (Object.hasOwn(refersTo, key)) read[key] = readReference(at, refersTo[key]!, system)
     else if (key === 'sql') readSql(new Place(place.source, place.path.slice(0, -1)), name)
-    else if (key === 'calls') read[key] = readCalls(at, kind, system)
+    else if (key === 'calls') Object.assign(read, readCallsOf(at, kind, given, system))
+    else if (nested.includes(key)) read[key] = readNested(at, kind, system)
+    else if (key === 'zone' && kind.isCalled !== false) read[key] = readZone(at, zones)
     else if (key === 'together') read[key] = readSwitch(at)
     else if (key === 'copies') read[key] = readCount(at)
     else if (key === 'only') read[key] = readOnly(at, parameter)
     else if (key === 'byClass') read[key] = readByClass(at, kind, parameter)
     else if (key !== 'part')
-      read[key] = parameter(at, [...Object.keys(refersTo), ...(isCode ? keysOfCode : []), ...keysOfPart])
+      read[key] = parameter(at, [...Object.keys(refersTo), ...(isCode ? keysOfCode : []), ...nested, ...keysOfPart])
   })
   for (const [key, { doc }] of Object.entries(refersTo))
     if (given[key] === undefined) throw place.keyError(`"${key}" is missing; expected the name of ${doc}`)
   if (given['calls'] === undefined && (kind.calls === 'required' || kind.calls === 'choice'))
     throw place.keyError(`"calls" is missing: ${withArticle(kind.name)} calls another part; expected the name of one`)
+  if (isService(kind) && 'client' in read && callsOf(read as PartOf).length === 0)
+    throw place.at('client').keyError(`${name} makes no calls; "client" belongs in the services that call it`)
   return read as unknown as PartOf
+}
+
+function readCallsOf(place: Place, kind: PartKind, part: Given, system: Given): Partial<PartOf> {
+  if (kind.calls === 'nobody') throw place.keyError(`${withArticle(kind.name)} makes no calls; remove "calls"`)
+  if (kind.isCalled !== false || !isMix(place.value, system)) return { calls: readCalls(place, system) }
+  if ('class' in part) throw place.keyError('each endpoint of a mix is a class of requests; remove "class"')
+  return readMix(place, system)
 }
 
 /** Looks at how the parts hang together. */
 function checkCalls(place: Place, parts: System['parts'], kinds: Kinds): void {
   const called = new Set<string>()
   for (const [name, part] of Object.entries(parts)) {
-    for (const [index, { to }] of callsOf(part).entries()) {
+    for (const { to, at: keys } of callsOf(part)) {
       called.add(to)
-      const at = place.at(name, 'calls', ...(Array.isArray(part.calls) ? [index] : []))
+      const at = placeOfCall(place, [name, ...keys])
       const other = parts[to]!
       if (kinds.get(other.part)!.isCalled === false)
         throw at.error(`${to} cannot be called (${other.part}); expected another part`)
       const advice = `put a balancer between them: { part: balancer, calls: ${to} }`
-      if (other.copies !== undefined && !isCodeKind(other.part) && kinds.get(part.part)!.calls !== 'choice')
+      const isBalanced = isCodeKind(other.part) || [part, other].some((one) => isService(kinds.get(one.part)!))
+      if (other.copies !== undefined && !isBalanced && kinds.get(part.part)!.calls !== 'choice')
         throw at.error(`${to} has copies, and ${name} does not choose among them; ${advice}`)
     }
   }
@@ -126,10 +184,8 @@ function checkCalls(place: Place, parts: System['parts'], kinds: Kinds): void {
         .keyError(`no part calls ${name}; add it to "calls" of another part, or remove it${ofCode(name)}`)
 }
 
-/** Rejects cycles of unconditional calls, in which a job would never end, and fallbacks that do not lead somewhere else. */
+/** Rejects cycles of unconditional calls, in which a job would never end. */
 function checkCircles(place: Place, parts: System['parts'], kinds: Kinds): void {
-  const mistake = fallbackMistake(parts)
-  if (mistake !== undefined) throw place.at(...mistake.at).error(mistake.text)
   const alwaysCalled = (part: PartOf): string[] => {
     const calls = callsOf(part)
     // Code may leave out a call, and a balancer may choose another: their circles can be left.
@@ -151,46 +207,13 @@ function kindOf(place: Place, part: unknown, kinds: Kinds): PartKind {
   throw place.at('part').error(`there is no part "${name}".${choices(name, names, 'Parts:')}`)
 }
 
-function readCalls(place: Place, kind: PartKind, system: Given): PartOf['calls'] {
-  const { value } = place
-  if (kind.calls === 'nobody') throw place.keyError(`${withArticle(kind.name)} makes no calls; remove "calls"`)
-  if (!Array.isArray(value)) return isMap(value) ? [readCall(place, system)] : readName(place, system)
-  if (value.length === 0) throw place.error('the list is empty; expected names of parts')
-  return value.map((_, index) => readCall(place.at(index), system))
-}
-
-function readCall(place: Place, system: Given): CallOf {
-  const { value } = place
-  if (!isMap(value)) return readName(place, system)
-  const unknown = Object.keys(value).find((key) => !keysOfCall.includes(key))
-  if (unknown !== undefined)
-    throw place.at(unknown).keyError(`a call has no "${unknown}".${choices(unknown, keysOfCall)}`)
-  const { times, share, optional } = value
-  return {
-    to: readName(place.at('to'), system),
-    ...(times !== undefined && { times: readCount(place.at('times')) }),
-    ...(share !== undefined && { share: readShare(place.at('share')) }),
-    ...(optional !== undefined && { optional: readSwitch(place.at('optional')) }),
-  }
-}
-
-function readName(place: Place, system: Given): string {
-  const { value } = place
-  if (typeof value === 'string' && Object.hasOwn(system, value)) return value
-  const names = Object.keys(system)
-  if (typeof value !== 'string')
-    throw place.error(`${showGiven(value)} is not a part name; expected one of ${names.join(', ')}`)
-  // `web.3` is a copy, and no part of its own.
-  throw place.error(`there is no part "${value}" in the system.${choices(value, names)}`)
-}
-
 function readReference(place: Place, { doc, part, hasCopies = false }: Reference, system: Given): string {
   const name = readName(place, system)
   const other = system[name] as Given
-  const hasServers = isCodeBox(other) || other['part'] === 'llm-server'
+  const hasServers = isCodeBox(other) || other['part'] === 'llm-server' || other['part'] === 'service'
   if (part !== undefined && other['part'] !== part && !(part === 'station' && hasServers))
     throw place.error(`${name} is a part of another kind (${String(other['part'])}); expected the name of ${doc}`)
-  if (hasCopies && other['copies'] === undefined)
+  if (hasCopies && other['copies'] === undefined && other['part'] !== 'service')
     throw place.error(`${name} has no copies; give it some, such as copies: 2`)
   return name
 }
@@ -205,23 +228,6 @@ function readOnly(place: Place, parameter: (at: Place) => PlainValue): PartOf['o
     if (/^[1-9]\d*$/.test(copy.key)) return readMap(copy, 'a map of parameters', ofCopy)
     throw copy.keyError(`"${copy.key}" is not a copy number; expected an integer >= 1`)
   })
-}
-
-function readCount(place: Place): number {
-  const count = typeof place.value === 'string' ? Number(place.value) : place.value
-  if (typeof count === 'number' && Number.isSafeInteger(count) && count >= 1) return count
-  throw wrong(place, 'an integer >= 1')
-}
-
-function readShare(place: Place): number {
-  const share = place.checked(() => parseQuantity(String(place.value), '1'))
-  if (share > 0 && share <= 1) return share
-  throw wrong(place, 'more than 0 and at most 100%')
-}
-
-function readSwitch(place: Place): boolean {
-  if (typeof place.value === 'boolean') return place.value
-  throw wrong(place, 'true or false')
 }
 
 /**

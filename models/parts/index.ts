@@ -25,6 +25,7 @@ import rateLimiter from './rate-limiter/part.ts'
 import remote from './remote/part.ts'
 import replicatedStore from './replicated-store/part.ts'
 import retry from './retry/part.ts'
+import service from './service/part.ts'
 import sessions from './sessions/part.ts'
 import station from './station/part.ts'
 
@@ -57,7 +58,7 @@ export {
 } from '../shared/commit/two-phase-commit.ts'
 export { CacheIndex, type CacheIndexOptions } from '../shared/fetching/cache-index.ts'
 export { LogDisk, type LogDiskOptions } from '../shared/log/log-disk.ts'
-export type { CallOf, PartOf, System } from '../contract/model/description.ts'
+export type { CallOf, EndpointOf, PartOf, StepOf, System } from '../contract/model/description.ts'
 export {
   type ConcurrencyControl,
   concurrencyControl,
@@ -107,6 +108,7 @@ export const partKinds: ReadonlyMap<string, PartKind> = new Map(
     remote,
     replicatedStore,
     retry,
+    service,
     sessions,
     station,
   ].map((kind) => [kind.name, kind as unknown as PartKind]),

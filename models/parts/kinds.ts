@@ -21,6 +21,7 @@ const modules: Readonly<Record<string, () => Promise<{ default: unknown }>>> = {
   remote: () => import('./remote/part.ts'),
   'replicated-store': () => import('./replicated-store/part.ts'),
   retry: () => import('./retry/part.ts'),
+  service: () => import('./service/part.ts'),
   sessions: () => import('./sessions/part.ts'),
   station: () => import('./station/part.ts'),
 }

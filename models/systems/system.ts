@@ -26,6 +26,8 @@ import type { PartKind } from './parts/part.ts'
 import { addedTo, presetProblem } from './parts/presets.ts'
 import { isPulled } from './parts/pulled-queues.ts'
 import { metricsOf, ownValues, parametersOf, partsOf, type SystemPart, valuesByClass } from './parts/system-parts.ts'
+import { callsMistake, classProblem } from './parts/check-calls.ts'
+import { spreadProblem, zoneParameters } from './parts/zones.ts'
 import { endsByItself, instancesOf, stopWhenDone, wire } from './wiring.ts'
 
 /**
@@ -37,8 +39,12 @@ import { endsByItself, instancesOf, stopWhenDone, wire } from './wiring.ts'
 export function modelOfSystem(system: System, kinds: ReadonlyMap<string, PartKind>): Model {
   const { name, title, faults, run } = system
   const parts = partsOf(system, kinds)
+  const mistake = callsMistake(parts)
+  if (mistake !== undefined) throw new RangeError(`${mistake.at.join('.')}: ${mistake.text}.`)
   registerParts(system, parts)
   const parameters: Record<string, Parameter> = {}
+  if (system.zones !== undefined)
+    for (const [key, parameter] of Object.entries(zoneParameters(system.zones))) parameters[`zones.${key}`] = parameter
   const added: Record<string, PlainValue> = {}
   const metrics: Record<string, Metric> = {}
   const signs: Record<string, Sign> = {}
@@ -120,6 +126,8 @@ function problemOfParts(system: System, parts: readonly SystemPart[], p: Values)
     const own = ownValues(part, p)
     const problem = presetProblem(part.kind.parameters, own) ?? part.kind.check?.(own, kindsCalled(part))
     if (problem !== undefined) return `${part.name}.${problem}`
+    const ofPlace = spreadProblem(part, p) ?? classProblem(part, p)
+    if (ofPlace !== undefined) return `${ofPlace}.`
     for (const [name, values] of Object.entries(valuesByClass(part, p))) {
       const ofClass = part.kind.check?.({ ...own, ...values }, kindsCalled(part))
       if (ofClass !== undefined) return `${part.name}.${name}.${ofClass}`

@@ -1,14 +1,17 @@
 import type { Simulation } from '../../engine/index.ts'
 import { isAuditOn } from '../contract/model/audit.ts'
 import { auditCalls } from './calls/call-audit.ts'
-import type { Calls } from './calls/calls.ts'
-import { Copies, copies, inTurn } from './calls/copies.ts'
-import { type CallOf, isCodeKind } from '../contract/model/description.ts'
+import { calledBy } from './calls/calls.ts'
+import { Copies, inTurn } from './calls/copies.ts'
+import { wireSteps } from './calls/steps.ts'
+import { getOrInsert } from '../contract/values/maps.ts'
+import { placeCopy } from './parts/zones.ts'
+import { endpointsOf, isCodeKind } from '../contract/model/description.ts'
 import type { Values } from '../contract/model/load.ts'
-import type { PartInstance } from './parts/part.ts'
+import type { ClientConnections, PartInstance, WiredCalls } from './parts/part.ts'
 import { isPulled } from './parts/pulled-queues.ts'
 import type { Service } from './calls/service.ts'
-import { copiesOf, ownValues, type SystemPart, valuesByClass } from './parts/system-parts.ts'
+import { copiesOf, isService, ownValues, type SystemPart, valuesByClass } from './parts/system-parts.ts'
 
 /** Makes the parts of one run, each after those that it calls or refers to. @returns them by name, in that order */
 export function wire(
@@ -46,24 +49,42 @@ export function wire(
 
   function make(part: SystemPart): PartInstance | Copies {
     const { name, given, kind } = part
-    const find = kind.calls === 'choice' ? reach : asOne
-    const calls =
-      typeof given.calls === 'string' ? find(given.calls) : given.calls && branches([given.calls].flat(), find)
+    const entrances = new Map<string, Service>()
+    const chooses = kind.calls === 'choice'
+    const find = (called: string): Service => {
+      const { entrance } = described.get(called)!.kind
+      // A part that chooses among the copies of a single service needs no entrance.
+      if (entrance === undefined || (chooses && typeof given.calls === 'string'))
+        return chooses ? reach(called) : asOne(called)
+      return getOrInsert(entrances, called, () => reach(called, (all) => entrance(sim, name, all as Copies)))
+    }
+    const connect: ClientConnections['connect'] = (client) => {
+      const clients = new Map<string, Service>()
+      return wireCalls(sim, part, (called) => getOrInsert(clients, called, () => reach(called, client)))
+    }
     const others = Object.keys(kind.refersTo ?? {}).map((word) => [word, made.get(String(given[word]))!] as const)
     const queues = queuesOf(name)
     const options = Object.assign(ownValues(part, p), {
       name,
-      calls,
+      ...(isService(kind) ? { connect } : wireCalls(sim, part, find)),
       together: given.together,
       others: Object.fromEntries(others),
       ...(queues.length > 0 && { queues: queues.flatMap((queue) => instancesOf(made.get(queue.name)!)) }),
       ...(part.classes.length > 0 && { classes: part.classes, byClass: valuesByClass(part, p) }),
     })
-    if (given.copies === undefined) return audited(kind.make(sim, options))
-    return copies(name, copiesOf(name, p), (copy) => {
+    const place = (copy: object, present: () => readonly Service[]): PartInstance =>
+      part.zones.length === 0
+        ? audited(kind.make(sim, { ...options, ...copy }))
+        : placeCopy(part.zones, present(), p, (placement) =>
+            audited(kind.make(sim, { ...options, ...copy, ...(isService(kind) && { placement }) })),
+          )
+    if (given.copies === undefined) return place({}, () => [])
+    const all: Copies = new Copies(name, (copy) => {
       const only = given.only?.[Number(copy.slice(name.length + 1))]
-      return audited(kind.make(sim, { ...options, ...only, name: copy })) as PartInstance & Service
+      return place({ ...only, name: copy }, () => all.members) as PartInstance & Service
     })
+    for (let i = copiesOf(name, p); i > 0; i--) all.add()
+    return all
   }
 
   function audited(part: PartInstance): PartInstance {
@@ -78,11 +99,14 @@ export function wire(
     return inTurn(name, () => made.get(name) as Copies)
   }
 
-  /** The part of this name, or what stands for it while it is being made: calls may go in a circle. */
-  function reach(name: string): Service {
-    if (made.has(name)) return made.get(name) as PartInstance & Service
+  /**
+   * The part of this name, or what stands for it while it is being made: calls may go in a circle.
+   * @param client makes what the caller has in front of it
+   */
+  function reach(name: string, client = (called: Service | Copies) => called as Service): Service {
     let service: Service | undefined
-    const later = (): Service => (service ??= made.get(name) as PartInstance & Service)
+    const later = (): Service => (service ??= client(made.get(name) as Service | Copies))
+    if (made.has(name)) return later()
     return {
       name,
       get inside() {
@@ -96,8 +120,17 @@ export function wire(
   return made
 }
 
-const branches = (calls: readonly CallOf[], find: (name: string) => Service): Calls =>
-  calls.map((call) => (typeof call === 'string' ? find(call) : { ...call, to: find(call.to) }))
+/** The calls of a part and of its endpoints. @param find gives the service for the name of a part */
+function wireCalls(sim: Simulation, { name, given }: SystemPart, find: (name: string) => Service): WiredCalls {
+  const endpoints = Object.entries(endpointsOf(given)).map(([key, { calls, together }]) => {
+    const caller = `${name}.${key}`
+    return [key, calls && calledBy(sim, { name: caller, calls: wireSteps(sim, caller, calls, find), together })]
+  })
+  return {
+    calls: given.calls === undefined ? undefined : wireSteps(sim, name, given.calls, find),
+    ...(endpoints.length > 0 && { endpoints: Object.fromEntries(endpoints) }),
+  }
+}
 
 /** The copies of a part, or the part itself. */
 export const instancesOf = (part: PartInstance | Copies): readonly PartInstance[] =>

@@ -28,6 +28,8 @@ export interface FaultLanguage<F extends AnyFault> {
   read(kind: string, field: string, given: unknown): unknown
   /** Whether a field is a time or a distribution of times. */
   isTime(kind: string, field: string): boolean
+  /** The fields that follow from those that were read. */
+  implied?(read: Readonly<Record<string, unknown>>): object | undefined
   /** The first problem of faults whose fields could be read. */
   problem(faults: readonly F[]): FaultProblem | undefined
 }

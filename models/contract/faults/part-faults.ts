@@ -3,10 +3,13 @@ import { parseQuantity } from '../values/quantity.ts'
 import { ValueProblem } from '../values/value-problem.ts'
 import { type FaultLanguage, fieldReaders, ofHosts } from './language.ts'
 import { hint } from './read-faults.ts'
+import { type Rollout, rolloutProblem, rolloutReaders, rolloutTimes } from './rollout.ts'
 
 /** When a fault of parts happens, and to which: names of parts, `web` for all copies and `web.3` for one. */
 interface Struck {
   readonly parts: readonly string[]
+  /** Only their copies in these zones. A fault that names zones and no parts has all the parts there. */
+  readonly zones?: readonly string[]
   /** How many of them to pick at random for each window, counting copies; default all. */
   readonly pick?: number
   readonly at?: number
@@ -26,6 +29,7 @@ export type PartFault =
       readonly silent?: boolean
     })
   | (Struck & { readonly kind: 'partition' })
+  | (Struck & Rollout & { readonly kind: 'rollout' })
   | (Struck & { readonly kind: 'loss'; readonly probability: number })
   | (Struck & { readonly kind: 'delay'; readonly by: Duration })
   | (Struck & { readonly kind: 'slow' | 'load'; readonly by: number })
@@ -49,12 +53,15 @@ export type FaultList = readonly (FaultOf | PartFault)[] | string
 export interface Sufferer {
   readonly kinds: readonly PartFault['kind'][]
   readonly hasCopies: boolean
+  readonly zones?: readonly string[]
+  /** Whether an autoscaler adds and removes its copies. */
+  readonly isScaled?: boolean
 }
 
 /** The faults that every callable part supports. */
 export const ofAnyCalled: readonly PartFault['kind'][] = ['crash', 'churn', 'partition', 'delay', 'fail']
 
-const when = ['at', 'for', 'every', 'name']
+const when = ['at', 'for', 'every', 'name', 'zones']
 
 /** Each kind of fault: what it is, the fields that it must have, and those that it may have. */
 export const partFaultKinds: Readonly<
@@ -68,7 +75,7 @@ export const partFaultKinds: Readonly<
   churn: {
     doc: 'Each copy crashes and is repaired repeatedly, independently of the others.',
     must: ['parts', 'up', 'down'],
-    may: ['silent', 'at', 'for', 'name'],
+    may: ['silent', 'at', 'for', 'name', 'zones'],
   },
   partition: { doc: 'Calls and replies are held until the partition ends.', must: ['parts'], may: ['pick', ...when] },
   loss: { doc: 'A network loses messages.', must: ['parts', 'probability'], may: ['pick', ...when] },
@@ -84,6 +91,11 @@ export const partFaultKinds: Readonly<
     must: ['parts'],
     may: ['share', 'with', 'after', 'pick', ...when],
   },
+  rollout: {
+    doc: 'A rolling deploy replaces all copies, by the rules of Kubernetes.',
+    must: ['parts'],
+    may: ['at', 'maxSurge', 'maxUnavailable', ...rolloutTimes, 'slowBy', 'name'],
+  },
 }
 
 const kinds = Object.entries(partFaultKinds)
@@ -98,7 +110,15 @@ export function ofParts(parts: ReadonlyMap<string, Sufferer>): FaultLanguage<Par
     example: '{kind: crash, part: web, at: 10s, for: 5s}',
     read: (kind, field, given) =>
       isFactor(kind, field) ? factor(given) : (readers[field] ?? fieldReaders[field])!(given),
-    isTime: (kind, field) => field === 'after' || (ofHosts.isTime(kind, field) && !isFactor(kind, field)),
+    isTime: (kind, field) =>
+      ['after', ...rolloutTimes].includes(field) || (ofHosts.isTime(kind, field) && !isFactor(kind, field)),
+    implied(read) {
+      const { kind, zones, parts: named } = read as Partial<PartFault>
+      if (zones === undefined || named !== undefined) return undefined
+      return {
+        parts: [...parts].flatMap(([name, part]) => (part.kinds.includes(kind!) && isIn(part, zones) ? name : [])),
+      }
+    },
     problem: (faults) => {
       for (const [entry, fault] of faults.entries()) {
         const found = problemOf(fault, parts)
@@ -109,6 +129,8 @@ export function ofParts(parts: ReadonlyMap<string, Sufferer>): FaultLanguage<Par
   }
 }
 
+const isIn = (part: Sufferer, zones: readonly string[]): boolean => zones.some((zone) => part.zones?.includes(zone))
+
 /** Whether the field `by` is a factor without a unit (`slow`, `load`), and not a time (`delay`). */
 const isFactor = (kind: string, field: string): boolean => field === 'by' && (kind === 'slow' || kind === 'load')
 
@@ -118,6 +140,9 @@ const readers: Readonly<Record<string, (given: unknown) => unknown>> = {
     if (names.length > 0 && names.every((name) => typeof name === 'string')) return names
     throw new ValueProblem(given, 'the name of a part, or a list of names')
   },
+  zones: (given) => [given].flat().map(String),
+  ...rolloutReaders,
+  slowBy: factor,
   with: (given) => {
     if (given === 'down' || given === 'lost') return given
     if (/^[45]\d\d$/.test(String(given))) return Number(given)
@@ -139,9 +164,12 @@ type Found = Pick<FaultProblem, 'field' | 'given' | 'expected'>
 
 function problemOf(fault: PartFault, parts: ReadonlyMap<string, Sufferer>): Found | undefined {
   for (const [i, name] of fault.parts.entries()) {
-    const problem = targetProblem(name, fault.kind, parts)
+    const problem =
+      fault.kind === 'rollout' ? rolledProblem(name, fault, parts) : targetProblem(name, fault.kind, parts)
     if (problem !== undefined) return { field: `parts[${i}]`, given: name, expected: problem }
   }
+  const ofZones = fault.zones && zonesProblem(fault, fault.zones, parts)
+  if (ofZones !== undefined) return { field: 'zones', given: String(fault.zones), expected: ofZones }
   if (fault.kind === 'fail' && !((fault.share ?? 1) >= 0 && (fault.share ?? 1) <= 1))
     return { field: 'share', given: String(fault.share), expected: 'a number from 0 to 1' }
   // Times and numbers mean what they mean for hosts, whose check is that of the engine.
@@ -152,7 +180,29 @@ function problemOf(fault: PartFault, parts: ReadonlyMap<string, Sufferer>): Foun
   return findFaultProblem([hosts]) ?? ownProblem(fault)
 }
 
+function rolledProblem(name: string, { slowBy }: Rollout, parts: ReadonlyMap<string, Sufferer>): string | undefined {
+  const problem = targetProblem(name, slowBy === undefined ? 'crash' : 'slow', parts)
+  if (problem !== undefined) return problem
+  if (parts.get(name)?.hasCopies !== true) return 'a whole service, or a whole part with copies'
+  return parts.get(name)!.isScaled ? 'a part without an autoscaler: a rollout keeps the number of copies' : undefined
+}
+
+function zonesProblem(
+  fault: PartFault,
+  named: readonly string[],
+  parts: ReadonlyMap<string, Sufferer>,
+): string | undefined {
+  const all = [...new Set([...parts.values()].flatMap(({ zones = [] }) => zones))]
+  if (all.length === 0) return 'no zone, since no part is in one; give the study zones: [a, b, c]'
+  const unknown = named.find((zone) => !all.includes(zone))
+  if (unknown !== undefined) return `a zone with copies in it${hint(unknown, all)}: ${all.join(', ')}`
+  if (fault.parts.length === 0) return `a zone with a part that supports "${fault.kind}"`
+  const outside = fault.parts.find((name) => !parts.has(name) || !isIn(parts.get(name)!, named))
+  return outside && (parts.has(outside) ? `a zone that ${outside} is in` : `either a zone or a single copy, ${outside}`)
+}
+
 function ownProblem(fault: PartFault): Found | undefined {
+  if (fault.kind === 'rollout') return rolloutProblem(fault)
   if (fault.kind === 'delay') return findFaultProblem([{ kind: 'delay', by: fault.by }])
   if (fault.kind === 'loss') return findFaultProblem([{ kind: 'loss', probability: fault.probability }])
   const problem = fault.kind === 'fail' && findFaultProblem([{ kind: 'delay', by: fault.after ?? 0 }])

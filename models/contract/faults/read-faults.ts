@@ -68,6 +68,7 @@ function readEntry<F extends AnyFault>(
     if (one instanceof ValueProblem) throw new ValueProblem(one.given, one.expected, one.found, [...place, ...one.at])
     read[field] = one
   }
+  Object.assign(read, language.implied?.(read))
   for (const field of language.required[kind]!) {
     if (!Object.hasOwn(read, field))
       throw new ValueProblem(entry, `the field "${field}", which a ${kind} fault requires`, undefined, at)

@@ -1,16 +1,39 @@
+import { type Law, parseLaw } from '../../../engine/index.ts'
 import type { FaultList } from '../faults/part-faults.ts'
 import type { PlainValue } from '../parameters/parameter.ts'
 import type { RunLength } from '../run-length/run-length.ts'
+import { parseQuantity } from '../values/quantity.ts'
 
 /** A call in a system: the name of a part, optionally with a repeat count and the fraction of jobs that make it. */
 export type CallOf =
   | string
   | { readonly to: string; readonly times?: number; readonly share?: number; readonly optional?: boolean }
 
+/** An entry of `calls`: a call of a part or an endpoint (`catalog.get`), a group of steps in sequence, or a parallel stage. */
+export type StepOf =
+  | string
+  | (({ readonly to: string } | { readonly calls: readonly StepOf[] } | { readonly together: readonly StepOf[] }) & {
+      /** Repeats, in sequence: a number, or a distribution such as `poisson(5)`. */
+      readonly times?: number | string
+      readonly share?: number
+      readonly optional?: boolean
+      /** Time-out of each repeat, with all its retries: seconds, or text with a unit. */
+      readonly timeout?: number | string
+      /** Only requests of this class take the step. */
+      readonly class?: string
+    })
+
+/** An endpoint of a station or service: what it calls, and its own `work` and `delay`. */
+export interface EndpointOf {
+  readonly calls?: StepOf | readonly StepOf[]
+  readonly together?: boolean
+  readonly [parameter: string]: unknown
+}
+
 /** A part in a system: its kind, what it calls, and the parameters that differ from the defaults. */
 export interface PartOf {
   readonly part: string
-  readonly calls?: CallOf | readonly CallOf[]
+  readonly calls?: StepOf | readonly StepOf[]
   readonly together?: boolean
   readonly copies?: number
   /** Parameters that differ for single copies, by copy number from 1. */
@@ -26,15 +49,70 @@ export interface System {
   readonly name: string
   readonly title: string
   readonly parts: Readonly<Record<string, PartOf>>
+  /** The keys that all services have unless they state their own. */
+  readonly defaults?: { readonly service?: Readonly<Record<string, unknown>> }
+  /** The zones over which copies are spread, the one-way latency between two, and whether calls prefer their own. */
+  readonly zones?: { readonly names: readonly string[]; readonly latency?: PlainValue; readonly routing?: PlainValue }
   /** Faults to inject: a list, or the same as text on one line. */
   readonly faults?: FaultList
   readonly run?: RunLength
 }
 
-/** The calls of a part, each in its long form. */
-export function callsOf({ calls = [] }: PartOf): readonly Exclude<CallOf, string>[] {
-  return [calls].flat().map((call: CallOf) => (typeof call === 'string' ? { to: call } : call))
+/** The endpoints of a part, by name. A part of the user's may have a parameter `endpoints`, which is never a map. */
+export const endpointsOf = ({ endpoints }: PartOf): Readonly<Record<string, EndpointOf>> =>
+  typeof endpoints === 'object' ? (endpoints as Record<string, EndpointOf>) : {}
+
+/** The entries of `calls` as a list. */
+export const stepsOf = ({ calls = [] }: Pick<EndpointOf, 'calls'>): readonly StepOf[] => [calls].flat()
+
+/** The part and the endpoint in `catalog.get`. */
+export const targetOf = (name: string): [part: string, endpoint?: string] => name.split('.', 2) as [string, string?]
+
+/** The distribution of a `times` that is a text. */
+export const countLaw = (times: string): Law => parseLaw(times, (text) => parseQuantity(text, '1'))
+
+/** A call of a part. Its `times`, which is a mean, and its `share` include those of the groups around it. */
+export interface FlatCall extends Exclude<CallOf, string> {
+  /** The endpoint that it names. */
+  readonly endpoint?: string | undefined
+  /** The endpoint of the caller that makes it. */
+  readonly from?: string | undefined
+  readonly class?: string
+  /** The keys that lead to it within its part. */
+  readonly at: readonly (string | number)[]
 }
+
+/** All calls of a part and of its endpoints, without their groups and stages. */
+export function callsOf(part: PartOf): readonly FlatCall[] {
+  const ofEndpoints = Object.entries(endpointsOf(part)).flatMap(([from, { calls }]) =>
+    flatten(calls, { from, at: ['endpoints', from, 'calls'] }),
+  )
+  return [...flatten(part.calls, { at: ['calls'] }), ...ofEndpoints]
+}
+
+function flatten(calls: PartOf['calls'] = [], around: Omit<FlatCall, 'to'>): FlatCall[] {
+  return stepsOf({ calls }).flatMap((given, index) => {
+    const step = typeof given === 'string' ? { to: given } : given
+    const times = typeof step.times === 'string' ? countLaw(step.times).mean : step.times
+    const call = {
+      ...around,
+      ...(times !== undefined && { times: times * (around.times ?? 1) }),
+      ...(step.share !== undefined && { share: step.share * (around.share ?? 1) }),
+      ...(step.optional === true && { optional: true }),
+      ...(step.class !== undefined && { class: step.class }),
+      at: Array.isArray(calls) ? [...around.at, index] : around.at,
+    }
+    if ('calls' in step) return flatten(step.calls, { ...call, at: [...call.at, 'calls'] })
+    if ('together' in step) return flatten(step.together, { ...call, at: [...call.at, 'together'] })
+    const [to, endpoint] = targetOf(step.to)
+    return [{ ...call, to, endpoint }]
+  })
+}
+
+/** Whether a step is a `CallOf`, which `callsOf` describes in full: no group, count from a distribution, time-out or class. */
+export const isPlainStep = (step: StepOf): boolean =>
+  typeof step === 'string' ||
+  ('to' in step && typeof step.times !== 'string' && (step.timeout ?? step.class) === undefined)
 
 const codePrefix = 'code:'
 
@@ -47,8 +125,10 @@ export const isCodeKind = (kind: string): boolean => kind.startsWith(codePrefix)
 export const hasCode = (system: System | undefined): boolean =>
   Object.values(system?.parts ?? {}).some(({ part }) => isCodeKind(part))
 
-/** What to do about a parameter that a system does not have, if it is the copies or an environment variable of a box of code. */
+/** What to do about a parameter that a system does not have, if a part has it only where it is stated. */
 export function toAddToBox(system: System | undefined, parameter: string): string {
+  const [, station = '', key] = /^(\w+)\.(cpu|cores|delay)$/.exec(parameter) ?? []
+  if (system?.parts[station]?.part === 'station') return ` To have it, give ${station} "${key}" in the study file.`
   const [, box = '', variable] = /^(\w+)\.(?:copies|env\.(\w+))$/.exec(parameter) ?? []
   const kind = system?.parts[box]?.part
   if (kind === undefined || (variable !== undefined && !isCodeKind(kind))) return ''

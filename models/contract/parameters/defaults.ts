@@ -6,6 +6,8 @@ import type { Parameters, PlainValue } from './parameter.ts'
  */
 export function defaultOf(parameters: Parameters, name: string, given: Readonly<Record<string, unknown>>): PlainValue {
   const parameter = parameters[name]!
+  const { inherits } = parameter
+  if (inherits !== undefined) return (given[inherits] as PlainValue) ?? defaultOf(parameters, inherits, given)
   if (parameter.defaultBy === undefined) return parameter.default
   for (const { name: other, values } of parameter.defaultBy) {
     const text = String(given[other] ?? defaultOf(parameters, other, given))

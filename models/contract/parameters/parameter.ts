@@ -32,6 +32,8 @@ export interface Parameter<T = unknown> {
    * Values are canonical; a distribution is looked up by its name.
    */
   readonly defaultBy?: readonly { readonly name: string; readonly values: Readonly<Record<string, PlainValue>> }[]
+  /** Another parameter whose value it takes unless it is given. */
+  readonly inherits?: string
   /** What it accepts, as a noun phrase: `an integer >= 1 (unit servers)`. */
   readonly expects: string
   /** The values of a choice; empty for the other kinds. */

@@ -10,6 +10,8 @@ export type Scaled = Service & {
   readonly workers?: TimeWeighted | undefined
   /** Its utilisation, if that is not the fraction of busy servers. */
   readonly load?: TimeWeighted | undefined
+  /** Its busy cores, and the most that it can use on average, if these are limited. */
+  readonly cpu?: { readonly cores: { readonly busy: TimeWeighted }; readonly limit: number } | undefined
 }
 
 /** Notified when a copy begins to accept calls, and when it stops. */

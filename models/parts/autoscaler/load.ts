@@ -3,18 +3,25 @@ import type { Copies } from '../../systems/calls/copies.ts'
 import type { Scaled, Source } from './fleet.ts'
 
 /** What an autoscaler may look at: the metrics of a station of these names, or the jobs that are waiting or in progress. */
-export const followed = ['utilisation', 'working', 'queueLength', 'backlog'] as const
+export const followed = ['utilisation', 'working', 'queueLength', 'backlog', 'cpu'] as const
 
 type Averaged = Exclude<(typeof followed)[number], 'backlog'>
+
+const cpuUsage = ({ cpu }: Scaled): number | undefined => cpu && cpu.cores.busy.lifetimeIntegral / cpu.limit
 
 /**
  * The time integral of a metric since the copy was created. It ignores the warm-up, so that scaling decisions do not
  * depend on when observation begins.
  */
 const integrals: Readonly<Record<Averaged, (copy: Scaled) => number>> = {
-  utilisation: ({ servers, load }) => load?.lifetimeIntegral ?? servers.busy.lifetimeIntegral / servers.capacity,
-  working: ({ servers, workers, load }) =>
-    load?.lifetimeIntegral ?? (workers ?? servers.busy).lifetimeIntegral / servers.capacity,
+  utilisation: (copy) =>
+    copy.load?.lifetimeIntegral ??
+    Math.max(cpuUsage(copy) ?? 0, copy.servers.busy.lifetimeIntegral / copy.servers.capacity),
+  working: (copy) =>
+    cpuUsage(copy) ??
+    copy.load?.lifetimeIntegral ??
+    (copy.workers ?? copy.servers.busy).lifetimeIntegral / copy.servers.capacity,
+  cpu: (copy) => integrals.working(copy),
   queueLength: ({ servers }) => servers.queue.lifetimeIntegral,
 }
 

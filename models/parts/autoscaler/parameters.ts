@@ -8,7 +8,7 @@ import { stepLimit } from './step-limit.ts'
 const own = {
   follows: choice(followed, {
     default: 'utilisation',
-    doc: 'Metric that drives scaling: busy servers, servers doing their own work (CPU), waiting jobs, or backlog (jobs waiting or in progress).',
+    doc: 'Metric that drives scaling: busy servers, servers doing their own work, waiting jobs, or backlog (jobs waiting or in progress). With a CPU limit or cores, working is the CPU usage; cpu is another name for it.',
   }),
   target: {
     ...amount('60%', '1', 'Target value per copy of the metric that drives scaling.', { above: 0 }),
@@ -58,6 +58,7 @@ export type Settings = Resolved<typeof parameters>
 
 export function check({ like, follows, target, min, max }: Settings): string | undefined {
   if (min > max) return `min is ${min}: expected at most max, which is ${max}.`
-  if (like === noPreset || target <= 1 || (follows !== 'utilisation' && follows !== 'working')) return undefined
+  if ((like === noPreset && follows !== 'cpu') || target <= 1 || follows === 'queueLength' || follows === 'backlog')
+    return undefined
   return `target is ${target}, which ${follows} never reaches: expected at most 100%, such as target: 60%.`
 }

@@ -42,6 +42,13 @@ export class Autoscaler {
     const p = readOptions(name, parameters, options, check)
     if (!(scales instanceof Copies)) throw new RangeError(`${name}.scales is missing: expected copies of a station.`)
     const { follows } = p
+    const isUnlimited = scales.members.some(
+      (copy) => 'cpu' in copy && copy.cpu === undefined && copy.servers.capacity === Infinity,
+    )
+    if (isUnlimited && follows !== 'backlog' && !(follows === 'queueLength' && p.pulls))
+      throw new RangeError(
+        `${name}.follows is ${follows}, which is always 0 without a limit: give ${scales.name} one, such as cpu: 500m, or use follows: backlog.`,
+      )
     const queues = p.pulls ? (options.queues ?? []) : []
     const fleet = new Fleet(sim, name, scales, p.startUp)
     this.name = name

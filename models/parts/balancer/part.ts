@@ -26,12 +26,13 @@ export class Balancer implements Service {
   private readonly arrived: Counter
   private readonly noServer: Service
 
-  constructor(sim: Simulation, options: PartOptions<typeof parameters> & Connections) {
+  /** @param services those among which it chooses, in place of `calls` */
+  constructor(sim: Simulation, options: PartOptions<typeof parameters> & Connections, services?: Among) {
     const { name, calls } = options
     const p = readOptions(name, parameters, options, (given) => check(given, Array.isArray(calls) ? calls : []))
     const isDown = failure(name, 'down')
     this.name = name
-    this.among = among(calls)
+    this.among = services ?? among(calls)
     this.seen = observe(sim, name)
     this.seen.copies.count++
     this.arrived = this.seen.arrived

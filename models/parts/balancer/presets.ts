@@ -226,4 +226,22 @@ export const presets: Presets<typeof ownParameters> = {
     omits:
       'For back-off and retry budgets put a retry part in front, and for circuit breakers a bulkhead. Zones, the gradual spill-over between priorities, and ejection by failure percentage are not modelled.',
   },
+  istio: {
+    product: 'Istio sidecar without a DestinationRule',
+    version: '1.24 or later',
+    source: 'https://github.com/istio/istio/blob/master/pilot/pkg/networking/core/cluster_traffic_policy.go',
+    sets: {
+      policy: { value: 'best-of-2', doc: 'The default algorithm is LEAST_REQUEST.' },
+      load: { value: 'own-calls', doc: 'LEAST_REQUEST counts the active requests of this sidecar.', alternatives: [] },
+      distinctSamples: { value: false, doc: 'The two draws of LEAST_REQUEST are independent.' },
+      connectTimeout: {
+        value: '10s',
+        doc: 'connectTimeout of the mesh is 10 s.',
+        source: 'https://github.com/istio/istio/blob/master/pkg/config/mesh/mesh.go',
+      },
+    },
+    options: { 'simple: ROUND_ROBIN': 'policy: round-robin', 'connectTimeout: 1s': 'connectTimeout: 1s' },
+    omits:
+      'Outlier detection is off, as in Istio; like: envoy has it. For retries put a retry with like: istio in front.',
+  },
 }

@@ -39,7 +39,7 @@ const counters = (sim: Simulation, name: string) => ({
 })
 
 /** The statistics of a bulkhead. */
-const observe = observations(
+export const observe = observations(
   (sim, name) => ({ pools: [] as Resource[], ...counters(sim, name), opened: sim.counter(`${name}.set-ups`) }),
   {
     utilisation: ({ pools }) => sum(pools, ({ busy }) => busy.integral) / sum(pools, ({ staffed }) => staffed.integral),

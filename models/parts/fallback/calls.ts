@@ -1,4 +1,4 @@
-import { callsOf, type System } from '../../contract/model/description.ts'
+import { callsOf, type System, targetOf } from '../../contract/model/description.ts'
 
 type Parts = System['parts']
 
@@ -30,12 +30,13 @@ function entryProblem(parts: Parts, name: string, index: number): string | undef
   const entries = [calls].flat()
   const to = entries[index]
   if (typeof to !== 'string') return 'a fallback calls each service once; expected only the name of a part'
-  const way = wayFrom(to, name, parts)
+  const [called] = targetOf(to)
+  const way = wayFrom(called, name, parts)
   if (way !== undefined)
     return `the fallback ${name} calls itself: ${[name, ...way].join(' -> ')}; expected a part that does not lead back to it`
   if (entries.indexOf(to) < index)
     return `${name} falls back to ${to}, which it has tried already; expected another part, or use a retry`
-  if (Array.isArray(calls) && parts[to]!.copies !== undefined)
+  if (Array.isArray(calls) && parts[called]!.copies !== undefined && parts[called]!.part !== 'service')
     return `${to} has copies, and ${name} does not choose among them; put a balancer between them: { part: balancer, calls: ${to} }`
   return undefined
 }

@@ -86,6 +86,28 @@ export const presets = {
     omits:
       'The back-off doubles as in the source code (up to 25, 50, 100 ms), whereas the documentation gives 25, 75, 175 ms. previous_hosts draws again only host_selection_retry_max_attempts times, whereas nextServer always finds an untried server. To retry failed connections but no 503, give a balancer like Envoy behind it unavailable: pass.',
   },
+  istio: {
+    product: 'Istio sidecar with the default retry policy',
+    version: '1.24 or later',
+    source: 'https://github.com/istio/istio/blob/master/pilot/pkg/networking/core/route/retry/retry.go',
+    sets: {
+      attempts: { value: 3, doc: 'The default policy makes 2 retries, without a time-out.' },
+      retryOn: { value: 'down', doc: 'retryOn has connect-failure and refused-stream; a 503 response is not retried.' },
+      nextServer: { value: 'untried', doc: 'The host predicate previous_hosts avoids the hosts that were tried.' },
+      backoff: { value: 'exponential', doc: 'The back-off is that of Envoy.' },
+      backoffBase: { value: '25ms', doc: 'base_interval of Envoy is 25 ms.' },
+      backoffCap: { value: '250ms', doc: 'max_interval of Envoy is ten times the default base_interval.' },
+      jitter: { value: 'full', doc: 'The back-off has full jitter.' },
+    },
+    options: {
+      'retries.attempts: 3': 'attempts: 4',
+      'retries.perTryTimeout: 1s': 'timeout: 1s',
+      'timeout: 2s': 'deadline: 2s',
+      'retries.retryOn: 5xx': 'retryOn: down lost timed-out 5xx',
+      'before Istio 1.24, or a gRPC server that answers UNAVAILABLE': 'retryOn: down 503',
+    },
+    omits: 'The statuses of gRPC, the retries of the inbound sidecar, and the CPU time of the sidecars.',
+  },
   ...libraries,
   ...sdks,
 } satisfies Presets<typeof ownParameters>

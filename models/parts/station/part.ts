@@ -1,7 +1,16 @@
 import type { Flow } from '../../contract/model/load.ts'
-import { definePart } from '../../systems/parts/part.ts'
+import { definePart, type PartKind } from '../../systems/parts/part.ts'
 import { metrics, metricsByClass } from './seen.ts'
 import { check, grows, mostServers, parameters, roomOf, type Settings } from './parameters.ts'
+import { EndpointStation, type EndpointStationOptions } from './endpoint-station.ts'
+import {
+  cpuMetrics,
+  cpuParameters,
+  cpuSigns,
+  declareEndpoints,
+  extensionProblem,
+  statesExtension,
+} from './extension.ts'
 import { Station } from './station.ts'
 
 export { Station }
@@ -28,7 +37,7 @@ function looksAt({ discipline, whenFull }: Settings): { readonly priority?: stri
   return whenFull === 'drop-lowest-priority' ? { priority: 'rejects new jobs when it is full' } : {}
 }
 
-export default definePart({
+const plain = definePart({
   name: 'station',
   title: 'Servers with a queue, such as a web server, a database or a disk',
   parameters,
@@ -50,3 +59,21 @@ export default definePart({
   check,
   make: (sim, options) => new Station(sim, options),
 })
+
+/** A station has the parameters and metrics of `extension.ts` only if it states one of its keys. */
+export default {
+  ...plain,
+  parameters: { ...parameters, ...cpuParameters },
+  metrics: { ...metrics, ...cpuMetrics },
+  declare(given): Partial<PartKind> {
+    if (!statesExtension(given)) return { parameters, metrics }
+    return {
+      ...declareEndpoints(given, this),
+      dependsOn: { ...plain.dependsOn, cpuPeriod: { cpu: { not: 'unlimited' } } },
+      signs: cpuSigns,
+      check: (p, called) => extensionProblem(p as Settings) ?? check(p as Settings, called),
+      flow: () => ({ passes: 0 }),
+      make: (sim, options) => new EndpointStation(sim, options as EndpointStationOptions) as never,
+    }
+  },
+} as PartKind<typeof parameters & typeof cpuParameters, typeof metrics>

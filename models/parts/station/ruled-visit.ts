@@ -6,7 +6,7 @@ import { type Host, Visit } from './visit.ts'
 
 /** A visit to a station that has `Rules`. It stays an object while it waits. */
 export class RuledVisit extends Visit implements Sheddable {
-  private readonly rules: Rules
+  protected readonly rules: Rules
   private readonly own: JobClass
   private isRunByCaller = false
 
@@ -34,7 +34,7 @@ export class RuledVisit extends Visit implements Sheddable {
     const victim = isFull ? rules.victimOf(job) : undefined
     if (isFull && victim === undefined && p.whenFull !== 'caller-runs') return this.reject()
     this.entered = station.sim.now
-    this.work = rules.draw(own.p, job)
+    this.work = this.draw()
     own.inside++
     own.waiting++
     // Before the victim leaves, or a job that is blocked upstream would take its place.
@@ -45,6 +45,11 @@ export class RuledVisit extends Visit implements Sheddable {
     job.waits = true
     rules.waiting?.push(this)
     servers.enter(this)
+  }
+
+  /** Draws its service time on arrival, s. */
+  protected draw(): number {
+    return this.rules.draw(this.own.p, this.job)
   }
 
   /** Starts at once on a further server, ahead of the jobs that wait. */

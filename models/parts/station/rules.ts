@@ -44,11 +44,11 @@ export class Rules {
   private readonly stream: RandomStream
 
   /** @returns undefined for a plain station, which then pays nothing for any of this */
-  static of(station: Ruled, p: Settings, options: Options<typeof parameters>): Rules | undefined {
+  static of(station: Ruled, p: Settings, options: Options<typeof parameters>, isNeeded: boolean): Rules | undefined {
     const classes = readByClass(parameters, options)
     const sheds = p.whenFull !== 'reject' && p.room < Infinity
     const isPlain = classes === undefined && !sheds && p.queueLimit === Infinity && p.workPerItem === 0
-    return isPlain && !shares(p) ? undefined : new Rules(station, p, classes ?? new Map())
+    return isPlain && !shares(p) && !isNeeded ? undefined : new Rules(station, p, classes ?? new Map())
   }
 
   private constructor({ name, sim, servers, seen }: Ruled, p: Settings, classes: ReadonlyMap<string, Settings>) {
@@ -76,7 +76,7 @@ export class Rules {
   }
 
   /** The service time of a job, s, before any slowdown. */
-  draw({ work, workPerItem }: Settings, job: Job): number {
+  draw({ work, workPerItem }: Pick<Settings, 'work' | 'workPerItem'>, job: Job): number {
     return work.sample(this.stream) + workPerItem * job.items
   }
 

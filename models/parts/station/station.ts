@@ -59,11 +59,12 @@ export class Station extends Occupied implements Service {
   withoutServer = 0
   /** Stores the jobs of a long queue as rows of numbers. */
   readonly shelf = new VisitShelf(this)
-  private readonly rules: Rules | undefined
+  protected readonly rules: Rules | undefined
   private readonly sharing: Sharing | undefined
-  private isRetired = false
+  protected isRetired = false
 
-  constructor(sim: Simulation, options: Options<typeof parameters>) {
+  /** @param seen the statistics of an `EndpointStation`, which needs `rules` and `workers` whatever its settings */
+  constructor(sim: Simulation, options: Options<typeof parameters>, seen?: StationSeen) {
     super()
     const { name } = options
     const p = readOptions(name, parameters, options, check)
@@ -84,11 +85,11 @@ export class Station extends Occupied implements Service {
     this.callsOn = blocks ? undefined : next
     const order = discipline === 'processor-sharing' ? 'fifo' : discipline
     this.servers = new Resource(sim, { name, capacity: servers, discipline: order })
-    this.workers = next === undefined || shares(p) ? undefined : sim.timeWeighted(`${name}.workers`)
+    this.workers = (next ?? seen) === undefined || shares(p) ? undefined : sim.timeWeighted(`${name}.workers`)
     this.full = failure(name, 'refused')
-    this.seen = sharedBy(sim, name, (pool) => new StationSeen(sim, pool))
+    this.seen = seen ?? sharedBy(sim, name, (pool) => new StationSeen(sim, pool))
     this.seen.members.push(this)
-    this.rules = Rules.of(this, p, options)
+    this.rules = Rules.of(this, p, options, seen !== undefined)
     this.sharing = shares(p) ? new Sharing(this, this.rules!) : undefined
     this.size = this.rules?.pool?.size ?? (servers === Infinity ? this.servers.busy : this.servers.staffed)
     if (this.rules === undefined) {
@@ -100,7 +101,7 @@ export class Station extends Occupied implements Service {
   /** Counts a job that a fault kept from it. */
   missed(fault: Failure, job: Job): void {
     this.seen.count(fault)
-    this.seenOf(job.kind)?.count(fault)
+    this.rules?.classOf(job.kind).seen?.count(fault)
   }
 
   /** The statistics of one class of requests. */
@@ -119,7 +120,7 @@ export class Station extends Occupied implements Service {
     if (this.inside === 0) this.close()
   }
 
-  private close(): void {
+  protected close(): void {
     if (this.rules?.pool === undefined) this.servers.setCapacity(0)
     else this.rules.pool.resize(0)
   }

@@ -122,7 +122,7 @@ export class Visit extends Stint<Outcome> implements EndListener<Outcome> {
     else this.callOn(callsOn)
   }
 
-  private callOn(callsOn: Service): void {
+  protected callOn(callsOn: Service): void {
     const { holds, sim } = this.station
     if (holds === false) {
       this.station.withoutServer++

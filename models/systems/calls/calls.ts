@@ -1,6 +1,7 @@
 import {
   type Begun,
   type EndListener,
+  type Law,
   Procedure,
   type ProcessBody,
   type RandomStream,
@@ -62,18 +63,22 @@ class Several implements Service {
   }
 
   call(job: Job): ProcessBody<Outcome> {
-    const made = this.choose()
+    const made = this.choose(job)
     return this.together ? this.callTogether(made, job) : new InTurn(this.sim, made, job).wait
   }
 
   /** Draws the branches that a job calls. All are drawn first, so that the draws do not depend on how long a call takes. */
-  private choose(): readonly Branch[] {
+  private choose(job: Job): readonly Branch[] {
     const { branches, firsts } = this
     let made = firsts[0]!
     for (let i = 0; i < branches.length; i++) {
-      const { share = 1, times = 1 } = branches[i]!
-      if ((share >= 1 || this.stream.uniform01() < share) && times > 0)
-        made = made.length === i ? firsts[i + 1]! : [...made, branches[i]!]
+      const { share = 1, times = 1, count, class: only } = branches[i]!
+      if ((only !== undefined && only !== job.kind) || (share < 1 && this.stream.uniform01() >= share)) continue
+      if (count !== undefined) {
+        // Random rounding keeps the mean of a continuous distribution.
+        const drawn = Math.floor(count.sample(this.stream) + this.stream.uniform01())
+        if (drawn > 0) made = [...made, { ...branches[i]!, times: drawn }]
+      } else if (times > 0) made = made === firsts[i] ? firsts[i + 1]! : [...made, branches[i]!]
     }
     return made
   }
@@ -100,6 +105,10 @@ export interface Branch {
   readonly to: Service
   /** How often it is made, one after the other; default 1. */
   readonly times?: number
+  /** A distribution from which each job draws `times`. */
+  readonly count?: Law
+  /** The only class of requests that makes it; default all. */
+  readonly class?: string
   /** Share of the jobs that make it, from 0 to 1; default all. */
   readonly share?: number
   /** Whether the job succeeds without it. */

@@ -37,12 +37,13 @@ export class Copies<S extends Service = Service> {
     this.#onAdded.push(listener)
   }
 
-  /** Removes the newest copy: it finishes its jobs and gets no more calls. */
-  remove(): S | undefined {
-    const last = this.#all.pop()
+  /** Removes a copy, by default the newest: it finishes its jobs and gets no more calls. */
+  remove(member: Service | undefined = this.#all.at(-1)): S | undefined {
+    const index = this.#all.lastIndexOf(member as S)
+    const [removed] = index < 0 ? [] : this.#all.splice(index, 1)
     this.#members = undefined
-    last?.retire?.()
-    return last
+    removed?.retire?.()
+    return removed
   }
 }
 

@@ -10,6 +10,8 @@ export type Called = Service & {
   crashed?(): void
   /** Called when it is up again after a crash, having lost its memory. */
   restart?(): void
+  /** Called when a crash or a partition begins or ends. @param isUp whether none of them is left */
+  onOutage?(isUp: boolean): void
   /** Serves the jobs that would fail by its crash or its errors. A crash of such a part ends no job: its callers do the work. */
   readonly bypass?: ((job: Job) => ProcessBody<Outcome>) | undefined
 }
@@ -70,14 +72,20 @@ export class FaultGate {
     return gates.get(part)
   }
 
+  /** Whether a part has neither crashed nor been partitioned. */
+  static isUp(part: Service): boolean {
+    const gate = gates.get(part)
+    return gate === undefined || gate.downs + gate.cuts === 0
+  }
+
   /** Whether the part is down and its callers are not told. */
   get isSilent(): boolean {
     return this.silences > 0
   }
 
-  /** Whether an attempt to connect to a part gets no answer. */
-  static isUnreachable(part: Service): boolean {
-    const gate = gates.get(part)
+  /** Whether an attempt to connect to a part, or to the `farEnd` of a network path, gets no answer. */
+  static isUnreachable(part: Service & { readonly farEnd?: Service }): boolean {
+    const gate = gates.get(part.farEnd ?? part)
     return gate !== undefined && (gate.isSilent || !gate.way.isOpen)
   }
 
@@ -102,20 +110,24 @@ export class FaultGate {
       for (const work of this.works ?? []) work.cancel()
       this.part.crashed?.()
       for (const listener of this.onCrash) listener()
+      this.notifyPart()
     }
     return () => {
       if (silent) this.silences--
       if (--this.downs > 0) return
       this.part.restart?.()
       this.up.open()
+      this.notifyPart()
     }
   }
 
   /** Begins a network partition: calls and answers wait until it ends. */
   cut(): () => void {
     if (this.cuts++ === 0) this.way.close()
+    this.notifyPart()
     return () => {
       if (--this.cuts === 0) this.way.open()
+      this.notifyPart()
     }
   }
 
@@ -129,6 +141,10 @@ export class FaultGate {
   fail(fault: Failing): () => void {
     this.failing = [...this.failing, fault]
     return () => (this.failing = this.failing.filter((one) => one !== fault))
+  }
+
+  private notifyPart(): void {
+    this.part.onOutage?.(FaultGate.isUp(this.part))
   }
 
   private get isIdle(): boolean {

@@ -4,6 +4,8 @@ import type { Tokens } from './tokens.ts'
 export interface Frame {
   /** Seconds that the job has waited for a server in it. */
   waited: number
+  /** The part of `waited` in which a CPU limit throttled it. */
+  throttled?: number
 }
 
 /** The servers to which the attempts of one call have gone, so that the next attempt can go to another. */
@@ -57,11 +59,14 @@ export class Job {
   declare items: number
   /** What it asks of a language model; undefined for other requests. */
   declare tokens: Tokens | undefined
+  /** The endpoint that it asks of the next station; empty without one. It is set at most once. */
+  declare endpoint: string
 
   static {
     // On the prototype, so that only the jobs that have them take memory for these.
     this.prototype.items = 1
     this.prototype.tokens = undefined
+    this.prototype.endpoint = ''
   }
 
   constructor(number: number, enteredAt: number) {
@@ -83,5 +88,6 @@ export class Job {
     this.frame = job.frame
     if (job.items !== this.items) this.items = job.items
     if (job.tokens !== this.tokens) this.tokens = job.tokens
+    if (job.endpoint !== this.endpoint) this.endpoint = job.endpoint
   }
 }

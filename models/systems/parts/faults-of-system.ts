@@ -16,9 +16,19 @@ import type { SystemPart } from './system-parts.ts'
  * @param list its default: the faults in the description of the system
  */
 export function faultsOf(parts: readonly SystemPart[], list: FaultList = 'none'): Parameter<readonly PartFault[]> {
-  const sufferers = parts.map(({ name, given: { copies }, kind: { isCalled = true, suffers = [] } }) => {
-    return [name, { kinds: [...(isCalled ? ofAnyCalled : []), ...suffers], hasCopies: copies !== undefined }] as const
-  })
+  const sufferers = parts.map(
+    ({ name, zones, scaling, given: { copies }, kind: { isCalled = true, suffers = [] } }) => {
+      return [
+        name,
+        {
+          kinds: [...(isCalled ? ofAnyCalled : []), ...suffers],
+          hasCopies: copies !== undefined,
+          zones,
+          isScaled: scaling !== undefined,
+        },
+      ] as const
+    },
+  )
   return faultsIn(ofParts(new Map(sufferers)), {
     default: typeof list === 'string' ? list : JSON.stringify(list),
     doc: 'Faults to inject into the parts (crashes, slowdowns, load spikes and so on), and when.',
@@ -73,7 +83,9 @@ function missingCopy(faults: readonly PartFault[], parts: readonly SystemPart[],
   for (const name of faults.flatMap((fault) => fault.parts)) {
     const [, pool = '', copy] = /^(.*)\.(\d+)$/.exec(name) ?? []
     const copies = p[`${pool}.copies`] as number
-    const mayGrow = parts.some(({ given }) => given['scales'] === pool)
+    const mayGrow =
+      parts.some(({ given }) => given['scales'] === pool) ||
+      faults.some((one) => one.kind === 'rollout' && one.parts.includes(pool))
     if (Number(copy) > copies && !mayGrow) return `A fault names ${name}, but ${pool}.copies = ${copies}.`
   }
   return undefined

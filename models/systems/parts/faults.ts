@@ -15,7 +15,9 @@ import {
 } from '../../contract/faults/part-faults.ts'
 import { readFaults } from '../../contract/faults/read-faults.ts'
 import { getOrInsert } from '../../contract/values/maps.ts'
+import { Deployment, isReplaced } from './rollout.ts'
 import { spectatorOf } from './spectator.ts'
+import { zoneOf } from './zones.ts'
 import { caught, placeText, ValueProblem } from '../../contract/values/value-problem.ts'
 import { Copies } from '../calls/copies.ts'
 import { type Called, FaultGate } from '../calls/fault-gate.ts'
@@ -47,6 +49,7 @@ export class Faults {
   private readonly recoveries: Recovery
   private readonly gates = new Map<Faulty, FaultGate>()
   private readonly factors = new Map<Faulty, number[]>()
+  private readonly deployments = new Map<string, Deployment>()
 
   /** @param parts those that faults may name, and those whose recovery is of interest */
   constructor(sim: Simulation, parts: readonly (Faulty | Copies)[]) {
@@ -89,6 +92,7 @@ export class Faults {
     const { at = sim.now } = fault
     if (at < sim.now) throw new RangeError(`A fault (${fault.kind}) at ${at} s: expected a time >= ${sim.now} s.`)
     const draws = sim.stream(`${label}.calls`)
+    if (fault.kind === 'rollout') return this.rollOut(fault, at, draws)
     const strike = (part: Faulty): (() => void) => {
       const undo = this.strike(part, fault, draws)
       const notifyEnd = spectatorOf(sim)?.fault?.(part.name, fault)
@@ -115,9 +119,29 @@ export class Faults {
     }
   }
 
+  private rollOut(fault: PartFault & { readonly kind: 'rollout' }, at: number, draws: RandomStream): void {
+    const { sim, recoveries } = this
+    this.forEach(fault, (copy) => this.gate(copy).expect(true))
+    for (const name of fault.parts)
+      sim.scheduleAt(at, () => {
+        const copies = this.parts.find((one) => one.name === name) as Copies
+        const notifyEnd = spectatorOf(sim)?.fault?.(name, fault)
+        recoveries.begin()
+        getOrInsert(this.deployments, name, () => new Deployment(sim, copies)).roll(fault, {
+          draw: (duration) => draw(duration, draws),
+          slow: (copy, by) => this.multiply(copy, 'slowness', by),
+          onEnd() {
+            recoveries.end()
+            notifyEnd?.()
+          },
+        })
+      })
+  }
+
   /** Calls back for each part that a fault names, those copies included that join later. */
-  private forEach({ kind, parts: names }: PartFault, callback: (part: Faulty) => void): void {
+  private forEach({ kind, zones, parts: names }: PartFault, callback: (part: Faulty) => void): void {
     const prepared = (part: Faulty): void => {
+      if (zones?.includes(zoneOf(part)!) === false) return
       if (kind === 'crash' || kind === 'churn' || kind === 'partition') this.gate(part).expect(kind !== 'partition')
       // An observer has to stand before the gate to see the calls that end there, so the gate must exist first.
       else if ((kind === 'fail' || kind === 'delay') && spectatorOf(this.sim)?.fault !== undefined) this.gate(part)
@@ -131,7 +155,7 @@ export class Faults {
   }
 
   /** @returns a function that undoes it */
-  private strike(part: Faulty, fault: PartFault, draws: RandomStream): () => void {
+  private strike(part: Faulty, fault: Exclude<PartFault, { kind: 'rollout' }>, draws: RandomStream): () => void {
     switch (fault.kind) {
       case 'slow':
         return this.multiply(part, 'slowness', fault.by)
@@ -189,8 +213,9 @@ function effectOf(
     },
     begin() {
       recoveries.begin()
-      const picked = choose?.stream.sampleIndices(parts.length, Math.min(choose.pick, parts.length))
-      undos = (picked?.map((i) => parts[i]!) ?? parts).map(strike)
+      const present = parts.filter((part) => !isReplaced(part))
+      const picked = choose?.stream.sampleIndices(present.length, Math.min(choose.pick, present.length))
+      undos = (picked?.map((i) => present[i]!) ?? parts).map(strike)
     },
     end() {
       const all = undos ?? []
@@ -215,7 +240,8 @@ function sufferers(parts: readonly (Faulty | Copies)[]): Map<string, Sufferer> {
         ...('pace' in one ? (['load'] as const) : []),
         ...('passes' in one ? (['loss'] as const) : []),
       ]
-      return [part.name, { kinds, hasCopies: part instanceof Copies }]
+      const zones = (part instanceof Copies ? part.members : [part]).flatMap((copy) => zoneOf(copy) ?? [])
+      return [part.name, { kinds, zones, hasCopies: part instanceof Copies }]
     }),
   )
 }

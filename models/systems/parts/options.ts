@@ -34,6 +34,13 @@ export function readOptions<P extends Parameters>(
   return { ...values } as Resolved<P>
 }
 
+/** Those of some options that are parameters of one part. @param prefix of their names among the options, such as `client.` */
+export function ownOptions<P extends Parameters>(parameters: P, options: object, prefix = ''): PartOptions<P> {
+  const own: Record<string, unknown> = {}
+  for (const key in parameters) own[key] = (options as Record<string, unknown>)[prefix + key]
+  return own as PartOptions<P>
+}
+
 /**
  * A model may pass all its own parameters to a part, so an unknown name is refused only if it resembles a missing one.
  */

@@ -18,12 +18,28 @@ import type { Parameters } from '../../contract/parameters/parameter.ts'
 import type { SlowTime } from '../../contract/run-length/slow-times.ts'
 import type { Calls } from '../calls/calls.ts'
 import type { Copies } from '../calls/copies.ts'
+import type { PartOf } from '../../contract/model/description.ts'
+import type { Placement } from './zones.ts'
 import type { Flow, MeanTokens } from '../../contract/model/load.ts'
 import type { PartOptions } from './options.ts'
 import type { Service } from '../calls/service.ts'
 
 /** What a part calls: nothing, optional or required services, or a choice among several. */
 export type Wiring = 'nobody' | 'optional' | 'required' | 'choice'
+
+/** The calls of a part and of its endpoints. */
+export interface WiredCalls {
+  readonly calls?: Calls | Copies | undefined
+  /** Each endpoint by name, with its calls as one service. */
+  readonly endpoints?: Readonly<Record<string, Service | undefined>> | undefined
+}
+
+/** What a kind with an `entrance` is given in place of `calls`. */
+export interface ClientConnections {
+  /** Wires the calls of one copy. @param client makes what stands between that copy and a part that it calls, once for each */
+  connect(client: (called: Service | Copies) => Service): WiredCalls
+  readonly placement: Placement | undefined
+}
 
 /** What a part is given besides its parameters. */
 export interface Connections {
@@ -142,6 +158,16 @@ export interface PartKind<P extends Parameters = Parameters, M extends Metrics =
    * @param called kinds of the parts that it calls, in a system
    */
   check?(p: Resolved<P>, called?: readonly string[]): string | undefined
+  /**
+   * The parameters and metrics of one part, where these depend on what it states. A metric `home.calls` is read from `seenOf('home')`.
+   * @param given with the nested keys spelt out: `client.timeout`, `home.work`
+   */
+  declare?(given: PartOf): Partial<PartKind>
+  /**
+   * Present for a service, which always has copies and balances its own calls (`ClientConnections`). It makes one service of the copies,
+   * for a caller of another kind.
+   */
+  entrance?(sim: Simulation, caller: string, copies: Copies): Service
   /** Creates an instance. */
   make(sim: Simulation, options: PartOptions<P> & Connections): PartInstance<M> | (PartInstance<M> & Service)
 }

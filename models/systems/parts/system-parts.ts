@@ -1,10 +1,11 @@
 import type { ClassShare } from '../../contract/parameters/class-mix.ts'
-import { callsOf, type PartOf, type System } from '../../contract/model/description.ts'
+import { callsOf, endpointsOf, type PartOf, type System } from '../../contract/model/description.ts'
 import { defaultOf } from '../../contract/parameters/defaults.ts'
 import type { Metric } from '../../contract/metrics/metric.ts'
 import { integer, type Parameter, type PlainValue } from '../../contract/parameters/parameter.ts'
 import type { PartKind, Reference } from './part.ts'
 import { type Puller, pullers } from './pulled-queues.ts'
+import { zonesOfPart } from './zones.ts'
 
 /** Where another part adds and removes the copies of one: the full names of its parameters and metric, such as `autoscaler.min`. */
 export type Scaling = NonNullable<Reference['keeps']>
@@ -12,8 +13,13 @@ export type Scaling = NonNullable<Reference['keeps']>
 /** A part of a system with its kind: all that is known of it without the values of the parameters. */
 export interface SystemPart {
   readonly name: string
+  /** With its defaults, and with nested keys spelt out: `client.timeout`, `home.work`. */
   readonly given: PartOf
   readonly kind: PartKind
+  /** The keys that it has from the `defaults` of the system. */
+  readonly inherited: readonly string[]
+  /** The zones over which its copies are spread; none if it is in no zone. */
+  readonly zones: readonly string[]
   /** The full names of its parameters by their short ones: `web.servers` by `servers`. */
   readonly fullNames: Readonly<Record<string, string>>
   readonly calls: ReturnType<typeof callsOf>
@@ -27,8 +33,19 @@ export interface SystemPart {
 }
 
 /** The parts of a system in their order. @param kinds by name */
-export function partsOf({ parts }: Pick<System, 'parts'>, kinds: ReadonlyMap<string, PartKind>): SystemPart[] {
-  const all = Object.entries(parts).map(([name, given]) => ({ name, given, kind: kinds.get(given.part)! }))
+export function partsOf(
+  { parts, defaults, zones }: Pick<System, 'parts' | 'defaults' | 'zones'>,
+  kinds: ReadonlyMap<string, PartKind>,
+): SystemPart[] {
+  const ofServices = speltOut({ ...defaults?.service, part: 'service' })
+  const all = Object.entries(parts).map(([name, written]) => {
+    const general = kinds.get(written.part)!
+    const own = general.declare === undefined ? written : speltOut(written)
+    const given = isService(general) ? { copies: 1, ...ofServices, ...own } : own
+    const inherited = isService(general) ? Object.keys(ofServices).filter((key) => !Object.hasOwn(own, key)) : []
+    const kind = general.declare === undefined ? general : { ...general, ...general.declare(given) }
+    return { name, given, kind, inherited, zones: kind.isCalled === false ? [] : zonesOfPart(given, zones?.names) }
+  })
   const scaled = new Set<unknown>()
   const scalings = new Map<unknown, Scaling>()
   for (const { name, given, kind } of all)
@@ -56,6 +73,21 @@ export function partsOf({ parts }: Pick<System, 'parts'>, kinds: ReadonlyMap<str
     }
   })
 }
+
+/** Whether a kind is the built-in service. One of the user's may have its name. */
+export const isService = (kind: PartKind): boolean => kind.entrance !== undefined
+
+/** Adds the nested parameters of a part under their dotted names. */
+export function speltOut(part: PartOf): PartOf {
+  const groups = Object.entries({ client: part['client'], pools: part['pools'], ...endpointsOf(part) })
+  const nested = groups.flatMap(([group, keys]) =>
+    Object.entries(keys ?? {}).map(([key, value]) => [`${group}.${key}`, value]),
+  )
+  return { ...part, ...Object.fromEntries(nested) }
+}
+
+/** The parameter of a system from which its services inherit a key. */
+export const defaultsName = (key: string): string => `defaults.service.${key}`
 
 /** The classes that the `class` of some clients names. */
 function classesSent({ given, kind }: Pick<SystemPart, 'given' | 'kind'>): string[] {
@@ -101,26 +133,34 @@ export const slotsOfCopy = (part: SystemPart, p: Readonly<Record<string, unknown
   isSizedByCopies(part) ? 1 : Number(p[`${part.name}.${part.kind.places}`])
 
 /** The parameters that a part adds to its system, by their full names, with what the system says of it as their defaults. */
-export function parametersOf({ name, given, kind }: SystemPart): Record<string, Parameter> {
+export function parametersOf({ name, given, kind, inherited }: SystemPart): Record<string, Parameter> {
   const all: Record<string, Parameter> = {}
   if (given.copies !== undefined) {
     const doc = 'Number of copies (instances) of the part.'
     all[`${name}.copies`] = integer({ default: given.copies, unit: 'copies', min: 1, doc })
   }
   const written = (key: string, value: unknown): Parameter => {
-    const { defaultBy: _defaultBy, ...parameter } = kind.parameters[key]!
+    const { defaultBy: _defaultBy, inherits: _inherits, ...parameter } = kind.parameters[key]!
     return { ...parameter, default: parameter.parse(value), ofKind: parameter.default }
   }
   for (const [key, parameter] of Object.entries(kind.parameters)) {
     const defaultBy = parameter.defaultBy?.map((by) => ({ ...by, name: `${name}.${by.name}` }))
-    const usual: PlainValue = defaultOf(kind.parameters, key, given)
+    const inherits = parameter.inherits && { inherits: `${name}.${parameter.inherits}` }
+    const implied = defaultOf(kind.parameters, key, given)
+    const usual: PlainValue = inherits ? parameter.parse(implied) : implied
     all[`${name}.${key}`] =
       given[key] === undefined
-        ? { ...parameter, default: usual, ofKind: parameter.default, ...(defaultBy && { defaultBy }) }
+        ? { ...parameter, default: usual, ofKind: parameter.default, ...(defaultBy && { defaultBy }), ...inherits }
         : written(key, given[key])
   }
   for (const [one, values] of Object.entries(given.byClass ?? {}))
     for (const [key, value] of Object.entries(values)) all[`${name}.${one}.${key}`] = ofClass(written(key, value), one)
+  for (const key of inherited) {
+    const parameter = all[`${name}.${key}`]
+    if (parameter === undefined) continue
+    all[defaultsName(key)] = { ...parameter, doc: `${parameter.doc} For all services that do not state it.` }
+    all[`${name}.${key}`] = { ...parameter, inherits: defaultsName(key) }
+  }
   return all
 }
 
@@ -131,13 +171,16 @@ export interface PartMetric {
   readonly metric: Metric
   /** Its name in the part. */
   readonly key: string
-  /** The class of requests that it is about; undefined for all requests. */
+  /** The class of requests or the endpoint that it is about; undefined for all requests. */
   readonly of?: string
 }
 
 /** The metrics that a part adds to its system: its own, then those by class. */
 export function metricsOf({ name, kind, classes }: SystemPart): PartMetric[] {
-  const own = Object.entries(kind.metrics).map(([key, metric]) => ({ name: `${name}.${key}`, metric, key }))
+  const own = Object.entries(kind.metrics).map(([key, metric]) => {
+    const dot = kind.declare === undefined ? -1 : key.lastIndexOf('.')
+    return { name: `${name}.${key}`, metric, key: key.slice(dot + 1), ...(dot > 0 && { of: key.slice(0, dot) }) }
+  })
   // Clients of a single class have its metrics already.
   const reported = kind.isCalled === false && classes.length === 1 ? [] : classes
   const byClass = reported.flatMap((of) =>

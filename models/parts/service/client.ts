@@ -1,0 +1,125 @@
+import type { Simulation } from '../../../engine/index.ts'
+import { Copies } from '../../systems/calls/copies.ts'
+import { poolOf, sharedBy } from '../../systems/calls/seen.ts'
+import type { Service } from '../../systems/calls/service.ts'
+import { Path } from '../../systems/calls/steps.ts'
+import type { Among } from '../../systems/parts/among.ts'
+import { ownOptions, readOptions } from '../../systems/parts/options.ts'
+import { type Placement, zoneOf } from '../../systems/parts/zones.ts'
+import { Balancer } from '../balancer/part.ts'
+import { Bulkhead } from '../bulkhead/part.ts'
+import { Remote } from '../remote/part.ts'
+import { ownParameters as retrying } from '../retry/parameters.ts'
+import { Retry } from '../retry/part.ts'
+import { balancing, clientParameters, type ClientSettings } from './parameters.ts'
+
+/** The copies of a service that callers must not use; a new list after each change. */
+export const readinessOf = (sim: Simulation, name: string): { notReady: readonly Service[] } =>
+  sharedBy(sim, `${poolOf(name)} readiness`, () => ({ notReady: [] }))
+
+/** The copies that a caller uses: those that are ready, and under local routing those in its own zone if there are any. */
+export class ReadyCopies implements Among {
+  private readonly sim: Simulation
+  private readonly copies: Copies
+  private readonly placement: Placement | undefined
+  private readonly readiness: ReturnType<typeof readinessOf>
+  /** A balancer knows a copy by its path, so that must stay the same. */
+  private paths = new Map<Service, Service>()
+  private usable: readonly Service[] = []
+  /** The lists from which `usable` was made. */
+  private all: readonly Service[] = []
+  private notReady: readonly Service[] = []
+
+  /** @param placement of the caller */
+  constructor(sim: Simulation, copies: Copies, placement?: Placement) {
+    this.sim = sim
+    this.copies = copies
+    this.placement = placement
+    this.readiness = readinessOf(sim, copies.name)
+  }
+
+  get members(): readonly Service[] {
+    if (this.all !== this.copies.members || this.notReady !== this.readiness.notReady) this.update()
+    return this.usable
+  }
+
+  get standIn(): Service | undefined {
+    return this.copies.standIn
+  }
+
+  private update(): void {
+    const { sim, placement, paths } = this
+    this.all = this.copies.members
+    this.notReady = this.readiness.notReady
+    const ready = this.all.filter((copy) => !this.notReady.includes(copy))
+    const local = placement?.prefersLocal === true ? ready.filter((copy) => zoneOf(copy) === placement.zone) : []
+    this.paths = new Map(
+      (local.length > 0 ? local : ready).map((copy) => [copy, paths.get(copy) ?? pathTo(sim, copy, placement)]),
+    )
+    this.usable = [...this.paths.values()]
+  }
+}
+
+/** A copy itself, or a network in front of it if it is in another zone than its caller. */
+function pathTo(sim: Simulation, copy: Service, from: Placement | undefined): Service {
+  if (from === undefined || from.latency.mean === 0 || (zoneOf(copy) ?? from.zone) === from.zone) return copy
+  const network = new Remote(sim, { name: 'between zones', latency: from.latency, calls: copy })
+  return new Path(copy, (job) => network.call(job))
+}
+
+/** The policies that do not compare loads, so that a balancer need not follow its calls. */
+const blindPolicies = ['random', 'round-robin', 'weighted', 'hash']
+
+/** How one copy calls others: through a retry, a pool, the network and a balancer for each part, as far as the settings need them. */
+export class Client {
+  readonly pools = new Map<string, Bulkhead>()
+  /** Called for each new pool. In a cycle of calls, that is made at its first call. */
+  onPool: ((pool: Bulkhead) => void) | undefined = undefined
+  private readonly sim: Simulation
+  private readonly service: string
+  private readonly options: Readonly<Record<string, unknown>>
+  private readonly placement: Placement | undefined
+  private readonly stateful: (Retry | Balancer)[] = []
+
+  /** @param options of the copy */
+  constructor(sim: Simulation, options: { readonly name: string; readonly placement: Placement | undefined }) {
+    this.sim = sim
+    this.service = poolOf(options.name)
+    this.options = options
+    this.placement = options.placement
+  }
+
+  /** What the copy calls in order to reach a part. @param countsTries whether the metrics of a retry are needed */
+  to(called: Service | Copies, countsTries: boolean): Service {
+    const { sim, options, placement } = this
+    const name = `${this.service}.client`
+    const given = ownOptions(clientParameters, options, 'client.')
+    const p = readOptions(name, clientParameters, given)
+    let calls = called instanceof Copies ? this.balancer(called, p) : pathTo(sim, called, placement)
+    if (p.latency.mean > 0) calls = new Remote(sim, { name: `${name}.network`, latency: p.latency, calls })
+    const size = options[`pools.${called.name}`] as number | undefined
+    if (size !== undefined) {
+      const pool = new Bulkhead(sim, { name: `${this.service}.pools.${called.name}`, size, calls })
+      this.pools.set(`pools.${called.name}`, pool)
+      this.onPool?.(pool)
+      calls = pool
+    }
+    if (!countsTries && p.attempts === 1 && Math.min(p.timeout, p.deadline) === Infinity) return calls
+    const retry = new Retry(sim, { ...ownOptions(retrying, p), name, calls })
+    this.stateful.push(retry)
+    return retry
+  }
+
+  /** A crash makes it forget budgets and failures. */
+  restart(): void {
+    for (const part of this.stateful) part.restart()
+  }
+
+  private balancer(copies: Copies, p: ClientSettings): Service {
+    const load = blindPolicies.includes(p.policy) ? 'all-jobs' : 'own-calls'
+    const options = { ...ownOptions(balancing, p), name: `${this.service}.client.balancer`, load }
+    const balancer = new Balancer(this.sim, options, new ReadyCopies(this.sim, copies, this.placement))
+    this.stateful.push(balancer)
+    return balancer
+  }
+}

@@ -1,0 +1,101 @@
+import type { Simulation } from '../../../engine/index.ts'
+import { countLaw, type StepOf, targetOf } from '../../contract/model/description.ts'
+import { parseQuantity } from '../../contract/values/quantity.ts'
+import { type CallContext, TimedCall } from './attempt.ts'
+import { type Branch, calledBy, type Calls } from './calls.ts'
+import { Job } from './job.ts'
+import { failure, type Service } from './service.ts'
+
+/**
+ * Turns the `calls` of a description into services. A group or a parallel stage becomes one service.
+ * @param caller names the random streams and the time-outs
+ * @param find gives the service for the name of a part
+ */
+export function wireSteps(
+  sim: Simulation,
+  caller: string,
+  calls: StepOf | readonly StepOf[],
+  find: (part: string) => Service,
+): Calls {
+  function target(name: string): Service {
+    const [part, endpoint] = targetOf(name)
+    const service = find(part)
+    return endpoint === undefined ? service : new Path(service, (job) => service.call(addressed(job, endpoint)))
+  }
+
+  function group(steps: readonly StepOf[], together: boolean): Service {
+    return calledBy(sim, { name: `${caller}.groups`, calls: steps.map(wire), together })
+  }
+
+  function limited(service: Service, seconds: number): Service {
+    const context: CallContext = {
+      sim,
+      late: failure(`${caller}.timeout`, 'timed-out'),
+      cancels: 'nothing',
+      onLate() {},
+    }
+    return new Path(service, (job) => new TimedCall(context, service, job, sim.deadline(seconds)).wait)
+  }
+
+  function wire(step: StepOf): Service | Branch {
+    if (typeof step === 'string') return target(step)
+    const { times, timeout, ...others } = step
+    const to = 'to' in step ? target(step.to) : 'calls' in step ? group(step.calls, false) : group(step.together, true)
+    return {
+      ...others,
+      to: timeout === undefined ? to : limited(to, parseQuantity(String(timeout), 's')),
+      ...(times !== undefined && (typeof times === 'string' ? { count: countLaw(times) } : { times })),
+    }
+  }
+
+  return typeof calls === 'string' ? target(calls) : [calls].flat().map(wire)
+}
+
+/** A way to call a service, which looks like that service to a balancer. */
+export class Path implements Service {
+  readonly name: string
+  readonly farEnd: Service
+  readonly call: Service['call']
+
+  constructor(farEnd: Service, call: Service['call']) {
+    this.name = farEnd.name
+    this.farEnd = farEnd
+    this.call = call
+  }
+
+  get inside(): number {
+    return this.farEnd.inside
+  }
+}
+
+/** The job with an endpoint. One that has another is copied, because a retry or a parallel call may still read that. */
+function addressed(job: Job, endpoint: string): Job {
+  const own = job.endpoint === '' || job.endpoint === endpoint ? job : new Readdressed(job)
+  own.endpoint = endpoint
+  return own
+}
+
+/** A copy of a job that shares its state, so that a time-out upstream reaches it. */
+class Readdressed extends Job {
+  /** Undefined while the constructor of `Job` sets the shared fields. */
+  private readonly original: Job | undefined
+
+  static {
+    for (const field of ['waits', 'dropped', 'isOver'] as const)
+      Object.defineProperty(this.prototype, field, {
+        get(this: Readdressed) {
+          return this.original![field]
+        },
+        set(this: Readdressed, value: boolean) {
+          if (this.original !== undefined) this.original[field] = value
+        },
+      })
+  }
+
+  constructor(job: Job) {
+    super(job.number, job.enteredAt)
+    this.describeAs(job)
+    this.attempt = job.attempt
+    this.original = job instanceof Readdressed ? job.original : job
+  }
+}

@@ -1,0 +1,65 @@
+import type { Law } from '../../../engine/index.ts'
+import type { PartOf, System } from '../../contract/model/description.ts'
+import type { Values } from '../../contract/model/load.ts'
+import { choice, type Parameters } from '../../contract/parameters/parameter.ts'
+import { times } from '../../contract/parameters/quantities.ts'
+import { FaultGate } from '../calls/fault-gate.ts'
+import type { Service } from '../calls/service.ts'
+import { isReplaced } from './rollout.ts'
+
+/** The parameters of the zones of a system, with what it states as their defaults. */
+export const zoneParameters = ({ latency = '0s', routing = 'any' }: Partial<System['zones']> = {}): Parameters => ({
+  latency: times(String(latency), 'One-way network delay of a call from a service to a copy in another zone.'),
+  routing: choice(['any', 'local'], {
+    default: routing as 'any',
+    doc: 'Where a service sends its calls: to the copies in any zone, or to those in its own while one of them is ready.',
+  }),
+})
+
+/** The zone of a copy, and how it reaches the others. */
+export interface Placement {
+  readonly zone: string
+  readonly latency: Law
+  readonly prefersLocal: boolean
+}
+
+/** The zones of a part: those under its `zone`, or else all if it has copies. @param all those of its system */
+export function zonesOfPart({ zone, copies }: PartOf, all: readonly string[] = []): readonly string[] {
+  if (zone !== undefined) return all.filter((name) => [zone].flat().includes(name))
+  return copies === undefined ? [] : all
+}
+
+/** What is wrong if a part has fewer copies than zones. */
+export function spreadProblem(
+  { name, zones }: { readonly name: string; readonly zones: readonly string[] },
+  p: Values,
+): string | undefined {
+  const copies = Number(p[`${name}.copies`] ?? 1)
+  if (copies >= zones.length) return undefined
+  return `${name} has ${copies} ${copies === 1 ? 'copy' : 'copies'} for ${zones.length} zones; give it copies: ${zones.length}, or name its zones, such as zone: [${zones.slice(0, copies).join(', ')}]`
+}
+
+const zonesOfCopies = new WeakMap<object, string>()
+
+/** The zone of a copy, or of a part without copies; undefined if it is in none. */
+export const zoneOf = (copy: object): string | undefined => zonesOfCopies.get(copy)
+
+/**
+ * Makes a copy in the first zone that has the fewest, so the initial copies are spread in turn. A zone whose copies are all down gets
+ * none while there is another.
+ */
+export function placeCopy<T extends object>(
+  zones: readonly string[],
+  present: readonly Service[],
+  p: Values,
+  make: (placement: Placement) => T,
+): T {
+  const counts = zones.map((zone) => {
+    const there = present.filter((copy) => zoneOf(copy) === zone && !isReplaced(copy))
+    return there.length > 0 && !there.some(FaultGate.isUp) ? Infinity : there.length
+  })
+  const zone = zones[counts.indexOf(Math.min(...counts))]!
+  const copy = make({ zone, latency: p['zones.latency'] as Law, prefersLocal: p['zones.routing'] === 'local' })
+  zonesOfCopies.set(copy, zone)
+  return copy
+}
