@@ -111,6 +111,8 @@ export interface RunRecord {
   readonly sketches?: Readonly<Record<string, string>>
   /** Only of a pilot run, which has no responses: each metric in equal intervals of [warmUp, horizon], null without observations. */
   readonly series?: Readonly<Record<string, readonly (number | null)[]>>
+  /** Only beside `series`: when each rollout began and, if it did, ended, s. */
+  readonly rollouts?: readonly { readonly part: string; readonly from: number; readonly until?: number }[]
 }
 
 /** A quantity with a unit: `s`, `bit/s`, `B`, `1/s`, `1` for a ratio, or a count noun such as `servers`. */

@@ -56,7 +56,7 @@ async function recordRun({ spec }: RecordingTask): Promise<RecordingReply> {
 async function follow(order: Order): Promise<Frame> {
   if (known?.text !== order.study) {
     // The system and its faults are in the model.
-    const { system: _, faults: __, ...rest } = JSON.parse(order.study) as Study['content']
+    const { system: _, faults: _faults, defaults: _defaults, zones: _zones, ...rest } = JSON.parse(order.study) as Study['content']
     known = { text: order.study, study: await studyOfObject({ ...rest, model }, holding(model)) }
   }
   const { study } = known

@@ -2,10 +2,10 @@ import type { DrawnPart } from '../../analysis/record.ts'
 import { callsOf, isCodeKind, type System } from '../../models/contract/model/description.ts'
 
 /** A system as a drawing shows it: its parts, whom they call, and whom they watch or change. */
-export function drawnParts({ parts }: System): DrawnPart[] {
+export function drawnParts({ parts, defaults }: System): DrawnPart[] {
   return Object.entries(parts).map(([name, part]) => {
-    const { part: kind, copies = 1 } = part
-    const others = Object.entries(part).filter(([key]) => key !== 'calls' && key !== 'part')
+    const { part: kind, copies = Number((kind === 'service' && defaults?.service?.['copies']) || 1) } = part
+    const others = Object.entries(part).filter(([key]) => !['calls', 'part', 'zone'].includes(key))
     const watches = others.flatMap(([, value]) => [value].flat()).filter((value) => isPart(value, parts))
     return {
       name,

@@ -1,5 +1,5 @@
 import type { Parameter, PlainValue } from '../../models/definition.ts'
-import { didYouMean } from '../../models/contract/values/suggest.ts'
+import { didYouMean, namesNear } from '../../models/contract/values/suggest.ts'
 import { show } from '../../models/contract/values/value-problem.ts'
 import { explaining, type StudyError } from './study-error.ts'
 import type { StudyPath, StudySource } from './text.ts'
@@ -69,7 +69,7 @@ export function showGiven(value: unknown): string {
 
 /** What follows an unknown name in a message: the nearest of the known ones, then all of them behind a word such as `Keys:`. */
 export function choices(given: string, names: readonly string[], lead = 'It has:'): string {
-  return `${didYouMean(given, names)} ${lead} ${names.join(', ')}`
+  return `${didYouMean(given, names)} ${lead} ${namesNear(given, names)}`
 }
 
 export function isMap(value: unknown): value is Readonly<Record<string, unknown>> {

@@ -62,6 +62,7 @@ export function settingOfStudy(study: Study, options: SingleRunOptions): SingleR
       stated: statedWindow(study),
       valuesAt: (changes) => valuesAt(study, { ...held, ...changes }),
     }),
+    listed: content.measure,
     accepted: Object.keys(content.accept ?? {}),
     openFactors: description.factors.filter(({ name }) => !Object.hasOwn(held, name)),
   }

@@ -53,6 +53,8 @@ export interface SingleRunStudy extends PlannedStudy {
   readonly stated: Partial<RunWindow>
   /** Factors of its study for which no level was chosen. Set by `settingOfStudy`, as is `accepted`. */
   readonly openFactors?: StudyDescription['factors']
+  /** The metrics under `measure` in its study. */
+  readonly listed?: readonly string[] | undefined
   /** Rules of `lint` whose findings its study accepts. */
   readonly accepted?: readonly string[]
   /**
@@ -70,7 +72,12 @@ export function studyOfRun(found: FoundModel, options: SingleRunOptions, written
   const { model } = found
   const { measure } = options
   const ofStudy = (written?.description.metrics ?? []).map(nameOf)
-  const unknown = measure?.find((name) => metricNamed(model.metrics, name) === undefined && !ofStudy.includes(name))
+  // The name of a part or an endpoint stands for all its metrics.
+  const asked = measure?.flatMap((name) => {
+    const below = Object.keys(model.metrics).filter((one) => one.startsWith(`${name}.`))
+    return below.length === 0 || name in model.metrics || ofStudy.includes(name) ? name : below
+  })
+  const unknown = asked?.find((name) => metricNamed(model.metrics, name) === undefined && !ofStudy.includes(name))
   if (unknown !== undefined) throw new Error(`--metric: ${noSuchMetric(model.metrics, unknown)}.`)
   const run = runOf(model, options, written?.description)
   const stated = {
@@ -79,7 +86,7 @@ export function studyOfRun(found: FoundModel, options: SingleRunOptions, written
     ...(options.horizon !== undefined && { horizon: run.horizon }),
   }
   const statesWindow = (stated.warmUp ?? stated.horizon) !== undefined
-  const named = measure ?? [...Object.keys(model.metrics), ...ofStudy]
+  const named = asked ?? [...Object.keys(model.metrics), ...ofStudy]
   const metrics = [...withRatioParts(model, named), ...(run.control ?? [])]
   const derived = derivedOf(written?.description ?? { metrics: [] }).filter(({ name }) => named.includes(name))
   // Files are read now, and known by their content from then on.

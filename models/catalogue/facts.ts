@@ -1,7 +1,8 @@
 import type { Claims } from '../claim.ts'
 import type { Model } from '../contract/model/declaration.ts'
 import { isOrder } from '../contract/model/order.ts'
-import { drawSystem } from '../systems/parts/drawing.ts'
+import { hasServiceKeys } from '../contract/model/has-services.ts'
+import { drawSystem, listSystem } from '../systems/parts/drawing.ts'
 import { otherPercentiles } from '../contract/metrics/percentile-hints.ts'
 import { formatQuantity } from '../contract/values/quantity.ts'
 import { expectation, parameterRows } from './readme.ts'
@@ -41,7 +42,7 @@ export function factsOf(model: Model, claims: Claims, run: Model['run'] = model.
   return {
     title,
     source,
-    ...(model.system !== undefined && { system: drawSystem(model.system, model.parameters) }),
+    ...(model.system !== undefined && { system: (hasServiceKeys(model) ? listSystem : drawSystem)(model.system, model.parameters) }),
     parameters: parameterRows(model),
     metrics: Object.entries(metrics).map(([name, { unit, doc }]) => [
       name,

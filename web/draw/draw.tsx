@@ -10,6 +10,8 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import type { RefObject } from 'preact'
 import type { View } from '../../experiments/explorer/view-link.ts'
+import { linkTo } from '../../experiments/study/study-link.ts'
+import { hasServiceKeys } from '../../models/contract/model/has-services.ts'
 import type { PlainValue } from '../../models/contract/parameters/parameter.ts'
 import { type LimitSearch, useLimit } from '../limit/use-limit.ts'
 import { WhereItBreaks } from '../limit/where-it-breaks.tsx'
@@ -82,6 +84,16 @@ export function Draw({ given, view, isDamaged }: DrawProps) {
   const load = loadOf(read)
   const metrics = setting ? mainMetrics(setting.content, setting.study.model) : []
   const stale = { class: isSound ? undefined : 'old', inert: !isSound }
+  // With a key, the text keeps its focus when the rest of the page comes or goes.
+  const pane = <TextPane key="text" {...{ sheet, area }} problem={textProblem} />
+  if (Object.values(read.parts).some(({ part }) => part === 'service') || (setting && hasServiceKeys(setting.study.model)))
+    return (
+      <article class="subject draw" ref={page}>
+        <Heading drawing={drawing} />
+        <p role="status">The editor cannot draw services, zones and rollouts: change the text, and <a href={linkTo(text)}>run it on a page of its own</a>.</p>
+        {pane}
+      </article>
+    )
   return (
     <article class="subject draw" ref={page}>
       <Heading drawing={drawing} />
@@ -126,7 +138,7 @@ export function Draw({ given, view, isDamaged }: DrawProps) {
         )}
       </div>
       <div {...stale}>{setting && <Why {...{ setting, search }} results={compared.results} onSet={set} />}</div>
-      <TextPane {...{ sheet, area }} problem={textProblem} />
+      {pane}
       <div {...stale}>
         {setting && (
           <Findings

@@ -133,5 +133,5 @@ export function keyOf({ setting: { study }, load, objective }: LimitQuestion): s
     Object.entries(given).filter(([key]) => !(`${part}.${key}` in study.model.parameters)),
   ])
   const start = load.kind === 'pattern' ? now : undefined
-  return JSON.stringify([name, wiring, others, study.content.run, load.parameter, start, objective.until.text])
+  return JSON.stringify([name, wiring, system?.zones?.names, system?.defaults, others, study.content.run, load.parameter, start, objective.until.text])
 }

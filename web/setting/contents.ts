@@ -5,7 +5,7 @@ import type { PlainValue } from '../../models/contract/parameters/parameter.ts'
 import type { Content } from '../catalogue.ts'
 
 /** Keys that say what is simulated; all others say what is done with it. */
-const subject = ['title', 'question', 'description', 'model', 'system', 'faults', 'fix', 'calibrated'] as const
+const subject = ['title', 'question', 'description', 'model', 'zones', 'defaults', 'system', 'faults', 'fix', 'calibrated'] as const
 
 const subjectOf = (content: Content): Content =>
   Object.fromEntries(subject.filter((key) => content[key] !== undefined).map((key) => [key, content[key]])) as Content

@@ -17,7 +17,8 @@ const targetLabel = (target: string): string => target.replace(/^[^.]+/, partLab
 
 export function disturbanceWords({ cause, windows, isIntermittent }: Disturbance): DisturbanceWords {
   const { parts } = cause
-  const named = parts.length > 3 ? `${parts.length} parts` : parts.map(targetLabel).join(', ')
+  const all = parts.length > 3 ? `${parts.length} parts` : parts.map(targetLabel).join(', ')
+  const named = 'zones' in cause && cause.zones ? `Zone ${cause.zones.join(' and ')} of ${all}` : all
   const who = 'pick' in cause && cause.pick !== undefined ? `${named} (${cause.pick} at random)` : named
   const [name, begins, ends] = sentences(cause, who)
   if (cause.kind === 'churn' || (!isIntermittent && windows.length === 1)) return { name, begins, ends }
@@ -40,6 +41,8 @@ function sentences(cause: Disturbance['cause'], who: string): [name: string, beg
     }
     case 'crash':
       return [`${who} down`, `${who} crashes`, `${who} is back up`]
+    case 'rollout':
+      return [`Rollout of ${who}`, `The rollout of ${who} begins`, `The rollout of ${who} is over`]
     case 'churn':
       return [`${who} crashes at random`, `${who} begins to crash at random`, `${who} stops crashing`]
     case 'partition':

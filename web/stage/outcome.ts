@@ -50,7 +50,8 @@ function ofRecovery(run: Run, recovery: Recovery, clients: readonly string[]): O
     return { kind, result: 'Recovers each time', detail: `The trouble lasts up to ${text(recovery.longest)}` }
   const { window } = recovery
   const disturbance = run.disturbances.find(({ windows }) => windows.includes(window))!
-  const what = disturbance.cause.kind === 'load' || disturbance.cause.kind === 'rise' ? 'change of load' : 'fault'
+  const cause = disturbance.cause.kind
+  const what = cause === 'load' || cause === 'rise' ? 'change of load' : cause === 'rollout' ? cause : 'fault'
   if (kind === 'recovered') {
     const { at } = recovery
     const slow = run.symptoms.find(({ metric, until }) => clients.includes(partOf(metric)) && until > at)

@@ -1,5 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { largest } from '../../analysis/extremes.ts'
+import type { RunRecord } from '../../analysis/record.ts'
 import { debounceMs, webWorkers } from '../runs/pool.ts'
 import type { Baseline, Setting } from '../setting/setting.ts'
 import { type Run, runOf, type Series, seriesSpecs } from './run.ts'
@@ -30,6 +31,9 @@ const mostKept = 30
 
 /** By the key of the setting, the least recently wanted first. */
 const entries = new Map<string, Entry>()
+
+/** The rollouts of each run, by its series. */
+const rolloutsOf = new WeakMap<Series, RunRecord['rollouts']>()
 
 function entryOf(key: string): Entry {
   const entry = entries.get(key) ?? { results: new Map(), subscribers: new Map() }
@@ -67,8 +71,9 @@ function reconcile(setting: Setting, entry: Entry): void {
   const run = async (): Promise<void> => {
     try {
       const executor = webWorkers(JSON.stringify(setting.study.content), upTo === 1 ? 'picture' : 'further curves')
-      for await (const { replication, series, error } of executor.execute(specs, stop.signal))
-        take(replication, series ?? error!)
+      for await (const { replication, series, rollouts, error } of executor.execute(specs, stop.signal)) {
+if (series !== undefined) rolloutsOf.set(series, rollouts)
+ take(replication, series ?? error!)}
     } catch (error) {
       for (const { replication } of specs)
         if (!stop.signal.aborted && !results.has(indexOf(replication))) take(replication, (error as Error).message)
@@ -127,7 +132,7 @@ export interface Shown {
 function useExplained(setting: Setting | undefined, { series, indexes }: Runs): Run[] {
   return useMemo(() => {
     const specs = series.length === 0 ? [] : seriesSpecs(setting!.study, setting!.replication)
-    return series.map((one, i) => runOf(setting!.study.model, specs[indexes[i]!]!, one))
+    return series.map((one, i) => runOf(setting!.study.model, specs[indexes[i]!]!, one, rolloutsOf.get(one)))
   }, [setting?.key, series.length])
 }
 

@@ -10,6 +10,7 @@ import overview from 'virtual:overview'
 import type { FunctionComponent } from 'preact'
 import { baseOf, linkToView, type View, viewInLink } from '../../experiments/explorer/view-link.ts'
 import { isJson, textInLink } from '../../experiments/study/study-link.ts'
+import { hasServiceKeys } from '../../models/contract/model/has-services.ts'
 import type { PlainValue } from '../../models/contract/parameters/parameter.ts'
 import { type Content, homeIncident, type Lesson } from '../catalogue.ts'
 import { DrawThis } from '../draw/draw-this.tsx'
@@ -168,7 +169,7 @@ export function Subject({ given, hash }: SubjectProps) {
           {side}
         </div>
       )}
-      <Why {...{ setting, search }} results={compared.results} onSet={set} />
+{hasServiceKeys(model) ? <p class="quiet">This page cannot edit or diagnose services, zones and rollouts: save the study file, and use <code>meanwhile explain</code> and <code>meanwhile plan</code>.</p> : <Why {...{ setting, search }} results={compared.results} onSet={set} />}
       <Findings
         {...{ setting, compared, link }}
         first={metrics}
@@ -176,7 +177,7 @@ export function Subject({ given, hash }: SubjectProps) {
         sweep={<Sweep {...{ setting, given, name }} asked={view.chart} onAsk={(chart) => change({ chart })} />}
       >
         {isSystem && <SaveCurve {...{ setting, baseline }} metric={onStage?.metric} />}
-        {isSystem && <DrawThis study={setting.study} content={setting.content} />}
+        {isSystem && !hasServiceKeys(model) && <DrawThis study={setting.study} content={setting.content} />}
       </Findings>
       <Source content={given} />
     </article>

@@ -2,7 +2,7 @@ import type { DrawnPart } from '../../analysis/record.ts'
 import { resolveParameters } from '../../models/contract/model/resolve.ts'
 import type { Setting } from '../setting/setting.ts'
 import { partLabel } from '../words.ts'
-import { hasBatchLimit, type PartValues, settingInWords } from './setting-in-words.ts'
+import { cpuOf, hasBatchLimit, type PartValues, settingInWords } from './setting-in-words.ts'
 
 /** One box in the diagram of a system: a part with its configured values, before any run. */
 export interface Box extends DrawnPart {
@@ -18,11 +18,12 @@ export interface Box extends DrawnPart {
 }
 
 /** The parameter that sets the slots of a kind. */
-const slots: Readonly<Record<string, string>> = { station: 'servers', bulkhead: 'size', queue: 'consumers' }
+const slots: Readonly<Record<string, string>> = { station: 'servers', service: 'threads', bulkhead: 'size', queue: 'consumers' }
 
 /** A box of code has one event loop, and an LLM server one batch. */
 function serversOf(kind: string, own: PartValues | undefined): number {
   if (kind === 'llm-server') return own === undefined || hasBatchLimit(own) ? 1 : Infinity
+  if (own !== undefined && cpuOf(own) < Infinity) return 1
   const slot = slots[kind]
   return slot === undefined ? Number(kind === 'code') : Number(own?.(slot) ?? 1)
 }

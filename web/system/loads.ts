@@ -198,6 +198,8 @@ function faultInWords({ kind, size }: FaultRecording): string {
       return size < 1 ? `${exactPerCent(size)} fail` : 'failing'
     case 'delay':
       return `${duration(size)} delay`
+    case 'rollout':
+      return kind
     case 'partition':
       return 'cut off'
     default:
@@ -215,7 +217,7 @@ export function badgeOf(faults: readonly FaultRecording[], copies: number): stri
     struck.set(words, numbers)
   }
   const said = Array.from(struck, ([words, numbers]) => {
-    if (numbers.size >= copies) return words
+    if (numbers.size >= copies || words === 'rollout') return words
     return `${numbers.size === 1 ? `copy ${[...numbers][0]}` : `${numbers.size} copies`}: ${words}`
   })
   return said.join(', ')

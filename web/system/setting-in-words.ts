@@ -25,6 +25,7 @@ const choices: Readonly<Record<string, string>> = {
 const measures: Readonly<Record<string, string>> = {
   utilisation: 'busy',
   working: 'CPU',
+  cpuUsage: 'CPU',
   queueLength: 'waiting per copy',
   backlog: 'backlog per copy',
 }
@@ -45,7 +46,16 @@ function retry(own: PartValues): string {
   return isSet(own, 'budget') ? `${tries}, ${exactPerCent(number(own, 'budget'))} budget` : tries
 }
 
+/** The cores that a copy can use on average. */
+export const cpuOf = (own: PartValues): number =>
+  own('cpuPeriod') === undefined ? Infinity : Math.min(number(own, 'cpu'), number(own, 'cores'))
+
+/** The work is left out, since each endpoint has its own. */
+const service = (own: PartValues, threads = 'threads'): string =>
+  cpuOf(own) < Infinity ? `${figure(cpuOf(own))} CPU` : limit(own, threads, 'thread')
+
 function station(own: PartValues): string {
+  if (own('cpuPeriod') !== undefined) return service(own, 'servers')
   const [servers, most] = [number(own, 'servers'), number(own, 'maxServers')]
   if (servers === Infinity) return `${mean(own, 'work')}, no limit`
   const size =
@@ -65,7 +75,7 @@ function cache(own: PartValues): string {
 function autoscaler(own: PartValues): string {
   const follows = String(own('follows'))
   const target = number(own, 'target')
-  const isShare = follows === 'utilisation' || follows === 'working'
+  const isShare = follows === 'utilisation' || follows === 'working' || follows === 'cpuUsage'
   return `aims at ${isShare ? exactPerCent(target) : target} ${measures[follows]}`
 }
 
@@ -91,6 +101,7 @@ const lines: Readonly<Record<string, (own: PartValues) => string>> = {
   agents: (own) => agents(own, () => arrivals(own, 'task')),
   'llm-server': llmServer,
   station,
+  service,
   code: (own) => ((own('work') as Law).mean > 0 ? `your code, ${mean(own, 'work')}` : 'your code'),
   retry,
   cache,

@@ -68,6 +68,10 @@ function ofSystem(model: Model, sort: Sort, name: string, unit: string): Label {
   const [path, key] = ofPart(name)
   const [called = '', ...classes] = path.split('.')
   const given = model.system!.parts[called]
+  if (given === undefined && called === 'defaults') {
+    const [words = ''] = (entryOfKind(sort, 'service', key) ?? labelOfName(key, unit)).split('|')
+    return { words: withCapital(words.replace('~', '')), about: ['default of services', ...classes.slice(1)] }
+  }
   if (given === undefined)
     return { words: name === 'intensity' ? 'Fault intensity' : labelOfName(name, unit), about: [] }
   const part = nameInWords(called)

@@ -13,7 +13,8 @@ export const parametersOfParts: Table = {
     room: ~admission limit; shedAbove: Load shedding threshold; whenFull: Overflow policy
     backoffFactor: Back-off multiplier; backoffCap: Maximum back-off; failsOpen: ~fails open
     promptTokens: Prompt tokens|# prompt tokens; outputTokens: Output tokens|# output tokens
-    prefixTokens: Shared prefix tokens; maxOutputTokens: Maximum output tokens`,
+    prefixTokens: Shared prefix tokens; maxOutputTokens: Maximum output tokens
+    cpu: ~CPU limit; cpuPeriod: ~CPU period`,
   agents: `agents: Agents; tasks: Tasks per agent; think: Pause between tasks; rampUp: Ramp-up time
     rate: Tasks per second; turns: Turns per task|# turns; promptTokens: Tokens in the first prompt
     parallelCalls: Parallel calls per turn; toolCalls: Tool calls per turn; toolTime: Duration of a tool call
@@ -146,5 +147,6 @@ export const metricsOfParts: Table = {
     failedReads: Share of failed reads; failedWrites: Share of failed writes`,
   retry: `tries: Mean attempts per request; wasted: Late answers per second; gaveUp: Share of requests given up`,
   sessions: `sessions: Active sessions; meanSession: Mean session length`,
+  service: `cpuUsage: ~CPU usage; throttled: ~share of throttled periods; working: ~utilisation by own work`,
   station: `working: ~CPU utilisation; poolSize: ~pool size`,
 }

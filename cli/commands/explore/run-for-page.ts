@@ -18,12 +18,12 @@ import { filesOfRun } from '../../../models/contract/parameters/programs.ts'
 import { hasLocalHost } from './serve-page.ts'
 
 type Handler = (request: IncomingMessage, response: ServerResponse) => void
-type Subject = Pick<Study['content'], 'system' | 'faults'>
+type Subject = Pick<Study['content'], 'system' | 'faults' | 'defaults' | 'zones'>
 
 /** The longest message, in bytes. */
 const longest = 2 ** 20
 
-const subjectText = ({ system, faults }: Subject): string => JSON.stringify([system, faults])
+const subjectText = ({ system, faults, defaults, zones }: Subject): string => JSON.stringify([system, faults, defaults, zones])
 
 /**
  * Answers the messages that a page would send to a worker, in threads of this process: each message is a POST, and each line of the

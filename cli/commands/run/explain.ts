@@ -1,4 +1,5 @@
 import { planOf } from '../../../experiments/study/design/plan.ts'
+import { hasServiceKeys } from '../../../models/contract/model/has-services.ts'
 import { roundedQuantity } from '../../../models/contract/values/quantity.ts'
 import type { Command } from '../../options/command.ts'
 import { makeRun } from '../../options/chosen-executor.ts'
@@ -35,7 +36,7 @@ export function addExplain(program: Command): void {
 }
 
 async function explain(name: string, options: ExplainOptions): Promise<void> {
-  const { scatteredFailures, seriesOfWholeRun, timelineOf } =
+  const { scatteredFailures, seriesOfWholeRun, throttling, timelineOf } =
     await import('../../../experiments/questions/explain/timeline.ts')
   const { faultEntries } = await import('../../../experiments/questions/explain/disturbances.ts')
   const { overloadsInRun } = await import('../../../experiments/checks/lint/system-rules.ts')
@@ -49,18 +50,20 @@ async function explain(name: string, options: ExplainOptions): Promise<void> {
   const spec = { ...planOf(study).specs[0]!, warmUp: 0, intervals: options.intervals }
   const limited = { ...options, limits: study.rules.limits }
   const run = await seriesOfWholeRun(description.horizon, (horizon) => makeRun({ ...spec, horizon }, limited))
-  const faults = faultEntries(model, study.values)
+  const faults = faultEntries(model, study.values, run)
   const disturbed = smallest(faults.map(({ time }) => time))
   const observed = { ...run, ...(faults.length > 0 && { disturbed }) }
-  const timeline = [...faults, ...timelineOf(model.metrics, model.signs, observed)].toSorted((a, b) => a.time - b.time)
+  const phases = hasServiceKeys(model) ? faults.map(({ time }) => time).sort((a, b) => a - b) : undefined
+  const timeline = [...faults, ...timelineOf(model.metrics, model.signs, observed, phases)].toSorted((a, b) => a.time - b.time)
   const times = timeline.map(({ time }) => roundedQuantity(time, 's'))
   const width = Math.max(0, largest(times.map(({ length }) => length)))
   print(`${model.title}\n`)
-  const failures = scatteredFailures(model.signs, observed)
-  if (timeline.length > 0) print(timeline.map(({ text }, i) => `${times[i]!.padStart(width)}  ${text}`).join('\n'))
-  else if (failures.length > 0) print('No part stays saturated.')
+  const ofWholeRun = [...scatteredFailures(model.signs, observed), ...throttling(observed)]
+  const indented = (text: string): string => text.replace('\n', `\n${' '.repeat(width + 4)}`)
+  if (timeline.length > 0) print(timeline.map(({ text }, i) => `${times[i]!.padStart(width)}  ${indented(text)}`).join('\n'))
+  else if (ofWholeRun.length > 0) print('No part stays saturated.')
   else print('Nothing unusual: no requests fail and no part stays saturated.')
-  if (failures.length > 0) print(`\n${failures.join('\n')}`)
+  if (ofWholeRun.length > 0) print(`\n${ofWholeRun.join('\n')}`)
   const overloads = overloadsInRun(study)
   if (overloads.length > 0) print(`\n${overloads.join('\n')}`)
 }

@@ -15,6 +15,7 @@ import { missedFormulas, missedTheoryRule } from '../../../experiments/checks/li
 import type { Findings } from '../../../experiments/run/sweep/findings.ts'
 import { defaultOf } from '../../../models/contract/parameters/defaults.ts'
 import { hasCode } from '../../../models/contract/model/description.ts'
+import { hasServices } from '../../../models/contract/model/has-services.ts'
 import { formatQuantity, roundedQuantity } from '../../../models/contract/values/quantity.ts'
 import type { Formulas } from '../../../models/solver/answer.ts'
 import { commandLine } from '../../../analysis/command-line.ts'
@@ -22,6 +23,7 @@ import { noteLines } from '../../terminal/formulas.ts'
 import { formatHalfWidth, formatNumber, right, table } from '../../terminal/table.ts'
 import { warn } from '../../terminal/terminal.ts'
 import type { FollowedRun } from '../../../experiments/run/executor/execute-run.ts'
+import { criticalPathTable, serviceTables } from './service-tables.ts'
 
 interface Response {
   unit: string
@@ -73,7 +75,8 @@ const reasons = /^(UNSTABLE|INFINITE|CENSORED|SHORT|FEWTAIL|FEW-EVENTS|LAW)/
 export function asTable(study: SingleRunStudy, findings: Findings): string {
   const { model } = study
   const theory = new Map(theoryValues(model, pointsOf(study)).map(({ metric, value }) => [metric, value]))
-  const estimates = Object.entries(responses(findings))
+  const brief = hasServices(model) && study.measure === undefined ? serviceTables(study, findings.summary) : undefined
+  const estimates = Object.entries(responses(findings)).filter(([metric]) => brief?.further.includes(metric) ?? true)
   const formulas = formulasAt(study, study.values)
   const withFormulas = formulas !== undefined && estimates.some(([metric]) => metric in formulas.values)
   const withTheory = !withFormulas && estimates.some(([metric]) => theory.has(metric))
@@ -87,15 +90,16 @@ export function asTable(study: SingleRunStudy, findings: Findings): string {
     ...(withFormulas ? formulaCells(formulas, metric, theory.get(metric)) : []),
     ...(withReasons ? [reasonsIn(response.flags)] : []),
   ])
-  const methods = [...new Set(estimates.map(([, { method }]) => method))]
+  const methods = brief ? [] : [...new Set(estimates.map(([, { method }]) => method))]
   const more = [
     ...(withTheory ? [right('Theory')] : []),
     ...(withFormulas ? [right('Formula'), 'Error'] : []),
     ...(withReasons ? [''] : []),
   ]
   const columns = ['Metric', right('Mean'), '', 'Unit', ...more]
-  const notes = [methodText(study, methods), ...(withFormulas ? noteLines([formulas]) : []), commands(study)]
-  return `${model.title}\n\n${table(columns, rows)}\n\n${notes.join('\n')}`
+  const notes = [...(brief?.notes ?? []), methodText(study, methods), ...(withFormulas ? noteLines([formulas]) : []), commands(study)]
+  const tables = [...(brief?.tables ?? []), ...(brief && rows.length === 0 ? [] : [table(columns, rows)])]
+  return [model.title, ...tables, notes.join('\n')].join('\n\n')
 }
 
 /** The mean of a metric, and its interval or bound. */
@@ -161,9 +165,10 @@ function methodText({ description }: SingleRunStudy, methods: readonly SummaryMe
   const [turn] = Object.values(windows).flatMap((window) => window.turn ?? [])
   const later = turn === undefined ? '' : `, staggered over ${formatQuantity(turn, 's')}`
   const runs = `${many(replications, 'replication')}${real ? ' measured in real time' : ''} from ${formatQuantity(warmUp, 's')} ${until}${later}`
+  const how = methods.map((method) => intervalWords[method]).join('; ')
   return replications < 3
     ? `${runs}; at least 3 are needed for an interval.`
-    : `${runs}; intervals are at ${percent(confidence)}: ${methods.map((method) => intervalWords[method]).join('; ')}.`
+    : `${runs}; intervals are at ${percent(confidence)}${how && `: ${how}`}.`
 }
 
 const fileHash = /@[0-9a-f]{16}\b/
@@ -194,7 +199,10 @@ function commands({ model, called, given, measure, values, description }: Single
 
 /** Where the time of the requests of a run went, part by part; nothing where none succeeded. */
 export function whereTimeGoes({ parts, basis: { requests, isAll } }: FollowedRun['timeSpent']): string | undefined {
+  const onPath = parts.filter((one) => 'throttled' in one)
+  if (onPath.length > 0) return criticalPathTable(onPath, requests)
   const rows = parts
+.filter((one) => 'visits' in one)
     .filter(({ share }) => share >= 0.0005)
     .map(({ part, visits, wait, work, share, shareOfSlowest }) => [
       part,

@@ -1,3 +1,4 @@
+import { withOwnFrame } from '../../../models/systems/calls/hops.ts'
 import { Delivery } from '../../../models/parts/queue/delivery.ts'
 import type { Frame, Job } from '../../../models/systems/calls/job.ts'
 import { Rates, type Slots, slotsOf } from './gauges.ts'
@@ -28,6 +29,10 @@ export class Call implements Frame {
     this.caller = caller
   }
 
+  branch<T>(job: Job, call: (job: Job) => T): T {
+    return call(withOwnFrame(job))
+  }
+
   /** Whether nobody waits for its answer any more, here or further upstream. */
   get isAbandoned(): boolean {
     const { job, caller } = this
@@ -42,19 +47,6 @@ export class Call implements Frame {
     // A call under another job, such as an attempt or a parallel call, stops counting once that job is over.
     return latest !== undefined && latest.isOpen && (latest.job === this.job || !latest.job.isOver)
   }
-}
-
-/** The same job with a frame of its own: calls that are made in parallel share their job, and would overwrite each other's. */
-export function withOwnFrame(job: Job): Job {
-  let { frame } = job
-  return new Proxy(job, {
-    get: (target, key) => (key === 'frame' ? frame : Reflect.get(target, key)),
-    set(target, key, value) {
-      if (key !== 'frame') return Reflect.set(target, key, value)
-      frame = value as Frame | undefined
-      return true
-    },
-  })
 }
 
 const kinds = ['present', 'servers', 'busy', 'wasted', 'batch', 'queue', 'calls', 'ended', 'failed'] as const

@@ -2,6 +2,7 @@ import type { TimeWeighted } from '../../../engine/index.ts'
 import type { Bulkhead } from '../../../models/parts/bulkhead/part.ts'
 import type { LlmServer } from '../../../models/parts/llm-server/server.ts'
 import type { Queue } from '../../../models/parts/queue/queue.ts'
+import type { EndpointStation } from '../../../models/parts/station/endpoint-station.ts'
 import { Station } from '../../../models/parts/station/station.ts'
 
 /** Reads how much the integral of a level has grown since it was last read. */
@@ -27,8 +28,23 @@ export function slotsOf(copy: object, kind: string): Slots | undefined {
   if (kind === 'llm-server') return batchOf(copy as LlmServer)
   const pool = copy instanceof Station ? copy.servers : kind === 'bulkhead' ? (copy as Bulkhead).pool : undefined
   if (pool === undefined) return undefined
+  const { cpu } = copy as Partial<EndpointStation>
+  if (cpu !== undefined) return busierOf(cpu, pool)
   const servers = pool.capacity === Infinity ? none : gaugeOf(pool.staffed)
   return { servers, busy: gaugeOf(pool.busy), queue: gaugeOf(pool.queue) }
+}
+
+/** A copy with a CPU is one slot, as busy as its CPU or its threads, whichever is the busier. Jobs without a running core wait. */
+function busierOf(cpu: NonNullable<EndpointStation['cpu']>, threads: Station['servers']): Slots {
+  const [available, cores] = [gaugeOf(cpu.available), gaugeOf(cpu.cores.busy)]
+  const [held, queue] = [gaugeOf(threads.busy), gaugeOf(threads.queue)]
+  const { capacity } = threads
+  return {
+    servers: (elapsed) => available(elapsed) / cpu.limit,
+    busy: (elapsed) => Math.min(elapsed, Math.max(cores(elapsed) / cpu.limit, held(elapsed) / capacity)),
+    // The CPU keeps no integral of its jobs, so they are sampled.
+    queue: (elapsed) => queue(elapsed) + (cpu.cores.jobs - cpu.cores.busy.level) * elapsed,
+  }
 }
 
 /** See `CopyRecording.batch`. */

@@ -138,7 +138,7 @@ class FaultLog {
       if (this.faults.length < most) this.faults.push(one)
     }
     this.latest = fault
-    one.copies.push(copy)
+    if (fault.kind !== 'rollout') one.copies.push(copy)
     return () => (one.until = sim.now)
   }
 

@@ -7,7 +7,8 @@ import type { Model } from '../../../models/definition.ts'
 import type { RunSpec } from '../../study/design/plan.ts'
 import { percent } from '../../../analysis/methods/words.ts'
 import type { PlainValue } from '../../../models/contract/parameters/parameter.ts'
-import type { TimelineEntry } from './timeline.ts'
+import { roundedQuantity } from '../../../models/contract/values/quantity.ts'
+import { firstOf, type Observed, type TimelineEntry } from './timeline.ts'
 
 /** A stretch of time, s; `until` is Infinity where it lasts to the end of the run. */
 export interface Window {
@@ -38,8 +39,9 @@ const maxWindows = 60
 /**
  * What disturbs one run of a system, in order of time. Random times are those of the run: each comes from a named stream of its own, so it
  * can be drawn again without the run.
+ * @param rollouts those of its record
  */
-export function disturbancesOf(model: Model, spec: RunSpec): Disturbance[] {
+export function disturbancesOf(model: Model, spec: RunSpec, rollouts?: Observed['rollouts']): Disturbance[] {
   const { parameters, seed, replication, twinOf, horizon } = spec
   const newRun = (): Simulation =>
     new Simulation({ seed: `${seed}/${twinOf ?? replication}`, antithetic: twinOf !== undefined })
@@ -47,7 +49,7 @@ export function disturbancesOf(model: Model, spec: RunSpec): Disturbance[] {
   const faults = intensity === 0 ? [] : faultsAt(model, parameters)
   const labels = streamLabels(faults)
   const all = [
-    ...faults.map((cause, i) => ({ cause, windows: windowsOfFault(cause, labels[i]!, newRun(), intensity, horizon) })),
+    ...faults.map((cause, i) => ({ cause, windows: cause.kind === 'rollout' ? [windowOfRollout(cause, rollouts)] : windowsOfFault(cause, labels[i]!, newRun(), intensity, horizon) })),
     ...Object.keys(model.system?.parts ?? {}).flatMap((part) => riseOf(part, model, spec, newRun)),
   ]
   return all
@@ -63,6 +65,28 @@ export function disturbancesOf(model: Model, spec: RunSpec): Disturbance[] {
     })
     .filter(({ windows }) => windows.length > 0)
     .toSorted((a, b) => a.windows[0]!.from - b.windows[0]!.from)
+}
+
+/** A rollout of several parts lasts until the last is done. */
+function windowOfRollout({ parts, at = 0 }: PartFault, rollouts: Observed['rollouts'] = []): Window {
+  const ends = parts.map((name) => rollouts.find(({ part, from }) => part === name && from === at)?.until ?? Infinity)
+  return { from: at, until: largest(ends) }
+}
+
+/** Whether a fault strikes every part that is in its zones. */
+function strikesWholeZones({ zones, parts }: PartFault, model: Model): boolean {
+  const all = model.parameters['faults']!
+  return zones !== undefined && (all.resolve(all.parse([{ kind: 'crash', zones }])) as PartFault[])[0]!.parts.every((part) => parts.includes(part))
+}
+
+/** A rollout often fails requests too briefly for a symptom, so its line counts them. */
+function rolloutText(fault: PartFault, model: Model, { series, horizon, rollouts }: Observed): string {
+  const { from, until } = windowOfRollout(fault, rollouts)
+  const successes = Object.keys(model.signs ?? {}).flatMap((metric) => (metric.endsWith('.success') ? [series[metric]!] : []))
+  const failing = (successes[0] ?? []).filter((_, i, { length }) =>
+    (i + 1) * horizon > from * length && i * horizon <= until * length && successes.some((values) => (values[i] ?? 1) < 1))
+  const end = until === Infinity ? 'not finished by the end' : `until ${roundedQuantity(until, 's')}`
+  return `rollout of ${firstOf(fault.parts)}, ${end}${failing.length > 0 ? `; requests fail in ${failing.length} of its intervals` : ''}`
 }
 
 function windowsOfFault(fault: PartFault, label: string, sim: Simulation, intensity: number, end: number): Window[] {
@@ -122,15 +146,19 @@ function faultsAt(model: Model, values: ParameterValues): readonly PartFault[] {
 }
 
 /** Faults that come at a known time, once. */
-export function faultEntries(model: Model, values: ParameterValues): TimelineEntry[] {
+export function faultEntries(model: Model, values: ParameterValues, run?: Observed): TimelineEntry[] {
   const intensity = Number(values['intensity'] ?? 1)
   return (intensity === 0 ? [] : faultsAt(model, values)).flatMap((fault) => {
     if (fault.kind === 'churn' || fault.every !== undefined) return []
+    const { at: time = 0, zones, parts } = fault
+    if (fault.kind === 'rollout') return run && time < run.horizon ? [{ time, text: rolloutText(fault, model, run) }] : []
+    const copies = `${fault.pick ?? 'all'} of the copies${strikesWholeZones(fault, model) ? '' : ` of ${firstOf(parts)}`}`
+    const struck = zones === undefined ? parts.join(', ') : `${copies} in zone ${zones.join(' and ')}`
     const by = 'by' in fault ? ` by ${String(fault.by)}` : ''
     const share =
       'share' in fault && fault.share !== undefined ? `, ${percent(Number(fault.share), 3)} of the calls` : ''
     const duration = typeof fault.for === 'number' ? Number((fault.for * intensity).toPrecision(12)) : fault.for
     const lasts = duration === undefined ? '' : `, for ${String(duration)} s`
-    return [{ time: fault.at ?? 0, text: `fault: ${fault.kind} ${fault.parts.join(', ')}${by}${share}${lasts}` }]
+    return [{ time, text: `fault: ${fault.kind} ${struck}${by}${share}${lasts}` }]
   })
 }

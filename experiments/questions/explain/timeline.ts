@@ -7,6 +7,8 @@
  * All of it describes a single run: there are no confidence intervals, and an order in time proves no cause.
  * @module
  */
+import { largest, smallest } from '../../../analysis/extremes.ts'
+import { groupBy } from '../../../analysis/group-by.ts'
 import { percent } from '../../../analysis/methods/words.ts'
 import type { RunRecord, RunRemark } from '../../../analysis/record.ts'
 import { average } from '../../../analysis/statistics/moments.ts'
@@ -27,6 +29,7 @@ export interface Observed {
   /** Start of the first disturbance, s. Usual values are taken from before it. */
   readonly disturbed?: number | undefined
   readonly remarks?: readonly RunRemark[] | undefined
+  readonly rollouts?: RunRecord['rollouts']
 }
 
 /** Consecutive intervals needed to begin or end a symptom: a single one may be chance. */
@@ -56,21 +59,68 @@ export function symptomsOf(signs: Signs, observed: Observed): Symptom[] {
     .toSorted((a, b) => a.from - b.from)
 }
 
-/** The timeline of one run, each sentence from measured figures. */
-export function timelineOf(metrics: Metrics, signs: Signs, observed: Observed): TimelineEntry[] {
+/** `a, b, c and 5 more`. */
+export const firstOf = (names: readonly string[]): string =>
+  names.length <= 4 ? names.join(', ') : `${names.slice(0, 3).join(', ')} and ${names.length - 3} more`
+
+/**
+ * The timeline of one run, each sentence from measured figures.
+ * @param phases times that divide the run, s. With them, like symptoms that begin in one phase share the entry of the longest.
+ */
+export function timelineOf(metrics: Metrics, signs: Signs, observed: Observed, phases?: readonly number[]): TimelineEntry[] {
   const symptoms = [...saturatedCopies(signs, observed), ...symptomsOf(signs, observed)]
-  const entries = symptoms.map(({ metric, says, from, until, mean, usual }) => {
+  const { horizon, series } = observed
+  // The interval in which a phase begins belongs to it.
+  const phaseOf = ({ from, metric }: Symptom) => phases?.findLast((time) => time < from + horizon / series[metric]!.length - 1e-9) ?? 0
+  const groups = phases ? [...groupBy(symptoms, (one) => `${phaseOf(one)} ${one.says}`).values()] : symptoms.map((one) => [one])
+  const lengthOf = ({ from, until }: Symptom): number => Math.min(until, horizon) - from
+  const entries = groups.map((group) => {
+    const [longest, ...others] = group.toSorted((a, b) => lengthOf(b) - lengthOf(a))
+    const { metric, says, from, until, mean, usual } = longest!
     const { unit } = metrics[metric]!
     const name = metric.slice(metric.lastIndexOf('.') + 1)
     const figures = `${name} ${formatValue(mean, unit)}${Number.isNaN(usual) ? '' : `, usually ${formatValue(usual, unit)}`}`
-    const end = until === Infinity ? 'to the end' : `until ${formatQuantity(Number(until.toPrecision(3)), 's')}`
-    return { time: from, text: `${subjectOf(metric)}${says} (${figures}), ${end}` }
+    const text = `${subjectOf(metric)}${says} (${figures}), ${endText(until)}${likewise(others)}`
+    return { time: Math.max(from, phaseOf(longest!)), text }
   })
   const unrecovered = (observed.remarks ?? []).filter(({ kind }) => kind === 'unrecovered')
+  const rest = phases ? unrecovered.splice(1).map(({ subject }) => partOf(subject)) : []
+  const more = rest.length === 0 ? '' : `\nlikewise: ${firstOf(rest)}`
   return [
     ...entries.toSorted((a, b) => a.time - b.time),
-    ...unrecovered.map(({ text }) => ({ time: observed.horizon, text })),
+    ...unrecovered.map(({ text }) => ({ time: horizon, text: text + more })),
   ]
+}
+
+const partOf = (metric: string): string => metric.split('.')[0]!
+
+const timeText = (time: number): string => formatQuantity(Number(time.toPrecision(3)), 's')
+
+const endText = (until: number): string => (until === Infinity ? 'to the end' : `until ${timeText(until)}`)
+
+function likewise(others: readonly Symptom[]): string {
+  if (others.length === 0) return ''
+  const [from, until] = [smallest(others.map((one) => one.from)), largest(others.map((one) => one.until))]
+  const parts = firstOf([...new Set(others.map(({ metric }) => partOf(metric)))])
+  const isSame = others.every((one) => one.from === from && one.until === until)
+  return `\nlikewise${isSame ? '' : ' at times'} from ${timeText(from)} ${endText(until)}: ${parts}`
+}
+
+/** Throttling is reported from this fraction of the periods on, at which it reaches the 99th percentile of latency. */
+const minThrottled = 0.01
+
+/** The parts that their CPU limit throttles over the whole run, the one whose calls lose the most time first. */
+export function throttling({ series }: Observed): string[] {
+  const parts = Object.keys(series).flatMap((metric) => /.*(?=\.throttledWait$)/.exec(metric) ?? [])
+  const all = parts.map((part) => {
+    const mean = (key: string): number => average(series[`${part}.${key}`]!.filter((value) => value !== null))
+    const lost = average(series[`${part}.calls`]!.flatMap((rate, i) => (rate === null ? [] : rate * (series[`${part}.throttledWait`]![i] ?? 0))))
+    const text = `${part}: throttled in ${percent(mean('throttled'), 2)} of its CPU periods, at ${percent(mean('cpuUsage'), 2)} of its limit; a call waits ${roundedQuantity(lost / mean('calls'), 's', 2)} for it`
+    return mean('throttled') >= minThrottled && lost > 0 ? { part, lost, text } : []
+  })
+  const found = all.flat().toSorted((a, b) => b.lost - a.lost)
+  const rest = found.splice(3).map(({ part }) => part)
+  return [...found.map(({ text }) => text), ...(rest.length > 0 ? [`Also throttled: ${firstOf(rest)}`] : [])]
 }
 
 /** Share of a run for which a single copy has to be saturated: for a shorter time that happens to any by chance. */
@@ -160,14 +210,14 @@ const minFilledShare = 0.9
  */
 export async function seriesOfWholeRun(
   horizon: number,
-  runUntil: (horizon: number) => Promise<Pick<RunRecord, 'series' | 'stop' | 'error' | 'remarks'>>,
-): Promise<Pick<Observed, 'series' | 'horizon' | 'remarks'>> {
-  const { series, stop, error, remarks } = await runUntil(horizon)
+  runUntil: (horizon: number) => Promise<Pick<RunRecord, 'series' | 'stop' | 'error' | 'remarks' | 'rollouts'>>,
+): Promise<Pick<Observed, 'series' | 'horizon' | 'remarks' | 'rollouts'>> {
+  const { series, stop, error, remarks, rollouts } = await runUntil(horizon)
   if (series === undefined) throw new Error(error)
   const all = Object.values(series)
   const intervals = all[0]!.length
   // The interval in which the run ends has no values.
   const used = 2 + all[0]!.findLastIndex((_, i) => all.some((values) => values[i] !== null))
-  if (stop === 'horizon' || used >= minFilledShare * intervals || horizon < 0.001) return { series, horizon, remarks }
+  if (stop === 'horizon' || used >= minFilledShare * intervals || horizon < 0.001) return { series, horizon, remarks, rollouts }
   return seriesOfWholeRun((horizon * used) / intervals, runUntil)
 }

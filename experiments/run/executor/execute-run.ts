@@ -13,6 +13,8 @@ import type { RunSpec } from '../../study/design/plan.ts'
 import { withFreeFactors } from '../../study/free-factors.ts'
 import { EndedEarly, type RunObserver } from '../../../models/simulate.ts'
 import { hasCode, type System } from '../../../models/contract/model/description.ts'
+import { hasServiceKeys } from '../../../models/contract/model/has-services.ts'
+import { lookAtCriticalPath, type TimeOnPath } from '../../../models/systems/parts/critical-path.ts'
 import { lookAtTime, type TimeOfPart, type TimeSpent } from '../../../models/systems/parts/time-spent.ts'
 import { failedRun, runInStretches, runSpec } from './run-spec.ts'
 import { type Listener, watched } from './run-watch.ts'
@@ -101,15 +103,15 @@ export function failureOf(spec: RunSpec, error: unknown): RunRecord {
 
 /** A run record with a latency breakdown. */
 export interface FollowedRun extends RunRecord {
-  readonly timeSpent: { readonly parts: readonly TimeOfPart[]; readonly basis: TimeSpent['basis'] }
+  readonly timeSpent: { readonly parts: readonly (TimeOfPart | TimeOnPath)[]; readonly basis: TimeSpent['basis'] }
 }
 
 /** Does a run, and also measures in which parts its requests spend their time. */
 function following(model: Model, spec: RunSpec, eventList?: EventListKind, watch: RunObserver = {}): FollowedRun {
-  let looker: TimeSpent | undefined
+  let looker: TimeSpent<TimeOfPart | TimeOnPath> | undefined
   const begins = (sim: Simulation): void => {
     watch.begins?.(sim)
-    looker = lookAtTime(sim, spec.warmUp)
+    looker = hasServiceKeys(model) ? lookAtCriticalPath(sim, spec.warmUp, model.system!) : lookAtTime(sim, spec.warmUp)
   }
   const record = runSpec(model, spec, eventList, { ...watch, begins })
   return { ...record, timeSpent: { parts: looker!.table(), basis: looker!.basis } }

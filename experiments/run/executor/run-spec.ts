@@ -1,8 +1,9 @@
 import type { RunRecord, RunRemark } from '../../../analysis/record.ts'
-import type { EventListKind } from '../../../engine/index.ts'
+import type { EventListKind, Simulation } from '../../../engine/index.ts'
 import type { Model } from '../../../models/definition.ts'
 import { takeFiles } from '../../../models/contract/data/input-texts.ts'
 import { EndedEarly, type RunObserver, type RunOfStudy, simulateInStretches } from '../../../models/simulate.ts'
+import { showTo } from '../../../models/systems/parts/spectator.ts'
 import { type RunSpec, withoutFiles } from '../../study/design/plan.ts'
 import { notingUnseeded } from './unseeded.ts'
 
@@ -26,7 +27,9 @@ export function* runInStretches(
   observer: RunObserver = {},
 ): Generator<void, RunRecord, void> {
   takeFiles(spec.files)
-  const stretches = simulateInStretches(model, runOf(spec, eventList), observer)
+  const rollouts: Rollouts = []
+  const hasRollouts = spec.intervals !== undefined && String(spec.parameters['faults']).includes('rollout')
+  const stretches = simulateInStretches(model, runOf(spec, eventList), hasRollouts ? noting(rollouts, observer) : observer)
   const unseeded = new Map<string, RunRemark>()
   for (;;) {
     const { result: stretch, remarks } = notingUnseeded(() => stretches.next())
@@ -34,10 +37,27 @@ export function* runInStretches(
     if (stretch.done) {
       const { value } = stretch
       const all = [...(value.remarks ?? []), ...unseeded.values()]
-      return { ...withoutFiles(spec), ...value, ...(all.length > 0 && { remarks: all }) }
+      return { ...withoutFiles(spec), ...value, ...(all.length > 0 && { remarks: all }), ...(hasRollouts && { rollouts }) }
     }
     yield
   }
+}
+
+type Rollouts = { part: string; from: number; until?: number }[]
+
+/** Makes an observer note the rollouts as well: only the run knows when they end. */
+function noting(rollouts: Rollouts, observer: RunObserver): RunObserver {
+  const begins = (sim: Simulation): void => {
+    showTo(sim, {
+      fault(part, { kind }) {
+        const window: Rollouts[number] = { part, from: sim.now }
+        if (kind === 'rollout') rollouts.push(window)
+        return () => (window.until = sim.now)
+      },
+    })
+    observer.begins?.(sim)
+  }
+  return { ...observer, begins }
 }
 
 /** The options of `simulate` for a run. */

@@ -60,7 +60,17 @@ export function didYouMean(given: string, candidates: readonly string[]): string
 
 /** The same and all names, without a full stop: ` Did you mean "servers"? It has: servers, rate`. */
 export function whatItHas(given: string, names: readonly string[]): string {
-  return `${didYouMean(given, names)} It has: ${names.join(', ')}`
+  return `${didYouMean(given, names)} It has: ${namesNear(given, names)}`
+}
+
+/** A list of names. Services have hundreds, so these are listed one level at a time, as far as `given` leads: `web.{cpu, client.*}`. */
+export function namesNear(given: string, names: readonly string[]): string {
+  if (!names.some((name) => /\.(cpuPeriod|throttledWait)$/.test(name))) return names.join(', ')
+  const prefixes = Array.from(given.matchAll(/\./g), ({ index }) => given.slice(0, index + 1))
+  const prefix = prefixes.findLast((one) => names.some((name) => name.startsWith(one))) ?? ''
+  const rests = names.flatMap((name) => (name.startsWith(prefix) ? name.slice(prefix.length).replace(/\..*/, '.*') : []))
+  const list = [...new Set(rests)].join(', ')
+  return prefix === '' ? list : `${prefix}{${list}}`
 }
 
 /**

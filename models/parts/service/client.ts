@@ -1,5 +1,6 @@
 import type { Simulation } from '../../../engine/index.ts'
 import { Copies } from '../../systems/calls/copies.ts'
+import { hop } from '../../systems/calls/hops.ts'
 import { poolOf, sharedBy } from '../../systems/calls/seen.ts'
 import type { Service } from '../../systems/calls/service.ts'
 import { Path } from '../../systems/calls/steps.ts'
@@ -63,7 +64,7 @@ export class ReadyCopies implements Among {
 /** A copy itself, or a network in front of it if it is in another zone than its caller. */
 function pathTo(sim: Simulation, copy: Service, from: Placement | undefined): Service {
   if (from === undefined || from.latency.mean === 0 || (zoneOf(copy) ?? from.zone) === from.zone) return copy
-  const network = new Remote(sim, { name: 'between zones', latency: from.latency, calls: copy })
+  const network = hop(sim, 'network', new Remote(sim, { name: 'between zones', latency: from.latency, calls: copy }))
   return new Path(copy, (job) => network.call(job))
 }
 
@@ -96,18 +97,18 @@ export class Client {
     const given = ownOptions(clientParameters, options, 'client.')
     const p = readOptions(name, clientParameters, given)
     let calls = called instanceof Copies ? this.balancer(called, p) : pathTo(sim, called, placement)
-    if (p.latency.mean > 0) calls = new Remote(sim, { name: `${name}.network`, latency: p.latency, calls })
+    if (p.latency.mean > 0) calls = hop(sim, 'network', new Remote(sim, { name: `${name}.network`, latency: p.latency, calls }))
     const size = options[`pools.${called.name}`] as number | undefined
     if (size !== undefined) {
       const pool = new Bulkhead(sim, { name: `${this.service}.pools.${called.name}`, size, calls })
       this.pools.set(`pools.${called.name}`, pool)
       this.onPool?.(pool)
-      calls = pool
+      calls = hop(sim, 'pool', pool)
     }
     if (!countsTries && p.attempts === 1 && Math.min(p.timeout, p.deadline) === Infinity) return calls
     const retry = new Retry(sim, { ...ownOptions(retrying, p), name, calls })
     this.stateful.push(retry)
-    return retry
+    return hop(sim, 'back-off', retry, this.service)
   }
 
   /** A crash makes it forget budgets and failures. */
@@ -120,6 +121,6 @@ export class Client {
     const options = { ...ownOptions(balancing, p), name: `${this.service}.client.balancer`, load }
     const balancer = new Balancer(this.sim, options, new ReadyCopies(this.sim, copies, this.placement))
     this.stateful.push(balancer)
-    return balancer
+    return hop(this.sim, 'network', balancer)
   }
 }

@@ -8,6 +8,7 @@ import {
   type Simulation,
 } from '../../../engine/index.ts'
 import { Copies } from './copies.ts'
+import { hop } from './hops.ts'
 import type { Frame, Job } from './job.ts'
 import type { Outcome, Service } from './service.ts'
 
@@ -28,10 +29,10 @@ export function calledBy(
   },
 ): Service {
   const { name, calls, together = false } = options
-  if (!Array.isArray(calls)) return single(name, calls as Service | Copies | undefined)
+  if (!Array.isArray(calls)) return hop(sim, 'calls', single(name, calls as Service | Copies | undefined), name)
   const branches = (calls as readonly (Service | Branch)[]).map((one) => ('to' in one ? one : { to: one }))
   for (const { to } of branches) single(name, to)
-  return new Several(sim, name, branches, together)
+  return hop(sim, 'calls', new Several(sim, name, branches, together))
 }
 
 function single(caller: string, called: Service | Copies | undefined): Service {
@@ -87,7 +88,7 @@ class Several implements Service {
     using scope = this.sim.scope()
     const { frame } = job
     const outcomes = yield* this.sim.allOf(
-      made.map((branch) => scope.spawn(within(frame, new InTurn(this.sim, [branch], job).wait, job))),
+      made.map((branch) => scope.spawn(within(frame, (own) => new InTurn(this.sim, [branch], own).wait, job))),
     )
     job.frame = frame
     return outcomes.find((outcome) => outcome !== undefined)
@@ -95,9 +96,9 @@ class Several implements Service {
 }
 
 /** Gives each of several parallel calls the frame of the part that makes them. */
-function* within(frame: Frame | undefined, call: ProcessBody<Outcome>, job: Job): ProcessBody<Outcome> {
+function* within(frame: Frame | undefined, call: Service['call'], job: Job): ProcessBody<Outcome> {
   job.frame = frame
-  return yield* call
+  return yield* frame?.branch?.(job, call) ?? call(job)
 }
 
 /** One of several calls. */

@@ -1,3 +1,4 @@
+import type { ProcessBody } from '../../../engine/index.ts'
 import type { Tokens } from './tokens.ts'
 
 /** An open call, as seen by an observer that measures where time goes. */
@@ -6,6 +7,8 @@ export interface Frame {
   waited: number
   /** The part of `waited` in which a CPU limit throttled it. */
   throttled?: number
+  /** Makes one of several parallel calls, which share their job. */
+  branch?<T>(job: Job, call: (job: Job) => ProcessBody<T>): ProcessBody<T>
 }
 
 /** The servers to which the attempts of one call have gone, so that the next attempt can go to another. */

@@ -3,6 +3,7 @@ import { countLaw, type StepOf, targetOf } from '../../contract/model/descriptio
 import { parseQuantity } from '../../contract/values/quantity.ts'
 import { type CallContext, TimedCall } from './attempt.ts'
 import { type Branch, calledBy, type Calls } from './calls.ts'
+import { hop } from './hops.ts'
 import { Job } from './job.ts'
 import { failure, type Service } from './service.ts'
 
@@ -43,7 +44,7 @@ export function wireSteps(
     const to = 'to' in step ? target(step.to) : 'calls' in step ? group(step.calls, false) : group(step.together, true)
     return {
       ...others,
-      to: timeout === undefined ? to : limited(to, parseQuantity(String(timeout), 's')),
+      to: timeout === undefined ? to : hop(sim, 'timeout', limited(to, parseQuantity(String(timeout), 's'))),
       ...(times !== undefined && (typeof times === 'string' ? { count: countLaw(times) } : { times })),
     }
   }
@@ -76,9 +77,9 @@ function addressed(job: Job, endpoint: string): Job {
 }
 
 /** A copy of a job that shares its state, so that a time-out upstream reaches it. */
-class Readdressed extends Job {
+export class Readdressed extends Job {
   /** Undefined while the constructor of `Job` sets the shared fields. */
-  private readonly original: Job | undefined
+  readonly original: Job | undefined
 
   static {
     for (const field of ['waits', 'dropped', 'isOver'] as const)

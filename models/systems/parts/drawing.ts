@@ -1,5 +1,6 @@
 import type { Parameters, PlainValue } from '../../contract/parameters/parameter.ts'
-import { type CallOf, callsOf, isCodeKind, type PartOf, type System } from '../../contract/model/description.ts'
+import { callsOf, type EndpointOf, endpointsOf, type StepOf, stepsOf, isCodeKind, type PartOf, type System } from '../../contract/model/description.ts'
+import { formatQuantity } from '../../contract/values/quantity.ts'
 
 /**
  * Draws a system as text: each part below those that call it, with its settings.
@@ -30,29 +31,64 @@ export function drawSystem({ parts }: System, parameters: Parameters): string {
   return lines.join('\n')
 }
 
+/** Lists a system with services: a line for each part and endpoint. A tree would repeat each service under all its callers. */
+export function listSystem({ parts, defaults, zones }: System, all: Parameters): string {
+  const { names, ...ofZones } = zones ?? {}
+  const lines = Object.entries(parts).flatMap(([name, part]) => {
+    const { endpoints: _, together: _together, ...own } = part
+    const endpoints = Object.entries(endpointsOf(part)).map(([key, endpoint]) => {
+      const { calls: _calls, together: _inParallel, ...given } = endpoint
+      return `  .${key}  ${settings(`${name}.${key}`, given, all).join(', ')}${callsText(endpoint)}`.trimEnd()
+    })
+    return [`${name}  ${about(name, own, all)}${callsText(part)}`, ...endpoints]
+  })
+  return [
+    ...(names ? [`Zones: ${[...names, ...settings('zones', ofZones, all)].join(', ')}`] : []),
+    ...(defaults?.service ? [`Defaults of services: ${settings('defaults.service', defaults.service, all).join(', ')}`] : []),
+    ...lines,
+  ].join('\n')
+}
+
+const callsText = (caller: EndpointOf): string =>
+  caller.calls === undefined ? '' : ` → ${stepsOf(caller).map(stepText).join(caller.together ? ' & ' : ', ')}`
+
+function stepText(step: StepOf): string {
+  if (typeof step === 'string') return step
+  if ('to' in step) return step.to + wordsOf(step)
+  return `[${'calls' in step ? step.calls.map(stepText).join(', ') : step.together.map(stepText).join(' & ')}]${wordsOf(step)}`
+}
+
+/** `servers 8`, `client (timeout 1s)`. */
+function settings(name: string, given: object, all: Parameters): string[] {
+  return Object.entries(given).map(([key, value]) => {
+    const parameter = all[`${name}.${key}`]
+    if (parameter !== undefined) return `${key} ${parameter.format(value as PlainValue)}`
+    if (key === 'client' || key === 'pools') return `${key} (${settings(`${name}.${key}`, value, all).join(', ')})`
+    return `${key} ${String(value) || 'none'}`
+  })
+}
+
 function about(
   name: string,
   { part, copies, calls: _calls, only, byClass = {}, together, ...given }: PartOf,
   all: Parameters,
 ): string {
-  const said = Object.entries(given).map(([key, value]) => {
-    const parameter = all[`${name}.${key}`]
-    return `${key} ${parameter === undefined ? String(value) : parameter.format(value as PlainValue)}`
-  })
   const noun = isCodeKind(part) ? 'code' : part
   const kind = copies === undefined ? noun : `${copies} x ${noun}`
   const ofClasses = Object.entries(byClass).flatMap(([one, values]) =>
     Object.entries(values).map(([key, value]) => `${key} of ${one} ${all[`${name}.${one}.${key}`]!.format(value)}`),
   )
   const more = [...(together === true ? ['calls in parallel'] : []), ...(only ? ['copies differ'] : [])]
-  return [kind, ...said, ...ofClasses, ...more].join(', ')
+  return [kind, ...settings(name, given, all), ...ofClasses, ...more].join(', ')
 }
 
-function wordsOf({ times = 1, share = 1, optional = false }: Exclude<CallOf, string>): string {
+function wordsOf({ times = 1, share = 1, optional = false, timeout, class: only }: Exclude<StepOf, string>): string {
   const words = [
-    ...(times > 1 ? [`${times} times`] : []),
+    ...(typeof times === 'string' || times > 1 ? [`${times} times`] : []),
     ...(share < 1 ? [`${Number((100 * share).toPrecision(6))} %`] : []),
     ...(optional ? ['optional'] : []),
+    ...(timeout === undefined ? [] : [`timeout ${typeof timeout === 'number' ? formatQuantity(timeout, 's') : timeout}`]),
+    ...(only === undefined ? [] : [`for ${only}`]),
   ]
   return words.length === 0 ? '' : ` (${words.join(', ')})`
 }

@@ -26,7 +26,7 @@ const maxTraced = 4096
 const hashRange = 0x1_0000_0000
 
 /** Hashes the number of a request into [0, 2^32), so that the sample does not depend on patterns in their order. */
-const hashOf = (number: number): number => Math.imul(number + 1, 0x9e3779b1) >>> 0
+export const hashOf = (number: number): number => Math.imul(number + 1, 0x9e3779b1) >>> 0
 
 /** A call in progress, and the time spent in the calls that it has made. */
 interface TracedCall extends Frame {
@@ -52,12 +52,55 @@ interface TracedRequest extends Readonly<Record<keyof PartTimes, Float64Array>> 
 }
 
 /** What has been seen of the requests of a run. */
-export interface TimeSpent {
+export interface TimeSpent<Row = TimeOfPart> {
   /** What the table rests on: requests that succeeded and were followed, and whether these are all that succeeded. */
   readonly basis: { readonly requests: number; readonly isAll: boolean }
   /** By part, the one with the largest share first. */
-  table(): TimeOfPart[]
+  table(): Row[]
 }
+
+/** The successful requests of a run: all of them or, if they are many, a sample by hash, which uses no random number. */
+export class RequestSample<Traced extends { readonly hash: number }> {
+  private readonly from: number
+  private requests: Traced[] = []
+  /** Requests with a lower hash are traced. Halved whenever there are too many. */
+  private threshold = hashRange
+  /** Roughly how many traced requests have begun. */
+  private begun = 0
+
+  /** @param from when requests begin to count, s */
+  constructor(from: number) {
+    this.from = from
+  }
+
+  /** Whether to trace a request. One that is not traced at its first call never is. */
+  takes({ number, enteredAt }: Job): boolean {
+    if (hashOf(number) >= this.threshold || enteredAt < this.from) return false
+    if (++this.begun <= maxTraced) return true
+    this.threshold /= 2
+    this.begun /= 2
+    this.requests = this.requests.filter(({ hash }) => hash < this.threshold)
+    return hashOf(number) < this.threshold
+  }
+
+  add(request: Traced): void {
+    if (request.hash < this.threshold) this.requests.push(request)
+  }
+
+  summary<Row>(rowsOf: (requests: readonly Traced[]) => Row[]): TimeSpent<Row> {
+    const basis = () => ({ requests: this.requests.length, isAll: this.threshold === hashRange })
+    return {
+      get basis() {
+        return basis()
+      },
+      table: () => rowsOf(this.requests),
+    }
+  }
+}
+
+/** The slowest 1 % of some requests. */
+export const slowestOf = <T extends { readonly latency: number }>(requests: readonly T[]): T[] =>
+  requests.toSorted((a, b) => b.latency - a.latency).slice(0, Math.ceil(requests.length / 100))
 
 /** Seconds in which at least one of some calls lasted. */
 function covered(calls: readonly (readonly [since: number, until: number])[]): number {
@@ -70,27 +113,13 @@ function covered(calls: readonly (readonly [since: number, until: number])[]): n
 }
 
 /**
- * Traces requests through the parts of a system: all of them or, if they are many, a sample by hash, which uses no
- * random number. It wraps the `call` of each part, so runs without it pay nothing. Call it before the system is built.
+ * Traces a sample of requests through the parts of a system.
+ * It wraps the `call` of each part, so runs without it pay nothing. Call it before the system is built.
  * @param from when requests begin to count, s
  */
 export function lookAtTime(sim: Simulation, from: number): TimeSpent {
   let names: readonly string[] = []
-  let requests: TracedRequest[] = []
-  /** Requests with a lower hash are traced. Halved whenever there are too many. */
-  let threshold = hashRange
-  /** Roughly how many traced requests have begun. */
-  let begun = 0
-
-  /** Whether to trace a request. One that is not traced at its first call never is. */
-  function startsTracing({ number, enteredAt }: Job): boolean {
-    if (hashOf(number) >= threshold || enteredAt < from) return false
-    if (++begun <= maxTraced) return true
-    threshold /= 2
-    begun /= 2
-    requests = requests.filter(({ hash }) => hash < threshold)
-    return hashOf(number) < threshold
-  }
+  const sample = new RequestSample<TracedRequest>(from)
 
   function* trace(job: Job, index: number, call: Service['call']): ProcessBody<Outcome> {
     const caller = job.frame as TracedCall | undefined
@@ -108,18 +137,18 @@ export function lookAtTime(sim: Simulation, from: number): TimeSpent {
       caller.calls.push([since, sim.now])
       if (caller.ended === undefined) caller.spent = merged(caller.spent, spent)
       else addToRequest(caller.ended, spent)
-    } else if (outcome === undefined && since >= from && hash < threshold) {
+    } else if (outcome === undefined && since >= from) {
       const zeros = (): Float64Array => new Float64Array(names.length)
       frame.ended = { visits: zeros(), waits: zeros(), own: zeros(), latency, hash }
       addToRequest(frame.ended, spent)
-      requests.push(frame.ended)
+      sample.add(frame.ended)
     }
     return outcome
   }
 
   function intercept(part: Service, index: number): void {
     const call = part.call.bind(part)
-    part.call = (job) => (job.frame !== undefined || startsTracing(job) ? trace(job, index, call) : call(job))
+    part.call = (job) => (job.frame !== undefined || sample.takes(job) ? trace(job, index, call) : call(job))
   }
 
   showTo(sim, {
@@ -132,12 +161,7 @@ export function lookAtTime(sim: Simulation, from: number): TimeSpent {
       }
     },
   })
-  return {
-    get basis() {
-      return { requests: requests.length, isAll: threshold === hashRange }
-    },
-    table: () => tableOf(names, requests),
-  }
+  return sample.summary((requests) => tableOf(names, requests))
 }
 
 /** All that a call has spent, in its own part and behind it. @param lasted with the calls that it has made, s */
@@ -182,7 +206,7 @@ function addToRequest(request: TracedRequest, spent: Spent): void {
 }
 
 function tableOf(names: readonly string[], requests: readonly TracedRequest[]): TimeOfPart[] {
-  const slowest = requests.toSorted((a, b) => b.latency - a.latency).slice(0, Math.ceil(requests.length / 100))
+  const slowest = slowestOf(requests)
   const mean = (of: readonly TracedRequest[], what: (one: TracedRequest) => number): number =>
     of.reduce((sum, one) => sum + what(one), 0) / of.length
   const latency = mean(requests, (one) => one.latency)

@@ -1,0 +1,16 @@
+import type { Metrics } from '../metrics/metric.ts'
+import { isPlainStep, stepsOf, type System } from './description.ts'
+
+type Described = { readonly system?: System | undefined; readonly metrics: Metrics }
+
+/** Whether a system has the built-in service. A kind of the user's may have its name. */
+export const hasServices = ({ system, metrics }: Described): boolean =>
+  Object.entries(system?.parts ?? {}).some(([name, { part }]) => part === 'service' && `${name}.throttledWait` in metrics)
+
+/** Whether a system has zones, a rollout, a service, or a part with the CPU, the endpoints or the steps of one. */
+export const hasServiceKeys = ({ system, metrics }: Described): boolean =>
+  system?.zones !== undefined ||
+  /\bkind\W+rollout/.test(JSON.stringify(system?.faults ?? '')) ||
+  Object.entries(system?.parts ?? {}).some(
+    ([name, part]) => `${name}.throttledWait` in metrics || !stepsOf(part).every(isPlainStep),
+  )
