@@ -45,6 +45,18 @@ const parts: readonly Target[] = [
   },
 ]
 
+function ofServices(name: string, unit: string, atMost: number, first: string, second: string): Target {
+  const seconds = (workload: string) => (): number => runFresh('services.js', [workload])
+  const prepare = () => (round: number) =>
+    inTurn(round, seconds(first), seconds(second)).reduce((one, other) => one / other)
+  return { name, unit, bar: { atMost }, kind: 'limit', prepare }
+}
+
+const services: readonly Target[] = [
+  ofServices('a request through two services', 'times the time of the same parts written out', 1.3, 'service', 'parts'),
+  ofServices('a call among 300 services', 'times the time among 30', 1.25, '300', '30'),
+]
+
 const [few, many] = [100, 1000]
 
 /** A study of stations that each call the next. Its requests are the same for every length, and none of them waits. */
@@ -143,7 +155,7 @@ const chord: readonly Target[] = [
   },
 ]
 
-const all = [kernel, waits, ports, parts, chain, study, chord].flat()
+const all = [kernel, waits, ports, parts, services, chain, study, chord].flat()
 
 /** The project's targets for speed, in the order of the table in bench/README.md: the limits, then the goals. */
 export const targets: readonly Target[] = ['limit', 'goal'].flatMap((kind) => all.filter((one) => one.kind === kind))

@@ -152,3 +152,55 @@ describe('the settings of products in a study', () => {
     ])
   })
 })
+
+describe('services in a study', () => {
+  const shop = `  users: { part: open-clients, calls: { web.home: 80%, web.order: 20% } }
+  web: { part: service, endpoints: { home: { calls: store.get }, order: { calls: [{ together: [store.get, store.put] }] } } }
+  store: { part: service, cpu: 300m, endpoints: { get: { work: 1ms }, put: { work: 2ms } } }
+defaults: { service: { copies: 3, cpu: 200m } }
+zones: [a, b, c]
+faults: [{ kind: crash, zone: a }, { kind: rollout, part: web }]
+`
+
+  it('vary a default in all services that do not state it', async () => {
+    const { points, model } = await read(
+      shop,
+      'vary: { defaults.service.cpu: [100m, 1], defaults.service.client.like: [istio] }',
+    )
+    expect(points.map((point) => [point['web.cpu'], point['store.cpu'], point['web.client.attempts']])).toEqual([
+      [0.1, 0.3, 3],
+      [1, 0.3, 3],
+    ])
+    expect(Object.keys(model.metrics)).toEqual(expect.arrayContaining(['users.order.p99Latency', 'store.put.calls']))
+  })
+
+  it('give a station the keys of a CPU only where the study names one', async () => {
+    const { model } = await read(parts, 'vary: { web.cpu: [100m, 1] }')
+    expect(Object.keys(model.metrics).filter((name) => name.endsWith('.throttled'))).toEqual(['web.throttled'])
+    expect(model.parameters).not.toHaveProperty(['database.cpu'])
+  })
+
+  it.each([
+    ['store.put]', 'store.putt]', '4:107: store has no endpoint "putt". Did you mean "put"? It has: get, put'],
+    ['calls: store.get', 'calls: store', '4:53: this call names no endpoint of store'],
+    ['web.order:', 'web.buy:', '3:39: web has no endpoint "buy"'],
+    ['20%', '30%', '3:39: the mix adds up to 110%'],
+    ['work: 1ms', 'calls: web.home', '5:65: the calls form an endless cycle: store.get -> web.home -> store.get'],
+    ['work: 1ms', 'calls: { to: web.home, share: 50%, times: poisson(3) }', 'Each call leads to 1.5 more'],
+    ['cpu: 300m', 'cpu: 300', '5:32: system.store.cpu is 300 (means 300 cores); expected 300m for millicores'],
+    ['cpu: 300m', 'copies: 2', '5:35: store has 2 copies for 3 zones'],
+    ['cpu: 300m', 'timeout: 1s', '5:27: "timeout" says how a service calls others'],
+    ['cpu: 300m', 'client: { timeout: 1s }', '5:27: store makes no calls'],
+    ['cpu: 300m', 'pools: { web: 3 }', 'store does not call web'],
+    ['zone: a', 'zone: d', '8:31: faults[0].zone is "d"; expected a zone with copies in it'],
+    ['part: web }', 'part: web, maxSurge: 0%, maxUnavailable: 0 }', 'the rollout can never proceed'],
+  ])('with "%s" as "%s" get one message', async (right, mistaken, message) => {
+    await expect(read(shop.replace(right, mistaken))).rejects.toThrow(message)
+  })
+
+  it('refuse a chain of calls beyond the limit', async () => {
+    const chain = Array.from({ length: 201 }, (_, i) => `  s${i}: { part: service, calls: s${i + 1} }\n`).join('')
+    const text = `  users: { part: open-clients, calls: s0 }\n${chain}  s201: { part: service }\n`
+    await expect(read(text)).rejects.toThrow('users begins a chain of 202 calls; the limit is 200')
+  })
+})

@@ -6,6 +6,7 @@ import type { PartOptions } from '../../models/systems/parts/options.ts'
 import { type Connections, definePart, type PartKind } from '../../models/systems/parts/part.ts'
 import { count, durations, times } from '../../models/definition.ts'
 import station, { type Station } from '../../models/parts/station/part.ts'
+import { cpuMetrics, cpuParameters, cpuSigns, statesExtension } from '../../models/parts/station/extension.ts'
 import { expectation } from './expectation.ts'
 import { requestMix, requestSequence } from './requests.ts'
 
@@ -47,7 +48,10 @@ const metrics = {
   busiest: { unit: '1', doc: 'Utilisation of the event loop of the busiest copy.' },
 }
 
-export type Options = PartOptions<typeof parameters> & Connections
+const { cpu } = cpuParameters
+const { cpuUsage, throttled, throttledWait } = cpuMetrics
+
+export type Options = PartOptions<typeof parameters & { cpu: typeof cpu }> & Connections
 
 /** An environment variable. Numbers stay numbers, so that a range of them can be varied. */
 function variable(name: string, usual: PlainValue): Parameter {
@@ -79,14 +83,20 @@ export function codeKind(
   make: (sim: Simulation, options: Options) => Station = cannotRun,
 ): PartKind {
   const variables = Object.entries(env).map(([name, usual]) => [`env.${name}`, variable(name, usual)])
+  const own = { ...parameters, ...(Object.fromEntries(variables) as object) }
+  const signs = { utilisation: { above: 0.98, says: 'the event loop is always busy' } }
   return definePart({
     name: codeKindOf(boxName),
     title: `The code of ${file}`,
-    parameters: { ...parameters, ...(Object.fromEntries(variables) as object) },
+    parameters: { ...own, cpu },
     metrics,
+    declare: (given) =>
+      statesExtension(given)
+        ? { metrics: { ...metrics, cpuUsage, throttled, throttledWait }, signs: { ...cpuSigns, ...signs } }
+        : { parameters: own },
     added: { workPerCall: '0s', setUp: 'none', expect: 'none' },
     byClass: { parameters: ['work', 'workPerCall', 'request', 'setUp', 'expect'] },
-    signs: { utilisation: { above: 0.98, says: 'the event loop is always busy' } },
+    signs,
     places: 'copies',
     // Only the code knows how often it calls each part.
     flow: ({ work, room }) => ({

@@ -10,7 +10,7 @@
  * time. A `Runner` (runner.ts) replaces start-code.ts when the code runs in real time.
  * @module
  */
-import type { EventHandle, ProcessBody, Simulation } from '../../engine/index.ts'
+import type { ProcessBody, Simulation } from '../../engine/index.ts'
 import type { Resolved } from '../../models/contract/model/declaration.ts'
 import type { PlainValue } from '../../models/contract/parameters/parameter.ts'
 import { readByClass } from '../../models/systems/parts/classes.ts'
@@ -19,7 +19,7 @@ import type { PartKind } from '../../models/systems/parts/part.ts'
 import type { Job } from '../../models/systems/calls/job.ts'
 import { poolOf } from '../../models/systems/calls/seen.ts'
 import type { Outcome, Service } from '../../models/systems/calls/service.ts'
-import { Station } from '../../models/parts/station/part.ts'
+import { EndpointStation } from '../../models/parts/station/endpoint-station.ts'
 import type { CodeBundle } from '../bundle/bundle.ts'
 import type { AnswerTable } from '../network/answers.ts'
 import { EventLoop } from '../node/event-loop.ts'
@@ -46,7 +46,7 @@ export interface CodeBox {
 }
 
 /** One copy of a box: a station with one server, the event loop, which hands each job to the code when its work is done. */
-class CodeCopy extends Station {
+class CodeCopy extends EndpointStation {
   private readonly code: CodeService
   private readonly loop: EventLoop
   private isLeaving = false
@@ -82,6 +82,7 @@ class CodeCopy extends Station {
       name,
       work: p.work,
       room: p.room,
+      ...(options.cpu !== undefined && { cpu: options.cpu, cores: 1 }),
       classes,
       byClass: Object.fromEntries(differing) as Options['byClass'],
     }
@@ -108,13 +109,13 @@ class CodeCopy extends Station {
   answered(kind: string, worked: (seconds: number) => void): void {
     const drawn = this.drawPerCall(kind)
     if (drawn === 0) return
-    const { sim, answers, loop } = this
-    let event: EventHandle | undefined
+    const { answers, loop } = this
+    let cancel: (() => void) | undefined
     const end = (): void => {
       answers.delete(end)
       this.gone++
-      if (event !== undefined) {
-        sim.cancel(event)
+      if (cancel !== undefined) {
+        cancel()
         this.workers!.add(-1)
       }
       lease.release()
@@ -125,11 +126,26 @@ class CodeCopy extends Station {
     const lease = this.servers.request(() => {
       const seconds = drawn * this.slowdown
       this.workers!.add(1)
-      event = sim.schedule(seconds, () => {
+      cancel = this.compute(seconds, () => {
         worked(seconds)
         end()
       })
     })
+  }
+
+  /** Spends processor time, s. @returns a function that cancels what is left of it */
+  private compute(seconds: number, onDone: () => void): () => void {
+    const { sim, cpu } = this
+    if (cpu === undefined) {
+      const event = sim.schedule(seconds, onDone)
+      return () => sim.cancel(event)
+    }
+    let isDone = false
+    const share = cpu.cores.start(seconds, () => {
+      isDone = true
+      onDone()
+    })
+    return () => isDone || cpu.cores.abandon(share)
   }
 
   /** Ends its process, and the work for the answers to that: the last first, so that no other gets the event loop. */

@@ -84,6 +84,17 @@ describe('workPerCall', () => {
     ])
   })
 
+  it('draws on the CPU limit, as work does', async () => {
+    const parts = {
+      clients: { part: 'closed-clients', number: 5, think: '0s', calls: 'app' },
+      app: { work: '4ms', workPerCall: '3ms', cpu: '250m', calls: 'db' },
+      db: { part: 'station', work: '1ms' },
+    }
+    const { responses } = await runCode(twoCalls, { parts, horizon: 20, isTraced: false })
+    expect(responses['app.calls']).toBeCloseTo(0.25 / 0.01, 0)
+    expect(responses['app.throttled']).toBeGreaterThan(0.99)
+  })
+
   it('delays timers, and counts as processor time', async () => {
     const source = `export default () => { fetch('http://db/'); setTimeout(() => console.log(process.cpuUsage().user), 10) }`
     expect(await logOf(source, '0s', [0], { workPerCall: '30ms' })).toEqual(['1035 30000'])

@@ -19,7 +19,7 @@ import { EndedEarly, simulateInStretches } from '../../../models/simulate.ts'
 import { type RunSpec, withoutFiles } from '../../study/design/plan.ts'
 import { runOf } from '../executor/run-spec.ts'
 import { runners } from '../../../runtime/box/runner.ts'
-import type { Station } from '../../../models/parts/station/part.ts'
+import type { EndpointStation } from '../../../models/parts/station/endpoint-station.ts'
 import { type Lateness, Pacer, tolerance } from './pacer.ts'
 import { RealCopy } from './real-copy.ts'
 
@@ -126,7 +126,9 @@ const unmeasured = ['meanWait', 'queueLength'] as const
  * to `work` is simulated. The station is as busy as the larger of the simulated and the measured level.
  * @returns a function that takes the measured utilisation, for the metrics and for autoscalers
  */
-function asRealEventLoop(copy: Station): (level: number) => void {
+function asRealEventLoop(copy: EndpointStation): (level: number) => void {
+  if ((copy.cpu?.limit ?? 1) < 1)
+    throw new Error(`${copy.name} has a CPU limit, which a real run cannot apply. Set its cpu to unlimited.`)
   Object.defineProperty(copy, 'slowdown', { get: () => Math.max(0, copy.slowness - 1) })
   const { busy } = copy.servers
   const set = busy.set.bind(busy)

@@ -128,7 +128,9 @@ export const hasCode = (system: System | undefined): boolean =>
 /** What to do about a parameter that a system does not have, if a part has it only where it is stated. */
 export function toAddToBox(system: System | undefined, parameter: string): string {
   const [, station = '', key] = /^(\w+)\.(cpu|cores|delay)$/.exec(parameter) ?? []
-  if (system?.parts[station]?.part === 'station') return ` To have it, give ${station} "${key}" in the study file.`
+  const ofStation = system?.parts[station]?.part ?? ''
+  if (ofStation === 'station' || (key === 'cpu' && isCodeKind(ofStation)))
+    return ` To have it, give ${station} "${key}" in the study file.`
   const [, box = '', variable] = /^(\w+)\.(?:copies|env\.(\w+))$/.exec(parameter) ?? []
   const kind = system?.parts[box]?.part
   if (kind === undefined || (variable !== undefined && !isCodeKind(kind))) return ''

@@ -1,7 +1,8 @@
-import type { Simulation } from '../../../engine/index.ts'
+import type { ProcessBody, Simulation } from '../../../engine/index.ts'
 import { Copies } from '../../systems/calls/copies.ts'
 import { poolOf, sharedBy } from '../../systems/calls/seen.ts'
-import type { Service } from '../../systems/calls/service.ts'
+import type { Job } from '../../systems/calls/job.ts'
+import { answer, failure, type Outcome, type Service } from '../../systems/calls/service.ts'
 import { Path } from '../../systems/calls/steps.ts'
 import type { Among } from '../../systems/parts/among.ts'
 import { ownOptions, readOptions } from '../../systems/parts/options.ts'
@@ -47,6 +48,13 @@ export class ReadyCopies implements Among {
     return this.copies.standIn
   }
 
+  /** A copy that was removed while the call was on the network has no servers left, so another takes the call. */
+  private deliver(copy: Service, job: Job): ProcessBody<Outcome> {
+    const { members, standIn } = this.copies
+    const called = members.includes(copy) ? copy : (members[0] ?? standIn)
+    return called?.call(job) ?? answer(failure(copy.name, 'down'))
+  }
+
   private update(): void {
     const { sim, placement, paths } = this
     this.all = this.copies.members
@@ -54,16 +62,24 @@ export class ReadyCopies implements Among {
     const ready = this.all.filter((copy) => !this.notReady.includes(copy))
     const local = placement?.prefersLocal === true ? ready.filter((copy) => zoneOf(copy) === placement.zone) : []
     this.paths = new Map(
-      (local.length > 0 ? local : ready).map((copy) => [copy, paths.get(copy) ?? pathTo(sim, copy, placement)]),
+      (local.length > 0 ? local : ready).map((copy) => [
+        copy,
+        paths.get(copy) ?? pathTo(sim, copy, placement, (job) => this.deliver(copy, job)),
+      ]),
     )
     this.usable = [...this.paths.values()]
   }
 }
 
 /** A copy itself, or a network in front of it if it is in another zone than its caller. */
-function pathTo(sim: Simulation, copy: Service, from: Placement | undefined): Service {
+function pathTo(
+  sim: Simulation,
+  copy: Service,
+  from: Placement | undefined,
+  deliver: Service['call'] = (job) => copy.call(job),
+): Service {
   if (from === undefined || from.latency.mean === 0 || (zoneOf(copy) ?? from.zone) === from.zone) return copy
-  const network = new Remote(sim, { name: 'between zones', latency: from.latency, calls: copy })
+  const network = new Remote(sim, { name: 'between zones', latency: from.latency, calls: new Path(copy, deliver) })
   return new Path(copy, (job) => network.call(job))
 }
 

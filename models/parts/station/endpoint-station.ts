@@ -89,8 +89,6 @@ export class EndpointStation extends Station {
   }
 
   override call(job: Job): ProcessBody<Outcome> {
-    // A call that was on the network when this copy was removed is still served.
-    if (this.isRetired && this.inside === 0 && !job.dropped) this.reopen()
     return new EndpointVisit(this, this.rules!, job, this.endpointOf(job)).wait
   }
 
@@ -107,11 +105,6 @@ export class EndpointStation extends Station {
   protected override close(): void {
     super.close()
     this.cpu?.available.set(0)
-  }
-
-  protected reopen(): void {
-    this.servers.setCapacity(this.rules!.p.servers)
-    this.cpu?.available.set(this.cpu.limit)
   }
 
   private endpointOf({ endpoint }: Job): Endpoint {

@@ -61,7 +61,7 @@ export class Station extends Occupied implements Service {
   readonly shelf = new VisitShelf(this)
   protected readonly rules: Rules | undefined
   private readonly sharing: Sharing | undefined
-  protected isRetired = false
+  private isRetired = false
 
   /** @param seen the statistics of an `EndpointStation`, which needs `rules` and `workers` whatever its settings */
   constructor(sim: Simulation, options: Options<typeof parameters>, seen?: StationSeen) {

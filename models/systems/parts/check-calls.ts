@@ -86,6 +86,11 @@ function partMistake({ name, kind, given, calls }: SystemPart, names: ReadonlySe
       return mistake(`${name} has endpoints, and each has its own work and calls; remove "${key}" here`, [key])
   for (const { to, endpoint, at } of calls) {
     if (!names.has(to)) return mistake(`there is no part "${to}" in the system`, at)
+    if (isCodeKind(kind.name) && calls.some((other) => other.to === to && other.endpoint !== endpoint))
+      return mistake(
+        `code reaches one endpoint for each host; call each endpoint of ${to} through a part of its own, such as a remote`,
+        at,
+      )
     const choosesCopy = kind.calls === 'choice' && (calls.length === 1 || kind.name === 'balancer')
     if (endpoint !== undefined && choosesCopy)
       return mistake(
