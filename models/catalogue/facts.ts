@@ -42,7 +42,9 @@ export function factsOf(model: Model, claims: Claims, run: Model['run'] = model.
   return {
     title,
     source,
-    ...(model.system !== undefined && { system: (hasServiceKeys(model) ? listSystem : drawSystem)(model.system, model.parameters) }),
+    ...(model.system !== undefined && {
+      system: (hasServiceKeys(model) ? listSystem : drawSystem)(model.system, model.parameters),
+    }),
     parameters: parameterRows(model),
     metrics: Object.entries(metrics).map(([name, { unit, doc }]) => [
       name,

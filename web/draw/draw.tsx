@@ -86,11 +86,17 @@ export function Draw({ given, view, isDamaged }: DrawProps) {
   const stale = { class: isSound ? undefined : 'old', inert: !isSound }
   // With a key, the text keeps its focus when the rest of the page comes or goes.
   const pane = <TextPane key="text" {...{ sheet, area }} problem={textProblem} />
-  if (Object.values(read.parts).some(({ part }) => part === 'service') || (setting && hasServiceKeys(setting.study.model)))
+  if (
+    Object.values(read.parts).some(({ part }) => part === 'service') ||
+    (setting && hasServiceKeys(setting.study.model))
+  )
     return (
       <article class="subject draw" ref={page}>
         <Heading drawing={drawing} />
-        <p role="status">The editor cannot draw services, zones and rollouts: change the text, and <a href={linkTo(text)}>run it on a page of its own</a>.</p>
+        <p role="status">
+          The editor cannot draw services, zones and rollouts: change the text, and{' '}
+          <a href={linkTo(text)}>run it on a page of its own</a>.
+        </p>
         {pane}
       </article>
     )

@@ -72,8 +72,9 @@ function reconcile(setting: Setting, entry: Entry): void {
     try {
       const executor = webWorkers(JSON.stringify(setting.study.content), upTo === 1 ? 'picture' : 'further curves')
       for await (const { replication, series, rollouts, error } of executor.execute(specs, stop.signal)) {
-if (series !== undefined) rolloutsOf.set(series, rollouts)
- take(replication, series ?? error!)}
+        if (series !== undefined) rolloutsOf.set(series, rollouts)
+        take(replication, series ?? error!)
+      }
     } catch (error) {
       for (const { replication } of specs)
         if (!stop.signal.aborted && !results.has(indexOf(replication))) take(replication, (error as Error).message)

@@ -169,7 +169,14 @@ export function Subject({ given, hash }: SubjectProps) {
           {side}
         </div>
       )}
-{hasServiceKeys(model) ? <p class="quiet">This page cannot edit or diagnose services, zones and rollouts: save the study file, and use <code>meanwhile explain</code> and <code>meanwhile plan</code>.</p> : <Why {...{ setting, search }} results={compared.results} onSet={set} />}
+      {hasServiceKeys(model) ? (
+        <p class="quiet">
+          This page cannot edit or diagnose services, zones and rollouts: save the study file, and use{' '}
+          <code>meanwhile explain</code> and <code>meanwhile plan</code>.
+        </p>
+      ) : (
+        <Why {...{ setting, search }} results={compared.results} onSet={set} />
+      )}
       <Findings
         {...{ setting, compared, link }}
         first={metrics}

@@ -18,7 +18,12 @@ export interface Box extends DrawnPart {
 }
 
 /** The parameter that sets the slots of a kind. */
-const slots: Readonly<Record<string, string>> = { station: 'servers', service: 'threads', bulkhead: 'size', queue: 'consumers' }
+const slots: Readonly<Record<string, string>> = {
+  station: 'servers',
+  service: 'threads',
+  bulkhead: 'size',
+  queue: 'consumers',
+}
 
 /** A box of code has one event loop, and an LLM server one batch. */
 function serversOf(kind: string, own: PartValues | undefined): number {

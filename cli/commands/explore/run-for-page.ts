@@ -23,7 +23,8 @@ type Subject = Pick<Study['content'], 'system' | 'faults' | 'defaults' | 'zones'
 /** The longest message, in bytes. */
 const longest = 2 ** 20
 
-const subjectText = ({ system, faults, defaults, zones }: Subject): string => JSON.stringify([system, faults, defaults, zones])
+const subjectText = ({ system, faults, defaults, zones }: Subject): string =>
+  JSON.stringify([system, faults, defaults, zones])
 
 /**
  * Answers the messages that a page would send to a worker, in threads of this process: each message is a POST, and each line of the

@@ -54,13 +54,16 @@ async function explain(name: string, options: ExplainOptions): Promise<void> {
   const disturbed = smallest(faults.map(({ time }) => time))
   const observed = { ...run, ...(faults.length > 0 && { disturbed }) }
   const phases = hasServiceKeys(model) ? faults.map(({ time }) => time).sort((a, b) => a - b) : undefined
-  const timeline = [...faults, ...timelineOf(model.metrics, model.signs, observed, phases)].toSorted((a, b) => a.time - b.time)
+  const timeline = [...faults, ...timelineOf(model.metrics, model.signs, observed, phases)].toSorted(
+    (a, b) => a.time - b.time,
+  )
   const times = timeline.map(({ time }) => roundedQuantity(time, 's'))
   const width = Math.max(0, largest(times.map(({ length }) => length)))
   print(`${model.title}\n`)
   const ofWholeRun = [...scatteredFailures(model.signs, observed), ...throttling(observed)]
   const indented = (text: string): string => text.replace('\n', `\n${' '.repeat(width + 4)}`)
-  if (timeline.length > 0) print(timeline.map(({ text }, i) => `${times[i]!.padStart(width)}  ${indented(text)}`).join('\n'))
+  if (timeline.length > 0)
+    print(timeline.map(({ text }, i) => `${times[i]!.padStart(width)}  ${indented(text)}`).join('\n'))
   else if (ofWholeRun.length > 0) print('No part stays saturated.')
   else print('Nothing unusual: no requests fail and no part stays saturated.')
   if (ofWholeRun.length > 0) print(`\n${ofWholeRun.join('\n')}`)

@@ -97,7 +97,12 @@ export function asTable(study: SingleRunStudy, findings: Findings): string {
     ...(withReasons ? [''] : []),
   ]
   const columns = ['Metric', right('Mean'), '', 'Unit', ...more]
-  const notes = [...(brief?.notes ?? []), methodText(study, methods), ...(withFormulas ? noteLines([formulas]) : []), commands(study)]
+  const notes = [
+    ...(brief?.notes ?? []),
+    methodText(study, methods),
+    ...(withFormulas ? noteLines([formulas]) : []),
+    commands(study),
+  ]
   const tables = [...(brief?.tables ?? []), ...(brief && rows.length === 0 ? [] : [table(columns, rows)])]
   return [model.title, ...tables, notes.join('\n')].join('\n\n')
 }
@@ -202,7 +207,7 @@ export function whereTimeGoes({ parts, basis: { requests, isAll } }: FollowedRun
   const onPath = parts.filter((one) => 'throttled' in one)
   if (onPath.length > 0) return criticalPathTable(onPath, requests)
   const rows = parts
-.filter((one) => 'visits' in one)
+    .filter((one) => 'visits' in one)
     .filter(({ share }) => share >= 0.0005)
     .map(({ part, visits, wait, work, share, shareOfSlowest }) => [
       part,

@@ -25,7 +25,11 @@ const saturated = 0.95
 
 const rounded = (value: number, digits = 3): string => String(Number(value.toPrecision(digits)))
 
-function cellOf({ estimate, low, high, method, flags, unit }: SummaryRow, factor: number, hasInterval: boolean): string {
+function cellOf(
+  { estimate, low, high, method, flags, unit }: SummaryRow,
+  factor: number,
+  hasInterval: boolean,
+): string {
   const mark = doubtsIn(flags).some((doubt) => !bounds.some((bound) => bound === doubt)) ? '*' : ''
   if (Number.isNaN(estimate)) return `-${mark}`
   // A success of 99.97 % must not read as 100.
@@ -65,9 +69,13 @@ export function serviceTables(
     ['Successes/s', 1, 'throughput'],
     ['Success %', 100, 'success'],
     ['Mean ms', 1000, 'meanLatency'],
-    ...[...percentiles.slice(0, 1), '99'].sort((a, b) => +a - +b).map((p): Column => [`p${p} ms`, 1000, `p${p}Latency`]),
+    ...[...percentiles.slice(0, 1), '99']
+      .sort((a, b) => +a - +b)
+      .map((p): Column => [`p${p} ms`, 1000, `p${p}Latency`]),
   ]
-  const senders = Object.keys(model.metrics).filter(isOfClients).flatMap((name) => /.*(?=\.success$)/.exec(name) ?? [])
+  const senders = Object.keys(model.metrics)
+    .filter(isOfClients)
+    .flatMap((name) => /.*(?=\.success$)/.exec(name) ?? [])
   const first = senders.map((name) => [name.replace(/^\w+\./, '  '), ...cells(name, ofClients, true)])
   const asked = new Set([...listed, ...own, ...clients.map((name) => `${name}.recovery`)])
   for (const { metric } of shown) asked.delete(metric)
@@ -79,7 +87,8 @@ export function serviceTables(
     .sort((a, b) => load(b) - load(a))
     .map((name) => {
       const scaler = Object.keys(parts).find((other) => parts[other]!['scales'] === name)
-      const copies = scaler === undefined ? [String(values[`${name}.copies`] ?? 1)] : cells(scaler, [['', 1, 'copies']], false)
+      const copies =
+        scaler === undefined ? [String(values[`${name}.copies`] ?? 1)] : cells(scaler, [['', 1, 'copies']], false)
       return [name, ...copies, ...cells(name, ofParts, false)]
     })
   return {
@@ -101,15 +110,17 @@ const mostRows = 6
 export function criticalPathTable(parts: readonly TimeOnPath[], requests: number): string {
   const single = parts.length > mostRows ? mostRows - 1 : mostRows
   const groups = [...parts.slice(0, single).map((one) => [one]), parts.slice(single)]
-  const rows = groups.filter(({ length }) => length > 0).map((group) => {
-    const sum = (key: Exclude<keyof TimeOnPath, 'part'>): number => group.reduce((total, one) => total + one[key], 0)
-    return [
-      group.length === 1 ? group[0]!.part : `${group.length} others`,
-      ...activities.map((key) => rounded(Number((1000 * sum(key)).toFixed(3)))),
-      fixedPercent(sum('share')),
-      fixedPercent(sum('shareOfSlowest')),
-    ]
-  })
+  const rows = groups
+    .filter(({ length }) => length > 0)
+    .map((group) => {
+      const sum = (key: Exclude<keyof TimeOnPath, 'part'>): number => group.reduce((total, one) => total + one[key], 0)
+      return [
+        group.length === 1 ? group[0]!.part : `${group.length} others`,
+        ...activities.map((key) => rounded(Number((1000 * sum(key)).toFixed(3)))),
+        fixedPercent(sum('share')),
+        fixedPercent(sum('shareOfSlowest')),
+      ]
+    })
   const columns = ['Work', 'Wait', 'Throttled', 'Failed calls', 'Of the mean', 'Of the slowest 1 %'].map(right)
   return `${table(['Critical path, ms', ...columns], rows)}\nMeasured on ${requests} successful requests of the first run.`
 }

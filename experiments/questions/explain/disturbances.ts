@@ -49,7 +49,13 @@ export function disturbancesOf(model: Model, spec: RunSpec, rollouts?: Observed[
   const faults = intensity === 0 ? [] : faultsAt(model, parameters)
   const labels = streamLabels(faults)
   const all = [
-    ...faults.map((cause, i) => ({ cause, windows: cause.kind === 'rollout' ? [windowOfRollout(cause, rollouts)] : windowsOfFault(cause, labels[i]!, newRun(), intensity, horizon) })),
+    ...faults.map((cause, i) => ({
+      cause,
+      windows:
+        cause.kind === 'rollout'
+          ? [windowOfRollout(cause, rollouts)]
+          : windowsOfFault(cause, labels[i]!, newRun(), intensity, horizon),
+    })),
     ...Object.keys(model.system?.parts ?? {}).flatMap((part) => riseOf(part, model, spec, newRun)),
   ]
   return all
@@ -76,15 +82,24 @@ function windowOfRollout({ parts, at = 0 }: PartFault, rollouts: Observed['rollo
 /** Whether a fault strikes every part that is in its zones. */
 function strikesWholeZones({ zones, parts }: PartFault, model: Model): boolean {
   const all = model.parameters['faults']!
-  return zones !== undefined && (all.resolve(all.parse([{ kind: 'crash', zones }])) as PartFault[])[0]!.parts.every((part) => parts.includes(part))
+  return (
+    zones !== undefined &&
+    (all.resolve(all.parse([{ kind: 'crash', zones }])) as PartFault[])[0]!.parts.every((part) => parts.includes(part))
+  )
 }
 
 /** A rollout often fails requests too briefly for a symptom, so its line counts them. */
 function rolloutText(fault: PartFault, model: Model, { series, horizon, rollouts }: Observed): string {
   const { from, until } = windowOfRollout(fault, rollouts)
-  const successes = Object.keys(model.signs ?? {}).flatMap((metric) => (metric.endsWith('.success') ? [series[metric]!] : []))
-  const failing = (successes[0] ?? []).filter((_, i, { length }) =>
-    (i + 1) * horizon > from * length && i * horizon <= until * length && successes.some((values) => (values[i] ?? 1) < 1))
+  const successes = Object.keys(model.signs ?? {}).flatMap((metric) =>
+    metric.endsWith('.success') ? [series[metric]!] : [],
+  )
+  const failing = (successes[0] ?? []).filter(
+    (_, i, { length }) =>
+      (i + 1) * horizon > from * length &&
+      i * horizon <= until * length &&
+      successes.some((values) => (values[i] ?? 1) < 1),
+  )
   const end = until === Infinity ? 'not finished by the end' : `until ${roundedQuantity(until, 's')}`
   return `rollout of ${firstOf(fault.parts)}, ${end}${failing.length > 0 ? `; requests fail in ${failing.length} of its intervals` : ''}`
 }
@@ -151,7 +166,8 @@ export function faultEntries(model: Model, values: ParameterValues, run?: Observ
   return (intensity === 0 ? [] : faultsAt(model, values)).flatMap((fault) => {
     if (fault.kind === 'churn' || fault.every !== undefined) return []
     const { at: time = 0, zones, parts } = fault
-    if (fault.kind === 'rollout') return run && time < run.horizon ? [{ time, text: rolloutText(fault, model, run) }] : []
+    if (fault.kind === 'rollout')
+      return run && time < run.horizon ? [{ time, text: rolloutText(fault, model, run) }] : []
     const copies = `${fault.pick ?? 'all'} of the copies${strikesWholeZones(fault, model) ? '' : ` of ${firstOf(parts)}`}`
     const struck = zones === undefined ? parts.join(', ') : `${copies} in zone ${zones.join(' and ')}`
     const by = 'by' in fault ? ` by ${String(fault.by)}` : ''

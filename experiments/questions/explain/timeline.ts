@@ -67,12 +67,20 @@ export const firstOf = (names: readonly string[]): string =>
  * The timeline of one run, each sentence from measured figures.
  * @param phases times that divide the run, s. With them, like symptoms that begin in one phase share the entry of the longest.
  */
-export function timelineOf(metrics: Metrics, signs: Signs, observed: Observed, phases?: readonly number[]): TimelineEntry[] {
+export function timelineOf(
+  metrics: Metrics,
+  signs: Signs,
+  observed: Observed,
+  phases?: readonly number[],
+): TimelineEntry[] {
   const symptoms = [...saturatedCopies(signs, observed), ...symptomsOf(signs, observed)]
   const { horizon, series } = observed
   // The interval in which a phase begins belongs to it.
-  const phaseOf = ({ from, metric }: Symptom) => phases?.findLast((time) => time < from + horizon / series[metric]!.length - 1e-9) ?? 0
-  const groups = phases ? [...groupBy(symptoms, (one) => `${phaseOf(one)} ${one.says}`).values()] : symptoms.map((one) => [one])
+  const phaseOf = ({ from, metric }: Symptom) =>
+    phases?.findLast((time) => time < from + horizon / series[metric]!.length - 1e-9) ?? 0
+  const groups = phases
+    ? [...groupBy(symptoms, (one) => `${phaseOf(one)} ${one.says}`).values()]
+    : symptoms.map((one) => [one])
   const lengthOf = ({ from, until }: Symptom): number => Math.min(until, horizon) - from
   const entries = groups.map((group) => {
     const [longest, ...others] = group.toSorted((a, b) => lengthOf(b) - lengthOf(a))
@@ -114,7 +122,11 @@ export function throttling({ series }: Observed): string[] {
   const parts = Object.keys(series).flatMap((metric) => /.*(?=\.throttledWait$)/.exec(metric) ?? [])
   const all = parts.map((part) => {
     const mean = (key: string): number => average(series[`${part}.${key}`]!.filter((value) => value !== null))
-    const lost = average(series[`${part}.calls`]!.flatMap((rate, i) => (rate === null ? [] : rate * (series[`${part}.throttledWait`]![i] ?? 0))))
+    const lost = average(
+      series[`${part}.calls`]!.flatMap((rate, i) =>
+        rate === null ? [] : rate * (series[`${part}.throttledWait`]![i] ?? 0),
+      ),
+    )
     const text = `${part}: throttled in ${percent(mean('throttled'), 2)} of its CPU periods, at ${percent(mean('cpuUsage'), 2)} of its limit; a call waits ${roundedQuantity(lost / mean('calls'), 's', 2)} for it`
     return mean('throttled') >= minThrottled && lost > 0 ? { part, lost, text } : []
   })
@@ -218,6 +230,7 @@ export async function seriesOfWholeRun(
   const intervals = all[0]!.length
   // The interval in which the run ends has no values.
   const used = 2 + all[0]!.findLastIndex((_, i) => all.some((values) => values[i] !== null))
-  if (stop === 'horizon' || used >= minFilledShare * intervals || horizon < 0.001) return { series, horizon, remarks, rollouts }
+  if (stop === 'horizon' || used >= minFilledShare * intervals || horizon < 0.001)
+    return { series, horizon, remarks, rollouts }
   return seriesOfWholeRun((horizon * used) / intervals, runUntil)
 }

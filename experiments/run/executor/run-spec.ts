@@ -29,7 +29,11 @@ export function* runInStretches(
   takeFiles(spec.files)
   const rollouts: Rollouts = []
   const hasRollouts = spec.intervals !== undefined && String(spec.parameters['faults']).includes('rollout')
-  const stretches = simulateInStretches(model, runOf(spec, eventList), hasRollouts ? noting(rollouts, observer) : observer)
+  const stretches = simulateInStretches(
+    model,
+    runOf(spec, eventList),
+    hasRollouts ? noting(rollouts, observer) : observer,
+  )
   const unseeded = new Map<string, RunRemark>()
   for (;;) {
     const { result: stretch, remarks } = notingUnseeded(() => stretches.next())
@@ -37,7 +41,12 @@ export function* runInStretches(
     if (stretch.done) {
       const { value } = stretch
       const all = [...(value.remarks ?? []), ...unseeded.values()]
-      return { ...withoutFiles(spec), ...value, ...(all.length > 0 && { remarks: all }), ...(hasRollouts && { rollouts }) }
+      return {
+        ...withoutFiles(spec),
+        ...value,
+        ...(all.length > 0 && { remarks: all }),
+        ...(hasRollouts && { rollouts }),
+      }
     }
     yield
   }

@@ -5,7 +5,9 @@ type Described = { readonly system?: System | undefined; readonly metrics: Metri
 
 /** Whether a system has the built-in service. A kind of the user's may have its name. */
 export const hasServices = ({ system, metrics }: Described): boolean =>
-  Object.entries(system?.parts ?? {}).some(([name, { part }]) => part === 'service' && `${name}.throttledWait` in metrics)
+  Object.entries(system?.parts ?? {}).some(
+    ([name, { part }]) => part === 'service' && `${name}.throttledWait` in metrics,
+  )
 
 /** Whether a system has zones, a rollout, a service, or a part with the CPU, the endpoints or the steps of one. */
 export const hasServiceKeys = ({ system, metrics }: Described): boolean =>

@@ -68,7 +68,9 @@ export function namesNear(given: string, names: readonly string[]): string {
   if (!names.some((name) => /\.(cpuPeriod|throttledWait)$/.test(name))) return names.join(', ')
   const prefixes = Array.from(given.matchAll(/\./g), ({ index }) => given.slice(0, index + 1))
   const prefix = prefixes.findLast((one) => names.some((name) => name.startsWith(one))) ?? ''
-  const rests = names.flatMap((name) => (name.startsWith(prefix) ? name.slice(prefix.length).replace(/\..*/, '.*') : []))
+  const rests = names.flatMap((name) =>
+    name.startsWith(prefix) ? name.slice(prefix.length).replace(/\..*/, '.*') : [],
+  )
   const list = [...new Set(rests)].join(', ')
   return prefix === '' ? list : `${prefix}{${list}}`
 }

@@ -24,4 +24,3 @@ export function withOwnFrame(job: Job): Job {
     },
   })
 }
-

@@ -124,7 +124,8 @@ export function lookAtCriticalPath(sim: Simulation, from: number, { parts }: Sys
   }
 
   hopObservers.set(sim, (kind, next, name) => {
-    if (kind !== 'calls') return intercept(next, { network: '(network)', pool: name }[kind as string] ?? `${name} (${kind})`, true)
+    if (kind !== 'calls')
+      return intercept(next, { network: '(network)', pool: name }[kind as string] ?? `${name} (${kind})`, true)
     if (!clients.has(poolOf(name))) return next
     return new Path(next, (job) => (sample.takes(job) ? request(job, poolOf(name), next) : next.call(job)))
   })
@@ -139,8 +140,11 @@ export function lookAtCriticalPath(sim: Simulation, from: number, { parts }: Sys
   })
   return sample.summary((requests) => {
     const ofSlowest = meansOf(slowestOf(requests))
-    return Array.from(meansOf(requests), ([part, mean]) => ({ part, ...mean, shareOfSlowest: ofSlowest.get(part)?.share ?? 0 }))
-      .toSorted((a, b) => b.share - a.share)
+    return Array.from(meansOf(requests), ([part, mean]) => ({
+      part,
+      ...mean,
+      shareOfSlowest: ofSlowest.get(part)?.share ?? 0,
+    })).toSorted((a, b) => b.share - a.share)
   })
 }
 

@@ -1,5 +1,14 @@
 import type { Parameters, PlainValue } from '../../contract/parameters/parameter.ts'
-import { callsOf, type EndpointOf, endpointsOf, type StepOf, stepsOf, isCodeKind, type PartOf, type System } from '../../contract/model/description.ts'
+import {
+  callsOf,
+  type EndpointOf,
+  endpointsOf,
+  type StepOf,
+  stepsOf,
+  isCodeKind,
+  type PartOf,
+  type System,
+} from '../../contract/model/description.ts'
 import { formatQuantity } from '../../contract/values/quantity.ts'
 
 /**
@@ -44,13 +53,19 @@ export function listSystem({ parts, defaults, zones }: System, all: Parameters):
   })
   return [
     ...(names ? [`Zones: ${[...names, ...settings('zones', ofZones, all)].join(', ')}`] : []),
-    ...(defaults?.service ? [`Defaults of services: ${settings('defaults.service', defaults.service, all).join(', ')}`] : []),
+    ...(defaults?.service
+      ? [`Defaults of services: ${settings('defaults.service', defaults.service, all).join(', ')}`]
+      : []),
     ...lines,
   ].join('\n')
 }
 
 const callsText = (caller: EndpointOf): string =>
-  caller.calls === undefined ? '' : ` → ${stepsOf(caller).map(stepText).join(caller.together ? ' & ' : ', ')}`
+  caller.calls === undefined
+    ? ''
+    : ` → ${stepsOf(caller)
+        .map(stepText)
+        .join(caller.together ? ' & ' : ', ')}`
 
 function stepText(step: StepOf): string {
   if (typeof step === 'string') return step
@@ -87,7 +102,9 @@ function wordsOf({ times = 1, share = 1, optional = false, timeout, class: only 
     ...(typeof times === 'string' || times > 1 ? [`${times} times`] : []),
     ...(share < 1 ? [`${Number((100 * share).toPrecision(6))} %`] : []),
     ...(optional ? ['optional'] : []),
-    ...(timeout === undefined ? [] : [`timeout ${typeof timeout === 'number' ? formatQuantity(timeout, 's') : timeout}`]),
+    ...(timeout === undefined
+      ? []
+      : [`timeout ${typeof timeout === 'number' ? formatQuantity(timeout, 's') : timeout}`]),
     ...(only === undefined ? [] : [`for ${only}`]),
   ]
   return words.length === 0 ? '' : ` (${words.join(', ')})`
