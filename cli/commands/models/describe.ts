@@ -109,12 +109,16 @@ async function describePart(given: string, all: boolean, noModel: Error): Promis
   const { name, title, caution, refersTo = {} } = kind
   const others = Object.entries(refersTo).map(([word, { doc }]) => [word, '', 'the name of a part', `Names ${doc}.`])
   const calls = kind.calls === 'nobody' ? [] : [['calls', '', 'names of parts', wiring[kind.calls]]]
-  const rows = [...parameterRows(kind), ...others, ...calls]
+  const { nestedKeys } = await import('../../../experiments/study/services.ts')
+  const nested = nestedKeys(kind).map((key) => [key, '', 'a map', maps[key]!])
+  const own = parameterRows(kind).filter(([key]) => all || !key!.startsWith('client.'))
+  const rows = [...own, ...nested, ...others, ...calls]
   print(`${name}: ${title}\n`)
   if (caution !== undefined) print(`${wrapped(caution)}\n`)
   printParameters(rows, all)
   const metrics = Object.entries(kind.metrics).map(([metric, { unit, doc }]) => [metric, unit, doc])
   printTable(['Metric', 'Unit', 'Meaning'], metrics, all)
+  if (name in moreMetrics) print(`${wrapped(moreMetrics[name]!)}\n`)
   const percentiles = otherPercentiles(kind.metrics)
   if (all && percentiles !== undefined) print(`${wrapped(percentiles)}\n`)
   const { byClassText, presetsOfPart } = await import('../../../models/systems/parts/preset-texts.ts')
@@ -137,6 +141,19 @@ const wiring = {
   optional: 'Downstream parts that this part calls (optional).',
   required: 'Downstream parts that this part calls (at least one).',
   choice: 'Downstream parts; one of them is chosen for each job.',
+}
+
+const maps: Readonly<Record<string, string>> = {
+  endpoints: 'Endpoints by name, each with its own work, delay and calls.',
+  client: 'How each copy calls others: like, timeout, attempts, budget, policy and more.',
+  pools: 'Connections of each copy to the parts that it calls, such as { redis: 10 }.',
+}
+
+const ofEndpoints = 'Each endpoint has calls, failed, meanLatency and p99Latency.'
+
+const moreMetrics: Readonly<Record<string, string>> = {
+  station: `A station has the metrics from meanLatency on only if it states cpu, cores, delay or endpoints. Its utilisation is then that of its CPU or its servers, whichever is higher. ${ofEndpoints}`,
+  service: `${ofEndpoints} A client has tries, timedOut, wasted and gaveUp, and a pool has utilisation and meanWait.`,
 }
 
 type Rows = readonly (readonly string[])[]

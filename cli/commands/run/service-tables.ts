@@ -1,4 +1,5 @@
 import { doubtSentences, doubtsIn } from '../../../analysis/doubts.ts'
+import { boundIn } from '../../../analysis/few-events.ts'
 import { fixedPercent } from '../../../analysis/methods/words.ts'
 import type { SummaryRow } from '../../../analysis/summary.ts'
 import type { SingleRunStudy } from '../../../experiments/study/single-run.ts'
@@ -17,7 +18,7 @@ const ofParts: readonly Column[] = [
   ['Failed %', 100, 'failed'],
 ]
 
-/** The interval of a cell says these. */
+/** These get no mark: a cell with an interval states the bound. */
 const bounds = ['AT-LEAST', 'AT-MOST'] as const
 
 /** From this utilisation on, a part may only be waiting for another, so its own work decides the order. */
@@ -35,10 +36,13 @@ function cellOf(
   // A success of 99.97 % must not read as 100.
   const digits = (value: number): number =>
     hasInterval && unit === '1' && value < 1 ? Math.max(3, 1 + Math.ceil(-Math.log10(1 - value))) : 3
-  const [mean, from, to] = [estimate, low, high].map((value) => rounded(factor * value, digits(value)))
-  if (!hasInterval || !(high > low)) return mean + mark
-  const isRange = method === 'wilson' || method === 'order-statistics' || estimate === low || estimate === high
-  return `${mean}${mark} ${isRange ? `(${from} to ${to})` : `± ${rounded((factor * (high - low)) / 2, 2)}`}`
+  const text = (value: number): string => rounded(factor * value, digits(value))
+  const [mean, bound] = [text(estimate) + mark, boundIn(flags)]
+  if (hasInterval && bound !== undefined)
+    return `${mean} (${bound.replace(/\S+$/, (end) => rounded(factor * +end, 12))})`
+  if (!hasInterval || !(high > low)) return mean
+  const isRange = method === 'wilson' || method === 'order-statistics'
+  return `${mean} ${isRange ? `(${text(low)} to ${text(high)})` : `± ${rounded((factor * (high - low)) / 2, 2)}`}`
 }
 
 /**
@@ -77,7 +81,7 @@ export function serviceTables(
     .filter(isOfClients)
     .flatMap((name) => /.*(?=\.success$)/.exec(name) ?? [])
   const first = senders.map((name) => [name.replace(/^\w+\./, '  '), ...cells(name, ofClients, true)])
-  const asked = new Set([...listed, ...own, ...clients.map((name) => `${name}.recovery`)])
+  const asked = new Set([...listed, ...own])
   for (const { metric } of shown) asked.delete(metric)
 
   const load = (name: string): number =>

@@ -88,12 +88,12 @@ export function timelineOf(
     const { unit } = metrics[metric]!
     const name = metric.slice(metric.lastIndexOf('.') + 1)
     const figures = `${name} ${formatValue(mean, unit)}${Number.isNaN(usual) ? '' : `, usually ${formatValue(usual, unit)}`}`
-    const text = `${subjectOf(metric)}${says} (${figures}), ${endText(until)}${likewise(others)}`
+    const text = `${subjectOf(metric)}${says} (${figures}), ${endText(until)}${likewise(metric, others)}`
     return { time: Math.max(from, phaseOf(longest!)), text }
   })
   const unrecovered = (observed.remarks ?? []).filter(({ kind }) => kind === 'unrecovered')
   const rest = phases ? unrecovered.splice(1).map(({ subject }) => partOf(subject)) : []
-  const more = rest.length === 0 ? '' : `\nlikewise: ${firstOf(rest)}`
+  const more = rest.length === 0 ? '' : `\nalso: ${firstOf(rest)}`
   return [
     ...entries.toSorted((a, b) => a.time - b.time),
     ...unrecovered.map(({ text }) => ({ time: horizon, text: text + more })),
@@ -106,12 +106,12 @@ const timeText = (time: number): string => formatQuantity(Number(time.toPrecisio
 
 const endText = (until: number): string => (until === Infinity ? 'to the end' : `until ${timeText(until)}`)
 
-function likewise(others: readonly Symptom[]): string {
+function likewise(shown: string, others: readonly Symptom[]): string {
   if (others.length === 0) return ''
   const [from, until] = [smallest(others.map((one) => one.from)), largest(others.map((one) => one.until))]
   const parts = firstOf([...new Set(others.map(({ metric }) => partOf(metric)))])
   const isSame = others.every((one) => one.from === from && one.until === until)
-  return `\nlikewise${isSame ? '' : ' at times'} from ${timeText(from)} ${endText(until)}: ${parts}`
+  return `\nalso${isSame ? '' : ' at times'} from ${timeText(from)} ${endText(until)}${parts === partOf(shown) ? '' : `: ${parts}`}`
 }
 
 /** Throttling is reported from this fraction of the periods on, at which it reaches the 99th percentile of latency. */
@@ -127,7 +127,7 @@ export function throttling({ series }: Observed): string[] {
         rate === null ? [] : rate * (series[`${part}.throttledWait`]![i] ?? 0),
       ),
     )
-    const text = `${part}: throttled in ${percent(mean('throttled'), 2)} of its CPU periods, at ${percent(mean('cpuUsage'), 2)} of its limit; a call waits ${roundedQuantity(lost / mean('calls'), 's', 2)} for it`
+    const text = `${part}: throttled in ${percent(mean('throttled'), 2)} of its CPU periods, at ${percent(mean('cpuUsage'), 2)} of its limit; the mean call loses ${roundedQuantity(lost / mean('calls'), 's', 2)}`
     return mean('throttled') >= minThrottled && lost > 0 ? { part, lost, text } : []
   })
   const found = all.flat().toSorted((a, b) => b.lost - a.lost)

@@ -69,7 +69,8 @@ const callsText = (caller: EndpointOf): string =>
 
 function stepText(step: StepOf): string {
   if (typeof step === 'string') return step
-  if ('to' in step) return step.to + wordsOf(step)
+  // In a mix of endpoints, each has a class of its own name.
+  if ('to' in step) return step.to + wordsOf(step).replace(` (for ${step.to.split('.').at(-1)})`, '')
   return `[${'calls' in step ? step.calls.map(stepText).join(', ') : step.together.map(stepText).join(' & ')}]${wordsOf(step)}`
 }
 
