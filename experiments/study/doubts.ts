@@ -9,6 +9,7 @@ import { list } from '../../analysis/methods/words.ts'
 import { isPattern } from '../../models/contract/arrivals/arrival-kinds.ts'
 import { defaultWindows } from '../../models/contract/model/default-window.ts'
 import { meanTime } from '../../models/contract/values/durations.ts'
+import { rolloutTime } from '../../models/systems/capacity/time-scales.ts'
 import { activeFaults } from '../../models/systems/parts/faults-of-system.ts'
 import type { Values } from '../../models/contract/model/load.ts'
 import { isChanging } from '../../models/contract/arrivals/population.ts'
@@ -94,8 +95,14 @@ export function missedByDefault(model: Model, values: Assignment, stated: Partia
   const window = isDefault ? defaultWindows(model, [values])[0]! : { warmUp, horizon, ...stated }
   const ofFaults = faults.map((fault) => {
     const { kind, parts, at = 0, for: lasts = Infinity } = fault
+    if (fault.kind === 'rollout')
+      return { what: `the rollout of ${list(parts)} at ${time(at)}`, from: at, to: at + rolloutTime(fault, resolved) }
     const length = fault.kind === 'churn' ? lasts : fault.every === undefined ? meanTime(lasts) * intensity : Infinity
-    return { what: `the ${kind} fault of ${list(parts)} at ${time(at)}`, from: at, to: at + meanTime(length) }
+    return {
+      what: `the ${kind} fault of ${fault.zones === undefined ? list(parts) : `zone ${list(fault.zones)}`} at ${time(at)}`,
+      from: at,
+      to: at + meanTime(length),
+    }
   })
   const ofLoads = loads.flatMap(({ period, peaks }) =>
     period < Infinity || peaks.some((peak) => isMeasured(peak, window)) ? [] : peaks.at(-1)!,

@@ -16,6 +16,7 @@ import { spectatorOf } from './parts/spectator.ts'
 import { bottlenecks, isSaturatedOnPurpose } from './capacity/bottleneck.ts'
 import type { System } from '../contract/model/description.ts'
 import { addedByFaults } from './parts/faults-of-system.ts'
+import { reportCpuBacklog } from './capacity/cpu-backlog.ts'
 import { flowGraph, registerParts } from './capacity/flow.ts'
 import { burstWarnings, rejectionWarnings, backlogWarnings } from './capacity/warnings.ts'
 import { idleInSystem } from './parts/idle-in-system.ts'
@@ -92,6 +93,7 @@ export function modelOfSystem(system: System, kinds: ReadonlyMap<string, PartKin
     build(sim, p) {
       const made = wire(sim, parts, p)
       if (ends(p)) stopWhenDone(sim, parts, made)
+      for (const [called, part] of made) reportCpuBacklog(sim, called, () => instancesOf(part))
       // Copies share what they observe, and the first one may be gone by the end.
       const observers = parts.map(({ name: called }) => instancesOf(made.get(called)!)[0]!)
       const recoveries = ofFaults?.begin(sim, [...made.values()], p)

@@ -21,7 +21,7 @@ export function addLimit(program: Command): void {
     .description('find the highest load that a system sustains, or the fewest servers that it needs')
     .requiredOption(
       '--vary <parameter>',
-      'parameter to search over: a number, or an arrival pattern such as bursts(...), which is scaled by a factor',
+      'parameter to search over: a number, or an arrival pattern such as bursts(...), which is scaled by a factor; or load, one factor for all clients of a system',
     )
     .requiredOption('--until <condition>', "objective that must hold: a condition on metrics, such as 'p99Wait < 1s'")
     .option('--smallest', 'find the smallest value that meets the objective, such as a number of servers')
@@ -74,8 +74,12 @@ async function limit(name: string, options: LimitOptions): Promise<void> {
   if (found.verdict !== 'found') process.exitCode = exitCodes.incomplete
 }
 
+/** How the factor on all clients is shown. */
+const ofLoad = { kind: 'real', unit: '1', format: (factor: unknown) => `${String(factor)}x` }
+
 /** @throws unless the parameter is a number that can be made larger */
 function checkVaried({ model, values }: SingleRunStudy, vary: string): void {
+  if (vary === 'load' && model.system !== undefined && !(vary in values)) return
   const numbers = Object.entries(model.parameters).filter(([, { kind }]) => kind === 'real' || kind === 'integer')
   const names = numbers.map(([name]) => name)
   if (!names.includes(vary)) throw new Error(`--vary ${vary}: expected a numeric parameter: ${names.join(', ')}.`)
@@ -96,7 +100,7 @@ function patternOf(
 
 /** The limit is in the parameter's unit. For an arrival pattern it is a scale factor, of the pattern in `factorOf`. */
 function asJson(study: SingleRunStudy, { vary, until }: LimitQuestion, { probes: _, ...found }: Limit): object {
-  const { unit, format } = study.model.parameters[vary]!
+  const { unit, format } = study.model.parameters[vary] ?? ofLoad
   const isFactor = patternOf(study, vary) !== undefined
   const varied = isFactor ? { vary, factorOf: format(study.values[vary]!), unit: '1' } : { vary, unit }
   return { ...varied, until, ...found }
@@ -104,7 +108,7 @@ function asJson(study: SingleRunStudy, { vary, until }: LimitQuestion, { probes:
 
 function limitText(study: SingleRunStudy, { vary, until, smallest }: LimitQuestion, found: Limit): string {
   const { model, description, values } = study
-  const { format, kind } = model.parameters[vary]!
+  const { format, kind } = model.parameters[vary] ?? ofLoad
   const pattern = patternOf(study, vary)
   const rounded = (value: number): number => Number(value.toPrecision(4))
   const written = (value: number): string =>
@@ -131,8 +135,9 @@ function limitText(study: SingleRunStudy, { vary, until, smallest }: LimitQuesti
 }
 
 function noLimitText({ model }: SingleRunStudy, { vary }: LimitQuestion, { limitedBy }: Limit): string {
-  const what = model.parameters[vary]!.kind === 'integer' ? 'number' : 'value'
+  const what = model.parameters[vary]?.kind === 'integer' ? 'number' : 'value'
   if (limitedBy !== undefined)
     return [`No ${what} of ${vary} that was tried meets the objective.`, ...limitedBy].join(' ')
+  if (!(vary in model.parameters)) return 'The objective holds at every load that was tried.'
   return `The objective holds at every ${vary} that was tried: start from another value with --set ${vary}=..., or change the objective.`
 }

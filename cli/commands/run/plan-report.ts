@@ -1,3 +1,4 @@
+import { groupBy } from '../../../analysis/group-by.ts'
 import { list } from '../../../analysis/methods/words.ts'
 import type { Figure } from '../../../experiments/questions/cheapest/sequential-test.ts'
 import { timeToFill } from '../../../experiments/questions/plan/saturation.ts'
@@ -5,6 +6,7 @@ import { type Plan, sizesText } from '../../../experiments/questions/plan/plan.t
 import type { Candidate } from '../../../experiments/questions/plan/sizing.ts'
 import type { RetryOutcome } from '../../../experiments/questions/plan/retries.ts'
 import { formatQuantity } from '../../../models/contract/values/quantity.ts'
+import { sizeText } from '../../../models/systems/capacity/tell-overload.ts'
 import { right, table } from '../../terminal/table.ts'
 
 const short = (value: number, digits = 2): number => Number(value.toPrecision(digits))
@@ -131,20 +133,22 @@ const standing = ({ test: { verdict } }: Candidate): string =>
   ({ meets: 'enough', misses: 'not enough', overloaded: 'not enough: requests pile up' })[verdict as string] ??
   'undecided'
 
-const settings = ({ set }: RetryOutcome, { parameters }: Plan['scenario']['study']['model']): string =>
-  Object.entries(set)
-    .map(([name, value]) => `${name}=${parameters[name]!.format(value)}`)
-    .join(' ') || 'current'
+/** The same change in several services is shown once. */
+function settings({ set }: RetryOutcome, { parameters }: Plan['scenario']['study']['model']): string {
+  const all = Object.entries(set).map(([name, value]) => `${name}=${parameters[name]!.format(value)}`)
+  const alike = groupBy(all, (text) => text.replace(/^\w+\.client\./, '*.client.'))
+  return [...alike].map(([text, same]) => (same.length > 1 ? text : same[0])).join(' ') || 'current'
+}
 
 function recovery({ recovers, isWorkedOut }: RetryOutcome): string {
-  if (recovers === Infinity) return 'never recovers'
+  if (recovers === Infinity) return isWorkedOut ? 'never recovers' : 'does not recover within the run'
   if (recovers === 0) return 'recovers at once'
   return `recovers in ${isWorkedOut ? 'about ' : ''}${time(recovers)}`
 }
 
 const sizes = (tried: Candidate, { scenario }: Plan): string =>
   Object.entries(tried.sizes)
-    .map(([name, value]) => `${name}=${value} (now ${String(scenario.setting.values[name])})`)
+    .map(([name, value]) => `${name}=${sizeText(name, value)} (now ${sizeText(name, scenario.setting.values[name])})`)
     .join(', ')
 
 function figure({ estimate, low, high, unit }: Figure): string {

@@ -41,5 +41,7 @@ export const ineffectiveRules: readonly LintRule[] = [
 export function pathOf({ content, description }: Study, name: string): string[] {
   if (description.factors.some((factor) => factor.name === name)) return ['vary', name]
   if (Object.hasOwn(content.fix ?? {}, name)) return ['fix', name]
-  return content.system === undefined ? [] : (placeInSystem(content.system, name) ?? ['system', ...name.split('.')])
+  const keys = name.split('.')
+  if ((keys[0] === 'defaults' || keys[0] === 'zones') && keys[0] in content) return keys
+  return content.system === undefined ? [] : (placeInSystem(content.system, name) ?? ['system', ...keys])
 }

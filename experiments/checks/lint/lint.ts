@@ -23,7 +23,7 @@ import { ineffectiveRules } from './idle-rules.ts'
 import type { OverloadedPart } from '../../run/sweep/overloaded-parts.ts'
 import type { LintRule, LintSubject, Severity, StudyResults } from './rule.ts'
 import { runRules, unusedControl } from './run-rules.ts'
-import { overloadedPart } from './system-rules.ts'
+import { cpuUnit, overloadedPart } from './system-rules.ts'
 
 /**
  * All rules, after the checklists of R. Jain, The Art of Computer Systems Performance Analysis (1991), ch. 2, 10 and 25, and
@@ -33,6 +33,7 @@ export const lintRules: readonly LintRule[] = [
   ...runRules,
   loadLength,
   overloadedPart,
+  cpuUnit,
   ...ineffectiveRules,
   missedTheoryRule,
   unusedControl,
@@ -89,6 +90,7 @@ export function lintSummary(
   const results = { folder, description: study.description, summary, runs: [], overloaded }
   const rules = [
     overloadedPart,
+    cpuUnit,
     loadLength,
     ...ineffectiveRules,
     factorWithoutEffect,

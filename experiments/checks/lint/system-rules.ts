@@ -1,6 +1,9 @@
 import { groupBy } from '../../../analysis/group-by.ts'
 import type { Overload } from '../../../models/contract/model/load.ts'
 import { resolveParameters } from '../../../models/contract/model/resolve.ts'
+import { flowsOf } from '../../../models/systems/capacity/flow.ts'
+import { traffic } from '../../../models/systems/capacity/traffic.ts'
+import { pathOf as pathOfParameter } from './idle-rules.ts'
 import { describeOverload } from '../../../models/systems/capacity/tell-overload.ts'
 import type { PlainValue } from '../../../models/contract/parameters/parameter.ts'
 import type { SingleRunStudy } from '../../study/single-run.ts'
@@ -34,6 +37,42 @@ export const overloadedPart: LintRule = {
       const isLimiter = study.model.system?.parts[part]?.part === 'rate-limiter'
       const why = isLimiter ? 'A request fails if its retries are rejected too.' : undefined
       report(pathOf(study, part), `${text} (Seen at ${points} of ${study.points.length} design points.)`, why)
+    }
+  },
+}
+
+/** A CPU limit of so many cores, with a usage below this, was probably meant in millicores. */
+const suspectCpu = { cores: 10, usage: 0.005 }
+
+export const cpuUnit: LintRule = {
+  code: 'cpu-unit',
+  severity: 'warning',
+  why: 'A CPU limit without a unit is in cores, a thousand times as much as in millicores.',
+  find({ study }, report) {
+    const { model, points } = study
+    const isLarge = (name: string): boolean =>
+      name.endsWith('.cpu') && points.every((point) => Number(point[name]) >= suspectCpu.cores)
+    if (model.system === undefined || !Object.keys(model.parameters).some(isLarge)) return
+    const usages = points.flatMap((point) => {
+      const p = resolvedPoint(study, point)
+      return traffic(flowsOf(model, p), p)().flatMap(({ part, wanted, copies, limits }) => {
+        const cpu = limits.find(({ parameter }) => parameter === 'cpu')
+        if (cpu === undefined) return []
+        const { inherits = '' } = model.parameters[`${part}.cpu`]!
+        return {
+          name: point[inherits] === cpu.size ? inherits : `${part}.cpu`,
+          size: cpu.size,
+          usage: (wanted * cpu.time) / copies / cpu.size,
+        }
+      })
+    })
+    for (const [name, all] of groupBy(usages, (one) => one.name)) {
+      const { size, usage } = all.reduce((a, b) => (b.usage > a.usage ? b : a))
+      if (isLarge(name) && usage > 0 && usage < suspectCpu.usage)
+        report(
+          pathOfParameter(study, name),
+          `${name} is ${size} cores, of which the load uses ${Number((100 * usage).toPrecision(2))} %. For millicores, write ${size}m.`,
+        )
     }
   },
 }

@@ -100,7 +100,17 @@ function withValue(text: string, name: string, written: string): string {
   const document = parseDocument(text)
   const value = String(Number(written)) === written ? Number(written) : written
   const [part = '', ...rest] = name.split('.')
-  const ofPart = ['system', part, ...(rest.length === 2 ? ['byClass'] : []), ...rest]
+  const stated = [
+    [part, ...rest],
+    ['system', part, ...rest],
+    ['system', part, 'endpoints', ...rest],
+  ]
+  const ofPart = stated.slice(document.hasIn(['system', part]) ? 1 : 0).find((path) => document.hasIn(path)) ?? [
+    'system',
+    part,
+    ...(rest.length === 2 ? ['byClass'] : []),
+    ...rest,
+  ]
   // What has an anchor may be shared with other parts.
   const isOwn = (path: readonly string[]): boolean =>
     path.slice(0, -1).every((_, i) => {

@@ -53,7 +53,8 @@ export interface RunLength extends RunWindow {
 export const missingResidual = 12
 
 /** Parts that reach their steady state as soon as the queues do. */
-const quickParts = /^(open-clients|closed-clients|station|balancer|retry|bulkhead|remote|fan-out|hedge|fallback)$/
+const quickParts =
+  /^(open-clients|closed-clients|station|service|balancer|retry|bulkhead|remote|fan-out|hedge|fallback)$/
 
 /**
  * The length of each run at a load. Parts with a memory, such as caches, get the study's warm-up. Faults happen at certain times, so

@@ -54,7 +54,7 @@ export async function subjectOf(
   options: SubjectOptions,
 ): Promise<Subject> {
   const isClosed = areClosed(loads)
-  const { title, model, system, fix = {}, derive = {}, faults, run = {} } = given.content
+  const { title, model, system, defaults, zones, fix = {}, derive = {}, faults, run = {} } = given.content
   const notes: string[] = []
   const clients = system === undefined ? undefined : clientsOf(given, options.load)
   const kind = isClosed ? 'closed-clients' : 'open-clients'
@@ -80,7 +80,7 @@ export async function subjectOf(
   const { warmUp, replications, confidence, seed } = given.description
   const content = {
     title,
-    ...(system === undefined ? { model } : { system: parts, faults }),
+    ...(system === undefined ? { model } : { system: parts, defaults, zones, faults }),
     fix: { ...omit({ ...fix, ...pick(values, [...held, ...free]) }, gone), ...pace },
     derive: omit(derive, gone),
     run: { warmUp, horizon: run.horizon, replications, confidence, seed: options.seed ?? seed },

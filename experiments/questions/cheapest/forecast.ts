@@ -1,5 +1,7 @@
 import type { PartFault } from '../../../models/contract/faults/part-faults.ts'
+import { endpointsOf, type StepOf, stepsOf } from '../../../models/contract/model/description.ts'
 import { offeredLoad } from '../../../models/contract/model/laws.ts'
+import { isEpisode } from '../../../models/systems/capacity/time-scales.ts'
 import { flowsOf } from '../../../models/systems/capacity/flow.ts'
 import type { Values as Resolved } from '../../../models/contract/model/load.ts'
 import { resolveParameters } from '../../../models/contract/model/resolve.ts'
@@ -18,7 +20,7 @@ export interface PredictedOverload {
 }
 
 /** Kinds of parts that neither drop nor divert a job unless their flow says that they are limited. */
-const lossless = new Set(['open-clients', 'station', 'balancer', 'retry', 'bulkhead', 'queue'])
+const lossless = new Set(['open-clients', 'station', 'service', 'balancer', 'retry', 'bulkhead', 'queue'])
 
 /** The lasting overload of a design, by the traffic equations of a system or the offered load of a model. */
 export function overloadOf(model: Model, parameters: Assignment, objective: Objective): PredictedOverload | undefined {
@@ -42,17 +44,23 @@ export function overloadOf(model: Model, parameters: Assignment, objective: Obje
 
 /** The least share of the work that a fault leaves to be done in the long run. */
 function leastLeft(fault: PartFault): number {
-  const ends = fault.for !== undefined && (fault.kind === 'churn' || fault.every === undefined)
-  if (ends || fault.kind === 'delay') return 1
+  if (isEpisode(fault) || fault.kind === 'delay') return 1
   if (fault.kind === 'slow' || fault.kind === 'load') return Math.min(1, fault.by)
   return fault.kind === 'fail' ? 1 - (fault.share ?? 1) : fault.kind === 'loss' ? 1 - fault.probability : 0
 }
+
+const hasTimeout = (step: StepOf): boolean =>
+  typeof step !== 'string' &&
+  (step.timeout !== undefined || ('to' in step ? [] : 'calls' in step ? step.calls : step.together).some(hasTimeout))
 
 function losesNoJob(model: Model, resolved: Resolved): boolean {
   return [...flowsOf(model, resolved).values()].every(
     ({ name, given, flow }) =>
       lossless.has(given.part) &&
       flow.isLimited !== true &&
+      // After a time-out a job leaves out its other calls.
+      (flow.client?.timeout ?? Infinity) === Infinity &&
+      ![given, ...Object.values(endpointsOf(given))].flatMap(stepsOf).some(hasTimeout) &&
       (given.part === 'retry' || given.part === 'queue' || flow.patience === undefined) &&
       (flow.passes ?? 1) > 0 &&
       (resolved[`${name}.cancels`] ?? 'nothing') === 'nothing',

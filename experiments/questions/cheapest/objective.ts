@@ -86,7 +86,8 @@ export class Objective implements Condition {
   backlogOf({ soFar, error, remarks = [], responses }: RunRecord): string | undefined {
     if (soFar !== undefined) return error
     const keepsUp = (part: string): boolean =>
-      Object.entries(keepingUp).every(([metric, most]) => (responses[`${part}.${metric}`] ?? Infinity) < most)
+      // The queue length leaves out the jobs that share a CPU.
+      !responses[`${part}.cpuUsage`] && Object.entries(keepingUp).every(([metric, most]) => (responses[`${part}.${metric}`] ?? Infinity) < most)
     return remarks.find(
       ({ kind, subject }) =>
         this.dependsOn(subject) && (kind === 'unstable' || (kind === 'censored' && !keepsUp(subject))),

@@ -5,6 +5,7 @@ import { derivedOf, measuringPercentiles } from '../../study/planned.ts'
 import type { SingleRunStudy } from '../../study/single-run.ts'
 import { StudyError } from '../../study/study-error.ts'
 import { type Axis, Space } from './space.ts'
+import { needsEvenZones } from './services.ts'
 import { Cost } from './cost.ts'
 import { Objective } from './objective.ts'
 import { type Criterion, defaultAtMost, fewestForAnswer } from './sequential-test.ts'
@@ -68,5 +69,21 @@ export function questionAlongAxes(
   const cost = new Cost(minimise, setting.model, {})
   const scopeOf = (row: Assignment): Assignment => ({ ...setting.values, ...row })
   const parametersOf = (row: Assignment): Assignment | string => parametersOrReason(() => setting.at(row).values)
-  return { ...criterion, cost, spaces: [new Space({ cost, constantsOf: scopeOf, scopeOf, parametersOf }, {}, axes)] }
+  return {
+    ...criterion,
+    cost,
+    spaces: [
+      new Space(
+        {
+          cost,
+          needsEvenZones: (values) => needsEvenZones(setting.model, values),
+          constantsOf: scopeOf,
+          scopeOf,
+          parametersOf,
+        },
+        {},
+        axes,
+      ),
+    ],
+  }
 }

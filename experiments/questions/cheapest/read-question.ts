@@ -17,7 +17,8 @@ import { onDisk } from '../../study/files/library.ts'
 import { openStudy } from '../../study/files/load-study.ts'
 import { StudyError } from '../../study/study-error.ts'
 import type { StudySource } from '../../study/text.ts'
-import { defaultAxis, givenAxis, type DesignRules, Space } from './space.ts'
+import { defaultAxis, defaultRange, givenAxis, type DesignRules, Space } from './space.ts'
+import { cpuAxis, cpuStep, isCpuLimit, needsEvenZones } from './services.ts'
 import { Cost } from './cost.ts'
 import { parametersOrReason, criterionOf, type CriterionOptions, type SearchQuestion } from './question.ts'
 
@@ -100,12 +101,21 @@ function readSpaces(
         ? givenAxis(group.toSorted((a, b) => Number(b.name === name) - Number(a.name === name)))
         : []
     const parameter = model.parameters[name]!
+    const now = present[name]
+    if (isCpuLimit(model, name) && typeof now === 'number' && !Object.hasOwn(set, name))
+      return cpuAxis(name, cpuStep(now), cpuStep(now), defaultRange.times * now)
     return parameter.kind === 'integer' && !Object.hasOwn(set, name) ? defaultAxis(name, parameter, present[name]!) : []
   })
   if (axes.length === 0)
     throw new Error(
       `The cost leaves nothing to search: it depends on ${cost.parameters.join(', ') || 'no parameter'}. Expected an integer parameter that is not under --set, or levels from --vary name=1,2,4.`,
     )
+  const searched = axes.flatMap(({ names }) => names)
+  for (const name of cost.parameters.filter((one) => !searched.includes(one) && !Object.hasOwn(fixed, one))) {
+    const { inherits = '' } = model.parameters[name]!
+    if (searched.includes(inherits))
+      throw new Error(`${name} follows ${inherits}, which is searched: write that in the cost.`)
+  }
   const count = [...others].reduce((product, [factor]) => product * factor!.levels.length, 1)
   if (count > mostScenarios)
     throw new Error(
@@ -123,6 +133,7 @@ function readSpaces(
   )
   const rules: DesignRules = {
     cost,
+    needsEvenZones: (values) => needsEvenZones(model, values),
     constantsOf: (row) => withDefaults(model.parameters, { ...fixed, ...row }),
     scopeOf: (row) => filter.scopeOf(row),
     parametersOf: (row) =>

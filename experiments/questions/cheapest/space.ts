@@ -18,6 +18,8 @@ export interface Axis {
   readonly isSorted: boolean
   /** Whether the user has given its levels. */
   readonly isGiven: boolean
+  /** For copies: whether each level adds the same number to every zone. */
+  readonly isEven?: boolean
   at(level: number): Assignment
   /** What is known of one of its parameters from one level to another. */
   between(name: string, first: number, last: number): ValueOrRange
@@ -96,6 +98,8 @@ export type Design = readonly number[]
 /** What the study says of every design. */
 export interface DesignRules {
   readonly cost: Cost
+  /** Whether one more copy can be worse with these parameters. */
+  needsEvenZones?(values: Assignment): boolean
   /** The parameters at some levels, before anything is derived. */
   constantsOf(row: Assignment): Assignment
   /** The same with what is derived, variables included. @throws {StudyError} if that fails */
@@ -127,7 +131,9 @@ export class Space {
     this.axes = axes
     this.counts = axes.map(({ count }) => count)
     const slopes = axes.map((_, i) => this.#slope(i))
-    this.isOrdered = axes.map(({ isSorted }, i) => isSorted && slopes[i] !== 0)
+    const isUneven = ({ names, isEven = false }: Axis): boolean =>
+      !isEven && names.some((name) => name.endsWith('.copies')) && rules.needsEvenZones?.(this.#constants) === true
+    this.isOrdered = axes.map((axis, i) => axis.isSorted && slopes[i] !== 0 && !isUneven(axis))
     this.axes = axes.map((axis, i) => {
       if (slopes[i]! > 0 || !axis.isSorted) return axis
       if (slopes[i] === 0) return { ...axis, most: axis.count }

@@ -20,10 +20,15 @@ import type { Model } from '../../../models/contract/model/declaration.ts'
 import type { Overload } from '../../../models/contract/model/load.ts'
 import { describeOverload } from '../../../models/systems/capacity/tell-overload.ts'
 import { resolveParameters } from '../../../models/contract/model/resolve.ts'
+import { unlimitedServices } from '../cheapest/services.ts'
+import { loadFactor } from './load-factor.ts'
 import type { Objective } from '../cheapest/objective.ts'
 
 export interface LimitQuestion extends CriterionOptions {
-  /** Name of the parameter: a real, an integer, or a pattern of arrivals, of which a factor is searched. */
+  /**
+   * Name of the parameter: a real, an integer, or a pattern of arrivals, of which a factor is searched. In a system
+   * without such a parameter, `load` is a factor on all clients.
+   */
   readonly vary: string
   /** Whether the objective holds above the limit and not below it, as for a number of servers. */
   readonly smallest: boolean
@@ -74,7 +79,7 @@ const maxStepsHolding = 12
 
 /** @throws when the objective cannot be used, a run fails, or the signal has stopped the search */
 export async function findLimit(study: SingleRunStudy, question: LimitQuestion, options: LimitOptions): Promise<Limit> {
-  const isWhole = study.model.parameters[question.vary]!.kind === 'integer'
+  const isWhole = study.model.parameters[question.vary]?.kind === 'integer'
   // A real-valued limit gets no tolerance by default: its interval shows where the threshold itself is crossed.
   const within = question.within ?? (isWhole ? undefined : 'none')
   const criterion = criterionOf(study, study.statesWindow, { ...question, within })
@@ -94,6 +99,7 @@ export async function findLimit(study: SingleRunStudy, question: LimitQuestion, 
   const doubts = [
     ...(isDecided || hasNoLimit ? [] : whyUndecided(open, good !== undefined, bad !== undefined)),
     ...(good?.test.caveats ?? []),
+    ...unlimitedServices(study.model, study.values, objective),
     ...(good?.test.runs[0]?.remarks ?? [])
       .filter(({ kind, subject }) => kind === 'censored' && !objective.dependsOn(subject))
       .slice(0, 1)
@@ -193,11 +199,14 @@ function* findByBisection(
   { onProbe, isLast, events = atMost === undefined ? eventsOfRound : Infinity }: LimitOptions,
 ): Steps<SearchResult> {
   const { model, description } = study
-  const given = study.values[vary]!
-  const start = typeof given === 'string' ? 1 : Number(given)
-  const changeAt = (value: number): Assignment => ({
-    [vary]: typeof given === 'string' ? timesPattern(value, given) : value,
-  })
+  const given = study.values[vary]
+  const start = typeof given === 'string' ? 1 : Number(given ?? 1)
+  const changeAt =
+    given === undefined
+      ? loadFactor(study)
+      : (value: number): Assignment => ({
+          [vary]: typeof given === 'string' ? timesPattern(value, given) : value,
+        })
   const isHopeless = (probes: readonly Probe[]): boolean =>
     probes.length > maxStepsFailing &&
     probes.every(
@@ -220,7 +229,7 @@ function* findByBisection(
     ...criterion,
     start,
     holdsAbove: smallest,
-    isWhole: model.parameters[vary]!.kind === 'integer',
+    isWhole: model.parameters[vary]?.kind === 'integer',
     parametersAt: (value) => parametersOrReason(() => study.at(changeAt(value)).values),
     precision,
     replications: description.replications,

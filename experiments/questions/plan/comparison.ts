@@ -91,7 +91,7 @@ export function studyOfPlan(plan: ComparedPlan): Record<string, unknown> {
   const { scenario, objective } = plan
   const { study, load, setting, clients } = scenario
   const { values, given, model } = setting
-  const { title, system, calibrated } = study.content
+  const { title, zones, defaults, system, calibrated } = study.content
   const changes = changesOf(plan)
   const written = (name: string): string => model.parameters[name]!.format(values[name]!)
   const faults = 'faults' in values ? written('faults') : 'none'
@@ -124,6 +124,8 @@ export function studyOfPlan(plan: ComparedPlan): Record<string, unknown> {
   return {
     title,
     question: `What is enough for ${objective.expression.text}?`,
+    ...(zones !== undefined && { zones }),
+    ...(defaults !== undefined && { defaults }),
     system,
     ...(faults !== 'none' && { faults: withNumbers(readFlow(faults)) }),
     ...(calibrated && { calibrated }),

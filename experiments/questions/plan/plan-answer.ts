@@ -1,7 +1,7 @@
 import type { PlainValue } from '../../../models/contract/parameters/parameter.ts'
 import type { Figure } from '../cheapest/sequential-test.ts'
 
-/** Values of size parameters (servers, connections, copies), by name. */
+/** Values of size parameters (servers, connections, copies, CPU limits in cores), by name. */
 export type Sizes = Readonly<Record<string, number>>
 
 /** A part and the load at which it saturates. */
@@ -74,7 +74,7 @@ export interface PlanAnswer {
   readonly retries: readonly {
     readonly set: Readonly<Record<string, PlainValue>>
     readonly recovers: number | 'never'
-    /** Whether that time is extrapolated from the backlog, not observed in the run. */
+    /** Whether that time is extrapolated from the backlog, not observed in the run. If not, `never` means not within the run. */
     readonly isWorkedOut: boolean
   }[]
   readonly runs: number

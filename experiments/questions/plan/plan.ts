@@ -10,6 +10,8 @@
  * never lowered. The result as plain data is in `plan-answer.ts`; `comparison.ts` makes its chart and study file.
  * @module
  */
+import { sizeText } from '../../../models/systems/capacity/tell-overload.ts'
+import { unlimitedServices } from '../cheapest/services.ts'
 import { list } from '../../../analysis/methods/words.ts'
 import { formatQuantity } from '../../../models/contract/values/quantity.ts'
 import { findBoundary } from '../cheapest/boundary.ts'
@@ -79,7 +81,12 @@ export async function plan(scenario: Scenario, options: PlanOptions): Promise<Pl
   const sizes = sizeParametersOf(scenario, options.prices).filter(({ part }) => objective.dependsOn(part))
   const limits = partLimitsOf(scenario).filter(({ part }) => objective.dependsOn(part))
   const question: SizingQuestion = { scenario, criterion, sizes, limits }
-  const retriesUnder = Math.min(load.until - load.at, retryRunRequests / ((usualRate ?? 0) * load.by))
+  // The backlog at a CPU or a pool of a service is not measured, so it cannot be extrapolated from a shorter load.
+  const hasCpu = Object.keys(study.model.metrics).some((name) => name.endsWith('.cpuUsage'))
+  const retriesUnder = Math.min(
+    load.until - load.at,
+    hasCpu ? Infinity : retryRunRequests / ((usualRate ?? 0) * load.by),
+  )
   function* steps() {
     const sizing = yield* findSizes(question, onStep)
     const [cheapest] = sizing.enough
@@ -119,7 +126,11 @@ export async function plan(scenario: Scenario, options: PlanOptions): Promise<Pl
   return {
     ...found,
     verdict: isOpen ? 'undecided' : found.enough.length > 0 ? 'enough' : 'none',
-    doubts: [...found.unsupported, ...doubtsOf(found, found)],
+    doubts: [
+      ...found.unsupported,
+      ...doubtsOf(found, found),
+      ...unlimitedServices(study.model, setting.values, objective),
+    ],
     ...(series && { chart: await drawComparison(found, series) }),
     runs,
   }
@@ -128,7 +139,7 @@ export async function plan(scenario: Scenario, options: PlanOptions): Promise<Pl
 /** `web.servers=8 db.copies=3`; empty for the current sizes. */
 export const sizesText = ({ sizes }: Candidate): string =>
   Object.entries(sizes)
-    .map(([name, value]) => `${name}=${value}`)
+    .map(([name, value]) => `${name}=${sizeText(name, value)}`)
     .join(' ')
 
 function doubtsOf(sizing: Sizing, { scenario, margin }: { scenario: Scenario; margin?: Headroom }): string[] {

@@ -14,13 +14,13 @@ export interface RetryOutcome {
   readonly set: Readonly<Record<string, PlainValue>>
   /** Share of the requests that succeeded while the load lasted. */
   readonly success: number
-  /** Time from the end of the load until requests succeed as before, s; Infinity: never. */
+  /** Time from the end of the load until requests succeed as before, s; Infinity: never or, unless worked out, not within the run. */
   readonly recovers: number
   /** Whether that time is extrapolated from the backlog, not observed in the run. */
   readonly isWorkedOut: boolean
 }
 
-/** The changes to compare, each applied to all retry parts. One with `isCap` only lowers a value. */
+/** The changes to compare, each applied to all retry parts and clients of services. One with `isCap` only lowers a value. */
 const retryChanges: readonly { readonly set: Readonly<Record<string, PlainValue>>; readonly isCap?: true }[] = [
   { set: { attempts: 1 }, isCap: true },
   { set: { attempts: 2 }, isCap: true },
@@ -31,8 +31,11 @@ const retryChanges: readonly { readonly set: Readonly<Record<string, PlainValue>
 
 /** The retry settings to compare: the current ones, then each change that would alter them. */
 export function retrySettings({ study, setting: { values } }: Scenario): Readonly<Record<string, PlainValue>>[] {
+  const givesUp = (client: string): boolean =>
+    (values[`${client}.attempts`] ?? 1) !== 1 ||
+    ['timeout', 'deadline'].some((key) => typeof values[`${client}.${key}`] === 'number')
   const retries = Object.entries(study.model.system!.parts).flatMap(([name, { part }]) =>
-    part === 'retry' ? name : [],
+    part === 'retry' ? name : givesUp(`${name}.client`) ? `${name}.client` : [],
   )
   const others = retryChanges.flatMap(({ set, isCap = false }) => {
     const differs = retries.flatMap((name) =>
@@ -123,11 +126,14 @@ export function recoveryOf(
   const queues = Object.keys(series).filter((name) => name.endsWith('.queueLength'))
   const backlogAt = (i: number): number => queues.reduce((sum, name) => sum + (series[name]![i] ?? 0), 0)
   const usualBacklog = queues.reduce((sum, name) => sum + meanOver(name, Math.floor(first / 2), first), 0)
+  // Jobs that share a CPU are in no queue, so their backlog is unknown.
+  const isCpuFull = (i: number): boolean =>
+    Object.keys(series).some((name) => name.endsWith('.cpuUsage') && series[name]![i]! > 0.9)
   const isRecovered = (i: number): boolean =>
     usual.every(({ name, success, latency }) => {
       const now = series[`${name}.success`]![i] ?? null
       // No request has ended: none was sent, or they are stuck.
-      if (now === null) return backlogAt(i) <= recoveryTolerance.latency * Math.max(1, usualBacklog)
+      if (now === null) return !isCpuFull(i) && backlogAt(i) <= recoveryTolerance.latency * Math.max(1, usualBacklog)
       return (
         now >= success - recoveryTolerance.success &&
         (series[`${name}.meanLatency`]![i] ?? 0) <= recoveryTolerance.latency * latency
@@ -147,6 +153,8 @@ export function recoveryOf(
       recovers: backlogRatio * Math.max(0, recoveredFrom * length - end),
       isWorkedOut: backlogRatio > 1,
     }
+  if (Object.keys(series).some((name) => name.endsWith('.cpuUsage')))
+    return { success, recovers: Infinity, isWorkedOut: false }
   const middle = Math.floor((last + count) / 2)
   const drainRate = (backlogAt(middle) - backlogAt(count - 1)) / ((count - 1 - middle) * length)
   // A backlog that falls by less than 1 % in the second half of the time after the load counts as permanent.

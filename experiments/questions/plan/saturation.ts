@@ -1,5 +1,6 @@
 import { resolveParameters } from '../../../models/contract/model/resolve.ts'
 import { timesPattern } from '../../../models/contract/arrivals/arrival-pattern.ts'
+import { flowsOf } from '../../../models/systems/capacity/flow.ts'
 import { isSizedByCopies } from '../../../models/systems/parts/system-parts.ts'
 import type { Scenario } from './scenario.ts'
 import type { PartLimit, Sizes } from './plan-answer.ts'
@@ -27,13 +28,14 @@ export function partLimitsOf({ usual, kinds, clients, load }: Scenario, sizes: S
     ...('faults' in values && { faults: 'none' }),
     ...Object.fromEntries(rates),
   })
+  const graph = flowsOf(model, resolved)
   return model.overloads!(resolved, load.until)
     .map(({ part, comes: arrivalRate, does: capacity, needs, places: sizeParameter }) => {
       const kind = kinds.get(model.system!.parts[part]!.part)!
       const slotsParameter = `${part}.${kind.places}`
       // `needs` counts slots per copy, or copies where an autoscaler adds them. The other size gives the total.
       const otherSize = sizeParameter.startsWith(`${part}.`) ? values[`${part}.copies`] : values[slotsParameter]
-      const holdingTime = (needs * (isSizedByCopies({ kind }) ? 1 : Number(otherSize ?? 1))) / arrivalRate
+      const holdingTime = (needs * (isSizedByCopies(graph.get(part)!) ? 1 : Number(otherSize ?? 1))) / arrivalRate
       return {
         part,
         fullAt: (multiple * capacity) / arrivalRate,

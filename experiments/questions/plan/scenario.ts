@@ -4,6 +4,7 @@ import type { Settings } from '../../../analysis/command-line.ts'
 import type { PartFault } from '../../../models/contract/faults/part-faults.ts'
 import { withFiles } from '../../../models/contract/data/input-texts.ts'
 import type { PlainValue } from '../../../models/contract/parameters/parameter.ts'
+import { rolloutTime } from '../../../models/systems/capacity/time-scales.ts'
 import { activeFaults } from '../../../models/systems/parts/faults-of-system.ts'
 import type { Values } from '../../../models/contract/model/load.ts'
 import type { PartKind } from '../../../models/systems/parts/part.ts'
@@ -19,6 +20,7 @@ import { settingOfStudy } from '../../study/setting.ts'
 import type { SingleRunOptions, SingleRunStudy } from '../../study/single-run.ts'
 import { readStudy, type Study, systemsFor } from '../../study/study.ts'
 import type { StudySource } from '../../study/text.ts'
+import { scaledParameterOf, scaledValue } from '../limit/load-factor.ts'
 import { type RequestedLoad, scaleDurations, type PlannedLoad, loadOfFaults, peakOf } from './load.ts'
 
 /** What a system is planned for. */
@@ -103,7 +105,9 @@ export async function scenarioOf(file: string, options: ScenarioOptions): Promis
   const setting = measured.at(underLoad(known, asked.by))
   const load = { ...asked, at: setting.description.warmUp, until: setting.description.horizon }
   const isOutside = ({ at = 0, ...fault }: PartFault, from: number, to: number): boolean =>
-    at >= to || (typeof fault.for === 'number' && !('every' in fault) && at + fault.for <= from)
+    at >= to ||
+    (fault.kind === 'rollout' && at + rolloutTime(fault, resolved) < from) ||
+    (typeof fault.for === 'number' && !('every' in fault) && at + fault.for <= from)
   const leftOut = faults.filter(
     (one) =>
       one.kind !== 'load' &&
@@ -144,12 +148,6 @@ export function faultsValue({ model, values }: SingleRunStudy, faults: readonly 
   return model.parameters['faults']!.parse(faults.length === 0 ? 'none' : written)
 }
 
-/** The parameter of some clients that a permanent load multiplies; undefined if only a fault can change their load. */
-function scaledParameterOf({ values }: SingleRunStudy, part: string): string | undefined {
-  const keys = values[`${part}.rate`] === 'none' ? ['agents'] : ['pace', 'number']
-  return keys.map((key) => `${part}.${key}`).find((name) => typeof values[name] === 'number')
-}
-
 type Loaded = Pick<Scenario, 'study' | 'usual' | 'load' | 'clients'>
 
 /** The parameters that change under a multiple of the usual load, for as long as the planned load lasts. */
@@ -161,9 +159,7 @@ export function underLoad({ study, usual, load, clients }: Loaded, by: number): 
     .filter((name) => Object.hasOwn(study.content.derive ?? {}, name))
     .map((name) => [name, values[name]!] as const)
   const scales = clients.flatMap((part) => (load.isPermanent && by !== 1 ? (scaledParameterOf(usual, part) ?? []) : []))
-  const times = (name: string): number =>
-    name.endsWith('.pace') ? by * Number(values[name]) : Math.ceil(by * Number(values[name]) - 1e-9)
-  const scaled = Object.fromEntries([...held, ...scales.map((name) => [name, times(name)] as const)])
+  const scaled = Object.fromEntries([...held, ...scales.map((name) => [name, scaledValue(usual, name, by)] as const)])
   const parts = load.of.filter((part) => !load.isPermanent || scaledParameterOf(usual, part) === undefined)
   if (parts.length === 0) return scaled
   const more = load.isPermanent ? { by, at: 0 } : { by: by / load.by, at: load.at, for: load.until - load.at }

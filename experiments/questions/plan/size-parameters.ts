@@ -3,17 +3,22 @@ import { flowGraph, sharesJobs } from '../../../models/systems/capacity/flow.ts'
 import { isPulled } from '../../../models/systems/parts/pulled-queues.ts'
 import { isSizedByCopies, partsOf } from '../../../models/systems/parts/system-parts.ts'
 import { resolveParameters } from '../../../models/contract/model/resolve.ts'
+import { cpuStep, needsEvenZones, stepped } from '../cheapest/services.ts'
 import { parametersOrReason } from '../cheapest/question.ts'
 import { parseExpression } from '../../study/expression/expression.ts'
 import type { Assignment } from '../../study/design.ts'
 import type { Scenario } from './scenario.ts'
 import type { Sizes } from './plan-answer.ts'
 
-/** A parameter that sets the capacity of a part: its servers, connections or copies. */
+/** A parameter that sets the capacity of a part: its servers, connections, copies or CPU limit. */
 export interface SizeParameter {
   readonly part: string
   /** `postgres.servers`. */
   readonly parameter: string
+  /** The step in which it is searched; default 1. */
+  readonly step?: number
+  /** For copies: whether only a CPU limit, which is a size too, bounds each. */
+  readonly isCpuBound?: boolean
   /** What one more costs. */
   readonly price: number
   /** Whether that price was given. */
@@ -43,16 +48,29 @@ export function sizeParametersOf({ study, kinds, setting }: Scenario, prices: Si
     if (places === undefined || isPulled(node, resolved)) return []
     const bounds = Object.entries(flow.boundedBy ?? {}).map(([key, value]) => [`${part}.${key}`, value] as const)
     const servers = { part, parameter: `${part}.${places}`, boundedBy: Object.fromEntries(bounds) }
-    const copies = { part, parameter: scaling?.least ?? `${part}.copies`, ...(scaling && { atMost: scaling.most }) }
+    const step = node.zones.length > 1 && needsEvenZones(study.model, values) ? node.zones.length : 1
+    const copies = {
+      part,
+      step,
+      parameter: scaling?.least ?? `${part}.copies`,
+      ...(scaling && { atMost: scaling.most }),
+    }
     // Only more copies would help, and the capacity of one is unknown.
     if (isSizedByCopies(node) && flow.places === undefined) return []
+    const cpu = flow.limits?.find(({ parameter }) => parameter === 'cpu')?.size
+    const isCpuBound = cpu !== undefined && flow.limits!.length === 1
     // Several limits of a copy compete, as in an LLM server, so no single one of them is its size.
-    if (flow.tightest !== undefined && given.copies === undefined)
+    if ((flow.tightest ?? flow.limits) !== undefined && !isCpuBound && given.copies === undefined)
       throw new Error(
         `plan sizes ${part} by its copies, and it has none. Give it copies: 1, and call it through a balancer.`,
       )
-    if (isSizedByCopies(node)) return [{ ...copies, price: prices[copies.parameter] ?? 1 }]
     const count = Number(values[copies.parameter] ?? 1)
+    if (cpu !== undefined)
+      return [
+        { part, parameter: `${part}.cpu`, step: cpuStep(cpu), price: prices[`${part}.cpu`] ?? count },
+        ...(given.copies === undefined ? [] : [{ ...copies, isCpuBound, price: prices[copies.parameter] ?? cpu }]),
+      ]
+    if (isSizedByCopies(node)) return [{ ...copies, price: prices[copies.parameter] ?? 1 }]
     const slotsPerCopy = Number(values[servers.parameter])
     if (!Number.isFinite(slotsPerCopy)) return []
     const copiesAddCapacity = given.copies !== undefined && count > 0 && sharesJobs(graph, resolved, part)
@@ -127,9 +145,9 @@ export function singleSizeChanges(
   const own = sizes.filter((size) => size.part === part)
   const now = slotsOf(sizes, values, part)
   return own
-    .map(({ parameter, price }) => {
+    .map(({ parameter, price, step = 1 }) => {
       const value = Number(values[parameter])
-      const needed = Math.max(value, Math.ceil((slots * value) / now - 1e-9))
+      const needed = stepped(value, step, Math.max(0, Math.ceil(((slots * value) / now - value) / step - 1e-9)))
       return { parameter, needed, cost: (needed - value) * price }
     })
     .toSorted((a, b) => a.cost - b.cost)

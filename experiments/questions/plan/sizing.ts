@@ -6,11 +6,14 @@
  */
 import { bottlenecks } from '../../../models/systems/capacity/bottleneck.ts'
 import { flowGraph } from '../../../models/systems/capacity/flow.ts'
+import { mostCpu } from '../../../models/systems/capacity/overload.ts'
+import { sizeText } from '../../../models/systems/capacity/tell-overload.ts'
 import { partsOf } from '../../../models/systems/parts/system-parts.ts'
 import { resolveParameters } from '../../../models/contract/model/resolve.ts'
 import { average } from '../../../analysis/statistics/moments.ts'
 import { type Axis, defaultRange } from '../cheapest/space.ts'
 import { parametersOrReason, questionAlongAxes } from '../cheapest/question.ts'
+import { cpuAxis, isCpuLimit } from '../cheapest/services.ts'
 import { Search } from '../cheapest/search.ts'
 import { type Criterion, SequentialTest, type Steps } from '../cheapest/sequential-test.ts'
 import type { Trial } from '../cheapest/evidence.ts'
@@ -91,7 +94,10 @@ export function* findSizes(question: SizingQuestion, onStep: (step: string) => v
   if (now.test.verdict === 'meets') return { now, full: [], enough: [now], undecided: [] }
   yield* now.test.sample(3)
   onStep('Checking whether any size is enough')
-  const ample = candidateOf(question, { ...ceilings, ...ampleSizes(question, all) })
+  let ample = candidateOf(question, { ...ceilings, ...ampleSizes(question, all) })
+  // More copies may help where more CPU does not: a fault then takes a smaller share of them.
+  if (sizes.some(({ isCpuBound }) => isCpuBound) && !(yield* seemsEnough(question, ample)))
+    ample = candidateOf(question, { ...ceilings, ...ampleSizes(question, all, true) })
   const open = (some: readonly Candidate[]): Candidate[] => some.filter(({ test }) => test.verdict === 'undecided')
   const isUpperBound = search === undefined || changesOnlySizes(question, ample)
   if (isUpperBound && (search === undefined || !(yield* seemsEnough(question, ample)))) yield* decideOrThrow(ample.test)
@@ -120,7 +126,9 @@ export function* findSizes(question: SizingQuestion, onStep: (step: string) => v
     tooFew: tooFew && ofTrial(tooFew),
     enough: enough.sort(byCost),
     undecided: search.leftOpen.map(ofTrial).sort(byCost),
-    searched: searched.map(({ parameter }) => parameter),
+    searched: searched.map(({ parameter, step = 1 }) =>
+      step === 1 ? parameter : `${parameter} in steps of ${sizeText(parameter, step)}`,
+    ),
     stoppedAt,
   }
 }
@@ -158,14 +166,15 @@ function candidateOf(question: SizingQuestion, chosen: Sizes, others = {}): Cand
   return { ...changeTo(question, test), test }
 }
 
-/** The whole numbers in which a setting differs from the present one, those that the study derives included. */
+/** The whole numbers and CPU limits in which a setting differs from the present one, those that the study derives included. */
 function changeTo(
   { scenario: { setting }, sizes }: SizingQuestion,
   { point }: SequentialTest,
 ): Omit<Candidate, 'test'> {
   const changed = Object.entries(point?.parameters ?? {}).filter(
     (entry): entry is [string, number] =>
-      entry[1] !== setting.values[entry[0]] && setting.model.parameters[entry[0]]!.kind === 'integer',
+      entry[1] !== setting.values[entry[0]] &&
+      (setting.model.parameters[entry[0]]!.kind === 'integer' || isCpuLimit(setting.model, entry[0])),
   )
   const larger = Object.fromEntries(changed)
   return { sizes: larger, cost: costOf(sizes, setting.values, larger) }
@@ -178,17 +187,20 @@ function searchOf(
 ): Search {
   const setting = scenario.setting.at(ceilings)
   const { values } = setting
-  const axes = searched.map(({ parameter }): Axis => {
+  const axes = searched.map(({ parameter, step = 1 }): Axis => {
     const now = Number(values[parameter])
-    const count = Math.max(defaultRange.least, Math.ceil(defaultRange.times * now * Math.max(1, scenario.load.by)))
+    const range = defaultRange.times * now * Math.max(1, scenario.load.by)
+    if (isCpuLimit(setting.model, parameter)) return cpuAxis(parameter, now, step, range)
+    const count = Math.max(defaultRange.least, Math.ceil(range / step))
     return {
       names: [parameter],
       count,
       most: count << defaultRange.doublings,
       isSorted: true,
       isGiven: false,
-      at: (level) => withUpperBounds(sizes, values, { [parameter]: now + level }),
-      between: (_, from, to) => ({ low: now + from, high: now + to }),
+      isEven: true,
+      at: (level) => withUpperBounds(sizes, values, { [parameter]: now + step * level }),
+      between: (_, from, to) => ({ low: now + step * from, high: now + step * to }),
     }
   })
   // A size with a price of 0 gets a tiny one, so that the search takes no more of it than is needed.
@@ -221,13 +233,21 @@ function likeliestParts(
 }
 
 /** Sizes at which nothing queues at some parts: no size of theirs meets an objective that these miss. */
-function ampleSizes({ scenario: { setting, load }, sizes, limits }: SizingQuestion, parts: readonly string[]): Sizes {
-  const entries = parts.map((part) => {
+function ampleSizes(
+  { scenario: { setting, load }, sizes, limits }: SizingQuestion,
+  parts: readonly string[],
+  addsCopies = false,
+): Sizes {
+  const entries = parts.flatMap((part) => {
     // A part's first size: its slots, or its copies if it has no other.
-    const { parameter } = sizes.find((size) => size.part === part)!
+    const [{ parameter }, copies] = sizes.filter((size) => size.part === part) as [SizeParameter, SizeParameter?]
     const { fullAt = 1 } = limits.find((limit) => limit.part === part) ?? {}
     const factor = (ampleFactor * Math.max(1, load.by)) / Math.min(1, fullAt)
-    return [parameter, Math.ceil(Number(setting.values[parameter]) * factor)]
+    const raised = (name: string) => [name, Math.ceil(Number(setting.values[name]) * factor)] as const
+    if (!isCpuLimit(setting.model, parameter)) return [raised(parameter)]
+    // A CPU limit throttles long work even in an idle copy.
+    const cpu = [parameter, Math.max(mostCpu, Number(setting.values[parameter]))] as const
+    return copies !== undefined && (addsCopies || !copies.isCpuBound) ? [cpu, raised(copies.parameter)] : [cpu]
   })
   return Object.fromEntries(entries)
 }

@@ -39,6 +39,16 @@ export interface Flow {
   readonly waits?: number
   /** Mean service time, s; default 0. */
   readonly work?: number
+  /** The part of `work` that uses no CPU, s; default 0. */
+  readonly delay?: number
+  /** The times of each endpoint. The part's own `work` is then the shortest. */
+  readonly endpoints?: ReadonlyMap<string, Pick<Flow, 'work' | 'delay'>>
+  /** For a part that is sized by copies: the limits of one copy. The tightest under its load gives the capacity. */
+  readonly limits?: readonly CopyLimit[]
+  /** For each of its own calls: the mean time on the network in both directions, and the time-out, s. */
+  readonly client?: { readonly roundTrip: number; readonly timeout: number }
+  /** Time until callers stop using a copy that is down, s; default: they have to notice themselves. */
+  readonly notReadyAfter?: number
   /** Whether a job holds its slot during downstream calls; default true. */
   readonly holds?: boolean
   /** Fraction of the jobs that it forwards; default 1. */
@@ -54,6 +64,14 @@ export interface Flow {
   readonly failsOver?: boolean
   /** Maximum time that a caller waits for it, s; default: until all its calls have returned. */
   readonly patience?: number
+}
+
+/** The CPU, the threads or a connection pool of one copy. */
+export interface CopyLimit {
+  readonly parameter: string
+  /** Its value: cores, threads or connections. */
+  readonly size: number
+  readonly heldBy: 'work' | 'job' | { readonly callsTo: string }
 }
 
 /** What clients send to one part. */

@@ -17,6 +17,7 @@ import { Balancer } from '../balancer/part.ts'
 import bulkhead, { type Bulkhead, observe as observePools } from '../bulkhead/part.ts'
 import { check as checkRetry } from '../retry/parameters.ts'
 import { metrics as retryMetrics, observe as observeRetries } from '../retry/seen.ts'
+import { serviceFlow } from './flow.ts'
 import { EndpointStation } from '../station/endpoint-station.ts'
 import { cpuMetrics, cpuSigns, declareEndpoints, loadMetrics } from '../station/extension.ts'
 import { type ClassSeen, metrics as stationMetrics } from '../station/seen.ts'
@@ -142,6 +143,7 @@ export default definePart({
   looksAt: () => ({}),
   signs: cpuSigns,
   places: 'copies',
+  flow: serviceFlow,
   calls: 'optional',
   suffers: ['slow'],
   entrance: (sim, caller, copies) =>

@@ -11,13 +11,14 @@ import {
   extensionProblem,
   statesExtension,
 } from './extension.ts'
+import { copyLimits, serviceTimes } from './endpoint-flow.ts'
 import { Station } from './station.ts'
 
 export { Station }
 
-function flow(p: Settings): Flow {
+function flow(p: Settings, times: Flow = { work: p.work.mean + p.workPerItem }): Flow {
   const canFill = roomOf(p) < Infinity
-  const own = { work: p.work.mean + p.workPerItem, holds: p.holds && !p.blocks }
+  const own = { ...times, holds: p.holds && !p.blocks }
   // Callers that do their own work neither wait nor fail, however many they are.
   if (canFill && p.whenFull === 'caller-runs') return own
   return {
@@ -53,7 +54,7 @@ const plain = definePart({
   looksAt,
   signs: { utilisation: { above: 0.98, says: 'all servers are busy' } },
   places: 'servers',
-  flow,
+  flow: (p) => flow(p),
   calls: 'optional',
   suffers: ['slow'],
   check,
@@ -72,7 +73,12 @@ export default {
       dependsOn: { ...plain.dependsOn, cpuPeriod: { cpu: { not: 'unlimited' } } },
       signs: cpuSigns,
       check: (p, called) => extensionProblem(p as Settings) ?? check(p as Settings, called),
-      flow: () => ({ passes: 0 }),
+      flow(p) {
+        const own = flow(p as Settings, serviceTimes(p))
+        if (own.places === undefined || (p['cpu'] === Infinity && p['cores'] === Infinity)) return own
+        const { growsFrom: _, sizedBy = 'servers', ...others } = own
+        return { ...others, ...copyLimits(p, sizedBy) }
+      },
       make: (sim, options) => new EndpointStation(sim, options as EndpointStationOptions) as never,
     }
   },

@@ -21,7 +21,7 @@ export const knownParameters: Readonly<Record<string, Known | string>> = {
   station: {
     read: 'servers work room discipline holds workPerItem queueLimit maxServers whenFull',
     idle: 'like keepAlive',
-    fixed: 'blocks crowding',
+    fixed: 'blocks crowding delay cores cpu cpuPeriod',
   },
   bulkhead: {
     read: 'size wait queueLimit room discipline',
@@ -77,6 +77,7 @@ export const knownParameters: Readonly<Record<string, Known | string>> = {
   'health-check': 'it sends probes and takes copies out of rotation',
   'llm-server': 'the speed of an LLM server depends on its batch',
   'replicated-store': 'it waits for quorums of replicas that depend on the keys',
+  service: 'the formulas do not cover services',
 }
 
 /** The names in a list of `Known`. */

@@ -10,7 +10,8 @@ import type { ClassShare } from '../../contract/parameters/class-mix.ts'
 import { isCodeKind } from '../../contract/model/description.ts'
 import type { FlowGraph, FlowNode } from '../../systems/capacity/flow.ts'
 import type { Values } from '../../contract/model/load.ts'
-import { ownValues, valuesByClass } from '../../systems/parts/system-parts.ts'
+import { isStructured } from '../../systems/parts/check-calls.ts'
+import { isService, ownValues, valuesByClass } from '../../systems/parts/system-parts.ts'
 import { unknownSetting } from './known-parameters.ts'
 import { isPassive, type Request, type Role } from './role.ts'
 import { roles } from './roles.ts'
@@ -84,6 +85,9 @@ function rolesOf(
 ): Map<Request, Role> | string {
   const { kind, given, name } = part
   if (isCodeKind(kind.name)) return 'it runs code'
+  if (isStructured(part) && !isService(kind)) return 'the formulas do not cover endpoints, mixes or steps of calls'
+  if (kind.name === 'station' && 'cpu' in kind.parameters)
+    return 'the formulas do not cover a station that states cpu, cores or delay'
   const [usual, byClass] = [ownValues(part, p), valuesByClass(part, p)]
   const unknown = [{}, ...Object.values(byClass)]
     .map((values) => unknownSetting(kind, { ...usual, ...values }))

@@ -1,6 +1,7 @@
 import type { Law } from '../../../engine/index.ts'
 import type { FlowGraph, FlowNode } from '../../systems/capacity/flow.ts'
 import type { Values } from '../../contract/model/load.ts'
+import { isStructured } from '../../systems/parts/check-calls.ts'
 import { copiesOf } from '../../systems/parts/system-parts.ts'
 import type { FormulaBound } from '../answer.ts'
 
@@ -35,6 +36,8 @@ function capacityOf(part: FlowNode, graph: FlowGraph, p: Values, known: Map<stri
   if (known.has(name)) return known.get(name)!
   // Ends the recursion if calls go in a cycle.
   known.set(name, Infinity)
+  // The jobs that succeed may be those of a cheap endpoint, or those with few calls.
+  if (isStructured(part) || flow.limits !== undefined) return Infinity
   const hasOwnWork = kind.name === 'station' && (given.only ?? given.byClass) === undefined && flow.places !== undefined
   const own = hasOwnWork
     ? (copiesOf(name, p) * flow.places!) / flow.work!

@@ -28,7 +28,7 @@ export function imbalanceOf(part: string, graph: FlowGraph, { p, responses }: Pi
   const [busiest, mean] = [responses[`${part}.busiest`] ?? 0, responses[`${part}.utilisation`] ?? 1]
   if (!(busiest >= saturatedUtilisation && busiest > hotFactor * mean)) return 1
   // Copies that are added late, or are down, lower the mean without any imbalance.
-  return graph.get(part)!.scaling === undefined && copiesDownForGood(part, p) === 0 ? busiest / mean : 1
+  return graph.get(part)!.scaling === undefined && copiesDownForGood(graph.get(part)!, p) === 0 ? busiest / mean : 1
 }
 
 /**
@@ -74,7 +74,9 @@ export function bottlenecks(
     const metric = isCodeKind(graph.get(name)!.kind.name) ? 'utilisation' : 'working'
     const own = responses[`${name}.${metric}`] ?? (rate * work) / totalSlots
     const mean = own + (holds ? (rate * downstreamTimes.get(name)!) / totalSlots : 0)
-    return mean * imbalanceOf(name, graph, { p, responses })
+    // The own work may be on the CPU, which does not add to the use of threads.
+    const most = graph.get(name)!.flow.limits && responses[`${name}.utilisation`]
+    return Math.min(mean, most ?? Infinity) * imbalanceOf(name, graph, { p, responses })
   }
   return (name) => {
     const saturated = saturatedFrom(name)
@@ -97,7 +99,7 @@ export function isSaturatedOnPurpose(part: string, { graph, p, predicted, respon
     for (const node of graph.values()) if (node.to.some(({ to }) => to === name)) upstream.add(node)
   const sources = [...upstream].filter(({ kind }) => kind.isCalled === false)
   if (!sources.some(({ flow }) => flow.clients?.think === 0) || predicted.some((one) => one.part === part)) return false
-  const patience = smallest([...upstream].map(({ flow }) => flow.patience ?? Infinity))
+  const patience = smallest([...upstream].map(({ flow }) => flow.patience ?? flow.client?.timeout ?? Infinity))
   const givesUp =
     patience < Infinity && sources.some(({ name }) => (responses[`${name}.success`] ?? 0) < minSuccessRate)
   if (patience === 0 || givesUp) return false

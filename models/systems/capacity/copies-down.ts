@@ -7,33 +7,63 @@ import { activeFaults } from '../parts/faults-of-system.ts'
 import type { FlowGraph, FlowNode } from './flow.ts'
 import type { Values } from '../../contract/model/load.ts'
 import { poolOf } from '../calls/seen.ts'
-import { copiesOf } from '../parts/system-parts.ts'
+import { largest } from '../../contract/values/extremes.ts'
+import { copiesOf, type SystemPart } from '../parts/system-parts.ts'
 
 /** A fault that takes parts out of service, at times that are not drawn for each copy. */
 export type Outage = Extract<PartFault, { kind: 'crash' | 'partition' }>
 
 const isOutage = (fault: PartFault): fault is Outage => fault.kind === 'crash' || fault.kind === 'partition'
 
+/** What a fault names of a part: itself or single copies. Copies are spread over the zones in turn. */
+export function struckBy(fault: PartFault, { name, zones }: SystemPart, copies: number): string[] {
+  const named = fault.parts.filter((one) => poolOf(one) === name)
+  if (fault.zones === undefined || named.length === 0) return named
+  return Array.from({ length: copies }, (_, i) => `${name}.${i + 1}`).filter((_, i) =>
+    fault.zones!.includes(zones[i % zones.length]!),
+  )
+}
+
 /** The copies of a part that some outages take down together; a part without copies counts as one. */
-function copiesDown(outages: readonly Outage[], part: string, p: Values): number {
-  const all = copiesOf(part, p)
+function copiesDown(outages: readonly Outage[], node: SystemPart, all: number): number {
+  const part = node.name
   const named = new Set<string>()
   let picked = 0
-  for (const { parts, pick } of outages) {
-    const affected = parts.filter((name) => poolOf(name) === part)
+  for (const outage of outages) {
+    const { parts, pick } = outage
+    const affected = struckBy(outage, node, all)
     if (pick === undefined) for (const name of affected) named.add(name)
     // Of a pick among several parts it is not known which one it strikes.
-    else if (affected.length === parts.length) picked += Math.min(pick, affected.includes(part) ? all : affected.length)
+    else if (parts.every((name) => poolOf(name) === part))
+      picked += Math.min(pick, affected.includes(part) ? all : affected.length)
   }
   return named.has(part) ? all : Math.min(all, named.size + picked)
 }
 
+/** The outages that never end. */
+export const lastingOutages = (p: Values): Outage[] =>
+  activeFaults(p)
+    .faults.filter(isOutage)
+    .filter((one) => (one.for ?? one.every) === undefined)
+
 /** The copies of a part that go down and stay down. */
-export function copiesDownForGood(part: string, p: Values): number {
-  const outages = activeFaults(p).faults.filter(isOutage)
-  const lasting = outages.filter((one) => (one.for ?? one.every) === undefined)
-  return copiesDown(lasting, part, p)
+export const copiesDownForGood = (part: SystemPart, p: Values): number =>
+  copiesDown(lastingOutages(p), part, copiesOf(part.name, p))
+
+/** The fewest copies of which `needed` are left during outages that take `down` of the present ones. A zone takes more of more. */
+export function withSpares(needed: number, down: number, part: SystemPart, outages: readonly Outage[]): number {
+  if (down === 0 || outages.every(({ zones }) => zones === undefined) || needed > 1e5) return needed + down
+  const lost = copiesDown(outages, part, needed + down)
+  return lost > down && lost < needed + down ? withSpares(needed, lost, part, outages) : needed + down
 }
+
+/** Time until all services have taken the copies out of rotation that an outage strikes, s. */
+export const detectionTime = ({ parts }: Outage, graph: FlowGraph): number =>
+  largest(parts.map((name) => graph.get(poolOf(name))?.flow.notReadyAfter ?? 0))
+
+/** Whether a caller uses only the ready copies of a part. One that chooses among them itself does not. */
+const followsReadiness = ({ kind, given }: FlowNode, { flow }: FlowNode): boolean =>
+  flow.notReadyAfter !== undefined && !(kind.calls === 'choice' && typeof given.calls === 'string')
 
 /**
  * Whether a caller sends its jobs elsewhere during an outage. Without a health check it needs a failure or a time-out
@@ -48,7 +78,11 @@ function avoids({ name, flow }: FlowNode, outage: Outage, graph: FlowGraph): boo
 /** The outages that move load to other copies or services. */
 export function avoidedOutages(graph: FlowGraph, p: Values): Outage[] {
   const moves = (outage: Outage, node: FlowNode): boolean =>
-    node.to.some(({ to }) => copiesDown([outage], to, p) > 0) && avoids(node, outage, graph)
+    node.to.some(
+      ({ to }) =>
+        copiesDown([outage], graph.get(to)!, copiesOf(to, p)) > 0 &&
+        (followsReadiness(node, graph.get(to)!) || avoids(node, outage, graph)),
+    )
   const outages = activeFaults(p).faults.filter(isOutage)
   return outages.filter((outage) => [...graph.values()].some((node) => moves(outage, node)))
 }
@@ -63,9 +97,10 @@ export function duringOutages(graph: FlowGraph, p: Values, outages: readonly Out
   const nodes = [...graph.values()].map((node): [string, FlowNode] => {
     const avoided = outages.filter((outage) => avoids(node, outage, graph))
     const left = node.to.filter(({ to }) => {
-      const copies = copiesOf(to, p) - copiesDown(avoided, to, p)
-      if (copies > 0 && copies < copiesOf(to, p)) copiesLeft[`${to}.copies`] = copies
-      return copies > 0
+      const [called, all] = [graph.get(to)!, copiesOf(to, p)]
+      const copies = all - copiesDown(followsReadiness(node, called) ? outages : avoided, called, all)
+      if (copies > 0 && copies < all) copiesLeft[`${to}.copies`] = copies
+      return copiesDown(avoided, called, all) < all
     })
     const factor = callsOf(node.to) / callsOf(left)
     if (!(factor > 1 && factor < Infinity)) return [node.name, node]

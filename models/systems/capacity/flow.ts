@@ -6,6 +6,7 @@
  * queues. `time-scales.ts` derives how long a run must be.
  * After a run: `bottleneck.ts` finds the part that saturates the others, `measured-size.ts` sizes it from its metrics,
  * and `warnings.ts` reports it. `tell-overload.ts` has the wording.
+ * Rates and times are kept by operation: an endpoint such as `catalog.get`, or a whole part that has none.
  * A flow never overstates load or service time. Behind a part whose flow is unknown, and in a cycle of calls, no
  * overload is predicted; only a run shows it. Latencies are left to `models/solver/`.
  * The field `places` counts slots in a `Flow` or `Demand`; in a `PartKind` or `Overload` it names the parameter that
@@ -20,12 +21,25 @@ import type { ClassShare } from '../../contract/parameters/class-mix.ts'
 import { getOrInsert } from '../../contract/values/maps.ts'
 import { activeFaults } from '../parts/faults-of-system.ts'
 import type { Model } from '../../contract/model/declaration.ts'
-import type { System } from '../../contract/model/description.ts'
+import { endpointsOf, type FlatCall, type System } from '../../contract/model/description.ts'
+import { isStructured, type Operation, operationsOf } from '../parts/check-calls.ts'
+import { stepsTime } from './call-times.ts'
+
+/** A call from one operation to another. */
+interface Edge {
+  readonly from: string
+  readonly operation: string
+  /** The part of that operation. */
+  readonly to: string
+  readonly call: FlatCall
+  /** Their mean number for each job of `from`, and how many of these overlap; default 1. */
+  readonly calls: number
+  readonly atOnce?: number
+}
 
 /** The calls that a part makes for each job that it forwards. */
 interface Route {
-  /** Mean number of calls to each part, and how many of these overlap; default 1. */
-  readonly to: readonly { readonly to: string; readonly calls: number; readonly atOnce?: number }[]
+  readonly to: readonly Edge[]
   /** What the job waits for: all calls in sequence, or one of several parallel calls. */
   readonly waitsFor: 'all' | Choice['waitsFor']
 }
@@ -33,6 +47,10 @@ interface Route {
 /** A part at one design point: how jobs flow through it, and where they go next. */
 export interface FlowNode extends SystemPart, Route {
   readonly flow: Flow
+  /** Its endpoints, or those that it passes on, by the name of their operation. */
+  readonly operations: ReadonlyMap<string, Operation>
+  /** For clients: the fraction of their jobs that are of a class; 1 without one. */
+  readonly shareOf: (name?: string) => number
 }
 
 /** The parts of a system at one design point, by name. */
@@ -52,7 +70,13 @@ export function flowGraph(parts: readonly SystemPart[], p: Values): FlowGraph {
 export const nodesInOrder = (graph: FlowGraph): FlowNode[] => callersFirst(graph).map((name) => graph.get(name)!)
 
 function graphOf(parts: readonly SystemPart[], p: Values, tokensByPart: ReadonlyMap<string, MeanTokens>): FlowGraph {
-  const nodes = parts.map((part): FlowNode => {
+  const operations = new Map(parts.map(({ name }) => [name, new Map<string, Operation>()]))
+  for (const one of operationsOf(parts)) operations.get(one.part.name)!.set(one.name, one)
+  const nodes = parts.map((described): FlowNode => {
+    const classes = (p[`${described.name}.class`] ?? []) as readonly ClassShare[]
+    const shareOf = (name?: string): number =>
+      name === undefined ? 1 : (classes.find((one) => one.name === name)?.share ?? 0)
+    const part = { ...described, shareOf, operations: operations.get(described.name)! }
     // The copies that pull from a queue limit its throughput, in place of its consumers.
     const values = ownValues(part, p)
     if (isPulled(part, p)) values['consumers'] = Infinity
@@ -77,17 +101,47 @@ export function withFlows(graph: FlowGraph, flowOf: (node: FlowNode) => Flow): F
   return new Map([...graph].map(([name, node]) => [name, { ...node, flow: flowOf(node) }]))
 }
 
-function routeOf({ calls, given }: SystemPart, { sends }: Flow, choice: Choice | undefined): Route {
-  if (choice === undefined) {
-    const to = calls.map(({ to: called, times = 1, share = 1 }, index) => {
+function routeOf(
+  { calls, given, operations, shareOf }: Omit<FlowNode, keyof Route | 'flow'>,
+  { sends }: Flow,
+  choice: Choice | undefined,
+): Route {
+  const all = choice?.calls.reduce((sum, each) => sum + each, 0)
+  const to = [...operations].flatMap(([from, operation]) =>
+    operation.calls.map(({ call, to: called }, index): Edge => {
+      const edge = { from, operation: called.name, to: call.to, call }
+      if (choice !== undefined) return { ...edge, calls: calls.length === 1 ? all! : choice.calls[index]! }
+      const { times = 1, share = 1 } = call
       const sent = sends?.(index).calls ?? 1
-      return { to: called, calls: times * share * sent, ...(sent > 1 && { atOnce: sent }) }
-    })
-    return { to, waitsFor: given.together === true ? 'slowest' : 'all' }
-  }
-  const all = choice.calls.reduce((sum, each) => sum + each, 0)
-  const to = calls.map((call, i) => ({ to: call.to, calls: calls.length === 1 ? all : choice.calls[i]! }))
-  return { to, waitsFor: choice.waitsFor }
+      return { ...edge, calls: times * share * sent * shareOf(call.class), ...(sent > 1 && { atOnce: sent }) }
+    }),
+  )
+  return { to, waitsFor: choice?.waitsFor ?? (given.together === true ? 'slowest' : 'all') }
+}
+
+/** The calls along an edge for each job of one class. */
+function callsOfClass({ shareOf }: FlowNode, { call, calls }: Edge, name: string): number {
+  return (call.class ?? name) === name && calls > 0 ? calls / shareOf(call.class) : 0
+}
+
+/** The service times of one operation of a part. */
+export const timesAt = ({ flow, operations }: FlowNode, operation: string): Pick<Flow, 'work' | 'delay'> =>
+  flow.endpoints?.get(operations.get(operation)!.endpoint!) ?? flow
+
+/** The mean time of one call, without the caller's own time-out, s. @param wait for a slot in the part that it calls */
+export function callTime(
+  graph: FlowGraph,
+  caller: FlowNode,
+  { to, operation }: Edge,
+  downstreamTimes: ReadonlyMap<string, number>,
+  wait = 0,
+): number {
+  const { passes = 1, patience = Infinity } = graph.get(to)!.flow
+  const { work = 0 } = timesAt(graph.get(to)!, operation)
+  return (
+    (caller.flow.client?.roundTrip ?? 0) +
+    Math.min(patience, wait + work + passes * (downstreamTimes.get(operation) ?? 0))
+  )
 }
 
 /** The parts in topological order, callers first; those in or behind a cycle are left out. */
@@ -119,29 +173,50 @@ export function isTimeKnown(part: string, graph: FlowGraph, seen = new Set<strin
 }
 
 /**
- * Lower bound on the mean time that each part waits for its calls, s. Computed from the leaves up; cycles are iterated
- * once per part in them.
+ * Lower bound on the mean time that each operation waits for its calls, s; for a part with endpoints, the shortest.
+ * Computed from the leaves up; cycles are iterated once per part in them.
  * @param waitFor the wait for a slot in a part, given the time that the part waits for its own calls, s; default 0
+ * @param timingOut receives the operations whose calls often time out, so that it is unknown which they make
  */
 export function downstreamTimesOf(
   graph: FlowGraph,
-  waitFor: (part: string, downstreamTimes: number) => number = () => 0,
+  waitFor: (part: string, downstreamTime: number, operation: string) => number = () => 0,
+  timingOut = new Set<string>(),
 ): ReadonlyMap<string, number> {
   const inOrder = new Set([...callersFirst(graph)].reverse())
   const inCycles = [...graph.keys()].filter((name) => !inOrder.has(name)).reverse()
   const downstreamTimes = new Map([...graph.keys()].map((name) => [name, 0]))
-  const update = (name: string): boolean => {
-    const { to, waitsFor } = graph.get(name)!
-    const times = to.map(({ to: called, calls, atOnce = 1 }) => {
-      const { work = 0, passes = 1, patience = Infinity } = graph.get(called)!.flow
-      const downstreamTime = downstreamTimes.get(called)!
-      const time = Math.min(patience, waitFor(called, downstreamTime) + work + passes * downstreamTime)
-      if (waitsFor === 'fastest') return time
-      return (waitsFor === 'slowest' ? Math.min(1, calls) : calls / atOnce) * time
-    })
-    const time = combinedTime(times, waitsFor)
-    const isNew = time !== downstreamTimes.get(name)
-    downstreamTimes.set(name, time)
+  const timeOf = (node: FlowNode, { name, endpoint }: Operation): number => {
+    const { given, kind, flow, waitsFor } = node
+    const edges = node.to.filter(({ from }) => from === name)
+    const times = edges.map((edge) =>
+      callTime(
+        graph,
+        node,
+        edge,
+        downstreamTimes,
+        waitFor(edge.to, downstreamTimes.get(edge.operation) ?? 0, edge.operation),
+      ),
+    )
+    if (kind.calls !== 'choice' && isStructured(node)) {
+      const steps = flow.endpoints === undefined ? given : endpointsOf(given)[endpoint!]!
+      const time = stepsTime(steps, times, flow.client?.timeout ?? Infinity, node.shareOf)
+      if (Number.isNaN(time)) timingOut.add(name)
+      return time || 0
+    }
+    const repeats = ({ calls, atOnce = 1 }: Edge): number =>
+      waitsFor === 'fastest' ? 1 : waitsFor === 'slowest' ? Math.min(1, calls) : calls / atOnce
+    return combinedTime(
+      edges.map((edge, i) => repeats(edge) * times[i]!),
+      waitsFor,
+    )
+  }
+  const update = (part: string): boolean => {
+    const node = graph.get(part)!
+    const times = new Map([...node.operations].map(([name, one]) => [name, timeOf(node, one)]))
+    if (!times.has(part)) times.set(part, combinedTime([...times.values()], 'fastest'))
+    const isNew = [...times].some(([name, time]) => time !== downstreamTimes.get(name))
+    for (const [name, time] of times) downstreamTimes.set(name, time)
     return isNew
   }
   for (let round = 0; round <= inCycles.length && inCycles.filter(update).length > 0;) round++
@@ -179,7 +254,7 @@ export function toleratedWaitsOf(graph: FlowGraph): ReadonlyMap<string, number> 
   const downstreamTimes = downstreamTimesOf(graph)
   const toleratedWaits = new Map<string, number>()
   for (const part of callersFirst(graph)) {
-    const { patience = Infinity } = graph.get(part)!.flow
+    const { client, patience = client?.timeout ?? Infinity } = graph.get(part)!.flow
     const own = patience - downstreamTimes.get(part)!
     // Nobody waits for what is behind a part that answers at once.
     const toleratedWait =
@@ -203,12 +278,12 @@ interface Stream {
  * @param nodes the parts in topological order
  */
 function meanTokensByPart(nodes: readonly FlowNode[], p: Values): ReadonlyMap<string, MeanTokens> {
-  /** Relative rates of the streams, by part. */
+  /** Relative rates of the streams, by operation. */
   const mixes = new Map<string, Map<Stream, number>>()
   for (const part of nodes)
-    for (const [index, { to, calls }] of part.to.entries()) {
-      const mix = getOrInsert(mixes, to, () => new Map<Stream, number>())
-      for (const [stream, rate] of mixes.get(part.name) ?? streamsOf(part, index, p))
+    for (const [index, { from, operation, calls }] of part.to.entries()) {
+      const mix = getOrInsert(mixes, operation, () => new Map<Stream, number>())
+      for (const [stream, rate] of mixes.get(from) ?? (from === part.name ? streamsOf(part, index, p) : []))
         mix.set(stream, (mix.get(stream) ?? 0) + rate * calls * (part.flow.passes ?? 1))
     }
   const stated = [...mixes].filter(([, mix]) => [...mix.keys()].some(({ tokens }) => tokens !== undefined))
@@ -223,7 +298,8 @@ function streamsOf(source: FlowNode, index: number, p: Values): [Stream, number]
   const [own, byClass] = [ownValues(source, p), valuesByClass(source, p)]
   return classes.map((one) => {
     const tokens = kind.flow?.({ ...own, ...byClass[one.name] }).sends?.(index).tokens
-    return [{ source, tokens }, rate * one.share]
+    const only = source.calls[index]!.class
+    return [{ source, tokens }, rate * (only === undefined ? one.share : Number(only === one.name))]
   })
 }
 
@@ -250,7 +326,7 @@ function meanTokens(mix: readonly (readonly [Stream, number])[]): MeanTokens {
 type Mix = ReadonlyMap<string, number>
 
 /**
- * The mix of classes that arrives at each part, by the traffic equations.
+ * The mix of classes that arrives at each operation, by the traffic equations.
  * @param nodes the parts in topological order
  * @returns nothing where the mix changes over time or depends on the response times
  */
@@ -266,11 +342,11 @@ export function classMixes(nodes: readonly FlowNode[], p: Values): ReadonlyMap<s
     const rate = (flow.begins ?? 1) * copiesOf(name, p)
     mixes.set(name, new Map(classes.length === 0 ? [['', rate]] : classes.map((one) => [one.name, rate * one.share])))
   }
-  for (const { name, to: called, flow } of nodes)
-    for (const { to, calls } of called)
-      for (const [one, rate] of mixes.get(name) ?? []) {
-        const mix = getOrInsert(mixes, to, () => new Map<string, number>())
-        mix.set(one, (mix.get(one) ?? 0) + rate * calls * (flow.passes ?? 1))
+  for (const node of nodes)
+    for (const edge of node.to)
+      for (const [one, rate] of mixes.get(edge.from) ?? []) {
+        const mix = getOrInsert(mixes, edge.operation, () => new Map<string, number>())
+        mix.set(one, (mix.get(one) ?? 0) + rate * callsOfClass(node, edge, one) * (node.flow.passes ?? 1))
       }
   return mixes
 }

@@ -2,12 +2,11 @@ import type { Schedule } from '../../../engine/index.ts'
 import { meanTime } from '../../contract/values/durations.ts'
 import { largest, smallest } from '../../contract/values/extremes.ts'
 import type { PartFault } from '../../contract/faults/part-faults.ts'
-import { avoidedOutages, type Outage } from './copies-down.ts'
+import { avoidedOutages, detectionTime, type Outage, struckBy } from './copies-down.ts'
 import { activeFaults } from '../parts/faults-of-system.ts'
 import type { FlowGraph } from './flow.ts'
 import type { Values } from '../../contract/model/load.ts'
-import { poolOf } from '../calls/seen.ts'
-import { copiesOf } from '../parts/system-parts.ts'
+import { copiesOf, type SystemPart } from '../parts/system-parts.ts'
 
 /** A period of constant load, s. */
 export interface Phase {
@@ -39,17 +38,21 @@ export type LoadOverTime = ReturnType<typeof loadOverTime>
 export function loadOverTime(graph: FlowGraph, p: Values, horizon: number) {
   const onClients = new Map<string, readonly Influence[]>()
   const onWork = new Map<string, readonly Influence[]>()
-  for (const [name, { flow }] of graph) {
-    const { pattern, clients } = flow
+  for (const [name, node] of graph) {
+    const { pattern, clients } = node.flow
     const own = pattern === undefined ? [] : [ofPattern(pattern.rates, pattern.rate, pattern.isDrawn)]
-    if ((pattern ?? clients) !== undefined) onClients.set(name, [...own, ...ofFaults('load', name, p)])
-    const slowdowns = ofFaults('slow', name, p)
+    if ((pattern ?? clients) !== undefined) onClients.set(name, [...own, ...ofFaults('load', node, p)])
+    const slowdowns = ofFaults('slow', node, p)
     if (slowdowns.length > 0) onWork.set(name, slowdowns)
   }
   const populations = [...graph.values()].flatMap(({ flow }) => flow.clients?.numbers ?? [])
   const { intensity } = activeFaults(p)
   // An outage lasts while its factor is not 1.
-  const outages = avoidedOutages(graph, p).map((outage) => ({ outage, when: ofFault(outage, 2, intensity) }))
+  const outages = avoidedOutages(graph, p).flatMap((outage) => {
+    const late = detectionTime(outage, graph)
+    const lasts = meanTime(outage.for ?? Infinity) * (outage.every === undefined ? intensity : 1)
+    return late > 0 && late >= lasts ? [] : { outage, when: ofFault(outage, 2, intensity, late) }
+  })
   const all = [
     ...onClients.values(),
     ...onWork.values(),
@@ -115,25 +118,26 @@ function ofPopulation({ changes, period }: Schedule): Influence {
  * The load or slowdown faults of a part. A fault on some copies is averaged over all; one that picks its targets at
  * random is ignored.
  */
-function ofFaults(kind: 'load' | 'slow', name: string, p: Values): Influence[] {
+function ofFaults(kind: 'load' | 'slow', part: SystemPart, p: Values): Influence[] {
+  const { name } = part
   const { faults, intensity } = activeFaults(p)
   return faults.flatMap((fault): Influence[] => {
     if (fault.kind !== kind) return []
-    const affected = fault.parts.filter((part) => poolOf(part) === name)
+    const affected = struckBy(fault, part, copiesOf(name, p))
     if (affected.length === 0 || fault.pick !== undefined) return []
     const by = affected.includes(name) ? fault.by : 1 + ((fault.by - 1) * affected.length) / copiesOf(name, p)
     return [ofFault(fault, by, intensity)]
   })
 }
 
-/** A factor that applies while a fault lasts. */
-function ofFault(fault: Exclude<PartFault, { kind: 'churn' }>, by: number, intensity: number): Influence {
+/** A factor that applies while a fault lasts. @param late for how long it does not yet, s */
+function ofFault(fault: Exclude<PartFault, { kind: 'churn' }>, by: number, intensity: number, late = 0): Influence {
   const { at = 0, for: length = Infinity, every } = fault
   if (every === undefined) {
     const end = at + meanTime(length) * intensity
-    return { changes: [at, end], period: Infinity, at: (time) => (at <= time && time < end ? by : 1) }
+    return { changes: [at + late, end], period: Infinity, at: (time) => (at + late <= time && time < end ? by : 1) }
   }
-  const [pause, duration] = [meanTime(every) / intensity, meanTime(length)]
+  const [pause, duration] = [meanTime(every) / intensity + late, meanTime(length) - late]
   if (typeof every !== 'number')
     return { changes: [], period: Infinity, at: () => Math.max(1, by), peakDuration: duration }
   const isOn = (time: number): boolean => time >= at && (time - at) % (pause + duration) >= pause

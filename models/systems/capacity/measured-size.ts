@@ -1,7 +1,7 @@
 import type { Flow, Overload } from '../../contract/model/load.ts'
 import { copiesOf, isSizedByCopies, slotsOfCopy } from '../parts/system-parts.ts'
 import { imbalanceOf, type RunFindings } from './bottleneck.ts'
-import { copiesDownForGood } from './copies-down.ts'
+import { copiesDownForGood, lastingOutages, withSpares } from './copies-down.ts'
 import { sharesJobs } from './flow.ts'
 import {
   sufficientCopies,
@@ -23,7 +23,7 @@ export function sufficientSizeFromRun(part: string, findings: RunFindings, serve
   const { graph, p, responses } = findings
   const { scaling } = graph.get(part)!
   const { slotsParameter, slots, flow } = measuredSize(part, findings)
-  const lost = scaling === undefined ? copiesDownForGood(part, p) : 0
+  const lost = scaling === undefined ? copiesDownForGood(graph.get(part)!, p) : 0
   const down = lost < copiesOf(part, p) ? lost : 0
   // Copies that are down count as idle in the utilisation.
   const utilisation = (down > 0 ? responses[`${part}.busiest`] : undefined) ?? responses[`${part}.utilisation`]
@@ -31,15 +31,23 @@ export function sufficientSizeFromRun(part: string, findings: RunFindings, serve
   if (!Number.isFinite(measuredLoad)) return []
   // A blocked or hot partition is not cured by more slots.
   if (flow.isPartitioned === true && responses[`${part}.utilisation`]! < maxUtilisation) return []
+  // Shared cores leave jobs half done, and time-outs cut calls short, so such a run does not show the load.
+  if (flow.limits !== undefined && responses[`${part}.cpuUsage`]! >= responses[`${part}.utilisation`]!) return []
   if (scaling === undefined) {
     const copies = copiesOf(part, p) - down
     // A run does not show how far the limit of one copy could be raised.
-    const tightest = flow.tightest && { parameter: `${part}.${flow.tightest.parameter}`, enough: undefined }
+    const limit = flow.tightest ?? flow.limits?.[0]
+    const tightest = limit && { parameter: `${part}.${limit.parameter}`, enough: undefined }
     if (isSizedByCopies(graph.get(part)!))
       return [
         {
           places: slotsParameter,
-          enough: sufficientCopies(measuredLoad * copies, copies) + down,
+          enough: withSpares(
+            sufficientCopies(measuredLoad * copies, copies),
+            down,
+            graph.get(part)!,
+            lastingOutages(p),
+          ),
           ...(tightest && { tightest }),
         },
       ]
@@ -102,7 +110,9 @@ export function burstsAt(part: string, findings: RunFindings): Bursts | undefine
   // With faults, a long wait may be for a repair and not for a slot.
   if (((p['faults'] ?? []) as readonly unknown[]).length > 0) return undefined
   const of = (metric: string): number => responses[`${part}.${metric}`] ?? NaN
-  const { scaling } = graph.get(part)!
+  const { scaling, flow } = graph.get(part)!
+  // Its utilisation is that of any of its limits, and gives no holding time.
+  if (flow.limits !== undefined) return undefined
   const { slots } = measuredSize(part, findings)
   const copies = scaling === undefined ? p[`${part}.copies`] : responses[scaling.mean]
   const busySlots = slots * Number(copies ?? 1) * of('utilisation')

@@ -1,7 +1,7 @@
 import { math } from '../../../engine/index.ts'
 import { erlangB, erlangC, erlangWait } from '../../contract/formulas/erlang.ts'
 import { getOrInsert } from '../../contract/values/maps.ts'
-import { duringOutages } from './copies-down.ts'
+import { duringOutages, type Outage, withSpares } from './copies-down.ts'
 import { type FlowGraph, type FlowNode, sharesJobs, toleratedWaitsOf, downstreamTimesOf } from './flow.ts'
 import type { Flow, Overload, Values } from '../../contract/model/load.ts'
 import { type LoadOverTime, loadOverTime, type Phase } from './load-over-time.ts'
@@ -12,6 +12,7 @@ import { type Demand, reachesCapacity, slowed, traffic } from './traffic.ts'
 interface PhaseDemand {
   readonly demand: Demand
   readonly phase: Phase
+  readonly outages: readonly Outage[]
 }
 
 /** A period in which a part is overloaded. */
@@ -49,6 +50,7 @@ export function overloads(graph: FlowGraph, p: Values, horizon = Infinity): Over
     if (peak === undefined) return []
     const { wanted, capacity, copies } = peak.worst
     const down = mean.copies - copies
+    const { outages } = [...atPeak.get(part)!, ...atMean.get(part)!].find(({ demand }) => demand === peak.worst)!
     const { worst: _, ...when } = scheduled ?? peak
     // `mean` counts a changing number of clients at its peak, so it says nothing about the other phases.
     const isAlways = load.repeats && !load.hasChangingPopulation && isOverloaded(mean)
@@ -61,7 +63,7 @@ export function overloads(graph: FlowGraph, p: Values, horizon = Infinity): Over
         comes: wanted,
         does: capacity,
         ...(down > 0 && { down }),
-        ...sizeAtPeak(node, peak.worst, mean, enough.get(part)!),
+        ...sizeAtPeak(node, peak.worst, mean, enough.get(part)!, outages),
         ...(!isAlways && when),
         ...(scheduled === undefined && { lasts: load.peakDuration }),
         ...(!isFull && { isHidden: true as const }),
@@ -77,20 +79,23 @@ export function overloads(graph: FlowGraph, p: Values, horizon = Infinity): Over
  * @param enoughSlots for each copy
  */
 function sizeAtPeak(
-  { name, kind, scaling, flow }: FlowNode,
+  node: FlowNode,
   peak: Demand,
   mean: Demand,
   enoughSlots: number,
+  outages: readonly Outage[],
 ): SlotsAndRoom & Pick<Overload, 'places' | 'needs' | 'tightest'> {
+  const { name, kind, scaling, flow } = node
   const { wanted, copies } = peak
   if (isSizedByCopies({ kind })) {
-    const { tightest } = flow
+    const { tightest, least } =
+      peak.limits.length === 0 ? { tightest: flow.tightest, least: 0 } : ofLimits(peak, enoughSlots)
     const down = mean.copies - copies
-    const busyCopies = offeredLoad(peak) / mean.places
+    const busyCopies = offeredLoad(peak) / peak.places
     return {
       places: scaling?.most ?? `${name}.copies`,
       needs: busyCopies + down,
-      enough: sufficientCopies(busyCopies, copies) + down,
+      enough: withSpares(Math.max(least, sufficientCopies(busyCopies, copies)), down, node, outages),
       ...(tightest && {
         tightest: { parameter: `${name}.${tightest.parameter}`, enough: tightest.enoughFor(wanted / copies) },
       }),
@@ -101,6 +106,27 @@ function sizeAtPeak(
     return { places: `${name}.${kind.places}`, needs: busySlots, ...withWaitingRoom(busySlots, enoughSlots, flow) }
   const copiesPerSlot = copies / mean.places
   return { places: scaling.most, needs: busySlots * copiesPerSlot, enough: Math.ceil(enoughSlots * copiesPerSlot) }
+}
+
+/** Highest usage of a CPU limit that is large enough: throttling adds to the waits. */
+const maxCpuUsage = 0.8
+/** The highest CPU limit that is proposed, cores. */
+export const mostCpu = 96
+
+/** The value that the tightest limit of a copy needs, and the least number of copies that give as much. */
+function ofLimits({ limits, wanted, copies }: Demand, enoughSlots: number): Pick<Flow, 'tightest'> & { least: number } {
+  const { parameter, size, time } = limits[0]!
+  const rate = wanted / copies
+  const needed = parameter === 'cpu' ? (rate * time) / maxCpuUsage : enoughSlots
+  // In steps of 50m.
+  const enough = Math.ceil(20 * needed - 1e-9) / 20
+  // Jobs hold their threads while they wait for the CPU or a pool, so the other limits need room to spare.
+  const helps =
+    limits.slice(1).every((other) => 2 * rate * other.time < other.size) && (parameter !== 'cpu' || enough <= mostCpu)
+  return {
+    least: Math.ceil((copies * needed) / size - 1e-9),
+    tightest: { parameter, enoughFor: () => (helps ? enough : undefined) },
+  }
 }
 
 /** A sufficient number of copies, more than there are. @param offered offered load of all, in copies */
@@ -124,7 +150,7 @@ function timelines(graph: FlowGraph, p: Values, load: LoadOverTime, atPeak: bool
     const state = JSON.stringify([...slowness, ...outages])
     const demands = getOrInsert(byState, state, () => traffic(...duringOutages(slowed(graph, slowness), p, outages)))
     for (const demand of demands((part) => load.paceOf(part, phase.from, atPeak), phase.from))
-      getOrInsert(byPart, demand.part, () => []).push({ demand, phase })
+      getOrInsert(byPart, demand.part, () => []).push({ demand, phase, outages })
   }
   return byPart
 }
@@ -192,17 +218,19 @@ function sufficientSlotsByPart(graph: FlowGraph, byPart: ReadonlyMap<string, Pha
   const found = new Map<string, number>()
   const withoutWaits = downstreamTimesOf(graph)
   const toleratedWaits = toleratedWaitsOf(graph)
-  downstreamTimesOf(graph, (part, downstreamTime) => {
+  downstreamTimesOf(graph, (part, downstreamTime, operation) => {
     const timeline = byPart.get(part)
     if (timeline === undefined) return 0
-    const { wanted, capacity, holdingTime, copies, places: slots } = busiest(timeline)
+    const { wanted, capacity, holdingTime, copies, places: slots, limits } = busiest(timeline)
     if (capacity === Infinity) return 0
     const { holds = true, waits = Infinity } = graph.get(part)!.flow
-    const time = holdingTime + (holds ? downstreamTime - withoutWaits.get(part)! : 0)
+    const { heldBy = 'job' } = limits[0] ?? {}
+    const isHeld = heldBy === 'job' ? holds : heldBy !== 'work'
+    const time = holdingTime + (isHeld ? Math.max(0, downstreamTime - withoutWaits.get(operation)!) : 0)
     const rate = wanted / copies
     const toleratedWait = Math.min(waits, toleratedWaits.get(part) ?? Infinity) / time
     const enough = Math.max(slots, reachesCapacity(wanted, capacity) ? sufficientSlots(rate * time, toleratedWait) : 0)
-    found.set(part, enough)
+    found.set(part, Math.max(enough, found.get(part) ?? 0))
     return erlangWait(rate, time, enough) ?? 0
   })
   return found

@@ -17,7 +17,9 @@ export function describeOverload(
   const is = isHidden ? `would be the next to be ${state}` : `is ${state}`
   const arrive = isClosed ? 'would arrive without queueing' : 'arrive'
   const currentSize = [slotsParameter, ...(overload.tightest === undefined ? [] : [overload.tightest.parameter])]
-    .map((name) => `${name.startsWith(`${part}.`) ? name.slice(part.length + 1) : name}: ${String(p[name] ?? 1)}`)
+    .map(
+      (name) => `${name.startsWith(`${part}.`) ? name.slice(part.length + 1) : name}: ${sizeText(name, p[name] ?? 1)}`,
+    )
     .join(', ')
   const others =
     down === undefined
@@ -37,14 +39,24 @@ export function describeSufficientSizes(parts: readonly SufficientSize[], p: Val
       const moreSlots = `${slotsParameter}=${enough}${also === '' ? '' : ` with ${also}`}`
       if (tightest !== undefined) {
         const more = p[copies] === undefined ? `${moreSlots} behind a balancer` : moreSlots
-        return tightest.enough === undefined ? more : `${tightest.parameter}=${tightest.enough} or ${more}`
+        return tightest.enough === undefined
+          ? more
+          : `${tightest.parameter}=${sizeText(tightest.parameter, tightest.enough)} or ${more}`
       }
+      // A lost zone would take some of the added copies too.
+      if (down > 0 && 'zones.routing' in p) return moreSlots
       if (isForAll || slotsParameter === copies || p[copies] === undefined) return moreSlots
       return `${moreSlots} or ${copies}=${down + Math.ceil(((Number(p[copies]) - down) * enough) / Number(p[slotsParameter]))}`
     },
   )
-  return `${settings.join(', and ')} would be enough.`
+  return settings.length === 0 ? '' : `${settings.join(', and ')} would be enough.`
 }
+
+/** A size as it is typed: a fraction of a CPU in millicores. */
+export const sizeText = (parameter: string, value: unknown): string =>
+  parameter.endsWith('.cpu') && Number(value) % 1 > 0
+    ? `${Number((1000 * Number(value)).toPrecision(12))}m`
+    : String(value)
 
 function timeOf({ from, until, lasts }: Pick<Overload, 'from' | 'until' | 'lasts'>): string {
   const begins = from === undefined ? '' : ` from ${roundedQuantity(from, 's')}${until === undefined ? ' on' : ''}`

@@ -4,6 +4,9 @@ import { largest } from '../../contract/values/extremes.ts'
 import { relaxationTime, relaxationWithin } from '../../contract/run-length/open-queue.ts'
 import type { PlainValue } from '../../contract/parameters/parameter.ts'
 import { fading, failures, goneAfter, queueing, type SlowTime } from '../../contract/run-length/slow-times.ts'
+import type { PartFault } from '../../contract/faults/part-faults.ts'
+import { rolloutBounds, rolloutDefaults } from '../../contract/faults/rollout.ts'
+import { struckBy } from './copies-down.ts'
 import { activeFaults } from '../parts/faults-of-system.ts'
 import {
   classMixes,
@@ -16,7 +19,7 @@ import {
   withFlows,
 } from './flow.ts'
 import type { Flow, Values } from '../../contract/model/load.ts'
-import { copiesOf, ownValues, type SystemPart, valuesByClass } from '../parts/system-parts.ts'
+import { copiesOf, defaultsName, isService, ownValues, type SystemPart, valuesByClass } from '../parts/system-parts.ts'
 import { type Demand, reachesCapacity, traffic } from './traffic.ts'
 
 /**
@@ -41,7 +44,9 @@ export function slowTimes(parts: readonly SystemPart[], p: Values): SlowTime[] {
   const { faults, intensity } = activeFaults(p)
   const ofChurn = faults.flatMap((fault) => {
     if (fault.kind !== 'churn') return []
-    const of = fault.parts.reduce((sum, part) => sum + copiesOf(part, p), 0)
+    const struck =
+      fault.zones === undefined ? fault.parts : parts.flatMap((part) => struckBy(fault, part, copiesOf(part.name, p)))
+    const of = struck.reduce((sum, part) => sum + copiesOf(part, p), 0)
     const times = { up: meanTime(fault.up) / intensity, down: meanTime(fault.down), of }
     return failures(`failures of ${fault.parts.join(', ')}`, times)
   })
@@ -58,7 +63,8 @@ export function jobTimes(graph: FlowGraph, p: Values): SlowTime[] {
   const losesMessages = [...graph.keys()].some((name) => Number(p[`${name}.loss`]) > 0)
   const ofParts = [...graph.values()].flatMap((node) => {
     const { name, flow } = node
-    const { work = 0, patience = Infinity, clients, session, pattern } = flow
+    const { client, patience = client?.timeout ?? Infinity, clients, session, pattern } = flow
+    const work = largest([flow, ...(flow.endpoints?.values() ?? [])].map((one) => one.work ?? 0))
     const times = [{ ...fading(`the service time of ${name}`, work), measure: (10 * work) / copiesOf(name, p) }]
     for (const time of timesOfClasses(node, graph, p)) times.push(time)
     if (pattern?.isDrawn === true && !pattern.isPoisson) {
@@ -164,13 +170,25 @@ function startRate(graph: FlowGraph, p: Values): number {
   }, 0)
 }
 
+/** Whether a fault happens once and ends. */
+export const isEpisode = (fault: PartFault): boolean =>
+  fault.kind === 'rollout' || (fault.for !== undefined && (fault.kind === 'churn' || fault.every === undefined))
+
+/** About how long a rollout takes until its last copy is at full speed, s. Each wave replaces as many as its bounds allow. */
+export function rolloutTime(fault: Extract<PartFault, { kind: 'rollout' }>, p: Values): number {
+  const { startUp, minReady, propagation, preStop, slowFor = 0 } = { ...rolloutDefaults, ...fault }
+  const waves = fault.parts.map((part) => {
+    const { surge, unavailable } = rolloutBounds(fault, copiesOf(part, p))
+    return Math.ceil(copiesOf(part, p) / (surge + unavailable))
+  })
+  return largest(waves) * (meanTime(startUp) + minReady) + Math.max(slowFor, propagation, preStop)
+}
+
 /**
  * `startRate`, or undefined if the system follows a script: a one-off fault that ends, or a load that does not repeat.
  */
 export function steadyRate(graph: FlowGraph, p: Values): number | undefined {
-  const hasEpisode = activeFaults(p).faults.some(
-    (fault) => fault.for !== undefined && (fault.kind === 'churn' || fault.every === undefined),
-  )
+  const hasEpisode = activeFaults(p).faults.some(isEpisode)
   const hasStages = [...graph.values()].some(({ flow: { pattern, clients } }) => {
     const load = clients?.numbers ?? pattern?.rates
     return load !== undefined && load.changes.length > 1 && load.period === Infinity
@@ -193,6 +211,12 @@ export function timelessParameters(
     const ofClasses = Object.values(valuesByClass(part, values)).map((one) => withoutEffect(kind, { ...own, ...one }))
     const ineffective = withoutEffect(kind, own).filter((key) => ofClasses.every((keys) => keys.includes(key)))
     const limits = Object.keys(own).filter((key) => kind.isCalled !== false && kind.parameters[key]?.unit === '1/s')
-    return [...ineffective, ...limits].map((key) => `${name}.${key}`)
+    // It acts only after a fault.
+    const ofFaults = isService(kind) ? ['notReadyAfter'] : []
+    // A default counts through the parts that inherit it.
+    return [
+      ...[...ineffective, ...limits, ...ofFaults].map((key) => `${name}.${key}`),
+      ...part.inherited.map(defaultsName),
+    ]
   })
 }

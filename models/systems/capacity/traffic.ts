@@ -1,5 +1,15 @@
-import { type FlowGraph, type FlowNode, isTimeKnown, nodesInOrder, downstreamTimesOf, withFlows } from './flow.ts'
-import type { Values } from '../../contract/model/load.ts'
+import { cutShort, timeoutMargin } from './call-times.ts'
+import {
+  callTime,
+  timesAt,
+  type FlowGraph,
+  type FlowNode,
+  isTimeKnown,
+  nodesInOrder,
+  downstreamTimesOf,
+  withFlows,
+} from './flow.ts'
+import type { CopyLimit, Flow, Values } from '../../contract/model/load.ts'
 import { copiesOf } from '../parts/system-parts.ts'
 
 /** Arrival rates at all copies of a part, 1/s. */
@@ -26,13 +36,12 @@ export interface Demand extends ArrivalRates {
   readonly copies: number
   /** Slots of each copy. */
   readonly places: number
+  /** Its `Flow.limits`, the tightest first, each with the mean time that a job holds one unit, s. */
+  readonly limits: readonly (CopyLimit & { readonly time: number })[]
 }
 
 /** Whether a rate reaches a capacity, allowing for rounding: a queue at a load of 1 has no steady state. */
 export const reachesCapacity = (rate: number, capacity: number): boolean => rate * (1 + 1e-9) > capacity
-
-/** A job whose mean time is a third of the time-out rarely times out: 5 % of exponential times are longer. */
-const timeoutMargin = 3
 
 /**
  * The load of each part by the traffic equations, which follow each job along its calls. Cache hits, rejections by a
@@ -46,29 +55,66 @@ const timeoutMargin = 3
  */
 export function traffic(graph: FlowGraph, p: Values): (paceOf?: (part: string) => number, time?: number) => Demand[] {
   const nodes = nodesInOrder(graph)
-  const downstreamTimes = downstreamTimesOf(graph)
+  const timingOut = new Set<string>()
+  const downstreamTimes = downstreamTimesOf(graph, undefined, timingOut)
   return (paceOf = () => 1, time) => {
     const arrivals = new Map<string, ArrivalRates>()
     return nodes.map((node) => {
       const { name: part, given, scaling } = node
-      const { places: slots = Infinity, work = 0, holds = true, passes = 1, isLimited, patience = Infinity } = node.flow
+      const { passes = 1, isLimited, patience = Infinity } = node.flow
       const initialCopies = copiesOf(part, p)
       const copies = scaling === undefined ? initialCopies : Number(p[scaling.most])
-      const downstreamTime = downstreamTimes.get(part)!
-      const rates = addRates(
-        arrivals.get(part),
-        startRates(node, graph, downstreamTime, paceOf(part), time),
-        initialCopies,
-      )
-      const givesUp = isLimited === true && downstreamTime * timeoutMargin > patience
-      const holdingTime = work + (holds ? downstreamTime : 0)
-      const capacity = holdingTime === 0 || given.only !== undefined ? Infinity : (copies * slots) / holdingTime
-      for (const { to, calls } of node.to) {
-        const each = givesUp ? 0 : passes * calls
-        arrivals.set(to, addRates(arrivals.get(to), { ...rates, rate: Math.min(rates.rate, capacity) }, each))
+      const started = startRates(node, graph, downstreamTimes.get(part)!, paceOf(part), time)
+      // The rate of closed-loop clients is unknown if their response time is.
+      if (started.closedRate === 0 || timingOut.size === 0)
+        arrivals.set(part, addRates(arrivals.get(part), started, initialCopies))
+      const rates = [...node.operations.keys()].reduce((sum, name) => addRates(arrivals.get(name), sum, 1), none)
+      const shareOf = (operation: string): number =>
+        node.operations.size > 1 && rates.wanted > 0
+          ? (arrivals.get(operation)?.wanted ?? 0) / rates.wanted
+          : 1 / node.operations.size
+      const { places, holdingTime, limits } = slotsOf(node, shareOf)
+      const capacity = holdingTime === 0 || given.only !== undefined ? Infinity : (copies * places) / holdingTime
+      for (const { from, operation, calls } of node.to) {
+        const givesUp =
+          timingOut.has(from) || (isLimited === true && downstreamTimes.get(from)! * timeoutMargin > patience)
+        const own = arrivals.get(from) ?? none
+        const rate = rates.rate > capacity ? capacity * shareOf(from) : own.rate
+        arrivals.set(
+          operation,
+          addRates(arrivals.get(operation), { ...own, rate: Math.min(own.rate, rate) }, givesUp ? 0 : passes * calls),
+        )
       }
-      return { part, ...rates, capacity, holdingTime, copies, places: slots }
+      return { part, ...rates, capacity, holdingTime, copies, places, limits }
     })
+  }
+
+  /** The slots of one copy under a mix of operations: those of its tightest limit, if it has several. */
+  function slotsOf(
+    node: FlowNode,
+    shareOf: (operation: string) => number,
+  ): Pick<Demand, 'places' | 'holdingTime' | 'limits'> {
+    const { places = Infinity, holds = true, client } = node.flow
+    const timeOf = (heldBy: CopyLimit['heldBy'], operation: string): number => {
+      const { work = 0, delay = 0 } = timesAt(node, operation)
+      if (heldBy === 'work') return work - delay
+      if (heldBy === 'job') return work + (holds ? downstreamTimes.get(operation)! : 0)
+      return node.to
+        .filter(({ from, to }) => from === operation && to === heldBy.callsTo && !timingOut.has(from))
+        .reduce(
+          (sum, edge) => sum + edge.calls * cutShort(callTime(graph, node, edge, downstreamTimes), client?.timeout),
+          0,
+        )
+    }
+    const meanTime = (heldBy: CopyLimit['heldBy']): number =>
+      [...node.operations.keys()].reduce((sum, name) => sum + shareOf(name) * timeOf(heldBy, name), 0)
+    const limits = (node.flow.limits ?? [])
+      .map((limit) => ({ ...limit, time: meanTime(limit.heldBy) }))
+      .sort((a, b) => b.time / b.size - a.time / a.size)
+    if (limits.length === 0 || places === Infinity) return { places, holdingTime: meanTime('job'), limits }
+    // A limit of 200m counts as one core at a fifth of the speed.
+    const { size, time } = limits[0]!
+    return { places: Math.ceil(size), holdingTime: (time * Math.ceil(size)) / size, limits }
   }
 }
 
@@ -104,7 +150,9 @@ const addRates = (before: ArrivalRates = none, more: ArrivalRates, factor: numbe
 export function slowed(graph: FlowGraph, slowness: ReadonlyMap<string, number>): FlowGraph {
   if (slowness.size === 0) return graph
   return withFlows(graph, ({ name, flow }) => {
-    const work = (flow.work ?? 0) * (slowness.get(name) ?? 1)
-    return { ...flow, work, ...(flow.isLimited && { passes: 0 }) }
+    const by = slowness.get(name) ?? 1
+    const slow = ({ work = 0, delay = 0 }: Flow): Flow => ({ work: work * by, delay: delay * by })
+    const endpoints = flow.endpoints && new Map([...flow.endpoints].map(([key, times]) => [key, slow(times)]))
+    return { ...flow, ...slow(flow), ...(endpoints && { endpoints }), ...(flow.isLimited && { passes: 0 }) }
   })
 }

@@ -63,7 +63,8 @@ export function backlogWarnings(findings: RunFindings): Remark[] {
     const hidden = predicted.filter(({ part, isHidden = false }) => isHidden && !causes.includes(part))
     const enough = [...causes.flatMap(sufficientSizes), ...hidden]
     const advice = enough.length === 0 ? '' : ` ${describeSufficientSizes(enough, p)}`
-    const text = `${overloadedBy(name, causes)}: ${all.waiting} jobs are still waiting at the end of the run, the oldest for ${Number(all.longest.toPrecision(3))} s.${advice} Mean times leave these jobs out and are too low.`
+    const oldest = Number.isNaN(all.longest) ? '' : `, the oldest for ${Number(all.longest.toPrecision(3))} s`
+    const text = `${overloadedBy(name, causes)}: ${all.waiting} jobs are still waiting at the end of the run${oldest}.${advice} Mean times leave these jobs out and are too low.`
     return { kind: 'censored', subject: name, text, causes: causes }
   })
   const remarks = [...ofParts, ...others.filter(waitsMatter).map(stillWaits)]

@@ -2,7 +2,8 @@ import type { Law } from '../../../engine/index.ts'
 import { type Idle, idleParameters, surplusEntries, type Trait } from '../../contract/parameters/dependencies.ts'
 import type { PlainValue } from '../../contract/parameters/parameter.ts'
 import { idleConsumers } from './pulled-queues.ts'
-import { ownValues, servicesOf, type SystemPart, valuesByClass } from './system-parts.ts'
+import { defaultsName, isService, ownValues, servicesOf, type SystemPart, valuesByClass } from './system-parts.ts'
+import { zoneParameters } from './zones.ts'
 
 /** Attributes of requests: the client parameter that sets each, its name, and advice for when all are equal. */
 const traits = {
@@ -90,7 +91,46 @@ export function idleInSystem(parts: readonly SystemPart[], values: Readonly<Reco
     const surplus = surplusEntries(kind, own, `${name}.`, called)
     return [...ineffective, ...surplus.filter((one) => !isIneffective(one))]
   })
-  return [...ofParts, ...parts.flatMap(repeatedInSequence), ...idleConsumers(parts, values), ...ofTraits, ...ofTokens]
+  return [
+    ...oncePerDefault(ofParts, parts, values),
+    ...idleZones(parts, values),
+    ...parts.flatMap(repeatedInSequence),
+    ...idleConsumers(parts, values),
+    ...ofTraits,
+    ...ofTokens,
+  ]
+}
+
+/** A default of the services has no effect only if that is so in all that have its value, and is then reported once. */
+function oncePerDefault(
+  found: readonly Idle[],
+  parts: readonly SystemPart[],
+  values: Readonly<Record<string, PlainValue>>,
+): Idle[] {
+  const names = new Set(found.map(({ name }) => name))
+  return found.flatMap((idle) => {
+    const key = idle.name.slice(idle.name.indexOf('.') + 1)
+    const name = defaultsName(key)
+    const heirs = parts
+      .flatMap((part) => (part.inherited.includes(key) ? `${part.name}.${key}` : []))
+      .filter((one) => values[one] === values[name])
+    if (!heirs.includes(idle.name)) return idle
+    return idle.name === heirs[0] && heirs.every((one) => names.has(one))
+      ? { ...idle, name, text: idle.text.replace(idle.name, name) }
+      : []
+  })
+}
+
+/** Only the calls of services know zones. */
+function idleZones(parts: readonly SystemPart[], values: Readonly<Record<string, PlainValue>>): Idle[] {
+  if (
+    !('zones.routing' in values) ||
+    parts.some(({ kind, zones, calls }) => isService(kind) && zones.length * calls.length > 0)
+  )
+    return []
+  return Object.entries(zoneParameters())
+    .filter(([key, one]) => values[`zones.${key}`] !== one.parse(one.default))
+    .map(([key]) => ({ name: `zones.${key}`, text: `"zones.${key}" has no effect: no service in a zone makes calls.` }))
 }
 
 /** `together` makes the entries of `calls` parallel, but not the repeats of one entry. */

@@ -23,14 +23,19 @@ interface Called {
  * how many of these are down.
  */
 export function ofParts({ system }: Model, values: Readonly<Record<string, PlainValue>>, built: Built): Quantity[] {
-  const isScaled = Object.values(system?.parts ?? {}).some((part) => 'scales' in part)
+  const isScaled =
+    String(values['faults']).includes('kind: rollout') ||
+    Object.values(system?.parts ?? {}).some((part) => 'scales' in part)
   return built.parts.flatMap((part, index) => {
     const { name } = part
     const members = membersOf(built, index)()
     // Only a part that others call counts the jobs inside it.
     if (typeof members[0]?.inside !== 'number') return []
     const { part: kind, only, byClass } = system!.parts[name]!
-    const [hasCopies, isStation] = [part instanceof Copies, kind === 'station']
+    const [hasCopies, isStation] = [
+      part instanceof Copies,
+      kind === 'station' || (kind === 'service' && 'servers' in members[0]),
+    ]
     const canCrash = members.some((member) => FaultGate.of(member) !== undefined)
     // A fault may hold further jobs, and a caller that does the work itself needs no room.
     const isExceeded = canCrash || (only ?? byClass) !== undefined || values[`${name}.whenFull`] === 'caller-runs'

@@ -5,6 +5,8 @@
  * The level is the value that must reach a target for the rare event. A path is one simulated trajectory: it begins at
  * a fixed time, or is an excursion, which lasts from when the level leaves its base value until it is back.
  */
+import { struckBy } from '../../../../models/systems/capacity/copies-down.ts'
+import { flowsOf } from '../../../../models/systems/capacity/flow.ts'
 import { largest, smallest } from '../../../../analysis/extremes.ts'
 import { type Duration, RandomStream } from '../../../../engine/index.ts'
 import { meanTime } from '../../../../models/contract/values/durations.ts'
@@ -104,11 +106,14 @@ function faultsAffecting(level: Formula, { model, resolved }: Vocabulary): reado
   return faults.filter((fault) => fault.parts.some((part) => linked.has(poolOf(part))))
 }
 
-function recurringOf(fault: PartFault, { resolved }: Vocabulary): Recurring | undefined {
+function recurringOf(fault: PartFault, { model, resolved }: Vocabulary): Recurring | undefined {
   const [gap, duration = 0] = fault.kind === 'churn' ? [fault.up, fault.down] : [fault.every, fault.for]
   if (gap === undefined) return undefined
   const { parts, hosts }: { readonly parts?: readonly string[]; readonly hosts?: readonly number[] | 'all' } = fault
   const targets =
+    (fault.zones &&
+      [...flowsOf(model, resolved).values()].flatMap((part) => struckBy(fault, part, copiesOf(part.name, resolved)))
+        .length) ??
     parts?.reduce((sum, part) => sum + copiesOf(part, resolved), 0) ??
     (hosts === 'all' ? Number(resolved['hosts'] ?? 1) : hosts?.length)
   const copies = fault.kind === 'churn' ? targets! : 1

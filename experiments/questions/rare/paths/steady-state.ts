@@ -133,6 +133,7 @@ const doesNotRepeat = ({ end, saidUntil, rates, isDrawn }: ArrivalPattern): bool
 
 function isOnce(fault: PartFault): boolean {
   if (fault.kind === 'churn') return fault.for !== undefined
+  if (fault.kind === 'rollout') return true
   // One that begins with the run and lasts is part of the steady state.
   return fault.every === undefined && ((fault.at ?? 0) > 0 || fault.for !== undefined)
 }

@@ -1,0 +1,60 @@
+/* What the searches need to know of CPU limits, zones and services. */
+import { list } from '../../../analysis/methods/words.ts'
+import { resolveParameters } from '../../../models/contract/model/resolve.ts'
+import type { Model } from '../../../models/definition.ts'
+import { flowsOf } from '../../../models/systems/capacity/flow.ts'
+import { mostCpu } from '../../../models/systems/capacity/overload.ts'
+import { activeFaults } from '../../../models/systems/parts/faults-of-system.ts'
+import { isService } from '../../../models/systems/parts/system-parts.ts'
+import type { Assignment } from '../../study/design.ts'
+import type { Objective } from './objective.ts'
+import { type Axis, defaultRange } from './space.ts'
+
+export const isCpuLimit = ({ system, parameters }: Model, name: string): boolean =>
+  system !== undefined && name.endsWith('.cpu') && parameters[name]?.unit === 'cores'
+
+/** The step in which a CPU limit of this size is searched, cores. */
+export const cpuStep = (cores: number): number => (cores < 0.1 ? 0.01 : cores < 0.5 ? 0.05 : cores < 2 ? 0.1 : 0.5)
+
+/** A value some steps above another, without rounding errors. */
+export const stepped = (from: number, step: number, steps: number): number =>
+  Number((from + step * steps).toPrecision(12))
+
+/** The CPU limits from one value on. @param to about where they end at the start of the search */
+export function cpuAxis(name: string, from: number, step: number, to: number): Axis {
+  const count = Math.max(defaultRange.least, Math.ceil(to / step))
+  const most = Math.min(count << defaultRange.doublings, 1 + Math.max(0, Math.floor((mostCpu - from) / step)))
+  return {
+    names: [name],
+    count: Math.min(count, most),
+    most,
+    isSorted: true,
+    isGiven: false,
+    at: (level) => ({ [name]: stepped(from, step, level) }),
+    between: (_, low, high) => ({ low: stepped(from, step, low), high: stepped(from, step, high) }),
+  }
+}
+
+/** Whether one more copy can be worse, because a fault strikes a zone or calls stay in theirs: zone a has 1 of 3 copies, but 2 of 4. */
+export function needsEvenZones({ system, parameters }: Model, values: Assignment): boolean {
+  if (system?.zones === undefined) return false
+  const faults = parameters['faults']?.resolve(values['faults']!)
+  return (
+    values['zones.routing'] === 'local' ||
+    activeFaults({ ...values, faults }).faults.some(({ zones }) => zones !== undefined)
+  )
+}
+
+/** A sentence on the services that an objective depends on and that no load can saturate, if there are any. */
+export function unlimitedServices(model: Model, values: Assignment, objective: Objective): string[] {
+  if (model.system === undefined) return []
+  const names = [...flowsOf(model, resolveParameters(model, values).resolved).values()]
+    .filter(
+      ({ name, kind, flow, given }) =>
+        isService(kind) && (flow.limits ?? given.only) === undefined && objective.dependsOn(name),
+    )
+    .map(({ name }) => name)
+  return names.length === 0
+    ? []
+    : [`No capacity is known for ${list(names)}: without cpu, cores or threads, a service carries any load.`]
+}
