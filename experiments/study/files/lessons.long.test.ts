@@ -28,6 +28,7 @@ function runOf(study: Study, given: Values): Run {
     Object.entries(given).map(([name, one]) => [name, model.parameters[name]!.parse(one)]),
   )
   const parameters = { ...values, ...pointFilter(new Place(source), content, model, {}).given(values) }
+  for (const { name } of model.free ?? []) delete parameters[name]
   const run = { parameters, seed: '1', replication: 0, warmUp: description.warmUp, horizon: description.horizon }
   const runnable = system(model.system!)
   let responses: Record<string, number | null> | undefined
@@ -109,6 +110,12 @@ const facts: Readonly<Record<string, (story: Run, changed: Run) => Fact[]>> = {
     ['handles 400', 400, capacity(story, 'database')],
     ['More than half fail', 0.47, changed(success)],
     ['At 800 requests per second it does', 1, changed.with({ 'clients.rate': 800 })(success)],
+  ],
+  'cpu-throttling': (story, changed) => [
+    ['uses 30 %', 0.3, story('api.cpuUsage')],
+    ['28 % of its active periods', 0.28, story('api.throttled')],
+    ['500 ms', 0.5, story('clients.p99Latency')],
+    ['to 70 ms', 70, 1000 * changed('clients.p99Latency')],
   ],
   'errors-delete-keys': (story, changed) => [
     ['fewer than one read in five', 0.17, story(success)],
@@ -227,6 +234,11 @@ const facts: Readonly<Record<string, (story: Run, changed: Run) => Fact[]>> = {
     // It is for ever because the attempts exceed the capacity.
     ['a permanent one', 360, changed('retry.tries') * changed('retry.calls')],
   ],
+  'rolling-deploy': (story, changed) => [
+    ['about 260', 260, 6000 * (1 - story.mean(success))],
+    ['about 160', 160, 6000 * (1 - story.with({ shutdown: 'drain' }).mean(success))],
+    ['No request fails', 0, 6000 * (1 - changed(success))],
+  ],
   'slow-dependency': (story, changed) => [
     ['Nearly all requests succeed', 0.99, story(success)],
     ['Every request fails', 0, changed(success)],
@@ -247,6 +259,14 @@ const facts: Readonly<Record<string, (story: Run, changed: Run) => Fact[]>> = {
   'thundering-herd': (story, changed) => [
     ['102 seconds', 102, story('clients.meanLatency')],
     ['wait 3 seconds', 3, Math.round(changed('clients.meanLatency'))],
+  ],
+  'zone-loss': (story, changed) => [
+    ['80 % busy', 0.8, story.with({ intensity: 0 })('api.cpuUsage')],
+    ['a third of the requests time out', 2 / 3, story.over(success, 25)[2]!],
+    ['every request fails', 0, story(success)],
+    ['recovers after 50 s', 50, failing(changed, 2)],
+    ['53 % busy', 0.53, changed.with({ intensity: 0 })('api.cpuUsage')],
+    ['a third still fail', 2 / 3, changed.over(success, 25)[2]!],
   ],
 }
 
