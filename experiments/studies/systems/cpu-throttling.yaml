@@ -42,7 +42,7 @@ lesson:
   teaser: Throttled at 30 % of its limit
   headline: A service uses 30 % of its CPU limit. Why is it slow?
   story: >-
-    A request needs 15 ms of CPU on average, and the limit is 200m. Yet the service is throttled in 28 % of its active periods, and
+    A request needs 15 ms of CPU on average, and the limit is 200m. Yet the service is throttled in 27 % of its active periods, and
     one request in a hundred takes about 500 ms.
   picture: { overTime: [clients.p99Latency] }
   objective: clients.p99Latency < 100ms

@@ -18,7 +18,7 @@ derive:
     '[{ kind: rollout, part: api, at: 10s, maxUnavailable: 0, propagation: 2s, preStop: 5s }]'
 run: { warmUp: 5s, horizon: 65s, replications: 10 }
 metrics: { failed: 1 - clients.success }
-measure: [clients.success, failed]
+measure: [clients.success, clients.throughput, failed]
 charts:
   - id: errors
     kind: bar
@@ -38,7 +38,7 @@ claims:
     within: 10%
     source: By Little's law, each old copy also has 25 requests in progress
   - claim: A sleep before the draining saves all 260.
-    expect: failed[shutdown == 'exit'] - failed[shutdown == 'sleep'] == 260 / 6000
+    expect: clients.throughput[shutdown == 'sleep'] - clients.throughput[shutdown == 'exit'] == 260 / 60
     within: 10%
     source: The sleep is longer than the delay of the endpoints, and the draining longer than a request
 lesson:

@@ -22,6 +22,7 @@ charts:
     x: time
     y: clients.success
     by: api.copies
+    names: { api.copies: Copies }
     yLabel: Fraction of successful requests
 claims:
   - claim: Six copies answer at least 55 requests per second fewer than nine.

@@ -113,7 +113,7 @@ const facts: Readonly<Record<string, (story: Run, changed: Run) => Fact[]>> = {
   ],
   'cpu-throttling': (story, changed) => [
     ['uses 30 %', 0.3, story('api.cpuUsage')],
-    ['28 % of its active periods', 0.28, story('api.throttled')],
+    ['27 % of its active periods', 0.27, story('api.throttled')],
     ['500 ms', 0.5, story('clients.p99Latency')],
     ['to 70 ms', 70, 1000 * changed('clients.p99Latency')],
   ],
