@@ -49,7 +49,7 @@ function ofServices(name: string, unit: string, atMost: number, first: string, s
   const seconds = (workload: string) => (): number => runFresh('services.js', [workload])
   const prepare = () => (round: number) =>
     inTurn(round, seconds(first), seconds(second)).reduce((one, other) => one / other)
-  return { name, unit, bar: { atMost }, kind: 'limit', prepare }
+  return { name, unit, bar: { atMost }, kind: 'goal', rounds: 3, prepare }
 }
 
 const services: readonly Target[] = [

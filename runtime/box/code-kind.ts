@@ -7,6 +7,7 @@ import { type Connections, definePart, type PartKind } from '../../models/system
 import { count, durations, times } from '../../models/definition.ts'
 import station, { type Station } from '../../models/parts/station/part.ts'
 import { cpuMetrics, cpuParameters, cpuSigns, statesExtension } from '../../models/parts/station/extension.ts'
+import { copyLimits } from '../../models/parts/station/endpoint-flow.ts'
 import { expectation } from './expectation.ts'
 import { requestMix, requestSequence } from './requests.ts'
 
@@ -99,7 +100,8 @@ export function codeKind(
     signs,
     places: 'copies',
     // Only the code knows how often it calls each part.
-    flow: ({ work, room }) => ({
+    flow: ({ work, room, cpu: limit }) => ({
+      ...(limit < 1 && copyLimits({ cpu: limit, cores: 1 }, 'threads')),
       places: 1,
       room,
       work: work.mean,

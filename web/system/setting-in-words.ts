@@ -25,7 +25,7 @@ const choices: Readonly<Record<string, string>> = {
 const measures: Readonly<Record<string, string>> = {
   utilisation: 'busy',
   working: 'CPU',
-  cpuUsage: 'CPU',
+  cpu: 'CPU',
   queueLength: 'waiting per copy',
   backlog: 'backlog per copy',
 }
@@ -75,7 +75,7 @@ function cache(own: PartValues): string {
 function autoscaler(own: PartValues): string {
   const follows = String(own('follows'))
   const target = number(own, 'target')
-  const isShare = follows === 'utilisation' || follows === 'working' || follows === 'cpuUsage'
+  const isShare = follows === 'utilisation' || follows === 'working' || follows === 'cpu'
   return `aims at ${isShare ? exactPerCent(target) : target} ${measures[follows]}`
 }
 

@@ -37,11 +37,11 @@ export function bestOf(few: number, cost: Cost, stream: RandomStream): Policy {
 
 /** The same for a few that are drawn independently, so that one may come up twice; ties go to the first. */
 export const bestOfAny = (few: number, cost: Cost, stream: RandomStream): Policy => ({
-  choose: (servers) =>
-    cheapest(
-      Array.from({ length: few }, () => drawn(servers, stream)),
-      cost,
-    )[0]!,
+  choose(servers) {
+    const some: Server[] = []
+    while (some.length < few) some.push(drawn(servers, stream))
+    return cheapest(some, cost)[0]!
+  },
 })
 
 function cheapest(servers: readonly Server[], cost: Cost): Server[] {

@@ -64,7 +64,7 @@ export class Rules {
 
   /** The class of this name; for an unknown name, the station's own settings. */
   classOf(kind: string): JobClass {
-    return this.classes.get(kind) ?? this.usual
+    return this.classes.size === 0 ? this.usual : (this.classes.get(kind) ?? this.usual)
   }
 
   /** Whether a class has used up a limit of its own, one below that of the station. @param waits whether its next job would wait */
