@@ -9,6 +9,7 @@ const linux = 'Linux, Documentation/scheduler/sched-bwc.rst'
 const saturated = claimsWith({
   parameters: { 'readers.rate': 990, 'api.work': '7ms', 'api.queueLimit': 100 },
   run: { warmUp: 5, horizon: 40, replications: 5 },
+  tolerances: { 'api.throttledWait': { relative: 1e-6, reason: 'a quota lasts 1 ns longer, against rounding' } },
 })
 
 /** Requests are 1000 s apart, so nearly each finds a full quota, at a uniform phase of the period. */
