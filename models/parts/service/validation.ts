@@ -31,10 +31,19 @@ export default [
     .with({ 'api.cores': 4, 'api.work': '70ms' })
     .run({ warmUp: 10, horizon: 3010, replications: 10 })
     .gives({ 'api.cpuWait': erlangWait(40, 0.07, 4)!, 'api.utilisation': 0.7, 'api.working': 0.7, 'api.busiest': 0.7 }),
+  claim('Two copies each have their own limit, and use half as much of it as one would.')
+    .from('The utilisation law: 40 requests of 10 ms a second, over two limits of 500m')
+    .with({ 'api.copies': 2, 'api.cpu': '500m' })
+    .gives({ 'api.cpuUsage': 0.4 }),
   claim('Two endpoints that share a core at half load each take twice their own work.')
     .from(sharing)
     .with({ 'api.cores': 1, 'api.read.work': '5ms', 'api.write.work': 'exponential(35ms)' })
-    .gives({ 'api.read.meanLatency': 0.01, 'api.write.meanLatency': 0.07, 'api.read.calls': 30, 'api.write.calls': 10 }),
+    .gives({
+      'api.read.meanLatency': 0.01,
+      'api.write.meanLatency': 0.07,
+      'api.read.calls': 30,
+      'api.write.calls': 10,
+    }),
   claim('A delay adds to the latency, and uses no CPU.')
     .from(sharing)
     .with({ 'api.cores': 1, 'api.work': '12.5ms', 'api.read.delay': '10ms', 'api.write.delay': '50ms' })
@@ -48,17 +57,18 @@ export default [
     .with({ 'api.threads': 2, 'api.queueLimit': 0, 'api.work': '50ms' })
     .gives({ 'api.read.failed': erlangB(2, 2), 'api.write.failed': erlangB(2, 2), 'api.failed': erlangB(2, 2) }),
   // In each period, n threads run for quota / n, are throttled for the rest, and finish quota / work requests.
-  ...rows([1, 250, 250, 2], [2, 1000, 500, 4], [3, 10, 50, 1], [3, 10, 50, 4]).map(([example, quota, period, threads]) =>
-    saturated(
-      `A quota of ${quota} ms in ${period} ms gives ${quota / period} CPU, and lasts ${quota / threads} ms with ${threads === 1 ? 'one thread' : `${threads} threads`}.`,
-    )
-      .from(`By hand from ${linux}, example ${example}`)
-      .with({ 'api.cpu': quota / period, 'api.cpuPeriod': period / 1000, 'api.threads': threads })
-      .gives({
-        'api.failed': 1 - quota / period / 7,
-        'api.throttled': 1,
-        'api.throttledWait': (0.007 * threads * (period - quota / threads)) / quota,
-      }),
+  ...rows([1, 250, 250, 2], [2, 1000, 500, 4], [3, 10, 50, 1], [3, 10, 50, 4]).map(
+    ([example, quota, period, threads]) =>
+      saturated(
+        `A quota of ${quota} ms in ${period} ms gives ${quota / period} CPU, and lasts ${quota / threads} ms with ${threads === 1 ? 'one thread' : `${threads} threads`}.`,
+      )
+        .from(`By hand from ${linux}, example ${example}`)
+        .with({ 'api.cpu': quota / period, 'api.cpuPeriod': period / 1000, 'api.threads': threads })
+        .gives({
+          'api.failed': 1 - quota / period / 7,
+          'api.throttled': 1,
+          'api.throttledWait': (0.007 * threads * (period - quota / threads)) / quota,
+        }),
   ),
   // With r ms left of the period, it takes 110 ms for r < 10, 30 ms for r < 20, and else r + 10 ms.
   // It runs in three periods for r < 10 and else in two, and the timer counts one idle period after them.
@@ -70,5 +80,10 @@ export default [
   alone('With 40 ms of work it takes 88 ms on average, and one in five takes 120 ms.')
     .from(`By hand from ${linux}`)
     .with({ 'api.work': '40ms' })
-    .gives({ 'api.meanLatency': 0.088, 'api.p99Latency': 0.12, 'api.read.p99Latency': 0.12, 'api.write.p99Latency': 0.12 }),
+    .gives({
+      'api.meanLatency': 0.088,
+      'api.p99Latency': 0.12,
+      'api.read.p99Latency': 0.12,
+      'api.write.p99Latency': 0.12,
+    }),
 ]
