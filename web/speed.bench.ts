@@ -48,6 +48,7 @@ it('tells its figures', { timeout: 600_000 }, async ({ browser, address, page })
     '#systems/retry-storm',
     '#systems/hot-shard',
     '#systems/agents-at-the-limit',
+    '#systems/zone-loss',
     '#queueing/mmc',
   ]) {
     const found: [number, number][] = []

@@ -151,13 +151,19 @@ const methodWords: Readonly<Record<SummaryMethod, string>> = {
   theory: 'closed forms',
 }
 
-function intervals({ confidence, simultaneous }: StudyDescription, summary: readonly SummaryRow[]): string[] {
+function intervals(
+  { confidence, simultaneous, parts: drawn = [] }: StudyDescription,
+  summary: readonly SummaryRow[],
+): string[] {
   const methods = [...new Set(summary.map((row) => row.method))].filter((method) => method !== 'theory')
   if (methods.length === 0) return []
   const hasInterval = summary.some((row) => row.method !== 'theory' && Number.isFinite(row.low))
   if (!hasInterval) return ['The estimates have no confidence intervals, which require at least 3 replications.']
+  // Services have hundreds of metrics, and those of one name share their method.
+  const hasServices = drawn.some(({ kind }) => kind === 'service')
+  const nameOf = ({ metric }: SummaryRow): string => (hasServices ? metric.replace(/.*\.(?=\D)/, '') : metric)
   const metrics = (method: SummaryMethod): string[] => [
-    ...new Set(summary.filter((row) => row.method === method).map((row) => row.metric)),
+    ...new Set(summary.filter((row) => row.method === method).map(nameOf)),
   ]
   const parts = methods.map((method) =>
     methods.length === 1 ? methodWords[method] : `${methodWords[method]} (${list(metrics(method))})`,

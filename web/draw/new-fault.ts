@@ -23,6 +23,7 @@ export const faultLabels: Readonly<Record<Kind, string>> = {
   fail: 'Errors',
   delay: 'Delay',
   loss: 'Packet loss',
+  rollout: 'Rollout',
   churn: 'Repeated crashes',
 }
 

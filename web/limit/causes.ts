@@ -89,6 +89,7 @@ function inWords(fault: PartFault): string | undefined {
   if (fault.kind === 'load') return undefined
   return {
     crash: 'takes … down',
+    rollout: 'replaces the copies of …',
     churn: 'takes … down again and again',
     partition: 'cuts … off',
     loss: 'loses calls to …',

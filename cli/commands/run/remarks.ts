@@ -4,6 +4,7 @@ import type { SingleRunStudy } from '../../../experiments/study/single-run.ts'
 import { loadLengthInRun } from '../../../experiments/checks/lint/load-length.ts'
 import { overloadsInRun } from '../../../experiments/checks/lint/system-rules.ts'
 import { ineffectiveInRun } from '../../../experiments/checks/lint/idle-rules.ts'
+import { hasServices } from '../../../models/contract/model/has-services.ts'
 import { warn } from '../../terminal/terminal.ts'
 
 /** Warns of what the runs remarked, such as a queue that kept growing. */
@@ -13,7 +14,10 @@ export function warnOfRemarks(records: readonly RunRecord[]): void {
 
 /** Warns of the parts that are known to be overloaded before any run. */
 export function warnOfOverloads(study: SingleRunStudy): void {
-  overloadsInRun(study).forEach((text) => warn(text))
+  const texts = overloadsInRun(study)
+  const rest = hasServices(study.model) && texts.length > 4 ? texts.splice(3) : []
+  texts.forEach((text) => warn(text))
+  if (rest.length > 0) warn(`There are ${rest.length} more overloads; meanwhile explain lists them all.`)
 }
 
 /** Warns of settings that have no effect, and of a load profile that does not match the run length. */

@@ -143,7 +143,14 @@ function nearestPoint(wanted: Values, points: readonly Values[]): string {
     const some = [...levels].slice(0, listed).join(', ')
     return `${name}=${level} is new (saved: ${some}${levels.size > listed ? ', ...' : ''})`
   }
-  return best!.names.map(difference).join('; ')
+  const followsDefault = (name: string): boolean => {
+    const shared = name.replace(/^\w+/, 'defaults.service')
+    return best!.names.includes(shared) && wanted[name] === wanted[shared]
+  }
+  return best!.names
+    .filter((name) => !followsDefault(name))
+    .map(difference)
+    .join('; ')
 }
 
 /** `0 to 3, 7`. */
