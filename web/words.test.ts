@@ -7,6 +7,7 @@ import { partKinds, system } from '../models/parts/index.ts'
 import { choiceInWords, isShare, metricLabel, parameterLabel, partLabel, valueInWords } from './words.ts'
 import { metricsOfModels, parametersOfModels } from './words/of-models.ts'
 import { metricsOfParts, parametersOfParts } from './words/of-parts.ts'
+import { entryOfKind } from './words/labels.ts'
 import { labelsIn } from './words/table.ts'
 import { meantBy, typedOf } from './words/values.ts'
 
@@ -86,7 +87,7 @@ describe('a label', () => {
     ] as const)
       for (const [name, kind] of kinds) {
         const [own, keys] = [labelsIn(table, name), Object.keys(kind[sort])]
-        const missing = keys.filter((key) => !own.has(key) && !labelsIn(table, 'any').has(key))
+        const missing = keys.filter((key) => entryOfKind(sort, name, key) === undefined)
         expect(missing.map((key) => `${name}.${key}`)).toEqual([])
         expect(keys).toEqual(expect.arrayContaining([...own.keys()]))
       }

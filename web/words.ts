@@ -33,7 +33,7 @@ const ofShare = /(^|: )(the |time-average |mean |overall |cache )*(fraction|shar
 /** Whether a metric is a share, which is shown in per cent. Other ratios, such as a slowdown, have the same unit and are none. */
 export function isShare(model: Model, name: string): boolean {
   const { unit, doc = '', proportion } = metricNamed(model.metrics, name) ?? {}
-  return unit === '1' && (proportion === true || ofShare.test(doc) || /(success|utili[sz]ation)$/i.test(name))
+  return unit === '1' && (proportion === true || ofShare.test(doc) || /(success|cpuUsage|utili[sz]ation)$/i.test(name))
 }
 
 /** A value of a metric; a dash where nothing was observed. */

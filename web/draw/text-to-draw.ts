@@ -1,4 +1,5 @@
 import { Document, isPair, isScalar, parse, visit } from 'yaml'
+import { withoutUnused } from '../../experiments/study/read-free-factors.ts'
 import { isJson, textInLink } from '../../experiments/study/study-link.ts'
 import type { Model } from '../../models/definition.ts'
 import type { Content } from '../catalogue.ts'
@@ -16,7 +17,10 @@ export async function textToDraw(origin: string, content: Content, model: Model)
   const { fix = {}, vary = {} } = content
   // A factor such as `intensity` has no part in which its present value could stand, so the study is reduced to this setting.
   if (Object.keys(vary).some((name) => !name.includes('.') && Object.hasOwn(fix, name)))
-    return textOf({ ...oneSetting(content), ...(content.lesson && { lesson: content.lesson }) }, model)
+    return textOf(
+      { ...withoutUnused(oneSetting(content), model.free), ...(content.lesson && { lesson: content.lesson }) },
+      model,
+    )
   const text = (await files[`../../experiments/studies/${origin.slice(1)}.yaml`]?.()) ?? textInLink(origin)
   if (text === undefined || isJson(text)) return textOf(content, model)
   return withSetting(text, content)

@@ -45,6 +45,11 @@ export const listed = (words: readonly string[]): string => new Intl.ListFormat(
 
 /** What the table has for a parameter or metric of a kind of part, as it is written there. */
 export function entryOfKind(sort: Sort, kind: string, key: string): string | undefined {
+  // The client of a service is made of these.
+  if (key.startsWith('client.'))
+    return ['retry', 'balancer', 'remote'].flatMap(
+      (one) => entryOfKind(sort, one, key.slice('client.'.length)) ?? [],
+    )[0]
   const table = ofParts[sort]
   return labelsIn(table, isCodeKind(kind) ? 'code' : kind).get(key) ?? labelsIn(table, 'any').get(key)
 }
@@ -68,8 +73,9 @@ function ofSystem(model: Model, sort: Sort, name: string, unit: string): Label {
   const [path, key] = ofPart(name)
   const [called = '', ...classes] = path.split('.')
   const given = model.system!.parts[called]
+  const ofService = classes.at(-1) === 'client' ? `client.${key}` : key
   if (given === undefined && called === 'defaults') {
-    const [words = ''] = (entryOfKind(sort, 'service', key) ?? labelOfName(key, unit)).split('|')
+    const [words = ''] = (entryOfKind(sort, 'service', ofService) ?? labelOfName(key, unit)).split('|')
     return { words: withCapital(words.replace('~', '')), about: ['default of services', ...classes.slice(1)] }
   }
   if (given === undefined)
@@ -80,7 +86,7 @@ function ofSystem(model: Model, sort: Sort, name: string, unit: string): Label {
   // An autoscaler counts the copies of another part.
   const copied = sort === 'parameters' ? called : given['scales']
   if (key === 'copies' && typeof copied === 'string') return { words: copiesOf(nameInWords(copied)), about, part }
-  const entry = entryOfKind(sort, given.part, key)
+  const entry = entryOfKind(sort, given.part, given.part === 'service' ? ofService : key)
   if (entry === undefined) {
     const words = labelOfName(key, unit)
     // A further percentile is named as the one that the part declares.

@@ -14,7 +14,7 @@ export const parametersOfParts: Table = {
     backoffFactor: Back-off multiplier; backoffCap: Maximum back-off; failsOpen: ~fails open
     promptTokens: Prompt tokens|# prompt tokens; outputTokens: Output tokens|# output tokens
     prefixTokens: Shared prefix tokens; maxOutputTokens: Maximum output tokens
-    cpu: ~CPU limit; cpuPeriod: ~CPU period`,
+    cpu: ~CPU limit; cpuPeriod: ~CPU period; cores: ~cores; delay: ~delay`,
   agents: `agents: Agents; tasks: Tasks per agent; think: Pause between tasks; rampUp: Ramp-up time
     rate: Tasks per second; turns: Turns per task|# turns; promptTokens: Tokens in the first prompt
     parallelCalls: Parallel calls per turn; toolCalls: Tool calls per turn; toolTime: Duration of a tool call
@@ -101,6 +101,7 @@ export const parametersOfParts: Table = {
     timeoutCost: Tokens per time-out; retryAfter: Honour retry-after; maxRetryAfter: Longest retry-after
     retryAfterIsMinimum: Retry-after is a minimum`,
   sessions: `rate: Sessions per second; requests: Requests per session`,
+  service: `threads: ~threads; notReadyAfter: Time until a dead copy is out of rotation`,
   station: `servers: ~servers|# servers; holds: Blocking calls; blocks: Blocking after service
     crowding: Slowdown per job present; workPerItem: Service time per batch item; maxServers: Maximum pool size
     keepAlive: Keep-alive time`,
@@ -112,6 +113,7 @@ export const metricsOfParts: Table = {
     p99Latency: 99th percentile of latency; unfinished: Requests in flight; calls: ~calls per second
     utilisation: ~utilisation; queueLength: ~queue length; meanWait: ~waiting time; meanTime: ~response time
     failed: ~failure rate; refused: ~rejection rate; busiest: ~utilisation, busiest copy; recovery: ~recovery time
+    cpuUsage: ~CPU usage; throttled: ~share of throttled periods; cpuWait: ~wait for the CPU; throttledWait: ~time throttled
     timedOut: Time-out rate; meanFirstToken: Mean time to first token
     p99FirstToken: 99th percentile of time to first token`,
   agents: `taskSuccess: Share of tasks that finish; failedTasks: Failed tasks; unfinishedTasks: Unfinished tasks
@@ -147,6 +149,6 @@ export const metricsOfParts: Table = {
     failedReads: Share of failed reads; failedWrites: Share of failed writes`,
   retry: `tries: Mean attempts per request; wasted: Late answers per second; gaveUp: Share of requests given up`,
   sessions: `sessions: Active sessions; meanSession: Mean session length`,
-  service: `cpuUsage: ~CPU usage; throttled: ~share of throttled periods; working: ~utilisation by own work`,
+  service: `working: ~utilisation by own work`,
   station: `working: ~CPU utilisation; poolSize: ~pool size`,
 }
