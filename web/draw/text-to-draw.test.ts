@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { parse } from 'yaml'
+import { hasServiceKeys } from '../../models/contract/model/has-services.ts'
 import { resolveParameters } from '../../models/contract/model/resolve.ts'
 import type { Content } from '../catalogue.ts'
 import { studyOfText } from '../runs/library.ts'
@@ -21,7 +22,8 @@ const valuesOf = ({ study }: Setting): object => resolveParameters(study.model, 
 it.each(names)('%s is drawn with the setting of its page, as a sound file', async (name) => {
   const given = await openingOf(parse(fileOf(name)) as Content)
   const shown = await settingOf(withChanges(given, given.lesson?.set ?? {}))
-  if (shown.study.description.parts === undefined) return
+  // The page offers no drawing of these.
+  if (shown.study.description.parts === undefined || hasServiceKeys(shown.study.model)) return
   const text = await textToDraw(`#${name}`, shown.content, shown.study.model)
   expect(valuesOf(await settingOf(parse(text)))).toEqual(valuesOf(shown))
   await expect(studyOfText(name, text)).resolves.toBeDefined()
