@@ -29,7 +29,8 @@ export function readFactor(place: Place, parameter: Parameter, spans: boolean): 
     return { name: place.key, parameter, levels }
   }
   const given = typeof written === 'string' ? fromText(written) : written
-  if (typeof given === 'object' && given !== null) return expanded(place, parameter, place.key.endsWith('.cpu') ? inCores(given) : { ...given }, spans)
+  if (typeof given === 'object' && given !== null)
+    return expanded(place, parameter, place.key.endsWith('.cpu') ? inCores(given) : { ...given }, spans)
   const meant = typeof written === 'string' ? rangeMeant(written) : undefined
   if (meant !== undefined) throw place.wrong(`write ${meant}`)
   throw place.wrong(`expected ${forms}${given === null ? '' : '. A parameter with one value belongs under "fix"'}`)
@@ -38,7 +39,9 @@ export function readFactor(place: Place, parameter: Parameter, spans: boolean): 
 /** A range of CPU limits may mix millicores and cores: `100m..1 step 50m`. */
 function inCores(range: object): Record<string, unknown> {
   const converted = (text: string): string => text.replaceAll(/(?<=\d)m\b/g, 'e-3')
-  return Object.fromEntries(Object.entries(range).map(([key, one]) => [key, typeof one === 'string' ? converted(one) : one]))
+  return Object.fromEntries(
+    Object.entries(range).map(([key, one]) => [key, typeof one === 'string' ? converted(one) : one]),
+  )
 }
 
 /** Of the levels [10ms, 20] the second is 20 s, which may not be meant. */

@@ -87,7 +87,8 @@ export class Objective implements Condition {
     if (soFar !== undefined) return error
     const keepsUp = (part: string): boolean =>
       // The queue length leaves out the jobs that share a CPU.
-      !responses[`${part}.cpuUsage`] && Object.entries(keepingUp).every(([metric, most]) => (responses[`${part}.${metric}`] ?? Infinity) < most)
+      !responses[`${part}.cpuUsage`] &&
+      Object.entries(keepingUp).every(([metric, most]) => (responses[`${part}.${metric}`] ?? Infinity) < most)
     return remarks.find(
       ({ kind, subject }) =>
         this.dependsOn(subject) && (kind === 'unstable' || (kind === 'censored' && !keepsUp(subject))),

@@ -37,6 +37,14 @@ const counter = (servers: number): string => `
 `
 
 describe('a plan', () => {
+  it('raises a CPU limit that throttles a single request, which more copies would not help', async () => {
+    const shop = `
+  clients: { part: open-clients, rate: 0.2/s, calls: web }
+  web: { part: service, work: 28ms, cpu: 200m }`
+    const { enough } = await planOf(shop, { until: 'clients.meanLatency <= 35ms' })
+    expect(enough[0]!.sizes).toEqual({ 'web.cpu': 0.3 })
+  })
+
   it('keeps the planned load where the study derives the rate from a size', async () => {
     const byLoad = `${counter(2)}vary: { load: [0.5, 0.8] }\nderive: { clients.rate: load * desk.servers * 10 }`
     const { enough } = await planOf(byLoad, { load: { by: 3 }, until: 'clients.meanLatency <= 0.2' })

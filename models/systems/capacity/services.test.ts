@@ -10,24 +10,39 @@ import { traffic } from './traffic.ts'
 
 const clients = (rate: number, calls: string) => ({ part: 'open-clients', rate, calls })
 const service = (keys: object) => ({ part: 'service', work: '10ms', ...keys })
-const mix = { part: 'open-clients', rate: 10, class: 'get 75%, list 25%', calls: ['get', 'list'].map((one) => ({ to: `web.${one}`, class: one })) }
+const mix = {
+  part: 'open-clients',
+  rate: 10,
+  class: 'get 75%, list 25%',
+  calls: ['get', 'list'].map((one) => ({ to: `web.${one}`, class: one })),
+}
 
 function analysed(parts: System['parts'], more: Partial<System> = {}) {
   const model = system({ name: 'test/services', title: 'Services', parts, ...more })
   const { values, resolved } = resolveParameters(model, {})
   const demands = traffic(flowsOf(model, resolved), resolved)()
   return {
-    model, values, resolved,
+    model,
+    values,
+    resolved,
     of: (name: string) => demands.find(({ part }) => part === name)!,
     warnings: model.overloads!(resolved, 300).map((one) => describeOverload(one, values)),
   }
 }
 
 describe('the traffic equations by endpoint', () => {
-  const endpoints = { get: { work: '2ms', delay: '1s' }, list: { work: '10ms', calls: { to: 'db', times: 'poisson(4)' } } }
+  const endpoints = {
+    get: { work: '2ms', delay: '1s' },
+    list: { work: '10ms', calls: { to: 'db', times: 'poisson(4)' } },
+  }
 
   it('weigh work and calls by the mix, also through a part that passes the endpoint on', () => {
-    const { of } = analysed({ mix, web: { part: 'retry', calls: 'app' }, app: service({ cpu: '200m', endpoints }), db: service({}) })
+    const { of } = analysed({
+      mix,
+      web: { part: 'retry', calls: 'app' },
+      app: service({ cpu: '200m', endpoints }),
+      db: service({}),
+    })
     expect(of('app').capacity).toBeCloseTo(0.2 / 0.004)
     expect(of('db')).toMatchObject({ wanted: 10, capacity: Infinity })
   })
@@ -44,7 +59,10 @@ describe('the traffic equations by endpoint', () => {
       web: service({ threads: 2, pools: { db: 1 }, client: { latency: '1ms' }, calls }),
       db: service({ endpoints: { fast: { work: '3ms' }, slow: { work: '8ms', delay: '10ms' } } }),
     })
-    expect(of('web').limits).toMatchObject([{ parameter: 'pools.db', time: expect.closeTo(0.05, 9) }, { parameter: 'threads', time: expect.closeTo(0.055, 9) }])
+    expect(of('web').limits).toMatchObject([
+      { parameter: 'pools.db', time: expect.closeTo(0.05, 9) },
+      { parameter: 'threads', time: expect.closeTo(0.055, 9) },
+    ])
   })
 
   it('count no calls after one that usually times out, unless it is optional', () => {
@@ -57,25 +75,38 @@ describe('the traffic equations by endpoint', () => {
 
   it('follow the mix when one of two clients sends more', () => {
     const web = service({ cores: 1, endpoints: { get: { work: '1ms' }, list: { work: '100ms' } } })
-    const under = (part: string) => analysed({ a: clients(50, 'web.get'), b: clients(5, 'web.list'), web }, { faults: [{ kind: 'load', part, by: 3, at: 10 }] }).warnings.length
+    const under = (part: string) =>
+      analysed(
+        { a: clients(50, 'web.get'), b: clients(5, 'web.list'), web },
+        { faults: [{ kind: 'load', part, by: 3, at: 10 }] },
+      ).warnings.length
     expect(['a', 'b'].map(under)).toEqual([0, 1])
   })
 })
 
 describe('an overloaded CPU', () => {
   it('needs spare copies for a lost zone, once its copies are not ready', () => {
-    const during = (lasts: number) => analysed({ users: clients(75, 'web'), web: service({ copies: 3, cpu: '300m' }) },
-      { zones: { names: ['a', 'b', 'c'] }, faults: [{ kind: 'crash', zone: 'a', at: 10, for: lasts }] }).warnings
+    const during = (lasts: number) =>
+      analysed(
+        { users: clients(75, 'web'), web: service({ copies: 3, cpu: '300m' }) },
+        { zones: { names: ['a', 'b', 'c'] }, faults: [{ kind: 'crash', zone: 'a', at: 10, for: lasts }] },
+      ).warnings
     // 0.75 cores at 80 % need 4 copies, and zone a has 2 of 5 or 6.
-    expect(during(60)).toEqual(['web is overloaded from 40s to 70s: 75/s arrive, and it handles 60/s (copies: 3, cpu: 300m) with 1 of 3 copies down, a load of 125 % on the others. web.cpu=500m or web.copies=6 would be enough.'])
+    expect(during(60)).toEqual([
+      'web is overloaded from 40s to 70s: 75/s arrive, and it handles 60/s (copies: 3, cpu: 300m) with 1 of 3 copies down, a load of 125 % on the others. web.cpu=500m or web.copies=6 would be enough.',
+    ])
     expect(during(20)).toEqual([])
   })
 
   it('shows in a run where the equations do not reach', () => {
     const subjects = (rate: number) => {
-      const { model, warnings } = analysed({ users: clients(rate, 'guard'), guard: { part: 'bulkhead', size: 10_000, wait: 0, calls: 'web' }, web: service({ cpu: '200m' }) })
+      const { model, warnings } = analysed({
+        users: clients(rate, 'guard'),
+        guard: { part: 'bulkhead', size: 10_000, wait: 0, calls: 'web' },
+        web: service({ cpu: '200m' }),
+      })
       expect(warnings).toEqual([])
-      const { remarks = [] } = simulate(model, { warmUp: 0, horizon: 30 })
+      const { remarks = [] } = simulate(model, { parameters: {}, seed: 'cpu', replication: 0, warmUp: 0, horizon: 30 })
       return remarks.flatMap(({ kind, subject }) => (kind === 'censored' ? subject : []))
     }
     expect([12, 30].map(subjects)).toEqual([[], ['web']])
@@ -83,7 +114,13 @@ describe('an overloaded CPU', () => {
 })
 
 it('the formulas give a mix of plain stations no latency, and no bound by its rare call', () => {
-  const users = { ...mix, calls: [{ to: 'a', class: 'get' }, { to: 'b', class: 'list' }] }
+  const users = {
+    ...mix,
+    calls: [
+      { to: 'a', class: 'get' },
+      { to: 'b', class: 'list' },
+    ],
+  }
   const { model, resolved } = analysed({ users, a: { part: 'station' }, b: { part: 'station', work: '200ms' } })
   const { values, bounds } = solveSystem(model, resolved)!
   expect([values, bounds['users.throughput']!.value]).toEqual([{}, 10])
@@ -91,7 +128,10 @@ it('the formulas give a mix of plain stations no latency, and no bound by its ra
 
 it('a default is reported once, and only if it has no effect in any service', () => {
   const names = (keys: object) => {
-    const { model, values } = analysed({ users: clients(1, 'web'), web: service({ calls: 'db' }), db: service(keys) }, { defaults: { service: { queueLimit: 5 } } })
+    const { model, values } = analysed(
+      { users: clients(1, 'web'), web: service({ calls: 'db' }), db: service(keys) },
+      { defaults: { service: { queueLimit: 5 } } },
+    )
     return idleSettings(model, [values]).map(({ name }) => name)
   }
   expect([{}, { threads: 4 }].map(names)).toEqual([['defaults.service.queueLimit'], []])

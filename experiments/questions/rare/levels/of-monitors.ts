@@ -34,6 +34,8 @@ export function ofMonitors(built: Built): Quantity[] {
   )
   return [...groups].flatMap(([group, { monitor, isCopy }]) => {
     if (neverRejected.has(monitor)) return []
+    // Jobs share a CPU without a queue, so its busy cores do not count them.
+    if (/\.CPU\.(?:queue|wait)$/.test(group) && groups.has(group.replace(/\w+$/, 'periods'))) return []
     const all = group.endsWith('.queue') && monitor instanceof TimeWeighted ? ofQueue(built, group, groups) : []
     const isPooled = !isCopy && monitor.name !== group
     const own = ofMonitor(group, kindOf(monitor), isPooled)
