@@ -106,7 +106,7 @@ describe('an overloaded CPU', () => {
         web: service({ cpu: '200m' }),
       })
       expect(warnings).toEqual([])
-      const { remarks = [] } = simulate(model, { warmUp: 0, horizon: 30 })
+      const { remarks = [] } = simulate(model, { parameters: {}, seed: 'cpu', replication: 0, warmUp: 0, horizon: 30 })
       return remarks.flatMap(({ kind, subject }) => (kind === 'censored' ? subject : []))
     }
     expect([12, 30].map(subjects)).toEqual([[], ['web']])
