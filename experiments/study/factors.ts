@@ -30,7 +30,12 @@ export function readFactor(place: Place, parameter: Parameter, spans: boolean): 
   }
   const given = typeof written === 'string' ? fromText(written) : written
   if (typeof given === 'object' && given !== null)
-    return expanded(place, parameter, place.key.endsWith('.cpu') ? inCores(given) : { ...given }, spans)
+    return expanded(
+      place,
+      parameter,
+      place.key.endsWith('.cpu') && parameter.unit === 'cores' ? inCores(given) : { ...given },
+      spans,
+    )
   const meant = typeof written === 'string' ? rangeMeant(written) : undefined
   if (meant !== undefined) throw place.wrong(`write ${meant}`)
   throw place.wrong(`expected ${forms}${given === null ? '' : '. A parameter with one value belongs under "fix"'}`)

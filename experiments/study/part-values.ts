@@ -1,6 +1,5 @@
 import { isCodeKind } from '../../models/contract/model/description.ts'
 import { isMap, type Place, showGiven } from './place.ts'
-import type { StudyContent } from './schema.ts'
 
 /** Reads each entry of a map in a system. @param expected what it has to be, for the error */
 export function readMap<T>(place: Place, expected: string, read: (entry: Place) => T): Record<string, T> {
@@ -18,7 +17,7 @@ export const withArticle = (kind: string): string =>
   isCodeKind(kind) ? 'a box of code' : `${/^[aeiou]/.test(kind) ? 'an' : 'a'} ${kind}`
 
 /** Where a system sets a parameter such as `web.work` or `web.batch.work`; undefined if it does not. */
-export function placeInSystem(system: StudyContent['system'], parameter: string): string[] | undefined {
+export function placeInSystem(system: unknown, parameter: string): string[] | undefined {
   const [part = '', ...rest] = parameter.split('.')
   const keys = [[], ['byClass'], ['endpoints']]
     .map((group) => [part, ...group, ...rest])

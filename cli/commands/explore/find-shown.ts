@@ -187,6 +187,6 @@ function contentOf(model: Model, study: Study | undefined, values: Values, run: 
     }),
   )
   if (study === undefined) return { title: model.title, model: model.name, fix, run }
-  const { title, question, system, faults, measure } = study.content
-  return { title, question, system, faults, fix, run, measure }
+  const { title, question, zones, defaults, system, faults, measure } = study.content
+  return { title, question, zones, defaults, system, faults, fix, run, measure }
 }

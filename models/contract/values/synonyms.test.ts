@@ -10,7 +10,7 @@ it("finds our name for another product's word, in any spelling and behind the na
 
 it.each([
   ['part: station, threads: 4', '"threads" is called "servers" here.'],
-  ['part: station, cores: 4', '"cores" is called "servers" here.'],
+  ['part: station, workers: 4', '"workers" is called "servers" here.'],
   ['part: station, instances: 4', '"instances" is called "copies" here.'],
   ['part: connection-pool', '"connection-pool" is called "bulkhead" here.'],
   ['part: bulkhead, poolSize: 4', '"poolSize" is called "size" here.'],

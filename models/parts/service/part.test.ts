@@ -40,7 +40,7 @@ describe('a service without the new keys', () => {
       { faults },
     )
     for (const name of ['users.meanLatency', 'users.p99Latency', 'users.success', 'web.meanWait', 'store.utilisation'])
-      expect(short.responses[name], name).toBe(long.responses[name])
+      expect(short.responses[name]).toBe(long.responses[name])
     expect(short.responses['web.client.tries']).toBe(long.responses['retry.tries'])
     expect(short.responses['web.pools.store.meanWait']).toBe(long.responses['pool.meanWait'])
     expect(short.responses['web.client.tries']).toBeGreaterThan(1.1)

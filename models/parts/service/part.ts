@@ -113,11 +113,11 @@ function declare(given: PartOf): Partial<PartKind> {
   return {
     ...declareEndpoints(given, {
       parameters: { ...ownParameters, ...ofClient, ...Object.fromEntries(pools.map((key) => [key, poolSize])) },
-      metrics: Object.assign(
-        { ...metrics },
-        countsTries && prefixed('client', clientMetrics),
-        ...pools.map((key) => prefixed(key, poolMetrics)),
-      ),
+      metrics: {
+        ...metrics,
+        ...(countsTries && prefixed('client', clientMetrics)),
+        ...Object.fromEntries(pools.flatMap((key) => Object.entries(prefixed(key, poolMetrics)))),
+      },
     }),
     signs: { ...cpuSigns, ...(countsTries && { 'client.tries': { timesUsual: 1.3, says: 'retries increase' } }) },
     check(p) {

@@ -78,7 +78,7 @@ class Several implements Service {
       if (count !== undefined) {
         // Random rounding keeps the mean of a continuous distribution.
         const drawn = Math.floor(count.sample(this.stream) + this.stream.uniform01())
-        if (drawn > 0) made = [...made, { ...branches[i]!, times: drawn }]
+        if (drawn > 0) made = made.concat({ ...branches[i]!, times: drawn })
       } else if (times > 0) made = made === firsts[i] ? firsts[i + 1]! : [...made, branches[i]!]
     }
     return made

@@ -54,7 +54,7 @@ export class Deployment {
     this.current?.onEnd()
     for (const event of this.starting) this.sim.cancel(event)
     this.starting.clear()
-    this.old.push(...this.fresh.toReversed())
+    this.old = this.old.concat(this.fresh.toReversed())
     this.fresh = []
     this.current = { ...rolloutDefaults, ...rollout, ...effects }
     this.reconcile()

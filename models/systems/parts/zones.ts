@@ -3,6 +3,7 @@ import type { PartOf, System } from '../../contract/model/description.ts'
 import type { Values } from '../../contract/model/load.ts'
 import { choice, type Parameters } from '../../contract/parameters/parameter.ts'
 import { times } from '../../contract/parameters/quantities.ts'
+import { smallest } from '../../contract/values/extremes.ts'
 import { FaultGate } from '../calls/fault-gate.ts'
 import type { Service } from '../calls/service.ts'
 import { isReplaced } from './rollout.ts'
@@ -58,7 +59,7 @@ export function placeCopy<T extends object>(
     const there = present.filter((copy) => zoneOf(copy) === zone && !isReplaced(copy))
     return there.length > 0 && !there.some(FaultGate.isUp) ? Infinity : there.length
   })
-  const zone = zones[counts.indexOf(Math.min(...counts))]!
+  const zone = zones[counts.indexOf(smallest(counts))]!
   const copy = make({ zone, latency: p['zones.latency'] as Law, prefersLocal: p['zones.routing'] === 'local' })
   zonesOfCopies.set(copy, zone)
   return copy
