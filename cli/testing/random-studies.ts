@@ -11,6 +11,8 @@ export const keys = {
     web: { part: 'station', servers: 2, work: '1ms', calls: 'db' },
     db: { part: 'station', servers: 'unlimited', work: '1ms' },
   })),
+  defaults: fc.record({ service: fc.record({ work: time(1, 3) }) }),
+  zones: fc.record({ names: fc.constant(['a', 'b']), latency: time(1, 3) }),
   fix: fc.record({ 'web.work': time(5, 20) }),
   derive: fc
     .integer({ min: 1, max: 3 })
@@ -44,5 +46,7 @@ export const randomStudies = fc
   )
   .map(([top, run, left]) => {
     const kept = (map: object): object => Object.fromEntries(Object.entries(map).filter(([key]) => !left.includes(key)))
-    return { title: 'Random', ...kept(top), run: kept(run) }
+    const service = { db: { ...top.system.db, calls: 'disk' }, disk: { part: 'service', copies: 2 } }
+    const system = { ...top.system, ...(!left.includes('defaults') && service) }
+    return { title: 'Random', ...kept(top), system, run: kept(run) }
   })

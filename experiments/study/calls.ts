@@ -1,4 +1,5 @@
-import { countLaw, type PartOf, type StepOf, targetOf } from '../../models/contract/model/description.ts'
+import { type PartOf, type StepOf, targetOf } from '../../models/contract/model/description.ts'
+import { countLaw } from '../../models/contract/model/flat-calls.ts'
 import { classMix } from '../../models/contract/parameters/class-mix.ts'
 import { duration } from '../../models/contract/parameters/quantities.ts'
 import { parseQuantity } from '../../models/contract/values/quantity.ts'

@@ -75,7 +75,7 @@ export function wire(
     const place = (copy: object, present: () => readonly Service[]): PartInstance =>
       part.zones.length === 0
         ? audited(kind.make(sim, { ...options, ...copy }))
-        : placeCopy(part.zones, present(), p, (placement) =>
+        : placeCopy(sim, part, present(), p, (placement) =>
             audited(kind.make(sim, { ...options, ...copy, ...(isService(kind) && { placement }) })),
           )
     if (given.copies === undefined) return place({}, () => [])

@@ -2,7 +2,6 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { hasServiceKeys } from '../../models/contract/model/has-services.ts'
 import { resolveParameters } from '../../models/contract/model/resolve.ts'
 import type { Content } from '../catalogue.ts'
 import { studyOfText } from '../runs/library.ts'
@@ -17,13 +16,18 @@ const names = ['systems', 'parts'].flatMap((area) =>
   readdirSync(join(folder, area)).flatMap((file) => (file.endsWith('.yaml') ? `${area}/${file.slice(0, -5)}` : [])),
 )
 
-const valuesOf = ({ study }: Setting): object => resolveParameters(study.model, study.points[0]!).values
+/** A drawing has the values that a free factor gave, and no longer that factor. */
+const valuesOf = ({ study: { model, points } }: Setting): object =>
+  Object.fromEntries(
+    Object.entries(resolveParameters(model, points[0]!).values).filter(
+      ([key]) => !model.free?.some(({ name }) => name === key),
+    ),
+  )
 
 it.each(names)('%s is drawn with the setting of its page, as a sound file', async (name) => {
   const given = await openingOf(parse(fileOf(name)) as Content)
   const shown = await settingOf(withChanges(given, given.lesson?.set ?? {}))
-  // The page offers no drawing of these.
-  if (shown.study.description.parts === undefined || hasServiceKeys(shown.study.model)) return
+  if (shown.study.description.parts === undefined) return
   const text = await textToDraw(`#${name}`, shown.content, shown.study.model)
   expect(valuesOf(await settingOf(parse(text)))).toEqual(valuesOf(shown))
   await expect(studyOfText(name, text)).resolves.toBeDefined()

@@ -26,8 +26,9 @@ it('a parameter that came after the published results stands under "added", so t
   for (const { model, parts, parameters } of studies) {
     const known = new Set(parameters.map(({ name }) => name))
     if (parts === undefined) for (const name of undeclared(await loadModel(model), known)) found.add(`${model} ${name}`)
-    for (const { name: called, kind } of parts ?? []) {
-      const part = { ...partKinds.get(kind)!, added: addedTo(partKinds.get(kind)!) }
+    for (const { name: called, kind, calls } of parts ?? []) {
+      const declared = partKinds.get(kind)!.declare?.({ part: kind, calls })
+      const part = { ...partKinds.get(kind)!, ...declared, added: addedTo(partKinds.get(kind)!) }
       for (const name of undeclared(part, known, `${called}.`)) found.add(`part ${kind} ${name}`)
     }
   }

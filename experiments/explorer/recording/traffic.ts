@@ -1,5 +1,6 @@
 import type { ProcessBody } from '../../../engine/index.ts'
-import { callsOf, type System } from '../../../models/contract/model/description.ts'
+import type { System } from '../../../models/contract/model/description.ts'
+import { callsOf } from '../../../models/contract/model/flat-calls.ts'
 import type { Job } from '../../../models/systems/calls/job.ts'
 import { poolOf } from '../../../models/systems/calls/seen.ts'
 import { Occupied, type Outcome, type Service } from '../../../models/systems/calls/service.ts'

@@ -1,6 +1,6 @@
 import type { Condition, Range } from '../../../analysis/judge.ts'
 import type { MetricDescription, RunRecord } from '../../../analysis/record.ts'
-import { callsOf } from '../../../models/contract/model/description.ts'
+import { callsOf } from '../../../models/contract/model/flat-calls.ts'
 import { metricNamed } from '../../../models/contract/metrics/percentiles.ts'
 import { parseQuantity } from '../../../models/contract/values/quantity.ts'
 import { caught, ValueProblem } from '../../../models/contract/values/value-problem.ts'

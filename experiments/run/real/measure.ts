@@ -1,6 +1,7 @@
 import { largest } from '../../../analysis/extremes.ts'
 import { type ProcessBody, Simulation, timedOut } from '../../../engine/index.ts'
-import { callsOf, isCodeKind, type System } from '../../../models/contract/model/description.ts'
+import { isCodeKind, type System } from '../../../models/contract/model/description.ts'
+import { callsOf } from '../../../models/contract/model/flat-calls.ts'
 import { Job } from '../../../models/systems/calls/job.ts'
 import type { Outcome, Service } from '../../../models/systems/calls/service.ts'
 import { closeRun, remarksOfParts } from '../../../models/contract/metrics/run-end.ts'

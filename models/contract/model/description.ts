@@ -1,8 +1,6 @@
-import { type Law, parseLaw } from '../../../engine/index.ts'
 import type { FaultList } from '../faults/part-faults.ts'
 import type { PlainValue } from '../parameters/parameter.ts'
 import type { RunLength } from '../run-length/run-length.ts'
-import { parseQuantity } from '../values/quantity.ts'
 
 /** A call in a system: the name of a part, optionally with a repeat count and the fraction of jobs that make it. */
 export type CallOf =
@@ -67,47 +65,6 @@ export const stepsOf = ({ calls = [] }: Pick<EndpointOf, 'calls'>): readonly Ste
 
 /** The part and the endpoint in `catalog.get`. */
 export const targetOf = (name: string): [part: string, endpoint?: string] => name.split('.', 2) as [string, string?]
-
-/** The distribution of a `times` that is a text. */
-export const countLaw = (times: string): Law => parseLaw(times, (text) => parseQuantity(text, '1'))
-
-/** A call of a part. Its `times`, which is a mean, and its `share` include those of the groups around it. */
-export interface FlatCall extends Exclude<CallOf, string> {
-  /** The endpoint that it names. */
-  readonly endpoint?: string | undefined
-  /** The endpoint of the caller that makes it. */
-  readonly from?: string | undefined
-  readonly class?: string
-  /** The keys that lead to it within its part. */
-  readonly at: readonly (string | number)[]
-}
-
-/** All calls of a part and of its endpoints, without their groups and stages. */
-export function callsOf(part: PartOf): readonly FlatCall[] {
-  const ofEndpoints = Object.entries(endpointsOf(part)).flatMap(([from, { calls }]) =>
-    flatten(calls, { from, at: ['endpoints', from, 'calls'] }),
-  )
-  return [...flatten(part.calls, { at: ['calls'] }), ...ofEndpoints]
-}
-
-function flatten(calls: PartOf['calls'] = [], around: Omit<FlatCall, 'to'>): FlatCall[] {
-  return stepsOf({ calls }).flatMap((given, index) => {
-    const step = typeof given === 'string' ? { to: given } : given
-    const times = typeof step.times === 'string' ? countLaw(step.times).mean : step.times
-    const call = {
-      ...around,
-      ...(times !== undefined && { times: times * (around.times ?? 1) }),
-      ...(step.share !== undefined && { share: step.share * (around.share ?? 1) }),
-      ...(step.optional === true && { optional: true }),
-      ...(step.class !== undefined && { class: step.class }),
-      at: Array.isArray(calls) ? [...around.at, index] : around.at,
-    }
-    if ('calls' in step) return flatten(step.calls, { ...call, at: [...call.at, 'calls'] })
-    if ('together' in step) return flatten(step.together, { ...call, at: [...call.at, 'together'] })
-    const [to, endpoint] = targetOf(step.to)
-    return [{ ...call, to, endpoint }]
-  })
-}
 
 /** Whether a step is a `CallOf`, which `callsOf` describes in full: no group, count from a distribution, time-out or class. */
 export const isPlainStep = (step: StepOf): boolean =>

@@ -10,6 +10,8 @@ export type Scaled = Service & {
   readonly workers?: TimeWeighted | undefined
   /** Its utilisation, if that is not the fraction of busy servers. */
   readonly load?: TimeWeighted | undefined
+  /** Whether its `workers` include jobs that use no CPU; undefined for a plain station. */
+  readonly hasDelay?: boolean
   /** Its busy cores, and the most that it can use on average, if these are limited. */
   readonly cpu?: { readonly cores: { readonly busy: TimeWeighted }; readonly limit: number } | undefined
 }

@@ -42,12 +42,10 @@ export class Autoscaler {
     const p = readOptions(name, parameters, options, check)
     if (!(scales instanceof Copies)) throw new RangeError(`${name}.scales is missing: expected copies of a station.`)
     const { follows } = p
-    const isUnlimited = scales.members.some(
-      (copy) => 'cpu' in copy && copy.cpu === undefined && copy.servers.capacity === Infinity,
-    )
-    if (isUnlimited && follows !== 'backlog' && !(follows === 'queueLength' && p.pulls))
+    const limit = scales.members.map((copy) => missingLimit(copy, p)).find(Boolean)
+    if (limit !== undefined)
       throw new RangeError(
-        `${name}.follows is ${follows}, which is always 0 without a limit: give ${scales.name} one, such as cpu: 500m, or use follows: backlog.`,
+        `${name}.follows is ${follows}, which needs a limit: give ${scales.name} one, such as ${limit}, or use follows: backlog.`,
       )
     const queues = p.pulls ? (options.queues ?? []) : []
     const fleet = new Fleet(sim, name, scales, p.startUp)
@@ -98,6 +96,14 @@ export class Autoscaler {
     }
     this.starter?.copyIsUp()
   }
+}
+
+/** The key without which a service, or a station like one, does not have the metric that is followed. */
+function missingLimit({ hasDelay, cpu, servers }: Scaled, { follows, pulls }: Settings): string | undefined {
+  if (hasDelay === undefined || follows === 'backlog') return undefined
+  const isUnlimited = servers.capacity === Infinity
+  if (follows === 'queueLength') return isUnlimited && !pulls ? '50 threads' : undefined
+  return cpu === undefined && (isUnlimited || (follows === 'cpu' && hasDelay)) ? 'cpu: 500m' : undefined
 }
 
 const polls = { min: 0, pollingInterval: { not: 0 } }

@@ -40,6 +40,11 @@ export default [
     .with({ 'web.copies': 8, 'autoscaler.follows': 'working', 'autoscaler.target': 0.8 })
     .run({ warmUp: 200, horizon: 500, replications: 4 })
     .gives({ 'autoscaler.copies': 6, 'web.utilisation': 4.5 / 6 }),
+  claim('Scaling on CPU usage keeps it at or below its target.')
+    .from('Arithmetic: 4.5 busy cores over 70 % are 6.4 copies, rounded up')
+    .with({ 'web.copies': 8, 'autoscaler.follows': 'cpu', 'autoscaler.target': 0.7 })
+    .run({ warmUp: 200, horizon: 500, replications: 4 })
+    .gives({ 'autoscaler.copies': 7, 'web.utilisation': 4.5 / 7 }),
   claim('When the queues keep growing, scaling on queue length reaches the maximum number of copies.')
     .from('Arithmetic: 3 servers with a capacity of 300 jobs/s receive 450/s')
     .with({ 'autoscaler.follows': 'queueLength', 'autoscaler.target': 10, 'autoscaler.max': 3 })

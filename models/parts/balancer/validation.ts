@@ -42,6 +42,10 @@ export default [
     .with({ ...hundred, 'balancer.policy': 'best-of-2' })
     .run(short)
     .gives({ 'clients.meanLatency': 0.01 * bestOf(2, 0.9) }),
+  claim('Istio takes the better of two random choices.')
+    .with({ ...hundred, 'balancer.like': 'istio' })
+    .run(short)
+    .gives({ 'clients.meanLatency': 0.01 * bestOf(2, 0.9) }),
   claim('A third random choice gains less than the second.')
     .with({ ...hundred, 'balancer.policy': 'best-of-3' })
     .run(short)

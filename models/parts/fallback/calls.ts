@@ -1,4 +1,5 @@
-import { callsOf, type System, targetOf } from '../../contract/model/description.ts'
+import { type System, targetOf } from '../../contract/model/description.ts'
+import { callsOf } from '../../contract/model/flat-calls.ts'
 
 type Parts = System['parts']
 

@@ -65,6 +65,10 @@ const productClaims = [
     .from("Erlang's loss formula: a retry holds its slot for 12.5 ms of back-off and 10 ms of attempt")
     .with({ 'retry.like': 'envoy', ...failing(1) })
     .gives({ 'retry.tries': 2 - erlangB(3, 100 * 0.0225) }),
+  productClaim('Istio makes three attempts at a server that refuses connections.')
+    .from('The default retry policy of Istio: two retries on connect-failure')
+    .with({ 'retry.like': 'istio', 'remote.loss': 0, faults: '[{ kind: fail, part: server, share: 50%, with: down }]' })
+    .gives({ 'clients.success': 7 / 8, 'retry.tries': 7 / 4 }),
   productClaim('gRPC makes four attempts, and its jitter leaves the mean back-offs at 0.1, 0.2 and 0.4 s.')
     .from('gRPC proposal A6: the factor of the jitter is uniform from 0.8 to 1.2')
     .with({ 'retry.like': 'grpc', ...failing(0.5) })

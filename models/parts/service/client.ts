@@ -1,5 +1,6 @@
 import type { ProcessBody, Simulation } from '../../../engine/index.ts'
 import { Copies } from '../../systems/calls/copies.ts'
+import { FaultGate } from '../../systems/calls/fault-gate.ts'
 import { hop } from '../../systems/calls/hops.ts'
 import { poolOf, sharedBy } from '../../systems/calls/seen.ts'
 import type { Job } from '../../systems/calls/job.ts'
@@ -49,10 +50,10 @@ export class ReadyCopies implements Among {
     return this.copies.standIn
   }
 
-  /** A copy that was removed while the call was on the network has no servers left, so another takes the call. */
+  /** A copy that was removed while the call was on the network has no servers left, so the newest live one takes the call. */
   private deliver(copy: Service, job: Job): ProcessBody<Outcome> {
     const { members, standIn } = this.copies
-    const called = members.includes(copy) ? copy : (members[0] ?? standIn)
+    const called = members.includes(copy) ? copy : (members.findLast(FaultGate.isUp) ?? standIn)
     return called?.call(job) ?? answer(failure(copy.name, 'down'))
   }
 

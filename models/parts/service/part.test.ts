@@ -118,6 +118,15 @@ describe('a copy', () => {
     // 0.42 cores are 3.5 times 60 % of 200m.
     expect(run({ users: users('web', 105), web, scaler }, { warmUp: 90, horizon: 120 })['scaler.copies']).toBe(4)
   })
+
+  it.each([
+    ['cpu', { threads: 4, delay: '1s' }, 'cpu: 500m'],
+    ['utilisation', {}, 'cpu: 500m'],
+    ['queueLength', { cpu: '200m' }, '50 threads'],
+  ])('cannot be scaled on %s with %j', (follows, keys, advice) => {
+    const scaler = { part: 'autoscaler', scales: 'web', follows }
+    expect(() => run({ users: users('web'), web: service(keys), scaler })).toThrow(advice)
+  })
 })
 
 describe('defaults', () => {
@@ -154,6 +163,13 @@ describe('zones', () => {
     const later = run(parts, { zones: local, faults, warmUp: 5, horizon: 15 })
     expect([later['users.success'], later['users.meanLatency']]).toEqual([1, expect.closeTo(0.002, 4)])
     expect(run(parts, { zones: local, faults, warmUp: 16 })['users.meanLatency']).toBe(0)
+  })
+
+  it('get no copy from a rollout while they are lost', () => {
+    const faults =
+      '[{ kind: crash, part: db, zone: a, at: 0s }, { kind: rollout, part: db, startUp: 1s, maxUnavailable: 1 }]'
+    const db = { ...parts.db, notReadyAfter: 'unlimited' }
+    expect(run({ ...parts, db }, { zones, faults, warmUp: 5 })['users.success']).toBe(1)
   })
 
   it('stay equally filled through a rollout, which loses no call on the network', () => {

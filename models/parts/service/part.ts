@@ -7,7 +7,8 @@
  * @module
  */
 import type { EventHandle, Simulation } from '../../../engine/index.ts'
-import { callsOf, type PartOf } from '../../contract/model/description.ts'
+import type { PartOf } from '../../contract/model/description.ts'
+import { callsOf } from '../../contract/model/flat-calls.ts'
 import { poolOf } from '../../systems/calls/seen.ts'
 import type { Options } from '../../systems/parts/called-part.ts'
 import { ownOptions, readOptions } from '../../systems/parts/options.ts'

@@ -88,6 +88,10 @@ export class EndpointStation extends Station {
     }
   }
 
+  get hasDelay(): boolean {
+    return [this.usual, ...this.endpoints.values()].some(({ delay }) => delay !== undefined)
+  }
+
   override call(job: Job): ProcessBody<Outcome> {
     return new EndpointVisit(this, this.rules!, job, this.endpointOf(job)).wait
   }

@@ -1,5 +1,6 @@
 import type { Simulation } from '../../../engine/index.ts'
-import { countLaw, type StepOf, targetOf } from '../../contract/model/description.ts'
+import { type StepOf, targetOf } from '../../contract/model/description.ts'
+import { countLaw } from '../../contract/model/flat-calls.ts'
 import { parseQuantity } from '../../contract/values/quantity.ts'
 import { type CallContext, TimedCall } from './attempt.ts'
 import { type Branch, calledBy, type Calls } from './calls.ts'

@@ -1,5 +1,6 @@
 import { math } from '../../../engine/index.ts'
-import { countLaw, type EndpointOf, stepsOf } from '../../contract/model/description.ts'
+import { type EndpointOf, stepsOf } from '../../contract/model/description.ts'
+import { countLaw } from '../../contract/model/flat-calls.ts'
 import { largest } from '../../contract/values/extremes.ts'
 import { parseQuantity } from '../../contract/values/quantity.ts'
 

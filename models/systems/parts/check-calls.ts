@@ -1,4 +1,5 @@
-import { endpointsOf, type FlatCall, isCodeKind, isPlainStep, stepsOf } from '../../contract/model/description.ts'
+import { endpointsOf, isCodeKind, isPlainStep, stepsOf } from '../../contract/model/description.ts'
+import type { FlatCall } from '../../contract/model/flat-calls.ts'
 import type { Values } from '../../contract/model/load.ts'
 import type { ClassShare } from '../../contract/parameters/class-mix.ts'
 import { getOrInsert } from '../../contract/values/maps.ts'

@@ -1,5 +1,6 @@
 import type { ProcessBody, Simulation } from '../../../engine/index.ts'
-import { callsOf, type System } from '../../contract/model/description.ts'
+import type { System } from '../../contract/model/description.ts'
+import { callsOf } from '../../contract/model/flat-calls.ts'
 import { getOrInsert } from '../../contract/values/maps.ts'
 import { AbandonableCall } from '../calls/attempt.ts'
 import { Copies } from '../calls/copies.ts'

@@ -1,6 +1,5 @@
 import type { Parameters, PlainValue } from '../../contract/parameters/parameter.ts'
 import {
-  callsOf,
   type EndpointOf,
   endpointsOf,
   type StepOf,
@@ -9,6 +8,7 @@ import {
   type PartOf,
   type System,
 } from '../../contract/model/description.ts'
+import { callsOf } from '../../contract/model/flat-calls.ts'
 import { formatQuantity } from '../../contract/values/quantity.ts'
 
 /**

@@ -17,7 +17,7 @@ import { readFaults } from '../../contract/faults/read-faults.ts'
 import { getOrInsert } from '../../contract/values/maps.ts'
 import { Deployment, isReplaced } from './rollout.ts'
 import { spectatorOf } from './spectator.ts'
-import { zoneOf } from './zones.ts'
+import { lostZones, zoneOf } from './zones.ts'
 import { caught, placeText, ValueProblem } from '../../contract/values/value-problem.ts'
 import { Copies } from '../calls/copies.ts'
 import { type Called, FaultGate } from '../calls/fault-gate.ts'
@@ -93,10 +93,15 @@ export class Faults {
     if (at < sim.now) throw new RangeError(`A fault (${fault.kind}) at ${at} s: expected a time >= ${sim.now} s.`)
     const draws = sim.stream(`${label}.calls`)
     if (fault.kind === 'rollout') return this.rollOut(fault, at, draws)
+    const losesZones =
+      (fault.kind === 'crash' || fault.kind === 'partition') && fault.zones !== undefined && fault.pick === undefined
     const strike = (part: Faulty): (() => void) => {
+      const lost = losesZones ? lostZones(sim, part.name) : undefined
+      lost?.push(zoneOf(part)!)
       const undo = this.strike(part, fault, draws)
       const notifyEnd = spectatorOf(sim)?.fault?.(part.name, fault)
       return () => {
+        lost?.splice(lost.indexOf(zoneOf(part)!), 1)
         undo()
         notifyEnd?.()
       }

@@ -1,5 +1,6 @@
 import type { Idle } from '../../contract/parameters/dependencies.ts'
-import { callsOf, type PartOf } from '../../contract/model/description.ts'
+import type { PartOf } from '../../contract/model/description.ts'
+import { callsOf } from '../../contract/model/flat-calls.ts'
 import type { Values } from '../../contract/model/load.ts'
 import type { PartKind } from './part.ts'
 

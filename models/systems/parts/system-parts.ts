@@ -1,5 +1,6 @@
 import type { ClassShare } from '../../contract/parameters/class-mix.ts'
-import { callsOf, endpointsOf, type PartOf, type System } from '../../contract/model/description.ts'
+import { endpointsOf, type PartOf, type System } from '../../contract/model/description.ts'
+import { callsOf } from '../../contract/model/flat-calls.ts'
 import { defaultOf } from '../../contract/parameters/defaults.ts'
 import type { Metric } from '../../contract/metrics/metric.ts'
 import { integer, type Parameter, type PlainValue } from '../../contract/parameters/parameter.ts'

@@ -1,10 +1,10 @@
-import type { Law } from '../../../engine/index.ts'
+import type { Law, Simulation } from '../../../engine/index.ts'
 import type { PartOf, System } from '../../contract/model/description.ts'
 import type { Values } from '../../contract/model/load.ts'
 import { choice, type Parameters } from '../../contract/parameters/parameter.ts'
 import { times } from '../../contract/parameters/quantities.ts'
 import { smallest } from '../../contract/values/extremes.ts'
-import { FaultGate } from '../calls/fault-gate.ts'
+import { poolOf, sharedBy } from '../calls/seen.ts'
 import type { Service } from '../calls/service.ts'
 import { isReplaced } from './rollout.ts'
 
@@ -45,20 +45,23 @@ const zonesOfCopies = new WeakMap<object, string>()
 /** The zone of a copy, or of a part without copies; undefined if it is in none. */
 export const zoneOf = (copy: object): string | undefined => zonesOfCopies.get(copy)
 
-/**
- * Makes a copy in the first zone that has the fewest, so the initial copies are spread in turn. A zone whose copies are all down gets
- * none while there is another.
- */
+/** The zones that a part has lost to a crash or a partition, once for each copy that was struck there. */
+export const lostZones = (sim: Simulation, name: string): string[] =>
+  sharedBy(sim, `${poolOf(name)} lost zones`, () => [])
+
+/** Makes a copy in the first zone that has the fewest, so the initial copies are spread in turn. A lost zone gets none while there is another. */
 export function placeCopy<T extends object>(
-  zones: readonly string[],
+  sim: Simulation,
+  { name, zones }: { readonly name: string; readonly zones: readonly string[] },
   present: readonly Service[],
   p: Values,
   make: (placement: Placement) => T,
 ): T {
-  const counts = zones.map((zone) => {
-    const there = present.filter((copy) => zoneOf(copy) === zone && !isReplaced(copy))
-    return there.length > 0 && !there.some(FaultGate.isUp) ? Infinity : there.length
-  })
+  const counts = zones.map((zone) =>
+    lostZones(sim, name).includes(zone)
+      ? Infinity
+      : present.filter((copy) => zoneOf(copy) === zone && !isReplaced(copy)).length,
+  )
   const zone = zones[counts.indexOf(smallest(counts))]!
   const copy = make({ zone, latency: p['zones.latency'] as Law, prefersLocal: p['zones.routing'] === 'local' })
   zonesOfCopies.set(copy, zone)

@@ -1,0 +1,44 @@
+import { type Law, parseLaw } from '../../../engine/index.ts'
+import { parseQuantity } from '../values/quantity.ts'
+import { type CallOf, endpointsOf, type PartOf, stepsOf, targetOf } from './description.ts'
+
+/** The distribution of a `times` that is a text. */
+export const countLaw = (times: string): Law => parseLaw(times, (text) => parseQuantity(text, '1'))
+
+/** A call of a part. Its `times`, which is a mean, and its `share` include those of the groups around it. */
+export interface FlatCall extends Exclude<CallOf, string> {
+  /** The endpoint that it names. */
+  readonly endpoint?: string | undefined
+  /** The endpoint of the caller that makes it. */
+  readonly from?: string | undefined
+  readonly class?: string
+  /** The keys that lead to it within its part. */
+  readonly at: readonly (string | number)[]
+}
+
+/** All calls of a part and of its endpoints, without their groups and stages. */
+export function callsOf(part: PartOf): readonly FlatCall[] {
+  const ofEndpoints = Object.entries(endpointsOf(part)).flatMap(([from, { calls }]) =>
+    flatten(calls, { from, at: ['endpoints', from, 'calls'] }),
+  )
+  return [...flatten(part.calls, { at: ['calls'] }), ...ofEndpoints]
+}
+
+function flatten(calls: PartOf['calls'] = [], around: Omit<FlatCall, 'to'>): FlatCall[] {
+  return stepsOf({ calls }).flatMap((given, index) => {
+    const step = typeof given === 'string' ? { to: given } : given
+    const times = typeof step.times === 'string' ? countLaw(step.times).mean : step.times
+    const call = {
+      ...around,
+      ...(times !== undefined && { times: times * (around.times ?? 1) }),
+      ...(step.share !== undefined && { share: step.share * (around.share ?? 1) }),
+      ...(step.optional === true && { optional: true }),
+      ...(step.class !== undefined && { class: step.class }),
+      at: Array.isArray(calls) ? [...around.at, index] : around.at,
+    }
+    if ('calls' in step) return flatten(step.calls, { ...call, at: [...call.at, 'calls'] })
+    if ('together' in step) return flatten(step.together, { ...call, at: [...call.at, 'together'] })
+    const [to, endpoint] = targetOf(step.to)
+    return [{ ...call, to, endpoint }]
+  })
+}
