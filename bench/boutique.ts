@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parse } from '#csv-parse'
+import { parse as parseYaml } from 'yaml'
 import { median, sampleQuantile } from '../analysis/statistics/sample-quantile.ts'
 import { parseSketch, pooledQuantile, quantileOfRun, type Sketch } from '../analysis/statistics/sketch.ts'
 import { parseStudy } from '../experiments/study/files/load-study.ts'
@@ -25,12 +26,33 @@ const marks = {
 }
 const endpoints = Object.keys(marks)
 
-/** Each changes one assumption in the text of the study. */
+/** Divides the CPU time of two pods among their endpoints, in proportion to the median self time of their spans. */
+function byEndpoint(text: string): string {
+  const ofFrontend = { product: 5.12, cart: 5.05, home: 5.9, add: 1.74, setCurrency: 1.43, order: 4.11 }
+  // A page lists the currencies once, and its other calls convert a price.
+  const study = parseYaml(
+    text
+      .replaceAll(/(?<=calls: \[|product: .*\[catalog, |order: .*)currency\b/g, '$&.list')
+      .replaceAll(/currency(?=[,\]])/g, '$&.convert'),
+  )
+  const { frontend, currency } = study.system
+  for (const [name, mean] of Object.entries(ofFrontend)) frontend.endpoints[name].work = `exponential(${mean}ms)`
+  currency.endpoints = { list: { work: 'exponential(1.27ms)' }, convert: { work: 'exponential(4.97ms)' } }
+  delete frontend.work
+  delete currency.work
+  return JSON.stringify(study)
+}
+
+/** Each changes the text of the study. */
 const designs: { name: string; edit(text: string): string }[] = [
   { name: 'the example', edit: (text) => text },
   ...[2, 2.5, 3, 3.5].map((hop) => ({
     name: `hop of ${hop} ms`,
     edit: (text: string) => text.replace(/latency: [\d.]+/, `latency: ${hop}`),
+  })),
+  ...[1.56, 2.5, 3].map((hop) => ({
+    name: `work by endpoint, hop of ${hop} ms`,
+    edit: (text: string) => byEndpoint(text.replace('1.56', String(hop))),
   })),
   { name: 'one core everywhere', edit: (text) => text.replace('copies: 1', 'copies: 1, cores: 1') },
   { name: 'unlimited cores', edit: (text) => text.replaceAll(', cores: 1', '') },
