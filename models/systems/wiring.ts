@@ -81,7 +81,10 @@ export function wire(
     if (given.copies === undefined) return place({}, () => [])
     const all: Copies = new Copies(name, (copy) => {
       const only = given.only?.[Number(copy.slice(name.length + 1))]
-      return place({ ...only, name: copy }, () => all.members) as PartInstance & Service
+      const heirs = Object.entries(only === undefined ? {} : kind.parameters).flatMap(([key, { inherits = '' }]) =>
+        inherits in only! ? [[key, only![inherits]]] : [],
+      )
+      return place({ ...Object.fromEntries(heirs), ...only, name: copy }, () => all.members) as PartInstance & Service
     })
     for (let i = copiesOf(name, p); i > 0; i--) all.add()
     return all

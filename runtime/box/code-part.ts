@@ -20,6 +20,7 @@ import type { Job } from '../../models/systems/calls/job.ts'
 import { poolOf } from '../../models/systems/calls/seen.ts'
 import type { Outcome, Service } from '../../models/systems/calls/service.ts'
 import { EndpointStation } from '../../models/parts/station/endpoint-station.ts'
+import { Station } from '../../models/parts/station/station.ts'
 import type { CodeBundle } from '../bundle/bundle.ts'
 import type { AnswerTable } from '../network/answers.ts'
 import { EventLoop } from '../node/event-loop.ts'
@@ -46,156 +47,166 @@ export interface CodeBox {
 }
 
 /** One copy of a box: a station with one server, the event loop, which hands each job to the code when its work is done. */
-class CodeCopy extends EndpointStation {
-  private readonly code: CodeService
-  private readonly loop: EventLoop
-  private isLeaving = false
-  /** Requests that have left, and answers that no longer hold the event loop. */
-  private gone = 0
-  /** For each answer that holds the event loop or waits to, the function that ends that. */
-  private readonly answers = new Set<() => void>()
-  /** Draws the `workPerCall` of a class of requests, s. */
-  private readonly drawPerCall: (kind: string) => number
+const copyOn = (Base: typeof Station) =>
+  class CodeCopy extends Base {
+    declare readonly cpu: EndpointStation['cpu']
+    private readonly code: CodeService
+    private readonly loop: EventLoop
+    private isLeaving = false
+    /** Requests that have left, and answers that no longer hold the event loop. */
+    private gone = 0
+    /** For each answer that holds the event loop or waits to, the function that ends that. */
+    private readonly answers = new Set<() => void>()
+    /** Draws the `workPerCall` of a class of requests, s. */
+    private readonly drawPerCall: (kind: string) => number
 
-  constructor(sim: Simulation, box: CodeBox, options: Options) {
-    const { name, classes, byClass, calls: called = [] } = options
-    const p = readOptions(name, parameters, options)
-    const ofClasses = readByClass(parameters, options)
-    const variables = Object.keys(box.env ?? {}).map((key) => [key, String(Reflect.get(options, `env.${key}`))])
-    const { databases = {} } = box
-    addDatabases(sim, databases)
-    const loop = new EventLoop(sim)
-    const setting: BoxSetting = {
-      bundle: box.bundle,
-      run: box.run,
-      databases,
-      env: Object.fromEntries(variables),
-      services: [called].flat().map((one) => ('to' in one ? one.to : one) as Service),
-      hosts: box.hosts ?? {},
-      respond: box.respond ?? {},
-      behaviourOf: ({ kind }) => ofClasses?.get(kind) ?? p,
-    }
-    const code = new CodeService(sim, name, setting, loop)
-    const workOf = ([one, { work }]: [string, Resolved<typeof parameters>]): [string, object] => [one, { work }]
-    const differing = [...(ofClasses ?? [])].filter(([one]) => byClass?.[one]?.['work'] !== undefined).map(workOf)
-    const own = {
-      name,
-      work: p.work,
-      room: p.room,
-      ...(options.cpu !== undefined && { cpu: options.cpu, cores: 1 }),
-      classes,
-      byClass: Object.fromEntries(differing) as Options['byClass'],
-    }
-    super(sim, { ...own, servers: 1, holds: false, calls: code })
-    this.code = code
-    this.loop = loop
-    this.drawPerCall = (kind) => {
-      const { workPerCall } = ofClasses?.get(kind) ?? p
-      return workPerCall.mean === 0 ? 0 : workPerCall.sample(sim.stream(`${poolOf(name)}.workPerCall`))
-    }
-    const all = [p, ...(ofClasses?.values() ?? [])]
-    if (all.some(({ work, workPerCall }) => work.mean + workPerCall.mean > 0)) loop.workload = this
-    runners.get(sim)?.adopt?.(this)
-  }
-
-  get done(): number {
-    return this.gone + this.withoutServer
-  }
-
-  get pending(): number {
-    return this.inside - this.withoutServer + this.answers.size
-  }
-
-  answered(kind: string, worked: (seconds: number) => void): void {
-    const drawn = this.drawPerCall(kind)
-    if (drawn === 0) return
-    const { answers, loop } = this
-    let cancel: (() => void) | undefined
-    const end = (): void => {
-      answers.delete(end)
-      this.gone++
-      if (cancel !== undefined) {
-        cancel()
-        this.workers!.add(-1)
+    constructor(sim: Simulation, box: CodeBox, options: Options) {
+      const { name, classes, byClass, calls: called = [] } = options
+      const p = readOptions(name, parameters, options)
+      const ofClasses = readByClass(parameters, options)
+      const variables = Object.keys(box.env ?? {}).map((key) => [key, String(Reflect.get(options, `env.${key}`))])
+      const { databases = {} } = box
+      addDatabases(sim, databases)
+      const loop = new EventLoop(sim)
+      const setting: BoxSetting = {
+        bundle: box.bundle,
+        run: box.run,
+        databases,
+        env: Object.fromEntries(variables),
+        services: [called].flat().map((one) => ('to' in one ? one.to : one) as Service),
+        hosts: box.hosts ?? {},
+        respond: box.respond ?? {},
+        behaviourOf: ({ kind }) => ofClasses?.get(kind) ?? p,
       }
-      lease.release()
-      loop.progress()
+      const code = new CodeService(sim, name, setting, loop)
+      const workOf = ([one, { work }]: [string, Resolved<typeof parameters>]): [string, object] => [one, { work }]
+      const differing = [...(ofClasses ?? [])].filter(([one]) => byClass?.[one]?.['work'] !== undefined).map(workOf)
+      const own = {
+        name,
+        work: p.work,
+        room: p.room,
+        ...(options.cpu !== undefined && { cpu: options.cpu, cores: 1 }),
+        classes,
+        byClass: Object.fromEntries(differing) as Options['byClass'],
+      }
+      super(sim, { ...own, servers: 1, holds: false, calls: code })
+      this.code = code
+      this.loop = loop
+      this.drawPerCall = (kind) => {
+        const { workPerCall } = ofClasses?.get(kind) ?? p
+        return workPerCall.mean === 0 ? 0 : workPerCall.sample(sim.stream(`${poolOf(name)}.workPerCall`))
+      }
+      const all = [p, ...(ofClasses?.values() ?? [])]
+      if (all.some(({ work, workPerCall }) => work.mean + workPerCall.mean > 0)) loop.workload = this
+      runners.get(sim)?.adopt?.(this)
     }
-    loop.arrives()
-    answers.add(end)
-    const lease = this.servers.request(() => {
-      const seconds = drawn * this.slowdown
-      this.workers!.add(1)
-      cancel = this.compute(seconds, () => {
-        worked(seconds)
-        end()
+
+    get done(): number {
+      return this.gone + this.withoutServer
+    }
+
+    get pending(): number {
+      return this.inside - this.withoutServer + this.answers.size
+    }
+
+    answered(kind: string, worked: (seconds: number) => void): void {
+      const drawn = this.drawPerCall(kind)
+      if (drawn === 0) return
+      const { answers, loop } = this
+      let cancel: (() => void) | undefined
+      const end = (): void => {
+        answers.delete(end)
+        this.gone++
+        if (cancel !== undefined) {
+          cancel()
+          this.workers!.add(-1)
+        }
+        lease.release()
+        loop.progress()
+      }
+      loop.arrives()
+      answers.add(end)
+      const lease = this.servers.request(() => {
+        const seconds = drawn * this.slowdown
+        this.workers!.add(1)
+        cancel = this.compute(seconds, () => {
+          worked(seconds)
+          end()
+        })
       })
-    })
-  }
-
-  /** Spends processor time, s. @returns a function that cancels what is left of it */
-  private compute(seconds: number, onDone: () => void): () => void {
-    const { sim, cpu } = this
-    if (cpu === undefined) {
-      const event = sim.schedule(seconds, onDone)
-      return () => sim.cancel(event)
     }
-    let isDone = false
-    const share = cpu.cores.start(seconds, () => {
-      isDone = true
-      onDone()
-    })
-    return () => isDone || cpu.cores.abandon(share)
+
+    /** Spends processor time, s. @returns a function that cancels what is left of it */
+    private compute(seconds: number, onDone: () => void): () => void {
+      const { sim, cpu } = this
+      if (cpu === undefined) {
+        const event = sim.schedule(seconds, onDone)
+        return () => sim.cancel(event)
+      }
+      let isDone = false
+      const share = cpu.cores.start(seconds, () => {
+        isDone = true
+        onDone()
+      })
+      return () => isDone || cpu.cores.abandon(share)
+    }
+
+    /** Ends its process, and the work for the answers to that: the last first, so that no other gets the event loop. */
+    private end(): void {
+      this.code.host.end()
+      for (const end of [...this.answers].toReversed()) end()
+    }
+
+    override jobsHeld(): [number, number] {
+      const jobs = super.jobsHeld()[0] - this.answers.size
+      return [jobs, jobs]
+    }
+
+    override call(job: Job): ProcessBody<Outcome> {
+      this.loop.arrives()
+      return super.call(job)
+    }
+
+    /** A fault has crashed it: its timers, connections and memory are gone. */
+    crashed(): void {
+      const { host } = this.code
+      if (host.isTraced) host.trace('crash', '')
+      this.end()
+    }
+
+    override restart(): void {
+      super.restart()
+      if (!this.isLeaving) this.code.start()
+    }
+
+    /** An autoscaler has removed it: its process ends with its last request, so that its timers call no part any more. */
+    override retire(): void {
+      super.retire()
+      this.isLeaving = true
+      this.endIfDone()
+    }
+
+    override left(): void {
+      super.left()
+      this.gone++
+      this.loop.progress()
+      this.endIfDone()
+    }
+
+    private endIfDone(): void {
+      if (this.isLeaving && this.inside === 0) this.code.sim.schedule(0, () => this.end())
+    }
   }
 
-  /** Ends its process, and the work for the answers to that: the last first, so that no other gets the event loop. */
-  private end(): void {
-    this.code.host.end()
-    for (const end of [...this.answers].toReversed()) end()
-  }
-
-  override jobsHeld(): [number, number] {
-    const jobs = super.jobsHeld()[0] - this.answers.size
-    return [jobs, jobs]
-  }
-
-  override call(job: Job): ProcessBody<Outcome> {
-    this.loop.arrives()
-    return super.call(job)
-  }
-
-  /** A fault has crashed it: its timers, connections and memory are gone. */
-  crashed(): void {
-    const { host } = this.code
-    if (host.isTraced) host.trace('crash', '')
-    this.end()
-  }
-
-  override restart(): void {
-    super.restart()
-    if (!this.isLeaving) this.code.start()
-  }
-
-  /** An autoscaler has removed it: its process ends with its last request, so that its timers call no part any more. */
-  override retire(): void {
-    super.retire()
-    this.isLeaving = true
-    this.endIfDone()
-  }
-
-  override left(): void {
-    super.left()
-    this.gone++
-    this.loop.progress()
-    this.endIfDone()
-  }
-
-  private endIfDone(): void {
-    if (this.isLeaving && this.inside === 0) this.code.sim.schedule(0, () => this.end())
-  }
-}
+/** Only the plain station stores a long queue compactly. */
+const [PlainCopy, LimitedCopy] = [copyOn(Station), copyOn(EndpointStation)]
 
 /** The kind of part of one box of code. */
 export function codePart(box: CodeBox): PartKind {
-  return codeKind(box.name, box.bundle.entry, box.env, (sim, options) => new CodeCopy(sim, box, options))
+  return codeKind(
+    box.name,
+    box.bundle.entry,
+    box.env,
+    (sim, options) => new (options.cpu === undefined ? PlainCopy : LimitedCopy)(sim, box, options),
+  )
 }

@@ -1,6 +1,7 @@
 import type { Simulation } from '../../engine/index.ts'
 import type { Job } from '../../models/systems/calls/job.ts'
 import type { EndpointStation } from '../../models/parts/station/endpoint-station.ts'
+import type { Station } from '../../models/parts/station/station.ts'
 import type { CodeBundle } from '../bundle/bundle.ts'
 import type { CodeProcess } from '../node/code-process.ts'
 import type { SqlSetting } from '../protocols/postgres/pglite/snapshot.ts'
@@ -23,7 +24,7 @@ export interface Runner {
   /** In place of `startCode`. */
   readonly start: (host: CodeProcess, setting: BoxSetting, started: (exports?: Exports) => void) => Serving
   /** Receives the station that stands for the event loop of a copy, before its code starts. */
-  adopt?(copy: EndpointStation): void
+  adopt?(copy: Station & Pick<EndpointStation, 'cpu'>): void
   /** In place of that of the clients of each box. */
   readonly behaviour?: Behaviour
 }

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { gzipSync } from 'node:zlib'
 import type { Plugin } from 'vite'
 import { parse } from 'yaml'
 import { toJson } from '../../analysis/json.ts'
@@ -31,13 +32,16 @@ export function publishedTexts(folder: string): PublishedTexts {
   }
 }
 
-/** Gives the page the published results of a study when it imports `summary.csv?published`: one file for each study. */
+/** Gives the page the published results of a study when it imports `summary.csv?published`: one file for each study, in gzip to keep the package small. */
 export function publishedModules(): Plugin {
   return {
     name: 'published',
     load: {
       filter: { id: /summary\.csv\?published$/ },
-      handler: (id) => ({ code: `export default ${JSON.stringify(publishedTexts(dirname(id)))}`, moduleType: 'js' }),
+      handler: (id) => ({
+        code: `export default '${gzipSync(JSON.stringify(publishedTexts(dirname(id))), { level: 9 }).toString('base64')}'`,
+        moduleType: 'js',
+      }),
     },
   }
 }

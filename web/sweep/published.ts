@@ -25,11 +25,16 @@ export interface PublishedTexts {
   readonly distributions: string | undefined
 }
 
-const results = import.meta.glob<PublishedTexts>('../../results/published/*/*/summary.csv', {
+const results = import.meta.glob<string>('../../results/published/*/*/summary.csv', {
   query: '?published',
   import: 'default',
 })
 const studies = import.meta.glob<Content>('../../experiments/studies/*/*.yaml', { import: 'default' })
+
+function unpacked(base64: string): Promise<PublishedTexts> {
+  const bytes = new Blob([Uint8Array.from(atob(base64), (byte) => byte.charCodeAt(0))])
+  return new Response(bytes.stream().pipeThrough(new DecompressionStream('gzip'))).json()
+}
 
 /** Parses published files into the form that a sweep in the browser gives. */
 export function publishedFindings({ description, summary, theory, series, distributions }: PublishedTexts): Findings {
@@ -47,7 +52,7 @@ export function publishedFindings({ description, summary, theory, series, distri
 /** A bundled study as its file has it, with its published results; undefined where there are none. */
 export async function loadPublished(name: string): Promise<Swept | undefined> {
   const [texts, content] = await Promise.all([
-    results[`../../results/published/${name}/summary.csv`]?.(),
+    results[`../../results/published/${name}/summary.csv`]?.().then(unpacked),
     studies[`../../experiments/studies/${name}.yaml`]?.(),
   ])
   return texts && content && { content, study: await studyOf(content), findings: publishedFindings(texts) }

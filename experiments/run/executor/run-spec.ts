@@ -1,3 +1,4 @@
+import { hasRollout } from '../../../models/contract/model/has-services.ts'
 import type { RunRecord, RunRemark } from '../../../analysis/record.ts'
 import type { EventListKind, Simulation } from '../../../engine/index.ts'
 import type { Model } from '../../../models/definition.ts'
@@ -28,7 +29,7 @@ export function* runInStretches(
 ): Generator<void, RunRecord, void> {
   takeFiles(spec.files)
   const rollouts: Rollouts = []
-  const hasRollouts = spec.intervals !== undefined && String(spec.parameters['faults']).includes('rollout')
+  const hasRollouts = spec.intervals !== undefined && hasRollout(spec.parameters['faults'])
   const stretches = simulateInStretches(
     model,
     runOf(spec, eventList),

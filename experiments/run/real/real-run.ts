@@ -18,8 +18,7 @@ import type { Model } from '../../../models/definition.ts'
 import { EndedEarly, simulateInStretches } from '../../../models/simulate.ts'
 import { type RunSpec, withoutFiles } from '../../study/design/plan.ts'
 import { runOf } from '../executor/run-spec.ts'
-import { runners } from '../../../runtime/box/runner.ts'
-import type { EndpointStation } from '../../../models/parts/station/endpoint-station.ts'
+import { type Runner, runners } from '../../../runtime/box/runner.ts'
 import { type Lateness, Pacer, tolerance } from './pacer.ts'
 import { RealCopy } from './real-copy.ts'
 
@@ -126,7 +125,7 @@ const unmeasured = ['meanWait', 'queueLength'] as const
  * to `work` is simulated. The station is as busy as the larger of the simulated and the measured level.
  * @returns a function that takes the measured utilisation, for the metrics and for autoscalers
  */
-function asRealEventLoop(copy: EndpointStation): (level: number) => void {
+function asRealEventLoop(copy: Parameters<NonNullable<Runner['adopt']>>[0]): (level: number) => void {
   if ((copy.cpu?.limit ?? 1) < 1)
     throw new Error(`${copy.name} has a CPU limit, which a real run cannot apply. Set its cpu to unlimited.`)
   Object.defineProperty(copy, 'slowdown', { get: () => Math.max(0, copy.slowness - 1) })

@@ -9,10 +9,13 @@ export const hasServices = ({ system, metrics }: Described): boolean =>
     ([name, { part }]) => part === 'service' && `${name}.throttledWait` in metrics,
   )
 
+/** Whether faults, as a list or as text, include a rollout. */
+export const hasRollout = (faults: unknown = ''): boolean => /\bkind\W+rollout/.test(JSON.stringify(faults))
+
 /** Whether a system has zones, a rollout, a service, or a part with the CPU, the endpoints or the steps of one. */
 export const hasServiceKeys = ({ system, metrics }: Described): boolean =>
   system?.zones !== undefined ||
-  /\bkind\W+rollout/.test(JSON.stringify(system?.faults ?? '')) ||
+  hasRollout(system?.faults) ||
   Object.entries(system?.parts ?? {}).some(
     ([name, part]) => `${name}.throttledWait` in metrics || !stepsOf(part).every(isPlainStep),
   )

@@ -7,20 +7,16 @@ export const followed = ['utilisation', 'working', 'queueLength', 'backlog', 'cp
 
 type Averaged = Exclude<(typeof followed)[number], 'backlog'>
 
-const cpuUsage = ({ cpu }: Scaled): number | undefined => cpu && cpu.cores.busy.lifetimeIntegral / cpu.limit
-
 /**
  * The time integral of a metric since the copy was created. It ignores the warm-up, so that scaling decisions do not
  * depend on when observation begins.
  */
 const integrals: Readonly<Record<Averaged, (copy: Scaled) => number>> = {
-  utilisation: (copy) =>
-    copy.load?.lifetimeIntegral ??
-    Math.max(cpuUsage(copy) ?? 0, copy.servers.busy.lifetimeIntegral / copy.servers.capacity),
-  working: (copy) =>
-    cpuUsage(copy) ??
-    copy.load?.lifetimeIntegral ??
-    (copy.workers ?? copy.servers.busy).lifetimeIntegral / copy.servers.capacity,
+  utilisation: ({ servers, load }) => load?.lifetimeIntegral ?? servers.busy.lifetimeIntegral / servers.capacity,
+  working: ({ servers, workers, load, cpu }) =>
+    cpu === undefined
+      ? (load?.lifetimeIntegral ?? (workers ?? servers.busy).lifetimeIntegral / servers.capacity)
+      : cpu.cores.busy.lifetimeIntegral / cpu.limit,
   cpu: (copy) => integrals.working(copy),
   queueLength: ({ servers }) => servers.queue.lifetimeIntegral,
 }
@@ -29,14 +25,20 @@ const integrals: Readonly<Record<Averaged, (copy: Scaled) => number>> = {
  * Returns a function that measures the load: the sum over the copies of their mean level since its last call. A copy
  * added in between counts as 0 before it existed. The function returns undefined if no time has passed.
  */
-export function loadMeter(sim: Simulation, follows: Averaged) {
+export function loadMeter(sim: Simulation, follows: Averaged): (copies: readonly Scaled[]) => number | undefined {
+  // The utilisation is that of the threads or of the CPU, whichever is higher.
+  const ofCpu = follows === 'utilisation' ? loadMeter(sim, 'cpu') : undefined
   let last = { at: sim.now, integrals: new Map<Scaled, number>() }
-  return (copies: readonly Scaled[]): number | undefined => {
+  return (copies) => {
     const { at, integrals: before } = last
     const now = new Map(copies.map((copy) => [copy, integrals[follows](copy)]))
     last = { at: sim.now, integrals: now }
+    const cpuLoad = ofCpu?.(copies.filter(({ cpu }) => cpu?.cores !== undefined)) ?? 0
     if (sim.now === at) return undefined
-    return copies.reduce((sum, copy) => sum + now.get(copy)! - (before.get(copy) ?? 0), 0) / (sim.now - at)
+    return Math.max(
+      cpuLoad,
+      copies.reduce((sum, copy) => sum + now.get(copy)! - (before.get(copy) ?? 0), 0) / (sim.now - at),
+    )
   }
 }
 

@@ -1,6 +1,6 @@
 import type { ProcessBody, Simulation } from '../../../engine/index.ts'
 import { Copies } from '../../systems/calls/copies.ts'
-import { FaultGate } from '../../systems/calls/fault-gate.ts'
+import { type Called, FaultGate } from '../../systems/calls/fault-gate.ts'
 import { hop } from '../../systems/calls/hops.ts'
 import { poolOf, sharedBy } from '../../systems/calls/seen.ts'
 import type { Job } from '../../systems/calls/job.ts'
@@ -47,7 +47,15 @@ export class ReadyCopies implements Among {
   }
 
   get standIn(): Service | undefined {
-    return this.copies.standIn
+    const { name, members, standIn } = this.copies
+    const copy: Called | undefined = members[0]
+    if (copy === undefined) return standIn
+    // A call that finds no copy ready counts as a failure of the service.
+    const call: Service['call'] = (job) => {
+      copy.missed?.(failure(name, 'down'), job)
+      return answer(failure(name, 'down'))
+    }
+    return { name, inside: 0, call }
   }
 
   /** A copy that was removed while the call was on the network has no servers left, so the newest live one takes the call. */

@@ -119,6 +119,29 @@ describe('a copy', () => {
     expect(run({ users: users('web', 105), web, scaler }, { warmUp: 90, horizon: 120 })['scaler.copies']).toBe(4)
   })
 
+  it('is added when its threads fill up after a long time of CPU load', () => {
+    const scaler = { part: 'autoscaler', scales: 'web', coolDown: '5s', startUp: '1s' }
+    const parts = {
+      users: users('web', 10),
+      web: service({ cpu: 1, work: '30ms', threads: 10, calls: 'db' }),
+      db: service({ work: '1ms' }),
+      scaler,
+    }
+    const faults = '[{ kind: slow, part: db, by: 900, at: 200s }]'
+    expect(run(parts, { faults, warmUp: 215, horizon: 230 })['scaler.copies']).toBeGreaterThan(1.5)
+  })
+
+  it('passes its own work on to its endpoints', () => {
+    const web = service({ copies: 2, only: { 1: { work: '100ms' } }, endpoints: { get: {} } })
+    expect(run({ users: users('web.get'), web })['users.meanLatency']).toBeCloseTo(0.05, 2)
+  })
+
+  it('counts the calls that find none ready', () => {
+    const faults = '[{ kind: crash, part: web, at: 10s }]'
+    const seen = run({ users: users('web'), web: service({ notReadyAfter: '1s' }) }, { faults })
+    expect(seen['web.failed']).toBeCloseTo(1 - seen['users.success']!, 9)
+  })
+
   it.each([
     ['cpu', { threads: 4, delay: '1s' }, 'cpu: 500m'],
     ['utilisation', {}, 'cpu: 500m'],

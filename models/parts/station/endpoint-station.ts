@@ -185,7 +185,7 @@ class EndpointVisit extends RuledVisit {
   override count(outcome: Outcome): void {
     const { seen, clock } = this.station
     super.count(outcome)
-    seen.responses.count(outcome, clock.now - this.entered)
+    if (this.endpoint !== probe) seen.responses.count(outcome, clock.now - this.entered)
     this.endpoint.seen?.count(outcome, clock.now - this.entered)
   }
 }

@@ -7,6 +7,7 @@ import { activeFaults } from '../parts/faults-of-system.ts'
 import type { FlowGraph, FlowNode } from './flow.ts'
 import type { Values } from '../../contract/model/load.ts'
 import { poolOf } from '../calls/seen.ts'
+import { meanTime } from '../../contract/values/durations.ts'
 import { largest } from '../../contract/values/extremes.ts'
 import { copiesOf, type SystemPart } from '../parts/system-parts.ts'
 
@@ -40,11 +41,26 @@ function copiesDown(outages: readonly Outage[], node: SystemPart, all: number): 
   return named.has(part) ? all : Math.min(all, named.size + picked)
 }
 
+/** The outages of a design point, without the parts in which a rollout may replace the copies that they strike. */
+function outagesOf(p: Values): Outage[] {
+  const { faults } = activeFaults(p)
+  return faults.filter(isOutage).map((outage) => {
+    const { at: from = 0, for: lasts = Infinity } = outage
+    const isReplaced = (name: string): boolean =>
+      faults.some(
+        ({ kind, parts, at = 0 }) =>
+          kind === 'rollout' &&
+          parts.includes(poolOf(name)) &&
+          at < from + meanTime(lasts) &&
+          (at >= from || name !== poolOf(name)),
+      )
+    return { ...outage, parts: outage.parts.filter((name) => !isReplaced(name)) }
+  })
+}
+
 /** The outages that never end. */
 export const lastingOutages = (p: Values): Outage[] =>
-  activeFaults(p)
-    .faults.filter(isOutage)
-    .filter((one) => (one.for ?? one.every) === undefined)
+  outagesOf(p).filter((one) => (one.for ?? one.every) === undefined)
 
 /** The copies of a part that go down and stay down. */
 export const copiesDownForGood = (part: SystemPart, p: Values): number =>
@@ -83,8 +99,7 @@ export function avoidedOutages(graph: FlowGraph, p: Values): Outage[] {
         copiesDown([outage], graph.get(to)!, copiesOf(to, p)) > 0 &&
         (followsReadiness(node, graph.get(to)!) || avoids(node, outage, graph)),
     )
-  const outages = activeFaults(p).faults.filter(isOutage)
-  return outages.filter((outage) => [...graph.values()].some((node) => moves(outage, node)))
+  return outagesOf(p).filter((outage) => [...graph.values()].some((node) => moves(outage, node)))
 }
 
 /**

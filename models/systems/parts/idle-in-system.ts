@@ -1,6 +1,8 @@
 import type { Law } from '../../../engine/index.ts'
 import { type Idle, idleParameters, surplusEntries, type Trait } from '../../contract/parameters/dependencies.ts'
 import type { PlainValue } from '../../contract/parameters/parameter.ts'
+import { hasRollout } from '../../contract/model/has-services.ts'
+import { faultsOf } from './faults-of-system.ts'
 import { idleConsumers } from './pulled-queues.ts'
 import { defaultsName, isService, ownValues, servicesOf, type SystemPart, valuesByClass } from './system-parts.ts'
 import { zoneParameters } from './zones.ts'
@@ -94,6 +96,8 @@ export function idleInSystem(parts: readonly SystemPart[], values: Readonly<Reco
   return [
     ...oncePerDefault(ofParts, parts, values),
     ...idleZones(parts, values),
+    ...parts.flatMap((part) => idleCores(part, values)),
+    ...replacedCopies(parts, values),
     ...parts.flatMap(repeatedInSequence),
     ...idleConsumers(parts, values),
     ...ofTraits,
@@ -121,16 +125,45 @@ function oncePerDefault(
   })
 }
 
-/** Only the calls of services know zones. */
+/** Only the direct calls of services know zones. */
 function idleZones(parts: readonly SystemPart[], values: Readonly<Record<string, PlainValue>>): Idle[] {
-  if (
-    !('zones.routing' in values) ||
-    parts.some(({ kind, zones, calls }) => isService(kind) && zones.length * calls.length > 0)
+  if (!('zones.routing' in values)) return []
+  const named = (name: string): SystemPart => parts.find((part) => part.name === name)!
+  const called = parts.flatMap(({ kind, zones, calls }) =>
+    isService(kind) && zones.length > 0 ? calls.map(({ to }) => named(to)) : [],
   )
-    return []
+  const between = called.find(
+    ({ kind, calls }) => !isService(kind) && calls.some(({ to }) => named(to).zones.length > 0),
+  )
+  if (called.length > 0 && between === undefined) return []
+  const why = between
+    ? ` on the calls of ${between.name}: only a service knows the zone of a copy`
+    : ': no service in a zone makes calls'
   return Object.entries(zoneParameters())
     .filter(([key, one]) => values[`zones.${key}`] !== one.parse(one.default))
-    .map(([key]) => ({ name: `zones.${key}`, text: `"zones.${key}" has no effect: no service in a zone makes calls.` }))
+    .map(([key]) => ({ name: `zones.${key}`, text: `"zones.${key}" has no effect${why}.` }))
+}
+
+/** A job runs on one core, so a station needs a server for each. */
+function idleCores({ name, kind }: SystemPart, values: Readonly<Record<string, PlainValue>>): Idle[] {
+  const [cores, servers, most] = ['cores', 'servers', 'maxServers'].map((key) => Number(values[`${name}.${key}`]))
+  if (kind.name !== 'station' || !(cores! > Math.max(servers!, most!))) return []
+  const text = `"${name}.cores" has no effect: with servers: ${servers}, some of its ${cores} cores are always idle. Give it servers: ${cores}, or unlimited.`
+  return [{ name: `${name}.cores`, text }]
+}
+
+/** A rollout gives the copies new numbers. */
+function replacedCopies(parts: readonly SystemPart[], values: Readonly<Record<string, PlainValue>>): Idle[] {
+  if (!hasRollout(values['faults'])) return []
+  const faults = faultsOf(parts).resolve(values['faults']!)
+  return faults.flatMap(({ at = 0, parts: names }) =>
+    names.flatMap((name) => {
+      const [part = '', copy] = name.split('.')
+      const isLate = faults.some((one) => one.kind === 'rollout' && one.parts.includes(part) && (one.at ?? 0) < at)
+      const text = `The fault of ${name} has no effect once the rollout has replaced that copy. Write part: ${part}, pick: 1.`
+      return isLate && Number(copy) <= Number(values[`${part}.copies`]) ? { name: 'faults', text } : []
+    }),
+  )
 }
 
 /** `together` makes the entries of `calls` parallel, but not the repeats of one entry. */

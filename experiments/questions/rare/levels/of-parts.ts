@@ -1,3 +1,4 @@
+import { hasRollout } from '../../../../models/contract/model/has-services.ts'
 import { Copies } from '../../../../models/systems/calls/copies.ts'
 import { FaultGate } from '../../../../models/systems/calls/fault-gate.ts'
 import { poolOf } from '../../../../models/systems/calls/seen.ts'
@@ -23,9 +24,7 @@ interface Called {
  * how many of these are down.
  */
 export function ofParts({ system }: Model, values: Readonly<Record<string, PlainValue>>, built: Built): Quantity[] {
-  const isScaled =
-    String(values['faults']).includes('kind: rollout') ||
-    Object.values(system?.parts ?? {}).some((part) => 'scales' in part)
+  const isScaled = hasRollout(values['faults']) || Object.values(system?.parts ?? {}).some((part) => 'scales' in part)
   return built.parts.flatMap((part, index) => {
     const { name } = part
     const members = membersOf(built, index)()
