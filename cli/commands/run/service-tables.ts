@@ -24,6 +24,9 @@ const bounds = ['AT-LEAST', 'AT-MOST'] as const
 /** From this utilisation on, a part may only be waiting for another, so its own work decides the order. */
 const saturated = 0.95
 
+/** The busiest copy is shown if its utilisation is this much above the mean, as when others are down. */
+const uneven = 0.15
+
 const rounded = (value: number, digits = 3): string => String(Number(value.toPrecision(digits)))
 
 function cellOf(
@@ -40,7 +43,7 @@ function cellOf(
   const [mean, bound] = [text(estimate) + mark, boundIn(flags)]
   if (hasInterval && bound !== undefined)
     return `${mean} (${bound.replace(/\S+$/, (end) => rounded(factor * +end, 12))})`
-  if (!hasInterval || !(high > low)) return mean
+  if (!hasInterval || !(high - low > 1e-9 * estimate)) return mean
   const isRange = method === 'wilson' || method === 'order-statistics'
   return `${mean} ${isRange ? `(${text(low)} to ${text(high)})` : `± ${rounded((factor * (high - low)) / 2, 2)}`}`
 }
@@ -84,16 +87,19 @@ export function serviceTables(
   const asked = new Set([...listed, ...own])
   for (const { metric } of shown) asked.delete(metric)
 
-  const load = (name: string): number =>
-    mean(`${name}.utilisation`) < saturated ? mean(`${name}.utilisation`) : 1 + mean(`${name}.working`)
+  const isUneven = (name: string): boolean => mean(`${name}.busiest`) > mean(`${name}.utilisation`) + uneven
+  const usage = (name: string): number => mean(`${name}.${isUneven(name) ? 'busiest' : 'utilisation'}`)
+  const load = (name: string): number => (usage(name) < saturated ? usage(name) : 1 + mean(`${name}.working`))
   const second = Object.keys(parts)
-    .filter((name) => !clients.includes(name))
+    .filter((name) => !clients.includes(name) && parts[name]!['scales'] === undefined)
     .sort((a, b) => load(b) - load(a))
     .map((name) => {
       const scaler = Object.keys(parts).find((other) => parts[other]!['scales'] === name)
       const copies =
         scaler === undefined ? [String(values[`${name}.copies`] ?? 1)] : cells(scaler, [['', 1, 'copies']], false)
-      return [name, ...copies, ...cells(name, ofParts, false)]
+      const [calls, utilisation, ...others] = cells(name, ofParts, false)
+      const busiest = isUneven(name) ? ` (one copy ${rounded(100 * usage(name))})` : ''
+      return [name, ...copies, calls!, utilisation + busiest, ...others]
     })
   return {
     tables: [

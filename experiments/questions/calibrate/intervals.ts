@@ -84,6 +84,9 @@ export function estimatesOf(
         ),
       )
     const [low, high] = [0.025, 0.975].map((p) => math.exp(quantile(below, p, math.ln(value)))) as [number, number]
+    // An interval whose centre is this far from the value comes from a search that has not converged.
+    if (Math.abs(math.ln(Math.sqrt(low * high) / value)) > Math.LN2)
+      return { name, unit, start, value, low: null, high: null }
     return {
       name,
       unit,

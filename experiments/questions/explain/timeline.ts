@@ -127,7 +127,9 @@ export function throttling({ series }: Observed): string[] {
         rate === null ? [] : rate * (series[`${part}.throttledWait`]![i] ?? 0),
       ),
     )
-    const text = `${part}: throttled in ${percent(mean('throttled'), 2)} of its CPU periods, at ${percent(mean('cpuUsage'), 2)} of its limit; the mean call loses ${roundedQuantity(lost / mean('calls'), 's', 2)}`
+    const busiest =
+      mean('busiest') > 1.3 * mean('utilisation') && mean('busiest') > 0.9 ? ' with one copy saturated' : ''
+    const text = `${part}: throttled in ${percent(mean('throttled'), 2)} of its CPU periods, at ${percent(mean('cpuUsage'), 2)} of its limit${busiest}; the mean call loses ${roundedQuantity(lost / mean('calls'), 's', 2)}`
     return mean('throttled') >= minThrottled && lost > 0 ? { part, lost, text } : []
   })
   const found = all.flat().toSorted((a, b) => b.lost - a.lost)

@@ -1,5 +1,7 @@
 import type { EventHandle, Law, RandomStream, Resource, Simulation, TimeWeighted } from '../../../engine/index.ts'
 import type { Copies } from '../../systems/calls/copies.ts'
+import { FaultGate } from '../../systems/calls/fault-gate.ts'
+import { zoneOf } from '../../systems/parts/zones.ts'
 import { observations } from '../../systems/calls/seen.ts'
 import type { Service } from '../../systems/calls/service.ts'
 
@@ -83,7 +85,9 @@ export class Fleet {
   private remove(): void {
     const youngest = this.starting.at(-1)
     if (youngest === undefined) {
-      const copy = this.scaled.remove()!
+      // As in a rollout, a copy of a service or in a zone goes first if it is down.
+      const down = this.ready.findLast((one) => (one.hasDelay ?? zoneOf(one)) !== undefined && !FaultGate.isUp(one))
+      const copy = this.scaled.remove(down)!
       for (const listener of this.listeners) listener.removed?.(copy)
     } else {
       this.sim.cancel(youngest)

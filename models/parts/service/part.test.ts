@@ -188,6 +188,14 @@ describe('zones', () => {
     expect(run(parts, { zones: local, faults, warmUp: 16 })['users.meanLatency']).toBe(0)
   })
 
+  it('lose their dead copies first when an autoscaler scales down', () => {
+    const scaler = { part: 'autoscaler', scales: 'db', coolDown: '2s' }
+    const faults = '[{ kind: crash, part: db, zone: a, at: 0s }]'
+    expect(run({ ...parts, db: { ...parts.db, cpu: 1 }, scaler }, { zones, faults, warmUp: 10 })['users.success']).toBe(
+      1,
+    )
+  })
+
   it('get no copy from a rollout while they are lost', () => {
     const faults =
       '[{ kind: crash, part: db, zone: a, at: 0s }, { kind: rollout, part: db, startUp: 1s, maxUnavailable: 1 }]'
