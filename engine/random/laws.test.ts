@@ -45,6 +45,14 @@ describe('the moments of samples', () => {
   it.each<[Law, number]>([
     [laws.exponential(0.01), 9],
     [laws.uniform(1, 3), 1.8],
+    [
+      laws.percentiles([
+        [0, 1],
+        [25, 2],
+        [100, 5],
+      ]),
+      1.8,
+    ],
     [laws.triangular(1, 2, 7), 2.4],
     [laws.triangular(-1, -1, 3), 2.4],
     [laws.triangular(0, 5, 5), 2.4],
@@ -124,6 +132,14 @@ describe('the distribution of samples', () => {
   it.each<[Law, (x: number) => number]>([
     [laws.exponential(2), (x) => 1 - Math.exp(-x / 2)],
     [laws.uniform(1, 3), (x) => (x - 1) / 2],
+    [
+      laws.percentiles([
+        [0, 1],
+        [80, 2],
+        [100, 6],
+      ]),
+      (x) => (x < 2 ? 0.8 * (x - 1) : 0.7 + x / 20),
+    ],
     [laws.triangular(1, 2, 5), (x) => (x < 2 ? (x - 1) ** 2 / 4 : 1 - (5 - x) ** 2 / 12)],
     // Beta with whole shapes: binomial tails.
     [laws.beta(2, 3, 10, 20), (x) => 1 - betaTail((x - 10) / 10)],

@@ -204,7 +204,7 @@ const listed = {
   zipf,
 } as const
 
-const later = { beta, trace, triangular } as const
+const later = { beta, percentiles, trace, triangular } as const
 
 /**
  * Factories of all distributions. Arguments with a unit (mean, scale, minimum...) fix the unit of the variates. Newer
@@ -267,6 +267,37 @@ function empirical(values: readonly number[] | Float64Array, weights?: readonly 
   const text = (): string[] => entries.map(([value, weight]) => `${value} ${weight}`)
   const sample: Law['sample'] = (stream) => support[firstAbove(bounds, stream.uniform01() * total)] as number
   return frozenLaw('empirical', text, { mean, variance, sample })
+}
+
+/**
+ * Law with given percentiles, and a uniform density between them. Spends one uniform.
+ * @param points pairs of a percentage and its value, from 0 (the minimum) to 100 (the maximum)
+ * @throws RangeError unless the percentages rise from 0 to 100, and the values are finite and never fall.
+ */
+function percentiles(points: readonly (readonly [percent: number, value: number])[]): Law {
+  const bounds = Float64Array.from(points, ([percent]) => percent)
+  const values = Float64Array.from(points, ([, value]) => value)
+  const text = (): string[] => Array.from(bounds, (percent, i) => `p${percent} ${values[i]}`)
+  const rises = bounds.every((percent, i) => i === 0 || (percent > bounds[i - 1]! && values[i]! >= values[i - 1]!))
+  if (!rises || bounds[0] !== 0 || bounds.at(-1) !== 100 || !values.every(Number.isFinite))
+    throw new RangeError(
+      `Law percentiles(${text().join(', ')}): expected percentiles from p0 to p100, with values that never fall.`,
+    )
+  const average = (of: (middle: number, width: number) => number): number =>
+    values
+      .subarray(1)
+      .reduce(
+        (sum, high, i) => sum + ((bounds[i + 1]! - bounds[i]!) / 100) * of((values[i]! + high) / 2, high - values[i]!),
+        0,
+      )
+  const mean = average((middle) => middle)
+  const variance = average((middle, width) => (middle - mean) * (middle - mean) + (width * width) / 12)
+  const sample: Law['sample'] = (stream) => {
+    const percent = 100 * stream.uniform01()
+    const i = firstAbove(bounds, percent) - 1
+    return values[i]! + ((values[i + 1]! - values[i]!) * (percent - bounds[i]!)) / (bounds[i + 1]! - bounds[i]!)
+  }
+  return frozenLaw('percentiles', text, { mean, variance, sample })
 }
 
 /**

@@ -22,6 +22,7 @@ describe('parseLaw', () => {
     ['pareto(1.5, 1ms)', 'pareto(1.5, 0.001)'],
     ['weibull(0.5, 10s)', 'weibull(0.5, 10)'],
     ['uniform(1ms, 3ms)', 'uniform(0.001, 0.003)'],
+    ['percentiles(p0 1ms, p99.9 2ms, p100 1s)', 'percentiles(p0 0.001, p99.9 0.002, p100 1)'],
     ['triangular(1ms, 2ms, 1s)', 'triangular(0.001, 0.002, 1)'],
     ['normal(1s, 2s)', 'normal(1, 2)'],
     ['beta(2, 3.5, 1ms, 2s)', 'beta(2, 3.5, 0.001, 2)'],

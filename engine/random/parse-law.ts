@@ -9,7 +9,7 @@ interface Argument {
   readonly kind: 'quantity' | 'number'
 }
 
-type Form = Exclude<keyof typeof laws, 'empirical' | 'trace'>
+type Form = Exclude<keyof typeof laws, 'empirical' | 'percentiles' | 'trace'>
 
 const quantity = (name: string): Argument => ({ name, kind: 'quantity' })
 const number = (name: string): Argument => ({ name, kind: 'number' })
@@ -37,10 +37,16 @@ const ALIASES: Readonly<Partial<Record<Form, string>>> = { deterministic: 'const
 
 const signature = (form: Form): string => `${form}(${FORMS[form].map(({ name }) => name).join(', ')})`
 const EMPIRICAL_SIGNATURE = 'empirical(value weight, value weight, ...)'
+const PERCENTILES_SIGNATURE = 'percentiles(p0 value, p50 value, ..., p100 value)'
 const TRACE_SIGNATURE = 'trace(value, value, ...)'
 
 /** How each law is written, such as `exponential(mean)`; for help texts. */
-export const lawForms: readonly string[] = [...forms.map(signature), EMPIRICAL_SIGNATURE, TRACE_SIGNATURE].toSorted()
+export const lawForms: readonly string[] = [
+  ...forms.map(signature),
+  EMPIRICAL_SIGNATURE,
+  PERCENTILES_SIGNATURE,
+  TRACE_SIGNATURE,
+].toSorted()
 
 /**
  * Parses a distribution written as text: `exponential(10ms)`, `erlang(4, 10ms)`, `empirical(1ms 0.2, 5ms 0.8)`. `exp` and
@@ -65,6 +71,7 @@ export function parseLaw(text: string, parseQuantity: (text: string) => number):
   const inside = (match[2] as string).trim()
   const given = inside === '' ? [] : inside.split(',').map((part) => part.trim())
   if (name === 'empirical') return parseEmpirical(text, given, parseQuantity)
+  if (name === 'percentiles') return laws.percentiles(given.map((part) => readPercentile(text, part, parseQuantity)))
   if (name === 'trace') return laws.trace(given.map((part) => readQuantity(text, 'value', part, parseQuantity)))
 
   const form = forms.find((candidate) => candidate === name || ALIASES[candidate] === name)
@@ -99,6 +106,13 @@ function parseEmpirical(text: string, given: readonly string[], parseQuantity: (
   return laws.empirical(values, weights)
 }
 
+function readPercentile(text: string, part: string, parse: (text: string) => number): [number, number] {
+  const [, percent, value] = /^p(\S+)\s+(.+)$/i.exec(part) ?? []
+  if (value === undefined)
+    throw new RangeError(`Law "${text}": "${part}" is no percentile with its value, as in ${PERCENTILES_SIGNATURE}.`)
+  return [readNumber(text, 'percentile', percent!), readQuantity(text, 'value', value, parse)]
+}
+
 function readNumber(text: string, name: string, part: string): number {
   const value = part === '' ? NaN : Number(part)
   if (!(value - value === 0)) {
@@ -120,7 +134,7 @@ function readQuantity(text: string, name: string, part: string, parse: (text: st
 }
 
 function suggestion(name: string): string {
-  const known = ['empirical', 'trace', ...forms.flatMap((form) => [form, ALIASES[form] ?? []].flat())]
+  const known = ['empirical', 'percentiles', 'trace', ...forms.flatMap((form) => [form, ALIASES[form] ?? []].flat())]
   const found = nearest((/^\w*/.exec(name) as RegExpExecArray)[0].toLowerCase(), known)
   return found === undefined ? '' : `. Did you mean "${found}"?`
 }

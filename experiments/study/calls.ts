@@ -12,7 +12,8 @@ type Given = Readonly<Record<string, unknown>>
 
 /** A step has exactly one of these. */
 const targets = ['to', 'calls', 'together']
-const keysOfStep = [...targets, 'times', 'share', 'optional', 'timeout']
+const switches = ['optional', 'parallel', 'async']
+const keysOfStep = [...targets, 'times', 'share', 'timeout', ...switches]
 
 /** Reads `calls`: a name, a step or a list of steps. @param nesting the groups around it */
 export function readCalls(place: Place, system: Given, nesting = 0): string | StepOf[] {
@@ -41,13 +42,21 @@ function readStep(place: Place, system: Given, nesting: number): StepOf {
       .keyError(
         `a call has both "${target}" and "${second}"; expected one of { to: a }, { calls: [a, b] } in sequence, or { together: [a, b] } in parallel`,
       )
-  const { times, share, optional, timeout } = value
+  const { times, share, timeout } = value
+  if (value['parallel'] !== undefined && times === undefined)
+    throw place.at('parallel').keyError('"parallel" applies to repeats; add "times", or write { together: [a, b] }')
+  if (target === 'together' && [value[target]].flat().length === 1)
+    throw place
+      .at(target)
+      .keyError('"together" has one entry; for repeats in parallel write { to: a, times: 4, parallel: true }')
   return {
     [target]:
       target === 'to' ? readTarget(place.at('to'), system) : [readCalls(place.at(target), system, nesting + 1)].flat(),
     ...(times !== undefined && { times: readTimes(place.at('times')) }),
     ...(share !== undefined && { share: readShare(place.at('share')) }),
-    ...(optional !== undefined && { optional: readSwitch(place.at('optional')) }),
+    ...Object.fromEntries(
+      switches.flatMap((key) => (value[key] === undefined ? [] : [[key, readSwitch(place.at(key))]])),
+    ),
     ...(timeout !== undefined && { timeout: place.at('timeout').readAs(duration('1s', '', { above: 0 })) }),
   } as StepOf
 }

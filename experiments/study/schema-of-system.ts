@@ -17,6 +17,8 @@ const call = {
         together: { description: 'A stage of calls that are made in parallel.' },
         timeout: { description: 'Time-out of the call, including its retries.' },
         times: { description: 'Number of times the call is made, in sequence, or a distribution such as poisson(5).' },
+        parallel: { description: 'Whether the repeats are made at once.' },
+        async: { description: 'Whether the caller goes on without waiting.' },
         share: { description: 'Fraction of jobs that make this call, such as 25%.' },
         optional: { description: 'Whether the job still succeeds if this call fails.' },
       },

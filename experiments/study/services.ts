@@ -55,7 +55,7 @@ function readEndpoints(place: Place, { parameters }: PartKind, system: Given): R
   if (length === 0) throw wrong(place, expected)
   if (length > limits.endpoints)
     throw place.keyError(`there are ${length} endpoints; the limit for a part is ${limits.endpoints}`)
-  const own = { work: parameters['work']!, delay: parameters['delay']! }
+  const own = { work: parameters['work']!, delay: parameters['delay']!, overhead: parameters['overhead']! }
   return readMap(place, expected, (endpoint) => {
     if (!/^[a-z][a-zA-Z0-9]*$/.test(endpoint.key) || reserved.includes(endpoint.key))
       throw endpoint.keyError(

@@ -91,7 +91,12 @@ function addImplied(parts: Record<string, PartOf>, parameter: string, kinds: Kin
     return
   }
   const { parameters, declare } = kinds.get(part.part)!
-  if (declare !== undefined && key === undefined && ['cpu', 'cores', 'delay'].includes(second) && second in parameters)
+  if (
+    declare !== undefined &&
+    key === undefined &&
+    ['cpu', 'cores', 'delay', 'overhead'].includes(second) &&
+    second in parameters
+  )
     parts[name] = withStated(part, second, parameters[second]!.default)
   if (second === 'copies' && key === undefined) parts[name] = { ...part, copies: part.copies ?? 1 }
   if (key === undefined) return

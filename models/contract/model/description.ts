@@ -13,6 +13,10 @@ export type StepOf =
   | (({ readonly to: string } | { readonly calls: readonly StepOf[] } | { readonly together: readonly StepOf[] }) & {
       /** Repeats, in sequence: a number, or a distribution such as `poisson(5)`. */
       readonly times?: number | string
+      /** Whether the repeats are made at once. */
+      readonly parallel?: boolean
+      /** Whether the caller goes on without waiting for the step. */
+      readonly async?: boolean
       readonly share?: number
       readonly optional?: boolean
       /** Time-out of each repeat, with all its retries: seconds, or text with a unit. */
@@ -66,10 +70,12 @@ export const stepsOf = ({ calls = [] }: Pick<EndpointOf, 'calls'>): readonly Ste
 /** The part and the endpoint in `catalog.get`. */
 export const targetOf = (name: string): [part: string, endpoint?: string] => name.split('.', 2) as [string, string?]
 
-/** Whether a step is a `CallOf`, which `callsOf` describes in full: no group, count from a distribution, time-out or class. */
+/** Whether a step is a `CallOf`, which `callsOf` describes in full. */
 export const isPlainStep = (step: StepOf): boolean =>
   typeof step === 'string' ||
-  ('to' in step && typeof step.times !== 'string' && (step.timeout ?? step.class) === undefined)
+  ('to' in step &&
+    typeof step.times !== 'string' &&
+    (step.timeout ?? step.class ?? step.parallel ?? step.async) === undefined)
 
 const codePrefix = 'code:'
 
@@ -84,7 +90,7 @@ export const hasCode = (system: System | undefined): boolean =>
 
 /** What to do about a parameter that a system does not have, if a part has it only where it is stated. */
 export function toAddToBox(system: System | undefined, parameter: string): string {
-  const [, station = '', key] = /^(\w+)\.(cpu|cores|delay)$/.exec(parameter) ?? []
+  const [, station = '', key] = /^(\w+)\.(cpu|cores|delay|overhead)$/.exec(parameter) ?? []
   const ofStation = system?.parts[station]?.part ?? ''
   if (ofStation === 'station' || (key === 'cpu' && isCodeKind(ofStation)))
     return ` To have it, give ${station} "${key}" in the study file.`

@@ -32,7 +32,7 @@ function flatten(calls: PartOf['calls'] = [], around: Omit<FlatCall, 'to'>): Fla
       ...around,
       ...(times !== undefined && { times: times * (around.times ?? 1) }),
       ...(step.share !== undefined && { share: step.share * (around.share ?? 1) }),
-      ...(step.optional === true && { optional: true }),
+      ...((step.optional === true || step.async === true) && { optional: true }),
       ...(step.class !== undefined && { class: step.class }),
       at: Array.isArray(calls) ? [...around.at, index] : around.at,
     }

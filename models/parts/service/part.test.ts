@@ -54,6 +54,8 @@ describe('the calls of an endpoint', () => {
 
   it.each([
     [['store.fast', { together: ['store.slow', { to: 'store.fast', times: 3 }] }, 'store.fast'], 0.012],
+    [[{ times: 5, parallel: true, calls: ['store.fast', 'store.slow'] }], 0.011],
+    [[{ to: 'store.slow', async: true }, 'store.fast'], 0.001],
     [[{ times: 2, calls: ['store.fast', 'store.slow'] }], 0.022],
     [[{ to: 'store.slow', timeout: '3ms', optional: true }, 'store.fast'], 0.004],
   ])('%j take %f s', (calls, latency) => {
@@ -65,6 +67,12 @@ describe('the calls of an endpoint', () => {
     // At most two requests are between the two at the end.
     expect(Math.abs(seen['store.fast.calls']! - seen['store.slow.calls']!)).toBeLessThanOrEqual(2 / 20)
     expect(seen['store.fast.calls']! / seen['web.calls']!).toBeCloseTo(0.3, 1)
+  })
+
+  it('are all made if they are parallel and nobody waits for them', () => {
+    const seen = through([{ to: 'store.slow', times: 'uniform(0, 4)', parallel: true, async: true }])
+    expect(seen['store.slow.calls']! / seen['web.calls']!).toBeCloseTo(2, 0)
+    expect(seen['web.meanLatency']).toBe(0)
   })
 
   it('keep the mean of a count that is not whole', () => {

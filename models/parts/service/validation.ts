@@ -44,6 +44,10 @@ export default [
       'api.read.calls': 30,
       'api.write.calls': 10,
     }),
+  claim('Overhead counts towards the CPU usage.')
+    .from('The utilisation law: 30 requests a second of 10 + 5 ms, and 10 of 10 + 15 ms')
+    .with({ 'api.cores': 1, 'api.overhead': '1ms', 'api.read.overhead': '5ms', 'api.write.overhead': '15ms' })
+    .gives({ 'api.cpuUsage': 0.7 }),
   claim('A delay adds to the latency, and uses no CPU.')
     .from(sharing)
     .with({ 'api.cores': 1, 'api.work': '12.5ms', 'api.read.delay': '10ms', 'api.write.delay': '50ms' })

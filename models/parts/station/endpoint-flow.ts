@@ -6,7 +6,11 @@ import type { CopyLimit, Flow, Values } from '../../contract/model/load.ts'
 export function serviceTimes(p: Values): Flow {
   const timesOf = (prefix: string) => {
     const delay = (p[`${prefix}delay`] as Law).mean
-    return { work: (p[`${prefix}work`] as Law).mean + Number(p['workPerItem'] ?? 0) + delay, delay }
+    // The CPU time is taken to be the work less the delay.
+    return {
+      work: (p[`${prefix}work`] as Law).mean + Number(p['workPerItem'] ?? 0) + delay,
+      delay: delay - Number(p[`${prefix}overhead`]),
+    }
   }
   const names = Object.keys(p).flatMap((key) => /^(?!pools\.)(\w+)\.work$/.exec(key)?.[1] ?? [])
   if (names.length === 0) return timesOf('')

@@ -30,6 +30,7 @@ interface Endpoint {
   readonly p: Parameters<Rules['draw']>[0] | undefined
   /** Undefined if it is always 0. */
   readonly delay: Law | undefined
+  readonly overhead: number
   readonly calls: Service | undefined
   readonly seen: EndpointSeen | undefined
 }
@@ -38,11 +39,12 @@ interface Endpoint {
 const probe: Endpoint = {
   p: { work: laws.deterministic(0), workPerItem: 0 },
   delay: undefined,
+  overhead: 0,
   calls: undefined,
   seen: undefined,
 }
 
-const ofEndpoint = { work: parameters.work, delay: cpuParameters.delay }
+const ofEndpoint = { work: parameters.work, delay: cpuParameters.delay, overhead: cpuParameters.overhead }
 
 const unlessZero = (law: Law): Law | undefined => (law.mean === 0 ? undefined : law)
 
@@ -55,6 +57,8 @@ export class EndpointStation extends Station {
   /** Undefined if each job has a core of its own, and no limit. */
   readonly cpu: Cpu | undefined
   readonly delays: RandomStream
+  /** Tells an observer how long the work and the delay of a job have taken, s. */
+  onWorked: ((job: Job, seconds: number) => void) | undefined = undefined
   private readonly endpoints = new Map<string, Endpoint>()
   private readonly usual: Endpoint
 
@@ -75,13 +79,18 @@ export class EndpointStation extends Station {
     if (this.cpu !== undefined) seen.include('cpu', this.cpu)
     this.usual =
       endpoints === undefined
-        ? { p: undefined, delay: unlessZero(p.delay), calls: this.callsOn, seen: undefined }
+        ? { p: undefined, delay: unlessZero(p.delay), overhead: p.overhead, calls: this.callsOn, seen: undefined }
         : probe
     for (const [key, called] of Object.entries(endpoints ?? {})) {
-      const { work, delay } = readOptions(`${name}.${key}`, ofEndpoint, ownOptions(ofEndpoint, options, `${key}.`))
+      const { work, delay, overhead } = readOptions(
+        `${name}.${key}`,
+        ofEndpoint,
+        ownOptions(ofEndpoint, options, `${key}.`),
+      )
       this.endpoints.set(key, {
         p: { work, workPerItem: this.rules!.p.workPerItem },
         delay: unlessZero(delay),
+        overhead,
         calls: called,
         seen: sharedBy(sim, `${pool}.${key}`, (all) => new EndpointSeen(sim, all)),
       })
@@ -163,8 +172,11 @@ class EndpointVisit extends RuledVisit {
   }
 
   protected override workDone(): void {
-    const { calls } = this.endpoint
-    this.station.workers!.add(-1)
+    const { calls, overhead } = this.endpoint
+    const { station } = this
+    station.workers!.add(-1)
+    station.onWorked?.(this.job, station.clock.now - this.since)
+    if (overhead > 0) station.cpu?.cores.start(overhead * station.slowdown, () => {})
     if (calls === undefined) this.ended(undefined)
     else this.callOn(calls)
   }

@@ -42,6 +42,10 @@ const cpu: Parameter<number> = {
 /** The parameters of an `EndpointStation` beyond those of a plain station. */
 export const cpuParameters = {
   delay: times('0s', 'Time that a job waits after its work, as for a disk: it keeps its thread and uses no CPU.'),
+  overhead: duration(
+    '0s',
+    'Further CPU time for each job that it does not wait for, as for garbage collection or logging.',
+  ),
   cores: count('unlimited', 'cores', 'Cores of each copy, which the jobs at work share equally (processor sharing).'),
   cpu,
   cpuPeriod: duration('100ms', 'Period in which the quota of the CPU limit is renewed.', { min: 0.001, max: 1 }),
@@ -97,7 +101,9 @@ export function extensionProblem({ discipline, blocks }: Settings): string | und
   return `discipline is processor-sharing: in a station with ${keys}, write servers: unlimited and the number of shared cores under cores.`
 }
 
-/** Adds the parameters and metrics of each endpoint to those of a kind. The part's own `work` and `delay` are their defaults. */
+const endpointKeys = ['work', 'delay', 'overhead']
+
+/** Adds the parameters and metrics of each endpoint to those of a kind. The part's own values are their defaults. */
 export function declareEndpoints(
   given: PartOf,
   kind: Pick<PartKind, 'parameters' | 'metrics'>,
@@ -111,14 +117,14 @@ export function declareEndpoints(
       ...declared,
       doc: `${declared.doc} Only for the endpoint ${name}.`,
     })
-    for (const key of ['work', 'delay'])
+    for (const key of endpointKeys)
       parameters[`${name}.${key}`] = {
         ...of(parameters[key]!),
         ...(given[`${name}.${key}`] === undefined && { inherits: key }),
       }
     for (const key of ['calls', 'failed', ...Object.keys(latencyMetrics)]) metrics[`${name}.${key}`] = of(metrics[key]!)
   }
-  for (const key of ['work', 'delay'])
+  for (const key of endpointKeys)
     if (names.every((name) => given[`${name}.${key}`] !== undefined)) delete parameters[key]
   return { parameters, metrics, byClass: {} }
 }

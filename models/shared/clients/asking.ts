@@ -15,7 +15,9 @@ import { boolean, law, type Resolved, share } from '../../definition.ts'
 import { tokenDrawer, tokenParameters } from './prompting.ts'
 
 const continuous =
-  'beta erlang exponential gamma hyperexponential lognormal normal pareto triangular uniform weibull'.split(' ')
+  'beta erlang exponential gamma hyperexponential lognormal normal pareto percentiles triangular uniform weibull'.split(
+    ' ',
+  )
 
 /** Request attributes, common to all kinds of clients. */
 export const askingParameters = {

@@ -88,12 +88,17 @@ class Several implements Service {
     using scope = this.sim.scope()
     const { frame } = job
     const outcomes = yield* this.sim.allOf(
-      made.map((branch) => scope.spawn(within(frame, (own) => new InTurn(this.sim, [branch], own).wait, job))),
+      made
+        .flatMap(lanesOf)
+        .map((branch) => scope.spawn(within(frame, (own) => new InTurn(this.sim, [branch], own).wait, job))),
     )
     job.frame = frame
     return outcomes.find((outcome) => outcome !== undefined)
   }
 }
+
+const lanesOf = (branch: Branch): Branch | Branch[] =>
+  branch.parallel === true ? Array<Branch>(branch.times ?? 1).fill({ ...branch, times: 1 }) : branch
 
 /** Gives each of several parallel calls the frame of the part that makes them. */
 function* within(frame: Frame | undefined, call: Service['call'], job: Job): ProcessBody<Outcome> {
@@ -108,6 +113,8 @@ export interface Branch {
   readonly times?: number
   /** A distribution from which each job draws `times`. */
   readonly count?: Law
+  /** Among calls that are made together: whether its repeats are too. */
+  readonly parallel?: boolean
   /** The only class of requests that makes it; default all. */
   readonly class?: string
   /** Share of the jobs that make it, from 0 to 1; default all. */

@@ -7,6 +7,8 @@ export interface Frame {
   waited: number
   /** The part of `waited` in which a CPU limit throttled it. */
   throttled?: number
+  /** The frame of the calls that it does not wait for; without one, they are not observed. */
+  detached?(): Frame
   /** Makes one of several parallel calls, which share their job. */
   branch?<T>(job: Job, call: (job: Job) => ProcessBody<T>): ProcessBody<T>
 }

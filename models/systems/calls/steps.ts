@@ -6,7 +6,7 @@ import { type CallContext, TimedCall } from './attempt.ts'
 import { type Branch, calledBy, type Calls } from './calls.ts'
 import { hop } from './hops.ts'
 import { Job } from './job.ts'
-import { failure, type Service } from './service.ts'
+import { answer, failure, type Service } from './service.ts'
 
 /**
  * Turns the `calls` of a description into services. A group or a parallel stage becomes one service.
@@ -25,8 +25,8 @@ export function wireSteps(
     return endpoint === undefined ? service : new Path(service, (job) => service.call(addressed(job, endpoint)))
   }
 
-  function group(steps: readonly StepOf[], together: boolean): Service {
-    return calledBy(sim, { name: `${caller}.groups`, calls: steps.map(wire), together })
+  function group(steps: Calls, together: boolean): Service {
+    return calledBy(sim, { name: `${caller}.groups`, calls: steps, together })
   }
 
   function limited(service: Service, seconds: number): Service {
@@ -39,15 +39,34 @@ export function wireSteps(
     return new Path(service, (job) => new TimedCall(context, service, job, sim.deadline(seconds)).wait)
   }
 
+  /** The job is a new one, so that neither the deadline nor the end of its caller stops it. */
+  function detached(service: Service): Service {
+    return new Path(service, (job) => {
+      const own = new Job(job.number, sim.now)
+      own.describeAs(job)
+      own.deadline = own.tried = own.served = undefined
+      own.frame = job.frame?.detached?.()
+      sim.enter(service.call(own), undefined)
+      return answer(undefined)
+    })
+  }
+
   function wire(step: StepOf): Service | Branch {
     if (typeof step === 'string') return target(step)
-    const { times, timeout, ...others } = step
-    const to = 'to' in step ? target(step.to) : 'calls' in step ? group(step.calls, false) : group(step.together, true)
-    return {
+    const { times, timeout, async, ...others } = step
+    const to =
+      'to' in step
+        ? target(step.to)
+        : 'calls' in step
+          ? group(step.calls.map(wire), false)
+          : group(step.together.map(wire), true)
+    const branch = {
       ...others,
       to: timeout === undefined ? to : hop(sim, 'timeout', limited(to, parseQuantity(String(timeout), 's'))),
       ...(times !== undefined && (typeof times === 'string' ? { count: countLaw(times) } : { times })),
     }
+    if (async === true) return detached(group([branch], step.parallel === true))
+    return step.parallel === true ? group([branch], true) : branch
   }
 
   return typeof calls === 'string' ? target(calls) : [calls].flat().map(wire)

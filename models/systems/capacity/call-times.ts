@@ -33,13 +33,12 @@ export function stepsTime(
       const timeout = 'to' in step ? Math.min(own, patience) : own
       const time =
         'to' in step ? times[next++]! : timeOf('calls' in step ? step : { calls: step.together, together: true })
+      if (step.async === true) return 0
       if (time * timeoutMargin > timeout && !(optional && count === 1)) return NaN
-      return (
-        (typeof count === 'string' ? countLaw(count).mean : count) *
-        share *
-        shareOf(step.class) *
-        cutShort(time, timeout)
-      )
+      const { mean, variance } = typeof count === 'string' ? countLaw(count) : { mean: count, variance: 0 }
+      // By the second moment method, this bounds the probability of any repeat from below.
+      const inSequence = step.parallel === true ? Math.min(mean, (mean * mean) / (variance + mean * mean)) : mean
+      return inSequence * share * shareOf(step.class) * cutShort(time, timeout)
     })
     const sum = each.reduce((a, b) => a + b, 0)
     return group.together === true && sum > 0 ? largest(each) : sum

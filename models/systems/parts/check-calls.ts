@@ -80,7 +80,7 @@ function partMistake({ name, kind, given, calls }: SystemPart, names: ReadonlySe
   const mistake = (text: string, at: Mistake['at'] = ['calls']): Mistake => ({ at: [name, ...at], text })
   if (!sequencers.includes(kind.name) && !stepsOf(given).every(isPlainStep))
     return mistake(
-      `${name} takes no groups of calls, time-outs of calls or counts from a distribution; these kinds do: ${sequencers.join(', ')}`,
+      `${name} takes no groups of calls, parallel or async calls, time-outs of calls or counts from a distribution; these kinds do: ${sequencers.join(', ')}`,
     )
   if (Object.keys(endpointsOf(given)).length > 0)
     for (const key of ['calls', 'together', 'byClass'].filter((one) => given[one] !== undefined))

@@ -98,10 +98,19 @@ function about(
   return [kind, ...settings(name, given, all), ...ofClasses, ...more].join(', ')
 }
 
-function wordsOf({ times = 1, share = 1, optional = false, timeout, class: only }: Exclude<StepOf, string>): string {
+function wordsOf({
+  times = 1,
+  share = 1,
+  optional = false,
+  parallel,
+  async,
+  timeout,
+  class: only,
+}: Exclude<StepOf, string>): string {
   const words = [
-    ...(typeof times === 'string' || times > 1 ? [`${times} times`] : []),
+    ...(typeof times === 'string' || times > 1 ? [`${times} times${parallel === true ? ' in parallel' : ''}`] : []),
     ...(share < 1 ? [`${Number((100 * share).toPrecision(6))} %`] : []),
+    ...(async === true ? ['async'] : []),
     ...(optional ? ['optional'] : []),
     ...(timeout === undefined
       ? []
