@@ -31,6 +31,7 @@ import { addExplain } from './commands/run/explain.ts'
 import { addLint } from './commands/study/lint.ts'
 import { addList } from './commands/models/list.ts'
 import { addLongRun } from './commands/run/long-run.ts'
+import { addImport } from './commands/fit/import.ts'
 import { addMeasure } from './commands/fit/measure.ts'
 import { addMerge } from './commands/study/merge.ts'
 import { addMethods } from './commands/results/methods.ts'
@@ -67,7 +68,7 @@ const groups = {
   'Questions about a system': [addLimit, addPlan, addCalibrate, addBest, addExplain, addRare, addWarmUp, addLongRun],
   Results: [addChart, addCheck, addCompare, addReport, addMethods, addContrast, addSql, addExport],
   Trust: [addValidate, addWhy, addRerun, addRepeatable, addPack, addReproduce],
-  'Your own models and data': [addInit, addNew, addFit, addMeasure, addCompletion],
+  'Your own models and data': [addInit, addNew, addImport, addFit, addMeasure, addCompletion],
 }
 
 /** Those that most people need, which `--help` lists, each with what it does in a line. */

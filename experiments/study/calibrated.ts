@@ -17,22 +17,24 @@ import { resolveParameters } from '../../models/contract/model/resolve.ts'
 import type { Model } from '../../models/definition.ts'
 import { type Calibrated, numberOf } from './calibrated-schema.ts'
 import type { Assignment } from './design.ts'
+import { type Imported, importDoubts } from './imported.ts'
 import type { Study } from './study.ts'
 
 /** A setting within this factor of the measurements counts as measured: their rates are noisy, and the key rounds them. */
 const margin = 1.02
 
 /**
- * Why the calibration of a study does not support an answer about a setting, each reason with what to measure.
+ * Why the calibration or the import of a study does not support an answer about a setting, each reason with what to measure.
  * @param values every parameter
- * @returns nothing for a study that is not calibrated, and for a setting that the measurements of a good fit cover
+ * @returns nothing for a study that is neither, and for a setting that the measurements of a good fit cover
  */
 export function calibrationDoubts(
   { content, model }: Pick<Study, 'model'> & Partial<Pick<Study, 'content'>>,
   values: Assignment,
 ): string[] {
-  const { calibrated } = content ?? {}
-  if (calibrated === undefined) return []
+  const { calibrated, imported } = content ?? {}
+  // A calibration is the later evidence, and covers the whole system.
+  if (calibrated === undefined) return imported === undefined ? [] : beyondTraces(imported, model, values)
   const { load, range, fit, showsCapacity, utilisation = {} } = calibrated
   const { resolved } = resolveParameters(model, values)
   const [lowest, highest] = range.map((end) => numberOf(end, model.parameters[load]!.unit)) as [number, number]
@@ -49,6 +51,26 @@ export function calibrationDoubts(
     fit !== 'fits' && fitText(calibrated),
     !showsCapacity && beyond !== false && noCapacityText(calibrated, `how the system behaves ${beyond}`),
   ].filter((text) => text !== false)
+}
+
+function beyondTraces(imported: Imported, model: Model, values: Assignment): string[] {
+  const { resolved: p } = resolveParameters(model, values)
+  const clients = Object.keys(model.system?.parts ?? {}).filter((part) => `${part}.unfinished` in model.metrics)
+  const isChanged = (name: string): boolean => name in values && values[name] !== model.parameters[name]!.default
+  const isHigher = clients.some(
+    (part) =>
+      p[`${part}.rate`] === undefined ||
+      isChanged(`${part}.class`) ||
+      peakLoad({ load: `${part}.rate` }, p) > margin * numberOf(imported.rates[part] ?? 0, '1/s'),
+  )
+  const hasFewer = (name: string): boolean => Number(p[name]) < Number(model.parameters[name]?.default)
+  const isStruck = (part: string): boolean =>
+    activeFaults(p).faults.some(({ parts }) => parts.some((one) => poolOf(one) === part))
+  return importDoubts(
+    imported,
+    p,
+    (part) => isHigher || hasFewer(`${part}.copies`) || hasFewer(`${part}.cpu`) || isStruck(part),
+  )
 }
 
 function rangeText({ load, range: [lowest, highest], think }: Calibrated): string {
@@ -74,7 +96,7 @@ export function noCapacityText({ latency, range }: Calibrated, unknown: string):
 const besideLoad = (load: string, key: string): string => load.replace(/[^.]*$/, key)
 
 /** The highest load of a setting, in the terms of the measurement: clients that think for less time count as more clients. */
-function peakLoad({ load, think, latency }: Calibrated, p: Values): number {
+function peakLoad({ load, think, latency }: Pick<Calibrated, 'load' | 'think' | 'latency'>, p: Values): number {
   const given = p[load]
   const level =
     typeof given === 'number' || isChanging(given) ? mostClients(given) : (given as ArrivalPattern).peak().rate

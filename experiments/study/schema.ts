@@ -7,6 +7,7 @@ import type { PlainValue } from '../../models/contract/parameters/parameter.ts'
 import type { Model } from '../../models/definition.ts'
 import type { PartKind } from '../../models/systems/parts/part.ts'
 import { calibratedSchema } from './calibrated-schema.ts'
+import { importedSchema } from './imported.ts'
 import { logsSchema, measuredEntry, measuredSchema } from './measured-schema.ts'
 import { either, integer, keys, listOf, mapOf, optional, quantity } from './schema-forms.ts'
 import { explained, type JsonSchema, schemaOfModels } from './schema-of-models.ts'
@@ -282,6 +283,10 @@ export const studySchema = keys('a map of keys', {
     'Written by `meanwhile calibrate`: the measured range of load, and how well the model fits. Answers beyond it say so.',
     calibratedSchema,
   ),
+  imported: optional(
+    'Written by `meanwhile import`: what the traces show. Answers that need more say so.',
+    importedSchema,
+  ),
   claims: optional('Expected results, as conditions on metrics; `meanwhile check` tests them.', claimsSchema),
   opening: optional(
     'Values of factors with which `meanwhile explore` opens the study; sweeps ignore them.',
@@ -314,6 +319,7 @@ export function keysAt([key, inner, below]: readonly (string | number)[]): reado
   if (key === 'measured') return Object.keys(measuredEntry.shape)
   if (key === 'logs') return Object.keys(logsSchema.shape)
   if (key === 'calibrated') return Object.keys(calibratedSchema.shape)
+  if (key === 'imported') return Object.keys(importedSchema.shape)
   if (key === 'claims') return claimKeys
   if (key === 'metrics') return ['value', 'unit']
   if (key === 'design') return [...new Set(designSchema.options.flatMap(({ shape }) => Object.keys(shape)))]

@@ -22,6 +22,7 @@ import { didYouMean, namesLike } from '../../models/contract/values/suggest.ts'
 import { caught } from '../../models/contract/values/value-problem.ts'
 import type { Model } from '../../models/definition.ts'
 import { hasFormulas } from './design/has-formulas.ts'
+import { checkImported } from './imported.ts'
 import { checkCalibrated } from './calibrated-schema.ts'
 import { checkCharts, checkFigures } from './charts.ts'
 import { checkTogether } from './check-together.ts'
@@ -208,6 +209,7 @@ async function studyOf(
   })
   readValues(root.at('opening'), content.opening, model)
   if (content.lesson !== undefined) checkLesson(root.at('lesson'), content.lesson, model)
+  if (content.imported !== undefined) checkImported(root.at('imported'), content.imported, model)
   if (content.calibrated !== undefined) checkCalibrated(root.at('calibrated'), content.calibrated, model)
   const question = content.question ?? content.description
   return { ...planned, name, file: source.file, question, design, content, source, readText: library.readText }

@@ -103,7 +103,8 @@ export async function findBreakingPoint(
 
 /** The name of the model, if that and the options say everything about a setting. */
 export const modelAlone = ({ study: { content } }: Setting): string | undefined =>
-  (content.derive ?? content.calibrated ?? content.run?.confidence ?? content.run?.pairs) === undefined
+  (content.derive ?? content.calibrated ?? content.imported ?? content.run?.confidence ?? content.run?.pairs) ===
+  undefined
     ? content.model
     : undefined
 

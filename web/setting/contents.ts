@@ -16,6 +16,7 @@ const subject = [
   'faults',
   'fix',
   'calibrated',
+  'imported',
 ] as const
 
 const subjectOf = (content: Content): Content =>

@@ -23,7 +23,8 @@ const percent = (share: number): string =>
  */
 export function planText(plan: Plan, isPriced = false): string {
   const { unsupported, doubts } = plan
-  const alone = plan.scenario.study.content.calibrated === undefined ? 'these runs' : 'the model'
+  const { calibrated, imported } = plan.scenario.study.content
+  const alone = (calibrated ?? imported) === undefined ? 'these runs' : 'the model'
   const first =
     unsupported.length === 0 ? [] : [`Undecided. ${unsupported.join('\n')}`, `What follows holds for ${alone} alone.`]
   const answers = [...first, ...answer(plan), doubts.slice(unsupported.length).join('\n')]

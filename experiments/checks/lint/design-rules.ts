@@ -106,8 +106,9 @@ export const designRules: readonly LintRule[] = [
 export const beyondCalibration: LintRule = {
   code: 'beyond-calibration',
   severity: 'warning',
-  why: 'A calibrated model describes the real system only if it fits, and only as far as the measurements reach.',
+  why: 'A calibrated or imported model describes the real system only if it fits, and only as far as the measurements reach.',
   find({ study }, report) {
-    for (const text of studyDoubts(study, calibrationDoubts)) report(['calibrated'], text)
+    for (const text of studyDoubts(study, calibrationDoubts))
+      report([study.content.calibrated ? 'calibrated' : 'imported'], text)
   },
 }

@@ -91,7 +91,7 @@ export function studyOfPlan(plan: ComparedPlan): Record<string, unknown> {
   const { scenario, objective } = plan
   const { study, load, setting, clients } = scenario
   const { values, given, model } = setting
-  const { title, zones, defaults, system, calibrated } = study.content
+  const { title, zones, defaults, system, calibrated, imported } = study.content
   const changes = changesOf(plan)
   const written = (name: string): string => model.parameters[name]!.format(values[name]!)
   const faults = 'faults' in values ? written('faults') : 'none'
@@ -129,6 +129,7 @@ export function studyOfPlan(plan: ComparedPlan): Record<string, unknown> {
     system,
     ...(faults !== 'none' && { faults: withNumbers(readFlow(faults)) }),
     ...(calibrated && { calibrated }),
+    ...(imported && { imported }),
     ...(Object.keys(fix).length > 0 && { fix }),
     ...(Object.keys(derive).length > 0 && { derive }),
     ...(changes.length > 0 && { vary: Object.fromEntries(changes.map(([name, ...levels]) => [name, levels])) }),

@@ -129,7 +129,7 @@ export async function plan(scenario: Scenario, options: PlanOptions): Promise<Pl
     doubts: [
       ...found.unsupported,
       ...doubtsOf(found, found),
-      ...unlimitedServices(study.model, setting.values, objective),
+      ...(study.content.imported ? [] : unlimitedServices(study.model, setting.values, objective)),
     ],
     ...(series && { chart: await drawComparison(found, series) }),
     runs,
@@ -176,7 +176,9 @@ function doubtsOf(sizing: Sizing, { scenario, margin }: { scenario: Scenario; ma
         ]),
     ...(cheapest?.test.caveats ?? []),
     ...(atMargin && calibrationDoubts(study, atMargin.values).length > 0
-      ? ['The headroom lies beyond what was measured for the calibration, and holds for the model alone.']
+      ? [
+          `The headroom lies beyond what was measured${study.content.calibrated ? ' for the calibration' : ''}, and holds for the model alone.`,
+        ]
       : []),
   ]
 }

@@ -1,0 +1,140 @@
+import { existsSync, mkdirSync } from 'node:fs'
+import { dirname } from 'node:path'
+import { writeWholeFile } from '../../../analysis/atomic-file.ts'
+import { commandLine } from '../../../analysis/command-line.ts'
+import { many, percent } from '../../../analysis/methods/words.ts'
+import { loadCpuUsage, loadManifests } from '../../../experiments/inputs/measurements/files/load-cluster.ts'
+import { loadSpans } from '../../../experiments/inputs/measurements/files/load-spans.ts'
+import type { Evidence } from '../../../experiments/questions/import/draft.ts'
+import {
+  type Comparison,
+  errorChart,
+  type PercentileError,
+  tolerances,
+} from '../../../experiments/questions/import/errors.ts'
+import { type ImportResult, importTraces } from '../../../experiments/questions/import/import.ts'
+import { parseStudy } from '../../../experiments/study/files/load-study.ts'
+import { capacityTexts } from '../../../experiments/study/imported.ts'
+import { parseQuantity, roundedQuantity } from '../../../models/contract/values/quantity.ts'
+import { caught, ValueProblem } from '../../../models/contract/values/value-problem.ts'
+import { right, table } from '../../terminal/table.ts'
+import { exitCodes, note, print } from '../../terminal/terminal.ts'
+
+export interface ImportOptions {
+  readonly cpu?: readonly string[]
+  readonly cpuUnit?: string
+  readonly manifests?: readonly string[]
+  readonly sampling?: string
+  readonly rate?: string
+  readonly out: string
+  readonly force?: boolean
+  readonly chart?: boolean
+  readonly json?: boolean
+}
+
+/** `meanwhile import`: writes a study from traces, and prints its errors and its capacity. */
+export async function importAndReport(traces: readonly string[], options: ImportOptions): Promise<void> {
+  const { out } = options
+  if (!/\.ya?ml$/i.test(out)) throw new Error(`--out ${out}: expected the name of a study file, such as shop.yaml.`)
+  if (existsSync(out) && options.force !== true)
+    throw new Error(`${out} already exists. Choose another name with --out, or replace it with --force.`)
+  const evidence = evidenceOf(options)
+  const { text, ...result } = await importTraces(
+    loadSpans(traces),
+    (draft) => parseStudy({ name: 'imported', file: out }, draft),
+    evidence,
+  )
+  const { comparisons, notes, fit } = result
+  mkdirSync(dirname(out), { recursive: true })
+  writeWholeFile(out, text)
+  print(
+    options.json === true
+      ? JSON.stringify(result, (key, value: unknown) => (key === 'curves' ? undefined : value), 2)
+      : reportText(result),
+  )
+  if (notes.length > 0) note(`\n${notes.join('\n')}`)
+  if (fit !== 'fits') process.exitCode = exitCodes.incomplete
+  const chart = options.chart !== false && comparisons.length > 0 && out.replace(/\.\w+$/, '-errors.svg')
+  if (chart !== false) writeWholeFile(chart, await errorChart(shownOf(comparisons)))
+  const objective = `users.p99Latency <= ${roundedQuantity(2 * (comparisons[0]?.p99.simulated || 0.5), 's', 1)}`
+  note(
+    `\nWrote ${out}${chart === false ? '' : ` and ${chart}`}. Next:\n  ${commandLine(['meanwhile', 'plan', out, '--load', '2x', '--until', objective])}`,
+  )
+}
+
+function evidenceOf({ cpu, cpuUnit, manifests, sampling, rate }: ImportOptions): Evidence {
+  if (sampling !== undefined && rate !== undefined)
+    throw new Error('Give --sampling or --rate, not both: one follows from the other.')
+  if (cpuUnit !== undefined && cpu === undefined) throw new Error('--cpu-unit needs --cpu.')
+  const read = (
+    flag: string,
+    given: string | undefined,
+    unit: string,
+    most: number,
+    expected: string,
+  ): number | undefined => {
+    const value = given === undefined ? undefined : caught(ValueProblem, () => parseQuantity(given, unit))
+    if (value === undefined || (typeof value === 'number' && value > 0 && value <= most)) return value
+    throw new Error(`${flag} ${given}: expected ${expected}.`)
+  }
+  return {
+    sampling: read('--sampling', sampling, '1', 1, 'a share above 0 and up to 100%, such as 10%'),
+    rate: read('--rate', rate, '1/s', Infinity, 'a rate above 0, such as 200/s'),
+    cluster(services) {
+      const stated = manifests && loadManifests(manifests, services)
+      const limits = new Map(
+        [...(stated?.services ?? [])].flatMap(([name, { limit }]) => (limit === undefined ? [] : [[name, limit]])),
+      )
+      return { manifests: stated, cpu: cpu && loadCpuUsage(cpu, services, { limits, unit: cpuUnit }) }
+    },
+  }
+}
+
+const mostRows = 25
+const marks = { fits: ' ', undecided: '?', 'does not fit': '!' }
+const verdicts = {
+  fits: 'The model fits the traces that were set aside.',
+  undecided: 'It is undecided whether the model fits: too few traces were set aside. Several thousand would decide it.',
+  'does not fit': 'The model does not fit the traces that were set aside.',
+}
+
+/** The first rows, and all that do not fit. */
+const shownOf = (all: readonly Comparison[]): Comparison[] =>
+  all.filter(({ p50, p99 }, i) => i < mostRows || [p50.fit, p99.fit].includes('does not fit'))
+
+const rounded = (value: number): string => String(Number(value.toPrecision(3)))
+const cellsOf = ({ recorded, simulated, error, fit }: PercentileError): string[] => [
+  rounded(1000 * recorded),
+  rounded(1000 * simulated),
+  `${Number.isFinite(error) ? `${error >= 0.005 ? '+' : ''}${Math.round(100 * error)} %` : '-'} ${marks[fit]}`,
+]
+
+function reportText({ fit, comparisons, requests, rate, limits, unmeasured }: Omit<ImportResult, 'text'>): string {
+  const shown = shownOf(comparisons)
+  const errors = table(
+    ['Latency, ms', ...['Set aside', 'p50', 'Model', 'Error  ', 'p99', 'Model', 'Error  '].map(right)],
+    shown.map(({ name, share, calls, p50, p99 }, i) => [
+      i > 0 && share > 0 ? `  ${name}` : name,
+      String(calls),
+      ...cellsOf(p50),
+      ...cellsOf(p99),
+    ]),
+  )
+  const legend = `! is off by more than ${percent(tolerances.p50)} (p50) or ${percent(tolerances.p99)} (p99); ? is too, but may be so by chance.`
+  const rest =
+    shown.length < comparisons.length ? ` --json has ${many(comparisons.length - shown.length, 'more endpoint')}.` : ''
+  const saturation = table(
+    ['Saturates first', 'Limit', right('At this load'), right('Requests/s')],
+    limits
+      .slice(0, 5)
+      .map(({ part, parameter, fullAt }) => [part, parameter, `${rounded(fullAt)}x`, rounded(fullAt * rate)]),
+  )
+  return [
+    `${verdicts[fit]}\nRead ${many(requests, 'request')}; the users send ${roundedQuantity(rate, '1/s')}.`,
+    shown.length > 0 && `${errors}\n${legend}${rest}`,
+    limits.length > 0 && saturation,
+    capacityTexts(unmeasured).join('\n'),
+  ]
+    .filter(Boolean)
+    .join('\n\n')
+}

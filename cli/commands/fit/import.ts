@@ -1,0 +1,36 @@
+import type { Command } from '../../options/command.ts'
+import { outputFile } from '../../options/options.ts'
+import type { ImportOptions } from './import-report.ts'
+
+export function addImport(program: Command): void {
+  program
+    .command('import')
+    .argument('<traces...>', 'files or folders of traces: OTLP, Jaeger or Zipkin JSON, or a table of spans')
+    .description('make a study of your services from their traces, and measure its error')
+    .option('--cpu <file...>', 'CPU usage of the pods while they were traced: JSON of Prometheus, or CSV')
+    .option('--cpu-unit <unit>', 'unit of that usage, if the file does not say: cores, m, or % of a core')
+    .option(
+      '--manifests <path...>',
+      'manifests of Kubernetes and Istio: copies, limits, autoscalers, time-outs and retries',
+    )
+    .option(
+      '--sampling <share>',
+      'share of the requests that the traces hold, such as 10% (default: what they say, or all)',
+    )
+    .option('--rate <rate>', 'in place of --sampling: the true rate of all requests, such as 200/s')
+    .option('--out <file>', 'the study to write', outputFile, 'imported.yaml')
+    .option('--force', 'replace that study if it exists')
+    .option('--no-chart', 'draw no chart of the errors')
+    .takes('json')
+    .examples([
+      ['meanwhile import traces.json --out shop.yaml', 'calls and latencies, without capacity'],
+      ['meanwhile import traces.json --cpu pods.csv --manifests k8s/', 'a study for capacity plans'],
+    ])
+    .addHelpText(
+      'after',
+      'Exit code 2 if the model does not fit, or if that is undecided; the study is written all the same.\n',
+    )
+    .action(async (traces: string[], options: ImportOptions) => {
+      await (await import('./import-report.ts')).importAndReport(traces, options)
+    })
+}

@@ -1,0 +1,117 @@
+/*
+ * Finds pools of connections and of threads. The number of open calls stops at the size of a pool, and a call that has waited begins
+ * just as another ends. Neither shows in sampled traces, or in a pool that was hardly ever full.
+ */
+import { largest } from '../../../analysis/extremes.ts'
+import { groupBy } from '../../../analysis/group-by.ts'
+import { median } from '../../../analysis/statistics/sample-quantile.ts'
+import type { Spans } from '../../inputs/measurements/traces/spans.ts'
+import { sum } from '../calibrate/matrix.ts'
+import { type Call, latencyOf } from './call-trees.ts'
+import { type Endpoint, endpointOf, sampleOf } from './endpoints.ts'
+
+/** A limit of each copy of a part: on its calls to another, or else on its threads. */
+export interface Pool {
+  readonly part: string
+  readonly to?: string
+  readonly size: number
+}
+
+/** A call, the request of its caller, and a time in which it may have held a place in a pool. */
+interface Use {
+  readonly call: Call
+  readonly caller: Call | undefined
+  readonly start: number
+  readonly end: number
+  /** Whether it could have begun well before. */
+  readonly isLate: boolean
+}
+
+/** The pools in front of one service. It marks the calls that have waited. */
+export function findPools(
+  part: string,
+  endpoints: readonly Endpoint[],
+  callers: readonly Endpoint[],
+  spans: Spans,
+): Pool[] {
+  const typical = median(sampleOf(endpoints[0]!.calls, 1000).map(latencyOf))
+  /** @param delayOf the time in which it may have waited */
+  const usesOf = <T extends Omit<Use, 'isLate'>>(all: readonly T[], delayOf: (use: T) => number): Use[] => {
+    const usual = Float64Array.from(sampleOf(all, 1000), delayOf).sort()
+    return all.map((use) => ({ ...use, isLate: delayOf(use) > usual[usual.length >> 2]! + typical / 10 }))
+  }
+  const served = (all: readonly Pick<Use, 'call' | 'caller'>[]): Use[] =>
+    usesOf(
+      all.flatMap(({ call, caller }) =>
+        call.span < 0
+          ? []
+          : { call, caller, start: spans.start[call.span]!, end: spans.start[call.span]! + spans.duration[call.span]! },
+      ),
+      ({ call, start, end }) => latencyOf(call) - (end - start),
+    )
+  const made = callers
+    .flatMap(({ calls }) => calls)
+    .flatMap((caller) =>
+      (caller.calls ?? []).flatMap((call, i) => {
+        const readyAt = Math.min(call.start, caller.calls![i - 1]?.end ?? spans.start[caller.span]!)
+        return endpointOf(call).part === part ? { call, caller, start: call.start, end: call.end, readyAt } : []
+      }),
+    )
+  const pools = [...groupBy(made, ({ caller }) => endpointOf(caller).part)].flatMap(([from, own]) => {
+    // The span of a client may begin after its wait for a connection, or before.
+    const size =
+      sizeOf(
+        usesOf(own, ({ start, readyAt }) => start - readyAt),
+        (call) => call.from,
+        1,
+      ) ?? sizeOf(served(own), (call) => call.from, 2)
+    return size === undefined ? [] : { part: from, to: part, size }
+  })
+  if (pools.length > 0) return pools
+  const size = sizeOf(served(made), ({ span }) => spans.instance[span]!, 2)
+  return size === undefined ? [] : [{ part, size }]
+}
+
+/** @param least a server that handles one call at a time may just have one core */
+function sizeOf(uses: readonly Use[], copyOf: (call: Call) => number, least: number): number | undefined {
+  if (uses.filter(({ isLate }) => isLate).length < 20) return undefined
+  const typical = median(sampleOf(uses, 1000).map(({ start, end }) => end - start))
+  // Clocks may be off by a millisecond, and a hand-over takes a moment.
+  const [slack, moment] = [Math.min(0.001, typical / 10), Math.min(0.003, typical / 10)]
+  const copies = [...groupBy(uses, ({ call }) => copyOf(call)).values()].map((own) => levelsOf(own, slack))
+  const size = largest(copies.map(({ times }) => times.length - 1))
+  const waited = copies.flatMap(({ starts }) =>
+    starts.filter(({ use, level, after }) => use.isLate && level === size && after < slack + moment),
+  )
+  // Without a limit, calls would also have begun while that many were open.
+  const expected = sum(copies.map(({ times, starts }) => ((times[size] ?? 0) * starts.length) / sum(times)))
+  if (size < least || expected < 20 || waited.length < expected / 3) return undefined
+  for (const { use } of copies.flatMap(({ starts }) =>
+    starts.filter(({ level, after }) => level >= size - 1 && after < slack + moment),
+  ))
+    use.call.hasWaited = use.isLate
+  return size
+}
+
+/** The time with each number of open calls. For each start, the number from then on and the time since a call of another request ended. */
+function levelsOf(
+  uses: Use[],
+  slack: number,
+): { times: number[]; starts: { use: Use; level: number; after: number }[] } {
+  const endOf = ({ start, end }: Use): number => Math.max(start + 1e-9, end - slack)
+  const ends = uses.sort((a, b) => a.start - b.start).toSorted((a, b) => endOf(a) - endOf(b))
+  const times = [0]
+  let [ended, now] = [0, uses[0]!.start]
+  const starts = uses.map((use, begun) => {
+    const advance = (to: number): void => {
+      times[begun - ended]! += to - now
+      now = to
+    }
+    for (; ended < begun && endOf(ends[ended]!) <= use.start; ended++) advance(endOf(ends[ended]!))
+    advance(use.start)
+    const [level, last] = [begun + 1 - ended, ends[ended - 1]]
+    times[level] ??= 0
+    return { use, level, after: last === undefined || last.caller === use.caller ? Infinity : now - endOf(last) }
+  })
+  return { times, starts }
+}

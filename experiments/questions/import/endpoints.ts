@@ -1,0 +1,194 @@
+/* Decides which calls are one endpoint, and names services and endpoints. */
+import { groupBy } from '../../../analysis/group-by.ts'
+import { many } from '../../../analysis/methods/words.ts'
+import { getOrInsert } from '../../../models/contract/values/maps.ts'
+import { limits } from '../../../models/systems/parts/check-calls.ts'
+import { sum } from '../calibrate/matrix.ts'
+import { type Call, type Callee, forEachCall, latencyOf, type Request } from './call-trees.ts'
+
+/** After `findEndpoints`, the callee of each call. `service` and `name` are as in the traces. */
+export interface Endpoint extends Callee {
+  /** Its names in the study. */
+  readonly part: string
+  readonly key: string
+  readonly calls: readonly Call[]
+}
+
+export const endpointOf = ({ callee }: Call): Endpoint => callee as Endpoint
+export const nameOf = ({ part, key }: Endpoint): string => `${part}.${key}`
+export const isTraining = ({ isSetAside }: Call): boolean => !isSetAside
+
+/** Fewer calls give no distribution. */
+const minCalls = 10
+const maxEndpoints = 50
+
+/** Calls that may become an endpoint. `word` tells it from others of its name. */
+interface Group extends Callee {
+  readonly word?: string | undefined
+  readonly parts: Call[][]
+}
+
+/** A number from 0 to 1 for an index, which has no period in common with a balancer or a script. */
+function noise(index: number): number {
+  const mixed = Math.imul(index + 1, 0x9e3779b1)
+  return (Math.imul(mixed ^ (mixed >>> 15), 0x85ebca6b) >>> 0) / 4_294_967_296
+}
+
+/** At most so many items, one from each equal stretch. */
+export const sampleOf = <T>(all: readonly T[], most: number): readonly T[] =>
+  all.length <= most
+    ? all
+    : Array.from({ length: most }, (_, i) => all[Math.floor(((i + noise(i)) * all.length) / most)]!)
+
+/** Sets one of every two requests of a route aside, and gives each call its endpoint. */
+export function findEndpoints(requests: readonly Request[], notes: string[]): Endpoint[] {
+  const roots = [
+    ...groupBy(
+      requests.map(({ call }) => call),
+      ({ callee }) => callee,
+    ),
+  ]
+  const routes = roots.flatMap(([callee, calls]) => routesOf(callee, calls))
+  for (const calls of routes)
+    for (let i = 0; i + 1 < calls.length; i += 2)
+      forEachCall(calls[i + Math.round(noise(i))]!, (call) => (call.isSetAside = true))
+  if (routes.length > roots.length)
+    notes.push('Routes: requests of one name that make different calls became separate endpoints.')
+  const byService = groupBy(groupsOf(routes), ({ service }) => service)
+  if (byService.size > limits.services)
+    throw new RangeError(
+      `The traces have ${byService.size} services; the limit is ${limits.services}. Import those of one application.`,
+    )
+  const parts = new Set(['users', 'jobs', 'defaults', 'zones', 'faults'])
+  let folded = 0
+  const endpoints = [...byService].flatMap(([service, groups]) => {
+    const part = uniqueName(service, parts)
+    const keys = new Set(['client', 'pools', 'env', 'none'])
+    const all = groups
+      .map((group) => ({ ...group, calls: group.parts.flat() }))
+      .sort((a, b) => b.calls.length - a.calls.length)
+    const common = Math.min(maxEndpoints, all.filter(({ calls }) => calls.length >= minCalls).length)
+    // With a handful of traces, all are rare.
+    const rare = all.splice(common > 0 && all.length > common + 1 ? common : maxEndpoints)
+    folded += rare.length
+    if (rare.length > 0) all.push({ service, name: 'other', parts: [], calls: rare.flatMap(({ calls }) => calls) })
+    return all.map(({ name, word = '', calls }) => ({
+      service,
+      name,
+      part,
+      key: uniqueName(`${shortName(name)} ${word}`, keys),
+      calls,
+    }))
+  })
+  if (folded > 0) notes.push(`Rare endpoints: folded ${many(folded, 'endpoint')} into "other".`)
+  for (const endpoint of endpoints) for (const call of endpoint.calls) call.callee = endpoint
+  return endpoints
+}
+
+/** Without the package and the service of an RPC, and the version of an API. */
+const shortName = (name: string): string =>
+  name.replace(/^\/?\w+\.[\w.]+\/(?=[\w.]+$)|^HTTP (?=[A-Z]+)/, '').replaceAll(/\/(?:api|v\d+)(?=\/)/g, '')
+
+/** A name of letters and digits that is not yet taken, and then is. */
+export function uniqueName(text: string, taken: Set<string>): string {
+  const words = text
+    .normalize('NFKD')
+    .replaceAll(/\p{M}/gu, '')
+    .match(/[A-Z]?[a-z\d]+|[A-Z\d]+(?![a-z])/g) ?? ['unnamed']
+  while (words.length > 2 && words.join('').length > 36) words.splice(1, 1)
+  const joined = words
+    .map((word, i) => (i === 0 ? word.toLowerCase() : word[0]!.toUpperCase() + word.slice(1).toLowerCase()))
+    .join('')
+  const stem = joined.slice(0, 36).replace(/^\d/, 'n$&')
+  let name = stem
+  for (
+    let i = 2;
+    taken.has(name) || name in {} || ['true', 'false', 'null', 'to', 'calls', 'together'].includes(name);
+    i++
+  )
+    name = `${stem}${i}`
+  taken.add(name)
+  return name
+}
+
+/** One name may stand for all routes of a service. They show in calls that exclude each other. */
+function routesOf(callee: Callee, calls: Call[]): Call[][] {
+  const marksOf = (root: Call): Set<Callee> => {
+    // Behind a gateway, the routes differ further down.
+    const marks = new Set<Callee>()
+    for (let made = root.calls ?? []; made.length > 0; made = (made.length === 1 && made[0]!.calls) || [])
+      for (const call of made) marks.add(call.callee)
+    return marks
+  }
+  function split(some: Call[], word: string | undefined, depth: number): Call[][] {
+    const mark = depth < 20 ? exclusiveMark(sampleOf(some, 1000).map(marksOf)) : undefined
+    if (mark !== undefined) {
+      const halves = groupBy(some, (call) => marksOf(call).has(mark))
+      return [
+        ...split(halves.get(true)!, shortName(mark.name), depth + 1),
+        ...split(halves.get(false)!, word, depth + 1),
+      ]
+    }
+    if (depth === 0) return [some]
+    return [...groupBy(some, (call) => call.calls?.length === 0).values()].map((route) => {
+      const own = { ...callee, word: word ?? shortName(route[0]!.calls?.[0]?.callee.name ?? '') }
+      for (const call of route) call.callee = own
+      return route
+    })
+  }
+  return split(calls, undefined, 0)
+}
+
+/** The rarer of two callees that no request calls both of, although by chance at least 7 would: p < 0.001. */
+function exclusiveMark(requests: readonly ReadonlySet<Callee>[]): Callee | undefined {
+  const having = new Map<Callee, ReadonlySet<Callee>[]>()
+  for (const marks of requests) for (const mark of marks) getOrInsert(having, mark, () => []).push(marks)
+  const common = [...having]
+    .filter(([, { length }]) => length >= minCalls)
+    .sort((a, b) => a[1].length - b[1].length)
+    .slice(-100)
+  return common.find(([, own]) =>
+    common.some(
+      ([other, { length }]) => own.length * length >= 7 * requests.length && !own.some((marks) => marks.has(other)),
+    ),
+  )?.[0]
+}
+
+/** Groups the calls of each callee by the path that leads to them, and joins the paths that take about as long. */
+function groupsOf(routes: readonly Call[][]): Group[] {
+  const paths = routes.map((calls) => ({ calls, caller: 'users' }))
+  // The loop also visits what it adds.
+  for (const { calls } of paths) {
+    const { name, word } = calls[0]!.callee as Group
+    for (const next of groupBy(
+      calls.flatMap((call) => call.calls ?? []),
+      ({ callee }) => callee,
+    ).values())
+      paths.push({ calls: next, caller: word || shortName(name) })
+  }
+  return [...groupBy(paths, ({ calls }) => calls[0]!.callee)].flatMap(([callee, own]) => {
+    const groups: (Group & { readonly latencies: Float64Array })[] = []
+    for (const { calls, caller } of own.sort((a, b) => b.calls.length - a.calls.length)) {
+      const latencies = Float64Array.from(sampleOf(calls.filter(isTraining), 1000), latencyOf).sort()
+      const alike = groups.find((group) => !differ(group.latencies, latencies))
+      if (alike === undefined)
+        groups.push({ ...callee, ...(groups.length > 0 && { word: `for ${caller}` }), parts: [calls], latencies })
+      else alike.parts.push(calls)
+    }
+    return groups
+  })
+}
+
+/** Whether two sorted samples differ by a sixth in the mean, and by the Kolmogorov-Smirnov test at p < 0.0001. */
+function differ(a: Float64Array, b: Float64Array): boolean {
+  if (Math.min(a.length, b.length) < minCalls) return false
+  let distance = 0
+  for (let [i, j] = [0, 0]; i < a.length && j < b.length;) {
+    const value = Math.min(a[i]!, b[j]!)
+    while (a[i] === value) i++
+    while (b[j] === value) j++
+    distance = Math.max(distance, Math.abs(i / a.length - j / b.length))
+  }
+  const means = [a, b].map((one) => sum([...one]) / one.length).sort((x, y) => x - y)
+  return distance > Math.max(0.15, 2.23 * Math.sqrt(1 / a.length + 1 / b.length)) && means[1]! > 1.2 * means[0]!
+}

@@ -1,0 +1,74 @@
+/* The key `imported` records what the traces behind a study show. An answer that needs more carries the sentences that are made here. */
+import * as z from 'zod'
+import { groupBy } from '../../analysis/group-by.ts'
+import { list } from '../../analysis/methods/words.ts'
+import { text } from '../../analysis/schema-parts.ts'
+import type { Law } from '../../engine/index.ts'
+import type { Values } from '../../models/contract/model/load.ts'
+import type { Model } from '../../models/definition.ts'
+import { calibratedSchema, numberOf } from './calibrated-schema.ts'
+import type { Place } from './place.ts'
+import { keys, listOf, mapOf, optional, quantity } from './schema-forms.ts'
+
+export const importedSchema = keys('a map as `meanwhile import` writes it', {
+  fit: calibratedSchema.shape.fit,
+  rates: mapOf('a map such as { users: 20/s }', quantity('a rate')).describe('The traced rate of each client part.'),
+  unmeasured: optional('Services whose capacity is unknown.', listOf('a list of parts', text('the name of a part'))),
+  failed: optional('Share of the traced requests that failed.', quantity('a percentage')),
+})
+
+export type Imported = z.infer<typeof importedSchema>
+
+/** @throws {StudyError} if the key names a part that is not there, or has a rate that cannot be read */
+export function checkImported(place: Place, { rates, unmeasured = [] }: Imported, { system }: Model): void {
+  for (const [part, rate] of Object.entries(rates)) place.at('rates', part).checked(() => numberOf(rate, '1/s'))
+  for (const [i, part] of unmeasured.entries())
+    if (system?.parts[part] === undefined)
+      throw place.at('unmeasured', i).error(`there is no part "${part}"; rename or remove it here`)
+}
+
+/** What to measure of each of these services that no load can saturate. */
+export function missingCapacity(parts: readonly string[], p: Values): Record<string, string> {
+  const working = new Set(
+    Object.keys(p).flatMap((key) =>
+      /\.(?:work|overhead)$/.test(key) && Number((p[key] as Law).mean ?? p[key]) > 0 ? key.split('.')[0] : [],
+    ),
+  )
+  return Object.fromEntries(
+    parts.flatMap((part) => {
+      const has = (key: string): boolean => p[`${part}.${key}`] !== Infinity
+      const missing = [
+        ...(working.has(part) ? [] : ['CPU usage (--cpu)']),
+        ...(has('cpu') || has('cores') ? [] : ['CPU limit (--manifests, or cpu or cores in the study)']),
+      ]
+      return missing.length === 0 || has('threads') ? [] : [[part, list(missing)]]
+    }),
+  )
+}
+
+/** A sentence for each kind of missing evidence. */
+export const capacityTexts = (missing: Readonly<Record<string, string>>): string[] =>
+  Array.from(
+    groupBy(Object.keys(missing), (part) => missing[part]),
+    ([what, parts]) => `The capacity of ${list(parts)} is unknown: the import needs the ${what}.`,
+  )
+
+/**
+ * Why the traces behind a study do not support an answer about a setting, each reason with its remedy.
+ * @param isBusier whether a service may have more to do for each copy than was traced
+ */
+export function importDoubts(
+  { fit, failed, unmeasured = [] }: Imported,
+  p: Values,
+  isBusier: (part: string) => boolean,
+): string[] {
+  const capacities = capacityTexts(missingCapacity(unmeasured.filter(isBusier), p))
+  return [
+    capacities.length > 0 && `${capacities.join(' ')} Remove from imported.unmeasured what you know to have room.`,
+    fit === 'undecided' && 'The traces are too few to show that the imported model fits. Import several thousand.',
+    fit === 'does not fit' &&
+      'The imported model does not reproduce the traced latencies. Import traces of a steady load with their CPU usage, or calibrate it.',
+    failed !== undefined &&
+      `${failed} of the traced requests failed, and the model has no such failures. Add a fault of the kind fail if they matter, and remove imported.failed.`,
+  ].filter((one) => one !== false)
+}
