@@ -24,14 +24,9 @@ const withoutMeasurements = /^\s*$|^"?(?:Method"?,"?Name"?,"?Error|Count"?,"?Mes
  * @throws RangeError that says where, what and what to do
  */
 export function loadMeasurements(paths: readonly string[], folder = '.', options: LogOptions = {}): Measurements {
-  const found = paths.flatMap((path) => {
-    const files = matchingPaths(path, folder)
-    if (files.length === 0) throw new MeasurementError(path, 'there is no such file')
-    return files
-  })
   const sources: Source[] = []
   const empty: string[] = []
-  for (const path of new Set(found)) {
+  for (const path of existingPaths(paths, folder)) {
     const file = resolve(folder, path)
     if (statSync(file).isDirectory())
       throw new MeasurementError(path, `this is a folder; name its files, as in ${join(path, '*.csv')}`)
@@ -47,6 +42,16 @@ export function loadMeasurements(paths: readonly string[], folder = '.', options
   return { ...all, notes: [...all.notes, ...empty.map((name) => `${name} has no measurements and is left out.`)] }
 }
 
+/** Expands `*`. @throws MeasurementError for a path that matches nothing */
+export function existingPaths(paths: readonly string[], folder: string): Set<string> {
+  const found = paths.flatMap((path) => {
+    const files = matchingPaths(path, folder)
+    if (files.length === 0) throw new MeasurementError(path, 'there is no such file')
+    return files
+  })
+  return new Set(found)
+}
+
 /** A file that is no log; undefined where it holds no measurements. */
 function wholeSource(path: string, content: FileText, options: LogOptions): Source | undefined {
   const fail = (line: number, problem: string): Error => new MeasurementError(`${path}:${line}`, problem)
@@ -56,7 +61,7 @@ function wholeSource(path: string, content: FileText, options: LogOptions): Sour
   return withoutMeasurements.test(text) ? undefined : readSummary(path, text, options)
 }
 
-function readable<T>(path: string, read: () => T): T {
+export function readable<T>(path: string, read: () => T): T {
   try {
     return read()
   } catch (error) {
