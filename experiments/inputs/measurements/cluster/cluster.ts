@@ -1,3 +1,11 @@
+/**
+ * What a cluster knows of the services in some traces. `cpu-series.ts` reads each format of metrics as labelled series,
+ * and `cpu-usage.ts` adds them up by service. `objects.ts` parses manifests, `manifests.ts` reads their workloads and
+ * autoscalers, and `istio.ts` their routes and pools. `names.ts` matches workloads with services, never ambiguously.
+ * All CPU figures are those of the application's container: a sidecar has a limit of its own.
+ * @module
+ */
+
 /** The mean CPU usage of all pods of a service in an interval. */
 export interface UsageSample {
   /** Seconds since 1970; NaN in a snapshot without times. */
@@ -28,7 +36,7 @@ export interface Workload {
   readonly hasSidecar?: boolean
 }
 
-type Keys = Readonly<Record<string, string | number | boolean>>
+export type Keys = Readonly<Record<string, string | number | boolean>>
 
 /** What some files say of services, by the names that these have in the traces. */
 export interface ByService<T> {

@@ -1,0 +1,157 @@
+import { groupBy } from '../../../../analysis/group-by.ts'
+import { valuesOf } from '../../../../models/contract/data/data-column.ts'
+import type { Column } from '../../../../models/contract/data/input-texts.ts'
+import { secondsOfDate } from '../../table/date-times.ts'
+import { isTotal } from '../../table/study-table.ts'
+import { MeasurementError, quotedExcerpt } from '../measured-load.ts'
+import { columnsOf, resultRows } from '../tables/result-table.ts'
+import { type Notes, workloadOf } from './names.ts'
+import { coresOf, type Json, listOf } from './objects.ts'
+
+type Labels = Readonly<Record<string, string | undefined>>
+
+/** One quantity of one container or pod. */
+export interface Series {
+  readonly path: string
+  /** `usage` and `limit` are in cores, `counter` in CPU seconds, and `share` is a fraction of the limit. */
+  readonly kind: 'usage' | 'counter' | 'share' | 'limit' | 'quota' | 'period'
+  readonly labels: Labels
+  /** Whether cores are assumed. */
+  readonly lacksUnit: boolean
+  /** The time is NaN in a snapshot. */
+  readonly points: readonly (readonly [time: number, value: number])[]
+}
+
+export const podOf = (labels: Labels): string | undefined =>
+  labels.pod ||
+  labels.pod_name ||
+  labels.k8s_pod_name ||
+  labels.name ||
+  labels.service_name ||
+  labels.service ||
+  labels.job
+
+/** The series of a file; none if it is about something else. @param unit of the usage, where a value has none */
+export function readSeries(path: string, text: string, unit: string | undefined, notes: Notes): Series[] {
+  if (/^\s*[{[]/.test(text)) return prometheusSeries(path, text, unit, notes)
+  if (!/cpu|cores|time|date/i.test(text.slice(0, 4096))) return []
+  const [header, ...rows] = resultRows(path, text)
+  if (header === undefined) return []
+  const long = rows.find(({ cells }) => cells.length > header.cells.length)
+  if (long)
+    throw new MeasurementError(`${path}:${long.line}`, `expected the ${header.cells.length} cells of the header`)
+  return tableSeries(
+    path,
+    columnsOf(
+      header,
+      rows.filter(({ cells }) => !cells.some(isTotal)),
+    ),
+    unit,
+    notes,
+  )
+}
+
+/** By the name of a metric or of a column; undefined if that is not about the CPU of a pod. */
+function kindOf(name: string): Series['kind'] | undefined {
+  if (/mem|throttl|request|cfs|shares|user|system|load|^node(?!_namespace)/i.test(name)) return undefined
+  if (/limit/i.test(name)) return /%|percent|pct|util|ratio/i.test(name) ? 'share' : 'limit'
+  if (!/cpu|cores|^(?:usage|value)\b/i.test(name)) return undefined
+  if (/quota|period/.test(name)) return name.includes('quota') ? 'quota' : 'period'
+  return /seconds(?:_total)?$/.test(name) ? 'counter' : 'usage'
+}
+
+function unitOf(name: string): string | undefined {
+  const units = { '%': /%|perc|pct/i, m: /milli|mcores|mcpu|[_ ([]m\b/i, n: /nano/i, cores: /cores/i }
+  return Object.entries(units).find(([, form]) => form.test(name))?.[0]
+}
+
+/** @source https://prometheus.io/docs/prometheus/latest/querying/api/#expression-query-result-formats */
+function prometheusSeries(path: string, text: string, unit: string | undefined, notes: Notes): Series[] {
+  if (!text.includes('"metric"')) return []
+  const json: Json = JSON.parse(text)
+  return listOf(json.data?.result ?? json.result ?? json).flatMap(({ metric: labels = {}, values, value }) => {
+    const kind = (labels.resource ?? 'cpu') === 'cpu' ? kindOf(labels.__name__ ?? 'cpu') : undefined
+    if (kind === undefined) return notes.add('These metrics are not used', labels.resource ?? labels.__name__) ?? []
+    const stated = kind === 'usage' ? unit : 'cores'
+    const known = listOf(values ?? [value]).filter((point) => !/NaN|Inf/.test(point[1]))
+    const points = known.map((point) => [timeOf(String(point[0]), path), coresOf(point[1], path, stated)] as const)
+    return typeof podOf(labels) === 'string' ? { path, kind, labels, points, lacksUnit: stated === undefined } : []
+  })
+}
+
+function timeOf(text: string, place: string): number {
+  const seconds = [1, 1e3, 1e6, 1e9].map((scale) => Number(text) / scale).find((one) => one > 1e8 && one < 1e10)
+  const time = seconds ?? secondsOfDate(text)
+  if (!Number.isNaN(time)) return time
+  throw new MeasurementError(place, `the time is ${quotedExcerpt(text)}; expected a Unix time or 2026-01-05T09:00:00Z`)
+}
+
+/** A long table names a pod in each row, and a wide one in each column. */
+function tableSeries(path: string, columns: readonly Column[], unit: string | undefined, notes: Notes): Series[] {
+  const named = (form: RegExp): Column | undefined =>
+    columns.find(({ name }) => form.test(name.replace(/^k8s|\(.*\)|[\W_]/g, '')))
+  const time = named(/^(?:timestamp|ts|epoch|unixtime)$/i) ?? named(/^(?:date)?time/i) ?? named(/^date$/i)
+  const pod = named(/^pod(?:name)?$/i) ?? named(/^(?:name|instance)$/i) ?? named(/^(?:service|container)(?:name)?$/i)
+  // `kubectl top pods --containers` has POD and NAME.
+  const [container, namespace] = [named(/^(?:container)?name$|^container$/i), named(/^namespace(?:name)?$/i)]
+  const metric = named(/^metric(?:name)?$/i)
+  const read = (
+    column: Column,
+    kind: Series['kind'],
+    inHeader: string | undefined,
+    labelsAt: (row: number) => Labels,
+  ): Series[] => {
+    const stated = kind === 'usage' ? (unit ?? inHeader) : inHeader
+    const filled = new Set(valuesOf(column))
+    const cells = column.cells.flatMap((cell, row) => (filled.has(cell) ? { ...cell, row, labels: labelsAt(row) } : []))
+    if (kind === 'usage' && unit === undefined && isPercent(column)) {
+      const remedy = 'add --cpu-unit % if 100 is one core, or give a table with the column "cpu (% of limit)"'
+      throw new MeasurementError(path, `${quotedExcerpt(column.name)} can be in % of a core or of the limit; ${remedy}`)
+    }
+    if (/(?:^|[ T])\d+:[\d:.]+(?: ?[AP]M)?$/i.test(time?.cells[0]?.text ?? ''))
+      notes.add('Times without a zone are read as UTC', path)
+    const lacksUnit = kind === 'usage' && stated === undefined && cells.every(({ text }) => /\d$/.test(text))
+    return [...groupBy(cells, ({ labels }) => JSON.stringify(labels)).values()].map((group) => {
+      const points = group.map(({ text, line, row }) => {
+        const place = `${path}:${line}`
+        return [time ? timeOf(time.cells[row]!.text, place) : NaN, coresOf(text, place, stated)] as const
+      })
+      const { labels, line } = group[0]!
+      if (!podOf(labels)) throw new MeasurementError(`${path}:${line}`, 'expected the name of a pod')
+      return { path, kind, labels, lacksUnit, points }
+    })
+  }
+  if (pod === undefined) {
+    const pods = columns.filter((one) => one !== time).map((column) => ({ column, labels: legendOf(column.name) }))
+    if (!time || !pods.some(({ labels }) => workloadOf(podOf(labels)!) !== podOf(labels))) return []
+    return pods.flatMap(({ column, labels }) => {
+      const kind = kindOf(labels.__name__ ?? 'cpu')
+      return kind ? read(column, kind, unitOf(column.name.replace(podOf(labels)!, '')), () => labels) : []
+    })
+  }
+  if (metric) throw new MeasurementError(path, 'it has a column of metrics; expected the CPU alone, as time,pod,cpu')
+  const labelsAt = (row: number): Labels => ({
+    pod: pod.cells[row]!.text,
+    container: container === pod ? undefined : container?.cells[row]!.text,
+    namespace: namespace?.cells[row]!.text,
+  })
+  const hasAmount = columns.some((one) => kindOf(one.name) === 'usage' && !isPercent(one))
+  const kinds = groupBy(columns, (one) =>
+    kindOf(one.name) === 'usage' && hasAmount && isPercent(one) ? 'share' : kindOf(one.name),
+  )
+  return [...kinds].flatMap(([kind, [column, other]]) => {
+    if (kind && other) notes.add(`The column ${quotedExcerpt(column!.name)} is used, and not`, other.name)
+    return kind ? read(column!, kind, unitOf(column!.name), labelsAt) : []
+  })
+}
+
+const isPercent = ({ name, cells }: Column): boolean =>
+  /%|perc(?:ent(?:age)?)?\b|pct\b/i.test(name) || cells.some(({ text }) => text.endsWith('%'))
+
+/** The labels in a legend of Grafana: `web-0`, `web-0 (m)` or `metric{pod="web-0"}`. */
+function legendOf(name: string): Labels {
+  const labels = Object.fromEntries([...name.matchAll(/(\w+)="([^"]*)"/g)].map(([, key, value]) => [key, value]))
+  return podOf(labels)
+    ? { __name__: /^[\w:]+(?=\{)/.exec(name)?.[0], ...labels }
+    : { pod: name.replace(/ *\(.*\)$/, '') || '?' }
+}
