@@ -6,7 +6,7 @@
  * `--until-event`, in this process.
  * @module
  */
-import { Option } from 'commander'
+import { InvalidArgumentError, Option } from 'commander'
 import type { RunRecord } from '../../../analysis/record.ts'
 import type { FollowedRun } from '../../../experiments/run/executor/execute-run.ts'
 import type { SingleRunStudy } from '../../../experiments/study/single-run.ts'
@@ -19,6 +19,8 @@ import type { Command } from '../../options/command.ts'
 import { chosenExecutor } from '../../options/chosen-executor.ts'
 import {
   doubtsOfStudy,
+  fraction,
+  outputFile,
   positiveInteger,
   settingOf,
   type SettingOptions,
@@ -35,6 +37,9 @@ interface RunOptions extends SettingOptions, ThreadOptions {
   traceCode?: string
   untilEvent?: number
   real?: boolean
+  otlp?: string
+  otlpSample?: number
+  otlpStart?: number
 }
 
 export function addRun(program: Command): void {
@@ -70,6 +75,13 @@ export function addRun(program: Command): void {
         'untilEvent',
       ]),
     )
+    .addOption(
+      new Option('--otlp <file>', 'write the requests of the first replication as OpenTelemetry traces (JSON Lines)')
+        .argParser(outputFile)
+        .conflicts(['trace', 'traceCode', 'untilEvent', 'real']),
+    )
+    .option('--otlp-sample <share>', 'fraction of the requests to write, such as 10% (default: all)', sampleShare)
+    .option('--otlp-start <date>', 'date of simulated time 0 in the traces (default: 2025-01-01T00:00Z)', startDate)
     .examples([
       ['meanwhile run queueing/mmc', 'use the default parameters'],
       ['meanwhile run queueing/mmc servers=12 arrivalRate=10/s', 'set two parameters'],
@@ -81,6 +93,22 @@ export function addRun(program: Command): void {
     .action(run)
 }
 
+const sampleShare = (text: string): number => (['1', '100%'].includes(text) ? 1 : fraction(text))
+
+/** Milliseconds since 1970. Without a time zone they would depend on the machine. */
+function startDate(text: string): number {
+  const date = /^2[0-4]\d\d-\d\d-\d\d(T[\d:.]+(Z|[+-]\d\d:\d\d))?$/.test(text) ? Date.parse(text) : NaN
+  if (!Number.isNaN(date)) return date
+  throw new InvalidArgumentError('Expected a date from 2000 to 2499 with a time zone, such as 2025-06-30T14:00Z.')
+}
+
+function checkOtlp({ model }: SingleRunStudy, { otlp, otlpSample, otlpStart }: RunOptions): void {
+  if (otlp === undefined && (otlpSample ?? otlpStart) !== undefined)
+    throw new Error('--otlp-sample and --otlp-start need a file: add --otlp traces.jsonl.')
+  if (otlp !== undefined && model.system === undefined)
+    throw new Error(`--otlp: ${model.name} is not a system of parts. For its events, use --trace.`)
+}
+
 async function run(name: string, settings: readonly string[], options: RunOptions): Promise<void> {
   const replications = watches(options) ? onlyOne(options) : options.replications
   const asked = await settingOf(name, {
@@ -89,6 +117,7 @@ async function run(name: string, settings: readonly string[], options: RunOption
     replications,
     measure: options.metric,
   })
+  checkOtlp(asked, options)
   const study =
     options.real === true ? (await import('../../../experiments/run/real/real-executor.ts')).forReal(asked) : asked
   const doubts = await doubtsOfStudy(asked)
@@ -116,6 +145,9 @@ async function run(name: string, settings: readonly string[], options: RunOption
     note(`error: ${failures.length} of ${records.length} runs failed. The first: ${failures[0]!.error}`)
     process.exitCode = exitCodes.incomplete
   }
+  if (options.otlp === undefined || interrupted !== undefined) return
+  const traced = { from: findings.description.warmUp, sample: options.otlpSample, start: options.otlpStart }
+  await (await import('./otlp-file.ts')).saveOtlp(options.otlp, study, traced)
 }
 
 /** The outcome of the runs; stopped runs count as failed. */

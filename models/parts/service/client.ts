@@ -93,6 +93,7 @@ function pathTo(
     sim,
     'network',
     new Remote(sim, { name: 'between zones', latency: from.latency, calls: new Path(copy, deliver) }),
+    poolOf(copy.name),
   )
   return new Path(copy, (job) => network.call(job))
 }
@@ -127,7 +128,7 @@ export class Client {
     const p = readOptions(name, clientParameters, given)
     let calls = called instanceof Copies ? this.balancer(called, p) : pathTo(sim, called, placement)
     if (p.latency.mean > 0)
-      calls = hop(sim, 'network', new Remote(sim, { name: `${name}.network`, latency: p.latency, calls }))
+      calls = hop(sim, 'network', new Remote(sim, { name: `${name}.network`, latency: p.latency, calls }), called.name)
     const size = options[`pools.${called.name}`] as number | undefined
     if (size !== undefined) {
       const pool = new Bulkhead(sim, { name: `${this.service}.pools.${called.name}`, size, calls })
@@ -151,6 +152,6 @@ export class Client {
     const options = { ...ownOptions(balancing, p), name: `${this.service}.client.balancer`, load }
     const balancer = new Balancer(this.sim, options, new ReadyCopies(this.sim, copies, this.placement))
     this.stateful.push(balancer)
-    return hop(this.sim, 'network', balancer)
+    return hop(this.sim, 'network', balancer, copies.name)
   }
 }

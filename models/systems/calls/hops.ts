@@ -8,7 +8,11 @@ export type Hop = 'calls' | 'timeout' | 'back-off' | 'pool' | 'network'
 /** By run: an observer that may put a service of its own in the place of each hop. */
 export const hopObservers = new WeakMap<Simulation, (kind: Hop, service: Service, name: string) => Service>()
 
-/** Shows a hop to the observer while the system is built, so that calls pay nothing without one. @returns what to call */
+/**
+ * Shows a hop to the observer while the system is built, so that calls pay nothing without one.
+ * @param name for a network, the part at its far end
+ * @returns what to call
+ */
 export const hop = (sim: Simulation, kind: Hop, service: Service, name = service.name): Service =>
   hopObservers.get(sim)?.(kind, service, name) ?? service
 

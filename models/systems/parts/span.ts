@@ -1,0 +1,92 @@
+import type { ProcessBody, Simulation } from '../../../engine/index.ts'
+import type { System } from '../../contract/model/description.ts'
+import { callsOf } from '../../contract/model/flat-calls.ts'
+import { AbandonableCall } from '../calls/attempt.ts'
+import { Copies } from '../calls/copies.ts'
+import { type Hop, hopObservers } from '../calls/hops.ts'
+import type { Frame, Job } from '../calls/job.ts'
+import { poolOf } from '../calls/seen.ts'
+import type { Outcome, Service } from '../calls/service.ts'
+import { Path, Readdressed } from '../calls/steps.ts'
+import { showTo } from './spectator.ts'
+
+/** What a call enters: a copy of a part, or a hop on the way to one. */
+export interface Site {
+  readonly kind: 'part' | Hop
+  readonly name: string
+  readonly service: Service
+}
+
+/** A call of a traced request. It is the frame of its job while it lasts. */
+export abstract class Span implements Frame {
+  waited = 0
+
+  /** The span of a call that begins in this one. */
+  abstract child(job: Job, site: Site): Span
+
+  abstract branch<T>(job: Job, call: (job: Job) => ProcessBody<T>): ProcessBody<T>
+
+  /** @param outcome null if the call was cancelled */
+  protected abstract end(outcome: Outcome | null): void
+
+  *trace<T>(job: Job, call: (job: Job) => ProcessBody<T>): ProcessBody<T> {
+    const caller = job.frame
+    let outcome: T | null = null
+    job.frame = this
+    try {
+      return (outcome = yield* call(job))
+    } finally {
+      job.frame = caller
+      this.end(outcome as Outcome | null)
+    }
+  }
+}
+
+/** The innermost call around a job that its caller may abandon. */
+export function attemptOf(job: Job): AbandonableCall | undefined {
+  const attempt = job instanceof Readdressed ? job.original : job
+  return attempt instanceof AbandonableCall ? attempt : undefined
+}
+
+/** The parts that nobody calls. */
+export function clientsOf({ parts }: System): string[] {
+  const called = new Set(
+    Object.values(parts)
+      .flatMap(callsOf)
+      .map(({ to }) => to),
+  )
+  return Object.keys(parts).filter((name) => !called.has(name))
+}
+
+/**
+ * Gives each call of a traced request a span. Call it before the system is built.
+ * @param request makes each request of the clients: in a root span, if it is to be traced
+ */
+export function traceRequests(
+  sim: Simulation,
+  clients: readonly string[],
+  request: (job: Job, clients: string, next: Service) => ProcessBody<Outcome>,
+): void {
+  function intercept(kind: Site['kind'], service: Service, name: string): Service {
+    const [call, site] = [service.call.bind(service), { kind, name, service }]
+    function* traced(job: Job): ProcessBody<Outcome> {
+      return yield* (job.frame as Span | undefined)?.child(job, site).trace(job, call) ?? call(job)
+    }
+    service.call = (job) => (job.frame === undefined ? call(job) : traced(job))
+    return service
+  }
+
+  hopObservers.set(sim, (kind, next, name) => {
+    if (kind !== 'calls') return intercept(kind, next, name)
+    return clients.includes(poolOf(name)) ? new Path(next, (job) => request(job, poolOf(name), next)) : next
+  })
+  showTo(sim, {
+    parts(made) {
+      for (const part of made)
+        if (part instanceof Copies) part.forEach((copy: Service) => intercept('part', copy, part.name))
+        else if ('call' in part) intercept('part', part as object as Service, part.name)
+    },
+    // With this, the delay of a fault counts for the part that it strikes.
+    fault: () => () => {},
+  })
+}
