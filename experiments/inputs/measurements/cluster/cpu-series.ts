@@ -122,7 +122,9 @@ function tableSeries(path: string, columns: readonly Column[], unit: string | un
     })
   }
   if (pod === undefined) {
-    const pods = columns.filter((one) => one !== time).map((column) => ({ column, labels: legendOf(column.name) }))
+    const pods = columns
+      .filter((one) => one !== time && one.cells.some(({ text }) => /^[\d.]/.test(text)))
+      .map((column) => ({ column, labels: legendOf(column.name) }))
     if (!time || !pods.some(({ labels }) => workloadOf(podOf(labels)!) !== podOf(labels))) return []
     return pods.flatMap(({ column, labels }) => {
       const kind = kindOf(labels.__name__ ?? 'cpu')

@@ -134,6 +134,8 @@ function usageOf(
   const implied = typical / typicalShare
   const isNear = (cores = NaN): boolean => Math.abs(implied / cores - 1) < 0.1
   const disagree = implied > 0 && !isNear(limit) && !isNear(1)
+  if (Math.abs(sum(valuesOf(usage)) / sum(valuesOf(share)) / implied - 1) > 0.05)
+    notes.add('Two columns of CPU usage are out of proportion in some rows', service)
   const hasWrongUnit = disagree && [0.001, 0.1, 100, 1000].some((factor) => isNear(limit && factor * limit))
   if (hasWrongUnit)
     notes.add('Two columns of CPU usage disagree by a power of ten, so the percentage of the limit is used', service)

@@ -89,13 +89,13 @@ function deploymentOf(object: KubeObject, objects: readonly KubeObject[]): Deplo
   const isInjected = !/disabled|false/.test(injection) && (/enabled|true/.test(injection) || 'istio.io/rev' in mesh)
   const hasSidecar =
     isInjected || [...containers, ...listOf(template.spec.initContainers)].some((one) => one.name === 'istio-proxy')
-  const labels = [tags.app, tags['app.kubernetes.io/name'], tags['app.kubernetes.io/component']].filter(Boolean)
+  const appLabels = [tags.app, tags['app.kubernetes.io/name'], tags['app.kubernetes.io/component']].filter(Boolean)
   const hosts = near('Service')
     .filter((one) => selects(Object.entries(one.spec.selector ?? {})))
     .map((one) => one.name)
   const replicas = kind === 'DaemonSet' || (hpa && !spec.replicas) ? undefined : countOf(spec, 'replicas', path, 1)
   const hasOtherContainers = hasSidecar || containers.length > 1
-  return { path, name, namespace, declared, labels, hosts, replicas, container, hasSidecar, hasOtherContainers, hpa }
+  return { path, name, namespace, declared, appLabels, hosts, replicas, container, hasSidecar, hasOtherContainers, hpa }
 }
 
 function cpuOf({ container: { resources }, path }: Deployment): Pick<Workload, 'limit' | 'request'> {

@@ -27,7 +27,7 @@ export function isHost(host: string, name: string, namespace: string | undefined
 }
 
 function someOf(names: Iterable<string>): string {
-  const all = [...new Set(names)].map((name) => name.slice(0, 100))
+  const all = [...new Set(names)].map((name) => name.slice(0, 100).replaceAll('\n', ' '))
   return all.slice(0, 12).join(', ') + (all.length > 12 ? ` and ${all.length - 12} more` : '')
 }
 
@@ -51,7 +51,7 @@ export interface Named {
   readonly namespace: string | undefined
   /** The service that it says it is. */
   readonly declared: string | undefined
-  readonly labels?: readonly string[]
+  readonly appLabels?: readonly string[]
   /** The Kubernetes Services that select it. */
   readonly hosts?: readonly string[]
 }
@@ -75,9 +75,9 @@ export function matchServices<T extends Named>(
     [true, (one) => equal([one.name])],
     [true, (one) => equal([one.declared])],
     [true, (one) => equal([unversioned(one)])],
-    [false, (one) => equal(one.labels)],
+    [false, (one) => equal(one.appLabels)],
     [true, (one) => hosted(one, one.hosts)],
-    [false, (one) => hosted(one, [unversioned(one), ...(one.labels ?? [])])],
+    [false, (one) => hosted(one, [unversioned(one), ...(one.appLabels ?? [])])],
     [false, (one) => similar(stemOf(unversioned(one)))],
     [false, (one) => (one.name.startsWith(prefix) ? similar(stemOf(unversioned(one).slice(prefix.length))) : [])],
   ]
