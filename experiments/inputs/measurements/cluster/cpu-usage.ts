@@ -73,7 +73,7 @@ function ofApplication(service: string, all: readonly Series[], notes: Notes): S
     const more = isSidecar(name) ? [] : containers.get(name)!.filter(({ labels }) => !pods.has(podOf(labels)))
     if (more.length === 0) notes.add('The CPU usage of these containers is left out', name)
     for (const { labels } of more) pods.add(podOf(labels))
-    own.push(...more)
+    for (const one of more) own.push(one)
   }
   return own
 }
