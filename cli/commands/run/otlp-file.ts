@@ -1,3 +1,5 @@
+import { mkdirSync } from 'node:fs'
+import { dirname } from 'node:path'
 import type { Simulation } from '../../../engine/index.ts'
 import { recordsOf } from '../../../experiments/run/executor/executor.ts'
 import { serialExecutor } from '../../../experiments/run/executor/serial.ts'
@@ -10,6 +12,7 @@ import { textFile } from './trace-file.ts'
 
 /** Repeats the first replication of a system in this process, and writes its requests. @throws if either fails */
 export async function saveOtlp(path: string, study: SingleRunStudy, given: Omit<OtlpOptions, 'write'>): Promise<void> {
+  mkdirSync(dirname(path), { recursive: true })
   const file = textFile(path)
   const options = { ...given, write: (line: string) => file.write(`${line}\n`) }
   let writer: OtlpWriter | undefined
