@@ -26,11 +26,14 @@ const now = (): number => performance.now() / 1000
 const keyOf = (keys: RandomStream): number => keys.zipf(1000, 1)
 
 /** An HTTP client for a port of the loopback interface. It opens another connection whenever all are in use. */
-export function httpClient(port: number): { readonly send: Send } & Disposable {
+export function httpClient(
+  port: number,
+  pathOf = (key: number): string => `/${key}`,
+): { readonly send: Send } & Disposable {
   const agent = new Agent({ keepAlive: true, maxFreeSockets: 1024 })
   const send: Send = (key) =>
     new Promise((resolve) => {
-      const request = get({ host: '127.0.0.1', port, path: `/${key}`, agent, timeout: 10_000 }, (response) => {
+      const request = get({ host: '127.0.0.1', port, path: pathOf(key), agent, timeout: 10_000 }, (response) => {
         response.resume().on('close', () => resolve(response.complete && response.statusCode === 200))
       })
       request.on('timeout', () => request.destroy()).on('error', () => resolve(false))

@@ -26,9 +26,10 @@ export class Processes implements Disposable {
     process.once('exit', this.end)
   }
 
-  /** Starts a program of `services/`. */
-  async node(name: string, ...numbers: number[]): Promise<number> {
-    const child = fork(new URL(`services/${name}.js`, import.meta.url), numbers.map(String))
+  /** Starts a program of `services/` by its name, or another by its URL. */
+  async node(name: string | URL, ...words: (number | string)[]): Promise<number> {
+    const program = name instanceof URL ? name : new URL(`services/${name}.js`, import.meta.url)
+    const child = fork(program, words.map(String))
     this.children.push(child)
     return await new Promise((resolve, reject) => {
       child.once('message', resolve)

@@ -42,7 +42,9 @@ export function allPages(): string[] {
   const folders = ['docs', 'engine', 'models', 'bench', 'examples']
   const below = (folder: string): string[] =>
     readdirSync(join(packageRoot, folder), { recursive: true, encoding: 'utf8' }).map((path) => `${folder}/${path}`)
-  return [...readdirSync(packageRoot), ...folders.flatMap(below)].filter((path) => isPage.test(path))
+  return [...readdirSync(packageRoot), ...folders.flatMap(below)].filter(
+    (path) => isPage.test(path) && !path.includes('/node_modules/'),
+  )
 }
 
 export function readPage(page: string): string {
