@@ -23,7 +23,7 @@ export interface TextReader {
  * @param text see `StudyLibrary`
  * @param logs what the user says of logs
  */
-export function inputReader(text: TextReader, logs: LogOptions = {}): FileReader {
+export function inputReader(text: TextReader, logs: LogOptions = {}, find: typeof findLog = findLog): FileReader {
   return {
     text,
     column(path, called, base, areArrivals = false, unit) {
@@ -31,7 +31,7 @@ export function inputReader(text: TextReader, logs: LogOptions = {}): FileReader
       const parts = whole === undefined ? text.parts?.(path) : [inMemory(whole)]
       if (parts === undefined) return undefined
       const options = { ...logs, ...(unit !== undefined && !areArrivals && isUnit(unit, 's') && { unit }) }
-      const [found, ...others] = parts.map((part) => findLog(path, part, options))
+      const [found, ...others] = parts.map((part) => find(path, part, options))
       const ofTable = (): Column => columnOf(whole ?? text(path)!, path, called, base)
       if (found === undefined) return asTable(path, beginningOf(joined(parts)), options, ofTable)
       // Files of different formats cannot be joined. `text`, which `ofTable` calls, throws the error that says so.

@@ -5,6 +5,7 @@ import { formatQuantity, roundedQuantity } from '../../../models/contract/values
 import { writeWholeFile } from '../../../analysis/atomic-file.ts'
 import { quantileChart } from '../../../analysis/chart/quantile-chart.ts'
 import { quantile, quantilePairs } from '../../../analysis/fit/quantile.ts'
+import { findLogOrTraces } from '../../../experiments/inputs/measurements/traces/root-log.ts'
 import { onDisk } from '../../../experiments/study/files/library.ts'
 import { inputReader } from '../../../experiments/study/input-reader.ts'
 import { columnName } from '../../../models/contract/data/column-name.ts'
@@ -146,7 +147,7 @@ function loadColumn(file: string, name: string | undefined, pattern?: string): F
   const place = referenceText({ path: file, name, unit: undefined }, '1/s')
   const written = `profile(${place})`
   const parameter = arrivalPattern({ default: 1, doc: 'Arrivals.' })
-  const value = withFiles(inputReader(onDisk('.').readText, { pattern }), () =>
+  const value = withFiles(inputReader(onDisk('.').readText, { pattern }, findLogOrTraces), () =>
     isLoad(place) ? parameter.parse(written) : undefined,
   )
   if (value === undefined) return undefined

@@ -5,6 +5,7 @@ import { secondsSince1970 } from '../../../models/contract/data/time-scale.ts'
 import { largest, smallest } from '../../../analysis/extremes.ts'
 import { arrivalTimes } from '../../../models/contract/arrivals/arrival-times.ts'
 import { keptNumbers } from '../../../models/contract/data/input-texts.ts'
+import { findLogOrTraces } from '../../../experiments/inputs/measurements/traces/root-log.ts'
 import { onDisk } from '../../../experiments/study/files/library.ts'
 import { inputReader } from '../../../experiments/study/input-reader.ts'
 import { numbersOf, unitIn, valuesOf } from '../../../models/contract/data/data-column.ts'
@@ -166,7 +167,7 @@ function columnValues(
   const base = areArrivals ? 's' : undefined
   // With arrival times, a unit is that of a table's times, or of the request times that a log subtracts from its own.
   const logs = { pattern, unit: areArrivals ? given : undefined }
-  const column = inputReader(onDisk('.').readText, logs).column(path, name, base, areArrivals, given)
+  const column = inputReader(onDisk('.').readText, logs, findLogOrTraces).column(path, name, base, areArrivals, given)
   if (column === undefined) throw new Error(`There is no file "${path}".`)
   if (column.seconds !== undefined && (given === undefined || areArrivals || column.name === 'latency')) {
     const numbers = keptNumbers(column.seconds, (value) => value >= 0)

@@ -8,9 +8,10 @@ import { join, resolve } from 'node:path'
 import { textOfFile } from '../../../../analysis/text-of-file.ts'
 import { beginningOf } from '../logs/lines.ts'
 import type { LogOptions } from '../logs/log-format.ts'
-import { findLog, orUnknownFormat } from '../logs/read-log.ts'
+import { orUnknownFormat } from '../logs/read-log.ts'
 import { combined, readSummary, type Source } from '../read-measurements.ts'
 import { MeasurementError, type Measurements, visible } from '../measured-load.ts'
+import { findLogOrTraces } from '../traces/root-log.ts'
 import { type FileText, fileTexts } from './log-texts.ts'
 import { matchingPaths } from './matching-paths.ts'
 
@@ -32,7 +33,7 @@ export function loadMeasurements(paths: readonly string[], folder = '.', options
       throw new MeasurementError(path, `this is a folder; name its files, as in ${join(path, '*.csv')}`)
     for (const content of readable(path, () => fileTexts(file, path))) {
       const name = content.member === '' ? path : `${path}/${content.member}`
-      const source = findLog(name, content, options)?.read() ?? wholeSource(name, content, options)
+      const source = findLogOrTraces(name, content, options)?.read() ?? wholeSource(name, content, options)
       if (source === undefined) empty.push(visible(name))
       else sources.push(source)
     }

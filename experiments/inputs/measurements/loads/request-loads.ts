@@ -37,6 +37,7 @@ const rateTolerance = 0.04
 
 /** Requests, with room for a number for each, which one step after the other uses. */
 interface Observed extends MeasuredRequests {
+  readonly sampled: number
   readonly scratch: Float64Array
 }
 
@@ -49,12 +50,13 @@ export function loadsOfLog({
   latencies,
   succeeded,
   users,
+  sampled = 1,
   notes,
 }: RequestLog): Measurements {
   if (Number.isNaN(start))
     throw new MeasurementError(path, 'its lines have no times, so the load is unknown; log the time of each request')
   const requests: MeasuredRequests = { arrivals, ...(latencies && { latencies }), succeeded }
-  const observed = { ...requests, scratch: new Float64Array(arrivals.length) }
+  const observed = { ...requests, sampled, scratch: new Float64Array(arrivals.length) }
   const byUsers = users && loadsIn(path, observed, periodsOfUsers(arrivals, users), 'clients')
   // Several numbers of users are used as they are. A single one may hide a rate that a timer sets: see `isPaced`.
   const byRate =
@@ -74,7 +76,7 @@ export function loadsOfLog({
   return {
     format,
     loads,
-    requests,
+    ...(sampled === 1 && { requests }),
     notes: [
       ...notes,
       note,
@@ -110,7 +112,9 @@ function loadsIn(
   const { groups, isStepped } = loadGroups(periods, kind === 'rate' ? rateTolerance : 0)
   const parts = groups.map((group) => [group, ...batchesOf(group, batchCount)])
   const ends = sortedEnds(observed)
-  const throughputs = parts.map((ofGroup) => ofGroup.map((part) => countIn(ends, part) / lengthOf(part)))
+  const throughputs = parts.map((ofGroup) =>
+    ofGroup.map((part) => countIn(ends, part) / lengthOf(part) / observed.sampled),
+  )
   const all = groups.map((group, g) => {
     const [duration, requests] = [lengthOf(group), countIn(observed.arrivals, group)]
     const [whole, ...batches] = parts[g]!.map((part, i) => ({
@@ -118,7 +122,7 @@ function loadsIn(
       ...metricsIn(observed, part, requests),
     }))
     return {
-      [kind]: kind === 'rate' ? requests / duration : Math.round(levelOf(group)),
+      [kind]: kind === 'rate' ? requests / duration / observed.sampled : Math.round(levelOf(group)),
       duration,
       requests,
       metrics: withStandardErrors(whole!, batches),

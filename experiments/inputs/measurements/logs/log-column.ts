@@ -37,6 +37,8 @@ export function logColumn(log: RequestLog, field: LogField, condition?: Selectio
     const some = selected!.seen.map((text, i) => (i < 8 ? quotedExcerpt(text).slice(1, -1) : '...')).join(', ')
     throw new RangeError(`${path} has no request with ${headings[condition[0]]} = ${condition[1]}; it has ${some}`)
   }
+  if (field === 'time' && (log.sampled ?? 1) < 1)
+    throw new RangeError(`${path} is sampled with probability ${log.sampled}, so it lacks arrivals; use an access log`)
   const all = field === 'latency' ? log.latencies : field === 'time' && log.start >= 0 ? log.arrivals : undefined
   const seconds = all && condition ? keptNumbers(all, (_, i) => selected!.indices[i]! >= 0) : all
   if (!(seconds?.some((value) => value >= 0) ?? selected?.texts.some(Boolean))) {

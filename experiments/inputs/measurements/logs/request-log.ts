@@ -53,6 +53,8 @@ export interface RequestLog extends MeasuredRequests {
   readonly start: number
   /** Present where a number of users made the requests, each waiting for its response: how many there were. */
   readonly users?: Float32Array
+  /** Present for traces: the share of all requests that they hold. */
+  readonly sampled?: number
   readonly selected?: Selected
   /** Whether the file has whole seconds only, so that the times within each second are random. */
   readonly isCoarse: boolean

@@ -75,6 +75,7 @@ const kinds = [undefined, 'internal', 'server', 'client', 'producer', 'consumer'
 const httpName = /^(?:HTTPS?:? ?)?(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS)?(?:$| ?((?:https?:\/)?\/.*))/i
 const rpcName = /^(?:\/|grpc\.(?!health\.)|Sent\.|Recv\.)?(\w+\.[\w.]+\/[A-Z][\w.]*)$/
 const acquisition = /(?:^|[ ._-])(?:connect|dial|acquire|get_?connection|reset_session)$/i
+const databases = /^(?:mysql|mariadb|postgres(?:ql)?|redis|memcached?|mongo(?:db)?|cassandra)$/i
 const sql = /^\s*(?:select\s[^]*\bfrom|insert\s+into|update\s+\S+\s+set|delete\s+from|with\s+\w+\s+as)\b/i
 
 /** `isTemplate`: the name is known to hold no values. */
@@ -83,7 +84,8 @@ export type NamedOperation = Operation & { readonly isTemplate: boolean }
 export function operationOf(service: string, spanName: string, tags: Attributes): NamedOperation {
   const written = tags.get('kind')?.toLowerCase()
   const stated = kinds[Number(written)] ?? kinds.find((one) => one && written?.endsWith(one))
-  const isQuery = stated !== 'server' && (tags.has('database') || tags.has('statement') || sql.test(spanName))
+  const hasDatabase = tags.has('database') || databases.test(tags.get('peer') ?? '')
+  const isQuery = stated !== 'server' && (hasDatabase || tags.has('statement') || sql.test(spanName))
   const isRequest = stated === 'server' || tags.has('method') || tags.has('rpcMethod')
   if (!isRequest && acquisition.test(spanName) && !spanName.includes('/') && !tags.has('statement'))
     return {
@@ -111,7 +113,7 @@ function templateOf(spanName: string, tags: Attributes, kind: Operation['kind'])
   if (tags.has('rpcMethod')) return [tags.get('rpcService'), tags.get('rpcMethod')].filter(Boolean).join('/')
   const [route, rpc] = [tags.get('route'), rpcName.exec(spanName)?.[1]]
   // Middleware repeats the route of its request, and a route that matches all paths says nothing.
-  if (rpc !== undefined || route === undefined || kind === 'internal' || /^\/?\*+$/.test(route)) return rpc
+  if (rpc !== undefined || route === undefined || kind === 'internal' || /^\/?\*+\w*$/.test(route)) return rpc
   return withoutIds(`${(tags.get('method') ?? httpName.exec(spanName)?.[1] ?? '').toUpperCase()} ${route}`)
 }
 

@@ -19,7 +19,7 @@ export function statementName(statement: string): [command: string, table?: stri
   if (command === undefined) return undefined
   if (!/^(?:select|insert|update|delete|replace|merge|with)$/i.test(command)) return [command]
   const table = /\b(?:from|into|update)\s+([a-z_][\w.]*)/i.exec(bare.replace(/[`[\]]|extract\([^()]*\)/gi, ''))?.[1]
-  return [command.toUpperCase(), table]
+  return [command.toUpperCase(), table ?? /^\w+ ([a-z_][\w.]*)$/i.exec(statement)?.[1]]
 }
 
 /** A place in a name with more values than this holds ids. */

@@ -102,6 +102,7 @@ function rowReader({ separator, names, units, at }: Header, builder: SpanBuilder
     names.includes(name),
   )
   const scales = units.map((unit, i) => (unit ? 1e6 / perSecond(unit) : i === at.duration && isClickHouse ? 1e-3 : NaN))
+  let [rows, isCoarse] = [0, true]
   const dateOf = timeReader()
   const timeAt = (cells: readonly string[], i: number): number => {
     const time = /^[\d.]+$/.test(cells[i] ?? '') ? Number(cells[i]) * scales[i]! : NaN
@@ -122,6 +123,9 @@ function rowReader({ separator, names, units, at }: Header, builder: SpanBuilder
     if (tags.get('status')?.length !== 1) tags.add('http.status_code', tags.get('status'))
     const start = timeAt(cells, at.start)
     const duration = at.end < 0 ? durationOf(cells[at.duration]) : timeAt(cells, at.end) - start
+    isCoarse &&= start % 1e6 === 0
+    if (++rows === 20 && isCoarse)
+      throw builder.error('the start times are whole seconds, too coarse to order calls; export them with microseconds')
     const parent = /^root$/i.test(cells[at.parent]!) ? '' : valueAt(at.parent)
     builder.add(
       { trace: valueAt(at.trace), id: valueAt(at.id), parent, name: cells[at.name], start, duration, tags },
