@@ -33,6 +33,15 @@ export interface FoundLog extends Pick<LogFormat, 'name' | 'header' | 'otherKeys
  */
 export function findLog(path: string, text: LogText, options: LogOptions = {}): FoundLog | undefined {
   const start = beginningOf(text)
+  if (
+    /"(?:resource|scope)_?spans"\s*:|"localEndpoint"\s*:\s*\{\s*"serviceName"|"spans"\s*:\s*\[\s*\{\s*"traceID"/i.test(
+      start,
+    )
+  )
+    throw new MeasurementError(
+      path,
+      'a parameter cannot read traces; use a distribution that fit lists, or import them',
+    )
   const raw = firstLines(start)
   const bare = raw.map((line) => unwrapped(line).written)
   const found = (format: LogFormat | undefined, isWrapped: boolean): FoundLog | undefined =>

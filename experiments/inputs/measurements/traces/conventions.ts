@@ -66,7 +66,7 @@ export class Attributes extends Map<Field, string> {
     if (known === undefined || value === undefined || value === '' || typeof value === 'object') return this
     if (known.rank >= (this.ranks.get(known.field) ?? Infinity)) return this
     this.ranks.set(known.field, known.rank)
-    return this.set(known.field, String(value).slice(0, longestValue))
+    return this.set(known.field, String(value).slice(0, longestValue).trim())
   }
 }
 

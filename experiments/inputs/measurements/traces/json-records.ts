@@ -38,6 +38,9 @@ export function readRecords(text: LogText, builder: SpanBuilder, visitor: Record
     let from = 0
     for (; i < chunk.length; i++) {
       if (isQuoted && (i = endOfString(chunk, i)) >= chunk.length) break
+      // Passes quickly over spaces, digits, commas and colons.
+      const code = chunk.charCodeAt(i)
+      if (code < 0x5b && code !== 0x22 && code !== 0x0a) continue
       const character = chunk[i]
       if (character === '"') {
         isQuoted = !isQuoted

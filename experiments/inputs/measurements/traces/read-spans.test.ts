@@ -7,6 +7,7 @@ import { loadMeasurements } from '../files/load-measurements.ts'
 import { loadSpans } from '../files/load-spans.ts'
 import { inMemory } from '../logs/lines.ts'
 import { logColumn } from '../logs/log-column.ts'
+import { findLog } from '../logs/read-log.ts'
 import { readSpans } from './read-spans.ts'
 import { findLogOrTraces } from './root-log.ts'
 import { spanFlags, type Spans } from './spans.ts'
@@ -111,6 +112,11 @@ it.each([
   ['over 20000 operations', zipkin(many(20_001, (i) => ({ id: i + 1, name: word(i) })))],
 ])('refuses: %s', (message, text) => {
   expect(() => read(text)).toThrow(message)
+})
+
+it('does not let a parameter take all spans for requests', () => {
+  for (const text of [otlp, jaeger(), zipkin([{}])])
+    expect(() => findLog('t', inMemory(text))).toThrow('cannot read traces')
 })
 
 const folder = mkdtempSync(join(tmpdir(), 'spans-'))

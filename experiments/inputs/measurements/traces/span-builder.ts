@@ -102,7 +102,7 @@ export class SpanBuilder {
     }
     if (resource !== this.last.resource) this.last = { resource, instance: this.instanceOf(resource) }
     const [{ columns }, { service }, outcome] = [this, this.instances.values[this.last.instance]!, outcomeOf(tags)]
-    const name = typeof span.name === 'string' ? span.name.slice(0, longestValue) : ''
+    const name = typeof span.name === 'string' ? span.name.slice(0, longestValue).trim() : ''
     columns.trace[i] = getOrInsert(this.traces, trace, () => this.traces.size)
     columns.id[i] = id
     columns.parent[i] = hashOf(span.parent)
