@@ -94,7 +94,7 @@ function addImplied(parts: Record<string, PartOf>, parameter: string, kinds: Kin
   if (
     declare !== undefined &&
     key === undefined &&
-    ['cpu', 'cores', 'delay', 'overhead'].includes(second) &&
+    ['cpu', 'cores', 'delay', 'overhead', 'correlation'].includes(second) &&
     second in parameters
   )
     parts[name] = withStated(part, second, parameters[second]!.default)

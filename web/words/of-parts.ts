@@ -14,7 +14,7 @@ export const parametersOfParts: Table = {
     backoffFactor: Back-off multiplier; backoffCap: Maximum back-off; failsOpen: ~fails open
     promptTokens: Prompt tokens|# prompt tokens; outputTokens: Output tokens|# output tokens
     prefixTokens: Shared prefix tokens; maxOutputTokens: Maximum output tokens
-    cpu: ~CPU limit; cpuPeriod: ~CPU period; cores: ~cores; delay: ~delay; overhead: ~CPU overhead`,
+    cpu: ~CPU limit; cpuPeriod: ~CPU period; cores: ~cores; delay: ~delay; overhead: ~CPU overhead; correlation: ~correlation of delays`,
   agents: `agents: Agents; tasks: Tasks per agent; think: Pause between tasks; rampUp: Ramp-up time
     rate: Tasks per second; turns: Turns per task|# turns; promptTokens: Tokens in the first prompt
     parallelCalls: Parallel calls per turn; toolCalls: Tool calls per turn; toolTime: Duration of a tool call

@@ -85,7 +85,10 @@ function evidenceOf({ cpu, cpuUnit, manifests, sampling, rate }: ImportOptions):
       const limits = new Map(
         [...(stated?.services ?? [])].flatMap(([name, { limit }]) => (limit === undefined ? [] : [[name, limit]])),
       )
-      return { manifests: stated, cpu: cpu && loadCpuUsage(cpu, services, { limits, unit: cpuUnit }) }
+      return {
+        manifests: stated,
+        cpu: cpu && loadCpuUsage(cpu, services, { limits, owners: stated?.owners, unit: cpuUnit }),
+      }
     },
   }
 }

@@ -266,7 +266,7 @@ class TreeBuilder {
     for (const [operation, calls] of this.unanswered) {
       const [callee, count = 0] = [...(this.answered.get(operation) ?? [])].sort((a, b) => b[1] - a[1])[0] ?? []
       // Without a peer, a name such as GET may also stand for calls to the outside.
-      if (callee === undefined || (operation.peer === undefined && count < calls.length)) continue
+      if (callee === undefined || count < calls.length / (operation.peer === undefined ? 1 : 10)) continue
       for (const call of calls) {
         Object.assign(call, { callee, calls: undefined })
         add(this.counts, 'lost')

@@ -7,8 +7,8 @@ import type { StepOf } from '../../../models/contract/model/description.ts'
 import { getOrInsert } from '../../../models/contract/values/maps.ts'
 import type { ByService, CpuUsage, Workload } from '../../inputs/measurements/cluster/cluster.ts'
 import type { Spans } from '../../inputs/measurements/traces/spans.ts'
-import { sum } from '../calibrate/matrix.ts'
-import { type Call, callTrees, type Request } from './call-trees.ts'
+import { dot, sum } from '../calibrate/matrix.ts'
+import { type Call, callTrees, forEachCall, type Request } from './call-trees.ts'
 import { findPools } from './concurrency.ts'
 import { cpuDemand, type Recording } from './cpu-demand.ts'
 import { type Endpoint, endpointOf, findEndpoints, isTraining, sampleOf } from './endpoints.ts'
@@ -47,6 +47,7 @@ export interface ServiceDraft {
   readonly sizes: { readonly [K in 'copies' | 'cpu' | 'cores' | 'threads']?: Sourced | undefined }
   /** By the part that it calls. */
   readonly pools: ReadonlyMap<string, Sourced>
+  readonly correlation: number | undefined
   readonly cpuSource: string | undefined
   readonly workload: Workload
 }
@@ -78,6 +79,7 @@ export function draftOf(spans: Spans, evidence: Evidence): Draft {
     recording.weight > 1.05
       ? []
       : [...byPart].flatMap(([part, own]) => findPools(part, own, callers.get(part) ?? [], spans))
+  const correlations = correlationsIn(requests)
   const outOfTime: string[] = []
 
   const services = Array.from(byPart, ([part, endpoints]): ServiceDraft => {
@@ -100,7 +102,7 @@ export function draftOf(spans: Spans, evidence: Evidence): Draft {
       sourced(instances.filter(({ isNamed }) => isNamed).length || undefined, 'measured: instances in the traces')
     if (workload.replicas !== undefined && workload.autoscaler === undefined && workload.replicas !== copies![0])
       notes.push(
-        `${part}: the manifests state ${workload.replicas} replicas, and the CPU usage is of ${copies![0]}. If it lacks some pods, the work is too low.`,
+        `${part}: the manifests state ${workload.replicas} replicas, and the CPU usage is of ${copies![0]}. Export the usage of each pod, or correct its copies.`,
       )
     const limit = sourced(usage?.limit, 'stated in the metrics') ?? sourced(workload.limit, 'stated')
     const isNode = demand !== undefined && demand.usage < 1 && instances.some(({ language }) => language === 'nodejs')
@@ -119,6 +121,7 @@ export function draftOf(spans: Spans, evidence: Evidence): Draft {
       part,
       service,
       workload,
+      correlation: correlations.get(part),
       cpuSource: demand?.source,
       sizes: {
         copies: copies ?? [1, 'assumed'],
@@ -190,6 +193,30 @@ function selfTimes(endpoint: Endpoint): Curve {
   const all = sampleOf(trainingCalls(endpoint), maxSample.times)
   const prompt = all.filter(({ hasWaited, calls }) => !hasWaited && !calls!.some((call) => call.hasWaited))
   return curveOf((prompt.length > 0 ? prompt : all).map(selfTime))
+}
+
+/** The correlation between the self times of the calls of one request, for each part in which it is clear. */
+function correlationsIn(requests: readonly Request[]): Map<string, number> {
+  const all: { call: Call; request: Call; score: number }[] = []
+  for (const request of sampleOf(requests.map(({ call }) => call).filter(isTraining), 2000))
+    forEachCall(request, (call) => call.calls && all.push({ call, request, score: selfTime(call) }))
+  for (const own of groupBy(all, ({ call }) => call.callee).values()) {
+    const mean = sum(own.map(({ score }) => score)) / own.length
+    const deviation = Math.sqrt(sum(own.map(({ score }) => (score - mean) * (score - mean))) / own.length)
+    for (const one of own) one.score = (one.score - mean) / (deviation + 1e-6)
+  }
+  return new Map(
+    [...groupBy(all, ({ call }) => endpointOf(call).part)].flatMap(([part, own]) => {
+      const several = Array.from(groupBy(own, ({ request }) => request).values(), (calls) =>
+        calls.map(({ score }) => score),
+      ).filter(({ length }) => length > 1)
+      const products = several.map(
+        (scores) => (sum(scores) * sum(scores) - dot(scores, scores)) / (scores.length * (scores.length - 1)),
+      )
+      const correlation = sum(products) / sum(several.map((scores) => dot(scores, scores) / scores.length))
+      return correlation > Math.max(0.1, 3 / Math.sqrt(several.length)) ? [[part, correlation]] : []
+    }),
+  )
 }
 
 /** @returns also where the rate came from */

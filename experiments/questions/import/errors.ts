@@ -32,17 +32,24 @@ export const tolerances = { p50: 0.1, p99: 0.2 }
 
 const drawn = [...Array.from({ length: 49 }, (_, i) => (i + 1) / 50), 0.99, 0.995]
 
-/** @returns nothing if either side has no call */
-export function compare(name: string, share: number, all: readonly Call[], sketch: Sketch): Comparison[] {
+/** @param requests that were set aside: the calls of one are not independent @returns nothing if either side has no call */
+export function compare(
+  name: string,
+  share: number,
+  all: readonly Call[],
+  sketch: Sketch,
+  requests = Infinity,
+): Comparison[] {
   const calls = all.filter(({ isSetAside }) => isSetAside)
   if (calls.length === 0 || sketch.count === 0) return []
   const sorted = Float64Array.from(sampleOf(calls, 20_000), latencyOf).sort()
   const errorAt = (p: number, tolerance: number): PercentileError => {
     const [recorded, simulated] = [sortedQuantile(sorted, p), quantileOfRun(sketch, p, NaN)]
     const error = simulated === recorded ? 0 : simulated / recorded - 1
-    // The model is from as many traces again, which doubles the variance. A binomial test at three deviations follows.
-    const spread = 3 * Math.sqrt(p * (1 - p) * (2 / sorted.length + 1 / sketch.count)) + 1 / sorted.length
-    const isChance = Math.abs(sorted.filter((time) => time <= simulated).length / sorted.length - p) <= spread
+    // A test of two proportions at three deviations, after the arcsine transformation. The model is from as many traces again.
+    const below = (sorted.filter((time) => time <= simulated).length + 3 / 8) / (sorted.length + 3 / 4)
+    const deviation = Math.sqrt(2 / Math.min(sorted.length, requests) + 1 / sketch.count) / 2
+    const isChance = Math.abs(Math.asin(Math.sqrt(below)) - Math.asin(Math.sqrt(p))) <= 3 * deviation
     return {
       recorded,
       simulated,

@@ -7,7 +7,7 @@
  * 4. `errors.ts` compares a run of the final `study-text.ts` with the requests that were set aside.
  *
  * Invariants: what is simulated is the text that is written; time without evidence of CPU usage is delay, and gives no capacity.
- * Left out: failures, and any dependence between the times of one request. Nothing here touches the disk.
+ * Left out: failures, and any dependence between the times of different services. Nothing here touches the disk.
  * @module
  */
 import { groupBy } from '../../../analysis/group-by.ts'
@@ -76,6 +76,7 @@ export async function importTraces(
   const { sketches } = run(model, draft, 4)
   const sketchOf = (name: string) => parseSketch(sketches![`${name}.p99Latency`]!)
   const { requests, rate } = clients[0]!
+  const count = sum(clients.map((one) => one.requests.length))
   const mix = groupBy(requests, endpointOf)
   const pooled = new Set(services.flatMap(({ pools }) => [...pools.keys()]))
   const ofEndpoints = endpoints.flatMap(({ endpoint }) => {
@@ -86,6 +87,7 @@ export async function importTraces(
       (mix.get(endpoint)?.length ?? 0) / requests.length,
       calls,
       sketchOf(nameOf(endpoint)),
+      count / 2,
     )
   })
   const comparisons = [
@@ -118,7 +120,7 @@ export async function importTraces(
   return {
     text,
     fit,
-    requests: sum(clients.map((one) => one.requests.length)),
+    requests: count,
     rate: rate[0],
     comparisons,
     limits: limits.sort((a, b) => a.fullAt - b.fullAt),

@@ -45,7 +45,7 @@ export function studyText({ clients, services }: Draft, imported?: Imported): st
     ])
   })
   const ofServices = services.flatMap((service) => {
-    const { part, sizes, pools, workload, endpoints, cpuSource } = service
+    const { part, sizes, pools, workload, endpoints, cpuSource, correlation } = service
     const hasClient = workload.hasSidecar === true && endpoints.some(({ steps }) => steps.length > 0)
     const callsRoute = endpoints.some(({ steps }) => flow(steps) !== flow(steps.map((step) => renamed(step, routed))))
     return [
@@ -54,6 +54,7 @@ export function studyText({ clients, services }: Draft, imported?: Imported): st
         ...Object.entries(sizes).flatMap(([key, size]) =>
           size === undefined ? [] : `${key}: ${sizeText(`.${key}`, size[0])} # ${size[1]}`,
         ),
+        ...(correlation === undefined ? [] : [`correlation: ${correlation.toFixed(2)} # measured`]),
         ...(hasClient
           ? [`client: { like: istio${callsRoute ? ', attempts: 1' : ''} } # stated: it has a sidecar`]
           : []),

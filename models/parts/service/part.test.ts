@@ -75,6 +75,13 @@ describe('the calls of an endpoint', () => {
     expect(seen['web.meanLatency']).toBe(0)
   })
 
+  it('take equally long as often as their correlation says', () => {
+    const web = service({ calls: [{ to: 'db', times: 2, parallel: true }] })
+    const db = service({ copies: 2, delay: 'empirical(0s 1, 1s 1)', correlation: 0.6 })
+    // The longer of two is 1 s in half of the equal pairs, and in three quarters of the others.
+    expect(run({ users: users('web', 200), web, db }, { warmUp: 2 })['users.meanLatency']).toBeCloseTo(0.6, 1)
+  })
+
   it('keep the mean of a count that is not whole', () => {
     const seen = through([{ to: 'store.fast', times: 'uniform(0, 0.8)' }, 'store.slow'])
     expect(seen['store.fast.calls']! / seen['store.slow.calls']!).toBeCloseTo(0.4, 1)

@@ -44,6 +44,10 @@ export default [
       'api.read.calls': 30,
       'api.write.calls': 10,
     }),
+  claim('Correlation within a request leaves the distribution of a delay as it is.')
+    .from('The exponential distribution: its 99th percentile is ln 100 times its mean')
+    .with({ 'api.work': '0s', 'api.delay': 'exponential(10ms)', 'api.correlation': 0.5 })
+    .gives({ 'api.meanLatency': 0.01, 'api.p99Latency': 0.02 * Math.LN10 }),
   claim('Overhead counts towards the CPU usage.')
     .from('The utilisation law: 30 requests a second of 10 + 5 ms, and 10 of 10 + 15 ms')
     .with({ 'api.cores': 1, 'api.overhead': '1ms', 'api.read.overhead': '5ms', 'api.write.overhead': '15ms' })

@@ -41,7 +41,12 @@ export class Cpu {
   private throttledBefore = 0
 
   /** @param name shared by all copies @param phase when a period begins, as a fraction of one */
-  constructor(sim: Simulation, name: string, { cores, cpu, cpuPeriod }: Omit<CpuSettings, 'delay'>, phase: number) {
+  constructor(
+    sim: Simulation,
+    name: string,
+    { cores, cpu, cpuPeriod }: Pick<CpuSettings, 'cores' | 'cpu' | 'cpuPeriod'>,
+    phase: number,
+  ) {
     this.sim = sim
     this.cores = new ProcessorSharing(sim, { name, cores: Math.min(cores, Number.MAX_SAFE_INTEGER) })
     this.limit = Math.min(cores, cpu)

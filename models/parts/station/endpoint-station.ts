@@ -16,6 +16,7 @@ import { Cpu } from './cpu.ts'
 import { EndpointSeen, EndpointStationSeen } from './endpoint-seen.ts'
 import { cpuParameters } from './extension.ts'
 import { parameters } from './parameters.ts'
+import { RequestStream } from './request-stream.ts'
 import { RuledVisit } from './ruled-visit.ts'
 import type { Rules } from './rules.ts'
 import type { ClassSeen } from './seen.ts'
@@ -56,7 +57,8 @@ export class EndpointStation extends Station {
   declare readonly seen: EndpointStationSeen
   /** Undefined if each job has a core of its own, and no limit. */
   readonly cpu: Cpu | undefined
-  readonly delays: RandomStream
+  /** The random numbers for the delay of a job. */
+  readonly delaysOf: (job: Job) => RandomStream
   /** Tells an observer how long the work and the delay of a job have taken, s. */
   onWorked: ((job: Job, seconds: number) => void) | undefined = undefined
   private readonly endpoints = new Map<string, Endpoint>()
@@ -74,7 +76,10 @@ export class EndpointStation extends Station {
       Math.min(p.cpu, p.cores) < Infinity
         ? new Cpu(sim, `${pool}.CPU`, p, sim.stream(`${pool}.phases`).uniform01())
         : undefined
-    this.delays = sim.stream(`${pool}.delay`)
+    const delays = sim.stream(`${pool}.delay`)
+    const shared = p.correlation > 0 && new RequestStream(sim.seed, `${pool}.correlation`)
+    // Two calls have the same quantile if both take that of their request.
+    this.delaysOf = (job) => (shared && delays.uniform01() < Math.sqrt(p.correlation) ? shared.of(job.number) : delays)
     seen.include('threads', this.servers)
     if (this.cpu !== undefined) seen.include('cpu', this.cpu)
     this.usual =
@@ -140,7 +145,7 @@ class EndpointVisit extends RuledVisit {
 
   protected override draw(): number {
     const { p, delay } = this.endpoint
-    if (delay !== undefined) this.delay = delay.sample(this.station.delays)
+    if (delay !== undefined) this.delay = delay.sample(this.station.delaysOf(this.job))
     return p === undefined ? super.draw() : this.rules.draw(p, this.job)
   }
 

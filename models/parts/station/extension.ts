@@ -3,7 +3,7 @@ import { endpointsOf, type PartOf } from '../../contract/model/description.ts'
 import type { Parameter } from '../../contract/parameters/parameter.ts'
 import { expecting, ValueProblem } from '../../contract/values/value-problem.ts'
 import { times } from '../../contract/parameters/quantities.ts'
-import { amount, count, duration } from '../../definition.ts'
+import { amount, count, duration, share } from '../../definition.ts'
 import type { PartKind } from '../../systems/parts/part.ts'
 import type { Settings } from './parameters.ts'
 
@@ -42,6 +42,7 @@ const cpu: Parameter<number> = {
 /** The parameters of an `EndpointStation` beyond those of a plain station. */
 export const cpuParameters = {
   delay: times('0s', 'Time that a job waits after its work, as for a disk: it keeps its thread and uses no CPU.'),
+  correlation: share(0, 'Correlation between the delays of the calls that one request makes to this part.'),
   overhead: duration(
     '0s',
     'Further CPU time for each job that it does not wait for, as for garbage collection or logging.',

@@ -98,7 +98,7 @@ class Several implements Service {
 }
 
 const lanesOf = (branch: Branch): Branch | Branch[] =>
-  branch.parallel === true ? Array<Branch>(branch.times ?? 1).fill({ ...branch, times: 1 }) : branch
+  branch.parallel === true ? Array.from({ length: branch.times ?? 1 }, () => ({ ...branch, times: 1 })) : branch
 
 /** Gives each of several parallel calls the frame of the part that makes them. */
 function* within(frame: Frame | undefined, call: Service['call'], job: Job): ProcessBody<Outcome> {
