@@ -90,6 +90,13 @@ export const proposals: readonly Proposal[] = [
     fill: { PARAMETER: 'arrivalRate', CONDITION: "'meanWait < 100ms'" },
   },
   {
+    of: ['cli/commands/fit/import-report.ts', 'plan'],
+    script: `printf 'pod,cpu,limit\\nweb-0,500m,2\\n' > cpu.csv
+      meanwhile run 'my shop.yaml' clients.rate=50 web.servers=50 --horizon 200s --otlp 'my traces.jsonl'
+      meanwhile import 'my traces.jsonl' --cpu cpu.csv --out 'my import.yaml'`,
+    message: /\n {2}(meanwhile plan .*)/,
+  },
+  {
     of: ['cli/commands/fit/calibrate-study.ts', 'plan'],
     script: "meanwhile calibrate --measured 'my test.csv' --servers 1 --requests 16000 --out 'my found.yaml'",
     message: /\n {2}(meanwhile plan .*)/,

@@ -135,7 +135,7 @@ function reportText({ fit, comparisons, requests, rate, limits, unmeasured }: Om
   return [
     `${verdicts[fit]}\nRead ${many(requests, 'request')}; the users send ${roundedQuantity(rate, '1/s')}.`,
     shown.length > 0 && `${errors}\n${legend}${rest}`,
-    limits.length > 0 && saturation,
+    limits.length > 0 && `${saturation}\nA pool that was never full does not show in traces, and may be a lower limit.`,
     capacityTexts(unmeasured).join('\n'),
   ]
     .filter(Boolean)

@@ -13,7 +13,7 @@ import { findPools } from './concurrency.ts'
 import { cpuDemand, type Recording } from './cpu-demand.ts'
 import { type Endpoint, endpointOf, findEndpoints, isTraining, sampleOf } from './endpoints.ts'
 import { findSteps, selfTime } from './steps.ts'
-import { type Curve, curveOf, medianOf, timeText } from './times.ts'
+import { type Curve, curveOf, meanOf, medianOf, scaled, timeText } from './times.ts'
 
 /** What is known beside the traces. */
 export interface Evidence {
@@ -33,9 +33,9 @@ export type Sourced = readonly [value: number, source: string]
 export interface EndpointDraft {
   readonly endpoint: Endpoint
   readonly steps: readonly StepOf[]
-  /** Its self times as they were recorded, and without the waits for the CPU. */
+  /** Its self times as they were recorded. `fit-times.ts` divides them into work, delay and waits for the CPU. */
   readonly recorded: Curve
-  times: Curve
+  times: { readonly work: Curve; readonly delay: Curve }
   /** CPU time of a call, s; undefined if it is unknown. */
   readonly cpu: number | undefined
 }
@@ -139,7 +139,7 @@ export function draftOf(spans: Spans, evidence: Evidence): Draft {
         endpoint,
         steps: steps.get(endpoint)!.steps,
         recorded: curves[i]!,
-        times: curves[i]!,
+        times: inProportion(curves[i]!, withIdle * (demand?.perCall[i] ?? 0)),
         cpu: demand && withIdle * demand.perCall[i]!,
       })),
     }
@@ -163,6 +163,12 @@ export function draftOf(spans: Spans, evidence: Evidence): Draft {
     services,
     notes: notes.concat(cpu?.notes ?? [], manifests?.notes ?? []),
   }
+}
+
+/** Work and delay that both have the shape of the self time. */
+function inProportion(recorded: Curve, cpu: number): EndpointDraft['times'] {
+  const work = Math.min(cpu, meanOf(recorded))
+  return { work: scaled(recorded, work), delay: scaled(recorded, meanOf(recorded) - work) }
 }
 
 const sourced = (value: number | undefined, source: string): Sourced | undefined =>

@@ -113,13 +113,17 @@ export function uniqueName(text: string, taken: Set<string>): string {
 
 /** One name may stand for all routes of a service. They show in calls that exclude each other. */
 function routesOf(callee: Callee, calls: Call[]): Call[][] {
-  const marksOf = (root: Call): Set<Callee> => {
-    // Behind a gateway, the routes differ further down.
-    const marks = new Set<Callee>()
-    for (let made = root.calls ?? []; made.length > 0; made = (made.length === 1 && made[0]!.calls) || [])
-      for (const call of made) marks.add(call.callee)
-    return marks
-  }
+  // Behind gateways, each of which makes one call, the routes differ further down.
+  let gateways = 0
+  for (
+    let level = sampleOf(calls, 1000);
+    level.length > 0 && level.filter((call) => call.calls?.length === 1).length > 0.9 * level.length;
+    gateways++
+  )
+    level = level.flatMap((call) => call.calls ?? [])
+  const below = (call: Call, depth: number): Callee[] =>
+    (call.calls ?? []).flatMap((next) => [next.callee, ...(depth > 0 ? below(next, depth - 1) : [])])
+  const marksOf = (root: Call): Set<Callee> => new Set(below(root, gateways))
   function split(some: Call[], word: string | undefined, depth: number): Call[][] {
     const mark = depth < 20 ? exclusiveMark(sampleOf(some, 1000).map(marksOf)) : undefined
     if (mark !== undefined) {

@@ -19,6 +19,9 @@ type Log = readonly Calls[]
 /** The share of the requests that may break a rule. */
 const noise = 0.02
 
+/** Beyond these, each callee gets a step of its own. */
+const [maxCallees, maxDepth] = [60, limits.nesting - 3]
+
 /** Clocks are coarse, so a call may seem to start up to a millisecond before the end of the last one. */
 const precedes = (a: Call, b: Call): boolean =>
   a.end - b.start <= Math.min(0.001, (b.start - a.start) / 2, latencyOf(b) / 2) + 1e-9
@@ -98,15 +101,23 @@ function mine(all: Log, depth: number): StepOf[] {
   const log = all.filter(isPresent)
   if (log.length === 0) return []
   const share = rounded(log.length / all.length)
-  if (share < 1) return [wrapped(mine(log, depth + 1), { share })]
   const callees = calleesOf(log)
+  if (callees.length > (depth < maxDepth ? maxCallees : 1)) return byCallee(all).flatMap((piece) => mine(piece, depth))
+  const { before, overlap } = relationsOf(sampleOf(log, 500))
+  const ordered = components(callees, (a, b) => before(a, b) > noise)
+  const sequence = joined(ordered.map((some) => only(all, some)))
+  // Optional pieces are one group only if they are absent together more often than by chance.
+  const byChance = sequence.reduce((product, piece) => product * (1 - shareOf(piece, isPresent)), all.length)
+  const isGroup = share < 1 && (sequence.length === 1 || all.length - log.length > byChance + 2 * Math.sqrt(byChance))
+  if (isGroup) return [wrapped(mine(log, depth + 1), { share })]
+  if (sequence.length > 1) return sequence.flatMap((piece) => mine(piece, depth))
   const [stages, lanes] = [log.map(stagesOf), log.map(lanesOf)]
   const inSequence = (pieces?: readonly Log[]): StepOf[] | undefined =>
     pieces && joined(pieces).flatMap((piece) => mine(piece, depth))
   const repeated = (rounds: readonly Log[], keys?: object): StepOf[] => [
     wrapped(mine(rounds.flat(), depth + 1), { ...timesOf(rounds), ...keys }),
   ]
-  const isDeep = depth >= limits.nesting - 3
+  const isDeep = depth >= maxDepth
   const isParallel =
     shareOf(
       lanes.filter((_, i) => log[i]!.length > 1),
@@ -118,10 +129,6 @@ function mine(all: Log, depth: number): StepOf[] {
     const isFanOut = isDeep || lanes.flat().length > 0.8 * log.flat().length
     return isFanOut ? [wrapped([name], { ...timesOf(log), parallel: true })] : repeated(lanes, { parallel: true })
   }
-  if (isDeep || callees.length > 60) return byCallee(log).flatMap((piece) => mine(piece, depth))
-  const { before, overlap } = relationsOf(sampleOf(log, 500))
-  const ordered = components(callees, (a, b) => before(a, b) > noise)
-  if (ordered.length > 1) return inSequence(ordered.map((some) => only(log, some)))!
   const rounds = roundsOf(stages)
   const found = rounds ? repeated(rounds) : inSequence(aroundAnchor(stages))
   if (found !== undefined) return found

@@ -98,15 +98,15 @@ function renamed(step: StepOf, name: (target: string) => string): StepOf {
     : { ...step, together: step.together.map((one) => renamed(one, name)) }
 }
 
-/** Work and delay both have the shape of the self time. CPU time beyond that is overhead. */
+/** CPU time beyond the work is overhead. */
 function endpointLines({ endpoint, steps, times, cpu }: EndpointDraft, routed: (name: string) => string): string[] {
-  const mean = meanOf(times)
-  const work = Math.min(cpu ?? 0, mean)
+  const overhead = (cpu ?? 0) - meanOf(times.work)
   return under(
     `${endpoint.key}: # ${quoted(endpoint.name)}, measured on ${many(endpoint.calls.filter(isTraining).length, 'call')}`,
     [
-      ...(cpu === undefined ? [] : [`work: ${lawText(times, work)}`]),
-      cpu !== undefined && cpu > mean ? `overhead: ${timeText(cpu - mean)}` : `delay: ${lawText(times, mean - work)}`,
+      ...(cpu === undefined ? [] : [`work: ${lawText(times.work)}`]),
+      ...(overhead > 1e-7 ? [`overhead: ${timeText(overhead)}`] : []),
+      ...(cpu === undefined || meanOf(times.delay) > 1e-7 ? [`delay: ${lawText(times.delay)}`] : []),
       ...(steps.length > 0
         ? under(
             'calls:',

@@ -23,26 +23,50 @@ const lawOf = (curve: Curve, kept = [...percents.keys()]) =>
 export const meanOf = (curve: Curve): number => lawOf(curve).mean
 export const medianOf = (curve: Curve): number => curve[percents.indexOf(50)]!
 
-/** One damped step towards the times without queueing that give the `recorded` ones, where the present ones gave `simulated`. */
-export const corrected = (curve: Curve, recorded: Curve, simulated: Curve): Curve =>
-  curve
-    .map((time, i) => time * math.pow(Math.min(2, Math.max(0.5, recorded[i]! / simulated[i]! || 1)), 0.7))
+/** One step towards the delay that gives the `recorded` self times, where the present one gave `simulated`. */
+export const corrected = (delay: Curve, recorded: Curve, simulated: Curve, step: number): Curve =>
+  delay
+    .map((time, i) => Math.min(recorded[i]!, Math.max(0, time + step * (recorded[i]! - simulated[i]!))))
     .sort((a, b) => a - b)
+
+export function scaled(curve: Curve, mean: number): Curve {
+  const factor = mean / meanOf(curve) || 0
+  return curve.map((time) => factor * time)
+}
+
+/** The weighted sum of the absolute logarithms of the ratios, from p5 to p99. */
+export function distance(a: Curve, b: Curve): number {
+  const weightOf = (percent: number): number =>
+    percent === 50 || percent === 99 ? 5 : Number(percent >= 5 && percent < 99)
+  return percents.reduce(
+    (sum, percent, i) => sum + weightOf(percent) * Math.abs(math.ln((a[i]! + 1e-6) / (b[i]! + 1e-6))),
+    0,
+  )
+}
+
+/** With a mean of 1. */
+export function lognormalCurve(cv: number): Curve {
+  const sigma = Math.sqrt(math.log1p(cv * cv))
+  return percents.map((percent) =>
+    math.exp(sigma * (normalQuantile(Math.min(0.9999, Math.max(0.001, percent / 100))) - sigma / 2)),
+  )
+}
+
+export const exponentialCurve: Curve = percents.map((percent) => -math.ln(Math.max(1.35e-4, 1 - percent / 100)))
 
 export const timeText = (seconds: number): string => roundedQuantity(Number(seconds.toFixed(7)), 's')
 
-/** A constant, a lognormal distribution or a few percentiles, whichever is the first to come close. @param mean to which it is scaled, s */
-export function lawText(curve: Curve, mean: number): string {
-  const law = lawOf(curve)
+/** A constant, an exponential or lognormal distribution, or a few percentiles, whichever is the first to come close. */
+export function lawText(curve: Curve): string {
+  const { mean, variance } = lawOf(curve)
   const isClose = (value: number, i: number): boolean =>
     Math.abs(value - curve[i]!) <= (percents[i] === 50 ? 0.02 : 0.06) * Math.max(curve[i]!, medianOf(curve))
-  const fits = (at: (p: number) => number): boolean =>
-    percents.every((percent, i) => percent < 5 || percent > 99 || isClose(at(percent / 100), i))
-  if (mean < 1e-6 || fits(() => law.mean)) return timeText(mean)
-  const cv = Math.sqrt(law.variance) / law.mean
-  const sigma = Math.sqrt(math.log1p(cv * cv))
-  if (fits((p) => law.mean * math.exp(sigma * (normalQuantile(p) - sigma / 2))))
-    return `lognormal(${timeText(mean)}, ${Number(cv.toPrecision(2))})`
+  const fits = (shape: Curve): boolean =>
+    percents.every((percent, i) => percent < 5 || percent > 99 || isClose(mean * shape[i]!, i))
+  if (mean < 1e-6 || fits(lognormalCurve(0))) return timeText(mean)
+  if (fits(exponentialCurve)) return `exponential(${timeText(mean)})`
+  const cv = Math.sqrt(variance) / mean
+  if (fits(lognormalCurve(cv))) return `lognormal(${timeText(mean)}, ${Number(cv.toPrecision(2))})`
   const isLine = (from: number, to: number): boolean =>
     percents.every(
       (percent, i) =>

@@ -1,0 +1,199 @@
+import { describe, expect, it } from 'vitest'
+import { parse } from 'yaml'
+import { resolveParameters } from '../../../models/contract/model/resolve.ts'
+import { inMemory } from '../../inputs/measurements/logs/lines.ts'
+import { readSpans } from '../../inputs/measurements/traces/read-spans.ts'
+import { doubtsAt } from '../../study/doubts.ts'
+import { draftOf, type Evidence } from './draft.ts'
+import { importTraces } from './import.ts'
+import { studyText } from './study-text.ts'
+import { randomStudy, read, spansOf, structureOf } from './testing/round-trip.ts'
+
+/** Spans as `id parent service name kind start end status`, in ms. Request i begins at second i unless `at` says otherwise. */
+function table(count: number, spans: (i: number) => string[], at = (i: number) => i) {
+  const rows = Array.from({ length: count }, (_, i) =>
+    spans(i).map((span) => {
+      const [id, parent, service, name, kind, start, end, status = ''] = span.split(' ')
+      return [
+        `t${i}`,
+        id,
+        parent,
+        service,
+        name,
+        kind,
+        ...[start, end].map((ms) => 1.7e12 + 0.5 + 1000 * at(i) + +ms!),
+        status,
+      ].join()
+    }),
+  )
+  const text = ['trace_id,span_id,parent_id,service,name,kind,start_ms,end_ms,status', ...rows.flat()].join('\n')
+  return readSpans([{ path: 'spans.csv', text: inMemory(text) }])
+}
+
+function drafted(spans: ReturnType<typeof table>, evidence: Evidence = {}) {
+  const draft = draftOf(spans, evidence)
+  return { ...parse(studyText(draft)).system, notes: draft.notes.join('\n') }
+}
+
+const root = 'a - web page server 0 100'
+const call = (id: string, to: string, start: number, end: number, status = '') => [
+  `${id} a web ${to} client ${start} ${end} ${status}`,
+  `${id}s ${id} ${to} get server ${start + 1} ${end - 1}`,
+]
+const inSequence = (names: string) => [
+  root,
+  ...names.split('').flatMap((to, i) => call(`c${i}`, to, 10 * i, 10 * i + 8)),
+]
+const modelOf = async (system: string) => (await read(`system: { ${system} }`)).model
+
+describe('imperfect traces', () => {
+  const whole = [root, ...call('b', 'db', 10, 40)]
+  it.each<[string, (i: number) => string[]]>([
+    ['Duplicates', () => [...whole, whole[2]!]],
+    ['Clock skew', () => whole.with(2, 'bs b db get server 511 539')],
+    ['Missing server spans', (i) => (i % 4 === 0 ? whole.slice(0, 2) : whole)],
+    ['Missing parents', () => [root, 'bs b db get server 10 40']],
+    ['Missing roots', (i) => (i === 0 ? whole.slice(2) : whole)],
+    ['Callers without spans', () => whole.with(0, 'a x web page server 0 100')],
+  ])('give the same study, and a note: %s', (note, spans) => {
+    const { web, db, users, notes } = drafted(table(40, spans))
+    expect([web.endpoints, db.endpoints]).toEqual([
+      { page: { delay: '70ms', calls: ['db.get'] } },
+      { get: { delay: '30ms' } },
+    ])
+    expect([users.rate, users.calls]).toEqual(['1/s', { 'web.page': '100%' }])
+    expect(notes).toContain(note)
+  })
+
+  it('keep the load of retries, and of calls that outlast their caller', () => {
+    const { web, notes } = drafted(
+      table(20, () => [
+        root,
+        ...call('b', 'db', 0, 10, 'error'),
+        ...call('c', 'db', 20, 30),
+        ...call('d', 'mail', 90, 500),
+      ]),
+    )
+    expect(web.endpoints.page).toEqual({
+      delay: '80ms',
+      calls: [
+        { to: 'db.get', times: 2 },
+        { to: 'mail.get', async: true },
+      ],
+    })
+    expect(notes).toContain('20 repeated attempts')
+  })
+
+  it('give the rate without pauses, probes and sampling', () => {
+    const spans = table(
+      40,
+      (i) => [i % 2 ? root : 'a - web /healthz server 0 1'],
+      (i) => i + (i < 20 ? 0 : 9000),
+    )
+    expect(drafted(spans, { sampling: 0.1 })).toMatchObject({ users: { rate: '5/s' }, jobs: { rate: '5/s' } })
+  })
+
+  it('cannot write anything but comments into the study', async () => {
+    const text = studyText(
+      draftOf(
+        table(4, () => ['a - users\u2028x:{#} $(rm)\u0085&*a server 0 9', 'b a true constructor server 1 2']),
+        {},
+      ),
+    )
+    expect(structureOf((await read(text)).model.system!)).toEqual([
+      '1 true2.constructor2: ',
+      '1 usersX.rmA: true2.constructor2',
+    ])
+  })
+})
+
+describe('the structure', () => {
+  it('has a callee in several places, and a loop', () => {
+    const { calls } = drafted(table(10, () => inSequence('xyxzpqpq'))).web.endpoints.page
+    expect(calls).toEqual(['x.get', 'y.get', 'x.get', 'z.get', { calls: ['p.get', 'q.get'], times: 2 }])
+  })
+
+  it('has an endpoint for each route behind one name', () => {
+    const { endpoints } = drafted(table(60, (i) => inSequence(i % 3 ? 'xy' : 'xz'))).web
+    expect(Object.values<{ calls: string[] }>(endpoints).map(({ calls }) => calls.join())).toEqual([
+      'x.get,y.get',
+      'x.get,z.get',
+    ])
+  })
+
+  it('folds rare endpoints', () => {
+    const { users } = drafted(table(20, (i) => [root.replace('page', ['one', 'two'][i] ?? 'page')]))
+    expect(users.calls).toEqual({ 'web.page': '90%', 'web.other': '10%' })
+  })
+
+  it.each([1, 8])('of the random system %i comes back', async (seed) => {
+    const { model } = await read(randomStudy(seed))
+    const imported = await read(studyText(draftOf(spansOf(model, 100), {})))
+    expect(structureOf(imported.model.system!)).toEqual(structureOf(model.system!))
+  })
+})
+
+describe('capacity', () => {
+  const cpuOf = (samples: { from: number; to: number; cores: number }[], limit: number): Evidence => ({
+    cluster: () => ({
+      cpu: { services: new Map([['web', { samples: samples.map((one) => ({ ...one, pods: 1 })), limit }]]), notes: [] },
+    }),
+  })
+
+  it('has the CPU time of each endpoint where their rates vary, and the idle usage', () => {
+    const counts = Array.from({ length: 30 }, (_, i) => [2 + (i % 7), 1 + ((3 * i) % 5)] as const)
+    const requests = counts.flatMap(([a, b], second) =>
+      Array.from({ length: a + b }, (_, i) => ({ at: second + i / 20, name: i < a ? 'small' : 'large' })),
+    )
+    const spans = table(
+      requests.length,
+      (i) => [root.replace('page', requests[i]!.name)],
+      (i) => requests[i]!.at,
+    )
+    const samples = counts.map(([a, b], i) => ({
+      from: 1.7e9 + i,
+      to: 1.7e9 + i + 1,
+      cores: 0.2 + 0.008 * a + 0.04 * b,
+    }))
+    // A fifth of the limit is idle usage, so a call takes 5/4 of its own time from the whole.
+    expect(drafted(spans, cpuOf(samples, 1)).web.endpoints).toMatchObject({
+      small: { work: '10ms' },
+      large: { work: '50ms' },
+    })
+  })
+
+  it.each([
+    ['pools: { db: 3 },', { db: 3 }],
+    ['', undefined],
+  ])('has a pool only where there is one: %s', async (pools, found) => {
+    const model = await modelOf(
+      `users: { part: open-clients, rate: 40, calls: web }, web: { part: service, work: exponential(5ms), ${pools} calls: db }, db: { part: service, work: exponential(50ms) }`,
+    )
+    expect(drafted(spansOf(model, 30)).web.pools).toEqual(found)
+  })
+
+  it('takes the queueing out of the times, and doubts a higher load only for what was not measured', async () => {
+    const model = await modelOf(
+      'users: { part: open-clients, rate: 20, calls: web }, web: { part: service, cpu: 200m, work: exponential(6ms), calls: db }, db: { part: service, work: 5ms }',
+    )
+    const { text, fit, limits } = await importTraces(
+      spansOf(model, 400),
+      read,
+      cpuOf([{ from: NaN, to: NaN, cores: 0.12 }], 0.2),
+    )
+    expect([fit, limits]).toEqual(['fits', [{ part: 'web', parameter: 'cpu', fullAt: expect.closeTo(1 / 0.6, 1) }]])
+    const study = await read(text)
+    const doubts = (set: object) => doubtsAt(study, resolveParameters(study.model, { ...set }).values)
+    expect(doubts({ 'users.rate': 30 })).toEqual([expect.stringContaining('The capacity of db is unknown')])
+    expect([doubts({}), doubts({ 'users.rate': 30, 'db.threads': 4 })]).toEqual([[], []])
+  })
+})
+
+it('does not fit where the times of different services rise together', async () => {
+  const slow = (i: number) => (i % 4 === 0 ? 100 : 3)
+  const spans = (i: number) => [
+    `a - web page server 0 ${5 * slow(i)}`,
+    ...'vwxyz'.split('').flatMap((to, k) => call(`c${k}`, to, k * slow(i), (k + 1) * slow(i))),
+  ]
+  expect((await importTraces(table(600, spans), read)).fit).toBe('does not fit')
+})
