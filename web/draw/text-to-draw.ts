@@ -16,11 +16,12 @@ const files = import.meta.glob<string>('../../experiments/studies/systems/*.yaml
 export async function textToDraw(origin: string, content: Content, model: Model): Promise<string> {
   const { fix = {}, vary = {} } = content
   // A factor such as `intensity` has no part in which its present value could stand, so the study is reduced to this setting.
-  if (Object.keys(vary).some((name) => !name.includes('.') && Object.hasOwn(fix, name)))
-    return textOf(
-      { ...withoutUnused(oneSetting(content), model.free), ...(content.lesson && { lesson: content.lesson }) },
-      model,
-    )
+  if (Object.keys(vary).some((name) => !name.includes('.') && Object.hasOwn(fix, name))) {
+    const setting = withoutUnused(oneSetting(content), model.free)
+    const { lesson } = content
+    const losesFactor = Object.keys(lesson?.set ?? {}).some((name) => name in fix && !(name in setting.fix!))
+    return textOf({ ...setting, ...(lesson && !losesFactor && { lesson }) }, model)
+  }
   const text = (await files[`../../experiments/studies/${origin.slice(1)}.yaml`]?.()) ?? textInLink(origin)
   if (text === undefined || isJson(text)) return textOf(content, model)
   return withSetting(text, content)

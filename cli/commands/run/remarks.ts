@@ -17,7 +17,7 @@ export function warnOfOverloads(study: SingleRunStudy): void {
   const texts = overloadsInRun(study)
   const rest = hasServices(study.model) && texts.length > 4 ? texts.splice(3) : []
   texts.forEach((text) => warn(text))
-  if (rest.length > 0) warn(`There are ${rest.length} more overloads; meanwhile explain lists them all.`)
+  if (rest.length > 0) warn(`There are ${rest.length} more overloads; the command explain lists them all.`)
 }
 
 /** Warns of settings that have no effect, and of a load profile that does not match the run length. */

@@ -65,10 +65,14 @@ const productClaims = [
     .from("Erlang's loss formula: a retry holds its slot for 12.5 ms of back-off and 10 ms of attempt")
     .with({ 'retry.like': 'envoy', ...failing(1) })
     .gives({ 'retry.tries': 2 - erlangB(3, 100 * 0.0225) }),
-  productClaim('Istio makes three attempts at a server that refuses connections.')
-    .from('The default retry policy of Istio: two retries on connect-failure')
-    .with({ 'retry.like': 'istio', 'remote.loss': 0, faults: '[{ kind: fail, part: server, share: 50%, with: down }]' })
-    .gives({ 'clients.success': 7 / 8, 'retry.tries': 7 / 4 }),
+  productClaim('Istio does not retry a request whose connection broke.')
+    .from('The default retry policy of Istio: retryOn has connect-failure, and not reset')
+    .with({ 'retry.like': 'istio', ...failing(0.5) })
+    .gives({ 'retry.tries': 1, 'clients.success': 0.5 }),
+  productClaim('With retryOn: reset, Istio makes three attempts, after mean back-offs of 12.5 and 25 ms.')
+    .from("Istio's two retries, with Envoy's full jitter on 25 and 50 ms")
+    .with({ 'retry.like': 'istio', 'retry.retryOn': 'down lost timed-out', ...failing(0.5) })
+    .gives({ 'clients.success': 7 / 8, 'clients.meanLatency': latencyOf(0.5, [0.0125, 0.025]) }),
   productClaim('gRPC makes four attempts, and its jitter leaves the mean back-offs at 0.1, 0.2 and 0.4 s.')
     .from('gRPC proposal A6: the factor of the jitter is uniform from 0.8 to 1.2')
     .with({ 'retry.like': 'grpc', ...failing(0.5) })
