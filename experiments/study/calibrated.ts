@@ -56,12 +56,14 @@ export function calibrationDoubts(
 function beyondTraces(imported: Imported, model: Model, values: Assignment): string[] {
   const { resolved: p } = resolveParameters(model, values)
   const clients = Object.keys(model.system?.parts ?? {}).filter((part) => `${part}.unfinished` in model.metrics)
-  const isChanged = (name: string): boolean => name in values && values[name] !== model.parameters[name]!.default
   const isHigher = clients.some(
     (part) =>
       p[`${part}.rate`] === undefined ||
-      isChanged(`${part}.class`) ||
       peakLoad({ load: `${part}.rate` }, p) > margin * numberOf(imported.rates[part] ?? 0, '1/s'),
+  )
+  const busier = (model.system === undefined ? [] : traffic(flowsOf(model, p), p)()).flatMap(
+    ({ part, wanted, copies }) =>
+      wanted / copies > margin * numberOf(imported.unmeasured?.[part] ?? 0, '1/s') ? part : [],
   )
   const hasFewer = (name: string): boolean => Number(p[name]) < Number(model.parameters[name]?.default)
   const isStruck = (part: string): boolean =>
@@ -69,7 +71,7 @@ function beyondTraces(imported: Imported, model: Model, values: Assignment): str
   return importDoubts(
     imported,
     p,
-    (part) => isHigher || hasFewer(`${part}.copies`) || hasFewer(`${part}.cpu`) || isStruck(part),
+    (part) => isHigher || busier.includes(part) || hasFewer(`${part}.cpu`) || isStruck(part),
   )
 }
 

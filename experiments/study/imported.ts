@@ -2,32 +2,36 @@
 import * as z from 'zod'
 import { groupBy } from '../../analysis/group-by.ts'
 import { list } from '../../analysis/methods/words.ts'
-import { text } from '../../analysis/schema-parts.ts'
 import type { Law } from '../../engine/index.ts'
 import type { Values } from '../../models/contract/model/load.ts'
 import type { Model } from '../../models/definition.ts'
 import { calibratedSchema, numberOf } from './calibrated-schema.ts'
 import type { Place } from './place.ts'
-import { keys, listOf, mapOf, optional, quantity } from './schema-forms.ts'
+import { keys, mapOf, optional, quantity } from './schema-forms.ts'
 
 export const importedSchema = keys('a map as `meanwhile import` writes it', {
   fit: calibratedSchema.shape.fit,
   rates: mapOf('a map such as { users: 20/s }', quantity('a rate')).describe('The traced rate of each client part.'),
-  unmeasured: optional('Services whose capacity is unknown.', listOf('a list of parts', text('the name of a part'))),
+  unmeasured: optional(
+    'Services whose capacity is unknown, with the traced calls to one copy.',
+    mapOf('a map such as { db: 35/s }', quantity('a rate')),
+  ),
   failed: optional('Share of the traced requests that failed.', quantity('a percentage')),
 })
 
 export type Imported = z.infer<typeof importedSchema>
 
 /** @throws {StudyError} if the key names a part that is not there, or has a rate that cannot be read */
-export function checkImported(place: Place, { rates, unmeasured = [] }: Imported, { system }: Model): void {
+export function checkImported(place: Place, { rates, unmeasured = {} }: Imported, { system }: Model): void {
   for (const [part, rate] of Object.entries(rates)) place.at('rates', part).checked(() => numberOf(rate, '1/s'))
-  for (const [i, part] of unmeasured.entries())
-    if (system?.parts[part] === undefined)
-      throw place.at('unmeasured', i).error(`there is no part "${part}"; rename or remove it here`)
+  for (const [part, rate] of Object.entries(unmeasured)) {
+    const at = place.at('unmeasured', part)
+    if (system?.parts[part] === undefined) throw at.keyError(`there is no part "${part}"; rename or remove it here`)
+    at.checked(() => numberOf(rate, '1/s'))
+  }
 }
 
-/** What to measure of each of these services that no load can saturate. */
+/** What to measure of each of these services whose CPU no load can saturate. */
 export function missingCapacity(parts: readonly string[], p: Values): Record<string, string> {
   const working = new Set(
     Object.keys(p).flatMap((key) =>
@@ -41,7 +45,7 @@ export function missingCapacity(parts: readonly string[], p: Values): Record<str
         ...(working.has(part) ? [] : ['CPU usage (--cpu)']),
         ...(has('cpu') || has('cores') ? [] : ['CPU limit (--manifests, or cpu or cores in the study)']),
       ]
-      return missing.length === 0 || has('threads') ? [] : [[part, list(missing)]]
+      return missing.length === 0 ? [] : [[part, list(missing)]]
     }),
   )
 }
@@ -58,11 +62,11 @@ export const capacityTexts = (missing: Readonly<Record<string, string>>): string
  * @param isBusier whether a service may have more to do for each copy than was traced
  */
 export function importDoubts(
-  { fit, failed, unmeasured = [] }: Imported,
+  { fit, failed, unmeasured = {} }: Imported,
   p: Values,
   isBusier: (part: string) => boolean,
 ): string[] {
-  const capacities = capacityTexts(missingCapacity(unmeasured.filter(isBusier), p))
+  const capacities = capacityTexts(missingCapacity(Object.keys(unmeasured).filter(isBusier), p))
   return [
     capacities.length > 0 && `${capacities.join(' ')} Remove from imported.unmeasured what you know to have room.`,
     fit === 'undecided' && 'The traces are too few to show that the imported model fits. Import several thousand.',

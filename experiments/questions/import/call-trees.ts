@@ -46,7 +46,8 @@ export function forEachCall(call: Call, visit: (call: Call) => void): void {
 
 const none: readonly Call[] = []
 const maxDepth = 500
-const probe = /\/(?:health|healthz|_healthz|healthcheck|livez|readyz|ready|metrics)$|grpc\.health/i
+const probe =
+  /^[^/]*(?:\/(?:api|actuator|-|q))?\/_?(?:health(?:z|check)?(?:\/\w+)?|livez|readyz?|metrics)$|grpc\.health/i
 
 /** A span in its trace. */
 interface Node {
@@ -158,18 +159,21 @@ class TreeBuilder {
     if (tops.length === 0) add(this.counts, 'fragment')
     const isOrphan = ({ index }: Node): boolean => parent[index] !== 0
     const [root] = tops.sort((a, b) => Number(isOrphan(a)) - Number(isOrphan(b)) || b.end - b.start - (a.end - a.start))
-    return tops.filter((top) => {
+    const holders = new Map<Node, Node>()
+    const left = tops.filter((top) => {
       const isInside = ({ start: from, end }: Node): boolean => from <= top.start && top.end <= end
       if (top === root || !isOrphan(top) || (isOrphan(root!) && !isInside(root!))) return true
-      // A parallel sibling or a query may be open too, and has not made the call.
-      const holds = (one: Node): boolean =>
-        isInside(one) && !one.operation.isDatabase && parent[one.index] !== parent[top.index]
+      // A query may be open too, and has not made the call.
+      const holds = (one: Node): boolean => isInside(one) && !one.operation.isDatabase
       let holder = root!
       for (let inner; (inner = holder.children.slice(-1000).find(holds));) holder = inner
-      holder.children.push(top)
+      holders.set(top, holder)
       add(this.counts, 'orphan')
       return false
     })
+    // Only now, or parallel orphans would hold each other.
+    for (const [orphan, { children }] of holders) children.push(orphan)
+    return left
   }
 
   private request(top: Node): Request {
@@ -266,7 +270,7 @@ class TreeBuilder {
     for (const [operation, calls] of this.unanswered) {
       const [callee, count = 0] = [...(this.answered.get(operation) ?? [])].sort((a, b) => b[1] - a[1])[0] ?? []
       // Without a peer, a name such as GET may also stand for calls to the outside.
-      if (callee === undefined || count < calls.length / (operation.peer === undefined ? 1 : 10)) continue
+      if (callee === undefined || count < calls.length * (operation.peer === undefined ? 9 : 0.1)) continue
       for (const call of calls) {
         Object.assign(call, { callee, calls: undefined })
         add(this.counts, 'lost')

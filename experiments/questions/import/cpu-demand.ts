@@ -47,6 +47,10 @@ export function cpuDemand(
   const within = all.filter((sample) => traced(sample) > 0.95)
   const samples = within.length > 0 ? within : all.filter((sample) => traced(sample) !== 0)
   if (samples.length === 0) return undefined
+  // A sample that reaches beyond the traces stands for them only if the usage was the same before and after.
+  const around = [all[all.indexOf(samples[0]!) - 1], ...samples, all[all.indexOf(samples.at(-1)!) + 1]]
+  const isSteady = around.every((sample) => Math.abs((sample?.cores ?? NaN) / samples[0]!.cores - 1) < 0.3)
+  if (within.length === 0 && !isSteady && !Number.isNaN(samples[0]!.from)) return undefined
   const starts = endpoints.map(({ calls }) => Float64Array.from([...calls.map(({ start }) => start), Infinity]).sort())
   const rates = samples.map((sample) =>
     starts.map((times) =>

@@ -147,9 +147,11 @@ export function draftOf(spans: Spans, evidence: Evidence): Draft {
   const begin = new Date(1000 * (spans.origin + recording.stretches[0]![0])).toISOString()
   if (outOfTime.length > 0)
     notes.push(
-      `The CPU usage of ${list(outOfTime)} is left out: it is not from the time of the traces, which begin at ${begin}.`,
+      `The CPU usage of ${list(outOfTime)} is left out: no whole sample lies within the traces, which last ${timeText(recording.duration)} from ${begin}. Export more traces, or a shorter step.`,
     )
   const hasUsers = requests.some(({ isJob }) => !isJob)
+  if (hasUsers && requests.some(({ isJob }) => isJob))
+    notes.push('Consumers, timers and probes are called by "jobs", and do not count for "users" or the verdict.')
   const clients = Array.from(
     groupBy(requests, ({ isJob }) => (isJob && hasUsers ? 'jobs' : 'users')),
     ([part, own]) => ({

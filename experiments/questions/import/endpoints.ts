@@ -35,10 +35,11 @@ function noise(index: number): number {
 }
 
 /** At most so many items, one from each equal stretch. */
-export const sampleOf = <T>(all: readonly T[], most: number): readonly T[] =>
-  all.length <= most
-    ? all
-    : Array.from({ length: most }, (_, i) => all[Math.floor(((i + noise(i)) * all.length) / most)]!)
+export function sampleOf<T>(all: readonly T[], most: number): readonly T[] {
+  const startOf = (i: number): number => Math.floor((i * all.length) / most)
+  if (all.length <= most) return all
+  return Array.from({ length: most }, (_, i) => all[startOf(i) + Math.floor(noise(i) * (startOf(i + 1) - startOf(i)))]!)
+}
 
 /** Sets one of every two requests of a route aside, and gives each call its endpoint. */
 export function findEndpoints(requests: readonly Request[], notes: string[]): Endpoint[] {

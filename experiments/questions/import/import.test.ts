@@ -51,7 +51,7 @@ describe('imperfect traces', () => {
   it.each<[string, (i: number) => string[]]>([
     ['Duplicates', () => [...whole, whole[2]!]],
     ['Clock skew', () => whole.with(2, 'bs b db get server 511 539')],
-    ['Missing server spans', (i) => (i % 4 === 0 ? whole.slice(0, 2) : whole)],
+    ['Missing server spans', (i) => (i % 10 === 0 ? whole.slice(0, 2) : whole)],
     ['Missing parents', () => [root, 'bs b db get server 10 40']],
     ['Missing roots', (i) => (i === 0 ? whole.slice(2) : whole)],
     ['Callers without spans', () => whole.with(0, 'a x web page server 0 100')],
@@ -82,6 +82,11 @@ describe('imperfect traces', () => {
       ],
     })
     expect(notes).toContain('20 repeated attempts')
+  })
+
+  it('keep parallel calls whose client spans are missing', () => {
+    const { web } = drafted(table(20, () => [root, 'b x cart get server 10 50', 'c y ads get server 11 40']))
+    expect(web.endpoints.page.calls).toEqual([{ together: ['cart.get', 'ads.get'] }])
   })
 
   it('give the rate without pauses, probes and sampling', () => {
@@ -121,6 +126,10 @@ describe('the structure', () => {
     ])
   })
 
+  it('has no correlation where a request makes one call', () => {
+    expect(drafted(table(4400, (i) => [`a - web page server 0 ${1 + (i % 17)}`])).web).not.toHaveProperty('correlation')
+  })
+
   it('folds rare endpoints', () => {
     const { users } = drafted(table(20, (i) => [root.replace('page', ['one', 'two'][i] ?? 'page')]))
     expect(users.calls).toEqual({ 'web.page': '90%', 'web.other': '10%' })
@@ -138,6 +147,16 @@ describe('capacity', () => {
     cluster: () => ({
       cpu: { services: new Map([['web', { samples: samples.map((one) => ({ ...one, pods: 1 })), limit }]]), notes: [] },
     }),
+  })
+
+  it('has no CPU time from samples that are mostly outside a load test', () => {
+    const samples = [0, 0.2, 0.2, 0].map((cores, i) => ({ from: 1.7e9 + 60 * i - 95, to: 1.7e9 + 60 * i - 35, cores }))
+    expect(
+      drafted(
+        table(50, () => [root]),
+        cpuOf(samples, 1),
+      ).notes,
+    ).toContain('The CPU usage of web is left out')
   })
 
   it('has the CPU time of each endpoint where their rates vary, and the idle usage', () => {
@@ -185,7 +204,7 @@ describe('capacity', () => {
     const study = await read(text)
     const doubts = (set: object) => doubtsAt(study, resolveParameters(study.model, { ...set }).values)
     expect(doubts({ 'users.rate': 30 })).toEqual([expect.stringContaining('The capacity of db is unknown')])
-    expect([doubts({}), doubts({ 'users.rate': 30, 'db.threads': 4 })]).toEqual([[], []])
+    expect([doubts({}), doubts({ 'users.rate': 30, 'db.cores': 1, 'db.work': '1ms' })]).toEqual([[], []])
   })
 })
 

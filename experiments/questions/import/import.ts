@@ -11,6 +11,7 @@
  * @module
  */
 import { groupBy } from '../../../analysis/group-by.ts'
+import { list } from '../../../analysis/methods/words.ts'
 import { parseSketch } from '../../../analysis/statistics/sketch.ts'
 import { resolveParameters } from '../../../models/contract/model/resolve.ts'
 import { roundedQuantity } from '../../../models/contract/values/quantity.ts'
@@ -25,6 +26,7 @@ import { draftOf, type Evidence } from './draft.ts'
 import { endpointOf, nameOf } from './endpoints.ts'
 import { compare, type Comparison, overallFit } from './errors.ts'
 import { percentText, studyText } from './study-text.ts'
+import { meanOf } from './times.ts'
 import { fitTimes, run } from './fit-times.ts'
 
 export interface ImportResult {
@@ -56,7 +58,7 @@ export async function importTraces(
   const endpoints = services.flatMap((service) => service.endpoints)
   await fitTimes(draft, async () => (await read(studyText(draft))).model)
   const { model } = await read(studyText(draft))
-  const { sketches } = run(model, draft, 6)
+  const { sketches, responses } = run(model, draft, 6)
   const sketchOf = (name: string) => parseSketch(sketches![`${name}.p99Latency`]!)
   const { requests, rate } = clients[0]!
   const count = sum(clients.map((one) => one.requests.length))
@@ -77,7 +79,6 @@ export async function importTraces(
     ...compare('users', 1, requests, sketchOf('users')),
     ...ofEndpoints.sort((a, b) => b.share - a.share || b.calls - a.calls),
   ]
-  const fit = overallFit(comparisons)
   const { resolved } = resolveParameters(model, {})
   const unmeasured = missingCapacity(
     services.map(({ part }) => part),
@@ -88,17 +89,36 @@ export async function importTraces(
     notes.push(
       `Failures: ${percentText(failed)} of the requests failed. They count with their calls and times, and succeed in the study.`,
     )
+  const failing = 1 - (responses['users.success'] ?? 0)
+  const failsMore = failing > 2 * failed + 0.005
+  if (failsMore)
+    notes.push(
+      `The model fails ${percentText(failing)} of the requests, and the traces ${percentText(failed)}. Check the stated time-outs.`,
+    )
+  const fit = failsMore ? 'does not fit' : overallFit(comparisons)
+  const throttled = services.flatMap(({ part, endpoints: [busiest] }) =>
+    responses[`${part}.throttled`]! > 0.1 && meanOf(busiest!.times.delay) > responses[`${part}.throttledWait`]!
+      ? part
+      : [],
+  )
+  if (throttled.length > 0)
+    notes.push(
+      `Some of the delay of ${list(throttled)} may be throttling too, so more CPU may help more than the study shows.`,
+    )
+  const demands = traffic(flowsOf(model, resolved), resolved)()
+  const perCopy = new Map(demands.map(({ part, wanted, copies }) => [part, wanted / copies]))
   const text = studyText(draft, {
     fit,
     rates: Object.fromEntries(clients.map((one) => [one.part, roundedQuantity(one.rate[0], '1/s')])),
-    unmeasured: Object.keys(unmeasured),
+    unmeasured: Object.fromEntries(
+      Object.keys(unmeasured).map((part) => [part, roundedQuantity(perCopy.get(part) || 0, '1/s')]),
+    ),
     ...(failed >= 0.001 && { failed: percentText(failed) }),
   })
-  const limits = traffic(flowsOf(model, resolved), resolved)().flatMap(
-    ({ part, capacity, wanted, limits: [tightest] }) =>
-      tightest !== undefined && capacity / wanted < Infinity
-        ? { part, parameter: tightest.parameter, fullAt: capacity / wanted }
-        : [],
+  const limits = demands.flatMap(({ part, capacity, wanted, limits: [tightest] }) =>
+    tightest !== undefined && capacity / wanted < Infinity
+      ? { part, parameter: tightest.parameter, fullAt: capacity / wanted }
+      : [],
   )
   return {
     text,

@@ -21,6 +21,7 @@ const under = (line: string, lines: readonly string[]): string[] => [line, ...li
 function flow(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(flow).join(', ')}]`
   if (typeof value !== 'object') return /^\w[\w.%/ -]*$/.test(String(value)) ? String(value) : JSON.stringify(value)
+  if (Object.keys(value!).length === 0) return '{}'
   return `{ ${Object.entries(value!)
     .map(([key, one]) => `${key}: ${key === 'share' && typeof one === 'number' ? percentText(one) : flow(one)}`)
     .join(', ')} }`

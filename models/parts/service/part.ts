@@ -20,7 +20,7 @@ import { check as checkRetry } from '../retry/parameters.ts'
 import { metrics as retryMetrics, observe as observeRetries } from '../retry/seen.ts'
 import { serviceFlow } from './flow.ts'
 import { EndpointStation } from '../station/endpoint-station.ts'
-import { cpuMetrics, cpuSigns, declareEndpoints, loadMetrics } from '../station/extension.ts'
+import { cpuDependsOn, cpuMetrics, cpuSigns, declareEndpoints, loadMetrics } from '../station/extension.ts'
 import { type ClassSeen, metrics as stationMetrics } from '../station/seen.ts'
 import { Client, readinessOf, ReadyCopies } from './client.ts'
 import {
@@ -103,7 +103,7 @@ class ServiceCopy extends EndpointStation {
   }
 }
 
-const dependsOn = { cpuPeriod: { cpu: { not: 'unlimited' } }, queueLimit: { threads: { not: 'unlimited' } } }
+const dependsOn = { ...cpuDependsOn, queueLimit: { threads: { not: 'unlimited' } } }
 
 /** A service has a client only if it makes calls, and the metrics of that only if it states one of its keys. */
 function declare(given: PartOf): Partial<PartKind> {

@@ -83,6 +83,9 @@ export const loadMetrics = {
   working: { unit: '1', doc: 'Utilisation by its own work and delay, without waits for the CPU or for other parts.' },
 }
 
+const limited = { not: 'unlimited' }
+export const cpuDependsOn = { cpuPeriod: { cpu: limited }, overhead: [{ cpu: limited }, { cores: limited }] }
+
 export const cpuSigns = {
   utilisation: { above: 0.98, says: 'it is saturated' },
   throttled: { above: 0.25, says: 'the CPU limit throttles it' },

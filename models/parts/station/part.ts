@@ -4,6 +4,7 @@ import { metrics, metricsByClass } from './seen.ts'
 import { check, grows, mostServers, parameters, roomOf, type Settings } from './parameters.ts'
 import { EndpointStation, type EndpointStationOptions } from './endpoint-station.ts'
 import {
+  cpuDependsOn,
   cpuMetrics,
   cpuParameters,
   cpuSigns,
@@ -70,7 +71,7 @@ export default {
     if (!statesExtension(given)) return { parameters, metrics }
     return {
       ...declareEndpoints(given, this),
-      dependsOn: { ...plain.dependsOn, cpuPeriod: { cpu: { not: 'unlimited' } } },
+      dependsOn: { ...plain.dependsOn, ...cpuDependsOn },
       signs: cpuSigns,
       check: (p, called) => extensionProblem(p as Settings) ?? check(p as Settings, called),
       flow(p) {
