@@ -27,6 +27,7 @@ async function roundTrips(systems: number, requests: number): Promise<void> {
         found.filter((line) => !given.includes(line)),
       )
     if (errors.every((error) => error <= 0.1)) close++
+    else console.log(seed, errors)
     worst = worst.map((most, i) => Math.max(most, errors[i]!))
   }
   const [p50, p99] = worst.map((error) => (100 * error).toFixed(1))

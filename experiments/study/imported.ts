@@ -2,12 +2,13 @@
 import * as z from 'zod'
 import { groupBy } from '../../analysis/group-by.ts'
 import { list } from '../../analysis/methods/words.ts'
+import { text } from '../../analysis/schema-parts.ts'
 import type { Law } from '../../engine/index.ts'
 import type { Values } from '../../models/contract/model/load.ts'
 import type { Model } from '../../models/definition.ts'
 import { calibratedSchema, numberOf } from './calibrated-schema.ts'
 import type { Place } from './place.ts'
-import { keys, mapOf, optional, quantity } from './schema-forms.ts'
+import { keys, listOf, mapOf, optional, quantity } from './schema-forms.ts'
 
 export const importedSchema = keys('a map as `meanwhile import` writes it', {
   fit: calibratedSchema.shape.fit,
@@ -15,6 +16,10 @@ export const importedSchema = keys('a map as `meanwhile import` writes it', {
   unmeasured: optional(
     'Services whose capacity is unknown, with the traced calls to one copy.',
     mapOf('a map such as { db: 35/s }', quantity('a rate')),
+  ),
+  uneven: optional(
+    'Services in which one copy had far more calls than others.',
+    listOf('a list of parts', text('a part')),
   ),
   failed: optional('Share of the traced requests that failed.', quantity('a percentage')),
 })
@@ -50,6 +55,12 @@ export function missingCapacity(parts: readonly string[], p: Values): Record<str
   )
 }
 
+export const unevenText = (parts: readonly string[]): string =>
+  `One copy of ${list(parts)} had far more than its share of the calls, so the model, which spreads them evenly, overstates the capacity.`
+
+export const unseenLimits =
+  'Traces do not show every pool, lock or disk, so the real limit may be lower. A load test would show it.'
+
 /** A sentence for each kind of missing evidence. */
 export const capacityTexts = (missing: Readonly<Record<string, string>>): string[] =>
   Array.from(
@@ -62,13 +73,14 @@ export const capacityTexts = (missing: Readonly<Record<string, string>>): string
  * @param isBusier whether a service may have more to do for each copy than was traced
  */
 export function importDoubts(
-  { fit, failed, unmeasured = {} }: Imported,
+  { fit, failed, uneven = [], unmeasured = {} }: Imported,
   p: Values,
   isBusier: (part: string) => boolean,
 ): string[] {
   const capacities = capacityTexts(missingCapacity(Object.keys(unmeasured).filter(isBusier), p))
   return [
     capacities.length > 0 && `${capacities.join(' ')} Remove from imported.unmeasured what you know to have room.`,
+    uneven.length > 0 && `${unevenText(uneven)} Balance its callers or lower its copies, and remove imported.uneven.`,
     fit === 'undecided' && 'The traces are too few to show that the imported model fits. Import several thousand.',
     fit === 'does not fit' &&
       'The imported model does not reproduce the traced latencies. Import traces of a steady load with their CPU usage, or calibrate it.',

@@ -14,7 +14,7 @@ import {
 } from '../../../experiments/questions/import/errors.ts'
 import { type ImportResult, importTraces } from '../../../experiments/questions/import/import.ts'
 import { parseStudy } from '../../../experiments/study/files/load-study.ts'
-import { capacityTexts } from '../../../experiments/study/imported.ts'
+import { capacityTexts, unseenLimits } from '../../../experiments/study/imported.ts'
 import { parseQuantity, roundedQuantity } from '../../../models/contract/values/quantity.ts'
 import { caught, ValueProblem } from '../../../models/contract/values/value-problem.ts'
 import { right, table } from '../../terminal/table.ts'
@@ -98,7 +98,8 @@ const marks = { fits: ' ', undecided: '?', 'does not fit': '!' }
 const verdicts = {
   fits: 'The model fits the traces that were set aside.',
   undecided: 'It is undecided whether the model fits: too few traces were set aside. Several thousand would decide it.',
-  'does not fit': 'The model does not fit the traces that were set aside.',
+  'does not fit':
+    'The model does not fit the traces that were set aside. It assumes a steady load of independent users: a warm-up, an incident or a load test with few clients breaks that.',
 }
 
 /** The first rows, and all that do not fit. */
@@ -135,7 +136,7 @@ function reportText({ fit, comparisons, requests, rate, limits, unmeasured }: Om
   return [
     `${verdicts[fit]}\nRead ${many(requests, 'request')}; the users send ${roundedQuantity(rate, '1/s')}.`,
     shown.length > 0 && `${errors}\n${legend}${rest}`,
-    limits.length > 0 && `${saturation}\nA pool that was never full does not show in traces, and may be a lower limit.`,
+    limits.length > 0 && `${saturation}\n${unseenLimits}`,
     capacityTexts(unmeasured).join('\n'),
   ]
     .filter(Boolean)

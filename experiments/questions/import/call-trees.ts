@@ -47,7 +47,7 @@ export function forEachCall(call: Call, visit: (call: Call) => void): void {
 const none: readonly Call[] = []
 const maxDepth = 500
 const probe =
-  /^[^/]*(?:\/(?:api|actuator|-|q))?\/_?(?:health(?:z|check)?(?:\/\w+)?|livez|readyz?|metrics)$|grpc\.health/i
+  /^[^/]*(?:\/(?:api|v\d|actuator|-|q))*\/_?(?:health(?:z|check)?(?:\/\w+)?|livez|ping|readyz?|metrics)$|grpc\.health/i
 
 /** A span in its trace. */
 interface Node {
@@ -218,7 +218,7 @@ class TreeBuilder {
   }
 
   private served(node: Node, depth: number): Call {
-    const calls = this.callsUnder(node, depth).sort((a, b) => a.start - b.start)
+    const calls = this.callsUnder(node, depth).sort((a, b) => a.start - b.start || a.end - b.end)
     return this.call(node, node.operation.service, node.index, calls.length === 0 ? none : calls.slice())
   }
 
@@ -232,7 +232,7 @@ class TreeBuilder {
       if (child.operation.kind === 'consumer' || node.operation.kind === 'producer') call.flags |= spanFlags.follows
       // Only a call that could fit is skewed. A longer one has outlasted its caller.
       const shift = Math.max(node.start - call.start, Math.min(0, node.end - call.end))
-      if (Math.abs(shift) > 1e-6 && !isAsync(call) && latencyOf(call) <= node.end - node.start) {
+      if (Math.abs(shift) > 0.001 && !isAsync(call) && latencyOf(call) <= node.end - node.start) {
         add(this.counts, 'skew')
         call.start += shift
         call.end += shift

@@ -7,7 +7,7 @@ import { groupBy } from '../../../analysis/group-by.ts'
 import { median } from '../../../analysis/statistics/sample-quantile.ts'
 import type { Spans } from '../../inputs/measurements/traces/spans.ts'
 import { sum } from '../calibrate/matrix.ts'
-import { type Call, latencyOf } from './call-trees.ts'
+import { type Call, isAsync, latencyOf } from './call-trees.ts'
 import { type Endpoint, endpointOf, sampleOf } from './endpoints.ts'
 
 /** A limit of each copy of a part: on its calls to another, or else on its threads. */
@@ -20,7 +20,7 @@ export interface Pool {
 /** A call, the request of its caller, and a time in which it may have held a place in a pool. */
 interface Use {
   readonly call: Call
-  readonly caller: Call | undefined
+  readonly caller: Call
   readonly start: number
   readonly end: number
   /** Whether it could have begun well before. */
@@ -47,7 +47,8 @@ export function findPools(
           ? []
           : { call, caller, start: spans.start[call.span]!, end: spans.start[call.span]! + spans.duration[call.span]! },
       ),
-      ({ call, start, end }) => latencyOf(call) - (end - start),
+      ({ call, caller, start, end }) =>
+        isAsync(call) ? start - spans.start[caller.span]! : latencyOf(call) - (end - start),
     )
   const made = callers
     .flatMap(({ calls }) => calls)
@@ -57,7 +58,8 @@ export function findPools(
         return endpointOf(call).part === part ? { call, caller, start: call.start, end: call.end, readyAt } : []
       }),
     )
-  const pools = [...groupBy(made, ({ caller }) => endpointOf(caller).part)].flatMap(([from, own]) => {
+  const awaited = made.filter(({ call }) => !isAsync(call))
+  const pools = [...groupBy(awaited, ({ caller }) => endpointOf(caller).part)].flatMap(([from, own]) => {
     // The span of a client may begin after its wait for a connection, or before.
     const size =
       sizeOf(
@@ -68,7 +70,7 @@ export function findPools(
     return size === undefined ? [] : { part: from, to: part, size }
   })
   if (pools.length > 0) return pools
-  const size = sizeOf(served(made), ({ span }) => spans.instance[span]!, 2)
+  const size = sizeOf(served(made), ({ span }) => spans.instance[span]!, awaited.length > 0 ? 2 : 1)
   return size === undefined ? [] : [{ part, size }]
 }
 

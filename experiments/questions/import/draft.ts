@@ -47,6 +47,8 @@ export interface ServiceDraft {
   readonly sizes: { readonly [K in 'copies' | 'cpu' | 'cores' | 'threads']?: Sourced | undefined }
   /** By the part that it calls. */
   readonly pools: ReadonlyMap<string, Sourced>
+  /** Whether one copy had far more than its share of the calls. */
+  readonly isUneven: boolean
   readonly correlation: number | undefined
   readonly cpuSource: string | undefined
   readonly workload: Workload
@@ -121,6 +123,7 @@ export function draftOf(spans: Spans, evidence: Evidence): Draft {
       part,
       service,
       workload,
+      isUneven: isUneven(endpoints, copies?.[0] ?? 1, spans),
       correlation: correlations.get(part),
       cpuSource: demand?.source,
       sizes: {
@@ -171,6 +174,17 @@ export function draftOf(spans: Spans, evidence: Evidence): Draft {
 function inProportion(recorded: Curve, cpu: number): EndpointDraft['times'] {
   const work = Math.min(cpu, meanOf(recorded))
   return { work: scaled(recorded, work), delay: scaled(recorded, meanOf(recorded) - work) }
+}
+
+function isUneven(endpoints: readonly Endpoint[], copies: number, { instance, instances }: Spans): boolean {
+  const served = sampleOf(
+    endpoints.flatMap(({ calls }) => calls),
+    5000,
+  ).filter(({ span }) => instances[instance[span]!]?.isNamed)
+  const even = served.length / copies
+  return [...groupBy(served, ({ span }) => instance[span]).values()].some(
+    ({ length }) => length > 1.25 * even + 4 * Math.sqrt(even),
+  )
 }
 
 const sourced = (value: number | undefined, source: string): Sourced | undefined =>

@@ -130,6 +130,11 @@ describe('the structure', () => {
     expect(drafted(table(4400, (i) => [`a - web page server 0 ${1 + (i % 17)}`])).web).not.toHaveProperty('correlation')
   })
 
+  it('is a sequence where a clock in milliseconds makes short calls overlap', () => {
+    const spans = () => ['a - web page server 0.5 9', 'b a cache get server 1.5 1.9', 'c a db get server 1.5 6']
+    expect(drafted(table(10, spans)).web.endpoints.page.calls).toEqual(['cache.get', 'db.get'])
+  })
+
   it('folds rare endpoints', () => {
     const { users } = drafted(table(20, (i) => [root.replace('page', ['one', 'two'][i] ?? 'page')]))
     expect(users.calls).toEqual({ 'web.page': '90%', 'web.other': '10%' })
@@ -157,6 +162,13 @@ describe('capacity', () => {
         cpuOf(samples, 1),
       ).notes,
     ).toContain('The CPU usage of web is left out')
+  })
+
+  it('is in doubt where one copy has most of the calls', async () => {
+    const model = await modelOf(
+      `users: { part: open-clients, calls: lb }, lb: { part: balancer, policy: random, weights: '9:1', calls: web }, web: { part: service, copies: 2 }`,
+    )
+    expect(draftOf(spansOf(model, 40), {}).services.map(({ isUneven }) => isUneven)).toEqual([false, true])
   })
 
   it('has the CPU time of each endpoint where their rates vary, and the idle usage', () => {

@@ -19,7 +19,7 @@ import type { Model } from '../../../models/definition.ts'
 import { flowsOf } from '../../../models/systems/capacity/flow.ts'
 import { traffic } from '../../../models/systems/capacity/traffic.ts'
 import type { Spans } from '../../inputs/measurements/traces/spans.ts'
-import { type Imported, missingCapacity } from '../../study/imported.ts'
+import { type Imported, missingCapacity, unevenText } from '../../study/imported.ts'
 import { sum } from '../calibrate/matrix.ts'
 import { hasFailed } from './call-trees.ts'
 import { draftOf, type Evidence } from './draft.ts'
@@ -105,6 +105,8 @@ export async function importTraces(
     notes.push(
       `Some of the delay of ${list(throttled)} may be throttling too, so more CPU may help more than the study shows.`,
     )
+  const uneven = services.flatMap(({ part, isUneven }) => (isUneven ? part : []))
+  if (uneven.length > 0) notes.push(unevenText(uneven))
   const demands = traffic(flowsOf(model, resolved), resolved)()
   const perCopy = new Map(demands.map(({ part, wanted, copies }) => [part, wanted / copies]))
   const text = studyText(draft, {
@@ -113,6 +115,7 @@ export async function importTraces(
     unmeasured: Object.fromEntries(
       Object.keys(unmeasured).map((part) => [part, roundedQuantity(perCopy.get(part) || 0, '1/s')]),
     ),
+    ...(uneven.length > 0 && { uneven }),
     ...(failed >= 0.001 && { failed: percentText(failed) }),
   })
   const limits = demands.flatMap(({ part, capacity, wanted, limits: [tightest] }) =>

@@ -6,6 +6,7 @@
 import { largest } from '../../../analysis/extremes.ts'
 import { groupBy } from '../../../analysis/group-by.ts'
 import type { StepOf } from '../../../models/contract/model/description.ts'
+import { getOrInsert } from '../../../models/contract/values/maps.ts'
 import { limits } from '../../../models/systems/parts/check-calls.ts'
 import { sum } from '../calibrate/matrix.ts'
 import { type Call, type Callee, isAsync, latencyOf } from './call-trees.ts'
@@ -22,9 +23,15 @@ const noise = 0.02
 /** Beyond these, each callee gets a step of its own. */
 const [maxCallees, maxDepth] = [60, limits.nesting - 3]
 
-/** Clocks are coarse, so a call may seem to start up to a millisecond before the end of the last one. */
-const precedes = (a: Call, b: Call): boolean =>
-  a.end - b.start <= Math.min(0.001, (b.start - a.start) / 2, latencyOf(b) / 2) + 1e-9
+const isCoarse = ({ start }: Call): boolean => Math.abs(1000 * start - Math.round(1000 * start)) < 5e-4
+
+/** A call may seem to start a little before the end of the last one: by a whole millisecond, if clocks show no less. */
+function precedes(a: Call, b: Call): boolean {
+  const overlap = a.end - b.start
+  return (
+    overlap < 0.001 && (overlap <= Math.min(b.start - a.start, latencyOf(b)) / 2 + 1e-9 || (isCoarse(a) && isCoarse(b)))
+  )
+}
 
 /** Runs of calls that overlap. */
 function stagesOf(calls: Calls): Call[][] {
@@ -104,7 +111,8 @@ function mine(all: Log, depth: number): StepOf[] {
   const callees = calleesOf(log)
   if (callees.length > (depth < maxDepth ? maxCallees : 1)) return byCallee(all).flatMap((piece) => mine(piece, depth))
   const { before, overlap } = relationsOf(sampleOf(log, 500))
-  const ordered = components(callees, (a, b) => before(a, b) > noise)
+  const ignores = ignoredBranches(log)
+  const ordered = components(callees, (a, b) => before(a, b) > noise || ignores(a, b))
   const sequence = joined(ordered.map((some) => only(all, some)))
   // Optional pieces are one group only if they are absent together more often than by chance.
   const byChance = sequence.reduce((product, piece) => product * (1 - shareOf(piece, isPresent)), all.length)
@@ -133,7 +141,7 @@ function mine(all: Log, depth: number): StepOf[] {
   const found = rounds ? repeated(rounds) : inSequence(aroundAnchor(stages))
   if (found !== undefined) return found
   if (!isParallel) return byCallee(log).flatMap((piece) => mine(piece, depth))
-  const branches = components(callees, (a, b) => overlap(a, b) <= noise)
+  const branches = components(callees, (a, b) => overlap(a, b) <= noise && !ignores(a, b) && !ignores(b, a))
   const areAlike = shareOf(lanes.flat(), ([first]) => first!.callee === callees[0]) > 0.9
   if (branches.length === 1 || areAlike) return repeated(lanes, { parallel: true })
   return [{ together: branches.map((some) => wrapped(mine(only(log, some), depth + 2), {})) }]
@@ -168,6 +176,23 @@ function relationsOf(log: Log): Record<'before' | 'overlap', (a: Callee, b: Call
       a.slice(0, 10).some((one) => b.some((other) => !precedes(one, other) && !precedes(other, one))),
     ),
   }
+}
+
+/** Whether one callee does not wait for a parallel branch. If that is short, it shows only in the few requests in which it ends last. */
+function ignoredBranches(log: Log): (callee: Callee, branch: Callee) => boolean {
+  const votes = new Map<Callee, { parallel: number; next: Map<Callee, number> }>()
+  const votesOf = ({ callee }: Call) =>
+    getOrInsert(votes, callee, () => ({ parallel: 0, next: new Map<Callee, number>() }))
+  for (const calls of log) {
+    for (const stage of stagesOf(calls)) for (const call of stage) votesOf(call).parallel += stage.length > 1 ? 1 : -1
+    let last = calls[0]!
+    for (const call of calls.slice(1)) {
+      const { next } = votesOf(last)
+      next.set(call.callee, (next.get(call.callee) ?? 0) + (precedes(last, call) ? -1 : 1))
+      if (call.end > last.end) last = call
+    }
+  }
+  return (callee, branch) => votes.get(branch)!.parallel > 0 && votes.get(branch)!.next.get(callee)! >= 2
 }
 
 /** The strongly connected components of a graph, each before those that it leads to. */

@@ -20,6 +20,7 @@ import type { Objective } from '../cheapest/objective.ts'
 import { parametersOrReason, criterionOf, type CriterionOptions } from '../cheapest/question.ts'
 import type { Steps } from '../cheapest/sequential-test.ts'
 import { calibrationDoubts } from '../../study/calibrated.ts'
+import { unseenLimits } from '../../study/imported.ts'
 import { doubtsAt } from '../../study/doubts.ts'
 import type { StudyOptions } from '../../run/sweep/run-study.ts'
 import { partLimitsOf } from './saturation.ts'
@@ -129,7 +130,12 @@ export async function plan(scenario: Scenario, options: PlanOptions): Promise<Pl
     doubts: [
       ...found.unsupported,
       ...doubtsOf(found, found),
-      ...(study.content.imported ? [] : unlimitedServices(study.model, setting.values, objective)),
+      ...(hasCpu ? partLimitsOf(scenario) : []).flatMap(({ part, fullAt }) =>
+        fullAt < load.by && !objective.dependsOn(part)
+          ? `${part} is overloaded under this load, but the objective does not depend on it.`
+          : [],
+      ),
+      ...(study.content.imported ? [unseenLimits] : unlimitedServices(study.model, setting.values, objective)),
     ],
     ...(series && { chart: await drawComparison(found, series) }),
     runs,

@@ -1,13 +1,16 @@
 import { getOrInsert } from '../../../../models/contract/values/maps.ts'
 
-/** A number, an e-mail address, a UUID or a hash, or a code of letters and digits. */
-const id = /^[\d.,+-]*\d$|.(?:@|%40)|\d{4}|(?=[a-f]{0,7}\d)[\da-f]{8}|(?:\d[a-z]+){2}\d|^(?=.*\d)[\w+-]{32,}$/i
+/** A number, an e-mail address, a UUID or a hash, a token, or a code of letters and digits. */
+const id =
+  /^[\d.,+-]*\d$|.(?:@|%40)|\d{4}|(?=[a-f]{0,7}\d)[\da-f]{8}|(?:\d[a-z]+){2}\d|^(?=.*\d)[\w+-]{32,}$|^(?=(?:.*\d){2})[\w+-]{20,}$|^eyJ|_(?:live|test)_\w{12}/i
 
 /** A name with `{id}` for each word or segment that identifies something, and without a query or quoted values. */
 export function withoutIds(name: string): string {
   const bare = name.replace(/\?[^\s/}][^]*| ['"][^]*/, '').trim()
-  if (!/[\d@]/.test(bare)) return bare
-  return bare.replace(/[^\s/:=()]+/g, (word) => (id.test(word) || /^(?=.*\d)[A-Z\d]{8,}$/.test(word) ? '{id}' : word))
+  if (!/[\d@_]|eyJ/.test(bare)) return bare
+  return bare
+    .replace(/[^\s/:=()]+/g, (word) => (id.test(word) || /^(?=.*\d)[A-Z\d]{8,}$/.test(word) ? '{id}' : word))
+    .replace(/\{id\}:[\w-]{20,}/g, '{id}')
 }
 
 /** The command of a statement and, in SQL, its first table. Undefined unless it begins with a word. */

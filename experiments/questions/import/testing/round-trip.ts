@@ -103,9 +103,10 @@ export async function roundTrip(
 ): Promise<{ given: string[]; found: string[]; errors: number[] }> {
   const { model } = await read(randomStudy(seed))
   const imported = (await read((await importTraces(spansOf(model, requests / 20), read)).text)).model
-  const [truth, result] = [model, imported].map((one) => simulate(one, runOf(requests / 5, 'other')).sketches!)
+  const [truth, result] = [model, imported].map((one) => simulate(one, runOf(requests / 10, 'other')).sketches!)
   const errors = [0.5, 0.99].map((p) =>
     ['home', 'order'].reduce((most, name) => {
+      if (!(`users.${name}.p99Latency` in result!)) return Infinity
       const [a, b] = [truth, result].map((all) => quantileOfRun(parseSketch(all![`users.${name}.p99Latency`]!), p, NaN))
       return Math.max(most, Math.abs(b! / a! - 1))
     }, 0),
