@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync } from 'node:fs'
 import { dirname } from 'node:path'
+import { getHeapStatistics } from 'node:v8'
 import { writeWholeFile } from '../../../analysis/atomic-file.ts'
 import { commandLine } from '../../../analysis/command-line.ts'
 import { many, percent } from '../../../analysis/methods/words.ts'
@@ -32,6 +33,8 @@ export interface ImportOptions {
   readonly json?: boolean
 }
 
+const bytesPerSpan = 250
+
 /** `meanwhile import`: writes a study from traces, and prints its errors and its capacity. */
 export async function importAndReport(traces: readonly string[], options: ImportOptions): Promise<void> {
   const { out } = options
@@ -39,8 +42,14 @@ export async function importAndReport(traces: readonly string[], options: Import
   if (existsSync(out) && options.force !== true)
     throw new Error(`${out} already exists. Choose another name with --out, or replace it with --force.`)
   const evidence = evidenceOf(options)
+  const spans = loadSpans(traces)
+  const most = Math.floor(getHeapStatistics().heap_size_limit / bytesPerSpan)
+  if (spans.count > most)
+    throw new Error(
+      `The traces have ${spans.count} spans, and the memory holds ${most}. Export a shorter time; a million are plenty.`,
+    )
   const { text, ...result } = await importTraces(
-    loadSpans(traces),
+    spans,
     (draft) => parseStudy({ name: 'imported', file: out }, draft),
     evidence,
   )

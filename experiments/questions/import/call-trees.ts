@@ -167,6 +167,8 @@ class TreeBuilder {
       const holds = (one: Node): boolean => isInside(one) && !one.operation.isDatabase
       let holder = root!
       for (let inner; (inner = holder.children.slice(-1000).find(holds));) holder = inner
+      // Without the span of its own endpoint, a client span would be taken for one.
+      if (sends(top.operation) && serves(top, holder)) return true
       holders.set(top, holder)
       add(this.counts, 'orphan')
       return false

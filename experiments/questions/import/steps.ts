@@ -137,8 +137,9 @@ function mine(all: Log, depth: number): StepOf[] {
     const isFanOut = isDeep || lanes.flat().length > 0.8 * log.flat().length
     return isFanOut ? [wrapped([name], { ...timesOf(log), parallel: true })] : repeated(lanes, { parallel: true })
   }
+  const hasRepeats = shareOf(log, (calls) => new Set(calls.map(({ callee }) => callee)).size < calls.length) > noise
   const rounds = roundsOf(stages)
-  const found = rounds ? repeated(rounds) : inSequence(aroundAnchor(stages))
+  const found = rounds ? repeated(rounds) : inSequence(hasRepeats || !isParallel ? aroundAnchor(stages) : undefined)
   if (found !== undefined) return found
   if (!isParallel) return byCallee(log).flatMap((piece) => mine(piece, depth))
   const branches = components(callees, (a, b) => overlap(a, b) <= noise && !ignores(a, b) && !ignores(b, a))

@@ -24,7 +24,7 @@ export interface WrittenSpan {
   readonly tags: Attributes
 }
 
-const limits = { spans: 50_000_000, traces: 10_000_000, operations: 20_000, instances: 100_000 }
+const limits = { spans: 15_000_000, traces: 10_000_000, operations: 20_000, instances: 100_000 }
 /** Longer names are cut. */
 const longestName = 120
 
