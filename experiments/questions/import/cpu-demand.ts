@@ -4,7 +4,6 @@
  * application systems, CASCON 1995
  */
 import { median } from '../../../analysis/statistics/sample-quantile.ts'
-import { firstAbove } from '../../../engine/monitor/histogram.ts'
 import type { UsageSample } from '../../inputs/measurements/cluster/cluster.ts'
 import { Cholesky, dot, type Matrix, sum, type Vector } from '../calibrate/matrix.ts'
 import type { Endpoint } from './endpoints.ts'
@@ -29,6 +28,17 @@ export interface CpuDemand {
   readonly source: string
 }
 
+/** The number of sorted times up to one. */
+function countUpTo(times: Float64Array, time: number): number {
+  let [low, high] = [0, times.length]
+  while (low < high) {
+    const middle = (low + high) >> 1
+    if (times[middle]! <= time) low = middle + 1
+    else high = middle
+  }
+  return low
+}
+
 const average = (values: Vector): number => sum(values) / values.length
 
 /**
@@ -51,12 +61,12 @@ export function cpuDemand(
   const around = [all[all.indexOf(samples[0]!) - 1], ...samples, all[all.indexOf(samples.at(-1)!) + 1]]
   const isSteady = around.every((sample) => Math.abs((sample?.cores ?? NaN) / samples[0]!.cores - 1) < 0.3)
   if (within.length === 0 && !isSteady && !Number.isNaN(samples[0]!.from)) return undefined
-  const starts = endpoints.map(({ calls }) => Float64Array.from([...calls.map(({ start }) => start), Infinity]).sort())
+  const starts = endpoints.map(({ calls }) => Float64Array.from(calls, ({ start }) => start).sort())
   const rates = samples.map((sample) =>
     starts.map((times) =>
       within.length === 0
-        ? (weight * (times.length - 1)) / duration
-        : (weight * (firstAbove(times, sample.to - origin) - firstAbove(times, sample.from - origin))) /
+        ? (weight * times.length) / duration
+        : (weight * (countUpTo(times, sample.to - origin) - countUpTo(times, sample.from - origin))) /
           (traced(sample) * (sample.to - sample.from)),
     ),
   )
