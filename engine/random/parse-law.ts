@@ -37,7 +37,7 @@ const ALIASES: Readonly<Partial<Record<Form, string>>> = { deterministic: 'const
 
 const signature = (form: Form): string => `${form}(${FORMS[form].map(({ name }) => name).join(', ')})`
 const EMPIRICAL_SIGNATURE = 'empirical(value weight, value weight, ...)'
-const PERCENTILES_SIGNATURE = 'percentiles(p0 value, p50 value, ..., p100 value)'
+const PERCENTILES_SIGNATURE = 'percentiles(percentile value, percentile value, ...)'
 const TRACE_SIGNATURE = 'trace(value, value, ...)'
 
 /** How each law is written, such as `exponential(mean)`; for help texts. */
@@ -109,7 +109,7 @@ function parseEmpirical(text: string, given: readonly string[], parseQuantity: (
 function readPercentile(text: string, part: string, parse: (text: string) => number): [number, number] {
   const [, percent, value] = /^p(\S+)\s+(.+)$/i.exec(part) ?? []
   if (value === undefined)
-    throw new RangeError(`Law "${text}": "${part}" is no percentile with its value, as in ${PERCENTILES_SIGNATURE}.`)
+    throw new RangeError(`Law "${text}": "${part}" is no percentile with its value, such as "p50 4ms".`)
   return [readNumber(text, 'percentile', percent!), readQuantity(text, 'value', value, parse)]
 }
 
