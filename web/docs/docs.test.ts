@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { type Block, blocksOf, type Span, spansOf } from './markdown.ts'
+import { type Block, blocksOf, type Span, spansOf, tokensOf } from './markdown.ts'
 import { addressOf, loadPage, pageNames, pictureOf } from './pages.ts'
 
 const textsOf = (block: Block): readonly string[] =>
@@ -28,7 +28,7 @@ describe('Markdown', () => {
       '## The `limit`\n<!-- a\nnote -->\n```sh\n# a\n\nb\n```\nOne\ntwo:\n- a\n  b\n- c\n\n| x | y |\n|---|---|\n| `a\\|b` | 2 |\n'
     expect(blocksOf(text)).toEqual([
       { kind: 'heading', level: 2, text: 'The `limit`', id: 'the-limit' },
-      { kind: 'code', text: '# a\n\nb' },
+      { kind: 'code', text: '# a\n\nb', language: 'sh' },
       { kind: 'paragraph', text: 'One\ntwo:' },
       {
         kind: 'list',
@@ -43,6 +43,16 @@ describe('Markdown', () => {
         ],
       },
     ])
+  })
+
+  it.for([
+    ['yaml', `a: { b: "#1", c: it's } # d: 'e'`, `<keyword>: { <keyword>: <string>, <keyword>: it's } <comment>`],
+    ['sh', 'run a-b#c --set x # y', 'run a-b#c <keyword> x <comment>'],
+    ['ts', `await Array.from('a//b') // if`, '<keyword> Array.from(<string>) <comment>'],
+    ['text', '# "a"', '# "a"'],
+  ])('colours code in %s', ([language, code, coloured]) => {
+    const tokens = tokensOf(code!, language)
+    expect(tokens.map(({ kind, text }) => (kind ? `<${kind}>` : text)).join('')).toBe(coloured)
   })
 
   it('has no emphasis in code, in names or in products', () => {

@@ -10,7 +10,7 @@ import { useEffect, useRef } from 'preact/hooks'
 import entries from 'virtual:catalogue'
 import { NotLoaded } from '../not-loaded.tsx'
 import { useAwaited } from '../use-awaited.ts'
-import { type Block, blocksOf, spansOf } from './markdown.ts'
+import { type Block, blocksOf, spansOf, tokensOf } from './markdown.ts'
 import { addressOf, loadPage, pictureOf } from './pages.ts'
 import './docs.css'
 
@@ -63,7 +63,7 @@ export function Docs({ hash, children }: DocsProps) {
             <ul>
               {links!.split(/(?<=\)), /).map((text) => (
                 <li key={text}>
-                  <Inline file="README.md" text={text} />
+                  <Inline file="README.md" text={text} current={`#docs/${shown.name}`} />
                 </li>
               ))}
             </ul>
@@ -77,7 +77,7 @@ export function Docs({ hash, children }: DocsProps) {
 const studies = new Set(entries.map(({ name }) => name))
 
 /** Text with its code, emphasis and links. @param file the one that it is in, for its links */
-function Inline({ file, text }: { readonly file: string; readonly text: string }) {
+function Inline({ file, text, current }: { readonly file: string; readonly text: string; readonly current?: string }) {
   const spans = spansOf(text).map((span) => {
     if (span.kind === 'text') return span.text
     if (span.kind === 'code') return <code>{span.text}</code>
@@ -85,7 +85,7 @@ function Inline({ file, text }: { readonly file: string; readonly text: string }
     const inside = <Inline file={file} text={span.text} />
     if (span.kind !== 'link') return h(span.kind, {}, inside)
     const href = addressOf(file, span.to, studies)
-    return href === undefined ? inside : <a href={href}>{inside}</a>
+    return href === undefined ? inside : h('a', { href, 'aria-current': href === current ? 'page' : undefined }, inside)
   })
   return <>{spans}</>
 }
@@ -101,7 +101,7 @@ function Prose({ file, block }: { readonly file: string; readonly block: Block }
     case 'code':
       return (
         <pre tabIndex={0}>
-          <code>{block.text}</code>
+          <code>{tokensOf(block.text, block.language).map(({ kind, text }) => h('span', { class: kind }, text))}</code>
         </pre>
       )
     case 'list': {

@@ -1,7 +1,7 @@
 /** A block of the Markdown that the documentation is written in: no quotations or HTML. */
 export type Block =
   | { readonly kind: 'heading'; readonly level: number; readonly text: string; readonly id: string }
-  | { readonly kind: 'paragraph' | 'code'; readonly text: string }
+  | { readonly kind: 'paragraph' | 'code'; readonly text: string; readonly language?: string }
   | { readonly kind: 'list'; readonly start: number | undefined; readonly items: readonly (readonly Block[])[] }
   | { readonly kind: 'table'; readonly rows: readonly (readonly string[])[] }
 
@@ -12,7 +12,7 @@ export type Span =
 const marker = /^(?:[-*]|(\d+)\.) /
 const block = new RegExp(
   [
-    /(?<fence>`{3,}).*\n(?<code>[^]*?)\n\k<fence>$/,
+    /(?<fence>`{3,})(?<language>\w*).*\n(?<code>[^]*?)\n\k<fence>$/,
     /<!--[^]*?-->/,
     /(?<marks>#{1,6}) (?<heading>.*)/,
     /(?<table>(?:\|.*\n?)+)/,
@@ -39,8 +39,8 @@ const cellsOf = (row: string): string[] =>
 
 export function blocksOf(markdown: string): Block[] {
   return [...markdown.replaceAll('\r', '').matchAll(block)].flatMap(({ groups }): Block | [] => {
-    const { code, marks, heading, table, list, paragraph } = groups!
-    if (code !== undefined) return { kind: 'code', text: code }
+    const { code, language, marks, heading, table, list, paragraph } = groups!
+    if (code !== undefined) return { kind: 'code', text: code, language: language! }
     if (heading !== undefined) return { kind: 'heading', level: marks!.length, text: heading, id: anchorOf(heading) }
     if (table !== undefined) return { kind: 'table', rows: table.trim().split('\n').toSpliced(1, 1).map(cellsOf) }
     if (list === undefined) return paragraph === undefined ? [] : { kind: 'paragraph', text: paragraph }
@@ -75,4 +75,22 @@ export function spansOf(markdown: string): Span[] {
     if (strong !== undefined) return { kind: 'strong', text: strong }
     return em === undefined ? { kind: 'text', text: escaped ?? text! } : { kind: 'em', text: em }
   })
+}
+
+const quoted = /(?<!\w)(?:"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|`[^`]*`)/
+const hashComment = /(?<!\S)#.*/
+const reserved = /(?<!\.)\b(?:import|export|from|const|let|function|async|await|yield|return|if|else|for|while|new)\b/
+const script = [/\/\/.*|\/\*[^]*?\*\//, quoted, reserved]
+const grammars: Readonly<Record<string, readonly RegExp[]>> = {
+  yaml: [hashComment, quoted, /(?<=^[ -]*|[{,] *)\w[\w.-]*(?=:(?:\s|$))/],
+  sh: [hashComment, quoted, /(?<!\S)--?[a-z][\w-]*/],
+  ts: script,
+  js: script,
+}
+
+/** Code in pieces to colour, which together are its text. Keys of YAML and options of commands count as keywords. */
+export function tokensOf(code: string, language = ''): { kind: string | undefined; text: string }[] {
+  const forms = grammars[language]?.map(({ source }) => `(${source})`)
+  const pieces = forms ? code.split(new RegExp(forms.join('|'), 'm')) : [code]
+  return pieces.flatMap((text, i) => (text ? { kind: [undefined, 'comment', 'string', 'keyword'][i % 4], text } : []))
 }
