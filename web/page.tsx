@@ -19,6 +19,7 @@ import { Home } from './home/home.tsx'
 import { NotLoaded } from './not-loaded.tsx'
 import { useAwaited } from './use-awaited.ts'
 import { ModelsPanel, usePanel } from './search/models-panel.tsx'
+import { Files } from './shell/files.tsx'
 import { Footer, Header, NotFound } from './shell/shell.tsx'
 import { type CurrentPage, useArrival, useCurrentPage } from './navigation.ts'
 
@@ -61,10 +62,11 @@ function Page() {
     <>
       <Header {...{ isHome, onModels }} isDocs={isDocs(hash)} onSkip={() => main.current!.focus()} />
       <main ref={main} id="main" class="wrap" tabIndex={-1}>
+        <Files hash={hash} />
         {isHome && <Home onModels={openPanel} />}
         {shows === 'other' && !isHome && (isDocs(hash) ? <OpenDocs hash={hash}>{notFound}</OpenDocs> : notFound)}
-        {shows === 'drawing' && <OpenDraw hash={hash} />}
-        {study && Subject && <Subject key={hash} given={study} hash={hash} />}
+        {shows === 'drawing' && <OpenDraw key={page} hash={hash} />}
+        {study && Subject && <Subject key={page} given={study} hash={hash} />}
       </main>
       <Footer />
       {opening && <ModelsPanel opening={opening} />}

@@ -51,6 +51,7 @@ export default defineConfig({
         page: join(root, 'index.html'),
         worker: join(root, 'runs', 'worker.ts'),
         watch: join(root, 'watch', 'worker.ts'),
+        files: join(root, 'shell', 'files-worker.ts'),
         engine: join(root, '..', 'engine', 'index.ts'),
         models: join(root, '..', 'models', 'run-model.ts'),
         parts: join(root, '..', 'models', 'parts', 'index.ts'),

@@ -6,7 +6,7 @@ import { studyOfRun } from '../../experiments/study/single-run.ts'
 import { textInLink } from '../../experiments/study/study-link.ts'
 import { listedStudies } from '../build/catalogue-module.ts'
 import { studyOf } from '../runs/library.ts'
-import { addressOfFile } from './address-of-file.ts'
+import { addressOfFile } from '../shell/address-of-file.ts'
 import { breaking, example } from './example.ts'
 
 describe('the example of the home page', async () => {
@@ -44,6 +44,7 @@ describe('a file that is opened', () => {
   it.for([
     ['a system as a drawing', '# Ours\nsystem:\n  web: { part: station }\n', 'drawing'],
     ['a system with a slip as a drawing, which shows where it is', 'system:\n  web: { part: station\n', 'drawing'],
+    ['services on their page', 'system:\n  a: { part: open-clients, calls: b }\n  b: { part: service }', 'study'],
     ['a model on its page', 'title: Ours\nmodel: queueing/mmc\n', 'study'],
   ] as const)('opens %s', async ([, text, opens]) => {
     expect(textInLink(await open(text), opens)).toBe(text)

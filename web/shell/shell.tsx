@@ -4,6 +4,7 @@
  * @module
  */
 import overview from 'virtual:overview'
+import { OpenFile } from '../open-file.tsx'
 import './shell.css'
 
 interface HeaderProps {
@@ -65,6 +66,7 @@ export function Footer() {
     <footer class="site-footer">
       <div class="wrap">
         <span>Meanwhile {overview.version}. Everything runs on your computer; nothing is sent anywhere.</span>
+        <OpenFile />
         <a href="#docs/explorer">Documentation</a>
         <a href="#docs/methodology">How the numbers are made</a>
         <a href="#docs/README">About the project</a>

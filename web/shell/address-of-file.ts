@@ -1,4 +1,6 @@
 import { linkTo, readLink } from '../../experiments/study/study-link.ts'
+import { hasServiceKeys } from '../../models/contract/model/has-services.ts'
+import { studyOfText } from '../runs/library.ts'
 
 /** Bytes. Studies have a few thousand, and an address has to hold the file. */
 const largest = 1_000_000
@@ -10,6 +12,9 @@ const largest = 1_000_000
 export async function addressOfFile(file: File): Promise<string> {
   if (file.size > largest) throw new Error(`${file.name} is too large for a study file: expected at most 1 MB.`)
   const text = await file.text()
+  const study = await studyOfText(file.name, text).catch(() => undefined)
+  // The editor cannot draw services.
+  if (study && hasServiceKeys(study.model)) return linkTo(text)
   const content = await readLink(linkTo(text))
   if (content === undefined ? /^system:/m.test(text) : 'system' in content) return linkTo(text, 'drawing')
   if (content !== undefined && 'model' in content) return linkTo(text)
