@@ -15,6 +15,9 @@ function inEngine(rest = ''): RegExp {
   return new RegExp(`${folder}/${rest}`.replaceAll('/', '[\\\\/]'))
 }
 
+/** Files of the engine that few models use. */
+const rare = 'resource/(?:locks|deadlock|store|container|batch|seize)|monitor/(?:.*trace|p2)'
+
 /** The font's licence asks to go wherever the font goes. */
 const fontLicence: Plugin = {
   name: 'font-licence',
@@ -63,10 +66,11 @@ export default defineConfig({
         entryFileNames: '[name].js',
         codeSplitting: {
           groups: [
-            { name: 'core', test: inEngine('(?!network/(?!faults)|index).*ts$'), priority: 1 },
+            { name: 'core', test: inEngine(`(?!network/(?!faults)|index|${rare}).*ts$`), priority: 3 },
             // Most systems need only the link of the network code, so it gets a chunk of its own.
+            { name: 'link', test: inEngine('network/packet/link\\.ts$'), priority: 2 },
             {
-              name: 'link',
+              name: 'carriers',
               test: inEngine('network/(?!faults|fluid|topology|transport|latency|index).*ts$'),
               priority: 1,
             },
