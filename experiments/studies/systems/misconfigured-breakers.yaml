@@ -85,7 +85,7 @@ lesson:
   whatIf: What if probes take 50 ms, every 30 s?
   verdict: The worker is free again.
   answer: >-
-    It is 24 % busy, against 20 % without the outage. The price: a breaker notices only after up to 30 s that Redis is back.
+    It is 24 % busy, against 20 % for its own work. The price: a breaker notices only after up to 30 s that Redis is back.
   source:
     text: Shopify Engineering, 2020
     url: https://shopify.engineering/circuit-breaker-misconfigured

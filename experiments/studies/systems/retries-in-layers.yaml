@@ -59,6 +59,7 @@ lesson:
   verdict: Only 67 calls per second.
   answer: >-
     Attempts multiply from layer to layer: three times three times three. With the budget, each layer adds at most 10 %.
+    In the browser alone, it leaves 500 calls per second.
   source:
     text: Google, Site Reliability Engineering, chapter 22, 2016
     url: https://sre.google/sre-book/addressing-cascading-failures/
