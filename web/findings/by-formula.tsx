@@ -21,14 +21,13 @@ const inWords = (notes: readonly PartNote[]): PartNote[] =>
 export function ByFormula({ model, formulas, metrics }: ByFormulaProps) {
   if (formulas === undefined) return null
   const { values, bounds, assumptions, overloaded } = formulas
-  const withoutFormula = unsolved(formulas)
   const known = metrics.filter((metric) => hasAnswer(formulas, metric))
   const methods = new Set(known.map((metric) => (values[metric] ?? bounds[metric]!).method))
   const overload = overloadText({
     ...formulas,
     overloaded: overloaded.map((one) => ({ ...one, part: partLabel(one.part) })),
   })
-  const without = [...new Set(inWords(withoutFormula).map(({ part }) => part))]
+  if (known.length === 0 && overload === undefined) return null
   return (
     <section class="by-formula" aria-labelledby="by-formula">
       <h2 id="by-formula">By formula, in the long run</h2>
@@ -48,16 +47,13 @@ export function ByFormula({ model, formulas, metrics }: ByFormulaProps) {
         </dl>
       )}
       {overload !== undefined && <p>No steady state: {overload.replace('%', '\u00A0%')}.</p>}
-      {without.length > 0 && (
-        <Notes
-          summary={`No formula for ${without.length > 2 ? `${without.length} parts` : without.join(' and ')}`}
-          texts={noteTexts(inWords(withoutFormula))}
-        />
-      )}
       {known.length > 0 && (
         <Notes
           summary={assumptions.length > 0 ? 'Methods and assumptions' : 'Methods'}
-          texts={[`Solved by: ${[...methods].join('; ')}`, ...noteTexts(inWords(assumptions))]}
+          texts={[
+            `Solved by: ${[...methods].join('; ')}`,
+            ...noteTexts(inWords([...assumptions, ...unsolved(formulas)])),
+          ]}
         />
       )}
     </section>
