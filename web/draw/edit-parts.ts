@@ -234,7 +234,7 @@ export function withBalancer(text: string, name: string): string {
   const isFirst = inOrder(read).find((other) => isService(read, other)) === name
   const chooser = existing ?? freeName(read, isFirst ? balancer.name : `${name}Balancer`)
   // A key that always goes to the same copy of a cache is stored only once.
-  const values = kindOf(read, name)?.name === 'cache' ? { policy: 'hash' } : balancer.values
+  const values = kindOf(read, name)?.name === 'cache' ? { ...balancer.values, policy: 'hash' } : balancer.values
   const added = existing ? text : withPart(text, chooser, { part: 'balancer', ...values, calls: name }, callers[0])
   return callers.reduce((left, caller) => withOtherCall(left, caller, name, chooser), added)
 }

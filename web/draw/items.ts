@@ -61,7 +61,9 @@ const item = (label: string, name: string, kind: string, place: Placement, value
 })
 
 const isCopied = true
-export const balancer = item('Load balancer', 'loadBalancer', 'balancer', 'front', { policy: 'least-loaded' })
+// A dead copy looks idle: without a second attempt, most calls would fail there.
+const failover = { policy: 'least-loaded', attempts: 2 }
+export const balancer = item('Load balancer', 'loadBalancer', 'balancer', 'front', failover)
 export const servers = item('Servers', 'webServers', 'station', 'called', web, { isCopied })
 export const database = item('Database', 'database', 'station', 'called', store, { isCopied })
 const cache = item('Cache', 'cache', 'cache', 'back', { size: 1000, starts: 'full' }, { isCopied })
