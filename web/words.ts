@@ -1,9 +1,11 @@
 import { withCapital } from '../analysis/chart/text.ts'
+import type { Study } from '../experiments/study/study.ts'
 import type { PlainValue } from '../models/contract/parameters/parameter.ts'
 import { metricNamed } from '../models/contract/metrics/percentiles.ts'
 import type { Model } from '../models/definition.ts'
 import { perCent, quantity } from './words/amounts.ts'
-import { type Label, labelOf, withAbout } from './words/labels.ts'
+import { followersOf, twinsOf } from './words/followers.ts'
+import { type Label, labelOf, listed, withAbout, withSmall } from './words/labels.ts'
 import { nameInWords } from './words/of-names.ts'
 import { phraseOf } from './words/values.ts'
 
@@ -16,6 +18,14 @@ export const partLabel = (name: string): string => withCapital(nameInWords(name)
 
 /** `Requests per second` for `clients.rate`, and `Requests per second (readers)` where there are writers too. */
 export const parameterLabel = (model: Model, name: string): string => textOf(labelOf(model, 'parameters', name))
+
+/** The words on a control of a parameter, with all else that the study changes with it: `Load (also sets arrival rate)`. */
+export function controlLabel({ model, content }: Study, name: string, words = parameterLabel(model, name)): string {
+  const others = followersOf(content.derive, name)
+    .filter((one) => one in model.parameters && !twinsOf(model, name).includes(one))
+    .map((one) => withSmall(parameterLabel(model, one)))
+  return others.length === 0 ? words : `${words} (also sets ${listed(others)})`
+}
 
 /** `Success rate` for `clients.success`, without a unit. */
 export const metricLabel = (model: Model, name: string): string => textOf(labelOf(model, 'metrics', name))

@@ -3,6 +3,7 @@ import type { Model } from '../../models/definition.ts'
 import { studyOfObject } from '../../experiments/study/study-object.ts'
 import { readStudy, type Study, type StudyLibrary } from '../../experiments/study/study.ts'
 import type { Content } from '../catalogue.ts'
+import { noteFollowers } from '../words/followers.ts'
 
 /** Each bundled model, loaded when it is opened. */
 const modules = import.meta.glob<{ default: Model }>('../../models/*/*/model.ts')
@@ -68,10 +69,11 @@ const libraryWith = (own: Model | undefined, partKinds = allKinds): StudyLibrary
  */
 export async function studyOf(content: Content): Promise<Study> {
   const own = isBundledModel(content.model) ? undefined : await broughtModel()
-  return studyOfObject(content, libraryWith(own, kindsIn(content))).catch(
+  const study = await studyOfObject(content, libraryWith(own, kindsIn(content))).catch(
     // A message may name the kinds that the system does not have, or their presets.
     () => studyOfObject(content, libraryWith(own)),
   )
+  return noteFollowers(study)
 }
 
 /**

@@ -10,6 +10,7 @@ import { ofPart, withCapital } from '../../analysis/chart/text.ts'
 import { isCodeKind } from '../../models/contract/model/description.ts'
 import { metricNamed } from '../../models/contract/metrics/percentiles.ts'
 import type { Model } from '../../models/definition.ts'
+import { twinsOf } from './followers.ts'
 import { metricsOfModels, parametersOfModels } from './of-models.ts'
 import { labelOfName, nameInWords } from './of-names.ts'
 import { metricsOfParts, parametersOfParts } from './of-parts.ts'
@@ -136,6 +137,8 @@ function distinctLabels(model: Model, sort: Sort, asked: string): [string, Label
   return all.map(({ name, label }) => {
     const alike = all.filter((other) => other.label.words === label.words && other.name !== name)
     const { part, about } = label
+    const twins = sort === 'parameters' ? twinsOf(model, name).map((one) => nameInWords(one.split('.')[0]!)) : []
+    if (part !== undefined && twins.length > 0) return [name, { ...label, about: [listed([part, ...twins]), ...about] }]
     if (part !== undefined && alike.some((other) => other.label.part !== part))
       return [name, { ...label, about: [part, ...about] }]
     // A model of the user's own may have two names that the tables call alike.
