@@ -11,6 +11,7 @@ import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import type { RefObject } from 'preact'
 import type { View } from '../../experiments/explorer/view-link.ts'
 import { linkTo } from '../../experiments/study/study-link.ts'
+import { faultsIn, withDurationsTimes } from './edit-faults.ts'
 import { hasServiceKeys } from '../../models/contract/model/has-services.ts'
 import type { PlainValue } from '../../models/contract/parameters/parameter.ts'
 import { type LimitSearch, useLimit } from '../limit/use-limit.ts'
@@ -166,7 +167,10 @@ function firstSelection(read: Read): Selection | undefined {
 }
 
 /** The text with another value of a parameter of the system, such as `web.servers`. */
-function withParameter(text: string, { parts }: Read, name: string, value: PlainValue): string {
+function withParameter(text: string, { parts, content }: Read, name: string, value: PlainValue): string {
+  // The panel of faults shows their durations as they are written.
+  if (name === 'intensity' && content.fix?.[name] === undefined && faultsIn(content).length > 0)
+    return withDurationsTimes(text, faultsIn(content), Number(value))
   const [part = '', ...rest] = name.split('.')
   if (rest.length === 0 || !Object.hasOwn(parts, part)) return withFixed(text, name, value)
   return rest[0] === 'copies' ? withCopies(text, part, Number(value)) : withValueOf(text, part, rest.join('.'), value)

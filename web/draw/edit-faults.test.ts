@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { settingOf } from '../setting/use-setting.ts'
-import { withFault, withFaultValue, withoutFault } from './edit-faults.ts'
+import { withDurationsTimes, withFault, withFaultValue, withoutFault } from './edit-faults.ts'
 import { beginning } from './items.ts'
 import { newFault, offered } from './new-fault.ts'
 import { readText } from './read-text.ts'
@@ -60,4 +60,9 @@ it('offers faults that the system accepts, one after the other within the run', 
     { kind: 'load', part: 'clients', by: 3, at: '90s', for: '10s' },
   ])
   await expect(settingOf(parse(all))).resolves.toBeDefined()
+})
+
+it('shortens faults where they are written', () => {
+  const text = 'faults:\n  - { kind: crash, for: 1min }\n'
+  expect(withDurationsTimes(text, [{ kind: 'crash', for: '1min' }], 0.1)).toBe(text.replace('1min', '6s'))
 })

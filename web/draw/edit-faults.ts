@@ -1,5 +1,6 @@
 import { isSeq, type Node, parseDocument } from 'yaml'
 import type { FaultOf } from '../../models/contract/faults/part-faults.ts'
+import { parseQuantity } from '../../models/contract/values/quantity.ts'
 import type { Content } from '../catalogue.ts'
 import { changed, flowing, linesOf, NotEditable, onOneLine, pairOf, withKey } from './edit-text.ts'
 
@@ -35,6 +36,14 @@ export function withFault(text: string, fault: FaultOf): string {
 /** The text with another value in a fault; undefined takes it away. */
 export const withFaultValue = (text: string, index: number, key: string, value: unknown): string =>
   withKey(text, ['faults', index], key, value)
+
+/** The text in which faults of fixed durations last so many times as long. */
+export const withDurationsTimes = (text: string, faults: readonly FaultOf[], factor: number): string =>
+  faults.reduce(
+    (left, fault, i) =>
+      withFaultValue(left, i, 'for', `${Number((factor * parseQuantity(String(fault['for']), 's')).toPrecision(12))}s`),
+    text,
+  )
 
 /** The text of a study file without the fault at an index. The last one takes the key `faults` with it, if unneeded. */
 export function withoutFault(text: string, index: number): string {

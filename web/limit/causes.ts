@@ -4,7 +4,7 @@
 import { largest } from '../../analysis/extremes.ts'
 import { activeFaults } from '../../models/systems/parts/faults-of-system.ts'
 import type { PartFault } from '../../models/contract/faults/part-faults.ts'
-import { poolOf } from '../../models/systems/calls/seen.ts'
+import { struckBy } from '../../models/systems/capacity/copies-down.ts'
 import type { Study } from '../../experiments/study/study.ts'
 import type { Overload } from '../../models/contract/model/load.ts'
 import { resolveParameters } from '../../models/contract/model/resolve.ts'
@@ -27,6 +27,9 @@ export function moreCalls(seen: Measured, part: string): string | undefined {
     before.find((one) => seen.kindOf(one) === kind && seen.metric(one, metric) > notable)
   const retries = retriesBefore(seen, part)
   if (retries.length > 0) return multiplied(seen, retries)
+  const service = before.find((one) => seen.metric(one, 'client.tries') > 1 + notable)
+  if (service !== undefined)
+    return `${capitalPart(service)} makes ${figure(seen.metric(service, 'client.tries'))} attempts per call.`
   const fallback = ofKind('fallback', 'fellBack')
   if (fallback !== undefined) {
     const [first] = seen.node(fallback).calls
@@ -62,31 +65,60 @@ function multiplied(seen: Measured, retries: readonly string[]): string {
   return `Retries multiply the load: ${sum}.`
 }
 
-/** What a fault does to a part while the runs measure, such as `is 10 times slower`; undefined if none does. */
-export function faultOf(seen: Measured, part: string): string | undefined {
+/** When a fault ends, s; Infinity if it lasts or repeats. */
+export const endOf = (fault: PartFault, intensity: number): number =>
+  typeof fault.for === 'number' && !('every' in fault) ? (fault.at ?? 0) + intensity * fault.for : Infinity
+
+/** The faults that strike a part while the runs measure, each with the number of copies, unless it strikes the whole part. */
+function faultsAt(seen: Measured, part: string): { fault: PartFault; end: number; copies: number | undefined }[] {
   const { faults, intensity } = activeFaults(seen.p)
   const { warmUp, horizon } = seen.runs[0]!
-  for (const fault of faults) {
-    const struck = fault.parts.filter((one) => poolOf(one) === part)
-    const { at = 0, for: length = Infinity } = fault
-    const end = typeof length === 'number' && !('every' in fault) ? at + length * intensity : Infinity
-    const does = inWords(fault)
-    if (struck.length === 0 || does === undefined || at >= horizon || end <= warmUp) continue
-    const copies = 'pick' in fault ? fault.pick : struck.includes(part) ? undefined : struck.length
-    const whom = copies === undefined ? thePart(part) : `${counted(copies, 'copies')} of ${thePart(part)}`
-    const isOnce = !('every' in fault) && typeof length === 'number'
-    const span = when({ ...(at > warmUp && { from: at }), ...(end < horizon && { from: at, until: end }) })
-    return `A fault ${does.replace('…', () => whom)}${isOnce ? span : ' at times'}.`
-  }
-  return undefined
+  return faults.flatMap((fault) => {
+    const struck = struckBy(fault, seen.node(part), seen.copies(part))
+    const end = endOf(fault, intensity)
+    if (struck.length === 0 || (fault.at ?? 0) >= horizon || end <= warmUp) return []
+    return { fault, end, copies: 'pick' in fault ? fault.pick : struck.includes(part) ? undefined : struck.length }
+  })
 }
 
-/** What a fault does, with `…` in place of its target; undefined for a change of load or a speed-up. */
+/** What faults do to some parts while the runs measure, a sentence each; undefined if none strikes them. */
+export function faultOf(seen: Measured, ...parts: readonly string[]): string | undefined {
+  const { warmUp, horizon } = seen.runs[0]!
+  const sentences = parts.flatMap((part) =>
+    faultsAt(seen, part).flatMap(({ fault, end, copies }) => {
+      const { at = 0, for: length = Infinity } = fault
+      const some = copies === undefined ? thePart(part) : `${counted(copies, 'copies')} of ${thePart(part)}`
+      const does = inWords(fault)?.replace('…', () =>
+        fault.zones && fault.parts.length > 1 ? `copies in zone ${fault.zones.join(' and ')}` : some,
+      )
+      if (fault.kind === 'rollout') return `A rollout that starts at ${quantity(at, 's')} ${does}.`
+      const isOnce = !('every' in fault) && typeof length === 'number'
+      const span = when({ ...(at > warmUp && { from: at }), ...(end < horizon && { from: at, until: end }) })
+      return does === undefined ? [] : `A fault ${does}${isOnce ? span : ' at times'}.`
+    }),
+  )
+  return [...new Set(sentences)].join(' ') || undefined
+}
+
+/** The least-loaded balancer that keeps calling a copy of a part that fails at once, if there is one. */
+export function misledBalancer(seen: Measured, part: string): string | undefined {
+  const failsAtOnce = faultsAt(seen, part).some(
+    ({ fault, copies = Infinity }) =>
+      copies < seen.copies(part) &&
+      (fault.kind === 'crash' ? !fault.silent : fault.kind === 'fail' && !fault.after && (fault.share ?? 1) === 1),
+  )
+  const isChecked = [...seen.graph.values()].some(({ given }) => given['watches'] === part)
+  if (!failsAtOnce || isChecked) return undefined
+  return seen.callersOf(part).find(({ name, flow }) => seen.p[`${name}.policy`] === 'least-loaded' && !flow.failsOver)
+    ?.name
+}
+
+/** What a fault does, with `…` in place of its target; undefined for a drop in load or a speed-up. */
 function inWords(fault: PartFault): string | undefined {
   if (fault.kind === 'slow') return fault.by > 1 ? `makes … ${figure(fault.by)} times slower` : undefined
   if (fault.kind === 'fail')
     return (fault.share ?? 1) < 1 ? `fails ${perCent(fault.share!)} of the calls to …` : 'makes … fail'
-  if (fault.kind === 'load') return undefined
+  if (fault.kind === 'load') return fault.by > 1 ? `multiplies the load from … by ${figure(fault.by)}` : undefined
   return {
     crash: 'takes … down',
     rollout: 'replaces the copies of …',

@@ -1,14 +1,12 @@
 // Test helpers for the limit search and the diagnosis: small systems, run in this thread instead of in web workers.
 
-import { planSettings, specOf } from '../../experiments/study/design/plan.ts'
-import { pointId } from '../../experiments/study/design/run-id.ts'
-import { type Executor, recordsOf } from '../../experiments/run/executor/executor.ts'
+import type { Executor } from '../../experiments/run/executor/executor.ts'
 import { runSpec } from '../../experiments/run/executor/run-spec.ts'
 import type { Model } from '../../models/definition.ts'
 import type { Content } from '../catalogue.ts'
 import { settingOf } from '../setting/use-setting.ts'
 import { type LimitQuestion, studyOfSearch, usualQuestion } from './breaking-point.ts'
-import type { Shortfall } from './remedies.ts'
+import { runsOf, type Shortfall } from './remedies.ts'
 import { diagnose } from './reason.ts'
 
 /** Does runs in this thread, for tests. */
@@ -48,9 +46,6 @@ export const questionOf = async (content: Content): Promise<LimitQuestion> => us
 export async function examined(content: Content): Promise<Shortfall> {
   const { setting, objective } = await questionOf(content)
   const study = studyOfSearch(setting.study)
-  const settings = planSettings(study)
-  const point = { id: pointId(study.values, settings.added), parameters: study.values }
-  const specs = Array.from({ length: settings.replications }, (_, i) => specOf(settings, point, i))
-  const runs = await recordsOf(executorOf(study.model), specs)
+  const runs = await runsOf(study, executorOf(study.model))
   return { setting, objective, diagnosis: diagnose(study.model, runs, objective) }
 }

@@ -9,6 +9,7 @@ import { figure, inFull } from '../words/amounts.ts'
 import { withInterval } from '../words/estimates.ts'
 import { withSmall } from '../words/labels.ts'
 import type { LimitAnswer, LimitQuestion } from './breaking-point.ts'
+import { endOf } from './causes.ts'
 import { clientsOf, wordsBehind } from './load.ts'
 import { nothingFull } from './reason-other.ts'
 import { isHot } from './reason-types.ts'
@@ -88,10 +89,7 @@ function verbOf(question: LimitQuestion): string {
 /** Whether all faults have ended when the runs begin to measure. */
 function recovers({ setting: { study } }: LimitQuestion): boolean {
   const { faults, intensity } = activeFaults(resolveParameters(study.model, study.points[0]!).resolved)
-  const ends = faults.map((fault) =>
-    typeof fault.for === 'number' && !('every' in fault) ? (fault.at ?? 0) + intensity * fault.for : Infinity,
-  )
-  return ends.length > 0 && ends.every((end) => end <= study.description.warmUp)
+  return faults.length > 0 && faults.every((fault) => endOf(fault, intensity) <= study.description.warmUp)
 }
 
 /** A sentence on the part that saturates first, diagnosed from the runs just beyond the limit. */

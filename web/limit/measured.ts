@@ -82,8 +82,15 @@ export class Measured {
   /** The servers or slots of all its copies; NaN or Infinity where they are not limited. */
   slots(part: string): number {
     const { flow } = this.node(part)
+    if (this.limitOf(part) !== undefined) return this.copies(part) * this.demands.get(part)!.places
     if (flow.growsFrom !== undefined) return Math.round(this.metric(part, 'poolSize'))
     return this.copies(part) * (flow.places ?? slotsOfCopy(this.node(part), this.p))
+  }
+
+  /** The parameter of the CPU, threads or pool that limits each copy of a service, by the traffic equations. */
+  limitOf(part: string): string | undefined {
+    const [tightest] = this.demands.get(part)?.limits ?? []
+    return tightest && `${part}.${tightest.parameter}`
   }
 
   /** The utilisation of its busiest copy. */
@@ -106,16 +113,18 @@ export class Measured {
 
   /** The share of its calls that it rejects. A station counts them among its failures, so that they are known only if nothing else fails. */
   rejectedShare(part: string): number {
-    if (this.kindOf(part) !== 'station') return this.metric(part, 'refused')
+    if (!['station', 'service'].includes(this.kindOf(part))) return this.metric(part, 'refused')
     const behind = this.downstream(part).slice(1)
     const { flow, calls } = this.node(part)
     const fails = (one: string): boolean =>
       ['failed', 'refused', 'gaveUp'].some((metric) => this.metric(one, metric) > 0)
     const isOwn = calls.every(({ optional }) => optional) || !behind.some(fails)
-    const isStruck = activeFaults(this.p).faults.some(
-      ({ kind, parts }) => kind !== 'slow' && parts.map(poolOf).includes(part),
-    )
-    return flow.isLimited === true && isOwn && !isStruck ? this.metric(part, 'failed') : 0
+    return flow.isLimited === true && isOwn && !this.isStruck(part) ? this.metric(part, 'failed') : 0
+  }
+
+  /** Whether a fault may fail calls to it. */
+  private isStruck(part: string): boolean {
+    return activeFaults(this.p).faults.some(({ kind, parts }) => kind !== 'slow' && parts.map(poolOf).includes(part))
   }
 
   /** Whether it rejects calls instead of queueing them, and its callers do without these. */
@@ -159,12 +168,15 @@ export class Measured {
     return this.snapped(isBehind ? Math.max(own, sent) : own, this.demands.get(part)?.wanted, sent)
   }
 
-  /** Whether calls to a part go uncounted: they still wait at the end, and only the code that made them knows how many they are. */
+  /** Whether calls to a part go uncounted: they still wait at the end, and only the code or service that made them knows how many they are. */
   hasUncountedCalls(part: string): boolean {
-    return this.hasBacklog(part) && this.callersOf(part).some(({ given }) => isCodeKind(given.part))
+    return (
+      this.hasBacklog(part) &&
+      this.callersOf(part).some(({ given }) => isCodeKind(given.part) || given.part === 'service')
+    )
   }
 
-  private callersOf(part: string): FlowNode[] {
+  callersOf(part: string): FlowNode[] {
     return [...this.graph.values()].filter(({ calls }) => calls.some(({ to }) => to === part))
   }
 
@@ -178,6 +190,7 @@ export class Measured {
     // Parts in a cycle have no demand, and would ask each other for ever.
     if (kind === 'retry') return (this.demands.has(part) ? this.arrivalRate(part) : of('calls')) * of('tries')
     if (kind === 'cache') return of('fetches') + of('writesOn')
+    if (this.isStruck(part) && of('failed') > 0) return of('calls') * (1 - of('failed'))
     return kind === 'batcher' ? of('batches') : this.throughput(part) + of('retries')
   }
 

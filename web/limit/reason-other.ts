@@ -1,5 +1,6 @@
 import { counted, figure, perCent, quantity } from '../words/amounts.ts'
-import { faultOf, heavyClass, lessCapacity, moreCalls, when } from './causes.ts'
+import { faultOf, heavyClass, lessCapacity, misledBalancer, moreCalls, when } from './causes.ts'
+import { clientsOf } from './load.ts'
 import type { Measured } from './measured.ts'
 import { isLlm, whyLlmIsFull, whyLlmIsSlow, whyOverQuota } from './reason-llm.ts'
 import { callBars, type Reason } from './reason-types.ts'
@@ -19,9 +20,6 @@ function most(parts: readonly string[], of: (part: string) => number, above: num
   return parts.filter((part) => of(part) > above).toSorted((a, b) => of(b) - of(a))[0]
 }
 
-const firstFault = (seen: Measured, parts: readonly string[]): string | undefined =>
-  parts.map((part) => faultOf(seen, part)).findLast((text) => text !== undefined)
-
 /** Applies where a queue is left at the end of the runs, and arrivals exceed the throughput by more than 5 %. */
 const backlog: Finding = (seen, parts) => {
   const part = parts.find((one) => seen.hasBacklog(one) && seen.arrivalRate(one) > 1.05 * seen.throughput(one))
@@ -31,7 +29,7 @@ const backlog: Finding = (seen, parts) => {
     part,
     headline: `Calls pile up at ${thePart(part)}, though it is only ${perCent(seen.metric(part, 'utilisation'))} busy.`,
     sentences: [
-      firstFault(seen, seen.downstream(part)),
+      faultOf(seen, ...seen.downstream(part)),
       moreCalls(seen, part),
       isInOrder ? 'Each partition delivers in order, so a message that is retried holds up all behind it.' : undefined,
     ],
@@ -48,7 +46,7 @@ const rejections: Finding = (seen, parts) => {
     isFull: !['balancer', 'circuit-breaker'].includes(seen.kindOf(part)),
     headline: `${capitalPart(part)} rejects ${perCent(seen.rejectedShare(part))} of its calls.`,
     sentences: [
-      firstFault(seen, seen.downstream(part)),
+      faultOf(seen, ...seen.downstream(part)),
       whyRejected(seen, part),
       heavyClass(seen, part) ?? moreCalls(seen, part),
     ],
@@ -89,17 +87,14 @@ const failures: Finding = (seen, parts) => {
     failing.findLast((one) => seen.kindOf(one) !== 'fan-out')
   if (part === undefined) return undefined
   const [arriving, failed] = [seen.arrivalRate(part), seen.metric(part, 'failed')]
-  const prefers = seen.upstream(part).find((one) => seen.p[`${one}.policy`] === 'least-loaded')
-  const isPreferred =
-    prefers !== undefined &&
-    /^A fault makes 1 copy .* fail\.$/.test(faultOf(seen, part) ?? '') &&
-    failed > 2 / seen.copies(part)
+  const timedOut = seen.metric(part, 'client.timedOut')
+  const misled = misledBalancer(seen, part)
   const retry = seen
     .upstream(part)
     .find(
       (one) =>
         seen.metric(one, 'gaveUp') > few &&
-        seen.metric(one, 'tries') < 1 + failed &&
+        (misled || seen.metric(one, 'tries') < 1 + failed) &&
         Number(seen.p[`${one}.attempts`]) > 1,
     )
   return {
@@ -107,12 +102,13 @@ const failures: Finding = (seen, parts) => {
     headline: `${perCent(failed)} of the calls to ${thePart(part)} fail.`,
     sentences: [
       faultOf(seen, part),
-      isPreferred
-        ? `It is 1 of ${figure(seen.copies(part))}, but fails so fast that ${thePart(prefers)} takes it for the least loaded.`
-        : undefined,
+      timedOut > few ? `${perCent(timedOut)} of its own calls time out.` : undefined,
+      misled && `A copy that fails at once looks idle, so ${thePart(misled)} prefers it.`,
       retry === undefined
         ? moreCalls(seen, part)
-        : `${capitalPart(retry)} does not repeat them all: it makes ${figure(seen.metric(retry, 'tries'))} attempts per request, and gives up on ${perCent(seen.metric(retry, 'gaveUp'))}.`,
+        : misled && seen.p[`${retry}.nextServer`] === 'any'
+          ? `Further attempts may go to the same copy, and ${thePart(retry)} gives up on ${perCent(seen.metric(retry, 'gaveUp'))} of its requests.`
+          : `${capitalPart(retry)} does not repeat them all: it makes ${figure(seen.metric(retry, 'tries'))} attempts per request, and gives up on ${perCent(seen.metric(retry, 'gaveUp'))}.`,
     ],
     bars: callBars(arriving, 'Calls that succeed', arriving * (1 - failed)),
   }
@@ -124,6 +120,20 @@ const slowLlm: Finding = (seen, parts) => {
   if (part === undefined || !isLlm(seen, part)) return undefined
   const isQueueing = seen.metric(part, 'queueLength') >= seen.copies(part)
   return (isQueueing ? whyLlmIsFull : whyLlmIsSlow)(seen, part)
+}
+
+/** Applies where a CPU limit causes more than a quarter of the latency. */
+const throttling: Finding = (seen, parts) => {
+  // By Little's law.
+  const inside = clientsOf(seen).reduce(
+    (sum, one) => sum + seen.metric(one, 'throughput') * seen.metric(one, 'meanLatency'),
+    0,
+  )
+  const part = most(parts, (one) => seen.metric(one, 'throttledWait') * seen.metric(one, 'calls'), 0.25 * inside)
+  if (part === undefined) return undefined
+  const cost = `It uses up its quota in ${perCent(seen.metric(part, 'throttled'))} of its active periods, which adds ${quantity(seen.metric(part, 'throttledWait'), 's')} to a call on average.`
+  const sentences = [cost, faultOf(seen, part), moreCalls(seen, part)]
+  return { part, isFull: true, headline: `The CPU limit throttles ${thePart(part)}.`, sentences, bars: [] }
 }
 
 /** Applies where the mean wait at a part exceeds a quarter of its service time. */
@@ -197,7 +207,7 @@ const timeOuts: Finding = (seen, parts) => {
   return {
     headline: `${perCent(seen.metric(part, 'timedOut'))} of the calls time out${timeout < Infinity ? ` after ${quantity(timeout, 's')}` : ''}.`,
     sentences: [
-      firstFault(seen, seen.downstream(part)),
+      faultOf(seen, ...seen.downstream(part)),
       width > 1 ? `Each waits for the slowest of ${counted(width, 'calls')}.` : undefined,
       busiestInWords(seen, parts),
     ],
@@ -215,7 +225,10 @@ function busiestInWords(seen: Measured, parts: readonly string[]): string | unde
 
 /** Why a system misses its objective although no part is full on average. @param parts callers first */
 export function whyWithoutOverload(seen: Measured, parts: readonly string[]): Reason {
-  for (const finding of [backlog, rejections, failures, slowLlm, waits, timeOuts]) {
+  // Failures that a retry or a failover hides from the clients are the last suspect.
+  const areHidden = clientsOf(seen).every((one) => seen.metric(one, 'success') > 1 - few)
+  const delays = [slowLlm, throttling, waits, timeOuts]
+  for (const finding of [backlog, rejections, ...(areHidden ? [...delays, failures] : [failures, ...delays])]) {
     const reason = finding(seen, parts)
     if (reason !== undefined) return reason
   }
@@ -224,7 +237,7 @@ export function whyWithoutOverload(seen: Measured, parts: readonly string[]): Re
   return {
     headline: nothingFull,
     sentences: [
-      firstFault(seen, parts),
+      faultOf(seen, ...parts),
       moreCalls(seen, parts.at(-1)!),
       cache !== undefined && !shares
         ? 'Every miss fetches for itself, even while its key is being fetched.'

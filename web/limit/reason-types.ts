@@ -39,16 +39,23 @@ export function callBars(arriving: number, label: string, other: number, at?: st
 
 /** `12 servers`, of all copies. */
 export function slotsInWords(seen: Measured, part: string): string {
-  const { places = 'servers' } = seen.node(part).kind
+  const { kind, flow } = seen.node(part)
+  const places = flow.limits === undefined ? (kind.places ?? 'servers') : 'copies'
   const noun = { size: 'slot', copies: 'copy', consumers: 'consumer', partitions: 'partition' }[places] ?? 'server'
-  const slots = Math.round(seen.slots(part))
+  const slots = Math.round(flow.limits === undefined ? seen.slots(part) : seen.copies(part))
   return slots === 1 ? `single ${noun}` : `${figure(slots, 15)} ${noun.replace(/y$/, 'ie')}s`
 }
 
 /** `12 servers handle 300`, or `can handle`. */
 export function handles(seen: Measured, part: string, calls: number, isSpare = false): string {
-  const verb = isSpare ? 'can handle' : Math.round(seen.slots(part)) === 1 ? 'handles' : 'handle'
+  const verb = isSpare ? 'can handle' : slotsInWords(seen, part).startsWith('single') ? 'handles' : 'handle'
   return `${slotsInWords(seen, part)} ${verb} ${figure(calls)}`
+}
+
+/** `CPU limit` for `web.cpu`, `connections to Redis` for `web.pools.redis`. */
+export function limitName(parameter: string): string {
+  const [, key, to] = parameter.split('.')
+  return to === undefined ? key!.replace('cpu', 'CPU limit') : `connections to ${thePart(to)}`
 }
 
 /** Whether one copy of a part is much busier than the average. */

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Content } from '../catalogue.ts'
+import { controlLabel } from '../words.ts'
 import { type Enough, findEnough, remediesFor } from './remedies.ts'
 import { examined, executorOf, questionOf, storm, systemOf } from './in-node.ts'
 import { overloadsInWords } from './causes.ts'
@@ -80,6 +81,42 @@ describe('why a system misses its objective', () => {
       /^1\d % of the calls to Web fail. A fault takes 1 copy of Web down from 20 s to 30 s\.$/,
     )
   })
+})
+
+describe('a balancer that prefers a dead copy', () => {
+  it('is named, and a retry at another copy is enough', async () => {
+    const system = {
+      clients: { part: 'open-clients', rate: '50/s', calls: 'retry' },
+      retry: { part: 'retry', attempts: 3, timeout: '1s', calls: 'balancer' },
+      balancer: { part: 'balancer', policy: 'least-loaded', calls: 'web' },
+      web: { part: 'station', servers: 4, work: 'exponential(40ms)', copies: 2 },
+    }
+    const content = systemOf(system, { faults: [{ kind: 'crash', part: 'web.1', at: '20s', for: '10s' }] })
+    expect(await reasonOf(content)).toMatch(/so the balancer prefers it. Further attempts may go to the same copy/)
+    expect(await reasonOf({ ...content, fix: { 'balancer.policy': 'random' } })).not.toMatch(/prefers/)
+    const shortfall = await examined(content)
+    const { value } = await findEnough(shortfall, executorOf(shortfall.setting.study.model)).next()
+    expect(value).toMatchObject({ parameter: 'retry.nextServer', value: 'other' })
+  })
+})
+
+it.for([
+  [{}, { cpu: '200m' }, /^DB is overloaded\. .* 50 calls .* can handle 40\. .* its CPU limit\.$/],
+  [{ pools: { db: 1 } }, { delay: '50ms' }, /^Web is overloaded\. .* can handle 33.3\. .* its connections to DB\.$/],
+] as const)('a service with %j that calls one with %j is told its tightest limit', async ([web, db, reason]) => {
+  const content = systemOf({
+    clients: { part: 'open-clients', rate: '50/s', calls: 'web' },
+    web: { part: 'service', copies: 2, work: '2ms', calls: 'db', ...web },
+    db: { part: 'service', copies: 2, work: '10ms', ...db },
+  })
+  expect(await reasonOf(content)).toMatch(reason)
+})
+
+it('a control is named for all that the study derives from it', async () => {
+  const derive = { 'database.servers': 'web.servers', 'clients.rate': '10 * database.servers' }
+  const { study } = (await questionOf(shop('10/s', { derive }))).setting
+  expect(controlLabel(study, 'web.servers')).toMatch(/\(web and database\) \(also sets requests per second\)$/)
+  expect(controlLabel(study, 'clients.rate')).toBe('Requests per second')
 })
 
 describe('a system that meets its objective', () => {

@@ -9,6 +9,7 @@
  */
 import { list } from '../../analysis/methods/words.ts'
 import type { RunRecord } from '../../analysis/record.ts'
+import { hasServices } from '../../models/contract/model/has-services.ts'
 import type { Model } from '../../models/definition.ts'
 import { bottlenecks } from '../../models/systems/capacity/bottleneck.ts'
 import { fullUtilisation } from '../system/loads.ts'
@@ -17,9 +18,9 @@ import { clientsOf } from './load.ts'
 import { Measured } from './measured.ts'
 import type { Objective } from './objective.ts'
 import { whyWithoutOverload } from './reason-other.ts'
-import { callBars, copyBars, handles, isHot, type Reason, slotsInWords } from './reason-types.ts'
+import { callBars, copyBars, handles, isHot, limitName, type Reason, slotsInWords } from './reason-types.ts'
 import { capitalPart, thePart } from './the-part.ts'
-import { faultOf, lessCapacity, moreCalls, retriesBefore, tooLate, waitedFor } from './causes.ts'
+import { faultOf, lessCapacity, moreCalls, retriesBefore, tooLate, waitedFor, when } from './causes.ts'
 import { isLlm, whyLlmHolds, whyLlmIsFull, whyQuotaHolds } from './reason-llm.ts'
 
 /** What the runs of a setting show. */
@@ -41,7 +42,11 @@ export function diagnose(model: Model, runs: readonly RunRecord[], objective: Ob
   const seen = new Measured(model, missed.length > 0 ? missed : runs)
   const parts = partsConcerned(seen, objective)
   if (missed.length === 0) return { ...withFailures(seen, parts, whyItHolds(seen, parts)), missed, seen }
-  return { ...(whyFull(seen, parts) ?? whyWithoutOverload(seen, parts)), missed, seen }
+  const reason = lastingOverload(seen, parts) ?? whyFull(seen, parts) ?? whyWithoutOverload(seen, parts)
+  // Means over a run cannot tell which of several faults does the harm, so all are named.
+  const faults = new Set(parts.flatMap((part) => faultOf(seen, part)?.split(/(?<=\.) /) ?? []))
+  const unnamed = [...faults].filter((fault) => !reason.sentences.join().includes(fault))
+  return { ...reason, sentences: [...reason.sentences, ...unnamed], missed, seen }
 }
 
 /** An objective may allow requests to fail, and then "it holds" is not the whole truth. */
@@ -150,6 +155,31 @@ function catchesUp(seen: Measured, part: string): Reason | undefined {
   }
 }
 
+/**
+ * The overload that `meanwhile run` reports of a service, or where copies are down for good. Means would mislead here:
+ * dead copies count as idle, and calls that share an overloaded CPU are counted only when they end.
+ */
+function lastingOverload(seen: Measured, parts: readonly string[]): Reason | undefined {
+  const overload = seen.overloads
+    .filter((one) => parts.includes(one.part) && !(one.until || one.lasts || one.isHidden || one.isClosed))
+    .findLast(({ part, down }) => down || seen.limitOf(part))
+  if (overload === undefined) return undefined
+  const { part, down, comes, does } = overload
+  const limit = seen.limitOf(part)
+  return {
+    part,
+    isFull: true,
+    ...(when(overload) === '' ? { coveredParts: [part] } : { coversPeak: true }),
+    headline: `${capitalPart(part)} is overloaded${when(overload)}.`,
+    sentences: [
+      `Without retries, ${figure(comes)} calls per second arrive, and it can handle ${figure(does)}${down ? ` with ${counted(down, 'copies')} down` : ''}.`,
+      moreCalls(seen, part),
+      limit && `Each copy is bound by its ${limitName(limit)}.`,
+    ],
+    bars: callBars(comes, 'Calls it can handle', does),
+  }
+}
+
 /** Utilisation from which a part is the bottleneck of a system that misses its objective. */
 const nearlyFull = 0.9
 
@@ -173,7 +203,7 @@ function whyFull(seen: Measured, parts: readonly string[]): Reason | undefined {
   const handled = isBehind ? seen.throughput(front) : seen.capacity(front)
   const isAbove = arriving > 1.01 * handled
   const label = isAbove ? 'Calls it handles' : 'Calls it can handle'
-  const isCounted = isAbove || !seen.hasUncountedCalls(front)
+  const isCounted = !seen.hasUncountedCalls(front) || (isAbove && !hasServices(seen.model))
   const bars = isCounted ? callBars(arriving, label, handled, part === front ? undefined : front) : []
   const reason = {
     part,
@@ -186,9 +216,10 @@ function whyFull(seen: Measured, parts: readonly string[]): Reason | undefined {
   const end = outcome(seen, front, isAbove)
   if (part !== front) {
     const busy = `It is ${perCent(seen.metric(part, 'utilisation'))} busy and holds up the ${slotsInWords(seen, front)} of ${thePart(front)}`
-    const left = isAbove
-      ? `, which finish${seen.slots(front) === 1 ? 'es' : ''} ${figure(handled)} of ${figure(arriving)} calls per second`
-      : ''
+    const left =
+      isAbove && isCounted
+        ? `, which finish${slotsInWords(seen, front).startsWith('single') ? 'es' : ''} ${figure(handled)} of ${figure(arriving)} calls per second`
+        : ''
     return { ...reason, sentences: [`${busy}${left}${end}.`, faultOf(seen, part), more] }
   }
   const slow = waitedFor(seen, part)

@@ -92,7 +92,7 @@ function footnote({ setting: { study }, diagnosis, doubts }: Examined): string {
   const { missed } = diagnosis
   const all = study.description.replications
   const some = missed.length > 0 && missed.length < all
-  const chance = `Chance decides: this is true of the ${missed.length} of ${all} runs that miss the objective.`
+  const chance = `This is true of the ${missed.length} of ${all} runs that miss the objective.`
   return [...doubts, ...(some ? [chance] : []), ...overloadsInWords(study, diagnosis)].join(' ')
 }
 
@@ -126,7 +126,7 @@ function EnoughList({ shown, tried: { found, isDone, problem }, isOld, onSet }: 
       {found.length > 0 && (
         <ul>
           {found.map(({ parameter, value, words, isShown }) => (
-            <li key={parameter}>
+            <li key={words}>
               <button type="button" class="remedy" disabled={isOld} onClick={() => onSet(parameter, value)}>
                 {words}
               </button>

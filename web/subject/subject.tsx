@@ -22,7 +22,7 @@ import { NotLoaded } from '../not-loaded.tsx'
 import { useAwaited } from '../use-awaited.ts'
 import { ModelStage } from '../watch/model-stage.tsx'
 import { OpenWatch } from '../watch/open-watch.tsx'
-import { parameterLabel } from '../words.ts'
+import { controlLabel } from '../words.ts'
 import { baselineOf, differing, type Setting, undoing, withChange, withChanges } from '../setting/setting.ts'
 import { Fields } from '../fields/field.tsx'
 import { Findings } from '../findings/findings.tsx'
@@ -133,7 +133,7 @@ export function Subject({ given, hash }: SubjectProps) {
           parameters={model.parameters}
           fix={{ ...setting.derived, ...opened.fix, ...view.set }}
           first={mainParameters(given, model)}
-          labelOf={(parameter) => parameterLabel(model, parameter)}
+          labelOf={(parameter) => controlLabel(setting.study, parameter)}
           levels={setting.levels}
           boundary={search.found}
           onChange={set}
@@ -169,14 +169,7 @@ export function Subject({ given, hash }: SubjectProps) {
           {side}
         </div>
       )}
-      {hasServiceKeys(model) ? (
-        <p class="quiet">
-          This page cannot edit or diagnose services, zones and rollouts: save the study file, and use{' '}
-          <code>meanwhile explain</code> and <code>meanwhile plan</code>.
-        </p>
-      ) : (
-        <Why {...{ setting, search }} results={compared.results} onSet={set} />
-      )}
+      <Why {...{ setting, search }} results={compared.results} onSet={set} />
       <Findings
         {...{ setting, compared, link }}
         first={metrics}

@@ -1,0 +1,48 @@
+import { expect, it } from 'vitest'
+import { examined, executorOf } from '../limit/in-node.ts'
+import { findEnough } from '../limit/remedies.ts'
+import { withChanges } from '../setting/setting.ts'
+import { faultsIn, withFault } from './edit-faults.ts'
+import { press } from './edit-parts.ts'
+import { beginning, usualItems } from './items.ts'
+import { newFault, offered } from './new-fault.ts'
+import { readText } from './read-text.ts'
+
+/** The drawing after some clicks on the buttons of parts and faults. */
+function drawn(clicks: readonly string[]) {
+  const click = (text: string, button: string): string => {
+    const item = usualItems.find(({ label }) => label === button)
+    if (item !== undefined) return press(text, item).text
+    return withFault(text, newFault(readText(text), button as keyof typeof offered, { warmUp: 10, horizon: 120 })!)
+  }
+  return readText(clicks.reduce(click, beginning.replace('replications: 5', 'replications: 3'))).content
+}
+
+it.each(['Servers crash', 'Servers Database Cache Retry crash'])('the drawing of %s survives', async (clicks) => {
+  expect((await examined(drawn(clicks.split(' ')))).diagnosis.missed).toEqual([])
+})
+
+it('ten random drawings that miss their objective get a true cause, and a remedy that works', async () => {
+  // The generator of Park and Miller.
+  let state = 64
+  const pick = <T>(all: readonly T[]): T => all[(state = (state * 48_271) % 2_147_483_647) % all.length]!
+  const some = (all: string[], counts: number[]): string[] => Array.from({ length: pick(counts) }, () => pick(all))
+  const parts = usualItems.map(({ label }) => label)
+  for (let count = 0; count < 10;) {
+    const clicks = [...some(parts, [2, 3, 4, 5, 6]), ...some(Object.keys(offered), [1, 2])]
+    const content = drawn(clicks)
+    const shortfall = await examined(content)
+    const { missed, headline, sentences } = shortfall.diagnosis
+    const reason = [headline, ...sentences].join(' ')
+    const about = `${clicks.join(', ')}: ${reason}`
+    if (missed.length === 0) continue
+    count++
+    // The cause is true if the drawing holds without the faults that it names.
+    const faults = faultsIn(content).filter(({ at }) => !reason.includes(`from ${parseInt(String(at))}\u00A0s`))
+    expect.soft((await examined({ ...content, faults })).diagnosis.missed.length, about).toBe(0)
+    const { value: remedy } = await findEnough(shortfall, executorOf(shortfall.setting.study.model)).next()
+    expect.soft(remedy, about).toBeDefined()
+    const mended = await examined(withChanges(content, { [remedy.parameter]: remedy.value }))
+    expect.soft(mended.diagnosis.missed.length, `${about} ${remedy.words}`).toBe(0)
+  }
+}, 300_000)
