@@ -9,6 +9,7 @@ import { simulate as simulateRun, type Run, type RunResult } from './simulate.ts
 
 export * from './definition.ts'
 export { type Nodes, spectatorOf, type Workers } from './systems/parts/spectator.ts'
+export type { LookupPath, SequenceDiagram, StateMatrix } from './systems/parts/spectator.ts'
 export { RunFailed, type RunResult } from './simulate.ts'
 
 /** Options of one run; what is left out comes from the model. */

@@ -9,6 +9,7 @@
  * data. `view-link.ts` and `site.ts` make the addresses of pages. Drawing is left to `web/`.
  * @module
  */
+import type { LookupPath, SequenceDiagram, StateMatrix } from '../../models/systems/parts/spectator.ts'
 import type { History } from './watch/history.ts'
 
 /** A condition on a monitor, such as `servers.queue > 20`. */
@@ -35,6 +36,8 @@ export interface Order {
   readonly from: number
   /** Name of the process for which the frame is to include `place` and `heldUpBy`. */
   readonly process?: string | undefined
+  /** Whether to do the second run of `ModelObserver.compareWith` too. The goal must be a time. */
+  readonly compares?: boolean
 }
 
 /** Asks the worker for the statistics of a whole run. */
@@ -65,6 +68,9 @@ export interface Frame {
   readonly monitors: readonly Monitored[]
   readonly messages?: MessagesShown
   readonly nodes?: NodesShown
+  readonly lookup?: LookupPath
+  readonly sequence?: SequenceDiagram
+  readonly matrix?: MatrixShown
   readonly rows: readonly Rows[]
   /** So much happens that nobody could tell who does what: rows and processes are left out. */
   readonly isCrowded: boolean
@@ -121,11 +127,19 @@ export interface NodesShown {
   readonly links: Float64Array
 }
 
+/** The states of a matrix, row by row; of a large one, evenly spaced rows and columns. */
+export interface MatrixShown extends Pick<StateMatrix, 'names' | 'states'> {
+  readonly cells: readonly (readonly number[])[]
+  readonly isPartial: boolean
+}
+
 /** A group of timelines, with one row for each server, thread or process. */
 export interface Rows {
   readonly name: string
   /** There are more than have a row. */
   readonly isPartial?: boolean
+  /** See `Workers.span`. */
+  readonly span?: number | undefined
   /** What was done, latest last. */
   readonly rows: readonly (readonly Span[])[]
 }

@@ -16,6 +16,8 @@ const isBefore = (goal: Goal, { events, time }: WatchedRun): boolean =>
  */
 export class Watcher {
   private watched: { readonly study: string; readonly replication: number; readonly run: WatchedRun } | undefined
+  /** The run that it is compared with. */
+  private other: WatchedRun | undefined
 
   /**
    * Does what is asked for. To go back is to run again: a run is a pure function of its seed.
@@ -28,6 +30,17 @@ export class Watcher {
       this.watched = { study, replication, run: new WatchedRun(read.model, replicationOf(read, replication)) }
     }
     const { run } = this.watched!
-    return run.frame(run.go(goal, until, shown.isPlaying ? shortest : longest, shown.from), shown)
+    if (this.other && (run !== watched?.run || isBefore(goal, this.other))) {
+      this.other.close()
+      this.other = undefined
+    }
+    const frameOf = (one: WatchedRun): Frame =>
+      one.frame(one.go(goal, until, shown.isPlaying ? shortest : longest, shown.from), shown)
+    const frame = frameOf(run)
+    if (!shown.compares || run.compared === undefined) return frame
+    const { isThere, next, rows, problem } = frameOf((this.other ??= new WatchedRun(read.model, run.compared)))
+    if (problem !== undefined) return frame
+    const both = [...frame.rows.slice(0, 1), ...rows.slice(0, 1)]
+    return { ...frame, isThere: isThere && frame.isThere, next: Math.min(next, frame.next), rows: both }
   }
 }

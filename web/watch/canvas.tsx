@@ -88,6 +88,17 @@ export function line(path: CanvasPath, from: Point, to: Point): void {
   path.lineTo(...to)
 }
 
+/** Adds the head of an arrow that points from one place to another. */
+export function arrowHead(path: CanvasPath, [x0, y0]: Point, [x, y]: Point): void {
+  const angle = Math.atan2(y - y0, x - x0)
+  for (const arm of [angle - 0.45, angle + 0.45]) line(path, [x, y], [x - 8 * Math.cos(arm), y - 8 * Math.sin(arm)])
+}
+
+/** Adds the cross that marks a loss. */
+export function cross(path: CanvasPath, [x, y]: Point): void {
+  for (const arm of [-4, 4]) line(path, [x - 4, y + arm], [x + 4, y - arm])
+}
+
 /** The place after a share of the way between two. */
 export const between = ([x0, y0]: Point, [x1, y1]: Point, share: number): Point => [
   x0 + (x1 - x0) * share,

@@ -37,6 +37,11 @@ it('begins with what the study asks about, unless that is constant or has few va
   ])
 })
 
+it('does not begin with a curve that is empty at first', () => {
+  const statistics = [metric('meanWait', NaN, NaN, ...rising.slice(2)), metric('throughput', ...rising)]
+  expect(tellingOf(runOfHistory(mmc as Model, { ...history, statistics }), ['meanWait'])[0]).toBe('throughput')
+})
+
 it('begins with the state that a model is about', () => {
   const statistics = [metric('servers', ...rising), metric('growth', ...rising)]
   expect(tellingOf(runOfHistory(feedback as Model, { ...history, statistics }), ['growth'])).toEqual([

@@ -52,6 +52,8 @@ export function useHistory(setting: Setting | undefined): HistoryReply | undefin
 
 /** Share of the intervals in which a statistic needs a value to make a curve. */
 const dense = 0.25
+/** Share of a run within which the first curve has to begin. */
+const early = 0.03
 
 /** The levels that resources and stores keep, by the end of their names. */
 const levelWords: Readonly<Record<string, string>> = { queue: 'queue length', busy: 'busy servers', level: 'stored' }
@@ -83,7 +85,8 @@ export function runOfHistory(model: Model, { end, intervals, statistics }: Histo
 
 /**
  * The statistics that change in a run, the most telling first: those that the study asks about, then the other metrics, then monitors.
- * Those with few values come last. A model whose first metric is a final state is about the way there, so that metric leads.
+ * Those that begin late or have few values come last.
+ * A model whose first metric is a final state is about the way there, so that metric leads.
  */
 export function tellingOf({ model, series }: Run, asked: readonly string[]): string[] {
   const state = Object.keys(model.metrics)
@@ -91,9 +94,11 @@ export function tellingOf({ model, series }: Run, asked: readonly string[]): str
     .filter((name) => model.metrics[name]!.doc.includes('at the end of the run'))
   const counts = Object.values(series).map((values) => observed(values).length)
   const isSparse = (name: string): number => Number(observed(series[name]!).length < dense * largest(counts))
+  const isLate = (name: string): number =>
+    Number(series[name]!.findIndex((value) => value !== null) > early * series[name]!.length)
   return [...new Set([...state, ...asked, ...Object.keys(series)])]
     .filter((name) => name in series && changes({ values: observed(series[name]!) }))
-    .toSorted((a, b) => isSparse(a) - isSparse(b))
+    .toSorted((a, b) => isSparse(a) - isSparse(b) || isLate(a) - isLate(b))
 }
 
 /** Where playing may stop in a run. @param metric that of the curve */
@@ -110,10 +115,11 @@ export function stopsIn({ series, step }: Run, metric: string, warmUp: number): 
 
 /**
  * The length of time that the view of servers and messages shows, s: about 20 events for each row, from 160 to 480 in
- * all. If that is a quarter of the run or more, the whole run.
+ * all, or less if the model says so. If that is a quarter of the run or more, the whole run.
  */
 export function spanOf({ end, intervals, done, events }: History, { rows }: Pick<Frame, 'rows'>): number {
   const count = rows.reduce((sum, group) => sum + group.rows.length, 0)
-  const span = (((end * done) / intervals) * Math.max(160, 20 * Math.min(24, count))) / events
+  const usual = (((end * done) / intervals) * Math.max(160, 20 * Math.min(24, count))) / events
+  const span = smallest([usual, ...rows.map((group) => group.span || Infinity)])
   return span < end / 4 ? Number(span.toPrecision(1)) : end
 }

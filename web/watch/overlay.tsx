@@ -1,6 +1,7 @@
 import { useRef } from 'preact/hooks'
+import type { LookupPath } from '../../models/systems/parts/spectator.ts'
 import { inFull } from '../words/amounts.ts'
-import { between, Canvas, line, type Paper, type Point } from './canvas.tsx'
+import { arrowHead, between, Canvas, line, type Paper, type Point } from './canvas.tsx'
 import {
   messageSize,
   type MessagesShown,
@@ -11,13 +12,14 @@ import {
 
 /** CSS pixels of the picture, and at its edges. */
 const side = 232
-const edge = 6
+const edge = 8
 /** Messages that are drawn at most: more would hide the nodes. */
 const mostLines = 30
 
 interface OverlayProps {
   readonly shown: NodesShown
   readonly messages: MessagesShown | undefined
+  readonly lookup: LookupPath | undefined
   readonly now: number
   /** Simulated seconds for which a message stays visible after it has arrived. */
   readonly underWay: number
@@ -34,6 +36,7 @@ export function Overlay(props: OverlayProps) {
   const hasSent = useRef(false)
   hasSent.current ||= (props.messages?.messages.length ?? 0) > 0
   const { nodes, states, step } = props.shown
+  const { lookup } = props
   const inState = states.map(() => 0)
   // `nodes` is a flat array with four numbers for each node: id, x, y and the index of its state.
   for (let i = 3; i < nodes.length; i += nodeSize) inState[nodes[i]!]!++
@@ -48,14 +51,48 @@ export function Overlay(props: OverlayProps) {
             {word}
           </span>
         ))}
-        {hasSent.current && <span data-is="latest">the latest messages</span>}
+        {lookup && (
+          <>
+            <strong>A recent lookup</strong>
+            <span data-is="latest">
+              {lookup.hops.length} {lookup.hops.length > 1 ? 'hops' : 'hop'} from ● towards the key □
+            </span>
+            <span data-is="sent">{lookup.table.name} of ●</span>
+          </>
+        )}
+        {hasSent.current && !lookup && <span data-is="latest">the latest messages</span>}
       </figcaption>
     </figure>
   )
 }
 
+function drawLookup({ pen, width, height, colours }: Paper, lookup: LookupPath, at: (place: Point) => Point): void {
+  const [origin, key] = [at(lookup.origin), at(lookup.key)]
+  const arc = (from: Point, to: Point, isHop: boolean): void => {
+    // Bent towards the centre, or a short hop would vanish in the ring.
+    const bend = between(between(from, to, 0.5), [width / 2, height / 2], 0.35)
+    pen.strokeStyle = isHop ? colours.ink : colours.accent
+    pen.lineWidth = isHop ? 1.75 : 0.75
+    pen.beginPath()
+    pen.moveTo(...from)
+    pen.quadraticCurveTo(...bend, ...to)
+    if (isHop) arrowHead(pen, bend, to)
+    pen.stroke()
+  }
+  for (const entry of lookup.table.entries) arc(origin, at(entry), false)
+  for (const [from, to] of lookup.hops) arc(at(from), at(to), true)
+  pen.strokeRect(key[0] - 6, key[1] - 6, 12, 12)
+  pen.beginPath()
+  pen.arc(...origin, 6, 0, 2 * Math.PI)
+  pen.fill()
+}
+
 /** @param inState how many nodes are in each state */
-function draw(paper: Paper, { shown, messages, now, underWay }: OverlayProps, inState: readonly number[]): void {
+function draw(
+  paper: Paper,
+  { shown, messages, lookup, now, underWay }: OverlayProps,
+  inState: readonly number[],
+): void {
   const { pen, width, height, colours } = paper
   const { shape, nodes, zones, links } = shown
   const size = Math.min(width, height) - 2 * edge
@@ -68,6 +105,9 @@ function draw(paper: Paper, { shown, messages, now, underWay }: OverlayProps, in
   const places = new Map<number, Point>()
   pen.strokeStyle = colours.edge
   pen.lineWidth = 0.5
+  pen.beginPath()
+  if (shape === 'ring') pen.arc(width / 2, height / 2, size / 2, 0, 2 * Math.PI)
+  pen.stroke()
   for (const [x0, x1, y0, y1] of recordsOf(zones, 4)) {
     const [x, y] = point(x0, y1)
     pen.strokeRect(x, y, (x1 - x0) * size, (y1 - y0) * size)
@@ -107,6 +147,7 @@ function draw(paper: Paper, { shown, messages, now, underWay }: OverlayProps, in
   pen.stroke()
   pen.globalAlpha = 1
   pen.strokeStyle = pen.fillStyle = colours.ink
+  if (lookup) return drawLookup(paper, lookup, (place) => point(...place))
   const sent = messages ? [...recordsOf(messages.messages, messageSize)].filter(([sentAt]) => sentAt <= now) : []
   for (const [sentAt, arrivesAt, from, to] of sent.slice(-mostLines)) {
     const [start, end] = [places.get(from), places.get(to)]

@@ -42,7 +42,11 @@ const stateOf = (what: string): 'working' | 'waiting' | 'blocked' =>
 /** The activity of servers or processes over time, one row each. */
 export function Timeline({ group: { name, rows, isPartial }, window, rowHeight, onPick }: TimelineProps) {
   const busy = rows.filter((row) => (row.at(-1)?.to ?? 0) > window.now).length
-  const states = new Set(rows.flatMap((row) => row.map(({ what }) => stateOf(what))))
+  const activities = [...new Set(rows.flatMap((row) => row.map(({ what }) => what)))]
+  const states = new Set(activities.map(stateOf))
+  // The model's own words, where they say more than the state.
+  const wordsOf = (state: string): string =>
+    activities.filter((what) => stateOf(what) === state && /^(computes|waits|blocks)\D*$/.test(what)).join(', ')
   const pick = (x: number, y: number, width: number): void => {
     const time = window.from + (x / width) * (window.to - window.from)
     const span = rows[Math.floor(y / rowHeight)]?.find(({ from, to }) => from <= time && time < to)
@@ -61,7 +65,7 @@ export function Timeline({ group: { name, rows, isPartial }, window, rowHeight, 
           .toReversed()
           .map((state) => (
             <span key={state} data-is={state}>
-              {state === 'working' ? 'busy' : state}
+              {wordsOf(state) || (state === 'working' ? 'busy' : state)}
             </span>
           ))}
       </figcaption>
@@ -91,7 +95,7 @@ function drawRow(paper: Paper, row: readonly Span[], top: number, rowHeight: num
     const length = Math.max(1, right - left - 1)
     pen.fillStyle = { working: colours.accent, waiting: colours.warn, blocked: colours.stage }[state]
     // Waiting is thinner than work, so that colour is not the only sign.
-    const inset = state === 'waiting' && rowHeight < readable ? height / 4 : 0
+    const inset = state === 'waiting' && rowHeight < readable ? height * 0.375 : 0
     pen.fillRect(left, top + inset, length, height - 2 * inset)
     if (state === 'blocked') pen.strokeRect(left + 0.5, top + 0.5, length - 1, height - 1)
     // A job that is no process has no name.

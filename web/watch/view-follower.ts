@@ -10,6 +10,8 @@ import { hasView } from './view.tsx'
  */
 const flowing = 30
 const stepping = 1000
+/** The same for a lookup or a sequence diagram, which has to be read. */
+const reading = 2000
 /** Seconds of the wall clock that a job needs on its way through the view to be followed by eye. */
 const legible = 2
 /** Seconds of the wall clock by which the play head may be ahead of the view. */
@@ -76,8 +78,10 @@ export class ViewFollower {
     const window = windowAt(clock.time, span)
     const isSameSpan = Math.abs(sight.window.to - sight.window.from - span) <= 1e-6 * span
     if (window.now === sight.window.now && isSameSpan && !sight.isBehind) return
-    const flows = !isStill && (sight.frame.nodes !== undefined || span >= legible * clock.speed)
-    if (clock.isRunning && performance.now() - this.shownAt < (flows ? flowing : stepping)) return
+    const { nodes, matrix, lookup, sequence } = sight.frame
+    const flows = !isStill && (nodes || matrix || sight.window.now < span || span >= legible * clock.speed)
+    const pause = lookup || (sequence && sight.window.now >= span) ? reading : flows ? flowing : stepping
+    if (clock.isRunning && performance.now() - this.shownAt < pause) return
     const isUnchanged = isSameSpan && sight.window.now <= window.now && window.now < sight.frame.next
     if (isUnchanged && !sight.isBehind) this.show({ frame: sight.frame, window, isBehind: false })
     else this.ask(window)
@@ -88,7 +92,7 @@ export class ViewFollower {
     this.asked = window
     const from = this.sight?.frame.nodes ? window.now - fading * clock.speed : window.from
     // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a worker has none
-    worker.postMessage({ ...run, goal: { time: window.now }, isPlaying: false, from } satisfies Order)
+    worker.postMessage({ ...run, goal: { time: window.now }, isPlaying: false, from, compares: true } satisfies Order)
   }
 
   private take(frame: Frame): void {

@@ -7,18 +7,20 @@ import {
 } from '../../experiments/explorer/protocol.ts'
 import { quantity } from '../words/amounts.ts'
 import { partLabel } from '../words.ts'
+import { Matrix } from './matrix.tsx'
 import { Overlay } from './overlay.tsx'
+import { Sequence } from './sequence.tsx'
 import { across, Timeline, type TimeWindow } from './timeline.tsx'
-import { between, Canvas, line, type Paper, type Point } from './canvas.tsx'
+import { between, Canvas, cross, line, type Paper, type Point } from './canvas.tsx'
 import './view.css'
 
 /** CSS pixels for the rows of all timelines on a stage, and the groups of rows that it has room for. */
-const room = 132
+const room = 168
 const mostGroups = 3
 
 /** Whether a frame, the snapshot of a run that a worker sends, has something to draw. */
-export const hasView = ({ nodes, messages, rows }: Frame): boolean =>
-  nodes !== undefined || (messages?.lanes.length ?? 0) > 0 || rows.length > 0
+export const hasView = ({ nodes, matrix, sequence, messages, rows }: Frame): boolean =>
+  (nodes ?? matrix ?? sequence) !== undefined || (messages?.lanes.length ?? 0) > 0 || rows.length > 0
 
 interface ViewProps {
   readonly frame: Frame
@@ -32,11 +34,13 @@ interface ViewProps {
 
 /** What a model is made of at a moment: its nodes, or its messages and servers over the time before. */
 export function View({ frame, window, underWay, isCompact = false, onPick }: ViewProps) {
-  const { nodes, messages, rows } = frame
-  if (nodes !== undefined)
+  const { nodes, lookup, matrix, sequence, messages, rows } = frame
+  if (nodes || matrix || (sequence && isCompact))
     return (
       <div class="model-view">
-        <Overlay shown={nodes} messages={messages} now={window.now} underWay={underWay} />
+        {nodes && <Overlay shown={nodes} now={window.now} {...{ messages, lookup, underWay }} />}
+        {matrix && <Matrix {...matrix} />}
+        {sequence && <Sequence {...sequence} />}
       </div>
     )
   const lanes = messages?.lanes.length ?? 0
@@ -47,11 +51,12 @@ export function View({ frame, window, underWay, isCompact = false, onPick }: Vie
   const span = window.to - window.from
   return (
     <div class="model-view">
+      {sequence && <Sequence {...sequence} />}
       {lanes > 0 && (
         <Messages shown={messages!} window={window} height={lanes > 4 ? 180 : groups.length > 0 ? 96 : 140} />
       )}
       {groups.map((group) => (
-        <Timeline key={group.name} {...{ group, window, rowHeight, onPick }} />
+        <Timeline key={group.name} {...{ group, window, onPick }} rowHeight={group.rows.length > 1 ? rowHeight : 20} />
       ))}
       {frame.isCrowded && <p>Slow down to see individual servers and processes.</p>}
       <p class="seen">
@@ -126,8 +131,7 @@ function drawMessages(paper: Paper, shown: MessagesShown, window: TimeWindow, y:
     const share = arrivesAt === sentAt ? 1 : Math.min(most, (window.now - sentAt) / (arrivesAt - sentAt))
     if (what === arrives || what === isLost) line(path, start, between(start, end, share))
     if (what === arrives) continue
-    const [cx, cy] = what === isLost ? between(start, end, most) : start
-    for (const arm of [-4, 4]) line(path, [cx - 4, cy + arm], [cx + 4, cy - arm])
+    cross(path, what === isLost ? between(start, end, most) : start)
   }
   pen.strokeStyle = colours.accent
   pen.stroke(come)

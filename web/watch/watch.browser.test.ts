@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
 import { linkTo } from '../../experiments/study/study-link.ts'
-import { commandIn, it, withMotion } from '../in-chromium.ts'
+import { barriers, commandIn, it, withMotion } from '../in-chromium.ts'
 
 const queue = { title: 'A queue', model: 'queueing/mmc', run: { warmUp: '20s', horizon: '200s', replications: 2 } }
 
@@ -26,6 +26,16 @@ it('plays a model by itself, and dims it and starts over when the setting change
   await page.getByRole('button', { name: 'Pause' }).waitFor()
   expect(await time()).toBeLessThan(150)
   expect(await page.evaluate('window.dimmed')).toBe(true)
+})
+
+it.for([
+  ['servers/organisation', /^Concurrent .pool. server/],
+  ['rpc/retries', /lost, time-out, request/],
+  ['p2p/bittorrent', /piece: \d{4} held/],
+] as const)('shows the mechanism of %s before any click', async ([study, name], { page, address }) => {
+  await page.goto(`${address}#${study}`)
+  await page.getByRole('img', { name }).waitFor()
+  expect(await barriers(page)).toEqual([])
 })
 
 it('has no stage for a model in which nothing changes', async ({ page, address }) => {

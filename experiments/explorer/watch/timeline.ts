@@ -6,6 +6,7 @@ import type { Rows, Span } from '../protocol.ts'
 /** Most spans kept in a row, and most rows in a group. */
 const remembered = 300
 const mostRows = 24
+const mostWorkers = 32
 
 /** The timeline of one server, thread or process: its activities as consecutive spans. */
 class Row {
@@ -100,9 +101,9 @@ export class Timeline {
     this.sim = sim
   }
 
-  /** Adds a row for each of some workers that the model shows, up to `mostRows`. */
+  /** Adds a row for each of some workers that the model shows, up to `mostWorkers`. */
   follow(who: Workers): void {
-    const rows = Array.from({ length: Math.min(mostRows, who.count) }, () => new Row())
+    const rows = Array.from({ length: Math.min(mostWorkers, who.count) }, () => new Row())
     this.workers.push({ who, rows })
   }
 
@@ -131,7 +132,12 @@ export class Timeline {
   shown(from: number): Rows[] {
     const legible = this.servers.filter((one) => !one.isCrowded())
     const groups = [
-      ...this.workers.map(({ who, rows }) => ({ name: who.name, rows, isPartial: who.count > mostRows })),
+      ...this.workers.map(({ who: { name, span, count }, rows }) => ({
+        name,
+        span,
+        rows,
+        isPartial: count > mostWorkers,
+      })),
       // Copies, such as web.1 and web.2 or branch 1 and branch 2, stand together.
       ...[...groupBy(legible, ({ name }) => name.replace(/[. ]\d+$/, ''))].map(([name, all]) => ({
         name,

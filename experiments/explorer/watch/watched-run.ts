@@ -20,9 +20,9 @@ import {
 import type { RunSpec } from '../../study/design/plan.ts'
 import { takeFiles } from '../../../models/contract/data/input-texts.ts'
 import type { Model } from '../../../models/definition.ts'
-import { type Nodes, showTo } from '../../../models/systems/parts/spectator.ts'
+import { type Nodes, showTo, type StateMatrix } from '../../../models/systems/parts/spectator.ts'
 import { type RunResult, simulateInStretches } from '../../../models/simulate.ts'
-import type { Condition, Frame, Goal, Monitored, NodesShown, Order, ProcessShown } from '../protocol.ts'
+import type { Condition, Frame, Goal, MatrixShown, Monitored, NodesShown, Order, ProcessShown } from '../protocol.ts'
 import { Messages } from './messages.ts'
 import { Timeline } from './timeline.ts'
 
@@ -34,6 +34,10 @@ const mostVisibleEvents = 20_000
 
 /** One run that goes on as far as it is asked to, and tells what there is to see. */
 export class WatchedRun {
+  /** The run that the model asks to be compared with. */
+  compared: RunSpec | undefined
+  private matrix: StateMatrix | undefined
+  private reported: Pick<Frame, 'lookup' | 'sequence'> = {}
   private readonly stretches: Generator<void, RunResult, void>
   private readonly horizon: number
   private readonly percentiles: RunSpec['percentiles']
@@ -66,6 +70,10 @@ export class WatchedRun {
           nodes: (nodes) => (this.messages.nodes = nodes),
           message: (from, to, sentAt, arrivesAt) => this.messages.note(from, to, sentAt, arrivesAt),
           workers: (workers) => this.timeline.follow(workers),
+          compareWith: (changes) => (this.compared = { ...run, parameters: { ...run.parameters, ...changes } }),
+          lookup: (lookup) => (this.reported = { ...this.reported, lookup }),
+          sequence: (sequence) => (this.reported = { ...this.reported, sequence }),
+          matrix: (matrix) => (this.matrix = matrix),
         })
       },
       trace: { event: (event) => this.see(event) },
@@ -165,10 +173,25 @@ export class WatchedRun {
       isCrowded: !this.isDetailed && timeline.isWanted,
       ...(this.isDetailed && timeline && { processRows: timeline.processesShown(from) }),
       processes: this.isDetailed && problem === undefined ? processesShown(sim, process) : [],
-      ...(messages?.isEmpty === false && { messages: messages.shown(from) }),
+      ...this.reported,
+      ...(this.matrix && { matrix: matrixShown(this.matrix) }),
+      ...(messages?.isEmpty === false &&
+        !this.reported.sequence &&
+        !this.reported.lookup && { messages: messages.shown(from) }),
       ...(messages?.nodes && { nodes: nodesShown(messages.nodes) }),
     }
   }
+}
+
+/** Evenly spaced numbers below `count`, at most `most` of them. */
+const spaced = (count: number, most: number): number[] =>
+  Array.from({ length: Math.min(count, most) }, (_, i) => Math.floor(i * Math.max(1, count / most)))
+
+function matrixShown(matrix: StateMatrix): MatrixShown {
+  const [height, width] = matrix.size()
+  const [rows, columns] = [spaced(height, 66), spaced(width, 128)]
+  const cells = rows.map((row) => columns.map((column) => matrix.state(row, column)))
+  return { names: matrix.names, states: matrix.states, cells, isPartial: rows.length * columns.length < height * width }
 }
 
 /** Most nodes that are drawn; of a larger overlay, every n-th is. */

@@ -11,6 +11,7 @@ vary:
   nodes: [16, 64, 256, 1024, 4096, 16384]
   routing: [fingers, fingers-and-successors]
   style: [iterative, recursive]
+opening: { nodes: 64 }
 run:
   horizon: Infinity
   replications: 6

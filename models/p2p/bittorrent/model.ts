@@ -1,4 +1,5 @@
 import { defineModel, type Metrics } from '../../definition.ts'
+import { spectatorOf } from '../../systems/parts/spectator.ts'
 import { openLedger } from './ledger.ts'
 import { dependsOn, parameters, rulesOf } from './parameters.ts'
 import { Role, Speed } from './peers.ts'
@@ -94,6 +95,12 @@ export default defineModel({
     for (let i = 0; i < p.initialSeeds; i++)
       swarm.join(Role.origin, Speed.typical, { up: p.seedUpload, down: p.seedUpload })
     population.start()
+    spectatorOf(sim)?.matrix?.({
+      names: ['peer', 'piece'],
+      states: ['held', 'begun', 'missing'],
+      size: () => [swarm.peers.next, swarm.pieces.count],
+      state: (peer, piece) => (swarm.peers.present[peer] === 1 ? swarm.pieces.state(peer, piece) : -1),
+    })
     return () => {
       swarm.settle()
       const crowdRate = p.initialSeeds * p.seedUpload

@@ -43,7 +43,8 @@ export class Peers {
   roundEvent = new Float64Array(64)
   departureEvent = new Float64Array(64)
   private readonly free: number[] = []
-  private next = 0
+  /** The lowest id that was never used. */
+  next = 0
   private readonly followers: ((capacity: number) => void)[] = []
 
   /** Calls `resize` now and whenever the number of rows grows. */

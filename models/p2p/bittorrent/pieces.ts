@@ -62,6 +62,12 @@ export class Pieces {
     this.inFlight[peer] = 0
   }
 
+  /** For observers. 0: the peer holds the piece; 1: it has requested or received some of it; 2: neither. */
+  state(peer: number, piece: number): number {
+    const isIn = (bits: Uint32Array): boolean => (bits[peer * this.words + (piece >>> 5)]! & (1 << (piece & 31))) !== 0
+    return isIn(this.have) ? 0 : isIn(this.taken) || isIn(this.begun) ? 1 : 2
+  }
+
   isComplete(peer: number): boolean {
     return this.held[peer] === this.count
   }

@@ -39,7 +39,7 @@ class Due {
   }
 }
 
-class ChordLookup extends LookupUnderWay {
+export class ChordLookup extends LookupUnderWay {
   /** Whether it is in the list of `Due`, so that it is added only once. */
   isDue = false
   private readonly due: Due

@@ -6,12 +6,14 @@ import { observe, runningMetrics } from '../../shared/overlay/metrics.ts'
 import { runProtocol } from '../../shared/overlay/runs.ts'
 import { showRingAtRest } from '../../shared/overlay/view.ts'
 import { type Latency, pairLatency } from '../../shared/overlay/underlay.ts'
+import { spectatorOf } from '../../systems/parts/spectator.ts'
 import { AggressiveRunning } from './aggressive.ts'
 import { atRest, isLost, populate, storeKeys } from './population.ts'
 import { ChordLookups } from './lookup.ts'
 import { dependsOn, parameters } from './parameters.ts'
 import { churnAtRate, Running } from './running.ts'
 import { randomId, randomIds, Ring } from './ring.ts'
+import { ShownLookups } from './shown-lookups.ts'
 import * as theory from './theory.ts'
 
 export default defineModel({
@@ -102,7 +104,7 @@ export default defineModel({
         : population.routed
     const running = moving ? new (p.join === 'lazy' ? Running : AggressiveRunning)(sim, start, p.nodes, p) : undefined
     if (!moving) showRingAtRest(sim, population.routed.ids, population.dead)
-    const lookups = new ChordLookups(
+    const lookups = new (spectatorOf(sim)?.lookup ? ShownLookups : ChordLookups)(
       sim,
       running ?? atRest(population, p.successors),
       moving ? between : (from, to) => between(population.routedHostOf(from), population.routedHostOf(to)),

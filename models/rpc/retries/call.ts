@@ -27,6 +27,8 @@ export class Call {
 
   /** Requests sent by the client, retries included. */
   requests = 0
+  /** When it sent the latest, s. */
+  sentAt = 0
   /** Replies sent by the server. */
   replies = 0
   /** Acknowledgements of a reply, sent by the client. */

@@ -62,6 +62,7 @@ export function makeClient(sim: Simulation, p: Settings, to: ClientConnections) 
     if (pass === undefined) return finish(call)
     call.pass = pass
     call.requests++
+    call.sentAt = sim.now
     const until = Math.min(sim.deadline(call.timeout), call.deadlineAt)
     call.timer = sim.timeOutAt(until, () => timedOut(call))
     to.sendRequest(call, to.server.receiveRequest)
@@ -82,6 +83,7 @@ export function makeClient(sim: Simulation, p: Settings, to: ClientConnections) 
   }
 
   function timedOut(call: Call): void {
+    to.ledger.diagram?.step(call, 'time-out', call.sentAt, true)
     breaker.learn(call.pass, false)
     const last = call.requests >= attempts || sim.now >= call.expiresAt
     if (last || !budget.spend()) return finish(call)
@@ -127,15 +129,20 @@ export function makeChannel(
   sim: Simulation,
   link: Link,
   ledger: Ledger,
-  { kind, size, loss }: { kind: string; size: number; loss: number },
+  { kind, size, loss }: { kind: 'request' | 'reply' | 'ack'; size: number; loss: number },
 ): Channel {
   const losses = sim.stream(`${kind}.loss`)
   return (call, onArrival) => {
     call.pending++
-    const gone = (): void => ledger.release(call)
+    const sentAt = ledger.diagram ? sim.now : 0
+    const gone = (): void => {
+      ledger.diagram?.step(call, kind, sentAt, true)
+      ledger.release(call)
+    }
     // A lost packet has used the link like any other, so it is lost on arrival and not here.
     const lost = losses.bernoulli(loss)
     const arrived = (): void => {
+      ledger.diagram?.step(call, kind, sentAt)
       onArrival(call)
       ledger.release(call)
     }

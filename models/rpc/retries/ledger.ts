@@ -1,5 +1,6 @@
 import type { Simulation } from '../../../engine/index.ts'
 import type { Call } from './call.ts'
+import { makeDiagram } from './diagram.ts'
 import type { Settings } from './parameters.ts'
 
 /** What is recorded for each call: the metrics that are means over calls. */
@@ -34,6 +35,7 @@ export function openLedger(sim: Simulation, p: Settings) {
     goodput: sim.counter('successes'),
   }
   const successesInSlice = makeSlice(sim, p)
+  const diagram = makeDiagram(sim, p)
   let booked = 0
 
   /** The client has the reply or has given up. */
@@ -51,6 +53,7 @@ export function openLedger(sim: Simulation, p: Settings) {
     call.pending--
     if (call.pending > 0) return
     for (const { of, tally } of accounts) tally.record(of(call))
+    diagram?.close(call)
     if (++booked === p.calls) sim.stop()
   }
 
@@ -60,7 +63,7 @@ export function openLedger(sim: Simulation, p: Settings) {
     return { calls: accounts[0]!.tally.count, ...Object.fromEntries(entries) }
   }
 
-  return { seen, successesInSlice, over, release, means }
+  return { diagram, seen, successesInSlice, over, release, means }
 }
 
 export type Ledger = ReturnType<typeof openLedger>

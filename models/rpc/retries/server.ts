@@ -90,6 +90,7 @@ export function makeServer(sim: Simulation, p: Settings, { ledger, table, send, 
 
   function executed(call: Call): void {
     call.executions++
+    ledger.diagram?.step(call, 'runs', sim.now - work(call))
     if (call.over) call.wasted++
     server.increments.increment(increment)
     table?.complete(call)

@@ -2,6 +2,7 @@ import { arrivals, ProcessorSharing } from '../../../engine/index.ts'
 import { defineModel } from '../../definition.ts'
 import { jainIndex } from '../../shared/formulas/fairness.ts'
 import { closedForms } from '../../shared/formulas/closed-forms.ts'
+import { showConnections } from './lanes.ts'
 import { dependsOn, parameters, withoutLimits } from './parameters.ts'
 import { makeServer, type Request } from './server.ts'
 import { slow, steadyState } from './theory.ts'
@@ -43,6 +44,7 @@ export default defineModel({
   build(sim, p) {
     const cores = new ProcessorSharing(sim, { name: 'cores', cores: p.cores })
     const server = makeServer(sim, withoutLimits(p), cores)
+    const open = showConnections(sim, p)
     const port = sim.stream('port')
     const cpu = sim.stream('cpu')
     const blocking = sim.stream('blocking')
@@ -61,20 +63,22 @@ export default defineModel({
       const since = sim.now
       const first = request()
       let left = requests
+      const report = open?.()
       const begin = (close: () => void, creation: number): void => {
         const answered = (): void => {
           answers[client]!++
+          report?.(left > 1 ? '' : 'closed')
           if (--left > 0) {
             const next = request()
-            sim.schedule(p.think.sample(thinking), () => server.answer(next, sim.now, answered))
+            sim.schedule(p.think.sample(thinking), () => server.answer(next, sim.now, answered, report))
           } else {
             over()
             close()
           }
         }
-        server.answer({ ...first, cpu: creation + first.cpu }, since, answered)
+        server.answer({ ...first, cpu: creation + first.cpu }, since, answered, report)
       }
-      server.connect(port.integer(0, p.ports - 1), p.spawn.sample(spawn), begin, over)
+      server.connect(port.integer(0, p.ports - 1), p.spawn.sample(spawn), begin, over, report)
     }
     const think = (client: number): void => {
       const over = (): void => think(client)

@@ -6,6 +6,7 @@ import {
   type Simulation,
   type TimeWeighted,
 } from '../../../engine/index.ts'
+import type { Report } from './lanes.ts'
 import type { Organisation } from './parameters.ts'
 
 /** The demands of a request, s. */
@@ -49,7 +50,7 @@ export function makeServer(sim: Simulation, options: Organisation, cores: Proces
    * @param begin receives a function that closes it, and the CPU time needed before the first request, s
    * @param onEnd called when the last attempt is refused
    */
-  function connect(port: number, spawn: number, begin: Accepted, onEnd: () => void): void {
+  function connect(port: number, spawn: number, begin: Accepted, onEnd: () => void, report?: Report): void {
     const since = sim.now
     const attempt = (tries: number): void => {
       const onRefused = (): void => {
@@ -58,6 +59,7 @@ export function makeServer(sim: Simulation, options: Organisation, cores: Proces
         if (tries < synRetries) sim.schedule(synTimeout * math.pow(2, tries), () => attempt(tries + 1))
         else {
           refused.increment()
+          report?.('closed')
           onEnd()
         }
       }
@@ -94,7 +96,7 @@ export function makeServer(sim: Simulation, options: Organisation, cores: Proces
   }
 
   /** Serves an accepted request. @param since its arrival time, s */
-  function answer({ cpu, blocking }: Request, since: number, answered: () => void): void {
+  function answer({ cpu, blocking }: Request, since: number, answered: () => void, report?: Report): void {
     const finish = (): void => {
       seen.throughput.increment()
       seen.meanResponse.record(sim.now - since)
@@ -104,6 +106,7 @@ export function makeServer(sim: Simulation, options: Organisation, cores: Proces
     }
     /** @param free releases the blocked thread, if other requests share it */
     const block = (free?: () => void): void => {
+      report?.('blocks')
       seen.blockedThreads.add(1)
       sim.schedule(blocking, () => {
         seen.blockedThreads.add(-1)
@@ -112,19 +115,22 @@ export function makeServer(sim: Simulation, options: Organisation, cores: Proces
       })
     }
     seen.concurrency.add(1)
+    report?.(loop === undefined ? 'computes' : 'waits')
     if (loop === undefined) cores.run(cpu, blocking > 0 ? block : finish)
     else
-      loop((free) =>
+      loop((free) => {
+        report?.('computes')
         cores.run(cpu, () => {
           // Without helpers the loop stalls while it blocks.
           if (blocking > 0 && helpers === undefined) block(free)
           else {
             free()
+            report?.('waits')
             if (blocking > 0) helpers!(block)
             else finish()
           }
-        }),
-      )
+        })
+      })
   }
 
   /**

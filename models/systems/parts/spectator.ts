@@ -1,5 +1,6 @@
 import type { Simulation } from '../../../engine/index.ts'
 import type { PartFault } from '../../contract/faults/part-faults.ts'
+import type { PlainValue } from '../../contract/parameters/parameter.ts'
 import type { Copies } from '../calls/copies.ts'
 import type { PartInstance } from './part.ts'
 
@@ -15,6 +16,14 @@ export interface ModelObserver {
   readonly message?: (from: number, to: number, sentAt: number, arrivesAt: number) => void
   /** Receives threads, cores or other workers that do one thing at a time. */
   readonly workers?: (workers: Workers) => void
+  /** Asks for a second run with these parameters changed and the same seed. The first workers of both are drawn. */
+  readonly compareWith?: (changes: Readonly<Record<string, PlainValue>>) => void
+  /** Called for a finished lookup. The latest is drawn on the nodes, in place of their messages. */
+  readonly lookup?: (lookup: LookupPath) => void
+  /** Called for a finished exchange. The latest is drawn, in place of the messages on links. */
+  readonly sequence?: (sequence: SequenceDiagram) => void
+  /** Receives a table of states. */
+  readonly matrix?: (matrix: StateMatrix) => void
 }
 
 /** Nodes by number, and their positions. */
@@ -42,6 +51,42 @@ export interface Workers {
   readonly count: number
   /** What one of them does now, from 0: `computes`; empty where it has nothing to do. */
   doing(worker: number): string
+  /** The longest stretch of time in which single activities can be told apart, s, > 0. */
+  readonly span?: number
+}
+
+type NodePlace = ReturnType<Nodes['place']>
+
+/** The way of one lookup. It holds places, as `Nodes.place` gives them, since its nodes may have left. */
+export interface LookupPath {
+  readonly origin: NodePlace
+  readonly key: NodePlace
+  readonly hops: readonly (readonly [from: NodePlace, to: NodePlace])[]
+  /** The nodes in the routing table of the origin, and what they are called: `fingers`. */
+  readonly table: { readonly name: string; readonly entries: readonly NodePlace[] }
+}
+
+/** One exchange of messages, such as a call with its retries. */
+export interface SequenceDiagram {
+  readonly name: string
+  /** How it has ended, in a few words. */
+  readonly outcome: string
+  /** The names of those who take part. */
+  readonly lanes: readonly string[]
+  /** Messages between lanes, by their index; from a lane to itself, an activity. Times are in s. */
+  readonly steps: readonly { label: string; from: number; to: number; start: number; end: number; failed?: boolean }[]
+}
+
+/** A table in which each cell has a state, such as the pieces of a file by peer. */
+export interface StateMatrix {
+  /** What a row and a column are: `peer`, `piece`. */
+  readonly names: readonly [row: string, column: string]
+  /** Up to three states, each in a word or two. The third is drawn faintly. */
+  readonly states: readonly string[]
+  /** Its present size. */
+  size(): readonly [rows: number, columns: number]
+  /** The index of the state that a cell is in; -1 leaves it blank. */
+  state(row: number, column: number): number
 }
 
 const spectators = new WeakMap<Simulation, ModelObserver>()

@@ -85,7 +85,8 @@ export class Pool {
     this.seen.liveThreads.set(this.idle.length)
     const doing = (thread: number): string =>
       this.requests[thread] === undefined ? '' : (this.cores.doing(thread) ?? 'blocks')
-    spectatorOf(sim)?.workers?.({ name: 'threads', count: threads, doing })
+    const span = 10 * (options.cpu.mean + options.blocking.mean)
+    spectatorOf(sim)?.workers?.({ name: 'threads', count: threads, doing, span })
   }
 
   /** A request arrives and is served, queued or rejected. Its demands are drawn now, so that all pools see the same. */
