@@ -33,6 +33,8 @@ interface FieldsProps {
 export function Fields({ parameters, fix, first, labelOf, levels = {}, boundary, onChange }: FieldsProps) {
   const shown = [...new Set(first)].filter((name) => Object.hasOwn(parameters, name))
   const rest = Object.keys(parameters).filter((name) => !shown.includes(name))
+  // Thirty services have a thousand fields, which would be rendered unseen at each report of a run.
+  const [hasRest, setHasRest] = useState(rest.length < 100)
   const field = (name: string) => (
     <Field
       key={name}
@@ -50,11 +52,11 @@ export function Fields({ parameters, fix, first, labelOf, levels = {}, boundary,
     <form class="fields" onSubmit={(event) => event.preventDefault()}>
       {shown.map(field)}
       {rest.length > 0 && (
-        <details>
+        <details onToggle={({ currentTarget }) => setHasRest(currentTarget.open)}>
           <summary>
             {rest.length} more setting{rest.length > 1 && 's'}
           </summary>
-          <div>{rest.map(field)}</div>
+          <div>{hasRest && rest.map(field)}</div>
         </details>
       )}
     </form>

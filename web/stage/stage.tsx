@@ -200,11 +200,16 @@ function withHorizon<S extends Setting>(setting: S, horizon: number | undefined)
   return { ...setting, study, key: `${setting.key} until ${horizon}` }
 }
 
+function useFitting(setting: Setting | undefined): number | undefined {
+  const [series] = useRuns(setting, 1).series
+  return useMemo(() => fitting(setting, series), [setting?.key, series])
+}
+
 function useHorizon(setting: Setting | undefined): number | undefined {
-  const first = fitting(setting, useRuns(setting, 1).series[0])
+  const first = useFitting(setting)
   // The intervals of a day are too long to tell when a run of a minute has ended.
   const once = setting && withHorizon(setting, first)
-  return fitting(once, useRuns(once, 1).series[0]) ?? first
+  return useFitting(once) ?? first
 }
 
 /** A setting and its baseline with a horizon that fits their runs, where these end long before their own: a batch of agents does. */

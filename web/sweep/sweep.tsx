@@ -96,10 +96,8 @@ export function Sweep({ setting, given, name, asked: linked, onAsk }: SweepProps
     ask(next)
     if (state === 'stopped' || state === 'failed') sweeping.restart()
   }
-  const first = (): OwnSweep =>
-    typeof asked.sweep === 'object' && problem === undefined
-      ? asked.sweep
-      : firstSweep(setting, published, shown?.chart)
+  const suggestion = useMemo(() => firstSweep(setting, published, shown?.chart), [setting, published, shown?.chart])
+  const first = (): OwnSweep => (typeof asked.sweep === 'object' && problem === undefined ? asked.sweep : suggestion)
   const isLogOf = (metric: string): boolean => shown?.chart.y === metric && hasLogY(shown.chart)
   // Where there is no chart to begin with, the fields are always open.
   const isBare = isKnown && !published && !hasCharts
