@@ -26,6 +26,7 @@ import { useCompared } from '../findings/use-compared.ts'
 import { useSetting } from '../setting/use-setting.ts'
 import { Sweep } from '../sweep/sweep.tsx'
 import { OpenWatch } from '../watch/open-watch.tsx'
+import { AllClients, pacesOf } from '../limit/all-clients.tsx'
 import { Field } from '../fields/field.tsx'
 import { save } from '../save.ts'
 import { type Selection, withCopies, withoutPartAndUses } from './edit-parts.ts'
@@ -81,7 +82,9 @@ export function Draw({ given, view, isDamaged }: DrawProps) {
     requestAnimationFrame(() => page.current?.querySelector<HTMLElement>('[data-part] [aria-pressed=true]')?.focus())
   }
   const set = (name: string, value: PlainValue): void => edit((now) => withParameter(now, read, name, value), name)
-  const load = loadOf(read)
+  const setAll = (names: string[], value: PlainValue): void =>
+    edit((now) => names.reduce((all, name) => withParameter(all, read, name, value), now), 'pace')
+  const load = setting && pacesOf(setting).length > 0 ? undefined : loadOf(read)
   const metrics = setting ? mainMetrics(setting.content, setting.study.model) : []
   const stale = { class: isSound ? undefined : 'old', inert: !isSound }
   // With a key, the text keeps its focus when the rest of the page comes or goes.
@@ -114,6 +117,7 @@ export function Draw({ given, view, isDamaged }: DrawProps) {
         />
         <fieldset class="controls" disabled={!isRead} aria-label="Settings">
           <div>
+            {setting && <AllClients setting={setting} onChange={setAll} />}
             {load && <LoadField key={load} {...{ read, load }} found={search.found} onChange={set} />}
             <div {...stale}>{setting && <WhereItBreaks {...{ setting, search }} />}</div>
           </div>

@@ -24,6 +24,7 @@ import { ModelStage } from '../watch/model-stage.tsx'
 import { OpenWatch } from '../watch/open-watch.tsx'
 import { parameterLabel } from '../words.ts'
 import { baselineOf, differing, type Setting, undoing, withChange, withChanges } from '../setting/setting.ts'
+import { AllClients } from '../limit/all-clients.tsx'
 import { Fields } from '../fields/field.tsx'
 import { Findings } from '../findings/findings.tsx'
 import { Glance } from '../findings/glance.tsx'
@@ -105,8 +106,10 @@ export function Subject({ given, hash }: SubjectProps) {
   const { lesson } = given
   const isSystem = description.parts !== undefined
   const metrics = mainMetrics(given, model)
-  const set = (parameter: string, value: PlainValue): void =>
-    change({ set: withChange(model, { ...setting.derived, ...opened.fix }, view.set, parameter, value) })
+  const set = (names: string | string[], value: PlainValue): void => {
+    const fix = { ...setting.derived, ...opened.fix }
+    change({ set: [names].flat().reduce((all, one) => withChange(model, fix, all, one, value), view.set) })
+  }
   const side = (
     <div class="controls">
       {lesson ? (
@@ -129,6 +132,7 @@ export function Subject({ given, hash }: SubjectProps) {
             Reset
           </button>
         </header>
+        {!lesson && <AllClients setting={setting} onChange={set} />}
         <Fields
           parameters={model.parameters}
           fix={{ ...setting.derived, ...opened.fix, ...view.set }}
