@@ -34,7 +34,13 @@ async function recordRun({ study, spec }: RecordingTask): Promise<RecordingReply
     import('../../experiments/explorer/recording/record.ts'),
   ])
   // oxlint-disable-next-line unicorn/require-post-message-target-origin -- as below
-  return { recording: record(model, spec, (recording) => postMessage({ recording, isLast: false })), isLast: true }
+  const report = (recording: RecordingReply['recording']): void => postMessage({ recording, isLast: false })
+  const recording = record(model, spec, report)
+  const services = Object.values(model.system!.parts).filter(({ part }) => part === 'service')
+  if (recording.isPartial || services.length < 2) return { recording, isLast: true }
+  report({ ...recording, isPartial: true })
+  const { withCriticalPath } = await import('../../experiments/explorer/recording/critical-path.ts')
+  return { recording: withCriticalPath(recording, model, spec), isLast: true }
 }
 
 addEventListener('message', ({ data }: MessageEvent<Task | RecordingTask>) => {

@@ -13,6 +13,8 @@ export interface Box extends DrawnPart {
   readonly servers: number
   /** Whether an autoscaler changes the number of its copies. */
   readonly isScaled: boolean
+  /** Whether it repeats calls that fail. */
+  readonly retries: boolean
   /** The part as it was given, before its copies and calls were adjusted. */
   readonly drawn: DrawnPart
 }
@@ -73,6 +75,7 @@ export function boxesOf(setting: Setting | undefined, parts: readonly DrawnPart[
       words: settingInWords(kind, own),
       servers: serversOf(kind, own),
       isScaled: scalerOf(name) !== undefined,
+      retries: Number(own?.(kind === 'retry' ? 'attempts' : 'client.attempts') ?? 1) !== 1,
       drawn,
     }
   })

@@ -3,7 +3,7 @@
  * `boxes.ts` reads the parts from the setting. `use-recording.ts` records one replication in a worker, and `loads.ts`
  * reads that recording at a time. `layout.ts` places the parts from left to right (`grid.ts`) or, on a narrow screen,
  * from top to bottom (`column.ts`). The browser sizes them, and the wires are then routed between the measured boxes.
- * `part.tsx` and `wires.tsx` draw.
+ * `part.tsx` and `wires.tsx` draw. Several services, or many parts, are drawn by `map.tsx` instead.
  * The moving dots (`dots.tsx`) show rates by their density. They are not single requests.
  * @module
  */
@@ -13,6 +13,8 @@ import { largest } from '../../analysis/extremes.ts'
 import type { DrawnPart } from '../../analysis/record.ts'
 import type { FaultRecording, Recording, Series } from '../../experiments/explorer/recording/recording.ts'
 import type { Setting } from '../setting/setting.ts'
+import { NotLoaded } from '../not-loaded.tsx'
+import { useAwaited } from '../use-awaited.ts'
 import { type Box, boxesOf } from './boxes.ts'
 import { busiestOf } from './dots.tsx'
 import { type Layout, layoutOf } from './layout.ts'
@@ -66,6 +68,10 @@ export function LiveSystem(props: LiveSystemProps) {
   )
 }
 
+/** Parts up to which each is drawn in full. */
+const mostParts = 12
+const loadMap = () => import('./map.tsx').catch(() => ({ ServiceMap: NotLoaded }))
+
 interface DrawingProps extends LiveSystemProps {
   readonly boxes: readonly Box[]
   readonly recording: Recording | undefined
@@ -80,11 +86,32 @@ function Drawing(props: DrawingProps) {
   const [root, list] = [useRef<HTMLDivElement>(null), useRef<HTMLUListElement>(null)]
   const width = useWidth(root)
   const rows = useMemo(() => new Map(boxes.map((box) => [box, copyRows(box, recording)])), [boxes, recording])
-  const layout = useMemo(() => layoutOf(boxes, (box) => rows.get(box)!, width), [rows, width])
+  const isMap = boxes.length > mostParts || boxes.filter(({ kind }) => kind === 'service').length > 1
+  const map = useAwaited(async () => isMap && (await loadMap()), [isMap])
+  const layout = useMemo(() => layoutOf(isMap ? [] : boxes, (box) => rows.get(box)!, width), [rows, width])
   const routes = useRoutes(list, layout)
   const busiest = useMemo(() => (recording ? busiestOf(recording) : 0), [recording])
   const key = useMemo(() => <Key recording={recording} isTerse={layout.isTerse} />, [recording, layout])
   const loads = useMemo(() => recording && loadsAt(recording, time, boxes, isOld), [recording, time, boxes, isOld])
+  const partOf = (box: Box, style = {}, columns = 1) => {
+    const own = faults.filter(({ part }) => part === box.name)
+    const badge = badgeOf(own, loads?.parts.get(box.name)?.copies.length ?? box.copies)
+    const isPassing =
+      isAverage && own.some((one) => one.from > recording!.warmUp || one.until < recording!.ends.at(-1)!)
+    return (
+      <Part
+        key={box.name}
+        {...{ box, loads, style, columns, isAverage, isOld, onSelect }}
+        rows={rows.get(box)!}
+        badge={isPassing ? `${badge} at times` : badge}
+        struck={new Set(own.flatMap(({ copies }) => copies))}
+        isSelected={selected === box.name}
+        warning={warnings && Object.hasOwn(warnings, box.name) ? warnings[box.name] : undefined}
+      >
+        {extend?.(box.drawn)}
+      </Part>
+    )
+  }
   return (
     <div
       ref={root}
@@ -93,34 +120,19 @@ function Drawing(props: DrawingProps) {
       aria-label={isAverage ? 'The system, with its mean load' : 'The system at this moment of the run'}
       aria-busy={isOld}
     >
-      <div class="sheet">
+      {isMap && map && (
+        <map.ServiceMap {...props} {...{ loads, busiest, width, partOf }} isList={layout.look === 'down'} />
+      )}
+      <div class="sheet" hidden={isMap}>
         <Wires {...{ boxes, routes, loads, busiest, isAverage, isMoving, isOld }} />
         <ul ref={list} class="parts" style={layout.style}>
-          {layout.parts.map(({ box, style, columns }) => {
-            const own = faults.filter(({ part }) => part === box.name)
-            const badge = badgeOf(own, loads?.parts.get(box.name)?.copies.length ?? box.copies)
-            const isPassing =
-              isAverage && own.some((one) => one.from > recording!.warmUp || one.until < recording!.ends.at(-1)!)
-            return (
-              <Part
-                key={box.name}
-                {...{ box, loads, style, columns, isAverage, isOld, onSelect }}
-                rows={rows.get(box)!}
-                badge={isPassing ? `${badge} at times` : badge}
-                struck={new Set(own.flatMap(({ copies }) => copies))}
-                isSelected={selected === box.name}
-                warning={warnings && Object.hasOwn(warnings, box.name) ? warnings[box.name] : undefined}
-              >
-                {extend?.(box.drawn)}
-              </Part>
-            )
-          })}
+          {layout.parts.map(({ box, style, columns }) => partOf(box, style, columns))}
           {Array.from({ length: layout.rows }, (_, i) => (
             <li key={i} class="row" style={{ gridRow: i + 1 }} aria-hidden="true" />
           ))}
         </ul>
       </div>
-      {hasKey && key}
+      {hasKey && !isMap && key}
     </div>
   )
 }
@@ -128,7 +140,8 @@ function Drawing(props: DrawingProps) {
 /** Rows that the copies of a part take at most during a run; 0 if it has no copies with servers. */
 function copyRows({ name, servers, copies, isScaled }: Box, recording: Recording | undefined): number {
   if (servers === 0 || (copies === 1 && !isScaled)) return 0
-  const recorded = isScaled && recording && Object.hasOwn(recording.parts, name) ? recording.parts[name]! : []
+  const varies = isScaled || recording?.faults.some(({ part, kind }) => part === name && kind === 'rollout')
+  const recorded = varies && recording && Object.hasOwn(recording.parts, name) ? recording.parts[name]! : []
   const counts = recording?.ends.map((_, i) => recorded.reduce((sum, { present }) => sum + present[i]!, 0)) ?? []
   return largest([1, ...[copies, ...counts].map(Math.round).map((count) => (count > mostRows ? 3 : count))])
 }

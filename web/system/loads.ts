@@ -110,8 +110,8 @@ export interface Load {
 }
 
 export interface PartLoad extends Load {
-  /** Those that exist. */
-  readonly copies: readonly (Load & { readonly number: number })[]
+  /** Those that exist, zone by zone. */
+  readonly copies: readonly (Load & { readonly number: number; readonly zone: string })[]
   /** See `Recording.levels`. */
   readonly level: number
   /** Of agents: those in progress, and those that have ended so far. */
@@ -144,8 +144,9 @@ export function loadsAt(recording: Recording, time: Time, boxes: readonly Box[],
   for (const { name, copies: given, isScaled } of boxes) {
     const recorded = Object.hasOwn(recording.parts, name) ? recording.parts[name]! : undefined
     if (recorded === undefined || (isOld && !isScaled && recorded.length !== given)) continue
-    const all = recorded.map(({ number, present, servers, busy, wasted, batch, queue, ended, failed }) => ({
+    const all = recorded.map(({ number, zone = '', present, servers, busy, wasted, batch, queue, ended, failed }) => ({
       number,
+      zone,
       present: read(present),
       servers: read(servers),
       busy: read(busy),
@@ -160,7 +161,7 @@ export function loadsAt(recording: Recording, time: Time, boxes: readonly Box[],
     const copies = all
       .toSorted((a, b) => b.present - a.present)
       .slice(0, Math.round(sum('present')))
-      .toSorted((a, b) => a.number - b.number)
+      .toSorted((a, b) => a.zone.localeCompare(b.zone) || a.number - b.number)
     const level = Object.hasOwn(recording.levels, name) ? read(recording.levels[name]!) : 0
     const [servers, busy, wasted, queue] = [sum('servers'), sum('busy'), sum('wasted'), sum('queue')]
     const [batch, ended, failed] = [sum('batch'), sum('ended'), sum('failed')]

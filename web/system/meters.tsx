@@ -49,7 +49,7 @@ export function Tasks({ tasks, isOld }: { readonly tasks: PartLoad['tasks']; rea
 
 interface Row {
   readonly name: string
-  readonly load?: (Load & { readonly number: number }) | undefined
+  readonly load?: PartLoad['copies'][number] | undefined
 }
 
 /** Each copy, or of many the busiest, the median and the idlest. */
@@ -81,20 +81,23 @@ interface CopiesProps {
 }
 
 /** The copies of a part, each with its servers and its own queue. */
-export function Copies({ box, load, room, columns, struck, isAverage, isOld }: CopiesProps) {
+export function Copies({ box, load, room, columns: most, struck, isAverage, isOld }: CopiesProps) {
   const rows = rowsOf(box.copies, load)
   const isSummary = rows[0]?.name === 'busiest'
+  const columns = load?.copies[0]?.zone ? 1 : most
   const style = {
     '--rows': Math.max(isSummary ? 3 : 1, Math.ceil(room / columns)),
     '--columns': isSummary ? 1 : columns,
   }
   return (
     <ol class={`copies${isSummary ? ' summary' : ''}${isOld ? ' old' : ''}`} style={style}>
-      {rows.map(({ name, load: one }) => (
+      {rows.map(({ name, load: one }, i) => (
         <li key={name} class={one && isFull(one) ? 'full' : ''}>
+          {one?.zone && <span class="zone">{one.zone !== rows[i - 1]?.load?.zone && `Zone ${one.zone}`}</span>}
           <span class="number">
             <span class={one && struck.has(one.number) ? 'struck' : ''}>{name}</span>
           </span>
+          {one && !box.isScaled && one.number > box.copies && <b>new</b>}
           {box.servers < Infinity && <Meter load={one} />}
           <span class="amount">
             {one && <CopyLoad load={one} showsQueue={hasQueue(one) && (!isAverage || isFull(one))} />}

@@ -105,5 +105,5 @@ function callsInWords(box: Box, loads: Loads | undefined, isAverage: boolean): s
     const words = flow && flowInWords(flow, isClients(box), isAverage ? 3 : 2)
     return `Calls ${partLabel(to)}${words ? `: ${words.calls}, ${words.answers.join(' ')}` : ''}.`
   })
-  return [...calls, ...box.watches.map((to) => `Watches ${partLabel(to)}.`)].join(' ')
+  return [...calls, ...box.watches.map((to) => `Watches ${partLabel(to)}.`)].join('\n')
 }

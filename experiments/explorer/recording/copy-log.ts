@@ -1,6 +1,7 @@
 import { withOwnFrame } from '../../../models/systems/calls/hops.ts'
 import { Delivery } from '../../../models/parts/queue/delivery.ts'
 import type { Frame, Job } from '../../../models/systems/calls/job.ts'
+import { zoneOf } from '../../../models/systems/parts/zones.ts'
 import { Rates, type Slots, slotsOf } from './gauges.ts'
 import type { CopyRecording } from './recording.ts'
 
@@ -135,6 +136,7 @@ export class CopyLog extends Rates<(typeof kinds)[number]> {
   }
 
   get recording(): CopyRecording {
-    return { number: this.number, ...this.series }
+    const zone = zoneOf(this.copy)
+    return { number: this.number, ...(zone !== undefined && { zone }), ...this.series }
   }
 }

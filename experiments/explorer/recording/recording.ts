@@ -7,6 +7,7 @@ export type Series = readonly number[]
 export interface CopyRecording {
   /** From 1, as in `web.3`. */
   readonly number: number
+  readonly zone?: string
   /** Share of the interval in which it takes calls: 0 before an autoscaler adds it and after one has removed it. */
   readonly present: Series
   /** Servers, or other slots; 0 where it has none, or no limit. */
@@ -78,6 +79,8 @@ export interface Recording {
   readonly tasks: Readonly<Record<string, TaskRecording>>
   readonly wires: readonly WireRecording[]
   readonly faults: readonly FaultRecording[]
+  /** Shares of the latency of successful requests, largest first. Only with several services. */
+  readonly criticalPath?: readonly { readonly part: string; readonly share: number }[]
 }
 
 /** Asks a worker for a recording. */

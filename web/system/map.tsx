@@ -1,0 +1,189 @@
+import type { ComponentChildren } from 'preact'
+import { useMemo, useState } from 'preact/hooks'
+import { average } from '../../analysis/statistics/moments.ts'
+import type { FaultRecording, Recording } from '../../experiments/explorer/recording/recording.ts'
+import { partLabel } from '../words.ts'
+import { wholePerCent } from '../words/amounts.ts'
+import type { Box } from './boxes.ts'
+import { inOrder } from './grid.ts'
+import { badgeOf, fullUtilisation, isFull, type Loads, loadsAt, type Time, utilisationOf, wireKey } from './loads.ts'
+import { type Arrow, boxHeight, boxWidth, mapOf } from './map-layout.ts'
+import { flowInWords } from './part-words.ts'
+import './map.css'
+
+interface MapProps {
+  readonly boxes: readonly Box[]
+  readonly recording: Recording | undefined
+  readonly faults: readonly FaultRecording[]
+  readonly time: Time
+  readonly isOld: boolean
+  readonly selected?: string | undefined
+  readonly onSelect?: ((name: string) => void) | undefined
+  readonly extend?: ((part: Box['drawn']) => ComponentChildren) | undefined
+  readonly loads: Loads | undefined
+  /** See `busiestOf`. */
+  readonly busiest: number
+  /** Of the stage, px. */
+  readonly width: number
+  readonly isList: boolean
+  /** Draws a part in full. */
+  readonly partOf: (box: Box) => ComponentChildren
+}
+
+/** Pixels that a map may take from top to bottom. */
+const tallest = 510
+const shapes: Readonly<Record<string, string>> = {
+  retry: 'M-26,0a3.5,3.5 0 1 0 7,0a3.5,3.5 0 1 0 -7,0',
+  balancer: 'M-17,0l4,-4l4,4l-4,4z',
+}
+
+/**
+ * The parts with a limit, by their busiest copy: a mean would hide a hot shard, and count dead copies as idle.
+ * Of those that are full the last is first, since its callers may only wait for it.
+ */
+function ranked({ recording, boxes, isOld }: MapProps) {
+  const means = recording && loadsAt(recording, 'average', boxes, isOld).parts
+  const all = (inOrder(boxes) as Box[]).toReversed().flatMap((box) => {
+    const load = means?.get(box.name)?.copies.toSorted((a, b) => utilisationOf(b) - utilisationOf(a))[0]
+    return load && utilisationOf(load) > 0 ? { box, share: utilisationOf(load), full: isFull(load) } : []
+  })
+  return all.toSorted((a, b) => (a.full && b.full ? 0 : b.share - a.share))
+}
+
+/** A large system: a small box for each service, which opens on a click. On a narrow screen, a list by utilisation. */
+export function ServiceMap(props: MapProps) {
+  const { boxes, recording, loads, busiest, isList, isOld, partOf, onSelect, extend } = props
+  const { middles, arrows, top, width, height } = useMemo(() => mapOf(boxes), [boxes])
+  const ranks = useMemo(() => ranked(props), [recording, boxes, isOld])
+  const [[zoom, setZoom], [opened, open]] = [useState(1), useState('')]
+  const fit = Math.min(1.2, (props.width - 32) / width, tallest / height)
+  const [first] = ranks
+  const path = recording?.criticalPath?.slice(0, 3) ?? []
+  const slowest = path.find(({ part }) => boxes.some(({ name }) => name === part))?.part
+  const upstream = new Set([slowest])
+  for (const name of upstream) for (const { from, to } of arrows) if (to.name === name) upstream.add(from.name)
+  const order = [...new Set([...(isList ? ranks.map(({ box }) => box) : []), ...middles.keys()])]
+  const chosen = order.find(({ name }) => name === opened)
+  const details = chosen && (
+    <ul class="opened" tabIndex={0} style={{ [middles.get(chosen)![0] > width / 2 ? 'left' : 'right']: 0 }}>
+      {[chosen, ...new Set(arrows.flatMap(({ to, via }) => (to === chosen ? via : [])))].map((box) => partOf(box))}
+    </ul>
+  )
+  const lookOf = ({ from, to, via }: Arrow) => {
+    const flows = [from, ...via].flatMap(({ name }, i) => loads?.wires.get(wireKey(name, (via[i] ?? to).name)) ?? [])
+    const isBad = flows.map((flow) => flowInWords(flow, false, 2)).some((one) => one.isBad || one.isRepeating)
+    return {
+      class: from.watches.length > 0 ? 'watching' : isBad ? 'bad' : upstream.has(to.name) ? 'critical' : '',
+      opacity: chosen && from !== chosen && to !== chosen ? 0.2 : 1,
+      'stroke-width': 0.75 + 4.5 * Math.min(1, (flows[0]?.calls ?? 0) / (busiest || 1)),
+    }
+  }
+  const item = (box: Box) => {
+    const [x, y] = middles.get(box)!
+    const place = { left: `${x - boxWidth / 2}px`, top: `${y - top - boxHeight / 2}px`, width: `${boxWidth}px` }
+    const choose = (): void => {
+      open(box === chosen ? '' : box.name)
+      onSelect?.(box.name)
+    }
+    return (
+      <li key={box.name} data-part={box.name} class={box === first?.box ? 'busiest' : ''} style={isList ? {} : place}>
+        <Tile
+          {...props}
+          {...{ box, choose }}
+          mean={isList ? ranks.find((one) => one.box === box)?.share : undefined}
+          isOpen={box === chosen}
+        />
+        {isList ? box === chosen && details : extend?.(box.drawn)}
+      </li>
+    )
+  }
+  const now = props.time === 'average' ? '' : ' now'
+  const zooms = { 'Zoom in': Math.min(3 / fit, zoom * 1.5), 'Zoom out': Math.max(1, zoom / 1.5), Fit: 1 }
+  const shares = path.map(({ part, share }) => `${partLabel(part.replace(/^\((.*)\)$/, '$1'))} ${wholePerCent(share)}`)
+  return (
+    <div class={isOld ? 'map old' : 'map'} onKeyDown={({ key }) => key === 'Escape' && open('')}>
+      <header>
+        <p>
+          <strong>
+            {first &&
+              `Busiest: ${first.box.label}, ${wholePerCent(first.share)} on average${first.box.copies > 1 || first.box.isScaled ? ' at its busiest copy' : ''}`}
+          </strong>
+          {path.length > 0 && `Critical path: ${shares.join(', ')} of the latency`}
+        </p>
+        {!isList &&
+          Object.entries(zooms).map(([label, next]) => (
+            <button key={label} type="button" class="button plain" onClick={() => setZoom(next)}>
+              {label}
+            </button>
+          ))}
+      </header>
+      {isList ? (
+        <ul class="list">{order.map(item)}</ul>
+      ) : (
+        <div class="window" style={{ height: `${Math.ceil(fit * height) + 1}px` }} onPointerMove={pan}>
+          <div style={{ width: `${width}px`, zoom: fit * zoom }}>
+            <svg viewBox={`0 ${top} ${width} ${height}`} aria-hidden="true" onClick={() => open('')}>
+              {arrows.map((arrow) => (
+                <path {...lookOf(arrow)} d={arrow.path} />
+              ))}
+              {arrows.map(({ tip, marks }) => (
+                <g transform={tip}>
+                  <path class="tip" d="M0,0l-7,-4.5v9z" />
+                  <path class="marks" d={marks.map((kind) => shapes[kind]).join('')} />
+                </g>
+              ))}
+            </svg>
+            <ul>{order.map(item)}</ul>
+          </div>
+        </div>
+      )}
+      {!isList && details}
+      <p class="key">
+        {isList ? 'Mean utilisation of the busiest copy. ' : `Width: calls. %: busy${now}. ○ retry, ◇ balancer. `}
+        Dashes: copies. Orange: full, failing or retrying.{' '}
+        {!isList && slowest && `Blue: leads to ${partLabel(slowest)}.`}
+      </p>
+    </div>
+  )
+}
+
+/** Dragging with a mouse scrolls, as a finger does. */
+function pan({ currentTarget, target, buttons, movementX, movementY }: PointerEvent): void {
+  if (buttons === 1 && target instanceof SVGElement) (currentTarget as Element).scrollBy(-movementX, -movementY)
+}
+
+type TileProps = MapProps & { box: Box; mean: number | undefined; isOpen: boolean; choose: () => void }
+
+/** A box with the utilisation of the copies that are up, and a dash for each of its first copies, zone by zone. */
+function Tile({ box, loads, faults, time, selected, mean, isOpen, choose }: TileProps) {
+  const load = loads?.parts.get(box.name)
+  const own = faults.filter(({ part }) => part === box.name)
+  const down =
+    time === 'average' ? [] : own.flatMap((one) => (/crash|churn|partition/.test(one.kind) ? one.copies : []))
+  const up = load?.copies.filter(({ number, servers }) => servers > 0 && !down.includes(number)) ?? []
+  const share = mean ?? (up.length > 0 ? average(up.map(utilisationOf)) : undefined)
+  const copies = load && (load.copies.length > 1 || own.length > 0) ? load.copies.slice(0, 24) : []
+  const title = `${box.label} ${badgeOf(own, load?.copies.length ?? box.copies)}`
+  const look = {
+    class: (share ?? 0) >= fullUtilisation ? 'tile full' : 'tile',
+    style: { '--busy': share ?? 0, height: `${boxHeight}px` },
+  }
+  return (
+    <button
+      type="button"
+      {...look}
+      title={title}
+      aria-current={selected === box.name}
+      aria-expanded={isOpen}
+      onClick={choose}
+    >
+      <b>{box.label}</b> {own.some(({ kind }) => kind === 'rollout') && '↻ '}
+      {share !== undefined && wholePerCent(share)}
+      <span>
+        {copies.map((copy) => (
+          <i class={isFull(copy) || own.some((one) => one.copies.includes(copy.number)) ? 'bad' : ''} />
+        ))}
+      </span>
+    </button>
+  )
+}
