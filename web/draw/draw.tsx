@@ -29,6 +29,7 @@ import { Sweep } from '../sweep/sweep.tsx'
 import { OpenWatch } from '../watch/open-watch.tsx'
 import { AllClients, pacesOf } from '../limit/all-clients.tsx'
 import { Field } from '../fields/field.tsx'
+import { OpenFile } from '../open-file.tsx'
 import { save } from '../save.ts'
 import { type Selection, withCopies, withoutPartAndUses } from './edit-parts.ts'
 import { Board } from './board.tsx'
@@ -261,12 +262,6 @@ function showError(area: HTMLTextAreaElement, problem: string): void {
 /** The study file that the drawing is. */
 function TextPane({ sheet: { text, edit }, problem, area }: TextPaneProps) {
   const [said = '', ...place] = (problem ?? '').split('\n')
-  const open = async (input: HTMLInputElement): Promise<void> => {
-    const opened = await input.files?.[0]?.text()
-    if (opened !== undefined) edit(() => opened)
-    // The same file can be opened again.
-    input.value = ''
-  }
   return (
     <section class="text-pane" aria-labelledby="file">
       <h2 id="file">The study file</h2>
@@ -295,10 +290,7 @@ function TextPane({ sheet: { text, edit }, problem, area }: TextPaneProps) {
         <button type="button" onClick={() => save(fileName, 'text/yaml', text)}>
           Save the file
         </button>
-        <label class="button file">
-          Open a file
-          <input type="file" accept=".yaml,.yml" onChange={({ currentTarget }) => void open(currentTarget)} />
-        </label>
+        <OpenFile />
       </div>
     </section>
   )

@@ -11,7 +11,6 @@ vary:
   nodes: [16, 64, 256, 1024, 4096, 16384]
   routing: [fingers, fingers-and-successors]
   style: [iterative, recursive]
-opening: { nodes: 64 }
 run:
   horizon: Infinity
   replications: 6
