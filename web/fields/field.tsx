@@ -91,7 +91,9 @@ const longest = 9
 export function Field(props: FieldProps) {
   const { name, label, parameter, value, isExplained = false, onChange } = props
   const id = `parameter-${name}`
-  const { kind, choices, doc } = parameter
+  const { kind, doc } = parameter
+  // In a single setting, a factor of the study's own has only its present value.
+  const choices = parameter.choices?.length === 1 ? (props.levels?.map(String) ?? parameter.choices) : parameter.choices
   const title = (
     <label for={id} title={doc}>
       {label}

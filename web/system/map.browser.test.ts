@@ -62,3 +62,12 @@ it('shows the copies zone by zone', async ({ page, address }) => {
   await page.locator('.struck').first().waitFor()
   expect((await page.locator('.zone, .struck').allTextContents()).join('')).toBe('Zone a14Zone bZone c')
 })
+
+it('offers each way to shut down in a rollout', async ({ page, address }) => {
+  await page.goto(`${address}#systems/rolling-deploy`)
+  await page
+    .getByText(/^drain$/i)
+    .first()
+    .click()
+  await page.waitForURL(/shutdown=drain/)
+})
