@@ -1,6 +1,7 @@
 /* Turns spans into trees of calls between services. The spans within a service, and the two ends of a call, become one call. */
 import { many } from '../../../analysis/methods/words.ts'
 import { getOrInsert } from '../../../models/contract/values/maps.ts'
+import { isProbe } from '../../inputs/measurements/traces/operation-names.ts'
 import { type Operation, spanFlags, type Spans } from '../../inputs/measurements/traces/spans.ts'
 
 /** What is called, by its names in the traces. */
@@ -46,8 +47,6 @@ export function forEachCall(call: Call, visit: (call: Call) => void): void {
 
 const none: readonly Call[] = []
 const maxDepth = 500
-const probe =
-  /^[^/]*(?:\/(?:api|v\d|actuator|-|q))*\/_?(?:health(?:z|check)?(?:\/\w+)?|livez|ping|readyz?|metrics)$|grpc\.health/i
 
 /** A span in its trace. */
 interface Node {
@@ -190,7 +189,7 @@ class TreeBuilder {
       kind === 'consumer' ||
       kind === 'producer' ||
       top.operation.isDatabase ||
-      probe.test(call.callee.name) ||
+      isProbe(call.callee.name) ||
       (kind === 'internal' && call.calls!.every(({ span }) => span < 0))
     return { call, weight: probability > 0 ? 1 / probability : undefined, isJob }
   }

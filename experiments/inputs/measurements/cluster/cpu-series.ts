@@ -75,8 +75,16 @@ function prometheusSeries(path: string, text: string, unit: string | undefined, 
     const stated = kind === 'usage' ? unit : 'cores'
     const known = listOf(values ?? [value]).filter((point) => !/NaN|Inf/.test(point[1]))
     const points = known.map((point) => [timeOf(String(point[0]), path), coresOf(point[1], path, stated)] as const)
-    return typeof podOf(labels) === 'string' ? { path, kind, labels, points, lacksUnit: stated === undefined } : []
+    return typeof podOf(labels) === 'string'
+      ? { path, kind, labels: withPod(labels), points, lacksUnit: stated === undefined }
+      : []
   })
+}
+
+/** Outside Kubernetes, the instances of a job are its pods. */
+function withPod(labels: Labels): Labels {
+  if (!labels.instance || labels.pod || labels.pod_name || labels.k8s_pod_name || labels.name) return labels
+  return { ...labels, pod: `${podOf(labels)}-${new TextEncoder().encode(labels.instance).join('')}` }
 }
 
 function timeOf(text: string, place: string): number {

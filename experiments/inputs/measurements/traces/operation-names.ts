@@ -2,7 +2,7 @@ import { getOrInsert } from '../../../../models/contract/values/maps.ts'
 
 /** A number, an e-mail address, a UUID or a hash, a token, or a code of letters and digits. */
 const id =
-  /^[\d.,+-]*\d$|.(?:@|%40)|\d{4}|(?=[a-f]{0,7}\d)[\da-f]{8}|(?:\d[a-z]+){2}\d|^(?=.*\d)[\w+-]{32,}$|^(?=(?:.*\d){2})[\w+-]{20,}$|^eyJ|_(?:live|test)_\w{12}/i
+  /^[\d.,+-]*\d$|.(?:@|%40)|\d{4}|(?=[a-f]{0,7}\d)[\da-f]{8}|(?:\d[a-z]+){2}\d|^(?=.*\d)[\w+-]{32,}$|^(?=.*\d[a-z]+\d)[\w+-]{20,}$|^eyJ|_(?:live|test)_\w{12}/i
 
 /** A name with `{id}` for each word or segment that identifies something, and without a query or quoted values. */
 export function withoutIds(name: string): string {
@@ -12,6 +12,11 @@ export function withoutIds(name: string): string {
     .replace(/[^\s/:=()]+/g, (word) => (id.test(word) || /^(?=.*\d)[A-Z\d]{8,}$/.test(word) ? '{id}' : word))
     .replace(/\{id\}:[\w-]{20,}/g, '{id}')
 }
+
+/** Whether an operation is a health check, or a scrape of metrics. */
+export const isProbe = (name: string): boolean =>
+  /\/_?(?:health(?:z|check)?(?:\/(?:live|read[yi])(?:ness)?)?|livez|readyz)$|\/actuator\/|grpc\.health/i.test(name) ||
+  /^[^/]*(?:\/(?:api|v\d|-|q))*\/(?:ping|ready|metrics)$/i.test(name)
 
 /** The command of a statement and, in SQL, its first table. Undefined unless it begins with a word. */
 export function statementName(statement: string): [command: string, table?: string | undefined] | undefined {

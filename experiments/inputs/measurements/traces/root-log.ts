@@ -3,6 +3,7 @@ import type { LogOptions } from '../logs/log-format.ts'
 import { findLog, type FoundLog } from '../logs/read-log.ts'
 import { LogBuilder, type RequestLog } from '../logs/request-log.ts'
 import { MeasurementError } from '../measured-load.ts'
+import { isProbe } from './operation-names.ts'
 import { readSpans, traceFormat } from './read-spans.ts'
 import { remarks } from './span-builder.ts'
 import { spanHeader } from './span-table.ts'
@@ -28,10 +29,13 @@ function rootLog(spans: Spans, log: LogBuilder): RequestLog {
     if (rank(i) > rank(tops[trace[i]!]!)) tops[trace[i]!] = i
     if (spans.operations[spans.operation[i]!]!.kind === 'server') isServed[trace[i]!] = 1
   }
-  const roots = isServed.includes(1) ? tops.filter((_, t) => isServed[t]) : tops
-  const sampled = probability[roots[0]!]!
+  const served = tops.filter((i, t) => isServed[t] && !isProbe(spans.operations[spans.operation[i]!]!.name))
+  const roots = served.length > 0 ? served : tops
+  // Jaeger states the sampler only in a root.
+  const stating = roots.filter((i) => parent[i] === 0 || probability[i]! > 0)
+  const sampled = probability[stating[0]!] ?? 0
   if (
-    roots.some((i) => (probability[i] || 1) !== (sampled || 1)) ||
+    stating.some((i) => (probability[i] || 1) !== (sampled || 1)) ||
     spans.notes.some((note) => note.startsWith(remarks.rateLimited))
   )
     throw new MeasurementError(
@@ -49,7 +53,8 @@ function rootLog(spans: Spans, log: LogBuilder): RequestLog {
     share === 0 && 'The traces state no sampling. If they are a sample, the true rate is higher than theirs.',
     share > 0 && share < 1 && `The traces are sampled with probability ${share}, and rates are divided by it.`,
     rootless > 0 && `Traces without a root span count as their longest span (${rootless}).`,
-    roots.length < tops.length && `Traces without a server span are left out (${tops.length - roots.length}).`,
+    roots.length < tops.length &&
+      `Probes and traces without a server span are left out (${tops.length - roots.length}).`,
   ]
   for (const note of notes) if (note) log.notes.push(`${log.path}: ${note}`)
   return { ...log.finish(spans.format, 'start'), sampled: share || 1 }
