@@ -72,7 +72,8 @@ export async function* findEnough(
       if (found === undefined) continue
       // An objective can hold on average while a run misses it, which the page would then report.
       let { index } = found
-      while (index < some.length && (await misses(changes[index]!))) index += 1 + index - found.index
+      while (index < some.length && (await misses(changes[index]!)))
+        index += Math.max(1, Math.min(1 + index - found.index, some.length - 1 - index))
       if (index >= some.length) continue
       const { value, words } = some[index]!
       yield { parameter, value, words: controlLabel(setting.study, parameter, words), isShown: found.isShown }
