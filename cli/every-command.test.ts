@@ -72,6 +72,13 @@ claims: [{ claim: The shop is quick., expect: clients.meanLatency < 1s }]
   it('plans capacity', async () =>
     expect(await runHere('plan', 'shop.yaml', ...until)).toContain('Enough: web.servers=2 (now 1).'))
 
+  it('imports a sample of its own traces, and replaces no study', async () => {
+    await runHere('run', 'shop.yaml', 'web.work=1ms', '--otlp', 'spans.jsonl', '--otlp-sample', '50%')
+    const { rate, unmeasured } = JSON.parse(await runHere('import', 'spans.jsonl', '--no-chart', '--json'))
+    expect([rate, Object.keys(unmeasured)]).toEqual([expect.closeTo(50, -1), ['web']])
+    expect((await runInThisProcess('import', 'spans.jsonl')).err).toContain('imported.yaml already exists')
+  })
+
   it('rejects a false claim', () => {
     const { code, out } = copy.run('validate', 'faulty/moody', '--jobs', '1')
     expect([code, out]).toEqual([3, expect.stringMatching(/disagrees.*The value is never 5/)])

@@ -56,5 +56,5 @@ it('describe shows what the study states, and a wrong name gets only its neighbo
   const { out } = await runHere('describe', study)
   expect(out).toMatch(/Zones: a, b\nDefaults of services: copies 2, cpu 200m[^]*\.home +→ \[ads & cart\]/)
   expect(out).toContain('cart  4 x service, client (timeout 1s), pools (redis 2) → redis')
-  expect((await runHere('run', study, 'web.home.x=1')).err).toContain('It has: web.home.{work, delay}.')
+  expect((await runHere('run', study, 'web.home.x=1')).err).toContain('It has: web.home.{work, delay, overhead}.')
 })
