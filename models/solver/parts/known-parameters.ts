@@ -21,7 +21,7 @@ export const knownParameters: Readonly<Record<string, Known | string>> = {
   station: {
     read: 'servers work room discipline holds workPerItem queueLimit maxServers whenFull',
     idle: 'like keepAlive',
-    fixed: 'blocks crowding delay cores cpu cpuPeriod',
+    fixed: 'blocks crowding delay cores cpu cpuPeriod overhead correlation',
   },
   bulkhead: {
     read: 'size wait queueLimit room discipline',
