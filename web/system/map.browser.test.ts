@@ -65,9 +65,6 @@ it('shows the copies zone by zone', async ({ page, address }) => {
 
 it('offers each way to shut down in a rollout', async ({ page, address }) => {
   await page.goto(`${address}#systems/rolling-deploy`)
-  await page
-    .getByText(/^drain$/i)
-    .first()
-    .click()
+  await page.getByRole('radio', { name: 'drain' }).click()
   await page.waitForURL(/shutdown=drain/)
 })
