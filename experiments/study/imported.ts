@@ -58,6 +58,9 @@ export function missingCapacity(parts: readonly string[], p: Values): Record<str
 export const unevenText = (parts: readonly string[]): string =>
   `One copy of ${list(parts)} had far more than its share of the calls, so the model, which spreads them evenly, overstates the capacity.`
 
+export const hiddenWaits =
+  'Imported delays may hold queueing or throttling that more capacity would remove. Import traces of a lower load, or of higher limits.'
+
 export const unseenLimits =
   'Traces do not show every pool, lock or disk, so the real limit may be lower. A load test would show it.'
 

@@ -37,6 +37,15 @@ const counter = (servers: number): string => `
 `
 
 describe('a plan', () => {
+  it('does not rule out all sizes by an imported delay', async () => {
+    const shop = `
+  clients: { part: open-clients, rate: 1/s, calls: web }
+  web: { part: service, work: 1ms, delay: 50ms, cpu: 200m }
+imported: { fit: fits, rates: { clients: 1/s } }`
+    const { verdict, doubts } = await planOf(shop, { until: 'clients.meanLatency <= 35ms' })
+    expect([verdict, doubts[0]]).toEqual(['undecided', expect.stringContaining('Imported delays')])
+  })
+
   it('raises a CPU limit that throttles a single request, which more copies would not help', async () => {
     const shop = `
   clients: { part: open-clients, rate: 0.2/s, calls: web }

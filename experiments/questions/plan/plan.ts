@@ -20,7 +20,7 @@ import type { Objective } from '../cheapest/objective.ts'
 import { parametersOrReason, criterionOf, type CriterionOptions } from '../cheapest/question.ts'
 import type { Steps } from '../cheapest/sequential-test.ts'
 import { calibrationDoubts } from '../../study/calibrated.ts'
-import { unseenLimits } from '../../study/imported.ts'
+import { hiddenWaits, unseenLimits } from '../../study/imported.ts'
 import { doubtsAt } from '../../study/doubts.ts'
 import type { StudyOptions } from '../../run/sweep/run-study.ts'
 import { partLimitsOf } from './saturation.ts'
@@ -93,6 +93,7 @@ export async function plan(scenario: Scenario, options: PlanOptions): Promise<Pl
     const [cheapest] = sizing.enough
     const { parameters } = (cheapest ?? sizing.now).test.point!
     const unsupported = [...doubtsAt(study, parameters, setting.stated), ...scenario.missedPeaks]
+    if (study.content.imported !== undefined && sizing.ample?.test.fails === true) unsupported.push(hiddenWaits)
     if (cheapest !== undefined && unsupported.length === 0) onStep('Finding the highest sustainable load')
     const margin =
       cheapest !== undefined && unsupported.length === 0 ? yield* findHeadroom(question, cheapest) : undefined
