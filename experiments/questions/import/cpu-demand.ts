@@ -3,8 +3,10 @@
  * @source The utilisation law as a regression: Rolia and Vetland, Parameter estimation for performance models of distributed
  * application systems, CASCON 1995
  */
+import { average } from '../../../analysis/statistics/moments.ts'
 import { median } from '../../../analysis/statistics/sample-quantile.ts'
 import type { UsageSample } from '../../inputs/measurements/cluster/cluster.ts'
+import { firstFrom } from '../../inputs/measurements/loads/request-loads.ts'
 import { Cholesky, dot, type Matrix, sum, type Vector } from '../calibrate/matrix.ts'
 import type { Endpoint } from './endpoints.ts'
 
@@ -27,19 +29,6 @@ export interface CpuDemand {
   /** Where the numbers came from. */
   readonly source: string
 }
-
-/** The number of sorted times up to one. */
-function countUpTo(times: Float64Array, time: number): number {
-  let [low, high] = [0, times.length]
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if (times[middle]! <= time) low = middle + 1
-    else high = middle
-  }
-  return low
-}
-
-const average = (values: Vector): number => sum(values) / values.length
 
 /**
  * @param weights in which the endpoints share the CPU time, unless their rates tell them apart
@@ -66,7 +55,7 @@ export function cpuDemand(
     starts.map((times) =>
       within.length === 0
         ? (weight * times.length) / duration
-        : (weight * (countUpTo(times, sample.to - origin) - countUpTo(times, sample.from - origin))) /
+        : (weight * (firstFrom(times, sample.to - origin) - firstFrom(times, sample.from - origin))) /
           (traced(sample) * (sample.to - sample.from)),
     ),
   )

@@ -1,11 +1,5 @@
-import {
-  type Law,
-  laws,
-  type ProcessBody,
-  type RandomStream,
-  type Simulation,
-  type Waiter,
-} from '../../../engine/index.ts'
+import { type Law, laws, type ProcessBody, RandomStream, type Simulation, type Waiter } from '../../../engine/index.ts'
+import { mixed } from '../../shared/hashing/mixed.ts'
 import type { Job } from '../../systems/calls/job.ts'
 import { poolOf, sharedBy } from '../../systems/calls/seen.ts'
 import type { Failure, Outcome, Service } from '../../systems/calls/service.ts'
@@ -16,7 +10,6 @@ import { Cpu } from './cpu.ts'
 import { EndpointSeen, EndpointStationSeen } from './endpoint-seen.ts'
 import { cpuParameters } from './extension.ts'
 import { parameters } from './parameters.ts'
-import { RequestStream } from './request-stream.ts'
 import { RuledVisit } from './ruled-visit.ts'
 import type { Rules } from './rules.ts'
 import type { ClassSeen } from './seen.ts'
@@ -127,6 +120,22 @@ export class EndpointStation extends Station {
 
   private endpointOf({ endpoint }: Job): Endpoint {
     return this.usual === probe ? (this.endpoints.get(endpoint) ?? probe) : this.usual
+  }
+}
+
+/** Random numbers that depend only on a request, so that all its calls draw the same quantile of their distributions. */
+class RequestStream extends RandomStream {
+  private readonly salt = Math.floor(super.uniform01() * 4_294_967_296)
+  private position = 0
+
+  /** Begins the numbers of a request again. */
+  of(request: number): this {
+    this.position = mixed(request ^ this.salt)
+    return this
+  }
+
+  override uniform01(): number {
+    return ((mixed((this.position += 0x9e3779b9)) >>> 0) + 0.5) / 4_294_967_296
   }
 }
 

@@ -172,7 +172,7 @@ function countIn(times: Float64Array, periods: readonly Period[]): number {
 }
 
 /** The index of the first of ascending times that is not before a time. */
-function firstFrom(times: Float64Array, time: number): number {
+export function firstFrom(times: Float64Array, time: number): number {
   let [low, high] = [0, times.length]
   while (low < high) {
     const middle = (low + high) >> 1
