@@ -82,8 +82,10 @@ export function importDoubts(
 ): string[] {
   const capacities = capacityTexts(missingCapacity(Object.keys(unmeasured).filter(isBusier), p))
   return [
-    capacities.length > 0 && `${capacities.join(' ')} Remove from imported.unmeasured what you know to have room.`,
-    uneven.length > 0 && `${unevenText(uneven)} Balance its callers or lower its copies, and remove imported.uneven.`,
+    capacities.length > 0 &&
+      `${capacities.join(' ')} If you know that a service has spare capacity, remove it from imported.unmeasured.`,
+    uneven.length > 0 &&
+      `${unevenText(uneven)} Even out the real load, or give it fewer copies in the study, and remove imported.uneven.`,
     fit === 'undecided' && 'The traces are too few to show that the imported model fits. Import several thousand.',
     fit === 'does not fit' &&
       'The imported model does not reproduce the traced latencies. Import traces of a steady load with their CPU usage, or calibrate it.',

@@ -144,7 +144,7 @@ const wiring = {
 }
 
 const maps: Readonly<Record<string, string>> = {
-  endpoints: 'Endpoints by name, each with its own work, delay and calls.',
+  endpoints: 'Endpoints by name, each with its own work, delay, overhead and calls.',
   client: 'How each copy calls others: like, timeout, attempts, budget, policy and more.',
   pools: 'Connections of each copy to the parts that it calls, such as { redis: 10 }.',
 }

@@ -1,10 +1,10 @@
 /**
  * Makes a study of traces, and measures how far it can be trusted.
  * 1. `call-trees.ts` repairs the spans and reduces them to calls. `endpoints.ts` groups these, and sets half of the requests aside.
- * 2. `draft.ts` learns from the other half the `steps.ts` and the self `times.ts` of each endpoint. It adds the capacity that is known, from
+ * 2. `draft.ts` learns from the other half the calls (`steps.ts`) and self times (`times.ts`) of each endpoint. It adds the capacity that is known, from
  *    `cpu-demand.ts`, `concurrency.ts` and the manifests. Rates, CPU time and pools need all traces.
  * 3. Recorded times include waits for the CPU, which a simulation adds again. `fit-times.ts` takes them out.
- * 4. `errors.ts` compares a run of the final `study-text.ts` with the requests that were set aside.
+ * 4. `errors.ts` compares a run of the study (`study-text.ts`) with the requests that were set aside.
  *
  * Invariants: what is simulated is the text that is written; time without evidence of CPU usage is delay, and gives no capacity.
  * Left out: failures, and any dependence between the times of different services. Nothing here touches the disk.
@@ -90,6 +90,7 @@ export async function importTraces(
       `Failures: ${percentText(failed)} of the requests failed. They count with their calls and times, and succeed in the study.`,
     )
   const failing = 1 - (responses['users.success'] ?? 0)
+  // Failures are few, so only twice as many and half a per cent more count as a difference.
   const failsMore = failing > 2 * failed + 0.005
   if (failsMore)
     notes.push(

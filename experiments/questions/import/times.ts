@@ -52,6 +52,7 @@ export function lognormalCurve(cv: number): Curve {
   )
 }
 
+/** With a mean of 1. Its end, at a tail of 0.001 / e², keeps the mean of the last thousandth. */
 export const exponentialCurve: Curve = percents.map((percent) => -math.ln(Math.max(1.35e-4, 1 - percent / 100)))
 
 export const timeText = (seconds: number): string => roundedQuantity(Number(seconds.toFixed(7)), 's')
@@ -59,6 +60,7 @@ export const timeText = (seconds: number): string => roundedQuantity(Number(seco
 /** A constant, an exponential or lognormal distribution, or a few percentiles, whichever is the first to come close. */
 export function lawText(curve: Curve): string {
   const { mean, variance } = lawOf(curve)
+  // Well within the tolerances of the check, which are 10 % for p50 and 20 % for p99.
   const isClose = (value: number, i: number): boolean =>
     Math.abs(value - curve[i]!) <= (percents[i] === 50 ? 0.02 : 0.06) * Math.max(curve[i]!, medianOf(curve))
   const fits = (shape: Curve): boolean =>

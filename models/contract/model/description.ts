@@ -25,7 +25,7 @@ export type StepOf =
       readonly class?: string
     })
 
-/** An endpoint of a station or service: what it calls, and its own `work` and `delay`. */
+/** An endpoint of a station or service: what it calls, and its own `work`, `delay` and `overhead`. */
 export interface EndpointOf {
   readonly calls?: StepOf | readonly StepOf[]
   readonly together?: boolean

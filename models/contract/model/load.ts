@@ -39,7 +39,7 @@ export interface Flow {
   readonly waits?: number
   /** Mean service time, s; default 0. */
   readonly work?: number
-  /** The part of `work` that uses no CPU, s; default 0. */
+  /** The part of `work` that uses no CPU, less any CPU overhead outside it, s; default 0. */
   readonly delay?: number
   /** The times of each endpoint. The part's own `work` is then the shortest. */
   readonly endpoints?: ReadonlyMap<string, Pick<Flow, 'work' | 'delay'>>
