@@ -102,8 +102,10 @@ const body = `
       if (text === 'end') { await clients[who].end(); continue }
       const queryMode = index % 2 === 0 || text.includes(';') ? undefined : 'extended'
       const show = ({ command, rowCount, rows }) => [command, rowCount, ...rows.map(String).sort()].join(' ')
+      // PostgreSQL sends an error before it releases the locks of the transaction. They are gone once it is ready again.
+      const ready = new Promise((resolve) => clients[who].once('drain', resolve))
       pending[who] = clients[who].query({ text, rowMode: 'array', queryMode })
-        .then((result) => [result].flat().map(show).join(), (error) => error.code)
+        .then((result) => [result].flat().map(show).join(), (error) => ready.then(() => error.code))
         .then((answer) => step.trim() + ' -> ' + answer)
       if (isLeft) await new Promise((resolve) => setTimeout(resolve, 100))
       else log.push(await pending[who], ...heard[who].splice(0)), delete pending[who]
