@@ -103,7 +103,7 @@ describe('the dependency rule', () => {
       experiments: ['inputs', 'study', 'run', 'explorer', 'questions', 'checks', 'api'],
       'experiments/inputs': ['table', 'measurements', 'topology', 'user-model'],
       'experiments/run': ['store', 'executor', 'real', 'precision', 'sweep'],
-      'experiments/questions': ['rare', 'cheapest', 'limit', 'plan', 'calibrate', 'import', 'explain'],
+      'experiments/questions': ['rare', 'cheapest', 'limit', 'plan', 'calibrate', 'import', 'explain', 'diagnose'],
       'experiments/checks': ['publish', 'reproduce', 'validate', 'revision', 'lint'],
       'models/contract': [
         'values',

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { examined, executorOf } from '../limit/in-node.ts'
-import { findEnough } from '../limit/remedies.ts'
+import { findEnough, tryFaults } from '../../experiments/questions/diagnose/trials.ts'
 import { withChanges } from '../setting/setting.ts'
 import { faultsIn, withFault } from './edit-faults.ts'
 import { press } from './edit-parts.ts'
@@ -31,16 +31,20 @@ it('ten random drawings that miss their objective get a true cause, and a remedy
   for (let count = 0; count < 10;) {
     const clicks = [...some(parts, [2, 3, 4, 5, 6]), ...some(Object.keys(offered), [1, 2])]
     const content = drawn(clicks)
-    const shortfall = await examined(content)
-    const { missed, headline, sentences } = shortfall.diagnosis
-    const reason = [headline, ...sentences].join(' ')
-    const about = `${clicks.join(', ')}: ${reason}`
-    if (missed.length === 0) continue
+    const first = await examined(content)
+    if (first.diagnosis.missed.length === 0) continue
     count++
-    // The cause is true if the drawing holds without the faults that it names.
-    const faults = faultsIn(content).filter(({ at }) => !reason.includes(`from ${parseInt(String(at))}\u00A0s`))
-    expect.soft((await examined({ ...content, faults })).diagnosis.missed.length, about).toBe(0)
-    const { value: remedy } = await findEnough(shortfall, executorOf(shortfall.setting.study.model)).next()
+    const options = { executor: executorOf(first.study.model) }
+    const shortfall = await tryFaults(first, options)
+    const reason = [shortfall.diagnosis.headline, ...shortfall.diagnosis.sentences].join(' ')
+    const about = `${clicks.join(', ')}: ${reason}`
+    // The cause is true if the drawing holds without the faults that it names, and misses with each of them alone.
+    const missesWith = async (faults: typeof named) => (await examined({ ...content, faults })).diagnosis.missed.length
+    const all = faultsIn(content)
+    const named = all.filter(({ at }) => reason.includes(`from ${parseInt(String(at))}\u00A0s`))
+    expect.soft(await missesWith(all.filter((one) => !named.includes(one))), about).toBe(0)
+    for (const fault of all.length > 1 ? named : []) expect.soft(await missesWith([fault]), about).toBeGreaterThan(0)
+    const { value: remedy } = await findEnough(shortfall, options).next()
     expect.soft(remedy, about).toBeDefined()
     const mended = await examined(withChanges(content, { [remedy.parameter]: remedy.value }))
     expect.soft(mended.diagnosis.missed.length, `${about} ${remedy.words}`).toBe(0)

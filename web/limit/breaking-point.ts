@@ -3,11 +3,14 @@
  * `load.ts` chooses the parameter to raise, and `objective.ts` the condition. This file runs the search of `meanwhile
  * limit` within a budget that a page can afford. `use-limit.ts` holds its state, `limit-in-words.ts` phrases the
  * answer, and `where-it-breaks.tsx` shows it.
- * `why.tsx` shows the diagnosis of the present setting (`reason.ts`), and changes of one parameter that meet the
- * objective (`remedies.ts`). Only systems of parts are diagnosed. `in-node.ts` is for tests.
+ * `why.tsx` shows the diagnosis and the remedies of `meanwhile explain --until` for the present setting, if it is a
+ * system of parts. `in-node.ts` is for tests.
  * @module
  */
 import { commandLine } from '../../analysis/command-line.ts'
+import type { RunRecord } from '../../analysis/record.ts'
+import { diagnose } from '../../experiments/questions/diagnose/diagnose.ts'
+import type { Shortfall } from '../../experiments/questions/diagnose/remedies.ts'
 import type { Executor } from '../../experiments/run/executor/executor.ts'
 import type { Probe } from '../../experiments/questions/cheapest/boundary.ts'
 import type { Limit } from '../../experiments/questions/limit/find-limit.ts'
@@ -17,6 +20,7 @@ import type { Study } from '../../experiments/study/study.ts'
 import type { Setting } from '../setting/setting.ts'
 import { type Load, loadsOf } from './load.ts'
 import { type Objective, usualObjective } from './objective.ts'
+import { partNames } from './the-part.ts'
 
 /** How far a load of a setting can go while an objective holds. */
 export interface LimitQuestion {
@@ -44,7 +48,7 @@ const precision = 0.005
 /** Replications of each load at first. */
 const firstReplications = 5
 /** What a page can afford: replications of one setting, and events of one round of a search, which take some seconds. */
-export const budget = { replications: 100, events: 1e7 }
+const budget = { replications: 100, events: 1e7 }
 /** Events of a run beyond which its load is not doubled again: about a second's work. */
 const affordable = 1_000_000
 /** The load is lowered by this factor at most: runs with hardly any request meet an objective by chance. */
@@ -53,6 +57,18 @@ const lowest = 32
 /** The runs of a search: those of the setting. */
 export const studyOfSearch = (study: Study): SingleRunStudy =>
   settingOfStudy(study, { parameters: {}, replications: Math.min(firstReplications, study.description.replications) })
+
+/** A setting with the diagnosis of some of its runs. */
+export const shortfallOf = (
+  { study, content, levels }: Setting,
+  runs: readonly RunRecord[],
+  { test }: Objective,
+): Shortfall => ({
+  study: studyOfSearch(study),
+  diagnosis: diagnose(study.model, runs, test, partNames),
+  levels,
+  suggested: content.lesson?.set,
+})
 
 /** Cancellation, progress and effort of a search. */
 export interface SearchOptions {

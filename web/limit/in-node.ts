@@ -2,12 +2,12 @@
 
 import type { Executor } from '../../experiments/run/executor/executor.ts'
 import { runSpec } from '../../experiments/run/executor/run-spec.ts'
+import type { Shortfall } from '../../experiments/questions/diagnose/remedies.ts'
+import { planOf } from '../../experiments/study/design/plan.ts'
 import type { Model } from '../../models/definition.ts'
 import type { Content } from '../catalogue.ts'
 import { settingOf } from '../setting/use-setting.ts'
-import { type LimitQuestion, studyOfSearch, usualQuestion } from './breaking-point.ts'
-import { runsOf, type Shortfall } from './remedies.ts'
-import { diagnose } from './reason.ts'
+import { type LimitQuestion, shortfallOf, usualQuestion } from './breaking-point.ts'
 
 /** Does runs in this thread, for tests. */
 export const executorOf = (model: Model): Executor => ({
@@ -45,7 +45,6 @@ export const questionOf = async (content: Content): Promise<LimitQuestion> => us
 /** Runs a setting, and holds it against its usual objective. */
 export async function examined(content: Content): Promise<Shortfall> {
   const { setting, objective } = await questionOf(content)
-  const study = studyOfSearch(setting.study)
-  const runs = await runsOf(study, executorOf(study.model))
-  return { setting, objective, diagnosis: diagnose(study.model, runs, objective) }
+  const runs = planOf(setting.study).specs.map((spec) => runSpec(setting.study.model, spec))
+  return shortfallOf(setting, runs, objective)
 }

@@ -9,12 +9,12 @@ import { figure, inFull } from '../words/amounts.ts'
 import { withInterval } from '../words/estimates.ts'
 import { withSmall } from '../words/labels.ts'
 import type { LimitAnswer, LimitQuestion } from './breaking-point.ts'
-import { endOf } from './causes.ts'
+import { endOf } from '../../experiments/questions/diagnose/causes.ts'
 import { clientsOf, wordsBehind } from './load.ts'
-import { nothingFull } from './reason-other.ts'
-import { isHot } from './reason-types.ts'
-import { diagnose } from './reason.ts'
-import { capitalPart, thePart } from './the-part.ts'
+import { nothingFull } from '../../experiments/questions/diagnose/without-overload.ts'
+import { isHot } from '../../experiments/questions/diagnose/reason.ts'
+import { diagnose } from '../../experiments/questions/diagnose/diagnose.ts'
+import { capitalPart, partNames, thePart } from './the-part.ts'
 
 /** An answer in words: a sentence whose number stands out, and what follows it. */
 export interface LimitText {
@@ -97,7 +97,7 @@ function givesWay({ setting: { study }, objective, limit }: LimitAnswer): string
   if (study.model.system === undefined) return ''
   const beyond = limit.probes.find(({ holds, test }) => !holds && test.runs.length > 0)?.test.runs
   if (beyond === undefined) return overloaded(limit)
-  const { part, isFull, seen, headline } = diagnose(study.model, beyond, objective)
+  const { part, isFull, seen, headline } = diagnose(study.model, beyond, objective.test, partNames)
   if (part !== undefined && isFull === true)
     return ` ${isHot(seen, part) ? `The busiest copy of ${thePart(part)}` : capitalPart(part)} gives way first.`
   const busiest = seen.busiestOf([...seen.graph.keys()])
@@ -120,7 +120,7 @@ function atLowest({ setting: { study }, objective, limit }: LimitAnswer): string
   if (study.model.system === undefined) return ''
   const { runs } = limit.probes[0]!.test
   if (runs.length === 0) return overloaded(limit)
-  const { headline, isFull } = diagnose(study.model, runs, objective)
+  const { headline, isFull } = diagnose(study.model, runs, objective.test, partNames)
   if (isFull === true) return ` Even there, ${inSentence(headline)}`
   return ` ${clientsOf(study).length > 1 ? 'This load' : 'Load'} alone is not the cause: no part is full there.`
 }

@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import type { Content } from '../catalogue.ts'
 import { controlLabel } from '../words.ts'
-import { type Enough, findEnough, remediesFor } from './remedies.ts'
+import { remediesFor } from '../../experiments/questions/diagnose/remedies.ts'
+import { type Enough, findEnough, tryFaults } from '../../experiments/questions/diagnose/trials.ts'
 import { examined, executorOf, questionOf, storm, systemOf } from './in-node.ts'
-import { overloadsInWords } from './causes.ts'
+import { overloadsInWords } from '../../experiments/questions/diagnose/causes.ts'
 
 async function reasonOf(content: Content): Promise<string> {
   const { headline, sentences } = (await examined(content)).diagnosis
@@ -26,9 +27,9 @@ describe('why a system misses its objective', () => {
     expect(await reasonOf(storm(3))).toBe(
       'The database is the bottleneck. Retries multiply the load: 12 requests × 3 attempts = 36 calls per second. Its 3 servers handle 30, so the queue keeps growing.',
     )
-    const { setting, diagnosis } = await examined(storm(3))
+    const { diagnosis } = await examined(storm(3))
     expect(diagnosis.bars.map(({ text }) => text)).toEqual(['36/s', '30/s'])
-    expect(overloadsInWords(setting.study, diagnosis).join()).toMatch(/^The database is overloaded from 2.s to 12.s/)
+    expect(overloadsInWords(diagnosis.seen, diagnosis).join()).toMatch(/^The database is overloaded from 2.s to 12.s/)
   })
 
   it('is the database, and not the servers that wait for it', async () => {
@@ -42,9 +43,9 @@ describe('why a system misses its objective', () => {
       llm: { part: 'llm-server', like: 'hosted' },
     })
     expect(await reasonOf(content)).toMatch(/rejects .* its limit of 50,000 tokens per minute\./)
-    const { setting, objective, diagnosis } = await examined(content)
-    expect(objective.until.names).toContain('agents.taskSuccess')
-    expect(remediesFor(setting, diagnosis).map(({ steps }) => steps[0]!.words)).toEqual([
+    const shortfall = await examined(content)
+    expect(shortfall.diagnosis.objective.expression.names).toContain('agents.taskSuccess')
+    expect(remediesFor(shortfall).map(({ steps }) => steps[0]!.words)).toEqual([
       '51,000 tokens per minute instead of 50,000',
       '3 agents',
     ])
@@ -83,6 +84,28 @@ describe('why a system misses its objective', () => {
   })
 })
 
+it('runs with each fault alone tell the harmful one from the harmless', async () => {
+  const faults = [
+    { kind: 'slow', part: 'database', by: 1.1, at: '15s', for: '2s' },
+    { kind: 'crash', part: 'web.1', at: '20s', for: '10s' },
+  ]
+  const tried = async (rate: string): Promise<unknown[]> => {
+    const shortfall = await examined(shop(rate, { faults }))
+    const { diagnosis } = await tryFaults(shortfall, { executor: executorOf(shortfall.study.model) })
+    return [diagnosis.headline, ...diagnosis.trials!]
+  }
+  expect(await tried('20/s')).toEqual([
+    'It does not withstand the crash at 20\u00A0s.',
+    'Without the faults, no run misses the objective.',
+    'With only the slowdown at 15\u00A0s, no run misses it.',
+    'With only the crash at 20\u00A0s, 2 of 2 runs miss it.',
+  ])
+  expect(await tried('150/s')).toEqual([
+    'The database is the bottleneck.',
+    'Without the faults, 2 of 2 runs miss the objective too.',
+  ])
+})
+
 describe('a balancer that prefers a dead copy', () => {
   it('is named, and a retry at another copy is enough', async () => {
     const system = {
@@ -95,7 +118,7 @@ describe('a balancer that prefers a dead copy', () => {
     expect(await reasonOf(content)).toMatch(/so the balancer prefers it. Further attempts may go to the same copy/)
     expect(await reasonOf({ ...content, fix: { 'balancer.policy': 'random' } })).not.toMatch(/prefers/)
     const shortfall = await examined(content)
-    const { value } = await findEnough(shortfall, executorOf(shortfall.setting.study.model)).next()
+    const { value } = await findEnough(shortfall, { executor: executorOf(shortfall.study.model) }).next()
     expect(value).toMatchObject({ parameter: 'retry.nextServer', value: 'other' })
   })
 })
@@ -166,13 +189,13 @@ describe('what would be enough', () => {
       systemOf(system, { lesson, faults: [{ kind: 'fail', part: 'server', share: '30%', at: '0s' }] }),
     )
     expect(shortfall.diagnosis.missed).toHaveLength(2)
-    expect((await findEnough(shortfall, executorOf(shortfall.setting.study.model)).next()).value).toBeUndefined()
+    expect((await findEnough(shortfall, { executor: executorOf(shortfall.study.model) }).next()).value).toBeUndefined()
   })
 
   it('meets the objective in every run, and one step less does not', async () => {
     const shortfall = await examined(storm(3))
     const found: Enough[] = []
-    for await (const one of findEnough(shortfall, executorOf(shortfall.setting.study.model))) found.push(one)
+    for await (const one of findEnough(shortfall, { executor: executorOf(shortfall.study.model) })) found.push(one)
     expect(found.map(({ parameter }) => parameter)).toEqual(['retry.attempts', 'database.servers', 'clients.rate'])
     const missed = async (parameter: string, value: number): Promise<number> =>
       (await examined({ ...storm(3), fix: { 'retry.attempts': 3, [parameter]: value } })).diagnosis.missed.length

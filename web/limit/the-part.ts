@@ -17,3 +17,5 @@ export function thePart(name: string): string {
 
 /** A part at the beginning of a sentence. */
 export const capitalPart = (name: string): string => withCapital(thePart(name))
+
+export const partNames = { name: thePart, subject: capitalPart }

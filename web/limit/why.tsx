@@ -1,18 +1,20 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
+import { withCapital } from '../../analysis/chart/text.ts'
 import { largest } from '../../analysis/extremes.ts'
 import { judge } from '../../analysis/judge.ts'
 import type { Results } from '../../experiments/api/results.ts'
 import { doubtsAt } from '../../experiments/study/doubts.ts'
 import type { PlainValue } from '../../models/contract/parameters/parameter.ts'
 import type { Setting } from '../setting/setting.ts'
-import { metricLabel } from '../words.ts'
+import { controlLabel, metricLabel, parameterLabel, valueInWords } from '../words.ts'
 import type { Executor } from '../../experiments/run/executor/executor.ts'
 import { webWorkers } from '../runs/pool.ts'
-import { type Enough, findEnough, type Shortfall } from './remedies.ts'
+import type { Shortfall } from '../../experiments/questions/diagnose/remedies.ts'
+import type { Enough } from '../../experiments/questions/diagnose/trials.ts'
 import { boundInWords, metricAmount, type Objective, objectiveInWords } from './objective.ts'
-import { overloadsInWords } from './causes.ts'
-import type { Bar } from './reason-types.ts'
-import { diagnose } from './reason.ts'
+import { overloadsInWords } from '../../experiments/questions/diagnose/causes.ts'
+import type { Bar } from '../../experiments/questions/diagnose/reason.ts'
+import { shortfallOf } from './breaking-point.ts'
 import type { LimitSearch } from './use-limit.ts'
 import './why.css'
 
@@ -25,6 +27,8 @@ interface WhyProps {
 }
 
 interface Examined extends Shortfall {
+  readonly setting: Setting
+  readonly objective: Objective
   /** Why the runs, or the measurements behind a calibrated study, do not show that the objective holds; a sentence each. */
   readonly doubts: readonly string[]
 }
@@ -37,15 +41,16 @@ function examine(setting: Setting, results?: Results, objective?: Objective): Ex
   const isMeasured = objective.until.names.every((name) => description.metrics.some((one) => one.name === name))
   const hasFailed = runs.some(({ stop, soFar }) => stop === 'error' && soFar === undefined)
   if (runs.length === 0 || hasFailed || !isMeasured) return undefined
-  const diagnosis = diagnose(model, runs, objective)
+  const shortfall = shortfallOf(setting, runs, objective)
   const evidence = objective.until.names.map((name) => summary.find(({ metric }) => metric === name)!)
   const { verdict, reason } = judge(objective.test, evidence)
-  const isOpen = diagnosis.missed.length === 0 && verdict === 'undecided'
+  const { length: misses } = shortfall.diagnosis.missed
   const doubts = [
     ...doubtsAt(setting.study, setting.study.points[0]!),
-    ...(isOpen ? [`These runs do not decide it: ${reason}.`] : []),
+    ...(verdict === 'undecided' && misses < runs.length ? [`These runs do not decide it: ${reason}.`] : []),
+    ...(verdict === 'holds' && misses > 0 && misses < runs.length ? ['Over all runs, the objective holds.'] : []),
   ]
-  return { setting, objective, diagnosis, doubts }
+  return { ...shortfall, setting, objective, doubts }
 }
 
 /** The part that is full, and what would be enough; of a system that holds, the busiest part. */
@@ -59,8 +64,8 @@ export function Why({ setting, results, search, onSet }: WhyProps) {
   if (results !== undefined) last.current = present && [present, remedies]
   if (last.current === undefined) return null
   const [shown, tried] = last.current
-  const { diagnosis } = shown
-  const { headline, sentences, bars, missed } = diagnosis
+  const { diagnosis = shown.diagnosis } = tried
+  const { headline, sentences, bars, missed, trials } = diagnosis
   const isOld = shown !== present
   const set = (name: string, value: PlainValue): void => {
     // The button is about to go.
@@ -80,7 +85,8 @@ export function Why({ setting, results, search, onSet }: WhyProps) {
           {sentences.filter(Boolean).join(' ')}
         </p>
         <Bars bars={bars} />
-        <p class="quiet small">{footnote(shown)}</p>
+        {trials && <p>{trials.join(' ')}</p>}
+        <p class="quiet small">{footnote({ ...shown, diagnosis })}</p>
       </div>
       {missed.length > 0 ? <EnoughList {...{ shown, tried, isOld }} onSet={set} /> : <Met shown={shown} />}
     </section>
@@ -93,7 +99,7 @@ function footnote({ setting: { study }, diagnosis, doubts }: Examined): string {
   const all = study.description.replications
   const some = missed.length > 0 && missed.length < all
   const chance = `This is true of the ${missed.length} of ${all} runs that miss the objective.`
-  return [...doubts, ...(some ? [chance] : []), ...overloadsInWords(study, diagnosis)].join(' ')
+  return [...(some ? [chance] : []), ...doubts, ...overloadsInWords(diagnosis.seen, diagnosis)].join(' ')
 }
 
 function Bars({ bars }: { readonly bars: readonly Bar[] }) {
@@ -113,7 +119,7 @@ function Bars({ bars }: { readonly bars: readonly Bar[] }) {
 }
 
 interface EnoughProps extends Pick<WhyProps, 'onSet'> {
-  readonly shown: Shortfall
+  readonly shown: Examined
   readonly tried: Remedies
   readonly isOld: boolean
 }
@@ -125,10 +131,10 @@ function EnoughList({ shown, tried: { found, isDone, problem }, isOld, onSet }: 
       <h2>{found.length > 1 ? 'Any of these is enough' : 'What would be enough'}</h2>
       {found.length > 0 && (
         <ul>
-          {found.map(({ parameter, value, words, isShown }) => (
-            <li key={words}>
+          {found.map(({ parameter, value, words = changeInWords(shown.setting, parameter, value), isShown }) => (
+            <li key={parameter}>
               <button type="button" class="remedy" disabled={isOld} onClick={() => onSet(parameter, value)}>
-                {words}
+                {controlLabel(shown.setting.study, parameter, words)}
               </button>
               {!isShown && <small class="quiet"> probably</small>}
             </li>
@@ -148,7 +154,14 @@ function EnoughList({ shown, tried: { found, isDone, problem }, isOld, onSet }: 
   )
 }
 
-function Met({ shown: { setting, objective, diagnosis } }: { readonly shown: Shortfall }) {
+function changeInWords({ study: { model } }: Setting, parameter: string, value: PlainValue): string {
+  const words = valueInWords(model, parameter, value)
+  // The name of a policy alone does not say what it is a policy of.
+  const isBare = model.parameters[parameter]!.kind === 'choice' && !words.includes(' ')
+  return isBare ? `${parameterLabel(model, parameter)}: ${words}` : withCapital(words)
+}
+
+function Met({ shown: { setting, objective, diagnosis } }: { readonly shown: Examined }) {
   const { model } = setting.study
   return (
     <div>
@@ -169,6 +182,8 @@ function Met({ shown: { setting, objective, diagnosis } }: { readonly shown: Sho
 
 /** The remedies of a setting, as far as they have been tried. */
 interface Remedies {
+  /** After the runs without its faults. */
+  readonly diagnosis?: Shortfall['diagnosis']
   readonly found: readonly Enough[]
   readonly isDone: boolean
   readonly problem?: string
@@ -183,17 +198,20 @@ const pace = 200
  * Tries remedies in the background, and stops when it is given another shortfall or none.
  * @param isPaused while the reader waits for other runs, which then have the processors to themselves
  */
-function useEnough(shortfall: Shortfall | undefined, isPaused: boolean): Remedies {
+function useEnough(shortfall: Examined | undefined, isPaused: boolean): Remedies {
   const paused = useRef(isPaused)
   paused.current = isPaused
   const [latest, setLatest] = useState<Remedies & { readonly of?: Shortfall }>(none)
   useEffect(() => {
     if (shortfall === undefined) return
     const stop = new AbortController()
-    const found: Enough[] = []
-    const show = (state: Omit<Remedies, 'found'>): void =>
-      void (stop.signal.aborted || setLatest({ of: shortfall, found: [...found], ...state }))
+    let state = none
+    const show = (news: Partial<Remedies>): void => {
+      state = { ...state, ...news }
+      if (!stop.signal.aborted) setLatest({ ...state, of: shortfall })
+    }
     const search = async (): Promise<void> => {
+      const { findEnough, tryFaults } = await import('../../experiments/questions/diagnose/trials.ts')
       const workers = webWorkers(JSON.stringify(shortfall.setting.study.content), 'background')
       const patient: Executor = {
         async *execute(specs, signal) {
@@ -201,10 +219,10 @@ function useEnough(shortfall: Shortfall | undefined, isPaused: boolean): Remedie
           yield* workers.execute(specs, signal)
         },
       }
-      for await (const enough of findEnough(shortfall, patient, stop.signal)) {
-        found.push(enough)
-        show({ isDone: false })
-      }
+      const options = { executor: patient, signal: stop.signal }
+      const tested = await tryFaults(shortfall, options)
+      show({ diagnosis: tested.diagnosis })
+      for await (const enough of findEnough(tested, options)) show({ found: [...state.found, enough] })
       show({ isDone: true })
     }
     search().catch((error: Error) => show({ isDone: true, problem: error.message }))

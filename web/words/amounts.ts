@@ -1,41 +1,11 @@
-import { shownUnit } from '../../analysis/chart/units.ts'
+import { figure, inFull, quantity } from '../../analysis/chart/amounts.ts'
 
-/** `1,760`, `0.09`, `−2`: a number to some significant digits. */
-export const figure = (value: number, digits = 3): string =>
-  value.toLocaleString('en-GB', { maximumSignificantDigits: digits }).replace('-', '−')
-
-/** A number that is not to be rounded: one that was counted or set. */
-export const inFull = (value: number): string => figure(value, 12)
-
-/** `1 server`, `12 servers`. @param plural ends in s, as the units of counts do */
-export const counted = (value: number, plural: string): string =>
-  `${Number.isInteger(value) ? inFull(value) : figure(value, 2)} ${value === 1 ? plural.replace(/ies$/, 'y').replace(/s$/, '') : plural}`
-
-/** A unit as it stands behind a number: `20 ms`, `8/s`, 0.5. */
-export function behind(unit: string): string {
-  if (unit === '1' || unit === '') return ''
-  return unit.startsWith('1/') ? unit.slice(1) : ` ${unit}`
-}
-
-/** `40 ms`, `1,354/s`: a value in the unit in which it is short. From 100 on no whole digit is rounded away. */
-export function quantity(value: number, unit: string, digits = 3): string {
-  const shown = shownUnit(unit, [value])
-  const size = value * shown.factor
-  const number = Math.abs(size) >= 100 ? inFull(Math.round(size)) : figure(size, digits)
-  return number + behind(shown.unit).replace(' ', '\u00A0')
-}
+export * from '../../analysis/chart/amounts.ts'
 
 /** `120/s`; what is rare in a unit in which it can be told: `12/h`. */
 export function rate(perSecond: number, digits = 3): string {
   if (perSecond === 0 || perSecond >= 0.1) return `${figure(perSecond, digits)}/s`
   return perSecond >= 1 / 60 ? `${figure(perSecond * 60, 2)}/min` : `${figure(perSecond * 3600, 2)}/h`
-}
-
-/** A measured share, never rounded to all or to none. */
-export function perCent(share: number): string {
-  const value = share * 100
-  if (value > 99.9 && value < 100 - 1e-6) return '99.9\u00A0%'
-  return `${value > 98 && value < 100 ? Number(value.toFixed(1)) : figure(value, value < 10 ? 1 : 2)}\u00A0%`
 }
 
 /** A share on a meter, which changes too fast for decimals to be read. */

@@ -13,7 +13,8 @@ import {
 import { print, warn } from '../../terminal/terminal.ts'
 import { largest, smallest } from '../../../analysis/extremes.ts'
 
-interface ExplainOptions extends SettingOptions, Pick<ThreadOptions, 'memory'> {
+interface ExplainOptions extends SettingOptions, ThreadOptions {
+  until?: string
   intervals: number
 }
 
@@ -29,8 +30,16 @@ export function addExplain(program: Command): void {
       positiveInteger,
       100,
     )
-    .takes('memory')
-    .examples([['meanwhile explain my-system.yaml --set clients.rate=300/s', 'timeline of the system at this load']])
+    .option(
+      '--until <condition>',
+      'objective of a system: in place of the timeline, find why it is missed and which changes are enough',
+    )
+    .option('--results <folder>', 'with --until: folder for the saved runs (default: results/.searches/<model>)')
+    .takes('fresh', 'jobs', 'memory')
+    .examples([
+      ['meanwhile explain my-system.yaml --set clients.rate=300/s', 'timeline of the system at this load'],
+      ["meanwhile explain systems/rolling-deploy --until 'clients.success > 99%'", 'cause and remedies'],
+    ])
     .addHelpText('after', 'To see why a sweep would repeat a saved run, use: meanwhile why\n')
     .action(explain)
 }
@@ -40,6 +49,7 @@ async function explain(name: string, options: ExplainOptions): Promise<void> {
     await import('../../../experiments/questions/explain/timeline.ts')
   const { faultEntries } = await import('../../../experiments/questions/explain/disturbances.ts')
   const { overloadsInRun } = await import('../../../experiments/checks/lint/system-rules.ts')
+  if (options.until !== undefined) return (await import('./diagnosis.ts')).printDiagnosis(name, options.until, options)
   // The whole run is shown, so a horizon within the usual warm-up is no mistake.
   const study = await settingOf(name, { ...options, ...(options.horizon && { warmUp: '0s' }), replications: 1 })
   const { model, description } = study

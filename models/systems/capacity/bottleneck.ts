@@ -20,6 +20,9 @@ const saturatedUtilisation = 0.98
 /** Success rate from which clients count as getting their answers. */
 const minSuccessRate = 0.95
 
+/** Utilisation from which a diagnosis or a picture calls a part full. */
+export const fullUtilisation = 0.97
+
 /** A copy is hot if its utilisation is more than this many times the mean of all copies. */
 export const hotFactor = 1.3
 

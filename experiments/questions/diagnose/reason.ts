@@ -1,8 +1,6 @@
-import { hotFactor } from '../../models/systems/capacity/bottleneck.ts'
-import { fullUtilisation } from '../system/loads.ts'
-import { figure, perCent } from '../words/amounts.ts'
+import { fullUtilisation, hotFactor } from '../../../models/systems/capacity/bottleneck.ts'
+import { figure, perCent } from '../../../analysis/chart/amounts.ts'
 import type { Measured } from './measured.ts'
-import { thePart } from './the-part.ts'
 
 /** One of two amounts that are compared. */
 export interface Bar {
@@ -29,11 +27,11 @@ export interface Reason {
   readonly bars: readonly Bar[]
 }
 
-/** Calls that arrive against others. @param at the part, if it is not the one that the headline names */
+/** Calls that arrive against others. @param at the name of the part, if it is not the one that the headline names */
 export function callBars(arriving: number, label: string, other: number, at?: string): Bar[] {
   if (!Number.isFinite(arriving + other) || arriving === 0) return []
   const bar = (words: string, value: number): Bar => ({ label: words, value, text: `${figure(value)}/s` })
-  const first = bar(at === undefined ? 'Calls that arrive' : `Calls to ${thePart(at)}`, arriving)
+  const first = bar(at === undefined ? 'Calls that arrive' : `Calls to ${at}`, arriving)
   return [{ ...first, isTooMuch: arriving >= other }, bar(label, other)]
 }
 
@@ -53,9 +51,9 @@ export function handles(seen: Measured, part: string, calls: number, isSpare = f
 }
 
 /** `CPU limit` for `web.cpu`, `connections to Redis` for `web.pools.redis`. */
-export function limitName(parameter: string): string {
+export function limitName(seen: Measured, parameter: string): string {
   const [, key, to] = parameter.split('.')
-  return to === undefined ? key!.replace('cpu', 'CPU limit') : `connections to ${thePart(to)}`
+  return to === undefined ? key!.replace('cpu', 'CPU limit') : `connections to ${seen.name(to)}`
 }
 
 /** Whether one copy of a part is much busier than the average. */

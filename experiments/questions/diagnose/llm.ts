@@ -1,8 +1,7 @@
-import { counted, figure, perCent, quantity } from '../words/amounts.ts'
+import { counted, figure, perCent, quantity } from '../../../analysis/chart/amounts.ts'
 import { faultOf, moreCalls } from './causes.ts'
 import type { Measured } from './measured.ts'
-import { callBars, type Reason } from './reason-types.ts'
-import { capitalPart, thePart } from './the-part.ts'
+import { callBars, type Reason } from './reason.ts'
 
 /** The limits of a quota: the metric of the calls that each rejects, its parameter, and what it counts. */
 const quotaLimits = [
@@ -38,7 +37,7 @@ export function whyQuotaHolds(seen: Measured, parts: readonly string[], busiest:
   const [rejected, wait] = [seen.rejectedShare(part), seen.metric(part, 'meanWait')]
   return {
     part,
-    headline: `It holds. ${capitalPart(part)} lets through ${perCent(used)} of its limit per minute.`,
+    headline: `It holds. ${seen.subject(part)} lets through ${perCent(used)} of its limit per minute.`,
     sentences: [
       used > 1.01 ? 'That cannot last: it draws on the reserve of one minute with which it starts.' : undefined,
       rejected > 0.005 ? `It rejects ${perCent(rejected)} of its calls.` : undefined,
@@ -54,11 +53,11 @@ export function whyQuotaHolds(seen: Measured, parts: readonly string[], busiest:
 export const isLlm = (seen: Measured, part: string): boolean => seen.kindOf(part) === 'llm-server'
 
 /** The limit of an LLM server that is used most. Its utilisation is that of the tightest, which may also be the tokens of a step. */
-export function bindingLimit(seen: Measured, part: string): keyof typeof fullLimits {
+export function bindingLimit(seen: Measured, part: string): keyof typeof llmLimits {
   const sequences = seen.metric(part, 'batchSize') / Number(seen.p[`${part}.maxSequences`])
   // A limit that is derived from a data sheet has no number among the parameters.
   if (Number.isNaN(sequences))
-    return (seen.node(part).flow.tightest?.parameter ?? 'cacheTokens') as keyof typeof fullLimits
+    return (seen.node(part).flow.tightest?.parameter ?? 'cacheTokens') as keyof typeof llmLimits
   const cache = seen.metric(part, 'cacheUsage')
   const isOfSteps = Math.max(sequences, cache) < 0.7 * seen.metric(part, 'utilisation')
   if (isOfSteps && Number(seen.p[`${part}.maxBatchTokens`]) < Infinity) return 'maxBatchTokens'
@@ -76,10 +75,11 @@ function timesInWords(seen: Measured, part: string): string | undefined {
   return `The first token takes ${quantity(first, 's')} on average${further > 0 ? `, and each further one ${quantity(further, 's')}` : ''}.`
 }
 
-const fullLimits = {
-  maxSequences: 'its batch is full',
-  maxBatchTokens: 'its steps are full of tokens',
-  cacheTokens: 'its KV cache is full',
+/** For each limit of an LLM server: what it counts, and what is said when it is reached. */
+export const llmLimits = {
+  maxSequences: { counts: 'requests in a batch', full: 'its batch is full' },
+  maxBatchTokens: { counts: 'tokens in a step', full: 'its steps are full of tokens' },
+  cacheTokens: { counts: 'tokens of KV cache', full: 'its KV cache is full' },
 }
 
 /** Of an LLM server that is full. Its steps take longer as its batch grows, so that only a full one shows its capacity. */
@@ -91,7 +91,7 @@ export function whyLlmIsFull(seen: Measured, part: string): Reason {
     part,
     isFull: true,
     coveredParts: [part],
-    headline: `${capitalPart(part)} is the bottleneck: ${fullLimits[bindingLimit(seen, part)]}.`,
+    headline: `${seen.subject(part)} is the bottleneck: ${llmLimits[bindingLimit(seen, part)].full}.`,
     sentences: [
       faultOf(seen, part),
       moreCalls(seen, part),
@@ -105,7 +105,7 @@ export function whyLlmIsFull(seen: Measured, part: string): Reason {
 /** Of an LLM server that is the busiest part of a system that meets its objective. */
 export const whyLlmHolds = (seen: Measured, part: string): Reason => ({
   part,
-  headline: `It holds. The busiest part, ${thePart(part)}, is ${perCent(seen.metric(part, 'utilisation'))} full.`,
+  headline: `It holds. The busiest part, ${seen.name(part)}, is ${perCent(seen.metric(part, 'utilisation'))} full.`,
   sentences: [`${batchInWords(seen, part)}.`, timesInWords(seen, part), moreCalls(seen, part)],
   bars: busyBars(seen, part),
 })
@@ -113,7 +113,7 @@ export const whyLlmHolds = (seen: Measured, part: string): Reason => ({
 /** Of an LLM server with room to spare, if the objective that is missed is about its tokens. */
 export const whyLlmIsSlow = (seen: Measured, part: string): Reason => ({
   part,
-  headline: `${capitalPart(part)} is too slow, though it is not full.`,
+  headline: `${seen.subject(part)} is too slow, though it is not full.`,
   sentences: [
     faultOf(seen, part),
     `${batchInWords(seen, part)}, and each step waits for all their tokens, those of new prompts included.`,

@@ -1,24 +1,32 @@
-import type { RunRecord } from '../../analysis/record.ts'
-import { average } from '../../analysis/statistics/moments.ts'
-import { isCodeKind } from '../../models/contract/model/description.ts'
-import { activeFaults } from '../../models/systems/parts/faults-of-system.ts'
-import { poolOf } from '../../models/systems/calls/seen.ts'
-import { callersFirst, type FlowGraph, type FlowNode, flowsOf } from '../../models/systems/capacity/flow.ts'
-import { loadOverTime } from '../../models/systems/capacity/load-over-time.ts'
-import type { Overload, Values } from '../../models/contract/model/load.ts'
-import { copiesOf, slotsOfCopy } from '../../models/systems/parts/system-parts.ts'
-import { type Demand, traffic } from '../../models/systems/capacity/traffic.ts'
-import { resolveParameters } from '../../models/contract/model/resolve.ts'
-import type { Model } from '../../models/definition.ts'
+import type { RunRecord } from '../../../analysis/record.ts'
+import { average } from '../../../analysis/statistics/moments.ts'
+import { isCodeKind } from '../../../models/contract/model/description.ts'
+import { activeFaults } from '../../../models/systems/parts/faults-of-system.ts'
+import { poolOf } from '../../../models/systems/calls/seen.ts'
+import { callersFirst, type FlowGraph, type FlowNode, flowsOf } from '../../../models/systems/capacity/flow.ts'
+import { loadOverTime } from '../../../models/systems/capacity/load-over-time.ts'
+import type { Overload, Values } from '../../../models/contract/model/load.ts'
+import { copiesOf, slotsOfCopy } from '../../../models/systems/parts/system-parts.ts'
+import { type Demand, traffic } from '../../../models/systems/capacity/traffic.ts'
+import { resolveParameters } from '../../../models/contract/model/resolve.ts'
+import type { Model } from '../../../models/definition.ts'
 
 /** A measured rate within this fraction of the configured one is reported as the configured one. */
 const noise = 0.04
+
+/** How sentences name a part: within one, and at its start. */
+export interface PartNames {
+  readonly name: (part: string) => string
+  readonly subject: (part: string) => string
+}
 
 /**
  * The mean metrics of some runs of one setting, by part, together with the call graph of the system. The diagnosis
  * reads the arrival rate, capacity and utilisation of each part from it.
  */
-export class Measured {
+export class Measured implements PartNames {
+  readonly name: PartNames['name']
+  readonly subject: PartNames['subject']
   readonly model: Model
   readonly runs: readonly RunRecord[]
   /** The resolved parameters, by full name such as `web.servers`. */
@@ -30,8 +38,10 @@ export class Measured {
   readonly overloads: readonly Overload[]
   private readonly demands: ReadonlyMap<string, Demand>
 
-  /** @param runs at least one */
-  constructor(model: Model, runs: readonly RunRecord[]) {
+  /** @param runs at least one @param names default: as the study has them */
+  constructor(model: Model, runs: readonly RunRecord[], names?: PartNames) {
+    this.name = names?.name ?? String
+    this.subject = names?.subject ?? String
     this.model = model
     this.runs = runs
     this.p = resolveParameters(model, runs[0]!.parameters).resolved

@@ -2,51 +2,60 @@
  * Diagnoses why a system meets or misses its objective. `measured.ts` gives the mean metrics of the runs by part; if
  * some runs miss the objective, only these count.
  * If all runs meet it, the reason names the busiest part (`whyItHolds`). Otherwise it names a saturated part
- * (`whyFull`) or, without one, the first finding of `reason-other.ts` that applies. `reason-llm.ts` covers LLM servers
+ * (`whyFull`) or, without one, the first finding of `without-overload.ts` that applies. `llm.ts` covers LLM servers
  * and quotas. `causes.ts` adds what raised the load or lowered the capacity: retries, faults, cache misses.
  * The rules are heuristics with fixed thresholds. They use no confidence intervals.
+ * `trials.ts` then makes further runs: without the faults, and with the changes that `remedies.ts` proposes.
+ * `meanwhile explain --until` and the explorer both show this.
  * @module
  */
-import { list } from '../../analysis/methods/words.ts'
-import type { RunRecord } from '../../analysis/record.ts'
-import { hasServices } from '../../models/contract/model/has-services.ts'
-import type { Model } from '../../models/definition.ts'
-import { bottlenecks } from '../../models/systems/capacity/bottleneck.ts'
-import { fullUtilisation } from '../system/loads.ts'
-import { counted, figure, perCent, quantity } from '../words/amounts.ts'
+import { list } from '../../../analysis/methods/words.ts'
+import type { RunRecord } from '../../../analysis/record.ts'
+import { hasServices } from '../../../models/contract/model/has-services.ts'
+import type { Model } from '../../../models/definition.ts'
+import { bottlenecks, fullUtilisation } from '../../../models/systems/capacity/bottleneck.ts'
+import { counted, figure, perCent, quantity } from '../../../analysis/chart/amounts.ts'
 import { clientsOf } from './load.ts'
-import { Measured } from './measured.ts'
-import type { Objective } from './objective.ts'
-import { whyWithoutOverload } from './reason-other.ts'
-import { callBars, copyBars, handles, isHot, limitName, type Reason, slotsInWords } from './reason-types.ts'
-import { capitalPart, thePart } from './the-part.ts'
+import { Measured, type PartNames } from './measured.ts'
+import type { Objective } from '../cheapest/objective.ts'
+import { whyWithoutOverload } from './without-overload.ts'
+import { callBars, copyBars, handles, isHot, limitName, type Reason, slotsInWords } from './reason.ts'
 import { faultOf, lessCapacity, moreCalls, retriesBefore, tooLate, waitedFor, when } from './causes.ts'
-import { isLlm, whyLlmHolds, whyLlmIsFull, whyQuotaHolds } from './reason-llm.ts'
+import { isLlm, whyLlmHolds, whyLlmIsFull, whyQuotaHolds } from './llm.ts'
 
 /** What the runs of a setting show. */
 export interface Diagnosis extends Reason {
+  readonly objective: Objective
+  readonly runs: readonly RunRecord[]
   /** The runs that miss the objective; if there are any, the reason is about them. */
   readonly missed: readonly RunRecord[]
   readonly seen: Measured
+  /** What `tryFaults` has found, a sentence each. */
+  readonly trials?: readonly string[]
 }
 
 /**
  * Why a system meets its objective, or misses it.
  * @param runs of one setting, at least one; none has failed with an error
  */
-export function diagnose(model: Model, runs: readonly RunRecord[], objective: Objective): Diagnosis {
-  const { test } = objective
-  const valuesOf = ({ responses }: RunRecord): Record<string, number> =>
-    Object.fromEntries(test.expression.names.map((name) => [name, responses[name] ?? NaN]))
-  const missed = runs.filter((run) => test.backlogOf(run) !== undefined || test.excessOf(valuesOf(run)) > 0)
-  const seen = new Measured(model, missed.length > 0 ? missed : runs)
+export function diagnose(model: Model, runs: readonly RunRecord[], objective: Objective, names?: PartNames): Diagnosis {
+  const missed = missing(objective, runs)
+  const seen = new Measured(model, missed.length > 0 ? missed : runs, names)
   const parts = partsConcerned(seen, objective)
-  if (missed.length === 0) return { ...withFailures(seen, parts, whyItHolds(seen, parts)), missed, seen }
+  if (missed.length === 0)
+    return { ...withFailures(seen, parts, whyItHolds(seen, parts)), objective, runs, missed, seen }
   const reason = lastingOverload(seen, parts) ?? whyFull(seen, parts) ?? whyWithoutOverload(seen, parts)
   // Means over a run cannot tell which of several faults does the harm, so all are named.
   const faults = new Set(parts.flatMap((part) => faultOf(seen, part)?.split(/(?<=\.) /) ?? []))
   const unnamed = [...faults].filter((fault) => !reason.sentences.join().includes(fault))
-  return { ...reason, sentences: [...reason.sentences, ...unnamed], missed, seen }
+  return { ...reason, sentences: [...reason.sentences, ...unnamed], objective, runs, missed, seen }
+}
+
+/** The runs that miss an objective, each by itself. */
+function missing(objective: Objective, runs: readonly RunRecord[]): RunRecord[] {
+  const valuesOf = ({ responses }: RunRecord): Record<string, number> =>
+    Object.fromEntries(objective.expression.names.map((name) => [name, responses[name] ?? NaN]))
+  return runs.filter((run) => objective.backlogOf(run) !== undefined || objective.excessOf(valuesOf(run)) > 0)
 }
 
 /** An objective may allow requests to fail, and then "it holds" is not the whole truth. */
@@ -56,7 +65,7 @@ function withFailures(seen: Measured, parts: readonly string[], reason: Reason):
   if (failing.length === 0) return reason
   const shares = failing.map(
     (one) =>
-      `${perCent(1 - seen.metric(one, 'success'))} of the requests${clients.length > 1 ? ` from ${thePart(one)}` : ''}`,
+      `${perCent(1 - seen.metric(one, 'success'))} of the requests${clients.length > 1 ? ` from ${seen.name(one)}` : ''}`,
   )
   const headline = reason.headline.replace(/^It holds/, 'It meets the objective')
   const mentionsRejections = reason.sentences.some((sentence) => /\breject/.test(sentence ?? ''))
@@ -68,9 +77,9 @@ function withFailures(seen: Measured, parts: readonly string[], reason: Reason):
 }
 
 /** The parts that an objective is about and those that they call, callers first; for a part in the middle, its callers too. */
-function partsConcerned(seen: Measured, { until }: Objective): string[] {
+function partsConcerned(seen: Measured, { expression }: Objective): string[] {
   const clients = clientsOf(seen)
-  const named = until.names.map((name) => name.split('.')[0]!).filter((part) => seen.graph.has(part))
+  const named = expression.names.map((name) => name.split('.')[0]!).filter((part) => seen.graph.has(part))
   const starts = clients.filter((one) => seen.downstream(one).some((part) => named.includes(part)))
   const all = new Set((starts.length > 0 ? starts : clients).flatMap((one) => seen.downstream(one)))
   return [...all].toSorted((a, b) => seen.upstream(a).length - seen.upstream(b).length)
@@ -87,7 +96,7 @@ function whyItHolds(seen: Measured, parts: readonly string[]): Reason {
   if (seen.highestUtilisation(part) > 0.5 && isHot(seen, part))
     return {
       part,
-      headline: `It holds. The busiest copy of ${thePart(part)} is ${perCent(seen.highestUtilisation(part))} busy.`,
+      headline: `It holds. The busiest copy of ${seen.name(part)} is ${perCent(seen.highestUtilisation(part))} busy.`,
       sentences: [`The average of the ${counted(seen.copies(part), 'copies')} is ${perCent(busy)}.`],
       bars: copyBars(seen, part),
     }
@@ -97,7 +106,7 @@ function whyItHolds(seen: Measured, parts: readonly string[]): Reason {
     return {
       part,
       coveredParts: [part],
-      headline: `It holds, though ${thePart(part)} is full.`,
+      headline: `It holds, though ${seen.name(part)} is full.`,
       sentences: [
         `${figure(arriving)} calls per second arrive and its ${handles(seen, part, capacity)}${rejected > 0.005 ? `, so ${perCent(rejected)} are rejected` : ''}.`,
       ],
@@ -112,7 +121,7 @@ function whyItHolds(seen: Measured, parts: readonly string[]): Reason {
   return (
     catchesUp(seen, part) ?? {
       part,
-      headline: `It holds. The busiest part, ${thePart(part)}, is ${perCent(busy)} busy.`,
+      headline: `It holds. The busiest part, ${seen.name(part)}, is ${perCent(busy)} busy.`,
       sentences: [
         isKnown ? `${its} ${handles(seen, part, capacity, true)} calls per second, ${times}.` : undefined,
         rejected > 0.005 ? `At times it is full, and it rejects ${perCent(rejected)} of its calls.` : undefined,
@@ -146,7 +155,7 @@ function catchesUp(seen: Measured, part: string): Reason | undefined {
   const [first, second] = callBars(worst, 'Calls it handles', capacity)
   return {
     part,
-    headline: `${capitalPart(part)} catches up.`,
+    headline: `${seen.subject(part)} catches up.`,
     sentences: [
       `Even when every call times out, only ${figure(requests)} requests × ${attempts} attempts = ${figure(worst)} calls per second arrive.`,
       `Its ${handles(seen, part, capacity)}, so the queue empties.`,
@@ -170,11 +179,11 @@ function lastingOverload(seen: Measured, parts: readonly string[]): Reason | und
     part,
     isFull: true,
     ...(when(overload) === '' ? { coveredParts: [part] } : { coversPeak: true }),
-    headline: `${capitalPart(part)} is overloaded${when(overload)}.`,
+    headline: `${seen.subject(part)} is overloaded${when(overload)}.`,
     sentences: [
       `Without retries, ${figure(comes)} calls per second arrive, and it can handle ${figure(does)}${down ? ` with ${counted(down, 'copies')} down` : ''}.`,
       moreCalls(seen, part),
-      limit && `Each copy is bound by its ${limitName(limit)}.`,
+      limit && `Each copy is bound by its ${limitName(seen, limit)}.`,
     ],
     bars: callBars(comes, 'Calls it can handle', does),
   }
@@ -204,18 +213,18 @@ function whyFull(seen: Measured, parts: readonly string[]): Reason | undefined {
   const isAbove = arriving > 1.01 * handled
   const label = isAbove ? 'Calls it handles' : 'Calls it can handle'
   const isCounted = !seen.hasUncountedCalls(front) || (isAbove && !hasServices(seen.model))
-  const bars = isCounted ? callBars(arriving, label, handled, part === front ? undefined : front) : []
+  const bars = isCounted ? callBars(arriving, label, handled, part === front ? undefined : seen.name(front)) : []
   const reason = {
     part,
     isFull: true,
-    headline: `${capitalPart(part)} is the bottleneck.`,
+    headline: `${seen.subject(part)} is the bottleneck.`,
     bars,
     coveredParts: [part, front],
   }
   const more = moreCalls(seen, part)
   const end = outcome(seen, front, isAbove)
   if (part !== front) {
-    const busy = `It is ${perCent(seen.metric(part, 'utilisation'))} busy and holds up the ${slotsInWords(seen, front)} of ${thePart(front)}`
+    const busy = `It is ${perCent(seen.metric(part, 'utilisation'))} busy and holds up the ${slotsInWords(seen, front)} of ${seen.name(front)}`
     const left =
       isAbove && isCounted
         ? `, which finish${slotsInWords(seen, front).startsWith('single') ? 'es' : ''} ${figure(handled)} of ${figure(arriving)} calls per second`
@@ -226,12 +235,12 @@ function whyFull(seen: Measured, parts: readonly string[]): Reason | undefined {
   const causes = [faultOf(seen, slow ?? part), more, lessCapacity(seen, part)]
   const capacity = handles(seen, part, handled, !isAbove)
   const against = more?.includes(` ${figure(arriving)} `)
-    ? `${retriesBefore(seen, part).length > 0 ? 'Its' : `${capitalPart(part)}’s`} ${capacity}`
+    ? `${retriesBefore(seen, part).length > 0 ? 'Its' : `${seen.subject(part)}’s`} ${capacity}`
     : `${figure(arriving)} calls per second arrive and its ${capacity}`
   const load = isCounted ? against : `Calls pile up, and it finishes ${figure(seen.throughput(part))} per second`
   return {
     ...reason,
-    ...(slow !== undefined && { headline: `${capitalPart(part)} is full of calls that wait for ${thePart(slow)}.` }),
+    ...(slow !== undefined && { headline: `${seen.subject(part)} is full of calls that wait for ${seen.name(slow)}.` }),
     sentences: [...causes, `${load}${end}.`, causes.some(Boolean) ? undefined : tooLate(seen, part)],
   }
 }
@@ -250,11 +259,11 @@ function hotCopy(seen: Measured, part: string): Reason {
   return {
     part,
     isFull: true,
-    headline: `The busiest copy of ${thePart(part)} is the bottleneck.`,
+    headline: `The busiest copy of ${seen.name(part)} is the bottleneck.`,
     sentences: [
       `It is ${perCent(seen.highestUtilisation(part))} busy, while the average of the ${counted(seen.copies(part), 'copies')} is ${perCent(seen.metric(part, 'utilisation'))}.`,
       faultOf(seen, part),
-      router && `${capitalPart(router)} sends all calls for a key to the same copy.`,
+      router && `${seen.subject(router)} sends all calls for a key to the same copy.`,
       rejected > 0.005 ? `${perCent(rejected)} of all calls are rejected.` : undefined,
     ],
     bars: copyBars(seen, part),

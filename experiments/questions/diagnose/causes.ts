@@ -1,17 +1,14 @@
 // Sentences for a diagnosis, on what raises the load of a part or lowers its capacity: retries, faults, cache misses.
 // `seen` holds the mean metrics of the runs. A part "before" another calls it, directly or not; one "behind" is called.
 
-import { largest } from '../../analysis/extremes.ts'
-import { activeFaults } from '../../models/systems/parts/faults-of-system.ts'
-import type { PartFault } from '../../models/contract/faults/part-faults.ts'
-import { struckBy } from '../../models/systems/capacity/copies-down.ts'
-import type { Study } from '../../experiments/study/study.ts'
-import type { Overload } from '../../models/contract/model/load.ts'
-import { resolveParameters } from '../../models/contract/model/resolve.ts'
-import { counted, figure, perCent, quantity } from '../words/amounts.ts'
+import { largest } from '../../../analysis/extremes.ts'
+import { activeFaults } from '../../../models/systems/parts/faults-of-system.ts'
+import type { PartFault } from '../../../models/contract/faults/part-faults.ts'
+import { struckBy } from '../../../models/systems/capacity/copies-down.ts'
+import type { Overload } from '../../../models/contract/model/load.ts'
+import { counted, figure, perCent, quantity } from '../../../analysis/chart/amounts.ts'
 import type { Measured } from './measured.ts'
-import { capitalPart, thePart } from './the-part.ts'
-import type { Reason } from './reason-types.ts'
+import type { Reason } from './reason.ts'
 
 /** Shares and excesses below this are not worth a sentence. */
 const notable = 0.05
@@ -29,15 +26,15 @@ export function moreCalls(seen: Measured, part: string): string | undefined {
   if (retries.length > 0) return multiplied(seen, retries)
   const service = before.find((one) => seen.metric(one, 'client.tries') > 1 + notable)
   if (service !== undefined)
-    return `${capitalPart(service)} makes ${figure(seen.metric(service, 'client.tries'))} attempts per call.`
+    return `${seen.subject(service)} makes ${figure(seen.metric(service, 'client.tries'))} attempts per call.`
   const fallback = ofKind('fallback', 'fellBack')
   if (fallback !== undefined) {
     const [first] = seen.node(fallback).calls
-    return `${perCent(seen.metric(fallback, 'fellBack'))} of the calls to ${thePart(first!.to)} fail and fall back.`
+    return `${perCent(seen.metric(fallback, 'fellBack'))} of the calls to ${seen.name(first!.to)} fail and fall back.`
   }
   const cache = before.find((one) => seen.kindOf(one) === 'cache' && seen.metric(one, 'calls') > 0)
   if (cache !== undefined)
-    return `${capitalPart(cache)} answers ${perCent(seen.metric(cache, 'hits'))} of the reads itself and passes on ${figure(seen.metric(cache, 'fetches'))} per second.`
+    return `${seen.subject(cache)} answers ${perCent(seen.metric(cache, 'hits'))} of the reads itself and passes on ${figure(seen.metric(cache, 'fetches'))} per second.`
   const queue = [part, ...before].find((one) => seen.kindOf(one) === 'queue' && failingBehind(seen, one) > notable)
   if (queue === undefined) return undefined
   return `${perCent(failingBehind(seen, queue))} of the deliveries fail.`
@@ -87,7 +84,7 @@ export function faultOf(seen: Measured, ...parts: readonly string[]): string | u
   const sentences = parts.flatMap((part) =>
     faultsAt(seen, part).flatMap(({ fault, end, copies }) => {
       const { at = 0, for: length = Infinity } = fault
-      const some = copies === undefined ? thePart(part) : `${counted(copies, 'copies')} of ${thePart(part)}`
+      const some = copies === undefined ? seen.name(part) : `${counted(copies, 'copies')} of ${seen.name(part)}`
       const does = inWords(fault)?.replace('…', () =>
         fault.zones && fault.parts.length > 1 ? `copies in zone ${fault.zones.join(' and ')}` : some,
       )
@@ -134,7 +131,7 @@ export function lessCapacity(seen: Measured, part: string): string | undefined {
   const { scaling, flow, kind } = seen.node(part)
   if (scaling !== undefined) {
     const scaler = scaling.mean.split('.')[0]!
-    return `${capitalPart(scaler)} runs ${counted(Number(seen.copies(part).toPrecision(2)), 'copies')} on average.`
+    return `${seen.subject(scaler)} runs ${counted(Number(seen.copies(part).toPrecision(2)), 'copies')} on average.`
   }
   const most = seen.copies(part) * Number(seen.p[`${part}.${kind.places}`])
   if (flow.growsFrom !== undefined && seen.slots(part) < most)
@@ -184,15 +181,11 @@ export function waitedFor(seen: Measured, part: string): string | undefined {
  * The overloads that follow from a setting alone, a sentence each.
  * @param reason the overloads that it covers are left out
  */
-export function overloadsInWords(
-  { model, points, description }: Study,
-  { coveredParts = [], coversPeak, part: peaking }: Partial<Reason> = {},
-): string[] {
-  const all = model.overloads?.(resolveParameters(model, points[0]!).resolved, description.horizon) ?? []
-  const retries = Object.entries(model.system?.parts ?? {}).some(
-    ([name, { part }]) => part === 'retry' && points[0]![`${name}.attempts`] !== 1,
+export function overloadsInWords(seen: Measured, { coveredParts = [], coversPeak, part: peaking }: Reason): string[] {
+  const retries = [...seen.graph.keys()].some(
+    (part) => seen.kindOf(part) === 'retry' && seen.p[`${part}.attempts`] !== 1,
   )
-  return all
+  return seen.overloads
     .filter((one) => (when(one) === '' ? !coveredParts.includes(one.part) : !(coversPeak && one.part === peaking)))
     .map((overload) => {
       const { part, comes, does, isHidden, isClosed } = overload
@@ -200,7 +193,7 @@ export function overloadsInWords(
       const is = isHidden ? `would be the next to be ${state}` : `is ${state}`
       const arrive = isClosed || isHidden ? 'would arrive' : 'arrive'
       const calls = retries ? 'first attempts' : 'calls'
-      return `${capitalPart(part)} ${is}${when(overload)}: ${figure(comes)} ${calls} per second ${arrive}, and it handles ${figure(does)}.`
+      return `${seen.subject(part)} ${is}${when(overload)}: ${figure(comes)} ${calls} per second ${arrive}, and it handles ${figure(does)}.`
     })
 }
 

@@ -1,10 +1,9 @@
-import { counted, figure, perCent, quantity } from '../words/amounts.ts'
+import { counted, figure, perCent, quantity } from '../../../analysis/chart/amounts.ts'
 import { faultOf, heavyClass, lessCapacity, misledBalancer, moreCalls, when } from './causes.ts'
 import { clientsOf } from './load.ts'
 import type { Measured } from './measured.ts'
-import { isLlm, whyLlmIsFull, whyLlmIsSlow, whyOverQuota } from './reason-llm.ts'
-import { callBars, type Reason } from './reason-types.ts'
-import { capitalPart, thePart } from './the-part.ts'
+import { isLlm, whyLlmIsFull, whyLlmIsSlow, whyOverQuota } from './llm.ts'
+import { callBars, type Reason } from './reason.ts'
 
 /** Failures, rejections and time-outs below this share explain nothing. */
 const few = 0.005
@@ -27,7 +26,7 @@ const backlog: Finding = (seen, parts) => {
   const isInOrder = seen.node(part).flow.isPartitioned === true
   return {
     part,
-    headline: `Calls pile up at ${thePart(part)}, though it is only ${perCent(seen.metric(part, 'utilisation'))} busy.`,
+    headline: `Calls pile up at ${seen.name(part)}, though it is only ${perCent(seen.metric(part, 'utilisation'))} busy.`,
     sentences: [
       faultOf(seen, ...seen.downstream(part)),
       moreCalls(seen, part),
@@ -44,7 +43,7 @@ const rejections: Finding = (seen, parts) => {
   return {
     part,
     isFull: !['balancer', 'circuit-breaker'].includes(seen.kindOf(part)),
-    headline: `${capitalPart(part)} rejects ${perCent(seen.rejectedShare(part))} of its calls.`,
+    headline: `${seen.subject(part)} rejects ${perCent(seen.rejectedShare(part))} of its calls.`,
     sentences: [
       faultOf(seen, ...seen.downstream(part)),
       whyRejected(seen, part),
@@ -99,16 +98,16 @@ const failures: Finding = (seen, parts) => {
     )
   return {
     part,
-    headline: `${perCent(failed)} of the calls to ${thePart(part)} fail.`,
+    headline: `${perCent(failed)} of the calls to ${seen.name(part)} fail.`,
     sentences: [
       faultOf(seen, part),
       timedOut > few ? `${perCent(timedOut)} of its own calls time out.` : undefined,
-      misled && `A copy that fails at once looks idle, so ${thePart(misled)} prefers it.`,
+      misled && `A copy that fails at once looks idle, so ${seen.name(misled)} prefers it.`,
       retry === undefined
         ? moreCalls(seen, part)
         : misled && seen.p[`${retry}.nextServer`] === 'any'
-          ? `Further attempts may go to the same copy, and ${thePart(retry)} gives up on ${perCent(seen.metric(retry, 'gaveUp'))} of its requests.`
-          : `${capitalPart(retry)} does not repeat them all: it makes ${figure(seen.metric(retry, 'tries'))} attempts per request, and gives up on ${perCent(seen.metric(retry, 'gaveUp'))}.`,
+          ? `Further attempts may go to the same copy, and ${seen.name(retry)} gives up on ${perCent(seen.metric(retry, 'gaveUp'))} of its requests.`
+          : `${seen.subject(retry)} does not repeat them all: it makes ${figure(seen.metric(retry, 'tries'))} attempts per request, and gives up on ${perCent(seen.metric(retry, 'gaveUp'))}.`,
     ],
     bars: callBars(arriving, 'Calls that succeed', arriving * (1 - failed)),
   }
@@ -133,7 +132,7 @@ const throttling: Finding = (seen, parts) => {
   if (part === undefined) return undefined
   const cost = `It uses up its quota in ${perCent(seen.metric(part, 'throttled'))} of its active periods, which adds ${quantity(seen.metric(part, 'throttledWait'), 's')} to a call on average.`
   const sentences = [cost, faultOf(seen, part), moreCalls(seen, part)]
-  return { part, isFull: true, headline: `The CPU limit throttles ${thePart(part)}.`, sentences, bars: [] }
+  return { part, isFull: true, headline: `The CPU limit throttles ${seen.name(part)}.`, sentences, bars: [] }
 }
 
 /** Applies where the mean wait at a part exceeds a quarter of its service time. */
@@ -148,7 +147,7 @@ const waits: Finding = (seen, parts) => {
   // A part that holds its slots during calls may only pass on the waits of one behind it.
   const behind = seen.awaited(front).filter((one) => waiting.includes(one))
   const part = most(behind, (one) => seen.metric(one, 'working'), 0) ?? front
-  const wait = `wait ${quantity(seen.metric(front, 'meanWait'), 's')} on average${part === front ? '' : ` at ${thePart(front)}`}`
+  const wait = `wait ${quantity(seen.metric(front, 'meanWait'), 's')} on average${part === front ? '' : ` at ${seen.name(front)}`}`
   const { warmUp } = seen.runs[0]!
   const peak = seen.overloads.find(
     (one) => one.part === part && !one.isClosed && when(one) !== '' && (one.until ?? Infinity) > warmUp,
@@ -158,7 +157,7 @@ const waits: Finding = (seen, parts) => {
       part,
       isFull: true,
       coversPeak: true,
-      headline: `${capitalPart(part)} is overloaded${when(peak)}.`,
+      headline: `${seen.subject(part)} is overloaded${when(peak)}.`,
       sentences: [
         `Up to ${figure(peak.comes)} calls per second then arrive, and it handles ${figure(peak.does)}.`,
         `Over the run, calls ${wait}.`,
@@ -170,11 +169,11 @@ const waits: Finding = (seen, parts) => {
   return {
     part,
     isFull: busy >= 0.1,
-    headline: `Calls wait ${seen.kindOf(part) === 'queue' ? 'in' : 'for'} ${thePart(part)}.`,
+    headline: `Calls wait ${seen.kindOf(part) === 'queue' ? 'in' : 'for'} ${seen.name(part)}.`,
     sentences: [
       busy < 0.1
         ? `They ${wait}, though it is idle most of the time.`
-        : `They ${wait}, and ${part === front ? 'it' : thePart(part)} is ${perCent(busy)} busy.`,
+        : `They ${wait}, and ${part === front ? 'it' : seen.name(part)} is ${perCent(busy)} busy.`,
       faultOf(seen, part),
       heavyClass(seen, part) ?? moreCalls(seen, part),
       scaled && starting(seen, scaled),
@@ -187,7 +186,7 @@ function starting(seen: Measured, part: string): string | undefined {
   const scaler = seen.node(part).scaling!.mean.split('.')[0]!
   const starts = 3600 * seen.metric(scaler, 'starts')
   return starts > 0
-    ? `${capitalPart(scaler)} starts ${figure(starts, 2)} copies of ${thePart(part)} an hour.`
+    ? `${seen.subject(scaler)} starts ${figure(starts, 2)} copies of ${seen.name(part)} an hour.`
     : undefined
 }
 
@@ -220,7 +219,7 @@ function busiestInWords(seen: Measured, parts: readonly string[]): string | unde
   if (part === undefined) return undefined
   return seen.highestUtilisation(part) < 0.01
     ? 'All parts are nearly idle.'
-    : `The busiest part, ${thePart(part)}, is ${perCent(seen.highestUtilisation(part))} busy.`
+    : `The busiest part, ${seen.name(part)}, is ${perCent(seen.highestUtilisation(part))} busy.`
 }
 
 /** Why a system misses its objective although no part is full on average. @param parts callers first */
@@ -246,9 +245,11 @@ export function whyWithoutOverload(seen: Measured, parts: readonly string[]): Re
     bars:
       cache === undefined
         ? []
-        : callBars(seen.arrivalRate(cache), 'Reads it passes on', seen.metric(cache, 'fetches'), cache).map((bar) => ({
-            ...bar,
-            isTooMuch: false,
-          })),
+        : callBars(seen.arrivalRate(cache), 'Reads it passes on', seen.metric(cache, 'fetches'), seen.name(cache)).map(
+            (bar) => ({
+              ...bar,
+              isTooMuch: false,
+            }),
+          ),
   }
 }

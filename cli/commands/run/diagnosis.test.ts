@@ -1,0 +1,37 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, expect, it } from 'vitest'
+import { runHere } from '../../testing/run-here.ts'
+
+const folder = mkdtempSync(join(tmpdir(), 'diagnosis-'))
+afterAll(() => rmSync(folder, { recursive: true }))
+
+const study = join(folder, 'shop.yaml')
+writeFileSync(
+  study,
+  `system:
+  users: { part: open-clients, rate: 15/s, calls: webServers }
+  webServers: { part: station, work: 100ms }
+run: { warmUp: 20s, horizon: 100s, replications: 3 }
+`,
+)
+
+const explain = (...more: string[]) =>
+  runHere(
+    'explain',
+    study,
+    '--until',
+    'users.p95Latency < 1s',
+    '--results',
+    join(folder, 'runs'),
+    '--jobs',
+    '1',
+    ...more,
+  )
+
+it('explain --until names the bottleneck, and a remedy with which the objective holds', async () => {
+  const { out } = await explain()
+  expect(out).toMatch(/is missed\.[^]*webServers is the bottleneck[^]*--set webServers.servers=2 /)
+  expect((await explain('--set', 'webServers.servers=2')).out).toMatch(/1s holds\.[^]*is 7\d % busy/)
+})

@@ -1,0 +1,82 @@
+import { commandLine } from '../../../analysis/command-line.ts'
+import { runSteps } from '../../../experiments/questions/cheapest/find-cheapest.ts'
+import { criterionOf } from '../../../experiments/questions/cheapest/question.ts'
+import { SequentialTest } from '../../../experiments/questions/cheapest/sequential-test.ts'
+import { overloadsInWords } from '../../../experiments/questions/diagnose/causes.ts'
+import { diagnose } from '../../../experiments/questions/diagnose/diagnose.ts'
+import type { Shortfall } from '../../../experiments/questions/diagnose/remedies.ts'
+import { findEnough, tryFaults } from '../../../experiments/questions/diagnose/trials.ts'
+import type { StudyOptions } from '../../../experiments/run/sweep/run-study.ts'
+import { doubtsOfStudy, settingOf, type SettingOptions, type ThreadOptions } from '../../options/options.ts'
+import { searching } from '../../options/search-options.ts'
+import { exitCodes, print } from '../../terminal/terminal.ts'
+
+const printLines = (lines: readonly (string | undefined)[]): void =>
+  print(
+    lines
+      .filter((line) => line !== undefined)
+      .join('\n')
+      .replaceAll('\u00A0', ' '),
+  )
+
+/** `meanwhile explain --until`: whether a system meets an objective, why, and what would be enough. */
+export async function printDiagnosis(
+  name: string,
+  until: string,
+  options: SettingOptions & ThreadOptions,
+): Promise<void> {
+  const study = await settingOf(name, options)
+  const { model, values, description, from } = study
+  if (model.system === undefined)
+    throw new Error(`--until needs a system of parts, and ${model.name} is none. Use meanwhile limit instead.`)
+  const criterion = {
+    ...criterionOf(study, study.statesWindow, { until, within: 'none', atMost: 100 }),
+    keepsLength: true,
+  } as const
+  const doubts = await doubtsOfStudy(study)
+  await searching(study, options, async (running) => {
+    const test = new SequentialTest(criterion, values)
+    for (const steps of [test.sample(description.replications), test.decide()]) {
+      await runSteps(criterion, [steps], running)
+      running.signal?.throwIfAborted()
+    }
+    if (test.verdict === 'error') throw new Error(test.reason)
+    if (test.verdict === 'undecided')
+      doubts.push(`After ${test.runs.length} runs, ${test.reason}. Longer runs (--horizon) may decide it.`)
+    const verdict = doubts.length > 0 ? 'is undecided' : test.fails ? 'is missed' : 'holds'
+    const levels = Object.fromEntries((from?.description.factors ?? []).map((one) => [one.name, one.levels]))
+    const first = {
+      study,
+      diagnosis: diagnose(model, test.runs, criterion.objective),
+      levels,
+      suggested: from?.content.lesson?.set,
+    }
+    const { missed, seen } = first.diagnosis
+    const counts = `Runs that miss it: ${missed.length} of ${test.runs.length}.`
+    printLines([model.title, '', `The objective ${until} ${verdict}. ${counts}`, ...doubts, ...test.caveats, ''])
+    if (doubts.length > 0) process.exitCode = exitCodes.incomplete
+    const isShort = missed.length > 0 && verdict !== 'holds'
+    const shortfall = isShort ? await tryFaults(first, running) : first
+    const { headline, sentences, trials = [] } = shortfall.diagnosis
+    printLines([
+      missed.length > 0 && missed.length < test.runs.length ? 'In the runs that miss it:' : undefined,
+      verdict === 'holds' ? headline : headline.replace(/^It holds/, 'It holds in these runs'),
+      ...sentences,
+      ...overloadsInWords(seen, shortfall.diagnosis),
+      ...trials,
+    ])
+    if (isShort) await printRemedies(shortfall, running)
+  })
+}
+
+async function printRemedies(shortfall: Shortfall, running: Omit<StudyOptions, 'sampler'>): Promise<void> {
+  print('')
+  let count = 0
+  for await (const { parameter, value, words, isShown } of findEnough(shortfall, running)) {
+    if (count++ === 0) print('Any of these is enough:')
+    const option = commandLine(['--set', `${parameter}=${shortfall.study.model.parameters[parameter]!.format(value)}`])
+    const notes = [words, !isShown && 'probably: the runs were too few to decide'].filter(Boolean).join('; ')
+    printLines([`  ${option}${notes && `  (${notes})`}`])
+  }
+  if (count === 0) print('None of the single changes that were tried is enough. meanwhile best combines several.')
+}
