@@ -18,6 +18,7 @@ export function pictureOf({ content, study: { model } }: Setting): Picture | und
 /**
  * The metrics to draw over time: those of the lesson, otherwise the success rate of the clients if any request fails, else their latency
  * or, with an LLM, the time to first token. Of a batch of agents, the tasks in progress.
+ * In place of a curve that is always 0: the lesson's last bar, or the backlog of a queue, whose producers never wait.
  * @param runs the one that is shown, and the baseline's
  */
 export function metricsOverTime(picture: Picture | undefined, runs: readonly Run[]): string[] {
@@ -39,7 +40,11 @@ export function metricsOverTime(picture: Picture | undefined, runs: readonly Run
   const metrics =
     [batches, failing, of(clients, 'meanFirstToken'), of(servers, 'meanFirstToken')].find(({ length }) => length > 0) ??
     clients.map((name) => `${name}.meanLatency`)
-  return metrics.length > 0 ? metrics.slice(0, 2) : Object.keys(series).slice(0, 1)
+  if (metrics.length === 0) return Object.keys(series).slice(0, 1)
+  const isAboveZero = (metric: string): boolean => runs.some((run) => run.series[metric]?.some(Boolean))
+  const bars = picture && 'bars' in picture ? picture.bars.slice(-1) : []
+  const other = [...bars, ...(failing.length === 0 ? of(servers, 'queueLength') : [])].find(isAboveZero)
+  return other === undefined || metrics.some(isAboveZero) ? metrics.slice(0, 2) : [other]
 }
 
 /**

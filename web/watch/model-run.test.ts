@@ -37,8 +37,12 @@ it('begins with what the study asks about, unless that is constant or has few va
   ])
 })
 
-it('does not begin with a curve that is empty at first', () => {
-  const statistics = [metric('meanWait', NaN, NaN, ...rising.slice(2)), metric('throughput', ...rising)]
+it.each([
+  ['empty at first', [NaN, NaN, ...rising.slice(2)]],
+  ['mostly empty', rising.map((i) => (i % 3 === 0 ? i : NaN))],
+  ['0 until late', rising.map((i) => (i < 7 ? 0 : i))],
+])('does not begin with a curve that is %s', (_, values) => {
+  const statistics = [metric('meanWait', ...values), metric('throughput', ...rising)]
   expect(tellingOf(runOfHistory(mmc as Model, { ...history, statistics }), ['meanWait'])[0]).toBe('throughput')
 })
 

@@ -51,7 +51,7 @@ export function useHistory(setting: Setting | undefined): HistoryReply | undefin
 }
 
 /** Share of the intervals in which a statistic needs a value to make a curve. */
-const dense = 0.25
+const dense = 0.5
 /** Share of a run within which the first curve has to begin. */
 const early = 0.03
 
@@ -85,7 +85,7 @@ export function runOfHistory(model: Model, { end, intervals, statistics }: Histo
 
 /**
  * The statistics that change in a run, the most telling first: those that the study asks about, then the other metrics, then monitors.
- * Those that begin late or have few values come last.
+ * Those that begin late, are 0 for the first half, or have few values come last.
  * A model whose first metric is a final state is about the way there, so that metric leads.
  */
 export function tellingOf({ model, series }: Run, asked: readonly string[]): string[] {
@@ -94,8 +94,10 @@ export function tellingOf({ model, series }: Run, asked: readonly string[]): str
     .filter((name) => model.metrics[name]!.doc.includes('at the end of the run'))
   const counts = Object.values(series).map((values) => observed(values).length)
   const isSparse = (name: string): number => Number(observed(series[name]!).length < dense * largest(counts))
+  const start = (name: string, isValue: (value: number | null) => boolean): number =>
+    series[name]!.findIndex(isValue) / series[name]!.length
   const isLate = (name: string): number =>
-    Number(series[name]!.findIndex((value) => value !== null) > early * series[name]!.length)
+    Number(start(name, (value) => value !== null) > early || start(name, Boolean) > 0.5)
   return [...new Set([...state, ...asked, ...Object.keys(series)])]
     .filter((name) => name in series && changes({ values: observed(series[name]!) }))
     .toSorted((a, b) => isSparse(a) - isSparse(b) || isLate(a) - isLate(b))

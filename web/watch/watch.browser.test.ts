@@ -39,7 +39,7 @@ it.for([
 })
 
 it('has no stage for a model in which nothing changes', async ({ page, address }) => {
-  await page.goto(address + linkTo({ title: 'Updates', model: 'rpc/optimistic-update' }))
+  await page.goto(`${address}#machines/live-migration?approach=stop-and-copy`)
   await page.getByText('no statistic changes during a run').waitFor()
   expect(await page.locator('.model-stage').isVisible()).toBe(false)
 })

@@ -32,6 +32,7 @@ export default defineModel({
     const later = { time: 0, served: 0 }
     const isConstant = p.minRate === p.maxRate
     const demand = sim.stream('service')
+    const copying = sim.timeWeighted('megabits per second of pre-copy')
 
     /** Sends memory in rounds while the machine runs. @returns what is left, in bytes */
     function* preCopy(): ProcessBody<number> {
@@ -39,7 +40,9 @@ export default defineModel({
       let rate = p.minRate
       for (;;) {
         const { lasts, changed } = during(left, rate / 8)
+        copying.set(rate / 1e6)
         yield* sim.delay(lasts)
+        copying.set(0)
         seen.sent += (lasts * rate) / 8
         seen.lastRate = rate
         const served = Math.max(0, p.service.sample(demand) - rate)

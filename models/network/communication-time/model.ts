@@ -62,12 +62,13 @@ function startBroadcast(sim: Simulation, p: Communication): () => number {
   const pace = Math.max(p.gap, p.overhead)
   /** Processors that have the value or have been sent it. */
   let promised = 1
-  let known = 0
+  const reached = sim.timeWeighted('processors reached')
   let finishedAt = NaN
 
   /** A processor receives the value and forwards it to its children in the tree. */
   function learn(processor: number): void {
-    if (++known === processors) finishedAt = sim.now
+    reached.add(1)
+    if (reached.level === processors) finishedAt = sim.now
     if (tree === 'optimal') tellNext()
     if (tree === 'flat' && processor === 0) tellAll(1, (told) => told + 1)
     if (tree === 'chain' && processor + 1 < processors) tell(processor + 1)

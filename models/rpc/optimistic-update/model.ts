@@ -27,6 +27,7 @@ export default defineModel({
     const first = p.jitter === 'decorrelated' ? p.backoffBase : p.backoffBase * p.backoffFactor
     const pause = backoffLaw(sim.stream('backoff'), { ...p, backoffBase: Math.min(first, p.backoffCap) })
     const done = sim.tally('done')
+    const competing = sim.timeWeighted('competing clients')
     let version = 0
     let calls = 0
     let completion: number | undefined
@@ -34,6 +35,7 @@ export default defineModel({
       void sim.schedule(after + Math.abs(p.delay.sample(delays)), action)
 
     const begin = (): void => {
+      competing.add(1)
       const client = { backoff: 0 }
       const read = (): void => {
         const seen = version
@@ -47,6 +49,7 @@ export default defineModel({
         message(() => {
           if (!current) message(read, pause(client))
           else {
+            competing.add(-1)
             done.record(sim.now)
             if (done.count === p.clients) completion = sim.now
           }

@@ -1,4 +1,4 @@
-import type { Simulation } from '../../../engine/index.ts'
+import type { Simulation, TimeWeighted } from '../../../engine/index.ts'
 import { type ModelObserver, spectatorOf } from '../../systems/parts/spectator.ts'
 import type { Outcomes } from './outcomes.ts'
 import type { Traffic } from './traffic.ts'
@@ -59,7 +59,7 @@ export abstract class Lookups<L extends LookupUnderWay, N extends Counted, P ext
   /** Read at every hop; `p` is a hash table, which is slow to read. */
   private readonly style: LookupRules['style']
   private left: number
-  private underway = 0
+  private readonly underway: TimeWeighted
 
   /** @param between one-way delay from one node of the overlay to another, s */
   constructor(sim: Simulation, network: N, between: Latency, outcomes: Outcomes, p: P) {
@@ -70,6 +70,7 @@ export abstract class Lookups<L extends LookupUnderWay, N extends Counted, P ext
     this.p = p
     this.style = p.style
     this.left = p.lookups
+    this.underway = sim.timeWeighted('lookups in progress')
     const tell = spectatorOf(sim)?.message
     if (tell !== undefined) this.tellOfContacts(tell)
   }
@@ -95,7 +96,7 @@ export abstract class Lookups<L extends LookupUnderWay, N extends Counted, P ext
     // Setting the length is a slow call.
     if (lookup.avoid.length > 0) lookup.avoid.length = 0
     this.left--
-    this.underway++
+    this.underway.add(1)
     this.advance(lookup)
   }
 
@@ -157,7 +158,8 @@ export abstract class Lookups<L extends LookupUnderWay, N extends Counted, P ext
     if (lookup.answered) this.outcomes.answer(lookup.hops, this.sim.now - lookup.startedAt, lookup.right)
     else this.outcomes.giveUp()
     this.idle.push(lookup)
-    if (--this.underway === 0 && this.left === 0) this.sim.stop()
+    this.underway.add(-1)
+    if (this.underway.level === 0 && this.left === 0) this.sim.stop()
   }
 }
 
