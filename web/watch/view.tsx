@@ -35,23 +35,29 @@ interface ViewProps {
 /** What a model is made of at a moment: its nodes, or its messages and servers over the time before. */
 export function View({ frame, window, underWay, isCompact = false, onPick }: ViewProps) {
   const { nodes, lookup, matrix, sequence, messages, rows } = frame
-  if (nodes || matrix || (sequence && isCompact))
-    return (
-      <div class="model-view">
-        {nodes && <Overlay shown={nodes} now={window.now} {...{ messages, lookup, underWay }} />}
-        {matrix && <Matrix {...matrix} />}
-        {sequence && <Sequence {...sequence} />}
-      </div>
-    )
+  // Below a diagram, a timeline shows whether the servers are full. Some out of many do not.
+  const isTimed = !nodes && !matrix && (!sequence || !isCompact || rows.some(({ isPartial }) => !isPartial))
+  return (
+    <div class="model-view">
+      {nodes && <Overlay shown={nodes} now={window.now} {...{ messages, lookup, underWay }} />}
+      {matrix && <Matrix {...matrix} />}
+      {sequence && <Sequence {...sequence} />}
+      {isTimed && <OverTime {...{ frame, window, isCompact, onPick }} />}
+    </div>
+  )
+}
+
+/** Messages and timelines, on one axis of time. */
+function OverTime({ frame, window, isCompact, onPick }: Omit<ViewProps, 'underWay'>) {
+  const { sequence, messages, rows } = frame
   const lanes = messages?.lanes.length ?? 0
   const groups = isCompact ? rows.slice(0, lanes > 0 ? mostGroups - 1 : mostGroups) : rows
   const count = groups.reduce((sum, group) => sum + group.rows.length, 0)
-  const fitting = Math.floor((lanes > 0 ? room / 2 : room) / count)
+  const fitting = Math.floor((lanes > 0 || sequence ? room / 2 : room) / count)
   const rowHeight = isCompact ? Math.max(3, Math.min(20, fitting)) : 18
   const span = window.to - window.from
   return (
     <div class="model-view">
-      {sequence && <Sequence {...sequence} />}
       {lanes > 0 && (
         <Messages shown={messages!} window={window} height={lanes > 4 ? 180 : groups.length > 0 ? 96 : 140} />
       )}

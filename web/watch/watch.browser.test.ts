@@ -31,6 +31,7 @@ it('plays a model by itself, and dims it and starts over when the setting change
 it.for([
   ['servers/organisation', /^Concurrent .pool. server/],
   ['rpc/retries', /lost, time-out, request/],
+  ['rpc/retry-storm', /^Servers over time: 1 of 1 /],
   ['p2p/bittorrent', /piece: \d{4} held/],
 ] as const)('shows the mechanism of %s before any click', async ([study, name], { page, address }) => {
   await page.goto(`${address}#${study}`)

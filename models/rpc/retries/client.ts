@@ -13,7 +13,7 @@ interface ClientConnections {
   readonly sendAck: Channel
   readonly server: Server
   /** Gets the hedged requests. */
-  readonly secondServer: Server
+  readonly secondServer: Server | undefined
   readonly ledger: Ledger
 }
 
@@ -71,7 +71,7 @@ export function makeClient(sim: Simulation, p: Settings, to: ClientConnections) 
   function hedge(call: Call): void {
     call.hedgeTimer = undefined
     call.hedges++
-    to.sendRequest(call, to.secondServer.receiveRequest)
+    to.sendRequest(call, to.secondServer!.receiveRequest)
   }
 
   function cancelOther(call: Call): void {

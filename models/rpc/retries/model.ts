@@ -83,7 +83,8 @@ export default defineModel({
     const server = makeServer(sim, p, { ledger, send, table, work: (call) => call.work })
     // The second server has no outage and no duplicate table: a hedged request is an extra execution.
     const plain: Settings = { ...p, outageLength: 0, semantics: 'at-least-once' }
-    const secondServer = makeServer(sim, plain, { ledger, send, table: undefined, work: (call) => call.hedgeWork })
+    const hedging = { ledger, send, table: undefined, work: (call: Call) => call.hedgeWork }
+    const secondServer = p.hedgeAfter < Infinity ? makeServer(sim, plain, hedging) : undefined
     const client = makeClient(sim, p, { sendRequest, sendAck, server, secondServer, ledger })
     makeCalls(sim, p, client.start)
 
@@ -97,11 +98,11 @@ export default defineModel({
         increase: perCall(server.increments.count),
         tooOld: perCall(server.tooOld.count),
         p999Latency: ledger.seen.p99Latency,
-        requestRate: server.arrivals.rate + secondServer.arrivals.rate,
+        requestRate: server.arrivals.rate + (secondServer?.arrivals.rate ?? 0),
         sliceRequests: server.arrivalsInSlice.rate(),
         sliceGoodput: ledger.successesInSlice.rate(),
-        busyServers: server.busy.mean + secondServer.busy.mean,
-        queueLength: server.queue.mean + secondServer.queue.mean,
+        busyServers: server.busy.mean + (secondServer?.busy.mean ?? 0),
+        queueLength: server.queue.mean + (secondServer?.queue.mean ?? 0),
         tableSize: records.size,
       }
     }
