@@ -18,7 +18,7 @@ describe('a study from a file', () => {
   it('runs a model of the user, with the same bytes as the command line', async ({ page, folder, serveWith }) => {
     const model = `
       import { Resource } from 'meanwhile'
-      import { defineModel, real } from 'meanwhile/models'
+      import { defineModel, real, spectatorOf } from 'meanwhile/models'
       export default defineModel({
         name: 'shop/tills', title: 'Tills of a shop', source: 'our own',
         parameters: { rate: real({ default: 1, unit: '1/s', above: 0, doc: 'Customers who come.' }) },
@@ -31,6 +31,7 @@ describe('a study from a file', () => {
             sim.schedule(stream.exponential(1 / p.rate), come)
           }
           come()
+          spectatorOf(sim)?.workers?.({ name: 'staff', count: 2, doing: (i) => ['job: stacks blocks', 'waits'][i] })
           return () => ({ busy: till.busy.mean })
         },
       })`
@@ -39,6 +40,7 @@ describe('a study from a file', () => {
     writeFileSync(join(folder, 'package.json'), '{ "type": "module" }')
     await page.goto(await serveWith('shop/tills'))
     await settled(page)
+    await page.getByRole('img', { name: 'Staff over time: 1 of 2 shown are busy' }).waitFor()
     expect(await estimateOf(page, 'Busy')).toMatch(/^(0\.)?[45]/)
     await expectSameTables(page, folder)
   })

@@ -40,7 +40,8 @@ export class Watcher {
     if (!shown.compares || run.compared === undefined) return frame
     const { isThere, next, rows, problem } = frameOf((this.other ??= new WatchedRun(read.model, run.compared)))
     if (problem !== undefined) return frame
-    const both = [...frame.rows.slice(0, 1), ...rows.slice(0, 1)]
+    const compared = rows.slice(0, 1).map((group) => ({ ...group, name: `${group.name} (not in the curve)` }))
+    const both = [...frame.rows.slice(0, 1), ...compared]
     return { ...frame, isThere: isThere && frame.isThere, next: Math.min(next, frame.next), rows: both }
   }
 }

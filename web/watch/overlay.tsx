@@ -76,7 +76,8 @@ function drawLookup({ pen, width, height, colours }: Paper, lookup: LookupPath, 
     pen.beginPath()
     pen.moveTo(...from)
     pen.quadraticCurveTo(...bend, ...to)
-    if (isHop) arrowHead(pen, bend, to)
+    // The heads of the last, short hops would hide the key.
+    if (isHop && Math.hypot(to[0] - from[0], to[1] - from[1]) > 12) arrowHead(pen, bend, to)
     pen.stroke()
   }
   for (const entry of lookup.table.entries) arc(origin, at(entry), false)

@@ -1,9 +1,9 @@
+import { largest } from '../../analysis/extremes.ts'
 import type { SequenceDiagram } from '../../models/systems/parts/spectator.ts'
 import { quantity } from '../words/amounts.ts'
 import { arrowHead, between, Canvas, cross, line, type Paper, type Point } from './canvas.tsx'
 
-/** CSS pixels for the names of the lanes, and from one lane to the next. */
-const gutter = 48
+/** CSS pixels from one lane to the next. */
 const apart = 104
 
 /** Lanes with arrows between them. Events are evenly spaced: to scale, a message would vanish beside a time-out. */
@@ -11,6 +11,7 @@ export function Sequence({ name, outcome, lanes, steps }: SequenceDiagram) {
   const rounded = (time: number): number => Number(time.toPrecision(12))
   const times = [...new Set(steps.flatMap(({ start, end }) => [start, end].map(rounded)))].toSorted((a, b) => a - b)
   const draw = ({ pen, width, height, colours }: Paper): void => {
+    const gutter = 12 + largest(lanes.map((lane) => pen.measureText(lane).width))
     const x = (time: number) => gutter + (times.indexOf(rounded(time)) * (width - gutter - 6)) / (times.length - 1 || 1)
     const y = (lane: number): number => 24 + lane * apart
     /** Where the text at each height ends. Words that would overlap it are left out. */
@@ -35,7 +36,8 @@ export function Sequence({ name, outcome, lanes, steps }: SequenceDiagram) {
       pen.strokeStyle = pen.fillStyle = failed ? colours.warn : colours.accent
       pen.lineWidth = from === to ? 7 : 1.5
       pen.beginPath()
-      line(pen, tail, head)
+      // A gap tells one activity from the next.
+      line(pen, tail, from === to ? [head[0] - 2, head[1]] : head)
       if (from !== to && failed) cross(pen, head)
       else if (from !== to) arrowHead(pen, tail, head)
       pen.stroke()
@@ -47,7 +49,7 @@ export function Sequence({ name, outcome, lanes, steps }: SequenceDiagram) {
   return (
     <figure>
       <figcaption>
-        <strong>{name}</strong> <span data-is="lost">lost</span> <span>time not to scale</span>
+        <strong>{name}</strong> <span data-is="lost">lost</span> <span>time since it began, not to scale</span>
       </figcaption>
       <Canvas label={`${name}: ${words.join(', ')}`} height={lanes.length * apart - 36} draw={draw} />
       <p class="outcome">{times.length > 0 ? `Began at ${quantity(times[0]!, 's')}: ${outcome}.` : '…'}</p>

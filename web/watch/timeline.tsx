@@ -35,25 +35,30 @@ interface TimelineProps {
   readonly onPick?: ((span: Span) => void) | undefined
 }
 
-/** Classifies a span by its description: working while it is served, waiting while it is queued, otherwise blocked. */
-const stateOf = (what: string): 'working' | 'waiting' | 'blocked' =>
-  /: resource|waits/.test(what) ? 'waiting' : /: (?!delay|service|work)|blocks/.test(what) ? 'blocked' : 'working'
+/** Classifies a span: that of a process by what it waits for, any other by its first word. */
+function stateOf(group: string, what: string): 'working' | 'waiting' | 'blocked' {
+  const [waiting, blocked] =
+    group === 'processes' ? [/^waits|: resource/, /^blocks|: (?!delay|service|work)/] : [/^waits/, /^blocks/]
+  return waiting.test(what) ? 'waiting' : blocked.test(what) ? 'blocked' : 'working'
+}
 
 /** The activity of servers or processes over time, one row each. */
 export function Timeline({ group: { name, rows, isPartial }, window, rowHeight, onPick }: TimelineProps) {
-  const busy = rows.filter((row) => (row.at(-1)?.to ?? 0) > window.now).length
+  const busy = rows.filter((row) =>
+    row.some(({ to, what }) => to > window.now && stateOf(name, what) === 'working'),
+  ).length
   const activities = [...new Set(rows.flatMap((row) => row.map(({ what }) => what)))]
-  const states = new Set(activities.map(stateOf))
+  const states = new Set(activities.map((what) => stateOf(name, what)))
   // The model's own words, where they say more than the state.
   const wordsOf = (state: string): string =>
-    activities.filter((what) => stateOf(what) === state && /^(computes|waits|blocks)\D*$/.test(what)).join(', ')
+    activities.filter((what) => stateOf(name, what) === state && /^(computes|waits|blocks)\D*$/.test(what)).join(', ')
   const pick = (x: number, y: number, width: number): void => {
     const time = window.from + (x / width) * (window.to - window.from)
     const span = rows[Math.floor(y / rowHeight)]?.find(({ from, to }) => from <= time && time < to)
     if (span !== undefined) onPick?.(span)
   }
   const draw = (paper: Paper): void => {
-    for (const [i, row] of rows.entries()) drawRow(paper, row, i * rowHeight, rowHeight, window)
+    for (const [i, row] of rows.entries()) drawRow(paper, name, row, i * rowHeight, rowHeight, window)
   }
   return (
     <figure>
@@ -79,7 +84,14 @@ export function Timeline({ group: { name, rows, isPartial }, window, rowHeight, 
   )
 }
 
-function drawRow(paper: Paper, row: readonly Span[], top: number, rowHeight: number, window: TimeWindow): void {
+function drawRow(
+  paper: Paper,
+  group: string,
+  row: readonly Span[],
+  top: number,
+  rowHeight: number,
+  window: TimeWindow,
+) {
   const { pen, width, colours } = paper
   const x = across(window, width)
   const height = rowHeight - (rowHeight < 8 ? 1 : 3)
@@ -90,7 +102,7 @@ function drawRow(paper: Paper, row: readonly Span[], top: number, rowHeight: num
   for (const { from, to, what } of row) {
     const [left, right] = [Math.max(0, x(from)), Math.min(width, x(Math.min(to, window.now)))]
     if (right <= 0 || left >= width) continue
-    const state = stateOf(what)
+    const state = stateOf(group, what)
     // A gap tells one from the next.
     const length = Math.max(1, right - left - 1)
     pen.fillStyle = { working: colours.accent, waiting: colours.warn, blocked: colours.stage }[state]

@@ -2,7 +2,7 @@
  * Views of one run of any model, simulated in a worker of its own (`worker.ts`) while it is watched.
  * This file follows a run event by event; `player.ts` requests one frame at a time. `running-model.tsx` is the stage of
  * a model that is not a system: `model-run.ts` gets its curves, and `view-follower.ts` keeps a second run at the play
- * head. Both show their frames with `view.tsx`: nodes (`overlay.tsx`), messages, and servers (`timeline.tsx`).
+ * head. Both show their frames with `view.tsx`, from `overlay.tsx`, `matrix.tsx`, `sequence.tsx`, `timeline.tsx`.
  * `open-watch.tsx` and `model-stage.tsx` load them on demand. The worker's logic is in experiments/explorer/.
  * @module
  */
