@@ -31,6 +31,7 @@ it('plays a model by itself, and dims it and starts over when the setting change
 it.for([
   ['servers/organisation', /^Concurrent .pool. server/],
   ['rpc/retries', /lost, time-out, request/],
+  ['rpc/retry-storm', /^Servers over time: 1 of 1 /],
   ['p2p/bittorrent', /piece: \d{4} held/],
 ] as const)('shows the mechanism of %s before any click', async ([study, name], { page, address }) => {
   await page.goto(`${address}#${study}`)
@@ -39,7 +40,7 @@ it.for([
 })
 
 it('has no stage for a model in which nothing changes', async ({ page, address }) => {
-  await page.goto(address + linkTo({ title: 'Updates', model: 'rpc/optimistic-update' }))
+  await page.goto(`${address}#machines/live-migration?approach=stop-and-copy`)
   await page.getByText('no statistic changes during a run').waitFor()
   expect(await page.locator('.model-stage').isVisible()).toBe(false)
 })
