@@ -21,7 +21,7 @@ export interface CurrentPage {
 /** The page that the address names. The previous one stays until the next is loaded. */
 export function useCurrentPage(): CurrentPage | undefined {
   const [page, setPage] = useState<CurrentPage | undefined>()
-  useEffect(() => {
+  useLayoutEffect(() => {
     const follow = async (): Promise<void> => {
       const { hash } = location
       const study = await studyAt(baseOf(hash))

@@ -47,7 +47,10 @@ export default defineConfig({
     target: 'es2022',
     chunkSizeWarningLimit: 1000,
     // The preload helper uses `document`, which workers do not have.
-    modulePreload: false,
+    modulePreload: {
+      polyfill: false,
+      resolveDependencies: (_, imported, { hostId }) => (/^(index\.html|page\.js)$/.test(hostId) ? imported : []),
+    },
     rollupOptions: {
       // One build for all, so that page, workers and models from outside, which import the last three, load the same files.
       input: {
@@ -75,6 +78,10 @@ export default defineConfig({
               priority: 1,
             },
             { name: 'network', test: inEngine('network/.*ts$') },
+            { name: 'engine', test: inEngine('index\\.ts$') },
+            // With all that they import: the page and each worker would otherwise ask for dozens of tiny files in turn.
+            { name: 'runs', test: /web[\\/]runs[\\/]library\.ts$|explorer[\\/]run-task\.ts$/ },
+            { name: 'system', test: /models[\\/](systems[\\/]system|parts[\\/](station|open-clients)[\\/]part)\.ts$/ },
             // One chunk for the studies of each area, since they are tiny. Those in systems/ stay separate: they are
             // longer, and the first pages that people see.
             { name: (id) => `studies-${/(\w+)[\\/][^\\/]+$/.exec(id)![1]}`, test: /(?<!systems[\\/][^\\/]+)\.yaml$/ },

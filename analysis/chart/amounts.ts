@@ -2,9 +2,14 @@
 
 import { shownUnit } from './units.ts'
 
+/** By the number of digits. To make one takes as long as to format dozens of numbers. */
+const formats: Intl.NumberFormat[] = []
+
 /** `1,760`, `0.09`, `−2`: a number to some significant digits. */
 export const figure = (value: number, digits = 3): string =>
-  value.toLocaleString('en-GB', { maximumSignificantDigits: digits }).replace('-', '−')
+  (formats[digits] ??= new Intl.NumberFormat('en-GB', { maximumSignificantDigits: digits }))
+    .format(value)
+    .replace('-', '−')
 
 /** A number that is not to be rounded: one that was counted or set. */
 export const inFull = (value: number): string => figure(value, 12)

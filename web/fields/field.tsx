@@ -34,7 +34,7 @@ export function Fields({ parameters, fix, first, labelOf, levels = {}, boundary,
   const shown = [...new Set(first)].filter((name) => Object.hasOwn(parameters, name))
   const rest = Object.keys(parameters).filter((name) => !shown.includes(name))
   // Thirty services have a thousand fields, which would be rendered unseen at each report of a run.
-  const [hasRest, setHasRest] = useState(rest.length < 100)
+  const [hasRest, setHasRest] = useState(false)
   const field = (name: string) => (
     <Field
       key={name}

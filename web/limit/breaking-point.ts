@@ -17,6 +17,8 @@ import type { Limit } from '../../experiments/questions/limit/find-limit.ts'
 import { settingOfStudy } from '../../experiments/study/setting.ts'
 import type { SingleRunStudy } from '../../experiments/study/single-run.ts'
 import type { Study } from '../../experiments/study/study.ts'
+import type { Content } from '../catalogue.ts'
+import { studyOf } from '../runs/library.ts'
 import type { Setting } from '../setting/setting.ts'
 import { type Load, loadsOf } from './load.ts'
 import { type Objective, usualObjective } from './objective.ts'
@@ -55,8 +57,21 @@ const affordable = 1_000_000
 const lowest = 32
 
 /** The runs of a search: those of the setting. */
-export const studyOfSearch = (study: Study): SingleRunStudy =>
-  settingOfStudy(study, { parameters: {}, replications: Math.min(firstReplications, study.description.replications) })
+export const studyOfSearch = (study: Study, parameters: Record<string, string> = {}): SingleRunStudy =>
+  settingOfStudy(study, { parameters, replications: Math.min(firstReplications, study.description.replications) })
+
+/** The same with the content of its study, in which factors that are no parameters of the model keep all their levels. */
+export async function withOwnFactors({ study, levels }: Setting): Promise<[SingleRunStudy, Content]> {
+  const [fix, vary, present] = [{ ...study.content.fix }, {} as Record<string, unknown>, {} as Record<string, string>]
+  for (const [name, all] of Object.entries(levels)) {
+    if (study.model.parameters[name]?.choices?.length !== 1) continue
+    vary[name] = all
+    present[name] = String(study.points[0]![name])
+    delete fix[name]
+  }
+  const content = { ...study.content, fix, ...(Object.keys(vary).length > 0 && { vary }) } as Content
+  return [studyOfSearch(await studyOf(content), present), content]
+}
 
 /** A setting with the diagnosis of some of its runs. */
 export const shortfallOf = (

@@ -3,6 +3,7 @@ import type { Content } from '../catalogue.ts'
 import { controlLabel } from '../words.ts'
 import { remediesFor } from '../../experiments/questions/diagnose/remedies.ts'
 import { type Enough, findEnough, tryFaults } from '../../experiments/questions/diagnose/trials.ts'
+import { withOwnFactors } from './breaking-point.ts'
 import { examined, executorOf, questionOf, storm, systemOf } from './in-node.ts'
 import { overloadsInWords } from '../../experiments/questions/diagnose/causes.ts'
 
@@ -172,6 +173,15 @@ describe('a system that meets its objective', () => {
 })
 
 describe('what would be enough', () => {
+  it("can be another level of a factor of the study's own", async () => {
+    const derive = { 'database.servers': "size == 'small' ? 1 : 9" }
+    const { setting } = await questionOf(
+      shop('10/s', { vary: { size: ['large', 'small'] }, fix: { size: 'small' }, derive }),
+    )
+    const [study] = await withOwnFactors(setting)
+    expect([study, study.at({ size: 'large' })].map(({ values }) => values['database.servers'])).toEqual([1, 9])
+  })
+
   it('is not to give up on the requests that are slow', async () => {
     const lesson = {
       story: 'a',

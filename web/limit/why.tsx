@@ -14,7 +14,7 @@ import type { Enough } from '../../experiments/questions/diagnose/trials.ts'
 import { boundInWords, metricAmount, type Objective, objectiveInWords } from './objective.ts'
 import { overloadsInWords } from '../../experiments/questions/diagnose/causes.ts'
 import type { Bar } from '../../experiments/questions/diagnose/reason.ts'
-import { shortfallOf } from './breaking-point.ts'
+import { shortfallOf, withOwnFactors } from './breaking-point.ts'
 import type { LimitSearch } from './use-limit.ts'
 import './why.css'
 
@@ -212,7 +212,8 @@ function useEnough(shortfall: Examined | undefined, isPaused: boolean): Remedies
     }
     const search = async (): Promise<void> => {
       const { findEnough, tryFaults } = await import('../../experiments/questions/diagnose/trials.ts')
-      const workers = webWorkers(JSON.stringify(shortfall.setting.study.content), 'background')
+      const [study, content] = await withOwnFactors(shortfall.setting)
+      const workers = webWorkers(JSON.stringify(content), 'background')
       const patient: Executor = {
         async *execute(specs, signal) {
           while (paused.current && !stop.signal.aborted) await new Promise((resolve) => setTimeout(resolve, pace))
@@ -220,7 +221,7 @@ function useEnough(shortfall: Examined | undefined, isPaused: boolean): Remedies
         },
       }
       const options = { executor: patient, signal: stop.signal }
-      const tested = await tryFaults(shortfall, options)
+      const tested = await tryFaults({ ...shortfall, study }, options)
       show({ diagnosis: tested.diagnosis })
       for await (const enough of findEnough(tested, options)) show({ found: [...state.found, enough] })
       show({ isDone: true })

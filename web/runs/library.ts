@@ -1,4 +1,5 @@
 import type { PartKind } from '../../models/systems/parts/part.ts'
+import { getOrInsert } from '../../models/contract/values/maps.ts'
 import type { Model } from '../../models/definition.ts'
 import { studyOfObject } from '../../experiments/study/study-object.ts'
 import { readStudy, type Study, type StudyLibrary } from '../../experiments/study/study.ts'
@@ -63,11 +64,24 @@ const libraryWith = (own: Model | undefined, partKinds = allKinds): StudyLibrary
   readText: () => undefined,
 })
 
+/** The latest studies by their content as JSON: several views of a page ask for the same. */
+const studies = new Map<string, Promise<Study>>()
+const mostKept = 4
+
 /**
  * Reads the content of a study file.
  * @throws {StudyError} for the first problem
  */
-export async function studyOf(content: Content): Promise<Study> {
+export function studyOf(content: Content): Promise<Study> {
+  // JSON has the same text for null and infinity.
+  const key = JSON.stringify(content, (_, value) => (value === Infinity ? '.inf' : value))
+  const study = getOrInsert(studies, key, () => readContent(content))
+  study.catch(() => studies.delete(key))
+  if (studies.size > mostKept) studies.delete([...studies.keys()][0]!)
+  return study
+}
+
+async function readContent(content: Content): Promise<Study> {
   const own = isBundledModel(content.model) ? undefined : await broughtModel()
   const study = await studyOfObject(content, libraryWith(own, kindsIn(content))).catch(
     // A message may name the kinds that the system does not have, or their presets.

@@ -27,12 +27,17 @@ const start = (job: Job): Worker => new Worker(new URL(`${job}.js`, document.bas
 
 const spare: Record<Job, Worker[]> = { worker: [], watch: [] }
 
-/** Starts the two workers of a picture ahead of their tasks, so that they load while the study does. */
-export function prepareWorkers(job: Job): void {
-  while (spare[job].length < 2) {
+/** Whether the curve and the diagram of a system can each have a core, beside the page. */
+export const hasCoresForBoth = globalThis.navigator?.hardwareConcurrency > 2
+
+/** Starts the workers of a picture ahead of their tasks, so that they load while the study does. */
+export function prepareWorkers(job: Job, content: Content): void {
+  while (spare[job].length < (hasCoresForBoth || job === 'watch' ? 2 : 1)) {
     const worker = start(job)
     // One that has failed to load would never answer.
     worker.addEventListener('error', () => (spare[job] = spare[job].filter((other) => other !== worker)))
+    // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a worker has none
+    if (job === 'worker') worker.postMessage({ study: JSON.stringify(content) })
     spare[job].push(worker)
   }
 }

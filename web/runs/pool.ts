@@ -10,12 +10,12 @@
 import type { RunRecord } from '../../analysis/record.ts'
 import type { Executor } from '../../experiments/run/executor/executor.ts'
 import type { Report, Task } from '../../experiments/explorer/run-task.ts'
-import { type AnyWorker, needsNode, newWorker } from './node-worker.ts'
+import { type AnyWorker, hasCoresForBoth, needsNode, newWorker } from './node-worker.ts'
 
 /** How long a setting must stay unchanged before it is run, so that a moving slider starts no runs. */
 export const debounceMs = 60
 
-/** What a run is for, the most urgent first. The picture waits for nothing. */
+/** What a run is for, the most urgent first. */
 const purposes = ['picture', 'estimates', 'limit', 'further curves', 'sweep', 'background'] as const
 export type Purpose = (typeof purposes)[number]
 
@@ -28,8 +28,11 @@ export class Pool {
   private readonly idle: AnyWorker[] = []
   private readonly waiting = purposes.map(() => new Set<() => void>())
   private busy = 0
+  private patience: number
 
-  constructor(size: number, make: () => AnyWorker) {
+  /** @param patience for which a picture waits for the very first task, ms: with few cores, a second worker would delay both */
+  constructor(size: number, make: () => AnyWorker, patience = 0) {
+    this.patience = patience
     this.size = size
     this.make = make
   }
@@ -56,6 +59,7 @@ export class Pool {
         queue.delete(start)
         if (worker !== undefined) {
           this.busy--
+          this.patience = 0
           if (isFree && this.idle.length <= this.size) this.idle.push(worker)
           else worker.terminate()
         }
@@ -78,9 +82,10 @@ export class Pool {
         worker.postMessage(message)
       }
       signal.addEventListener('abort', () => end(false), { signal: over.signal })
-      if (purpose === 'picture') return start()
+      if (purpose === 'picture' && (this.busy === 0 || this.patience === 0)) return start()
       queue.add(start)
-      this.next()
+      if (purpose === 'picture') setTimeout(() => queue.has(start) && start(), this.patience)
+      else this.next()
     })
   }
 
@@ -94,8 +99,10 @@ const most = 8
 /** In Node each takes one of the six connections that a browser opens to a server, and the picture needs some too. */
 const mostInNode = 2
 
-const inBrowser = new Pool(Math.min(most, globalThis.navigator?.hardwareConcurrency || 2), () =>
-  newWorker('worker', false),
+const inBrowser = new Pool(
+  Math.min(most, globalThis.navigator?.hardwareConcurrency || 2),
+  () => newWorker('worker', false),
+  hasCoresForBoth ? 0 : 500,
 )
 const inNode = new Pool(mostInNode, () => newWorker('worker', true))
 

@@ -1,6 +1,6 @@
 // The web worker of the pool. A `Task` is one run, answered with progress reports and then its record. A
 // `RecordingTask` is answered with time series for the diagram of a system; a reply without any means that it has
-// failed.
+// failed. A study alone has its code loaded in advance, and gets no reply.
 
 import type { RunRecord } from '../../analysis/record.ts'
 import { failedRun } from '../../experiments/run/executor/run-spec.ts'
@@ -10,16 +10,7 @@ import type { Model } from '../../models/definition.ts'
 import type { Content } from '../catalogue.ts'
 import { studyOf } from './library.ts'
 
-/** The model of the last task, kept because the next task is usually of the same study. */
-let known: { readonly study: string; readonly model: Promise<Model> } | undefined
-
-function modelOf(study: string): Promise<Model> {
-  if (known?.study !== study) {
-    const content = JSON.parse(study) as Content
-    known = { study, model: studyOf(content).then(({ model }) => model) }
-  }
-  return known.model
-}
+const modelOf = async (study: string): Promise<Model> => (await studyOf(JSON.parse(study) as Content)).model
 
 const run = ({ study, spec }: Task): Promise<RunRecord> =>
   modelOf(study).then(
@@ -43,7 +34,8 @@ async function recordRun({ study, spec }: RecordingTask): Promise<RecordingReply
   return { recording: withCriticalPath(recording, model, spec), isLast: true }
 }
 
-addEventListener('message', ({ data }: MessageEvent<Task | RecordingTask>) => {
+addEventListener('message', ({ data }: MessageEvent<Task | RecordingTask | Pick<Task, 'study'>>) => {
+  if (!('spec' in data)) return void modelOf(data.study).catch(() => {})
   const reply = 'records' in data ? recordRun(data).catch(() => ({ isLast: true })) : run(data)
   // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a worker has none
   void reply.then((message) => postMessage(message))

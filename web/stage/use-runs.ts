@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { largest } from '../../analysis/extremes.ts'
 import type { RunRecord } from '../../analysis/record.ts'
 import { debounceMs, webWorkers } from '../runs/pool.ts'
@@ -90,14 +90,14 @@ function reconcile(setting: Setting, entry: Entry): void {
 export function useRuns(setting: Setting | undefined, most: number): Runs {
   const [, setChanges] = useState(0)
   const total = Math.min(most, setting?.study.description.replications ?? 0)
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (setting === undefined) return
     const entry = entryOf(setting.key)
     const notify = (): void => setChanges((count) => count + 1)
     entry.subscribers.set(notify, total)
     const timer = setTimeout(() => reconcile(setting, entry), debounceMs)
-    // A result may have come between the render and this effect.
-    notify()
+    // The first setting of a visit comes from no slider.
+    if (entries.size === 1) reconcile(setting, entry)
     return () => {
       clearTimeout(timer)
       entry.subscribers.delete(notify)

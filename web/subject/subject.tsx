@@ -30,6 +30,7 @@ import { Findings } from '../findings/findings.tsx'
 import { Glance } from '../findings/glance.tsx'
 import { mainMetrics, mainParameters, openingOf } from '../setting/opening.ts'
 import { useCompared } from '../findings/use-compared.ts'
+import { oneSetting } from '../setting/contents.ts'
 import { useSetting } from '../setting/use-setting.ts'
 import { followInAddress } from '../address.ts'
 import { save } from '../save.ts'
@@ -56,7 +57,11 @@ async function open(given: Content, hash: string): Promise<Content> {
       ({ homeSettings }) => homeSettings(),
       () => [],
     )
-  else prepareWorkers(given.model === undefined || String(given.model).startsWith('parts/') ? 'worker' : 'watch')
+  else
+    prepareWorkers(
+      given.model === undefined || String(given.model).startsWith('parts/') ? 'worker' : 'watch',
+      oneSetting(given),
+    )
   // JSON in a link is a setting as somebody saw it; a name or the text of a file is a study, which has an opening.
   return isJson(textInLink(hash) ?? '') ? given : await openingOf(given).catch(() => given)
 }

@@ -32,6 +32,7 @@ export const clockText = (time: number, span: number): string => `${time.toFixed
 
 /** A time in a run: in seconds where the run is short, otherwise as `5 min 10 s` or `2 h 5 min`, and in days or years. */
 export function timeText(time: number, horizon: number): string {
+  if (horizon < 0.1) return quantity(time, 's')
   if (horizon <= 300 || time < 59.5) return `${Number(time.toFixed(decimalsIn(horizon)))} s`
   if (horizon > 3 * year) return `${figure(time / year)} y`
   if (horizon > 3 * day) return `${figure(time / day)} d`

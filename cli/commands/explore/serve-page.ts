@@ -70,7 +70,9 @@ export async function servePage({ port, program, workers, site }: Served): Promi
       response.writeHead(404).end()
       return
     }
-    response.writeHead(200, { 'content-type': type, 'content-security-policy': policy, 'cache-control': 'no-cache' })
+    // The name of an asset has the hash of its content. Each worker would otherwise fetch it again.
+    const cached = file.startsWith('assets/') ? 'max-age=86400, immutable' : 'no-cache'
+    response.writeHead(200, { 'content-type': type, 'content-security-policy': policy, 'cache-control': cached })
     response.end(isBrought ? brought : pageFile(file, site))
   })
   await listen(server, port === undefined ? [...usualPorts, 0] : [Number(port)])
