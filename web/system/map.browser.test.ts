@@ -43,6 +43,21 @@ it.for([
   expect(await page.locator('.tile').evaluateAll(misplaced)).toEqual([])
 })
 
+it.for([
+  [{ part: 'service', work: '1ms', pools: { db: 1 } }, /Gate, 100.% of its connections to DB/],
+  [{ part: 'bulkhead', size: 1, wait: 0 }, /Gate, which rejects [56]\d.%/],
+  [{ part: 'rate-limiter', rate: '20/s', burst: 1 }, /Gate, which rejects [67]\d.%/],
+  [{ part: 'rate-limiter', policy: 'fixed-window', period: '10s', burst: 560 }, /Gate, [89]\d.% of its limit/],
+  [{ part: 'rate-limiter', rate: '53/s', burst: 99 }, /Gate, 9\d.% of its limit/],
+] as const)('ranks %j above a busy CPU', async ([gate, words], { page, address }) => {
+  const web = { part: 'service', cores: 1, work: '15ms', calls: 'gate' }
+  const db = { part: 'service', work: '30ms' }
+  const system = { a: { ...clients('web'), rate: '50/s' }, web, gate: { ...gate, calls: 'db' }, db }
+  await page.goto(address + linkTo({ title: 'Limit', system, run: { ...run, warmUp: '2s' } }))
+  await page.getByText('Critical path').waitFor()
+  expect(await page.locator('.map strong').innerText()).toMatch(words)
+})
+
 it('lists the busiest first on a phone, opens a box with its retry, and scales all clients', async ({
   page,
   address,

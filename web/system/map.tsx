@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
+import { largest } from '../../analysis/extremes.ts'
 import { average } from '../../analysis/statistics/moments.ts'
 import type { FaultRecording, Recording } from '../../experiments/explorer/recording/recording.ts'
 import { partLabel } from '../words.ts'
@@ -8,7 +9,7 @@ import type { Box } from './boxes.ts'
 import { inOrder } from './grid.ts'
 import { badgeOf, fullUtilisation, isFull, type Loads, loadsAt, type Time, utilisationOf, wireKey } from './loads.ts'
 import { type Arrow, boxHeight, boxWidth, mapOf } from './map-layout.ts'
-import { flowInWords } from './part-words.ts'
+import { flowInWords, notable } from './part-words.ts'
 import './map.css'
 
 interface MapProps {
@@ -39,15 +40,23 @@ const shapes: Readonly<Record<string, string>> = {
 
 /**
  * The parts with a limit, by their busiest copy: a mean would hide a hot shard, and count dead copies as idle.
- * Of those that are full the last is first, since its callers may only wait for it.
+ * Of those that are full or reject calls the last is first, since its callers may only wait for it.
  */
 function ranked({ recording, boxes, isOld }: MapProps) {
   const means = recording && loadsAt(recording, 'average', boxes, isOld).parts
   const all = (inOrder(boxes) as Box[]).toReversed().flatMap((box) => {
-    const load = means?.get(box.name)?.copies.toSorted((a, b) => utilisationOf(b) - utilisationOf(a))[0]
-    return load && utilisationOf(load) > 0 ? { box, share: utilisationOf(load), full: isFull(load) } : []
+    const busy = largest([0, ...(means?.get(box.name)?.copies.map(utilisationOf) ?? [])])
+    const { used = 0, rejected = 0, poolTo } = recording?.limits.find(({ part }) => part === box.name) ?? {}
+    const share = Math.max(busy, used)
+    const rank = (limit: string, words: string, full = share >= fullUtilisation) => ({ box, share, limit, words, full })
+    if (rejected > notable) return rank('rejects', `which rejects ${wholePerCent(rejected)} of its calls`, true)
+    const mean = box.copies > 1 || box.isScaled ? 'on average at its busiest copy' : 'on average'
+    if (busy >= used && used < fullUtilisation) return busy > 0 ? rank('', `${wholePerCent(busy)} ${mean}`) : []
+    return poolTo === undefined
+      ? rank('limit', `${wholePerCent(used)} of its limit on average`)
+      : rank('pool', `${wholePerCent(used)} of its connections to ${partLabel(poolTo)} ${mean}`)
   })
-  return all.toSorted((a, b) => (a.full && b.full ? 0 : b.share - a.share))
+  return all.toSorted((a, b) => (a.full || b.full ? Number(b.full) - Number(a.full) : b.share - a.share))
 }
 
 /** A large system: a small box for each service, which opens on a click. On a narrow screen, a list by utilisation. */
@@ -90,7 +99,7 @@ export function ServiceMap(props: MapProps) {
         <Tile
           {...props}
           {...{ box, choose }}
-          mean={isList ? ranks.find((one) => one.box === box)?.share : undefined}
+          rank={ranks.find((one) => one.box === box && (isList || (one === first && one.limit)))}
           isOpen={box === chosen}
         />
         {isList ? box === chosen && details : extend?.(box.drawn)}
@@ -104,10 +113,7 @@ export function ServiceMap(props: MapProps) {
     <div class={isOld ? 'map old' : 'map'} onKeyDown={({ key }) => key === 'Escape' && open('')}>
       <header>
         <p>
-          <strong>
-            {first &&
-              `Busiest: ${first.box.label}, ${wholePerCent(first.share)} on average${first.box.copies > 1 || first.box.isScaled ? ' at its busiest copy' : ''}`}
-          </strong>
+          <strong>{first && `Busiest: ${first.box.label}, ${first.words}`}</strong>
           {path.length > 0 && `Critical path: ${shares.join(', ')} of the latency`}
         </p>
         {!isList &&
@@ -152,20 +158,22 @@ function pan({ currentTarget, target, buttons, movementX, movementY }: PointerEv
   if (buttons === 1 && target instanceof SVGElement) (currentTarget as Element).scrollBy(-movementX, -movementY)
 }
 
-type TileProps = MapProps & { box: Box; mean: number | undefined; isOpen: boolean; choose: () => void }
+type Rank = ReturnType<typeof ranked>[number]
+/** `rank` is shown in place of the present load. */
+type TileProps = MapProps & { box: Box; rank: Rank | undefined; isOpen: boolean; choose: () => void }
 
 /** A box with the utilisation of the copies that are up, and a dash for each of its first copies, zone by zone. */
-function Tile({ box, loads, faults, time, selected, mean, isOpen, choose }: TileProps) {
+function Tile({ box, loads, faults, time, selected, rank, isList, isOpen, choose }: TileProps) {
   const load = loads?.parts.get(box.name)
   const own = faults.filter(({ part }) => part === box.name)
   const down =
     time === 'average' ? [] : own.flatMap((one) => (/crash|churn|partition/.test(one.kind) ? one.copies : []))
   const up = load?.copies.filter(({ number, servers }) => servers > 0 && !down.includes(number)) ?? []
-  const share = mean ?? (up.length > 0 ? average(up.map(utilisationOf)) : undefined)
+  const share = rank?.share ?? (up.length > 0 ? average(up.map(utilisationOf)) : undefined)
   const copies = load && (load.copies.length > 1 || own.length > 0) ? load.copies.slice(0, 24) : []
   const title = `${box.label} ${badgeOf(own, load?.copies.length ?? box.copies)}`
   const look = {
-    class: (share ?? 0) >= fullUtilisation ? 'tile full' : 'tile',
+    class: rank?.full || (share ?? 0) >= fullUtilisation ? 'tile full' : 'tile',
     style: { '--busy': share ?? 0, height: `${boxHeight}px` },
   }
   return (
@@ -178,7 +186,7 @@ function Tile({ box, loads, faults, time, selected, mean, isOpen, choose }: Tile
       onClick={choose}
     >
       <b>{box.label}</b> {own.some(({ kind }) => kind === 'rollout') && '↻ '}
-      {share !== undefined && wholePerCent(share)}
+      {rank?.limit} {share !== undefined && (!rank || (isList && rank.limit !== 'rejects')) && wholePerCent(share)}
       <span>
         {copies.map((copy) => (
           <i class={isFull(copy) || own.some((one) => one.copies.includes(copy.number)) ? 'bad' : ''} />

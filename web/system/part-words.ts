@@ -63,7 +63,7 @@ export interface FlowWords {
 }
 
 /** A share of calls from which on their repetition or failure is named. */
-const notable = 0.05
+export const notable = 0.05
 
 /** Names the successes on the wire of clients, and elsewhere what goes wrong most. */
 export function flowInWords(flow: Flow, isFromClients: boolean, digits: number): FlowWords {

@@ -52,6 +52,7 @@ it('evens out the rate of a wire while it is steady, and shows a change at once'
     tasks: {},
     wires: [wire],
     faults: [],
+    limits: [],
   }
   const rates = ([1.5, 3, 'average'] as const).map((time) => flowAt(recording, wire, time).calls)
   expect(rates).toEqual([120, 360, 240])

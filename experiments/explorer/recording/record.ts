@@ -64,6 +64,7 @@ export function record(model: Model, spec: RunSpec, onProgress?: (soFar: Recordi
     const most = Math.max(10, Math.min(mostIntervals, mostOfCopies / recorder.copies))
     for (const end of intervalEnds(warmUp, horizon, most)) {
       recordUntil(sim, recorder, end)
+      if (end === warmUp) sim.endWarmUp()
       if (performance.now() - began < wait || end === horizon) continue
       wait = 2 * (performance.now() - began)
       onProgress?.(soFar())

@@ -8,6 +8,7 @@ import type { PartFault } from '../../../models/contract/faults/part-faults.ts'
 import { poolOf } from '../../../models/systems/calls/seen.ts'
 import { CopyLog } from './copy-log.ts'
 import { type Gauge, levelOf, rounded } from './gauges.ts'
+import { limitsOf } from './limits.ts'
 import type { FaultRecording, Recording, TaskRecording } from './recording.ts'
 import { Traffic } from './traffic.ts'
 
@@ -84,6 +85,7 @@ export class Recorder {
       tasks: Object.fromEntries(Array.from(this.tasks, ([name, log]) => [name, log.recording])),
       wires: this.traffic.recording,
       faults: this.faults.recording,
+      limits: this.parts.flatMap(({ part: { name }, copies }) => limitsOf(name, this.system.parts[name]!.part, copies)),
     }
   }
 }

@@ -61,6 +61,16 @@ export interface FaultRecording {
   readonly until: number
 }
 
+/** A rate limiter, a bulkhead, or the fullest connection pool of a service, after the warm-up. */
+export interface LimitRecording {
+  readonly part: string
+  readonly poolTo?: string
+  /** Share of the rate or the pool; 0 where there is no single rate, and for a bulkhead, whose slots are `servers`. */
+  readonly used: number
+  /** Share of the calls. */
+  readonly rejected: number
+}
+
 /** What the parts of a system did in one run, from its start. Plain data: it can be written as JSON. */
 export interface Recording {
   /** When each interval ends, s. One ends with the warm-up. */
@@ -79,6 +89,7 @@ export interface Recording {
   readonly tasks: Readonly<Record<string, TaskRecording>>
   readonly wires: readonly WireRecording[]
   readonly faults: readonly FaultRecording[]
+  readonly limits: readonly LimitRecording[]
   /** Shares of the latency of successful requests, largest first. Only with several services. */
   readonly criticalPath?: readonly { readonly part: string; readonly share: number }[]
 }
