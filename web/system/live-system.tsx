@@ -18,7 +18,7 @@ import { useAwaited } from '../use-awaited.ts'
 import { type Box, boxesOf } from './boxes.ts'
 import { busiestOf } from './dots.tsx'
 import { type Layout, layoutOf } from './layout.ts'
-import { badgeOf, faultsAt, intervalAt, loadsAt, type Time } from './loads.ts'
+import { badgeOf, faultsAt, intervalAt, isPassing, loadsAt, type Time } from './loads.ts'
 import { mostRows } from './meters.tsx'
 import { Part } from './part.tsx'
 import { useRecording } from './use-recording.ts'
@@ -96,14 +96,13 @@ function Drawing(props: DrawingProps) {
   const partOf = (box: Box, style = {}, columns = 1) => {
     const own = faults.filter(({ part }) => part === box.name)
     const badge = badgeOf(own, loads?.parts.get(box.name)?.copies.length ?? box.copies)
-    const isPassing =
-      isAverage && own.some((one) => one.from > recording!.warmUp || one.until < recording!.ends.at(-1)!)
+    const isAtTimes = isAverage && own.some((one) => isPassing(one, recording!))
     return (
       <Part
         key={box.name}
         {...{ box, loads, style, columns, isAverage, isOld, onSelect }}
         rows={rows.get(box)!}
-        badge={isPassing ? `${badge} at times` : badge}
+        badge={isAtTimes ? `${badge} at times` : badge}
         struck={new Set(own.flatMap(({ copies }) => copies))}
         isSelected={selected === box.name}
         warning={warnings && Object.hasOwn(warnings, box.name) ? warnings[box.name] : undefined}

@@ -96,7 +96,9 @@ export function flowAt(recording: Recording, wire: WireRecording, time: Time): F
 
 /** One copy, or all copies of a part together. */
 export interface Load {
-  /** 0 without a limit. */
+  /** Whether it has crashed; on average, for all of the time. */
+  readonly isDown: boolean
+  /** 0 without a limit. Copies that are down do not count while others are up. */
   readonly servers: number
   readonly busy: number
   /** Servers that are busy with a request whose caller has gone. */
@@ -141,12 +143,16 @@ export const isFull = (load: Load): boolean => utilisationOf(load) >= fullUtilis
 export function loadsAt(recording: Recording, time: Time, boxes: readonly Box[], isOld: boolean): Loads {
   const read = readerAt(recording, time)
   const parts = new Map<string, PartLoad>()
+  const crashes = faultsAt(recording, time).filter(
+    (one) => /crash|churn/.test(one.kind) && (time !== 'average' || !isPassing(one, recording)),
+  )
   for (const { name, copies: given, isScaled } of boxes) {
     const recorded = Object.hasOwn(recording.parts, name) ? recording.parts[name]! : undefined
     if (recorded === undefined || (isOld && !isScaled && recorded.length !== given)) continue
     const all = recorded.map(({ number, zone = '', present, servers, busy, wasted, batch, queue, ended, failed }) => ({
       number,
       zone,
+      isDown: crashes.some(({ part, copies }) => part === name && copies.includes(number)),
       present: read(present),
       servers: read(servers),
       busy: read(busy),
@@ -156,17 +162,20 @@ export function loadsAt(recording: Recording, time: Time, boxes: readonly Box[],
       ended: read(ended),
       failed: read(failed),
     }))
-    const sum = (key: keyof Load | 'present'): number => all.reduce((total, copy) => total + copy[key], 0)
+    const sum = (key: Exclude<keyof Load, 'isDown'> | 'present', some = all): number =>
+      some.reduce((total, copy) => total + copy[key], 0)
     // Of copies that come and go, as many as there are on average: those that are there longest.
     const copies = all
       .toSorted((a, b) => b.present - a.present)
       .slice(0, Math.round(sum('present')))
       .toSorted((a, b) => a.zone.localeCompare(b.zone) || a.number - b.number)
     const level = Object.hasOwn(recording.levels, name) ? read(recording.levels[name]!) : 0
-    const [servers, busy, wasted, queue] = [sum('servers'), sum('busy'), sum('wasted'), sum('queue')]
+    const isDown = copies.length > 0 && copies.every((copy) => copy.isDown)
+    const up = all.filter((copy) => isDown || !copy.isDown)
+    const [servers, busy, wasted, queue] = [sum('servers', up), sum('busy', up), sum('wasted', up), sum('queue')]
     const [batch, ended, failed] = [sum('batch'), sum('ended'), sum('failed')]
     const tasks = Object.hasOwn(recording.tasks, name) ? tasksAt(recording, recording.tasks[name]!, time) : undefined
-    parts.set(name, { copies, level, tasks, servers, busy, wasted, batch, queue, ended, failed })
+    parts.set(name, { isDown, copies, level, tasks, servers, busy, wasted, batch, queue, ended, failed })
   }
   const wires = recording.wires.map((wire) => [wireKey(wire.from, wire.to), flowAt(recording, wire, time)] as const)
   return { parts, wires: new Map(wires) }
@@ -185,6 +194,10 @@ export function faultsAt({ faults, warmUp, ends }: Recording, time: Time): Fault
   if (time === 'average') return faults.filter(({ until }) => until > warmUp)
   return faults.filter(({ from, until }) => from <= time && (time < until || until >= ends.at(-1)!))
 }
+
+/** Whether a fault lasts for only a part of the time after the warm-up. */
+export const isPassing = ({ from, until }: FaultRecording, { warmUp, ends }: Recording): boolean =>
+  from > warmUp || until < ends.at(-1)!
 
 /** `10× slower`. */
 function faultInWords({ kind, size }: FaultRecording): string {

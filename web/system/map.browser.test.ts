@@ -72,10 +72,11 @@ it('lists the busiest first on a phone, opens a box with its retry, and scales a
   await page.waitForURL(/a\.pace=0\.5.*b\.pace=0\.5/)
 })
 
-it('shows the copies zone by zone', async ({ page, address }) => {
+it('shows the copies zone by zone, and the load of those that are up', async ({ page, address }) => {
   await page.goto(`${address}#systems/zone-loss`)
   await page.locator('.struck').first().waitFor()
   expect((await page.locator('.zone, .struck').allTextContents()).join('')).toBe('Zone a14Zone bZone c')
+  expect(await page.locator('[data-part=api]').innerText()).toMatch(/8\d.% busy\s.*1\sdown\s4\sdown/s)
 })
 
 it('offers each way to shut down in a rollout', async ({ page, address }) => {

@@ -60,10 +60,12 @@ function rowsOf(copies: number, load: PartLoad | undefined): Row[] {
       name: String(load?.copies[i]!.number ?? i + 1),
       load: load?.copies[i],
     }))
-  const sorted = load?.copies.toSorted((a, b) => b.busy + b.queue - a.busy - a.queue)
+  const sorted = load?.copies
+    .filter(({ isDown }) => load.isDown || !isDown)
+    .toSorted((a, b) => b.busy + b.queue - a.busy - a.queue)
   return [
     { name: 'busiest', load: sorted?.[0] },
-    { name: 'median', load: sorted?.[Math.floor(many / 2)] },
+    { name: 'median', load: sorted?.[Math.floor(sorted.length / 2)] },
     { name: 'idlest', load: sorted?.at(-1) },
   ]
 }
@@ -109,6 +111,7 @@ export function Copies({ box, load, room, columns: most, struck, isAverage, isOl
 }
 
 function CopyLoad({ load, showsQueue }: { readonly load: Load; readonly showsQueue: boolean }) {
+  if (load.isDown && !showsQueue) return <>down</>
   if (!showsQueue) return <>{load.servers > 0 ? wholePerCent(utilisationOf(load)) : loadInWords(load)}</>
   const waiting = figure(Math.round(load.queue), 2)
   return (

@@ -9,6 +9,7 @@ const jobs = (mean: number): string => figure(Math.round(mean))
 
 /** `40 % busy`, `Full`, or `12 busy` where there is no limit. */
 export function loadInWords(load: Load): string {
+  if (load.isDown) return 'Down'
   if (isFull(load)) return 'Full'
   return load.servers > 0 ? `${wholePerCent(utilisationOf(load))} busy` : `${jobs(load.busy)} busy`
 }
