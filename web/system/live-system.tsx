@@ -91,7 +91,8 @@ function Drawing(props: DrawingProps) {
   const layout = useMemo(() => layoutOf(isMap ? [] : boxes, (box) => rows.get(box)!, width), [rows, width])
   const routes = useRoutes(list, layout)
   const busiest = useMemo(() => (recording ? busiestOf(recording) : 0), [recording])
-  const key = useMemo(() => <Key recording={recording} isTerse={layout.isTerse} />, [recording, layout])
+  const hasZones = layout.parts.some(({ box, columns }) => columns > 1 && recording?.parts[box.name]?.[0]?.zone)
+  const key = useMemo(() => <Key recording={recording} isTerse={layout.isTerse || hasZones} />, [recording, layout])
   const loads = useMemo(() => recording && loadsAt(recording, time, boxes, isOld), [recording, time, boxes, isOld])
   const partOf = (box: Box, style = {}, columns = 1) => {
     const own = faults.filter(({ part }) => part === box.name)

@@ -4,7 +4,7 @@ import type { Box } from './boxes.ts'
 import type { Point } from './paths.ts'
 
 /** Pixels: a box, the gap between two columns, and the straight end of an arrow, which carries its marks. */
-export const [boxWidth, boxHeight] = [118, 26]
+export const [narrowBox, wideBox, boxHeight] = [118, 156, 26]
 const [gap, stub] = [60, 27]
 
 /** A call from one box of the map to another. */
@@ -35,13 +35,13 @@ function arrowsOf(boxes: readonly Box[]): Arrow[] {
 }
 
 /** Places the boxes in columns. An arrow bends only between columns, and crosses one where dagre has left room for it. */
-export function mapOf(boxes: readonly Box[]) {
+export function mapOf(boxes: readonly Box[], boxWidth: number) {
   const arrows = arrowsOf(boxes).filter(({ from, to }) => from !== to)
   const folded = new Set(arrows.flatMap(({ via, to }) => via.filter((box) => box !== to)))
   const shown = boxes.filter((box) => !folded.has(box) || arrows.some(({ to }) => to === box))
   // A part may be named `constructor`, and dagre keeps its nodes in plain objects.
   const id = ({ name }: Box): string => `:${name}`
-  const nodesep = shown.length > 24 ? 3 : 14
+  const nodesep = shown.length > 24 ? 3 : 7
   const graph = new Graph().setGraph({ rankdir: 'LR', ranksep: gap, nodesep, edgesep: 6, marginx: 6, marginy: 8 })
   for (const box of shown) graph.setNode(id(box), { width: boxWidth, height: boxHeight })
   for (const { from, to } of arrows) graph.setEdge(id(from), id(to), {})
@@ -72,5 +72,5 @@ export function mapOf(boxes: readonly Box[]) {
   const top = -largest([0, ...levels.map((y) => 4 - y)])
   const height = largest([graph.graph().height, ...levels.map((y) => y + 4)]) - top
   const middles = new Map(shown.map((box) => [box, middleOf(box)]))
-  return { middles, arrows: routed, top, height, width: graph.graph().width as number }
+  return { boxWidth, middles, arrows: routed, top, height, width: graph.graph().width as number }
 }

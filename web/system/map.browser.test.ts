@@ -77,6 +77,7 @@ it('shows the copies zone by zone, and the load of those that are up', async ({ 
   await page.locator('.struck').first().waitFor()
   expect((await page.locator('.zone, .struck').allTextContents()).join('')).toBe('Zone a14Zone bZone c')
   expect(await page.locator('[data-part=api]').innerText()).toMatch(/8\d.% busy\s.*1\sdown\s4\sdown/s)
+  expect(await page.locator('.play').evaluate((play) => play.getBoundingClientRect().bottom)).toBeLessThan(800)
 })
 
 it('offers each way to shut down in a rollout', async ({ page, address }) => {

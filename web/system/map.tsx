@@ -8,7 +8,7 @@ import { wholePerCent } from '../words/amounts.ts'
 import type { Box } from './boxes.ts'
 import { inOrder } from './grid.ts'
 import { badgeOf, fullUtilisation, isFull, type Loads, loadsAt, type Time, utilisationOf, wireKey } from './loads.ts'
-import { type Arrow, boxHeight, boxWidth, mapOf } from './map-layout.ts'
+import { type Arrow, boxHeight, mapOf, narrowBox, wideBox } from './map-layout.ts'
 import { flowInWords, notable } from './part-words.ts'
 import './map.css'
 
@@ -62,10 +62,14 @@ function ranked({ recording, boxes, isOld }: MapProps) {
 /** A large system: a small box for each service, which opens on a click. On a narrow screen, a list by utilisation. */
 export function ServiceMap(props: MapProps) {
   const { boxes, recording, loads, busiest, isList, isOld, partOf, onSelect, extend } = props
-  const { middles, arrows, top, width, height } = useMemo(() => mapOf(boxes), [boxes])
+  const wide = useMemo(() => mapOf(boxes, wideBox), [boxes])
+  const room = props.width - 32
+  const fits = isList || wide.width * Math.min(1, tallest / wide.height) <= room
+  const map = useMemo(() => (fits ? wide : mapOf(boxes, narrowBox)), [wide, fits])
+  const { boxWidth, middles, arrows, top, width, height } = map
   const ranks = useMemo(() => ranked(props), [recording, boxes, isOld])
   const [[zoom, setZoom], [opened, open]] = [useState(1), useState('')]
-  const fit = Math.min(1.2, (props.width - 32) / width, tallest / height)
+  const fit = Math.min(1, room / width, tallest / height)
   const [first] = ranks
   const path = recording?.criticalPath?.slice(0, 3) ?? []
   const slowest = path.find(({ part }) => boxes.some(({ name }) => name === part))?.part

@@ -86,15 +86,22 @@ interface CopiesProps {
 export function Copies({ box, load, room, columns: most, struck, isAverage, isOld }: CopiesProps) {
   const rows = rowsOf(box.copies, load)
   const isSummary = rows[0]?.name === 'busiest'
-  const columns = load?.copies[0]?.zone ? 1 : most
+  const zones = [...new Set(rows.flatMap((row) => row.load?.zone || []))]
+  // In a wide box, a few zones stand side by side, unless copies come and go.
+  const isAbreast = most > 1 && [2, 3].includes(zones.length) && !box.isScaled && room === box.copies
+  const columns = isAbreast ? zones.length : zones.length > 0 ? 1 : most
   const style = {
     '--rows': Math.max(isSummary ? 3 : 1, Math.ceil(room / columns)),
     '--columns': isSummary ? 1 : columns,
   }
   return (
-    <ol class={`copies${isSummary ? ' summary' : ''}${isOld ? ' old' : ''}`} style={style}>
+    <ol class={`copies${isSummary ? ' summary' : isAbreast ? ' abreast' : ''}${isOld ? ' old' : ''}`} style={style}>
       {rows.map(({ name, load: one }, i) => (
-        <li key={name} class={one && isFull(one) ? 'full' : ''}>
+        <li
+          key={name}
+          class={one && isFull(one) ? 'full' : ''}
+          style={isAbreast ? { gridColumn: zones.indexOf(one!.zone) + 1 } : {}}
+        >
           {one?.zone && <span class="zone">{one.zone !== rows[i - 1]?.load?.zone && `Zone ${one.zone}`}</span>}
           <span class="number">
             <span class={one && struck.has(one.number) ? 'struck' : ''}>{name}</span>
