@@ -4,12 +4,15 @@ import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import type { Browser, Page } from 'playwright-core'
 import { median } from '../analysis/statistics/sample-quantile.ts'
-import { it } from './in-chromium.ts'
+import { linkTo } from '../experiments/study/study-link.ts'
+import { it, settled, withMotion } from './in-chromium.ts'
 
 // npm run bench:web: how soon the explorer has its picture, how fast runs are there, and what is loaded for them.
 
 const rounds = 5
 const built = join(import.meta.dirname, '..', 'dist', 'web')
+const boutique = linkTo(readFileSync(new URL('../examples/boutique.yaml', import.meta.url), 'utf8'))
+const models = ['#threads/thread-pool', '#servers/organisation', '#rpc/retries', '#p2p/chord', '#p2p/bittorrent']
 
 /** Resolves with the time of the page, ms, at which its first estimate has another text than before. */
 const changed = (page: Page, before: string): Promise<number> =>
@@ -20,7 +23,7 @@ const changed = (page: Page, before: string): Promise<number> =>
     }, before)
     .then((handle) => handle.jsonValue() as Promise<number>)
 
-/** Opens a page in a browser that has seen nothing of it. @returns when its curve is drawn, ms, and the bytes with gzip until then */
+/** Opens a page in a browser that has seen nothing of it. @returns when its picture is drawn, ms, and the bytes with gzip until then */
 async function firstPicture(browser: Browser, address: string, place: string): Promise<[time: number, size: number]> {
   const page = await browser.newPage()
   const asked = new Map<string, number>()
@@ -28,12 +31,15 @@ async function firstPicture(browser: Browser, address: string, place: string): P
     const file = new URL(request.url()).pathname.slice(1) || 'index.html'
     if (request.url().startsWith(address) && !asked.has(file)) asked.set(file, Date.now())
   })
-  await page.addInitScript(() =>
-    new MutationObserver((_, observer) => {
-      if (document.querySelector('.stage .curve') === null) return
-      Object.assign(globalThis, { drawn: [performance.now(), Date.now()] })
-      observer.disconnect()
-    }).observe(document, { childList: true, subtree: true }),
+  const picture = models.includes(place) ? '.model-stage canvas' : '.stage .curve'
+  await page.addInitScript(
+    (selector) =>
+      new MutationObserver((_, observer) => {
+        if (document.querySelector(selector) === null) return
+        Object.assign(globalThis, { drawn: [performance.now(), Date.now()] })
+        observer.disconnect()
+      }).observe(document, { childList: true, subtree: true }),
+    picture,
   )
   await page.goto(address + place)
   const [time, date] = (await (await page.waitForFunction('globalThis.drawn')).jsonValue()) as [number, number]
@@ -50,12 +56,14 @@ it('tells its figures', { timeout: 600_000 }, async ({ browser, address, page })
     '#systems/agents-at-the-limit',
     '#systems/zone-loss',
     '#queueing/mmc',
+    ...models,
+    boutique,
   ]) {
     const found: [number, number][] = []
     for (let i = 0; i < rounds; i++) found.push(await firstPicture(browser, address, place))
     const [time, size] = [0, 1].map((column) => median(found.map((one) => one[column]!)) / 1000)
     console.log(
-      `first picture of ${place || 'the home page'}: ${time!.toFixed(2)} s (at most 1.5), ${size!.toFixed(0)} kB with gzip (at most 500)`,
+      `first picture of ${place === boutique ? 'the Boutique' : place || 'the home page'}: ${time!.toFixed(2)} s (at most 1.5), ${size!.toFixed(0)} kB with gzip (at most 500)`,
     )
   }
 
@@ -103,4 +111,24 @@ it('tells its figures', { timeout: 600_000 }, async ({ browser, address, page })
     ratios.push(Number(execFileSync(process.execPath, ['-e', program], { encoding: 'utf8' })) / there)
   }
   console.log(`speed of a run in the browser over that in Node: ${median(ratios).toFixed(2)} (at least 0.8)`)
+})
+
+it('plays 30 services', async ({ address, page }) => {
+  const tree = Array.from({ length: 30 }, (_, i) => {
+    const calls = [1, 2, 3].flatMap((n) => (3 * i + n < 30 ? `s${3 * i + n}` : []))
+    return [`s${i}`, { part: 'service', copies: 3, cores: 1, work: '20ms', ...(i < 10 && { calls }) }]
+  })
+  const system = { clients: { part: 'open-clients', rate: '20/s', calls: 's0' }, ...Object.fromEntries(tree) }
+  await page.goto(address + linkTo({ title: 'Thirty', system, run: { warmUp: '0s', horizon: '60s', replications: 2 } }))
+  await Promise.all([settled(page), page.getByText('Critical path').waitFor(), page.waitForSelector('[data-ran=true]')])
+  await withMotion(page)
+  await page.getByRole('button', { name: 'Play' }).click()
+  const frames = await page.evaluate(async () => {
+    let count = 0
+    for (const end = performance.now() + 5000; performance.now() < end; count++)
+      await new Promise(requestAnimationFrame)
+    return count
+  })
+  await page.getByRole('button', { name: 'Pause' }).click()
+  console.log(`frames per second while 30 services play: ${(frames / 5).toFixed(0)}`)
 })
