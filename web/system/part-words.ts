@@ -9,6 +9,7 @@ const jobs = (mean: number): string => figure(Math.round(mean))
 
 /** `40 % busy`, `Full`, or `12 busy` where there is no limit. */
 export function loadInWords(load: Load): string {
+  if (load.isDown) return 'Down'
   if (isFull(load)) return 'Full'
   return load.servers > 0 ? `${wholePerCent(utilisationOf(load))} busy` : `${jobs(load.busy)} busy`
 }
@@ -63,7 +64,7 @@ export interface FlowWords {
 }
 
 /** A share of calls from which on their repetition or failure is named. */
-const notable = 0.05
+export const notable = 0.05
 
 /** Names the successes on the wire of clients, and elsewhere what goes wrong most. */
 export function flowInWords(flow: Flow, isFromClients: boolean, digits: number): FlowWords {
