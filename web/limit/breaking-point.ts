@@ -8,21 +8,15 @@
  * @module
  */
 import { commandLine } from '../../analysis/command-line.ts'
-import type { RunRecord } from '../../analysis/record.ts'
-import { diagnose } from '../../experiments/questions/diagnose/diagnose.ts'
-import type { Shortfall } from '../../experiments/questions/diagnose/remedies.ts'
 import type { Executor } from '../../experiments/run/executor/executor.ts'
 import type { Probe } from '../../experiments/questions/cheapest/boundary.ts'
 import type { Limit } from '../../experiments/questions/limit/find-limit.ts'
 import { settingOfStudy } from '../../experiments/study/setting.ts'
 import type { SingleRunStudy } from '../../experiments/study/single-run.ts'
 import type { Study } from '../../experiments/study/study.ts'
-import type { Content } from '../catalogue.ts'
-import { studyOf } from '../runs/library.ts'
 import type { Setting } from '../setting/setting.ts'
 import { type Load, loadsOf } from './load.ts'
 import { type Objective, usualObjective } from './objective.ts'
-import { partNames } from './the-part.ts'
 
 /** How far a load of a setting can go while an objective holds. */
 export interface LimitQuestion {
@@ -59,31 +53,6 @@ const lowest = 32
 /** The runs of a search: those of the setting. */
 export const studyOfSearch = (study: Study, parameters: Record<string, string> = {}): SingleRunStudy =>
   settingOfStudy(study, { parameters, replications: Math.min(firstReplications, study.description.replications) })
-
-/** The same with the content of its study, in which factors that are no parameters of the model keep all their levels. */
-export async function withOwnFactors({ study, levels }: Setting): Promise<[SingleRunStudy, Content]> {
-  const [fix, vary, present] = [{ ...study.content.fix }, {} as Record<string, unknown>, {} as Record<string, string>]
-  for (const [name, all] of Object.entries(levels)) {
-    if (study.model.parameters[name]?.choices?.length !== 1) continue
-    vary[name] = all
-    present[name] = String(study.points[0]![name])
-    delete fix[name]
-  }
-  const content = { ...study.content, fix, ...(Object.keys(vary).length > 0 && { vary }) } as Content
-  return [studyOfSearch(await studyOf(content), present), content]
-}
-
-/** A setting with the diagnosis of some of its runs. */
-export const shortfallOf = (
-  { study, content, levels }: Setting,
-  runs: readonly RunRecord[],
-  { test }: Objective,
-): Shortfall => ({
-  study: studyOfSearch(study),
-  diagnosis: diagnose(study.model, runs, test, partNames),
-  levels,
-  suggested: content.lesson?.set,
-})
 
 /** Cancellation, progress and effort of a search. */
 export interface SearchOptions {

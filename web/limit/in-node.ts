@@ -7,7 +7,8 @@ import { planOf } from '../../experiments/study/design/plan.ts'
 import type { Model } from '../../models/definition.ts'
 import type { Content } from '../catalogue.ts'
 import { settingOf } from '../setting/use-setting.ts'
-import { type LimitQuestion, shortfallOf, usualQuestion } from './breaking-point.ts'
+import { type LimitQuestion, usualQuestion } from './breaking-point.ts'
+import { shortfallOf } from './shortfall.ts'
 
 /** Does runs in this thread, for tests. */
 export const executorOf = (model: Model): Executor => ({

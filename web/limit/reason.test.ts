@@ -3,7 +3,7 @@ import type { Content } from '../catalogue.ts'
 import { controlLabel } from '../words.ts'
 import { remediesFor } from '../../experiments/questions/diagnose/remedies.ts'
 import { type Enough, findEnough, tryFaults } from '../../experiments/questions/diagnose/trials.ts'
-import { withOwnFactors } from './breaking-point.ts'
+import { withOwnFactors } from './shortfall.ts'
 import { examined, executorOf, questionOf, storm, systemOf } from './in-node.ts'
 import { overloadsInWords } from '../../experiments/questions/diagnose/causes.ts'
 

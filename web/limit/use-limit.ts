@@ -5,7 +5,7 @@ import type { Setting } from '../setting/setting.ts'
 import { type LimitAnswer, findBreakingPoint, keyOf, type LimitQuestion, usualQuestion } from './breaking-point.ts'
 import { loadsOf } from './load.ts'
 import { type Objective, objectiveOf, withBoundsOf } from './objective.ts'
-import { limitInWords, type LimitText } from './limit-in-words.ts'
+import type { LimitText } from './limit-in-words.ts'
 
 /** What the reader has chosen instead of the usual: a parameter, and the text of an objective. */
 export interface Choice {
@@ -67,8 +67,8 @@ export function useLimit(setting: Setting | undefined): LimitSearch {
     const onProbes = (probes: readonly Probe[]): void => show({ is: 'searching', asked: question, probes })
     onProbes([])
     const workers = webWorkers(JSON.stringify(question.setting.study.content), 'limit')
-    findBreakingPoint(question, workers, { signal, onProbes, effort })
-      .then((answer) => show({ is: 'done', answer, text: limitInWords(answer), effort }))
+    Promise.all([findBreakingPoint(question, workers, { signal, onProbes, effort }), import('./limit-in-words.ts')])
+      .then(([answer, { limitInWords }]) => show({ is: 'done', answer, text: limitInWords(answer), effort }))
       .catch((error: Error) => show({ is: 'failed', problem: error.message }))
   }
   const stop = (): void => {

@@ -14,7 +14,7 @@ import type { Enough } from '../../experiments/questions/diagnose/trials.ts'
 import { boundInWords, metricAmount, type Objective, objectiveInWords } from './objective.ts'
 import { overloadsInWords } from '../../experiments/questions/diagnose/causes.ts'
 import type { Bar } from '../../experiments/questions/diagnose/reason.ts'
-import { shortfallOf, withOwnFactors } from './breaking-point.ts'
+import { shortfallOf, withOwnFactors } from './shortfall.ts'
 import type { LimitSearch } from './use-limit.ts'
 import './why.css'
 

@@ -1,5 +1,6 @@
 // Reads the load of parts and wires (calls between parts) from a recording, which holds the time series of one run.
 
+import { fullUtilisation } from '../../models/systems/capacity/bottleneck.ts'
 import type {
   FaultRecording,
   Recording,
@@ -131,8 +132,7 @@ export const wireKey = (from: string, to: string): string => `${from} ${to}`
 
 export const utilisationOf = ({ busy, servers }: Load): number => (servers > 0 ? Math.min(1, busy / servers) : 0)
 
-/** Utilisation from which a part or a copy counts as full. */
-export const fullUtilisation = 0.97
+export { fullUtilisation }
 
 export const isFull = (load: Load): boolean => utilisationOf(load) >= fullUtilisation
 

@@ -1,0 +1,37 @@
+// Prepares the setting of a page for the diagnosis of the command line.
+
+import type { RunRecord } from '../../analysis/record.ts'
+import { diagnose } from '../../experiments/questions/diagnose/diagnose.ts'
+import type { Shortfall } from '../../experiments/questions/diagnose/remedies.ts'
+import type { SingleRunStudy } from '../../experiments/study/single-run.ts'
+import type { Content } from '../catalogue.ts'
+import { studyOf } from '../runs/library.ts'
+import type { Setting } from '../setting/setting.ts'
+import { studyOfSearch } from './breaking-point.ts'
+import type { Objective } from './objective.ts'
+import { partNames } from './the-part.ts'
+
+/** A setting for a search, and its content. Factors that are no parameters of the model keep all their levels. */
+export async function withOwnFactors({ study, levels }: Setting): Promise<[SingleRunStudy, Content]> {
+  const [fix, vary, present] = [{ ...study.content.fix }, {} as Record<string, unknown>, {} as Record<string, string>]
+  for (const [name, all] of Object.entries(levels)) {
+    if (study.model.parameters[name]?.choices?.length !== 1) continue
+    vary[name] = all
+    present[name] = String(study.points[0]![name])
+    delete fix[name]
+  }
+  const content = { ...study.content, fix, ...(Object.keys(vary).length > 0 && { vary }) } as Content
+  return [studyOfSearch(await studyOf(content), present), content]
+}
+
+/** A setting with the diagnosis of some of its runs. */
+export const shortfallOf = (
+  { study, content, levels }: Setting,
+  runs: readonly RunRecord[],
+  { test }: Objective,
+): Shortfall => ({
+  study: studyOfSearch(study),
+  diagnosis: diagnose(study.model, runs, test, partNames),
+  levels,
+  suggested: content.lesson?.set,
+})
