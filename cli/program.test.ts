@@ -55,7 +55,7 @@ it('has the same options for the runs in every command that takes a seed, but fo
   })
   expect(Object.fromEntries(lacking)).toEqual({
     // They show or repeat one whole run.
-    explain: '--replications --warm-up',
+    explain: '--replications',
     repeatable: '--replications --warm-up',
     // One finds the warm-up, and the other does without replications.
     'warm-up': '--warm-up',

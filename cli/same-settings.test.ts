@@ -46,6 +46,7 @@ const calls = makeProgram()
     const given = Object.entries(options).filter(([flag]) => has(flag) && !(flag === '--vary' && has('--minimise')))
     return [name, 'study.yaml', ...given.flat(2), ...(name === 'limit' ? ['--smallest'] : [])]
   })
+  .concat([['explain', 'study.yaml']])
 
 /** What a command says, and the runs that it sends to its workers. */
 async function observed(words: readonly string[]) {

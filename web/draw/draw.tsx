@@ -40,6 +40,7 @@ import { fileName, type Read, useProblem } from './read-text.ts'
 import { type Drawing, type Sheet, useDrawing } from './use-drawing.ts'
 import { settingWarnings, wiringWarnings } from './warnings.ts'
 import { inOrder, isClients, isService, kindOf } from './wiring.ts'
+import { redrawingsOf } from './redrawings.ts'
 import { beginning } from './items.ts'
 import './draw.css'
 
@@ -85,7 +86,11 @@ export function Draw({ given, view, isDamaged }: DrawProps) {
   }
   const set = (name: string, value: PlainValue): void => edit((now) => withParameter(now, read, name, value), name)
   const setAll = (names: string[], value: PlainValue): void =>
-    edit((now) => names.reduce((all, name) => withParameter(all, read, name, value), now), 'pace')
+    edit((now) => names.reduce((all, name) => withParameter(all, read, name, value), now), names[0])
+  const redraw = {
+    candidates: () => (isSound ? redrawingsOf(text) : []),
+    apply: (words: string) => edit((now) => redrawingsOf(now).find((one) => one.words === words)?.text ?? now),
+  }
   const load = setting && pacesOf(setting).length > 0 ? undefined : loadOf(read)
   const metrics = setting ? mainMetrics(setting.content, setting.study.model) : []
   const stale = { class: isSound ? undefined : 'old', inert: !isSound }
@@ -149,7 +154,9 @@ export function Draw({ given, view, isDamaged }: DrawProps) {
           </div>
         )}
       </div>
-      <div {...stale}>{setting && <Why {...{ setting, search }} results={compared.results} onSet={set} />}</div>
+      <div {...stale}>
+        {setting && <Why {...{ setting, search, redraw }} results={compared.results} onSet={setAll} />}
+      </div>
       {pane}
       <div {...stale}>
         {setting && (

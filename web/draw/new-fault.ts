@@ -57,8 +57,8 @@ export function newFault(
   // Faults last about a tenth of the measured time, and start at about 20, 40, 60 and 80 % of it in turn.
   const start = warmUp + tenth * (2 + 2 * (faultsIn(read.content).length % 4))
   const at = Number(Math.min(start, horizon - tenth).toPrecision(3))
-  // Of a part with several copies, only one crashes.
-  const part = kind === 'crash' && copiesOf(read, target) > 1 ? `${target}.1` : target
+  // Of a part with several copies, only one crashes or is cut off.
+  const part = (kind === 'crash' || kind === 'partition') && copiesOf(read, target) > 1 ? `${target}.1` : target
   return { kind, part, ...offered[kind], at: `${at}s`, for: `${tenth}s` }
 }
 

@@ -86,7 +86,19 @@ export function settingWarnings({ study: { model, points, description } }: Setti
   return [...overloads.map(ofOverload), ...idle.map((one) => ofIdle(one, clients))]
 }
 
-function ofOverload({ part, comes, does, from, until, lasts, places, enough, room, others }: Overload): Warning {
+function ofOverload({
+  part,
+  comes,
+  does,
+  from,
+  until,
+  lasts,
+  places,
+  enough,
+  room,
+  others,
+  isBestCase,
+}: Overload): Warning {
   const [arrive, handles] = [comes, does].map((rate) => roundedQuantity(rate, '1/s'))
   const seconds = (time: number): string => `${Math.round(time)} s`
   const period = `${from === undefined ? '' : ` from ${seconds(from)}`}${until === undefined ? '' : ` until ${seconds(until)}`}`
@@ -101,7 +113,7 @@ function ofOverload({ part, comes, does, from, until, lasts, places, enough, roo
   return {
     part,
     brief: `Overloaded${when}`,
-    text: `${partLabel(part)}: ${arrive} arrive${when}, but it handles ${handles}.`,
+    text: `${partLabel(part)}: ${arrive} arrive${when}, but it handles ${isBestCase ? 'at most ' : ''}${handles}.`,
     remedies: [{ label: `Give it ${enough} ${slots}`, apply }],
   }
 }

@@ -80,6 +80,8 @@ describe('the usual objective', () => {
 
   it('bounds success and latency, and the wait in a queue', async () => {
     expect(await textOf(served({}))).toBe('clients.success >= 99% and clients.p99Latency <= 1s')
+    const faults = [{ kind: 'slow', part: Object.keys(served({}).system!).at(-1), by: 10, at: '20s', for: '5s' }]
+    expect(await textOf({ ...served({}), faults })).toMatch(/<= 1s$/)
     const queued = systemOf({
       clients: { part: 'open-clients', calls: 'queue' },
       queue: { part: 'queue', calls: 'worker' },

@@ -5,8 +5,7 @@ import { metricNamed } from '../../models/contract/metrics/percentiles.ts'
 import { formatQuantity, parseQuantity } from '../../models/contract/values/quantity.ts'
 import type { Model } from '../../models/definition.ts'
 import type { Study } from '../../experiments/study/study.ts'
-import { type FlowGraph, flowsOf, downstreamTimesOf, withFlows } from '../../models/systems/capacity/flow.ts'
-import { loadOverTime } from '../../models/systems/capacity/load-over-time.ts'
+import { flowsOf, downstreamTimesOf, withFlows } from '../../models/systems/capacity/flow.ts'
 import type { Values } from '../../models/contract/model/load.ts'
 import { resolveParameters } from '../../models/contract/model/resolve.ts'
 import { isShare, metricLabel } from '../words.ts'
@@ -133,7 +132,8 @@ function soon(metric: string, work: number): Condition {
 function ofSystem(study: Study): Condition[] {
   const p = resolveParameters(study.model, study.points[0]!).resolved
   const graph = flowsOf(study.model, p)
-  const behind = downstreamTimesOf(atItsSlowest(graph, p, study.description.horizon))
+  // The times of a request that misses every cache. Faults do not count: they would loosen the bound that they break.
+  const behind = downstreamTimesOf(withFlows(graph, ({ flow }) => ({ ...flow, passes: 1 })))
   // Nobody waits for what is behind a queue, so clients do not notice when it is overloaded.
   const queues = [...graph.values()].filter(({ given }) => given.part === 'queue')
   const llms = [...graph.values()].filter(({ given, flow }) => given.part === 'llm-server' && flow.places !== undefined)
@@ -146,16 +146,6 @@ function ofSystem(study: Study): Condition[] {
     ...llms.map(({ name, flow }) => soon(`${name}.p99FirstToken`, flow.work! / patience)),
     ...queues.map(({ name }) => soon(`${name}.meanWait`, behind.get(name)!)),
   ]
-}
-
-/** The flows of a request that misses every cache and meets every slowdown. */
-function atItsSlowest(graph: FlowGraph, p: Values, horizon: number): FlowGraph {
-  const load = loadOverTime(graph, p, horizon)
-  const slowdowns = load.stretches.map(({ from }) => load.slowdownsAt(from, true))
-  return withFlows(graph, ({ name, flow }) => {
-    const slowness = slowdowns.reduce((most, one) => Math.max(most, one.get(name) ?? 1), 1)
-    return { ...flow, passes: 1, work: (flow.work ?? 0) * slowness }
-  })
 }
 
 const latencies = ['p99TimeInSystem', 'p99Response', 'p99Time', 'p99Latency', 'p99Call']

@@ -93,18 +93,15 @@ it('runs with each fault alone tell the harmful one from the harmless', async ()
   const tried = async (rate: string): Promise<unknown[]> => {
     const shortfall = await examined(shop(rate, { faults }))
     const { diagnosis } = await tryFaults(shortfall, { executor: executorOf(shortfall.study.model) })
-    return [diagnosis.headline, ...diagnosis.trials!]
+    return [diagnosis.sentences.at(-1), ...diagnosis.trials!]
   }
   expect(await tried('20/s')).toEqual([
-    'It does not withstand the crash at 20\u00A0s.',
+    'These figures are from runs without the slowdown at 15\u00A0s.',
     'Without the faults, no run misses the objective.',
     'With only the slowdown at 15\u00A0s, no run misses it.',
     'With only the crash at 20\u00A0s, 2 of 2 runs miss it.',
   ])
-  expect(await tried('150/s')).toEqual([
-    'The database is the bottleneck.',
-    'Without the faults, 2 of 2 runs miss the objective too.',
-  ])
+  expect((await tried('150/s')).slice(1)).toEqual(['Without the faults, 2 of 2 runs miss the objective too.'])
 })
 
 describe('a balancer that prefers a dead copy', () => {
@@ -215,4 +212,34 @@ describe('what would be enough', () => {
       expect(await missed(parameter, Number((Number(value) + less[parameter]!).toFixed(1)))).toBeGreaterThan(0)
     }
   })
+})
+
+it('a lost zone is blamed on no single service, and earlier readiness checks are enough', async () => {
+  const service = { part: 'service', copies: 2, work: '1ms' }
+  const system = {
+    clients: { part: 'open-clients', rate: '20/s', calls: 'web' },
+    web: { ...service, calls: 'db' },
+    db: service,
+  }
+  const shortfall = await examined(
+    systemOf(system, { zones: ['a', 'b'], faults: [{ kind: 'crash', zone: 'a', at: '20s', for: '9s' }] }),
+  )
+  expect(shortfall.diagnosis.headline).toBe('Calls go to dead copies of 2 services.')
+  const { value } = await findEnough(shortfall, { executor: executorOf(shortfall.study.model) }).next()
+  expect(value).toMatchObject({ parameter: 'web.notReadyAfter', twins: ['db.notReadyAfter'] })
+})
+
+it.for([
+  [{ size: 10 }, true],
+  [{ hitRatio: 1 }, undefined],
+] as const)('the capacity in front of a cache with %j is a best case: %s', async ([cache, is]) => {
+  const { diagnosis } = await examined(
+    systemOf({
+      clients: { part: 'open-clients', rate: '20/s', calls: 'web' },
+      web: { part: 'station', work: '100ms', calls: 'cache' },
+      cache: { part: 'cache', ...cache, calls: 'db' },
+      db: { part: 'station', work: '1ms' },
+    }),
+  )
+  expect(diagnosis.seen.overloads.map(({ isBestCase }) => isBestCase)).toEqual([is])
 })

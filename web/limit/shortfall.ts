@@ -4,9 +4,12 @@ import type { RunRecord } from '../../analysis/record.ts'
 import { diagnose } from '../../experiments/questions/diagnose/diagnose.ts'
 import type { Shortfall } from '../../experiments/questions/diagnose/remedies.ts'
 import type { SingleRunStudy } from '../../experiments/study/single-run.ts'
+import type { StudyOptions } from '../../experiments/run/sweep/run-study.ts'
+import type { Study } from '../../experiments/study/study.ts'
 import type { Content } from '../catalogue.ts'
 import { studyOf } from '../runs/library.ts'
 import type { Setting } from '../setting/setting.ts'
+import { settingOf } from '../setting/use-setting.ts'
 import { studyOfSearch } from './breaking-point.ts'
 import type { Objective } from './objective.ts'
 import { partNames } from './the-part.ts'
@@ -35,3 +38,26 @@ export const shortfallOf = (
   levels,
   suggested: content.lesson?.set,
 })
+
+/** A drawing with further parts, as a remedy. */
+export interface Redrawing {
+  readonly words: string
+  /** Of its study file. */
+  readonly text: string
+  readonly content: Content
+}
+
+/** Yields the redrawings that are enough. @param optionsFor how the runs of a study are made */
+export async function* enoughRedrawings(
+  all: readonly Redrawing[],
+  shortfall: Shortfall,
+  optionsFor: (study: Study) => StudyOptions,
+): AsyncGenerator<Redrawing & { readonly isShown: boolean }> {
+  const trials = await import('../../experiments/questions/diagnose/trials.ts')
+  for (const one of all) {
+    const { study } = (await settingOf(one.content).catch(() => undefined)) ?? {}
+    const found =
+      study && (await trials.firstEnough([{}], { ...shortfall, study: studyOfSearch(study) }, optionsFor(study)))
+    if (found) yield { ...one, isShown: found.isShown }
+  }
+}

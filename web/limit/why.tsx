@@ -14,7 +14,7 @@ import type { Enough } from '../../experiments/questions/diagnose/trials.ts'
 import { boundInWords, metricAmount, type Objective, objectiveInWords } from './objective.ts'
 import { overloadsInWords } from '../../experiments/questions/diagnose/causes.ts'
 import type { Bar } from '../../experiments/questions/diagnose/reason.ts'
-import { shortfallOf, withOwnFactors } from './shortfall.ts'
+import { enoughRedrawings, type Redrawing, shortfallOf, withOwnFactors } from './shortfall.ts'
 import type { LimitSearch } from './use-limit.ts'
 import './why.css'
 
@@ -23,7 +23,9 @@ interface WhyProps {
   /** Of all runs of this setting; undefined while they are under way. */
   readonly results: Results | undefined
   readonly search: LimitSearch
-  readonly onSet: (name: string, value: PlainValue) => void
+  readonly onSet: (names: string[], value: PlainValue) => void
+  /** In the editor: other drawings to try, and what applies one of them to the present text. */
+  readonly redraw?: { readonly candidates: () => Redrawing[]; readonly apply: (words: string) => void }
 }
 
 interface Examined extends Shortfall {
@@ -54,10 +56,14 @@ function examine(setting: Setting, results?: Results, objective?: Objective): Ex
 }
 
 /** The part that is full, and what would be enough; of a system that holds, the busiest part. */
-export function Why({ setting, results, search, onSet }: WhyProps) {
+export function Why({ setting, results, search, onSet, redraw }: WhyProps) {
   const objective = search.question?.objective
   const present = useMemo(() => examine(setting, results, objective), [setting.key, results, objective?.until.text])
-  const remedies = useEnough(present?.diagnosis.missed.length ? present : undefined, search.state?.is === 'searching')
+  const remedies = useEnough(
+    present?.diagnosis.missed.length ? present : undefined,
+    search.state?.is === 'searching',
+    redraw?.candidates,
+  )
   const heading = useRef<HTMLHeadingElement>(null)
   // While the next runs are under way the panel keeps its place, dimmed.
   const last = useRef<readonly [Examined, Remedies] | undefined>(undefined)
@@ -67,10 +73,11 @@ export function Why({ setting, results, search, onSet }: WhyProps) {
   const { diagnosis = shown.diagnosis } = tried
   const { headline, sentences, bars, missed, trials } = diagnosis
   const isOld = shown !== present
-  const set = (name: string, value: PlainValue): void => {
+  const apply = (remedy: Found): void => {
     // The button is about to go.
     heading.current?.focus({ preventScroll: true })
-    onSet(name, value)
+    if ('text' in remedy) redraw!.apply(remedy.words)
+    else onSet([remedy.parameter, ...remedy.twins], remedy.value)
   }
   return (
     <section class={isOld ? 'why old' : 'why'} aria-labelledby="why" aria-busy={isOld}>
@@ -88,7 +95,7 @@ export function Why({ setting, results, search, onSet }: WhyProps) {
         {trials && <p>{trials.join(' ')}</p>}
         <p class="quiet small">{footnote({ ...shown, diagnosis })}</p>
       </div>
-      {missed.length > 0 ? <EnoughList {...{ shown, tried, isOld }} onSet={set} /> : <Met shown={shown} />}
+      {missed.length > 0 ? <EnoughList {...{ shown, tried, isOld, apply }} /> : <Met shown={shown} />}
     </section>
   )
 }
@@ -118,25 +125,32 @@ function Bars({ bars }: { readonly bars: readonly Bar[] }) {
   )
 }
 
-interface EnoughProps extends Pick<WhyProps, 'onSet'> {
+interface EnoughProps {
+  readonly apply: (remedy: Found) => void
   readonly shown: Examined
   readonly tried: Remedies
   readonly isOld: boolean
 }
 
-function EnoughList({ shown, tried: { found, isDone, problem }, isOld, onSet }: EnoughProps) {
+function EnoughList({ shown, tried: { found, isDone, problem }, isOld, apply }: EnoughProps) {
   const objective = objectiveInWords(shown.setting.study.model, shown.objective)
   return (
     <div>
       <h2>{found.length > 1 ? 'Any of these is enough' : 'What would be enough'}</h2>
       {found.length > 0 && (
         <ul>
-          {found.map(({ parameter, value, words = changeInWords(shown.setting, parameter, value), isShown }) => (
-            <li key={parameter}>
-              <button type="button" class="remedy" disabled={isOld} onClick={() => onSet(parameter, value)}>
-                {controlLabel(shown.setting.study, parameter, words)}
+          {found.map((remedy, i) => (
+            <li key={i}>
+              <button type="button" class="remedy" disabled={isOld} onClick={() => apply(remedy)}>
+                {'text' in remedy
+                  ? remedy.words
+                  : controlLabel(
+                      shown.setting.study,
+                      remedy.parameter,
+                      remedy.words ?? changeInWords(shown.setting, remedy),
+                    )}
               </button>
-              {!isShown && <small class="quiet"> probably</small>}
+              {!remedy.isShown && <small class="quiet"> probably</small>}
             </li>
           ))}
         </ul>
@@ -154,7 +168,7 @@ function EnoughList({ shown, tried: { found, isDone, problem }, isOld, onSet }: 
   )
 }
 
-function changeInWords({ study: { model } }: Setting, parameter: string, value: PlainValue): string {
+function changeInWords({ study: { model } }: Setting, { parameter, value }: Enough): string {
   const words = valueInWords(model, parameter, value)
   // The name of a policy alone does not say what it is a policy of.
   const isBare = model.parameters[parameter]!.kind === 'choice' && !words.includes(' ')
@@ -180,11 +194,13 @@ function Met({ shown: { setting, objective, diagnosis } }: { readonly shown: Exa
   )
 }
 
+type Found = Enough | (Redrawing & Pick<Enough, 'isShown'>)
+
 /** The remedies of a setting, as far as they have been tried. */
 interface Remedies {
   /** After the runs without its faults. */
   readonly diagnosis?: Shortfall['diagnosis']
-  readonly found: readonly Enough[]
+  readonly found: readonly Found[]
   readonly isDone: boolean
   readonly problem?: string
 }
@@ -198,7 +214,7 @@ const pace = 200
  * Tries remedies in the background, and stops when it is given another shortfall or none.
  * @param isPaused while the reader waits for other runs, which then have the processors to themselves
  */
-function useEnough(shortfall: Examined | undefined, isPaused: boolean): Remedies {
+function useEnough(shortfall: Examined | undefined, isPaused: boolean, redrawings?: () => Redrawing[]): Remedies {
   const paused = useRef(isPaused)
   paused.current = isPaused
   const [latest, setLatest] = useState<Remedies & { readonly of?: Shortfall }>(none)
@@ -210,20 +226,23 @@ function useEnough(shortfall: Examined | undefined, isPaused: boolean): Remedies
       state = { ...state, ...news }
       if (!stop.signal.aborted) setLatest({ ...state, of: shortfall })
     }
+    const optionsFor = ({ content }: { readonly content: object }) => {
+      const executor: Executor = {
+        async *execute(specs, signal) {
+          while (paused.current && !stop.signal.aborted) await new Promise((resolve) => setTimeout(resolve, pace))
+          yield* webWorkers(JSON.stringify(content), 'background').execute(specs, signal)
+        },
+      }
+      return { executor, signal: stop.signal }
+    }
     const search = async (): Promise<void> => {
       const { findEnough, tryFaults } = await import('../../experiments/questions/diagnose/trials.ts')
       const [study, content] = await withOwnFactors(shortfall.setting)
-      const workers = webWorkers(JSON.stringify(content), 'background')
-      const patient: Executor = {
-        async *execute(specs, signal) {
-          while (paused.current && !stop.signal.aborted) await new Promise((resolve) => setTimeout(resolve, pace))
-          yield* workers.execute(specs, signal)
-        },
-      }
-      const options = { executor: patient, signal: stop.signal }
+      const options = optionsFor({ content })
       const tested = await tryFaults({ ...shortfall, study }, options)
       show({ diagnosis: tested.diagnosis })
-      for await (const enough of findEnough(tested, options)) show({ found: [...state.found, enough] })
+      for (const some of [enoughRedrawings(redrawings?.() ?? [], tested, optionsFor), findEnough(tested, options)])
+        for await (const enough of some) show({ found: [...state.found, enough] })
       show({ isDone: true })
     }
     search().catch((error: Error) => show({ isDone: true, problem: error.message }))

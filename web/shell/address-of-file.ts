@@ -12,11 +12,12 @@ const largest = 1_000_000
 export async function addressOfFile(file: File): Promise<string> {
   if (file.size > largest) throw new Error(`${file.name} is too large for a study file: expected at most 1 MB.`)
   const text = await file.text()
-  const study = await studyOfText(file.name, text).catch(() => undefined)
+  const study = await studyOfText(file.name, text).catch((error: Error) => error)
   // The editor cannot draw services.
-  if (study && hasServiceKeys(study.model)) return linkTo(text)
+  if ('model' in study && hasServiceKeys(study.model)) return linkTo(text)
   const content = await readLink(linkTo(text))
-  if (content === undefined ? /^system:/m.test(text) : 'system' in content) return linkTo(text, 'drawing')
+  if (content === undefined && /^system:/m.test(text)) throw study
+  if (content !== undefined && 'system' in content) return linkTo(text, 'drawing')
   if (content !== undefined && 'model' in content) return linkTo(text)
   throw new Error(`${file.name} is not a study file: expected valid YAML with the key "system" or "model".`)
 }

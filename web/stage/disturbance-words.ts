@@ -18,7 +18,10 @@ const targetLabel = (target: string): string => target.replace(/^[^.]+/, partLab
 export function disturbanceWords({ cause, windows, isIntermittent }: Disturbance): DisturbanceWords {
   const { parts } = cause
   const all = parts.length > 3 ? `${parts.length} parts` : parts.map(targetLabel).join(', ')
-  const named = 'zones' in cause && cause.zones ? `Zone ${cause.zones.join(' and ')} of ${all}` : all
+  const named =
+    'zones' in cause && cause.zones
+      ? `Zone ${cause.zones.join(' and ')} ${parts.length > 3 ? `(${all})` : `of ${all}`}`
+      : all
   const who = 'pick' in cause && cause.pick !== undefined ? `${named} (${cause.pick} at random)` : named
   const [name, begins, ends] = sentences(cause, who)
   if (cause.kind === 'churn' || (!isIntermittent && windows.length === 1)) return { name, begins, ends }

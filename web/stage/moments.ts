@@ -20,15 +20,18 @@ export interface Moment {
  * The symptom that a model declares for a metric (its sign), as a sentence. It names the part, unless that is the only
  * one to send or to retry requests.
  */
-function signText(model: Model, metric: string): string {
+function signText(model: Model, { metric, says: words }: Symptom): string {
   // The command line names a quota by its key.
-  const says = model.signs![metric]!.says.replace(/\w+PerMinute$/, (key) => `its limit of ${nameInWords(key)}`)
+  const says = words.replace(/\w+PerMinute$/, (key) => `its limit of ${nameInWords(key)}`)
   const part = partLabel(partOf(metric))
   if (says.startsWith('it ')) return part + says.slice(2)
   const isAlone = Object.values(model.signs!).filter((sign) => sign!.says === says).length === 1
   const isGeneral = isAlone && /\.(success|meanLatency|tries)$/.test(metric)
   return isGeneral ? says[0]!.toUpperCase() + says.slice(1) : `${part}: ${says}`
 }
+
+/** A symptom of more parts than this is listed once. */
+const mostParts = 4
 
 /**
  * The timeline of a run: its disturbances (faults and rises in load), its symptoms and its recovery, in order of time.
@@ -43,11 +46,17 @@ export function momentsOf(run: Run, further?: Outcome['line']): Moment[] {
     const { metric, from, until, mean } = symptom
     const alike = symptoms.filter((other) => other.metric === metric)
     if (alike.length > 2 && symptom !== alike[0]) return []
+    const same = symptoms.filter(({ says }) => says === symptom.says)
+    const parts = new Set(same.map((other) => other.metric)).size
+    if (parts > mostParts)
+      return symptom === same[0]
+        ? [[from, `${signText(model, symptom)} (in this run also at ${parts - 1} more parts)`]]
+        : []
     const level = metric.endsWith('.meanLatency') ? ` (${metricText(model, metric, mean, 2)})` : ''
     // An end within 3 % of the horizon from the recovery is not mentioned: the recovery has its own entry.
     const endsWithRecovery = recovery?.kind === 'recovered' && Math.abs(recovery.at - until) <= 0.03 * horizon
     const end = until === Infinity || endsWithRecovery ? '' : `, until ${timeText(until, horizon)}`
-    return [[from, signText(model, metric) + (alike.length > 2 ? ', on and off' : level + end)]]
+    return [[from, signText(model, symptom) + (alike.length > 2 ? ', on and off' : level + end)]]
   }
   const lines = disturbances.flatMap((disturbance): [number, string][] => {
     const { begins, ends } = disturbanceWords(disturbance)
@@ -88,7 +97,8 @@ export function stopsOf(run: Run): Stop[] {
   const recovery = recoveryIn(run)
   const edges = disturbances.flatMap(({ windows }) => windows.flatMap(({ from, until }) => [from, until]))
   const signs = [...new Set(symptoms.map(({ metric }) => metric))].map((metric) => {
-    const [text, { says }] = [signText(model, metric), model.signs![metric]!]
+    const first = symptoms.find((symptom) => symptom.metric === metric)!
+    const [text, { says }] = [signText(model, first), first]
     const times = symptoms.flatMap((symptom) => (symptom.metric === metric ? symptom.from : []))
     return { name: text.toLowerCase() === says ? says : text, times }
   })

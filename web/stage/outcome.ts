@@ -129,7 +129,8 @@ export function courseOf(run: Run, metric: string): Outcome {
   const zeroAt = (zeroFrom + Number(metric.endsWith('.unfinished'))) * step
   const fromThen = `from ${timeText(zeroAt, horizon)} on`
   if (metric.endsWith('.success') && clientsOf(model).includes(partOf(metric))) {
-    if (endsAtZero) return steady(`Every request fails ${fromThen}`)
+    // A few late successes do not date a collapse.
+    if (endsAtZero && median(values.slice(0, zeroFrom)) > 0) return steady(`Every request fails ${fromThen}`)
     // A reserve, such as a minute of a quota, may hide an overload for a long time.
     const begins = step * values.findIndex((share) => share !== null && share < 1)
     const lasts = run.symptoms.some(

@@ -1,7 +1,12 @@
 import { planOf, replicationOf, type RunSpec } from '../../experiments/study/design/plan.ts'
 import { type Disturbance, disturbancesOf } from '../../experiments/questions/explain/disturbances.ts'
 import { type Recovery, recoveryOf } from '../../experiments/questions/explain/recovery.ts'
-import { type Observed, type Symptom, symptomsOf } from '../../experiments/questions/explain/timeline.ts'
+import {
+  type Observed,
+  saturatedCopies,
+  type Symptom,
+  symptomsOf,
+} from '../../experiments/questions/explain/timeline.ts'
 import type { Model } from '../../models/definition.ts'
 import type { Recording } from '../../experiments/explorer/recording/recording.ts'
 import type { Study } from '../../experiments/study/study.ts'
@@ -75,7 +80,9 @@ export function runOf(model: Model, spec: RunSpec, series: Series, rollouts?: Ob
   const { horizon } = spec
   const disturbances = disturbancesOf(model, spec, rollouts)
   const disturbed = disturbances[0]?.windows[0]!.from
-  const symptoms = symptomsOf(model.signs ?? {}, { series, horizon, disturbed })
+  const symptoms = [symptomsOf, saturatedCopies].flatMap((find) =>
+    find(model.signs ?? {}, { series, horizon, disturbed }),
+  )
   return { model, horizon, step: horizon / spec.intervals!, series, disturbances, symptoms }
 }
 

@@ -131,7 +131,7 @@ export function ServiceMap(props: MapProps) {
         <ul class="list">{order.map(item)}</ul>
       ) : (
         <div class="window" style={{ height: `${Math.ceil(fit * height) + 1}px` }} onPointerMove={pan}>
-          <div style={{ width: `${width}px`, zoom: fit * zoom }}>
+          <div class={fit * zoom < 0.75 ? 'far' : ''} style={{ width: `${width}px`, zoom: fit * zoom }}>
             <svg viewBox={`0 ${top} ${width} ${height}`} aria-hidden="true" onClick={() => open('')}>
               {arrows.map((arrow) => (
                 <path {...lookOf(arrow)} d={arrow.path} />
@@ -149,7 +149,9 @@ export function ServiceMap(props: MapProps) {
       )}
       {!isList && details}
       <p class="key">
-        {isList ? 'Mean utilisation of the busiest copy. ' : `Width: calls. %: busy${now}. ○ retry, ◇ balancer. `}
+        {isList
+          ? 'Mean utilisation of the busiest copy. '
+          : `Width: calls. Shade and %: busy${now}. ○ retry, ◇ balancer. `}
         Dashes: copies. Orange: full, failing or retrying.{' '}
         {!isList && slowest && `Blue: leads to ${partLabel(slowest)}.`}
       </p>

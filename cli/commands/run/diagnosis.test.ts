@@ -13,25 +13,25 @@ writeFileSync(
   `system:
   users: { part: open-clients, rate: 15/s, calls: webServers }
   webServers: { part: station, work: 100ms }
+faults: none
 run: { warmUp: 20s, horizon: 100s, replications: 3 }
 `,
 )
 
-const explain = (...more: string[]) =>
-  runHere(
-    'explain',
-    study,
-    '--until',
-    'users.p95Latency < 1s',
-    '--results',
-    join(folder, 'runs'),
-    '--jobs',
-    '1',
-    ...more,
-  )
+const explain = (until: string, ...more: string[]) =>
+  runHere('explain', study, '--until', until, '--results', join(folder, 'runs'), '--jobs', '1', ...more)
 
 it('explain --until names the bottleneck, and a remedy with which the objective holds', async () => {
-  const { out } = await explain()
+  const { out } = await explain('users.p95Latency < 1s')
   expect(out).toMatch(/is missed\.[^]*webServers is the bottleneck[^]*--set webServers.servers=2 /)
-  expect((await explain('--set', 'webServers.servers=2')).out).toMatch(/1s holds\.[^]*is 7\d % busy/)
+  expect((await explain('users.p95Latency < 1s', '--set', 'webServers.servers=2')).out).toMatch(
+    /1s holds\.[^]*is 7\d % busy/,
+  )
+})
+
+it.for([
+  ['users.meanLatency < 50ms', /even without waits.*\n.* at least 100 ms/, 0],
+  ['users.recovery < 5s', /is undecided\.\n.*no run has a value.*\s*$/, 2],
+] as const)('explain --until blames no queue for %s', async ([until, text, code]) => {
+  expect(await explain(until, '--set', 'users.rate=4/s')).toMatchObject({ out: expect.stringMatching(text), code })
 })

@@ -1,4 +1,5 @@
 import { commandLine } from '../../../analysis/command-line.ts'
+import { overloadsInRun } from '../../../experiments/checks/lint/system-rules.ts'
 import { runSteps } from '../../../experiments/questions/cheapest/find-cheapest.ts'
 import { criterionOf } from '../../../experiments/questions/cheapest/question.ts'
 import { SequentialTest } from '../../../experiments/questions/cheapest/sequential-test.ts'
@@ -51,10 +52,17 @@ export async function printDiagnosis(
       levels,
       suggested: from?.content.lesson?.set,
     }
-    const { missed, seen } = first.diagnosis
-    const counts = `Runs that miss it: ${missed.length} of ${test.runs.length}.`
-    printLines([model.title, '', `The objective ${until} ${verdict}. ${counts}`, ...doubts, ...test.caveats, ''])
+    const { missed, seen, isUnmeasured } = first.diagnosis
+    const isUnsteady = test.verdict === 'overloaded' && missed.length === 0
+    const counts = isUnsteady || isUnmeasured ? '' : ` Runs that miss it: ${missed.length} of ${test.runs.length}.`
+    printLines([model.title, '', `The objective ${until} ${verdict}.${counts}`, ...doubts, ...test.caveats, ''])
     if (doubts.length > 0) process.exitCode = exitCodes.incomplete
+    if (isUnmeasured) return
+    if (isUnsteady)
+      return printLines([
+        'It has no steady state, though these runs are too short to show that.',
+        ...overloadsInRun(study),
+      ])
     const isShort = missed.length > 0 && verdict !== 'holds'
     const shortfall = isShort ? await tryFaults(first, running) : first
     const { headline, sentences, trials = [] } = shortfall.diagnosis
@@ -72,9 +80,10 @@ export async function printDiagnosis(
 async function printRemedies(shortfall: Shortfall, running: Omit<StudyOptions, 'sampler'>): Promise<void> {
   print('')
   let count = 0
-  for await (const { parameter, value, words, isShown } of findEnough(shortfall, running)) {
+  for await (const { parameter, twins, value, words, isShown } of findEnough(shortfall, running)) {
     if (count++ === 0) print('Any of these is enough:')
-    const option = commandLine(['--set', `${parameter}=${shortfall.study.model.parameters[parameter]!.format(value)}`])
+    const text = shortfall.study.model.parameters[parameter]!.format(value)
+    const option = commandLine([parameter, ...twins].flatMap((name) => ['--set', `${name}=${text}`]))
     const notes = [words, !isShown && 'probably: the runs were too few to decide'].filter(Boolean).join('; ')
     printLines([`  ${option}${notes && `  (${notes})`}`])
   }

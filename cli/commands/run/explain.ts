@@ -1,3 +1,4 @@
+import { Option } from 'commander'
 import { planOf } from '../../../experiments/study/design/plan.ts'
 import { hasServiceKeys } from '../../../models/contract/model/has-services.ts'
 import { roundedQuantity } from '../../../models/contract/values/quantity.ts'
@@ -15,6 +16,7 @@ import { largest, smallest } from '../../../analysis/extremes.ts'
 
 interface ExplainOptions extends SettingOptions, ThreadOptions {
   until?: string
+  results?: string
   intervals: number
 }
 
@@ -23,16 +25,18 @@ export function addExplain(program: Command): void {
     .command('explain')
     .argument('<model>', 'study file with a system, or name of a model that supports explain')
     .description('show how one run became overloaded, what failed, and whether it recovered')
-    .takes('set', 'seed', 'horizon')
+    .takes('set', 'seed', 'warmUp', 'horizon')
     .option(
       '--intervals <n>',
       'number of equal intervals into which the run is divided; each gives one value per metric',
       positiveInteger,
       100,
     )
-    .option(
-      '--until <condition>',
-      'objective of a system: in place of the timeline, find why it is missed and which changes are enough',
+    .addOption(
+      new Option(
+        '--until <condition>',
+        'objective of a system: in place of the timeline, find why it is missed and which changes are enough',
+      ).conflicts('intervals'),
     )
     .option('--results <folder>', 'with --until: folder for the saved runs (default: results/.searches/<model>)')
     .takes('fresh', 'jobs', 'memory')
@@ -45,11 +49,13 @@ export function addExplain(program: Command): void {
 }
 
 async function explain(name: string, options: ExplainOptions): Promise<void> {
+  if (options.until !== undefined) return (await import('./diagnosis.ts')).printDiagnosis(name, options.until, options)
+  if ((options.warmUp ?? options.results) !== undefined)
+    throw new Error('--warm-up and --results need --until: the timeline shows one whole run, and saves nothing.')
   const { scatteredFailures, seriesOfWholeRun, throttling, timelineOf } =
     await import('../../../experiments/questions/explain/timeline.ts')
   const { faultEntries } = await import('../../../experiments/questions/explain/disturbances.ts')
   const { overloadsInRun } = await import('../../../experiments/checks/lint/system-rules.ts')
-  if (options.until !== undefined) return (await import('./diagnosis.ts')).printDiagnosis(name, options.until, options)
   // The whole run is shown, so a horizon within the usual warm-up is no mistake.
   const study = await settingOf(name, { ...options, ...(options.horizon && { warmUp: '0s' }), replications: 1 })
   const { model, description } = study

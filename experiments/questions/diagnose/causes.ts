@@ -97,6 +97,16 @@ export function faultOf(seen: Measured, ...parts: readonly string[]): string | u
   return [...new Set(sentences)].join(' ') || undefined
 }
 
+/** The services of which some copies, but not all, go down and stay in use for a while. */
+export const withDeadCopies = (seen: Measured): string[] =>
+  [...seen.graph.keys()].filter(
+    (part) =>
+      Number(seen.node(part).flow.notReadyAfter) > 0 &&
+      faultsAt(seen, part).some(
+        ({ fault, copies = Infinity }) => /crash|partition/.test(fault.kind) && copies < seen.copies(part),
+      ),
+  )
+
 /** The least-loaded balancer that keeps calling a copy of a part that fails at once, if there is one. */
 export function misledBalancer(seen: Measured, part: string): string | undefined {
   const failsAtOnce = faultsAt(seen, part).some(
@@ -193,7 +203,7 @@ export function overloadsInWords(seen: Measured, { coveredParts = [], coversPeak
       const is = isHidden ? `would be the next to be ${state}` : `is ${state}`
       const arrive = isClosed || isHidden ? 'would arrive' : 'arrive'
       const calls = retries ? 'first attempts' : 'calls'
-      return `${seen.subject(part)} ${is}${when(overload)}: ${figure(comes)} ${calls} per second ${arrive}, and it handles ${figure(does)}.`
+      return `${seen.subject(part)} ${is}${when(overload)}: ${figure(comes)} ${calls} per second ${arrive}, and it handles ${overload.isBestCase ? 'at most ' : ''}${figure(does)}.`
     })
 }
 

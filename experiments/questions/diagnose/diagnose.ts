@@ -14,6 +14,7 @@ import type { RunRecord } from '../../../analysis/record.ts'
 import { hasServices } from '../../../models/contract/model/has-services.ts'
 import type { Model } from '../../../models/definition.ts'
 import { bottlenecks, fullUtilisation } from '../../../models/systems/capacity/bottleneck.ts'
+import { downstreamTimesOf } from '../../../models/systems/capacity/flow.ts'
 import { counted, figure, perCent, quantity } from '../../../analysis/chart/amounts.ts'
 import { clientsOf } from './load.ts'
 import { Measured, type PartNames } from './measured.ts'
@@ -44,7 +45,12 @@ export function diagnose(model: Model, runs: readonly RunRecord[], objective: Ob
   const parts = partsConcerned(seen, objective)
   if (missed.length === 0)
     return { ...withFailures(seen, parts, whyItHolds(seen, parts)), objective, runs, missed, seen }
-  const reason = lastingOverload(seen, parts) ?? whyFull(seen, parts) ?? whyWithoutOverload(seen, parts)
+  const reason =
+    unmeasured(seen, objective) ??
+    lastingOverload(seen, parts) ??
+    whyFull(seen, parts) ??
+    beyondReach(seen, objective) ??
+    whyWithoutOverload(seen, parts)
   // Means over a run cannot tell which of several faults does the harm, so all are named.
   const faults = new Set(parts.flatMap((part) => faultOf(seen, part)?.split(/(?<=\.) /) ?? []))
   const unnamed = [...faults].filter((fault) => !reason.sentences.join().includes(fault))
@@ -56,6 +62,41 @@ function missing(objective: Objective, runs: readonly RunRecord[]): RunRecord[] 
   const valuesOf = ({ responses }: RunRecord): Record<string, number> =>
     Object.fromEntries(objective.expression.names.map((name) => [name, responses[name] ?? NaN]))
   return runs.filter((run) => objective.backlogOf(run) !== undefined || objective.excessOf(valuesOf(run)) > 0)
+}
+
+/** Applies where a metric has no value although requests succeed, as a time to recover has without a fault. */
+function unmeasured(seen: Measured, objective: Objective): Reason | undefined {
+  const names = objective.expression.names.filter((name) =>
+    seen.runs.every(({ responses }) => Number.isNaN(responses[name] ?? NaN)),
+  )
+  const fails = clientsOf(seen).some((one) => seen.responses[`${one}.success`] === 0)
+  if (names.length === 0 || fails || seen.runs.some((run) => objective.backlogOf(run))) return undefined
+  return { isUnmeasured: true, headline: `These runs have no value of ${list(names)}.`, sentences: [], bars: [] }
+}
+
+/** Applies where the clients would miss the objective even if no request waited or failed. */
+function beyondReach(seen: Measured, objective: Objective): Reason | undefined {
+  const times = downstreamTimesOf(seen.graph)
+  const best: Record<string, number> = {}
+  const sentences = new Set<string>()
+  for (const name of objective.expression.names) {
+    const [part = '', key = ''] = name.split('.')
+    if (!clientsOf(seen).includes(part)) return undefined
+    if (key === 'success') best[name] = 1
+    else if (key === 'throughput' && seen.node(part).flow.begins !== undefined) {
+      best[name] = seen.metric(part, key) / seen.metric(part, 'success') || Infinity
+      sentences.add(`Only ${figure(best[name])} requests per second come from ${seen.name(part)}.`)
+    } else if (/^(mean|p9\d+)Latency$/.test(key)) {
+      best[name] = Math.min(times.get(part)!, seen.metric(part, key))
+      sentences.add(`A request from ${seen.name(part)} needs at least ${quantity(times.get(part)!, 's')} on average.`)
+    } else return undefined
+  }
+  if (objective.excessOf(best) <= 0) return undefined
+  return {
+    headline: 'It would miss the objective even without waits and failures.',
+    sentences: [...sentences],
+    bars: [],
+  }
 }
 
 /** An objective may allow requests to fail, and then "it holds" is not the whole truth. */
@@ -90,6 +131,8 @@ function whyItHolds(seen: Measured, parts: readonly string[]): Reason {
   const part = seen.busiestOf(parts)
   const ofQuota = whyQuotaHolds(seen, parts, part === undefined ? 0 : seen.highestUtilisation(part))
   if (ofQuota !== undefined) return ofQuota
+  if (parts.every((one) => !(seen.slots(one) < Infinity)))
+    return { headline: 'It holds, but no part has a limit on its servers, threads or CPU.', sentences: [], bars: [] }
   if (part === undefined || seen.highestUtilisation(part) < 0.005)
     return { headline: 'It holds, and no part is near full.', sentences: [moreCalls(seen, parts.at(-1)!)], bars: [] }
   const busy = seen.metric(part, 'utilisation')
@@ -181,7 +224,7 @@ function lastingOverload(seen: Measured, parts: readonly string[]): Reason | und
     ...(when(overload) === '' ? { coveredParts: [part] } : { coversPeak: true }),
     headline: `${seen.subject(part)} is overloaded${when(overload)}.`,
     sentences: [
-      `Without retries, ${figure(comes)} calls per second arrive, and it can handle ${figure(does)}${down ? ` with ${counted(down, 'copies')} down` : ''}.`,
+      `Without retries, ${figure(comes)} calls per second arrive, and it can handle ${overload.isBestCase ? 'at most ' : ''}${figure(does)}${down ? ` with ${counted(down, 'copies')} down` : ''}.`,
       moreCalls(seen, part),
       limit && `Each copy is bound by its ${limitName(seen, limit)}.`,
     ],
@@ -237,7 +280,9 @@ function whyFull(seen: Measured, parts: readonly string[]): Reason | undefined {
   const against = more?.includes(` ${figure(arriving)} `)
     ? `${retriesBefore(seen, part).length > 0 ? 'Its' : `${seen.subject(part)}’s`} ${capacity}`
     : `${figure(arriving)} calls per second arrive and its ${capacity}`
-  const load = isCounted ? against : `Calls pile up, and it finishes ${figure(seen.throughput(part))} per second`
+  const load = isCounted
+    ? against
+    : `Calls pile up, and ${seen.name(part)} finishes ${figure(seen.throughput(part))} per second`
   return {
     ...reason,
     ...(slow !== undefined && { headline: `${seen.subject(part)} is full of calls that wait for ${seen.name(slow)}.` }),

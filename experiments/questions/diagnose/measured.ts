@@ -150,7 +150,8 @@ export class Measured implements PartNames {
     if (this.kindOf(part) === 'queue') return this.metric(part, 'done') + this.metric(part, 'dead')
     // A bulkhead counts calls when they arrive, even if they go on waiting.
     const [next, ...others] = this.node(part).calls
-    const passed = this.metric(part, 'calls') * (1 - this.rejectedShare(part))
+    const unserved = this.isStruck(part) ? this.metric(part, 'failed') : 0
+    const passed = this.metric(part, 'calls') * (1 - Math.max(unserved, this.rejectedShare(part)))
     const isOnlyCaller = next !== undefined && others.length === 0 && this.callersOf(next.to).length === 1
     if (this.kindOf(part) !== 'bulkhead' || !isOnlyCaller) return passed
     return Math.min(passed, this.metric(next.to, 'calls') / ((next.times ?? 1) * (next.share ?? 1)) || passed)

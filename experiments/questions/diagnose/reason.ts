@@ -21,6 +21,8 @@ export interface Reason {
   readonly coveredParts?: readonly string[]
   /** Present if it describes the overload of its part during a peak or a fault. */
   readonly coversPeak?: true
+  /** Set if the runs miss the objective only because they have no value of one of its metrics. */
+  readonly isUnmeasured?: true
   readonly headline: string
   /** Those that are undefined do not apply. */
   readonly sentences: readonly (string | undefined)[]

@@ -1,6 +1,7 @@
 // Changes of one parameter that may mend what a diagnosis has found. `trials.ts` finds out which of them do.
 
 import { counted, inFull, quantity } from '../../../analysis/chart/amounts.ts'
+import { list } from '../../../analysis/methods/words.ts'
 import { timesPattern } from '../../../models/contract/arrivals/arrival-pattern.ts'
 import type { PlainValue } from '../../../models/contract/parameters/parameter.ts'
 import { caught, ValueProblem } from '../../../models/contract/values/value-problem.ts'
@@ -8,7 +9,7 @@ import { sharesJobs } from '../../../models/systems/capacity/flow.ts'
 import { activeFaults } from '../../../models/systems/parts/faults-of-system.ts'
 import type { Assignment } from '../../study/design.ts'
 import type { SingleRunStudy } from '../../study/single-run.ts'
-import { endOf, retriesBefore } from './causes.ts'
+import { endOf, retriesBefore, withDeadCopies } from './causes.ts'
 import type { Diagnosis } from './diagnose.ts'
 import { bindingLimit, bindingQuota, isLlm, llmLimits } from './llm.ts'
 import { loadInWords, loadsOfSystem } from './load.ts'
@@ -34,6 +35,8 @@ export interface Step {
 /** Values of one parameter that may make a system meet its objective, the smallest change first. */
 export interface Remedy {
   readonly parameter: string
+  /** The same parameter of other parts, which take the same value. */
+  readonly twins?: readonly string[]
   readonly steps: readonly Step[]
   /** Whether the steps after one that is enough are enough too, so that they can be bisected. */
   readonly isOrdered: boolean
@@ -45,7 +48,13 @@ const farthest = 16
 /** What is worth a try: fewer attempts, a failover, a larger bottleneck, other levels of the study's factors, and less load. */
 export function remediesFor(shortfall: Shortfall): Remedy[] {
   const { diagnosis } = shortfall
-  const searched = [...failovers(diagnosis), ...attempts(diagnosis), ...sizes(diagnosis), ...limits(diagnosis)]
+  const searched = [
+    ...readiness(diagnosis),
+    ...failovers(diagnosis),
+    ...attempts(diagnosis),
+    ...sizes(diagnosis),
+    ...limits(diagnosis),
+  ]
   const loads = lessLoad(shortfall)
   const isOther = ({ parameter }: Remedy): boolean =>
     ![...searched, ...loads].some((one) => one.parameter === parameter && one.steps.length > 0)
@@ -86,12 +95,26 @@ function failovers({ seen, part, isFull }: Diagnosis): Remedy[] {
   })
 }
 
+/** Callers stop using a dead copy sooner. */
+function readiness({ seen }: Diagnosis): Remedy[] {
+  const [parameter, ...twins] = withDeadCopies(seen).map((part) => `${part}.notReadyAfter`)
+  if (parameter === undefined) return []
+  const times = [10, 5, 2, 1, 0.5, 0.1].filter((time) =>
+    [parameter, ...twins].some((one) => time < Number(seen.p[one])),
+  )
+  const steps = times.map((value) => ({ value, words: `Dead copies leave the rotation after ${quantity(value, 's')}` }))
+  return [{ parameter, twins, isOrdered: true, steps }]
+}
+
 /** The last resort, where no change of the system is enough: how soon its faults would have to end. */
 export function shorterFaults({ seen }: Diagnosis): Remedy[] {
   const { faults, intensity } = activeFaults(seen.p)
-  const lengths = new Set(faults.map((fault) => endOf(fault, intensity) - (fault.at ?? 0)))
+  const lengths = new Set(
+    faults.filter(({ kind }) => kind !== 'rollout').map((fault) => endOf(fault, intensity) - (fault.at ?? 0)),
+  )
+  // The intensity also changes how often a fault recurs, which these words would not say.
   if (lengths.size === 0 || lengths.has(Infinity)) return []
-  const times = (factor: number): string => [...lengths].map((one) => quantity(factor * one, 's')).join(' and ')
+  const times = (factor: number): string => list([...lengths].map((one) => quantity(factor * one, 's')))
   const steps = [0.5, 0.2, 0.1, 0.05, 0.02, 0.01].map((factor) => ({
     value: factor * intensity,
     words: `Faults that end after ${times(factor)} instead of ${times(1)}`,

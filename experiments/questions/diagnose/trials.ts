@@ -1,7 +1,8 @@
 // Tests a diagnosis by further runs, with the same random numbers: which faults matter, and which remedies are enough.
 
 import { quantity } from '../../../analysis/chart/amounts.ts'
-import { many } from '../../../analysis/methods/words.ts'
+import { list, many } from '../../../analysis/methods/words.ts'
+import { streamLabels } from '../../../engine/index.ts'
 import type { PartFault } from '../../../models/contract/faults/part-faults.ts'
 import { activeFaults } from '../../../models/systems/parts/faults-of-system.ts'
 import type { StudyOptions } from '../../run/sweep/run-study.ts'
@@ -54,46 +55,62 @@ const faultNouns: Readonly<Record<PartFault['kind'], string>> = {
 
 /**
  * Repeats the runs without faults and, if that helps, with each fault alone. The traces of a harmless fault can
- * mislead the rules, so where there is one, the reason is taken from the runs with the most harmful fault alone.
+ * mislead the rules, so the reason is taken from runs without such faults, if as many of these miss the objective.
  * @returns the shortfall with `trials` in its diagnosis
  * @throws when the signal has stopped it
  */
 export async function tryFaults(shortfall: Shortfall, options: Options): Promise<Shortfall> {
-  const { diagnosis, study } = shortfall
+  const { diagnosis } = shortfall
   const { seen, runs, missed } = diagnosis
   const { faults } = activeFaults(seen.p)
   const without = faults.length === 0 ? undefined : await diagnoseWith({ faults: 'none' }, shortfall, options)
-  if (without === undefined) return shortfall
+  if (without === undefined || without.isUnmeasured) return shortfall
   const miss = ({ missed: { length } }: Diagnosis): string =>
     length === 0 ? 'no run misses' : `${length} of ${many(runs.length, 'run')} ${length === 1 ? 'misses' : 'miss'}`
   const matter = without.missed.length < missed.length
   const trials = [
     `Without the ${faults.length === 1 ? 'fault' : 'faults'}, ${miss(without)} the objective${matter ? '' : ' too'}.`,
   ]
-  // The canonical text of faults is a list of flat mappings.
-  const texts = String(study.values['faults']).match(/\{[^}]*\}/g)!
-  const each: (Diagnosis & { fault: string })[] = []
-  for (const [i, { kind, at = 0, parts }] of matter && faults.length > 1 && faults.length <= mostFaults
-    ? faults.entries()
-    : []) {
-    const alone = await diagnoseWith({ faults: `[${texts[i]}]` }, shortfall, options)
-    if (alone === undefined) continue
-    const hasTwin = faults.some((other, j) => j !== i && other.kind === kind && (other.at ?? 0) === at)
-    const fault = `the ${faultNouns[kind]} at ${quantity(at, 's')}${hasTwin ? ` (${parts.join(', ')})` : ''}`
-    trials.push(`With only ${fault}, ${miss(alone)} it.`)
-    each.push({ ...alone, fault })
+  const apart = matter && faults.length > 1 && faults.length <= mostFaults ? separateFaults(shortfall) : []
+  const withOnly = (some: typeof apart): Promise<Diagnosis | undefined> =>
+    diagnoseWith({ faults: `[${some.map(({ text }) => text).join(', ')}]` }, shortfall, options)
+  const harmless: typeof apart = []
+  for (const fault of apart) {
+    const alone = await withOnly([fault])
+    if (alone !== undefined) trials.push(`With only ${fault.words}, ${miss(alone)} it.`)
+    if (alone?.missed.length === 0) harmless.push(fault)
   }
-  const [worst, ...others] = each.toSorted((a, b) => b.missed.length - a.missed.length)
-  if (!worst?.missed.length || others.every((one) => one.missed.length > 0))
+  const harmful = apart.filter((fault) => !harmless.includes(fault))
+  const rest = harmless.length > 0 && harmful.length > 0 ? await withOnly(harmful) : undefined
+  if (rest === undefined || rest.missed.length < missed.length)
     return { ...shortfall, diagnosis: { ...diagnosis, trials } }
-  const headline = `It does not withstand ${worst.fault}.`
-  const sentences = ['The following is measured with this fault alone.', worst.headline, ...worst.sentences]
-  return { ...shortfall, diagnosis: { ...worst, headline, sentences, trials, seen, runs, missed } }
+  const sentences = [
+    ...rest.sentences,
+    `These figures are from runs without ${list(harmless.map(({ words }) => words))}.`,
+  ]
+  return { ...shortfall, diagnosis: { ...rest, sentences, trials, seen, runs, missed } }
+}
+
+/** Each fault of a setting: as an entry of the parameter `faults`, and in words. */
+function separateFaults({ study, diagnosis }: Shortfall): { text: string; words: string }[] {
+  const { faults } = activeFaults(diagnosis.seen.p)
+  // The canonical text is a list of flat mappings. With its label for a name, a fault keeps its random numbers.
+  const fields = String(study.values['faults']).match(/(?<=\{)[^}]*/g)!
+  const labels = streamLabels(faults)
+  return faults.map(({ kind, at = 0, parts }, i) => {
+    const hasTwin = faults.some((other, j) => j !== i && other.kind === kind && (other.at ?? 0) === at)
+    return {
+      text: `{${fields[i]!.replace(/, name: [^,]*/, '')}, name: ${labels[i]}}`,
+      words: `the ${faultNouns[kind]} at ${quantity(at, 's')}${hasTwin ? ` (${parts.join(', ')})` : ''}`,
+    }
+  })
 }
 
 /** A change of one parameter with which the setting meets the objective. */
 export interface Enough extends Step {
   readonly parameter: string
+  /** See `Remedy`. */
+  readonly twins: readonly string[]
   /** Whether the runs show this with confidence. False if the point estimates meet it, but the runs were too few. */
   readonly isShown: boolean
 }
@@ -102,32 +119,47 @@ export interface Enough extends Step {
 const chance = 0.02
 
 /**
- * Yields the smallest change of each remedy that meets the objective, by the search of `meanwhile limit` over its steps.
+ * The first of some changes that meets the objective, by the search of `meanwhile limit`, and in every diagnosed replication.
  * @throws when the signal has stopped it
  */
-export async function* findEnough(shortfall: Shortfall, options: Options): AsyncGenerator<Enough> {
-  const { study, diagnosis } = shortfall
-  const { names, text } = diagnosis.objective.expression
+export async function firstEnough(
+  changes: readonly Assignment[],
+  shortfall: Shortfall,
+  options: Options,
+): ReturnType<typeof findFirst> {
+  const { objective, seen } = shortfall.diagnosis
+  const { names, text } = objective.expression
   // Giving up on slow requests meets a bound on latency too, but is no remedy.
   const successes = new Set(names.map((name) => `${name.split('.')[0]}.success`))
   const floors = [...successes].flatMap((name) => {
-    const floor = (diagnosis.seen.responses[name] ?? 0) - chance
+    const floor = (seen.responses[name] ?? 0) - chance
     return floor > 0 && !names.includes(name) ? `${name} >= ${floor}` : []
   })
-  const question = { until: [`(${text})`, ...floors].join(' and '), atMost: budget.replications }
+  const question = { until: [`(${text})`, ...floors].join(' and '), within: 'none', atMost: budget.replications }
+  const found = await findFirst(shortfall.study, changes, question, { ...options, events: budget.events })
+  if (found === undefined) return undefined
+  // An objective can hold on average while a run misses it, which the next diagnosis would then report.
+  let { index } = found
+  while (index < changes.length && (await diagnoseWith(changes[index]!, shortfall, options))?.missed.length !== 0)
+    index += Math.max(1, Math.min(1 + index - found.index, changes.length - 1 - index))
+  return index < changes.length ? { ...found, index } : undefined
+}
+
+/**
+ * Yields the smallest step of each remedy that is enough.
+ * @throws when the signal has stopped it
+ */
+export async function* findEnough(shortfall: Shortfall, options: Options): AsyncGenerator<Enough> {
+  const { diagnosis } = shortfall
+  if (diagnosis.isUnmeasured) return
   let isFound = false
-  for (const { parameter, steps, isOrdered } of [...remediesFor(shortfall), ...shorterFaults(diagnosis)]) {
+  for (const { parameter, twins = [], steps, isOrdered } of [...remediesFor(shortfall), ...shorterFaults(diagnosis)]) {
     if (parameter === 'intensity' && isFound) return
     for (const some of isOrdered ? [steps] : steps.map((step) => [step])) {
-      const changes = some.map(({ value }) => ({ [parameter]: value }))
-      const found = await findFirst(study, changes, question, { ...options, events: budget.events })
+      const changes = some.map(({ value }) => Object.fromEntries([parameter, ...twins].map((name) => [name, value])))
+      const found = await firstEnough(changes, shortfall, options)
       if (found === undefined) continue
-      // An objective can hold on average while a run misses it, which the next diagnosis would then report.
-      let { index } = found
-      while (index < some.length && (await diagnoseWith(changes[index]!, shortfall, options))?.missed.length !== 0)
-        index += Math.max(1, Math.min(1 + index - found.index, some.length - 1 - index))
-      if (index >= some.length) continue
-      yield { parameter, ...some[index]!, isShown: found.isShown }
+      yield { parameter, twins, ...some[found.index]!, isShown: found.isShown }
       isFound = true
       break
     }

@@ -1,5 +1,6 @@
 import { counted, figure, perCent, quantity } from '../../../analysis/chart/amounts.ts'
-import { faultOf, heavyClass, lessCapacity, misledBalancer, moreCalls, when } from './causes.ts'
+import { largest } from '../../../analysis/extremes.ts'
+import { faultOf, heavyClass, lessCapacity, misledBalancer, moreCalls, when, withDeadCopies } from './causes.ts'
 import { clientsOf } from './load.ts'
 import type { Measured } from './measured.ts'
 import { isLlm, whyLlmIsFull, whyLlmIsSlow, whyOverQuota } from './llm.ts'
@@ -85,6 +86,17 @@ const failures: Finding = (seen, parts) => {
     failing.findLast((one) => faultOf(seen, one) !== undefined) ??
     failing.findLast((one) => seen.kindOf(one) !== 'fan-out')
   if (part === undefined) return undefined
+  const dead = withDeadCopies(seen).filter((one) => failing.includes(one))
+  // Where a zone is lost, no single service is to blame.
+  if (dead.length > 1 && dead.includes(part)) {
+    const longest = largest(dead.map((one) => seen.node(one).flow.notReadyAfter!))
+    const used = `Callers keep using a dead copy${longest < Infinity ? ` for up to ${quantity(longest, 's')}` : ''}.`
+    return {
+      headline: `Calls go to dead copies of ${dead.length} services.`,
+      sentences: [faultOf(seen, ...dead), used],
+      bars: [],
+    }
+  }
   const [arriving, failed] = [seen.arrivalRate(part), seen.metric(part, 'failed')]
   const timedOut = seen.metric(part, 'client.timedOut')
   const misled = misledBalancer(seen, part)
@@ -159,10 +171,10 @@ const waits: Finding = (seen, parts) => {
       coversPeak: true,
       headline: `${seen.subject(part)} is overloaded${when(peak)}.`,
       sentences: [
-        `Up to ${figure(peak.comes)} calls per second then arrive, and it handles ${figure(peak.does)}.`,
+        `Up to ${figure(peak.comes)} calls per second then arrive, and it handles ${peak.isBestCase ? 'at most ' : ''}${figure(peak.does)}.`,
         `Over the run, calls ${wait}.`,
       ],
-      bars: callBars(peak.comes, 'Calls it handles', peak.does),
+      bars: callBars(peak.comes, `Calls it handles${peak.isBestCase ? ' at most' : ''}`, peak.does),
     }
   const busy = seen.metric(part, 'utilisation')
   const scaled = seen.downstream(part).find((one) => seen.node(one).scaling !== undefined)

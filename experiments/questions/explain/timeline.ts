@@ -141,12 +141,15 @@ export function throttling({ series }: Observed): string[] {
 const minSaturatedShare = 0.1
 
 /** Saturated copies that the utilisation of their part hides, because other copies are down or have little to do. */
-function saturatedCopies(signs: Signs, observed: Observed): Symptom[] {
+export function saturatedCopies(signs: Signs, observed: Observed): Symptom[] {
   const { series, horizon } = observed
   return Object.entries(signs).flatMap(([metric, sign]) => {
     const busiest = metric.replace(/\.utilisation$/, '.busiest')
-    if (busiest === metric || !(busiest in series) || symptomsOfMetric(metric, sign!, observed).length > 0) return []
-    const found = symptomsOfMetric(busiest, { ...sign, says: 'the busiest copy is saturated' }, observed)
+    if (busiest === metric || !(busiest in series)) return []
+    const told = symptomsOfMetric(metric, sign!, observed)
+    const isTold = (time: number): boolean => told.some(({ from, until }) => from <= time && time < until)
+    const rest = series[busiest]!.map((value, i, { length }) => (isTold(((i + 0.5) * horizon) / length) ? 0 : value))
+    const found = symptomsOfMetric(busiest, { ...sign, says: 'the busiest copy is saturated' }, observed, rest)
     return found.filter(({ from, until }) => Math.min(until, horizon) - from >= minSaturatedShare * horizon)
   })
 }
@@ -164,7 +167,12 @@ export function scatteredFailures(signs: Signs, observed: Observed): string[] {
 const subjectOf = (metric: string): string =>
   metric.includes('.') ? `${metric.slice(0, metric.lastIndexOf('.'))}: ` : ''
 
-function symptomsOfMetric(metric: string, sign: Sign, { series, horizon, disturbed }: Observed): Symptom[] {
+function symptomsOfMetric(
+  metric: string,
+  sign: Sign,
+  { series, horizon, disturbed }: Observed,
+  judged = series[metric]!,
+): Symptom[] {
   const values = series[metric]!
   const length = horizon / values.length
   const before = values.slice(0, Math.floor((disturbed ?? Infinity) / length))
@@ -173,7 +181,7 @@ function symptomsOfMetric(metric: string, sign: Sign, { series, horizon, disturb
     (sign.above !== undefined && value > sign.above) ||
     (sign.below !== undefined && value < sign.below) ||
     (sign.timesUsual !== undefined && value > sign.timesUsual * usual)
-  return spansOf(values, holds).map(([from, to]) => {
+  return spansOf(judged, holds).map(([from, to]) => {
     const mean = average(values.slice(from, to).filter((value) => value !== null))
     const begins = from * length
     // A symptom begins with its disturbance, not at the start of the interval that contains it.

@@ -143,6 +143,8 @@ export interface Overload {
   readonly isForAll?: true
   /** Present if closed-loop clients saturate it: they slow down, so no queue grows without bound. */
   readonly isClosed?: true
+  /** Present if its slots wait for a cache whose hit ratio only a run shows: `does` and `enough` assume that every read hits. */
+  readonly isBestCase?: true
 }
 
 /** The results of one run of a system. */

@@ -13,7 +13,10 @@ import {
 } from './overload.ts'
 
 /** A sufficient size of a part. */
-export type SufficientSize = Pick<Overload, 'places' | 'enough' | 'room' | 'others' | 'tightest' | 'down' | 'isForAll'>
+export type SufficientSize = Pick<
+  Overload,
+  'places' | 'enough' | 'room' | 'others' | 'tightest' | 'down' | 'isForAll' | 'isBestCase'
+>
 
 /**
  * A sufficient size for a part whose load only a run reveals; none if it has no slots.

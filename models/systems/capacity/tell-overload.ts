@@ -25,7 +25,7 @@ export function describeOverload(
     down === undefined
       ? ''
       : ` with ${down} of ${String(p[`${part}.copies`])} copies down, a load of ${Math.round((100 * arrivalRate) / capacity)} % on the others`
-  return `${part} ${is}${timeOf(overload)}${where.points}: ${roundedQuantity(arrivalRate, '1/s')} ${arrive}${where.worst}, and it handles ${roundedQuantity(capacity, '1/s')} (${currentSize})${others}. ${describeSufficientSizes([overload], p)}`
+  return `${part} ${is}${timeOf(overload)}${where.points}: ${roundedQuantity(arrivalRate, '1/s')} ${arrive}${where.worst}, and it handles ${overload.isBestCase ? 'at most ' : ''}${roundedQuantity(capacity, '1/s')} (${currentSize})${others}. ${describeSufficientSizes([overload], p)}`
 }
 
 /** Settings that give some parts enough capacity, as they would be typed. */
@@ -49,7 +49,10 @@ export function describeSufficientSizes(parts: readonly SufficientSize[], p: Val
       return `${moreSlots} or ${copies}=${down + Math.ceil(((Number(p[copies]) - down) * enough) / Number(p[slotsParameter]))}`
     },
   )
-  return settings.length === 0 ? '' : `${settings.join(', and ')} would be enough.`
+  const condition = parts.some(({ isBestCase }) => isBestCase)
+    ? ' if every read hit the cache; meanwhile plan counts the misses'
+    : ''
+  return settings.length === 0 ? '' : `${settings.join(', and ')} would be enough${condition}.`
 }
 
 /** A size as it is typed: a fraction of a CPU in millicores. */
