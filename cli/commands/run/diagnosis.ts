@@ -29,7 +29,7 @@ export async function printDiagnosis(
   const study = await settingOf(name, options)
   const { model, values, description, from } = study
   if (model.system === undefined)
-    throw new Error(`--until needs a system of parts, and ${model.name} is none. Use meanwhile limit instead.`)
+    throw new Error(`--until needs a system of parts, and ${model.name} is none. For a model, use meanwhile limit.`)
   const criterion = {
     ...criterionOf(study, study.statesWindow, { until, within: 'none', atMost: 100 }),
     keepsLength: true,
@@ -42,8 +42,7 @@ export async function printDiagnosis(
       running.signal?.throwIfAborted()
     }
     if (test.verdict === 'error') throw new Error(test.reason)
-    if (test.verdict === 'undecided')
-      doubts.push(`After ${test.runs.length} runs, ${test.reason}. Longer runs (--horizon) may decide it.`)
+    if (test.verdict === 'undecided') doubts.push(`After ${test.runs.length} runs, ${test.reason}.`)
     const verdict = doubts.length > 0 ? 'is undecided' : test.fails ? 'is missed' : 'holds'
     const levels = Object.fromEntries((from?.description.factors ?? []).map((one) => [one.name, one.levels]))
     const first = {
@@ -54,14 +53,15 @@ export async function printDiagnosis(
     }
     const { missed, seen, isUnmeasured } = first.diagnosis
     const isUnsteady = test.verdict === 'overloaded' && missed.length === 0
+    if (test.verdict === 'undecided' && !isUnmeasured) doubts.push('Longer runs (--horizon) may decide it.')
     const counts = isUnsteady || isUnmeasured ? '' : ` Runs that miss it: ${missed.length} of ${test.runs.length}.`
     printLines([model.title, '', `The objective ${until} ${verdict}.${counts}`, ...doubts, ...test.caveats, ''])
     if (doubts.length > 0) process.exitCode = exitCodes.incomplete
-    if (isUnmeasured) return
+    if (isUnmeasured) return printLines(first.diagnosis.sentences)
     if (isUnsteady)
       return printLines([
         'It has no steady state, though these runs are too short to show that.',
-        ...overloadsInRun(study),
+        ...overloadsInRun({ ...study, accepted: [] }),
       ])
     const isShort = missed.length > 0 && verdict !== 'holds'
     const shortfall = isShort ? await tryFaults(first, running) : first
@@ -87,5 +87,6 @@ async function printRemedies(shortfall: Shortfall, running: Omit<StudyOptions, '
     const notes = [words, !isShown && 'probably: the runs were too few to decide'].filter(Boolean).join('; ')
     printLines([`  ${option}${notes && `  (${notes})`}`])
   }
-  if (count === 0) print('None of the single changes that were tried is enough. meanwhile best combines several.')
+  if (count === 0)
+    print('None of the single changes that were tried is enough. To combine several, use meanwhile best.')
 }

@@ -28,8 +28,8 @@ export function moreCalls(seen: Measured, part: string): string | undefined {
   if (service !== undefined)
     return `${seen.subject(service)} makes ${figure(seen.metric(service, 'client.tries'))} attempts per call.`
   const fallback = ofKind('fallback', 'fellBack')
-  if (fallback !== undefined) {
-    const [first] = seen.node(fallback).calls
+  const [first, ...alternatives] = fallback === undefined ? [] : seen.node(fallback).calls
+  if (fallback !== undefined && alternatives.some(({ to }) => seen.downstream(to).includes(part))) {
     return `${perCent(seen.metric(fallback, 'fellBack'))} of the calls to ${seen.name(first!.to)} fail and fall back.`
   }
   const cache = before.find((one) => seen.kindOf(one) === 'cache' && seen.metric(one, 'calls') > 0)

@@ -15,6 +15,7 @@ import { hasServices } from '../../../models/contract/model/has-services.ts'
 import type { Model } from '../../../models/definition.ts'
 import { bottlenecks, fullUtilisation } from '../../../models/systems/capacity/bottleneck.ts'
 import { downstreamTimesOf } from '../../../models/systems/capacity/flow.ts'
+import { activeFaults } from '../../../models/systems/parts/faults-of-system.ts'
 import { counted, figure, perCent, quantity } from '../../../analysis/chart/amounts.ts'
 import { clientsOf } from './load.ts'
 import { Measured, type PartNames } from './measured.ts'
@@ -77,16 +78,22 @@ function unmeasured(seen: Measured, objective: Objective): Reason | undefined {
 /** Applies where the clients would miss the objective even if no request waited or failed. */
 function beyondReach(seen: Measured, objective: Objective): Reason | undefined {
   const times = downstreamTimesOf(seen.graph)
+  const hasLoadFault = activeFaults(seen.p).faults.some(({ kind }) => kind === 'load')
   const best: Record<string, number> = {}
   const sentences = new Set<string>()
   for (const name of objective.expression.names) {
     const [part = '', key = ''] = name.split('.')
     if (!clientsOf(seen).includes(part)) return undefined
     if (key === 'success') best[name] = 1
-    else if (key === 'throughput' && seen.node(part).flow.begins !== undefined) {
-      best[name] = seen.metric(part, key) / seen.metric(part, 'success') || Infinity
+    else if (
+      key === 'throughput' &&
+      seen.kindOf(part) === 'open-clients' &&
+      typeof seen.runs[0]!.parameters[`${part}.rate`] === 'number' &&
+      !hasLoadFault
+    ) {
+      best[name] = seen.callingRate(part)
       sentences.add(`Only ${figure(best[name])} requests per second come from ${seen.name(part)}.`)
-    } else if (/^(mean|p9\d+)Latency$/.test(key)) {
+    } else if (key === 'meanLatency') {
       best[name] = Math.min(times.get(part)!, seen.metric(part, key))
       sentences.add(`A request from ${seen.name(part)} needs at least ${quantity(times.get(part)!, 's')} on average.`)
     } else return undefined

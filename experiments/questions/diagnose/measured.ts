@@ -124,12 +124,16 @@ export class Measured implements PartNames {
   /** The share of its calls that it rejects. A station counts them among its failures, so that they are known only if nothing else fails. */
   rejectedShare(part: string): number {
     if (!['station', 'service'].includes(this.kindOf(part))) return this.metric(part, 'refused')
-    const behind = this.downstream(part).slice(1)
-    const { flow, calls } = this.node(part)
+    const isKnown = this.node(part).flow.isLimited === true && this.failsAlone(part) && !this.isStruck(part)
+    return isKnown ? this.metric(part, 'failed') : 0
+  }
+
+  /** Whether its failures are its own: none of the calls that it needs fails. */
+  private failsAlone(part: string): boolean {
     const fails = (one: string): boolean =>
       ['failed', 'refused', 'gaveUp'].some((metric) => this.metric(one, metric) > 0)
-    const isOwn = calls.every(({ optional }) => optional) || !behind.some(fails)
-    return flow.isLimited === true && isOwn && !this.isStruck(part) ? this.metric(part, 'failed') : 0
+    if (this.node(part).calls.every(({ optional }) => optional)) return true
+    return this.metric(part, 'client.timedOut') === 0 && !this.downstream(part).slice(1).some(fails)
   }
 
   /** Whether a fault may fail calls to it. */
@@ -150,8 +154,11 @@ export class Measured implements PartNames {
     if (this.kindOf(part) === 'queue') return this.metric(part, 'done') + this.metric(part, 'dead')
     // A bulkhead counts calls when they arrive, even if they go on waiting.
     const [next, ...others] = this.node(part).calls
-    const unserved = this.isStruck(part) ? this.metric(part, 'failed') : 0
-    const passed = this.metric(part, 'calls') * (1 - Math.max(unserved, this.rejectedShare(part)))
+    const unserved =
+      this.isStruck(part) && this.failsAlone(part) ? this.metric(part, 'failed') : this.rejectedShare(part)
+    // Where failures have several causes, those that had no slot are unknown.
+    const most = this.isStruck(part) ? this.nominalCapacity(part) : Infinity
+    const passed = Math.min(most, this.metric(part, 'calls') * (1 - unserved))
     const isOnlyCaller = next !== undefined && others.length === 0 && this.callersOf(next.to).length === 1
     if (this.kindOf(part) !== 'bulkhead' || !isOnlyCaller) return passed
     return Math.min(passed, this.metric(next.to, 'calls') / ((next.times ?? 1) * (next.share ?? 1)) || passed)
@@ -192,7 +199,7 @@ export class Measured implements PartNames {
   }
 
   /** Jobs per second for which a part makes its calls; never an overestimate. */
-  private callingRate(part: string): number {
+  callingRate(part: string): number {
     const of = (metric: string): number => this.metric(part, metric)
     const { begins } = this.node(part).flow
     if (begins !== undefined) return begins * this.relativeRate(part)

@@ -100,7 +100,7 @@ function readiness({ seen }: Diagnosis): Remedy[] {
   const [parameter, ...twins] = withDeadCopies(seen).map((part) => `${part}.notReadyAfter`)
   if (parameter === undefined) return []
   const times = [10, 5, 2, 1, 0.5, 0.1].filter((time) =>
-    [parameter, ...twins].some((one) => time < Number(seen.p[one])),
+    [parameter, ...twins].every((one) => time < Number(seen.p[one])),
   )
   const steps = times.map((value) => ({ value, words: `Dead copies leave the rotation after ${quantity(value, 's')}` }))
   return [{ parameter, twins, isOrdered: true, steps }]

@@ -71,6 +71,8 @@ export async function tryFaults(shortfall: Shortfall, options: Options): Promise
   const trials = [
     `Without the ${faults.length === 1 ? 'fault' : 'faults'}, ${miss(without)} the objective${matter ? '' : ' too'}.`,
   ]
+  if (without.missed.length > 0 && without.headline !== diagnosis.headline)
+    trials.push(`In those runs: ${without.headline}`)
   const apart = matter && faults.length > 1 && faults.length <= mostFaults ? separateFaults(shortfall) : []
   const withOnly = (some: typeof apart): Promise<Diagnosis | undefined> =>
     diagnoseWith({ faults: `[${some.map(({ text }) => text).join(', ')}]` }, shortfall, options)
@@ -97,11 +99,11 @@ function separateFaults({ study, diagnosis }: Shortfall): { text: string; words:
   // The canonical text is a list of flat mappings. With its label for a name, a fault keeps its random numbers.
   const fields = String(study.values['faults']).match(/(?<=\{)[^}]*/g)!
   const labels = streamLabels(faults)
-  return faults.map(({ kind, at = 0, parts }, i) => {
+  return faults.map(({ kind, at = 0 }, i) => {
     const hasTwin = faults.some((other, j) => j !== i && other.kind === kind && (other.at ?? 0) === at)
     return {
       text: `{${fields[i]!.replace(/, name: [^,]*/, '')}, name: ${labels[i]}}`,
-      words: `the ${faultNouns[kind]} at ${quantity(at, 's')}${hasTwin ? ` (${parts.join(', ')})` : ''}`,
+      words: `the ${faultNouns[kind]} at ${quantity(at, 's')}${hasTwin ? ` (fault ${i + 1})` : ''}`,
     }
   })
 }

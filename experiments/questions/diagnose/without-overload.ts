@@ -92,6 +92,7 @@ const failures: Finding = (seen, parts) => {
     const longest = largest(dead.map((one) => seen.node(one).flow.notReadyAfter!))
     const used = `Callers keep using a dead copy${longest < Infinity ? ` for up to ${quantity(longest, 's')}` : ''}.`
     return {
+      part,
       headline: `Calls go to dead copies of ${dead.length} services.`,
       sentences: [faultOf(seen, ...dead), used],
       bars: [],

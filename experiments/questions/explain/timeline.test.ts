@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { system } from '../../../models/parts/index.ts'
 import { simulate } from '../../../models/simulate.ts'
-import { scatteredFailures, timelineOf } from './timeline.ts'
+import { scatteredFailures, saturatedCopies, timelineOf } from './timeline.ts'
 
 const metrics = { 'web.load': { unit: '1', doc: 'Load.' }, latency: { unit: 's', doc: 'Latency.' } }
 const told = (series: Record<string, (number | null)[]>, signs: object, disturbed?: number): string[] =>
@@ -53,6 +53,12 @@ describe('the story of a run', () => {
     const signs = { latency: { timesUsual: 3, says: 'it is late' } }
     const series = { latency: [0.1, 0.1, 0.1, 1, 1, 1, 1, 1, 1, 1] }
     expect(told(series, signs, 34)).toEqual(['34 it is late (latency 1s, usually 100ms), to the end'])
+  })
+
+  it('goes on with the busiest copy where a dead one lowers the utilisation', () => {
+    const series = { 'db.utilisation': [1, 1, 1, 0.5, 0.5, 0.5], 'db.busiest': [1, 1, 1, 1, 1, 1] }
+    const found = saturatedCopies({ 'db.utilisation': { above: 0.9, says: 'it is full' } }, { series, horizon: 6 })
+    expect(found).toMatchObject([{ from: 3, until: Infinity }])
   })
 
   it('of a storm of retries is that the database stays full', () => {

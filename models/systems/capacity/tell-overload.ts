@@ -50,7 +50,7 @@ export function describeSufficientSizes(parts: readonly SufficientSize[], p: Val
     },
   )
   const condition = parts.some(({ isBestCase }) => isBestCase)
-    ? ' if every read hit the cache; meanwhile plan counts the misses'
+    ? ' if every read hit the cache. To count the misses, use meanwhile plan'
     : ''
   return settings.length === 0 ? '' : `${settings.join(', and ')} would be enough${condition}.`
 }
