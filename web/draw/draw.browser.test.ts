@@ -119,3 +119,12 @@ it('keeps the picture through an error in the file, undoes, and comes back to th
   await button(page, 'Start again').click()
   expect(await file(page).inputValue()).toBe(beginning)
 })
+
+it('offers a second copy of a part that crashes, and draws it on a click', async ({ page, address }) => {
+  await page.goto(address + linkTo(brief, 'drawing'))
+  await button(page, 'Crash').click()
+  const why = page.getByRole('region', { name: 'Why', exact: true })
+  await why.getByRole('button', { name: /second copy/ }).click()
+  await why.getByText('Every run meets the objective').waitFor()
+  expect(await file(page).inputValue()).toMatch(/copies: 2[^]*part: webServers\.1/)
+})

@@ -35,3 +35,12 @@ it.for([
 ] as const)('explain --until blames no queue for %s', async ([until, text, code]) => {
   expect(await explain(until, '--set', 'users.rate=4/s')).toMatchObject({ out: expect.stringMatching(text), code })
 })
+
+it.for([
+  ['{kind: crash, part: webServers, silent: true, at: 40s, for: 40s}', 'users.throughput > 3.5'],
+  ['{kind: delay, part: webServers, by: 1s, at: 40s, for: 40s}', 'users.p95Latency < 1s'],
+])('explain --until blames the fault %s, and not the objective', async ([fault, until]) => {
+  const { out } = await explain(until!, '--set', 'users.rate=4/s', `faults=[${fault}]`)
+  expect(out).toMatch(/A fault (takes|delays)[^]*Without the fault, no run misses/)
+  expect(out).not.toContain('even without waits')
+})
