@@ -4,7 +4,7 @@ import type { Locator, Page } from 'playwright-core'
 import { expect } from 'vitest'
 import { parse } from 'yaml'
 import { linkTo } from '../../experiments/study/study-link.ts'
-import { barriers, expectSameTables, it, saved, settled } from '../in-chromium.ts'
+import { barriers, estimateOf, expectSameTables, it, saved, settled } from '../in-chromium.ts'
 import { beginning } from './items.ts'
 
 const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true })
@@ -127,4 +127,7 @@ it('offers a second copy of a part that crashes, and draws it on a click', async
   await why.getByRole('button', { name: /second copy/ }).click()
   await why.getByText('Every run meets the objective').waitFor()
   expect(await file(page).inputValue()).toMatch(/copies: 2[^]*part: webServers\.1/)
+  await settled(page)
+  const p99 = parseFloat(await estimateOf(page, '99th percentile of latency'))
+  expect(parseFloat(await why.locator('.met strong').last().innerText())).toBe(Math.round(p99))
 })

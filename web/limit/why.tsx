@@ -31,6 +31,7 @@ interface WhyProps {
 interface Examined extends Shortfall {
   readonly setting: Setting
   readonly objective: Objective
+  readonly summary: Results['summary']
   /** Why the runs, or the measurements behind a calibrated study, do not show that the objective holds; a sentence each. */
   readonly doubts: readonly string[]
 }
@@ -52,7 +53,7 @@ function examine(setting: Setting, results?: Results, objective?: Objective): Ex
     ...(verdict === 'undecided' && misses < runs.length ? [`These runs do not decide it: ${reason}.`] : []),
     ...(verdict === 'holds' && misses > 0 && misses < runs.length ? ['Over all runs, the objective holds.'] : []),
   ]
-  return { ...shortfall, setting, objective, doubts }
+  return { ...shortfall, setting, objective, summary, doubts }
 }
 
 /** The part that is full, and what would be enough; of a system that holds, the busiest part. */
@@ -175,8 +176,13 @@ function changeInWords({ study: { model } }: Setting, { parameter, value }: Enou
   return isBare ? `${parameterLabel(model, parameter)}: ${words}` : withCapital(words)
 }
 
-function Met({ shown: { setting, objective, diagnosis } }: { readonly shown: Examined }) {
+function Met({ shown: { setting, objective, diagnosis, summary } }: { readonly shown: Examined }) {
   const { model } = setting.study
+  // As in the table of results, which pools a percentile over the runs. A metric that drifts has no estimate there.
+  const valueOf = (name: string): number => {
+    const { estimate } = summary.find(({ metric }) => metric === name)!
+    return Number.isNaN(estimate) ? diagnosis.seen.responses[name]! : estimate
+  }
   return (
     <div>
       <h2>Every run meets the objective</h2>
@@ -184,8 +190,7 @@ function Met({ shown: { setting, objective, diagnosis } }: { readonly shown: Exa
       <ul>
         {objective.conditions.map((one) => (
           <li key={one.metric + one.relation} class="met">
-            {metricLabel(model, one.metric)}{' '}
-            <strong>{metricAmount(model, one.metric, diagnosis.seen.responses[one.metric]!)}</strong>
+            {metricLabel(model, one.metric)} <strong>{metricAmount(model, one.metric, valueOf(one.metric))}</strong>
             <small class="quiet">Objective: {boundInWords(model, one)}</small>
           </li>
         ))}
