@@ -1,0 +1,106 @@
+/**
+ * Numbers for people, in tables and sentences: `47.4 ± 0.9 ms`, `21 %`, `700 Mbit/s`.
+ * Values come in their base unit; the unit `%` marks a share, from 0 to 1. Rounding never makes a share all or none,
+ * and never moves a value onto or across a threshold. For text to paste into a command, see `formatQuantity`.
+ */
+import { behind } from './chart/amounts.ts'
+import { lawOf, shownUnit, unitsFor } from './chart/units.ts'
+import type { MetricDescription, PlainValue, Quantity } from './record.ts'
+
+/** How the description of a share begins, possibly after a name and a colon. */
+const ofShare = /(^|: )(the |time-average |mean |overall |cache )*(fraction|share|probability|utilisation|hit ratio)\b/i
+
+/** The unit to format a metric with: `%` for a share. Other ratios, such as a slowdown, keep their `1`. */
+export function displayUnit({ name = '', unit = '', doc = '', proportion }: Partial<MetricDescription>): string {
+  const isShare = proportion || ofShare.test(doc) || /(success|cpuUsage|utili[sz]ation)$/i.test(name)
+  return unit === '1' && isShare ? '%' : unit
+}
+
+/** The {@link displayUnit} of one of the metrics of a study. */
+export const unitIn = (metrics: readonly MetricDescription[], metric: string): string =>
+  displayUnit(metrics.find(({ name }) => name === metric) ?? {})
+
+const exponentOf = (value: number): number => Number(value.toExponential(12).split('e')[1])
+
+/** The number that is shown is the value times `factor`; `suffix` follows it, with a power of ten if it needs one. */
+function scaleFor(size: number, unit: string): { factor: number; suffix: string } {
+  if (unit === '%' && (size === 0 || size >= 1e-6)) return { factor: 100, suffix: ' %' }
+  const shown = shownUnit(unit === '%' ? '1' : unit, [size])
+  const power = exponentOf(size * shown.factor)
+  if (power >= -5 && power < 9) return { factor: shown.factor, suffix: behind(shown.unit) }
+  return { factor: shown.factor / Number(`1e${power}`), suffix: `e${power}${behind(shown.unit)}` }
+}
+
+/** -1, 0 or 1; a difference within the error of floating point is none. */
+const side = (value: number, mark: number): number =>
+  Math.abs(value - mark) < 1e-13 * Math.abs(mark) ? 0 : Math.sign(value - mark)
+
+/** At least so many decimals, and as many more as keep each value on its side of each mark. */
+function decimalsFor(least: number, factor: number, values: readonly number[], marks: readonly number[]): number {
+  let decimals = Math.min(15, Math.max(0, least))
+  const crosses = (value: number): boolean =>
+    marks.some((mark) => side(Number((value * factor).toFixed(decimals)) / factor, mark) !== side(value, mark))
+  while (decimals < 15 && values.some(crosses)) decimals++
+  return decimals
+}
+
+const marksOf = (unit: string, thresholds: readonly number[]): readonly number[] =>
+  unit === '%' ? [0, 1, ...thresholds] : thresholds
+
+/**
+ * `47.44 ms`, `21 %`, `8/s`; a dash for a missing value.
+ * @param digits significant ones; no digit before the point is rounded away
+ * @param thresholds what the reader compares the value with
+ */
+export function formatValue(value: number | null, unit = '', digits = 4, thresholds: readonly number[] = []): string {
+  if (value === null || Number.isNaN(value)) return '-'
+  if (!Number.isFinite(value)) return String(value)
+  const { factor, suffix } = scaleFor(Math.abs(value), unit)
+  const decimals = decimalsFor(digits - 1 - exponentOf(value * factor), factor, [value], marksOf(unit, thresholds))
+  return Number((value * factor).toFixed(decimals)) + suffix
+}
+
+/**
+ * `47.4 ± 0.9 ms`, to one digit of the half-width, or two if it begins with 1 or 2. A lopsided interval is given by
+ * its ends: `99.8 % (99.1 to 100.0)`. Without an interval, or with one of no width, it is the value alone.
+ * @param thresholds what the reader compares the estimate with
+ */
+export function formatEstimate(
+  { estimate, low, high }: Readonly<Record<'estimate' | 'low' | 'high', number>>,
+  unit = '',
+  thresholds: readonly number[] = [],
+): string {
+  const half = (high - low) / 2
+  const alone = (value: number): string => formatValue(value, unit, 4, thresholds)
+  if (!(half > 1e-12 * Math.abs(estimate))) return alone(estimate)
+  if (half === Infinity) return `${alone(estimate)} (${alone(low)} to ${alone(high)})`
+  const isLopsided = Math.abs(low + half - estimate) > 0.1 * half
+  const nearer = isLopsided ? Math.min(Math.abs(estimate - low) || half, Math.abs(high - estimate) || half) : half
+  const { factor, suffix } = scaleFor(Math.max(Math.abs(estimate), nearer), unit)
+  const shown = isLopsided ? [estimate, low, high] : [estimate]
+  const decimals = decimalsFor(-exponentOf((nearer * factor) / 3), factor, shown, marksOf(unit, thresholds))
+  const text = (value: number): string => (value * factor).toFixed(decimals).replace(/^-(?=[0.]+$)/, '')
+  const power = /^e-?\d+/.exec(suffix)?.[0] ?? ''
+  if (isLopsided) return `${text(estimate)}${suffix} (${text(low)}${power} to ${text(high)}${power})`
+  return `${text(estimate)}${power} ± ${text(half)}${suffix}`
+}
+
+/** A value that was set, unrounded, in the unit in which it is shortest: `700 Mbit/s`. Counts and ratios are bare. */
+export function formatLevel(level: PlainValue, unit = ''): string {
+  const [law, mean] = lawOf(level) ?? []
+  if (mean !== undefined) return `${law}(${formatLevel(mean, unit)})`
+  if (typeof level !== 'number' || level === 0 || !Number.isFinite(level) || unit === '1') return String(level)
+  const texts = unitsFor(unit)
+    .map((one) => `${Number((level * one.factor).toPrecision(15))} ${one.unit}`.replace(/^1 days/, '1 day'))
+    .filter((text) => Math.abs(Number.parseFloat(text)) >= 1)
+  const [shortest] = texts.toSorted((a, b) => a.replace(/\D/g, '').length - b.replace(/\D/g, '').length)
+  return shortest ?? level + (unit.includes('/') || unitsFor(unit).length > 0 ? behind(unit) : '')
+}
+
+/** A design point: `servers=2, dirtyRate=700 Mbit/s`; a dash where nothing varies. */
+export function formatPoint(levels: Readonly<Record<string, PlainValue>>, factors: readonly Quantity[]): string {
+  const texts = Object.entries(levels).map(
+    ([name, level]) => `${name}=${formatLevel(level, factors.find((factor) => factor.name === name)?.unit)}`,
+  )
+  return texts.join(', ') || '-'
+}
