@@ -8,7 +8,7 @@ export interface LoadedModel {
 }
 
 /** Only this model is tested, when it is named: see `npm run test:model`. */
-const wanted = process.env['MEANWHILE_TEST_MODEL']
+export const wanted = process.env['MEANWHILE_TEST_MODEL']
 
 /** Why a model could not be loaded, by name: it must not keep the others from being tested. */
 export const broken = new Map<string, unknown>()

@@ -1,13 +1,15 @@
 import { readFileSync } from 'node:fs'
 import { join, sep } from 'node:path'
-import { afterAll, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
+import type { Simulation } from '../../../engine/index.ts'
 import type { Model, Parameter, PlainValue } from '../../definition.ts'
 import { type RunResult, simulate } from '../../simulate.ts'
 import { idleParameters } from '../../contract/parameters/dependencies.ts'
 import { isOrder } from '../../contract/model/order.ts'
 import { modelFolder } from '../registry.ts'
 import { ParameterError, resolveParameters } from '../../contract/model/resolve.ts'
-import { loaded } from './loaded.ts'
+import { fingerprintLine, fingerprintsFile, otherRuns, storedLines } from './fingerprints.ts'
+import { loaded, wanted } from './loaded.ts'
 
 const made = new Map<string, RunResult>()
 
@@ -66,7 +68,6 @@ function withoutValue({ responses }: RunResult): string[] {
 
 describe.each([...loaded])('the model %s', (name, { model, claims }) => {
   const folder = modelFolder(name)
-  afterAll(() => made.clear())
 
   it('accepts its own defaults', () => {
     expect(() => resolveParameters(model, {})).not.toThrow()
@@ -121,3 +122,41 @@ describe.each([...loaded])('the model %s', (name, { model, claims }) => {
     expect(JSON.stringify(defaultRun(model, { eventList: 'heap' }))).toBe(JSON.stringify(defaultRun(model)))
   })
 })
+
+it('every model runs as its stored fingerprints say', async () => {
+  const lines = [...loaded].flatMap(([name, { model }]) => [
+    fingerprintLine(name, 'defaults', defaultRun(model)),
+    ...otherRuns(name).map(([label, run]) => fingerprintLine(name, label, simulate(model, run))),
+  ])
+  const untested = wanted === undefined ? [] : storedLines().filter((line) => !line.startsWith(`${wanted} `))
+  await expect(`${[...lines, ...untested].sort().join('\n')}\n`).toMatchFileSnapshot(
+    fingerprintsFile,
+    'if a model is new, or its results are meant to change: npm run fingerprints',
+  )
+}, 300_000)
+
+it.each([...loaded].filter(([name]) => otherRuns(name).length > 0))(
+  'every random stream of %s affects a stored run',
+  (name, { model }) => {
+    const [created, effective] = [new Set(), new Set()]
+    for (const [label, run] of otherRuns(name)) {
+      const streams = new Set<string>()
+      const lineWith = (renamed?: string) => {
+        const begins = (sim: Simulation) => {
+          const original = sim.stream.bind(sim)
+          sim.stream = (stream) => {
+            streams.add(stream)
+            return original(stream === renamed ? 'renamed' : stream)
+          }
+        }
+        return fingerprintLine(name, label, simulate(model, run, { begins }))
+      }
+      const usual = lineWith()
+      for (const stream of streams) {
+        created.add(stream)
+        if (!effective.has(stream) && lineWith(stream) !== usual) effective.add(stream)
+      }
+    }
+    expect(effective, 'Add a setting that uses the stream to fingerprints.ts').toEqual(created)
+  },
+)
