@@ -150,7 +150,11 @@ claims: [{ claim: The shop is quick., expect: clients.meanLatency < 1s }]
   it('runs the bundled studies, here one', () => {
     rmSync(join(copy.folder, '../experiments/studies'), { recursive: true })
     copy.write('../experiments/studies/systems/shop.yaml', study)
-    expect(run('quickstart', '--all', '--jobs', '1')).toMatch(/systems\/shop +1 +5 /)
+    expect(run('quickstart', '--all', '--jobs', '1')).toMatch(
+      /^systems\/shop .* 5 runs\..*results\/quickstart\/index\.html\nNext/s,
+    )
+    const [, chart] = /<img src="(.*?)"/.exec(read('results/quickstart/index.html'))!
+    expect(read(`results/quickstart/${chart}`)).toContain('<svg')
   })
 
   it('writes a new model', () => {

@@ -36,6 +36,8 @@ h1 { margin-bottom: 0; line-height: 1.2 } h2 { margin-top: 2.5rem; border-bottom
 .subtitle { color: #555; margin-top: .25rem }
 figure { margin: 2rem 0 } figcaption { font-size: .9rem; max-width: 48rem }
 .chart { overflow-x: auto } .chart > svg { width: 40rem } .chart svg { max-width: 100%; height: auto }
+.charts { display: grid; grid-template-columns: repeat(auto-fill, minmax(18rem, 1fr)); gap: 1.5rem; margin-bottom: 1rem }
+.charts figure { margin: 0 } .charts img { width: 100% } .charts figcaption { font-size: .8rem; color: #555 }
 details { margin: .5rem 0 } summary { cursor: pointer; color: #05507f }
 .system svg { max-width: 100%; height: auto }
 .wide { overflow: auto; max-height: 36rem } table { border-collapse: collapse; font-size: .85rem; font-variant-numeric: tabular-nums }
@@ -67,31 +69,37 @@ export function page(content: Page): string {
   const libraries = isLive ? [...libraryScripts(), new Html(`<script>${script}</script>`)] : []
   const charts =
     content.charts.length === 0 ? html`<p>The study declares no charts.</p>` : html`${content.charts.map(figure)}`
+  const body = html`${content.system}
+    <h2>Charts</h2>
+    ${charts}
+    <h2>Methods</h2>
+    <p id="methods">${content.methods}</p>
+    <h2>Estimates</h2>
+    <div id="estimates">${content.summary}</div>
+    ${content.failures}
+    <h2>Provenance</h2>
+    <div id="provenance">${content.provenance}</div>
+    ${libraries}`
+  return htmlDocument(content.title, content.subtitle, body)
+}
+
+/** A whole page in the style of reports. */
+export function htmlDocument(title: string, subtitle: string, body: Html): string {
   const result = html`<!doctype html>
     <html lang="en">
       <head>
         <meta charset="utf-8" />
         <meta name="viewport" content="width=device-width, initial-scale=1" />
-        <title>${content.title}</title>
+        <title>${title}</title>
         <link rel="icon" href="data:," />
         <style>
           ${new Html(style)}
         </style>
       </head>
       <body>
-        <h1>${content.title}</h1>
-        <p class="subtitle">${content.subtitle}</p>
-        ${content.system}
-        <h2>Charts</h2>
-        ${charts}
-        <h2>Methods</h2>
-        <p id="methods">${content.methods}</p>
-        <h2>Estimates</h2>
-        <div id="estimates">${content.summary}</div>
-        ${content.failures}
-        <h2>Provenance</h2>
-        <div id="provenance">${content.provenance}</div>
-        ${libraries}
+        <h1>${title}</h1>
+        <p class="subtitle">${subtitle}</p>
+        ${body}
       </body>
     </html> `
   return result.text

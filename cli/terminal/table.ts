@@ -30,8 +30,9 @@ export function table(columns: readonly (string | RightColumn)[], rows: readonly
 const screenWidth = (): number => Math.max(60, process.stdout.columns ?? 120)
 
 /** Text in lines that fit the screen. @param indent columns that are taken already, by which further lines are indented */
-export function wrapped(text: string, indent = 0): string {
-  return text.replace(/.+/g, (line) => linesWithin(line, screenWidth() - indent).join(`\n${' '.repeat(indent)}`))
+export function wrapped(text: string, indent = 0, widest = Infinity): string {
+  const width = Math.min(widest, screenWidth()) - indent
+  return text.replace(/.+/g, (line) => linesWithin(line, width).join(`\n${' '.repeat(indent)}`))
 }
 
 function linesWithin(text: string, width: number): string[] {

@@ -1,12 +1,15 @@
-import { outputFolder } from '../../options/options.ts'
+import { Option } from 'commander'
+import type { OverviewEntry } from '../../../analysis/report/overview.ts'
 import type { Command } from '../../options/command.ts'
-import { formatHalfWidth, formatNumber, formatPoint, right, table } from '../../terminal/table.ts'
-import { note, print, stop } from '../../terminal/terminal.ts'
+import { outputFolder } from '../../options/options.ts'
+import { wrapped } from '../../terminal/table.ts'
+import { print, stop } from '../../terminal/terminal.ts'
 
 export function addQuickstart(program: Command): void {
   program
     .command('quickstart')
-    .description('run one or two bundled studies from each area and summarise the results')
+    .description('run one or two bundled studies from each area, and put their charts on one page')
+    .addOption(new Option('--main', 'run only the six main studies (about half a minute)').conflicts('all'))
     .option('--all', 'run every bundled study (about ten minutes)', false)
     .takes('jobs')
     .option('--out <folder>', 'folder for the results', outputFolder, 'results/quickstart')
@@ -14,29 +17,44 @@ export function addQuickstart(program: Command): void {
     .action(quickstart)
 }
 
-async function quickstart({ jobs, out, all }: { jobs: number; out: string; all: boolean }): Promise<void> {
-  const { quickstartStudies, headline, theoryAgreement } = await import('../../../experiments/run/sweep/quickstart.ts')
+interface Options {
+  readonly jobs: number
+  readonly out: string
+  readonly all: boolean
+  readonly main?: boolean
+}
+
+/** Columns of a line, however wide the terminal is. */
+const width = 100
+const legend = 'Each ± is a 95 % confidence interval.'
+
+async function quickstart({ jobs, out, all, main }: Options): Promise<void> {
+  const { answerOf, quickstartStudies } = await import('../../../experiments/run/sweep/quickstart.ts')
+  const { theoryVerdict } = await import('../../../experiments/checks/lint/missed-theory.ts')
   const { loadStudy } = await import('../../../experiments/study/files/load-study.ts')
+  const { writeOverview } = await import('../../../analysis/report/overview.ts')
   const { runSweep, reportFailures } = await import('./sweep-report.ts')
-  const rows: string[][] = []
-  for (const { name, out: folder } of quickstartStudies(out, all)) {
-    note(`${name} ...`)
-    const result = await runSweep(await loadStudy(name), folder, { jobs })
+  const printIndented = (text: string): void => print(`  ${wrapped(text, 2, width)}`)
+  const studies = quickstartStudies(out, all ? 'all' : main ? 'main' : 'areas')
+  const entries: OverviewEntry[] = []
+  for (const { name, out: folder } of studies) {
+    const study = await loadStudy(name)
+    const question = study.question ?? study.description.title
+    print(`${name} (${entries.length + 1} of ${studies.length})`)
+    printIndented(question)
+    const result = await runSweep(study, folder, { jobs })
     if (!result.complete)
       return stop(`${result.saved} of ${result.total} runs of ${name} saved; run the same command to resume.`)
     reportFailures(result)
-    const row = headline(result)
-    const { compared, inside } = theoryAgreement(result.summary)
-    const value =
-      row === undefined
-        ? '-'
-        : `${row.metric} = ${formatNumber(row.estimate)} ${formatHalfWidth(row.high - row.estimate)} ${row.unit}`
-    const theory = compared === 0 ? '-' : `${inside} of ${compared}`
-    const point = row === undefined ? '' : formatPoint(row.factors)
-    rows.push([name, String(result.points), String(result.total), value, point, theory])
+    const answer = answerOf(result)
+    const theory = theoryVerdict(result.summary, study.content.accept?.['missed-theory'])
+    printIndented(answer)
+    printIndented(`${`${result.total} runs. ${theory}`.trim()}\n`)
+    entries.push({ study: result.description, question, answer, theory })
   }
-  const counts = [right('Points'), right('Runs')]
-  const columns = ['Study', ...counts, 'For example (95 % interval)', 'at', right('Theory in interval')]
-  print(`${table(columns, rows)}\n\nTables and charts: ${out}/<study>/{runs.csv,summary.csv,manifest.json,charts/}`)
-  print('Next: meanwhile list, meanwhile run queueing/mmc --set servers=12, meanwhile validate')
+  print(`${legend} CSV files: ${out}/<study>/`)
+  print(`All charts on one page: ${writeOverview(out, legend, entries)}`)
+  // After `npm start`, the command may not be on the path.
+  const link = process.env['npm_lifecycle_event'] === 'start' ? 'npm link && ' : ''
+  print(`Next, change a parameter: ${link}meanwhile run threads/thread-pool --set threads=4`)
 }

@@ -1,3 +1,5 @@
+import { largest } from '../../../analysis/extremes.ts'
+import { boundIn } from '../../../analysis/few-events.ts'
 import { many } from '../../../analysis/methods/words.ts'
 import type { StudyDescription } from '../../../analysis/record.ts'
 import { studentQuantile } from '../../../analysis/statistics/student-t.ts'
@@ -20,17 +22,52 @@ const near = 0.05
 /** The value that a formula gives, and the ends of its stated error. */
 type Expected = Pick<Formulas['values'][string], 'value' | 'low' | 'high'>
 
-/** Estimates that are farther from their closed form than chance takes them. */
-export function missedTheory(summary: readonly SummaryRow[]): SummaryRow[] {
+/** Finds the closed form of an estimate. */
+function closedForms(summary: readonly SummaryRow[]): (row: SummaryRow) => Expected | undefined {
   const key = ({ point, metric }: SummaryRow): string => `${point} ${metric}`
   const forms = summary.filter(({ method }) => method === 'theory')
   const expected = new Map(
     forms.map((row) => [key(row), { value: row.estimate, low: row.estimate, high: row.estimate }]),
   )
-  return missed(summary, (row) => expected.get(key(row)))
+  return (row) => expected.get(key(row))
 }
 
-function missed(summary: readonly SummaryRow[], expected: (row: SummaryRow) => Expected | undefined): SummaryRow[] {
+/** Estimates that are farther from their closed form than chance takes them. */
+export const missedTheory = (summary: readonly SummaryRow[]): SummaryRow[] => missed(summary, closedForms(summary))
+
+/** Relative distance that rounding explains. */
+const rounding = 1e-9
+
+/**
+ * What to conclude from the closed forms of a study; empty if it has none. A count of the intervals that miss would
+ * mislead: design points share their random numbers, and so miss together.
+ * @param reason why the study expects a difference
+ */
+export function theoryVerdict(summary: readonly SummaryRow[], reason?: string): string {
+  const formOf = closedForms(summary)
+  const compared = summary.filter((row) => row.low <= row.high && formOf(row) !== undefined)
+  if (compared.length === 0) return ''
+  const distance = (row: SummaryRow): number => Math.abs(row.estimate / formOf(row)!.value - 1)
+  // Runs without chance have no interval to miss. Those that saw no event have a bound in its place.
+  const constant = compared.filter((row) => row.low === row.high && boundIn(row.flags) === undefined)
+  const off = [...missed(summary, formOf, rounding), ...constant.filter((row) => distance(row) > rounding)]
+  const far = off.filter((row) => distance(row) > near)
+  if (far.length > 0) {
+    const cause = reason ?? 'the runs are too short, or the formula is an approximation'
+    return `Theory differs from ${far.length} of ${many(compared.length, 'estimate')}: ${cause}.`
+  }
+  const agrees = `Theory agrees with the ${many(compared.length, 'estimate')} that it covers, within chance`
+  if (off.length === 0) return `${agrees}.`
+  const percent = Math.ceil(1000 * largest(off.map(distance)) - rounding) / 10
+  return `${agrees} or ${percent} %. So small a difference can come from an approximate formula or from few, short runs.`
+}
+
+/** @param within relative distance that counts as agreement */
+function missed(
+  summary: readonly SummaryRow[],
+  expected: (row: SummaryRow) => Expected | undefined,
+  within = near,
+): SummaryRow[] {
   const compared = summary.filter(
     (row) => row.method !== 'theory' && row.low < row.high && Number.isFinite(expected(row)?.value ?? NaN),
   )
@@ -38,7 +75,7 @@ function missed(summary: readonly SummaryRow[], expected: (row: SummaryRow) => E
     const { low, high, estimate, confidence, replications } = row
     const stated = expected(row)!
     const nearest = Math.min(stated.high, Math.max(stated.low, estimate))
-    const isNear = Math.abs(stated.value - estimate) <= near * Math.abs(stated.value)
+    const isNear = Math.abs(stated.value - estimate) <= within * Math.abs(stated.value)
     if ((nearest >= low && nearest <= high) || isNear) return false
     const reach = (probability: number): number => studentQuantile(1 - probability / 2, replications - 1)
     // Widen the interval so that all compared intervals hold simultaneously (Bonferroni).

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import { readSummary } from '../../../analysis/csv/files/read-tables.ts'
 import { bundledStudies } from '../../study/files/bundled.ts'
 import { loadStudy } from '../../study/files/load-study.ts'
-import { missedTheory } from './missed-theory.ts'
+import { missedTheory, theoryVerdict } from './missed-theory.ts'
 
 const summaries = bundledStudies()
   .map(({ name }) => ({ name, file: join(import.meta.dirname, '../../../results/published', name, 'summary.csv') }))
@@ -16,4 +16,23 @@ it('published estimates meet their closed form, or their study says why not', as
   const studies = await Promise.all(missed.map(({ name }) => loadStudy(name)))
   const without = studies.filter(({ content }) => content.accept?.['missed-theory'] === undefined)
   expect(without.map(({ file }) => file)).toEqual([])
+})
+
+const published = (study: string) => readSummary(summaries.find(({ name }) => name === study)!.file)
+
+it.each([
+  ['queueing/mmc', /^Theory agrees .* within chance\.$/],
+  ['messaging/mail', /^Theory agrees with the 32 estimates/],
+  ['naming/mobile-objects', /^Theory agrees .* within chance or 0\.5 %.* an approximate formula/],
+  ['p2p/pastry-churn', /^Theory differs from \d+ of \d+ estimates: it is a bound\.$/],
+])('the verdict on the theory of %s says what to conclude', (study, verdict) => {
+  expect(theoryVerdict(published(study), 'it is a bound')).toMatch(verdict)
+})
+
+it('the verdict notices a wrong closed form where the runs do not vary', () => {
+  const summary = published('p2p/bittorrent')
+  const wrong = summary.map((row) => (row.method === 'theory' ? { ...row, estimate: 1.1 * row.estimate } : row))
+  expect(theoryVerdict(summary)).toMatch(/^Theory agrees/)
+  expect(theoryVerdict(wrong)).toMatch(/^Theory differs from (\d+) of \1 estimates/)
+  expect(theoryVerdict(summary.filter(({ method }) => method !== 'theory'))).toBe('')
 })

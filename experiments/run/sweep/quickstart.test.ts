@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest'
+import { readSummary } from '../../../analysis/csv/files/read-tables.ts'
 import type { StudyDescription } from '../../../analysis/record.ts'
 import type { SummaryRow } from '../../../analysis/summary.ts'
 import { bundledStudies, findStudy } from '../../study/files/bundled.ts'
-import { headline, quickstartStudies, theoryAgreement } from './quickstart.ts'
+import { answerOf, quickstartStudies } from './quickstart.ts'
 import { loadStudy } from '../../study/files/load-study.ts'
 
 const row = (change: Partial<SummaryRow>): SummaryRow => ({
@@ -47,31 +48,29 @@ describe('the quickstart', () => {
   })
 
   it('runs every bundled study when asked for all', () => {
-    expect(quickstartStudies('out', true).map(({ name }) => name)).toEqual(bundledStudies().map(({ name }) => name))
+    expect(quickstartStudies('out', 'all').map(({ name }) => name)).toEqual(bundledStudies().map(({ name }) => name))
   })
 
-  it('shows the last estimate that has an interval, whatever comes behind it', () => {
-    const description = { charts: [], metrics: [{ name: 'wait', unit: 's', doc: '' }] } as unknown as StudyDescription
+  it.each(quickstartStudies('results/published', 'main'))(
+    'answers $name by estimates without flags',
+    async ({ name, out }) => {
+      const { description } = await loadStudy(name)
+      const answer = answerOf({ description, summary: readSummary(`${out}/summary.csv`, { study: description }) })
+      expect(answer).toContain(' ± ')
+      expect(answer).not.toMatch(/For example|flagged/)
+    },
+  )
+
+  it('gives an example of an edited study: the last estimate that varies, with no flag if possible', () => {
+    const metrics = [{ name: 'wait', unit: 's', doc: '' }]
+    const description = { name: 'queueing/mmc', charts: [], factors: [], metrics } as unknown as StudyDescription
     const summary = [
-      row({ estimate: 1 }),
-      row({ estimate: 2 }),
+      row({ estimate: 2, low: 1.5, high: 2.5 }),
+      row({ estimate: 4, low: 3.5, high: 4.5, flags: ['SHORT', 'WIDE'] }),
       row({ estimate: 3, low: 3, high: 3 }),
       row({ metric: 'other' }),
     ]
-    expect(headline({ summary, description })?.estimate).toBe(2)
-  })
-
-  it('counts the intervals that hold their closed form', () => {
-    const theory = (point: string, estimate: number): SummaryRow =>
-      row({ point, estimate, method: 'theory', low: NaN, high: NaN })
-    const rows = [
-      row({ point: 'a' }),
-      theory('a', 1.05),
-      row({ point: 'b' }),
-      theory('b', 2),
-      row({ point: 'c', low: NaN }),
-      theory('c', 1),
-    ]
-    expect(theoryAgreement(rows)).toEqual({ compared: 2, inside: 1 })
+    expect(answerOf({ summary, description })).toBe('For example, wait is 2.0 ± 0.5 s.')
+    expect(answerOf({ summary: summary.slice(1), description })).toContain('4.0 ± 0.5 s (flagged SHORT).')
   })
 })

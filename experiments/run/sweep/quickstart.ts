@@ -1,9 +1,11 @@
 import { join } from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
+import { formatEstimate, formatPoint, unitIn } from '../../../analysis/format.ts'
 import type { SummaryRow } from '../../../analysis/summary.ts'
 import { bundledStudies } from '../../study/files/bundled.ts'
 import type { SweepResult } from './sweep.ts'
 
-/** What a newcomer is shown: a study or two of each area, all of them done in a minute or two. */
+/** A study or two of each area, all of them done in a minute or two. */
 const showcase: readonly string[] = [
   'control/feedback',
   'coordination/scalability',
@@ -26,42 +28,77 @@ const showcase: readonly string[] = [
   'clusters/task-graph',
 ]
 
-/** The studies of the quickstart, each with the folder of its results. @param all every bundled study, not the showcase */
-export function quickstartStudies(root = join('results', 'quickstart'), all = false): { name: string; out: string }[] {
-  const names = all ? bundledStudies().map(({ name }) => name) : showcase
+/** The estimate of a metric at one design point, as text. */
+type Lookup = (metric: string, levels: SummaryRow['factors']) => string
+
+/** The main studies, each with the estimates that answer its question. */
+const answers: Readonly<Record<string, (at: Lookup) => string>> = {
+  'threads/thread-pool'(at) {
+    const [one, few, many] = [1, 8, 128].map((threads) =>
+      at('throughput', { threads, contextSwitch: 2e-4, crowding: 2e-5 }),
+    )
+    return `With context switches and cache pollution, the throughput is ${one} with 1 thread, ${few} with 8, and ${many} with 128.`
+  },
+  'servers/organisation'(at) {
+    const [low, high] = [60, 200].map((arrivalRate) => ({ organisation: 'iterative', arrivalRate }))
+    const pool = at('meanResponse', { ...high, organisation: 'pool' })
+    return `An iterative server responds in ${at('meanResponse', low!)} at 60 requests/s. At 200/s it takes ${at('meanResponse', high!)} and rejects ${at('rejection', high!)}, while a thread pool takes ${pool}.`
+  },
+  'rpc/retries'(at) {
+    const [once, retried] = ['maybe', 'at-least-once'].map((semantics) => ({ semantics, replyLoss: 0.4 }))
+    return `With 40 % of replies lost, ${at('errorExecuted', once!)} of calls fail despite being executed. At-least-once retries make that ${at('errorExecuted', retried!)}, for ${at('executions', retried!)} and ${at('meanLatency', retried!)} a call.`
+  },
+  'p2p/chord'(at) {
+    const large = { nodes: 16_384, routing: 'fingers', style: 'iterative' }
+    const listed = at('meanHops', { ...large, routing: 'fingers-and-successors' })
+    const recursive = at('meanLatency', { ...large, style: 'recursive' })
+    return `A lookup takes ${at('meanHops', { ...large, nodes: 16 })} among 16 nodes, and ${at('meanHops', large)} or ${at('meanLatency', large)} among 16384. The successor list makes that ${listed}; recursion makes it ${recursive}.`
+  },
+  'p2p/bittorrent'(at) {
+    const crowd = { leechers: 256, distribution: 'swarm' }
+    const server = at('makespan', { ...crowd, distribution: 'client-server' })
+    return `A swarm serves 4 peers in ${at('makespan', { ...crowd, leechers: 4 })}, and 256 in ${at('makespan', crowd)}. For these the lower bound is ${at('lowerBound', crowd)}, and a single server needs ${server}.`
+  },
+  'queueing/mmc'(at) {
+    const [ten, eleven, twelve] = [10, 11, 12].map((servers) => at('meanWait', { servers, arrivalRate: 8 }))
+    return `At 8 arrivals/s the mean wait is ${ten} with 10 servers, ${eleven} with 11, and ${twelve} with 12. At 6/s it is ${at('meanWait', { servers: 10, arrivalRate: 6 })} with 10.`
+  },
+}
+
+/** The studies of the quickstart, each with the folder of its results. */
+export function quickstartStudies(
+  root = join('results', 'quickstart'),
+  which: 'main' | 'areas' | 'all' = 'areas',
+): { name: string; out: string }[] {
+  const names =
+    which === 'all' ? bundledStudies().map(({ name }) => name) : which === 'main' ? Object.keys(answers) : showcase
   return names.map((name) => ({ name, out: join(root, ...name.split('/')) }))
 }
 
-/** The one number of a study that a summary table shows: its first charted metric at the last point where it varies. */
-export function headline({
-  summary,
-  description,
-}: Pick<SweepResult, 'summary' | 'description'>): SummaryRow | undefined {
-  const charted = description.charts[0]?.y
-  const metric = (typeof charted === 'string' ? charted : charted?.[0]) ?? description.metrics[0]?.name
-  const rows = summary.filter((row) => row.metric === metric && row.method !== 'theory' && !Number.isNaN(row.estimate))
-  return rows.findLast(({ low, high }) => high > low) ?? rows.at(-1)
-}
+/** The flags that an interval does not show by itself. */
+const doubtsOf = ({ flags }: SummaryRow): string[] => flags.filter((flag) => !/^(WIDE|GAIN)/.test(flag))
 
-/** Relative distance that rounding alone explains; without chance in the model, the interval has no width to hide it. */
-const rounding = 1e-9
-
-/** A fraction this close to its theory agrees: an event that rare was not seen in so short a run, nor was its spread. */
-const unseen = 1e-4
-
-/** How many estimates have a closed form, and how many intervals hold it. */
-export function theoryAgreement(summary: readonly SummaryRow[]): { compared: number; inside: number } {
-  const simulated = new Map(
-    summary.filter(({ method }) => method !== 'theory').map((row) => [`${row.point} ${row.metric}`, row]),
-  )
-  let compared = 0
-  let inside = 0
-  for (const row of summary) {
-    const estimate = row.method === 'theory' ? simulated.get(`${row.point} ${row.metric}`) : undefined
-    if (estimate === undefined || Number.isNaN(estimate.low)) continue
-    compared++
-    const slack = rounding * Math.abs(row.estimate) + (row.unit === '1' ? unseen : 0)
-    if (row.estimate >= estimate.low - slack && row.estimate <= estimate.high + slack) inside++
-  }
-  return { compared, inside }
+/**
+ * What the results say to the question of a main study. Another study, or one that was edited and lacks a design point,
+ * gets an example: its first charted metric, if possible at a point where it varies and has no flag.
+ */
+export function answerOf({ summary, description }: Pick<SweepResult, 'summary' | 'description'>): string {
+  const { name, charts, metrics, factors } = description
+  const rowsOf = (metric: string | undefined): SummaryRow[] =>
+    summary.filter((row) => row.metric === metric && row.method !== 'theory' && !Number.isNaN(row.estimate))
+  const text = (row: SummaryRow): string =>
+    formatEstimate(row, unitIn(metrics, row.metric)) +
+    (doubtsOf(row).length > 0 ? ` (flagged ${doubtsOf(row).join(', ')})` : '')
+  let isComplete = true
+  const answer = answers[name]?.((metric, levels) => {
+    const row = rowsOf(metric).find((one) => isDeepStrictEqual({ ...one.factors }, levels))
+    isComplete &&= row !== undefined
+    return row === undefined ? '' : text(row)
+  })
+  if (answer !== undefined && isComplete) return answer
+  const rows = rowsOf([charts[0]?.y].flat()[0] ?? metrics[0]?.name)
+  const varying = rows.filter(({ low, high }) => high > low)
+  const row = varying.findLast((one) => doubtsOf(one).length === 0) ?? varying.at(-1) ?? rows.at(-1)
+  if (row === undefined) return 'See the charts.'
+  return `For example, ${row.metric} is ${text(row)}${factors.length === 0 ? '' : ` at ${formatPoint(row.factors, factors)}`}.`
 }

@@ -1,0 +1,44 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { writeWholeFile } from '../atomic-file.ts'
+import { chartFiles } from '../manifest.ts'
+import type { StudyDescription } from '../record.ts'
+import { html, type Html } from './html.ts'
+import { htmlDocument } from './page.ts'
+
+/** A study whose results are in the folder of its name, with what they show. */
+export interface OverviewEntry {
+  readonly study: StudyDescription
+  readonly question: string
+  readonly answer: string
+  /** How the estimates compare with closed forms; empty if there are none. */
+  readonly theory: string
+}
+
+/**
+ * Writes one page with the charts that several sweeps have drawn below a folder.
+ * @returns its path
+ */
+export function writeOverview(root: string, subtitle: string, entries: readonly OverviewEntry[]): string {
+  const file = join(root, 'index.html')
+  const sections = entries.map((entry) => section(root, entry))
+  writeWholeFile(file, htmlDocument('Meanwhile: first results', subtitle, html`${sections}`))
+  return file
+}
+
+function section(root: string, { study, question, answer, theory }: OverviewEntry): Html {
+  const link = (file: string, text = file): Html => html`<a href="${study.name}/${file}">${text}</a>`
+  const figures = [...study.charts, ...(study.figures ?? [])].map(({ id }) => {
+    const { svg, pdf, caption } = chartFiles(id)
+    const text = readFileSync(join(root, study.name, caption), 'utf8')
+    return html`<figure>
+      <a href="${study.name}/${svg}"><img src="${study.name}/${svg}" alt="Chart: ${id}" /></a>
+      <figcaption>${text} ${link(pdf, 'PDF')}</figcaption>
+    </figure>`
+  })
+  return html`<h2>${study.title}</h2>
+    <p><strong>${question}</strong></p>
+    <p>${answer}</p>
+    <div class="charts">${figures}</div>
+    <p class="subtitle">${theory} Study <code>${study.name}</code>: ${link('summary.csv')}, ${link('runs.csv')}</p>`
+}
