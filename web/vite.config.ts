@@ -62,6 +62,7 @@ export default defineConfig({
         models: join(root, '..', 'models', 'run-model.ts'),
         parts: join(root, '..', 'models', 'parts', 'index.ts'),
       },
+      checks: { pluginTimings: false },
       preserveEntrySignatures: 'allow-extension',
       // Whoever takes one thing from the engine does not load the rest of it.
       treeshake: { moduleSideEffects: [{ test: inEngine(), sideEffects: false }] },
@@ -84,7 +85,11 @@ export default defineConfig({
             { name: 'system', test: /models[\\/](systems[\\/]system|parts[\\/](station|open-clients)[\\/]part)\.ts$/ },
             // One chunk for the studies of each area, since they are tiny. Those in systems/ stay separate: they are
             // longer, and the first pages that people see.
-            { name: (id) => `studies-${/(\w+)[\\/][^\\/]+$/.exec(id)![1]}`, test: /(?<!systems[\\/][^\\/]+)\.yaml$/ },
+            {
+              debugName: 'studies',
+              name: (id) => `studies-${/(\w+)[\\/][^\\/]+$/.exec(id)![1]}`,
+              test: /(?<!systems[\\/][^\\/]+)\.yaml$/,
+            },
           ],
         },
         // Events take their names from their callback functions.

@@ -59,7 +59,7 @@ async function explore(given: string | undefined, settings: readonly string[], o
     return print(`Wrote ${exportPage(options.export, site)} files to ${options.export}. Any web server can offer them.`)
   }
   if (compiledRoot === buildRoot)
-    warn('the page has the bundled models of its last build. To see your changes: npm run build && npm run build:web')
+    warn('the page has the bundled models of its last build. To see your changes: npm run build:web')
   const { findShown } = await import('./find-shown.ts')
   const { openBrowser, servePage } = await import('./serve-page.ts')
   const { place, program, withCode } = await findShown(given, { ...options, set: [...settings, ...options.set] })

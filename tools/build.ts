@@ -1,0 +1,56 @@
+// Builds the targets that its arguments name, `package` and `explorer`, unless their inputs are as the last build found them.
+import { spawnSync } from 'node:child_process'
+import { createHash } from 'node:crypto'
+import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { globSync } from 'tinyglobby'
+
+interface Target {
+  readonly inputs: readonly string[]
+  /** A file whose absence asks for a build. */
+  readonly output: string
+  /** The arguments of Node for each step. */
+  readonly steps: readonly string[]
+}
+
+const sources = ['{engine,models,runtime,experiments,analysis,bench,cli,tools}/**', '{package,tsconfig*}.json']
+
+const targets: Readonly<Record<string, Target>> = {
+  package: {
+    inputs: sources,
+    // A command that recompiles a model removes it: see cli/rebuild.ts.
+    output: 'dist/models/facts.json',
+    steps: ['node_modules/typescript/bin/tsc -p tsconfig.build.json --noCheck', 'build/tools/finish-build.js'],
+  },
+  explorer: {
+    inputs: [...sources, '{web,docs,examples,results/published}/**', '*.md'],
+    output: 'dist/web/index.html',
+    steps: ['node_modules/vite/bin/vite.js build --config web/vite.config.ts --logLevel warn'],
+  },
+}
+
+const textOf = (file: string): string => (existsSync(file) ? readFileSync(file, 'utf8') : '')
+
+function stampOf(inputs: readonly string[]): string {
+  // By content, since each `npm ci` writes this list of the installed packages again.
+  const hash = createHash('sha256').update(textOf('node_modules/.package-lock.json'))
+  for (const file of globSync(inputs, { ignore: ['**/*.test.ts', '**/node_modules'] }).sort()) {
+    const { size, mtimeMs } = statSync(file)
+    hash.update(`${file} ${size} ${mtimeMs}\n`)
+  }
+  return hash.digest('hex')
+}
+
+for (const name of process.argv.slice(2)) {
+  if (targets[name] === undefined) throw new Error(`Unknown target "${name}": expected package or explorer.`)
+  const { inputs, output, steps } = targets[name]
+  const [stampFile, stamp] = [`build/${name}.stamp`, stampOf(inputs)]
+  if (existsSync(output) && textOf(stampFile) === stamp) continue
+  console.error(`Building the ${name} ...`)
+  rmSync(stampFile, { force: true })
+  for (const step of steps) {
+    const { status } = spawnSync(process.execPath, step.split(' '), { stdio: 'inherit' })
+    if (status !== 0) process.exit(status ?? 1)
+  }
+  mkdirSync('build', { recursive: true })
+  writeFileSync(stampFile, stamp)
+}
