@@ -84,9 +84,10 @@ export default defineModel({
       let to = from
       while (to === from) to = world.near(homes[object]!, p.movesWithin, moves)
       at[object] = to
-      pointers[object]!.set(from, to)
-      if (strategy === 'forwarding') seen.meanUpdate.record(0)
-      else if (strategy === 'home') seen.meanUpdate.record(world.between(to, homes[object]!))
+      if (strategy === 'forwarding') {
+        pointers[object]!.set(from, to)
+        seen.meanUpdate.record(0)
+      } else if (strategy === 'home') seen.meanUpdate.record(world.between(to, homes[object]!))
       else seen.meanUpdate.record(2 * world.upTo(world.commonLevel(from, to)))
     }
 
