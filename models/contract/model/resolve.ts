@@ -104,9 +104,12 @@ const points = new WeakMap<object, Values>()
  * What a model could change in `resolved` is always new.
  */
 export function resolveAgain(model: Model, given: Readonly<Record<string, unknown>>): Resolution {
-  const found = fromLatest(model, given) ?? anew(model, given)
-  points.set(found.resolved, found.values)
-  return found
+  const { values, resolved: built } = fromLatest(model, given) ?? anew(model, given)
+  // V8 keeps an object that has grown key by key as a hash table, which is slow to read in every event. Its copy has
+  // plain fields. The parts of a system copy their own parameters.
+  const resolved = model.system === undefined ? { ...built } : built
+  points.set(resolved, values)
+  return { values, resolved }
 }
 
 function anew(model: Model, given: Readonly<Record<string, unknown>>): Resolution {

@@ -31,11 +31,11 @@ export function populate(sim: Simulation, p: Chord): Population {
   const failed = p.virtualNodes === 1 ? down : Uint8Array.from({ length: positions }, (_, i) => down[hostOf(i)]!)
   const anyFailed = failedNodes(p) > 0
   const before = { stored, failed, anyFailed, hostOf }
-  if (!anyFailed || !p.stabilised) return { ...before, routed: stored, dead: failed, routedHostOf: hostOf }
+  if (!anyFailed || !p.stabilised) return { routed: stored, dead: failed, routedHostOf: hostOf, ...before }
   const survivors = Uint32Array.from(failed.keys()).filter((position) => failed[position] === 0)
   const routed = new Ring(Float64Array.from(survivors, (position) => stored.ids[position]!))
   const dead = new Uint8Array(routed.size)
-  return { ...before, routed, dead, routedHostOf: (position) => hostOf(survivors[position]!) }
+  return { routed, dead, routedHostOf: (position) => hostOf(survivors[position]!), ...before }
 }
 
 /** True when every host that stored a copy of the key has failed. */

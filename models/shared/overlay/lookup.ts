@@ -56,8 +56,6 @@ export abstract class Lookups<L extends LookupUnderWay, N extends Counted, P ext
   protected readonly p: P
   /** Pool of finished lookups, reused to avoid allocation. */
   private readonly idle: L[] = []
-  /** Read at every hop; `p` is a hash table, which is slow to read. */
-  private readonly style: LookupRules['style']
   private left: number
   private readonly underway: TimeWeighted
 
@@ -68,7 +66,6 @@ export abstract class Lookups<L extends LookupUnderWay, N extends Counted, P ext
     this.between = between
     this.outcomes = outcomes
     this.p = p
-    this.style = p.style
     this.left = p.lookups
     this.underway = sim.timeWeighted('lookups in progress')
     const tell = spectatorOf(sim)?.message
@@ -80,7 +77,7 @@ export abstract class Lookups<L extends LookupUnderWay, N extends Counted, P ext
     const { contact, sim } = this
     this.contact = (lookup, next) => {
       const time = contact.call(this, lookup, next)
-      tell(this.style === 'iterative' ? lookup.origin : lookup.at, next, sim.now, sim.now + time)
+      tell(this.p.style === 'iterative' ? lookup.origin : lookup.at, next, sim.now, sim.now + time)
       return time
     }
   }
@@ -121,21 +118,21 @@ export abstract class Lookups<L extends LookupUnderWay, N extends Counted, P ext
     if (found === 0) return 0
     this.outcomes.timeouts += found
     // The key, and where to reply if that is not the sender.
-    this.send(found, this.style === 'iterative' ? found : 2 * found)
+    this.send(found, this.p.style === 'iterative' ? found : 2 * found)
     return found * this.p.timeout
   }
 
   /** Time until `next` has the request or, in an iterative lookup, has replied to the origin, s. */
   protected contact({ origin, at }: L, next: number): number {
     const { between } = this
-    const iterative = this.style === 'iterative'
+    const iterative = this.p.style === 'iterative'
     this.send(iterative ? 2 : 1, 2)
     return iterative ? between(origin, next) + between(next, origin) : between(at, next)
   }
 
   /** Time for the reply that the last node of a recursive lookup sends to the origin, s; 0 where none is sent. */
   protected reply({ origin, at }: L): number {
-    if (this.style !== 'recursive' || at === origin) return 0
+    if (this.p.style !== 'recursive' || at === origin) return 0
     this.send(1, 1)
     return this.between(at, origin)
   }

@@ -18,8 +18,7 @@ export class Traffic {
 
   constructor(sim: Simulation, sizes: MessageSizes) {
     this.nodes = sim.timeWeighted('living nodes')
-    // A copy: the parameters of a model are a hash table, which is slow to read.
-    this.sizes = { headerBytes: sizes.headerBytes, entryBytes: sizes.entryBytes }
+    this.sizes = sizes
     sim.onWarmUpEnd(() => (this.maintenanceBytes = this.lookupBytes = 0))
   }
 

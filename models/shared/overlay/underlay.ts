@@ -24,7 +24,9 @@ const tableSize = 65_536
 /** A fixed symmetric delay per pair: one of 65 536 samples, chosen by hash, so a million hosts need no matrix. */
 export function pairLatency(law: Law, stream: RandomStream): Latency {
   if (law.variance === 0) return (from, to) => (from === to ? 0 : law.mean)
-  const table = Float64Array.from({ length: tableSize }, () => law.sample(stream))
+  // With `Float64Array.from`, the table would take most of the time of a short run.
+  const table = new Float64Array(tableSize)
+  for (let i = 0; i < tableSize; i++) table[i] = law.sample(stream)
   return (from, to) => (from === to ? 0 : table[pairHash(from, to) & (tableSize - 1)]!)
 }
 
