@@ -185,8 +185,8 @@ export class ProcessorSharing {
   /** Counts one job out of the sharing, and admits the first waiting job, if any. */
   private leave(): void {
     this.sharing--
-    const [next] = this.waiting
-    if (next === undefined) return
+    if (this.waiting.size === 0) return
+    const next = this.waiting.values().next().value!
     this.waiting.delete(next)
     this.queue.add(-1)
     this.admit(next)

@@ -67,10 +67,10 @@ export class Call {
   /** Back-off state of the lowest retry layer: see `BackingOff` in `models/shared/retry/backoff.ts`. */
   backoff = 0
   /** Back-off state of the layers above the lowest, created on demand. */
-  readonly above: { backoff: number }[] = []
+  above: { backoff: number }[] | undefined = undefined
 
-  /** Functions that cancel its executions, queued ones included; empty where cancellation is off. */
-  readonly cancels: (() => void)[] = []
+  /** Functions that cancel its executions, queued ones included, created on demand. */
+  cancels: (() => void)[] | undefined = undefined
 
   /** State of the record in the server's duplicate table. */
   record: RecordState = 'none'

@@ -31,8 +31,10 @@ export function makeClient(sim: Simulation, p: Settings, to: ClientConnections) 
   /** Starts a call. */
   function start(call: Call): void {
     call.timeout = p.timeout
-    call.deadlineAt = sim.deadline(p.deadline)
-    call.expiresAt = sim.expiry(p.deadline)
+    if (p.deadline < Infinity) {
+      call.deadlineAt = sim.deadline(p.deadline)
+      call.expiresAt = sim.expiry(p.deadline)
+    }
     budget.earn()
     if (p.hedgeAfter < Infinity) call.hedgeTimer = sim.timeOut(p.hedgeAfter, () => hedge(call))
     sendRequest(call)
@@ -77,7 +79,7 @@ export function makeClient(sim: Simulation, p: Settings, to: ClientConnections) 
   function cancelOther(call: Call): void {
     call.pending++
     sim.schedule(p.latency, () => {
-      for (const cancel of call.cancels) cancel()
+      for (const cancel of call.cancels ?? []) cancel()
       to.ledger.release(call)
     })
   }
@@ -90,7 +92,7 @@ export function makeClient(sim: Simulation, p: Settings, to: ClientConnections) 
     const level = layerOf(call.requests, p.attempts)
     if (level > 0) resetLowerLayers(call, level, p.timeout)
     else call.timeout = Math.min(longestTimeout, call.timeout * p.timeoutFactor)
-    const pause = nextBackoff(level > 0 ? call.above[level - 1]! : call)
+    const pause = nextBackoff(level > 0 ? call.above![level - 1]! : call)
     if (sim.now + pause >= call.expiresAt) return finish(call)
     call.backedOff += pause
     if (pause === 0) sendRequest(call)
@@ -112,6 +114,7 @@ export function makeClient(sim: Simulation, p: Settings, to: ClientConnections) 
 function resetLowerLayers(call: Call, level: number, timeout: number): void {
   call.timeout = timeout
   call.backoff = 0
+  call.above ??= []
   for (let below = 0; below < level - 1; below++) call.above[below]!.backoff = 0
   while (call.above.length < level) call.above.push({ backoff: 0 })
 }

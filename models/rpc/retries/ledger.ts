@@ -3,22 +3,42 @@ import type { Call } from './call.ts'
 import { makeDiagram } from './diagram.ts'
 import type { Settings } from './parameters.ts'
 
-/** What is recorded for each call: the metrics that are means over calls. */
-const ofCall = {
-  transmissions: (call: Call) => call.requests,
-  executions: (call: Call) => call.executions,
-  executed: (call: Call) => Number(call.executions > 0),
-  repeated: (call: Call) => Number(call.executions > 1),
-  success: (call: Call) => Number(call.succeeded),
-  errorExecuted: (call: Call) => Number(!call.succeeded && call.executions > 0),
-  replies: (call: Call) => call.replies,
-  acknowledgements: (call: Call) => call.acknowledgements,
-  lateReplies: (call: Call) => call.lateReplies,
-  retryWait: (call: Call) => call.backedOff,
-  hedges: (call: Call) => call.hedges,
-  wasted: (call: Call) => call.wasted,
-  refused: (call: Call) => Number(call.requests === 0),
-  unacknowledged: (call: Call) => Number(!call.acknowledged),
+/** The metrics that are means over calls. */
+function makeAccounts(sim: Simulation) {
+  const tallies = {
+    transmissions: sim.tally('transmissions'),
+    executions: sim.tally('executions'),
+    executed: sim.tally('executed'),
+    repeated: sim.tally('repeated'),
+    success: sim.tally('success'),
+    errorExecuted: sim.tally('errorExecuted'),
+    replies: sim.tally('replies'),
+    acknowledgements: sim.tally('acknowledgements'),
+    lateReplies: sim.tally('lateReplies'),
+    retryWait: sim.tally('retryWait'),
+    hedges: sim.tally('hedges'),
+    wasted: sim.tally('wasted'),
+    refused: sim.tally('refused'),
+    unacknowledged: sim.tally('unacknowledged'),
+  }
+  // Written out: V8 would inline none of the functions in a table.
+  function record(call: Call): void {
+    tallies.transmissions.record(call.requests)
+    tallies.executions.record(call.executions)
+    tallies.executed.record(Number(call.executions > 0))
+    tallies.repeated.record(Number(call.executions > 1))
+    tallies.success.record(Number(call.succeeded))
+    tallies.errorExecuted.record(Number(!call.succeeded && call.executions > 0))
+    tallies.replies.record(call.replies)
+    tallies.acknowledgements.record(call.acknowledgements)
+    tallies.lateReplies.record(call.lateReplies)
+    tallies.retryWait.record(call.backedOff)
+    tallies.hedges.record(call.hedges)
+    tallies.wasted.record(call.wasted)
+    tallies.refused.record(Number(call.requests === 0))
+    tallies.unacknowledged.record(Number(!call.acknowledged))
+  }
+  return { tallies, record }
 }
 
 /**
@@ -27,7 +47,7 @@ const ofCall = {
  * The run ends when as many are booked as `calls` says.
  */
 export function openLedger(sim: Simulation, p: Settings) {
-  const accounts = Object.entries(ofCall).map(([metric, of]) => ({ metric, of, tally: sim.tally(metric) }))
+  const accounts = makeAccounts(sim)
   /** The metrics of the calls that succeed. */
   const seen = {
     meanLatency: sim.tally('latency'),
@@ -52,15 +72,15 @@ export function openLedger(sim: Simulation, p: Settings) {
   function release(call: Call): void {
     call.pending--
     if (call.pending > 0) return
-    for (const { of, tally } of accounts) tally.record(of(call))
+    accounts.record(call)
     diagram?.close(call)
     if (++booked === p.calls) sim.stop()
   }
 
   /** Means over the recorded calls, by metric, and the number of those calls. */
-  function means(): { readonly calls: number } & Record<keyof typeof ofCall, number> {
-    const entries = accounts.map(({ metric, tally }) => [metric, tally.mean])
-    return { calls: accounts[0]!.tally.count, ...Object.fromEntries(entries) }
+  function means(): { readonly calls: number } & Record<keyof typeof accounts.tallies, number> {
+    const entries = Object.entries(accounts.tallies).map(([metric, tally]) => [metric, tally.mean])
+    return { calls: accounts.tallies.success.count, ...Object.fromEntries(entries) }
   }
 
   return { diagram, seen, successesInSlice, over, release, means }

@@ -71,21 +71,23 @@ export function makeServer(sim: Simulation, p: Settings, { ledger, table, send, 
   function execute(call: Call): void {
     call.pending++
     let end: EventHandle | undefined
-    const leave = (server: Lease): void => {
-      server.release()
-      ledger.release(call)
-    }
     const place = servers.request((server) => {
       const isTooLate = p.propagateDeadline && sim.now >= call.expiresAt
       end = sim.schedule(isTooLate ? 0 : work(call), () => {
         if (!isTooLate) executed(call)
-        leave(server)
+        leave(call, server)
       })
     })
     if (p.hedgeAfter === Infinity || !p.hedgeCancel) return
+    call.cancels ??= []
     call.cancels.push(() => {
-      if (end === undefined || sim.cancel(end)) leave(place)
+      if (end === undefined || sim.cancel(end)) leave(call, place)
     })
+  }
+
+  function leave(call: Call, place: Lease): void {
+    place.release()
+    ledger.release(call)
   }
 
   function executed(call: Call): void {
@@ -113,7 +115,8 @@ export function makeServer(sim: Simulation, p: Settings, { ledger, table, send, 
     })
   }
 
-  return { ...server, receiveRequest, receiveAcknowledgement }
+  // With the spread first, V8 would give the server of each run a hidden class of its own.
+  return { receiveRequest, receiveAcknowledgement, ...server }
 }
 
 export type Server = ReturnType<typeof makeServer>

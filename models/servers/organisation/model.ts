@@ -76,7 +76,7 @@ export default defineModel({
             close()
           }
         }
-        server.answer({ ...first, cpu: creation + first.cpu }, since, answered, report)
+        server.answer({ cpu: creation + first.cpu, blocking: first.blocking }, since, answered, report)
       }
       server.connect(port.integer(0, p.ports - 1), p.spawn.sample(spawn), begin, over, report)
     }
