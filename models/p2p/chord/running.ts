@@ -12,6 +12,14 @@ type Maintenance = Pick<Chord, 'successors' | 'stabilisePeriod' | 'fingerRounds'
 /** Distance that the finger of a level spans; level 0 is half of the circle. */
 export const spanOf = (level: number): number => idSpace / 2 / (1 << level)
 
+/**
+ * What a search reads at every node is in its record of the roster, beside the id: one cache miss instead of four.
+ * These are the places of its predecessor and its successor (words), and of the distance to the successor (a double).
+ */
+const predecessorAt = (node: number): number => 8 * node + 4
+const successorAt = (node: number): number => 8 * node + 5
+const gapAt = (node: number): number => 4 * node + 3
+
 /** Each node stabilises, notifies its successor and refreshes fingers on its own timer. Tables are rows by slot. */
 export class Running extends RunningNetwork<Maintenance> implements Overlay {
   readonly listed: number
@@ -19,10 +27,7 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
   /** Nodes looked at by `inspect`, and those among them whose successor was not the next live node. */
   inspected = 0
   misled = 0
-  private predecessors: Int32Array
   private lists: Int32Array
-  /** Distance to the first entry of the list, which every hop needs: one cache miss instead of two. */
-  private gaps: Float64Array
   protected fingers: Int32Array
   protected readonly levels: number
   private readonly periods: RandomStream
@@ -40,15 +45,14 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
     this.periods = sim.stream('stabilisation')
     this.listed = p.successors
     this.levels = ring.levels
-    this.predecessors = new Int32Array(expected)
     this.lists = new Int32Array(expected * this.listed).fill(-1)
-    this.gaps = new Float64Array(expected)
     this.fingers = new Int32Array(expected * this.levels)
     // Positions, numbers and slots are the same at the start.
     for (let node = 0; node < ring.size; node++) {
       this.enter(ring.ids[node]!)
-      this.predecessors[node] = (node + ring.size - 1) % ring.size
-      this.gaps[node] = ring.distance(node, ring.successor(node))
+      this.roster.words[predecessorAt(node)] = (node + ring.size - 1) % ring.size
+      this.roster.words[successorAt(node)] = ring.successor(node)
+      this.roster.doubles[gapAt(node)] = ring.distance(node, ring.successor(node))
       // A ring of one is its own successor.
       for (let step = 1; step <= Math.max(1, Math.min(this.listed, ring.size - 1)); step++) {
         this.lists[node * this.listed + step - 1] = ring.successor(node, step)
@@ -70,7 +74,7 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
   }
 
   gap(node: number): number {
-    return this.gaps[this.roster.slotOf(node)]!
+    return this.roster.doubles[gapAt(node)]!
   }
 
   finger(node: number, exponent: number): number | undefined {
@@ -79,13 +83,14 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
   }
 
   successor(node: number, step: number): number {
+    if (step === 1) return this.roster.words[successorAt(node)]!
     return this.lists[this.roster.slotOf(node) * this.listed + step - 1]!
   }
 
   /** One short loop for each read that depends on the one before, so that the reads of all requests overlap. */
   fetch(requests: readonly Request[], count: number): number {
     if (this.ahead.length < 2 * count) this.ahead = new Int32Array(2 * count)
-    const { roster, ahead, levels, fingers, gaps } = this
+    const { roster, ahead, levels, fingers } = this
     let read = 0
     for (let i = 0; i < count; i++) ahead[i] = Math.max(0, roster.slotOf(requests[i]!.at))
     for (let i = 0; i < count; i++) {
@@ -94,16 +99,13 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
       const level = Math.clz32(((key - roster.idOf(at)) / 0x100000) | 0)
       ahead[count + i] = ahead[i]! * levels + Math.min(level, levels - 1)
     }
-    for (let i = 0; i < count; i++) {
-      read += gaps[ahead[i]!]!
-      ahead[i] = fingers[ahead[count + i]!]!
-    }
+    for (let i = 0; i < count; i++) ahead[i] = fingers[ahead[count + i]!]!
     for (let i = 0; i < count; i++) read += roster.slotOf(ahead[i]!)
     return read
   }
 
   predecessor(node: number): number {
-    const known = this.predecessors[this.roster.slotOf(node)]!
+    const known = this.roster.words[predecessorAt(node)]!
     return known >= 0 && this.isDead(known) ? -1 : known
   }
 
@@ -132,10 +134,8 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
     const slot = this.roster.slotOf(node)
     this.lists = withRoomFor(this.lists, (slot + 1) * this.listed)
     this.fingers = withRoomFor(this.fingers, (slot + 1) * this.levels)
-    this.gaps = withRoomFor(this.gaps, slot + 1)
-    this.predecessors = withRoomFor(this.predecessors, slot + 1)
     // Without its predecessor it would claim all keys up to its own, and further newcomers with them.
-    this.predecessors[slot] = this.predecessor(successor)
+    this.roster.words[predecessorAt(node)] = this.predecessor(successor)
     this.copyList(node, successor)
     const source = this.roster.slotOf(successor) * this.levels
     this.fingers.copyWithin(slot * this.levels, source, source + this.levels)
@@ -184,7 +184,7 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
     traffic.maintain(1, 1)
     const known = this.predecessor(successor)
     if (known < 0 || this.distance(known, node) < this.distance(known, successor))
-      this.predecessors[this.roster.slotOf(successor)] = node
+      this.roster.words[predecessorAt(successor)] = node
     this.copyList(node, successor)
   }
 
@@ -222,8 +222,8 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
     const start = this.roster.slotOf(node) * this.listed
     const source = this.roster.slotOf(successor) * this.listed
     this.lists.copyWithin(start + 1, source, source + this.listed - 1)
-    this.lists[start] = successor
-    this.gaps[this.roster.slotOf(node)] = this.distance(node, successor)
+    this.lists[start] = this.roster.words[successorAt(node)] = successor
+    this.roster.doubles[gapAt(node)] = this.distance(node, successor)
   }
 
   /** Number of fingers that reach beyond the successor, the widest first; they alone are refreshed. */

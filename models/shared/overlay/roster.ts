@@ -10,7 +10,7 @@ const perStretch = 8
 
 /**
  * Global membership of an overlay under churn, which no node sees. Node numbers are never reused, so a stale entry
- * cannot point to another node (16 bytes each). Live nodes also have a reusable slot, which indexes their tables.
+ * cannot point to another node (32 bytes each). Live nodes also have a reusable slot, which indexes their tables.
  */
 export class Roster {
   /** Live nodes. */
@@ -21,11 +21,12 @@ export class Roster {
   /** The live node with the lowest id. */
   private lowest = 0
   /**
-   * Two views of one record per number, so that one cache miss fetches all of it: the id at `ids[2 * node]`, the slot or -1
-   * at `words[4 * node + 2]`, and the live node before it on the circle at `words[4 * node + 3]`.
+   * Two views of one record per number, so that one cache miss fetches all of it: the id at `doubles[4 * node]`, the slot
+   * or -1 at `words[8 * node + 2]`, and the live node before it on the circle at `words[8 * node + 3]`. The second half
+   * is for what the protocol reads at every hop. `enter` may replace both arrays.
    */
-  private ids: Float64Array
-  private words: Int32Array
+  doubles: Float64Array
+  words: Int32Array
   /** Live nodes in no order, and the index of each in that list, by slot. */
   private living: Int32Array
   private rank: Int32Array
@@ -39,8 +40,8 @@ export class Roster {
     const count = 1 << bitsOf(expected / perStretch)
     this.stretches = Array.from({ length: count }, () => [])
     this.width = idSpace / count
-    this.ids = new Float64Array(2 * expected)
-    this.words = new Int32Array(this.ids.buffer)
+    this.doubles = new Float64Array(4 * expected)
+    this.words = new Int32Array(this.doubles.buffer)
     this.living = new Int32Array(expected)
     this.rank = new Int32Array(expected)
   }
@@ -52,9 +53,9 @@ export class Roster {
     while (place > 0 && this.idOf(stretch[place - 1]!) >= id) place--
     if (place < stretch.length && this.idOf(stretch[place]!) === id) return -1
     const node = this.numbers++
-    if (2 * node === this.ids.length) {
-      this.ids = enlarge(this.ids, 4 * node + 2)
-      this.words = new Int32Array(this.ids.buffer)
+    if (4 * node === this.doubles.length) {
+      this.doubles = enlarge(this.doubles, 8 * node + 4)
+      this.words = new Int32Array(this.doubles.buffer)
     }
     this.link(node, id)
     stretch.splice(place, 0, node)
@@ -63,8 +64,8 @@ export class Roster {
       this.rank = enlarge(this.rank)
       this.living = enlarge(this.living)
     }
-    this.ids[2 * node] = id
-    this.words[4 * node + 2] = slot
+    this.doubles[4 * node] = id
+    this.words[8 * node + 2] = slot
     this.rank[slot] = this.size
     this.living[this.size++] = node
     return node
@@ -73,18 +74,18 @@ export class Roster {
   /** Puts a node that is in no stretch yet between its neighbours. */
   private link(node: number, id: number): void {
     if (this.size === 0) {
-      this.words[4 * node + 3] = this.lowest = node
+      this.words[8 * node + 3] = this.lowest = node
       return
     }
     // A network is built in ascending order, where `atOrAfter` would search all the empty stretches each time.
     const next = id > this.idOf(this.previous(this.lowest)) ? this.lowest : this.atOrAfter(id)
-    this.words[4 * node + 3] = this.previous(next)
-    this.words[4 * next + 3] = node
+    this.words[8 * node + 3] = this.previous(next)
+    this.words[8 * next + 3] = node
     if (id < this.idOf(this.lowest)) this.lowest = node
   }
 
   private previous(node: number): number {
-    return this.words[4 * node + 3]!
+    return this.words[8 * node + 3]!
   }
 
   /** Removes a live node without notifying any other. */
@@ -93,19 +94,19 @@ export class Roster {
     const last = this.living[--this.size]!
     this.living[this.rank[slot]!] = last
     this.rank[this.slotOf(last)] = this.rank[slot]!
-    this.words[4 * node + 2] = -1
+    this.words[8 * node + 2] = -1
     this.free.push(slot)
     const stretch = this.stretches[Math.floor(this.idOf(node) / this.width)]!
     stretch.splice(stretch.indexOf(node), 1)
     if (this.size === 0) return
     const next = this.atOrAfter(this.idOf(node))
-    this.words[4 * next + 3] = this.previous(node)
+    this.words[8 * next + 3] = this.previous(node)
     if (node === this.lowest) this.lowest = next
   }
 
   /** Id of a node, living or not. */
   idOf(node: number): number {
-    return this.ids[2 * node]!
+    return this.doubles[4 * node]!
   }
 
   /** Live nodes, in no order. */
@@ -114,7 +115,7 @@ export class Roster {
   }
 
   isAlive(node: number): boolean {
-    return this.words[4 * node + 2]! >= 0
+    return this.words[8 * node + 2]! >= 0
   }
 
   /** Calls `count` for each entry in a range of a table; entries of -1 are empty. */
@@ -127,7 +128,7 @@ export class Roster {
 
   /** Where the tables of a live node are, 0 to slots - 1. */
   slotOf(node: number): number {
-    return this.words[4 * node + 2]!
+    return this.words[8 * node + 2]!
   }
 
   /** A live node, each equally likely. There must be one. */
