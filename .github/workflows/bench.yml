@@ -2,7 +2,7 @@ name: Benchmark
 
 on:
   pull_request:
-    paths: ['engine/**', 'bench/**', 'package-lock.json', 'tsconfig*.json', '.github/workflows/bench.yml']
+    paths: ['engine/**', 'models/**', 'bench/**', 'package-lock.json', 'tsconfig*.json', '.github/workflows/bench.yml']
 
 permissions:
   contents: read

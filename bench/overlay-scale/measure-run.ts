@@ -16,6 +16,8 @@ export interface MeasuredRun {
    * run, timed.
    */
   readonly atLeast: number
+  /** Changes to the parameters for a few untimed runs at the start, so that a long run too is timed in compiled code. */
+  readonly rehearsal?: MeasuredRun['parameters']
 }
 
 export interface RunCost {
@@ -27,9 +29,24 @@ export interface RunCost {
   readonly events: number
 }
 
-async function measureRun({ model: name, parameters, horizon, seed, atLeast }: MeasuredRun): Promise<RunCost> {
+async function measureRun({
+  model: name,
+  parameters,
+  horizon,
+  seed,
+  atLeast,
+  rehearsal,
+}: MeasuredRun): Promise<RunCost> {
   const model = await loadModel(name)
-  const run = () => simulate(model, { parameters, seed, replication: 0, warmUp: 0, horizon: horizon ?? Infinity })
+  const run = (changes = {}) =>
+    simulate(model, {
+      parameters: { ...parameters, ...changes },
+      seed,
+      replication: 0,
+      warmUp: 0,
+      horizon: horizon ?? Infinity,
+    })
+  if (rehearsal !== undefined) for (let i = 0; i < 3; i++) run(rehearsal)
   let result: ReturnType<typeof run>
   const times: number[] = []
   const timed = (): void => {

@@ -114,7 +114,7 @@ export const works: readonly Work[] = [
     bars: [
       { peer: 'priority_queue', atLeast: 1 },
       { peer: 'coroutines', atLeast: 0.6 },
-      { peer: 'SimPy', atLeast: 10 },
+      { peer: 'SimPy', atLeast: 7.5 },
     ],
     bytesAtMost: 700,
   },

@@ -1,6 +1,6 @@
 /**
- * Microbenchmarks of the engine, one file to a group. A `Workload` (workload.ts) prepares a world outside the timing,
- * and returns a round that can be repeated. To add a group, list its file here.
+ * Benchmarks of the engine and the main models, one file to a group. A `Workload` (workload.ts) prepares a world
+ * outside the timing, and returns a round that can be repeated. To add a group, list its file here.
  * @module
  */
 import type { Workload } from './workload.ts'
@@ -21,6 +21,7 @@ const groups: Readonly<Record<string, () => Promise<Group>>> = {
   monitor: () => import('./monitor.ts'),
   fluid: () => import('./fluid.ts'),
   'latency-network': () => import('./latency-network.ts'),
+  models: () => import('./models.ts'),
 }
 
 export async function allWorkloads(): Promise<Workload[]> {

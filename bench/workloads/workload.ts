@@ -1,4 +1,4 @@
-/** A microbenchmark of the engine: an untimed set-up, and a round of operations that is timed repeatedly. */
+/** A benchmark: an untimed set-up, and a round of operations that is timed repeatedly. */
 export interface Workload {
   /** `<group>/<what>[/<size>]`; the group is the file that declares it. */
   readonly name: string
