@@ -151,7 +151,7 @@ describe('the blocks of a piece', () => {
     'are asked for in order, again after they were given up, and counted until all are there: %d servers',
     (servers) => {
       const peers = new Peers()
-      const pieces = new Pieces(peers, 2, true)
+      const pieces = new Pieces(peers, 2, true, 80)
       const blocks = new Blocks(peers, pieces, 3, servers)
       const peer = peers.add()
       pieces.reset(peer, false)

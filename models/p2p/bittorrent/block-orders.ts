@@ -5,7 +5,7 @@ import type { Picker } from './picker.ts'
 import type { Rules } from './parameters.ts'
 import type { Tables } from './tables.ts'
 import type { Peers } from './peers.ts'
-import type { Pieces } from './pieces.ts'
+import { lowestBit, type Pieces } from './pieces.ts'
 
 /**
  * Block transfers: a peer has up to `pipeline` outstanding requests per uploader and finishes started pieces first. In
@@ -115,7 +115,7 @@ export function blockOrders(
     for (let i = 0; i < words; i++) {
       const awaited = taken[receiver * words + i]! & ~have[receiver * words + i]!
       for (let rest = have[sender * words + i]! & awaited; rest !== 0; rest &= rest - 1) {
-        const first = (i * 32 + 31 - Math.clz32(rest & -rest)) * blocks.perPiece
+        const first = (i * 32 + lowestBit(rest)) * blocks.perPiece
         for (let block = first; block < first + blocks.perPiece; block++) {
           if (blocks.timesAsked(receiver, block) === 0 || placeOf(half, block) >= 0) continue
           if (stream.integer(0, found++) === 0) chosen = block
@@ -218,7 +218,7 @@ export class Blocks {
     if (!pieces.isBegun(peer, piece)) {
       asked.fill(0, at * perPiece, (at + 1) * perPiece)
       this.left[at] = perPiece
-      pieces.missing[at] = perPiece
+      pieces.missing.set(at, perPiece)
       pieces.begin(peer, piece)
     }
     let place = 0
@@ -243,7 +243,10 @@ export class Blocks {
   arrive(peer: number, block: number): boolean {
     const { pieces, perPiece } = this
     this.asked[peer * pieces.count * perPiece + block] = this.arrived
-    return --pieces.missing[peer * pieces.count + Math.floor(block / perPiece)]! === 0
+    const at = peer * pieces.count + Math.floor(block / perPiece)
+    const missing = pieces.missing.get(at)! - 1
+    pieces.missing.set(at, missing)
+    return missing === 0
   }
 
   /** Cancels a request for a block; returns whether no other request for it is outstanding. */

@@ -23,6 +23,8 @@ export class Choker extends Slots {
   /** Bits counted on a half by the last choke round and by the one before. */
   private lastMark = new Float64Array(0)
   private markBefore = new Float64Array(0)
+  /** The last result of `Pieces.shared` for a half. */
+  private shared = new Uint16Array(0)
   private readonly sim: Simulation
   private readonly pieces: Pieces
   private readonly transfers: Transfers
@@ -36,6 +38,9 @@ export class Choker extends Slots {
   private candidates = new Int32Array(16)
   private scores = new Float64Array(16)
   private found = 0
+  /** Places of the candidates among which the best is, in no order: the first `listed` entries. */
+  private shortlist = new Int32Array(16)
+  private listed = 0
 
   /** @param stream breaks ties and chooses whom to serve optimistically */
   constructor(sim: Simulation, swarm: Tables, rules: Rules, stream: RandomStream) {
@@ -47,6 +52,7 @@ export class Choker extends Slots {
     this.stream = stream
     this.connections.follow((capacity) => {
       for (const name of ['lastMark', 'markBefore'] as const) this[name] = enlarge(this[name], capacity)
+      this.shared = enlarge(this.shared, capacity)
     })
   }
 
@@ -57,6 +63,7 @@ export class Choker extends Slots {
     this.unchokedAt[half] = 0
     this.lastMark[half] = 0
     this.markBefore[half] = 0
+    this.shared[half] = 0
   }
 
   /** A leecher has become a seed: scores now count bits sent. Marking twice resets both marks. */
@@ -73,7 +80,8 @@ export class Choker extends Slots {
     if (this.found === 0) return -1
     if (slot === Slot.optimistic) return this.candidates[this.draw(this.found)]!
     if (this.takesTurns(peer)) return this.longestWaiting()
-    const best = this.bestAt()
+    this.score(peer)
+    const best = this.nextBest()
     // If all candidates snub, a random one gets the regular slot, so that the uplink does not stay idle.
     return this.candidates[best < 0 ? this.draw(this.found) : best]!
   }
@@ -95,9 +103,11 @@ export class Choker extends Slots {
       this.takeTurns(all)
       deserved = regular
     } else {
-      for (let best = this.bestAt(); best >= 0 && deserved < regular; best = this.bestAt()) {
+      this.score(peer)
+      for (; deserved < regular; deserved++) {
+        const best = this.nextBest()
+        if (best < 0) break
         this.take(best)
-        deserved++
       }
       if (round % this.rules.optimisticRounds !== 0) this.keepOptimistic(all)
     }
@@ -109,8 +119,17 @@ export class Choker extends Slots {
 
   /** Whether a half is among the first `count` that the last round has chosen. */
   isChosen(half: number, count: number): boolean {
-    const at = this.chosen.indexOf(half)
-    return at >= 0 && at < count
+    for (let i = 0; i < count; i++) if (this.chosen[i] === half) return true
+    return false
+  }
+
+  /** Whether the far peer of a half, `receiver`, lacks a piece of the near one. */
+  isInterested(half: number, sender: number, receiver: number): boolean {
+    const { pieces, shared } = this
+    const held = pieces.held[sender]!
+    if (held > pieces.held[receiver]!) return true
+    if (shared[half]! < held) shared[half] = pieces.shared(sender, receiver, shared[half]!)
+    return shared[half]! < held
   }
 
   /** Whether the pairwise credit allows one more piece or block over a half. */
@@ -122,10 +141,8 @@ export class Choker extends Slots {
 
   /** Whether the far peer of a half has sent the near one, a leecher, nothing for too long. */
   private isSnubbed(half: number): boolean {
-    const { snubAfter } = this.rules
-    if (snubAfter === Infinity) return false
     const { piece, lastAt } = this.transfers
-    return piece[half ^ 1]! < 0 && this.sim.now - lastAt[half ^ 1]! >= snubAfter
+    return piece[half ^ 1]! < 0 && this.sim.now - lastAt[half ^ 1]! >= this.rules.snubAfter
   }
 
   private takesTurns(peer: number): boolean {
@@ -133,45 +150,85 @@ export class Choker extends Slots {
   }
 
   /**
-   * Collects the candidates for a slot, from a random start for fairness. Scores are bits received (seeds: sent).
+   * Collects the candidates for a slot, from a random start for fairness.
    * @param served whether unchoked neighbours count too
    */
   private gather(peer: number, served: boolean): void {
     const { pieces, slot } = this
-    const { neighbours, wanted, lists, degree } = this.connections
+    const { neighbours, lists, degree } = this.connections
     const list = lists[peer]!
     const near = neighbours[peer]!
     const count = degree[peer]!
-    this.found = 0
+    this.found = this.listed = 0
     const slots = this.peers.regularSlots[peer]! + this.peers.optimisticSlots[peer]!
     if (count === 0 || slots === 0 || pieces.held[peer] === 0) return
     if (count > this.candidates.length) this.makeRoom(2 * count)
-    const { candidates, scores } = this
-    const counted = this.peers.role[peer] === Role.leecher ? 1 : 0
+    const { candidates } = this
+    const hasNoCap = this.rules.creditBits === Infinity
+    const { have, taken, words } = pieces
+    // The latest pieces are rare, so their words of the bitfields usually show one to send, without a search.
+    const one = pieces.latestWord(peer, 0)
+    const other = pieces.latestWord(peer, 1)
+    const heldInOne = have[peer * words + one]!
+    const heldInOther = have[peer * words + other]!
+    let found = 0
     let at = this.draw(count)
     for (let i = 0; i < count; i++) {
       const half = list[at]!
       const neighbour = near[at]!
       if (++at === count) at = 0
-      if (wanted[half]! <= 0) continue
-      if (slot[half] !== Slot.none ? !served : !pieces.couldServe(peer, neighbour)) continue
-      if (slot[half] === Slot.none && !this.affords(half)) continue
-      scores[this.found] = counted === 1 && this.isSnubbed(half) ? SNUBBED : this.score(half, counted)
-      candidates[this.found++] = half
+      const row = neighbour * words
+      const hasNews = ((heldInOne & ~taken[row + one]!) | (heldInOther & ~taken[row + other]!)) !== 0
+      const isCandidate =
+        hasNews && hasNoCap ? served || slot[half] === Slot.none : this.isCandidate(half, peer, neighbour, served)
+      if (isCandidate) candidates[found++] = half
     }
+    this.found = found
   }
 
-  /** Place of the candidate with the highest score, -1 when all snub; those who are served already win ties. */
-  private bestAt(): number {
-    const { candidates, scores, slot } = this
-    if (this.found === 0) return -1
-    let best = 0
-    for (let i = 1; i < this.found; i++) {
-      if (scores[i]! < scores[best]!) continue
-      if (scores[i]! > scores[best]! || (slot[candidates[best]!] === Slot.none && slot[candidates[i]!] !== Slot.none))
-        best = i
+  private isCandidate(half: number, sender: number, receiver: number, served: boolean): boolean {
+    if (!this.isInterested(half, sender, receiver)) return false
+    return this.slot[half] === Slot.none ? this.pieces.couldServe(sender, receiver) && this.affords(half) : served
+  }
+
+  /** Scores the candidates by the bits received from them (seeds: sent) since the choke round before the last. */
+  private score(peer: number): void {
+    const { candidates, scores, shortlist, found, markBefore } = this
+    const { recentlyUsed } = this.transfers
+    const back = this.peers.role[peer] === Role.leecher ? 1 : 0
+    const snubs = back === 1 && this.rules.snubAfter < Infinity
+    let listed = 0
+    for (let i = 0; i < found; i++) {
+      const half = candidates[i]!
+      if (snubs && this.isSnubbed(half)) scores[i] = SNUBBED
+      else if (recentlyUsed[half] === 0) scores[i] = 0
+      else {
+        scores[i] = this.counted(half, back) - markBefore[half]!
+        if (scores[i]! > 0) shortlist[listed++] = i
+      }
     }
-    return scores[best] === SNUBBED ? -1 : best
+    this.listed = listed
+  }
+
+  /** Takes the best candidate off the shortlist. @returns its place; -1 if none is left, or all snub */
+  private nextBest(): number {
+    const { shortlist } = this
+    // Few have a positive score. The others are looked at only when those are used up.
+    if (this.listed === 0) for (; this.listed < this.found; this.listed++) shortlist[this.listed] = this.listed
+    if (this.listed === 0) return -1
+    let best = 0
+    for (let i = 1; i < this.listed; i++) if (this.beats(shortlist[i]!, shortlist[best]!)) best = i
+    const place = shortlist[best]!
+    shortlist[best] = shortlist[--this.listed]!
+    return this.scores[place] === SNUBBED ? -1 : place
+  }
+
+  /** Compares the candidates at two places: the higher score wins, then one that is served already, then the first. */
+  private beats(one: number, other: number): boolean {
+    const { candidates, scores, slot } = this
+    if (scores[one] !== scores[other]) return scores[one]! > scores[other]!
+    const isServed = slot[candidates[one]!] !== Slot.none
+    return isServed === (slot[candidates[other]!] !== Slot.none) ? one < other : isServed
   }
 
   private longestWaiting(): number {
@@ -199,26 +256,20 @@ export class Choker extends Slots {
   }
 
   private take(at: number): void {
-    const { candidates, scores } = this
+    const { candidates, scores, shortlist } = this
     this.chosen[this.chosenCount++] = candidates[at]!
     const last = --this.found
     candidates[at] = candidates[last]!
     scores[at] = scores[last]!
+    for (let i = 0; i < this.listed; i++) if (shortlist[i] === last) shortlist[i] = at
   }
 
   private makeRoom(length: number): void {
     this.candidates = new Int32Array(length)
     this.scores = new Float64Array(length)
+    this.shortlist = new Int32Array(length)
     this.chosen = new Int32Array(length)
     this.chosenSlots = new Uint8Array(length)
-  }
-
-  /**
-   * Bits counted since the choke round before the last; `recentlyUsed` skips the many idle neighbours.
-   * @param counted 1 for bits received from the neighbour, 0 for bits sent to it
-   */
-  private score(half: number, counted: number): number {
-    return this.transfers.recentlyUsed[half] === 0 ? 0 : this.counted(half, counted) - this.markBefore[half]!
   }
 
   /** Records the bit counts at this round, so that scores cover only the last two intervals. */

@@ -10,8 +10,6 @@ export class Connections {
   capacity = 1024
   /** The peer a half leads to. */
   end = new Int32Array(1024)
-  /** Pieces that the near peer has and the far one lacks: > 0 means that the far one is interested. */
-  wanted = new Int32Array(1024)
   /** Halves that lead away from a peer; the first `degree[peer]` entries are in use. */
   readonly lists: Int32Array[] = []
   /** The peers they lead to, in the same order, so that iterating over neighbours reads contiguous memory. */
@@ -81,7 +79,6 @@ export class Connections {
     if (half === this.capacity) {
       this.capacity *= 2
       this.end = enlarge(this.end, this.capacity)
-      this.wanted = enlarge(this.wanted, this.capacity)
       this.position = enlarge(this.position, this.capacity)
       for (const resize of this.followers) resize(this.capacity)
     }

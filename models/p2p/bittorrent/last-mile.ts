@@ -1,8 +1,19 @@
 import type { Simulation } from '../../../engine/index.ts'
 import type { Connections } from './connections.ts'
-import { enlarge } from '../../shared/overlay/growing.ts'
+import { clear, enlarge } from '../../shared/overlay/growing.ts'
 import type { Peers } from './peers.ts'
 import { type TransferCallbacks, Transfers } from './transfers.ts'
+
+/** The numbers of a half lie side by side, so that one cache miss fetches them. These functions give their places. */
+const fields = 6
+/** The bits left at the time `settledAt`, and the rate since then, bit/s. */
+const remainingOf = (half: number): number => fields * half
+const rateOf = (half: number): number => fields * half + 1
+const settledAt = (half: number): number => fields * half + 2
+/** When the piece will be complete; when its pending event fires, maybe earlier; and that event, -1 for none. */
+const dueAt = (half: number): number => fields * half + 3
+const eventAt = (half: number): number => fields * half + 4
+const eventOf = (half: number): number => fields * half + 5
 
 /**
  * Rates computed locally from the two ends of a transfer. An uplink is split equally among its transfers. A downlink is
@@ -15,14 +26,7 @@ import { type TransferCallbacks, Transfers } from './transfers.ts'
  */
 export class LastMileTransfers extends Transfers {
   private readonly equal: boolean
-  /** By half: the bits left at the time `settledAt`, and the rate since then, bit/s. */
-  private remaining = new Float64Array(0)
-  private rate = new Float64Array(0)
-  private settledAt = new Float64Array(0)
-  /** When the piece will be complete; when its pending event fires, maybe earlier; and that event, -1 for none. */
-  private dueAt = new Float64Array(0)
-  private eventAt = new Float64Array(0)
-  private event = new Float64Array(0)
+  private state = new Float64Array(0)
   private readonly actions: (() => void)[] = []
   private changedSender = new Uint8Array(0)
   private changedReceiver = new Uint8Array(0)
@@ -38,13 +42,7 @@ export class LastMileTransfers extends Transfers {
       this.changedSender = enlarge(this.changedSender, capacity)
       this.changedReceiver = enlarge(this.changedReceiver, capacity)
     })
-    connections.follow((capacity) => {
-      const before = this.event.length
-      for (const name of ['remaining', 'rate', 'settledAt', 'dueAt', 'eventAt'] as const) {
-        this[name] = enlarge(this[name], capacity)
-      }
-      this.event = enlarge(this.event, capacity).fill(-1, before)
-    })
+    connections.follow((capacity) => (this.state = enlarge(this.state, fields * capacity)))
   }
 
   override flush(): void {
@@ -54,12 +52,12 @@ export class LastMileTransfers extends Transfers {
       this.changedSender[sender] = 0
       for (let half = this.firstOut[sender]!; half >= 0; half = this.nextOut[half]!) this.changeReceiver(end[half]!)
     }
-    senders.length = 0
+    clear(senders)
     for (const receiver of receivers) {
       this.changedReceiver[receiver] = 0
       this.share(receiver)
     }
-    receivers.length = 0
+    clear(receivers)
   }
 
   private change(sender: number, receiver: number): void {
@@ -116,66 +114,69 @@ export class LastMileTransfers extends Transfers {
   }
 
   protected override begin(half: number, bits: number): void {
-    this.remaining[half] = bits
-    this.rate[half] = 0
-    this.settledAt[half] = this.sim.now
+    this.state[remainingOf(half)] = bits
+    this.state[rateOf(half)] = 0
+    this.state[eventOf(half)] = -1
+    this.state[settledAt(half)] = this.sim.now
     this.change(this.connections.end[half ^ 1]!, this.connections.end[half]!)
   }
 
   protected override renew(half: number, bits: number): void {
-    this.remaining[half] = bits
-    this.settledAt[half] = this.sim.now
-    this.plan(half, bits / this.rate[half]!)
+    this.state[remainingOf(half)] = bits
+    this.state[settledAt(half)] = this.sim.now
+    this.plan(half, bits / this.state[rateOf(half)]!)
   }
 
   protected override end(half: number): number {
     this.settle(half)
-    if (this.event[half]! >= 0) this.sim.cancel(this.event[half]!)
-    this.event[half] = -1
+    if (this.state[eventOf(half)]! >= 0) this.sim.cancel(this.state[eventOf(half)]!)
     this.change(this.connections.end[half ^ 1]!, this.connections.end[half]!)
-    return this.remaining[half]!
+    return this.state[remainingOf(half)]!
   }
 
   protected override unsettled(half: number): number {
-    return this.rate[half]! * (this.sim.now - this.settledAt[half]!)
+    return this.state[rateOf(half)]! * (this.sim.now - this.state[settledAt(half)]!)
   }
 
   protected override settle(half: number): void {
     const { now } = this.sim
-    const bits = Math.min(this.rate[half]! * (now - this.settledAt[half]!), this.remaining[half]!)
-    this.settledAt[half] = now
+    const bits = Math.min(
+      this.state[rateOf(half)]! * (now - this.state[settledAt(half)]!),
+      this.state[remainingOf(half)]!,
+    )
+    this.state[settledAt(half)] = now
     if (bits === 0) return
-    this.remaining[half]! -= bits
+    this.state[remainingOf(half)]! -= bits
     this.count(half, bits)
   }
 
   private setRate(half: number, rate: number): void {
-    if (this.rate[half] === rate) return
+    if (this.state[rateOf(half)] === rate) return
     this.settle(half)
-    this.rate[half] = rate
-    this.plan(half, this.remaining[half]! / rate)
+    this.state[rateOf(half)] = rate
+    this.plan(half, this.state[remainingOf(half)]! / rate)
   }
 
   /** The piece will be complete `delay` seconds from now. */
   private plan(half: number, delay: number): void {
     const due = this.sim.now + delay
-    this.dueAt[half] = due
-    const pending = this.event[half]! >= 0
-    if (pending && this.eventAt[half]! <= due) return
-    if (pending) this.sim.cancel(this.event[half]!)
+    this.state[dueAt(half)] = due
+    const pending = this.state[eventOf(half)]! >= 0
+    if (pending && this.state[eventAt(half)]! <= due) return
+    if (pending) this.sim.cancel(this.state[eventOf(half)]!)
     const action = (this.actions[half] ??= () => this.happen(half))
-    this.eventAt[half] = due
-    this.event[half] = this.sim.schedule(delay, action)
+    this.state[eventAt(half)] = due
+    this.state[eventOf(half)] = this.sim.schedule(delay, action)
   }
 
   private happen(half: number): void {
-    this.event[half] = -1
-    const early = this.dueAt[half]! - this.sim.now
+    this.state[eventOf(half)] = -1
+    const early = this.state[dueAt(half)]! - this.sim.now
     if (early > 0) return this.plan(half, early)
     // What rounding has left over counts as sent, so that a piece always adds up to its size.
-    const bits = this.remaining[half]!
-    this.remaining[half] = 0
-    this.settledAt[half] = this.sim.now
+    const bits = this.state[remainingOf(half)]!
+    this.state[remainingOf(half)] = 0
+    this.state[settledAt(half)] = this.sim.now
     this.count(half, bits)
     this.complete(half)
   }

@@ -1,7 +1,7 @@
 import type { RandomStream } from '../../../engine/index.ts'
+import { enlarge } from '../../shared/overlay/growing.ts'
 import type { Choker } from './choker.ts'
 import { Role } from './peers.ts'
-import { HELD } from './pieces.ts'
 import type { Rules } from './parameters.ts'
 import { Slot } from './slots.ts'
 import type { Tables } from './tables.ts'
@@ -18,6 +18,10 @@ export function makeNeighbourhood(
   couldServe: (peer: number) => void,
 ) {
   const { peers, connections, pieces, transfers, choker } = tables
+  /** By peer: the number of the last tracker request that one of its neighbours has made. */
+  let knownAt = new Float64Array(0)
+  let requests = 0
+  peers.follow((capacity) => (knownAt = enlarge(knownAt, capacity)))
 
   /** Asks the tracker when neighbours are few, or when none of them has anything to offer to a leecher. */
   function lookAround(peer: number): void {
@@ -33,9 +37,11 @@ export function makeNeighbourhood(
     const { maxNeighbours, trackerList } = rules
     const { degree } = connections
     if (degree[peer]! >= maxNeighbours) return
-    const known = new Set(connections.neighbours[peer]!.subarray(0, degree[peer]))
+    const near = connections.neighbours[peer]!
+    const request = ++requests
+    for (let i = degree[peer]! - 1; i >= 0; i--) knownAt[near[i]!] = request
     for (const other of tracker.list(peer, trackerList)) {
-      if (degree[other]! >= maxNeighbours || known.has(other)) continue
+      if (degree[other]! >= maxNeighbours || knownAt[other] === request) continue
       if (pieces.isComplete(peer) && pieces.isComplete(other)) continue
       connect(peer, other)
       if (degree[peer]! >= maxNeighbours) return
@@ -46,7 +52,7 @@ export function makeNeighbourhood(
     const half = connections.connect(a, b)
     for (const direction of [half, half ^ 1]) {
       const near = connections.end[direction ^ 1]!
-      connections.wanted[direction] = pieces.countNews(near, connections.end[direction]!, 1)
+      pieces.countNews(near, connections.end[direction]!, 1)
       transfers.reset(direction)
       choker.reset(direction)
       // A server always has a free slot, so the new client looks for its servers instead: see `Swarm.join`.
@@ -65,27 +71,18 @@ export function makeNeighbourhood(
 
   /** Tells the neighbours of a peer that it has one piece more. */
   function announce(peer: number, piece: number): void {
-    const { wanted, lists, neighbours, degree } = connections
     const { availability, count } = pieces
-    const list = lists[peer]!
-    const near = neighbours[peer]!
-    for (let i = degree[peer]! - 1; i >= 0; i--) {
-      const half = list[i]!
-      const at = near[i]! * count + piece
-      const copies = availability[at]!
-      if (copies === HELD) wanted[half ^ 1]!--
-      else {
-        wanted[half]!++
-        availability[at] = copies + 1
-      }
-    }
+    const near = connections.neighbours[peer]!
+    // Also those that hold the piece: to skip them would cost a branch that the processor cannot predict.
+    for (let i = connections.degree[peer]! - 1; i >= 0; i--) availability[near[i]! * count + piece]!++
   }
 
   function isStarved(peer: number): boolean {
     if (transfers.downloads[peer]! > 0 || peers.role[peer] !== Role.leecher) return false
-    const { wanted, lists, degree } = connections
-    const list = lists[peer]!
-    for (let i = degree[peer]! - 1; i >= 0; i--) if (wanted[list[i]! ^ 1]! > 0) return false
+    const list = connections.lists[peer]!
+    const near = connections.neighbours[peer]!
+    for (let i = connections.degree[peer]! - 1; i >= 0; i--)
+      if (choker.isInterested(list[i]! ^ 1, near[i]!, peer)) return false
     return true
   }
 

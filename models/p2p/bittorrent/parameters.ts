@@ -154,8 +154,9 @@ export function rulesOf(p: BitTorrent) {
   const fileBits = 8 * p.fileSize
   const pieceBits = fileBits / p.pieces
   return {
-    ...p,
     fileBits,
+    // Not first: V8 would give the rules of each run a hidden class of their own, and reading them would get slow.
+    ...p,
     pieceBits,
     endGame: p.transferUnit === 'block' && p.endGame,
     /** Maximum that a leecher sends a neighbour beyond what it has received from it, bit; Infinity: no limit. */

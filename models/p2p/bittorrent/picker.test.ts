@@ -13,7 +13,7 @@ import { rulesOf } from './parameters.ts'
 /** Peer 0 is a smart seed; 1 and 2 lack both pieces of the file. */
 function smartSeed(parameters: Record<string, PlainValue>, seed = '1') {
   const peers = new Peers()
-  const pieces = new Pieces(peers, 2, false)
+  const pieces = new Pieces(peers, 2, false, 2)
   for (let i = 0; i < 3; i++) pieces.reset(peers.add(), i === 0)
   const rules = rulesOf(resolveParameters(model, { smartSeed: true, pieces: 2, ...parameters }).resolved)
   return { peers, pieces, picker: new Picker(pieces, rules, new RandomStream(seed, 'choice')) }

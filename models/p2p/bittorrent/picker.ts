@@ -1,5 +1,5 @@
 import type { RandomStream } from '../../../engine/index.ts'
-import type { Pieces } from './pieces.ts'
+import { lowestBit, type Pieces } from './pieces.ts'
 import type { Rules } from './parameters.ts'
 
 /** Chooses the piece that is requested next. */
@@ -7,6 +7,8 @@ export class Picker {
   private readonly pieces: Pieces
   private readonly rules: Rules
   private readonly stream: RandomStream
+  /** The pieces to choose from, as a bitfield. */
+  private readonly wanted: Int32Array
   private readonly ties: Int32Array
   /** Requests by `origin * pieces + piece`, so that a smart initial seed sends its least-sent piece; else empty. */
   private readonly timesSent: Int32Array
@@ -15,21 +17,25 @@ export class Picker {
     this.pieces = pieces
     this.rules = rules
     this.stream = stream
+    this.wanted = new Int32Array(pieces.words)
     this.ties = new Int32Array(pieces.count)
     this.timesSent = new Int32Array(rules.smartSeed ? rules.initialSeeds * pieces.count : 0)
   }
 
   /** The piece `receiver` asks `sender` for, -1 when there is none. With strict priority a begun piece comes first. */
   pick(sender: number, receiver: number): number {
-    if (this.rules.strictPriority) {
+    if (this.rules.strictPriority && this.pieces.missing.size > 0) {
       const resumed = this.resume(sender, receiver)
       if (resumed >= 0) return resumed
     }
     const { pieceSelection: policy, randomFirst } = this.rules
-    const smart = this.isSmart(sender)
-    if (policy === 'in-order' && !smart) return this.first(sender, receiver)
-    const rarest = policy === 'rarest' && this.pieces.held[receiver]! >= randomFirst
-    return rarest || smart ? this.least(sender, receiver, rarest, smart) : this.any(sender, receiver)
+    const { wanted } = this
+    const { words, have, taken, held, availability } = this.pieces
+    for (let i = 0; i < words; i++) wanted[i] = have[sender * words + i]! & ~taken[receiver * words + i]!
+    if (this.isSmart(sender)) this.keepLeastSent(sender)
+    if (policy === 'in-order') return this.first()
+    const rarest = policy === 'rarest' && held[receiver]! >= randomFirst
+    return this.choose(rarest ? this.listLeast(availability, receiver) : this.listAll())
   }
 
   /** Counts a request to `sender` for a piece or one of its blocks (1), or its cancellation (-1). */
@@ -52,8 +58,8 @@ export class Picker {
       if (rest === 0) continue
       rest &= have[sender * words + i]!
       for (; rest !== 0; rest &= rest - 1) {
-        const piece = i * 32 + 31 - Math.clz32(rest & -rest)
-        const left = missing[receiver * count + piece]!
+        const piece = i * 32 + lowestBit(rest)
+        const left = missing.get(receiver * count + piece)!
         if (left < least) {
           least = left
           best = piece
@@ -63,52 +69,50 @@ export class Picker {
     return best
   }
 
-  private first(sender: number, receiver: number): number {
-    const { words } = this.pieces
-    for (let i = 0; i < words; i++) {
-      const rest = this.wanted(sender, receiver, i)
-      if (rest !== 0) return i * 32 + 31 - Math.clz32(rest & -rest)
-    }
+  /** Narrows the wanted pieces to those that a smart seed has sent least often. */
+  private keepLeastSent(sender: number): void {
+    const { wanted, ties } = this
+    const found = this.listLeast(this.timesSent, sender)
+    wanted.fill(0)
+    for (let i = 0; i < found; i++) wanted[ties[i]! >>> 5]! |= 1 << (ties[i]! & 31)
+  }
+
+  private first(): number {
+    const { wanted } = this
+    for (let i = 0; i < wanted.length; i++) if (wanted[i] !== 0) return i * 32 + lowestBit(wanted[i]!)
     return -1
   }
 
-  private any(sender: number, receiver: number): number {
-    const { words } = this.pieces
+  /** Puts the wanted pieces into `ties`. @returns their number */
+  private listAll(): number {
+    const { wanted, ties } = this
     let found = 0
-    for (let i = 0; i < words; i++) {
-      for (let rest = this.wanted(sender, receiver, i); rest !== 0; rest &= rest - 1) {
-        this.ties[found++] = i * 32 + 31 - Math.clz32(rest & -rest)
-      }
+    for (let i = 0; i < wanted.length; i++) {
+      for (let rest = wanted[i]!; rest !== 0; rest &= rest - 1) ties[found++] = i * 32 + lowestBit(rest)
     }
-    return this.choose(found)
+    return found
   }
 
-  /** The piece sent least often by a smart seed, then the one fewest neighbours hold; ties at random. */
-  private least(sender: number, receiver: number, rarest: boolean, smart: boolean): number {
-    const { words, availability, count } = this.pieces
-    const { ties, timesSent } = this
+  /** Like `listAll`, for those with the lowest count in the row of a peer. */
+  private listLeast(counts: Uint8Array | Uint16Array | Int32Array, peer: number): number {
+    const { wanted, ties } = this
+    const row = peer * this.pieces.count
     let found = 0
-    let least = Infinity
-    for (let i = 0; i < words; i++) {
-      for (let rest = this.wanted(sender, receiver, i); rest !== 0; rest &= rest - 1) {
-        const piece = i * 32 + 31 - Math.clz32(rest & -rest)
-        const copies = rarest ? availability[receiver * count + piece]! : 0
-        // Copies fit in 16 bits, so they only break ties between pieces sent equally often.
-        const weight = smart ? timesSent[sender * count + piece]! * 65_536 + copies : copies
-        if (weight > least) continue
-        if (weight < least) {
-          least = weight
+    // Not Infinity, which would make the comparisons floating-point.
+    let least = 0x7fffffff
+    for (let i = 0, start = row; i < wanted.length; i++, start += 32) {
+      for (let rest = wanted[i]!; rest !== 0; rest &= rest - 1) {
+        const at = start + lowestBit(rest)
+        const count = counts[at]!
+        if (count > least) continue
+        if (count < least) {
+          least = count
           found = 0
         }
-        ties[found++] = piece
+        ties[found++] = at - row
       }
     }
-    return this.rules.pieceSelection === 'in-order' && found > 0 ? ties[0]! : this.choose(found)
-  }
-
-  private wanted(sender: number, receiver: number, word: number): number {
-    const { words, have, taken } = this.pieces
-    return have[sender * words + word]! & ~taken[receiver * words + word]!
+    return found
   }
 
   private choose(found: number): number {

@@ -1,8 +1,8 @@
 import { enlarge } from '../../shared/overlay/growing.ts'
 import type { Peers } from './peers.ts'
 
-/** Marks a held piece in `availability`: more than the maximum number of neighbours. */
-export const HELD = 65_535
+/** The position of the lowest bit that is set in a word, 0 to 31. */
+export const lowestBit = (word: number): number => 31 - Math.clz32(word ^ (word - 1))
 
 /** Pieces by peer: three bitfields (rows of 32-bit words), and the amount missing of each interrupted piece. */
 export class Pieces {
@@ -11,21 +11,28 @@ export class Pieces {
   /** Words in a row. */
   readonly words: number
   /** Pieces held. */
-  have = new Uint32Array(0)
+  have = new Int32Array(0)
   /** Pieces held or fully requested. */
-  taken = new Uint32Array(0)
+  taken = new Int32Array(0)
   /** Started pieces that are not fully requested: interrupted, or with only some blocks requested. */
-  begun = new Uint32Array(0)
+  begun = new Int32Array(0)
   /** Bits, or blocks, missing of a begun piece, `peer * count + piece`. */
-  missing = new Float64Array(0)
+  readonly missing = new Map<number, number>()
   /** Number of pieces held, and of pieces all of which is in flight or requested, by peer. */
   held = new Int32Array(0)
   private inFlight = new Int32Array(0)
-  /** Neighbours that hold the piece, `peer * count + piece`; `HELD` where the peer holds it itself. */
-  availability = new Uint16Array(0)
+  /** The pieces that a peer gained last, as a ring: its nth is at `peer * words + n % words`, from n = 0. */
+  private latest = new Uint16Array(0)
+  /** Neighbours that hold the piece, `peer * count + piece`; meaningless where the peer holds it itself. */
+  availability: Uint8Array | Uint16Array
 
-  /** @param endGame whether requests are duplicated once everything has been requested */
-  constructor(peers: Peers, count: number, endGame: boolean) {
+  /**
+   * @param endGame whether requests are duplicated once everything has been requested
+   * @param maxUploaders the most neighbours of a leecher
+   */
+  constructor(peers: Peers, count: number, endGame: boolean, maxUploaders: number) {
+    // Every piece that arrives is counted in the rows of all neighbours, so smaller rows save many cache misses.
+    this.availability = maxUploaders < 256 ? new Uint8Array(0) : new Uint16Array(0)
     this.count = count
     this.endGame = endGame
     this.words = Math.ceil(count / 32)
@@ -33,7 +40,7 @@ export class Pieces {
       this.have = enlarge(this.have, capacity * this.words)
       this.taken = enlarge(this.taken, capacity * this.words)
       this.begun = enlarge(this.begun, capacity * this.words)
-      this.missing = enlarge(this.missing, capacity * count)
+      this.latest = enlarge(this.latest, capacity * this.words)
       this.held = enlarge(this.held, capacity)
       this.inFlight = enlarge(this.inFlight, capacity)
       this.availability = enlarge(this.availability, capacity * count)
@@ -45,7 +52,6 @@ export class Pieces {
     this.reset(peer, true)
     this.have[peer * this.words + (piece >>> 5)]! &= ~(1 << (piece & 31))
     this.taken[peer * this.words + (piece >>> 5)]! &= ~(1 << (piece & 31))
-    this.availability[peer * this.count + piece] = 0
     this.held[peer]!--
   }
 
@@ -53,29 +59,55 @@ export class Pieces {
   reset(peer: number, full: boolean): void {
     const { words, count } = this
     const row = peer * words
-    this.have.fill(full ? 0xffffffff : 0, row, row + words)
+    this.have.fill(full ? ~0 : 0, row, row + words)
     if (full && count % 32 !== 0) this.have[row + words - 1] = (1 << (count % 32)) - 1
     this.taken.set(this.have.subarray(row, row + words), row)
     this.begun.fill(0, row, row + words)
-    this.availability.fill(full ? HELD : 0, peer * count, (peer + 1) * count)
+    this.availability.fill(0, peer * count, (peer + 1) * count)
     this.held[peer] = full ? count : 0
     this.inFlight[peer] = 0
   }
 
   /** For observers. 0: the peer holds the piece; 1: it has requested or received some of it; 2: neither. */
   state(peer: number, piece: number): number {
-    const isIn = (bits: Uint32Array): boolean => (bits[peer * this.words + (piece >>> 5)]! & (1 << (piece & 31))) !== 0
+    const isIn = (bits: Int32Array): boolean => (bits[peer * this.words + (piece >>> 5)]! & (1 << (piece & 31))) !== 0
     return isIn(this.have) ? 0 : isIn(this.taken) || isIn(this.begun) ? 1 : 2
+  }
+
+  /** The word of a row that has the piece which a peer gained last, or `back` pieces earlier; any word if unknown. */
+  latestWord(peer: number, back: number): number {
+    return this.latest[peer * this.words + (Math.max(0, this.held[peer]! - 1 - back) % this.words)]! >>> 5
   }
 
   isComplete(peer: number): boolean {
     return this.held[peer] === this.count
   }
 
+  /**
+   * How many pieces of `sender`, in the order of their arrival, `receiver` is known to hold: all, unless it lacks one.
+   * @param known the last result for these two peers, or 0. Only the pieces after it need a look.
+   */
+  shared(sender: number, receiver: number, known: number): number {
+    const { words, have, latest } = this
+    const held = this.held[sender]!
+    // Also for the pieces that a peer joined with, which are not in the ring.
+    if (held - known >= words) return this.hasOtherThan(sender, receiver, have) ? known : held
+    for (let n = known; n < held; n++) {
+      const piece = latest[sender * words + (n % words)]!
+      if ((have[receiver * words + (piece >>> 5)]! & (1 << (piece & 31))) === 0) return n
+    }
+    return held
+  }
+
   /** Whether `receiver` lacks a piece of `sender` that is not in flight; in the end-game, any piece of `sender`. */
   couldServe(sender: number, receiver: number): boolean {
+    if (this.held[sender]! > this.held[receiver]! + this.inFlight[receiver]!) return true
+    return this.hasOtherThan(sender, receiver, this.endGame && this.inEndGame(receiver) ? this.have : this.taken)
+  }
+
+  /** Whether `sender` has a piece outside the row of `receiver` in a bitfield. */
+  private hasOtherThan(sender: number, receiver: number, unwanted: Int32Array): boolean {
     const { words, have } = this
-    const unwanted = this.endGame && this.inEndGame(receiver) ? have : this.taken
     for (let i = 0, from = sender * words, to = receiver * words; i < words; i++, from++, to++) {
       if ((have[from]! & ~unwanted[to]!) !== 0) return true
     }
@@ -93,7 +125,7 @@ export class Pieces {
    * @returns bits still to be sent
    */
   fetch(peer: number, piece: number, whole: number): number {
-    const bits = this.isBegun(peer, piece) ? this.missing[peer * this.count + piece]! : whole
+    const bits = this.isBegun(peer, piece) ? this.missing.get(peer * this.count + piece)! : whole
     this.askedWhole(peer, piece)
     return bits
   }
@@ -101,7 +133,7 @@ export class Pieces {
   /** The piece is no longer in flight; what has arrived of it is kept. */
   interrupt(peer: number, piece: number, missing: number): void {
     this.askedInPart(peer, piece)
-    this.missing[peer * this.count + piece] = missing
+    this.missing.set(peer * this.count + piece, missing)
   }
 
   /** A part of the piece is requested, and a part is not. */
@@ -139,21 +171,18 @@ export class Pieces {
   gain(peer: number, piece: number): void {
     this.inFlight[peer]!--
     this.have[peer * this.words + (piece >>> 5)]! |= 1 << (piece & 31)
-    this.availability[peer * this.count + piece] = HELD
-    this.held[peer]!++
+    this.missing.delete(peer * this.count + piece)
+    this.latest[peer * this.words + (this.held[peer]!++ % this.words)] = piece
   }
 
-  /** Counts the pieces `sender` has and `receiver` lacks, and adds `change` (+1 or -1) to their availability. */
-  countNews(sender: number, receiver: number, change: number): number {
+  /** Adds `change` to the availability of the pieces that `sender` has and `receiver` lacks. */
+  countNews(sender: number, receiver: number, change: 1 | -1): void {
     const { words, have, availability } = this
     const base = receiver * this.count
-    let news = 0
     for (let i = 0; i < words; i++) {
       for (let rest = have[sender * words + i]! & ~have[receiver * words + i]!; rest !== 0; rest &= rest - 1) {
-        availability[base + i * 32 + 31 - Math.clz32(rest & -rest)]! += change
-        news++
+        availability[base + i * 32 + lowestBit(rest)]! += change
       }
     }
-    return news
   }
 }

@@ -1,4 +1,5 @@
 import type { Simulation } from '../../../engine/index.ts'
+import { clear } from '../../shared/overlay/growing.ts'
 import type { Choker } from './choker.ts'
 import type { Orders } from './orders.ts'
 import { Slot } from './slots.ts'
@@ -23,9 +24,9 @@ export function makeServices(sim: Simulation, tables: Tables & { readonly choker
   function fill(): void {
     const { present } = peers
     for (const peer of waiting) if (present[peer] === 1) findServers(peer)
-    waiting.length = 0
+    clear(waiting)
     for (const peer of idle) if (present[peer] === 1) fillSlots(peer)
-    idle.length = 0
+    clear(idle)
   }
 
   /** Gives a neighbour a slot and sends what it asks for. */
@@ -91,13 +92,15 @@ export function makeServices(sim: Simulation, tables: Tables & { readonly choker
 
   /** Takes free slots at neighbours that have something for a peer. */
   function findServers(peer: number): void {
-    const { end, wanted, lists, degree } = connections
+    const { neighbours, lists, degree } = connections
     const list = lists[peer]!
+    const near = neighbours[peer]!
     for (let i = degree[peer]! - 1; i >= 0; i--) {
       const half = list[i]! ^ 1
-      const server = end[half ^ 1]!
+      const server = near[i]!
       const slot = choker.freeSlot(server)
-      if (slot === Slot.none || wanted[half]! <= 0 || choker.slot[half] !== Slot.none) continue
+      if (slot === Slot.none || choker.slot[half] !== Slot.none) continue
+      if (!choker.isInterested(half, server, peer)) continue
       if (pieces.couldServe(server, peer) && choker.affords(half)) begin(half, slot)
     }
   }

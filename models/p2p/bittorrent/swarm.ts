@@ -1,4 +1,5 @@
 import type { RandomStream, Simulation } from '../../../engine/index.ts'
+import { clear } from '../../shared/overlay/growing.ts'
 import { blockOrders } from './block-orders.ts'
 import { Choker } from './choker.ts'
 import { Connections } from './connections.ts'
@@ -48,7 +49,7 @@ export class Swarm {
     this.sim = sim
     this.rules = rules
     this.observer = observer
-    this.pieces = new Pieces(this.peers, rules.pieces, rules.endGame)
+    this.pieces = new Pieces(this.peers, rules.pieces, rules.endGame, rules.maxUploaders)
     const callbacks: TransferCallbacks = { arrived: (half) => this.arrived(half), moved: observer.moved }
     this.transfers =
       rules.bandwidth === 'max-min'
@@ -187,7 +188,7 @@ export class Swarm {
         this.endService(other)
       else orders.begin(other)
     }
-    orders.done.length = 0
+    clear(orders.done)
     if (choker.freeSlot(receiver) !== Slot.none) this.services.mayServe(receiver)
     if (this.rules.endGame && pieces.inEndGame(receiver)) this.services.mayBeServed(receiver)
     if (piece >= 0 && pieces.isComplete(receiver)) {

@@ -13,3 +13,8 @@ export function withRoomFor<C extends Column>(table: C, end: number): C {
   while (grown.length < end) grown = enlarge(grown)
   return grown
 }
+
+/** Empties a short list that is filled again soon. `length = 0` would call V8's runtime and free the list's storage. */
+export function clear(list: number[]): void {
+  while (list.length > 0) list.pop()
+}
