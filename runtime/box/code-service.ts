@@ -141,13 +141,17 @@ export class CodeService implements Service {
         '',
       )
     if (exports === undefined)
-      return host.refuse(`never finishes its start: ${since}`, 'Check what it awaits at its top level', '')
+      return host.refuse(
+        `never finishes its start: ${since}`,
+        host.withCause('Check what it awaits at its top level'),
+        '',
+      )
     const names = Object.keys(servedBy(exports)).join(', ')
     const remedy =
       names === ''
         ? 'Export a function, or start a server with listen()'
         : `Name one of its exports with "run": ${names}`
-    return host.refuse('has nothing that serves requests', remedy, '')
+    return host.refuse('has nothing that serves requests', host.withCause(remedy), '')
   }
 }
 

@@ -40,6 +40,21 @@ it('a 404 after a query without rows points to the database, and not to the requ
   )
 })
 
+it.each([
+  ["SELECT to_regclass('jobs') AS name", 'await read()'],
+  ['SELECT name FROM pg_settings', 'void read()'],
+  ['SELECT name FROM jobs', 'read().catch(() => process.exit(1))'],
+  ['INSERT INTO jobs DEFAULT VALUES RETURNING name', 'export default read'],
+])('a failure after %s without rows names "sql: empty": %s', async (query, use) => {
+  const source = `import pg from 'pg'
+    const read = async () => (await new pg.Pool({ host: 'db' }).query("${query}")).rows[0].name
+    ${use}`
+  const around = { ...parts, app: { calls: 'db' }, db: { part: 'station', work: '1ms' } }
+  const message = await runCode(source, { parts: around, horizon: 0.5 }).then(warningsOf, String)
+  expect(message).toContain(`"${query}" got no rows`)
+  expect(message).toContain('"sql: empty"')
+})
+
 it('an exit at the start points to the settings of the box', async () => {
   expect(await failureOf('if (!process.env.DATABASE_URL) process.exit(1)')).toContain(
     'calls process.exit(1). If it starts in Node, check "env"',

@@ -62,9 +62,14 @@ export class Findings {
   private hasKeys = false
 
   constructor(sim: Simulation, name: string, { bundle, services }: BoxSetting) {
-    const withoutRows = (): string | undefined => services.find((one) => gapsOf(sim, one.name).lacksRows)?.name
+    const adviceOnRows = (): string | undefined => {
+      const part = services.find((one) => gapsOf(sim, one.name).lacksRows)?.name
+      if (part !== undefined)
+        return `The code lacked rows from ${part}, which can be the cause: see the warning on that`
+      return services.map((one) => gapsOf(sim, one.name).advice).find(Boolean)
+    }
     const texts = (): string[] =>
-      [this.ofLateServer(name), this.ofFailures(name, bundle, withoutRows()), this.ofClients(name)].flat()
+      [this.ofLateServer(name), this.ofFailures(name, bundle, adviceOnRows()), this.ofClients(name)].flat()
     onRunEnd(sim, { remarks: () => texts().map((text) => ({ kind: 'code', subject: name, text })) })
     sim.onWarmUpEnd(() => (this.before = { all: this.all, failures: this.failures }))
   }
@@ -100,8 +105,8 @@ export class Findings {
     return [withErrors > 0 ? errors : [], limited > 0 && !hasKeys ? address : []].flat()
   }
 
-  /** @param withoutRows a database from which the code has lacked rows */
-  private ofFailures(name: string, bundle: CodeBundle, withoutRows: string | undefined): string[] {
+  /** @param adviceOnRows given if a database has had no rows for the code */
+  private ofFailures(name: string, bundle: CodeBundle, adviceOnRows: string | undefined): string[] {
     const { all, failures, mistakes, first, before } = this
     const measured = all - before.all
     const haveAllFailed = failures === all || (measured > 0 && failures - before.failures === measured)
@@ -113,9 +118,8 @@ export class Findings {
           ? `All ${all} requests to ${name}`
           : `After the warm-up, all ${measured} requests to ${name}`
     const [what, advice] = described(first, bundle)
-    const mayLackRows = withoutRows !== undefined && (first === 404 || advice.includes('"respond"'))
-    const cause = `The code lacked rows from ${withoutRows}, which can be the cause: see the warning on that`
-    return [`${count} failed, the first with ${what}. ${mayLackRows ? cause : advice}.`]
+    const mayLackRows = adviceOnRows !== undefined && (first === 404 || advice.includes('"respond"'))
+    return [`${count} failed, the first with ${what}. ${mayLackRows ? adviceOnRows : advice}.`]
   }
 }
 

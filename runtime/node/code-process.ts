@@ -38,6 +38,8 @@ export class CodeProcess implements Surroundings {
   readonly held = new Set<{ release(): void }>()
   /** The package of the last native add-on that it tried to load, for the advice if its start then fails. */
   addOn: string | undefined = undefined
+  /** Set once a database without `sql` has given it no rows, for the message if it then crashes. */
+  adviceOnRows: string | undefined = undefined
   /** Calls in flight and timers that keep it alive, intervals only until they first fire: without any, only a new request can wake a promise. */
   waits = 0
   /** When `waits` was last 0 after the code had run, s. */
@@ -196,7 +198,12 @@ export class CodeProcess implements Surroundings {
   failWith(what: string, thrown: unknown, remedy: string): void {
     const stack = (thrown as Error | undefined)?.stack
     if (thrown instanceof Unavailable) this.fail(thrown.what, thrown.remedy, stack)
-    else this.fail(`${what}: ${thrownText(thrown)}`, remedy, stack)
+    else this.fail(`${what}: ${thrownText(thrown)}`, this.withCause(remedy), stack)
+  }
+
+  /** The remedy for a crash, after the advice on what may have caused it. */
+  withCause(remedy: string): string {
+    return this.adviceOnRows === undefined ? remedy : `${this.adviceOnRows}. ${remedy}`
   }
 
   uncaught(error: unknown): void {

@@ -51,9 +51,11 @@ export function processOf(host: CodeProcess, { env, clocks, output, require }: S
   const exit = (code: unknown = 0): never =>
     host.refuse(
       `calls process.exit(${String(code)})`,
-      code !== 0 && host.sim.now === 0
-        ? 'If it starts in Node, check "env" and "files" of the box. "meanwhile run --trace-code -" shows what it logs'
-        : 'A box runs until the end of the run: to stop one, inject a fault of the kind crash',
+      host.withCause(
+        code !== 0 && host.sim.now === 0
+          ? 'If it starts in Node, check "env" and "files" of the box. "meanwhile run --trace-code -" shows what it logs'
+          : 'A box runs until the end of the run: to stop one, inject a fault of the kind crash',
+      ),
     )
   const memory = { rss: 2 * heap, heapTotal: 2 * heap, heapUsed: heap, external: 0, arrayBuffers: 0 }
   return Object.assign(host.events, {

@@ -10,8 +10,14 @@ const mostQueries = 1000
 
 export const gapsOf = (sim: Simulation, part: string): Gaps => sharedBy(sim, `${part}.gaps`, () => new Gaps(sim, part))
 
+const quoted = (sql: string): string => `"${sql.length > 120 ? `${sql.slice(0, 60)} ... ${sql.slice(-55)}` : sql}"`
+const remedyFor = (part: string): string =>
+  `Give ${part} a database with "sql: [schema.sql, seed.sql]" ("sql: empty" if the code creates its tables)`
+
 /** Warns of the statements whose results are wrong at a part without `sql`. */
 class Gaps {
+  /** Advice for code that fails, on the latest statement of any kind that asked for rows and got none. */
+  advice: string | undefined = undefined
   /** For each query of a table, without its values: how often it has got no rows; NaN once `respond` has answered it. */
   private readonly empty = new Map<string, number>()
   private locking: string | undefined = undefined
@@ -31,6 +37,11 @@ class Gaps {
       this.empty.set(query, isDeclared ? NaN : (this.empty.get(query) ?? 0) + 1)
   }
 
+  /** @returns the new `advice` */
+  noteNoRows({ plain }: Statement, part: string): string {
+    return (this.advice = `The query ${quoted(plain)} got no rows, which can be the cause. ${remedyFor(part)}, or declare rows under "respond"`)
+  }
+
   noteRows(statement: Statement, rows: readonly object[]): void {
     const { selected } = statement
     const fits = (row: object): boolean => selected.some((name) => name === '' || name in row)
@@ -43,8 +54,7 @@ class Gaps {
   }
 
   private remarks(part: string): Remark[] {
-    const quoted = (sql: string): string => `"${sql.length > 120 ? `${sql.slice(0, 60)} ... ${sql.slice(-55)}` : sql}"`
-    const remedy = `Give ${part} a database with "sql: [schema.sql, seed.sql]"`
+    const remedy = remedyFor(part)
     const [first, ...others] = [...this.empty].filter(([, count]) => count > 0).toSorted((a, b) => b[1] - a[1])
     const more = others.length === 0 ? '' : `, nor did ${others.length} more`
     const texts = [

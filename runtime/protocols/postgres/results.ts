@@ -63,12 +63,17 @@ export async function declaredResult(
     host.refuse(`has a "respond" that throws ${what}: ${thrownText(error)}`, remedy, (error as Error)?.stack)
   }
   answer ??= usualRows(statement, state.settings)
-  gapsOf(host.sim, service.name).note(statement, answer !== undefined)
-  if (answer === undefined) return resultOf(statement, [], statement.command === 'SELECT' ? 0 : 1)
+  const gaps = gapsOf(host.sim, service.name)
+  gaps.note(statement, answer !== undefined)
+  if (answer === undefined) {
+    const result = resultOf(statement, [], statement.command === 'SELECT' ? 0 : 1)
+    if (result.table !== undefined) host.adviceOnRows = gaps.noteNoRows(statement, service.name)
+    return result
+  }
   if (Number.isInteger(answer) && statement.command !== 'SELECT') return resultOf(statement, [], answer as number)
   const rows = [answer].flat()
   if (rows.every(isRow)) {
-    gapsOf(host.sim, service.name).noteRows(statement, rows)
+    gaps.noteRows(statement, rows)
     return resultOf(statement, rows)
   }
   return host.refuse(
