@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { bundleOf, failureOf, runCode } from '../testing/run-code.ts'
+import { bundleOf, runCode } from '../testing/run-code.ts'
 
 const bundle = await bundleOf(`const { ACTION, BODY } = process.env
   const response = await fetch('http://aws/', { method: 'POST', headers: { 'X-Amz-Target': 'AmazonSQS.' + ACTION }, body: BODY })
@@ -17,9 +17,10 @@ describe('a part that is called as Amazon SQS', () => {
     expect(log[0]).toMatch(/^10 .*"MD5OfMessageBody":"900150983cd24fb0d6963f7d28e17f72"/)
   })
 
-  it('ends the run when the code receives messages', async () => {
-    const message = await failureOf(bundle, { parts, box: { env: env('ReceiveMessage') } })
-    expect(message).toMatch(/receives messages from aws .* not simulated.*"respond"/)
+  it('has no messages to receive, and warns of that', async () => {
+    const { log, remarks } = await runCode(bundle, { parts, box: { env: env('ReceiveMessage') } })
+    expect(log).toEqual(['10 {}'])
+    expect(remarks![0]!.text).toMatch(/receives no messages from aws.* not simulated.*"respond"/)
   })
 
   it('gives the messages that "respond" declares', async () => {

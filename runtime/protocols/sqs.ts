@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
 import { Answers } from '../network/answers.ts'
 import { callHttp, type HttpApi } from '../network/http-call.ts'
+import { warn } from '../node/warnings.ts'
 
 interface Message {
   readonly Id?: string
@@ -15,18 +16,20 @@ function receipt({ Id, MessageBody = '' }: Message): object {
 
 /**
  * Amazon SQS, where neither `respond` nor a box of code answers. A part accepts messages and stores none, so that
- * receiving ends the run: an empty answer would be wrong in silence.
+ * receiving gives none, and a warning.
  * @source https://docs.aws.amazon.com/AWSSimpleQueueService/latest/APIReference/
  */
 export const sqs: HttpApi = ({ hosts, answers }, service, request, done) => {
   const target = request.headers['x-amz-target']
   if (target === undefined || !/^AmazonSQS\.(SendMessage(Batch)?|ReceiveMessage)$/.test(target)) return undefined
   const undeclared = (): object => {
-    if (target.endsWith('ReceiveMessage'))
-      hosts.host.refuse(
-        `receives messages from ${service.name} by the API of Amazon SQS, whose queues and long polls are not simulated`,
-        'Use a queue on Redis, such as BullMQ, or let a function under "respond" return the messages and wait for them',
+    if (target.endsWith('ReceiveMessage')) {
+      warn(
+        hosts.host,
+        `receives no messages from ${service.name}: the queues and long polls of Amazon SQS are not simulated. Use a queue on Redis, such as BullMQ, or let a function under "respond" return the messages and wait for them`,
       )
+      return {}
+    }
     const body = JSON.parse(request.body.toString()) as Message & { Entries?: Message[] }
     return body.Entries ? { Successful: body.Entries.map(receipt), Failed: [] } : receipt(body)
   }

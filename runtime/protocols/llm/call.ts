@@ -3,7 +3,7 @@
  * responses.ts or messages.ts. That reads the request into a `Prompt` (prompt.ts), which keeps only lengths and hashes.
  * exchange.ts sends the job, and writes or streams the answer as the server generates tokens. draft.ts makes its text,
  * and providers.ts the errors and rate-limit headers. caching.ts has the providers' rules for their prompt caches, and
- * memory.ts keeps what later requests refer to. A field of unsupported.ts ends the run.
+ * memory.ts keeps what later requests refer to. A field of unsupported.ts gives a warning.
  *
  * No language model runs: an answer is what `respond` declares, or filler. Tokens are estimated from characters.
  * @module

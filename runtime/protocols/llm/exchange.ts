@@ -7,6 +7,7 @@ import { type HttpCall, type Outgoing } from '../../network/http-call.ts'
 import { type HttpRequest, noBytes, plainResponse, responseOf } from '../../network/message.ts'
 import { epoch } from '../../node/clock.ts'
 import type { CodeProcess } from '../../node/code-process.ts'
+import { warn } from '../../node/warnings.ts'
 import type { Api, CacheUsage, Events, Heading, Question } from './api.ts'
 import type { PromptCache } from './caching.ts'
 import { Draft, mixed, parseDeclared } from './draft.ts'
@@ -174,7 +175,7 @@ export class Exchange implements HttpCall {
   private fail(failure: Failure): void {
     const { api, done } = this.setting
     if (failure.maxContext !== undefined && this.setting.body['truncation'] === 'auto')
-      this.refuse('"truncation" and a prompt that is too long')
+      this.warnOf('"truncation" and a prompt that is too long', 'The request fails: shorten it, or raise "maxContext"')
     const { status, body, fields } =
       failure.maxContext === undefined
         ? api.provider.failed(failure, this.tokens.quota)
@@ -185,14 +186,10 @@ export class Exchange implements HttpCall {
     this.stream.finish()
   }
 
-  /** Ends the run. @param what the request has */
-  private refuse(what: string): never {
-    const { service, request } = this.setting
-    this.host.refuse(
-      `sends ${service.name} a request to ${request.path} with ${what}, which is not simulated`,
-      'Leave that out, and state its time and tokens at the llm-server; or declare the whole body of the answer under "respond"',
-      '',
-    )
+  /** @param what the request has */
+  private warnOf(what: string, remedy: string): void {
+    const { service, api } = this.setting
+    warn(this.host, `sends ${service.name} a request to ${api.path} with ${what}, which is not simulated. ${remedy}`)
   }
 
   /** Sends what there is to send. */
@@ -222,8 +219,12 @@ export class Exchange implements HttpCall {
           'Give a text, { json: VALUE }, { toolCalls: [{ name: NAME, arguments: VALUE }] }, { toolRounds: NUMBER }, a list of these, or a whole body',
           '',
         )
-      const unsupported = parsed && api.work === 'generates' && unsupportedIn(body, question)
-      if (unsupported) this.refuse(unsupported)
+      const unsupported = parsed && api.work === 'generates' ? unsupportedIn(body, question) : []
+      if (unsupported.length > 0)
+        this.warnOf(
+          unsupported.join(' and '),
+          'The answer ignores that. State its time and tokens at the llm-server, or declare the whole body under "respond"',
+        )
       this.draft =
         parsed === undefined
           ? { whole }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { type Around, bundleOf, failureOf, runCode } from '../../testing/run-code.ts'
+import { type Around, bundleOf, runCode } from '../../testing/run-code.ts'
 
 /** Posts the requests of the environment one after the other, and logs each response. A number is a pause in s. */
 const code = bundleOf(`for (const one of JSON.parse(process.env.REQUESTS)) {
@@ -228,13 +228,22 @@ describe('what is not simulated', () => {
     [response({ input: 'x'.repeat(400), truncation: 'auto' }), '"truncation" and a prompt that is too long'],
     [chat({ logprobs: true }), '"logprobs"'],
     [{ path: 'completions', prompt: ['a', 'b'] }, 'several texts in "prompt"'],
-  ])('ends the run: %j', async (request, what) => {
-    const failure = await failureOf(await code, around([request], { llm: { maxContext: 100 } }))
-    expect(failure).toContain(`with ${what}, which is not simulated`)
+    [chat({ logprobs: true, ignore_eos: true }), '"logprobs" and "ignore_eos"'],
+  ])('gives a warning: %j', async (request, what) => {
+    const { log, remarks } = await runCode(await code, around([request], { llm: { maxContext: 100 } }))
+    expect(log[0]).toContain(`"status":${'truncation' in request ? 400 : 200}`)
+    expect(remarks).toMatchObject([{ text: expect.stringContaining(`with ${what}, which is not simulated`) }])
   })
 
-  it('is accepted if it is off, or if the study declares the whole body', async () => {
-    expect((await post([response({ background: false, context_management: [] })]))[0].status).toBe(200)
+  it('gives none if it is off', async () => {
+    const { remarks = [] } = await runCode(
+      await code,
+      around([response({ background: false, context_management: [] })]),
+    )
+    expect(remarks).toEqual([])
+  })
+
+  it('gets the whole body that the study declares', async () => {
     expect((await post([response({ background: true })], { answer: { id: 'mine' } }))[0].body).toEqual({ id: 'mine' })
   })
 })

@@ -12,17 +12,17 @@ const hostedTool = /^(web_|file_search|code_|image_generation|mcp|tool_search|pr
 
 const isSet = (value: unknown): boolean => (Array.isArray(value) ? value.length > 0 : Boolean(value))
 
-/** The first such field, in words. */
-export function unsupportedIn(request: Fields, { needsTool, tools }: Question): string | undefined {
+/** Those that a request has, in words. */
+export function unsupportedIn(request: Fields, { needsTool, tools }: Question): string[] {
   const { prompt, best_of: bestOf, n, include } = request
-  const field = fields.find((name) => isSet(request[name]))
-  if (field !== undefined) return `"${field}"`
-  if (fieldsOf(prompt)['id'] !== undefined) return 'a stored "prompt"'
-  if (listOf(prompt).length > 1 && typeof listOf(prompt)[0] !== 'number') return 'several texts in "prompt"'
-  if (Number(bestOf) > Number(n ?? 1)) return '"best_of"'
-  if (listOf(include).includes('message.output_text.logprobs')) return 'logprobs in "include"'
   const types = listOf(request['tools']).map((tool) => String(fieldsOf(tool)['type']))
-  const hosted = types.find((type) => hostedTool.test(type))
-  if (hosted !== undefined) return `the provider's tool "${hosted}"`
-  return needsTool && tools?.length === 0 ? 'a "tool_choice" that leaves no function to call' : undefined
+  return [
+    ...fields.filter((name) => isSet(request[name])).map((name) => `"${name}"`),
+    fieldsOf(prompt)['id'] !== undefined && 'a stored "prompt"',
+    listOf(prompt).length > 1 && typeof listOf(prompt)[0] !== 'number' && 'several texts in "prompt"',
+    Number(bestOf) > Number(n ?? 1) && '"best_of"',
+    listOf(include).includes('message.output_text.logprobs') && 'logprobs in "include"',
+    ...types.filter((type) => hostedTool.test(type)).map((type) => `the provider's tool "${type}"`),
+    needsTool && tools?.length === 0 && 'a "tool_choice" that leaves no function to call',
+  ].filter((one) => typeof one === 'string')
 }
