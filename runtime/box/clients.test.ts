@@ -33,6 +33,18 @@ it('a request has headers, and a body below them', async () => {
   })
 })
 
+it.each([
+  ['POST /a\nname: Ann', '', true],
+  ['PUT /a\nname: Ann\nand more', 'and more', true],
+  ['POST /a\n\nname: Ann\nage: 7', 'name: Ann\nage: 7', false],
+  ['POST /a\nname: Ann\nAccept: */*', '', false],
+  ['GET /a\nname: Ann', '', false],
+])('a header that may be meant as the body gives a warning: %j', async (request, body, warns) => {
+  const result = await run({ request })
+  expect(seenIn(result)[0]).toMatchObject({ body })
+  expect(/the line "name: \.\.\." .* as a header/.test(warningsOf(result))).toBe(warns)
+})
+
 it('a request may be written as it is sent, with its version and without a space after a colon', async () => {
   const [first] = seenIn(await run({ request: 'GET /a HTTP/1.1\nAuthorization:Bearer 1' }))
   expect(first).toMatchObject({ request: 'GET /a', authorization: 'Bearer 1', body: '' })

@@ -7,6 +7,7 @@ import { Job } from '../../models/systems/calls/job.ts'
 import { type HttpRequest, type HttpResponse, keyOf } from '../network/message.ts'
 import { systemError } from '../node/code-error.ts'
 import type { CodeProcess } from '../node/code-process.ts'
+import { warn } from '../node/warnings.ts'
 import { type Expectation, jsonOf, memberAt } from './expectation.ts'
 import type { Ending, Handler } from './handlers.ts'
 import type { RequestForm } from './requests.ts'
@@ -67,6 +68,11 @@ export class Clients {
   }
 
   private requestOf(host: CodeProcess, form: RequestForm, job: Job, session: Session | undefined): HttpRequest {
+    if (form.doubtfulHeader !== undefined)
+      warn(
+        host,
+        `gets the line "${form.doubtfulHeader}: ..." of ${excerpt(form.text.split('\n', 1)[0]!)} as a header, not as the body. If it is the body, put an empty line before it. If it is a header, add a usual one, such as "Accept: */*"`,
+      )
     const request = form.filled(this.name, (name) => {
       if (!name.startsWith('setUp.')) return fieldOf(job, name)
       const bodies = session?.bodies ?? []

@@ -8,6 +8,8 @@ export interface RequestForm {
   readonly share: number
   /** The request as it is written, without its share. */
   readonly text: string
+  /** The name of its first header, if its headers may be meant as a body. */
+  readonly doubtfulHeader: string | undefined
   /** @param valueOf gives the text for a placeholder; undefined leaves it as it is */
   filled(host: string, valueOf: (name: string) => string | undefined): HttpRequest
 }
@@ -15,6 +17,8 @@ export interface RequestForm {
 const form =
   /^(?:([\d.]+) ?%\s+)?(?:([A-Z]+)\s+)?(\/\S*)(?: HTTP\/[\d.]+)?((?:[ \t]*\r?\n[ \t]*[\w-]+:.*)*)(?:\s+(\S[^]*))?$/
 const placeholder = /\{(id|key|size|class|setUp(?:\.[\w-]+)+)\}/g
+const usualHeader =
+  /^((x|if|sec|content|accept)-.*|accept|authorization|cookie|origin|referer|user-agent|cache-control|traceparent|(api|idempotency)-?key)$/
 const one = 'a method and a path, such as GET /users/{key}, then optionally lines of headers and a body'
 
 function formOf(written: string): RequestForm | undefined {
@@ -26,7 +30,9 @@ function formOf(written: string): RequestForm | undefined {
   )
   const type = body === undefined ? {} : { 'content-type': /^[{[]/.test(body) ? 'application/json' : 'text/plain' }
   const head = [`${method} ${path}`, ...fields.map((field) => field.join(': '))].join('\n')
+  const areHeaders = method === 'GET' || method === 'HEAD' || fields.some(([name]) => usualHeader.test(name))
   return {
+    doubtfulHeader: areHeaders ? undefined : fields[0]?.[0],
     share: Number(percent ?? NaN) / 100,
     text: body === undefined ? head : `${head}${fields.length > 0 ? '\n\n' : ' '}${body}`,
     filled(host, valueOf) {
