@@ -135,7 +135,6 @@ function globalsOf(network: Network, env: CodeSetting['env']): Record<string, un
   const loader = loaderOf({
     bundle: host.bundle,
     builtin,
-    refuse: (what, remedy) => host.refuse(what, remedy),
     warn: (what) => warn(host, what),
     onAddOn: (name) => (host.addOn = name),
   })

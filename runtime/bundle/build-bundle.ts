@@ -120,8 +120,16 @@ function tableOf(modules: Scan, pathOf: (file: string) => string): BundledModule
 
 /** The files that the code can read. @throws if those of the user are too large */
 function filesOf(modules: Scan, found: FoundFiles, main: string): string[] {
-  const own = [...found.readable].filter((file) => !isInPackage(file))
-  const bytes = own.reduce((sum, file) => sum + statSync(file).size, 0)
+  const bytesOf = (files: readonly string[]): number => files.reduce((sum, file) => sum + statSync(file).size, 0)
+  const all = [...found.readable].filter((file) => !isInPackage(file))
+  const own = all.filter((file) => found.named.has(file))
+  // The code may never read what is in a folder that it names.
+  if (bytesOf(all) > mostBytes)
+    for (const file of all.filter((one) => !found.named.has(one))) {
+      found.readable.delete(file)
+      found.leftOut.add(file)
+    }
+  const bytes = bytesOf(own)
   if (bytes > mostBytes) {
     const largest = own.reduce((a, b) => (statSync(b).size > statSync(a).size ? b : a))
     throw new Error(

@@ -8,7 +8,7 @@ const modules = /(?<!\.d)\.[mc]?[jt]sx?$/
 const otherSources = /\.(hbs|handlebars|mustache|ejs|eta|pug|njk|liquid|html|sql|graphql|gql|proto|lua)$/
 const tests = /\.(test|spec)\.\w+$|\/__(tests|mocks)__\//
 /** Keys, which often have no extension, and what is in a hidden folder. */
-const secrets = /\.(pem|key|env|p12|pfx)$|\/[^./]*$|\/\.[^./]/
+const secrets = /\.(pem|key|env|p12|pfx)$|\/[^./]*$|\/\.(?!well-known\/)[^./]/
 /** Files of packages that no code reads, or that differ between machines. */
 const needless = /\.(d\.[mc]?ts|map|md|node|exe|dll|so|dylib)$/
 
@@ -50,6 +50,8 @@ const expressionOf = (glob: string): string =>
 export class FoundFiles {
   /** Those that the code can read. */
   readonly readable = new Set<string>()
+  /** Those of them that are listed, or named in full. */
+  readonly named = new Set<string>()
   /** Those that a name matches, and that may be secret or are too large. */
   readonly leftOut = new Set<string>()
   /** See `ModuleGraph`. */
@@ -70,7 +72,10 @@ export class FoundFiles {
       throw new Error(`there is no file or folder "${path}"; expected a path from the folder of the study`)
     const inside = statOf(place)!.isFile() ? [''] : readdirSync(place, { recursive: true, encoding: 'utf8' })
     const files = inside.map((name) => join(place, name)).filter((file) => statOf(file)?.isFile())
-    for (const file of files) this.readable.add(file)
+    for (const file of files) {
+      this.readable.add(file)
+      this.named.add(file)
+    }
     this.searched.add(place === this.root ? '(?!\\.\\./).*' : `${expressionOf(this.pathOf(place))}(/.*)?`)
     return files.filter((file) => modules.test(file))
   }
@@ -117,6 +122,7 @@ export class FoundFiles {
         else if (!isBroad && !(isInPackage(file) && needless.test(file))) this.leftOut.add(file)
         return isTaken
       })
+    if (isFile) for (const file of taken) this.named.add(file)
     if (use === 'module' || (taken.length > 0 && !isFile))
       this.searched.add(expressionOf(posix.join(this.pathOf(fixed), open ?? '')).replace(/^\\\.$/, '') + ending)
     return taken.filter((file) => modules.test(file))

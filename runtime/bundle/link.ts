@@ -66,9 +66,11 @@ export async function link(program: Program): Promise<{ text: string; map: strin
 const inline = 'inline'
 /** Prefix of an import whose path is the index of a CommonJS module. */
 const byIndex = 'index:'
+/** The files that esbuild can load. Code may name others without loading them, as with `require.resolve`. */
+const loadable = /\.([mc]?[jt]sx?|json|txt|css)$/
 
 /** A module that only a loader reaches is evaluated when that first asks for it. */
-function entryOf({ modules, main, respond, named }: Program): string {
+function entryOf({ root, modules, main, respond, named }: Program): string {
   const paths = [...modules.keys()]
   const loaded = new Set([
     ...named,
@@ -76,6 +78,8 @@ function entryOf({ modules, main, respond, named }: Program): string {
   ])
   const lazy = paths.flatMap((path, index) => {
     if (!loaded.has(path) || modules.get(path)!.format === 'commonjs') return []
+    if (modules.get(path)!.format === 'unreadable' && !loadable.test(path))
+      return `${index}() { throw new SyntaxError(${JSON.stringify(`${pathIn(root, path)} is no JavaScript`)}) }`
     const waits = [...reached(modules, [path], ({ imports }) => imports)].some((one) => modules.get(one)!.waits())
     return `${index}: { ${waits ? 'import: () => import' : 'require: () => require'}(${JSON.stringify(path)}) }`
   })
@@ -141,7 +145,10 @@ async function linkModules(program: Program): Promise<{ text: string; map: strin
 function failing({ root, modules, main, respond }: Program, problem: Message, failure: BuildFailure): [string, string] {
   const path = resolve(root, problem.location?.file ?? '')
   const missing = /^Could not resolve (".*")$/.exec(problem.text)?.[1]
-  const needed = reached(modules, [main, respond ?? main], ({ imports, loads }) => [...imports, ...loads])
+  // Any text that is the name of a package counts among the loads.
+  const needed = reached(modules, [main, respond ?? main], ({ imports, loads }) =>
+    isInPackage(path) ? imports : [...imports, ...loads],
+  )
   if (!modules.has(path) || (needed.has(path) && !(missing && isInPackage(path))))
     throw Object.assign(failure, { errors: [problem] })
   const text = JSON.stringify(`${pathIn(root, path)}:${problem.location!.line}: ${problem.text}`)
@@ -176,7 +183,8 @@ function modulesPlugin({ root, modules, main, isInline }: Program): Plugin {
           }
         if (path.startsWith(byIndex))
           return { path, namespace: inline, pluginData: asking(Number(path.slice(byIndex.length))) }
-        return isOfNode(path) || addOns.test(path) ? { path, namespace: inline, pluginData: asking(path) } : undefined
+        const isExternal = isOfNode(path) || addOns.test(path) || /^https?:/.test(path)
+        return isExternal ? { path, namespace: inline, pluginData: asking(path) } : undefined
       })
       onLoad({ filter: /./, namespace: inline }, ({ pluginData }) => ({ contents: pluginData, resolveDir: root }))
       onLoad({ filter: /./, namespace: 'file' }, ({ path }) => {

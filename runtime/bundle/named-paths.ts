@@ -20,6 +20,12 @@ export function nameOf(node: AnyNode): string {
   return node.type === 'SequenceExpression' ? nameOf(node.expressions.at(-1)!) : ''
 }
 
+const fileName = /^[\w./-]*[\w-]\.\w{1,8}$/
+
+/** Whether a value looks like the path of a file that is no module. */
+export const namesData = (value: unknown): value is string =>
+  typeof value === 'string' && fileName.test(value) && !/\.[mc]?[jt]sx?$/.test(value)
+
 /** An expression with more values than this keeps the first. */
 const mostValues = 16
 
@@ -41,6 +47,8 @@ export class Names {
 
   /** Takes the nodes of a tree, inner ones first. */
   visit(node: AnyNode): void {
+    // A walk leaves out the keys of objects.
+    if (node.type === 'Property' && node.key.type === 'Literal' && namesData(node.key.value)) this.visit(node.key)
     if (node.type === 'VariableDeclarator' && node.id.type === 'Identifier' && node.init) {
       const { name } = node.id
       this.variables.set(name, this.variables.has(name) ? undefined : this.values.get(node.init))
@@ -69,7 +77,7 @@ export class Names {
   /** The values of an expression, which thereby is part of a larger one. */
   private take(node: AnyNode): readonly string[] {
     // The name of a file is looked for by itself too, since its folder may be unknown.
-    if (node.type !== 'Literal' || !/^[\w./-]*[\w-]\.\w{1,8}$/.test(String(node.value))) this.outermost.delete(node)
+    if (node.type !== 'Literal' || !fileName.test(String(node.value))) this.outermost.delete(node)
     return this.valuesOf(node)
   }
 

@@ -3,7 +3,7 @@ import { fullAncestor } from 'acorn-walk'
 import { hooks, importPrefix, isInPackage, scopeName } from './bundle.ts'
 import { compileSource } from './compile-source.ts'
 import { type Edit, edited, guards } from './guard-loops.ts'
-import { anchor, type Name, nameOf, Names, unknown } from './named-paths.ts'
+import { anchor, type Name, nameOf, Names, namesData, unknown } from './named-paths.ts'
 
 /** One file of code, ready for a bundle. */
 export interface SourceModule {
@@ -45,7 +45,7 @@ export async function readModule(root: string, path: string, text: string, isInl
     .replace(/^\uFEFF/, '')
     .replace(/^#!.*/, '')
     .replaceAll('\r\n', '\n')
-  if (path.endsWith('.json')) return jsonModule(source)
+  if (path.endsWith('.json')) return jsonModule(source, !isInPackage(path))
   const isModule = /\.m[jt]s$/.test(path)
   const isTyped = isInline || /\.([mc]?ts|[jt]sx)$/.test(path)
   if (!isTyped && !/\.[mc]?js$|[\\/][^.]*$/.test(path)) return asModule('unreadable', source)
@@ -70,10 +70,12 @@ export async function readModule(root: string, path: string, text: string, isInl
   return script(`${isTyped ? `'use strict';` : ''}${compiled}`) ?? module(compiled) ?? asModule('unreadable', source)
 }
 
-function jsonModule(source: string): SourceModule {
+/** @param isOwn whether it is the user's, whose configuration may name files */
+function jsonModule(source: string, isOwn: boolean): SourceModule {
   try {
     const compact = JSON.stringify(JSON.parse(source))
-    return asModule('commonjs', `module.exports = JSON.parse(${JSON.stringify(compact)})`)
+    const names = (isOwn ? compact.split('"') : []).filter(namesData).map((text): Name => ({ text, use: 'text' }))
+    return { ...asModule('commonjs', `module.exports = JSON.parse(${JSON.stringify(compact)})`), names }
   } catch {
     return asModule('unreadable', source)
   }

@@ -73,6 +73,7 @@ export async function scan(
   const dependencies = new Map<string | undefined, Set<string>>()
   /** A text that names a dependency may reach a `require`, as the name of a driver or of a view engine does. */
   const packagesNamed = (path: string, { names }: SourceModule): string[] => {
+    if (path.endsWith('.json')) return []
     const manifest = manifestOf(path)
     const keys = ['dependencies', 'peerDependencies', 'peerDependenciesMeta']
     if (!dependencies.has(manifest)) dependencies.set(manifest, new Set(declaredIn(manifest, keys)))

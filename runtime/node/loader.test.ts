@@ -21,6 +21,27 @@ async function projectOf(files: Files, listed: string[] = []) {
 
 it.each<[string, Files]>([
   [
+    'files are named in JSON and by the key of an object',
+    {
+      'main.js': `for (const name of [require('./settings.json').file, ...Object.keys({ '.well-known/b.txt': 1 })])
+        console.log(require('fs').readFileSync(name, 'utf8'))`,
+      'settings.json': '{ "file": "./a.csv" }',
+      'a.csv': 'a',
+      '.well-known/b.txt': 'b',
+    },
+  ],
+  [
+    'what is named and never loaded need not be code for Node',
+    {
+      'main.js': `console.log('./public', 'native', typeof require.resolve('./logo.png'))`,
+      'logo.png': '((',
+      'public/a.js': 'import logo from "../logo.png"; alert(logo)',
+      'public/b.js': 'import draw from "https://example.invalid/draw.js"; draw()',
+      'package.json': '{ "dependencies": { "native": "1" } }',
+      'node_modules/native/index.js': 'export default ((',
+    },
+  ],
+  [
     'a folder is scanned, and each module in it required',
     {
       'main.js': `const { join } = require('path')
@@ -160,10 +181,16 @@ describe('a module whose name only a run can tell', () => {
   }
   const around = { box: { env: { PLUGIN: './extra/a' } } }
 
-  it('ends the run, even if the code catches the error', async () => {
-    expect(await failureOf((await projectOf(files)).bundle, around)).toBe(
-      'app (main.js:2) loads "extra/a" by a computed name, and it is not in its bundle. List it, or its folder, under "files" of the box.',
-    )
+  const message =
+    'loads "extra/a" by a computed name, and it is not in its bundle. List it, or its folder, under "files" of the box, if it exists.'
+
+  it('ends the run', async () => {
+    const { bundle } = await projectOf({ ...files, 'main.js': '\nrequire(process.env.PLUGIN)' })
+    expect(await failureOf(bundle, around)).toBe(`app (main.js:2) ${message}`)
+  })
+
+  it('gives a warning if the code catches the error', async () => {
+    expect((await runCode((await projectOf(files)).bundle, around)).remarks).toMatchObject([{ text: `app ${message}` }])
   })
 
   it('is loaded once it is listed', async () => {
@@ -177,7 +204,8 @@ describe('a module whose name only a run can tell', () => {
       'node_modules/a/index.js': 'module.exports = 2',
     }
     const box = { env: { PLUGIN: 'a' } }
-    expect(await failureOf((await projectOf(all)).bundle, { box })).toContain('List node_modules/a under "files"')
+    const { remarks } = await runCode((await projectOf(all)).bundle, { box })
+    expect(remarks![0]!.text).toContain('List node_modules/a under "files"')
     expect((await runCode((await projectOf(all, ['node_modules/a'])).bundle, { box })).log).toEqual(['0 2'])
   })
 })
@@ -195,6 +223,16 @@ it('a folder that the code names brings its code and no secrets, and a read of t
   expect(Object.keys(bundle.files)).toEqual(['config/page.hbs'])
   expect(bundle.text).not.toContain('secret')
   expect((await runCode(bundle)).remarks![0]!.text).toContain('did not find config/account.json, which exists')
+})
+
+it('a folder that the code names stays behind if it is too large', async () => {
+  const dumps = Array.from({ length: 8 }, (_, i) => [`dumps/${i}.sql`, ' '.repeat(9e6)])
+  const { bundle } = await projectOf({
+    'main.js': 'console.log("./dumps", "a.csv")',
+    'a.csv': '',
+    ...Object.fromEntries(dumps),
+  })
+  expect([Object.keys(bundle.files), bundle.graph!.leftOut.length]).toEqual([['a.csv'], 8])
 })
 
 it('bcrypt is replaced by bcryptjs, once that is installed', async () => {

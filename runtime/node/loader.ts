@@ -1,15 +1,6 @@
 import { builtinModules, isBuiltin } from 'node:module'
 import { posix } from 'node:path'
-import {
-  addOns,
-  appFolder,
-  type CodeBundle,
-  hooks,
-  isInPackage,
-  nativePrefix,
-  packageOf,
-  twins,
-} from '../bundle/bundle.ts'
+import { addOns, appFolder, type CodeBundle, hooks, nativePrefix, packageOf, twins } from '../bundle/bundle.ts'
 import { insteadOfAddOn, systemError, Unavailable } from './code-error.ts'
 import { inApp, isPath, Resolver } from './resolver.ts'
 
@@ -18,8 +9,6 @@ export interface LoaderHost {
   readonly bundle: CodeBundle
   /** A module of Node, by its name with or without `node:`. */
   builtin(name: string): unknown
-  /** Ends the run. */
-  refuse(what: string, remedy: string): never
   /** Gives a warning at the end of the run. @param what the code did, and what to do */
   warn(what: string): void
   /** The code has tried to load the add-on of a package. */
@@ -133,8 +122,9 @@ export function loaderOf(host: LoaderHost): Loader {
       ;(system._extensions[posix.extname(filename)] ?? system._extensions['.js']!)(this, filename)
       this.loaded = true
     },
-    _compile: () =>
-      host.refuse(
+    _compile: (_: string, filename: string) =>
+      unavailable(
+        filename,
         'compiles a module while it runs',
         'Give TypeScript as it is, without ts-node or a hook like it, or compile the code first',
       ),
@@ -162,9 +152,12 @@ export function loaderOf(host: LoaderHost): Loader {
     }
     const what = `loads "${name}" by a computed name, and it is not in its bundle`
     const remedy = `List ${path === undefined ? `node_modules/${name}` : 'it, or its folder,'} under "files" of the box`
-    // Packages try files that few projects have, such as their configuration.
-    if (host.bundle.graph !== undefined && (found === 'left out' || !isInPackage(from))) host.refuse(what, remedy)
-    host.warn(`${what}. ${remedy}, if it exists`)
+    return unavailable(specifier, what, found === 'left out' ? remedy : `${remedy}, if it exists`)
+  }
+
+  /** Code may catch the error and do without the module, although Node might have loaded it. Then the warning remains. */
+  function unavailable(specifier: string, what: string, remedy: string): never {
+    host.warn(`${what}. ${remedy}`)
     throw new Unavailable(specifier, what, remedy)
   }
 
@@ -187,7 +180,8 @@ export function loaderOf(host: LoaderHost): Loader {
       return definition.call(module.exports, module.exports, scope.require, module, filename, module.path, scope)
     }
     if (definition === undefined)
-      host.refuse(
+      unavailable(
+        filename,
         `loads "${graph.modules[index]!.path}" by a computed name, though it only imports it`,
         'List it under "files" of the box',
       )

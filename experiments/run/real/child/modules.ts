@@ -53,5 +53,5 @@ export function unpack(bundle: CodeBundle, root: string, refuse: Refuse): Loader
   const builtin = (name: string): unknown => own[name.replace(/^node:/, '')] ?? real(name)
   const inBundle = (path: string): string =>
     path.startsWith(root) ? posix.join(appFolder, relative(folder, path).replaceAll('\\', '/')) : path
-  return loaderOf({ bundle, builtin, refuse, inBundle, warn() {} })
+  return loaderOf({ bundle, builtin, inBundle, warn() {} })
 }
