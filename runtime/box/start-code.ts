@@ -1,3 +1,5 @@
+import nodeModule from 'node:module'
+import nodeTimers from 'node:timers'
 import { Script } from 'node:vm'
 import { type CodeBundle, hooks } from '../bundle/bundle.ts'
 import { scriptName } from '../bundle/places.ts'
@@ -16,8 +18,8 @@ import { fsOf } from '../node/files.ts'
 import { globalObjectOf, languageGlobals, lendSharedState } from '../node/globals.ts'
 import { loaderOf, replacementsIn, scriptOf } from '../node/loader.ts'
 import { consoleOf, outputOf, processOf } from '../node/node-process.ts'
-import { perfHooksOf } from '../node/perf-hooks.ts'
-import { warn } from '../node/warnings.ts'
+import { performanceOf } from '../node/perf-hooks.ts'
+import { ignored, unusable, warn } from '../node/warnings.ts'
 import { zlibOf } from '../node/thread-pool.ts'
 import { Timers } from '../node/timers.ts'
 
@@ -108,6 +110,7 @@ function globalsOf(network: Network, env: CodeSetting['env']): Record<string, un
   const { timers } = network
   const { host } = timers
   const clocks = clocksOf(host)
+  const performance = performanceOf(timers, clocks)
   const { promises, ...timing } = timers.module
   const output = outputOf(host)
   const crypto = cryptoOf(host, timers, host.sim.stream(`${host.name}.crypto`))
@@ -115,12 +118,12 @@ function globalsOf(network: Network, env: CodeSetting['env']): Record<string, un
   const web = once(() => httpOf(network, sockets()))
   const files = once(() => fsOf(host, timers))
   const modules: Modules = {
-    timers: () => timers.module,
+    timers: () => ({ ...timers.module, ...unusable(host, 'timers', nodeTimers, 'active enroll unenroll') }),
     'timers/promises': () => promises,
     crypto: () => crypto,
     process: () => members.process,
     console: () => members.console,
-    perf_hooks: () => perfHooksOf(timers, clocks.performance),
+    perf_hooks: performance.module,
     zlib: () => zlibOf(timers),
     fs: files,
     'fs/promises': () => files().promises,
@@ -138,12 +141,22 @@ function globalsOf(network: Network, env: CodeSetting['env']): Record<string, un
     warn: (what) => warn(host, what),
     onAddOn: (name) => (host.addOn = name),
   })
+  Object.assign(
+    loader.getBuiltinModule('module') as object,
+    ignored(
+      host,
+      'module',
+      nodeModule,
+      'findPackageJSON flushCompileCache getCompileCacheDir getSourceMapsSupport setSourceMapsSupport',
+    ),
+    unusable(host, 'module', nodeModule, 'runMain stripTypeScriptTypes'),
+  )
   const members = {
     ...timing,
     ...languageGlobals(host, timers),
     Date: clocks.Date,
     Intl: clocks.Intl,
-    performance: clocks.performance,
+    ...performance.globals,
     crypto: crypto.webcrypto,
     fetch: withDispatchers(fetchOf(network), (): object => global),
     console: consoleOf(host, output),

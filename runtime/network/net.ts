@@ -4,9 +4,10 @@ import net from 'node:net'
 import type { DuplexOptions } from 'node:stream'
 import tls from 'node:tls'
 import { sharedBy } from '../../models/systems/calls/seen.ts'
-import { changed } from '../node/changed.ts'
+import { changed, type Constructor, constructorOf } from '../node/changed.ts'
 import { systemError } from '../node/code-error.ts'
 import type { Timers } from '../node/timers.ts'
+import { unusable } from '../node/warnings.ts'
 import { checkGreeting } from './foreign.ts'
 import type { Outgoing } from './http-call.ts'
 import { noBytes, type Peer } from './message.ts'
@@ -58,60 +59,68 @@ export const callbackOf = (given: readonly unknown[]): (() => void) | undefined 
 export const ownPorts = ({ host }: Pick<Timers, 'host'>): Set<number> =>
   sharedBy(host.sim, 'code.ports', () => new Set())
 
-/** Gives a server of the code a `listen` and a `close` that open no port. */
-export function simulateServer<S extends EventEmitter>(
-  server: S,
+/** A class of servers whose `listen` and `close` open no port. */
+export function serverClass<S extends EventEmitter & { allowHalfOpen?: boolean }>(
   { timers, listeners, onListening }: Network,
   speaksHttp: boolean,
-  allowHalfOpen = speaksHttp,
-): S {
-  let address: object | null = null
-  const listener: Listener = {
-    speaksHttp,
-    accept(client, requests) {
-      const socket = new SimulatedSocket(timers, { allowHalfOpen })
+  parent: S,
+  initialise: (server: S, ...given: unknown[]) => void,
+): Record<'Server' | 'createServer', Constructor<S, unknown[]>> {
+  const listening = new WeakMap<S, Listener & { readonly address: object }>()
+  const accept =
+    (server: S): Listener['accept'] =>
+    (client, requests) => {
+      const socket = Object.create(SimulatedSocket.prototype) as SimulatedSocket
+      SimulatedSocket.initialise(socket, timers, { allowHalfOpen: server.allowHalfOpen })
       socket.hasTurn = requests !== undefined
       if (requests !== undefined) Object.defineProperty(socket, 'remoteAddress', { get: () => requests.address })
       socket.join(client)
       timers.host.later(0, () => server.emit('connection', socket))
       return socket.asPeer
-    },
-  }
-  const emitSoon = (event: string, given: readonly unknown[]): S => {
+    }
+  const emitSoon = (server: S, event: string, given: readonly unknown[]): S => {
     const done = callbackOf(given)
     if (done !== undefined) server.once(event, done)
     process.nextTick(() => server.emit(event))
     return server
   }
-  Object.defineProperty(server, 'listening', { get: () => address !== null })
-  return Object.assign(server, {
-    listen(...given: unknown[]): S {
+  function itself(this: S): S {
+    return this
+  }
+  const Server = constructorOf('Server', parent, initialise)
+  Object.defineProperty(Server.prototype, 'listening', {
+    get(this: S) {
+      return listening.has(this)
+    },
+  })
+  Object.assign(Server.prototype, {
+    listen(this: S, ...given: unknown[]): S {
       const port = Number(addressOf(given).port) || 3000
-      address = { address: '0.0.0.0', family: 'IPv4', port }
+      const listener = { speaksHttp, accept: accept(this), address: { address: '0.0.0.0', family: 'IPv4', port } }
       if (!speaksHttp) ownPorts(timers).add(port)
+      listening.set(this, listener)
       listeners.push(listener)
       onListening()
-      return emitSoon('listening', given)
+      return emitSoon(this, 'listening', given)
     },
-    close(...given: unknown[]): S {
-      if (address !== null) listeners.splice(listeners.indexOf(listener), 1)
-      address = null
-      return emitSoon('close', given)
+    close(this: S, ...given: unknown[]): S {
+      if (listening.has(this)) listeners.splice(listeners.indexOf(listening.get(this)!), 1)
+      listening.delete(this)
+      return emitSoon(this, 'close', given)
     },
-    address: () => address,
-    ref: () => server,
-    unref: () => server,
+    address(this: S) {
+      return listening.get(this)?.address ?? null
+    },
+    ref: itself,
+    unref: itself,
   })
+  return { Server, createServer: Server }
 }
 
 /** `node:net`, `node:tls` and `node:dns` of a process. A connection takes no time to open, and TLS is neither encrypted nor slower. */
 export function netOf(network: Network): { net: typeof net; tls: typeof tls; dns: typeof dns } {
   const { timers, hosts, answers, protocols } = network
-  class Socket extends SimulatedSocket {
-    constructor(options?: DuplexOptions) {
-      super(timers, options)
-    }
-
+  abstract class ClientSocket extends SimulatedSocket {
     connect(...given: unknown[]): this {
       const { host, port = '', path, timeout, signal } = addressOf(given)
       const service =
@@ -139,16 +148,17 @@ export function netOf(network: Network): { net: typeof net; tls: typeof tls; dns
       })
       return this
     }
-
-    static override [Symbol.hasInstance](value: unknown): boolean {
-      return value instanceof SimulatedSocket
-    }
   }
-  class TLSSocket extends Socket {
-    /** got reads the class of this internal of Node when it is loaded, through http2-wrapper. */
-    readonly _handle = { _parentWrap: this }
-  }
-  const connect = (...given: unknown[]): Socket => new Socket(addressOf(given)).connect(...given)
+  const Socket = constructorOf('Socket', ClientSocket.prototype, (socket, options?: DuplexOptions) =>
+    SimulatedSocket.initialise(socket, timers, options),
+  )
+  // got reads the class of this internal of Node when it is loaded, through http2-wrapper.
+  const TLSSocket = constructorOf('TLSSocket', Socket.prototype, (socket, options?: DuplexOptions) =>
+    Object.assign(Socket.call(socket, options), { _handle: { _parentWrap: socket } }),
+  )
+  for (const one of [Socket, TLSSocket])
+    Object.defineProperty(one, Symbol.hasInstance, { value: (value: unknown) => value instanceof SimulatedSocket })
+  const connect = (...given: unknown[]): SimulatedSocket => Socket(addressOf(given)).connect(...given)
   const connectSecurely = (...given: unknown[]): SimulatedSocket => {
     const { socket: open } = addressOf(given) as { socket?: SimulatedSocket }
     const socket = Object.assign(open ?? connect(...given), { encrypted: true, authorized: true } as const)
@@ -156,19 +166,23 @@ export function netOf(network: Network): { net: typeof net; tls: typeof tls; dns
       timers.immediate(() => (socket.emit('secureConnect'), callbackOf(given)?.()))
     return socket
   }
-  function Server(...given: unknown[]): EventEmitter {
-    const server = simulateServer(
-      new EventEmitter(),
-      network,
-      false,
-      (given[0] as DuplexOptions | undefined)?.allowHalfOpen,
-    )
-    const onConnection = callbackOf(given)
-    return onConnection === undefined ? server : server.on('connection', onConnection)
-  }
+  const servers = (): object =>
+    serverClass(network, false, EventEmitter.prototype as EventEmitter, (server, ...given) => {
+      Reflect.apply(EventEmitter, server, [])
+      Object.assign(server, { allowHalfOpen: (given[0] as DuplexOptions | undefined)?.allowHalfOpen })
+      const onConnection = callbackOf(given)
+      if (onConnection !== undefined) server.on('connection', onConnection)
+    })
   return {
-    net: changed(net, { Socket, Stream: Socket, connect, createConnection: connect, Server, createServer: Server }),
-    tls: changed(tls, { TLSSocket, connect: connectSecurely, Server, createServer: Server }),
+    net: changed(net, {
+      Socket,
+      Stream: Socket,
+      connect,
+      createConnection: connect,
+      ...servers(),
+      ...unusable(timers.host, 'net', net, 'BoundSocket'),
+    }),
+    tls: changed(tls, { TLSSocket, connect: connectSecurely, ...servers() }),
     dns: dnsOf(timers),
   }
 }

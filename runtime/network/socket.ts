@@ -3,32 +3,59 @@ import { connectionError } from '../node/code-error.ts'
 import type { Timeout, Timers } from '../node/timers.ts'
 import type { Peer } from './message.ts'
 
-/** The end of a simulated connection that the user's code holds: what it needs of a `net.Socket`. */
-export class SimulatedSocket extends Duplex {
+/**
+ * The end of a simulated connection that the user's code holds: what it needs of a `net.Socket`. Code may inherit from
+ * it by `Socket.call(this)`, so `initialise` takes the place of a constructor.
+ */
+export abstract class SimulatedSocket extends Duplex {
   /** These two and `remotePort` are set by `connect` of `node:net` and `node:tls`, in net.ts. */
-  connecting = false
-  encrypted: true | undefined = undefined
-  remoteAddress = '10.0.0.1'
-  remotePort = 40000
-  readonly remoteFamily = 'IPv4'
-  readonly localAddress = '10.0.0.2'
-  localPort = 40000
-  bytesRead = 0
-  bytesWritten = 0
-  timeout = 0
+  declare connecting: boolean
+  declare encrypted: true | undefined
+  declare remoteAddress: string
+  declare remotePort: number
+  declare remoteFamily: string
+  declare localAddress: string
+  declare localPort: number
+  declare bytesRead: number
+  declare bytesWritten: number
+  declare timeout: number
   /** Whether what it receives has waited for the event loop already, as a request that has done its `work`. */
-  hasTurn = false
-  protected readonly timers: Timers
-  private peer: Peer | undefined = undefined
+  declare hasTurn: boolean
+  /** This socket as its peer sees it. */
+  declare asPeer: Peer
+  declare private timers: Timers
+  declare private peer: Peer | undefined
   /** The write or end that waits for the connection. */
-  private postponed: (() => void) | undefined = undefined
-  private idleTimer: Timeout | undefined = undefined
-  private hasFinished = false
+  declare private postponed: (() => void) | undefined
+  declare private idleTimer: Timeout | undefined
+  declare private hasFinished: boolean
 
-  constructor(timers: Timers, { allowHalfOpen = false }: DuplexOptions = {}) {
+  static initialise(socket: SimulatedSocket, timers: Timers, options?: DuplexOptions): SimulatedSocket {
     // As in Node, "close" says whether there was an error.
-    super({ allowHalfOpen, emitClose: false })
-    this.timers = timers
+    Reflect.apply(Duplex, socket, [{ allowHalfOpen: options?.allowHalfOpen ?? false, emitClose: false }])
+    socket.timers = timers
+    socket.connecting = socket.hasTurn = socket.hasFinished = false
+    socket.encrypted = socket.peer = socket.postponed = socket.idleTimer = undefined
+    socket.bytesRead = socket.bytesWritten = socket.timeout = 0
+    socket.remoteFamily = 'IPv4'
+    socket.remoteAddress = '10.0.0.1'
+    socket.localAddress = '10.0.0.2'
+    socket.remotePort = socket.localPort = 40000
+    socket.asPeer = {
+      receive: (bytes) =>
+        socket.soon(() => {
+          socket.bytesRead += bytes.length
+          socket.idleTimer?.refresh()
+          socket.push(bytes)
+        }),
+      finish: () => socket.soon(() => (socket.push(null), socket.read(0))),
+      reset: (isRefused) =>
+        socket.soon(() => {
+          socket.peer = undefined
+          socket.destroy(connectionError(isRefused))
+        }),
+    }
+    return socket
   }
 
   get pending(): boolean {
@@ -38,22 +65,6 @@ export class SimulatedSocket extends Duplex {
   get readyState(): string {
     if (this.connecting) return 'opening'
     return this.readable ? (this.writable ? 'open' : 'readOnly') : this.writable ? 'writeOnly' : 'closed'
-  }
-
-  /** This socket as its peer sees it. */
-  readonly asPeer: Peer = {
-    receive: (bytes) =>
-      this.soon(() => {
-        this.bytesRead += bytes.length
-        this.idleTimer?.refresh()
-        this.push(bytes)
-      }),
-    finish: () => this.soon(() => (this.push(null), this.read(0))),
-    reset: (isRefused) =>
-      this.soon(() => {
-        this.peer = undefined
-        this.destroy(connectionError(isRefused))
-      }),
   }
 
   private soon(action: () => void): void {

@@ -3,18 +3,23 @@ import channels from 'node:diagnostics_channel'
 import { createRequire } from 'node:module'
 import os from 'node:os'
 import path from 'node:path'
+import { Readable, Writable } from 'node:stream'
+import util from 'node:util'
+import v8 from 'node:v8'
+import vm from 'node:vm'
+import { getOrInsert } from '../../models/contract/values/maps.ts'
 import { appFolder } from '../bundle/bundle.ts'
-import { changed } from './changed.ts'
+import { changed, constructorOf } from './changed.ts'
 import type { CodeProcess } from './code-process.ts'
-import { machine } from './node-process.ts'
+import { machine, outputOf } from './node-process.ts'
 import type { Timers } from './timers.ts'
-import { constant, warn } from './warnings.ts'
+import { constant, doubtful, ignored, unusable, warn, watched } from './warnings.ts'
 
 const realRequire = createRequire(import.meta.url)
 
 /** Modules of Node that neither tell the time nor reach outside the process. */
 const harmless =
-  /^(assert|buffer|constants|events|path|punycode|querystring|readline|stream|string_decoder|url|util|vm|_http_common|_stream_\w+)(\/|$)/
+  /^(assert|buffer|constants|events|path|punycode|querystring|readline|stream|string_decoder|url|util|_http_common|_stream_\w+)(\/|$)/
 
 /** Modules that can be imported but not used: what their functions do, and what to do instead. Others are refused in general words. */
 const outOfReach: Readonly<Record<string, readonly [what: string, remedy: string]>> = {
@@ -70,13 +75,21 @@ function refusing(host: CodeProcess, name: string, real: object): object {
     isPrimary: true,
     isMaster: true,
     isWorker: false,
+    ...('locks' in real && { locks: unusable(host, 'locks', real.locks as object, 'request query') }),
   }
   return changed(real, { ...Object.fromEntries(refused), ...(/^(worker_threads|cluster)$/.test(name) && alone) })
 }
 
 /** Modules of Node that work as they are, but for what they say of the machine or keep beyond the run. */
 function adapted(host: CodeProcess, timers: Timers): Modules {
-  const core = { model: 'simulated', speed: 0, times: { user: 0, nice: 0, sys: 0, idle: 0, irq: 0 } }
+  const times = constant(host, 'the times of os.cpus', { user: 0, nice: 0, sys: 0, idle: 0, irq: 0 })
+  const core = {
+    model: 'simulated',
+    speed: 0,
+    get times() {
+      return times()
+    },
+  }
   const held = <T extends { disable(): unknown }>(one: T): T => {
     timers.keepsContext = true
     host.held.add({ release: () => one.disable() })
@@ -90,6 +103,10 @@ function adapted(host: CodeProcess, timers: Timers): Modules {
         arch: () => 'x64',
         type: () => 'Linux',
         release: () => '6.0.0',
+        version: () => '#1 SMP',
+        machine: () => 'x86_64',
+        getPriority: () => 0,
+        ...ignored(host, 'os', os, 'setPriority'),
         homedir: () => appFolder,
         tmpdir: () => '/tmp',
         cpus: () => Array.from({ length: machine.cores }, () => core),
@@ -104,20 +121,65 @@ function adapted(host: CodeProcess, timers: Timers): Modules {
     path: () => changed(path.posix, { resolve: (...paths: string[]) => path.posix.resolve(appFolder, ...paths) }),
     // Loading the real one would change every EventEmitter of the thread.
     domain: () => refusing(host, 'domain', { create() {} }),
-    tty: () => ({ isatty: () => false }),
+    tty: () => ({
+      isatty: () => false,
+      ReadStream: constructorOf('ReadStream', Readable.prototype, (stream) =>
+        Reflect.apply(Readable, stream, [{ read() {} }]),
+      ),
+      WriteStream: constructorOf('WriteStream', Writable.prototype, (stream) =>
+        Reflect.apply(Writable, stream, [{ write: outputOf(host)._write }]),
+      ),
+    }),
+    util: () =>
+      changed(util, {
+        ...doubtful(host, 'util', util, 'log debounce throttle'),
+        ...ignored(host, 'util', util, 'setTraceSigInt'),
+      }),
+    vm: () => {
+      const check = ([source]: unknown[]): void => {
+        const name = /\b(Date|performance|hrtime|set(Timeout|Interval|Immediate)|Math\.random)\b/.exec(
+          String(source),
+        )?.[0]
+        if (name !== undefined)
+          warn(
+            host,
+            `gives node:vm code with ${name}, which is not simulated there unless its context has that of the box`,
+          )
+      }
+      const compilers = [
+        'Script',
+        'createScript',
+        'compileFunction',
+        'runInContext',
+        'runInNewContext',
+        'runInThisContext',
+      ]
+      return changed(vm, {
+        ...Object.fromEntries(compilers.map((name) => [name, watched(Reflect.get(vm, name) as object, check)])),
+        ...doubtful(host, 'vm', vm, 'measureMemory'),
+      })
+    },
     v8: () => {
-      const { serialize, deserialize } = realRequire('node:v8') as typeof import('node:v8')
       const heap = {
         used_heap_size: machine.heap,
         total_heap_size: 2 * machine.heap,
         heap_size_limit: machine.memory / 2,
       }
-      return {
-        serialize,
-        deserialize,
+      return changed(v8, {
+        ...ignored(
+          host,
+          'v8',
+          v8,
+          `setFlagsFromString takeCoverage stopCoverage writeHeapSnapshot
+          setHeapSnapshotNearHeapLimit setHeapProfileNearHeapLimit`,
+        ),
+        ...unusable(host, 'v8', v8, 'GCProfiler getHeapSnapshot queryObjects startCpuProfile startHeapProfile'),
+        promiseHooks: ignored(host, 'v8.promiseHooks', v8.promiseHooks, 'createHook onInit onBefore onAfter onSettled'),
+        getHeapCodeStatistics: constant(host, 'v8.getHeapCodeStatistics', {}),
+        getCppHeapStatistics: constant(host, 'v8.getCppHeapStatistics', {}),
         getHeapStatistics: constant(host, 'v8.getHeapStatistics', heap),
         getHeapSpaceStatistics: constant(host, 'v8.getHeapSpaceStatistics', []),
-      }
+      })
     },
     async_hooks: () =>
       changed(asyncHooks, {
@@ -126,38 +188,69 @@ function adapted(host: CodeProcess, timers: Timers): Modules {
         },
         createHook: (callbacks: object) => held(asyncHooks.createHook(callbacks)),
       }),
-    diagnostics_channel: () => silentChannels(host),
+    diagnostics_channel: () => channelsOf(host),
   }
 }
 
-type Traced = (...given: unknown[]) => unknown
+/** The channels on which Node and its `fetch` publish. */
+const channelsOfNode = /^(tracing:)?(http2?|net|udp|undici|module|console|process|child_process|worker_threads)([.:]|$)/
 
-/** `node:diagnostics_channel` without messages: a subscriber of a real channel would hear all copies, and outlast the run. */
-function silentChannels(host: CodeProcess): object {
-  const silent = {
-    subscribe: () => warn(host, 'subscribes to a diagnostics channel, and gets no messages'),
-    unsubscribe: () => false,
+type Subscriber = (...given: unknown[]) => unknown
+
+/** `node:diagnostics_channel` with channels for one process: a subscriber of Node's own would hear all copies, and outlast the run. */
+function channelsOf(host: CodeProcess): object {
+  const byName = new Map<string | symbol, channels.Channel>()
+  const guards = new Map<Subscriber, Subscriber>()
+  /** Node would end the real process for an exception. */
+  const guarded = (subscriber: Subscriber): Subscriber =>
+    getOrInsert(guards, subscriber, () => {
+      const guard: Subscriber = (...given) => {
+        try {
+          return subscriber(...given)
+        } catch (error) {
+          return host.uncaught(error)
+        }
+      }
+      // Node subscribes the first subscriber of a channel in a second call.
+      guards.set(guard, guard)
+      return guard
+    })
+  const create = (name: string | symbol): channels.Channel => {
+    const own = channels.channel(Symbol('simulated'))
+    const method =
+      (key: string) =>
+      (...given: unknown[]): unknown => {
+        if (channelsOfNode.test(String(name)))
+          warn(host, 'subscribes to a diagnostics channel of Node, and gets no messages: they are not simulated')
+        // A channel changes its prototype with its first subscriber.
+        return Reflect.apply(
+          Object.getPrototypeOf(own)[key],
+          own,
+          given.map((one) => (typeof one === 'function' ? guarded(one as Subscriber) : one)),
+        )
+      }
+    for (const key of ['subscribe', 'unsubscribe', 'bindStore']) Reflect.set(own, key, method(key))
+    return Object.assign(own, { name })
   }
-  const call = (traced: Traced, _context: unknown, self: unknown, ...given: unknown[]) => traced.apply(self, given)
-  const channel = (name: unknown): object => ({
-    ...silent,
-    name,
-    hasSubscribers: false,
-    publish() {},
-    bindStore: silent.subscribe,
-    unbindStore: silent.unsubscribe,
-    runStores: (context: unknown, traced: Traced, self: unknown, ...given: unknown[]) =>
-      call(traced, context, self, ...given),
-  })
+  const channel = (name: string | symbol): channels.Channel => getOrInsert(byName, name, () => create(name))
   const events = ['start', 'end', 'asyncStart', 'asyncEnd', 'error']
-  const tracingChannel = (name: unknown): object => ({
-    ...silent,
-    ...Object.fromEntries(events.map((event) => [event, channel(`tracing:${String(name)}:${event}`)])),
-    hasSubscribers: false,
-    traceSync: call,
-    tracePromise: call,
-    traceCallback: (traced: Traced, _position: unknown, context: unknown, self: unknown, ...given: unknown[]) =>
-      call(traced, context, self, ...given),
+  const group =
+    (key: string) =>
+    (name: string | object): unknown =>
+      Reflect.get(
+        channels,
+        key,
+      )(
+        typeof name === 'string'
+          ? Object.fromEntries(events.map((event) => [event, channel(`tracing:${name}:${event}`)]))
+          : name,
+      )
+  return changed(channels, {
+    channel,
+    subscribe: (name: string, subscriber: Subscriber) => channel(name).subscribe(subscriber),
+    unsubscribe: (name: string, subscriber: Subscriber) => channel(name).unsubscribe(subscriber),
+    hasSubscribers: (name: string) => channel(name).hasSubscribers,
+    tracingChannel: group('tracingChannel'),
+    ...('boundedChannel' in channels && { boundedChannel: group('boundedChannel') }),
   })
-  return changed(channels, { ...silent, channel, tracingChannel })
 }

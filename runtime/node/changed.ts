@@ -16,3 +16,28 @@ export function changed<T extends object>(module: T, members: object = {}): T {
 function define(object: object, key: PropertyKey, value: unknown, enumerable: boolean): void {
   Object.defineProperty(object, key, { value, enumerable, writable: true, configurable: true })
 }
+
+/** What `constructorOf` makes. */
+export type Constructor<T, A extends unknown[]> = ((...given: A) => T) & { prototype: T }
+
+/**
+ * A constructor like the older ones of Node. Unlike a class, it also works without `new`, and as `Parent.call(this)`.
+ * @param parent the prototype from which its own inherits
+ */
+export function constructorOf<T extends object, A extends unknown[]>(
+  name: string,
+  parent: T,
+  initialise: (self: T, ...given: A) => unknown,
+): Constructor<T, A> {
+  function construct(this: unknown, ...given: A): T {
+    const self = (
+      Object.prototype.isPrototypeOf.call(construct.prototype, this as object)
+        ? this
+        : Object.create(construct.prototype)
+    ) as T
+    initialise(self, ...given)
+    return self
+  }
+  Object.setPrototypeOf(construct.prototype, parent)
+  return Object.defineProperty(construct, 'name', { value: name })
+}

@@ -1,6 +1,5 @@
 import { changed } from './changed.ts'
 import type { CodeProcess } from './code-process.ts'
-import { performanceOf } from './perf-hooks.ts'
 
 /** The date at which every run begins, in ms since 1970: 1 January 2026, midnight UTC. */
 export const epoch = Date.UTC(2026, 0, 1)
@@ -13,7 +12,8 @@ const RealDate = Date
 export interface Clocks {
   readonly Date: DateConstructor
   readonly Intl: object
-  readonly performance: object
+  /** Of the process, ms. */
+  readonly age: () => number
   readonly hrtime: NodeJS.HRTime
   readonly uptime: () => number
 }
@@ -43,7 +43,7 @@ export function clocksOf(host: CodeProcess): Clocks {
   return {
     Date: (host.Date = SimulatedDate as unknown as DateConstructor),
     Intl: intlAt(now),
-    performance: performanceOf(host, age, now() - startUp),
+    age,
     hrtime: Object.assign(hrtime, { bigint: () => BigInt(nanoseconds()) }),
     uptime: () => age() / 1000,
   }

@@ -8,6 +8,9 @@ import type { Timers } from './timers.ts'
 
 type Done = (error: Error | null, value: unknown) => void
 
+/** These run on another thread if they get a callback. */
+const threaded = ['sign', 'verify', 'diffieHellman', 'encapsulate', 'decapsulate'].filter((name) => name in nodeCrypto)
+
 /** `node:crypto` with seeded random numbers; its `webcrypto` is the global `crypto`. */
 export function cryptoOf(host: CodeProcess, timers: Timers, stream: RandomStream): typeof nodeCrypto {
   const fill = <T extends ArrayBufferView | ArrayBuffer>(target: T, offset = 0, size?: number): T => {
@@ -28,6 +31,12 @@ export function cryptoOf(host: CodeProcess, timers: Timers, stream: RandomStream
     bytes[8] = (bytes[8]! & 0x3f) | 0x80
     return bytes.toString('hex').replace(/(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-')
   }
+  /** RFC 9562, section 5.7. */
+  const randomUUIDv7 = (): string =>
+    host.Date.now()
+      .toString(16)
+      .padStart(12, '0')
+      .replace(/(.{8})(.{4})/, '$1-$2-7') + randomUUID().slice(15)
   /** A function that returns its result, or hands it to a callback if its last argument is one. */
   const eitherWay =
     <A extends unknown[]>(compute: (...given: A) => unknown) =>
@@ -41,10 +50,12 @@ export function cryptoOf(host: CodeProcess, timers: Timers, stream: RandomStream
   const web = { randomUUID, getRandomValues, subtle: subtleOf(host) }
   return changed(nodeCrypto, {
     ...withCallbacks(nodeCrypto, timers),
-    sign: eitherWay(nodeCrypto.sign),
-    verify: eitherWay(nodeCrypto.verify),
+    ...Object.fromEntries(threaded.map((name) => [name, eitherWay(Reflect.get(nodeCrypto, name))])),
+    ...('randomUUIDv7' in nodeCrypto && { randomUUIDv7 }),
     randomBytes,
     pseudoRandomBytes: randomBytes,
+    prng: randomBytes,
+    rng: randomBytes,
     randomFill: eitherWay(fill),
     randomFillSync: fill,
     randomInt: eitherWay((first: number, second?: number) => {

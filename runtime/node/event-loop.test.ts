@@ -187,9 +187,15 @@ it.each([
   [`new (require('perf_hooks').PerformanceObserver)(() => {}).observe({ type: 'gc' })`, 'entries (gc), and gets none'],
   ['process.memoryUsage()', 'app reads process.memoryUsage, which is a constant here'],
   [`require('os').loadavg()`, 'os.loadavg'],
-  [`require('diagnostics_channel').subscribe('a', () => {})`, 'gets no messages'],
-  [`require('diagnostics_channel').channel('a').subscribe(() => {})`, 'gets no messages'],
-  [`require('diagnostics_channel').tracingChannel('a').subscribe({ start() {} })`, 'gets no messages'],
+  [`require('diagnostics_channel').subscribe('undici:request:create', () => {})`, 'gets no messages'],
+  [`require('diagnostics_channel').channel('http.client.request.start').subscribe(() => {})`, 'gets no messages'],
+  [`require('diagnostics_channel').tracingChannel('net.server.listen').subscribe({ start() {} })`, 'gets no messages'],
+  [`new PerformanceObserver(() => {}).observe({ entryTypes: ['mark', 'http'] })`, 'entries (http), and gets none'],
+  [`performance.getEntriesByType('resource')`, 'entries (resource), and gets none'],
+  [`require('os').cpus()[0].times`, 'the times of os.cpus'],
+  [`require('vm').runInNewContext('Date.now()')`, 'node:vm code with Date'],
+  [`require('v8').takeCoverage()`, 'v8.takeCoverage, which is not simulated and has no effect'],
+  [`try { new (require('v8').GCProfiler)() } catch {}`, 'v8.GCProfiler, which is not simulated'],
   [`require('v8').getHeapSpaceStatistics()`, 'v8.getHeapSpaceStatistics'],
 ])('%s is not simulated, and gives one warning', async (source, text) => {
   const { remarks } = await runCode(source, { parts: { app: { copies: 2 } } })

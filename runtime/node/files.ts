@@ -3,7 +3,7 @@ import { posix } from 'node:path'
 import { promisify } from 'node:util'
 import { Readable, Writable } from 'node:stream'
 import { appFolder } from '../bundle/bundle.ts'
-import { changed } from './changed.ts'
+import { changed, constructorOf } from './changed.ts'
 import { systemError } from './code-error.ts'
 import type { CodeProcess } from './code-process.ts'
 import { inApp, Resolver } from './resolver.ts'
@@ -43,6 +43,8 @@ class Files {
   private readonly contents = new Map<string, Buffer[] | string | null>()
   /** The names in each folder. */
   private readonly folders = new Map<string, Set<string>>([['/', new Set()]])
+  /** When the code last wrote to each file, ms since 1970. */
+  private readonly written = new Map<string, number>()
   /** Paths by file descriptor; 0 to 2 are the standard streams. */
   private readonly open = ['', '', '']
   /** Where the next read of a descriptor begins. */
@@ -68,6 +70,7 @@ class Files {
   private put(path: string, content: Buffer[] | string | null): void {
     if (!this.contents.has(path)) this.makeFolder(posix.dirname(path)).add(posix.basename(path))
     this.contents.set(path, content)
+    if (Array.isArray(content)) this.written.set(path, this.host.Date.now())
   }
 
   private remove(path: string): boolean {
@@ -120,7 +123,8 @@ class Files {
     if (!isFile && !this.folders.has(this.pathOf(path)))
       return options?.throwIfNoEntry === false ? undefined : this.missing(path, 'stat')
     const size = this.chunksOf(path)?.reduce((sum, { length }) => sum + length, 0) ?? 0
-    return { size, mtime: new Date(0), ctime: new Date(0), mtimeMs: 0, ino: 1, ...kindOf(isFile) }
+    const ms = this.written.get(this.pathOf(path)) ?? 0
+    return { size, mtime: new Date(ms), ctime: new Date(ms), mtimeMs: ms, ctimeMs: ms, ino: 1, ...kindOf(isFile) }
   }
 
   read(path: Path, options?: Encoding): Buffer | string {
@@ -148,7 +152,11 @@ class Files {
     // Standard output and standard error go to the log.
     if (path === 1 || path === 2) {
       if (this.host.isLogged) this.host.trace('log', bytes.toString().trimEnd())
-    } else if (this.chunksOf(path)?.push(bytes) === undefined) this.put(this.pathOf(path), [bytes])
+    } else {
+      const chunks = this.chunksOf(path) ?? []
+      chunks.push(bytes)
+      this.put(this.pathOf(path), chunks)
+    }
     return bytes.length
   }
 
@@ -231,7 +239,7 @@ interface StreamedFiles {
 
 type Options = string | { readonly fd?: number; readonly flags?: string; readonly encoding?: string }
 
-/** The streams of `node:fs`. They are no classes, because graceful-fs inherits from them in the old way. */
+/** The streams of `node:fs`. */
 function fileStreams(files: StreamedFiles): object {
   const opening = (path: string, { fd, flags }: { fd?: number; flags: string }) =>
     function (this: Readable | Writable, done: (error?: Error) => void): void {
@@ -244,30 +252,30 @@ function fileStreams(files: StreamedFiles): object {
       this.emit('open', fd)
       this.emit('ready')
     }
-  function ReadStream(this: Readable, path: string, given: Options = {}): void {
+  const ReadStream = constructorOf('ReadStream', Readable.prototype, (self, path: string, given: Options = {}) => {
     const options = typeof given === 'string' ? { encoding: given } : given
     const read = (): void => {
-      this.push(files.read(path, { ...options, encoding: undefined }))
-      this.push(null)
+      self.push(files.read(path, { ...options, encoding: undefined }))
+      self.push(null)
     }
     const construct = opening(path, { flags: 'r' })
-    Reflect.apply(Readable, Object.assign(this, { path }), [{ encoding: options.encoding, construct, read }])
-  }
-  function WriteStream(this: Writable, path: string, given: Options = {}): void {
+    Reflect.apply(Readable, Object.assign(self, { path }), [{ encoding: options.encoding, construct, read }])
+  })
+  const WriteStream = constructorOf('WriteStream', Writable.prototype, (self, path: string, given: Options = {}) => {
     const options = { flags: 'w', ...(typeof given === 'object' && given) }
-    const stream = Object.assign(this, { path, bytesWritten: 0, close: (done?: () => void) => void this.end(done) })
+    const stream = Object.assign(self, { path, bytesWritten: 0, close: (done?: () => void) => void self.end(done) })
     const write = (bytes: Buffer, _: string, done: () => void): void => {
       stream.bytesWritten += files.append(options.fd ?? path, bytes)
       done()
     }
     Reflect.apply(Writable, stream, [{ construct: opening(path, options), write }])
-  }
-  Object.setPrototypeOf(ReadStream.prototype, Readable.prototype)
-  Object.setPrototypeOf(WriteStream.prototype, Writable.prototype)
+  })
   return {
     ReadStream,
     WriteStream,
-    createReadStream: (...given: unknown[]): unknown => Reflect.construct(ReadStream, given),
-    createWriteStream: (...given: unknown[]): unknown => Reflect.construct(WriteStream, given),
+    FileReadStream: ReadStream,
+    FileWriteStream: WriteStream,
+    createReadStream: ReadStream,
+    createWriteStream: WriteStream,
   }
 }

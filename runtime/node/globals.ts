@@ -4,6 +4,7 @@ import type { CodeProcess } from './code-process.ts'
 import { abortSignalOf } from './timeout-signal.ts'
 import { machine } from './node-process.ts'
 import type { Timers } from './timers.ts'
+import { doubtful } from './warnings.ts'
 
 /** A `WeakRef` that never loses its target: garbage collection would make runs differ. */
 class KeptRef<T extends object> {
@@ -54,7 +55,10 @@ export function languageGlobals(host: CodeProcess, timers: Timers): Record<strin
     navigator: { hardwareConcurrency: machine.cores, language: 'en-US', platform: 'linux', userAgent: 'Node.js' },
     WeakRef: KeptRef,
     FinalizationRegistry: SilentRegistry,
-    Atomics: changed(Atomics, { wait: refused('Atomics.wait', 'Wait with a timer') }),
+    Atomics: changed(Atomics, {
+      wait: refused('Atomics.wait', 'Wait with a timer'),
+      ...doubtful(host, 'Atomics', Atomics, 'waitAsync'),
+    }),
     WebAssembly: changed(wasm, {
       compile: async (bytes: unknown) => new wasm.Module(bytes),
       async instantiate(source: unknown, imports: unknown) {

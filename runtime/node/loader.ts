@@ -1,4 +1,4 @@
-import { builtinModules, isBuiltin } from 'node:module'
+import { builtinModules, isBuiltin, SourceMap } from 'node:module'
 import { posix } from 'node:path'
 import { addOns, appFolder, type CodeBundle, hooks, nativePrefix, packageOf, twins } from '../bundle/bundle.ts'
 import { insteadOfAddOn, systemError, Unavailable } from './code-error.ts'
@@ -78,6 +78,7 @@ export function loaderOf(host: LoaderHost): Loader {
     Module,
     builtinModules: [...builtinModules],
     isBuiltin,
+    SourceMap,
     globalPaths: [],
     _cache: Object.create(null) as Record<string, Module | undefined>,
     _pathCache: {},

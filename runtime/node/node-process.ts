@@ -2,10 +2,11 @@ import { Console } from 'node:console'
 import { posix } from 'node:path'
 import { Readable, Writable } from 'node:stream'
 import { appFolder } from '../bundle/bundle.ts'
+import { constructorOf } from './changed.ts'
 import type { Clocks } from './clock.ts'
 import { insteadOfAddOn } from './code-error.ts'
 import type { CodeProcess } from './code-process.ts'
-import { constant } from './warnings.ts'
+import { constant, ignored, unusable } from './warnings.ts'
 
 /** Figures of a machine, the same on all: code that sizes a pool or sheds load by them gives the same results everywhere. */
 export const machine = { cores: 4, memory: 8 * 2 ** 30, heap: 64 * 2 ** 20 } as const
@@ -21,12 +22,50 @@ export function outputOf(host: CodeProcess): Writable {
 
 /** `console`. Without a trace it does not even format its arguments. */
 export function consoleOf(host: CodeProcess, output: Writable): object {
-  const printing = new Console({ stdout: output, stderr: output, colorMode: false })
-  // Timings by the real clock would make traces differ.
-  const isSilent = (name: string): boolean => !host.isLogged || name.startsWith('time')
-  const methods = Object.entries(printing).map(([name, print]) => [name, isSilent(name) ? (): void => {} : print])
-  return { ...Object.fromEntries(methods), Console, _stdout: output, _stderr: output }
+  const OwnConsole = constructorOf('Console', Console.prototype as Console, (self, ...given: unknown[]) => {
+    // Node's constructor needs `new`, and binds the methods to what it makes.
+    const real = Reflect.construct(Console, given, self.constructor) as Console
+    Object.defineProperties(self, Object.getOwnPropertyDescriptors(real))
+    Object.assign(self, stopwatches(host, self))
+  })
+  const printing = OwnConsole({ stdout: output, stderr: output, colorMode: false })
+  const methods = Object.entries(printing).map(([name, print]) => [name, host.isLogged ? print : (): void => {}])
+  // As in Node without an inspector.
+  const inspecting = {
+    profile() {},
+    profileEnd() {},
+    timeStamp() {},
+    createTask: () => ({ run: (task: () => unknown) => task() }),
+    context: () => own,
+  }
+  const own: object = {
+    ...Object.fromEntries(methods),
+    ...inspecting,
+    Console: OwnConsole,
+    _stdout: output,
+    _stderr: output,
+  }
+  return own
 }
+
+/** `time`, `timeLog` and `timeEnd` of a console. */
+function stopwatches({ sim }: CodeProcess, printing: Console): object {
+  const starts = new Map<string, number>()
+  const timeLog = (label = 'default', ...more: unknown[]): void => {
+    if (starts.has(label)) printing.log('%s: %dms', label, (1000 * (sim.now - starts.get(label)!)).toFixed(3), ...more)
+  }
+  return {
+    time: (label = 'default') => void starts.set(label, starts.get(label) ?? sim.now),
+    timeLog,
+    timeEnd: (label = 'default') => void (timeLog(label), starts.delete(label)),
+  }
+}
+
+/** The fields of `process.resourceUsage` that are 0. */
+const unusedResources = `systemCPUTime sharedMemorySize unsharedDataSize unsharedStackSize minorPageFault majorPageFault
+  swappedOut fsRead fsWrite ipcSent ipcReceived signalsCount voluntaryContextSwitches involuntaryContextSwitches`.split(
+  /\s+/,
+)
 
 /** The SDKs of language models do not start without these. */
 const apiKeys = ['OPENAI_API_KEY', 'ANTHROPIC_API_KEY']
@@ -46,7 +85,7 @@ interface Setting {
 
 /** `process`. It has the environment of the box and not that of the machine, which would make results differ and could hold secrets. */
 export function processOf(host: CodeProcess, { env, clocks, output, require }: Setting): object {
-  const { version, versions, release, features, config } = process
+  const { version, versions, release, features, config, allowedNodeEnvironmentFlags } = process
   const { heap } = machine
   const exit = (code: unknown = 0): never =>
     host.refuse(
@@ -58,13 +97,28 @@ export function processOf(host: CodeProcess, { env, clocks, output, require }: S
       ),
     )
   const memory = { rss: 2 * heap, heapTotal: 2 * heap, heapUsed: heap, external: 0, arrayBuffers: 0 }
+  const cpuUsage = ({ user = 0 } = {}): NodeJS.CpuUsage => ({ user: Math.round(1e6 * host.busyTime) - user, system: 0 })
+  const resources = constant(host, 'process.resourceUsage apart from its processor time', {
+    ...Object.fromEntries(unusedResources.map((name) => [name, 0])),
+    maxRSS: memory.rss / 1024,
+  })
   return Object.assign(host.events, {
+    ...ignored(
+      host,
+      'process',
+      process,
+      `setuid setgid seteuid setegid setgroups initgroups ref unref loadEnvFile
+      setUncaughtExceptionCaptureCallback addUncaughtExceptionCaptureCallback`,
+    ),
+    ...unusable(host, 'process', process, 'assert chdir execve openStdin'),
     [Symbol.toStringTag]: 'process',
     version,
     versions,
     release,
     features,
     config,
+    allowedNodeEnvironmentFlags,
+    argv0: 'node',
     platform: 'linux',
     arch: 'x64',
     title: 'node',
@@ -86,7 +140,17 @@ export function processOf(host: CodeProcess, { env, clocks, output, require }: S
     memoryUsage: Object.assign(constant(host, 'process.memoryUsage', memory), {
       rss: constant(host, 'process.memoryUsage', memory.rss),
     }),
-    cpuUsage: ({ user = 0 } = {}) => ({ user: Math.round(1e6 * host.busyTime) - user, system: 0 }),
+    cpuUsage,
+    threadCpuUsage: cpuUsage,
+    resourceUsage: () => ({ ...resources(), userCPUTime: cpuUsage().user }),
+    availableMemory: constant(host, 'process.availableMemory', machine.memory / 2),
+    constrainedMemory: () => machine.memory,
+    hasUncaughtExceptionCaptureCallback: () => false,
+    // Messages show the places in the sources anyway.
+    setSourceMapsEnabled() {},
+    geteuid: () => 1000,
+    getegid: () => 1000,
+    getgroups: () => [1000],
     getuid: () => 1000,
     getgid: () => 1000,
     // Packages with add-ons ask for the C library here, and else start a child process.

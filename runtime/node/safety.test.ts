@@ -37,7 +37,11 @@ describe('a connection to a host that is no part ends the run, and nothing arriv
     ['node:https', 'require("https").get(`https://127.0.0.1:${port}/`)', noPart],
     ['node:net', 'require("net").connect(port, "127.0.0.1")', noPart],
     ['node:tls', 'require("tls").connect({ host: "127.0.0.1", port })', noPart],
-    ['the real agent of Node', 'new (require("http").ClientRequest)({ host: "127.0.0.1", port }).end()', real],
+    [
+      'the real agent of Node',
+      'require("http").get({ host: "127.0.0.1", port, agent: Object.getPrototypeOf(require("http").Agent)() })',
+      real,
+    ],
   ])('by %s, even if the code catches the error', async (_, connects, message) => {
     const { port } = server.address() as AddressInfo
     expect(await failureOf(`const port = ${port}\ntry { ${connects} } catch {}`)).toMatch(message)

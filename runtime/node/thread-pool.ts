@@ -1,7 +1,8 @@
-import { Transform } from 'node:stream'
+import { Transform, type TransformOptions } from 'node:stream'
 import zlib from 'node:zlib'
-import { changed } from './changed.ts'
+import { changed, constructorOf } from './changed.ts'
 import type { Timers } from './timers.ts'
+import { doubtful, unusable } from './warnings.ts'
 
 // Node runs compression, key derivation and file access on other threads, and their results come in real time. Here their synchronous twins do the
 // work, and the callback comes in a later event of the same instant.
@@ -32,21 +33,28 @@ export function withCallbacks(module: object, timers: Timers, isAll = false): Me
 export function zlibOf(timers: Timers): typeof zlib {
   const callbacks = withCallbacks(zlib, timers)
   const streams = Object.keys(callbacks).flatMap((name) => {
-    function create(options?: object): Transform {
+    const ofClass = name[0]!.toUpperCase() + name.slice(1)
+    if (!(ofClass in zlib)) return []
+    const create = constructorOf(ofClass, Transform.prototype, (stream, options?: object) => {
       const chunks: Buffer[] = []
-      const stream = new Transform({
+      const steps: TransformOptions = {
         transform: (chunk: Buffer, _, done) => (chunks.push(chunk), done()),
         flush: (done) => void callbacks[name]!(Buffer.concat(chunks), options, done),
-      })
+      }
+      Reflect.apply(Transform, stream, [steps])
       const flush = (...given: unknown[]): void =>
         (given.find((one) => typeof one === 'function') as (() => void) | undefined)?.()
-      return Object.assign(stream, { flush, close: () => stream.destroy() })
-    }
-    const ofClass = name[0]!.toUpperCase() + name.slice(1)
+      Object.assign(stream, { flush, close: () => stream.destroy() })
+    })
     return [
       [`create${ofClass}`, create],
       [ofClass, create],
     ]
   })
-  return changed(zlib, { ...callbacks, ...Object.fromEntries(streams) })
+  return changed(zlib, {
+    ...callbacks,
+    ...Object.fromEntries(streams),
+    ...unusable(timers.host, 'zlib', zlib, 'ZipFile zipFiles createZipArchive'),
+    ...doubtful(timers.host, 'zlib', zlib, 'ZipEntry ZipBuffer createZipArchiveSync'),
+  })
 }
