@@ -246,7 +246,8 @@ export class Simulation {
   }
 
   /**
-   * Waits for `duration` seconds: `yield* sim.delay(3)`.
+   * Waits for `duration` seconds: `yield* sim.delay(3)`. Call it anew for each wait: a later call may reuse the object,
+   * so a second wait for it throws or takes the later duration. A `timer` can be kept and shared.
    * @param duration seconds, >= 0 and finite
    */
   delay(duration: number): Waitable<void> {
@@ -468,22 +469,27 @@ export class Simulation {
 
   /**
    * Runs until a waitable is over, and returns what it returned or throws what it threw.
-   * @throws SimulationError if the events run out first
+   * @throws SimulationError if the events run out or `stop` is called first; the wait then goes on, and ends no later run
    */
   runUntil<T>(waitable: Waitable<T>): T {
     let outcome: { value: T } | undefined
+    let isAwaited = true
     const observe = (value: T): void => {
       outcome = { value }
-      this.stop()
+      if (isAwaited) this.stop()
     }
     function* observer(): ProcessBody {
       observe(yield* waitable)
     }
     this.spawn(observer(), { daemon: true })
-    this.run()
-    if (outcome === undefined)
-      throw new SimulationError(`Nothing is left to happen at t=${this.now} s, but the awaited event has not occurred.`)
-    return outcome.value
+    try {
+      this.run()
+    } finally {
+      isAwaited = false
+    }
+    if (outcome !== undefined) return outcome.value
+    const cause = this.stopping ? 'The run was stopped' : 'Nothing is left to happen'
+    throw new SimulationError(`${cause} at t=${this.now} s, but the awaited event has not occurred.`)
   }
 
   /** Ends the run after the current event. */

@@ -122,6 +122,13 @@ describe('a run', () => {
     expect(() => sim.runUntil(sim.once('never'))).toThrow('Nothing is left to happen')
   })
 
+  it('names a stop that comes before the awaited event, which then ends no later run', () => {
+    const sim = new Simulation({ seed: 'stop' })
+    sim.schedule(1, () => sim.stop())
+    expect(() => sim.runUntil(sim.timer(5))).toThrow('The run was stopped at t=1 s')
+    expect([sim.run(10), sim.now]).toEqual(['empty', 10])
+  })
+
   it('goes on where it stopped (A5)', () => {
     const sim = new Simulation({ seed: 'A5' })
     const tick = sim.signal('tick')
