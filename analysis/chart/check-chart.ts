@@ -186,3 +186,17 @@ function mappingProblem(study: ChartableStudy, chart: ChartSpec): string | undef
   }
   return undefined
 }
+
+/** The scales, bins and labels that a chart states and its kind ignores, each with a warning. */
+export function ignoredKeys({ kind, xScale, yScale, zScale, bins, labels }: ChartSpec): [key: string, text: string][] {
+  const isIgnored = {
+    xScale: xScale === 'log' && ['bar', 'box', 'heatmap'].includes(kind),
+    yScale: yScale === 'log' && kind === 'heatmap',
+    zScale: zScale === 'log' && kind !== 'heatmap',
+    bins: bins !== undefined && kind !== 'histogram',
+    labels: labels === 'direct' && !['line', 'timeseries', 'ecdf'].includes(kind),
+  }
+  return Object.entries(isIgnored)
+    .filter(([, is]) => is)
+    .map(([key]) => [key, `${key} has no effect on the kind ${kind}; remove it.`])
+}

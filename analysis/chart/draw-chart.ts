@@ -16,7 +16,7 @@ import type { SummaryRow } from '../summary.ts'
 import { chartCaption, hiddenIn, sentence } from './caption.ts'
 import type { ChartData } from './chart-data.ts'
 import type { ChartSpec, FigureSpec } from './chart-spec.ts'
-import { hasLogY } from './check-chart.ts'
+import { hasLogY, ignoredKeys } from './check-chart.ts'
 import { hasDirectLabels } from './direct-labels.ts'
 import { measuredStyle, mostSeries } from './theme.ts'
 import { type ChartSources, readChart } from './read-chart.ts'
@@ -93,7 +93,8 @@ function withMarksOf(labels: readonly string[], data: ChartData): ChartData {
 
 /** Warnings of what would make the chart hard to read, or easy to misread. */
 function readabilityWarnings(chart: ChartSpec, data: ChartData): string[] {
-  const warnings: string[] = []
+  const ignored = new Map(ignoredKeys(chart))
+  const warnings = [...ignored.values()]
   if (data.series.length > mostSeries) {
     warnings.push(
       `${data.series.length} series are hard to tell apart; use facet, or keep at most ${mostSeries} with where.`,
@@ -104,9 +105,9 @@ function readabilityWarnings(chart: ChartSpec, data: ChartData): string[] {
       'the y axis is linear, because bars on a log axis have no baseline; use kind: scatter for a log axis.',
     )
   }
-  if (chart.xScale === 'log' && data.xLabels !== undefined)
+  if (chart.xScale === 'log' && data.xLabels !== undefined && !ignored.has('xScale'))
     warnings.push('xScale has no effect, because not all levels of x are numbers; remove it.')
-  if (chart.labels === 'direct' && data.series.length > 1 && !hasDirectLabels(chart, data))
+  if (chart.labels === 'direct' && data.series.length > 1 && !hasDirectLabels(chart, data) && !ignored.has('labels'))
     warnings.push('it has a legend, because labels: direct needs one panel of lines that end at different heights.')
   const [hidden, all] = hiddenIn(chart, data)
   if (hidden > 0 && hidden === all) warnings.push(`its limits hide all values. ${bareNumbers}`)

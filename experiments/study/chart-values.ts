@@ -60,7 +60,6 @@ const needs: Partial<
   Record<keyof ChartSpec, readonly [has: (chart: ChartSpec, study: StudyDescription) => boolean, what: string]>
 > = {
   of: [({ kind }) => ['cdf', 'ccdf', 'histogram'].includes(kind), 'the kind cdf, ccdf or histogram'],
-  bins: [({ kind }) => kind === 'histogram', 'the kind histogram'],
   stack: [
     (chart, study) =>
       chart.kind === 'bar' && (chart.by !== undefined || (yNames(chart).length > 1 && hasNumbers(chart, study, 'y'))),
@@ -70,16 +69,9 @@ const needs: Partial<
     ({ kind, stack }) => ['line', 'scatter', 'bar', 'heatmap'].includes(kind) && stack !== true,
     'the kind line, scatter, heatmap or bar, without stack',
   ],
-  // A line over levels such as `unlimited` has categories too. Released studies do that, so it is only a warning.
-  xScale: [({ kind }) => !['bar', 'box', 'heatmap'].includes(kind), 'an x axis of numbers, not of categories'],
-  zScale: [({ kind }) => kind === 'heatmap', 'the kind heatmap'],
   yScale: [
-    (chart) => (chart.yScale === 'nines' ? ['cdf', 'ccdf', 'ecdf'].includes(chart.kind) : chart.kind !== 'heatmap'),
+    ({ kind, yScale }) => yScale !== 'nines' || ['cdf', 'ccdf', 'ecdf'].includes(kind),
     'a y axis of numbers, and for nines the kind cdf or ccdf',
-  ],
-  labels: [
-    ({ kind, labels }) => labels !== 'direct' || ['line', 'timeseries', 'ecdf'].includes(kind),
-    'the kind line or timeseries',
   ],
   columns: [
     (chart, study) =>
@@ -122,9 +114,9 @@ const needs: Partial<
 }
 
 /** Values that say what a chart does anyway. */
-const harmless: readonly unknown[] = [undefined, 'linear', false]
+const harmless: readonly unknown[] = [undefined, false]
 
-/** The first key of a chart that has no effect, and what it would need; undefined if there is none. */
+/** The first key that a chart cannot follow, and what it would need. Those of `ignoredKeys` only give a warning. */
 export function ineffectiveKey(
   chart: ChartSpec,
   study: StudyDescription,

@@ -225,8 +225,23 @@ describe('a chart', () => {
     await expect((await shown({ ...line, vegaLite: { layer: [{}] } })).drawn()).rejects.toThrow('its vegaLite')
   })
 
+  const map = { kind: 'heatmap', y: 'web.work', z: 'clients.meanLatency', by: undefined }
   it.each([
-    [{ bins: 10 }, 'charts[0].bins has no effect here: it needs the kind histogram'],
+    ['bins', 10, {}],
+    ['zScale', 'log', {}],
+    ['labels', 'direct', { kind: 'scatter' }],
+    ['xScale', 'log', { kind: 'bar' }],
+    ['xScale', 'log', { kind: 'box' }],
+    ['xScale', 'log', map],
+    ['yScale', 'log', map],
+  ])('ignores %s: %s with a warning in %j', async (key, value, keys) => {
+    const plain = await (await shown({ ...line, ...keys })).drawn()
+    const { svg, warnings } = await (await shown({ ...line, ...keys, [key]: value })).drawn()
+    expect(svg).toBe(plain.svg)
+    expect(warnings).toEqual([expect.stringContaining(`${key} has no effect`), ...plain.warnings])
+  })
+
+  it.each([
     [{ kind: 'bar', xLimits: [0, 1] }, 'it needs an x axis of numbers'],
     [{ kind: 'bar', yLimits: ['1ms', 'auto'] }, 'the length of a bar is its value'],
     [{ yScale: 'nines' }, 'for nines the kind cdf or ccdf'],

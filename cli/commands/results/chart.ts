@@ -103,17 +103,19 @@ async function withPresentCharts(given: string, results: Results, scratch: strin
   const { studyOfFolder } = await import('../../../experiments/run/store/study-of-folder.ts')
   const { adoptCharts } = await import('../../../experiments/run/sweep/adopt-charts.ts')
   const { resultsOf } = await import('../../../analysis/manifest.ts')
-  const found = await studyOfFolder(file, folder).catch((error: Error) => error)
-  if (found instanceof Error) {
-    if (file === given) throw found
-    warn(`drawing the charts of the last sweep, because ${file} cannot be read: ${found.message}`)
+  const ofLastSweep = (error: Error, reason: string): Results => {
+    if (file === given) throw error
+    warn(`drawing the charts of the last sweep, because ${reason}: ${error.message}`)
     return results
   }
+  const found = await studyOfFolder(file, folder).catch((error: Error) => error)
+  if (found instanceof Error) return ofLastSweep(found, `${file} cannot be read`)
   if (file !== given) await warnIfEdited(file, folder)
   if (scratch !== undefined)
     for (const name of readdirSync(folder))
       if (/\.(?:csv|json)$/.test(name)) cpSync(join(folder, name), join(scratch, name))
-  const changed = await adoptCharts(found.study, folder, scratch)
+  const changed = await adoptCharts(found.study, folder, scratch).catch((error: Error) => error)
+  if (changed instanceof Error) return ofLastSweep(changed, `those of ${file} cannot be drawn`)
   if (changed.length > 0) note(`New or changed in ${file}: ${changed.join(', ')}.`)
   const { drawCharts } = await import('../../../analysis/chart/files/draw-charts.ts')
   if (scratch === undefined) await drawCharts(folder, { ids: changed, readQuantity: parseQuantity })

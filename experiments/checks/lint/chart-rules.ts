@@ -1,5 +1,5 @@
 import type { ChartSpec, PlainValue } from '../../../analysis/record.ts'
-import { byFactors, keepsLevel, yMetrics } from '../../../analysis/chart/check-chart.ts'
+import { byFactors, keepsLevel, yMetrics, ignoredKeys } from '../../../analysis/chart/check-chart.ts'
 import type { Study } from '../../study/study.ts'
 import type { LintRule, Report } from './rule.ts'
 
@@ -15,6 +15,14 @@ export function inEachChart(look: (chart: ChartSpec, report: Report, study: Stud
 }
 
 export const chartRules: readonly LintRule[] = [
+  {
+    code: 'ignored-key',
+    severity: 'error',
+    why: 'The chart is drawn without this key, and so differs from what the study says.',
+    find: inEachChart((chart, report) => {
+      for (const [key, text] of ignoredKeys(chart)) report([key], `Chart "${chart.id}": ${text}`)
+    }),
+  },
   {
     code: 'many-curves',
     severity: 'warning',
