@@ -38,7 +38,9 @@ const files = {
   'book.xlsx': zipSync({ '[Content_Types].xml': strToU8('<a/>') }),
   'results.jtl': 'timeStamp,elapsed,label,Latency\n1767603600500,250,a,7\n1767603600000,125,b,8\n',
   'failures.jtl': 'timeStamp,elapsed,success,Latency\n1767603600500,250,true,7\n1767603600000,125,false,8\n',
-  'morgan.log': log(0, 10).replace(/0\.125 .*/g, '12.500'),
+  'morgan.log': log(0, 10)
+    .replace(/0\.125 .*/g, '12.500')
+    .replace(/^(?=.)/gm, '::ffff:'),
   'escapes.log': log(0, 1).replaceAll('GET /', 'GET /\u001b[2J\u009b'),
   'large.csv': 'rate,p99 (ms)\n' + '1,2\n'.repeat(20_000),
 }

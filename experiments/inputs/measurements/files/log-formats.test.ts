@@ -41,6 +41,17 @@ type Format = readonly [line: (request: Request) => string, more?: LogOptions & 
 
 const ofServers: Readonly<Record<string, Format>> = {
   nginx: [({ end, ms, ok }) => `${common(end, ok ? 200 : 502)} ${(ms / 1e3).toFixed(3)} ${(end / 1e3).toFixed(3)}`],
+  LTSV: [
+    ({ end, ms, ok }) =>
+      `time:${iso(end)}\treq:GET /a HTTP/1.1\tstatus:${ok ? 200 : 502}\treqtime:${(ms / 1e3).toFixed(3)}`,
+  ],
+  logfmt: [
+    ({ end, ms, ok }) => `ts=${iso(end)} path=/a status=${ok ? 200 : 502} duration=${ms}ms msg="not status=500"`,
+  ],
+  'labels and commas': [({ end, ms, ok }) => `time: ${iso(end)}, status: ${ok ? 200 : 502}, latency: ${ms} ms`],
+  'JSON with a throughput': [
+    ({ end, ms, ok }) => json({ time: iso(end), status: ok ? 200 : 502, duration_ms: ms, throughput: 9 }),
+  ],
   Envoy: [
     ({ start, ms, ok }) => `[${iso(start)}] "GET /a HTTP/2" 200 ${ok ? '-' : 'UC'} 0 9 ${ms} 7 "-" "curl/8" "id"`,
   ],
@@ -247,6 +258,20 @@ describe('a unit that the format does not fix', () => {
     expect(readMeasurements('log', log(line)).notes[0]).toContain(
       `taken to be ${unit}, so a typical request takes 50ms`,
     )
+  })
+
+  it.each([
+    [({ end, ms }: Request) => `${common(end, 200)} ${(0.06 * ms).toFixed(3)}`, 1.2, /takes 3 ?s.*morgan.* 3 ?ms/],
+    [({ start, ms }: Request) => `${common(start, 200)} ${16 * ms}`, 320e-6, /Tomcat 9.* 800 ?ms/],
+  ])('is guessed with both readings where milliseconds are as likely', (line, shortest, warning) => {
+    const read = readMeasurements('log', log(line))
+    expect(read.requests!.latencies).toContain(shortest)
+    expect(read.notes[0]).toMatch(warning)
+  })
+
+  it('is asked for where long times come from a server of Node', () => {
+    const text = log(({ end }) => `::ffff:${common(end, 200)} 3.125`)
+    expect(readMeasurements('log', text).requests!.latencies).toBeUndefined()
   })
 
   it("is doubted by Little's law, even where it is stated", () => {

@@ -93,7 +93,7 @@ function withOtherNumber(isWhole: boolean): LogFormat {
 
 /** Three decimals are seconds in nginx, and milliseconds in morgan. */
 function withDecimals(): LogFormat {
-  let [decimals, ofNginx, withUnit, hadMsec] = [0, 0, 0, false]
+  let [decimals, ofNginx, withUnit, hadMsec, isOfNode] = [0, 0, 0, false, false]
   return {
     name: 'access log',
     logged: 'start',
@@ -106,13 +106,16 @@ function withDecimals(): LogFormat {
       if (line === undefined || isCut) return undefined
       if (line.decimal >= 0) decimals++
       if (line.isNginx) ofNginx++
+      // By default a server of Node listens on IPv6, and so sees IPv4 addresses in this form.
+      isOfNode ||= written.startsWith('::ffff:')
       if (line.withUnit !== undefined) withUnit++
       line.latency = line.withUnit ?? line.decimal
       return line
     },
     finish() {
       if (decimals === 0 || withUnit > decimals) return {}
-      return { name: 'nginx access log', logged: 'end', unit: ofNginx > decimals / 2 ? 's' : undefined }
+      const unclear = { field, guess: 's', hasSignsOfMs: isOfNode } as const
+      return { name: 'nginx access log', logged: 'end', unclear, unit: ofNginx > decimals / 2 ? 's' : undefined }
     },
   }
 }

@@ -29,8 +29,10 @@ export function perSecond(unit: string): number {
   return seconds < 1 ? Math.round(1 / seconds) : 1 / seconds
 }
 
-/** A guess holds only for a median in this range, s. Outside it, milliseconds are as likely. */
-const plausible = { s: [0, 2], us: [0.002, 60] } as const
+/** Apache serves few requests faster than this, s. Smaller numbers are no microseconds. */
+const fastest = 100e-6
+/** Outside this range of the median, s, milliseconds are as likely as the guess. */
+const likely = { s: [0, 2], us: [0.002, Infinity] } as const
 /** More requests than this in progress at once are hardly those of one service. */
 const mostInProgress = 10_000
 /** Fewer requests say nothing of a rate. */
@@ -62,11 +64,16 @@ export function settleUnit(
     if (isAbsurd) notes.push(`${path}: ${reading}, in a log of ${roundedQuantity(span, 's')}: ${causes}.`)
     return
   }
-  const { field, guess } = unclear
+  const { field, guess, hasSignsOfMs = false } = unclear
   const remedy = `state the unit, as in --unit ms (in a study: "unit" under "logs")`
-  const [low, high] = plausible[guess ?? 's']
-  if (guess !== undefined && !isAbsurd && typical >= low && (typical <= high || count < fewestRequests)) {
-    notes.push(`${path}: the unit of ${field} is taken to be ${guess}, so ${reading}. If it is another, ${remedy}.`)
+  const [low, high] = likely[guess ?? 's']
+  const isLikely = typical >= low && typical <= high
+  if (guess !== undefined && !isAbsurd && (isLikely || (typical >= fastest && !hasSignsOfMs))) {
+    const inMs = roundedQuantity((typical * divisor) / 1e3, 's')
+    const other = isLikely
+      ? 'If it is another'
+      : `Check this: ${guess === 's' ? 'morgan' : 'Tomcat 9'} writes ms, which would make it ${inMs}. To settle it`
+    notes.push(`${path}: the unit of ${field} is taken to be ${guess}, so ${reading}. ${other}, ${remedy}.`)
     return
   }
   const doubt = guess === undefined ? '' : ` In ${guess}, ${reading}.`

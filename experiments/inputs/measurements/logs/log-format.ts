@@ -32,7 +32,12 @@ export interface Meaning {
   /** Of the latencies, where the format fixes it. */
   readonly unit?: string | undefined
   /** Otherwise: what to call them in a message, and their likely unit, if there is one. */
-  readonly unclear?: { readonly field: string; readonly guess?: 's' | 'us' | undefined }
+  readonly unclear?: {
+    readonly field: string
+    readonly guess?: 's' | 'us' | undefined
+    /** Whether the lines look like those of a program that writes milliseconds. */
+    readonly hasSignsOfMs?: boolean
+  }
   /** Whether a number of users made the requests, each waiting for its response. */
   readonly isClosed?: boolean
 }

@@ -1,6 +1,6 @@
 /**
- * Logs whose fields have names: lines of JSON, and lines that follow a pattern of the user's. `logFields` tells the
- * fields by their names, and a name such as `duration_ms` gives the unit.
+ * Logs whose fields have names: lines of JSON, LTSV or logfmt, and lines that follow a pattern of the user's.
+ * `logFields` tells the fields by their names, and a name such as `duration_ms` gives the unit.
  * @module
  */
 import { columnName } from '../../../../models/contract/data/column-name.ts'
@@ -69,7 +69,7 @@ function keysAmong(names: readonly string[]): Keys {
 }
 
 function meaningOf({ time = '', latency = '' }: Keys): Meaning {
-  const unit = caught(ValueProblem, () => columnName(latency.slice(-100), 's').unit)
+  const unit = caught(ValueProblem, () => columnName(latency.slice(-100).replace(/microsec$/, 'us'), 's').unit)
   return {
     name: 'access log',
     logged: /start|arrival/i.test(time) ? 'start' : 'end',
@@ -112,7 +112,7 @@ export const jsonLog: Recogniser = (lines) => {
     if (
       !keys.time ||
       !(keys.latency ?? keys.status) ||
-      names.some((key) => /(?<![a-z\d])p99|throughput|num_prompts/.test(key))
+      names.some((key) => /(?<![a-z\d])p99|num_prompts/.test(key) || (!keys.status && key.includes('throughput')))
     )
       continue
     // With times that count from its start, it is a table.
@@ -144,6 +144,46 @@ function mayBeNginx(lines: readonly string[], key: string): boolean {
   const values = lines.slice(0, Math.max(1, lines.length - 1)).flatMap((written) => written.split(`"${key}"`).slice(1))
   if (/^(?:request|upstream_response)_time$/.test(key)) return values.some((rest) => /^\s*:\s*"?\d+\./.test(rest))
   return values.length > 0 && values.every((rest) => /^\s*:\s*"?(?:\d+\.\d{3}(?!\d)|-?")/.test(rest))
+}
+
+/** LTSV has `status:200` between tabs. logfmt has `status=200` between spaces, and quotes values that hold one. */
+const labelled = {
+  withTabs: /(?:^|\t)([a-z_@][\w.-]*)[:=] ?(?:"([^"\t]*)"|([^\t]*))/gi,
+  withSpaces:
+    /(?:^|[ ,;|])([a-z_@][\w.-]*)(?:=|: ?(?![\w.-]+=))(?:"((?:[^"\\]|\\.)*)"|(\[[^\]]{0,40}\]|[\d/-]{10} \d\d:[\d:.]+|[\d.]+ [muµn]?s(?![^ ,;|])|(?:[^ ,;|]|,(?=\d))*))/gi,
+}
+
+function labelledValues(line: string): Map<string | undefined, string> {
+  const found = line.slice(0, 65_536).matchAll(line.includes('\t') ? labelled.withTabs : labelled.withSpaces)
+  return new Map(Array.from(found, (field) => [field[1], field[2] ?? field[3]!]))
+}
+
+/** Lines whose fields carry their labels. The one with the most fields of a request gives the keys. */
+export const labelledLog: Recogniser = (lines) => {
+  const entries = lines.filter((line) => !/^[#{<]/.test(line)).map(labelledValues)
+  // A table may have labels in a cell, but has none in its header.
+  const hasHeader = entries[0]?.size === 0 && /[,;\t|]/.test(lines[0]!)
+  if (hasHeader || entries.filter(({ size }) => size > 1).length <= entries.length / 2) return undefined
+  const count = (keys: Keys): number => Object.values(keys).filter(Boolean).length
+  const keys = entries
+    .map((entry) => keysAmong([...entry.keys()] as string[]))
+    .reduce((best, other) => (count(other) > count(best) ? other : best))
+  if (count(keys) < 2 || !(keys.latency ?? keys.status)) return undefined
+  const meaning = meaningOf(keys)
+  const latencies = entries.slice(0, Math.max(1, entries.length - 1)).map((entry) => entry.get(keys.latency) ?? '')
+  const guess = latencies.every((text) => /^(?:\d+\.\d{3}|-?)$/.test(text)) ? 's' : undefined
+  const ofGrpc = withGrpcCodes(entries.map((entry) => entry.get(keys.status) ?? ''))
+  return {
+    ...meaning,
+    name: 'labelled access log',
+    unclear: { ...meaning.unclear!, guess },
+    fieldsOf(line) {
+      const values = labelledValues(line)
+      if (values.size === 0) return undefined
+      if (!values.has(keys.latency) && !values.has(keys.status)) return 'other'
+      return ofGrpc(fieldsBy(keys, (key) => values.get(key) ?? ''))
+    },
+  }
 }
 
 export const patternExample = '$remote_addr [$time] "$request" $status $latency_ms'

@@ -14,12 +14,24 @@ import { k6Csv, k6Json } from './k6.ts'
 import { perSecond, secondsOf, settleUnit } from './latency-unit.ts'
 import { beginningOf, firstLines, type LogText, numberOf, splitArray, splitAt, timeReader } from './lines.ts'
 import type { LogFormat, LogOptions } from './log-format.ts'
-import { jsonLog, patternExample, patternLog } from './named-fields.ts'
+import { jsonLog, labelledLog, patternExample, patternLog } from './named-fields.ts'
 import { unwrapped } from './prefixes.ts'
 import { isFailure, LogBuilder, type RequestLog, type Selection } from './request-log.ts'
 import { gatling, hey, textLog, vegetaCsv } from './text-formats.ts'
 
-const recognisers = [k6Json, jmeterXml, k6Csv, jmeterCsv, gatling, hey, vegetaCsv, textLog, commonLog, jsonLog]
+const recognisers = [
+  k6Json,
+  jmeterXml,
+  k6Csv,
+  jmeterCsv,
+  gatling,
+  hey,
+  vegetaCsv,
+  textLog,
+  commonLog,
+  jsonLog,
+  labelledLog,
+]
 
 /** A log that has been recognised. */
 export interface FoundLog extends Pick<LogFormat, 'name' | 'header' | 'otherKeys'> {
@@ -164,7 +176,7 @@ export function unknownFormat(path: string, start: string, { pattern }: LogOptio
   return new MeasurementError(
     path,
     `this is not a format that I know. It begins with ${line}
-  Logs: nginx, Apache, Tomcat, morgan, Envoy, Istio, HAProxy, AWS ALB, Google Cloud, Caddy, Traefik, pino, other JSON.
+  Logs: nginx, Apache, Tomcat, morgan, Envoy, Istio, HAProxy, AWS ALB, Google Cloud, Caddy, Traefik, pino, other JSON, LTSV, logfmt.
   Load tests: k6, JMeter, Gatling, Locust, hey, vegeta, wrk, autocannon, oha, vLLM. Tables with a header.
   State the pattern of any other log, as in --pattern '${patternExample}' (in a study: "pattern" under "logs")`,
   )
@@ -185,7 +197,8 @@ export function orUnknownFormat<T>(path: string, start: string, options: LogOpti
   } catch (problem) {
     const lines = firstLines(start).slice(0, 10)
     const isJson = /^(?:\{|\[\s*(?:[{[\]]|$))/.test(lines[0] ?? '[')
-    if (isJson || lines.slice(0, 5).some(isHeader) || lines.every(isRow)) throw problem
+    const hasLabels = lines.every((line) => /^[a-z_][\w.-]*[:=]\S/i.test(line))
+    if (isJson || (!hasLabels && (lines.slice(0, 5).some(isHeader) || lines.every(isRow)))) throw problem
     throw unknownFormat(path, start, options)
   }
 }

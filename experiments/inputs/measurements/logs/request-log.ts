@@ -303,13 +303,13 @@ const names = {
     /^(?:datetime|date|end(?:time)?)$/,
   ],
   latency: [
-    /^(?:http)?(?:requesttime|reqtime|rt)(?:in)?(?:[mun]?s|[mu]?sec|\w*seconds)?$/,
+    /^(?:http)?(?:requesttime|reqtime|rt)(?:in)?(?:[mun]?s|(?:[mu]|micro)?sec|\w*seconds)?$/,
     /^(?:request|response|http)?(?:latency|duration|elapsed|responsetime|timetaken)(?:in)?(?:[mun]?s|[mu]?sec|\w*seconds)?$/,
     /^upstreamresponsetime$/,
   ],
   status: [/^(?:http|res|response|downstream)?(?:status|statuscode|code)$/],
   success: [/^(?:success|succeeded|ok)$/],
-  name: [/^(?:req|request)?(?:path|uri|url)$/, /^(?:request|endpoint|route|label|name)$/],
+  name: [/^(?:req|request)?(?:path|uri|url)$/, /^(?:request|req|endpoint|route|label|name)$/],
   bytes: [/^(?:body)?bytes(?:sent)?$|^size$/],
 }
 
