@@ -17,6 +17,7 @@ import type { Study } from '../../study/study.ts'
 import { beyondCalibration, designRules } from './design-rules.ts'
 import { chartRules } from './chart-rules.ts'
 import { factorWithoutEffect, hiddenEffect, latencyOfFew, resultRules, uncachedPrompts } from './result-rules.ts'
+import { failureKind } from './failure-kinds.ts'
 import { loadLength } from './load-length.ts'
 import { missedTheoryRule } from './missed-theory.ts'
 import { ineffectiveRules } from './idle-rules.ts'
@@ -35,6 +36,7 @@ export const lintRules: readonly LintRule[] = [
   overloadedPart,
   cpuUnit,
   ...ineffectiveRules,
+  failureKind,
   missedTheoryRule,
   unusedControl,
   hiddenEffect,
@@ -93,6 +95,7 @@ export function lintSummary(
     cpuUnit,
     loadLength,
     ...ineffectiveRules,
+    failureKind,
     factorWithoutEffect,
     latencyOfFew,
     missedTheoryRule,
