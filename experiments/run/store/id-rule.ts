@@ -1,6 +1,6 @@
 import type { RunRecord, StudyDescription } from '../../../analysis/record.ts'
 import { declaredAdded } from '../../../models/contract/model/added.ts'
-import { runId } from '../../study/design/run-id.ts'
+import { pointId, runId } from '../../study/design/run-id.ts'
 import type { Study } from '../../study/study.ts'
 
 /** A run id is a hash of the inputs of the run. These are the inputs that its record does not hold. */
@@ -10,11 +10,43 @@ export interface IdRule {
   readonly added?: StudyDescription['added']
   /** The added parameters that the model itself declares; a new results folder makes its ids with these. */
   readonly declared?: StudyDescription['added']
+  /** Whether the study has free factors. */
+  readonly hasFree?: boolean
+  /** See `moving`. */
+  readonly moved?: (run: RunRecord) => RunRecord
 }
 
-export function idRuleOf({ description: { data, added }, model }: Pick<Study, 'description' | 'model'>): IdRule {
-  const declared = declaredAdded(model)
-  return { ...(data && { data }), ...(added && { added }), ...(declared && { declared }) }
+type Planned = Pick<Study, 'description' | 'model' | 'points'>
+
+export function idRuleOf(study: Planned): IdRule {
+  const { data, added, free } = study.description
+  return { data, added, declared: declaredAdded(study.model), hasFree: free !== undefined, moved: moving(study) }
+}
+
+/**
+ * The simulation ignores free factors. So a saved run counts for a design point of the study that differs only in these.
+ * @returns a function that gives the run as one of that design point, and any other run as it is
+ */
+function moving({ description: { data, added, free }, points }: Planned): (run: RunRecord) => RunRecord {
+  const simulated = (values: RunRecord['parameters'], ignored: RunRecord['free'] = []): string =>
+    pointId(
+      Object.fromEntries(Object.entries(values).filter(([key]) => ignored.every(({ name }) => name !== key))),
+      added,
+    )
+  const idOf = (run: RunRecord): string => runId({ ...run, ...(data && { data }), added })
+  let own: Set<string> | undefined
+  let bySimulated: Map<string, RunRecord['parameters']> | undefined
+  return (run) => {
+    own ??= new Set(points.map((point) => pointId(point, added)))
+    if (run.real || own.has(run.point) || own.has(pointId(run.parameters, added))) return run
+    bySimulated ??= new Map(points.map((point) => [simulated(point, free), point]))
+    const parameters = bySimulated.get(simulated(run.parameters, run.free))
+    // Only its id tells whether it was made with the same data files.
+    if (parameters === undefined || idOf(run) !== run.id) return run
+    const { free: _, ...rest } = run
+    const moved = { ...rest, point: pointId(parameters, added), parameters, ...(free && { free }) }
+    return { ...moved, id: idOf(moved) }
+  }
 }
 
 /**

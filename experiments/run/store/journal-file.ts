@@ -31,6 +31,8 @@ export type Entry =
       readonly id: string
       /** The id as it is written in the record. It differs from `id` if it was made by an older rule: see `IdRule`. */
       readonly writtenId: string
+      /** Present if it was saved with other free factors: its id with those. */
+      readonly movedFrom?: string
       /** Hash of the code that made it; undefined in journals that do not tell. */
       readonly code: string | undefined
       readonly ok: boolean
@@ -99,7 +101,8 @@ export class JournalFile {
   *#newsFrom(fd: number): Generator<Entry> {
     for (const { bytes, offset, length } of completeLines(fd, this.#end)) {
       this.#end = offset + length + 1
-      const plain = this.#asksForNames || this.#idOf !== undefined ? undefined : plainRun(bytes)
+      const mayMove = this.#rule?.moved !== undefined && (this.#rule.hasFree === true || bytes.includes('"free":['))
+      const plain = mayMove || this.#asksForNames || this.#idOf !== undefined ? undefined : plainRun(bytes)
       if (plain !== undefined) {
         yield { kind: 'run', id: plain, writtenId: plain, code: this.#code, ok: true, offset, length, bytes }
         continue
@@ -113,8 +116,21 @@ export class JournalFile {
         yield { kind: 'header', identity: data as Partial<JournalIdentity> | undefined }
       } else if (typeof data?.['id'] === 'string') {
         const writtenId = data['id']
-        const id = this.#nameOf(writtenId, bytes)
-        yield { kind: 'run', id, writtenId, code: this.#code, ok: data['stop'] !== 'error', offset, length, bytes }
+        const named = this.#nameOf(writtenId, bytes)
+        // Infinities are still text here, which gives the same ids.
+        const id = mayMove ? this.#rule.moved({ ...(data as unknown as RunRecord), id: named }).id : named
+        const ok = data['stop'] !== 'error'
+        yield {
+          kind: 'run',
+          id,
+          writtenId,
+          ...(id !== named && { movedFrom: named }),
+          code: this.#code,
+          ok,
+          offset,
+          length,
+          bytes,
+        }
       } else if (isCode(data?.['code'])) {
         this.#code = data['code'].hash
         this.#asksForNames = this.#rule !== undefined && !this.#idsHaveCode

@@ -50,6 +50,8 @@ interface RecordLocation {
   readonly ok: boolean
   /** Hash of the code that made it; undefined where that is not known. */
   readonly code: string | undefined
+  /** See `Entry`. */
+  readonly movedFrom?: string | undefined
 }
 
 /** The tables of a results folder, and their manifest. */
@@ -168,6 +170,16 @@ export class Journal {
     })
   }
 
+  /** Saves again those of some runs that were saved with other free factors, so that the ids in the tables find them. */
+  saveMoved(runs: readonly RunRecord[]): void {
+    for (const { id, study } of runs) {
+      const { movedFrom, code } = this.#locations.get(id) ?? {}
+      // A merge has no code of its own to note with them.
+      if (movedFrom === undefined || !this.#accepted.has(code)) continue
+      this.append(this.#options.ids!.moved!({ ...this.read(id)!, id: movedFrom, study }))
+    }
+  }
+
   /**
    * Hash of the outdated code that produced a run (one per set of equivalent versions). Null if there is no such run,
    * and undefined if there is one whose code is not known.
@@ -273,8 +285,8 @@ export class Journal {
       if (entry.kind === 'code') this.#codes.set(entry.code.hash, entry.code)
       if (entry.kind === 'same') this.#same.push(entry.codes)
       if (entry.kind !== 'run') continue
-      const { id, ok, offset, length, code } = entry
-      const location = { file, offset, length, ok, code }
+      const { id, ok, offset, length, code, movedFrom } = entry
+      const location = { file, offset, length, ok, code, movedFrom }
       if (this.#options.code === undefined || this.#accepted.has(code)) this.#count(id, location)
       else if (ok) this.#ofOtherCode.set(id, location)
     }

@@ -30,9 +30,10 @@ export function* savedRuns(
     if (entry.kind === 'header') code = undefined
     else if (entry.kind === 'code') code = entry.code
     else if (entry.kind === 'run') {
-      const { id, writtenId, bytes } = entry
+      const { id, writtenId, movedFrom, bytes } = entry
       if (!wanted(id) && !wanted(writtenId)) continue
-      const record = { ...decodeRecord(bytes), id }
+      const saved = { ...decodeRecord(bytes), id: movedFrom ?? id }
+      const record = movedFrom === undefined ? saved : ids!.moved!(saved)
       yield { record: ids?.added === undefined ? record : completed(record, ids.added), writtenId, code }
     }
   }

@@ -36,8 +36,12 @@ export function withStoredIds<S extends Study>(study: S, out: string | undefined
     const ofRuns = firstRecords(folder)
       .filter((record) => record.model === model.name)
       .map(({ parameters, responses }) => missingParameters(model, Object.keys({ ...parameters, ...responses })))
+    // A new free factor needs no rule: `IdRule.moved` finds its runs.
+    const isNewFactor = (name: string): boolean =>
+      manifest?.study.added?.[name] === undefined && (model.free ?? []).some((one) => one.name === name)
     for (const found of [manifest && addedSince(model, manifest.study), ...ofRuns])
-      for (const [name, value] of Object.entries(found ?? {})) if (!isNamed(name)) added[name] ??= value
+      for (const [name, value] of Object.entries(found ?? {}))
+        if (!isNamed(name) && !isNewFactor(name)) added[name] ??= value
   }
   return named(study, orNothing(added))
 }

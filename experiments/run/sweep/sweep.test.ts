@@ -9,6 +9,7 @@ import { threadExecutor } from '../executor/threads.ts'
 import type { RunSpec } from '../../study/design/plan.ts'
 import type { Progress } from './run-study.ts'
 import { planOf } from '../../study/design/plan.ts'
+import { savedRuns, savedSketches } from '../store/saved-runs.ts'
 import { sweep } from './sweep.ts'
 import { parseStudy } from '../../study/files/load-study.ts'
 import type { Study } from '../../study/study.ts'
@@ -36,7 +37,13 @@ afterAll(() => rmSync(root, { recursive: true, force: true }))
 const go = (
   folder: string,
   executor: Executor,
-  more: { of?: Study; signal?: AbortSignal; onProgress?: (p: Progress) => void } = {},
+  more: {
+    of?: Study
+    reuse?: string[]
+    command?: string
+    signal?: AbortSignal
+    onProgress?: (p: Progress) => void
+  } = {},
 ) => {
   const { of = study, ...options } = more
   return sweep(of, { out: join(root, folder), executor, command: 'test', ...options })
@@ -140,5 +147,45 @@ describe('a sweep', () => {
   it('can be planned without being run', () => {
     expect(planOf(study).points).toHaveLength(6)
     expect(planOf(study).specs).toHaveLength(24)
+  })
+})
+
+describe('a sweep of an edited study', () => {
+  const edited = async (
+    folder: string,
+    keys: string,
+    { replications = 3, ...more }: Parameters<typeof go>[2] & { replications?: number } = {},
+  ) => {
+    const run = `run: { warmUp: 10, horizon: 60, replications: ${replications} }`
+    const of = await parseStudy(
+      { name: folder, file: 'load.yaml' },
+      `model: queueing/mmc\ntitle: Load\n${run}\n${keys}`,
+    )
+    return await go(folder, serialExecutor(), { of, ...more })
+  }
+  const plain = 'vary: { arrivalRate: [0.25, 0.5] }'
+  const load = 'vary: { load: [0.25, 0.5] }\nderive: { arrivalRate: load }'
+
+  it.each([
+    ['renamed', load, load.replaceAll('load', 'rho'), 6],
+    ['added', plain, load, 6],
+    ['removed', load, plain, 6],
+    ['rescaled', load, load.replace(': load', ': load / 2'), 3],
+  ])('reuses the runs with the same parameters if a free factor is %s', async (name, before, after, reused) => {
+    await edited(name, before)
+    expect(await edited(`${name}-other`, after, { reuse: [join(root, name)] })).toMatchObject({ reused })
+    expect(await edited(name, after)).toMatchObject({ reused })
+    await edited(`${name}-fresh`, after)
+    const unnamed = (folder: string): string[] => tables(folder).map((table) => table.replaceAll(folder, ''))
+    for (const folder of [name, `${name}-other`]) expect(unnamed(folder)).toEqual(unnamed(`${name}-fresh`))
+    for (const { record } of savedRuns(join(root, `${name}-other`))) expect(record.study).toBe(`${name}-other`)
+    const [kept, fresh] = [name, `${name}-fresh`].map((folder) => Object.fromEntries(savedSketches(join(root, folder))))
+    expect(Object.keys(fresh!)).toHaveLength(6)
+    expect(kept).toMatchObject(fresh!)
+  })
+
+  it('warns that it drops the replications of extend, also with a new level', async () => {
+    await edited('extended', load, { replications: 5, command: 'meanwhile extend load.yaml --by 2' })
+    expect((await edited('extended', load.replace('0.5', '0.4, 0.5'))).warnings.join()).toContain('extend --by 2')
   })
 })

@@ -2,7 +2,6 @@ import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { caught } from '../../../models/contract/values/value-problem.ts'
 import { list } from '../../../analysis/methods/words.ts'
-import { changesSince } from '../store/study-of-folder.ts'
 import { outdatedFiles } from '../../../analysis/outdated-files.ts'
 import { writeWholeFile } from '../../../analysis/atomic-file.ts'
 import { chartMetrics } from '../../../analysis/chart/check-chart.ts'
@@ -15,6 +14,7 @@ import { seriesText } from '../../../analysis/csv/series.ts'
 import { summaryText } from '../../../analysis/csv/summary-text.ts'
 import { theoryText } from '../../../analysis/csv/theory.ts'
 import { type Estimate, estimateMetric } from '../../../analysis/estimate.ts'
+import { smallest } from '../../../analysis/extremes.ts'
 import { groupBy } from '../../../analysis/group-by.ts'
 import { buildManifest, codeState, readManifest, writeManifest } from '../../../analysis/manifest.ts'
 import type { MetricDescription, RunRecord, StudyDescription } from '../../../analysis/record.ts'
@@ -120,13 +120,14 @@ export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promi
     const metrics = merging ? [] : description.metrics
     const look = lookForOtherCode(journal, { ...options, metrics })
     const { findings, allocation = {}, ...runs } = await runStudy(study, { ...options, store: journal, look, theory })
+    journal.saveMoved(findings?.runs ?? [])
     journal.sync()
     const counts = { points: points.length, ...runs, saved: runs.total - runs.missing - runs.failures.length }
     if (findings === undefined) {
       const nothing = { complete: false, summary: [], overloaded: [], warnings: [] }
       return { out, description, ...counts, ...nothing, ...(shard && { shard }) }
     }
-    const dropped = fewerReplications(out, study)
+    const dropped = fewerReplications(out, smallest(Object.values(allocation)))
     if (study.rules.budget !== undefined || study.allocate !== undefined) writeAllocation(out, allocation)
     else if (study.allocation === undefined) removeAllocation(out)
     const codeHash = commonCodeHash(journal, findings.runs, out)
@@ -217,12 +218,12 @@ async function writeResults(
 }
 
 /** A warning if the tables are about to lose the replications that `extend` has added. */
-function fewerReplications(out: string, study: Study): string[] {
+function fewerReplications(out: string, fewest: number): string[] {
   const before = caught(Error, () => readManifest(out))
   if (before instanceof Error || !before.command.startsWith('meanwhile extend ')) return []
-  const more = before.study.replications - study.description.replications
-  const text = `the tables leave out the replications that extend had added. They are still saved: extend --by ${more} puts them back.`
-  return more > 0 && changesSince(study, out).length === 0 ? [text] : []
+  const more = before.study.replications - fewest
+  const text = `the tables leave out the replications that extend had added. extend --by ${more} puts them back, and reuses the saved runs that still apply.`
+  return more > 0 ? [text] : []
 }
 
 function outdatedWarnings(out: string): string[] {
