@@ -53,7 +53,7 @@ Then measures the project's targets for speed, and ends with 1 if a limit is mis
   --filter TEXT     only benchmarks whose name contains TEXT
   --list            names of the benchmarks
   --json FILE       write the figures there too
-  --rounds N        rounds of each benchmark, default 9, of most targets ${ROUNDS}
+  --rounds N        rounds of each benchmark, default 9, of most targets ${ROUNDS}; with --compare, the most pairs
   --targets         only the targets
   --write           with --targets: put the figures into bench/README.md and README.md
   --save            keep the figures as baseline, which later runs on this machine are shown against
@@ -122,9 +122,6 @@ await runProgram(USAGE, defaults, async ({ filter, json, write, save, compare, s
   if (compare === undefined && (given.instructions || (study ?? given.within ?? given.budget) !== undefined)) {
     throw new Error('--study, --within, --budget and --instructions need --compare.')
   }
-  if (compare !== undefined && rounds !== undefined) {
-    throw new Error('--compare adds pairs until it is decided: give --budget SECONDS in place of --rounds.')
-  }
   if (study !== undefined && filter !== '') throw new Error('--study and --filter exclude each other.')
   const core = given.targets ? [] : await allWorkloads()
   const chosen = new Set(matching([...core, ...(save || compare !== undefined ? [] : targets)], filter))
@@ -144,6 +141,7 @@ await runProgram(USAGE, defaults, async ({ filter, json, write, save, compare, s
     const settings = {
       margin: marginOf(given.within ?? '5%'),
       budget: countOf('budget', given.budget ?? '120'),
+      rounds,
       countsInstructions: given.instructions,
     }
     const subjects =

@@ -17,6 +17,8 @@ export interface Settings {
   readonly margin: number
   /** Seconds of wall time for each subject. */
   readonly budget: number
+  /** The most pairs for each subject; default: as many as the budget allows. */
+  readonly rounds?: number | undefined
   readonly countsInstructions: boolean
 }
 
@@ -37,7 +39,7 @@ export async function compareWith(
   root: string,
   revision: string,
   subjects: readonly Subject[],
-  { margin, budget, countsInstructions }: Settings,
+  { margin, budget, rounds = Infinity, countsInstructions }: Settings,
 ): Promise<Comparison[]> {
   const core = sharedCore()
   const meter = countsInstructions ? instructions() : cpuTime(core)
@@ -72,12 +74,14 @@ export async function compareWith(
         return undefined
       })
     try {
-      const found = await decide(nextPair, { margin, workloads: subjects.length }, (state, isLook) => {
+      let pairs = 0
+      const withinRounds = async (): Promise<Pair | undefined> => (pairs++ < rounds ? await nextPair() : undefined)
+      const found = await decide(withinRounds, { margin, workloads: subjects.length }, (state, isLook) => {
         const words = `${place} ${name}: ${figures(timed(state)).replaceAll(/ +/g, ' ').trim()}`
         if (process.stderr.isTTY) showProgress(words)
         else if (isLook && state.verdict === 'inconclusive') console.error(words)
       })
-      const reason = `raise --budget or ${subject.kind === 'study' ? 'shorten the study' : '--within'}`
+      const reason = `raise ${pairs > rounds ? '--rounds' : '--budget'} or ${subject.kind === 'study' ? 'shorten the study' : '--within'}`
       return { ...timed(found), ...(found.verdict === 'inconclusive' && { reason }) }
     } catch (error) {
       if (!(error instanceof SideError)) throw error

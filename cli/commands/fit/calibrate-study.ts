@@ -179,8 +179,8 @@ function own(study: Study, files: string[], { loads }: Measurements, { unknown =
     Object.keys(study.content.vary ?? {}).some((name) => one === name || one.startsWith(`${name}.`))
   const varied = unknowns.find(isVaried)
   if (out !== undefined && varied !== undefined)
-    throw new Error(
-      `--out cannot write the value of ${varied}, because ${study.file} varies it. Take it out of "vary".`,
+    warn(
+      `${out} will lack the calibrated value of ${varied}, because ${study.file} varies it. To have it, take it out of "vary".`,
     )
   return { study, text: textOf(study.file, 'study '), unknowns, loads, files }
 }
