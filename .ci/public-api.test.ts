@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { parseSync } from 'rolldown/utils'
+import { globSync } from 'tinyglobby'
 import { expect, it } from 'vitest'
 import { getOrInsert } from '../models/contract/values/maps.ts'
 import { packageRoot } from '../models/catalogue/package-root.ts'
@@ -50,8 +51,10 @@ function lookUp(file: string, name: string): { file: string; text: string } | un
   return others.has(name) ? lookUp(...others.get(name)!) : undefined
 }
 
+const textOf = (path: string): string => readFileSync(join(packageRoot, path), 'utf8')
+const { exports } = JSON.parse(textOf('package.json'))
+
 it('declares what it did when its declarations were last reviewed', async () => {
-  const { exports } = JSON.parse(readFileSync(join(packageRoot, 'package.json'), 'utf8'))
   const lists: string[] = []
   const declarations = new Map<string, string>()
   const add = (file: string, name: string) => {
@@ -70,4 +73,30 @@ it('declares what it did when its declarations were last reviewed', async () => 
   // Without paths, so that moving a file changes nothing.
   const texts = [...declarations.keys()].map((text) => text.replaceAll(/import\(["'][^)]*\)\./g, '')).toSorted()
   await expect([...lists, ...texts].join('\n')).toMatchFileSnapshot('public-api.txt')
+})
+
+/** What the docs write as a call, though it is no function of the package. */
+const otherCalls = {
+  distributions: 'beta constant deterministic empirical exp percentiles triangular',
+  arrivals: 'bursts hourly profile ramp steps trace',
+  expressions: 'max mean median min percentile round variance',
+  designs: 'lhs morris sobol',
+  ofPrometheus: 'increase sum',
+  ofNode: 'Date Function readFileSync',
+  ofTheUser: 'helper onArrival',
+}
+
+// Samples are compiled by their own test. This one reads the prose.
+it('exports every function that the docs tell a user to call', () => {
+  const names = (text: string, form: RegExp): string[] => Array.from(text.matchAll(form), ([, name]) => name!)
+  const exported = Object.values<{ types?: string }>(exports).flatMap(({ types }) =>
+    types === undefined || types.includes('*') ? [] : read(join(packageRoot, types)).exported,
+  )
+  const methods = names(textOf('.ci/public-api.txt'), /^ +(\w+)\??[(<]/gm)
+  // These two pages are about the interfaces of other products.
+  const ignore = ['docs/products.md', 'docs/code-protocols.md']
+  const pages = globSync(['{.,engine,examples}/README.md', 'docs/*.md'], { cwd: packageRoot, ignore })
+  const called = new Set(pages.flatMap((page) => names(textOf(page), /`(?:new |yield\* |await )?(\w+)\(/g)))
+  const unknown = [...called].filter((name) => !exported.includes(name) && !methods.includes(name))
+  expect(unknown.toSorted()).toEqual(Object.values(otherCalls).join(' ').split(' ').toSorted())
 })

@@ -1,5 +1,5 @@
 import type { PlainValue } from './contract/parameters/parameter.ts'
-import type { RunLength } from './contract/run-length/run-length.ts'
+import type { WrittenRunLength } from './contract/run-length/run-length.ts'
 
 export type { RunLength } from './contract/run-length/run-length.ts'
 
@@ -28,7 +28,7 @@ interface Statement {
   /** The parameters that differ from the defaults of the model. */
   readonly parameters: Setting
   /** Default: that of the model. */
-  readonly run?: RunLength | undefined
+  readonly run?: WrittenRunLength | undefined
 }
 
 /** An expectation about a model together with where it comes from: validation compares it with simulated means. */
@@ -95,7 +95,7 @@ export interface ClaimDraft {
   /** Sets parameters, beside those that are shared. */
   with(parameters: Setting): ClaimDraft
   /** Replaces the length of the runs. */
-  run(run: RunLength): ClaimDraft
+  run(run: WrittenRunLength): ClaimDraft
   /** Replaces the relative precision that the interval must reach. */
   precision(precision: number | undefined): ClaimDraft
   /** Replaces the tolerance of the expected values. */

@@ -1,4 +1,5 @@
 import { describe, expect, expectTypeOf, it } from 'vitest'
+import { metricNamed } from './contract/metrics/percentiles.ts'
 import { type Model, type Resolved, boolean, choice, defineModel, integer, real } from './definition.ts'
 
 const sound = {
@@ -25,6 +26,23 @@ const broken =
 describe('defineModel', () => {
   it('returns a sound declaration as it is', () => {
     expect(defineModel(sound)).toBe(sound)
+  })
+
+  it('takes a run length with units, as a study does', () => {
+    const run = { warmUp: '10ms', horizon: '2min', confidence: '99%', replications: 2 }
+    expect(defineModel({ ...sound, run }).run).toEqual({
+      warmUp: 0.01,
+      horizon: 120,
+      confidence: 0.99,
+      replications: 2,
+    })
+    expect(broken({ run: { ...run, horizon: '2kB' } })).toThrow(/run: .*2kB/)
+  })
+
+  it.each(['p99.9Wait', 'web.waitP99.9'])('takes the metric %s, and reads other percentiles from it', (name) => {
+    const metrics = { [name]: { unit: 's', doc: 'Tail.', quantile: 0.999 } }
+    expect(broken({ metrics })).not.toThrow()
+    expect(metricNamed(metrics, name.replace('99.9', '50'))).toMatchObject({ of: name, quantile: 0.5 })
   })
 
   it('takes names with dots, as the parts of a system have them, also beside the name of the part', () => {

@@ -12,11 +12,12 @@ import { dependencyProblems } from './contract/parameters/dependencies.ts'
 import { unknownKeys } from './contract/model/known-keys.ts'
 import { lawProblems } from './contract/model/laws.ts'
 import type { Metric, Metrics } from './contract/metrics/metric.ts'
+import { aroundPercentile } from './contract/metrics/percentiles.ts'
 import type { Model, ModelDeclaration, Resolved } from './contract/model/declaration.ts'
 import { responsesOf } from './contract/model/responses.ts'
 import type { Parameters } from './contract/parameters/parameter.ts'
 import { baseUnitInsteadOf } from './contract/values/quantity.ts'
-import { runLengthProblem } from './contract/run-length/run-length.ts'
+import { inBaseUnits, runLengthProblem } from './contract/run-length/run-length.ts'
 import { caught, placeText, ValueProblem, show } from './contract/values/value-problem.ts'
 
 export { claim, claimsWith } from './claim.ts'
@@ -84,6 +85,7 @@ export function defineModel<const P extends Parameters, const M extends Metrics>
   const wrongRun = runLengthProblem(model.run)
   if (wrongRun !== undefined) problems.push(`run: ${wrongRun}`)
   if (problems.length > 0) throw new DefinitionError(model.name, problems)
+  Reflect.set(model, 'run', inBaseUnits(declared.run))
   // Whoever calls `build` gets responses, whatever they are read from.
   Reflect.set(model, 'build', (sim: Simulation, p: Resolved<P>) => {
     const read = build.call(model, sim, p)
@@ -137,7 +139,8 @@ function addedProblems({ parameters, added = {} }: Model): string[] {
 function* metricProblems({ metrics, parameters, theory = {}, controls = [], laws = {} }: Model): Generator<string> {
   for (const [name, metric] of Object.entries(metrics)) {
     const where = `metric "${name}"`
-    yield* columnProblems(name, where, metric.doc)
+    // The number of a percentile may have a decimal point.
+    yield* columnProblems(aroundPercentile(name)?.join('0') ?? name, where, metric.doc)
     if (metric.unit.trim() === '') yield `${where}: unit is empty; use "1" for ratios.`
     if (Object.hasOwn(parameters, name)) yield `${where}: a parameter has this name too; both are CSV columns.`
     yield* estimateProblems(where, metric, metrics)

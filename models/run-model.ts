@@ -4,16 +4,21 @@ import type { Metrics } from './contract/metrics/metric.ts'
 import type { Model } from './contract/model/declaration.ts'
 import type { Parameters, PlainValue } from './contract/parameters/parameter.ts'
 import { resolveParameters } from './contract/model/resolve.ts'
+import { inBaseUnits, type WrittenRunLength } from './contract/run-length/run-length.ts'
 import { windowOfReplication } from './contract/run-length/sufficient-window.ts'
 import { simulate as simulateRun, type Run, type RunResult } from './simulate.ts'
 
 export * from './definition.ts'
+export { faults, faultsProblem } from './contract/faults/parameter.ts'
 export { type Nodes, spectatorOf, type Workers } from './systems/parts/spectator.ts'
 export type { LookupPath, SequenceDiagram, StateMatrix } from './systems/parts/spectator.ts'
 export { RunFailed, type RunResult } from './simulate.ts'
 
 /** Options of one run; what is left out comes from the model. */
-export interface RunOptions<P extends Parameters = Parameters> extends Partial<Omit<Run, 'parameters'>> {
+export interface RunOptions<P extends Parameters = Parameters>
+  extends
+    Partial<Omit<Run, 'parameters' | 'warmUp' | 'horizon'>>,
+    Partial<Pick<WrittenRunLength, 'warmUp' | 'horizon'>> {
   /** Those that differ from the defaults; text with units is accepted, such as `10ms`. */
   readonly parameters?: { readonly [K in keyof P]?: PlainValue | undefined }
 }
@@ -55,7 +60,7 @@ export function simulate<P extends Parameters, M extends Metrics>(
   ) as Record<string, PlainValue>
   const { replication = 0 } = run
   const all = { seed, ...usualWindow(model as unknown as Model, run, parameters), ...run, parameters, replication }
-  return simulateRun(model as unknown as Model, all) as ResponsesOf<M>
+  return simulateRun(model as unknown as Model, inBaseUnits(all)) as ResponsesOf<M>
 }
 
 /** The default warm-up and horizon of a run, the same as in `meanwhile run`. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { admitsWrongValue, type Evidence, type Expectation, judgeMean, type Verdict } from './verdict.ts'
+import { admitsWrongValue, type Evidence, type Expectation, judgeAsStated, judgeMean, type Verdict } from './verdict.ts'
 
 const verdictOf = (both: Expectation & Evidence): Verdict => judgeMean(both, both).verdict
 
@@ -127,4 +127,28 @@ describe('the verdict on an expected 0', () => {
 it('finds that a tolerance above a ninth overlaps that of a wrong value', () => {
   expect(admitsWrongValue({ expected: 4, tolerance: { relative: 0.11, reason: '' } })).toBe(false)
   expect(admitsWrongValue({ expected: 4, tolerance: { relative: 0.12, reason: '' } })).toBe(true)
+})
+
+describe("the verdict on a claim of a user's model", () => {
+  const tolerance = { relative: 0.2, reason: 'read from a plot' }
+
+  it.each([
+    { expected: 4, mean: 4.1, halfWidth: 0.1, tolerance },
+    { expected: 4, mean: 4.1, halfWidth: 1, precision: 0.3 },
+    { expected: 0.95, mean: 0.9, halfWidth: 0.01, isShare: true, tolerance },
+    { expected: 0, mean: 0.1, halfWidth: 0.01, tolerance },
+    { expected: 0, mean: 0.001, halfWidth: 0.01 },
+  ])('agrees with a warning, unlike a bundled one, for %j', (both) => {
+    expect(verdictOf(both)).not.toBe('agrees')
+    expect(judgeAsStated(both, both)).toMatchObject({ verdict: 'agrees', reason: expect.stringContaining('loosely') })
+  })
+
+  it.each([
+    ['disagrees', { expected: 4, mean: 5, halfWidth: 0.1, tolerance }],
+    ['disagrees', { expected: 0.999, mean: 0.992, halfWidth: 0.001, isShare: true }],
+    ['undecided', { expected: 4, mean: 4, halfWidth: 1, tolerance }],
+    ['undecided', { expected: 0.001, mean: 0, halfWidth: 0, isShare: true }],
+  ])('is "%s" for %j', (verdict, both) => {
+    expect(judgeAsStated(both, both).verdict).toBe(verdict)
+  })
 })

@@ -56,7 +56,7 @@ export interface Judgement {
   readonly verdict: Verdict
   /** Distance from the expected value that was accepted outside the interval, in the unit of the metric. */
   readonly tolerance: number
-  /** Why it does not agree, where the numbers alone do not show it. */
+  /** Why it does not agree, or only loosely, where the numbers alone do not show it. */
   readonly reason?: string
   /** By what factor the interval of an undecided claim is too wide; infinite if a narrower one may not be enough. */
   readonly excess?: number
@@ -97,6 +97,23 @@ export function judgeMean(expectation: Expectation, evidence: Evidence): Judgeme
   const tolerated = wrong.find(isTolerated)
   if (tolerated !== undefined) return undecided(`the tolerance would also accept ${written(tolerated)}`, Infinity)
   return { verdict: 'agrees', tolerance }
+}
+
+/**
+ * Judges a claim of a user's model. It also agrees, with a warning as its `reason`, if it meets its own tolerance and
+ * precision but does not exclude a wrong value. For an expected 0 these two are absolute.
+ */
+export function judgeAsStated(expectation: Expectation, evidence: Evidence): Judgement {
+  const strict = judgeMean(expectation, evidence)
+  const { expected, precision = defaultPrecision, tolerance, ownTolerance } = expectation
+  const { mean, halfWidth } = evidence
+  const scale = Math.abs(expected) || 1
+  const stated = ownTolerance === undefined ? (tolerance?.relative ?? 0) * scale : 0
+  const accepted = Math.max(stated, strict.tolerance)
+  const fits = Math.abs(mean - expected) <= accepted || (strict.verdict === 'undecided' && halfWidth > rounding * scale)
+  if (strict.verdict === 'agrees' || !fits || !(halfWidth <= precision * scale)) return strict
+  const doubt = (strict.verdict === 'undecided' && strict.reason) || `it needs a tolerance of ± ${written(accepted)}`
+  return { verdict: 'agrees', tolerance: accepted, reason: `it agrees only loosely, because ${doubt}` }
 }
 
 /** Whether some mean is within the tolerance both of the expected value and of a wrong one. */

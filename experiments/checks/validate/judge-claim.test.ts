@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { RunRecord } from '../../../analysis/record.ts'
 import type { Claim, Order, OrderClaim } from '../../../models/claim.ts'
 import { loadClaims, loadModel } from '../../../models/catalogue/registry.ts'
-import { type ClaimResult, judgeClaim } from './judge-claim.ts'
+import { type ClaimResult, finalRule, judgeClaim } from './judge-claim.ts'
 
 const model = await loadModel('queueing/mmc')
 const [one, two, four] = [{ servers: 1 }, { servers: 2 }, { servers: 4 }]
@@ -84,4 +84,10 @@ describe('a claim of a value', () => {
     expect(resultOf(0.995, 0.996, 0.997, 0.998)).toMatchObject({ verdict: 'disagrees', tolerance: 0 })
     expect(resultOf(0.995, 0.996, 0.997, 1.001)).toMatchObject({ verdict: 'agrees', tolerance: 0.01 })
   })
+})
+
+it("accepts a tolerance of 20 % in a user's model, but not in a bundled one", () => {
+  const rough = { expected: 4, mean: 4.1, halfWidth: 0.1, tolerance: { relative: 0.2, reason: 'read from a plot' } }
+  expect(finalRule({ ...model, program: 'own' })(rough, rough).verdict).toBe('agrees')
+  expect(finalRule(model)(rough, rough).verdict).toBe('undecided')
 })

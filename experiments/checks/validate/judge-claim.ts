@@ -8,7 +8,7 @@ import type { Claim, OrderClaim, Setting } from '../../../models/claim.ts'
 import { comparisonsOf, isOrder, type Comparison } from '../../../models/contract/model/order.ts'
 import { metricNamed, percentilesAmong } from '../../../models/contract/metrics/percentiles.ts'
 import type { Model } from '../../../models/definition.ts'
-import { claimConfidence, type Evidence, judgeMean, type Verdict } from '../../../models/verdict.ts'
+import { claimConfidence, type Evidence, judgeAsStated, judgeMean, type Verdict } from '../../../models/verdict.ts'
 
 /** The verdict on one expected value of a claim, or on one pair of settings that it compares. */
 export interface ClaimResult {
@@ -27,7 +27,7 @@ export interface ClaimResult {
   readonly verdict: Verdict
   /** Distance from the expected value that was accepted outside the interval, in the unit of the metric; absent for a comparison. */
   readonly tolerance?: number
-  /** Why a value does not agree, where the numbers alone do not show it. */
+  /** Why a value does not agree, or only loosely, where the numbers alone do not show it. */
   readonly reason?: string
   /** Why the claim need not exclude a value that is a quarter off, if its tolerance is `loose`. */
   readonly exception?: string
@@ -46,6 +46,9 @@ export interface JudgedResult {
 /** Safety factor on the replications needed, since the width of the interval is itself an estimate. */
 const reserve = 1.3
 
+/** The rule for the last verdict, when no more runs follow. Bundled claims have to exclude wrong values. */
+export const finalRule = ({ program }: Model): typeof judgeMean => (program === undefined ? judgeMean : judgeAsStated)
+
 /**
  * Judges all that a claim expects.
  * @param recordsOf the runs of a setting, beside the parameters of the claim, in the order of replications
@@ -54,6 +57,7 @@ export function judgeClaim(
   model: Model,
   claim: Claim | OrderClaim,
   recordsOf: (setting: Setting) => readonly RunRecord[],
+  rule = judgeMean,
 ): JudgedResult[] {
   const percentiles = percentilesAmong(model.metrics, Object.keys(isOrder(claim) ? claim.order : claim.expected))
   const runsOf = (setting: Setting): RunRecord[] => recordsOf(setting).map((run) => withPercentiles(run, percentiles))
@@ -61,7 +65,7 @@ export function judgeClaim(
   if (!isOrder(claim)) {
     const runs = runsOf({})
     return Object.keys(claim.expected).map((metric) => {
-      const judged = judgeValue(model, claim, metric, runs)
+      const judged = judgeValue(model, claim, metric, runs, rule)
       return { ...judged, result: { ...about, ...judged.result, ...failureOf(runs) } }
     })
   }
@@ -88,6 +92,7 @@ function judgeValue(
   claim: Claim,
   metric: string,
   runs: readonly RunRecord[],
+  rule: typeof judgeMean,
 ): { result: Finding; needed: number } {
   const finished = runs.filter(({ stop }) => stop !== 'error')
   const description = { name: metric, ...metricNamed(model.metrics, metric)! }
@@ -95,11 +100,8 @@ function judgeValue(
   // Other ratios, such as a speed-up, have the same unit as a share.
   const values = [claim.expected[metric]!, ...finished.map(({ responses }) => responses[metric] ?? 0)]
   const isShare = description.unit === '1' && !values.some((value) => value < -1e-9 || value > 1 + 1e-9)
-  const { excess, ...found } = findingOf(claim, metric, isShare, {
-    mean,
-    halfWidth: (high - low) / 2,
-    interval: [low, high],
-  })
+  const evidence: Evidence = { mean, halfWidth: (high - low) / 2, interval: [low, high] }
+  const { excess, ...found } = findingOf(claim, metric, isShare, evidence, rule)
   return { result: { ...found, replications: runs.length }, needed: Math.ceil(runs.length * reserve * excess ** 2) }
 }
 
@@ -109,6 +111,7 @@ export function findingOf(
   metric: string,
   isShare: boolean,
   evidence: Evidence,
+  rule = judgeMean,
 ): Omit<Finding, 'replications'> & { readonly excess: number } {
   const [expected, ownTolerance] = [values[metric]!, tolerances?.[metric]]
   return {
@@ -117,7 +120,7 @@ export function findingOf(
     mean: orNull(evidence.mean),
     halfWidth: orNull(evidence.halfWidth),
     excess: 1,
-    ...judgeMean({ expected, isShare, precision, tolerance, ownTolerance }, evidence),
+    ...rule({ expected, isShare, precision, tolerance, ownTolerance }, evidence),
     ...(ownTolerance?.loose === true && { exception: ownTolerance.reason }),
   }
 }

@@ -6,7 +6,7 @@ import { estimateOf } from '../../questions/rare/splitting/estimate.ts'
 import { pilot } from '../../questions/rare/splitting/pilot.ts'
 import { type Repetition, splittingDefaults } from '../../questions/rare/splitting/question.ts'
 import { repetition } from '../../questions/rare/splitting/repetition.ts'
-import { type ClaimResult, findingOf } from './judge-claim.ts'
+import { type ClaimResult, finalRule, findingOf } from './judge-claim.ts'
 
 /** Relative half-width up to which the interval of a rare event counts as narrow when its claim does not say. */
 const defaultPrecision = 0.25
@@ -37,13 +37,10 @@ export async function judgeRareClaim(
       const { probability: mean, interval } = estimateOf(plan, found, claimConfidence)
       // The interval is not symmetric: what counts is its half on the side of the expected value.
       const halfWidth = interval === undefined ? NaN : Math.abs(interval[expected < mean ? 0 : 1] - mean)
-      const { excess: _, ...finding } = findingOf({ ...claim, precision }, 'probability', true, {
-        mean,
-        halfWidth,
-        interval,
-      })
-      if (finding.verdict !== 'undecided' || found.length >= most)
-        return { ...about, ...finding, replications: found.length }
+      const judged = [{ ...claim, precision }, 'probability', true, { mean, halfWidth, interval }] as const
+      if (findingOf(...judged).verdict === 'undecided' && found.length < most) continue
+      const { excess: _, ...finding } = findingOf(...judged, finalRule(model))
+      return { ...about, ...finding, replications: found.length }
     }
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error)

@@ -11,6 +11,7 @@ import type { Claim, OrderClaim, Setting } from '../../../models/claim.ts'
 import { defaultWindows } from '../../../models/contract/model/default-window.ts'
 import { checkClaim, isRare, settingsOf } from '../../../models/contract/model/order.ts'
 import { resolveParameters } from '../../../models/contract/model/resolve.ts'
+import { inBaseUnits } from '../../../models/contract/run-length/run-length.ts'
 import type { Model } from '../../../models/definition.ts'
 import { makePlan, type RunSpec } from '../../study/design/plan.ts'
 import { pointId } from '../../study/design/run-id.ts'
@@ -19,7 +20,7 @@ import { type Executor, recordsOf } from '../../run/executor/executor.ts'
 import { registerModel } from '../../inputs/user-model/register-model.ts'
 import { modelData } from '../../study/files/model-data.ts'
 import { defaultSeed } from '../../study/run-settings.ts'
-import { judgeClaim, type ClaimResult, type JudgedResult } from './judge-claim.ts'
+import { finalRule, judgeClaim, type ClaimResult, type JudgedResult } from './judge-claim.ts'
 import { largest } from '../../../analysis/extremes.ts'
 
 export type { ClaimResult } from './judge-claim.ts'
@@ -93,7 +94,7 @@ export async function validate(names: readonly string[], options: Options): Prom
   for (const one of planned) {
     const { model, claim } = one
     if (!isRare(claim)) {
-      for (const { result } of judge(one, records)) results.push(result)
+      for (const { result } of judge(one, records, finalRule(model))) results.push(result)
       continue
     }
     const { judgeRareClaim } = await import('./judge-rare-claim.ts')
@@ -127,7 +128,7 @@ function addReplications(planned: PlannedClaim, records: ReadonlyMap<string, Run
 /** @throws when the claim names a parameter or metric that the model does not have */
 export function planClaim(model: Model, claim: Claim | OrderClaim, givenSeed?: string): PlannedClaim {
   checkClaim(model, claim)
-  const { warmUp = 0, horizon, replications, seed = defaultSeed } = claim.run ?? model.run
+  const { warmUp = 0, horizon, replications, seed = defaultSeed } = inBaseUnits(claim.run ?? model.run)
   const planned = {
     study: 'validation',
     model: model.name,
@@ -150,6 +151,7 @@ export function planClaim(model: Model, claim: Claim | OrderClaim, givenSeed?: s
 function judge(
   { claim, model, specs, replications }: PlannedClaim,
   records: ReadonlyMap<string, RunRecord>,
+  rule?: ReturnType<typeof finalRule>,
 ): JudgedResult[] {
-  return judgeClaim(model, claim, (setting) => specs(replications, setting).map(({ id }) => records.get(id)!))
+  return judgeClaim(model, claim, (setting) => specs(replications, setting).map(({ id }) => records.get(id)!), rule)
 }

@@ -13,7 +13,7 @@ export interface FurtherPercentile {
 export type MetricName<M extends Metrics> = (keyof M & string) | `${string}${'p' | 'P'}${number}${string}`
 
 /** The number of a declared percentile: `99` of `clients.p99Latency` or `latencyP99`. The names of parts and classes do not count. */
-const declaredNumber = /(?<=(?:^|\.)p|[a-z]P)\d+(?=(?:[A-Z][a-zA-Z0-9]*)?$)/
+const declaredNumber = /(?<=(?:^|\.)p|[a-z]P)\d+(?:\.\d+)?(?=(?:[A-Z][a-zA-Z0-9]*)?$)/
 
 /** What stands before and after the number of a percentile in a declared name; undefined where it has none. */
 export function aroundPercentile(declared: string): readonly [before: string, after: string] | undefined {

@@ -18,7 +18,7 @@ import type { Parameter, Parameters, PlainValue } from '../parameters/parameter.
 import type { Overload, Shown } from './load.ts'
 import type { Remark } from '../metrics/remarks.ts'
 import type { System } from './description.ts'
-import type { RunLength } from '../run-length/run-length.ts'
+import type { RunLength, WrittenRunLength } from '../run-length/run-length.ts'
 
 /** The parameters as `build` receives them, each with the type of its declaration. */
 export type Resolved<P extends Parameters> = { readonly [K in keyof P]: P[K] extends Parameter<infer T> ? T : never }
@@ -36,7 +36,9 @@ export type Responses<M extends Metrics> = { readonly [K in keyof M]: number | Q
 export type Observed = Responses<Metrics>[string] | { readonly mean: number } | { readonly rate: number | undefined }
 
 /** What `defineModel` takes: a model whose `build` may return statistics in place of responses. */
-export type ModelDeclaration<P extends Parameters, M extends Metrics> = Omit<Model<P, M>, 'build'> & {
+export type ModelDeclaration<P extends Parameters, M extends Metrics> = Omit<Model<P, M>, 'build' | 'run'> & {
+  /** See `Model.run`. */
+  readonly run: WrittenRunLength
   /** See `Model.build`. */
   build(sim: Simulation, p: Resolved<P>): () => { readonly [K in keyof M]: Observed }
 }

@@ -1,3 +1,6 @@
+import { parseQuantity } from '../values/quantity.ts'
+import { caught, ValueProblem } from '../values/value-problem.ts'
+
 /** How long a model is observed, and how often. Times are simulated seconds counted from 0. */
 export interface RunLength {
   /** Warm-up, excluded from the statistics, s; default 0. */
@@ -10,6 +13,20 @@ export interface RunLength {
   readonly seed?: string
   /** Confidence of the reported intervals, in (0, 1); 0.95 unless given. */
   readonly confidence?: number
+}
+
+/** A run length whose amounts may have units, as in a study: `10ms`, `99%`. */
+export type WrittenRunLength = {
+  readonly [K in keyof RunLength]: RunLength[K] | (K extends 'replications' ? never : string)
+}
+
+type InBaseUnits<R> = { [K in keyof R]: K extends 'warmUp' | 'horizon' | 'confidence' ? number : R[K] }
+
+/** @throws {ValueProblem} for an amount that cannot be read */
+export function inBaseUnits<R extends Partial<WrittenRunLength>>(run: R): InBaseUnits<R> {
+  const read = (key: keyof RunLength, unit: string): object =>
+    typeof run[key] === 'string' ? { [key]: parseQuantity(run[key], unit) } : {}
+  return { ...run, ...read('warmUp', 's'), ...read('horizon', 's'), ...read('confidence', '1') } as InBaseUnits<R>
 }
 
 /** The default run of a system. */
@@ -26,13 +43,10 @@ export function windowProblem(warmUp: number, horizon: number): string | undefin
 }
 
 /** A sentence saying what is wrong with a run length, or undefined when it is sound. */
-export function runLengthProblem({
-  warmUp = 0,
-  horizon,
-  replications,
-  seed,
-  confidence = 0.95,
-}: RunLength): string | undefined {
+export function runLengthProblem(written: WrittenRunLength): string | undefined {
+  const run = caught(ValueProblem, () => inBaseUnits(written))
+  if (run instanceof ValueProblem) return `${run.message}.`
+  const { warmUp = 0, horizon, replications, seed, confidence = 0.95 } = run
   if (!(Number.isInteger(replications) && replications >= 1))
     return `Replications are ${replications}: expected an integer >= 1.`
   if (!(confidence > 0 && confidence < 1))
