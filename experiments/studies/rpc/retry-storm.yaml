@@ -15,44 +15,40 @@ fix:
   backoff: none
   outageStart: 20s
   outageLength: 10s
+  sliceStart: 142s
   sliceLength: 4s
 vary:
   retryBudget: [unlimited, 0.1, 0.02]
-  sliceStart: [2, 6, 10, 14, 18, 22, 26, 30, 34, 38, 46, 54, 62, 70, 78, 86, 94, 102, 110, 118, 130, 142]
-opening: { sliceStart: 110 }
 run:
   warmUp: 0s
   horizon: 148s
   replications: 5
-accept: { no-warm-up: each run measures one time window around the outage }
-measure: [sliceRequests, sliceGoodput]
+  series: { intervals: 74, replications: 5 }
+accept: { no-warm-up: the charts show the whole run around the outage }
+measure: [sliceRequests, sliceGoodput, requestRate, goodput]
 charts:
   - id: requests
-    kind: line
+    kind: timeseries
     title: Requests that reach the server
-    x: sliceStart
-    y: sliceRequests
+    x: time
+    y: requestRate
     by: retryBudget
     band: ci
-    xLabel: Time (s)
     yLabel: Requests per second
     caption: A server with a capacity of 300 requests per second is down from 20 to 30 s. Without a retry budget the load doubles and stays there.
   - id: goodput
-    kind: line
+    kind: timeseries
     title: Queries answered in time
-    x: sliceStart
-    y: sliceGoodput
+    x: time
+    y: goodput
     by: retryBudget
-    band: none
-    xLabel: Time (s)
+    band: ci
     yLabel: Successful queries per second
     caption: The storm sustains itself long after its trigger has gone (Bronson et al., HotOS 2021).
 claims:
   - claim: Without a budget the load stays doubled two minutes after the outage.
     expect: sliceRequests[retryBudget == 'unlimited'] > 1.9 * 240
-    at: sliceStart == 142
     source: Bronson, Aghayev, Charapko and Zhu, HotOS 2021
   - claim: A retry budget of 10 % or less ends the storm.
     expect: sliceRequests[retryBudget == 0.1] < 1.2 * 240
-    at: sliceStart == 142
     source: Bronson, Aghayev, Charapko and Zhu, HotOS 2021

@@ -27,3 +27,8 @@ describe('a bundled study', () => {
     )
   })
 })
+
+it('draws rpc/retry-storm from at most 30 runs', async () => {
+  const { points, description, rules } = await loadStudy('rpc/retry-storm')
+  expect(points.length * (description.replications + rules.series!.replications)).toBeLessThanOrEqual(30)
+})
