@@ -2,7 +2,7 @@ import { groupBy } from '../../../analysis/group-by.ts'
 import { list } from '../../../analysis/methods/words.ts'
 import type { Figure } from '../../../experiments/questions/cheapest/sequential-test.ts'
 import { timeToFill } from '../../../experiments/questions/plan/saturation.ts'
-import { type Plan, sizesText } from '../../../experiments/questions/plan/plan.ts'
+import { type Plan, type SizedPlan, sizesText } from '../../../experiments/questions/plan/plan.ts'
 import type { Candidate } from '../../../experiments/questions/plan/sizing.ts'
 import type { RetryOutcome } from '../../../experiments/questions/plan/retries.ts'
 import { formatQuantity } from '../../../models/contract/values/quantity.ts'
@@ -17,23 +17,29 @@ const percent = (share: number): string =>
   `${short(100 * share, share > 0.99 && share < 1 ? 2 + Math.ceil(-Math.log10(1 - share)) : 4)} %`
 
 /**
- * The report of `meanwhile plan`: which part saturates under a peak load, which sizes (numbers of servers, copies or
- * slots) meet the objective, how much headroom they leave, and how the current system recovers.
+ * The first part of the report of `meanwhile plan`: which part saturates under a peak load, and which sizes (numbers of
+ * servers, copies or slots) meet the objective.
  * @param isPriced whether the user gave prices, which changes the heading of the costs
  */
-export function planText(plan: Plan, isPriced = false): string {
+export function answerText(plan: SizedPlan, isPriced = false): string {
   const { unsupported, doubts } = plan
   const { calibrated, imported } = plan.scenario.study.content
   const alone = (calibrated ?? imported) === undefined ? 'these runs' : 'the model'
   const first =
     unsupported.length === 0 ? [] : [`Undecided. ${unsupported.join('\n')}`, `What follows holds for ${alone} alone.`]
   const answers = [...first, ...answer(plan), doubts.slice(unsupported.length).join('\n')]
-  return [...answers, comparison(plan, isPriced), headroomText(plan), recoveryText(plan), method(plan)]
-    .filter((text) => text !== '')
-    .join('\n\n')
+  return paragraphs([...answers, comparison(plan, isPriced)])
 }
 
-function answer(plan: Plan): string[] {
+/** The rest of the report: how much headroom the sizes leave, and how the current system recovers. */
+export function outlookText(plan: Plan, printed: SizedPlan): string {
+  const doubts = plan.doubts.filter((doubt) => !printed.doubts.includes(doubt))
+  return paragraphs([headroomText(plan), ...doubts, recoveryText(plan), method(plan)])
+}
+
+const paragraphs = (texts: readonly string[]): string => texts.filter((text) => text !== '').join('\n\n')
+
+function answer(plan: SizedPlan): string[] {
   const { enough, now, objective, ample, refuses = {}, failsByFaults = false, undecided, unsupported } = plan
   const { text } = objective.expression
   const [best] = enough
@@ -60,7 +66,7 @@ function answer(plan: Plan): string[] {
   return [`${nowhere}\nEven with enough capacity to avoid all queueing, ${figures}: ${why}.`]
 }
 
-function bottleneckText({ limits, full, scenario: { load } }: Plan): string {
+function bottleneckText({ limits, full, scenario: { load } }: SizedPlan): string {
   const [first] = limits
   // `fullAt` and `load.by` are multiples of the usual load: where a part saturates, and the peak.
   if (first === undefined || first.fullAt >= load.by)
@@ -70,16 +76,16 @@ function bottleneckText({ limits, full, scenario: { load } }: Plan): string {
   return `${part} saturates first${when}: ${short(arrivalRate * load.by, 4)}/s arrive, and it handles ${short(capacity, 4)}/s.`
 }
 
-const usualLoad = ({ scenario: { load, clients } }: Plan): string =>
+const usualLoad = ({ scenario: { load, clients } }: SizedPlan): string =>
   clients.every((name) => load.of.includes(name)) ? 'the usual load' : `the usual load of ${list(load.of)}`
 
-function loadText(plan: Plan): string {
+function loadText(plan: SizedPlan): string {
   const { by, ends, at, until } = plan.scenario.load
   return `${by === 1 ? '' : `${times(by)} `}${usualLoad(plan)}${ends ? ` for ${time(until - at)}` : ''}`
 }
 
 /** A table of the current sizes and the other candidates. */
-function comparison({ enough, now, tooFew, undecided, scenario }: Plan, isPriced: boolean): string {
+function comparison({ enough, now, tooFew, undecided, scenario }: SizedPlan, isPriced: boolean): string {
   const others = [...(tooFew === undefined ? [] : [tooFew]), ...undecided.slice(0, 1), ...enough].filter(
     ({ test }) => test !== now.test,
   )
@@ -147,7 +153,7 @@ function recovery({ recovers, isWorkedOut }: RetryOutcome): string {
   return `recovers in ${isWorkedOut ? 'about ' : ''}${time(recovers)}`
 }
 
-const sizes = (tried: Candidate, { scenario }: Plan): string =>
+const sizes = (tried: Candidate, { scenario }: SizedPlan): string =>
   Object.entries(tried.sizes)
     .map(([name, value]) => `${name}=${sizeText(name, value)} (now ${sizeText(name, scenario.setting.values[name])})`)
     .join(', ')

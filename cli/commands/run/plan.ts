@@ -1,7 +1,7 @@
 import { dirname, join, resolve } from 'node:path'
 import { commandLine } from '../../../analysis/command-line.ts'
 import { writeWholeFile } from '../../../analysis/atomic-file.ts'
-import type { Plan } from '../../../experiments/questions/plan/plan.ts'
+import type { Plan, SizedPlan } from '../../../experiments/questions/plan/plan.ts'
 import type { Sizes } from '../../../experiments/questions/plan/plan-answer.ts'
 import type { Command } from '../../options/command.ts'
 import { assignments } from '../../options/assignments.ts'
@@ -69,12 +69,21 @@ async function plan(name: string, options: PlanOptions): Promise<void> {
   const scenario = await scenarioOf(name, { ...options, load, lasts, set: assignments(options.set) })
   noteOpenFactors(scenario.usual)
   const question = { until, within, atMost, prices, draws: out !== undefined }
+  const { answerText, outlookText } = await import('./plan-report.ts')
+  let printed: SizedPlan | undefined
+  const onAnswer = (answer: SizedPlan): void => {
+    if (json) return
+    print(`${answerText(answer, options.price.length > 0)}\n`)
+    printed = answer
+  }
   const found = await searching(scenario.setting, options, (running) =>
-    makePlan(scenario, { ...question, ...running, onStep: (step) => note(`${step} ...`) }),
+    makePlan(scenario, { ...question, ...running, onAnswer, onStep: (step) => note(`${step} ...`) }),
   )
-  if (found === undefined) return
-  const { planText } = await import('./plan-report.ts')
-  print(json ? JSON.stringify(answerOf(found), undefined, 2) : planText(found, options.price.length > 0))
+  if (found === undefined) {
+    if (printed !== undefined) note('The answer above stands; only the steps after it are unfinished.')
+    return
+  }
+  print(printed === undefined ? JSON.stringify(answerOf(found), undefined, 2) : outlookText(found, printed))
   if (out !== undefined) await write(found, out)
   if (found.verdict !== 'enough') process.exitCode = exitCodes.incomplete
 }

@@ -78,6 +78,16 @@ imported: { fit: fits, rates: { clients: 1/s } }`
     expect(limits).toMatchObject([{ part: 'desk', fullAt: expect.closeTo(2, 6), does: 20 }])
   })
 
+  it('gives its answer before it looks for headroom', async () => {
+    const events: unknown[] = []
+    const { enough } = await planOf(counter(1), {
+      until: 'clients.meanLatency <= 0.2',
+      onStep: (step) => events.push(step),
+      onAnswer: (answer) => events.push(answer.enough[0]!.sizes),
+    })
+    expect(events.slice(-2)).toEqual([enough[0]!.sizes, 'Finding the highest sustainable load'])
+  })
+
   it('says that no size is enough where the work alone takes too long', async () => {
     const { ample, enough } = await planOf(counter(2), { until: 'clients.meanLatency <= 50ms' })
     expect(enough).toEqual([])

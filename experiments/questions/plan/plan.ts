@@ -39,6 +39,8 @@ export interface PlanOptions extends CriterionOptions, Omit<StudyOptions, 'sampl
   readonly draws?: boolean
   /** Called at the start of each step. */
   readonly onStep?: ((step: string) => void) | undefined
+  /** Called with the answer, before headroom and recovery are simulated. */
+  readonly onAnswer?: ((answer: SizedPlan) => void) | undefined
 }
 
 /** The load at which sizes stop being enough, as a multiple of the usual one. */
@@ -49,12 +51,16 @@ export interface Headroom {
 }
 
 /** What breaks first, and what would be enough. */
-export interface Plan extends Sizing, Pick<PlanAnswer, 'verdict' | 'doubts' | 'limits' | 'runs'> {
+export interface SizedPlan extends Sizing, Pick<PlanAnswer, 'verdict' | 'doubts' | 'limits'> {
   readonly scenario: Scenario
   readonly objective: Objective
   readonly confidence: number
   /** Why its runs, or the measurements behind a calibrated study, do not support it; these are the first of its doubts. */
   readonly unsupported: readonly string[]
+}
+
+/** The same with headroom and recovery. The headroom may add a doubt. */
+export interface Plan extends SizedPlan, Pick<PlanAnswer, 'runs'> {
   /** Of the cheapest sizes; absent where the measurements do not reach that far. */
   readonly margin?: Headroom
   /** Recovery with the current sizes; empty unless the load ends and they fail under it. */
@@ -94,23 +100,36 @@ export async function plan(scenario: Scenario, options: PlanOptions): Promise<Pl
     const { parameters } = (cheapest ?? sizing.now).test.point!
     const unsupported = [...doubtsAt(study, parameters, setting.stated), ...scenario.missedPeaks]
     if (study.content.imported !== undefined && sizing.ample?.test.fails === true) unsupported.push(hiddenWaits)
-    if (cheapest !== undefined && unsupported.length === 0) onStep('Finding the highest sustainable load')
-    const margin =
-      cheapest !== undefined && unsupported.length === 0 ? yield* findHeadroom(question, cheapest) : undefined
-    const needsRecovery = load.ends && sizing.now.test.fails
-    if (needsRecovery) onStep('Simulating recovery after the load')
-    const retries = needsRecovery ? yield* compareRetries(scenario, retriesUnder) : []
-    const found = {
+    const doubtsWith = (margin?: Headroom): string[] => [
+      ...unsupported,
+      ...doubtsOf(sizing, scenario, margin),
+      ...(hasCpu ? partLimitsOf(scenario) : []).flatMap(({ part, fullAt }) =>
+        fullAt < load.by && !objective.dependsOn(part)
+          ? `${part} is overloaded under this load, but the objective does not depend on it.`
+          : [],
+      ),
+      ...(study.content.imported ? [unseenLimits] : unlimitedServices(study.model, setting.values, objective)),
+    ]
+    const isOpen = unsupported.length > 0 || sizing.undecided.length > 0 || sizing.stoppedAt !== undefined
+    const verdict = isOpen ? 'undecided' : cheapest === undefined ? 'none' : 'enough'
+    const answer: SizedPlan = {
       scenario,
       objective,
       confidence,
       limits,
       ...sizing,
       unsupported,
-      ...(margin && { margin }),
-      retries,
-      retriesUnder,
+      verdict,
+      doubts: doubtsWith(),
     }
+    options.onAnswer?.(answer)
+    if (cheapest !== undefined && unsupported.length === 0) onStep('Finding the highest sustainable load')
+    const margin =
+      cheapest !== undefined && unsupported.length === 0 ? yield* findHeadroom(question, cheapest) : undefined
+    const needsRecovery = load.ends && sizing.now.test.fails
+    if (needsRecovery) onStep('Simulating recovery after the load')
+    const retries = needsRecovery ? yield* compareRetries(scenario, retriesUnder) : []
+    const found = { ...answer, ...(margin && { margin, doubts: doubtsWith(margin) }), retries, retriesUnder }
     if (options.draws !== true) return { found }
     onStep('Simulating the time series for the chart')
     try {
@@ -124,23 +143,7 @@ export async function plan(scenario: Scenario, options: PlanOptions): Promise<Pl
   const { results, total: runs } = await runSteps(criterion, [steps()], options)
   options.signal?.throwIfAborted()
   const { found, series } = results[0]!
-  const isOpen = found.unsupported.length > 0 || found.undecided.length > 0 || found.stoppedAt !== undefined
-  return {
-    ...found,
-    verdict: isOpen ? 'undecided' : found.enough.length > 0 ? 'enough' : 'none',
-    doubts: [
-      ...found.unsupported,
-      ...doubtsOf(found, found),
-      ...(hasCpu ? partLimitsOf(scenario) : []).flatMap(({ part, fullAt }) =>
-        fullAt < load.by && !objective.dependsOn(part)
-          ? `${part} is overloaded under this load, but the objective does not depend on it.`
-          : [],
-      ),
-      ...(study.content.imported ? [unseenLimits] : unlimitedServices(study.model, setting.values, objective)),
-    ],
-    ...(series && { chart: await drawComparison(found, series) }),
-    runs,
-  }
+  return { ...found, ...(series && { chart: await drawComparison(found, series) }), runs }
 }
 
 /** `web.servers=8 db.copies=3`; empty for the current sizes. */
@@ -149,7 +152,7 @@ export const sizesText = ({ sizes }: Candidate): string =>
     .map(([name, value]) => `${name}=${sizeText(name, value)}`)
     .join(' ')
 
-function doubtsOf(sizing: Sizing, { scenario, margin }: { scenario: Scenario; margin?: Headroom }): string[] {
+function doubtsOf(sizing: Sizing, scenario: Scenario, margin?: Headroom): string[] {
   const { study, usual, setting, load, leftOut } = scenario
   const { enough, undecided, stoppedAt } = sizing
   const [[cheapest], [open]] = [enough, undecided]
