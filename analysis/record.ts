@@ -101,6 +101,10 @@ export interface RunRecord {
   readonly error?: string
   /** Present only with `stop: 'error'`, of a run that was ended before its time; no column of `runs.csv`, for these are no results of a whole run. */
   readonly soFar?: SoFar
+  /** Present where a search lets the run end once one of these queues cannot drain in time. They are part of its id. */
+  readonly queueBounds?: readonly QueueBound[]
+  /** Present if it did end so. It then has no responses, and one remark, on the backlog. */
+  readonly isCutShort?: true
   /** Present only where there is something to remark; no column of `runs.csv`. */
   readonly remarks?: readonly RunRemark[]
   /** How often the run could forget what was before, at least 1: independent observations in it. Absent where no metric asks for it. */
@@ -113,6 +117,14 @@ export interface RunRecord {
   readonly series?: Readonly<Record<string, readonly (number | null)[]>>
   /** Only beside `series`: when each rollout began and, if it did, ended, s. */
   readonly rollouts?: readonly { readonly part: string; readonly from: number; readonly until?: number }[]
+}
+
+/** How fast the queue of a part can drain at best, while a run is measured. */
+export interface QueueBound {
+  readonly part: string
+  /** The lowest arrival rate and the highest throughput of all its copies, 1/s. */
+  readonly arrivalRate: number
+  readonly capacity: number
 }
 
 /** A quantity with a unit: `s`, `bit/s`, `B`, `1/s`, `1` for a ratio, or a count noun such as `servers`. */

@@ -121,6 +121,32 @@ run: { warmUp: 2s, horizon: 42s }`,
 })
 
 describe('plan', () => {
+  it('shows the figures of whole runs for sizes whose runs it has cut short', async () => {
+    const file = study(
+      'surge',
+      `system:
+  clients: { part: open-clients, rate: 100/s, calls: web }
+  web: { part: station, servers: 1, work: exponential(10ms) }
+run: { warmUp: 5s }`,
+    )
+    const { tooFew } = await ask(
+      'plan',
+      file,
+      '--load',
+      '2.6x',
+      '--for',
+      '200s',
+      '--until',
+      'clients.meanLatency <= 1s',
+    )
+    expect(readFileSync('results/.searches/system/surge/journal.ndjson', 'utf8')).toContain('"isCutShort":true')
+    // A job that ends t after the load began has taken (1 - 200 / 260) t: 23 s on average.
+    expect(tooFew).toMatchObject({
+      sizes: { 'web.servers': 2 },
+      metrics: { 'clients.meanLatency': { estimate: expect.closeTo(23, -1) } },
+    })
+  })
+
   it('does not move its runs behind a fault in order to let them settle', async () => {
     const file = study(
       'early',

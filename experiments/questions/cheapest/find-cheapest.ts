@@ -19,7 +19,8 @@
  */
 import type { RunRecord } from '../../../analysis/record.ts'
 import type { RunSpec } from '../../study/design/plan.ts'
-import { runStudy, type StudyOptions, type StudyRuns } from '../../run/sweep/run-study.ts'
+import { wholeRunId } from '../../study/design/run-id.ts'
+import { memoryStore, type RunStore, runStudy, type StudyOptions, type StudyRuns } from '../../run/sweep/run-study.ts'
 import type { SearchQuestion } from './question.ts'
 import { Search } from './search.ts'
 import type { Criterion, Steps } from './sequential-test.ts'
@@ -48,15 +49,16 @@ export async function runSteps<T>(
   options: Options,
 ): Promise<StudyRuns & { readonly results: readonly (T | undefined)[] }> {
   const byId = new Map<string, RunRecord>()
+  const recordOf = ({ id }: RunSpec): RunRecord | undefined => byId.get(id) ?? byId.get(wholeRunId(id))
   const asked = all.map((steps) => steps.next())
   const more = (records: readonly RunRecord[]): RunSpec[] => {
     for (const record of records.slice(byId.size)) byId.set(record.id, record)
     const wanted = all.flatMap((steps, i) => {
       for (let step = asked[i]!; step.done !== true; step = asked[i]!) {
         // Designs can be the same design point, where `derive` undoes their difference.
-        const missing = step.value.filter(({ id }) => !byId.has(id))
+        const missing = step.value.filter((spec) => recordOf(spec) === undefined)
         if (missing.length > 0) return missing
-        asked[i] = steps.next(step.value.map(({ id }) => byId.get(id)!))
+        asked[i] = steps.next(step.value.map((spec) => recordOf(spec)!))
       }
       return []
     })
@@ -64,6 +66,31 @@ export async function runSteps<T>(
   }
   // Time series are for the charts of a sweep.
   const searched = { ...study, rules: { ...study.rules, series: undefined } }
-  const made = await runStudy(searched, { ...options, sampler: { more } })
+  const made = await runStudy(searched, {
+    ...options,
+    store: sharingWholeRuns(options.store ?? memoryStore()),
+    look: async (wanted) => await options.look?.(wanted.map(asWhole)),
+    sampler: { more },
+  })
   return { ...made, results: asked.map((step) => (step.done === true ? step.value : undefined)) }
+}
+
+const asWhole = <Run extends RunSpec>({ queueBounds: _, ...run }: Run): Omit<Run, 'queueBounds'> => ({
+  ...run,
+  id: wholeRunId(run.id),
+})
+
+/**
+ * A run that may be cut short has an id of its own, so that no sweep takes it for a whole one. If it reaches its horizon
+ * after all, this store saves it as the whole run, which also answers for it.
+ */
+function sharingWholeRuns(store: RunStore): RunStore {
+  const savedId = (id: string): string => (store.has(id) ? id : wholeRunId(id))
+  return {
+    has: (id) => store.has(savedId(id)),
+    knows: (id) => store.knows(savedId(id)),
+    read: (id) => store.read(savedId(id)),
+    append: (record) => store.append(record.isCutShort ? record : asWhole(record)),
+    refresh: () => store.refresh(),
+  }
 }

@@ -7,6 +7,9 @@
  *
  * A setting without a steady state meets nothing. Only the parts that the objective names, and those that they call, count for that.
  * A default run is made longer where it is too short to decide; a stated one never is.
+ *
+ * While every run of a setting has a backlog, its metrics decide nothing, so its runs may be cut short (`early-end.ts`).
+ * Once one run has none, those are repeated in full. No estimate is ever made from a part of a run.
  */
 import { type Evidence, judge, type Judgement, numberIn, type Range, withSkew } from '../../../analysis/judge.ts'
 import type { RunRecord, RunRemark, RunWindow, TheoryValue } from '../../../analysis/record.ts'
@@ -25,12 +28,12 @@ import {
 } from '../../../models/contract/run-length/sufficient-window.ts'
 import { withExactValues } from '../../study/design/formulas.ts'
 import { type DesignPoint, planSettings, type PlanSettings, type RunSpec, specOf } from '../../study/design/plan.ts'
-import { pointId } from '../../study/design/run-id.ts'
+import { pointId, runId } from '../../study/design/run-id.ts'
 import { theoryValues } from '../../study/design/theory.ts'
 import { chooseWarmUp } from '../../run/precision/choose-warm-up.ts'
 import { pilotSpecs } from '../../run/precision/pilot-runs.ts'
 import type { PlannedStudy } from '../../study/planned.ts'
-import { type PredictedOverload, overloadOf } from './forecast.ts'
+import { type PredictedOverload, overloadOf, queueBoundsOf } from './forecast.ts'
 import type { Objective, MetricValues } from './objective.ts'
 
 /** A computation that asks for runs, and receives their records in the same order. */
@@ -117,7 +120,7 @@ export class SequentialTest {
       return
     }
     this.point = { id: pointId(parameters, study.description.added), parameters }
-    this.overload = overloadOf(study.model, parameters, objective)
+    this.overload = overloadOf(study.model, parameters, objective, () => this.window)
     if (this.overload?.isCertain === true) this.verdict = 'overloaded'
   }
 
@@ -149,18 +152,48 @@ export class SequentialTest {
 
   /** Makes sure that it has at least so many runs. */
   *run(count: number): Steps {
-    if (this.canRun) yield* this.sample(count)
+    if (this.canRun) yield* this.#addRuns(count, this.#isAlwaysBacklogged())
   }
 
-  /** The same even if it is known to be overloaded, for its figures. */
+  /** The same for its figures: with whole runs, and even if it is known to be overloaded. */
   *sample(count: number): Steps {
+    yield* this.complete()
+    yield* this.#addRuns(count, false)
+  }
+
+  /** Repeats in full the runs that were cut short, so that it has figures. */
+  *complete(): Steps {
+    const cut = this.runs.filter(({ isCutShort }) => isCutShort)
+    if (cut.length === 0) return
+    const records = yield cut.map(({ replication }) => specOf(this.#settings!, this.point!, replication))
+    for (const record of records) this.runs[record.replication] = record
+    this.#noteFailure(records)
+  }
+
+  *#addRuns(count: number, mayCutShort: boolean): Steps {
     const made = this.runs.length
     if (made >= count || this.point === undefined) return
     const settings = (this.#settings ??= yield* this.#firstSettings())
-    const records = yield Array.from({ length: count - made }, (_, i) => specOf(settings, this.point!, made + i))
+    const { study, objective } = this.#criterion
+    const records = yield Array.from({ length: count - made }, (_, i): RunSpec => {
+      const spec = specOf(settings, this.point!, made + i)
+      const queueBounds = mayCutShort ? queueBoundsOf(study.model, spec.parameters, objective, spec) : []
+      return queueBounds.length === 0
+        ? spec
+        : { ...spec, id: runId({ ...settings, ...spec, queueBounds }), queueBounds }
+    })
     for (const record of records) this.runs.push(record)
     if (made === 0 && this.overload !== undefined && this.#backlog(records[0]!) !== undefined)
       this.verdict = 'overloaded'
+    this.#noteFailure(records)
+    if (!this.#isAlwaysBacklogged()) yield* this.complete()
+  }
+
+  #isAlwaysBacklogged(): boolean {
+    return this.runs.every((run) => this.#backlog(run) !== undefined)
+  }
+
+  #noteFailure(records: readonly RunRecord[]): void {
     const failed = records.find((record) => record.stop === 'error')
     // A run that was ended early with partial results has filled the memory with waiting jobs.
     if (failed !== undefined && this.verdict !== 'overloaded')
@@ -242,9 +275,10 @@ export class SequentialTest {
     return Object.fromEntries(this.#criterion.objective.expression.names.map((name) => [name, meanOf(name, runs)]))
   }
 
-  /** The estimates from all its runs, with ordinary confidence intervals, or the bound of what no run has seen. */
+  /** The estimates from all its runs, with ordinary confidence intervals, or the bound of what no run has seen. NaN if a run is cut short. */
   figures(): Figure[] {
-    const seen = this.runs.flatMap((run): RunRecord[] => {
+    const runs = this.runs.some(({ isCutShort }) => isCutShort) ? [] : this.runs
+    const seen = runs.flatMap((run): RunRecord[] => {
       const responses = run.stop === 'error' ? run.soFar?.responses : run.responses
       return responses === undefined ? [] : [{ ...run, responses, stop: 'horizon' }]
     })

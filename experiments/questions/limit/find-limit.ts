@@ -243,6 +243,9 @@ function* findByBisection(
       isIneffective([...before, probe]) ||
       isHopeless([...before, probe].slice(-maxStepsFailing - 1)),
   })
+  // The runs just beyond the limit show what gives way.
+  const beyond = found.probes.find(({ holds, test }) => !holds && test.runs.length > 0)
+  if (beyond !== undefined) yield* beyond.test.complete()
   return { ...found, mean }
 }
 

@@ -101,6 +101,7 @@ export function* findSizes(question: SizingQuestion, onStep: (step: string) => v
   const open = (some: readonly Candidate[]): Candidate[] => some.filter(({ test }) => test.verdict === 'undecided')
   const isUpperBound = search === undefined || changesOnlySizes(question, ample)
   if (isUpperBound && (search === undefined || !(yield* seemsEnough(question, ample)))) yield* decideOrThrow(ample.test)
+  yield* ample.test.complete()
   if (isUpperBound && ample.test.fails) {
     const failsByFaults = yield* holdsWithoutFaults(question, ample)
     return { now, full, ample, refuses: rejectedShares(ample.test), failsByFaults, enough: [], undecided: [] }
@@ -118,6 +119,8 @@ export function* findSizes(question: SizingQuestion, onStep: (step: string) => v
   const [tooFew] = search.trials
     .filter(({ fails, cost, runs }) => fails && runs.length > 0 && cost > 0 && cost < (answer?.cost ?? 0))
     .sort((a, b) => b.cost - a.cost)
+  if (tooFew !== undefined) yield* tooFew.complete()
+  yield* now.test.complete()
   const byCost = (a: Candidate, b: Candidate): number => a.cost - b.cost || addedCopies(b) - addedCopies(a)
   return {
     now,

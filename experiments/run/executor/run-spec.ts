@@ -6,6 +6,7 @@ import { takeFiles } from '../../../models/contract/data/input-texts.ts'
 import { EndedEarly, type RunObserver, type RunOfStudy, simulateInStretches } from '../../../models/simulate.ts'
 import { showTo } from '../../../models/systems/parts/spectator.ts'
 import { type RunSpec, withoutFiles } from '../../study/design/plan.ts'
+import { endingEarly } from './early-end.ts'
 import { notingUnseeded } from './unseeded.ts'
 
 /**
@@ -30,10 +31,11 @@ export function* runInStretches(
   takeFiles(spec.files)
   const rollouts: Rollouts = []
   const hasRollouts = spec.intervals !== undefined && hasRollout(spec.parameters['faults'])
+  let backlog: RunRemark | undefined
   const stretches = simulateInStretches(
     model,
     runOf(spec, eventList),
-    hasRollouts ? noting(rollouts, observer) : observer,
+    endingEarly(spec, hasRollouts ? noting(rollouts, observer) : observer, (remark) => (backlog = remark)),
   )
   const unseeded = new Map<string, RunRemark>()
   for (;;) {
@@ -41,6 +43,9 @@ export function* runInStretches(
     for (const remark of remarks) unseeded.set(remark.subject, remark)
     if (stretch.done) {
       const { value } = stretch
+      const { events, stop, fingerprint } = value
+      if (backlog !== undefined)
+        return { ...withoutFiles(spec), responses: {}, events, stop, fingerprint, remarks: [backlog], isCutShort: true }
       const all = [...(value.remarks ?? []), ...unseeded.values()]
       return {
         ...withoutFiles(spec),

@@ -19,7 +19,7 @@ export interface SavedRun {
 /** How deep below a folder results folders are looked for: results/area/name, and one more. */
 const depth = 4
 
-/** The runs of one results folder, with the code that made them. */
+/** The whole runs of one results folder, with the code that made them. */
 export function* savedRuns(
   folder: string,
   wanted: (id: string) => boolean = () => true,
@@ -33,6 +33,7 @@ export function* savedRuns(
       const { id, writtenId, bytes } = entry
       if (!wanted(id) && !wanted(writtenId)) continue
       const record = { ...decodeRecord(bytes), id }
+      if (record.isCutShort) continue
       yield { record: ids?.added === undefined ? record : completed(record, ids.added), writtenId, code }
     }
   }

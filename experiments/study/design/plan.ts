@@ -32,6 +32,7 @@ type SpecKey =
   | 'horizon'
   | 'parameters'
   | 'free'
+  | 'queueBounds'
 
 /** One run to be done: plain data, so that it can travel to a worker. */
 export interface RunSpec extends Pick<RunRecord, SpecKey> {

@@ -24,7 +24,7 @@ function named(parameters: ParameterValues, added?: ParameterValues): ParameterV
 /** All that the result of a run depends on, but for the code. */
 export interface RunInputs extends Pick<
   RunRecord,
-  'model' | 'parameters' | 'seed' | 'replication' | 'twinOf' | 'real' | 'warmUp' | 'horizon'
+  'model' | 'parameters' | 'seed' | 'replication' | 'twinOf' | 'real' | 'warmUp' | 'horizon' | 'queueBounds'
 > {
   /** Hash of each data file in the model's folder, by its name; absent when there are none. */
   readonly data?: Readonly<Record<string, string>>
@@ -36,7 +36,7 @@ export interface RunInputs extends Pick<
   readonly percentiles?: readonly { readonly name: string }[] | undefined
 }
 
-/** Identity of a run: 16 hexadecimal digits of a hash of its inputs. */
+/** Identity of a run: 16 hexadecimal digits of a hash of its inputs, with a suffix if it may be cut short. */
 export function runId(run: RunInputs): string {
   const { model, data, added, seed, replication, twinOf, warmUp, horizon, intervals, percentiles = [] } = run
   const parameters = named(run.parameters, added)
@@ -44,9 +44,13 @@ export function runId(run: RunInputs): string {
   const twin = twinOf === undefined ? {} : { twinOf }
   const inputs = { model, ...(data && { data }), parameters, seed, replication, ...twin, warmUp, horizon }
   const id = shortHash(canonicalJson(run.real ? { ...inputs, real: true } : inputs), 16)
+  if (run.queueBounds !== undefined) return `${id}-${shortHash(canonicalJson(run.queueBounds), 8)}`
   if (intervals === undefined) return id
   return shortHash(['series', intervals, id, ...percentiles.map(({ name }) => name)].join('/'), 16)
 }
+
+/** The id of the same run without `queueBounds`, which is never cut short. */
+export const wholeRunId = (id: string): string => id.split('-')[0]!
 
 /** JSON with sorted keys, so equal values give equal text. Infinities become "Infinity" and "-Infinity". */
 export function canonicalJson(value: unknown): string {
