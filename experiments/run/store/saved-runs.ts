@@ -19,7 +19,7 @@ export interface SavedRun {
 /** How deep below a folder results folders are looked for: results/area/name, and one more. */
 const depth = 4
 
-/** The runs of one results folder, with the code that made them. */
+/** The whole runs of one results folder, with the code that made them. */
 export function* savedRuns(
   folder: string,
   wanted: (id: string) => boolean = () => true,
@@ -34,6 +34,7 @@ export function* savedRuns(
       if (!wanted(id) && !wanted(writtenId)) continue
       const saved = { ...decodeRecord(bytes), id: movedFrom ?? id }
       const record = movedFrom === undefined ? saved : ids!.moved!(saved)
+      if (record.isCutShort) continue
       yield { record: ids?.added === undefined ? record : completed(record, ids.added), writtenId, code }
     }
   }
