@@ -32,6 +32,14 @@ export function doubtsIn(flags: readonly string[]): Doubt[] {
 export const isTooLow = (flags: readonly string[]): boolean =>
   doubtsIn(flags).some((doubt) => doubt === 'CENSORED' || doubt === 'MORE-THAN')
 
+/** Whether no run observed a metric, and no flag gives a reason: as a rule, it does not apply to the setting. */
+export const isUnobserved = ({ estimate, flags }: SummaryRow): boolean =>
+  Number.isNaN(estimate) && flags.every((flag) => /^(MISSING|FEW-REPLICATIONS)/.test(flag))
+
+/** What a table says in place of the rows of such metrics. */
+export const unobservedText = (rows: readonly Pick<SummaryRow, 'metric'>[]): string =>
+  `Left out where no run has a value: ${[...new Set(rows.map(({ metric }) => metric))].join(', ')}.`
+
 /** One sentence for each doubt among some estimates: how many it concerns, and what it means. */
 export function doubtSentences(rows: readonly Pick<SummaryRow, 'flags'>[], except: readonly Doubt[] = []): string[] {
   return doubts.flatMap((doubt) => {

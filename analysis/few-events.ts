@@ -94,7 +94,7 @@ function bound(edge: number, { observations, confidence }: Pick<Known, 'observat
 }
 
 /** What is known of something that no run has seen, or all have: `at most 0.003`. */
-export function boundIn(flags: readonly string[]): string | undefined {
+export function boundIn(flags: readonly string[], written: (bound: number) => string = String): string | undefined {
   const [, side, bound] = flags.map((flag) => /^AT-(MOST|LEAST)=(.*)$/.exec(flag)).find((found) => found !== null) ?? []
-  return side && `at ${side.toLowerCase()} ${bound}`
+  return side && `at ${side.toLowerCase()} ${written(Number(bound))}`
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { displayUnit, formatEstimate, formatLevel, formatPoint, formatValue } from './format.ts'
+import { displayUnit, formatCompared, formatEstimate, formatLevel, formatPoint, formatValue } from './format.ts'
 
 it.each([
   [0.04744, 0.00092, 's', '47.4 ± 0.9 ms'],
@@ -10,6 +10,7 @@ it.each([
   [8.0012, 0.05, '1/s', '8.00 ± 0.05/s'],
   [3.21e-9, 4e-10, '%', '3.2e-9 ± 0.4e-9'],
   [-1e-7, 0.005, 's', '0 ± 5 ms'],
+  [1, 0, 'copies', '1 copy'],
   [4, 0, 'servers', '4 servers'],
   [0.04744, NaN, 's', '47.44 ms'],
   [NaN, NaN, 's', '-'],
@@ -30,6 +31,11 @@ it('rounds no share to all or none, and no value onto its threshold', () => {
   expect(formatEstimate({ estimate: 0.1998, low: 0.1948, high: 0.2048 }, 's', [0.2])).toBe('199.8 ± 5.0 ms')
 })
 
+it('tells two compared values apart, unless they differ by floating-point error', () => {
+  expect(formatCompared(1.99999, 2.00001, 's')).toEqual(['1.99999 s', '2.00001 s'])
+  expect(formatCompared(0.1 + 0.2, 0.3, '1')).toEqual(['0.3', '0.3'])
+})
+
 it('takes only a share for a percentage', () => {
   expect(displayUnit({ name: 'idle', unit: '1', doc: 'Fraction of time spent idle.' })).toBe('%')
   expect(displayUnit({ name: 'largestShare', unit: '1', doc: 'Load relative to the mean.' })).toBe('1')
@@ -39,6 +45,7 @@ it.each([
   [700_000_001, 'bit/s', '700.000001 Mbit/s'],
   [65_536, 'B', '64 KiB'],
   [100_000, 's', '100000 s'],
+  [150, 's', '150 s'],
   [86_400, 's', '1 day'],
   [0.5, '1/s', '0.5/s'],
   ['exponential(0.003)', 's', 'exponential(3 ms)'],

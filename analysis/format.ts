@@ -5,6 +5,7 @@
  */
 import { behind } from './chart/amounts.ts'
 import { lawOf, shownUnit, unitsFor } from './chart/units.ts'
+import { boundIn } from './few-events.ts'
 import type { MetricDescription, PlainValue, Quantity } from './record.ts'
 
 /** How the description of a share begins, possibly after a name and a colon. */
@@ -33,7 +34,7 @@ function scaleFor(size: number, unit: string): { factor: number; suffix: string 
 
 /** -1, 0 or 1; a difference within the error of floating point is none. */
 const side = (value: number, mark: number): number =>
-  Math.abs(value - mark) < 1e-13 * Math.abs(mark) ? 0 : Math.sign(value - mark)
+  Math.abs(value - mark) < 1e-12 * Math.abs(mark) ? 0 : Math.sign(value - mark)
 
 /** At least so many decimals, and as many more as keep each value on its side of each mark. */
 function decimalsFor(least: number, factor: number, values: readonly number[], marks: readonly number[]): number {
@@ -47,6 +48,10 @@ function decimalsFor(least: number, factor: number, values: readonly number[], m
 const marksOf = (unit: string, thresholds: readonly number[]): readonly number[] =>
   unit === '%' ? [0, 1, ...thresholds] : thresholds
 
+/** `1 attempt` for `1 attempts`. */
+const singular = (text: string): string =>
+  /^1 [a-z-]{4,}$/.test(text) ? text.replace(/ies$/, 'y').replace(/(?<=ss|ch)es$|s$/, '') : text
+
 /**
  * `47.44 ms`, `21 %`, `8/s`; a dash for a missing value.
  * @param digits significant ones; no digit before the point is rounded away
@@ -56,22 +61,47 @@ export function formatValue(value: number | null, unit = '', digits = 4, thresho
   if (value === null || Number.isNaN(value)) return '-'
   if (!Number.isFinite(value)) return String(value)
   const { factor, suffix } = scaleFor(Math.abs(value), unit)
-  const decimals = decimalsFor(digits - 1 - exponentOf(value * factor), factor, [value], marksOf(unit, thresholds))
-  return Number((value * factor).toFixed(decimals)) + suffix
+  // Near 100 %, what matters is the remainder: it keeps two digits.
+  const ofRemainder = unit === '%' && value > 0.99 && side(value, 1) < 0 ? -1 - exponentOf(1 - value) : 0
+  const decimals = decimalsFor(
+    Math.max(ofRemainder, digits - 1 - exponentOf(value * factor)),
+    factor,
+    [value],
+    marksOf(unit, thresholds),
+  )
+  return singular(Number((value * factor).toFixed(decimals)) + suffix)
 }
+
+/** Two values, with enough digits to show which is the larger. */
+export const formatCompared = (a: number, b: number, unit: string): string[] =>
+  [a, b].map((value) =>
+    formatValue(
+      value,
+      unit,
+      4,
+      [(a + b) / 2].filter((middle) => side(value, middle)),
+    ),
+  )
+
+/** A formatted difference of shares, which in per cent would read as a relative change. */
+export const inPoints = (text: string): string => singular(text.replaceAll(' %', ' points'))
 
 /**
  * `47.4 ± 0.9 ms`, to one digit of the half-width, or two if it begins with 1 or 2. A lopsided interval is given by
  * its ends: `99.8 % (99.1 to 100.0)`. Without an interval, or with one of no width, it is the value alone.
+ * A bound among the flags of a summary takes the place of the interval: `0 % (at most 0.3 %)`.
  * @param thresholds what the reader compares the estimate with
  */
 export function formatEstimate(
-  { estimate, low, high }: Readonly<Record<'estimate' | 'low' | 'high', number>>,
+  { estimate, low, high, flags = [] }: Record<'estimate' | 'low' | 'high', number> & { flags?: readonly string[] },
   unit = '',
   thresholds: readonly number[] = [],
 ): string {
   const half = (high - low) / 2
   const alone = (value: number): string => formatValue(value, unit, 4, thresholds)
+  if (estimate >= 0 && flags.some((flag) => flag.startsWith('MORE-THAN'))) return `more than ${alone(estimate)}`
+  const bound = boundIn(flags, (end) => formatValue(end, unit, 12))
+  if (bound !== undefined) return `${alone(estimate)} (${bound})`
   if (!(half > 1e-12 * Math.abs(estimate))) return alone(estimate)
   if (half === Infinity) return `${alone(estimate)} (${alone(low)} to ${alone(high)})`
   const isLopsided = Math.abs(low + half - estimate) > 0.1 * half
@@ -91,8 +121,8 @@ export function formatLevel(level: PlainValue, unit = ''): string {
   if (mean !== undefined) return `${law}(${formatLevel(mean, unit)})`
   if (typeof level !== 'number' || level === 0 || !Number.isFinite(level) || unit === '1') return String(level)
   const texts = unitsFor(unit)
-    .map((one) => `${Number((level * one.factor).toPrecision(15))} ${one.unit}`.replace(/^1 days/, '1 day'))
-    .filter((text) => Math.abs(Number.parseFloat(text)) >= 1)
+    .map((one) => singular(`${Number((level * one.factor).toPrecision(15))} ${one.unit}`))
+    .filter((text) => Math.abs(Number.parseFloat(text)) >= 1 && !/\.\d+ (min|h|days)/.test(text))
   const [shortest] = texts.toSorted((a, b) => a.replace(/\D/g, '').length - b.replace(/\D/g, '').length)
   return shortest ?? level + (unit.includes('/') || unitsFor(unit).length > 0 ? behind(unit) : '')
 }

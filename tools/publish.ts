@@ -4,12 +4,12 @@ import { cpSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { chartSource } from '../analysis/chart/check-chart.ts'
 import { drawCharts } from '../analysis/chart/files/draw-charts.ts'
+import { formatEstimate, formatPoint, formatValue } from '../analysis/format.ts'
 import type { StudyDescription } from '../analysis/record.ts'
 import type { ChangedEstimate } from '../analysis/compare/compare-estimates.ts'
 import { scratchFolder } from '../analysis/scratch-folder.ts'
 import { runSweep } from '../cli/commands/study/sweep-report.ts'
 import { exitCodes, note, print, warn } from '../cli/terminal/terminal.ts'
-import { formatNumber, formatPoint } from '../cli/terminal/table.ts'
 import { threadsOfMachine } from '../experiments/run/executor/machine.ts'
 import { packageRoot } from '../models/catalogue/package-root.ts'
 import { publish, type Published } from '../experiments/checks/publish/publish.ts'
@@ -36,7 +36,7 @@ async function main(given: readonly string[]): Promise<void> {
     await drawWithoutRuns(out, study.description)
     const result = publish(out, join(packageRoot, 'results', 'published', ...study.name.split('/')))
     if (result.comparison?.verdict !== 'identical') changed++
-    print(describe(study.name, result))
+    print(describe(study.description, result))
   }
   note(`${names.length - changed} of ${names.length} studies are identical.`)
 }
@@ -50,12 +50,13 @@ async function drawWithoutRuns(out: string, { charts, figures = [] }: StudyDescr
   await drawCharts(tables.path, { ids, formats: ['svg'], out })
 }
 
-function describe(name: string, { comparison, files }: Published): string {
+function describe(study: StudyDescription, { comparison, files }: Published): string {
+  const { name } = study
   const drawn = files.filter((file) => file.startsWith('charts/')).length
   const charts = drawn === 0 ? '' : `, ${drawn} charts redrawn`
   if (comparison === undefined) return `${name}: new${charts}`
   const { verdict, differences, unmatched } = comparison
-  const lines = differences.slice(0, told).map(differenceText)
+  const lines = differences.slice(0, told).map((one) => differenceText(one, study.factors))
   const rest = differences.length - lines.length
   return [
     `${name}: ${verdict}${charts}`,
@@ -65,10 +66,12 @@ function describe(name: string, { comparison, files }: Published): string {
   ].join('\n')
 }
 
-function differenceText({ before, difference, low, high, changed }: ChangedEstimate): string {
-  const [by, from, to] = [difference, low, high].map(formatNumber)
-  const interval = high > low ? ` [${from}, ${to}]` : ''
-  return `${before.metric} at ${formatPoint(before.factors)}: ${changed ? 'changed' : 'differs'} by ${by}${interval} ${before.unit}, from ${formatNumber(before.estimate)}`
+function differenceText(
+  { before, difference, low, high, changed }: ChangedEstimate,
+  factors: StudyDescription['factors'],
+): string {
+  const by = formatEstimate({ estimate: difference, low, high }, before.unit, [0])
+  return `${before.metric} at ${formatPoint(before.factors, factors)}: ${changed ? 'changed' : 'differs'} by ${by}, from ${formatValue(before.estimate, before.unit)}`
 }
 
 await main(process.argv.slice(2))

@@ -1,4 +1,5 @@
 import { withCapital } from '../analysis/chart/text.ts'
+import { displayUnit } from '../analysis/format.ts'
 import type { Study } from '../experiments/study/study.ts'
 import type { PlainValue } from '../models/contract/parameters/parameter.ts'
 import { metricNamed } from '../models/contract/metrics/percentiles.ts'
@@ -37,13 +38,9 @@ export function valueInWords(model: Model, name: string, value: PlainValue): str
   return phraseOf(name, parameter, labelOf(model, 'parameters', name), value)
 }
 
-/** How the description of a share begins, possibly after a name and a colon. */
-const ofShare = /(^|: )(the |time-average |mean |overall |cache )*(fraction|share|probability|utilisation|hit ratio)\b/i
-
 /** Whether a metric is a share, which is shown in per cent. Other ratios, such as a slowdown, have the same unit and are none. */
 export function isShare(model: Model, name: string): boolean {
-  const { unit, doc = '', proportion } = metricNamed(model.metrics, name) ?? {}
-  return unit === '1' && (proportion === true || ofShare.test(doc) || /(success|cpuUsage|utili[sz]ation)$/i.test(name))
+  return displayUnit({ name, ...metricNamed(model.metrics, name) }) === '%'
 }
 
 /** A value of a metric; a dash where nothing was observed. */

@@ -14,15 +14,26 @@ describe('the table of estimates', () => {
       { ...row!, estimate: 0.5, low: 0.28, high: 0.72 },
       { ...row!, estimate: 0.02, low: 0.0035, high: 0.11 },
     ]
-    const { text } = summaryTable(galleryStudy.factors, lopsided)
-    expect(markup(text)).toContain('<td class="n" title="0.21999999999999997">0.22</td>')
-    expect(markup(text)).toContain('<td class="n" title="0.0035 to 0.11">0.0035 to 0.11</td>')
+    const { text } = summaryTable(galleryStudy, lopsided)
+    expect(markup(text)).toContain('<td class="n" title="0.5">500 ± 220 ms</td>')
+    expect(markup(text)).toContain('<td class="n" title="0.02">20 ms (4 to 110)</td>')
   })
 
-  it('is empty where there is no interval', () => {
+  it('has the value alone where there is no interval', () => {
     const [row] = summary
-    const { text } = summaryTable([], [{ ...row!, estimate: 0.5, low: NaN, high: NaN }])
-    expect(markup(text)).toContain('>0.5</td><td></td>')
+    const { text } = summaryTable(galleryStudy, [{ ...row!, estimate: 0.5, low: NaN, high: NaN }])
+    expect(markup(text)).toContain('>500 ms</td>')
+  })
+
+  it('names a metric without a value in place of its row, unless a flag gives the reason', () => {
+    const none = { ...summary[0]!, estimate: NaN, low: NaN, high: NaN }
+    const { text } = summaryTable(galleryStudy, [
+      { ...none, metric: 'unused', flags: ['MISSING=3'] },
+      { ...none, metric: 'stuck', flags: ['MISSING=3', 'CENSORED=3'] },
+    ])
+    expect(text).toContain('<td>stuck</td>')
+    expect(text).not.toContain('<td>unused</td>')
+    expect(text).toContain('no run has a value: unused.')
   })
 })
 

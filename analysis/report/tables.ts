@@ -1,5 +1,7 @@
+import { isUnobserved, unobservedText } from '../doubts.ts'
+import { formatEstimate, formatLevel, formatValue, unitIn } from '../format.ts'
 import type { Manifest } from '../manifest.ts'
-import type { Factor, PlainValue } from '../record.ts'
+import type { PlainValue, StudyDescription } from '../record.ts'
 import type { SummaryRow } from '../summary.ts'
 import { html, type Html } from './html.ts'
 
@@ -37,17 +39,9 @@ export function table(header: readonly string[], rows: readonly (readonly Html[]
 
 const textCell = (text: string): Html => html`<td>${text}</td>`
 
-/** A number with four digits; all of them when the mouse rests on it. */
-function numberCell(value: number): Html {
-  if (Number.isNaN(value)) return html`<td></td>`
-  return html`<td class="n" title="${value}">${fourDigits(value)}</td>`
-}
-
-function fourDigits(value: number): string {
-  if (!Number.isFinite(value)) return value > 0 ? '∞' : '−∞'
-  const short = Number(value.toPrecision(4))
-  const text = Math.abs(short) >= 1e7 || (short !== 0 && Math.abs(short) < 1e-4) ? short.toExponential() : String(short)
-  return text.replace('-', '−')
+/** A rounded number; all its digits when the mouse rests on it. */
+function numberCell(value: number, text = formatValue(value)): Html {
+  return Number.isNaN(value) ? html`<td></td>` : html`<td class="n" title="${value}">${text}</td>`
 }
 
 /**
@@ -55,43 +49,43 @@ function fourDigits(value: number): string {
  * @param shown how many rows, and where a reader finds the others
  */
 export function summaryTable(
-  factors: readonly Factor[],
+  { factors, metrics }: StudyDescription,
   summary: readonly SummaryRow[],
   { most, all } = { most: mostRows, all: 'summary.csv' },
 ): Html {
   const theory = new Map(
     summary.filter((row) => row.method === 'theory').map((row) => [`${row.point} ${row.metric}`, row.estimate]),
   )
-  const simulated = summary.filter((row) => row.method !== 'theory')
+  const simulated = summary.filter((row) => row.method !== 'theory' && !isUnobserved(row))
+  const absent = summary.filter(isUnobserved)
   const withTheory = theory.size > 0
-  const names = factors.map(({ name, unit }) => (['', '1', name].includes(unit) ? name : `${name} (${unit})`))
-  const header = [...names, 'metric', 'estimate', '±', 'unit', ...(withTheory ? ['theory'] : []), 'runs', 'remarks']
-  const rows = simulated
-    .slice(0, most)
-    .map((row) => [
-      ...factors.map(({ name }) => levelCell(row.factors[name] ?? '')),
+  const header = [
+    ...factors.map(({ name }) => name),
+    'metric',
+    'estimate',
+    ...(withTheory ? ['theory'] : []),
+    'runs',
+    'remarks',
+  ]
+  const rows = simulated.slice(0, most).map((row) => {
+    const [unit, exact = NaN] = [unitIn(metrics, row.metric), theory.get(`${row.point} ${row.metric}`)]
+    return [
+      ...factors.map((factor) => levelCell(row.factors[factor.name] ?? '', factor.unit)),
       textCell(row.metric),
-      numberCell(row.estimate),
-      intervalCell(row),
-      textCell(row.unit === '1' ? '' : row.unit),
-      ...(withTheory ? [numberCell(theory.get(`${row.point} ${row.metric}`) ?? NaN)] : []),
+      numberCell(row.estimate, formatEstimate(row, unit)),
+      ...(withTheory ? [numberCell(exact, formatValue(exact, unit))] : []),
       numberCell(row.replications),
       textCell(row.flags.join(', ')),
-    ])
+    ]
+  })
   const rest = simulated.length - rows.length
   const note = rest > 0 ? html`<p>${rest} more rows are in ${all}.</p>` : html``
-  return html`${table(header, rows)}${note}`
+  return html`${table(header, rows)}${note}${absent.length > 0 ? html`<p>${unobservedText(absent)}</p>` : ''}`
 }
 
-/** Half the width of an interval; its ends where the estimate is not in the middle. */
-function intervalCell({ estimate, low, high }: SummaryRow): Html {
-  const [below, above] = [estimate - low, high - estimate]
-  if (!(Math.abs(below - above) > 1e-6 * Math.max(below, above))) return numberCell((high - low) / 2)
-  return html`<td class="n" title="${low} to ${high}">${fourDigits(low)} to ${fourDigits(high)}</td>`
-}
-
-function levelCell(level: PlainValue): Html {
-  return typeof level === 'number' ? numberCell(level) : textCell(String(level))
+function levelCell(level: PlainValue, unit: string): Html {
+  const text = formatLevel(level, unit)
+  return typeof level === 'number' ? numberCell(level, text) : textCell(text)
 }
 
 /** A CSV as a table, in as many rows as fit on a page. */

@@ -73,7 +73,7 @@ export async function writeReport(
     subtitle: `Study ${study.name}, model ${study.model}`,
     system: systemSection(study),
     charts,
-    summary: summaryTable(study.factors, summary),
+    summary: summaryTable(study, summary),
     methods: methodsText(manifest, summary),
     provenance: provenanceTable(manifest),
     failures: failuresTable(manifest),

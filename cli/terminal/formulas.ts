@@ -1,4 +1,5 @@
 import { chartMetrics } from '../../analysis/chart/check-chart.ts'
+import { displayUnit, formatValue, unitIn } from '../../analysis/format.ts'
 import {
   answerText,
   errorText,
@@ -9,9 +10,8 @@ import {
 } from '../../experiments/study/design/formula-words.ts'
 import { formulasAt, spread } from '../../experiments/study/design/formulas.ts'
 import type { PlannedStudy } from '../../experiments/study/planned.ts'
-import { roundedQuantity } from '../../models/contract/values/quantity.ts'
 import type { Formulas, PartNote } from '../../models/solver/answer.ts'
-import { right, table } from './table.ts'
+import { levelCell, right, table } from './table.ts'
 
 const most = { points: 16, columns: 4, rows: 24, notes: 6 }
 
@@ -88,7 +88,7 @@ function shownMetrics({ model, description }: PlannedStudy, all: readonly Formul
 }
 
 const unitOf = ({ model, description }: PlannedStudy, metric: string): string =>
-  (model.metrics[metric] ?? description.metrics.find(({ name }) => name === metric)!).unit
+  unitIn(description.metrics, metric) || displayUnit({ name: metric, ...model.metrics[metric] })
 
 function ofOnePoint(study: PlannedStudy, { values, bounds }: Formulas, metrics: readonly string[]): string[] {
   const parts = Object.keys(study.model.system!.parts)
@@ -96,8 +96,8 @@ function ofOnePoint(study: PlannedStudy, { values, bounds }: Formulas, metrics: 
   const shown = metrics.slice(0, most.rows).toSorted((a, b) => place(a) - place(b))
   const rows = shown.map((metric) => {
     const [unit, found, bound] = [unitOf(study, metric), values[metric], bounds[metric]]
-    if (found === undefined) return [metric, roundedQuantity(bound!.value, unit), bound!.side, bound!.method]
-    return [metric, valueText(found, unit), errorText(found, (end) => roundedQuantity(end, unit, 2)), found.method]
+    if (found === undefined) return [metric, formatValue(bound!.value, unit, 3), bound!.side, bound!.method]
+    return [metric, valueText(found, unit), errorText(found, (end) => formatValue(end, unit, 2)), found.method]
   })
   const rest = metrics.length - shown.length
   const more = rest > 0 ? [`... and ${rest} more; those under "measure" in the study come first.`] : []
@@ -109,7 +109,7 @@ function ofPoints(study: PlannedStudy, answers: readonly Answer[], metrics: read
   const factors = description.factors.map(({ name }) => name)
   const shown = metrics.slice(0, most.columns)
   const rows = answers.map(({ point, formulas }) => [
-    ...factors.map((name) => model.parameters[name]!.format(point[name]!)),
+    ...factors.map((name) => levelCell(model.parameters[name]!, point[name]!)),
     ...shown.map((metric) => answerText(formulas, metric, unitOf(study, metric)) || '-'),
     overloadText(formulas) ?? '',
   ])

@@ -1,6 +1,8 @@
 import { stripVTControlCharacters } from 'node:util'
 import { eastAsianWidth } from 'get-east-asian-width'
 import { largest } from '../../analysis/extremes.ts'
+import { formatLevel } from '../../analysis/format.ts'
+import type { Parameter, PlainValue } from '../../models/contract/parameters/parameter.ts'
 
 const gap = '  '
 
@@ -92,7 +94,12 @@ function linesOf(row: readonly string[]): (readonly string[])[] {
   return Array.from({ length: height }, (_, i) => cells.map((lines) => lines[i] ?? ''))
 }
 
-/** A number for people: five significant digits, no exponent for ordinary sizes; a dash for a missing one. */
+/** A level of a factor. A distribution or a pattern is written as it is typed. */
+export function levelCell({ unit, format }: Parameter, level: PlainValue): string {
+  return typeof level === 'number' ? formatLevel(level, unit) : format(level)
+}
+
+/** A number for scripts: five significant digits, no exponent for ordinary sizes; a dash for a missing one. */
 export function formatNumber(value: number | null): string {
   if (value === null || Number.isNaN(value)) return '-'
   return String(Number(value.toPrecision(5)))
@@ -104,7 +111,7 @@ export function formatPoint(factors: Readonly<Record<string, unknown>>): string 
   return levels.join(', ') || '-'
 }
 
-/** A half-width for people: three significant digits. */
+/** A half-width for scripts: three significant digits. */
 export function formatHalfWidth(value: number | null): string {
   return value === null || Number.isNaN(value) ? '' : `± ${Number(value.toPrecision(3))}`
 }

@@ -236,7 +236,7 @@ export class Results<Metric extends string = string> extends Shown {
 
   /** The estimates as a table. */
   html(): string {
-    return summaryTable(this.description.factors, this.summary, shownRows).text
+    return summaryTable(this.description, this.summary, shownRows).text
   }
 
   protected forms(): Forms {

@@ -53,7 +53,7 @@ export function Formula({ formulas, metric, shown: { factor, unit } }: FormulaPr
       )
     )
   const error = errorText(found, (end) => written(end, 2))
-    .replaceAll('%', '\u00A0%')
+    .replaceAll(' %', '\u00A0%')
     .replace(/^-/, '−')
   return (
     <>

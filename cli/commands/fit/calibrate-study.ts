@@ -2,6 +2,7 @@ import { existsSync, mkdirSync } from 'node:fs'
 import { basename, dirname, join, relative, resolve } from 'node:path'
 import { writeWholeFile } from '../../../analysis/atomic-file.ts'
 import { commandLine } from '../../../analysis/command-line.ts'
+import { displayUnit, formatValue } from '../../../analysis/format.ts'
 import {
   calibrate,
   type Calibration,
@@ -33,7 +34,6 @@ import { groupBy } from '../../../analysis/group-by.ts'
 import { many, percent } from '../../../analysis/methods/words.ts'
 import { type Estimate, loadText } from '../../../experiments/questions/calibrate/intervals.ts'
 import { noCapacityText } from '../../../experiments/study/calibrated.ts'
-import { roundedQuantity } from '../../../models/contract/values/quantity.ts'
 import { right, table } from '../../terminal/table.ts'
 
 export interface CalibrateOptions extends ThreadOptions, LogOptions {
@@ -248,7 +248,7 @@ function estimatesTable(found: Calibration): string {
   const written = writtenValues(found)
   const rows = found.estimates.map((estimate, i) => {
     const { kind, parameter } = found.problem.unknowns[i]!
-    const shown = (value: number): string => roundedQuantity(value, estimate.unit, kind === 'integer' ? 15 : 3)
+    const shown = (value: number): string => formatValue(value, kind === 'integer' ? '' : estimate.unit, 3)
     const law = kind === 'mean' || kind === 'cv' ? written[parameter]! : ''
     return [estimate.name, shown(estimate.start), shown(estimate.value), intervalText(estimate, shown), law]
   })
@@ -267,7 +267,7 @@ function comparisonTable({ comparisons, leftOut, problem: { subject, loads }, ru
   const cell = (one: Comparison | undefined): string =>
     one === undefined
       ? '-'
-      : `${roundedQuantity(one.measured, one.unit)} ${signed(errorOf(one, one.predicted ?? one.simulated)).padStart(7)}`
+      : `${formatValue(one.measured, displayUnit({ name: one.metric, unit: one.unit }), 3)} ${signed(errorOf(one, one.predicted ?? one.simulated)).padStart(7)}`
   const rows = [...groupBy(comparisons, ({ load, place }) => `${load} ${place}`).values()].map((group) => [
     loadText(subject, group[0]!.load),
     ...metrics.map((name) => cell(group.find(({ metric }) => metric === name))),

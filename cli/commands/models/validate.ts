@@ -1,8 +1,11 @@
+import { displayUnit, formatEstimate, formatPoint, formatValue, inPoints } from '../../../analysis/format.ts'
 import type { ClaimResult } from '../../../experiments/checks/validate/validate.ts'
+import { metricNamed } from '../../../models/contract/metrics/percentiles.ts'
+import type { Model } from '../../../models/definition.ts'
 import type { Command } from '../../options/command.ts'
 import { positiveInteger, type ThreadOptions } from '../../options/options.ts'
 import { interruptible } from '../../terminal/interrupt.ts'
-import { formatHalfWidth, formatNumber, formatPoint, right, table } from '../../terminal/table.ts'
+import { table } from '../../terminal/table.ts'
 import { exitCodes, print, stop } from '../../terminal/terminal.ts'
 
 export function addValidate(program: Command): void {
@@ -65,6 +68,8 @@ async function validateModels(models: string[], options: ValidateOptions): Promi
     process.exitCode = await tellGaps(names, json)
     return
   }
+  const { registerModel } = await import('../../../experiments/inputs/user-model/register-model.ts')
+  const loaded = await Promise.all(names.map(async (name) => (await registerModel(name)).model))
   const began = Date.now()
   // Turns on the consistency checks at the end of each run. It is set before the workers start, which inherit it.
   process.env['MEANWHILE_AUDIT'] = '1'
@@ -77,7 +82,7 @@ async function validateModels(models: string[], options: ValidateOptions): Promi
   const results = await interruptible((signal) => validate(names, { ...chosen, executor, signal }))
   if (results === undefined) return stop('Stopped. A partial validation is not saved.')
   const seconds = Math.round((Date.now() - began) / 1000)
-  print(json === true ? JSON.stringify(results, undefined, 2) : `${asTable(results)} (${seconds} s)`)
+  print(json === true ? JSON.stringify(results, undefined, 2) : `${asTable(results, loaded)} (${seconds} s)`)
   process.exitCode = exitCodeOf(results)
 }
 
@@ -86,22 +91,43 @@ function exitCodeOf(results: readonly ClaimResult[]): number {
   return results.some(({ verdict }) => verdict === 'undecided') ? exitCodes.incomplete : exitCodes.ok
 }
 
-function asTable(results: readonly ClaimResult[]): string {
-  const rows = results.map(({ verdict, model, metric, expected, mean, halfWidth, tolerance, claim, comparison }, i) => [
+/** The metric, its expected value, its estimate and the tolerance. */
+function figures(
+  { verdict, metric, expected, mean, halfWidth, tolerance, comparison }: ClaimResult,
+  model: Model,
+): string[] {
+  const unit = displayUnit({ name: metric, ...metricNamed(model.metrics, metric) })
+  const [estimate, half] = [mean ?? NaN, halfWidth ?? NaN]
+  const found = { estimate, low: estimate - half, high: estimate + half }
+  if (comparison === undefined) {
+    const allowed = tolerance === undefined ? '' : `± ${inPoints(formatValue(tolerance, unit, 2))}`
+    return [
+      metric,
+      formatValue(expected, unit, 5),
+      formatEstimate(found, unit, verdict === 'disagrees' ? [expected] : []),
+      allowed,
+    ]
+  }
+  const parameters = Object.entries(model.parameters).map(([name, one]) => ({ name, unit: one.unit }))
+  return [
+    `${metric}, ${formatPoint(comparison.with, parameters)} against ${formatPoint(comparison.than, parameters)}`,
+    `${comparison.is === 'less' ? '<' : '>'} ${formatValue(expected, unit, 5)}`,
+    formatEstimate(found, unit, [expected]),
+    '',
+  ]
+}
+
+function asTable(results: readonly ClaimResult[], models: readonly Model[]): string {
+  const rows = results.map(({ verdict, model, claim }, i) => [
     verdict,
-    comparison === undefined
-      ? metric
-      : `${metric}, ${formatPoint(comparison.with)} against ${formatPoint(comparison.than)}`,
-    comparison === undefined
-      ? formatValue(expected)
-      : `${comparison.is === 'less' ? '<' : '>'} ${formatNumber(expected)}`,
-    formatValue(mean),
-    formatHalfWidth(halfWidth),
-    formatHalfWidth(tolerance ?? null),
+    ...figures(
+      results[i]!,
+      models.find(({ name }) => name === model)!,
+    ),
     // Said once for all of its metrics.
     results[i - 1]?.claim === claim && results[i - 1]?.model === model ? '' : `${model}: ${claim}`,
   ])
-  const columns = ['Verdict', 'Metric', right('Expected'), right('Mean'), '99.9 %', 'Tolerance', 'Claim']
+  const columns = ['Verdict', 'Metric', 'Expected', 'Mean (99.9 % interval)', 'Tolerance', 'Claim']
   const count = (verdict: ClaimResult['verdict']): number =>
     results.filter((result) => result.verdict === verdict).length
   const notes = results.flatMap(({ model, claim, metric, error, reason, exception }) => {
@@ -111,10 +137,4 @@ function asTable(results: readonly ClaimResult[]): string {
   })
   const totals = `${count('agrees')} agree, ${count('undecided')} undecided, ${count('disagrees')} disagree`
   return [table(columns, rows), '', ...new Set(notes), totals].join('\n')
-}
-
-/** Five digits would show 0.999999 as 1: just below 1, three digits of the remainder are kept. */
-function formatValue(value: number | null): string {
-  if (value === null || !(value > 0.99 && value < 1)) return formatNumber(value)
-  return String(Number((1 - Number((1 - value).toPrecision(3))).toFixed(12)))
 }

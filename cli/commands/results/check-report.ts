@@ -1,19 +1,21 @@
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { commandLine } from '../../../analysis/command-line.ts'
-import { checkClaims, type CheckedClaim } from '../../../analysis/claims/check-claims.ts'
+import { checkClaims, type CheckedClaim, type CheckedPlace } from '../../../analysis/claims/check-claims.ts'
 import { readClaims, type StudyClaim } from '../../../analysis/claims/claim.ts'
+import type { Levels, Relation } from '../../../analysis/claims/relation.ts'
 import { readSomeRecords, readSummary } from '../../../analysis/csv/files/read-tables.ts'
 import { exactValuesIn } from '../../../analysis/csv/formulas-text.ts'
+import { formatCompared, formatPoint, unitIn } from '../../../analysis/format.ts'
 import { toJson } from '../../../analysis/json.ts'
 import { hasManifest, type Results } from '../../../analysis/manifest.ts'
-import type { RunRecord } from '../../../analysis/record.ts'
+import type { RunRecord, StudyDescription } from '../../../analysis/record.ts'
 import { Journal } from '../../../experiments/run/store/journal.ts'
 import { savedTables } from '../../../experiments/run/store/tables-of-study.ts'
 import { findStudy } from '../../../experiments/study/files/bundled.ts'
 import { readClaimsFile } from '../../../experiments/study/files/claims-file.ts'
 import { readClaim } from '../../../experiments/study/read-claim.ts'
-import { formatNumber, formatPoint, right, table } from '../../terminal/table.ts'
+import { right, table } from '../../terminal/table.ts'
 import { exitCodes, print, warn } from '../../terminal/terminal.ts'
 import { openResults, warnIfEdited } from './open-results.ts'
 
@@ -42,7 +44,7 @@ export async function checkAndReport(target: string, options: CheckOptions): Pro
     summary,
     existsSync(formulas) ? exactValuesIn(readFileSync(formulas, 'utf8'), formulas) : [],
   )
-  print(options.json === true ? toJson(checked) : `${claimTable(checked)}\n\n${countLine(checked)}`)
+  print(options.json === true ? toJson(checked) : `${claimTable(checked, claims, study)}\n\n${countLine(checked)}`)
   study.doubts?.forEach(warn)
   const verdicts = checked.map(({ verdict }) => verdict)
   if (verdicts.includes('FAIL')) process.exitCode = exitCodes.disagrees
@@ -90,15 +92,17 @@ function claimsOfResults({ manifest }: Results, where: string): StudyClaim[] | u
  * The table of verdicts. A claim is checked at several "places", or combinations of factor levels. The table shows up
  * to five places that do not pass, or the first if all do. Left and Right are the two sides of the comparison.
  */
-export function claimTable(checked: readonly CheckedClaim[]): string {
-  const rows = checked.flatMap(({ claim, verdict, needed, places }) => {
+function claimTable(checked: readonly CheckedClaim[], claims: readonly StudyClaim[], study: StudyDescription): string {
+  const rows = checked.flatMap(({ claim, verdict, needed, places }, i) => {
+    const { relations } = readClaim(claims[i]!, study)
+    const unitAt = (place: CheckedPlace): string =>
+      unitOf(relations[places.indexOf(place) % relations.length]!, place.factors, study)
     const open = places.filter((place) => place.verdict !== 'PASS')
     const shown = open.length > 0 ? open.slice(0, 5) : places.slice(0, 1)
     return shown.map((place, index) => [
       index === 0 ? claim : '',
-      formatPoint(place.factors),
-      formatNumber(place.left),
-      formatNumber(place.right),
+      formatPoint(place.factors, study.factors),
+      ...formatCompared(place.left, place.right, unitAt(place)),
       place.verdict === 'PASS' && places.length > 1
         ? placeText({ ...place, reason: places.find(({ reason }) => reason !== '')?.reason ?? '' }, undefined).replace(
             'PASS',
@@ -110,7 +114,15 @@ export function claimTable(checked: readonly CheckedClaim[]): string {
   return table(['Claim', 'At', right('Left'), right('Right'), 'Verdict'], rows)
 }
 
-function placeText({ verdict, reason }: CheckedClaim['places'][number], needed: number | undefined): string {
+/** The unit of a side that is one metric as it is. Without such a side there is none: a multiplier may have a unit. */
+function unitOf({ left, right: other }: Relation, levels: Levels, { metrics }: StudyDescription): string {
+  const plain = [left, other].find(
+    ({ terms, valueAt }) => terms.length === 1 && [0, 1].every((value) => valueAt(levels, [value]) === value),
+  )
+  return plain === undefined ? '' : unitIn(metrics, plain.terms[0]!.metric)
+}
+
+function placeText({ verdict, reason }: CheckedPlace, needed: number | undefined): string {
   const remarks = [
     ...(verdict === 'UNDECIDED' && needed !== undefined ? [`needs about ${needed} replications`] : []),
     ...(reason === '' ? [] : [reason]),

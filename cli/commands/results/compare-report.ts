@@ -10,12 +10,13 @@ import {
 import { loadSide } from '../../../analysis/compare/load-side.ts'
 import type { Side } from '../../../analysis/compare/match-points.ts'
 import { readSummary } from '../../../analysis/csv/files/read-tables.ts'
+import { formatCompared, formatPoint, formatValue, inPoints, unitIn } from '../../../analysis/format.ts'
 import { groupBy } from '../../../analysis/group-by.ts'
 import { toJson } from '../../../analysis/json.ts'
 import { resultsOf } from '../../../analysis/manifest.ts'
 import { percent } from '../../../analysis/methods/words.ts'
 import { savedSketches } from '../../../experiments/run/store/saved-runs.ts'
-import { formatNumber, formatPoint, right, table } from '../../terminal/table.ts'
+import { right, table } from '../../terminal/table.ts'
 import { exitCodes, note, print, warn } from '../../terminal/terminal.ts'
 import { findSides, type FoundSide, type SidesOptions } from './compare-sides.ts'
 
@@ -49,13 +50,14 @@ export async function compareAndReport(
     if (oneSided === undefined || !existsSync(summary)) return side
     return { ...side, summary: groupBy(readSummary(summary), ({ point }) => point) }
   }
-  const report = compareRuns(load(sideA), load(sideB), { margins, ignore, metrics, oneSided })
+  const first = load(sideA)
+  const report = compareRuns(first, load(sideB), { margins, ignore, metrics, oneSided })
   if (options.csvFile !== undefined) {
     writeWholeFile(options.csvFile, comparisonCsv(report))
     note(`Written: ${options.csvFile}`)
   }
   if (options.json === true) print(toJson(report))
-  else print(comparisonTable(report, options.all === true))
+  else print(comparisonTable(report, first.study, options.all === true))
   report.remarks.forEach(warn)
   process.exitCode = {
     IDENTICAL: exitCodes.ok,
@@ -68,22 +70,20 @@ export async function compareAndReport(
 }
 
 /** The comparison in words and a table; identical metrics are only counted unless all are asked for. */
-export function comparisonTable(report: ComparisonReport, all: boolean): string {
+function comparisonTable(report: ComparisonReport, { factors, metrics }: Side['study'], all: boolean): string {
   const { comparisons, pairs, equalFingerprints, verdict } = report
   const shown = all ? comparisons : comparisons.filter((one) => one.verdict !== 'IDENTICAL')
   const rows = shown
     .slice(0, listed)
     .map((one) => [
-      formatPoint(one.factors),
+      formatPoint(one.factors, factors),
       one.metric,
-      formatNumber(one.meanA),
-      formatNumber(one.meanB),
-      one.unit,
-      changeText(one),
+      ...formatCompared(one.meanA, one.meanB, unitIn(metrics, one.metric)),
+      changeText(one, unitIn(metrics, one.metric)),
       one.paired ? String(one.countA) : `${one.countA}/${one.countB}`,
       one.verdict + (one.reason === '' ? '' : ` (${one.reason})`),
     ])
-  const columns = ['Point', 'Metric', right('A'), right('B'), 'Unit', 'Change (95 % interval)', right('n'), 'Verdict']
+  const columns = ['Point', 'Metric', right('A'), right('B'), 'Change (95 % interval)', right('n'), 'Verdict']
   const counts = (['IDENTICAL', 'EQUIVALENT', 'NO-WORSE', 'CHANGED', 'WORSE', 'INCONCLUSIVE'] as const)
     .map((name) => [name, comparisons.filter((one) => one.verdict === name).length] as const)
     .filter(([, count]) => count > 0)
@@ -114,7 +114,7 @@ function directionLines(comparisons: readonly Comparison[]): string[] {
   })
 }
 
-function changeText(one: Comparison): string {
+function changeText(one: Comparison, unit: string): string {
   if (Number.isFinite(one.relativeLow) && Number.isFinite(one.relativeHigh)) {
     const { relative, relativeLow: low, relativeHigh: high } = one
     // As many digits as tell the ends apart: an interval of paired runs may be narrow.
@@ -122,9 +122,9 @@ function changeText(one: Comparison): string {
     return `${change(relative, digits)} [${change(low, digits)}, ${change(high, digits)}]`
   }
   if (one.verdict === 'IDENTICAL') return '0'
-  if (Number.isNaN(one.low)) return Number.isFinite(one.relative) ? change(one.relative) : formatNumber(one.difference)
-  const signed = (value: number): string => (value > 0 ? '+' : '') + formatNumber(value)
-  return `${signed(one.difference)} [${signed(one.low)}, ${signed(one.high)}] ${one.unit}`
+  const signed = (value: number): string => (value > 0 ? '+' : '') + inPoints(formatValue(value, unit, 3))
+  if (Number.isNaN(one.low)) return Number.isFinite(one.relative) ? change(one.relative) : signed(one.difference)
+  return `${signed(one.difference)} [${signed(one.low)}, ${signed(one.high)}]`
 }
 
 function change(fraction: number, digits = 3): string {

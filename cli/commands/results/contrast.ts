@@ -1,4 +1,6 @@
 import { join } from 'node:path'
+import type { Contrast } from '../../../analysis/contrast.ts'
+import { formatEstimate, formatLevel, formatValue, inPoints, unitIn } from '../../../analysis/format.ts'
 import { percent } from '../../../analysis/methods/words.ts'
 import type { PlainValue, StudyDescription } from '../../../analysis/record.ts'
 import { howToMeasure } from '../../../models/contract/metrics/percentile-hints.ts'
@@ -41,20 +43,27 @@ async function contrast(given: string, options: ContrastOptions): Promise<void> 
   const baseline = levelOf(study, factor, options.baseline)
   const found = contrasts(study, readRuns(join(folder, 'runs.csv'), study), { factor, baseline, metrics })
   const others = study.factors.map(({ name }) => name).filter((name) => name !== factor)
+  // The table is the only output of this command, so scripts read it: in a pipe it has bare numbers in base units.
+  const isForPeople = process.stdout.isTTY
+  const level = (name: string, value: PlainValue): string =>
+    isForPeople ? formatLevel(value, study.factors.find((one) => one.name === name)?.unit) : String(value)
+  const figures = ({ metric, baseline: base, mean, halfWidth, unit }: Contrast): string[] => {
+    if (!isForPeople) return [formatNumber(base), formatNumber(mean), formatHalfWidth(halfWidth), unit]
+    const shown = unitIn(study.metrics, metric)
+    const difference = formatEstimate({ estimate: mean, low: mean - halfWidth, high: mean + halfWidth }, shown)
+    return [formatValue(base, shown), inPoints(difference)]
+  }
   const rows = found.map((one) => [
-    ...others.map((name) => String(one.others[name])),
-    String(one.level),
+    ...others.map((name) => level(name, one.others[name]!)),
+    level(factor, one.level),
     one.metric,
-    formatNumber(one.baseline),
-    formatNumber(one.mean),
-    formatHalfWidth(one.halfWidth),
-    one.unit,
+    ...figures(one),
     formatNumber(Number.isNaN(one.correlation) ? null : Number(one.correlation.toFixed(3))),
     one.varianceReduction === Infinity ? 'all' : formatNumber(Number(one.varianceReduction.toPrecision(3))),
     Number.isNaN(one.adjusted) ? '-' : one.adjusted.toPrecision(2),
   ])
   const factors = [...others, factor].map(right)
-  const difference = [right(`At ${String(baseline)}`), right('Difference'), '', 'Unit']
+  const difference = [right(`At ${level(factor, baseline)}`), right('Difference'), ...(isForPeople ? [] : ['', 'Unit'])]
   const columns = [...factors, 'Metric', ...difference, ...['Corr.', 'Fewer runs', 'p (Holm)'].map(right)]
   print(table(columns, rows))
   print(
@@ -81,7 +90,8 @@ function metricNames({ metrics }: StudyDescription, given: readonly string[]): s
 }
 
 function levelOf({ factors }: StudyDescription, factor: string, given: string | undefined): PlainValue {
-  const levels = factors.find(({ name }) => name === factor)?.levels ?? []
+  const { levels = [], unit } = factors.find(({ name }) => name === factor) ?? {}
   if (given === undefined) return levels[0] ?? ''
-  return levels.find((level) => String(level) === given) ?? given
+  const isAsShown = (level: PlainValue): boolean => formatLevel(level, unit).replace(' ', '') === given.replace(' ', '')
+  return levels.find((level) => String(level) === given) ?? levels.find(isAsShown) ?? given
 }

@@ -1,7 +1,7 @@
 import { Option } from 'commander'
+import { formatValue } from '../../../analysis/format.ts'
 import { planOf } from '../../../experiments/study/design/plan.ts'
 import { hasServiceKeys } from '../../../models/contract/model/has-services.ts'
-import { roundedQuantity } from '../../../models/contract/values/quantity.ts'
 import type { Command } from '../../options/command.ts'
 import { makeRun } from '../../options/chosen-executor.ts'
 import {
@@ -73,7 +73,7 @@ async function explain(name: string, options: ExplainOptions): Promise<void> {
   const timeline = [...faults, ...timelineOf(model.metrics, model.signs, observed, phases)].toSorted(
     (a, b) => a.time - b.time,
   )
-  const times = timeline.map(({ time }) => roundedQuantity(time, 's'))
+  const times = timeline.map(({ time }) => formatValue(time, 's', 3))
   const width = Math.max(0, largest(times.map(({ length }) => length)))
   print(`${model.title}\n`)
   const ofWholeRun = [...scatteredFailures(model.signs, observed), ...throttling(observed)]

@@ -1,3 +1,4 @@
+import { formatCompared, formatEstimate, formatValue } from '../../../analysis/format.ts'
 import { list, many, percent } from '../../../analysis/methods/words.ts'
 import type { Limit, LimitQuestion } from '../../../experiments/questions/limit/find-limit.ts'
 import type { SingleRunStudy } from '../../../experiments/study/single-run.ts'
@@ -108,17 +109,17 @@ function asJson(study: SingleRunStudy, { vary, until }: LimitQuestion, { probes:
 
 function limitText(study: SingleRunStudy, { vary, until, smallest }: LimitQuestion, found: Limit): string {
   const { model, description, values } = study
-  const { format, kind } = model.parameters[vary] ?? ofLoad
+  const { format, kind, unit } = model.parameters[vary] ?? ofLoad
   const pattern = patternOf(study, vary)
-  const rounded = (value: number): number => Number(value.toPrecision(4))
-  const written = (value: number): string =>
-    pattern === undefined ? format(kind === 'integer' ? value : rounded(value)) : `${rounded(value)}`
+  const shownUnit = pattern === undefined && kind !== 'integer' ? unit : ''
+  const times = vary in model.parameters ? '' : 'x'
   const what = pattern === undefined ? vary : `factor of ${vary} = ${format(values[vary]!)}`
   const which = `${smallest ? 'Smallest' : 'Largest'} ${what} with ${until}`
   const { verdict, mean, halfWidth, holdsAt, failsAt, within, replications, runs } = found
+  const [holds, fails] = formatCompared(holdsAt ?? NaN, failsAt ?? NaN, shownUnit)
   const shown = [
-    ...(holdsAt === undefined ? [] : [`holds at ${written(holdsAt)}`]),
-    ...(failsAt === undefined ? [] : [`fails at ${written(failsAt)}`]),
+    ...(holdsAt === undefined ? [] : [`holds at ${holds}${times}`]),
+    ...(failsAt === undefined ? [] : [`fails at ${fails}${times}`]),
   ]
   const tolerance = within === 'none' ? '' : ` and a tolerance of ${within.replace(/\s*%/, ' %')}`
   const sure = `The objective ${list(shown)}, with a probability of ${percent(description.confidence)}${tolerance}. `
@@ -127,11 +128,10 @@ function limitText(study: SingleRunStudy, { vary, until, smallest }: LimitQuesti
   const [low, high] = [holdsAt ?? NaN, failsAt ?? NaN].sort((a, b) => a - b) as [number, number]
   // Where a wide interval lies mostly on one side of the estimate, its ends say more than a ±.
   const isLopsided = halfWidth > 0.02 * mean && halfWidth > 0.8 * (high - low)
-  const spread = (): string =>
-    isLopsided ? ` [${written(low)}, ${written(high)}]` : ` ± ${written(Number(halfWidth.toPrecision(2)))}`
-  const interval = kind === 'integer' || Number.isNaN(halfWidth) ? '' : spread()
-  const average = pattern === undefined ? '' : `, which is ${format(rounded(mean * pattern.rate))} on average`
-  return `${which}: ${verdict === 'found' ? '' : 'undecided; the estimate is '}${written(mean)}${interval}${average}\n\n${made}`
+  const ends = isLopsided ? { low, high } : { low: mean - halfWidth, high: mean + halfWidth }
+  const estimate = kind === 'integer' ? String(mean) : formatEstimate({ estimate: mean, ...ends }, shownUnit)
+  const average = pattern === undefined ? '' : `, which is ${formatValue(mean * pattern.rate, unit)} on average`
+  return `${which}: ${verdict === 'found' ? '' : 'undecided; the estimate is '}${estimate.replace(/(?= \()|$/, times)}${average}\n\n${made}`
 }
 
 function noLimitText({ model }: SingleRunStudy, { vary }: LimitQuestion, { limitedBy }: Limit): string {

@@ -1,8 +1,9 @@
+import { formatEstimate, formatLevel, unitIn } from '../../../analysis/format.ts'
 import { percent } from '../../../analysis/methods/words.ts'
 import type { Command } from '../../options/command.ts'
 import { chosenExecutor } from '../../options/chosen-executor.ts'
 import { fraction, positiveInteger, settingOf, type SettingOptions, type ThreadOptions } from '../../options/options.ts'
-import { formatHalfWidth, formatNumber, right, table } from '../../terminal/table.ts'
+import { right, table } from '../../terminal/table.ts'
 import { exitCodes, note, print } from '../../terminal/terminal.ts'
 
 interface LongRunOptions extends SettingOptions, Omit<ThreadOptions, 'jobs'> {
@@ -38,12 +39,13 @@ async function longRun(name: string, options: LongRunOptions): Promise<void> {
   const study = await settingOf(name, { ...options, replications: 1 })
   const executor = await chosenExecutor(1, { ...options, jobs: 1, limits: study.rules.limits })
   const result = await observeLongRun(study, executor, { relative: precision, doublings })
-  const rows = result.estimates.map(({ metric, unit, run, horizon: end }) => {
-    if (run === undefined) return [metric, '-', '', unit, '', 'a quantile, or some batches are empty: use replications']
+  const rows = result.estimates.map(({ metric, run, horizon: end }) => {
+    if (run === undefined) return [metric, '-', '', 'a quantile, or some batches are empty: use replications']
     const why = run.autocorrelated ? 'AUTOCORR: batches are correlated; no interval' : ''
-    return [metric, formatNumber(run.mean), formatHalfWidth(run.halfWidth), unit, `${formatNumber(end)} s`, why]
+    const found = { estimate: run.mean, low: run.mean - run.halfWidth, high: run.mean + run.halfWidth }
+    return [metric, formatEstimate(found, unitIn(study.description.metrics, metric)), formatLevel(end, 's'), why]
   })
-  const columns = ['Metric', right('Mean'), '', 'Unit', right('Run length'), '']
+  const columns = ['Metric', 'Mean', right('Run length'), '']
   print(`${study.model.title}\n\n${table(columns, rows)}\n`)
   const { warmUp: start, confidence, seed: root } = study.description
   print(`One run from ${start} s, seed ${root}; ± is the ${percent(confidence)} interval over 32 batches.`)

@@ -1,3 +1,4 @@
+import { formatEstimate, formatLevel, formatValue, unitIn } from '../../../analysis/format.ts'
 import { groupBy } from '../../../analysis/group-by.ts'
 import { list } from '../../../analysis/methods/words.ts'
 import type { Figure } from '../../../experiments/questions/cheapest/sequential-test.ts'
@@ -5,16 +6,13 @@ import { timeToFill } from '../../../experiments/questions/plan/saturation.ts'
 import { type Plan, sizesText } from '../../../experiments/questions/plan/plan.ts'
 import type { Candidate } from '../../../experiments/questions/plan/sizing.ts'
 import type { RetryOutcome } from '../../../experiments/questions/plan/retries.ts'
-import { formatQuantity } from '../../../models/contract/values/quantity.ts'
 import { sizeText } from '../../../models/systems/capacity/tell-overload.ts'
 import { right, table } from '../../terminal/table.ts'
 
 const short = (value: number, digits = 2): number => Number(value.toPrecision(digits))
-const time = (seconds: number): string => formatQuantity(seconds < 600 ? short(seconds) : 60 * short(seconds / 60), 's')
+const time = (seconds: number): string => formatLevel(seconds < 600 ? short(seconds) : 60 * short(seconds / 60), 's')
 const times = (factor: number): string => `${short(factor, 3)}x`
-/** Near 100 %, with two digits of the remainder. */
-const percent = (share: number): string =>
-  `${short(100 * share, share > 0.99 && share < 1 ? 2 + Math.ceil(-Math.log10(1 - share)) : 4)} %`
+const percent = (share: number): string => formatValue(share, '%')
 
 /**
  * The report of `meanwhile plan`: which part saturates under a peak load, which sizes (numbers of servers, copies or
@@ -52,7 +50,7 @@ function answer(plan: Plan): string[] {
     return [`${nowhere}\nEven with ample capacity: ${ample!.test.reason}`]
   const figures = ample!.test
     .figures()
-    .map((one) => `${one.metric} is ${figure(one)}`)
+    .map((one) => `${one.metric} is ${figure(one, objective)}`)
     .join(', ')
   const refusing = Object.entries(refuses).map(([part, share]) => `${part} rejects ${percent(share)} of its calls`)
   const itself = failsByFaults ? 'the objective holds without the faults' : 'that is the service time alone'
@@ -79,13 +77,13 @@ function loadText(plan: Plan): string {
 }
 
 /** A table of the current sizes and the other candidates. */
-function comparison({ enough, now, tooFew, undecided, scenario }: Plan, isPriced: boolean): string {
+function comparison({ enough, now, tooFew, undecided, scenario, objective }: Plan, isPriced: boolean): string {
   const others = [...(tooFew === undefined ? [] : [tooFew]), ...undecided.slice(0, 1), ...enough].filter(
     ({ test }) => test !== now.test,
   )
   const rows = [now, ...others].map((tried) => [
     sizesText(tried) || 'current',
-    ...tried.test.figures().map(figure),
+    ...tried.test.figures().map((one) => figure(one, objective)),
     String(short(tried.cost, 4)),
     standing(tried),
   ])
@@ -97,7 +95,7 @@ function comparison({ enough, now, tooFew, undecided, scenario }: Plan, isPriced
     right(isPriced ? 'Price' : 'Capacity added'),
     '',
   ]
-  return `${table(columns, rows)}\n\nMeasured during the load, from ${formatQuantity(short(warmUp, 4), 's')} to ${formatQuantity(short(horizon, 4), 's')}.${under}`
+  return `${table(columns, rows)}\n\nMeasured during the load, from ${formatLevel(short(warmUp, 4), 's')} to ${formatLevel(short(horizon, 4), 's')}.${under}`
 }
 
 function headroomText(plan: Plan): string {
@@ -152,14 +150,11 @@ const sizes = (tried: Candidate, { scenario }: Plan): string =>
     .map(([name, value]) => `${name}=${sizeText(name, value)} (now ${sizeText(name, scenario.setting.values[name])})`)
     .join(', ')
 
-function figure({ estimate, low, high, unit }: Figure): string {
-  const written = (value: number): string => (unit === '1' ? percent(value) : formatQuantity(short(value, 3), unit))
-  if (!Number.isFinite(estimate)) return '-'
-  return low < high ? `${written(estimate)} [${written(low)}, ${written(high)}]` : written(estimate)
-}
+const figure = (one: Figure, { metrics, thresholds }: Plan['objective']): string =>
+  formatEstimate(one, unitIn(metrics, one.metric), thresholds)
 
 function method({ runs, confidence, objective, searched }: Plan): string {
   const among = searched === undefined ? '' : `Searched: ${list(searched)}.\n`
   const tolerance = objective.within.replace(/\s*%/, ' %')
-  return `${among}${runs} runs. The verdicts hold with a probability of ${percent(confidence)} and a tolerance of ${tolerance}; [] are confidence intervals.`
+  return `${among}${runs} runs. The verdicts hold with a probability of ${percent(confidence)} and a tolerance of ${tolerance}; ± and () are confidence intervals.`
 }

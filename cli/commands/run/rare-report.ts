@@ -1,3 +1,4 @@
+import { formatLevel, formatPoint } from '../../../analysis/format.ts'
 import { groupBy } from '../../../analysis/group-by.ts'
 import { many, percent } from '../../../analysis/methods/words.ts'
 import type { StudyDescription } from '../../../analysis/record.ts'
@@ -6,7 +7,7 @@ import type { RareRequest } from '../../../experiments/questions/rare/run/ask.ts
 import { type Framed, sentenceOf } from '../../../experiments/questions/rare/paths/frame.ts'
 import type { Framing } from '../../../experiments/questions/rare/levels/question-of.ts'
 import { shownDuration, shownLevel, shownNumber } from '../../../experiments/questions/rare/levels/amounts.ts'
-import { formatPoint, right, type RightColumn, table } from '../../terminal/table.ts'
+import { right, type RightColumn, table } from '../../terminal/table.ts'
 import { warn } from '../../terminal/terminal.ts'
 
 const estimateOf = (value: RareValue | undefined, shown: (value: number) => string): string =>
@@ -110,7 +111,9 @@ function ofStudy(
     [right('TO'), tos],
   ]
   const columns: Column[] = [
-    ...factors.map(({ name }): Column => [right(name), answers.map((one) => String(one.factors[name]))]),
+    ...factors.map(
+      ({ name, unit }): Column => [right(name), answers.map((one) => formatLevel(one.factors[name]!, unit))],
+    ),
     ...described.filter(([, cells]) => varies(cells)),
     ...estimates('probability', (one) => one.probability, shownNumber),
     ...estimates('mean time between episodes', (one) => one.meanTimeBetween, shownDuration),
@@ -130,12 +133,12 @@ function ofStudy(
 type Column = readonly [heading: string | RightColumn, cells: readonly string[]]
 
 /** Says each warning, and each reason for a missing estimate, once. */
-export function warnOfAnswers(answers: readonly RareAnswer[]): void {
+export function warnOfAnswers(answers: readonly RareAnswer[], study: StudyDescription): void {
   const all = answers.flatMap(({ factors, problem, warnings }) =>
     (problem === undefined ? warnings : [problem]).map((text) => ({ text, factors })),
   )
   for (const [text, same] of groupBy(all, (one) => one.text)) {
     const others = same.length > 1 ? ` and ${many(same.length - 1, 'more design point')}` : ''
-    warn(same.length === answers.length ? text : `At ${formatPoint(same[0]!.factors)}${others}: ${text}`)
+    warn(same.length === answers.length ? text : `At ${formatPoint(same[0]!.factors, study.factors)}${others}: ${text}`)
   }
 }

@@ -1,4 +1,5 @@
 import { join } from 'node:path'
+import { formatPoint } from '../../../analysis/format.ts'
 import { outsidePromises } from '../../../experiments/run/executor/execute-run.ts'
 import type { RareAnswer } from '../../../experiments/questions/rare/run/answer.ts'
 import { ask, type ResultCache, type RareRequest } from '../../../experiments/questions/rare/run/ask.ts'
@@ -16,7 +17,7 @@ import { assignments } from '../../options/assignments.ts'
 import { interruptible } from '../../terminal/interrupt.ts'
 import { ProgressLine } from '../../terminal/progress.ts'
 import { givenCommand } from '../../terminal/shell.ts'
-import { formatPoint, table } from '../../terminal/table.ts'
+import { table } from '../../terminal/table.ts'
 import { exitCodes, note, print, stop } from '../../terminal/terminal.ts'
 import type { Quantity } from '../../../experiments/questions/rare/levels/quantity.ts'
 import { reportAnswers, warnOfAnswers } from './rare-report.ts'
@@ -61,7 +62,11 @@ export async function rare(name: string, options: RareCommand): Promise<void> {
       if (isInterrupted) return stop(`Stopped before the first estimate. What was finished is saved in ${folder}.`)
       const [{ problem, factors }] = answers as [RareAnswer]
       const isSame = answers.every((other) => other.problem === problem)
-      throw new Error(isSame ? problem : `No design point has an estimate. At ${formatPoint(factors)}: ${problem}`)
+      throw new Error(
+        isSame
+          ? problem
+          : `No design point has an estimate. At ${formatPoint(factors, description.factors)}: ${problem}`,
+      )
     }
     const study = { ...subject, description: { ...description, name: subject.name, seed: request.settings.seed } }
     const charts = await writeAnswers(
@@ -76,7 +81,7 @@ export async function rare(name: string, options: RareCommand): Promise<void> {
       print(`Results: ${folder}/{rare.csv,levels.csv,rare.json}`)
       for (const id of charts) print(`Chart:   ${folder}/${id}.{svg,pdf,png,txt}`)
     }
-    warnOfAnswers(answers)
+    warnOfAnswers(answers, description)
     if (isInterrupted)
       return stop('Stopped early: these are the finished replications. Run the same command to resume.')
     reportShortfall(answers, given)

@@ -1,13 +1,13 @@
 import { runsText } from '../../../analysis/csv/runs-text.ts'
-import { doubtsIn } from '../../../analysis/doubts.ts'
-import { boundIn } from '../../../analysis/few-events.ts'
+import { isUnobserved, unobservedText } from '../../../analysis/doubts.ts'
+import { displayUnit, formatEstimate, formatLevel, formatValue, unitIn } from '../../../analysis/format.ts'
 import { toJson } from '../../../analysis/json.ts'
 import { fixedPercent, many, percent } from '../../../analysis/methods/words.ts'
 import type { RunRecord } from '../../../analysis/record.ts'
 import { intervalWords } from '../../../analysis/estimate.ts'
 import type { SummaryMethod } from '../../../analysis/summary.ts'
 import type { SingleRunStudy } from '../../../experiments/study/single-run.ts'
-import { digitsOf, errorText } from '../../../experiments/study/design/formula-words.ts'
+import { errorText, valueText } from '../../../experiments/study/design/formula-words.ts'
 import { formulasAt } from '../../../experiments/study/design/formulas.ts'
 import { pointsOf } from '../../../experiments/study/design/plan.ts'
 import { theoryValues } from '../../../experiments/study/design/theory.ts'
@@ -16,11 +16,10 @@ import type { Findings } from '../../../experiments/run/sweep/findings.ts'
 import { defaultOf } from '../../../models/contract/parameters/defaults.ts'
 import { hasCode } from '../../../models/contract/model/description.ts'
 import { hasServices } from '../../../models/contract/model/has-services.ts'
-import { formatQuantity, roundedQuantity } from '../../../models/contract/values/quantity.ts'
 import type { Formulas } from '../../../models/solver/answer.ts'
 import { commandLine } from '../../../analysis/command-line.ts'
 import { noteLines } from '../../terminal/formulas.ts'
-import { formatHalfWidth, formatNumber, right, table } from '../../terminal/table.ts'
+import { right, table } from '../../terminal/table.ts'
 import { warn } from '../../terminal/terminal.ts'
 import type { FollowedRun } from '../../../experiments/run/executor/execute-run.ts'
 import { criticalPathTable, serviceTables } from './service-tables.ts'
@@ -76,54 +75,53 @@ export function asTable(study: SingleRunStudy, findings: Findings): string {
   const { model } = study
   const theory = new Map(theoryValues(model, pointsOf(study)).map(({ metric, value }) => [metric, value]))
   const brief = hasServices(model) && study.measure === undefined ? serviceTables(study, findings.summary) : undefined
-  const estimates = Object.entries(responses(findings)).filter(([metric]) => brief?.further.includes(metric) ?? true)
+  const all = findings.summary.filter(
+    ({ method, metric }) => method !== 'theory' && (brief?.further.includes(metric) ?? true),
+  )
   const formulas = formulasAt(study, study.values)
-  const withFormulas = formulas !== undefined && estimates.some(([metric]) => metric in formulas.values)
-  const withTheory = !withFormulas && estimates.some(([metric]) => theory.has(metric))
   const reasonsIn = (flags: readonly string[]): string => flags.filter((flag) => reasons.test(flag)).join(' ')
-  const withReasons = estimates.some(([, { flags }]) => reasonsIn(flags) !== '')
-  const rows = estimates.map(([metric, response]) => [
-    metric,
-    ...estimateCells(response),
-    response.unit,
-    ...(withTheory ? [theory.has(metric) ? formatNumber(theory.get(metric)!) : ''] : []),
-    ...(withFormulas ? formulaCells(formulas, metric, theory.get(metric)) : []),
-    ...(withReasons ? [reasonsIn(response.flags)] : []),
-  ])
-  const methods = brief ? [] : [...new Set(estimates.map(([, { method }]) => method))]
-  const more = [
-    ...(withTheory ? [right('Theory')] : []),
-    ...(withFormulas ? [right('Formula'), 'Error'] : []),
-    ...(withReasons ? [''] : []),
+  const isExpected = (metric: string): boolean =>
+    (study.measure ?? study.listed)?.includes(metric) || theory.has(metric)
+  const absent = all.filter((row) => isUnobserved(row) && !isExpected(row.metric))
+  const estimates = all.filter((row) => !absent.includes(row))
+  const withFormulas = formulas !== undefined && estimates.some(({ metric }) => metric in formulas.values)
+  const withTheory = !withFormulas && estimates.some(({ metric }) => theory.has(metric))
+  const rows = estimates.map((row) => {
+    const { metric, flags } = row
+    const unit = unitIn(findings.description.metrics, metric)
+    return [
+      metric,
+      formatEstimate(row, unit),
+      ...(withTheory ? [theory.has(metric) ? formatValue(theory.get(metric)!, unit) : ''] : []),
+      ...(withFormulas ? formulaCells(formulas, metric, unit, theory.get(metric)) : []),
+      reasonsIn(flags),
+    ]
+  })
+  const methods = brief ? [] : [...new Set(all.map(({ method }) => method))]
+  const columns = [
+    'Metric',
+    'Mean',
+    ...(withTheory ? ['Theory'] : []),
+    ...(withFormulas ? ['Formula', 'Error'] : []),
+    '',
   ]
-  const columns = ['Metric', right('Mean'), '', 'Unit', ...more]
   const notes = [
     ...(brief?.notes ?? []),
+    ...(absent.length === 0 ? [] : [unobservedText(absent)]),
     methodText(study, methods),
     ...(withFormulas ? noteLines([formulas]) : []),
     commands(study),
   ]
-  const tables = [...(brief?.tables ?? []), ...(brief && rows.length === 0 ? [] : [table(columns, rows)])]
+  const tables = [...(brief?.tables ?? []), ...(rows.length === 0 ? [] : [table(columns, rows)])]
   return [model.title, ...tables, notes.join('\n')].join('\n\n')
 }
 
-/** The mean of a metric, and its interval or bound. */
-function estimateCells({ mean, halfWidth, low, high, method, flags }: Response): string[] {
-  if (doubtsIn(flags).includes('MORE-THAN')) return [`more than ${formatNumber(mean)}`, '']
-  const isRange = (method === 'wilson' || method === 'order-statistics') && halfWidth !== null
-  return [
-    formatNumber(mean),
-    boundIn(flags) ?? (isRange ? `${short(low!)} to ${short(high!)}` : formatHalfWidth(halfWidth)),
-  ]
-}
-
-/** The value of a metric and its stated error, or its bound, in the unit of the estimate beside it. @param constant what it is in every run */
-function formulaCells({ values, bounds }: Formulas, metric: string, constant?: number): string[] {
+/** The value of a metric and its stated error, or its bound. @param constant what it is in every run */
+function formulaCells({ values, bounds }: Formulas, metric: string, unit: string, constant?: number): string[] {
   const [found, bound] = [values[metric], bounds[metric]]
-  if (constant !== undefined) return [formatNumber(constant), 'exact']
-  if (found === undefined) return bound === undefined ? ['', ''] : [short(bound.value), bound.side]
-  const rounded = `~${Number(found.value.toPrecision(digitsOf(found)))}`
-  return [found.isExact ? formatNumber(found.value) : rounded, errorText(found, short)]
+  if (constant !== undefined) return [formatValue(constant, unit), 'exact']
+  if (found === undefined) return bound === undefined ? ['', ''] : [formatValue(bound.value, unit, 3), bound.side]
+  return [valueText(found, unit), errorText(found, (end) => formatValue(end, unit, 3))]
 }
 
 /** Warns on standard error of estimates that contradict their formula, unless the study accepts that. */
@@ -136,17 +134,16 @@ export function warnOfMissedFormulas(study: SingleRunStudy, { summary }: Finding
 export function soFarTable({ description }: SingleRunStudy, ended: readonly RunRecord[]): string {
   const { metrics, warmUp, horizon } = description
   const columns = ended.map(({ replication, soFar }) => right(`${replication}: to ${time(soFar!.time)}`))
-  const rows = metrics.map(({ name, unit }) => [
-    name,
-    ...ended.map(({ soFar }) => formatNumber(soFar!.responses![name] ?? null)),
-    unit,
+  const rows = metrics.map((metric) => [
+    metric.name,
+    ...ended.map(({ soFar }) => formatValue(soFar!.responses![metric.name] ?? null, displayUnit(metric))),
   ])
-  const until = horizon === Infinity ? '' : ` of ${formatQuantity(horizon, 's')}`
-  const what = `Unfinished runs, by replication: metrics measured from ${formatQuantity(warmUp, 's')} until the run was stopped${until}.`
-  return `${what}\n\n${table(['Metric', ...columns, 'Unit'], rows)}`
+  const until = horizon === Infinity ? '' : ` of ${formatLevel(horizon, 's')}`
+  const what = `Unfinished runs, by replication: metrics measured from ${formatLevel(warmUp, 's')} until the run was stopped${until}.`
+  return `${what}\n\n${table(['Metric', ...columns], rows)}`
 }
 
-const time = (seconds: number): string => roundedQuantity(seconds, 's')
+const time = (seconds: number): string => formatValue(seconds, 's', 3)
 
 function responses({ description, runs, summary }: Findings): Record<string, Response> {
   return Object.fromEntries(
@@ -162,14 +159,12 @@ function responses({ description, runs, summary }: Findings): Record<string, Res
   )
 }
 
-const short = (value: number): string => String(Number(value.toPrecision(3)))
-
 function methodText({ description }: SingleRunStudy, methods: readonly SummaryMethod[]): string {
   const { replications, confidence, warmUp, horizon, windows = {}, real } = description
-  const until = horizon === Infinity ? 'until the model ends' : `to ${formatQuantity(horizon, 's')}`
+  const until = horizon === Infinity ? 'until the model ends' : `to ${formatLevel(horizon, 's')}`
   const [turn] = Object.values(windows).flatMap((window) => window.turn ?? [])
-  const later = turn === undefined ? '' : `, staggered over ${formatQuantity(turn, 's')}`
-  const runs = `${many(replications, 'replication')}${real ? ' measured in real time' : ''} from ${formatQuantity(warmUp, 's')} ${until}${later}`
+  const later = turn === undefined ? '' : `, staggered over ${formatLevel(turn, 's')}`
+  const runs = `${many(replications, 'replication')}${real ? ' measured in real time' : ''} from ${formatLevel(warmUp, 's')} ${until}${later}`
   const how = methods.map((method) => intervalWords[method]).join('; ')
   return replications < 3
     ? `${runs}; at least 3 are needed for an interval.`
@@ -211,9 +206,9 @@ export function whereTimeGoes({ parts, basis: { requests, isAll } }: FollowedRun
     .filter(({ share }) => share >= 0.0005)
     .map(({ part, visits, wait, work, share, shareOfSlowest }) => [
       part,
-      formatNumber(Number(visits.toPrecision(3))),
-      `${formatNumber(Number((1000 * wait).toPrecision(3)))} ms`,
-      `${formatNumber(Number((1000 * work).toPrecision(3)))} ms`,
+      formatValue(visits, '', 3),
+      time(wait),
+      time(work),
       fixedPercent(share),
       fixedPercent(shareOfSlowest),
     ])

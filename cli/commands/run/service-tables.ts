@@ -1,5 +1,6 @@
 import { doubtSentences, doubtsIn } from '../../../analysis/doubts.ts'
 import { boundIn } from '../../../analysis/few-events.ts'
+import { formatEstimate, formatValue } from '../../../analysis/format.ts'
 import { fixedPercent } from '../../../analysis/methods/words.ts'
 import type { SummaryRow } from '../../../analysis/summary.ts'
 import type { SingleRunStudy } from '../../../experiments/study/single-run.ts'
@@ -27,25 +28,18 @@ const saturated = 0.95
 /** The busiest copy is shown if its utilisation is this much above the mean, as when others are down. */
 const uneven = 0.15
 
-const rounded = (value: number, digits = 3): string => String(Number(value.toPrecision(digits)))
+const rounded = (value: number): string => formatValue(value, '', 3)
 
-function cellOf(
-  { estimate, low, high, method, flags, unit }: SummaryRow,
-  factor: number,
-  hasInterval: boolean,
-): string {
+function cellOf({ estimate, low, high, flags, unit }: SummaryRow, factor: number, hasInterval: boolean): string {
   const mark = doubtsIn(flags).some((doubt) => !bounds.some((bound) => bound === doubt)) ? '*' : ''
   if (Number.isNaN(estimate)) return `-${mark}`
-  // A success of 99.97 % must not read as 100.
-  const digits = (value: number): number =>
-    hasInterval && unit === '1' && value < 1 ? Math.max(3, 1 + Math.ceil(-Math.log10(1 - value))) : 3
-  const text = (value: number): string => rounded(factor * value, digits(value))
-  const [mean, bound] = [text(estimate) + mark, boundIn(flags)]
-  if (hasInterval && bound !== undefined)
-    return `${mean} (${bound.replace(/\S+$/, (end) => rounded(factor * +end, 12))})`
-  if (!hasInterval || !(high - low > 1e-9 * estimate)) return mean
-  const isRange = method === 'wilson' || method === 'order-statistics'
-  return `${mean} ${isRange ? `(${text(low)} to ${text(high)})` : `± ${rounded((factor * (high - low)) / 2, 2)}`}`
+  const edges = unit === '1' ? [0, 100] : []
+  const mean = formatValue(factor * estimate, '', 3, edges) + mark
+  if (!hasInterval) return mean
+  const bound = boundIn(flags, (end) => formatValue(factor * end, '', 12))
+  if (bound !== undefined) return `${mean} (${bound})`
+  const scaled = { estimate: factor * estimate, low: factor * low, high: factor * high }
+  return formatEstimate(scaled, '', edges).replace(/\S+/, `$&${mark}`)
 }
 
 /**

@@ -1,4 +1,5 @@
 import { InvalidArgumentError } from 'commander'
+import { formatValue } from '../../../analysis/format.ts'
 import { percent } from '../../../analysis/methods/words.ts'
 import type { Command } from '../../options/command.ts'
 import { chosenExecutor } from '../../options/chosen-executor.ts'
@@ -9,7 +10,7 @@ import {
   type SettingOptions,
   type ThreadOptions,
 } from '../../options/options.ts'
-import { formatNumber, right, table } from '../../terminal/table.ts'
+import { right, table } from '../../terminal/table.ts'
 import { exitCodes, print } from '../../terminal/terminal.ts'
 
 interface WarmUpOptions extends SettingOptions, ThreadOptions {
@@ -53,12 +54,12 @@ async function warmUp(name: string, options: WarmUpOptions): Promise<void> {
   const rows = starts.map(({ metric, cut, flag, mean }) => {
     const known = mean.some((value) => !Number.isNaN(value))
     return known && flag !== 'UNSTABLE'
-      ? [metric, `${formatNumber(cut)} s`, percent(cut / end, 3), explained(flag)]
+      ? [metric, formatValue(cut, 's'), percent(cut / end, 3), explained(flag)]
       : [metric, '-', '', known ? explained(flag) : 'never observed']
   })
   const columns = ['Metric', right('Warm-up'), right('Of the run'), '']
   print(`${study.model.title}\n\n${table(columns, rows)}\n`)
-  print(`MSER-5 on the average of ${replications} replications over 500 intervals to ${formatNumber(end)} s.`)
+  print(`MSER-5 on the average of ${replications} replications over 500 intervals to ${formatValue(end, 's')}.`)
   if (csv !== undefined) {
     const { csvText } = await import('../../../analysis/csv/csv-text.ts')
     const { writeWholeFile } = await import('../../../analysis/atomic-file.ts')

@@ -1,9 +1,9 @@
+import { formatValue, inPoints, unitIn } from '../../../analysis/format.ts'
 import { percent } from '../../../analysis/methods/words.ts'
 import type { Quantity } from '../../../analysis/record.ts'
 import type { BestSearch, Judgement, StandingRow, Word } from '../../../experiments/run/precision/until-best.ts'
 import type { Study } from '../../../experiments/study/study.ts'
-import { roundedQuantity } from '../../../models/contract/values/quantity.ts'
-import { right, table } from '../../terminal/table.ts'
+import { levelCell, right, table } from '../../terminal/table.ts'
 
 const words: Readonly<Record<Word, string>> = {
   best: 'best',
@@ -19,17 +19,18 @@ const order = Object.keys(words)
 const listed = 30
 
 /** The table of `meanwhile best --metric`: the design points, the best first, with how far each may be behind. */
-export function standingTable(study: Study, { name, unit }: Quantity, rows: readonly StandingRow[]): string {
+export function standingTable(study: Study, { name }: Quantity, rows: readonly StandingRow[]): string {
+  const unit = unitIn(study.description.metrics, name)
   const factors = study.description.factors.map((factor) => factor.name)
   const rank = ({ standing }: StandingRow): number => order.indexOf(standing)
   const sorted = rows.toSorted((a, b) => rank(a) - rank(b) || a.behind - b.behind)
   const lines = sorted
     .slice(0, listed)
     .map((row) => [
-      ...factors.map((factor) => levelText(study, row, factor)),
+      ...factors.map((factor) => levelCell(study.model.parameters[factor]!, row.factors[factor]!)),
       String(row.count),
-      row.noMean === undefined ? short(row.mean, unit) : '-',
-      row.noMean === undefined && Number.isFinite(row.behind) ? short(row.behind, unit) : '-',
+      row.noMean === undefined ? formatValue(row.mean, unit) : '-',
+      row.noMean === undefined && Number.isFinite(row.behind) ? inPoints(formatValue(row.behind, unit)) : '-',
       row.noMean ?? words[row.standing],
     ])
   const columns = [...factors, 'Runs', name, 'Behind by at most'].map(right)
@@ -48,7 +49,7 @@ export function answer(
     study.description.factors.map(({ name }) => `${name}=${levelText(study, row, name)}`).join(' ')
   const those = (standing: Word): string[] => rows.filter((row) => row.standing === standing).map(named)
   const { relative } = search.within
-  const within = `${short(zone, search.metric.unit)}${relative === undefined ? '' : ` (${percent(relative)})`}`
+  const within = `${inPoints(formatValue(zone, unitIn(study.description.metrics, search.metric.name)))}${relative === undefined ? '' : ` (${percent(relative)})`}`
   const open = those('open')
   if (best === undefined) {
     if (open.length === 0) return `No design point has a mean ${search.metric.name} to compare.`
@@ -64,5 +65,3 @@ export function answer(
 function levelText({ model }: Study, { factors }: StandingRow, name: string): string {
   return model.parameters[name]!.format(factors[name]!)
 }
-
-const short = (value: number, unit: string): string => roundedQuantity(value, unit, 4)

@@ -1,10 +1,11 @@
+import { formatEstimate, unitIn } from '../../../analysis/format.ts'
 import { list, many, percent } from '../../../analysis/methods/words.ts'
 import type { Cheapest } from '../../../experiments/questions/cheapest/find-cheapest.ts'
 import type { CheapestQuestion } from '../../../experiments/questions/cheapest/read-question.ts'
 import { searchLimits, type Search } from '../../../experiments/questions/cheapest/search.ts'
 import type { Trial } from '../../../experiments/questions/cheapest/evidence.ts'
 import { largest } from '../../../analysis/extremes.ts'
-import { right, table } from '../../terminal/table.ts'
+import { levelCell, right, table } from '../../terminal/table.ts'
 import { doubtsAt } from '../../../experiments/study/doubts.ts'
 import type { Figure } from '../../../experiments/questions/cheapest/sequential-test.ts'
 import type { Assignment } from '../../../experiments/study/design.ts'
@@ -31,8 +32,10 @@ function oneAnswer({ study: { model }, objective }: CheapestQuestion, search: Se
     return `No design ${isDecided(search) ? 'meets' : 'is shown to meet'} ${objective.expression.text}${at}.`
   const ties = trials.filter((trial) => trial !== answer && trial.cost === answer.cost && trial.verdict === 'meets')
   return [
-    `${search.isSettled ? 'Cheapest' : 'Cheapest found'}${at}: ${designText(model, search, answer)}, at a cost of ${costText(answer.cost)}. There ${figuresText(answer)}.`,
-    ...ties.map((tie) => `At the same cost: ${designText(model, search, tie)}, where ${figuresText(tie)}.`),
+    `${search.isSettled ? 'Cheapest' : 'Cheapest found'}${at}: ${designText(model, search, answer)}, at a cost of ${costText(answer.cost)}. There ${figuresText(answer, forPeople(objective))}.`,
+    ...ties.map(
+      (tie) => `At the same cost: ${designText(model, search, tie)}, where ${figuresText(tie, forPeople(objective))}.`,
+    ),
   ].join('\n')
 }
 
@@ -45,11 +48,11 @@ function answerTable({ study: { model }, objective }: CheapestQuestion, searches
   const rows = searches.map(({ space, answer }) => {
     const levels = { ...space.scenario, ...(answer && space.levelsOf(answer.design)) }
     const cells = [...held, ...searched].map((name) =>
-      name in levels ? model.parameters[name]!.format(levels[name]!) : '-',
+      name in levels ? levelCell(model.parameters[name]!, levels[name]!) : '-',
     )
     return answer === undefined
       ? [...cells, 'none']
-      : [...cells, costText(answer.cost), ...answer.figures().map(figureText)]
+      : [...cells, costText(answer.cost), ...answer.figures().map(forPeople(objective))]
   })
   const columns = [...held, ...[...searched, 'Cost', ...objective.expression.names].map(right)]
   return `The cheapest design with ${objective.expression.text}, for each ${list(held)}:\n\n${table(columns, rows)}`
@@ -69,15 +72,15 @@ function nextTo(search: Search): Trial[] {
 
 const loadOf = ({ overload }: Trial): number => largest([0, ...Object.values(overload?.loads ?? {})])
 
-function rejected({ study: { model } }: CheapestQuestion, searches: readonly Search[]): string {
+function rejected({ study: { model }, objective }: CheapestQuestion, searches: readonly Search[]): string {
   const held = searches.length === 1 ? [] : Object.keys(searches[0]!.space.scenario)
   const tableOf = (heading: string, some: readonly Search[]): string[] => {
     const rows = some.flatMap((search) =>
       nextTo(search).map((trial) => [
-        ...held.map((name) => model.parameters[name]!.format(search.space.scenario[name]!)),
+        ...held.map((name) => levelCell(model.parameters[name]!, search.space.scenario[name]!)),
         designText(model, search, trial),
         costText(trial.cost),
-        whyNot(model, search, trial),
+        whyNot(model, search, trial, forPeople(objective)),
       ]),
     )
     return rows.length === 0 ? [] : [table([...held, heading, right('Cost'), 'Why not'], rows)]
@@ -99,7 +102,7 @@ function method({ study: { model }, confidence, objective }: CheapestQuestion, s
   const ranges = axes.map((axis, i) => {
     const count = largest(searches.map(({ space }) => space.counts[i]!))
     const [name] = axis.names as [string]
-    const level = (at: number): string => model.parameters[name]!.format(axis.at(at)[name]!)
+    const level = (at: number): string => levelCell(model.parameters[name]!, axis.at(at)[name]!)
     const levels =
       count > 3 && axis.isSorted
         ? `from ${level(0)} to ${level(count - 1)}`
@@ -215,8 +218,14 @@ const settingsText = ({ parameters }: Model, values: Assignment): string =>
 const designText = (model: Model, { space }: Search, { design }: Trial): string =>
   settingsText(model, space.levelsOf(design))
 
-/** `114.6ms [109.8ms, 119.4ms]`. */
-function figureText({ estimate, low, high, unit }: Figure): string {
+/** `115 ± 5 ms`. */
+const forPeople =
+  ({ metrics, thresholds }: CheapestQuestion['objective']) =>
+  (figure: Figure): string =>
+    formatEstimate(figure, unitIn(metrics, figure.metric), thresholds)
+
+/** `114.6ms [109.8ms, 119.4ms]`, for sentences that are part of the JSON. */
+function forScripts({ estimate, low, high, unit }: Figure): string {
   const isShare = unit === '1' && estimate >= 0 && estimate <= 1
   const written = (value: number): string =>
     isShare ? percent(value, estimate > 0.99 ? 5 : 3) : roundedQuantity(value, unit, 4)
@@ -224,14 +233,14 @@ function figureText({ estimate, low, high, unit }: Figure): string {
   return low < high ? `${written(estimate)} [${written(low)}, ${written(high)}]` : written(estimate)
 }
 
-/** `clients.p99Latency is 114.6ms [109.8ms, 119.4ms] in 10 runs`. */
-function figuresText(trial: Trial): string {
-  const figures = trial.figures().map((figure) => `${figure.metric} is ${figureText(figure)}`)
+/** `clients.p99Latency is 115 ± 5 ms in 10 runs`. */
+function figuresText(trial: Trial, written = forScripts): string {
+  const figures = trial.figures().map((figure) => `${figure.metric} is ${written(figure)}`)
   return `${figures.join(', ')} in ${many(trial.runs.length, 'run')}`
 }
 
 /** Why a design is not the answer, without a full stop. */
-function whyNot(model: Model, search: Search, trial: Trial): string {
+function whyNot(model: Model, search: Search, trial: Trial, written = forScripts): string {
   const { verdict, reason = '', overload, runs } = trial
   const sentence = reason.replace(/\.(\s.*)?$/s, '')
   if (verdict === 'refused') return `not allowed: ${sentence}`
@@ -241,10 +250,11 @@ function whyNot(model: Model, search: Search, trial: Trial): string {
     return `${part === '' ? '' : `${part} is `}overloaded: the load is ${percent(load, 3)} of the capacity`
   }
   if (verdict === 'overloaded') return `no steady state in ${many(runs.length, 'run')}: ${sentence}`
-  if (verdict === 'misses') return figuresText(trial)
-  if (verdict !== 'open') return `${verdict}: ${[figuresText(trial), reason].filter((text) => text !== '').join('; ')}`
+  if (verdict === 'misses') return figuresText(trial, written)
+  if (verdict !== 'open')
+    return `${verdict}: ${[figuresText(trial, written), reason].filter((text) => text !== '').join('; ')}`
   const above = search.failureAbove(trial)
   return above === undefined
     ? 'not decided'
-    : `even with ${designText(model, search, above)}, ${whyNot(model, search, above)}`
+    : `even with ${designText(model, search, above)}, ${whyNot(model, search, above, written)}`
 }

@@ -1,3 +1,4 @@
+import { formatLevel, formatValue, inPoints, unitIn } from '../../../analysis/format.ts'
 import { many, percent } from '../../../analysis/methods/words.ts'
 import { aliases, membersOf } from '../../../experiments/study/design/two-level.ts'
 import { runCode } from '../../../experiments/run/store/code-hash.ts'
@@ -9,9 +10,8 @@ import { pilotSpecs, runPilot } from '../../../experiments/run/executor/timed-pi
 import { countRuns, planOf, planSettings, type RunSpec } from '../../../experiments/study/design/plan.ts'
 import type { Study } from '../../../experiments/study/study.ts'
 import { measuredOfSweep } from '../../../experiments/run/sweep/measured-of-sweep.ts'
-import { formatQuantity } from '../../../models/contract/values/quantity.ts'
 import { findingLines } from '../../terminal/findings.ts'
-import { formatNumber, right, table } from '../../terminal/table.ts'
+import { levelCell, right, table } from '../../terminal/table.ts'
 import { largest, smallest } from '../../../analysis/extremes.ts'
 import { average } from '../../../analysis/statistics/moments.ts'
 
@@ -41,12 +41,12 @@ export async function describePlan(asked: Study, out: string, options: PlanOptio
   const measured = await measuredOfSweep(study, out)
   const { left, pilot } = runsToDo(study, out, runs)
   const { seed, warmUp, horizon, confidence } = description
-  const until = horizon === Infinity ? 'until the model ends' : formatQuantity(horizon, 's')
+  const until = horizon === Infinity ? 'until the model ends' : formatLevel(horizon, 's')
   const { rules } = study
   const cut =
     rules.warmUp.rule === 'mser-5'
       ? `by MSER-5, at most ${percent(rules.warmUp.atMost)} of the horizon`
-      : formatQuantity(warmUp, 's')
+      : formatLevel(warmUp, 's')
   const identity = { study: study.name, model: description.model, set: description.set, real: description.real }
   const refusal = options.fresh === true ? undefined : otherResults(out, identity)
   const findings = openFindings(lintStudy(study, out))
@@ -90,7 +90,7 @@ function runsToDo(study: Study, out: string, runs: number): { left: number; pilo
 function factorTable({ description, model }: Study): string {
   if (description.factors.length === 0) return 'No factors.'
   const rows = description.factors.map(({ name, levels, follows }) => {
-    const format = model.parameters[name]!.format
+    const format = (level: (typeof levels)[number]): string => levelCell(model.parameters[name]!, level)
     const numbers = levels.filter((level) => typeof level === 'number')
     const isLong = levels.length > listedLevels && numbers.length === levels.length
     const shown = isLong ? `${format(smallest(numbers))} to ${format(largest(numbers))}` : levels.map(format).join(', ')
@@ -154,7 +154,7 @@ function pointLines({ description, model, points }: Study): string[] {
   if (columns.length === 0) return []
   const rows = points
     .slice(0, listedPoints)
-    .map((point) => columns.map((name) => model.parameters[name]!.format(point[name]!)))
+    .map((point) => columns.map((name) => levelCell(model.parameters[name]!, point[name]!)))
   const more = points.length - rows.length
   return [table(columns, rows), ...(more > 0 ? [`... and ${more} more points`] : []), '']
 }
@@ -165,12 +165,12 @@ function crossed(factors: Study['description']['factors']): number {
     .reduce((product, { levels, steps = levels.length }) => product * steps, 1)
 }
 
-function precisionLines({ rules }: Study, points: number): string[] {
+function precisionLines({ rules, description }: Study, points: number): string[] {
   const { until, max } = rules.replications
   const targets = Object.entries(until).map(([metric, { relative, absolute }]) => {
     const parts = [
       relative === undefined ? '' : percent(relative),
-      absolute === undefined ? '' : formatNumber(absolute),
+      absolute === undefined ? '' : inPoints(formatValue(absolute, unitIn(description.metrics, metric))),
     ]
     return `${metric} ± ${parts.filter((part) => part !== '').join(' or ')}`
   })
@@ -180,9 +180,9 @@ function precisionLines({ rules }: Study, points: number): string[] {
 
 function limitLines({ rules: { limits, budget } }: Study): string[] {
   const parts = [
-    limits.time === undefined ? '' : `${formatQuantity(limits.time, 's')} per run`,
-    limits.memory === undefined ? '' : `${formatQuantity(limits.memory, 'B')} per run`,
-    budget === undefined ? '' : `${formatQuantity(budget, 's')} in total`,
+    limits.time === undefined ? '' : `${formatLevel(limits.time, 's')} per run`,
+    limits.memory === undefined ? '' : `${formatLevel(limits.memory, 'B')} per run`,
+    budget === undefined ? '' : `${formatLevel(budget, 's')} in total`,
   ].filter((text) => text !== '')
   return parts.length === 0 ? [] : [`Limits: ${parts.join(', ')}`]
 }

@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import { commandLine } from '../../../analysis/command-line.ts'
 import { chartMetrics } from '../../../analysis/chart/check-chart.ts'
+import { formatValue } from '../../../analysis/format.ts'
 import { previousFolder } from '../../../analysis/manifest.ts'
 import { many } from '../../../analysis/methods/words.ts'
 import { gainsOf } from '../../../analysis/summary.ts'
@@ -19,7 +20,7 @@ import { exitCodes, note, print, stop, warn } from '../../terminal/terminal.ts'
 import { writeWholeFile } from '../../../analysis/atomic-file.ts'
 import { readRuns } from '../../../analysis/csv/files/read-tables.ts'
 import { effectsCsv, effectTable } from '../../../experiments/run/sweep/effects.ts'
-import { formatNumber, right, table } from '../../terminal/table.ts'
+import { right, table } from '../../terminal/table.ts'
 import { doubtLines, estimatesTable } from './estimates-table.ts'
 
 /** More failed runs than this are counted, not listed. */
@@ -127,7 +128,7 @@ function reportEffects(study: Study, out: string): void {
   writeWholeFile(join(out, 'effects.csv'), effectsCsv(effects))
   print(`Effects: ${out}/effects.csv`)
   const cell = (value: unknown): string =>
-    typeof value === 'number' ? (Number.isNaN(value) ? '' : formatNumber(value)) : String(value)
+    typeof value === 'number' ? (Number.isNaN(value) ? '' : formatValue(value)) : String(value)
   const columns = effects.header.map((heading, i) => (i > 2 ? right(heading) : heading))
   const cells = effects.rows.map((row) => row.map(cell))
   print(table(columns, cells))

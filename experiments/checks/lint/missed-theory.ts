@@ -1,8 +1,8 @@
+import { formatEstimate, unitIn } from '../../../analysis/format.ts'
 import { many } from '../../../analysis/methods/words.ts'
 import type { StudyDescription } from '../../../analysis/record.ts'
 import { studentQuantile } from '../../../analysis/statistics/student-t.ts'
 import type { SummaryRow } from '../../../analysis/summary.ts'
-import { roundedQuantity } from '../../../models/contract/values/quantity.ts'
 import type { Formulas } from '../../../models/solver/answer.ts'
 import { answerText } from '../../study/design/formula-words.ts'
 import { formulasAt } from '../../study/design/formulas.ts'
@@ -69,15 +69,15 @@ export function missedFormulas(
   const rows = missed(summary, (row) => (row.flags.some(isRough) ? undefined : valueOf(row)))
   const [first] = rows
   if (first === undefined) return undefined
-  const { metric, unit, estimate, low, high } = first
+  const { metric } = first
+  const unit = unitIn(made.metrics, metric)
   const where = study.points.length === 1 ? '' : ` at ${pointText(study, points.get(first.point)!)}`
-  const found = `${roundedQuantity(estimate, unit)} ± ${roundedQuantity((high - low) / 2, unit, 2)}`
   const others = fewOf([...new Set(rows.slice(1).map((row) => row.metric))])
   const more = rows.length === 1 ? '' : ` The same holds for ${many(rows.length - 1, 'other estimate')} (${others}).`
   const cause = rows.every((row) => valueOf(row)!.isExact)
     ? 'The runs have not reached steady state: use a longer warm-up and horizon.'
     : 'Use a longer warm-up and horizon; if the difference stays, the approximation does not fit this system, so trust the simulation.'
-  return `${metric} is ${found}${where}, and by formula ${answerText(formulasOf(first), metric, unit)}.${more} ${cause}`
+  return `${metric} is ${formatEstimate(first, unit)}${where}, and by formula ${answerText(formulasOf(first), metric, unit)}.${more} ${cause}`
 }
 
 export const missedTheoryRule: LintRule = {

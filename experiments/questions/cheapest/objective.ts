@@ -95,6 +95,13 @@ export class Objective implements Condition {
     )?.text
   }
 
+  /** The sides of its comparisons that are constants: 0.2 for `p99Wait < 200ms`. */
+  get thresholds(): number[] {
+    return this.#constraints.flatMap(({ lesser, greater, sides }) =>
+      [lesser, greater].flatMap((side, i) => (namesIn(side).length === 0 ? Number(sides[i]!({})) : [])),
+    )
+  }
+
   /** By how much each constraint is missed, relative to its threshold: at most 0 where it holds, Infinity without a value. */
   excesses(values: MetricValues): number[] {
     return this.#constraints.map((constraint) => {

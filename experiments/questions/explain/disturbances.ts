@@ -1,4 +1,5 @@
 import { largest } from '../../../analysis/extremes.ts'
+import { formatValue } from '../../../analysis/format.ts'
 import { openWindows, type RandomStream, type Schedule, Simulation, streamLabels } from '../../../engine/index.ts'
 import type { ArrivalPattern } from '../../../models/contract/arrivals/arrival-kinds.ts'
 import type { PartFault } from '../../../models/contract/faults/part-faults.ts'
@@ -7,7 +8,6 @@ import type { Model } from '../../../models/definition.ts'
 import type { RunSpec } from '../../study/design/plan.ts'
 import { percent } from '../../../analysis/methods/words.ts'
 import type { PlainValue } from '../../../models/contract/parameters/parameter.ts'
-import { roundedQuantity } from '../../../models/contract/values/quantity.ts'
 import { firstOf, type Observed, type TimelineEntry } from './timeline.ts'
 
 /** A stretch of time, s; `until` is Infinity where it lasts to the end of the run. */
@@ -100,7 +100,7 @@ function rolloutText(fault: PartFault, model: Model, { series, horizon, rollouts
       i * horizon <= until * length &&
       successes.some((values) => (values[i] ?? 1) < 1),
   )
-  const end = until === Infinity ? 'not finished by the end' : `until ${roundedQuantity(until, 's')}`
+  const end = until === Infinity ? 'not finished by the end' : `until ${formatValue(until, 's', 3)}`
   return `rollout of ${firstOf(fault.parts)}, ${end}${failing.length > 0 ? `; requests fail in ${failing.length} of its intervals` : ''}`
 }
 

@@ -8,12 +8,11 @@
  * @module
  */
 import { largest, smallest } from '../../../analysis/extremes.ts'
+import { displayUnit, formatValue } from '../../../analysis/format.ts'
 import { groupBy } from '../../../analysis/group-by.ts'
-import { percent } from '../../../analysis/methods/words.ts'
 import type { RunRecord, RunRemark } from '../../../analysis/record.ts'
 import { average } from '../../../analysis/statistics/moments.ts'
 import type { Metrics, Sign, Signs } from '../../../models/contract/metrics/metric.ts'
-import { formatQuantity, roundedQuantity } from '../../../models/contract/values/quantity.ts'
 
 /** One line of the timeline of a run. */
 export interface TimelineEntry {
@@ -85,9 +84,9 @@ export function timelineOf(
   const entries = groups.map((group) => {
     const [longest, ...others] = group.toSorted((a, b) => lengthOf(b) - lengthOf(a))
     const { metric, says, from, until, mean, usual } = longest!
-    const { unit } = metrics[metric]!
+    const unit = displayUnit({ name: metric, ...metrics[metric] })
     const name = metric.slice(metric.lastIndexOf('.') + 1)
-    const figures = `${name} ${formatValue(mean, unit)}${Number.isNaN(usual) ? '' : `, usually ${formatValue(usual, unit)}`}`
+    const figures = `${name} ${formatValue(mean, unit, 3)}${Number.isNaN(usual) ? '' : `, usually ${formatValue(usual, unit, 3)}`}`
     const text = `${subjectOf(metric)}${says} (${figures}), ${endText(until)}${likewise(metric, others)}`
     return { time: Math.max(from, phaseOf(longest!)), text }
   })
@@ -102,7 +101,7 @@ export function timelineOf(
 
 const partOf = (metric: string): string => metric.split('.')[0]!
 
-const timeText = (time: number): string => formatQuantity(Number(time.toPrecision(3)), 's')
+const timeText = (time: number): string => formatValue(time, 's', 3)
 
 const endText = (until: number): string => (until === Infinity ? 'to the end' : `until ${timeText(until)}`)
 
@@ -129,7 +128,7 @@ export function throttling({ series }: Observed): string[] {
     )
     const busiest =
       mean('busiest') > 1.3 * mean('utilisation') && mean('busiest') > 0.9 ? ' with one copy saturated' : ''
-    const text = `${part}: throttled in ${percent(mean('throttled'), 2)} of its CPU periods, at ${percent(mean('cpuUsage'), 2)} of its limit${busiest}; the mean call loses ${roundedQuantity(lost / mean('calls'), 's', 2)}`
+    const text = `${part}: throttled in ${formatValue(mean('throttled'), '%', 2)} of its CPU periods, at ${formatValue(mean('cpuUsage'), '%', 2)} of its limit${busiest}; the mean call loses ${formatValue(lost / mean('calls'), 's', 2)}`
     return mean('throttled') >= minThrottled && lost > 0 ? { part, lost, text } : []
   })
   const found = all.flat().toSorted((a, b) => b.lost - a.lost)
@@ -212,9 +211,6 @@ function spansOf(values: readonly (number | null)[], holds: (value: number) => b
   if (since !== undefined) spans.push([since, values.length])
   return spans
 }
-
-const formatValue = (value: number, unit: string): string =>
-  unit === '1' ? percent(value, 3) : roundedQuantity(value, unit)
 
 /** The median of the intervals that have a value; NaN where none has. */
 export function median(values: readonly (number | null)[]): number {

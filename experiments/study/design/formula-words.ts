@@ -2,19 +2,19 @@
  * Formats the results of queueing formulas for output: values, their stated errors, and why a part has no formula.
  * @module
  */
+import { formatValue } from '../../../analysis/format.ts'
 import { groupBy } from '../../../analysis/group-by.ts'
-import { roundedQuantity } from '../../../models/contract/values/quantity.ts'
 import type { Formulas, FormulaValue, PartNote } from '../../../models/solver/answer.ts'
 
 /** Significant digits of a value, so that rounding adds little to its error. */
 export const digitsOf = ({ value, low, high }: FormulaValue): number => (high - low < 0.02 * value ? 4 : 3)
 
-/** `200/s` for an exact value, `~41.2ms` for an approximate one. */
+/** `200/s` for an exact value, `~41.2 ms` for an approximate one. */
 export const valueText = (found: FormulaValue, unit: string): string =>
-  (found.isExact ? '' : '~') + roundedQuantity(found.value, unit, digitsOf(found))
+  (found.isExact ? '' : '~') + formatValue(found.value, unit, digitsOf(found))
 
 /**
- * The stated error: `exact`, `±10%` or `-10%/+25%`. Where it is as large as the value itself, the two ends: `2ms to 9ms`.
+ * The stated error: `exact`, `±10 %` or `-10 %/+25 %`. Where it is as large as the value itself, the two ends: `2 ms to 9 ms`.
  * @param written writes one of those ends
  */
 export function errorText({ value, low, high, isExact }: FormulaValue, written: (end: number) => string): string {
@@ -22,7 +22,7 @@ export function errorText({ value, low, high, isExact }: FormulaValue, written: 
   const [down, up] = [(value - low) / value, (high - value) / value]
   if (!(down < 1 && up <= 1)) return low === high ? 'approximate' : `${written(low)} to ${written(high)}`
   const [less, more] = [percentAbove(down), percentAbove(up)]
-  return less === more ? `±${more}%` : `-${less}%/+${more}%`
+  return less === more ? `±${more} %` : `-${less} %/+${more} %`
 }
 
 /** Rounded up, so that the error shown is never below the one that is checked. */
@@ -31,19 +31,19 @@ function percentAbove(share: number): number {
   return tenths < 10 ? Math.max(0, tenths) / 10 : Math.ceil(tenths / 10)
 }
 
-/** The value of a metric with its error, or its bound: `~41.2ms ±10%`, `200/s exact`, `at most 80/s`; empty without either. */
+/** The value of a metric with its error, or its bound: `~41.2 ms ±10 %`, `200/s exact`, `at most 80/s`; empty without either. */
 export function answerText(formulas: Formulas | undefined, metric: string, unit: string): string {
   const [found, bound] = [formulas?.values[metric], formulas?.bounds[metric]]
-  if (found === undefined) return bound === undefined ? '' : `${bound.side} ${roundedQuantity(bound.value, unit)}`
-  const error = errorText(found, (end) => roundedQuantity(end, unit, 2))
+  if (found === undefined) return bound === undefined ? '' : `${bound.side} ${formatValue(bound.value, unit, 3)}`
+  const error = errorText(found, (end) => formatValue(end, unit, 2))
   return `${valueText(found, unit)} ${error.includes(' to ') ? `(${error})` : error}`
 }
 
-/** `web is overloaded (112% of its capacity)`, for the part with the highest load; undefined if none is overloaded. */
+/** `web is overloaded (112 % of its capacity)`, for the part with the highest load; undefined if none is overloaded. */
 export function overloadText({ overloaded }: Formulas): string | undefined {
   const [worst] = overloaded.toSorted((a, b) => b.load - a.load)
   if (worst === undefined) return undefined
-  const load = Number.isFinite(worst.load) ? ` (${Math.round(100 * worst.load)}% of its capacity)` : ''
+  const load = Number.isFinite(worst.load) ? ` (${Math.round(100 * worst.load)} % of its capacity)` : ''
   return `${worst.part} is overloaded${load}`
 }
 
