@@ -117,7 +117,7 @@ describe('names with dots', () => {
     [
       'long-run',
       ['long-run', 'MODEL', '--set', 'web.copies=1', 'clients.rate=5', '--doublings', '9'],
-      /^web\.utilisation +0\.\d+ /m,
+      /^web\.utilisation +[\d.]+ (± [\d.]+ )?% /m,
     ],
     ['lint', ['lint', 'STUDY'], /^0 errors, 0 warnings/m],
     ['sweep --plan', ['sweep', 'STUDY', '--plan', '--out', 'RESULTS'], /^ *4(?:\/s)? +2 +full$/m],

@@ -94,8 +94,8 @@ describe('run', () => {
 
   it('prints estimates beside the theory, and the command that gives them again', async () => {
     const { out } = await runHere('run', 'queueing/mmc', '--replications', '3', '--horizon', '510', '--jobs', '1')
-    expect(out).toMatch(/^Metric +Mean +Unit +Theory$/m)
-    expect(out).toMatch(/^meanWait +[\d.]+ +± [\d.]+ +s +0\.20459 +FEW-EVENTS SHORT$/m)
+    expect(out).toMatch(/^Metric +Mean +Theory$/m)
+    expect(out).toMatch(/^meanWait +[\d.]+ ± [\d.]+ ms +204\.6 ms +FEW-EVENTS SHORT$/m)
     const again = /^Again: meanwhile (.+)$/m.exec(out)![1]!
     expect((await runHere(...again.split(' '))).out).toBe(out)
   })
@@ -110,9 +110,9 @@ describe('run', () => {
 
   it('prints both ends of the interval of a probability, and no mean that is infinite', async () => {
     const { out } = await runHere('run', 'p2p/t-man', '--set', 'nodes=3', '--replications', '3', '--jobs', '1')
-    expect(out).toMatch(/^complete +1 +0\.439 to 1 +1$/m)
+    expect(out).toMatch(/^complete +100 % \(44 to 100\)$/m)
     const wild = ['run', 'queueing/mg1', '--set', 'arrivalRate=0.5', 'service=pareto(1.5, 0.3s)', '--horizon', '500']
-    expect((await runHere(...wild, '--jobs', '1')).out).toMatch(/^meanWait +- +s +Infinity +INFINITE/m)
+    expect((await runHere(...wild, '--jobs', '1')).out).toMatch(/^meanWait +- +Infinity +INFINITE/m)
   })
 
   it('prints the rows of runs.csv', () => {

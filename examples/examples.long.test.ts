@@ -52,7 +52,7 @@ it.each(otherNodes)('runs the examples with code on %s', { timeout: 120_000 }, a
     const words = ['run', `examples/${name}.yaml`, '--replications', '1', '--warm-up', '0s', '--horizon', '3s']
     return promisify(execFile)(node, [join(packageRoot, 'dist/cli/main.js'), ...words], { cwd: folder })
   })
-  for (const { stdout } of await Promise.all(runs)) expect(stdout).toMatch(/^clients\.success +(1|0\.[4-9])/m)
+  for (const { stdout } of await Promise.all(runs)) expect(stdout).toMatch(/^clients\.success +(100|[4-9]\d)[. ]/m)
 })
 
 it('finds that the claim of the own model agrees', async () => {

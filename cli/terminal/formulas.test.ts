@@ -20,7 +20,7 @@ const varied = queue('varied', 'vary: { clients.rate: [5/s, 8/s, 12/s] }\naccept
 it('describes the answer at each design point, and where there is no steady state', async () => {
   const { out } = await runHere('describe', varied)
   expect(out).toMatch(
-    /^5\/s +200ms exact .*\n8\/s +500ms exact .*\n12\/s +-.* web is overloaded \(120% of its capacity\)$/m,
+    /^5\/s +200 ms exact .*\n8\/s +500 ms exact .*\n12\/s +-.* web is overloaded \(120 % of its capacity\)$/m,
   )
   expect((await runHere('describe', varied, '--all')).out).toMatch(/^web\.utilisation +1 +yes, control /m)
 })
@@ -36,7 +36,7 @@ it('takes a factor from --set, and derives from it', async () => {
 
 it('shows some points of a large design, the first and the last among them', async () => {
   const { out } = await runHere('describe', queue('large', 'vary: { web.servers: 1..40 }'))
-  expect(out).toMatch(/at 16 of 40 design points.*:\n.*\n1 +200ms[^]*\n40 +100ms/)
+  expect(out).toMatch(/at 16 of 40 design points.*:\n.*\n1 +200 ms[^]*\n40 +100 ms/)
 })
 
 it('describes a box of code without bundling it, and says that it has no formula', async () => {
@@ -58,9 +58,9 @@ it('sweeps with the exact values beside the estimates, and warns of runs that mi
   const file = queue('short', `vary: { clients.rate: [1/s, 9.5/s] }\nmeasure: [clients.meanLatency]\n${run}`)
   const out = join(folder, 'results')
   const swept = await runHere('sweep', file, '--out', out, '--executor', 'serial')
-  expect(swept.out).toMatch(/^9\.5\/s .* ± .* 2s exact$/m)
+  expect(swept.out).toMatch(/^9\.5\/s .* ± .* 2 s exact$/m)
   expect(swept.err).toMatch(
-    /clients\.meanLatency is .* at clients\.rate=9\.5\/s, and by formula 2s exact\. The runs have not/,
+    /clients\.meanLatency is .* at clients\.rate=9\.5\/s, and by formula 2 s exact\. The runs have not/,
   )
   expect(readFileSync(join(out, 'formulas.csv'), 'utf8')).toContain(',9.5,clients.meanLatency,s,2,2,2,true,')
   expect(readFileSync(join(out, 'summary.csv'), 'utf8')).not.toContain('theory')

@@ -61,7 +61,7 @@ it('warns where auto finds nothing, and where the replications are too few', asy
   const overloaded =
     '\n  clients: { part: open-clients, rate: 2/s, calls: web }\n  web: { part: station, work: exponential(1s) }'
   expect(await warnings('control: auto', overloaded)).toEqual([
-    '"control: auto" finds none, since web is overloaded (200% of its capacity).',
+    '"control: auto" finds none, since web is overloaded (200 % of its capacity).',
   ])
   expect(await warnings('replications: 3, control: auto')).toEqual([
     'With 1 control variate a design point needs 4 replications, and has 3.',

@@ -128,6 +128,8 @@ describe('check', () => {
     ['meanWait > -1', 0, '1 of 1 claims pass, 0 fail, 0 are undecided.'],
     ['meanWait > 20', 3, '0 of 1 claims pass, 1 fail, 0 are undecided.'],
     ['meanWait < 20000ms', 0, '1 of 1 claims pass, 0 fail, 0 are undecided.'],
+    ['meanWait < 20', 0, ' ms   20 s  PASS'],
+    ['1000 * meanWait < 20000', 0, ' 20000  PASS'],
     ['meanWait[servers == 11] < 0.4 * meanWait[servers == 10]', 2, 'UNDECIDED (needs about'],
   ])('judges %s', async (expectation, code, message) => {
     claims(expectation)

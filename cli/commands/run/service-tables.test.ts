@@ -47,8 +47,8 @@ it('--metric takes the name of an endpoint', async () => {
 
 it('explain names the zone, the end of the rollout, and throttling at a low usage', async () => {
   const { out } = await runHere('explain', study)
-  expect(out).toContain('10s  fault: crash all of the copies in zone a, for 10 s')
-  expect(out).toContain('30s  rollout of ads, until 44s\n')
+  expect(out).toContain('10 s  fault: crash all of the copies in zone a, for 10 s')
+  expect(out).toContain('30 s  rollout of ads, until 44 s\n')
   expect(out).toMatch(/^ads: throttled in .* at 1\d % of its limit/m)
 })
 

@@ -27,7 +27,7 @@ describe('best', () => {
   it('finds the best design point, counts runs that a sweep has saved, and says the same when it is asked again', async () => {
     await runHere('sweep', join(folder, 'servers.yaml'), '--out', join(folder, 'out'), '--executor', 'serial')
     const { out: text } = await best('servers.yaml', '--metric', 'meanWait', '--within', '50ms')
-    expect(text).toMatch(/^ +12 +\d+ +[\d.]+ms +0 +best$/m)
+    expect(text).toMatch(/^ +12 +\d+ +[\d.]+ ms +0 s +best$/m)
     expect(text).toMatch(/^ +9 +10 +\d+.* +worse$/m)
     // More arrives than seven can serve.
     expect(text).toMatch(/^ +7 +10 +- +- +UNSTABLE$/m)
@@ -84,14 +84,15 @@ describe('best --minimise', () => {
   it('gives the fewest servers of Erlang C for each rate, and the same again from the saved runs', async () => {
     // Mean times in M/M/c: 240 ms and 121 ms with 3 and 4 servers at 25/s; 252 ms and 128 ms with 5 and 6 at 45/s.
     const { out, code } = await cheapest(...question)
-    expect(out).toMatch(/^25\/s +4 +12 +[\d.]+ms \[/m)
-    expect(out).toMatch(/^45\/s +6 +18 +[\d.]+ms \[/m)
+    expect(out).toMatch(/^25\/s +4 +12 +[\d.]+ ± \d+ ms$/m)
+    expect(out).toMatch(/^45\/s +6 +18 +[\d.]+ ± \d+ ms$/m)
     expect(out).toMatch(/^25\/s +api\.servers=3 +9 +\S/m)
     expect(code).toBe(0)
     const table = readFileSync(join(folder, 'api', 'designs.csv'), 'utf8')
     expect(table).toMatch(/^point,clients\.rate,api\.servers,cost,standing,replications,clients\.meanLatency,/)
     expect((await cheapest(...question)).out).toMatch(/^(\d+) runs \(\1 reused\)/m)
     expect(readFileSync(join(folder, 'api', 'designs.csv'), 'utf8')).toBe(table)
+    expect((await cheapest(...question, '--json')).out).toMatch(/"whyNot": "clients\.meanLatency is [\d.]+ms \[/)
   })
 
   it('exits with code 2, and without a run, where every design is overloaded', async () => {

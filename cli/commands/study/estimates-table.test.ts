@@ -24,10 +24,10 @@ it('shows the estimates of few design points with their units, and leaves many t
   const metrics = study.description.metrics.filter(({ name }) => name === 'meanWait')
   const few = { ...study, description: { ...study.description, factors, metrics } }
   expect(estimatesTable(few, [row(1, 0.0123456, 0.00123), row(2, 0.004, NaN)])).toBe(
-    'servers         meanWait\n1        12.35ms ± 1.2ms\n2                    4ms',
+    'servers       meanWait\n1        12.3 ± 1.2 ms\n2                 4 ms',
   )
-  const unseen = { ...row(1, 0, 0), unit: '1', flags: ['AT-MOST=0.003', 'TARGET-MISSED'] }
-  expect(estimatesTable(few, [unseen])).toBe('servers           meanWait\n1        0 (at most 0.003)')
+  const unseen = { ...row(1, 0, 0), flags: ['AT-MOST=0.003', 'TARGET-MISSED'] }
+  expect(estimatesTable(few, [unseen])).toBe('servers            meanWait\n1        0 s (at most 3 ms)')
   const doubtful = [
     { ...row(1, 87, 13), flags: ['SHORT', 'CENSORED=5', 'WIDE'] },
     { ...row(2, 40, 0), flags: ['CENSORED=2', 'MORE-THAN=40'] },
@@ -36,8 +36,8 @@ it('shows the estimates of few design points with their units, and leaves many t
   expect(estimatesTable(few, doubtful)!.split(/\s{2,}|\n/)).toEqual(
     [
       ['servers', 'meanWait'],
-      ['1', '87s ± 13s CENSORED SHORT'],
-      ['2', 'more than 40s'],
+      ['1', '87 ± 13 s CENSORED SHORT'],
+      ['2', 'more than 40 s'],
       ['3', '- UNSTABLE'],
     ].flat(),
   )

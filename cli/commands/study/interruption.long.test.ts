@@ -78,7 +78,7 @@ describe.skipIf(process.platform !== 'linux')('a long run on a terminal', () => 
     child.stdin.write('\x03')
     expect(await ended).toBe(130)
     expect(Date.now() - pressed).toBeLessThan(patience)
-    expect(seen).toMatch(/Metric +0: to .* Unit/)
+    expect(seen).toMatch(/Metric +0: to [\d.]+ \S+\r?\n/)
     expect(seen).toContain('Stopped: 0 of 1 replications finished.')
   })
 })

@@ -25,6 +25,13 @@ describe('contrast', () => {
     expect(text).toContain('95 % paired-t interval')
   })
 
+  it('writes each number with its unit on a terminal', async ({ onTestFinished }) => {
+    const { isTTY } = process.stdout
+    onTestFinished(() => void (process.stdout.isTTY = isTTY))
+    process.stdout.isTTY = true
+    expect((await runHere('contrast', folder)).out).toMatch(/^ +10 +meanWait +[\d.]+ m?s +-[\d.]+ ± [\d.]+ m?s /m)
+  })
+
   it.each([
     [['--factor', 'load'], 'The study does not vary "load"; it varies servers.'],
     [['--baseline', '11'], '"servers" has no level 11; it has 9, 10.'],
@@ -63,7 +70,7 @@ describe('long-run', () => {
   it('prints means with intervals from batches, and none for a quantile', async () => {
     const words = ['--set', 'servers=12', '--horizon', '2500', '--precision', '20%', '--doublings', '4']
     const { out: text } = await runHere('long-run', 'queueing/mmc', ...words)
-    expect(text).toMatch(/^utilisation +0\.6\d+ +± 0\.0\d+ +1 +[\d.]+ s/m)
+    expect(text).toMatch(/^utilisation +6\d\.\d ± \d\.\d % +[\d.]+ s/m)
     expect(text).toMatch(/^p99Wait +- .*use replications/m)
     expect(text).toContain('interval over 32 batches')
   })

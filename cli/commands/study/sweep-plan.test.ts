@@ -36,10 +36,10 @@ describe('a plan', () => {
     )
     expect(text).toContain(
       'Runs: 1 design point x 10 replications = 10; 0 saved, 10 to do\n' +
-        '      then more where needed, up to 50 replications (50 runs), until meanWait ± 5 %, throughput ± 1 % or 0.1\n' +
+        '      then more where needed, up to 50 replications (50 runs), until meanWait ± 5 %, throughput ± 1 % or 0.1/s\n' +
         'Each run: warm-up by MSER-5, at most 20 % of the horizon, ',
     )
-    expect(text).toContain('\nLimits: 1min per run, 10min in total\n')
+    expect(text).toContain('\nLimits: 1 min per run, 10 min in total\n')
   })
 
   it('ends with what lint finds', async () => {

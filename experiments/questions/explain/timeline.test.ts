@@ -3,7 +3,7 @@ import { system } from '../../../models/parts/index.ts'
 import { simulate } from '../../../models/simulate.ts'
 import { scatteredFailures, saturatedCopies, timelineOf } from './timeline.ts'
 
-const metrics = { 'web.load': { unit: '1', doc: 'Load.' }, latency: { unit: 's', doc: 'Latency.' } }
+const metrics = { 'web.load': { unit: '1', doc: 'Fraction of time busy.' }, latency: { unit: 's', doc: 'Latency.' } }
 const told = (series: Record<string, (number | null)[]>, signs: object, disturbed?: number): string[] =>
   timelineOf(metrics, signs, { series, horizon: 100, disturbed }).map(({ time, text }) => `${time} ${text}`)
 
@@ -11,7 +11,7 @@ describe('the story of a run', () => {
   it('tells when something began and ended, with figures, and passes over single intervals', () => {
     const series = { 'web.load': [0.5, 0.99, 0.5, 0.5, 1, 1, null, 1, 0.5, 0.5] }
     expect(told(series, { 'web.load': { above: 0.9, says: 'it is full' } })).toEqual([
-      '40 web: it is full (load 100 %, usually 50 %), until 80s',
+      '40 web: it is full (load 100 %, usually 50 %), until 80 s',
     ])
   })
 
@@ -45,14 +45,14 @@ describe('the story of a run', () => {
   it('knows what is usual from before the first disturbance', () => {
     const series = { latency: [0.1, 0.1, 0.1, 1, 1, 1, 1, 1, 1, 1] }
     const signs = { latency: { timesUsual: 3, says: 'it is late' } }
-    expect(told(series, signs, 30)).toEqual(['30 it is late (latency 1s, usually 100ms), to the end'])
+    expect(told(series, signs, 30)).toEqual(['30 it is late (latency 1 s, usually 100 ms), to the end'])
     expect(told(series, signs)).toEqual([])
   })
 
   it('puts what begins in the interval of a disturbance after it, not before', () => {
     const signs = { latency: { timesUsual: 3, says: 'it is late' } }
     const series = { latency: [0.1, 0.1, 0.1, 1, 1, 1, 1, 1, 1, 1] }
-    expect(told(series, signs, 34)).toEqual(['34 it is late (latency 1s, usually 100ms), to the end'])
+    expect(told(series, signs, 34)).toEqual(['34 it is late (latency 1 s, usually 100 ms), to the end'])
   })
 
   it('goes on with the busiest copy where a dead one lowers the utilisation', () => {

@@ -2,10 +2,10 @@ import { expect, it } from 'vitest'
 import { errorText, noteTexts } from './formula-words.ts'
 
 it.each([
-  [0.9, 1.1, '±10%'],
-  [0.9, 1.25, '-10%/+25%'],
-  [0.949, 1.051, '±6%'],
-  [0.998, 1.002, '±0.2%'],
+  [0.9, 1.1, '±10 %'],
+  [0.9, 1.25, '-10 %/+25 %'],
+  [0.949, 1.051, '±6 %'],
+  [0.998, 1.002, '±0.2 %'],
   [0.5, 3, '0.5 to 3'],
   [0, 1.5, '0 to 1.5'],
 ])('writes an error from %f to %f around 1 as %s, never smaller than it is', (low, high, text) => {
