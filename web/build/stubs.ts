@@ -30,15 +30,16 @@ export function vegaForCharts(): Plugin {
   }
 }
 
-/** What stands for each module that reads a user's tables. The page finds no file, so none of them would ever read. */
+/** What stands for modules that the page never calls: it finds no file to read, and draws its own tables. */
 const instead: Readonly<Record<string, string>> = {
   'study/input-reader': 'export const inputReader = (text) => ({ text, column: () => undefined })',
   'inputs/table/study-table': "export function studyRows() { throw new Error('The explorer reads no files.') }",
+  'report/tables': "export function summaryTable() { throw new Error('The explorer writes no report.') }",
 }
 
-/** Keeps the readers of files out of what the page loads before its first picture. */
+/** Keeps the readers of files and the report out of what the page loads before its first picture. */
 export function withoutFiles(): Plugin {
-  const id = new RegExp(`/experiments/(${Object.keys(instead).join('|')})\\.ts$`)
+  const id = new RegExp(`/(?:experiments|analysis)/(${Object.keys(instead).join('|')})\\.ts$`)
   const handler = (path: string): string | undefined => instead[id.exec(normalizePath(path))![1]!]
   return { name: 'without-files', load: { filter: { id }, handler } }
 }
