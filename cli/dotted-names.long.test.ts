@@ -112,7 +112,7 @@ describe('names with dots', () => {
   })
   it.each<[what: string, words: string[], told: RegExp]>([
     ['describe', ['describe', 'MODEL', '--all'], /^web\.copies +2 +an integer/m],
-    ['run', ['run', 'MODEL', '--set', 'web.copies=4'], /^web\.utilisation .* 0\.2$/m],
+    ['run', ['run', 'MODEL', '--set', 'web.copies=4'], /^web\.utilisation .* 20 %$/m],
     ['warm-up', ['warm-up', 'MODEL', '--set', 'web.copies=4', '--replications', '5'], /^clients\.meanWait +\d/m],
     [
       'long-run',

@@ -98,7 +98,7 @@ it('applies the key logs of a study to --set', async () => {
     '--measure',
     'users.meanLatency',
   )
-  expect(out).toMatch(/meanLatency +0\.0[34]/)
+  expect(out).toMatch(/meanLatency +[34]\d\b.* ms/)
 })
 
 it('says that arrival times without a unit are read as seconds', async () => {
