@@ -112,12 +112,12 @@ describe('names with dots', () => {
   })
   it.each<[what: string, words: string[], told: RegExp]>([
     ['describe', ['describe', 'MODEL', '--all'], /^web\.copies +2 +an integer/m],
-    ['run', ['run', 'MODEL', '--set', 'web.copies=4'], /^web\.utilisation .* 0\.2$/m],
+    ['run', ['run', 'MODEL', '--set', 'web.copies=4'], /^web\.utilisation .* 20 %$/m],
     ['warm-up', ['warm-up', 'MODEL', '--set', 'web.copies=4', '--replications', '5'], /^clients\.meanWait +\d/m],
     [
       'long-run',
       ['long-run', 'MODEL', '--set', 'web.copies=1', 'clients.rate=5', '--doublings', '9'],
-      /^web\.utilisation +0\.\d+ /m,
+      /^web\.utilisation +[\d.]+ (± [\d.]+ )?% /m,
     ],
     ['lint', ['lint', 'STUDY'], /^0 errors, 0 warnings/m],
     ['sweep --plan', ['sweep', 'STUDY', '--plan', '--out', 'RESULTS'], /^ *4(?:\/s)? +2 +full$/m],
