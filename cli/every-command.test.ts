@@ -149,9 +149,9 @@ claims: [{ claim: The shop is quick., expect: clients.meanLatency < 1s }]
 
   it('runs the bundled studies, here one', () => {
     rmSync(join(copy.folder, '../experiments/studies'), { recursive: true })
-    copy.write('../experiments/studies/systems/shop.yaml', study)
+    copy.write('../experiments/studies/systems/shop.yaml', `${study}\nvary: { web.servers: [2, 3] }`)
     expect(run('quickstart', '--all', '--jobs', '1')).toMatch(
-      /^systems\/shop .* 5 runs\..*results\/quickstart\/index\.html\nNext/s,
+      /^systems\/shop .* 10 runs\..*results\/quickstart\/index\.html\nNext/s,
     )
     const [, chart] = /<img src="(.*?)"/.exec(read('results/quickstart/index.html'))!
     expect(read(`results/quickstart/${chart}`)).toContain('<svg')

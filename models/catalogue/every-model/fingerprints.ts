@@ -2,15 +2,9 @@
  * The stored runs of `fingerprints.txt`. A line has the model, the setting, the fingerprint of the events and a hash of
  * the responses. Every model has one for its defaults. `npm run fingerprints` renews the file.
  */
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import type { Setting } from '../../claim.ts'
 import { shortHash } from '../../contract/values/hash.ts'
 import type { Run, RunResult } from '../../simulate.ts'
-
-export const fingerprintsFile: string = join(import.meta.dirname, 'fingerprints.txt')
-
-export const storedLines = (): string[] => readFileSync(fingerprintsFile, 'utf8').trimEnd().split(/\r?\n/)
 
 export function fingerprintLine(model: string, label: string, { fingerprint, responses }: RunResult): string {
   return `${model.padEnd(36)} ${label.padEnd(20)} ${fingerprint} ${shortHash(String(Object.entries(responses)), 16)}`

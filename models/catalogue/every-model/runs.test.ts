@@ -8,7 +8,7 @@ import { idleParameters } from '../../contract/parameters/dependencies.ts'
 import { isOrder } from '../../contract/model/order.ts'
 import { modelFolder } from '../registry.ts'
 import { ParameterError, resolveParameters } from '../../contract/model/resolve.ts'
-import { fingerprintLine, fingerprintsFile, otherRuns, storedLines } from './fingerprints.ts'
+import { fingerprintLine, otherRuns } from './fingerprints.ts'
 import { loaded, wanted } from './loaded.ts'
 
 const made = new Map<string, RunResult>()
@@ -122,6 +122,9 @@ describe.each([...loaded])('the model %s', (name, { model, claims }) => {
     expect(JSON.stringify(defaultRun(model, { eventList: 'heap' }))).toBe(JSON.stringify(defaultRun(model)))
   })
 })
+
+const fingerprintsFile = join(import.meta.dirname, 'fingerprints.txt')
+const storedLines = () => readFileSync(fingerprintsFile, 'utf8').trimEnd().split(/\r?\n/)
 
 it('every model runs as its stored fingerprints say', async () => {
   const lines = [...loaded].flatMap(([name, { model }]) => [
