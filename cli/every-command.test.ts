@@ -149,7 +149,10 @@ claims: [{ claim: The shop is quick., expect: clients.meanLatency < 1s }]
 
   it('runs the bundled studies, here one', () => {
     rmSync(join(copy.folder, '../experiments/studies'), { recursive: true })
-    copy.write('../experiments/studies/systems/shop.yaml', `${study}\nvary: { web.servers: [2, 3] }`)
+    copy.write(
+      '../experiments/studies/systems/shop.yaml',
+      `${study}\nvary: { web.servers: [2, 3] }\ncharts: [{ id: a, kind: line, x: web.servers, y: clients.meanLatency }]`,
+    )
     expect(run('quickstart', '--all', '--jobs', '1')).toMatch(
       /^systems\/shop .* 10 runs\..*results\/quickstart\/index\.html\nNext/s,
     )
