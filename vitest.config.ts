@@ -36,6 +36,7 @@ const shared = {
   ],
   // Every run of a model ends by checking its invariants: see models/contract/model/audit.ts.
   env: { MEANWHILE_AUDIT: '1' },
+  tags: [{ name: 'long', description: 'An end-to-end case of the long tier, in a file of quick tests.', skip: !isCI }],
   testTimeout: 60_000,
   hookTimeout: 60_000,
 }

@@ -7,6 +7,20 @@ type Values<T> = {
   readonly [K in keyof T]: T[K] extends string ? string : T[K] extends false ? boolean : string | undefined
 }
 
+/** @throws TypeError for an unknown option or a missing value */
+export function parseOptions(
+  defaults: Defaults,
+  args: string[],
+  allowPositionals = false,
+): ReturnType<typeof parseArgs> {
+  const options = Object.fromEntries(
+    Object.entries({ ...defaults, help: false }).map(
+      ([name, value]) => [name, { type: value === false ? 'boolean' : 'string' }] as const,
+    ),
+  )
+  return parseArgs({ args, options, allowPositionals })
+}
+
 /**
  * Runs a benchmark program with the options of the command line. `--help` prints the usage; an error is printed above
  * the usage and ends the program with 1.
@@ -17,13 +31,8 @@ export async function runProgram<T extends Defaults>(
   defaults: T,
   main: (options: Values<T>, words: string[]) => void | Promise<void>,
 ): Promise<void> {
-  const options = Object.fromEntries(
-    Object.entries({ ...defaults, help: false }).map(
-      ([name, value]) => [name, { type: value === false ? 'boolean' : 'string' }] as const,
-    ),
-  )
   try {
-    const { values, positionals } = parseArgs({ options, allowPositionals: main.length > 1 })
+    const { values, positionals } = parseOptions(defaults, process.argv.slice(2), main.length > 1)
     if (values['help'] === true) console.log(usage)
     else await main({ ...defaults, ...values } as Values<T>, positionals)
   } catch (error) {

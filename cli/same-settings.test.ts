@@ -65,7 +65,7 @@ async function ofSweep({ parameters, replication }: RunSpec): Promise<RunSpec> {
   return replicationOf(await loadStudy('study.yaml', set), replication)
 }
 
-it('runs in every command what a sweep runs, or describes that', async () => {
+it('runs in every command what a sweep runs, or describes that', { tags: 'long', timeout: 240_000 }, async () => {
   const property = fc.asyncProperty(randomStudies, async (study) => {
     writeFileSync('study.yaml', JSON.stringify(study))
     const running: string[] = []
@@ -92,5 +92,5 @@ it('runs in every command what a sweep runs, or describes that', async () => {
     )
     expect(asWritten).toBe(await answer())
   })
-  await fc.assert(property, { seed: 56, numRuns: process.env['CI'] === undefined ? 1 : 8, endOnFailure: true })
-}, 240_000)
+  await fc.assert(property, { seed: 56, numRuns: 8, endOnFailure: true })
+})

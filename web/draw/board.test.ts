@@ -95,7 +95,7 @@ describe('the palette', () => {
     },
   )
 
-  it('keeps the system sound whichever part is chosen, and whichever is removed', async () => {
+  it('keeps the system sound whichever part is chosen, and whichever is removed', { tags: 'long' }, async () => {
     const text = drawn('Servers', 'Database', 'Cache', 'Queue', 'Health check')
     for (const name of Object.keys(parse(text).system))
       for (const item of items.filter(({ like }) => like === undefined)) {

@@ -14,7 +14,7 @@ describe('the example of the home page', async () => {
   const { model } = study
   const executor = inThisThread((spec) => recordOf(async () => model, spec))
 
-  it('is drawn just below the load at which it breaks, which its caption gives', async () => {
+  it('is drawn just below the load at which it breaks, which its caption gives', { tags: 'long' }, async () => {
     const until = `clients.p99Latency <= ${breaking.latency}`
     const question = { vary: 'clients.rate', until, smallest: false, precision: 0.005, atMost: 20 }
     const { mean, halfWidth } = await findLimit(studyOfRun({ model }, { parameters: {}, ...example.run }), question, {

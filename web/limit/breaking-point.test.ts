@@ -23,19 +23,25 @@ const served = (clients: object, server: object = {}, more: Partial<Content> = {
   )
 
 describe('where a system breaks', () => {
-  it('is told with its interval and the part that gives way', async () => {
+  it('is told with its interval and the part that gives way', { tags: 'long' }, async () => {
     expect(await answerTo(storm(3))).toMatch(
       /^With 3 attempts, it recovers up to [89]\.\d+ ± \d\.\d+ requests per second. The database gives way first\.$/,
     )
   })
 
-  it('is near the capacity of a server that only queues, as a rate, a factor or a number of clients', async () => {
-    expect(await answerTo(served({ rate: '5/s' }))).toMatch(/^It holds up to (1[6-9]|20)\S* ± \S+ requests per second/)
-    expect(await answerTo(served({ rate: 'steps(5/s, 10/s at 1s)' }))).toMatch(
-      /up to [12]\.\d+ ± \S+ times the present/,
-    )
-    expect(await answerTo(served({ part: 'closed-clients', number: 5, think: '1s' }))).toMatch(/up to [23]\d clients/)
-  })
+  it(
+    'is near the capacity of a server that only queues, as a rate, a factor or a number of clients',
+    { tags: 'long' },
+    async () => {
+      expect(await answerTo(served({ rate: '5/s' }))).toMatch(
+        /^It holds up to (1[6-9]|20)\S* ± \S+ requests per second/,
+      )
+      expect(await answerTo(served({ rate: 'steps(5/s, 10/s at 1s)' }))).toMatch(
+        /up to [12]\.\d+ ± \S+ times the present/,
+      )
+      expect(await answerTo(served({ part: 'closed-clients', number: 5, think: '1s' }))).toMatch(/up to [23]\d clients/)
+    },
+  )
 
   it('is not looked for in ever longer runs', async () => {
     const endless = served({ rate: '5/s' }, { servers: 'unlimited' })

@@ -105,7 +105,7 @@ it('runs with each fault alone tell the harmful one from the harmless', async ()
 })
 
 describe('a balancer that prefers a dead copy', () => {
-  it('is named, and a retry at another copy is enough', async () => {
+  it('is named, and a retry at another copy is enough', { tags: 'long' }, async () => {
     const system = {
       clients: { part: 'open-clients', rate: '50/s', calls: 'retry' },
       retry: { part: 'retry', attempts: 3, timeout: '1s', calls: 'balancer' },
@@ -179,7 +179,7 @@ describe('what would be enough', () => {
     expect([study, study.at({ size: 'large' })].map(({ values }) => values['database.servers'])).toEqual([1, 9])
   })
 
-  it('is not to give up on the requests that are slow', async () => {
+  it('is not to give up on the requests that are slow', { tags: 'long' }, async () => {
     const lesson = {
       story: 'a',
       try: 'b',
@@ -199,7 +199,7 @@ describe('what would be enough', () => {
     expect((await findEnough(shortfall, { executor: executorOf(shortfall.study.model) }).next()).value).toBeUndefined()
   })
 
-  it('meets the objective in every run, and one step less does not', async () => {
+  it('meets the objective in every run, and one step less does not', { tags: 'long' }, async () => {
     const shortfall = await examined(storm(3))
     const found: Enough[] = []
     for await (const one of findEnough(shortfall, { executor: executorOf(shortfall.study.model) })) found.push(one)
@@ -214,20 +214,24 @@ describe('what would be enough', () => {
   })
 })
 
-it('a lost zone is blamed on no single service, and earlier readiness checks are enough', async () => {
-  const service = { part: 'service', copies: 2, work: '1ms' }
-  const system = {
-    clients: { part: 'open-clients', rate: '20/s', calls: 'web' },
-    web: { ...service, calls: 'db' },
-    db: service,
-  }
-  const shortfall = await examined(
-    systemOf(system, { zones: ['a', 'b'], faults: [{ kind: 'crash', zone: 'a', at: '20s', for: '9s' }] }),
-  )
-  expect(shortfall.diagnosis.headline).toBe('Calls go to dead copies of 2 services.')
-  const { value } = await findEnough(shortfall, { executor: executorOf(shortfall.study.model) }).next()
-  expect(value).toMatchObject({ parameter: 'web.notReadyAfter', twins: ['db.notReadyAfter'] })
-})
+it(
+  'a lost zone is blamed on no single service, and earlier readiness checks are enough',
+  { tags: 'long' },
+  async () => {
+    const service = { part: 'service', copies: 2, work: '1ms' }
+    const system = {
+      clients: { part: 'open-clients', rate: '20/s', calls: 'web' },
+      web: { ...service, calls: 'db' },
+      db: service,
+    }
+    const shortfall = await examined(
+      systemOf(system, { zones: ['a', 'b'], faults: [{ kind: 'crash', zone: 'a', at: '20s', for: '9s' }] }),
+    )
+    expect(shortfall.diagnosis.headline).toBe('Calls go to dead copies of 2 services.')
+    const { value } = await findEnough(shortfall, { executor: executorOf(shortfall.study.model) }).next()
+    expect(value).toMatchObject({ parameter: 'web.notReadyAfter', twins: ['db.notReadyAfter'] })
+  },
+)
 
 it.for([
   [{ size: 10 }, true],

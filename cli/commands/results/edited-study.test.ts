@@ -1,8 +1,8 @@
 import { unzipSync } from 'fflate'
 import { execFileSync } from 'node:child_process'
-import { readFileSync, utimesSync, writeFileSync } from 'node:fs'
+import { cpSync, readFileSync, utimesSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterEach, beforeEach, expect, it } from 'vitest'
+import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest'
 import { scratchFolder } from '../../../analysis/scratch-folder.ts'
 import { distRoot } from '../../../models/catalogue/package-root.ts'
 import { runHere } from '../../testing/run-here.ts'
@@ -26,11 +26,17 @@ claims: [{ claim: Busier., expect: "utilisation[arrivalRate == 4] > utilisation[
 const run = (line: string) => runHere(...line.split(' '))
 const sweep = (more = '') => run(`sweep wait.yaml --executor serial${more}`)
 
-beforeEach(async () => {
-  folder = scratchFolder('edited')
-  process.chdir(folder.path)
+const swept = scratchFolder('swept')
+beforeAll(async () => {
+  process.chdir(swept.path)
   write(8)
   await sweep()
+})
+afterAll(() => swept[Symbol.dispose]())
+beforeEach(() => {
+  folder = scratchFolder('edited')
+  cpSync(swept.path, folder.path, { recursive: true, preserveTimestamps: true })
+  process.chdir(folder.path)
 })
 afterEach(() => {
   process.chdir(before)
@@ -70,7 +76,7 @@ it('says when a single run is at no level of a factor', async () => {
   expect((await run(`${once} --set arrivalRate=3`)).err).not.toContain('levels')
 })
 
-it('names the figures and exports that a sweep has outdated, and packs none of them', async () => {
+it('names the figures and exports that a sweep has outdated, and packs none of them', { tags: 'long' }, async () => {
   await run('chart wait.yaml --size ieee-column --format svg')
   await run('export wait.yaml --long')
   expect((await sweep()).err).not.toContain('earlier results')
@@ -81,14 +87,14 @@ it('names the figures and exports that a sweep has outdated, and packs none of t
   expect(packed).toEqual([expect.stringMatching(/results\/charts\/busy\.svg$/)])
 })
 
-it('packs all figures of a clone, whose files are written in the order of their names', async () => {
+it('packs all figures of a clone, whose files are written in the order of their names', { tags: 'long' }, async () => {
   await run('chart wait.yaml --size ieee-column --format svg')
   const later = new Date(Date.now() + 60_000)
   utimesSync('results/wait/summary.csv', later, later)
   expect((await run('pack wait.yaml')).err).not.toContain('leaves out')
 })
 
-it('says when a sweep drops the replications that extend has added', async () => {
+it('says when a sweep drops the replications that extend has added', { tags: 'long' }, async () => {
   // As a process, so that the manifest has its command line.
   execFileSync(process.execPath, [join(distRoot, 'cli/main.js'), 'extend', 'wait.yaml', '--by', '2'], {
     stdio: 'ignore',

@@ -21,7 +21,7 @@ run: { warmUp: 20s, horizon: 100s, replications: 3 }
 const explain = (until: string, ...more: string[]) =>
   runHere('explain', study, '--until', until, '--results', join(folder, 'runs'), '--jobs', '1', ...more)
 
-it('explain --until names the bottleneck, and a remedy with which the objective holds', async () => {
+it('explain --until names the bottleneck, and a remedy with which the objective holds', { tags: 'long' }, async () => {
   const { out } = await explain('users.p95Latency < 1s')
   expect(out).toMatch(/is missed\.[^]*webServers is the bottleneck[^]*--set webServers.servers=2 /)
   expect((await explain('users.p95Latency < 1s', '--set', 'webServers.servers=2')).out).toMatch(
@@ -39,7 +39,7 @@ it.for([
 it.for([
   ['{kind: crash, part: webServers, silent: true, at: 40s, for: 40s}', 'users.throughput > 3.5'],
   ['{kind: delay, part: webServers, by: 1s, at: 40s, for: 40s}', 'users.p95Latency < 1s'],
-])('explain --until blames the fault %s, and not the objective', async ([fault, until]) => {
+])('explain --until blames the fault %s, and not the objective', { tags: 'long' }, async ([fault, until]) => {
   const { out } = await explain(until!, '--set', 'users.rate=4/s', `faults=[${fault}]`)
   expect(out).toMatch(/A fault (takes|delays)[^]*Without the fault, no run misses/)
   expect(out).not.toContain('even without waits')

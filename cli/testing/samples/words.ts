@@ -2,9 +2,12 @@ import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Command, CommanderError } from 'commander'
+import { defaults } from '../../../bench/options.ts'
+import { parseOptions } from '../../../bench/program.ts'
 import { bundledStudies } from '../../../experiments/study/files/bundled.ts'
 import { packageRoot } from '../../../models/catalogue/package-root.ts'
 import { listModels } from '../../../models/catalogue/registry.ts'
+import { caught } from '../../../models/contract/values/value-problem.ts'
 import { makeProgram } from '../../program.ts'
 
 const { scripts } = JSON.parse(readFileSync(join(packageRoot, 'package.json'), 'utf8')) as {
@@ -80,6 +83,10 @@ function wrongNpm([verb = '', ...words]: string[]): string | undefined {
   const program = /\bnode .*?([\w/.-]+\.js)$/.exec(scripts[script])?.[1]
   if (program === undefined) return undefined
   const call = [program, ...options.filter((word) => word !== '--'), '--help']
+  if (script === 'bench') {
+    const parsed = caught(TypeError, () => parseOptions(defaults, call.slice(1)))
+    return parsed instanceof TypeError ? parsed.message : undefined
+  }
   const form = [program, ...options.map((word) => (word.startsWith('-') ? word : 'value'))].join(' ')
   if (accepted.has(form)) return undefined
   const { status, stderr } = spawnSync(process.execPath, call, { cwd: packageRoot, encoding: 'utf8' })

@@ -140,7 +140,7 @@ describe('the structure', () => {
     expect(users.calls).toEqual({ 'web.page': '90%', 'web.other': '10%' })
   })
 
-  it.each([1, 8])('of the random system %i comes back', async (seed) => {
+  it.each([1, 8])('of the random system %i comes back', { tags: 'long' }, async (seed) => {
     const { model } = await read(randomStudy(seed))
     const imported = await read(studyText(draftOf(spansOf(model, 100), {})))
     expect(structureOf(imported.model.system!)).toEqual(structureOf(model.system!))
@@ -203,24 +203,28 @@ describe('capacity', () => {
     expect(drafted(spansOf(model, 30)).web.pools).toEqual(found)
   })
 
-  it('takes the queueing out of the times, and doubts a higher load only for what was not measured', async () => {
-    const model = await modelOf(
-      'users: { part: open-clients, rate: 20, calls: web }, web: { part: service, cpu: 200m, work: exponential(6ms), calls: db }, db: { part: service, work: 5ms }',
-    )
-    const { text, fit, limits } = await importTraces(
-      spansOf(model, 400),
-      read,
-      cpuOf([{ from: NaN, to: NaN, cores: 0.12 }], 0.2),
-    )
-    expect([fit, limits]).toEqual(['fits', [{ part: 'web', parameter: 'cpu', fullAt: expect.closeTo(1 / 0.6, 1) }]])
-    const study = await read(text)
-    const doubts = (set: object) => doubtsAt(study, resolveParameters(study.model, { ...set }).values)
-    expect(doubts({ 'users.rate': 30 })).toEqual([expect.stringContaining('The capacity of db is unknown')])
-    expect([doubts({}), doubts({ 'users.rate': 30, 'db.cores': 1, 'db.work': '1ms' })]).toEqual([[], []])
-  })
+  it(
+    'takes the queueing out of the times, and doubts a higher load only for what was not measured',
+    { tags: 'long' },
+    async () => {
+      const model = await modelOf(
+        'users: { part: open-clients, rate: 20, calls: web }, web: { part: service, cpu: 200m, work: exponential(6ms), calls: db }, db: { part: service, work: 5ms }',
+      )
+      const { text, fit, limits } = await importTraces(
+        spansOf(model, 400),
+        read,
+        cpuOf([{ from: NaN, to: NaN, cores: 0.12 }], 0.2),
+      )
+      expect([fit, limits]).toEqual(['fits', [{ part: 'web', parameter: 'cpu', fullAt: expect.closeTo(1 / 0.6, 1) }]])
+      const study = await read(text)
+      const doubts = (set: object) => doubtsAt(study, resolveParameters(study.model, { ...set }).values)
+      expect(doubts({ 'users.rate': 30 })).toEqual([expect.stringContaining('The capacity of db is unknown')])
+      expect([doubts({}), doubts({ 'users.rate': 30, 'db.cores': 1, 'db.work': '1ms' })]).toEqual([[], []])
+    },
+  )
 })
 
-it('does not fit where the times of different services rise together', async () => {
+it('does not fit where the times of different services rise together', { tags: 'long' }, async () => {
   const slow = (i: number) => (i % 4 === 0 ? 100 : 3)
   const spans = (i: number) => [
     `a - web page server 0 ${5 * slow(i)}`,

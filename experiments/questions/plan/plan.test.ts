@@ -37,7 +37,7 @@ const counter = (servers: number): string => `
 `
 
 describe('a plan', () => {
-  it('does not rule out all sizes by an imported delay', async () => {
+  it('does not rule out all sizes by an imported delay', { tags: 'long' }, async () => {
     const shop = `
   clients: { part: open-clients, rate: 1/s, calls: web }
   web: { part: service, work: 1ms, delay: 50ms, cpu: 200m }
@@ -46,15 +46,19 @@ imported: { fit: fits, rates: { clients: 1/s } }`
     expect([verdict, doubts[0]]).toEqual(['undecided', expect.stringContaining('Imported delays')])
   })
 
-  it('raises a CPU limit that throttles a single request, which more copies would not help', async () => {
-    const shop = `
+  it(
+    'raises a CPU limit that throttles a single request, which more copies would not help',
+    { tags: 'long' },
+    async () => {
+      const shop = `
   clients: { part: open-clients, rate: 0.2/s, calls: web }
   web: { part: service, work: 28ms, cpu: 200m }`
-    const { enough } = await planOf(shop, { until: 'clients.meanLatency <= 35ms' })
-    expect(enough[0]!.sizes).toEqual({ 'web.cpu': 0.3 })
-  })
+      const { enough } = await planOf(shop, { until: 'clients.meanLatency <= 35ms' })
+      expect(enough[0]!.sizes).toEqual({ 'web.cpu': 0.3 })
+    },
+  )
 
-  it('keeps the planned load where the study derives the rate from a size', async () => {
+  it('keeps the planned load where the study derives the rate from a size', { tags: 'long' }, async () => {
     const byLoad = `${counter(2)}vary: { load: [0.5, 0.8] }\nderive: { clients.rate: load * desk.servers * 10 }`
     const { enough } = await planOf(byLoad, { load: { by: 3 }, until: 'clients.meanLatency <= 0.2' })
     expect(enough[0]!.test.point!.parameters).toMatchObject({
@@ -96,6 +100,7 @@ imported: { fit: fits, rates: { clients: 1/s } }`
 
   it.each(['partitions: 2, consumers: 2', 'partitions: 2, consumers: 3'])(
     'raises the partitions of a queue together with its consumers, from %s',
+    { tags: 'long' },
     async (sizes) => {
       const { enough } = await planOf(
         `
@@ -110,7 +115,7 @@ imported: { fit: fits, rates: { clients: 1/s } }`
     },
   )
 
-  it('leaves no queue to grow that the objective does not notice', async () => {
+  it('leaves no queue to grow that the objective does not notice', { tags: 'long' }, async () => {
     // Three consumers do as much as comes, and their queue grows like that of a random walk.
     const { enough } = await planOf(
       `
@@ -123,7 +128,7 @@ imported: { fit: fits, rates: { clients: 1/s } }`
     expect(enough[0]!.sizes).toEqual({ 'mails.consumers': 4 })
   })
 
-  it('says that an objective fails because of faults, not of sizes', async () => {
+  it('says that an objective fails because of faults, not of sizes', { tags: 'long' }, async () => {
     const { enough, failsByFaults } = await planOf(
       `${counter(4)}faults: [{ kind: crash, part: desk, at: 100s, for: 30s }]\n`,
       {
@@ -134,7 +139,7 @@ imported: { fit: fits, rates: { clients: 1/s } }`
     expect([enough, failsByFaults]).toEqual([[], true])
   })
 
-  it('draws success over time where several parts have to be larger', async () => {
+  it('draws success over time where several parts have to be larger', { tags: 'long' }, async () => {
     const { enough, chart } = await planOf(
       `
   clients: { part: open-clients, rate: 10/s, calls: desk }

@@ -1,0 +1,38 @@
+// The options of `npm run bench`. The test of the docs reads them without starting the program.
+import { ROUNDS } from './targets/measure.ts'
+
+export const USAGE = `Usage: npm run bench -- [--filter TEXT] [--json FILE] [--rounds N] [--targets [--write] | --save]
+       npm run bench -- --compare REV [--filter TEXT | --study FILE] [--within 5%] [--budget SECONDS] [--instructions]
+
+Measures the core: operations per second of user CPU time, median over rounds; each benchmark in a fresh process.
+Then measures the project's targets for speed, and ends with 1 if a limit is missed. A missed goal is only shown.
+
+  --filter TEXT     only benchmarks whose name contains TEXT
+  --list            names of the benchmarks
+  --json FILE       write the figures there too
+  --rounds N        rounds of each benchmark, default 9, of most targets ${ROUNDS}; with --compare, the most pairs
+  --targets         only the targets
+  --write           with --targets: put the figures into bench/README.md and README.md
+  --save            keep the figures as baseline, which later runs on this machine are shown against
+
+  --compare REV     compare the working tree with a git revision: slower, faster, equal within the margin or
+                    inconclusive; ends with 3 if any is slower, else with 4 if any is inconclusive
+  --study FILE      compare the cost of this study, a file or a bundled one, in place of the benchmarks
+  --within 5%       the margin
+  --budget SECONDS  the most time for each benchmark, default 120
+  --instructions    count instructions with perf, in place of CPU time`
+
+export const defaults = {
+  filter: '',
+  rounds: undefined,
+  json: undefined,
+  targets: false,
+  write: false,
+  save: false,
+  compare: undefined,
+  study: undefined,
+  within: undefined,
+  budget: undefined,
+  instructions: false,
+  list: false,
+} as const
