@@ -1,5 +1,5 @@
 import type { PlainValue } from './contract/parameters/parameter.ts'
-import type { WrittenRunLength } from './contract/run-length/run-length.ts'
+import { inBaseUnits, type RunLength, type WrittenRunLength } from './contract/run-length/run-length.ts'
 
 export type { RunLength } from './contract/run-length/run-length.ts'
 
@@ -28,7 +28,7 @@ interface Statement {
   /** The parameters that differ from the defaults of the model. */
   readonly parameters: Setting
   /** Default: that of the model. */
-  readonly run?: WrittenRunLength | undefined
+  readonly run?: RunLength | undefined
 }
 
 /** An expectation about a model together with where it comes from: validation compares it with simulated means. */
@@ -153,7 +153,7 @@ function draft(said: Shared & Pick<Statement, 'claim' | 'parameters'>): ClaimDra
   return {
     from: (name) => add({ source: name }),
     with: (more) => add({ parameters: { ...parameters, ...more } }),
-    run: (run) => add({ run }),
+    run: (run) => add({ run: run && inBaseUnits(run) }),
     precision: (precision) => add(precision === undefined ? {} : { precision }),
     tolerance: (tolerance) => add(tolerance === undefined ? {} : { tolerance }),
     tolerances: (tolerances) => add(tolerances === undefined ? {} : { tolerances }),

@@ -26,7 +26,9 @@ type InBaseUnits<R> = { [K in keyof R]: K extends 'warmUp' | 'horizon' | 'confid
 export function inBaseUnits<R extends Partial<WrittenRunLength>>(run: R): InBaseUnits<R> {
   const read = (key: keyof RunLength, unit: string): object =>
     typeof run[key] === 'string' ? { [key]: parseQuantity(run[key], unit) } : {}
-  return { ...run, ...read('warmUp', 's'), ...read('horizon', 's'), ...read('confidence', '1') } as InBaseUnits<R>
+  const converted = { ...read('warmUp', 's'), ...read('horizon', 's'), ...read('confidence', '1') }
+  // `untilDone` is recognised by its identity.
+  return (Object.keys(converted).length === 0 ? run : { ...run, ...converted }) as InBaseUnits<R>
 }
 
 /** The default run of a system. */

@@ -176,9 +176,9 @@ export function unknownFormat(path: string, start: string, { pattern }: LogOptio
   return new MeasurementError(
     path,
     `this is not a format that I know. It begins with ${line}
-  Logs: nginx, Apache, Tomcat, morgan, Envoy, Istio, HAProxy, AWS ALB, Google Cloud, Caddy, Traefik, pino, other JSON, LTSV, logfmt.
+  Logs: nginx, Apache, Tomcat, morgan, Envoy, Istio, HAProxy, AWS ALB, Google Cloud, Caddy, Traefik, pino, JSON, LTSV, logfmt.
   Load tests: k6, JMeter, Gatling, Locust, hey, vegeta, wrk, autocannon, oha, vLLM. Tables with a header.
-  State the pattern of any other log, as in --pattern '${patternExample}' (in a study: "pattern" under "logs")`,
+  State any other pattern, as in --pattern '${patternExample}' (in a study: "pattern" under "logs")`,
   )
 }
 
