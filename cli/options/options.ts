@@ -14,7 +14,7 @@ import { parseShard, type Shard } from '../../experiments/run/store/shard.ts'
 import type { NamedSetting } from '../../experiments/study/files/named-model.ts'
 import { parseHeap } from '../../experiments/study/run-settings.ts'
 import type { SingleRunOptions } from '../../experiments/study/single-run.ts'
-import { note } from '../terminal/terminal.ts'
+import { note, warn } from '../terminal/terminal.ts'
 import { assignments } from './assignments.ts'
 
 const eventLists: readonly EventListKind[] = ['heap', 'ladder']
@@ -91,7 +91,15 @@ export async function settingOf(model: string, options: SettingOptions): Promise
   const { set, seed, replications, warmUp, horizon, measure } = options
   const study = await singleRun(model, { parameters: assignments(set), seed, replications, warmUp, horizon, measure })
   noteOpenFactors(study, options.vary)
+  await warnOfFailureKinds(study)
   return study
+}
+
+/** Warns of a list such as `retryOn` that misses a failure of the system. */
+export async function warnOfFailureKinds(setting: Pick<NamedSetting, 'model' | 'values' | 'accepted'>): Promise<void> {
+  if (setting.model.system === undefined) return
+  const { failureKindsInRun } = await import('../../experiments/checks/lint/failure-kinds.ts')
+  failureKindsInRun(setting).forEach(warn)
 }
 
 /** Why the runs of a setting from a study support no answer at some values; nothing for a model alone. */

@@ -153,7 +153,7 @@ function globalsOf(network: Network, env: CodeSetting['env']): Record<string, un
   )
   const members = {
     ...timing,
-    ...languageGlobals(host, timers),
+    ...languageGlobals(host, timers, clocks.age),
     Date: clocks.Date,
     Intl: clocks.Intl,
     ...performance.globals,

@@ -23,10 +23,10 @@ it.each(otherNodes)('so is every export on %s', (node) => {
   expect(outputOf(node, source)).toBe('[]')
 })
 
-it('each function that is not simulated has a warning with its own subject, so that commands print all', async () => {
+it('each function that is not simulated has its own warning', async () => {
   const source = `const [os, v8] = [require('os'), require('v8')]
     for (const read of [os.freemem, os.loadavg, v8.getHeapStatistics, process.memoryUsage, process.availableMemory, process.resourceUsage]) read()`
-  expect(new Set((await runCode(source)).remarks!.map(({ subject }) => subject)).size).toBe(6)
+  expect(new Set((await runCode(source)).remarks!.map(({ text }) => text)).size).toBe(6)
 })
 
 it('constructors work without "new", through util.inherits and as base classes', async () => {
@@ -116,4 +116,11 @@ it.each([
 it('an exception in a subscriber of a diagnostics channel ends only the run', async () => {
   const source = `const one = require('diagnostics_channel').channel('a'); one.subscribe(() => missing); one.publish()`
   expect(await failureOf(source)).toContain('has an uncaught exception: ReferenceError')
+})
+
+it('new events and files have simulated time stamps, and code may have an Event of its own', async () => {
+  const { log } = await runCode(`class Event extends globalThis.Event {}
+    new EventTarget().dispatchEvent(new Event('a'))
+    console.log(new Event('a').timeStamp - performance.now(), new File([], 'a').lastModified - Date.now())`)
+  expect(log).toEqual(['0 0 0'])
 })

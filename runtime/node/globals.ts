@@ -29,7 +29,7 @@ class SilentRegistry {
 }
 
 /** Globals of the language and of the web whose behaviour depends on real time, on other threads or on chance. */
-export function languageGlobals(host: CodeProcess, timers: Timers): Record<string, unknown> {
+export function languageGlobals(host: CodeProcess, timers: Timers, age: () => number): Record<string, unknown> {
   const stream = host.sim.stream(`${host.name}.random`)
   const refused = (name: string, remedy: string) =>
     function (): never {
@@ -38,6 +38,10 @@ export function languageGlobals(host: CodeProcess, timers: Timers): Record<strin
   const { WebAssembly: wasm } = globalThis as unknown as {
     WebAssembly: Record<'Module' | 'Instance', new (...given: unknown[]) => object>
   }
+  const stamped = (original: typeof Event | typeof CustomEvent): unknown =>
+    new Proxy(original, {
+      construct: (...given) => Object.defineProperty(Reflect.construct(...given), 'timeStamp', { value: age() }),
+    })
   return {
     Math: changed(Math, { random: () => stream.uniform01() }),
     // reflect-metadata keeps its state there.
@@ -53,6 +57,16 @@ export function languageGlobals(host: CodeProcess, timers: Timers): Record<strin
         }
       }),
     navigator: { hardwareConcurrency: machine.cores, language: 'en-US', platform: 'linux', userAgent: 'Node.js' },
+    Event: stamped(Event),
+    CustomEvent: stamped(CustomEvent),
+    File: new Proxy(File, {
+      construct: (target, [bits, name, options], subclass) =>
+        Reflect.construct(
+          target,
+          [bits, name, { ...options, lastModified: options?.lastModified ?? host.Date.now() }],
+          subclass,
+        ),
+    }),
     WeakRef: KeptRef,
     FinalizationRegistry: SilentRegistry,
     Atomics: changed(Atomics, {

@@ -10,8 +10,7 @@ const mostAlike = 5
 export function warn({ sim, name }: CodeProcess, what: string): void {
   const all = sharedBy(sim, `${poolOf(name)}.warnings`, () => {
     const texts = new Set<string>()
-    // Commands print one remark for each subject.
-    const remarkOf = (text: string): Remark => ({ kind: 'code', subject: text, text })
+    const remarkOf = (text: string): Remark => ({ kind: 'code', subject: poolOf(name), text })
     onRunEnd(sim, { remarks: () => Array.from(texts, (text) => remarkOf(`${poolOf(name)} ${text}.`)) })
     return texts
   })

@@ -1,5 +1,6 @@
 import { commandLine } from '../../../analysis/command-line.ts'
 import { overloadsInRun } from '../../../experiments/checks/lint/system-rules.ts'
+import { codeWarnings } from '../../../experiments/run/executor/executor.ts'
 import { runSteps } from '../../../experiments/questions/cheapest/find-cheapest.ts'
 import { criterionOf } from '../../../experiments/questions/cheapest/question.ts'
 import { SequentialTest } from '../../../experiments/questions/cheapest/sequential-test.ts'
@@ -37,7 +38,7 @@ export async function printDiagnosis(
   const doubts = await doubtsOfStudy(study)
   await searching(study, options, async (running) => {
     const test = new SequentialTest(criterion, values)
-    for (const steps of [test.sample(description.replications), test.decide()]) {
+    for (const steps of [test.sample(description.replications), test.decide(), test.complete()]) {
       await runSteps(criterion, [steps], running)
       running.signal?.throwIfAborted()
     }
@@ -55,7 +56,15 @@ export async function printDiagnosis(
     const isUnsteady = test.verdict === 'overloaded' && missed.length === 0
     if (test.verdict === 'undecided' && !isUnmeasured) doubts.push('Longer runs (--horizon) may decide it.')
     const counts = isUnsteady || isUnmeasured ? '' : ` Runs that miss it: ${missed.length} of ${test.runs.length}.`
-    printLines([model.title, '', `The objective ${until} ${verdict}.${counts}`, ...doubts, ...test.caveats, ''])
+    printLines([
+      model.title,
+      '',
+      `The objective ${until} ${verdict}.${counts}`,
+      ...doubts,
+      ...test.caveats,
+      ...codeWarnings(test.runs),
+      '',
+    ])
     if (doubts.length > 0) process.exitCode = exitCodes.incomplete
     if (isUnmeasured) return printLines(first.diagnosis.sentences)
     if (isUnsteady)

@@ -5,7 +5,13 @@ import type { Plan, SizedPlan } from '../../../experiments/questions/plan/plan.t
 import type { Sizes } from '../../../experiments/questions/plan/plan-answer.ts'
 import type { Command } from '../../options/command.ts'
 import { assignments } from '../../options/assignments.ts'
-import { noteOpenFactors, outputFile, positiveInteger, type SettingOptions } from '../../options/options.ts'
+import {
+  noteOpenFactors,
+  outputFile,
+  positiveInteger,
+  type SettingOptions,
+  warnOfFailureKinds,
+} from '../../options/options.ts'
 import { addSearchOptions, searching, type SearchOptions } from '../../options/search-options.ts'
 import { exitCodes, note, print, warn } from '../../terminal/terminal.ts'
 
@@ -68,6 +74,7 @@ async function plan(name: string, options: PlanOptions): Promise<void> {
   const prices = pricesOf(options.price)
   const scenario = await scenarioOf(name, { ...options, load, lasts, set: assignments(options.set) })
   noteOpenFactors(scenario.usual)
+  await warnOfFailureKinds(scenario.usual)
   const question = { until, within, atMost, prices, draws: out !== undefined }
   const { answerText, outlookText } = await import('./plan-report.ts')
   let printed: SizedPlan | undefined

@@ -1,9 +1,9 @@
 import { groupBy } from '../../../analysis/group-by.ts'
 import type { RunRecord } from '../../../analysis/record.ts'
+import { codeRemarkKey } from '../../../experiments/run/executor/executor.ts'
 import type { SingleRunStudy } from '../../../experiments/study/single-run.ts'
 import { loadLengthInRun } from '../../../experiments/checks/lint/load-length.ts'
 import { overloadsInRun } from '../../../experiments/checks/lint/system-rules.ts'
-import { failureKindsInRun } from '../../../experiments/checks/lint/failure-kinds.ts'
 import { ineffectiveInRun } from '../../../experiments/checks/lint/idle-rules.ts'
 import { hasServices } from '../../../models/contract/model/has-services.ts'
 import { warn } from '../../terminal/terminal.ts'
@@ -21,15 +21,16 @@ export function warnOfOverloads(study: SingleRunStudy): void {
   if (rest.length > 0) warn(`There are ${rest.length} more overloads; the command explain lists them all.`)
 }
 
-/** Warns of settings that have no effect or miss a failure, and of a load profile that does not match the run length. */
+/** Warns of settings that have no effect, and of a load profile that does not match the run length. */
 export function warnOfIneffective(study: SingleRunStudy): void {
-  for (const text of [...ineffectiveInRun(study), ...failureKindsInRun(study), ...loadLengthInRun(study)]) warn(text)
+  for (const text of [...ineffectiveInRun(study), ...loadLengthInRun(study)]) warn(text)
 }
 
 /** One line per remark, worded as in its first run; numbered subjects and parts with one bottleneck share a line. */
 export function remarkLines(records: readonly RunRecord[]): string[] {
   const all = records.flatMap((record) => (record.remarks ?? []).map((remark) => ({ ...remark, record })))
-  const alike = groupBy(all, ({ kind, subject, causes }) => {
+  const alike = groupBy(all, ({ kind, subject, causes, text }) => {
+    if (kind === 'code') return codeRemarkKey(text)
     if (kind === 'unrecovered') return kind
     return causes === undefined ? `${kind} ${subject.replaceAll(/\d+/g, '#')}` : `overloaded ${causes.join(' ')}`
   })

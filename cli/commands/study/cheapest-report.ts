@@ -6,6 +6,7 @@ import { searchLimits, type Search } from '../../../experiments/questions/cheape
 import type { Trial } from '../../../experiments/questions/cheapest/evidence.ts'
 import { largest } from '../../../analysis/extremes.ts'
 import { levelCell, right, table } from '../../terminal/table.ts'
+import { codeWarnings } from '../../../experiments/run/executor/executor.ts'
 import { doubtsAt } from '../../../experiments/study/doubts.ts'
 import type { Figure } from '../../../experiments/questions/cheapest/sequential-test.ts'
 import type { Assignment } from '../../../experiments/study/design.ts'
@@ -199,8 +200,8 @@ function atLowestLevel({ study: { model } }: CheapestQuestion, { space, answer }
   })
 }
 
-function caveats(_: CheapestQuestion, { answer }: Search): string[] {
-  return answer?.caveats ?? []
+function caveats(_: CheapestQuestion, { answer, trials }: Search): string[] {
+  return [...(answer?.caveats ?? []), ...codeWarnings(answer?.runs ?? trials.flatMap(({ runs }) => runs))]
 }
 
 /** Why the calibration or the default runs of a study do not support the answer of a search. */

@@ -3,6 +3,7 @@ import { readQuestion } from '../../../experiments/questions/cheapest/read-quest
 import { designsFile, savedSearch } from '../../../experiments/questions/cheapest/saved-search.ts'
 import { assignments } from '../../options/assignments.ts'
 import { type ExecutorChoice, makeExecutor } from '../../options/executor-options.ts'
+import { warnOfFailureKinds } from '../../options/options.ts'
 import { withinBudget } from '../../options/search-options.ts'
 import { attended } from '../../terminal/attended.ts'
 import { exitCodes, note, print, warn } from '../../terminal/terminal.ts'
@@ -58,6 +59,9 @@ export async function cheapest(name: string, options: CheapestOptions): Promise<
       `${many(total, 'run')}${earlier} at ${simulated} of ${many(Math.max(simulated, designs), 'design')}. Results: ${out}/${designsFile}`,
     )
   }
+  const values = searches[0]?.trials.find(({ point }) => point !== undefined)?.point!.parameters
+  if (values !== undefined)
+    await warnOfFailureKinds({ model: study.model, values, accepted: Object.keys(study.content.accept ?? {}) })
   doubtsOf(question, searches).forEach(warn)
   if (unsupported.length > 0 || !searches.every(({ isSettled }) => isSettled)) process.exitCode = exitCodes.incomplete
 }

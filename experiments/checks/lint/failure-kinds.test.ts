@@ -17,6 +17,7 @@ faults: [{ kind: crash, part: ${crashed}, at: 100s, for: 1s }]`
 
 it.each([
   ['retry, retryOn: down', 'web', 'add lost'],
+  ['retry, retryOn: down 503', 'web', 'add lost'],
   ['retry, like: envoy, retryOn: down', 'web', 'add lost'],
   ['circuit-breaker, failOn: down refused', 'web', 'add lost'],
   ['retry, retryOn: all but down', 'web', 'also covers the calls in progress'],

@@ -21,7 +21,11 @@ export const failureKind: LintRule = {
 }
 
 /** The warnings of this rule for one run, unless its study accepts them. */
-export function failureKindsInRun({ model, values, accepted = [] }: SingleRunStudy): string[] {
+export function failureKindsInRun({
+  model,
+  values,
+  accepted = [],
+}: Pick<SingleRunStudy, 'model' | 'values' | 'accepted'>): string[] {
   return accepted.includes(failureKind.code) ? [] : missedKinds(model, values).map(([, text]) => text)
 }
 
@@ -32,10 +36,13 @@ function missedKinds(model: Model, values: Assignment): [parameter: string, text
     const part = /^(\w+)\.(?:\w+\.)?(?:retry|eject|fail|fallback)On$/.exec(name)?.[1]
     if (part === undefined || !Object.hasOwn(model.system!.parts, part)) return []
     const [parameter, value] = [model.parameters[name]!, values[name]!]
-    // A preset is right, and so is whoever tells responses from connections by naming a status.
     if (value === parameter.parse(defaultOf(model.parameters, name, values)) && isOfPreset(model, name)) return []
-    if (/\d|^(?:all|none|auto)$/.test(String(value))) return []
-    const problem = problemOf(parameter.resolve(value) as Reason[], causesBehind(model, values, part))
+    if (/^(?:all|none|auto)$/.test(String(value))) return []
+    // A list with a status has chosen among the responses of servers.
+    const causes = causesBehind(model, values, part).filter(
+      ({ server }) => server === undefined || !/\d/.test(String(value)),
+    )
+    const problem = problemOf(parameter.resolve(value) as Reason[], causes)
     return problem === undefined ? [] : [[name, `"${name}: ${value}" ${problem}`]]
   })
 }

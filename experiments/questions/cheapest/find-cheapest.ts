@@ -35,7 +35,12 @@ type Options = Omit<StudyOptions, 'sampler'>
 /** Finds the cheapest design that meets an objective, in each space of a question. */
 export async function findCheapest(question: SearchQuestion, options: Options): Promise<Cheapest> {
   const searches = question.spaces.map((space) => new Search(question, space))
-  const steps = searches.map((search) => search.run())
+  const steps = searches.map(function* (search): Steps {
+    yield* search.run()
+    // The figures of these designs are reported.
+    const { answer, trials } = search
+    for (const trial of answer === undefined ? trials : search.neighboursOf(answer)) yield* trial.complete()
+  })
   return { searches, ...(await runSteps(question, steps, options)) }
 }
 

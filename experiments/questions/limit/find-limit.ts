@@ -9,6 +9,7 @@
 import { timesPattern } from '../../../models/contract/arrivals/arrival-pattern.ts'
 import { defaultAxis } from '../cheapest/space.ts'
 import { type BoundaryQuestion, findBoundary, type Probe } from '../cheapest/boundary.ts'
+import { codeWarnings } from '../../run/executor/executor.ts'
 import { runSteps } from '../cheapest/find-cheapest.ts'
 import { parametersOrReason, criterionOf, type CriterionOptions, questionAlongAxes } from '../cheapest/question.ts'
 import { Search } from '../cheapest/search.ts'
@@ -99,6 +100,7 @@ export async function findLimit(study: SingleRunStudy, question: LimitQuestion, 
   const doubts = [
     ...(isDecided || hasNoLimit ? [] : whyUndecided(open, good !== undefined, bad !== undefined)),
     ...(good?.test.caveats ?? []),
+    ...codeWarnings((good ?? probes[0])?.test.runs ?? []),
     ...unlimitedServices(study.model, study.values, objective),
     ...(good?.test.runs[0]?.remarks ?? [])
       .filter(({ kind, subject }) => kind === 'censored' && !objective.dependsOn(subject))

@@ -15,6 +15,7 @@ import { unlimitedServices } from '../cheapest/services.ts'
 import { list } from '../../../analysis/methods/words.ts'
 import { formatQuantity } from '../../../models/contract/values/quantity.ts'
 import { findBoundary } from '../cheapest/boundary.ts'
+import { codeWarnings } from '../../run/executor/executor.ts'
 import { runSteps } from '../cheapest/find-cheapest.ts'
 import type { Objective } from '../cheapest/objective.ts'
 import { parametersOrReason, criterionOf, type CriterionOptions } from '../cheapest/question.ts'
@@ -185,6 +186,7 @@ function doubtsOf(sizing: Sizing, scenario: Scenario, margin?: Headroom): string
           `The search reached its limit, and sizes that cost ${stoppedAt} or more are not ruled out. Enlarge some parts with --set first.`,
         ]),
     ...(cheapest?.test.caveats ?? []),
+    ...codeWarnings((cheapest ?? sizing.now).test.runs),
     ...(atMargin && calibrationDoubts(study, atMargin.values).length > 0
       ? [
           `The headroom lies beyond what was measured${study.content.calibrated ? ' for the calibration' : ''}, and holds for the model alone.`,

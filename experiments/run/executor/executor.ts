@@ -8,6 +8,7 @@
  * Choosing and storing runs is left to `../sweep/run-study.ts`.
  * @module
  */
+import { groupBy } from '../../../analysis/group-by.ts'
 import type { RunLimits, RunRecord } from '../../../analysis/record.ts'
 import type { RunSpec } from '../../study/design/plan.ts'
 
@@ -86,4 +87,15 @@ export function limitsOf(
 ): Limits {
   const mebibytes = study.memory === undefined ? undefined : Math.max(1, Math.round(study.memory / 1_048_576))
   return { time: options.timeLimit ?? study.time, memory: options.memory ?? mebibytes }
+}
+
+/** What remarks on the user's code have in common if they differ only in numbers. */
+export const codeRemarkKey = (text: string): string => text.replaceAll(/\d[\d.]*/g, '#')
+
+/** The warnings of boxes of code in some runs, such as of what is not simulated; each once, as in its first run. */
+export function codeWarnings(records: readonly RunRecord[]): string[] {
+  const texts = records.flatMap(({ remarks = [] }) =>
+    remarks.flatMap(({ kind, text }) => (kind === 'code' ? text : [])),
+  )
+  return Array.from(groupBy(texts, codeRemarkKey).values(), ([first]) => first!)
 }

@@ -30,6 +30,7 @@ import { studyDoubts } from '../../study/doubts.ts'
 import type { PlannedStudy } from '../../study/planned.ts'
 import type { Study } from '../../study/study.ts'
 import type { Executor } from '../executor/executor.ts'
+import { codeWarnings } from '../executor/executor.ts'
 import { unseededIn } from '../executor/unseeded.ts'
 import { removeAllocation, writeAllocation } from '../precision/files/allocation.ts'
 import { bestFile } from '../precision/files/best-table.ts'
@@ -211,7 +212,13 @@ async function writeResults(
     }),
   )
   removePartialFiles(out)
-  const doubts = [...unseededIn(runs), ...lateWarnings(runs), ...ineffectiveParts(runs), ...outdatedWarnings(out)]
+  const doubts = [
+    ...unseededIn(runs),
+    ...codeWarnings(runs),
+    ...lateWarnings(runs),
+    ...ineffectiveParts(runs),
+    ...outdatedWarnings(out),
+  ]
   if (study.charts.length === 0) return doubts
   const { drawCharts } = await import('../../../analysis/chart/files/draw-charts.ts')
   return [...doubts, ...(await drawCharts(out)).flatMap(({ warnings }) => warnings)]
