@@ -135,8 +135,6 @@ describe("the verdict on a claim of a user's model", () => {
   it.each([
     { expected: 4, mean: 4.1, halfWidth: 0.1, tolerance },
     { expected: 4, mean: 4.1, halfWidth: 1, precision: 0.3 },
-    { expected: 0.95, mean: 0.9, halfWidth: 0.01, isShare: true, tolerance },
-    { expected: 0, mean: 0.1, halfWidth: 0.01, tolerance },
     { expected: 0, mean: 0.001, halfWidth: 0.01 },
   ])('agrees with a warning, unlike a bundled one, for %j', (both) => {
     expect(verdictOf(both)).not.toBe('agrees')
@@ -144,6 +142,8 @@ describe("the verdict on a claim of a user's model", () => {
   })
 
   it.each([
+    ['disagrees', { expected: 0.95, mean: 0.9, halfWidth: 0.01, isShare: true, tolerance }],
+    ['disagrees', { expected: 0, mean: 0.1, halfWidth: 0.01, tolerance }],
     ['disagrees', { expected: 4, mean: 5, halfWidth: 0.1, tolerance }],
     ['disagrees', { expected: 0.999, mean: 0.992, halfWidth: 0.001, isShare: true }],
     ['undecided', { expected: 4, mean: 4, halfWidth: 1, tolerance }],

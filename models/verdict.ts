@@ -100,20 +100,18 @@ export function judgeMean(expectation: Expectation, evidence: Evidence): Judgeme
 }
 
 /**
- * Judges a claim of a user's model. It also agrees, with a warning as its `reason`, if it meets its own tolerance and
- * precision but does not exclude a wrong value. For an expected 0 these two are absolute.
+ * Judges a claim of a user's model. An undecided one agrees, with a warning as its `reason`, if it has reached its own
+ * precision and only fails to exclude a wrong value. For an expected 0 that precision is absolute.
  */
 export function judgeAsStated(expectation: Expectation, evidence: Evidence): Judgement {
   const strict = judgeMean(expectation, evidence)
-  const { expected, precision = defaultPrecision, tolerance, ownTolerance } = expectation
+  const { expected, precision = defaultPrecision } = expectation
   const { mean, halfWidth } = evidence
+  const { verdict, tolerance, reason = 'the runs exclude no wrong value' } = strict
   const scale = Math.abs(expected) || 1
-  const stated = ownTolerance === undefined ? (tolerance?.relative ?? 0) * scale : 0
-  const accepted = Math.max(stated, strict.tolerance)
-  const fits = Math.abs(mean - expected) <= accepted || (strict.verdict === 'undecided' && halfWidth > rounding * scale)
-  if (strict.verdict === 'agrees' || !fits || !(halfWidth <= precision * scale)) return strict
-  const doubt = (strict.verdict === 'undecided' && strict.reason) || `it needs a tolerance of ± ${written(accepted)}`
-  return { verdict: 'agrees', tolerance: accepted, reason: `it agrees only loosely, because ${doubt}` }
+  const fits = Math.abs(mean - expected) <= tolerance || halfWidth > rounding * scale
+  if (verdict !== 'undecided' || !fits || !(halfWidth <= precision * scale)) return strict
+  return { verdict: 'agrees', tolerance, reason: `it agrees only loosely, because ${reason}` }
 }
 
 /** Whether some mean is within the tolerance both of the expected value and of a wrong one. */
