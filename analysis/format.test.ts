@@ -10,6 +10,8 @@ it.each([
   [8.0012, 0.05, '1/s', '8.00 ± 0.05/s'],
   [3.21e-9, 4e-10, '%', '3.2e-9 ± 0.4e-9'],
   [-1e-7, 0.005, 's', '0 ± 5 ms'],
+  [1e-17, 0.01, '%', '0.0 ± 1.0 %'],
+  [1, 0, 'series', '1 series'],
   [1, 0, 'copies', '1 copy'],
   [4, 0, 'servers', '4 servers'],
   [0.04744, NaN, 's', '47.44 ms'],
@@ -37,6 +39,10 @@ it('tells two compared values apart, unless they differ by floating-point error'
 })
 
 it('takes only a share for a percentage', () => {
+  expect(displayUnit({ name: 'triesPerSuccess', unit: '1' })).toBe('1')
+  expect(displayUnit({ unit: '1', doc: 'Cost: utilisation * 9.', derived: { expression: 'utilisation * 9' } })).toBe(
+    '1',
+  )
   expect(displayUnit({ name: 'idle', unit: '1', doc: 'Fraction of time spent idle.' })).toBe('%')
   expect(displayUnit({ name: 'largestShare', unit: '1', doc: 'Load relative to the mean.' })).toBe('1')
 })

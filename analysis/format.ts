@@ -12,9 +12,17 @@ import type { MetricDescription, PlainValue, Quantity } from './record.ts'
 const ofShare = /(^|: )(the |time-average |mean |overall |cache )*(fraction|share|probability|utilisation|hit ratio)\b/i
 
 /** The unit to format a metric with: `%` for a share. Other ratios, such as a slowdown, keep their `1`. */
-export function displayUnit({ name = '', unit = '', doc = '', proportion }: Partial<MetricDescription>): string {
-  const isShare = proportion || ofShare.test(doc) || /(success|cpuUsage|utili[sz]ation)$/i.test(name)
-  return unit === '1' && isShare ? '%' : unit
+export function displayUnit({
+  name = '',
+  unit = '',
+  doc = '',
+  proportion,
+  derived,
+}: Partial<MetricDescription>): string {
+  // The description of a study's own metric is its expression.
+  const isDescribed = derived === undefined && ofShare.test(doc)
+  const isNamed = /(success|cpuUsage|utili[sz]ation)$/i.test(name) && !/Per[A-Z]/.test(name)
+  return unit === '1' && (proportion || isDescribed || isNamed) ? '%' : unit
 }
 
 /** The {@link displayUnit} of one of the metrics of a study. */
@@ -48,9 +56,11 @@ function decimalsFor(least: number, factor: number, values: readonly number[], m
 const marksOf = (unit: string, thresholds: readonly number[]): readonly number[] =>
   unit === '%' ? [0, 1, ...thresholds] : thresholds
 
-/** `1 attempt` for `1 attempts`. */
+/** `1 attempt` for `1 attempts`. Only for the usual nouns, since a unit can be any word. */
 const singular = (text: string): string =>
-  /^1 [a-z-]{4,}$/.test(text) ? text.replace(/ies$/, 'y').replace(/(?<=ss|ch)es$|s$/, '') : text
+  text
+    .replace(/^1 copies$/, '1 copy')
+    .replace(/^(1 (?:attempt|day|hop|job|message|point|request|server|thread))s$/, '$1')
 
 /**
  * `47.44 ms`, `21 %`, `8/s`; a dash for a missing value.
@@ -108,7 +118,8 @@ export function formatEstimate(
   const nearer = isLopsided ? Math.min(Math.abs(estimate - low) || half, Math.abs(high - estimate) || half) : half
   const { factor, suffix } = scaleFor(Math.max(Math.abs(estimate), nearer), unit)
   const shown = isLopsided ? [estimate, low, high] : [estimate]
-  const decimals = decimalsFor(-exponentOf((nearer * factor) / 3), factor, shown, marksOf(unit, thresholds))
+  const significant = shown.filter((value) => Math.abs(value) > 1e-6 * half)
+  const decimals = decimalsFor(-exponentOf((nearer * factor) / 3), factor, significant, marksOf(unit, thresholds))
   const text = (value: number): string => (value * factor).toFixed(decimals).replace(/^-(?=[0.]+$)/, '')
   const power = /^e-?\d+/.exec(suffix)?.[0] ?? ''
   if (isLopsided) return `${text(estimate)}${suffix} (${text(low)}${power} to ${text(high)}${power})`

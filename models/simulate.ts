@@ -209,7 +209,7 @@ function placeOfRun(
   const isShown = ([name, value]: [string, unknown]): boolean =>
     !isBrief || value !== defaultOf(model.parameters, name, values)
   const shown = Object.fromEntries(Object.entries(values).filter(isShown))
-  const described = isBrief && Object.keys(shown).length === 0 ? '' : `${describeParameters(model, shown)}; `
+  const described = Object.keys(shown).length === 0 ? '' : `${describeParameters(model, shown)}; `
   const time = isBrief ? Number(now.toPrecision(7)) : now
   return `Model "${model.name}" (${described}seed "${seed}", replication ${replication}) at t=${time} s`
 }

@@ -34,7 +34,11 @@ const screenWidth = (): number => Math.max(60, process.stdout.columns ?? 120)
 /** Text in lines that fit the screen. @param indent columns that are taken already, by which further lines are indented */
 export function wrapped(text: string, indent = 0, widest = Infinity): string {
   const width = Math.min(widest, screenWidth()) - indent
-  return text.replace(/.+/g, (line) => linesWithin(line, width).join(`\n${' '.repeat(indent)}`))
+  // An estimate stays on one line.
+  const tied = text.replaceAll(/ ± \S+(?: (?:%|m?s)(?!\w))?/g, (rest) => rest.replaceAll(' ', '\uE000'))
+  return tied
+    .replace(/.+/g, (line) => linesWithin(line, width).join(`\n${' '.repeat(indent)}`))
+    .replaceAll('\uE000', ' ')
 }
 
 function linesWithin(text: string, width: number): string[] {
@@ -104,12 +108,6 @@ export function levelCell({ unit, format }: Parameter, level: PlainValue): strin
 export function formatNumber(value: number | null): string {
   if (value === null || Number.isNaN(value)) return '-'
   return String(Number(value.toPrecision(5)))
-}
-
-/** A design point for people: `servers=2, load=0.9`. */
-export function formatPoint(factors: Readonly<Record<string, unknown>>): string {
-  const levels = Object.entries(factors).map(([name, level]) => `${name}=${String(level)}`)
-  return levels.join(', ') || '-'
 }
 
 /** A half-width for scripts: three significant digits. */

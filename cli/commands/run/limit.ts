@@ -126,10 +126,7 @@ function limitText(study: SingleRunStudy, { vary, until, smallest }: LimitQuesti
   const made = `${shown.length === 0 ? '' : sure}${many(runs, 'run')}${Number.isNaN(mean) ? '' : `, ${replications} of them at the limit`}.`
   if (Number.isNaN(mean)) return `${which}: ${verdict === 'none' ? 'not found' : 'undecided'}\n\n${made}`
   const [low, high] = [holdsAt ?? NaN, failsAt ?? NaN].sort((a, b) => a - b) as [number, number]
-  // Where a wide interval lies mostly on one side of the estimate, its ends say more than a ±.
-  const isLopsided = halfWidth > 0.02 * mean && halfWidth > 0.8 * (high - low)
-  const ends = isLopsided ? { low, high } : { low: mean - halfWidth, high: mean + halfWidth }
-  const estimate = kind === 'integer' ? String(mean) : formatEstimate({ estimate: mean, ...ends }, shownUnit)
+  const estimate = kind === 'integer' ? String(mean) : formatEstimate({ estimate: mean, low, high }, shownUnit)
   const average = pattern === undefined ? '' : `, which is ${formatValue(mean * pattern.rate, unit)} on average`
   return `${which}: ${verdict === 'found' ? '' : 'undecided; the estimate is '}${estimate.replace(/(?= \()|$/, times)}${average}\n\n${made}`
 }

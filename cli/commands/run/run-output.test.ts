@@ -7,7 +7,8 @@ it('writes shares in per cent and other ratios bare, and names a metric without 
   const { out } = await runHere(...words)
   expect(out).toMatch(/^repeated +[\d.]+ ± [\d.]+ % /m)
   expect(out).toMatch(/^increase +[\d.]+ ± [\d.]+ {2}/m)
-  expect(out).not.toMatch(/^unacknowledged/m)
+  expect(out).not.toMatch(/^(unacknowledged|hedges) /m)
+  expect(out).toMatch(/^Always 0: .*hedges/m)
   expect(out).toMatch(/^Left out where no run has a value: .*unacknowledged\.$/m)
 })
 

@@ -19,7 +19,7 @@ import { hasServices } from '../../../models/contract/model/has-services.ts'
 import type { Formulas } from '../../../models/solver/answer.ts'
 import { commandLine } from '../../../analysis/command-line.ts'
 import { noteLines } from '../../terminal/formulas.ts'
-import { right, table } from '../../terminal/table.ts'
+import { right, table, wrapped } from '../../terminal/table.ts'
 import { warn } from '../../terminal/terminal.ts'
 import type { FollowedRun } from '../../../experiments/run/executor/execute-run.ts'
 import { criticalPathTable, serviceTables } from './service-tables.ts'
@@ -80,10 +80,19 @@ export function asTable(study: SingleRunStudy, findings: Findings): string {
   )
   const formulas = formulasAt(study, study.values)
   const reasonsIn = (flags: readonly string[]): string => flags.filter((flag) => reasons.test(flag)).join(' ')
-  const isExpected = (metric: string): boolean =>
-    (study.measure ?? study.listed)?.includes(metric) || theory.has(metric)
-  const absent = all.filter((row) => isUnobserved(row) && !isExpected(row.metric))
-  const estimates = all.filter((row) => !absent.includes(row))
+  const isNamed = (metric: string): boolean => (study.measure ?? study.listed)?.includes(metric) === true
+  // As a rule these belong to a mechanism that is off. A share that might not be 0 has a bound among its flags.
+  const zeros = all.filter(
+    ({ metric, low, high, flags }) =>
+      low === 0 &&
+      high === 0 &&
+      flags.length === 0 &&
+      !isNamed(metric) &&
+      !theory.get(metric) &&
+      !formulas?.values[metric]?.value,
+  )
+  const absent = all.filter((row) => isUnobserved(row) && !isNamed(row.metric) && !theory.has(row.metric))
+  const estimates = all.filter((row) => !absent.includes(row) && !zeros.includes(row))
   const withFormulas = formulas !== undefined && estimates.some(({ metric }) => metric in formulas.values)
   const withTheory = !withFormulas && estimates.some(({ metric }) => theory.has(metric))
   const rows = estimates.map((row) => {
@@ -107,6 +116,7 @@ export function asTable(study: SingleRunStudy, findings: Findings): string {
   ]
   const notes = [
     ...(brief?.notes ?? []),
+    ...(zeros.length === 0 ? [] : [wrapped(`Always 0: ${zeros.map(({ metric }) => metric).join(', ')}.`)]),
     ...(absent.length === 0 ? [] : [unobservedText(absent)]),
     methodText(study, methods),
     ...(withFormulas ? noteLines([formulas]) : []),

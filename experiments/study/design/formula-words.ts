@@ -36,7 +36,9 @@ export function answerText(formulas: Formulas | undefined, metric: string, unit:
   const [found, bound] = [formulas?.values[metric], formulas?.bounds[metric]]
   if (found === undefined) return bound === undefined ? '' : `${bound.side} ${formatValue(bound.value, unit, 3)}`
   const error = errorText(found, (end) => formatValue(end, unit, 2))
-  return `${valueText(found, unit)} ${error.includes(' to ') ? `(${error})` : error}`
+  // Beside a share, a relative error would read as percentage points.
+  const of = unit === '%' && /^[±-]/.test(error) ? ' of that' : ''
+  return `${valueText(found, unit)} ${error.includes(' to ') ? `(${error})` : error + of}`
 }
 
 /** `web is overloaded (112 % of its capacity)`, for the part with the highest load; undefined if none is overloaded. */
