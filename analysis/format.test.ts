@@ -40,9 +40,9 @@ it('tells two compared values apart, unless they differ by floating-point error'
 
 it('takes only a share for a percentage', () => {
   expect(displayUnit({ name: 'triesPerSuccess', unit: '1' })).toBe('1')
-  expect(displayUnit({ unit: '1', doc: 'Cost: utilisation * 9.', derived: { expression: 'utilisation * 9' } })).toBe(
-    '1',
-  )
+  expect(
+    displayUnit({ unit: '1', doc: 'Cost: utilisation * 9.', derived: { expression: 'utilisation * 9', uses: [] } }),
+  ).toBe('1')
   expect(displayUnit({ name: 'idle', unit: '1', doc: 'Fraction of time spent idle.' })).toBe('%')
   expect(displayUnit({ name: 'largestShare', unit: '1', doc: 'Load relative to the mean.' })).toBe('1')
 })

@@ -115,7 +115,7 @@ function limitText(study: SingleRunStudy, { vary, until, smallest }: LimitQuesti
   const times = vary in model.parameters ? '' : 'x'
   const what = pattern === undefined ? vary : `factor of ${vary} = ${format(values[vary]!)}`
   const which = `${smallest ? 'Smallest' : 'Largest'} ${what} with ${until}`
-  const { verdict, mean, halfWidth, holdsAt, failsAt, within, replications, runs } = found
+  const { verdict, mean, holdsAt, failsAt, within, replications, runs } = found
   const [holds, fails] = formatCompared(holdsAt ?? NaN, failsAt ?? NaN, shownUnit)
   const shown = [
     ...(holdsAt === undefined ? [] : [`holds at ${holds}${times}`]),
