@@ -158,7 +158,7 @@ function controlled(
 
 /** @param single the runs themselves, where `runs` are averages of several */
 function ofReplications(
-  { name, of: observed = name, quantile, proportion, ratio }: MetricDescription,
+  { name, pooledWith = name, of: observed = pooledWith, quantile, proportion, ratio }: MetricDescription,
   runs: readonly RunRecord[],
   confidence: number,
   single: readonly RunRecord[] = runs,
@@ -216,10 +216,28 @@ function pooled(
   // A sketch is accurate to 0.8 %, but each run's own quantile is exact, and the pooled one lies between those. So the
   // estimate is clamped to their range, if that moves it by at most 1 %.
   const between = Math.min(largest(values), Math.max(smallest(values), found))
-  const estimate = Math.abs(between - found) <= 0.01 * Math.abs(found) ? between : found
+  // A quantile of counts, such as hops, is a count.
+  const nearest = values.every(Number.isInteger) ? Math.round(between) : between
+  const estimate = Math.abs(nearest - found) <= 0.01 * Math.abs(found) ? nearest : found
   const base = around({ count, mean: estimate, halfWidth }, 'pooled+jackknife-t', { count, infinite: 0 })
   const short = effective < needed ? [`FEWTAIL=${Math.floor(effective)}`] : []
   // A quantile is never below 0 where no observation is.
   const low = parsed.some(hasNegative) ? base.low : Math.max(0, base.low)
   return { ...base, low, flags: [...base.flags, ...short] }
+}
+
+/**
+ * The finished runs of one design point, in which a ratio of totals has the ratio plus the run's scaled residual as its response
+ * (delta method). A t-test of these is one of the ratio. A ratio stays as it is if a run lacks one of its terms.
+ */
+export function linearised({ name, ratio }: MetricDescription, runs: readonly RunRecord[]): readonly RunRecord[] {
+  if (ratio === undefined) return runs
+  const [over, under] = ratio.map((term) => runs.map(({ responses }) => responses[term] ?? NaN))
+  const per = moments(under!).mean
+  const whole = moments(over!).mean / per
+  if (!Number.isFinite(whole)) return runs
+  return runs.map((run, i) => ({
+    ...run,
+    responses: { ...run.responses, [name]: whole + (over![i]! - whole * under![i]!) / per },
+  }))
 }

@@ -4,6 +4,7 @@ import type { MetricDescription, RunRecord } from './record.ts'
 import { fewestForInterval } from './statistics/mean-interval.ts'
 import { average } from './statistics/moments.ts'
 import { boundOfNone } from './statistics/proportion.ts'
+import { mayBeShare } from './metric-kind.ts'
 
 /**
  * With fewer events than this in all runs, Student's interval is too often too narrow: a count of n events has a
@@ -37,7 +38,7 @@ export interface FewEvents {
  * @param found the estimate of the metric from these runs, none of which has failed
  */
 export function fewEventsOf(
-  { name, unit }: MetricDescription,
+  { name, unit, kind }: MetricDescription,
   runs: readonly RunRecord[],
   { method, infinite }: Estimate,
   { confidence, closedForm }: Pick<Known, 'confidence' | 'closedForm'>,
@@ -48,7 +49,7 @@ export function fewEventsOf(
   const seen = runs.filter(({ responses }) => Number.isFinite(responses[name] ?? NaN))
   const observations = seen.reduce((sum, { looks = 1, looksBy }) => sum + (looksBy?.[name] ?? looks), 0)
   const responses = seen.map((run) => run.responses[name]!)
-  return fewEvents(responses, { isShare: unit === '1', observations, confidence, closedForm })
+  return fewEvents(responses, { isShare: mayBeShare({ unit, kind }), observations, confidence, closedForm })
 }
 
 /**

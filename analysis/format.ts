@@ -7,27 +7,15 @@ import { behind } from './chart/amounts.ts'
 import { lawOf, shownUnit, unitsFor } from './chart/units.ts'
 import { boundIn } from './few-events.ts'
 import type { MetricDescription, PlainValue, Quantity } from './record.ts'
-
-/** How the description of a share begins, possibly after a name and a colon. */
-const ofShare = /(^|: )(the |time-average |mean |overall |cache )*(fraction|share|probability|utilisation|hit ratio)\b/i
+import { isShare } from './metric-kind.ts'
 
 /** The unit to format a metric with: `%` for a share. Other ratios, such as a slowdown, keep their `1`. */
-export function displayUnit({
-  name = '',
-  unit = '',
-  doc = '',
-  proportion,
-  derived,
-}: Partial<MetricDescription>): string {
-  // The description of a study's own metric is its expression.
-  const isDescribed = derived === undefined && ofShare.test(doc)
-  const isNamed = /(success|cpuUsage|utili[sz]ation)$/i.test(name) && !/Per[A-Z]/.test(name)
-  return unit === '1' && (proportion || isDescribed || isNamed) ? '%' : unit
-}
+export const displayUnit = (metric: Partial<MetricDescription> = {}): string =>
+  isShare(metric) ? '%' : (metric.unit ?? '')
 
 /** The {@link displayUnit} of one of the metrics of a study. */
 export const unitIn = (metrics: readonly MetricDescription[], metric: string): string =>
-  displayUnit(metrics.find(({ name }) => name === metric) ?? {})
+  displayUnit(metrics.find(({ name }) => name === metric))
 
 const exponentOf = (value: number): number => Number(value.toExponential(12).split('e')[1])
 

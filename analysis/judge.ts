@@ -12,6 +12,8 @@ import { normalQuantile } from './statistics/normal-quantile.ts'
 import { fewestForQuantile } from './statistics/sample-quantile.ts'
 import { studentQuantile } from './statistics/student-t.ts'
 import type { SummaryRow } from './summary.ts'
+import { mayBeShare } from './metric-kind.ts'
+import type { MetricDescription } from './record.ts'
 
 /** The numbers from `low` to `high`. */
 export interface Range {
@@ -31,7 +33,8 @@ export interface Evidence extends Pick<
   /** Present if it is this quantile. */
   readonly quantile?: number | undefined
   /** Which end of its range is the good one, if the model says. */
-  readonly best?: 'smallest' | 'largest' | undefined
+  readonly best?: MetricDescription['best']
+  readonly kind?: MetricDescription['kind']
   /** Whether a study computes it from other metrics, whose bias may then move it in either direction. */
   readonly isDerived?: boolean
 }
@@ -115,7 +118,6 @@ const exactly = ({ estimate }: Evidence): Range => ({ low: estimate, high: estim
 /** The number of runs, including those without a value of the metric. */
 const runsOf = ({ replications, flags }: Evidence): number => replications + (numberIn(flags, 'MISSING') ?? 0)
 const hasNoInterval = ({ low }: Evidence): boolean => Number.isNaN(low)
-const isUtilisation = (metric: string): boolean => /utilisation(\[|$)/i.test(metric)
 const tooShort = (metric: string): string => `the runs are too short for ${metric} to settle`
 
 /** Whether the condition asks that something never happens, as `success >= 100%` does. It then holds until a run shows otherwise. */
@@ -170,7 +172,7 @@ function doubtsOf(evidence: Evidence): Doubt[] {
     isDerived = false,
     closedForm = estimate,
   } = evidence
-  const isShare = !isDerived && unit === '1' && estimate >= 0 && estimate <= 1
+  const isShare = !isDerived && mayBeShare(evidence, [estimate])
   const doubts: Doubt[] = []
   const add = (kind: Doubt['kind'], range: Partial<Doubt>, reason: string): void =>
     void doubts.push({ kind, low: estimate, high: estimate, ...range, reason })
@@ -193,9 +195,11 @@ function doubtsOf(evidence: Evidence): Doubt[] {
     add('noise', range, `${metric} rests on too few events`)
   }
   // A run begins empty, so one that has not settled looks too good. Rates and utilisations settle long before queues do.
-  const isFlow = !isDerived && (unit === '1/s' || isUtilisation(metric))
-  const ofShare = { ...(best !== 'smallest' && { low: 0 }), ...(best !== 'largest' && { high: 1 }) }
-  const ofOthers = best === 'largest' ? { low: -Infinity } : { high: Infinity }
+  const isFlow = !isDerived && (unit === '1/s' || evidence.kind === 'utilisation')
+  // Not every share does: a cache begins cold.
+  const tooGood = evidence.kind === 'share' ? undefined : best
+  const ofShare = { ...(tooGood !== 'smallest' && { low: 0 }), ...(tooGood !== 'largest' && { high: 1 }) }
+  const ofOthers = best === 'largest' ? { low: -Infinity, ...(unit !== 's' && anything) } : { high: Infinity }
   const worse = isDerived ? anything : isShare ? ofShare : ofOthers
   if (!isShare && !isFlow && flags.some((flag) => flag === 'UNSTABLE' || flag === 'INFINITE'))
     add('bias', worse, `${metric} has no finite mean in steady state`)
@@ -224,9 +228,9 @@ const nearEdge = 0.2
  * bursts, so their share is skewed. At the high confidence of a search, a symmetric interval is then too short towards more failures.
  * @source Wilson and Hilferty, The distribution of chi-square, PNAS 17 (1931); for counts, the cube root removes the skew of Student's t
  */
-export function withSkew({ metric, unit, estimate, low, high, flags }: Evidence): Range {
+export function withSkew({ kind, unit, estimate, low, high, flags }: Evidence): Range {
   const small = Math.min(estimate, 1 - estimate)
-  const isShare = unit === '1' && low >= 0 && high <= 1 && !isUtilisation(metric)
+  const isShare = mayBeShare({ unit, kind }, [low, high]) && kind !== 'utilisation'
   if (!isShare || !(small > 0 && small <= nearEdge) || flags.includes('FEW-EVENTS')) return { low, high }
   const step = Math.max(high - estimate, estimate - low) / small / 3
   const [least, most] = [small * Math.max(0, 1 - step) ** 3, Math.min(1, small * (1 + step) ** 3)]

@@ -193,8 +193,12 @@ export interface MetricDescription extends Quantity {
   readonly proportion?: true
   /** Present where the estimate is the total of the first metric over the total of the second. */
   readonly ratio?: readonly [over: string, under: string]
-  /** Which value is the best, where the model says. */
-  readonly best?: 'smallest' | 'largest'
+  /** Present in a declared percentile that is pooled from the observations of this other one. */
+  readonly pooledWith?: string
+  /** What a metric of the unit `1` is, where the model says. All but a `number` are fractions of a whole. */
+  readonly kind?: 'share' | 'success' | 'utilisation' | 'number'
+  /** Which values are better, where the model says. */
+  readonly best?: 'smallest' | 'largest' | 'none'
   /** Present where the study computes it, and not the model. */
   readonly derived?: Derivation
 }
@@ -209,6 +213,8 @@ export interface Derivation {
   readonly overRuns?: number
   /** Present where it is a multiple of one metric that is pooled over the runs, as its estimate then is. */
   readonly isMultiple?: true
+  /** Present where it divides by metrics. Its `ratio` then names two responses that are computed with it. */
+  readonly isRatio?: true
 }
 
 /** When a run is measured, in simulated seconds. */
@@ -263,6 +269,8 @@ export interface StudyDescription {
   readonly factors: readonly Factor[]
   /** The metrics of the study, in the order of the model: the metric columns of `runs.csv`. */
   readonly metrics: readonly MetricDescription[]
+  /** The metrics that a gate judges: those that the study names, or else what the clients see. Absent in older results. */
+  readonly gated?: readonly string[]
   /** Confidence level of the intervals, above 0 and below 1. */
   readonly confidence: number
   /** Present when the intervals of each metric hold together at all design points with that confidence. */

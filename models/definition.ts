@@ -136,7 +136,14 @@ function addedProblems({ parameters, added = {} }: Model): string[] {
   })
 }
 
-function* metricProblems({ metrics, parameters, theory = {}, controls = [], laws = {} }: Model): Generator<string> {
+function* metricProblems({
+  metrics,
+  parameters,
+  theory = {},
+  controls = [],
+  seenByClients = [],
+  laws = {},
+}: Model): Generator<string> {
   for (const [name, metric] of Object.entries(metrics)) {
     const where = `metric "${name}"`
     // The number of a percentile may have a decimal point.
@@ -150,17 +157,26 @@ function* metricProblems({ metrics, parameters, theory = {}, controls = [], laws
     if (!Object.hasOwn(metrics, name)) yield `theory "${name}": there is no metric of this name.`
   for (const name of controls)
     if (!Object.hasOwn(theory, name)) yield `controls: "${name}" has no closed form under "theory".`
+  for (const name of seenByClients)
+    if (!Object.hasOwn(metrics, name)) yield `seenByClients names "${name}", which is not a metric.`
   yield* lawProblems(laws, metrics)
 }
 
 function* estimateProblems(where: string, metric: Metric, metrics: Metrics): Generator<string> {
-  const { quantile, proportion, ratio, best } = metric
+  const { quantile, proportion, ratio, best, kind, unit, pooledWith } = metric
   if ([quantile, proportion, ratio].filter((given) => given !== undefined).length > 1)
     yield `${where}: quantile, proportion and ratio exclude one another.`
   if (quantile !== undefined && !(quantile > 0 && quantile < 1))
     yield `${where}: quantile is ${quantile}; expected a number between 0 and 1, such as 0.99.`
-  if (best !== undefined && !['smallest', 'largest'].includes(best))
-    yield `${where}: best is ${show(best)}; expected "smallest" or "largest".`
+  if (best !== undefined && !['smallest', 'largest', 'none'].includes(best))
+    yield `${where}: best is ${show(best)}; expected "smallest", "largest" or "none".`
+  if (kind !== undefined && !['share', 'success', 'utilisation', 'number'].includes(kind))
+    yield `${where}: kind is ${show(kind)}; expected "share", "success", "utilisation" or "number".`
+  else if ((kind ?? 'number') !== 'number' && unit !== '1')
+    yield `${where}: the kind "${kind}" needs the unit "1", and values from 0 to 1.`
+  const observed = pooledWith === undefined ? undefined : (metrics[pooledWith] ?? metric)
+  if (observed && (quantile === undefined || observed.quantile === undefined || observed.pooledWith !== undefined))
+    yield `${where}: pooledWith needs a quantile, and the name of a metric that has its own observations.`
   for (const name of ratio ?? [])
     if (!Object.hasOwn(metrics, name)) yield `${where}: ratio names "${name}", which is not a metric.`
 }

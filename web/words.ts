@@ -40,7 +40,7 @@ export function valueInWords(model: Model, name: string, value: PlainValue): str
 
 /** Whether a metric is a share, which is shown in per cent. Other ratios, such as a slowdown, have the same unit and are none. */
 export function isShare(model: Model, name: string): boolean {
-  return displayUnit({ name, ...metricNamed(model.metrics, name) }) === '%'
+  return displayUnit(metricNamed(model.metrics, name)) === '%'
 }
 
 /** A value of a metric; a dash where nothing was observed. */

@@ -10,7 +10,7 @@
  */
 import type { ExactValue } from '../csv/formulas-text.ts'
 import { AnalysisError } from '../errors.ts'
-import { quantileOverRuns, valuesOf } from '../estimate.ts'
+import { quantileOverRuns, valuesOf, linearised } from '../estimate.ts'
 import { groupBy } from '../group-by.ts'
 import type { RunRecord, StudyDescription } from '../record.ts'
 import { type Evidence, judge, type Range } from '../judge.ts'
@@ -101,7 +101,11 @@ function designPoints(
   const independent = pairs === undefined ? runs : [...pairsOf(runs), ...runs.filter(({ stop }) => stop === 'error')]
   return Array.from(groupBy(independent, ({ point }) => point).values(), (ofPoint) => ({
     levels: Object.fromEntries(factors.map(({ name }) => [name, ofPoint[0]!.parameters[name]!])),
-    runs: new Map(ofPoint.map((run) => [`${run.seed}/${run.replication}`, run])),
+    runs: new Map(
+      metrics
+        .reduce<readonly RunRecord[]>((all, metric) => linearised(metric, all), ofPoint)
+        .map((run) => [`${run.seed}/${run.replication}`, run]),
+    ),
     rows: rows.get(ofPoint[0]!.point) ?? [],
     metrics,
     exact: values.get(ofPoint[0]!.point) ?? [],
@@ -299,7 +303,7 @@ function knownOf(
     ? all.filter((flag) => flag !== 'SHORT')
     : all
   const evidence = { metric: text, unit, estimate, low, high, confidence, replications: values.length, flags }
-  const { quantile, best, derived } = metrics.find(({ name }) => name === metric) ?? {}
+  const { quantile, best, kind, derived } = metrics.find(({ name }) => name === metric) ?? {}
   const isDerived = derived !== undefined
   if (derived?.overRuns !== undefined) {
     const { overRuns } = derived
@@ -318,7 +322,7 @@ function knownOf(
   }
   const byFormula = exact.find((one) => one.metric === metric)?.value
   return {
-    evidence: { ...evidence, quantile, best, isDerived, byFormula, closedForm: theory?.estimate },
+    evidence: { ...evidence, quantile, best, kind, isDerived, byFormula, closedForm: theory?.estimate },
     shift: estimate - mean,
     shown,
   }

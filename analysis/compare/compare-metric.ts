@@ -1,20 +1,19 @@
-import { sketchesOf, type SummaryMethod } from '../estimate.ts'
+import { sketchesOf, type SummaryMethod, linearised } from '../estimate.ts'
 import type { MetricDescription, RunRecord } from '../record.ts'
 import { fewestForInterval } from '../statistics/mean-interval.ts'
-import { average, moments } from '../statistics/moments.ts'
+import { average } from '../statistics/moments.ts'
 import { smallest } from '../extremes.ts'
 import { parseSketch, quantileReplicates } from '../statistics/sketch.ts'
 import type { Margin } from './margin.ts'
 import { MeanRatio } from './mean-ratio.ts'
 import { neededReplications } from './needed-replications.ts'
+import { type Best, isShare, mayBeShare } from '../metric-kind.ts'
 
 /** Largest probability of a wrong CHANGED anywhere in a comparison, and of a wrong EQUIVALENT. */
 export const falseAlarms = 0.05
 
 /** What became of a metric from one version to the other. */
 export type CompareVerdict = 'IDENTICAL' | 'EQUIVALENT' | 'CHANGED' | 'INCONCLUSIVE'
-
-export type Best = NonNullable<MetricDescription['best']>
 
 /** The sign of a change for the worse. */
 const worseSign = { smallest: 1, largest: -1 } as const
@@ -48,10 +47,21 @@ export interface Finding {
   readonly certain?: { readonly verdict: CompareVerdict; readonly reason: string }
   /** Standard deviation of the difference of one replication. */
   readonly spread: number
+  /** What a relative margin refers to: the size of A, or of its remainder if it is a share above a half. */
+  readonly scale: number
 }
 
 /** Of a metric that is not tested. */
-const untested = { low: NaN, high: NaN, relativeLow: NaN, relativeHigh: NaN, p: NaN, equivalenceP: NaN, spread: NaN }
+const untested = {
+  low: NaN,
+  high: NaN,
+  relativeLow: NaN,
+  relativeHigh: NaN,
+  p: NaN,
+  equivalenceP: NaN,
+  spread: NaN,
+  scale: NaN,
+}
 
 type Cell = number | null
 
@@ -68,8 +78,9 @@ export function compareMetric(
 ): Finding {
   const paired = sameSeed(runsA, runsB)
   const [rowsA, rowsB] = paired ? commonReplications(runsA, runsB) : [runsA, runsB]
-  const cellsA = rowsA.map((run) => cell(run, metric.name))
-  const cellsB = rowsB.map((run) => cell(run, metric.name))
+  // A run with a denominator of 0 has no ratio of its own, but counts in the totals.
+  const cellsA = linearised(metric, rowsA).map((run) => cell(run, metric.name))
+  const cellsB = linearised(metric, rowsB).map((run) => cell(run, metric.name))
   const certain =
     withoutTest(rowsA, rowsB, cellsA, cellsB, paired) ??
     (paired && cellsA.every((value, i) => isRounded(value, cellsB[i]!, margin))
@@ -87,6 +98,16 @@ export function compareMetric(
     return { ...means, difference, relative, ...untested, certain: certain ?? few }
   }
   const ratio = new MeanRatio(a, b, paired)
+  const hasSides = isShare(metric)
+    ? metric.kind !== 'utilisation'
+    : best !== undefined && mayBeShare(metric, [...a, ...b])
+  // Less 1, a share has the size of its remainder, and the same differences.
+  const lessOne = (values: readonly number[]): number[] => values.map((value) => value - 1)
+  const small = hasSides && ratio.meanA > 0.5 ? new MeanRatio(lessOne(a), lessOne(b), paired) : ratio
+  const withinP =
+    best === undefined
+      ? small.equivalenceP(margin.size, margin.relative)
+      : small.withinP(worseSign[best], margin.size, margin.relative)
   const [low, high] = ratio.differenceInterval(1 - falseAlarms)
   const [relativeLow, relativeHigh] = ratio.relativeInterval(1 - falseAlarms)
   return {
@@ -98,10 +119,9 @@ export function compareMetric(
     relativeLow,
     relativeHigh,
     p: best === undefined ? ratio.p : ratio.movedP(worseSign[best]),
-    equivalenceP:
-      best === undefined
-        ? ratio.equivalenceP(margin.size, margin.relative)
-        : ratio.withinP(worseSign[best], margin.size, margin.relative),
+    // Any margin holds no difference at all, even one relative to 0.
+    equivalenceP: low === 0 && high === 0 ? 0 : withinP,
+    scale: Math.abs(small.meanA),
     spread: ratio.error * Math.sqrt(Math.min(a.length, b.length)),
     ...(certain && { certain }),
   }
@@ -124,7 +144,7 @@ export function verdictOn(
   if (finding.equivalenceP < falseAlarms) return { verdict: 'EQUIVALENT', reason: '' }
   if (adjusted < falseAlarms) return { verdict: 'CHANGED', reason: '' }
   const needed = replicationsFor(finding, tests, margin)
-  const unlimited = margin.relative && !Number.isFinite(finding.relativeHigh)
+  const unlimited = margin.relative && (finding.scale === 0 || !Number.isFinite(finding.relativeHigh))
   const reason =
     needed !== undefined
       ? `needs about ${needed} replications`
@@ -136,9 +156,9 @@ export function verdictOn(
 
 /** Replications that would probably show a change or equivalence, whichever needs fewer, if the estimates stay. */
 function replicationsFor(finding: Finding, tests: number, margin: Margin): number | undefined {
-  const { meanA, difference, spread, best } = finding
+  const { scale, difference, spread, best } = finding
   const [apart, tails] = best === undefined ? [Math.abs(difference), 2] : [worseSign[best] * difference, 1]
-  const size = margin.relative ? margin.size * Math.abs(meanA) : margin.size
+  const size = margin.relative ? margin.size * scale : margin.size
   const changed = neededReplications(spread, apart, falseAlarms / (tails * Math.max(1, tests)))
   const equivalent = neededReplications(spread, size - apart, falseAlarms)
   const both = [changed, equivalent].filter((n) => n !== undefined)
@@ -241,7 +261,7 @@ type NoReplicates = 'too few observations'
  * @param runs Finished ones with a finite response.
  */
 export function replicates(metric: MetricDescription, runs: readonly RunRecord[]): Replicates | NoReplicates {
-  const { name, of = name, quantile, ratio } = metric
+  const { name, pooledWith = name, of = pooledWith, quantile } = metric
   const sketches = quantile === undefined ? [] : sketchesOf(of, runs)
   if (quantile !== undefined && runs.length > 0 && sketches.length === runs.length) {
     const found = quantileReplicates(
@@ -251,18 +271,7 @@ export function replicates(metric: MetricDescription, runs: readonly RunRecord[]
     if (found === 'too few') return 'too few observations'
     if (found !== 'discrete') return { values: found, method: 'pooled+jackknife-t' }
   }
-  const totals = ratio === undefined ? undefined : ratioReplicates(runs, ratio)
-  if (totals !== undefined) return { values: totals, method: 'ratio-of-totals' }
-  return { values: runs.map((run) => run.responses[name] ?? NaN), method: 'replication-t' }
-}
-
-/**
- * For each run, the ratio of totals plus the run's scaled residual (delta method); undefined where a run lacks one of
- * the two metrics.
- */
-function ratioReplicates(runs: readonly RunRecord[], [over, under]: readonly [string, string]): number[] | undefined {
-  const pairs = runs.map((run) => [run.responses[over] ?? NaN, run.responses[under] ?? NaN] as const)
-  const per = moments(pairs.map(([, below]) => below)).mean
-  const ratio = moments(pairs.map(([above]) => above)).mean / per
-  return Number.isFinite(ratio) ? pairs.map(([above, below]) => ratio + (above - ratio * below) / per) : undefined
+  const linear = linearised(metric, runs)
+  const values = linear.map((run) => run.responses[name] ?? NaN)
+  return { values, method: linear === runs ? 'replication-t' : 'ratio-of-totals' }
 }

@@ -17,13 +17,18 @@ import { holm } from '../statistics/holm.ts'
 import { compareMetric, type CompareVerdict, falseAlarms, type Finding, verdictOn } from './compare-metric.ts'
 import { readMargins } from './margin.ts'
 import { type MatchedPoint, type Matching, matchPoints, type Side } from './match-points.ts'
-import { gatedMetrics, gateVerdict, withoutDirection, type OneSided, type OneSidedVerdict } from './one-sided.ts'
+import { gatedMetrics, gateVerdict, withDirections, type OneSided, type OneSidedVerdict } from './one-sided.ts'
+import { directionOf } from '../metric-kind.ts'
 
-/** One metric at one design point, with its verdict. */
-export interface Comparison extends Omit<Finding, 'certain' | 'spread'> {
+/** One metric at one design point. */
+export interface Difference extends Omit<Finding, 'certain' | 'spread' | 'scale'> {
   readonly factors: Readonly<Record<string, PlainValue>>
   readonly metric: string
   readonly unit: string
+}
+
+/** The same with its verdict. */
+export interface Comparison extends Difference {
   readonly verdict: CompareVerdict | OneSidedVerdict
   /** In words, where numbers do not tell; else empty. */
   readonly reason: string
@@ -38,6 +43,8 @@ export interface ComparisonReport {
   readonly a: string
   readonly b: string
   readonly comparisons: readonly Comparison[]
+  /** What has changed among the metrics that a gate does not judge. */
+  readonly unjudged: readonly Difference[]
   /** The settings in which the sides differ, such as `servers: 2 -> 3`. */
   readonly differences: readonly string[]
   /** The worst verdict; INCONCLUSIVE too when there are remarks. */
@@ -74,56 +81,65 @@ export interface CompareOptions {
 export function compareRuns(a: Side, b: Side, options: CompareOptions = {}): ComparisonReport {
   const { margins = [], ignore = [], oneSided } = options
   const { points, unmatched, differences } = matchPoints(independent(a), independent(b), ignore)
-  const ofB = new Set(b.study.metrics.map(({ name }) => name))
+  const ofB = new Map(b.study.metrics.map((metric) => [metric.name, metric]))
   const noMeans = [...a.study.metrics, ...b.study.metrics].filter((metric) => !isComparable(metric))
   const skipped = [...new Set(noMeans.map(({ name }) => name))]
-  const shared = a.study.metrics.filter(
-    ({ name }) => ofB.has(name) && !skipped.includes(name) && !isUnmeasured(a, name) && !isUnmeasured(b, name),
-  )
+  const shared = a.study.metrics
+    .filter(({ name }) => ofB.has(name) && !skipped.includes(name) && !isUnmeasured(a, name) && !isUnmeasured(b, name))
+    // Older results declare less.
+    .map((metric) => ({ ...ofB.get(metric.name), ...metric }))
   const names = shared.map(({ name }) => name)
   const named = { '--metric': options.metrics, '--smallest': oneSided?.smallest, '--largest': oneSided?.largest }
   for (const [flag, given = []] of Object.entries(named))
     for (const name of given) checkMetric(flag, name, names, skipped)
-  const wanted = options.metrics === undefined ? names : Object.values(named).flat()
-  const chosen = shared.filter(({ name }) => wanted.includes(name))
-  const all = oneSided ? gatedMetrics(chosen, b.study.metrics, oneSided) : chosen
-  const unjudged = oneSided && options.metrics === undefined ? withoutDirection(all) : []
-  const metrics = all.filter(({ name }) => !unjudged.includes(name))
   const limits = readMargins(margins, names)
   const marginOf = (metric: string) => limits.byMetric.get(metric) ?? limits.all
-  const found = points.flatMap((point) =>
-    metrics.map((metric) => ({
-      point,
-      metric,
-      finding: compareMetric(metric, point.a, point.b, marginOf(metric.name), oneSided && metric.best),
-    })),
-  )
+  const wanted = Object.values(named).flatMap((given) => given ?? [])
+  const all = oneSided ? withDirections(shared, b.study.metrics, oneSided) : shared
+  const byDefault = oneSided ? gatedMetrics(all, [a, b], [...wanted, ...limits.byMetric.keys()]) : all
+  const metrics = options.metrics === undefined ? byDefault : all.filter(({ name }) => wanted.includes(name))
+  const findingsOf = (some: readonly MetricDescription[]): Found[] =>
+    points.flatMap((point) =>
+      some.map((metric) => ({
+        point,
+        metric,
+        finding: compareMetric(metric, point.a, point.b, marginOf(metric.name), oneSided && directionOf(metric)),
+      })),
+    )
+  const found = findingsOf(metrics)
   const adjusted = holm(found.map(({ finding }) => finding.p))
   const tests = found.filter(({ finding }) => !Number.isNaN(finding.p)).length
-  const comparisons = found.map(({ point, metric: { name, unit }, finding }, index): Comparison => {
-    const { certain: _certain, spread: _spread, ...facts } = finding
+  const comparisons = found.map((one, index): Comparison => {
+    const { point, metric, finding } = one
     const adjustedP = adjusted[index]!
-    const judged = verdictOn(finding, adjustedP, tests, marginOf(name))
-    return {
-      factors: point.factors,
-      metric: name,
-      unit,
-      ...facts,
-      adjustedP,
-      ...judged,
-      ...(oneSided && gateVerdict(judged.verdict, finding, name, point, [a, b])),
-    }
+    const judged = verdictOn(finding, adjustedP, tests, marginOf(metric.name))
+    const ofGate = oneSided && gateVerdict(judged.verdict, finding, metric.name, point, [a, b])
+    return { ...differenceOf(one), adjustedP, ...judged, ...ofGate }
   })
+  const unjudged = findingsOf(oneSided ? all.filter((metric) => !metrics.includes(metric)) : [])
+    .filter(({ finding }) => finding.certain?.verdict !== 'IDENTICAL')
+    .map(differenceOf)
   const remarks = uncompared(a, b, unmatched, options)
-  const verdict = worst(comparisons, remarks.length > 0)
+  const ofJudged = worst(comparisons, remarks.length > 0)
+  const verdict = ofJudged === 'IDENTICAL' && unjudged.length > 0 ? 'NO-WORSE' : ofJudged
   const notes = methodNotes(metrics, comparisons)
   if (skipped.length > 0 && options.metrics === undefined)
     notes.push(`Not compared: ${skipped.join(', ')}. ${notMeans}`)
-  if (unjudged.length > 0)
-    notes.push(`Not judged, for lack of a direction: ${unjudged.join(', ')}. --smallest or --largest gives one.`)
+  if (unjudged.length > 0) notes.push('To judge another metric, name it under "measure" or after --metric.')
   if (oneSided !== undefined && unmatched[1] > 0)
     notes.push(`Not compared: ${unmatched[1]} design points that only ${b.name} has.`)
-  return { a: a.name, b: b.name, differences, comparisons, verdict, ...fingerprints(points), remarks, notes }
+  return { a: a.name, b: b.name, differences, comparisons, unjudged, verdict, ...fingerprints(points), remarks, notes }
+}
+
+interface Found {
+  readonly point: MatchedPoint
+  readonly metric: MetricDescription
+  readonly finding: Finding
+}
+
+function differenceOf({ point, metric, finding }: Found): Difference {
+  const { certain: _certain, spread: _spread, scale: _scale, ...facts } = finding
+  return { factors: point.factors, metric: metric.name, unit: metric.unit, ...facts }
 }
 
 const notMeans =

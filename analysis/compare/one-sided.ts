@@ -8,6 +8,7 @@ import { AnalysisError } from '../errors.ts'
 import type { MetricDescription, RunRecord } from '../record.ts'
 import type { CompareVerdict, Finding } from './compare-metric.ts'
 import type { MatchedPoint, Side } from './match-points.ts'
+import { directionOf } from '../metric-kind.ts'
 
 export type OneSidedVerdict = 'NO-WORSE' | 'WORSE'
 
@@ -18,11 +19,10 @@ export interface OneSided {
 }
 
 /**
- * Gives metrics their `best`: the user's, or else that of either model (the second first); for times the smallest.
- * A study's own metric has none by its unit: `100ms - meanWait` is a time too.
+ * Gives metrics their `best`: the user's, or else that of either model (the second first).
  * @throws AnalysisError when the user gives a metric both directions
  */
-export function gatedMetrics(
+export function withDirections(
   metrics: readonly MetricDescription[],
   ofB: readonly MetricDescription[],
   { smallest = [], largest = [] }: OneSided,
@@ -30,18 +30,29 @@ export function gatedMetrics(
   const twice = smallest.find((name) => largest.includes(name))
   if (twice !== undefined) throw new AnalysisError(`--smallest and --largest both name ${twice}: give one of them.`)
   return metrics.map((metric) => {
-    const { name, unit, derived } = metric
+    const { name } = metric
     const given = smallest.includes(name) ? 'smallest' : largest.includes(name) ? 'largest' : undefined
     const declared = ofB.find((one) => one.name === name)?.best ?? metric.best
-    const best = given ?? declared ?? (unit === 's' && derived === undefined ? 'smallest' : undefined)
-    return { ...metric, ...(best && { best }) }
+    return { ...metric, best: given ?? directionOf({ ...metric, best: declared }) ?? 'none' }
   })
 }
 
-/** The model's metrics that cannot get worse, such as a utilisation; none if nothing else could be judged. */
-export function withoutDirection(metrics: readonly MetricDescription[]): string[] {
-  if (metrics.every(({ best }) => best === undefined)) return []
-  return metrics.flatMap(({ name, best, derived }) => (best === undefined && derived === undefined ? name : []))
+/**
+ * The metrics that a gate judges if `--metric` names none: those that the studies gate, or else those with a direction.
+ * Where that leaves nothing, all are judged.
+ * @param named by other options
+ */
+export function gatedMetrics(
+  metrics: readonly MetricDescription[],
+  sides: readonly Side[],
+  named: readonly string[],
+): readonly MetricDescription[] {
+  const listed = sides.flatMap(({ study }) => study.gated ?? [])
+  const gated = metrics.filter(
+    ({ name, best, derived }) =>
+      named.includes(name) || (listed.length > 0 ? listed.includes(name) : best !== 'none' || derived !== undefined),
+  )
+  return gated.length > 0 ? gated : metrics
 }
 
 /** What the verdict of `verdictOn` means for a gate; undefined where it stays. */

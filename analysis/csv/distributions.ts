@@ -34,7 +34,7 @@ export function distributionRows(
   return [...groupBy(usable, ({ point }) => point).values()].flatMap((runs) => {
     const factors = Object.fromEntries(study.factors.map(({ name }) => [name, runs[0]!.parameters[name] ?? '']))
     return metrics.flatMap((metric) => {
-      const declared = study.metrics.find(({ name }) => name === metric)?.of ?? metric
+      const { pooledWith = metric, of: declared = pooledWith } = study.metrics.find(({ name }) => name === metric) ?? {}
       const sketches = sketchesOf(declared, runs)
         .map(parseSketch)
         .filter(({ count }) => count > 0)

@@ -88,7 +88,7 @@ function shownMetrics({ model, description }: PlannedStudy, all: readonly Formul
 }
 
 const unitOf = ({ model, description }: PlannedStudy, metric: string): string =>
-  unitIn(description.metrics, metric) || displayUnit({ name: metric, ...model.metrics[metric] })
+  unitIn(description.metrics, metric) || displayUnit(model.metrics[metric])
 
 function ofOnePoint(study: PlannedStudy, { values, bounds }: Formulas, metrics: readonly string[]): string[] {
   const parts = Object.keys(study.model.system!.parts)

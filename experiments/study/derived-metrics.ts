@@ -3,9 +3,9 @@
  * percentiles they are never saved with a run, so one can be added or changed without simulating again.
  */
 import { withPercentiles } from '../../analysis/percentiles.ts'
-import type { MetricDescription, RunRecord } from '../../analysis/record.ts'
+import type { MetricDescription, RunRecord, StudyDescription } from '../../analysis/record.ts'
 import { numberOf } from './expression/expression-functions.ts'
-import { readTree } from './expression/expression-tree.ts'
+import { readTree, type Tree } from './expression/expression-tree.ts'
 import { compile, type Run, type Scope } from './expression/expression.ts'
 
 /** A metric that is computed after a run: a further percentile, or a derived one. */
@@ -16,7 +16,37 @@ export const computedOf = (
   spec: Partial<Record<'percentiles' | 'derived', readonly ComputedMetric[]>>,
 ): ComputedMetric[] => [...(spec.percentiles ?? []), ...(spec.derived ?? [])]
 
-const compiled = new WeakMap<object, Run>()
+/** The responses that hold the numerator and the denominator of a study's own ratio. No metric can have such a name. */
+export const termsOf = (name: string): [string, string] => [`numerator of ${name}`, `denominator of ${name}`]
+
+type Fraction = (scope: Scope) => readonly [over: number, under: number]
+
+/** Whether a part of an expression adds, subtracts, multiplies or divides two terms. */
+export const isArithmetic = ({ kind, token, operands }: Tree): boolean =>
+  kind === 'sign' && operands.length === 2 && ['+', '-', '*', '/'].includes(String(token.value))
+
+/** An expression on one denominator: `1 - a / b` is `(b - a) / b`. */
+function fractionOf(tree: Tree, names: readonly string[]): Fraction {
+  if (!isArithmetic(tree)) {
+    const compute = compile(tree, { names })
+    return (scope) => [numberOf(compute(scope)) ?? NaN, 1]
+  }
+  const [left, right] = tree.operands.map((operand) => fractionOf(operand, names))
+  const sign = tree.token.value
+  return (scope) => {
+    const [[a, b], [c, d]] = [left!(scope), right!(scope)]
+    if (sign === '/') return [a * d, b * c]
+    return [sign === '*' ? a * c : sign === '+' ? a * d + c * b : a * d - c * b, b * d]
+  }
+}
+
+/** Restores the terms of a study's own ratios, which are no columns of `runs.csv`. */
+export function withRatioTerms({ metrics }: StudyDescription, runs: readonly RunRecord[]): RunRecord[] {
+  const ratios = metrics.filter(({ derived }) => derived?.isRatio)
+  return runs.map((run) => withComputed(run, ratios))
+}
+
+const compiled = new WeakMap<object, { value: Run; fraction: Fraction | undefined }>()
 
 /** A run with the values of these metrics. A derived one has none if the run lacks a metric that it uses. */
 export function withComputed(record: RunRecord, metrics: readonly ComputedMetric[] = []): RunRecord {
@@ -28,11 +58,14 @@ export function withComputed(record: RunRecord, metrics: readonly ComputedMetric
     if (derived === undefined) continue
     if (!compiled.has(derived)) {
       const names = [...Object.keys(run.parameters), ...derived.uses]
-      compiled.set(derived, compile(readTree(derived.expression, names), { names }))
+      const tree = readTree(derived.expression, names)
+      compiled.set(derived, { value: compile(tree, { names }), fraction: derived.isRatio && fractionOf(tree, names) })
     }
     const isSeen = derived.uses.every((used) => !Number.isNaN(responses[used] ?? NaN))
-    const value = isSeen ? (numberOf(compiled.get(derived)!(scope)) ?? NaN) : NaN
+    const value = isSeen ? (numberOf(compiled.get(derived)!.value(scope)) ?? NaN) : NaN
     responses[name] = Number.isNaN(value) ? null : value
+    const terms = isSeen ? compiled.get(derived)!.fraction?.(scope) : undefined
+    if (terms !== undefined) for (const [i, term] of termsOf(name).entries()) responses[term] = terms[i]!
   }
   return { ...run, responses }
 }

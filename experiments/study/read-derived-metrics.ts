@@ -1,6 +1,7 @@
 /**
  * Reads the `metrics` of a study: expressions of metrics and parameters, which are computed for each run. The estimate
  * is their mean over the runs, unless `median`, `percentile`, `min` or `max` stands around the whole expression.
+ * One that divides by a metric is a ratio of totals: the mean of the runs' own ratios is biased.
  * A value of `derive` that a chart, a claim or `measure` names becomes such a metric too.
  */
 import type { MetricDescription } from '../../analysis/record.ts'
@@ -20,6 +21,7 @@ import type { Place } from './place.ts'
 import { reservedColumns } from './read-free-factors.ts'
 import type { StudyContent } from './schema.ts'
 import { readEach } from './study-error.ts'
+import { isArithmetic, termsOf } from './derived-metrics.ts'
 
 /** The names of the derived metrics of a study. */
 export function derivedNames(root: Place, content: StudyContent, model: Model): string[] {
@@ -141,11 +143,21 @@ function describe(
   if (base !== undefined) throw new ExpressionProblem(`values are in base units; write unit: ${base}`, 0)
   if (overRuns !== undefined) return { name, unit, derived: { expression, uses, overRuns } }
   const pooled = uses.find((one) => (metricOf(one)!.quantile ?? metricOf(one)!.ratio) !== undefined)
+  if (pooled === undefined && degreesOf(tree, uses)[1] === 1)
+    return { name, unit, ratio: termsOf(name), derived: { expression, uses, isRatio: true } }
   if (pooled === undefined) return { name, unit, derived: { expression, uses } }
   if (uses.length === 1 && isMultiple(tree, pooled))
     return { name, unit, derived: { expression, uses, isMultiple: true } }
   const problem = `${pooled} is pooled over the runs, so it can only be multiplied or divided by parameters and numbers`
   throw new ExpressionProblem(`${problem}. For its values in single runs, write median(...) around the expression`, 0)
+}
+
+/** The degrees in the metrics of the numerator and the denominator of an expression. A function of metrics counts as one metric. */
+function degreesOf(tree: Tree, metrics: readonly string[]): [over: number, under: number] {
+  if (!isArithmetic(tree)) return [Number(namesIn(tree).some((name) => metrics.includes(name))), 0]
+  const [[a, b], [c, d]] = [degreesOf(tree.operands[0]!, metrics), degreesOf(tree.operands[1]!, metrics)]
+  const sign = tree.token.value
+  return sign === '/' ? [a + d, b + c] : [sign === '*' ? a + c : Math.max(a + d, c + b), b + d]
 }
 
 /** A parameter that counts things, such as servers, is a plain number. */

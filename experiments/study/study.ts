@@ -35,7 +35,7 @@ import type { Assignment, StudyDesign } from './design.ts'
 import { drawnParts } from './drawn-parts.ts'
 import { withFreeFactors } from './free-factors.ts'
 import { inputReader, type TextReader } from './input-reader.ts'
-import { namedPercentiles } from './named-percentiles.ts'
+import { namedPercentiles, mentions } from './named-percentiles.ts'
 import { choices, Place } from './place.ts'
 import { type FoundModel, plannedStudy, type PlannedStudy, withRatioParts } from './planned.ts'
 import { makePoints, readFactors } from './points.ts'
@@ -51,6 +51,7 @@ import type { StudySource } from './text.ts'
 import { readValues } from './values.ts'
 import { ExpressionProblem } from './expression/expression.ts'
 import { readObjective } from './read-objective.ts'
+import { directionOf } from '../../analysis/metric-kind.ts'
 
 export type { FoundModel, PlannedStudy } from './planned.ts'
 
@@ -194,7 +195,7 @@ async function studyOf(
       ...(content.figures !== undefined && { figures: content.figures }),
       ...(content.claims !== undefined && { claims: content.claims }),
     })
-    const { description } = study
+    const description = withGated(study.description, root, content, model)
     readEach(
       [
         () => checkCharts(root.at('charts'), description, model),
@@ -204,7 +205,7 @@ async function studyOf(
       ],
       (check) => check(),
     )
-    if (!wantsDefaultCharts(source)) return { ...study, design, fixed }
+    if (!wantsDefaultCharts(source)) return { ...study, description, design, fixed }
     return { ...study, description: { ...description, charts: defaultCharts(description) }, design, fixed }
   })
   readValues(root.at('opening'), content.opening, model)
@@ -213,6 +214,19 @@ async function studyOf(
   if (content.calibrated !== undefined) checkCalibrated(root.at('calibrated'), content.calibrated, model)
   const question = content.question ?? content.description
   return { ...planned, name, file: source.file, question, design, content, source, readText: library.readText }
+}
+
+/** Adds what a gate judges: `measure`, or else what the clients see, and the study's own metrics and those of its claims. */
+function withGated(study: StudyDescription, root: Place, content: StudyContent, model: Model): StudyDescription {
+  const named = new Set(Array.from(mentions(root, { ...content, charts: [], run: {} }), ([name]) => name))
+  const seen = content.measure === undefined ? model.seenByClients : []
+  const gated = study.metrics.filter(
+    (metric) =>
+      named.has(metric.name) ||
+      metric.derived !== undefined ||
+      (directionOf(metric) !== undefined && (seen?.includes(metric.of ?? metric.name) ?? true)),
+  )
+  return { ...study, gated: gated.map(({ name }) => name) }
 }
 
 function checkClaims(root: Place, { claims = [] }: StudyContent, description: StudyDescription): void {

@@ -57,6 +57,9 @@ export function modelOfSystem(system: System, kinds: ReadonlyMap<string, PartKin
     for (const [key, before] of Object.entries(addedTo(kind))) added[`${called}.${key}`] = before
     for (const [key, sign] of Object.entries(kind.signs ?? {})) signs[`${called}.${key}`] = sign!
   }
+  const seenByClients = measured
+    .filter((own) => own.some(({ metric }) => metric.kind === 'success'))
+    .flatMap((own) => own.map((one) => one.name))
   const ofFaults = faults === undefined ? undefined : addedByFaults(parts, faults)
   const analysis = oncePerPoint((p: Values) => {
     const graph = flowGraph(parts, p)
@@ -72,6 +75,7 @@ export function modelOfSystem(system: System, kinds: ReadonlyMap<string, PartKin
     parameters: Object.assign(parameters, ofFaults?.parameters),
     added,
     metrics: Object.assign(metrics, ofFaults?.metrics),
+    ...(seenByClients.length > 0 && { seenByClients }),
     run: run ?? defaultRun(parts, parameters),
     check: (p) => problemOfParts(system, parts, p) ?? ofFaults?.check(p),
     laws: {

@@ -34,7 +34,12 @@ export const parameters = {
 
 const { meanWait, queueLength, meanTime, calls, failed } = station.metrics
 const metrics = {
-  utilisation: { unit: '1', doc: 'Time-average fraction of the event loops of the copies that are busy with work.' },
+  utilisation: {
+    unit: '1',
+    kind: 'utilisation',
+    best: 'none',
+    doc: 'Time-average fraction of the event loops of the copies that are busy with work.',
+  },
   meanWait: { ...meanWait, doc: 'Mean time that a request, or an answer with workPerCall, waits for the event loop.' },
   queueLength: {
     ...queueLength,
@@ -46,8 +51,8 @@ const metrics = {
     ...failed,
     doc: 'Fraction of requests that were rejected, threw an exception, got a status of 400 or above, or did not meet "expect".',
   },
-  busiest: { unit: '1', doc: 'Utilisation of the event loop of the busiest copy.' },
-}
+  busiest: { unit: '1', kind: 'utilisation', best: 'none', doc: 'Utilisation of the event loop of the busiest copy.' },
+} as const
 
 const { cpu } = cpuParameters
 const { cpuUsage, throttled, throttledWait } = cpuMetrics

@@ -267,7 +267,7 @@ function comparisonTable({ comparisons, leftOut, problem: { subject, loads }, ru
   const cell = (one: Comparison | undefined): string =>
     one === undefined
       ? '-'
-      : `${formatValue(one.measured, displayUnit({ name: one.metric, unit: one.unit }), 3)} ${signed(errorOf(one, one.predicted ?? one.simulated)).padStart(7)}`
+      : `${formatValue(one.measured, displayUnit(subject.study.model.metrics[one.metric] ?? { unit: one.unit }), 3)} ${signed(errorOf(one, one.predicted ?? one.simulated)).padStart(7)}`
   const rows = [...groupBy(comparisons, ({ load, place }) => `${load} ${place}`).values()].map((group) => [
     loadText(subject, group[0]!.load),
     ...metrics.map((name) => cell(group.find(({ metric }) => metric === name))),

@@ -57,7 +57,7 @@ export default defineModel({
   },
   metrics: {
     meanWait: { unit: 's', doc: 'Mean time from arrival to start of service, Wq.' },
-    utilisation: { unit: '1', doc: 'Fraction of time the server is busy, rho.' },
+    utilisation: { unit: '1', kind: 'utilisation', best: 'none', doc: 'Fraction of time the server is busy, rho.' },
   },
   theory: { meanWait, utilisation },
   run: { warmUp: 200, horizon: 5200, replications: 10 },

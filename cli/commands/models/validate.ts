@@ -96,7 +96,7 @@ function figures(
   { verdict, metric, expected, mean, halfWidth, tolerance, comparison }: ClaimResult,
   model: Model,
 ): string[] {
-  const unit = displayUnit({ name: metric, ...metricNamed(model.metrics, metric) })
+  const unit = displayUnit(metricNamed(model.metrics, metric))
   const [estimate, half] = [mean ?? NaN, halfWidth ?? NaN]
   const found = { estimate, low: estimate - half, high: estimate + half }
   if (comparison === undefined) {

@@ -18,6 +18,7 @@ import { readClaim } from '../../../experiments/study/read-claim.ts'
 import { right, table } from '../../terminal/table.ts'
 import { exitCodes, print, warn } from '../../terminal/terminal.ts'
 import { openResults, warnIfEdited } from './open-results.ts'
+import { withRatioTerms } from '../../../experiments/study/derived-metrics.ts'
 
 /** Options as commander gives them. */
 export interface CheckOptions {
@@ -30,7 +31,7 @@ export interface CheckOptions {
 export async function checkAndReport(target: string, options: CheckOptions): Promise<void> {
   const { results, claims, where, isEdited } = await whatToCheck(target, options)
   const { study } = results.manifest
-  const runs = readSomeRecords(join(results.folder, 'runs.csv'), study)
+  const runs = withRatioTerms(study, readSomeRecords(join(results.folder, 'runs.csv'), study))
   const file = join(results.folder, 'summary.csv')
   const summary = existsSync(file) ? readSummary(file, { study }) : undefined
   const isShort = summary?.some(({ flags }) => flags.includes('SHORT')) === true

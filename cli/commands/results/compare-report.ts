@@ -6,6 +6,7 @@ import {
   type Comparison,
   comparisonCsv,
   type ComparisonReport,
+  type Difference,
 } from '../../../analysis/compare/compare.ts'
 import { loadSide } from '../../../analysis/compare/load-side.ts'
 import type { Side } from '../../../analysis/compare/match-points.ts'
@@ -19,6 +20,7 @@ import { savedSketches } from '../../../experiments/run/store/saved-runs.ts'
 import { right, table } from '../../terminal/table.ts'
 import { exitCodes, note, print, warn } from '../../terminal/terminal.ts'
 import { findSides, type FoundSide, type SidesOptions } from './compare-sides.ts'
+import { withRatioTerms } from '../../../experiments/study/derived-metrics.ts'
 
 export interface CompareCommandOptions extends SidesOptions {
   within: string[]
@@ -32,7 +34,7 @@ export interface CompareCommandOptions extends SidesOptions {
   csvFile?: string
 }
 
-/** More rows than this are counted; --csv-file and --json have them all. */
+/** More rows than this are counted; --json has them all. */
 const listed = 200
 
 /** Compares two sides, prints the result and sets the exit code. */
@@ -45,19 +47,20 @@ export async function compareAndReport(
   const oneSided = options.oneSided === true ? { smallest, largest } : undefined
   const [sideA, sideB] = await findSides(a, b, options)
   const load = ({ results, name }: FoundSide): Side => {
-    const side = loadSide(results, name, savedSketches)
+    const saved = loadSide(results, name, savedSketches)
+    const side = { ...saved, runs: withRatioTerms(saved.study, saved.runs) }
     const summary = join(resultsOf(results).folder, 'summary.csv')
     if (oneSided === undefined || !existsSync(summary)) return side
     return { ...side, summary: groupBy(readSummary(summary), ({ point }) => point) }
   }
-  const first = load(sideA)
-  const report = compareRuns(first, load(sideB), { margins, ignore, metrics, oneSided })
+  const [first, second] = [load(sideA), load(sideB)]
+  const report = compareRuns(first, second, { margins, ignore, metrics, oneSided })
   if (options.csvFile !== undefined) {
     writeWholeFile(options.csvFile, comparisonCsv(report))
     note(`Written: ${options.csvFile}`)
   }
   if (options.json === true) print(toJson(report))
-  else print(comparisonTable(report, first.study, options.all === true))
+  else print(comparisonTable(report, { ...first.study, metrics: second.study.metrics }, options.all === true))
   report.remarks.forEach(warn)
   process.exitCode = {
     IDENTICAL: exitCodes.ok,
@@ -72,7 +75,10 @@ export async function compareAndReport(
 /** The comparison in words and a table; identical metrics are only counted unless all are asked for. */
 function comparisonTable(report: ComparisonReport, { factors, metrics }: Side['study'], all: boolean): string {
   const { comparisons, pairs, equalFingerprints, verdict } = report
-  const shown = all ? comparisons : comparisons.filter((one) => one.verdict !== 'IDENTICAL')
+  const shown = [
+    ...comparisons.filter((one) => all || one.verdict !== 'IDENTICAL'),
+    ...report.unjudged.map((one) => ({ ...one, verdict: 'not judged', reason: '' })),
+  ]
   const rows = shown
     .slice(0, listed)
     .map((one) => [
@@ -97,7 +103,7 @@ function comparisonTable(report: ComparisonReport, { factors, metrics }: Side['s
     ...(rows.length === 0 ? [] : [table(columns, rows), '']),
     ...report.notes,
     ...(report.notes.length > 0 ? [''] : []),
-    ...(shown.length > listed ? [`... and ${shown.length - listed} more; --csv-file has them all.`, ''] : []),
+    ...(shown.length > listed ? [`... and ${shown.length - listed} more; --json has them all.`, ''] : []),
     `${comparisons.length} comparisons: ${counts.join(', ') || 'none'}.`,
     pairs === 0
       ? 'No runs with equal seeds: the samples are independent.'
@@ -114,7 +120,7 @@ function directionLines(comparisons: readonly Comparison[]): string[] {
   })
 }
 
-function changeText(one: Comparison, unit: string): string {
+function changeText(one: Difference & { readonly verdict: string }, unit: string): string {
   if (Number.isFinite(one.relativeLow) && Number.isFinite(one.relativeHigh)) {
     const { relative, relativeLow: low, relativeHigh: high } = one
     // As many digits as tell the ends apart: an interval of paired runs may be narrow.

@@ -56,7 +56,9 @@ export function addCompare(program: Command): void {
         'With --one-sided, the tests are one-sided for each metric that has a better direction:\n' +
         '  NO-WORSE      better, or worse by less than the margin (exit code 0)\n' +
         '  WORSE         significantly worse (exit code 3)\n' +
-        'A metric of the model without a direction is judged only if --metric names it: a change is then INCONCLUSIVE.\n' +
+        'It judges the metrics that --metric or the study names, or else what the clients see, and shows the rest.\n' +
+        'A named metric that has changed and has no direction is INCONCLUSIVE.\n' +
+        'The margin of a share refers to its small side: 5 % of a success rate of 99 % is 0.05 points.\n' +
         'Runs with equal seeds are compared in pairs, which detects much smaller changes. Percentiles are pooled over all\n' +
         'replications, as in summary.csv, using journal.ndjson. Without that file, the means of the per-run percentiles are\n' +
         'compared, and the output says so.\n\n' +

@@ -76,7 +76,7 @@ async function explain(name: string, options: ExplainOptions): Promise<void> {
   const times = timeline.map(({ time }) => formatValue(time, 's', 3))
   const width = Math.max(0, largest(times.map(({ length }) => length)))
   print(`${model.title}\n`)
-  const ofWholeRun = [...scatteredFailures(model.signs, observed), ...throttling(observed)]
+  const ofWholeRun = [...scatteredFailures(model.signs, model.metrics, observed), ...throttling(observed)]
   const indented = (text: string): string => text.replace('\n', `\n${' '.repeat(width + 4)}`)
   if (timeline.length > 0)
     print(timeline.map(({ text }, i) => `${times[i]!.padStart(width)}  ${indented(text)}`).join('\n'))

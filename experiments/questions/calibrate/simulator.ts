@@ -169,7 +169,11 @@ export class Simulator {
    * replaced by jackknife pseudo-values, whose mean is the percentile of all runs pooled.
    */
   private replicatesOf(metric: string, runs: readonly RunRecord[]): Vector {
-    const { quantile, of = metric } = metricNamed(this.problem.subject.study.model.metrics, metric)!
+    const {
+      quantile,
+      pooledWith = metric,
+      of = pooledWith,
+    } = metricNamed(this.problem.subject.study.model.metrics, metric)!
     const own = runs.map(({ responses }) => responses[metric] ?? NaN)
     if (quantile === undefined || runs.length <= 1 || !own.every(Number.isFinite)) return own
     const sketches = runs.flatMap((run) => run.sketches?.[of] ?? []).map(parseSketch)

@@ -94,10 +94,10 @@ async function judgeLoad(
       const { low, high } = ranges[target.metric]!
       return low > near.high || high < near.low ? false : (low >= near.low && high <= near.high) || undefined
     }
-    const { quantile, best } = metrics.find(({ name }) => name === target.metric) ?? {}
+    const { quantile, best, kind } = metrics.find(({ name }) => name === target.metric) ?? {}
     // Where the measurement allows no failures at all, runs without any agree with it.
     const flags = row!.flags.filter((flag) => near.high < 1 || !flag.startsWith('AT-LEAST='))
-    const judgement = judge({ holds }, [{ ...row!, flags, quantile, best, closedForm: formula?.estimate }])
+    const judgement = judge({ holds }, [{ ...row!, flags, quantile, best, kind, closedForm: formula?.estimate }])
     const judged = { ...judgement, load, target, estimate: row!.estimate, remedy: error }
     const isAllowed = near.low <= judged.estimate && judged.estimate <= near.high
     if (!isAllowed || logError(judged) < math.ln(tooNoisy)) return judged

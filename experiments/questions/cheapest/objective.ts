@@ -9,6 +9,7 @@ import { readTree, type Tree } from '../../study/expression/expression-tree.ts'
 import { compile, type Expression, namesIn, type Run } from '../../study/expression/expression.ts'
 import { readObjective } from '../../study/read-objective.ts'
 import { asRange, rangeOf } from './ranges.ts'
+import { mayBeShare } from '../../../analysis/metric-kind.ts'
 
 /** Values of metrics by name. */
 export type MetricValues = Readonly<Record<string, number>>
@@ -176,11 +177,12 @@ export class Objective implements Condition {
     const { names } = this.expression
     const sides = [compile(lesser, { names }), compile(greater, { names })] as const
     const threshold = sides[namesIn(lesser).length === 0 ? 0 : 1]
-    const units = [lesser, greater].flatMap(namesIn).map((name) => this.metrics[names.indexOf(name)]!.unit)
+    const metrics = [lesser, greater].flatMap(namesIn).map((name) => this.metrics[names.indexOf(name)]!)
+    const units = metrics.map(({ unit }) => unit)
     const scale = (values: MetricValues): number => {
       const size = Math.abs(Number(threshold(values)))
       // Of a success rate of 99.9 % it is the remaining 0.1 % that counts.
-      return units.every((unit) => unit === '1') && size > 0.5 && size <= 1 ? 1 - size : size
+      return size > 0.5 && metrics.every((metric) => mayBeShare(metric, [size])) ? 1 - size : size
     }
     const isRelative = /%\s*$/.test(this.within)
     const amount = this.within === 'none' ? 0 : readTolerance(this.within, isRelative, isRelative ? ['1'] : units)

@@ -12,7 +12,13 @@
  * Once one run has none, those are repeated in full. No estimate is ever made from a part of a run.
  */
 import { type Evidence, judge, type Judgement, numberIn, type Range, withSkew } from '../../../analysis/judge.ts'
-import type { RunRecord, RunRemark, RunWindow, TheoryValue } from '../../../analysis/record.ts'
+import {
+  type RunRecord,
+  type RunRemark,
+  type RunWindow,
+  type TheoryValue,
+  type MetricDescription,
+} from '../../../analysis/record.ts'
 import { average } from '../../../analysis/statistics/moments.ts'
 import { type PointNote, summarise, type SummaryRow } from '../../../analysis/summary.ts'
 import { defaultWindows } from '../../../models/contract/model/default-window.ts'
@@ -35,6 +41,7 @@ import { pilotSpecs } from '../../run/precision/pilot-runs.ts'
 import type { PlannedStudy } from '../../study/planned.ts'
 import { type PredictedOverload, overloadOf, queueBoundsOf } from './forecast.ts'
 import type { Objective, MetricValues } from './objective.ts'
+import { mayBeShare } from '../../../analysis/metric-kind.ts'
 
 /** A computation that asks for runs, and receives their records in the same order. */
 export type Steps<T = void> = Generator<readonly RunSpec[], T, readonly RunRecord[]>
@@ -353,14 +360,15 @@ export class SequentialTest {
     const own = runs.map((run) => ({ ...run, remarks: run.remarks?.filter((remark) => counts(run, remark)) ?? [] }))
     const theory = (this.#theory ??= this.#exactValues())
     const rows = summarise({ ...description, metrics, confidence }, own, theory, this.#notes)
-    return metrics.map(({ name, unit, quantile, best }) => {
+    return metrics.map((one) => {
+      const { name, unit, quantile, best, kind } = one
       const row: SummaryRow | undefined = rows.find(({ metric }) => metric === name)
       const { estimate = NaN, low = NaN, high = NaN, replications = 0, flags = [] } = row ?? {}
       const mean = meanOf(name, runs)
-      const ends = Math.abs(mean) === Infinity ? { low: mean, high: mean } : possible({ low, high }, name, unit, runs)
+      const ends = Math.abs(mean) === Infinity ? { low: mean, high: mean } : possible({ low, high }, one, runs)
       const closedForm = theory.find(({ metric }) => metric === name)?.value
       const byFormula = study.model.system === undefined ? undefined : closedForm
-      const known = { metric: name, unit, confidence, replications, flags, closedForm, byFormula, quantile, best }
+      const known = { metric: name, unit, confidence, replications, flags, closedForm, byFormula, quantile, best, kind }
       return { ...known, estimate: Number.isNaN(estimate) ? mean : estimate, ...ends }
     })
   }
@@ -459,9 +467,8 @@ function meanOf(name: string, runs: readonly RunRecord[]): number {
 }
 
 /** The part of an interval in which the metric can lie, as far as its values tell: from 0 on, and shares up to 1. */
-function possible({ low, high }: Range, name: string, unit: string, runs: readonly RunRecord[]): Range {
-  const values = valuesOf(name, runs)
+function possible({ low, high }: Range, metric: MetricDescription, runs: readonly RunRecord[]): Range {
+  const values = valuesOf(metric.name, runs)
   const isPositive = values.every((value) => value >= 0)
-  const isShare = isPositive && unit === '1' && values.every((value) => value <= 1)
-  return { low: isPositive ? Math.max(0, low) : low, high: isShare ? Math.min(1, high) : high }
+  return { low: isPositive ? Math.max(0, low) : low, high: mayBeShare(metric, values) ? Math.min(1, high) : high }
 }

@@ -37,7 +37,11 @@ describe('the story of a run', () => {
   it('counts the intervals with failures that do not last', () => {
     const signs = { 'users.success': { below: 0.95, says: 'requests fail' } }
     const of = (...values: (number | null)[]): string[] =>
-      scatteredFailures(signs, { series: { 'users.success': values }, horizon: 100 })
+      scatteredFailures(
+        signs,
+        { 'users.success': { unit: '1', kind: 'success', doc: '' } },
+        { series: { 'users.success': values }, horizon: 100 },
+      )
     expect(of(1, 0.5, 1, null, 0.99)).toEqual(['users: some requests fail, in 2 of 5 intervals'])
     expect([of(1, null, 1), of(1, 0.5, 0.5)]).toEqual([[], []])
   })

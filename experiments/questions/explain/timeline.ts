@@ -84,7 +84,7 @@ export function timelineOf(
   const entries = groups.map((group) => {
     const [longest, ...others] = group.toSorted((a, b) => lengthOf(b) - lengthOf(a))
     const { metric, says, from, until, mean, usual } = longest!
-    const unit = displayUnit({ name: metric, ...metrics[metric] })
+    const unit = displayUnit(metrics[metric])
     const name = metric.slice(metric.lastIndexOf('.') + 1)
     const figures = `${name} ${formatValue(mean, unit, 3)}${Number.isNaN(usual) ? '' : `, usually ${formatValue(usual, unit, 3)}`}`
     const text = `${subjectOf(metric)}${says} (${figures}), ${endText(until)}${likewise(metric, others)}`
@@ -154,9 +154,9 @@ export function saturatedCopies(signs: Signs, observed: Observed): Symptom[] {
 }
 
 /** One line for each part with failures that are too few or too brief for the timeline. */
-export function scatteredFailures(signs: Signs, observed: Observed): string[] {
+export function scatteredFailures(signs: Signs, metrics: Metrics, observed: Observed): string[] {
   return Object.entries(signs).flatMap(([metric, sign]) => {
-    if (!/(^|\.)(success|taskSuccess)$/.test(metric) || symptomsOfMetric(metric, sign!, observed).length > 0) return []
+    if (metrics[metric]?.kind !== 'success' || symptomsOfMetric(metric, sign!, observed).length > 0) return []
     const values = observed.series[metric]!
     const failing = values.filter((value) => value !== null && value < 1).length
     return failing === 0 ? [] : `${subjectOf(metric)}some ${sign!.says}, in ${failing} of ${values.length} intervals`

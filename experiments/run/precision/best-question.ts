@@ -6,6 +6,7 @@ import { pointsOf } from '../../study/design/plan.ts'
 import type { Study } from '../../study/study.ts'
 import { theoryValues } from '../../study/design/theory.ts'
 import { type BestSearch, firstOfBest } from './until-best.ts'
+import { directionOf } from '../../../analysis/metric-kind.ts'
 
 /** The options of `meanwhile best`, which finds the design point with the best mean, as given on the command line. */
 export interface BestWords {
@@ -40,7 +41,8 @@ export function bestSearch(study: Study, { metric: name, within, extreme, confid
   if (metric.proportion === true) throw new Error(`--metric ${name}: it is a proportion of runs; best compares means.`)
   if (metric.derived?.overRuns !== undefined)
     throw new Error(`--metric ${name}: it is a percentile over runs; best compares means.`)
-  const best = extreme ?? metric.best ?? (metric.unit === 's' && metric.derived === undefined ? 'smallest' : undefined)
+  // Whoever asks for the best of a time without a direction means the shortest.
+  const best = extreme ?? directionOf(metric) ?? directionOf({ ...metric, best: undefined })
   if (best === undefined)
     throw new Error(`--metric ${name}: the model does not say which value is best; add --smallest or --largest.`)
   if (atMost < firstOfBest)

@@ -17,3 +17,15 @@ it.each(declarations.map(({ name, parameters }) => [name, parameters] as const))
     expect(refused).toEqual([])
   },
 )
+
+it.each(declarations.map(({ name, metrics }) => [name, Object.entries(metrics)] as const))(
+  'each metric of %s declares what it is',
+  (_, metrics) => {
+    const lacking = metrics.flatMap(([name, { unit, kind, best, quantile }]) => [
+      ...(unit === '1' && kind === undefined ? [`${name}: kind`] : []),
+      ...(unit !== 's' && best === undefined ? [`${name}: best`] : []),
+      ...(/^median|^p\d|P\d/.test(name) && quantile === undefined ? [`${name}: quantile`] : []),
+    ])
+    expect(lacking).toEqual([])
+  },
+)

@@ -13,15 +13,30 @@ export default defineModel({
   parameters,
   dependsOn: { queueBound: { admission: { not: 'none' } }, upgradeTime: { upgrade: { not: 'none' } } },
   metrics: {
-    yield: { unit: '1', doc: 'Fraction of offered queries that are answered within `patience`.' },
-    harvest: { unit: '1', doc: 'Mean fraction of the total data that a response reflects.' },
+    yield: {
+      unit: '1',
+      kind: 'share',
+      best: 'largest',
+      doc: 'Fraction of offered queries that are answered within `patience`.',
+    },
+    harvest: {
+      unit: '1',
+      kind: 'share',
+      best: 'largest',
+      doc: 'Mean fraction of the total data that a response reflects.',
+    },
     meanTime: { unit: 's', doc: 'Mean response time of the queries that are not rejected.' },
-    uptime: { unit: '1', doc: 'Time-average fraction of nodes that are up.' },
+    uptime: { unit: '1', kind: 'share', best: 'largest', doc: 'Time-average fraction of nodes that are up.' },
     dqLost: {
       unit: 's',
       doc: 'Capacity lost to node downtime, expressed as the length of an equivalent outage of the whole cluster.',
     },
-    nodeLoad: { unit: '1', doc: 'Time average of offered load divided by live capacity (0 while no node is up).' },
+    nodeLoad: {
+      unit: '1',
+      kind: 'number',
+      best: 'none',
+      doc: 'Time average of offered load divided by live capacity (0 while no node is up).',
+    },
     queriesLost: {
       unit: 's',
       doc: 'Total work offered in excess of the capacity of the live nodes, expressed as the time that the whole cluster would need to serve it.',

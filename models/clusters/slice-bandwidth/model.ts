@@ -90,10 +90,11 @@ export default defineModel({
   parameters,
   eachFor: { otherWeights: 'others' },
   metrics: {
-    rate: { unit: 'bit/s', doc: 'Mean sending rate of the observed slice (tenant).' },
-    sent: { unit: 'B', doc: 'Total bytes sent by the observed slice (tenant).' },
+    rate: { unit: 'bit/s', best: 'largest', doc: 'Mean sending rate of the observed slice (tenant).' },
+    sent: { unit: 'B', best: 'none', doc: 'Total bytes sent by the observed slice (tenant).' },
     firstRate: {
       unit: 'bit/s',
+      best: 'largest',
       doc: 'Sustained sending rate of the measured tenant on a shared link: after any initial token-bucket burst, and before it is throttled for nearing its daily traffic quota.',
     },
     cappedAfter: {
@@ -101,9 +102,14 @@ export default defineModel({
       doc: 'Time from midnight until the daily quota starts to throttle the observed tenant.',
       best: 'largest',
     },
-    cappedRate: { unit: 'bit/s', doc: 'Sending rate of the observed tenant once its daily quota throttles it.' },
+    cappedRate: {
+      unit: 'bit/s',
+      best: 'largest',
+      doc: 'Sending rate of the observed tenant once its daily quota throttles it.',
+    },
     excess: {
       unit: 'B',
+      best: 'smallest',
       doc: 'Largest burst of the observed tenant: the most bytes that it sends in any interval beyond what its rate limit (`linkCap`) allows.',
     },
   },

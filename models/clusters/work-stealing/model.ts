@@ -16,9 +16,9 @@ export default defineModel({
   dependsOn: { stealFrom: { attempts: { not: 0 } }, stealTime: { attempts: { not: 0 } } },
   metrics: {
     meanResponse: { unit: 's', doc: 'Mean time in system of a task, from arrival to completion.' },
-    steals: { unit: 'steals', doc: 'Mean number of times a task is stolen.' },
-    failedAttempts: { unit: 'attempts', doc: 'Number of failed steal attempts per completed task.' },
-    utilisation: { unit: '1', doc: 'Time-average fraction of busy machines.' },
+    steals: { unit: 'steals', best: 'none', doc: 'Mean number of times a task is stolen.' },
+    failedAttempts: { unit: 'attempts', best: 'smallest', doc: 'Number of failed steal attempts per completed task.' },
+    utilisation: { unit: '1', kind: 'utilisation', best: 'none', doc: 'Time-average fraction of busy machines.' },
   },
   theory: formulas,
   laws: { load: (p) => p.load, slow },

@@ -22,8 +22,15 @@ export interface Metric {
   readonly proportion?: true
   /** Two other metrics: the estimate is the total of the first over that of the second, not the mean of the responses. */
   readonly ratio?: readonly [over: string, under: string]
-  /** Which value is the best, for `meanwhile best`; absent if that depends on the question. Default for times: the smallest. */
-  readonly best?: 'smallest' | 'largest'
+  /** With `quantile`: the metric whose observations are pooled for this one too. `build` then returns a number for this one. */
+  readonly pooledWith?: string
+  /**
+   * What a metric of the unit `1` is: a `share` of a whole, the share of requests that end in `success`, the `utilisation` of a
+   * resource, or any other `number`, such as a slowdown. All but the last are shown in per cent.
+   */
+  readonly kind?: 'share' | 'success' | 'utilisation' | 'number'
+  /** Which values are better, for `meanwhile best` and a gate; `none` if that depends on the question. Default for times: the smallest. */
+  readonly best?: 'smallest' | 'largest' | 'none'
 }
 
 /** The metrics of a model by name, in the order of the columns in a CSV file. */

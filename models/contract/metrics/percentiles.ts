@@ -34,7 +34,8 @@ export function isPercentile(text: string): boolean {
  */
 function furtherPercentile(metrics: Metrics, name: string): FurtherPercentile | undefined {
   if (Object.hasOwn(metrics, name)) return undefined
-  const found = Object.entries(metrics).flatMap(([of, { quantile: declared }]) => {
+  const found = Object.entries(metrics).flatMap(([of, { quantile: declared, pooledWith }]) => {
+    if (pooledWith !== undefined) return []
     const [before, after = ''] = aroundPercentile(of) ?? []
     if (declared === undefined || before === undefined || !name.startsWith(before) || !name.endsWith(after)) return []
     const number = name.slice(before.length, name.length - after.length)

@@ -58,6 +58,8 @@ export interface Model<P extends Parameters = Parameters, M extends Metrics = Me
    */
   readonly added?: AddedParameters<P>
   readonly metrics: M
+  /** The metrics that a gate judges unless the user names others. Default: all that have a direction. */
+  readonly seenByClients?: readonly (keyof M & string)[]
   /** Parameters that have an effect only with certain other settings; setting one without them gives a warning. */
   readonly dependsOn?: Dependencies<P>
   /** List parameters with one entry per item of something else. */

@@ -12,6 +12,7 @@ const ofModel: OptionNames<Model> = {
   parameters: true,
   added: true,
   metrics: true,
+  seenByClients: true,
   dependsOn: true,
   eachFor: true,
   run: true,
@@ -36,6 +37,8 @@ const ofMetric: OptionNames<Metric> = {
   quantile: true,
   proportion: true,
   ratio: true,
+  pooledWith: true,
+  kind: true,
   best: true,
 }
 const ofRun: OptionNames<RunLength> = { warmUp: true, horizon: true, replications: true, seed: true, confidence: true }

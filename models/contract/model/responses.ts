@@ -31,7 +31,8 @@ export function checkResponses(
   for (const name of names) {
     if (!Object.hasOwn(given, name))
       throw new Error(`build returned no response "${name}"; return undefined where a run has no value.`)
-    const { quantile } = model.metrics[name]!
+    const metric = model.metrics[name]!
+    const quantile = metric.pooledWith === undefined ? metric.quantile : undefined
     const observations = given[name]
     if (observations instanceof Quantiles && quantile !== undefined) sketches[name] = sketchText(observations)
     responses[name] = checkValue(name, valueOf(name, quantile, observations))

@@ -13,8 +13,18 @@ export default defineModel({
   metrics: {
     meanDowntime: { unit: 's', doc: 'Mean length of an outage: a period in which no majority follows a live leader.' },
     p50Downtime: { unit: 's', doc: 'Median length of an outage.', quantile: 0.5 },
-    splitShare: { unit: '1', doc: 'Fraction of outages that last more than one term, as after a split vote.' },
-    availability: { unit: '1', doc: 'Fraction of time that a majority follows a live leader.' },
+    splitShare: {
+      unit: '1',
+      kind: 'share',
+      best: 'smallest',
+      doc: 'Fraction of outages that last more than one term, as after a split vote.',
+    },
+    availability: {
+      unit: '1',
+      kind: 'share',
+      best: 'largest',
+      doc: 'Fraction of time that a majority follows a live leader.',
+    },
   },
   theory: { meanDowntime, splitShare, availability },
   run: { warmUp: 5, horizon: 105, replications: 10 },

@@ -13,7 +13,12 @@ export default defineModel({
     meanDown: duration('30s', 'Mean time to repair a machine (MTTR), exponential.', { above: 0 }),
   },
   metrics: {
-    unavailable: { unit: '1', doc: 'Unavailability: fraction of time with fewer than `needed` machines up.' },
+    unavailable: {
+      unit: '1',
+      kind: 'share',
+      best: 'smallest',
+      doc: 'Unavailability: fraction of time with fewer than `needed` machines up.',
+    },
     survived: {
       unit: 's',
       doc: 'Total time at risk, used to estimate the MTTF: the sum of the periods that start with all machines up and end with a system failure.',
@@ -21,6 +26,7 @@ export default defineModel({
     },
     losses: {
       unit: 'losses',
+      best: 'smallest',
       doc: 'Number of times the system fails (fewer than `needed` machines are up). After a failure, no other is counted until all machines are up again.',
     },
     mttf: {

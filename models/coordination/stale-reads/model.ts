@@ -20,7 +20,7 @@ export default defineModel({
     after: duration(0, 'Time from the completion of a write to the start of the following read, t.'),
   },
   metrics: {
-    staleReads: { unit: '1', doc: 'Fraction of reads that miss the preceding write.' },
+    staleReads: { unit: '1', kind: 'share', best: 'smallest', doc: 'Fraction of reads that miss the preceding write.' },
     p999ReadTime: { unit: 's', doc: '99.9th percentile of the read latency.', quantile: 0.999 },
     p999WriteTime: { unit: 's', doc: '99.9th percentile of the write latency.', quantile: 0.999 },
   },

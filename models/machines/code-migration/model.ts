@@ -14,7 +14,7 @@ export default defineModel({
   metrics: {
     total: { unit: 's', doc: 'Time from the decision whether to migrate until the program finishes.' },
     away: { unit: 's', doc: 'Migration time: from the decision to migrate until the program runs on the target.' },
-    sent: { unit: 'B', doc: 'Total bytes transferred during the migration.' },
+    sent: { unit: 'B', best: 'smallest', doc: 'Total bytes transferred during the migration.' },
     perAccess: { unit: 's', doc: "Mean time of an access to the program's resource after the migration." },
   },
   theory: formulas,

@@ -13,13 +13,18 @@ export default defineModel({
   metrics: {
     downtime: { unit: 's', doc: 'Time for which the VM is stopped: the final copy plus its pause and resume.' },
     total: { unit: 's', doc: 'Total migration time: from the first byte sent until the VM runs on the target.' },
-    rounds: { unit: 'rounds', doc: 'Number of pre-copy rounds while the VM runs.' },
-    sent: { unit: 'B', doc: 'Total memory transferred, in all pre-copy rounds and the final copy.' },
+    rounds: { unit: 'rounds', best: 'none', doc: 'Number of pre-copy rounds while the VM runs.' },
+    sent: { unit: 'B', best: 'smallest', doc: 'Total memory transferred, in all pre-copy rounds and the final copy.' },
     firstRound: { unit: 's', doc: 'Duration of the first pre-copy round.' },
-    lastRate: { unit: 'bit/s', doc: 'Transfer rate of the last pre-copy round.' },
-    firstServed: { unit: 'bit/s', doc: 'Throughput from the VM to its clients during the first pre-copy round.' },
+    lastRate: { unit: 'bit/s', best: 'none', doc: 'Transfer rate of the last pre-copy round.' },
+    firstServed: {
+      unit: 'bit/s',
+      best: 'largest',
+      doc: 'Throughput from the VM to its clients during the first pre-copy round.',
+    },
     laterServed: {
       unit: 'bit/s',
+      best: 'largest',
       doc: 'Mean throughput from the VM to its clients during all pre-copy rounds after the first, while the migration shares its network link.',
     },
   },

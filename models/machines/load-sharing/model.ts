@@ -12,9 +12,19 @@ export default defineModel({
   dependsOn,
   metrics: {
     meanResponse: { unit: 's', doc: 'Mean time in system of a process, from arrival to completion, R.' },
-    placed: { unit: '1', doc: 'Fraction of new processes that are sent to another machine.' },
-    moved: { unit: 'moves', doc: 'Mean number of migrations per process after it has started running.' },
-    residual: { unit: 's', doc: 'Median remaining CPU time of processes that have run for `age`.', quantile: 0.5 },
+    placed: {
+      unit: '1',
+      kind: 'share',
+      best: 'none',
+      doc: 'Fraction of new processes that are sent to another machine.',
+    },
+    moved: { unit: 'moves', best: 'none', doc: 'Mean number of migrations per process after it has started running.' },
+    residual: {
+      unit: 's',
+      best: 'none',
+      doc: 'Median remaining CPU time of processes that have run for `age`.',
+      quantile: 0.5,
+    },
   },
   theory: formulas,
   laws: { load: (p) => p.arrivalRate * p.work.mean, queues },

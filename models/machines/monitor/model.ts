@@ -12,9 +12,14 @@ export default defineModel({
   dependsOn,
   metrics: {
     time: { unit: 's', doc: 'Run time of the program on the virtual machine.' },
-    slowdown: { unit: '1', doc: 'Run time on the virtual machine divided by the native run time.' },
-    traps: { unit: 'instructions', doc: 'Number of sensitive (privileged) instructions executed.' },
-    translations: { unit: 'blocks', doc: 'Number of code blocks translated or compiled.' },
+    slowdown: {
+      unit: '1',
+      kind: 'number',
+      best: 'smallest',
+      doc: 'Run time on the virtual machine divided by the native run time.',
+    },
+    traps: { unit: 'instructions', best: 'none', doc: 'Number of sensitive (privileged) instructions executed.' },
+    translations: { unit: 'blocks', best: 'none', doc: 'Number of code blocks translated or compiled.' },
   },
   theory: formulas,
   run: { horizon: Infinity, replications: 10 },

@@ -20,10 +20,12 @@ export default defineModel({
   metrics: {
     received: {
       unit: 'quanta',
+      best: 'none',
       doc: 'Mean number of CPU time slices that the observed process gets out of every `window` consecutive slices.',
     },
     deviation: {
       unit: 'quanta',
+      best: 'smallest',
       doc: 'Standard deviation of the number of CPU time slices that the observed process gets out of every `window` consecutive slices.',
     },
   },

@@ -17,11 +17,26 @@ export default defineModel({
   metrics: {
     meanDelay: { unit: 's', doc: 'Mean delivery delay, from when a message is written until it is received.' },
     p99Delay: { unit: 's', doc: '99th percentile of the delivery delay.', quantile: 0.99 },
-    delivered: { unit: '1', doc: 'Fraction of messages that are received before they expire.' },
-    throughput: { unit: '1/s', doc: 'Number of messages received per second.' },
-    canSend: { unit: '1', doc: 'Fraction of time that the sender and the host that it sends to are both up.' },
-    canReceive: { unit: '1', doc: 'Fraction of time that the receiver and the host that delivers to it are both up.' },
-    polls: { unit: '1/s', doc: 'Number of times per second that the receiver polls for messages.' },
+    delivered: {
+      unit: '1',
+      kind: 'share',
+      best: 'largest',
+      doc: 'Fraction of messages that are received before they expire.',
+    },
+    throughput: { unit: '1/s', best: 'largest', doc: 'Number of messages received per second.' },
+    canSend: {
+      unit: '1',
+      kind: 'share',
+      best: 'largest',
+      doc: 'Fraction of time that the sender and the host that it sends to are both up.',
+    },
+    canReceive: {
+      unit: '1',
+      kind: 'share',
+      best: 'largest',
+      doc: 'Fraction of time that the receiver and the host that delivers to it are both up.',
+    },
+    polls: { unit: '1/s', best: 'none', doc: 'Number of times per second that the receiver polls for messages.' },
   },
   theory: formulas,
   laws: {

@@ -14,10 +14,12 @@ export default defineModel({
   metrics: {
     staleness: { unit: 's', doc: 'Mean time from an event until a subscriber receives it.' },
     untilAll: { unit: 's', doc: 'Mean time from an event until the last of its recipients has received it.' },
-    messageRate: { unit: '1/s', doc: 'Number of messages per second, polls included.' },
-    messagesPerEvent: { unit: 'messages', doc: 'Number of messages per event, polls included.' },
+    messageRate: { unit: '1/s', best: 'smallest', doc: 'Number of messages per second, polls included.' },
+    messagesPerEvent: { unit: 'messages', best: 'smallest', doc: 'Number of messages per event, polls included.' },
     useless: {
       unit: '1',
+      kind: 'share',
+      best: 'smallest',
       doc: 'Fraction of the messages sent to nodes that are wasted: broadcasts to non-subscribers and empty replies to polls.',
     },
   },

@@ -14,16 +14,36 @@ export default defineModel({
   metrics: {
     meanLookup: { unit: 's', doc: 'Mean response time of a lookup.' },
     p95Lookup: { unit: 's', doc: '95th percentile of the lookup response time.', quantile: 0.95 },
-    hits: { unit: '1', doc: 'Cache hit ratio of the resolvers: fraction of lookups that trigger no query.' },
-    rootQueries: { unit: '1/s', doc: 'Number of queries per second to the root servers.' },
-    topQueries: { unit: '1/s', doc: 'Number of queries per second to the top-level domain servers.' },
-    zoneQueries: { unit: '1/s', doc: 'Number of queries per second to the authoritative servers of zones.' },
+    hits: {
+      unit: '1',
+      kind: 'share',
+      best: 'largest',
+      doc: 'Cache hit ratio of the resolvers: fraction of lookups that trigger no query.',
+    },
+    rootQueries: { unit: '1/s', best: 'smallest', doc: 'Number of queries per second to the root servers.' },
+    topQueries: { unit: '1/s', best: 'smallest', doc: 'Number of queries per second to the top-level domain servers.' },
+    zoneQueries: {
+      unit: '1/s',
+      best: 'smallest',
+      doc: 'Number of queries per second to the authoritative servers of zones.',
+    },
     serverHits: {
       unit: '1',
+      kind: 'share',
+      best: 'largest',
       doc: "Cache hit ratio of the upper DNS servers in recursive resolution, where the root forwards a query to a top-level domain server and that to the zone's server: the fraction of queries to the root that one of the first two answers from its cache.",
     },
-    rootErrors: { unit: '1', doc: 'Fraction of root queries that are for non-existent names (NXDOMAIN).' },
-    packets: { unit: 'packets', doc: 'Mean number of packets per lookup, counting queries and replies.' },
+    rootErrors: {
+      unit: '1',
+      kind: 'share',
+      best: 'none',
+      doc: 'Fraction of root queries that are for non-existent names (NXDOMAIN).',
+    },
+    packets: {
+      unit: 'packets',
+      best: 'smallest',
+      doc: 'Mean number of packets per lookup, counting queries and replies.',
+    },
   },
   theory: { hits },
   laws: {

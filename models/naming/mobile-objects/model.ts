@@ -13,9 +13,14 @@ export default defineModel({
   dependsOn,
   metrics: {
     meanLookup: { unit: 's', doc: 'Mean response time of a lookup, until the reply of the object arrives.' },
-    directLookup: { unit: 's', doc: 'Mean lookup time if the caller already knew the location of the object.' },
+    directLookup: {
+      unit: 's',
+      best: 'none',
+      doc: 'Mean lookup time if the caller already knew the location of the object.',
+    },
     asked: {
       unit: 'places',
+      best: 'smallest',
       doc: 'Mean number of intermediate sites or directories that a lookup visits on its way to the object.',
     },
     meanUpdate: { unit: 's', doc: 'Mean total network delay of the location update messages of one move.' },

@@ -10,9 +10,23 @@ export default defineModel({
   source: 'RFC 4787 (2007), Network address translation: behavioral requirements for unicast UDP',
   parameters,
   metrics: {
-    portsInUse: { unit: 'ports', doc: 'Time-average number of NAT ports in use, including those of ended flows.' },
-    withoutPort: { unit: '1', doc: 'Fraction of flows rejected because no NAT port is free.' },
-    cut: { unit: '1', doc: 'Fraction of admitted flows whose NAT mapping expires before their last packet.' },
+    portsInUse: {
+      unit: 'ports',
+      best: 'none',
+      doc: 'Time-average number of NAT ports in use, including those of ended flows.',
+    },
+    withoutPort: {
+      unit: '1',
+      kind: 'share',
+      best: 'smallest',
+      doc: 'Fraction of flows rejected because no NAT port is free.',
+    },
+    cut: {
+      unit: '1',
+      kind: 'share',
+      best: 'smallest',
+      doc: 'Fraction of admitted flows whose NAT mapping expires before their last packet.',
+    },
     cutAfter: {
       unit: 's',
       best: 'largest',

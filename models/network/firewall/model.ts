@@ -11,9 +11,13 @@ export default defineModel({
   dependsOn: { repeats: { action: 'drop' } },
   metrics: {
     addedDelay: { unit: 's', doc: 'Mean time that a packet spends in the firewall; no value if it is overloaded.' },
-    largestRate: { unit: '1/s', doc: 'Capacity of the firewall in packets per second.' },
+    largestRate: { unit: '1/s', best: 'largest', doc: 'Capacity of the firewall in packets per second.' },
     refusedKnows: { unit: 's', doc: 'Mean time until a client learns that its blocked connection attempt has failed.' },
-    requests: { unit: 'requests', doc: 'Mean number of connection requests that a blocked client sends.' },
+    requests: {
+      unit: 'requests',
+      best: 'smallest',
+      doc: 'Mean number of connection requests that a blocked client sends.',
+    },
   },
   theory: formulas,
   run: { warmUp: 130, horizon: 230, replications: 10 },

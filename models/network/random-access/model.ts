@@ -19,9 +19,22 @@ export default defineModel({
   },
   dependsOn: { propagation: { access: 'csma' } },
   metrics: {
-    throughput: { unit: '1', doc: 'Fraction of time spent on successful transmissions, S.' },
-    backlog: { unit: 'stations', doc: 'Time-average number of stations waiting to retransmit a frame.' },
-    untilCrowd: { unit: 'slots', doc: 'Mean time until the number of backlogged stations reaches `crowd`.' },
+    throughput: {
+      unit: '1',
+      kind: 'share',
+      best: 'largest',
+      doc: 'Fraction of time spent on successful transmissions, S.',
+    },
+    backlog: {
+      unit: 'stations',
+      best: 'smallest',
+      doc: 'Time-average number of stations waiting to retransmit a frame.',
+    },
+    untilCrowd: {
+      unit: 'slots',
+      best: 'largest',
+      doc: 'Mean time until the number of backlogged stations reaches `crowd`.',
+    },
   },
   theory: formulas,
   run: { warmUp: 1000, horizon: 101_000, replications: 10 },

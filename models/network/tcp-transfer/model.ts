@@ -12,13 +12,19 @@ export default defineModel({
   dependsOn,
   metrics: {
     latency: { unit: 's', doc: 'Mean time from opening the connection to the last byte of the object.' },
-    throughput: { unit: 'bit/s', doc: 'Mean of the object size divided by the time from request to last byte.' },
+    throughput: {
+      unit: 'bit/s',
+      best: 'largest',
+      doc: 'Mean of the object size divided by the time from request to last byte.',
+    },
     overhead: {
       unit: '1',
+      kind: 'number',
+      best: 'smallest',
       doc: 'Latency of a transfer divided by the time just to transmit the object (size / bandwidth).',
     },
-    retransmissions: { unit: 'segments', doc: 'Mean number of retransmitted segments per transfer.' },
-    timeouts: { unit: 'time-outs', doc: 'Mean number of retransmission time-outs per transfer.' },
+    retransmissions: { unit: 'segments', best: 'smallest', doc: 'Mean number of retransmitted segments per transfer.' },
+    timeouts: { unit: 'time-outs', best: 'smallest', doc: 'Mean number of retransmission time-outs per transfer.' },
   },
   theory: { latency: theory.latency, throughput: theory.throughput, overhead: theory.overhead },
   run: { horizon: Infinity, replications: 3 },

@@ -16,15 +16,29 @@ export default defineModel({
   metrics: {
     convergenceFactor: {
       unit: '1',
+      kind: 'number',
+      best: 'smallest',
       doc: 'Factor by which one cycle multiplies the variance of the node values (geometric mean over cycles).',
     },
-    variance: { unit: '1', doc: 'Final variance of the node values divided by their initial variance.' },
-    mean: { unit: '1', doc: 'Mean of the node values at the end of the run; initially 1.' },
+    variance: {
+      unit: '1',
+      kind: 'number',
+      best: 'smallest',
+      doc: 'Final variance of the node values divided by their initial variance.',
+    },
+    mean: {
+      unit: '1',
+      kind: 'number',
+      best: 'none',
+      doc: 'Mean of the node values at the end of the run; initially 1.',
+    },
     sizeEstimate: {
       unit: '1',
+      kind: 'number',
+      best: 'none',
       doc: 'Number of nodes as estimated by gossip, divided by the true initial number; 1 is exact. Nodes count themselves by averaging a value that only one holds at first, so lost messages and crashes bias the estimate.',
     },
-    exchanges: { unit: 'exchanges', doc: 'Number of gossip exchanges per live node and cycle.' },
+    exchanges: { unit: 'exchanges', best: 'none', doc: 'Number of gossip exchanges per live node and cycle.' },
   },
   theory: { convergenceFactor: theory.convergenceFactor },
   check: ({ pairing, neighbours }) =>

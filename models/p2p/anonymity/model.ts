@@ -14,6 +14,8 @@ export default defineModel({
     ...pathMetrics,
     otherExposed: {
       unit: '1',
+      kind: 'share',
+      best: 'none',
       doc: 'Probability that a path makes the adversary suspect a particular innocent member, because that member forwarded the request to the first corrupt node.',
     },
   },

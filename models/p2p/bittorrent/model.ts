@@ -9,13 +9,14 @@ import * as theory from './theory.ts'
 
 const metrics = {
   meanDownload: { unit: 's', doc: 'Mean download time, from joining until the last piece arrives.' },
-  medianDownload: { unit: 's', doc: 'Median download time.' },
+  medianDownload: { unit: 's', quantile: 0.5, pooledWith: 'p90Download', doc: 'Median download time.' },
   p90Download: { unit: 's', doc: '90th percentile of the download times of all runs.', quantile: 0.9 },
-  p95Download: { unit: 's', doc: '95th percentile of the download time.' },
+  p95Download: { unit: 's', quantile: 0.95, pooledWith: 'p90Download', doc: '95th percentile of the download time.' },
   lastDownload: { unit: 's', doc: 'Longest download time of any leecher.' },
   makespan: { unit: 's', doc: 'Time until the last leecher is done; no value while leechers remain.' },
   lowerBound: {
     unit: 's',
+    best: 'none',
     doc: 'Lower bound, for any protocol, on the time until all peers of an initial crowd have the file. It is the longest of three times: for the original source to upload one copy, for the slowest peer to download one, and for all uplinks together to upload one per peer.',
   },
   typicalTime: { unit: 's', doc: 'Mean download time of leechers with typical (neither fast nor slow) links.' },
@@ -26,24 +27,48 @@ const metrics = {
   meanStay: { unit: 's', doc: 'Mean time a peer spends as a leecher, including aborted downloads, T.' },
   uploadUse: {
     unit: '1',
+    kind: 'utilisation',
+    best: 'none',
     doc: 'Utilisation of the uplinks of leechers: bits uploaded divided by what the uplinks could have carried.',
   },
-  downloadUse: { unit: '1', doc: 'Utilisation of the downlinks of leechers: bits downloaded divided by capacity.' },
-  originShare: { unit: '1', doc: 'Fraction of downloaded bits that came from the initial seeds.' },
+  downloadUse: {
+    unit: '1',
+    kind: 'utilisation',
+    best: 'none',
+    doc: 'Utilisation of the downlinks of leechers: bits downloaded divided by capacity.',
+  },
+  originShare: {
+    unit: '1',
+    kind: 'share',
+    best: 'smallest',
+    doc: 'Fraction of downloaded bits that came from the initial seeds.',
+  },
   waste: {
     unit: '1',
+    kind: 'share',
+    best: 'smallest',
     doc: 'Fraction of downloaded bits that were wasted on duplicate or interrupted blocks.',
   },
-  maxServed: { unit: 'files', doc: 'Most data that any leecher uploaded before completing, divided by the file size.' },
-  fairness: { unit: '1', doc: "Jain's fairness index of the amounts that leechers uploaded; 1: all equal." },
-  meanLeechers: { unit: 'leechers', doc: 'Time-average number of leechers, x.' },
-  meanSeeds: { unit: 'seeds', doc: 'Time-average number of seeds, excluding the initial seeds, y.' },
+  maxServed: {
+    unit: 'files',
+    best: 'smallest',
+    doc: 'Most data that any leecher uploaded before completing, divided by the file size.',
+  },
+  fairness: {
+    unit: '1',
+    kind: 'number',
+    best: 'largest',
+    doc: "Jain's fairness index of the amounts that leechers uploaded; 1: all equal.",
+  },
+  meanLeechers: { unit: 'leechers', best: 'none', doc: 'Time-average number of leechers, x.' },
+  meanSeeds: { unit: 'seeds', best: 'none', doc: 'Time-average number of seeds, excluding the initial seeds, y.' },
   growth: {
     unit: 'leechers/s',
+    best: 'none',
     doc: 'Mean rate of change in the number of leechers over the measurement period.',
   },
-  completed: { unit: 'leechers', doc: 'Number of leechers that completed the download.' },
-  aborted: { unit: 'leechers', doc: 'Number of leechers that aborted the download.' },
+  completed: { unit: 'leechers', best: 'largest', doc: 'Number of leechers that completed the download.' },
+  aborted: { unit: 'leechers', best: 'smallest', doc: 'Number of leechers that aborted the download.' },
 } satisfies Metrics
 
 export default defineModel({
@@ -64,6 +89,7 @@ export default defineModel({
     meanLeechers: theory.clientServerLeechers,
     growth: theory.oneClubGrowth,
   },
+  seenByClients: ['meanDownload', 'medianDownload', 'p90Download', 'p95Download', 'makespan', 'aborted'],
   run: { horizon: 20_000, replications: 5 },
   check(p) {
     if (p.fastShare + p.slowShare > 1)

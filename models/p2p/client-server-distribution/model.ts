@@ -14,10 +14,19 @@ export default defineModel({
     typicalTime: { unit: 's', doc: 'Mean download time of clients with the typical downlink.' },
     fastTime: { unit: 's', doc: 'Mean download time of clients with the fast downlink.' },
     makespan: { unit: 's', doc: 'Time until the whole flash crowd has the file; no value while clients remain.' },
-    lowerBound: { unit: 's', doc: 'Lower bound on the time to serve a flash crowd: max(N F / us, F / dmin).' },
-    meanClients: { unit: 'clients', doc: 'Time-average number of clients waiting or downloading.' },
-    uploadUse: { unit: '1', doc: 'Utilisation of the upload bandwidth of the servers.' },
-    completed: { unit: 'clients', doc: 'Number of clients that completed the download.' },
+    lowerBound: {
+      unit: 's',
+      best: 'none',
+      doc: 'Lower bound on the time to serve a flash crowd: max(N F / us, F / dmin).',
+    },
+    meanClients: { unit: 'clients', best: 'smallest', doc: 'Time-average number of clients waiting or downloading.' },
+    uploadUse: {
+      unit: '1',
+      kind: 'utilisation',
+      best: 'none',
+      doc: 'Utilisation of the upload bandwidth of the servers.',
+    },
+    completed: { unit: 'clients', best: 'largest', doc: 'Number of clients that completed the download.' },
   },
   theory: {
     meanDownload: theory.meanDownload,

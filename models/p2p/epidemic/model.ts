@@ -13,10 +13,23 @@ export default defineModel({
   parameters,
   dependsOn,
   metrics: {
-    residue: { unit: '1', doc: 'Fraction of sites that never receive the rumour (the residue), s.' },
-    traffic: { unit: 'messages', doc: 'Number of times the rumour is sent, per site, m.' },
-    lastDelay: { unit: 'cycles', doc: 'Number of cycles until the rumour reaches its last site, t_last.' },
-    meanDelay: { unit: 'cycles', doc: 'Mean number of cycles until a site that is reached gets the rumour, t_ave.' },
+    residue: {
+      unit: '1',
+      kind: 'share',
+      best: 'smallest',
+      doc: 'Fraction of sites that never receive the rumour (the residue), s.',
+    },
+    traffic: { unit: 'messages', best: 'smallest', doc: 'Number of times the rumour is sent, per site, m.' },
+    lastDelay: {
+      unit: 'cycles',
+      best: 'smallest',
+      doc: 'Number of cycles until the rumour reaches its last site, t_last.',
+    },
+    meanDelay: {
+      unit: 'cycles',
+      best: 'smallest',
+      doc: 'Mean number of cycles until a site that is reached gets the rumour, t_ave.',
+    },
   },
   theory: { residue: theory.residue, traffic: theory.traffic },
   run: { horizon: Infinity, replications: 20 },

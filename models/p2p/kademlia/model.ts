@@ -23,14 +23,23 @@ export default defineModel({
   parameters,
   dependsOn,
   metrics: {
-    meanHops: { unit: 'hops', doc: 'Mean lookup path length, from the origin to the node found.' },
-    p99Hops: { unit: 'hops', doc: '99th percentile of the lookup path length.', quantile: 0.99 },
+    meanHops: { unit: 'hops', best: 'smallest', doc: 'Mean lookup path length, from the origin to the node found.' },
+    p99Hops: { unit: 'hops', best: 'smallest', doc: '99th percentile of the lookup path length.', quantile: 0.99 },
     meanLatency: { unit: 's', doc: 'Mean lookup latency, from the start until the origin has the answer.' },
     p50Latency: { unit: 's', doc: 'Median lookup latency.', quantile: 0.5 },
     p99Latency: { unit: 's', doc: '99th percentile of the lookup latency.', quantile: 0.99 },
-    messages: { unit: 'messages', doc: 'Number of requests and replies per lookup, including requests to dead nodes.' },
-    timeouts: { unit: 'timeouts', doc: 'Mean number of time-outs on dead nodes per lookup.' },
-    wrongShare: { unit: '1', doc: 'Fraction of lookups that did not end at the live node closest to the key.' },
+    messages: {
+      unit: 'messages',
+      best: 'smallest',
+      doc: 'Number of requests and replies per lookup, including requests to dead nodes.',
+    },
+    timeouts: { unit: 'timeouts', best: 'smallest', doc: 'Mean number of time-outs on dead nodes per lookup.' },
+    wrongShare: {
+      unit: '1',
+      kind: 'share',
+      best: 'smallest',
+      doc: 'Fraction of lookups that did not end at the live node closest to the key.',
+    },
     ...runningMetrics,
   },
   theory: {

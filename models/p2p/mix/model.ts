@@ -17,15 +17,29 @@ export default defineModel({
   },
   metrics: {
     delay: { unit: 's', doc: 'Mean time a message spends in the mix.' },
-    entropy: { unit: 'bits', doc: "Sender anonymity: mean entropy of the adversary's guess at the sender." },
-    effectiveSet: { unit: 'members', doc: 'Effective size of the anonymity set of a sender, 2^entropy.' },
-    lostInCrash: { unit: 'messages', doc: 'Time-average number of messages in the mix, which a crash would lose.' },
+    entropy: {
+      unit: 'bits',
+      best: 'largest',
+      doc: "Sender anonymity: mean entropy of the adversary's guess at the sender.",
+    },
+    effectiveSet: {
+      unit: 'members',
+      best: 'largest',
+      doc: 'Effective size of the anonymity set of a sender, 2^entropy.',
+    },
+    lostInCrash: {
+      unit: 'messages',
+      best: 'smallest',
+      doc: 'Time-average number of messages in the mix, which a crash would lose.',
+    },
     suspects: {
       unit: 'members',
+      best: 'largest',
       doc: 'Mean number of possible senders left after an intersection attack: the members who were online each time the target sent one of the observed messages.',
     },
     messagesToAlone: {
       unit: 'messages',
+      best: 'largest',
       doc: 'Mean number of messages until an intersection attack finds the sender.',
     },
   },

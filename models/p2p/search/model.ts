@@ -17,18 +17,42 @@ export default defineModel({
   parameters,
   dependsOn,
   metrics: {
-    success: { unit: '1', doc: 'Fraction of queries that found the object.' },
-    messages: { unit: 'messages', doc: 'Mean number of messages per query, excluding replies and walker checks.' },
+    success: { unit: '1', kind: 'success', best: 'largest', doc: 'Fraction of queries that found the object.' },
+    messages: {
+      unit: 'messages',
+      best: 'smallest',
+      doc: 'Mean number of messages per query, excluding replies and walker checks.',
+    },
     visited: {
       unit: 'nodes',
+      best: 'none',
       doc: 'Mean number of nodes a query reached, excluding the origin; for an expanding ring, in its last flood.',
     },
-    duplicates: { unit: '1', doc: 'Fraction of query messages sent to a node that the query had already reached.' },
-    hops: { unit: 'hops', doc: 'Mean number of hops or probes to the first copy, over successful queries.' },
-    checks: { unit: 'messages', doc: 'Mean number of times per query that walkers checked back with the origin.' },
-    busiest: { unit: 'messages', doc: 'Mean number of messages per query received by the busiest node.' },
+    duplicates: {
+      unit: '1',
+      kind: 'share',
+      best: 'smallest',
+      doc: 'Fraction of query messages sent to a node that the query had already reached.',
+    },
+    hops: {
+      unit: 'hops',
+      best: 'smallest',
+      doc: 'Mean number of hops or probes to the first copy, over successful queries.',
+    },
+    checks: {
+      unit: 'messages',
+      best: 'smallest',
+      doc: 'Mean number of times per query that walkers checked back with the origin.',
+    },
+    busiest: {
+      unit: 'messages',
+      best: 'smallest',
+      doc: 'Mean number of messages per query received by the busiest node.',
+    },
     slope: {
       unit: '1',
+      kind: 'number',
+      best: 'none',
       doc: 'Exponent b in "copies of an object are proportional to its query rate^b", fitted over all objects: 0 if all have equally many copies, 0.5 for square-root and 1 for proportional replication.',
     },
   },

@@ -15,15 +15,33 @@ export default defineModel({
   parameters,
   dependsOn,
   metrics: {
-    missing: { unit: '1', doc: 'Fraction of the links of the desired topology not yet found at the end.' },
-    complete: { unit: '1', proportion: true, doc: '1 if the desired topology is fully built at the end, else 0.' },
-    lastCycle: { unit: 'cycles', doc: 'Number of cycles to complete the topology; no value if never complete.' },
+    missing: {
+      unit: '1',
+      kind: 'share',
+      best: 'smallest',
+      doc: 'Fraction of the links of the desired topology not yet found at the end.',
+    },
+    complete: {
+      unit: '1',
+      kind: 'share',
+      best: 'largest',
+      proportion: true,
+      doc: '1 if the desired topology is fully built at the end, else 0.',
+    },
+    lastCycle: {
+      unit: 'cycles',
+      best: 'smallest',
+      doc: 'Number of cycles to complete the topology; no value if never complete.',
+    },
     nearlyAll: {
       unit: 'cycles',
+      best: 'smallest',
       doc: 'Number of gossip cycles until 99 % of the links of the desired topology are found; no value if never.',
     },
     growth: {
       unit: '1',
+      kind: 'number',
+      best: 'largest',
       doc: 'Peak convergence speed: nodes gossip to find their neighbours in a desired topology, such as a ring, and this is the largest factor by which the number of neighbours found grew in one round.',
     },
   },

@@ -3,11 +3,16 @@ import type { Responses } from '../../contract/model/declaration.ts'
 import { clientMetrics, ClientsSeen } from '../../systems/calls/clients-seen.ts'
 
 export const metrics = {
-  taskSuccess: { unit: '1', doc: 'Fraction of ended tasks that finished all their turns.', best: 'largest' },
+  taskSuccess: {
+    unit: '1',
+    kind: 'success',
+    doc: 'Fraction of ended tasks that finished all their turns.',
+    best: 'largest',
+  },
   failedTasks: { unit: 'tasks', doc: 'Number of tasks that ended because a call failed.', best: 'smallest' },
-  unfinishedTasks: { unit: 'tasks', doc: 'Number of tasks still in progress at the end of the run.' },
+  unfinishedTasks: { unit: 'tasks', best: 'none', doc: 'Number of tasks still in progress at the end of the run.' },
   taskRate: { unit: '1/s', doc: 'Tasks finished per second.', best: 'largest' },
-  activeTasks: { unit: 'tasks', doc: 'Time-average number of tasks in progress.' },
+  activeTasks: { unit: 'tasks', best: 'none', doc: 'Time-average number of tasks in progress.' },
   meanTaskTime: { unit: 's', doc: 'Mean duration of a finished task, from its first call to its last answer.' },
   p99TaskTime: { unit: 's', doc: '99th percentile of the duration of finished tasks.', quantile: 0.99 },
   ...clientMetrics,
@@ -16,10 +21,24 @@ export const metrics = {
     doc: 'Mean time from sending a successful call until its first token is generated, including retries.',
   },
   p99FirstToken: { unit: 's', doc: '99th percentile of the time to first token, including retries.', quantile: 0.99 },
-  tokensPerTask: { unit: 'tokens', doc: 'Mean number of prompt and output tokens that a finished task used.' },
-  wastedTokens: { unit: '1', doc: 'Fraction of the tokens of ended tasks that failed tasks used.', best: 'smallest' },
-  cachedTokens: { unit: '1', doc: 'Fraction of prompt tokens that were found in a prefix cache.', best: 'largest' },
-  compactions: { unit: 'compactions', doc: 'Mean number of compactions in a finished task.' },
+  tokensPerTask: {
+    unit: 'tokens',
+    best: 'none',
+    doc: 'Mean number of prompt and output tokens that a finished task used.',
+  },
+  wastedTokens: {
+    unit: '1',
+    kind: 'share',
+    doc: 'Fraction of the tokens of ended tasks that failed tasks used.',
+    best: 'smallest',
+  },
+  cachedTokens: {
+    unit: '1',
+    kind: 'share',
+    doc: 'Fraction of prompt tokens that were found in a prefix cache.',
+    best: 'largest',
+  },
+  compactions: { unit: 'compactions', best: 'none', doc: 'Mean number of compactions in a finished task.' },
   cost: { unit: 'USD', doc: 'Price of all tokens used in the measured time.', best: 'smallest' },
   costPerTask: {
     unit: 'USD',

@@ -11,9 +11,9 @@ import { check, parameters, type Settings } from './parameters.ts'
 import { Policy } from './policy.ts'
 
 const metrics = {
-  copies: { unit: 'copies', doc: 'Time-average number of copies, including those that are starting up.' },
-  starts: { unit: '1/s', doc: 'Copies launched per second.' },
-}
+  copies: { unit: 'copies', best: 'none', doc: 'Time-average number of copies, including those that are starting up.' },
+  starts: { unit: '1/s', best: 'none', doc: 'Copies launched per second.' },
+} as const
 
 type Options = PartOptions<typeof parameters> & {
   readonly name: string

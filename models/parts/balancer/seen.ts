@@ -1,12 +1,29 @@
 import { observations } from '../../systems/calls/seen.ts'
 
 export const metrics = {
-  calls: { unit: '1/s', doc: 'Incoming jobs per second.' },
-  retries: { unit: '1/s', doc: 'Attempts per second that follow a failed attempt of the same job (failover).' },
-  refused: { unit: '1', doc: 'Fraction of jobs rejected because no service was healthy or had a free connection.' },
-  ejected: { unit: 'services', doc: 'Time-average number of services that are ejected for their failures.' },
-  queueLength: { unit: 'jobs', doc: 'Time-average number of jobs that wait in the balancer for a free connection.' },
-}
+  calls: { unit: '1/s', best: 'none', doc: 'Incoming jobs per second.' },
+  retries: {
+    unit: '1/s',
+    best: 'smallest',
+    doc: 'Attempts per second that follow a failed attempt of the same job (failover).',
+  },
+  refused: {
+    unit: '1',
+    kind: 'share',
+    best: 'smallest',
+    doc: 'Fraction of jobs rejected because no service was healthy or had a free connection.',
+  },
+  ejected: {
+    unit: 'services',
+    best: 'none',
+    doc: 'Time-average number of services that are ejected for their failures.',
+  },
+  queueLength: {
+    unit: 'jobs',
+    best: 'smallest',
+    doc: 'Time-average number of jobs that wait in the balancer for a free connection.',
+  },
+} as const
 
 export const observe = observations(
   (sim, name) => ({

@@ -27,9 +27,9 @@ const parameters = withPresets(
 
 const metrics = {
   meanWait: { unit: 's', doc: 'Mean time that a job waits until its batch is sent.' },
-  meanSize: { unit: 'jobs', doc: 'Mean number of jobs in a batch.' },
-  batches: { unit: '1/s', doc: 'Batches sent per second.' },
-}
+  meanSize: { unit: 'jobs', best: 'none', doc: 'Mean number of jobs in a batch.' },
+  batches: { unit: '1/s', best: 'none', doc: 'Batches sent per second.' },
+} as const
 
 const observe = observations(
   (sim, name) => ({

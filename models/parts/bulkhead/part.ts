@@ -20,13 +20,27 @@ import { Admission } from './admission.ts'
 import { dependsOn, hasOtherLimits, parameters, type Settings } from './parameters.ts'
 
 const metrics = {
-  utilisation: { unit: '1', doc: 'Time-average fraction of the slots (connections) that are in use.' },
+  utilisation: {
+    unit: '1',
+    kind: 'utilisation',
+    best: 'none',
+    doc: 'Time-average fraction of the slots (connections) that are in use.',
+  },
   meanWait: { unit: 's', doc: 'Mean waiting time for a slot (connection), over the calls that got one.' },
-  refused: { unit: '1', doc: 'Fraction of calls that are rejected without getting a slot (connection).' },
-  calls: { unit: '1/s', doc: 'Incoming calls per second.' },
-  setUps: { unit: '1/s', doc: 'Connections opened per second.' },
-  queueLength: { unit: 'calls', doc: 'Time-average number of calls waiting for a slot (connection).' },
-}
+  refused: {
+    unit: '1',
+    kind: 'share',
+    best: 'smallest',
+    doc: 'Fraction of calls that are rejected without getting a slot (connection).',
+  },
+  calls: { unit: '1/s', best: 'none', doc: 'Incoming calls per second.' },
+  setUps: { unit: '1/s', best: 'smallest', doc: 'Connections opened per second.' },
+  queueLength: {
+    unit: 'calls',
+    best: 'smallest',
+    doc: 'Time-average number of calls waiting for a slot (connection).',
+  },
+} as const
 
 const sum = (pools: readonly Resource[], of: (pool: Resource) => number): number =>
   pools.reduce((total, pool) => total + of(pool), 0)

@@ -10,13 +10,26 @@ import { type Lock, Locks } from './locks.ts'
 import { check, parameters, samplerOf, usesLocks } from './parameters.ts'
 
 export const metrics = {
-  hits: { unit: '1', doc: 'Hit ratio: fraction of reads served from the cache.' },
-  calls: { unit: '1/s', doc: 'Incoming reads and writes per second.' },
-  fetches: { unit: '1/s', doc: 'Reads forwarded to the next service per second, after a cache miss.' },
-  writesOn: { unit: '1/s', doc: 'Writes forwarded to the next service per second.' },
-  kept: { unit: 'keys', doc: 'Number of keys in the cache at the end of the run, including expired ones.' },
-  stale: { unit: '1', doc: 'Fraction of reads served with an expired value, during its refresh or after an error.' },
-}
+  hits: { unit: '1', kind: 'share', best: 'largest', doc: 'Hit ratio: fraction of reads served from the cache.' },
+  calls: { unit: '1/s', best: 'none', doc: 'Incoming reads and writes per second.' },
+  fetches: {
+    unit: '1/s',
+    best: 'smallest',
+    doc: 'Reads forwarded to the next service per second, after a cache miss.',
+  },
+  writesOn: { unit: '1/s', best: 'none', doc: 'Writes forwarded to the next service per second.' },
+  kept: {
+    unit: 'keys',
+    best: 'none',
+    doc: 'Number of keys in the cache at the end of the run, including expired ones.',
+  },
+  stale: {
+    unit: '1',
+    kind: 'share',
+    best: 'smallest',
+    doc: 'Fraction of reads served with an expired value, during its refresh or after an error.',
+  },
+} as const
 
 const observe = observations(
   (sim, name) => ({

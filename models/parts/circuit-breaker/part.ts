@@ -16,13 +16,26 @@ import { breakerOf } from './rules.ts'
 const parameters = withPresets(own, presets)
 
 const metrics = {
-  calls: { unit: '1/s', doc: 'Incoming calls per second.' },
-  open: { unit: '1', doc: 'Fraction of time that the breaker is open or half-open.' },
-  refused: { unit: '1', doc: 'Fraction of calls that the breaker rejects.' },
-  timedOut: { unit: '1', doc: 'Fraction of the admitted calls that reach the time-out of the breaker.' },
-  openings: { unit: '1/s', doc: 'Times per second that the breaker opens, including after a failed probe.' },
-  callsToOpen: { unit: 'calls', doc: 'Mean number of calls completed from when the breaker closes until it opens.' },
-}
+  calls: { unit: '1/s', best: 'none', doc: 'Incoming calls per second.' },
+  open: { unit: '1', kind: 'share', best: 'smallest', doc: 'Fraction of time that the breaker is open or half-open.' },
+  refused: { unit: '1', kind: 'share', best: 'smallest', doc: 'Fraction of calls that the breaker rejects.' },
+  timedOut: {
+    unit: '1',
+    kind: 'share',
+    best: 'smallest',
+    doc: 'Fraction of the admitted calls that reach the time-out of the breaker.',
+  },
+  openings: {
+    unit: '1/s',
+    best: 'smallest',
+    doc: 'Times per second that the breaker opens, including after a failed probe.',
+  },
+  callsToOpen: {
+    unit: 'calls',
+    best: 'none',
+    doc: 'Mean number of calls completed from when the breaker closes until it opens.',
+  },
+} as const
 
 const observe = observations(
   (sim, name) => ({

@@ -22,14 +22,16 @@ const parameters = {
 }
 
 const metrics = {
-  calls: { unit: '1/s', doc: 'Jobs finished per second, successful or failed.' },
+  calls: { unit: '1/s', best: 'none', doc: 'Jobs finished per second, successful or failed.' },
   fellBack: {
     unit: '1',
+    kind: 'share',
+    best: 'smallest',
     doc: 'Fraction of jobs that went on from the first service to another, or to the default answer.',
   },
-  defaulted: { unit: '1', doc: 'Fraction of jobs that got the default answer.' },
-  failed: { unit: '1', doc: 'Fraction of jobs that failed in spite of the fallback.' },
-}
+  defaulted: { unit: '1', kind: 'share', best: 'smallest', doc: 'Fraction of jobs that got the default answer.' },
+  failed: { unit: '1', kind: 'share', best: 'smallest', doc: 'Fraction of jobs that failed in spite of the fallback.' },
+} as const
 
 /** Jobs, each counted when it ends. */
 const observe = observations(

@@ -22,11 +22,20 @@ const parameters = {
 }
 
 const metrics = {
-  calls: { unit: '1/s', doc: 'Jobs finished per second, successful or failed.' },
-  failed: { unit: '1', doc: 'Fraction of jobs that failed because too few services replied successfully.' },
+  calls: { unit: '1/s', best: 'none', doc: 'Jobs finished per second, successful or failed.' },
+  failed: {
+    unit: '1',
+    kind: 'share',
+    best: 'smallest',
+    doc: 'Fraction of jobs that failed because too few services replied successfully.',
+  },
   meanTime: { unit: 's', doc: 'Mean time until a job has enough successful replies, or too many failures.' },
-  wasted: { unit: '1/s', doc: 'Replies per second that arrive after their job had enough replies (wasted work).' },
-}
+  wasted: {
+    unit: '1/s',
+    best: 'smallest',
+    doc: 'Replies per second that arrive after their job had enough replies (wasted work).',
+  },
+} as const
 
 const observe = observations(
   (sim, name) => {

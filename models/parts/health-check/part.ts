@@ -36,9 +36,13 @@ const check = ({ class: mix }: Resolved<typeof own>): string | undefined =>
   mix.length > 1 ? `class has ${mix.length} names: expected one, as all checks are alike.` : undefined
 
 const metrics = {
-  avoided: { unit: 'services', doc: 'Time-average number of services taken out of rotation as unhealthy.' },
-  failed: { unit: '1', doc: 'Fraction of health checks that fail.' },
-}
+  avoided: {
+    unit: 'services',
+    best: 'none',
+    doc: 'Time-average number of services taken out of rotation as unhealthy.',
+  },
+  failed: { unit: '1', kind: 'share', best: 'smallest', doc: 'Fraction of health checks that fail.' },
+} as const
 
 const observe = observations(
   (sim, name) => ({

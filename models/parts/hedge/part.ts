@@ -15,10 +15,19 @@ import { Race, type Rules } from './race.ts'
 const parameters = withPresets(ownParameters, presets)
 
 const metrics = {
-  calls: { unit: '1/s', doc: 'Incoming jobs per second.' },
-  hedged: { unit: '1', doc: 'Fraction of jobs for which a hedged (second) request is sent.' },
-  wasted: { unit: '1/s', doc: 'Calls per second that succeed after another call of the same job did (wasted work).' },
-}
+  calls: { unit: '1/s', best: 'none', doc: 'Incoming jobs per second.' },
+  hedged: {
+    unit: '1',
+    kind: 'share',
+    best: 'none',
+    doc: 'Fraction of jobs for which a hedged (second) request is sent.',
+  },
+  wasted: {
+    unit: '1/s',
+    best: 'smallest',
+    doc: 'Calls per second that succeed after another call of the same job did (wasted work).',
+  },
+} as const
 
 const observe = observations(
   (sim, name) => {

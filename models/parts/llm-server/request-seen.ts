@@ -36,12 +36,22 @@ export const requestMetrics = {
     doc: '1st percentile of the speed of a request, in output tokens per second of its latency.',
     best: 'largest',
   },
-  tokenRate: { unit: '1/s', doc: 'Output tokens generated per second, for all requests together.' },
-  promptRate: { unit: '1/s', doc: 'Prompt tokens admitted per second, cached ones included.' },
-  hitRatio: { unit: '1', doc: 'Fraction of the prompt tokens that were found in the prefix cache.' },
-  preemptions: { unit: '1/s', doc: 'Requests preempted per second because the KV cache was full.' },
-  calls: { unit: '1/s', doc: 'Requests finished per second, successful or failed.' },
-  failed: { unit: '1', doc: 'Fraction of requests that were rejected, were too long, or failed by a fault.' },
+  tokenRate: { unit: '1/s', best: 'largest', doc: 'Output tokens generated per second, for all requests together.' },
+  promptRate: { unit: '1/s', best: 'none', doc: 'Prompt tokens admitted per second, cached ones included.' },
+  hitRatio: {
+    unit: '1',
+    kind: 'share',
+    best: 'largest',
+    doc: 'Fraction of the prompt tokens that were found in the prefix cache.',
+  },
+  preemptions: { unit: '1/s', best: 'smallest', doc: 'Requests preempted per second because the KV cache was full.' },
+  calls: { unit: '1/s', best: 'none', doc: 'Requests finished per second, successful or failed.' },
+  failed: {
+    unit: '1',
+    kind: 'share',
+    best: 'smallest',
+    doc: 'Fraction of requests that were rejected, were too long, or failed by a fault.',
+  },
 } as const
 
 /** Observations with their mean and their percentiles. */

@@ -8,16 +8,38 @@ export const metrics = {
   ...requestMetrics,
   tooLong: {
     unit: '1',
+    kind: 'share',
+    best: 'smallest',
     doc: 'Fraction of requests that failed because they can never fit the context or the KV cache.',
   },
   utilisation: {
     unit: '1',
+    kind: 'utilisation',
+    best: 'none',
     doc: 'Time-average fraction in use of the tightest limit: sequences, tokens of a step, or KV cache; 1 while a limit keeps requests waiting.',
   },
-  busiest: { unit: '1', doc: 'Utilisation of the busiest copy (instance) of the server.' },
-  batchSize: { unit: 'sequences', doc: 'Time-average number of running requests in one copy of the server.' },
-  queueLength: { unit: 'requests', doc: 'Time-average number of waiting requests, preempted ones included.' },
-  cacheUsage: { unit: '1', doc: 'Time-average fraction of the KV cache that running requests hold.' },
+  busiest: {
+    unit: '1',
+    kind: 'utilisation',
+    best: 'none',
+    doc: 'Utilisation of the busiest copy (instance) of the server.',
+  },
+  batchSize: {
+    unit: 'sequences',
+    best: 'none',
+    doc: 'Time-average number of running requests in one copy of the server.',
+  },
+  queueLength: {
+    unit: 'requests',
+    best: 'smallest',
+    doc: 'Time-average number of waiting requests, preempted ones included.',
+  },
+  cacheUsage: {
+    unit: '1',
+    kind: 'share',
+    best: 'none',
+    doc: 'Time-average fraction of the KV cache that running requests hold.',
+  },
 } as const
 
 /** The state of one copy over time. */

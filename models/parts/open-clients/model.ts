@@ -21,10 +21,12 @@ export default defineModel({
   metrics: {
     dispersion: {
       unit: '1',
+      kind: 'number',
+      best: 'none',
       doc: 'Index of dispersion: variance over mean of the number of requests per interval; 1 for a Poisson process.',
     },
     meanLatency: { unit: 's', doc: 'Mean latency: time from sending a request to receiving its response.' },
-    throughput: { unit: '1/s', doc: 'Successful requests per second.' },
+    throughput: { unit: '1/s', best: 'largest', doc: 'Successful requests per second.' },
     urgentLatency: { unit: 's', doc: 'Mean latency of the requests of the class `urgent`.' },
     batchLatency: { unit: 's', doc: 'Mean latency of the requests of the class `batch`.' },
   },

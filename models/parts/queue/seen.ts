@@ -4,14 +4,23 @@ import { observations } from '../../systems/calls/seen.ts'
 import type { Message } from './delivery.ts'
 
 export const metrics = {
-  utilisation: { unit: '1', doc: 'Time-average fraction of busy consumers; 0 if their number is unlimited.' },
-  queueLength: { unit: 'jobs', doc: 'Time-average number of jobs waiting for a consumer (backlog).' },
+  utilisation: {
+    unit: '1',
+    kind: 'utilisation',
+    best: 'none',
+    doc: 'Time-average fraction of busy consumers; 0 if their number is unlimited.',
+  },
+  queueLength: { unit: 'jobs', best: 'smallest', doc: 'Time-average number of jobs waiting for a consumer (backlog).' },
   meanWait: { unit: 's', doc: 'Mean waiting time: from when a job is enqueued until a consumer first works on it.' },
   meanTime: { unit: 's', doc: 'Mean time in system: from when a job is enqueued until it is completed.' },
-  done: { unit: '1/s', doc: 'Jobs completed per second.' },
-  tries: { unit: 'deliveries', doc: 'Mean number of deliveries per completed or dead-lettered job.' },
-  dead: { unit: '1/s', doc: 'Jobs dead-lettered per second, after their last allowed delivery or to make room.' },
-}
+  done: { unit: '1/s', best: 'largest', doc: 'Jobs completed per second.' },
+  tries: { unit: 'deliveries', best: 'smallest', doc: 'Mean number of deliveries per completed or dead-lettered job.' },
+  dead: {
+    unit: '1/s',
+    best: 'smallest',
+    doc: 'Jobs dead-lettered per second, after their last allowed delivery or to make room.',
+  },
+} as const
 
 /** The statistics of a queue. */
 export type QueueSeen = ReturnType<typeof observe>

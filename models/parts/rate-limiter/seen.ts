@@ -5,20 +5,59 @@ import type { QuotaLimit } from '../../systems/calls/tokens.ts'
 import { quotaLimits } from './quota.ts'
 
 export const metrics = {
-  calls: { unit: '1/s', doc: 'Incoming calls per second.' },
-  passed: { unit: '1/s', doc: 'Calls admitted per second.' },
-  refused: { unit: '1', doc: 'Fraction of calls that the limiter rejects.' },
+  calls: { unit: '1/s', best: 'none', doc: 'Incoming calls per second.' },
+  passed: { unit: '1/s', best: 'none', doc: 'Calls admitted per second.' },
+  refused: { unit: '1', kind: 'share', best: 'smallest', doc: 'Fraction of calls that the limiter rejects.' },
   meanWait: { unit: 's', doc: 'Mean time that the limiter delays an admitted call.' },
-  lateAnswers: { unit: '1', doc: 'Fraction of admitted calls that failed or missed the latency target (adaptive).' },
-  meanLimit: { unit: 'calls', doc: 'Time-average concurrency limit of one copy (adaptive and gradient policies).' },
-  overRequests: { unit: '1', doc: 'Fraction of calls rejected because of requestsPerMinute (quota).' },
-  overTokens: { unit: '1', doc: 'Fraction of calls rejected because of tokensPerMinute (quota).' },
-  overInputTokens: { unit: '1', doc: 'Fraction of calls rejected because of inputTokensPerMinute (quota).' },
-  overOutputTokens: { unit: '1', doc: 'Fraction of calls rejected because of outputTokensPerMinute (quota).' },
-  tooLarge: { unit: '1', doc: 'Fraction of calls that can never pass, because they are larger than a limit (quota).' },
-  tokenRate: { unit: '1/s', doc: 'Input and output tokens counted per second (quota).' },
-  quotaUsed: { unit: '1', doc: 'Fraction used of the limit per minute that is used most (quota, without perKey).' },
-}
+  lateAnswers: {
+    unit: '1',
+    kind: 'share',
+    best: 'smallest',
+    doc: 'Fraction of admitted calls that failed or missed the latency target (adaptive).',
+  },
+  meanLimit: {
+    unit: 'calls',
+    best: 'none',
+    doc: 'Time-average concurrency limit of one copy (adaptive and gradient policies).',
+  },
+  overRequests: {
+    unit: '1',
+    kind: 'share',
+    best: 'smallest',
+    doc: 'Fraction of calls rejected because of requestsPerMinute (quota).',
+  },
+  overTokens: {
+    unit: '1',
+    kind: 'share',
+    best: 'smallest',
+    doc: 'Fraction of calls rejected because of tokensPerMinute (quota).',
+  },
+  overInputTokens: {
+    unit: '1',
+    kind: 'share',
+    best: 'smallest',
+    doc: 'Fraction of calls rejected because of inputTokensPerMinute (quota).',
+  },
+  overOutputTokens: {
+    unit: '1',
+    kind: 'share',
+    best: 'smallest',
+    doc: 'Fraction of calls rejected because of outputTokensPerMinute (quota).',
+  },
+  tooLarge: {
+    unit: '1',
+    kind: 'share',
+    best: 'smallest',
+    doc: 'Fraction of calls that can never pass, because they are larger than a limit (quota).',
+  },
+  tokenRate: { unit: '1/s', best: 'none', doc: 'Input and output tokens counted per second (quota).' },
+  quotaUsed: {
+    unit: '1',
+    kind: 'utilisation',
+    best: 'none',
+    doc: 'Fraction used of the limit per minute that is used most (quota, without perKey).',
+  },
+} as const
 
 /** The statistics of the quota policy. */
 export interface QuotaSeen {

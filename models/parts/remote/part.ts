@@ -20,10 +20,15 @@ const parameters = {
 }
 
 const metrics = {
-  calls: { unit: '1/s', doc: 'Requests sent per second.' },
-  lost: { unit: '1', doc: 'Fraction of calls whose request or reply was lost.' },
-  utilisation: { unit: '1', doc: 'Fraction of time that the link is transmitting, in the busier direction.' },
-}
+  calls: { unit: '1/s', best: 'none', doc: 'Requests sent per second.' },
+  lost: { unit: '1', kind: 'share', best: 'smallest', doc: 'Fraction of calls whose request or reply was lost.' },
+  utilisation: {
+    unit: '1',
+    kind: 'utilisation',
+    best: 'none',
+    doc: 'Fraction of time that the link is transmitting, in the busier direction.',
+  },
+} as const
 
 const observe = observations(
   (sim, name) => ({

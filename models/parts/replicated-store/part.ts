@@ -29,12 +29,22 @@ const parameters = {
 }
 
 const metrics = {
-  staleReads: { unit: '1', doc: 'Fraction of reads that miss a write that completed before they began.' },
+  staleReads: {
+    unit: '1',
+    kind: 'share',
+    best: 'smallest',
+    doc: 'Fraction of reads that miss a write that completed before they began.',
+  },
   readTime: { unit: 's', doc: 'Mean latency of successful reads.' },
   writeTime: { unit: 's', doc: 'Mean latency of successful writes.' },
-  failedReads: { unit: '1', doc: 'Fraction of reads that failed to reach a quorum.' },
-  failedWrites: { unit: '1', doc: 'Fraction of writes that failed to reach a quorum.' },
-}
+  failedReads: { unit: '1', kind: 'share', best: 'smallest', doc: 'Fraction of reads that failed to reach a quorum.' },
+  failedWrites: {
+    unit: '1',
+    kind: 'share',
+    best: 'smallest',
+    doc: 'Fraction of writes that failed to reach a quorum.',
+  },
+} as const
 
 /** The statistics of a replicated store. */
 type StoreSeen = ReturnType<typeof observe>

@@ -1,12 +1,21 @@
 import { observations } from '../../systems/calls/seen.ts'
 
 export const metrics = {
-  calls: { unit: '1/s', doc: 'Jobs finished per second, successful or failed.' },
-  tries: { unit: 'attempts', doc: 'Mean number of attempts per job.' },
-  timedOut: { unit: '1', doc: 'Fraction of attempts that timed out.' },
-  wasted: { unit: '1/s', doc: 'Attempts per second that succeed after the caller timed out (wasted work).' },
-  gaveUp: { unit: '1', doc: 'Fraction of jobs that failed because no attempt succeeded.' },
-}
+  calls: { unit: '1/s', best: 'none', doc: 'Jobs finished per second, successful or failed.' },
+  tries: { unit: 'attempts', best: 'smallest', doc: 'Mean number of attempts per job.' },
+  timedOut: { unit: '1', kind: 'share', best: 'smallest', doc: 'Fraction of attempts that timed out.' },
+  wasted: {
+    unit: '1/s',
+    best: 'smallest',
+    doc: 'Attempts per second that succeed after the caller timed out (wasted work).',
+  },
+  gaveUp: {
+    unit: '1',
+    kind: 'share',
+    best: 'smallest',
+    doc: 'Fraction of jobs that failed because no attempt succeeded.',
+  },
+} as const
 
 /** Jobs and attempts, each counted when it ends. */
 export const observe = observations(

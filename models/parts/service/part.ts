@@ -35,13 +35,18 @@ import {
 
 const metrics = {
   calls: stationMetrics.calls,
-  failed: { unit: '1', doc: 'Fraction of requests that were rejected or failed, in the service or downstream.' },
+  failed: {
+    unit: '1',
+    kind: 'share',
+    best: 'smallest',
+    doc: 'Fraction of requests that were rejected or failed, in the service or downstream.',
+  },
   ...cpuMetrics,
   ...loadMetrics,
-  busiest: { unit: '1', doc: 'Utilisation of the busiest copy of the service.' },
+  busiest: { unit: '1', kind: 'utilisation', best: 'none', doc: 'Utilisation of the busiest copy of the service.' },
   meanWait: { unit: 's', doc: 'Mean time that a request waits for a thread.' },
-  queueLength: { unit: 'jobs', doc: 'Time-average number of requests waiting for a thread.' },
-}
+  queueLength: { unit: 'jobs', best: 'smallest', doc: 'Time-average number of requests waiting for a thread.' },
+} as const
 
 const { calls: _, ...clientMetrics } = retryMetrics
 const poolMetrics = { utilisation: bulkhead.metrics.utilisation, meanWait: bulkhead.metrics.meanWait }

@@ -23,9 +23,13 @@ const parameters = {
 
 const metrics = {
   ...clientMetrics,
-  sessions: { unit: 'sessions', doc: 'Time-average number of active sessions.' },
-  meanSession: { unit: 's', doc: 'Mean duration of a session, from its first request to its last response.' },
-}
+  sessions: { unit: 'sessions', best: 'none', doc: 'Time-average number of active sessions.' },
+  meanSession: {
+    unit: 's',
+    best: 'none',
+    doc: 'Mean duration of a session, from its first request to its last response.',
+  },
+} as const
 
 /** User sessions: clients arrive, send a series of requests with think times between them, and leave. */
 export class Sessions {

@@ -64,24 +64,35 @@ export const cpuMetrics = {
   ...latencyMetrics,
   cpuUsage: {
     unit: '1',
+    kind: 'utilisation',
+    best: 'none',
     doc: 'CPU usage as a fraction of the CPU limit, or of the cores if these are fewer; 0 without either.',
   },
   throttled: {
     unit: '1',
+    kind: 'share',
+    best: 'smallest',
     doc: 'Fraction of the active CPU periods in which a copy used up its quota and was throttled.',
   },
   cpuWait: { unit: 's', doc: 'Mean time that shared cores and throttling add to the work of a job.' },
   throttledWait: { unit: 's', doc: 'Mean time for which the work of a job is throttled; a part of cpuWait.' },
-}
+} as const
 
 /** The metrics of a plain station that count servers only, as an `EndpointStation` has them. */
 export const loadMetrics = {
   utilisation: {
     unit: '1',
+    kind: 'utilisation',
+    best: 'none',
     doc: 'Utilisation of the busiest resource: the CPU, the threads or a connection pool; 0 if all are unlimited.',
   },
-  working: { unit: '1', doc: 'Utilisation by its own work and delay, without waits for the CPU or for other parts.' },
-}
+  working: {
+    unit: '1',
+    kind: 'utilisation',
+    best: 'none',
+    doc: 'Utilisation by its own work and delay, without waits for the CPU or for other parts.',
+  },
+} as const
 
 const limited = { not: 'unlimited' }
 export const cpuDependsOn = { cpuPeriod: { cpu: limited }, overhead: [{ cpu: limited }, { cores: limited }] }

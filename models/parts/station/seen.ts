@@ -5,19 +5,40 @@ import { largest } from '../../contract/values/extremes.ts'
 import { poolOf, sharedBy } from '../../systems/calls/seen.ts'
 
 export const metrics = {
-  utilisation: { unit: '1', doc: 'Time-average fraction of busy servers, including those waiting for another part.' },
-  working: { unit: '1', doc: 'Time-average fraction of servers doing their own work, not waiting for another part.' },
+  utilisation: {
+    unit: '1',
+    kind: 'utilisation',
+    best: 'none',
+    doc: 'Time-average fraction of busy servers, including those waiting for another part.',
+  },
+  working: {
+    unit: '1',
+    kind: 'utilisation',
+    best: 'none',
+    doc: 'Time-average fraction of servers doing their own work, not waiting for another part.',
+  },
   meanWait: { unit: 's', doc: 'Mean waiting time, from arrival to start of service.' },
-  queueLength: { unit: 'jobs', doc: 'Time-average number of jobs waiting for a server.' },
+  queueLength: { unit: 'jobs', best: 'smallest', doc: 'Time-average number of jobs waiting for a server.' },
   meanTime: { unit: 's', doc: 'Mean time in system, from arrival to departure, including calls to other parts.' },
-  calls: { unit: '1/s', doc: 'Jobs finished per second, successful or failed.' },
-  failed: { unit: '1', doc: 'Fraction of jobs that were rejected or failed, at the station or downstream.' },
-  busiest: { unit: '1', doc: 'Utilisation of the busiest copy (instance) of the station.' },
+  calls: { unit: '1/s', best: 'none', doc: 'Jobs finished per second, successful or failed.' },
+  failed: {
+    unit: '1',
+    kind: 'share',
+    best: 'smallest',
+    doc: 'Fraction of jobs that were rejected or failed, at the station or downstream.',
+  },
+  busiest: {
+    unit: '1',
+    kind: 'utilisation',
+    best: 'none',
+    doc: 'Utilisation of the busiest copy (instance) of the station.',
+  },
   poolSize: {
     unit: 'servers',
+    best: 'none',
     doc: 'Time-average number of servers, busy or idle, in all copies; if servers is unlimited, of busy ones.',
   },
-}
+} as const
 
 /** What the statistics need of one station. */
 interface Member {

@@ -12,19 +12,27 @@ export default defineModel({
     'Reiser and Lavenberg, JACM 27(2), 1980; Gunther, Analyzing Computer System Performance with Perl::PDQ (2011)',
   parameters,
   metrics: {
-    throughput: { unit: '1/s', doc: 'Requests completed per second, X.' },
+    throughput: { unit: '1/s', best: 'largest', doc: 'Requests completed per second, X.' },
     meanResponse: { unit: 's', doc: 'Mean time from sending a request to receiving its response, R.' },
     throughputBound: {
       unit: '1/s',
+      best: 'none',
       doc: 'Asymptotic upper bound on throughput from the service demands, min(N / (D + Z), 1 / Dmax).',
     },
     bottleneckUtilisation: {
       unit: '1',
+      kind: 'utilisation',
+      best: 'none',
       doc: 'Utilisation of the bottleneck, the station with the largest service demand.',
     },
-    meanWaiting: { unit: 'customers', doc: 'Time-average number of customers queued or in service, not thinking.' },
+    meanWaiting: {
+      unit: 'customers',
+      best: 'smallest',
+      doc: 'Time-average number of customers queued or in service, not thinking.',
+    },
     knee: {
       unit: 'customers',
+      best: 'none',
       doc: 'Number of customers at which throughput saturates: (total service demand + think time) / bottleneck demand, from measured values.',
     },
   },

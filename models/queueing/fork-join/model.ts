@@ -16,9 +16,11 @@ export default defineModel({
     meanSyncDelay: { unit: 's', doc: 'Mean time that a finished task waits for the other tasks of its job.' },
     utilisation: {
       unit: '1',
+      kind: 'utilisation',
+      best: 'none',
       doc: 'Time-average fraction of busy servers; the parallel efficiency if load = barrier.',
     },
-    throughput: { unit: '1/s', doc: 'Jobs completed per second.' },
+    throughput: { unit: '1/s', best: 'smallest', doc: 'Jobs completed per second.' },
   },
   theory: formulas,
   laws: {

@@ -12,11 +12,11 @@ export default defineModel({
   source: 'Kleinrock, Queueing Systems vol. 1 (1975), section 3.8',
   parameters,
   metrics: {
-    throughput: { unit: '1/s', doc: 'Repairs per second, X.' },
+    throughput: { unit: '1/s', best: 'largest', doc: 'Repairs per second, X.' },
     meanDownTime: { unit: 's', doc: 'Mean time from a failure to the end of its repair, R.' },
     meanWait: { unit: 's', doc: 'Mean time from a failure to the start of its repair.' },
-    meanWorking: { unit: 'machines', doc: 'Time-average number of working machines.' },
-    utilisation: { unit: '1', doc: 'Time-average fraction of busy repairmen.' },
+    meanWorking: { unit: 'machines', best: 'largest', doc: 'Time-average number of working machines.' },
+    utilisation: { unit: '1', kind: 'utilisation', best: 'none', doc: 'Time-average fraction of busy repairmen.' },
   },
   theory: closedForms(['throughput', 'meanDownTime', 'meanWait', 'meanWorking', 'utilisation'], steadyState),
   laws: {

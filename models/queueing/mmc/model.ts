@@ -21,12 +21,17 @@ export default defineModel({
   metrics: {
     meanWait: { unit: 's', doc: 'Mean time from arrival to start of service, Wq.' },
     p99Wait: { unit: 's', doc: '99th percentile of the time from arrival to start of service.', quantile: 0.99 },
-    waitProbability: { unit: '1', doc: 'Fraction of customers who have to wait, P(wait > 0).' },
+    waitProbability: {
+      unit: '1',
+      kind: 'share',
+      best: 'smallest',
+      doc: 'Fraction of customers who have to wait, P(wait > 0).',
+    },
     meanTimeInSystem: { unit: 's', doc: 'Mean time from arrival to departure, W.' },
     p99TimeInSystem: { unit: 's', doc: '99th percentile of the time from arrival to departure.', quantile: 0.99 },
-    meanQueueLength: { unit: 'customers', doc: 'Time-average number of waiting customers, Lq.' },
-    utilisation: { unit: '1', doc: 'Time-average fraction of busy servers, rho.' },
-    throughput: { unit: '1/s', doc: 'Departures per second.' },
+    meanQueueLength: { unit: 'customers', best: 'smallest', doc: 'Time-average number of waiting customers, Lq.' },
+    utilisation: { unit: '1', kind: 'utilisation', best: 'none', doc: 'Time-average fraction of busy servers, rho.' },
+    throughput: { unit: '1/s', best: 'largest', doc: 'Departures per second.' },
   },
   theory: {
     meanWait: poisson(theory.meanWait),

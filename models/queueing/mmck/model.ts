@@ -13,13 +13,23 @@ export default defineModel({
   source: 'Kleinrock, Queueing Systems vol. 1 (1975), ch. 3',
   parameters,
   metrics: {
-    blocking: { unit: '1', doc: 'Blocking probability: fraction of arrivals that are rejected.' },
-    throughput: { unit: '1/s', doc: 'Departures of served customers per second.' },
-    waitProbability: { unit: '1', doc: 'Fraction of served customers who had to wait.' },
+    blocking: {
+      unit: '1',
+      kind: 'share',
+      best: 'smallest',
+      doc: 'Blocking probability: fraction of arrivals that are rejected.',
+    },
+    throughput: { unit: '1/s', best: 'largest', doc: 'Departures of served customers per second.' },
+    waitProbability: {
+      unit: '1',
+      kind: 'share',
+      best: 'smallest',
+      doc: 'Fraction of served customers who had to wait.',
+    },
     meanWait: { unit: 's', doc: 'Mean time from arrival to start of service, over served customers.' },
     meanTimeInSystem: { unit: 's', doc: 'Mean time from arrival to departure, over served customers, W.' },
-    meanCustomers: { unit: 'customers', doc: 'Time-average number of customers in the system, L.' },
-    utilisation: { unit: '1', doc: 'Time-average fraction of busy servers.' },
+    meanCustomers: { unit: 'customers', best: 'smallest', doc: 'Time-average number of customers in the system, L.' },
+    utilisation: { unit: '1', kind: 'utilisation', best: 'none', doc: 'Time-average fraction of busy servers.' },
   },
   theory: closedForms(
     ['blocking', 'throughput', 'waitProbability', 'meanWait', 'meanTimeInSystem', 'meanCustomers', 'utilisation'],

@@ -54,7 +54,7 @@ export default defineModel({
     normalTimeInSystem: { unit: 's', doc: 'Mean time from arrival to departure of normal customers.' },
     bulkTimeInSystem: { unit: 's', doc: 'Mean time from arrival to departure of bulk customers.' },
     weightedWait: { unit: 's', doc: 'Mean waiting time over the priority classes, weighted by their loads.' },
-    utilisation: { unit: '1', doc: 'Time-average fraction of busy servers.' },
+    utilisation: { unit: '1', kind: 'utilisation', best: 'none', doc: 'Time-average fraction of busy servers.' },
   },
   theory: {
     urgentWait: (p) => meanWait(queueOf(p), 0),

@@ -21,18 +21,27 @@ export default defineModel({
   metrics: {
     meanTimeInSystem: { unit: 's', doc: 'Mean time from arrival to departure, T.' },
     p99TimeInSystem: { unit: 's', doc: '99th percentile of the time in system.', quantile: 0.99 },
-    meanSlowdown: { unit: '1', doc: 'Mean slowdown (time in system over service demand, T / S) of jobs with S > 0.' },
+    meanSlowdown: {
+      unit: '1',
+      kind: 'number',
+      best: 'smallest',
+      doc: 'Mean slowdown (time in system over service demand, T / S) of jobs with S > 0.',
+    },
     shortSlowdown: {
       unit: '1',
+      kind: 'number',
+      best: 'smallest',
       doc: 'Slowdown of jobs no larger than the mean size: their total time in system divided by their total service demand.',
     },
     longSlowdown: {
       unit: '1',
+      kind: 'number',
+      best: 'smallest',
       doc: 'Slowdown of jobs larger than the mean size: their total time in system divided by their total service demand.',
     },
-    meanJobs: { unit: 'jobs', doc: 'Time-average number of jobs in the system.' },
-    utilisation: { unit: '1', doc: 'Time-average fraction of busy processors.' },
-    throughput: { unit: '1/s', doc: 'Jobs completed per second.' },
+    meanJobs: { unit: 'jobs', best: 'smallest', doc: 'Time-average number of jobs in the system.' },
+    utilisation: { unit: '1', kind: 'utilisation', best: 'none', doc: 'Time-average fraction of busy processors.' },
+    throughput: { unit: '1/s', best: 'largest', doc: 'Jobs completed per second.' },
   },
   theory: formulas,
   laws: {

@@ -10,11 +10,16 @@ export default defineModel({
   source: 'Halfin and Whitt, Operations Research 29(3), 1981',
   parameters,
   metrics: {
-    servers: { unit: 'servers', doc: 'Number of servers given by the square-root staffing rule, c.' },
-    waitProbability: { unit: '1', doc: 'Fraction of customers who find all servers busy.' },
+    servers: { unit: 'servers', best: 'none', doc: 'Number of servers given by the square-root staffing rule, c.' },
+    waitProbability: {
+      unit: '1',
+      kind: 'share',
+      best: 'smallest',
+      doc: 'Fraction of customers who find all servers busy.',
+    },
     meanWait: { unit: 's', doc: 'Mean waiting time of all customers, including those who abandon the queue.' },
-    abandonment: { unit: '1', doc: 'Fraction of customers who abandon the queue.' },
-    utilisation: { unit: '1', doc: 'Time-average fraction of busy servers.' },
+    abandonment: { unit: '1', kind: 'share', best: 'smallest', doc: 'Fraction of customers who abandon the queue.' },
+    utilisation: { unit: '1', kind: 'utilisation', best: 'none', doc: 'Time-average fraction of busy servers.' },
   },
   theory: {
     servers: staff,

@@ -9,8 +9,17 @@ export default defineModel({
   source: 'Brooker, "Exponential backoff and jitter", AWS Architecture Blog (2015)',
   parameters,
   metrics: {
-    calls: { unit: 'calls', doc: 'Total number of update attempts until all clients have succeeded.' },
-    refused: { unit: '1', doc: 'Fraction of update attempts rejected because the row had changed.' },
+    calls: {
+      unit: 'calls',
+      best: 'smallest',
+      doc: 'Total number of update attempts until all clients have succeeded.',
+    },
+    refused: {
+      unit: '1',
+      kind: 'share',
+      best: 'smallest',
+      doc: 'Fraction of update attempts rejected because the row had changed.',
+    },
     completion: { unit: 's', doc: 'Time until the last client has completed its update.' },
     meanCompletion: { unit: 's', doc: 'Mean time until a client has completed its update.' },
   },

@@ -88,7 +88,7 @@ export default defineModel({
     },
     urgentWireWait: { unit: 's', doc: 'Mean queueing delay of an urgent message at the link.' },
     bulkWireWait: { unit: 's', doc: 'Mean queueing delay of a bulk message at the link.' },
-    utilisation: { unit: '1', doc: 'Fraction of time that the server is busy.' },
+    utilisation: { unit: '1', kind: 'utilisation', best: 'none', doc: 'Fraction of time that the server is busy.' },
   },
   laws: {
     load: (p) => Math.max(load(atServer(p)), load(onWire(p))),

@@ -5,18 +5,38 @@ import type { EntryCount, Roster } from './roster.ts'
 
 /** Metrics shared by all overlays whose maintenance protocol can run. */
 export const runningMetrics = {
-  failedShare: { unit: '1', doc: 'Fraction of lookups that got no answer or a wrong one.' },
-  bandwidth: { unit: 'B/s', doc: 'Total traffic sent per online node; no value in a static network.' },
+  failedShare: {
+    unit: '1',
+    kind: 'share',
+    best: 'smallest',
+    doc: 'Fraction of lookups that got no answer or a wrong one.',
+  },
+  bandwidth: {
+    unit: 'B/s',
+    best: 'smallest',
+    doc: 'Total traffic sent per online node; no value in a static network.',
+  },
   maintenanceBandwidth: {
     unit: 'B/s',
+    best: 'smallest',
     doc: 'Traffic sent per online node to keep routing tables up to date; no value in a static network.',
   },
-  lookupBandwidth: { unit: 'B/s', doc: 'Key lookup traffic sent per online node; no value in a static network.' },
+  lookupBandwidth: {
+    unit: 'B/s',
+    best: 'smallest',
+    doc: 'Key lookup traffic sent per online node; no value in a static network.',
+  },
   deadShare: {
     unit: '1',
+    kind: 'share',
+    best: 'smallest',
     doc: 'Time-average fraction of routing entries that point to a departed node; no value in a static network.',
   },
-  livingNodes: { unit: 'nodes', doc: 'Time-average number of nodes that are online; no value in a static network.' },
+  livingNodes: {
+    unit: 'nodes',
+    best: 'none',
+    doc: 'Time-average number of nodes that are online; no value in a static network.',
+  },
 } as const
 
 /**

@@ -7,9 +7,9 @@ import { Occupied, type Outcome } from './service.ts'
 export const clientMetrics = {
   meanLatency: { unit: 's', doc: 'Mean latency of successful requests, from sending to receiving the response.' },
   p99Latency: { unit: 's', doc: '99th percentile of the latency of successful requests.', quantile: 0.99 },
-  success: { unit: '1', doc: 'Fraction of finished requests that succeeded.', best: 'largest' },
+  success: { unit: '1', kind: 'success', doc: 'Fraction of finished requests that succeeded.', best: 'largest' },
   throughput: { unit: '1/s', doc: 'Successful requests per second.', best: 'largest' },
-  unfinished: { unit: 'requests', doc: 'Number of requests still in flight at the end of the run.' },
+  unfinished: { unit: 'requests', best: 'none', doc: 'Number of requests still in flight at the end of the run.' },
 } as const
 
 /** Symptoms of trouble, for clients of any kind. */

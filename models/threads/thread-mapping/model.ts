@@ -11,18 +11,38 @@ export default defineModel({
   parameters,
   dependsOn,
   metrics: {
-    throughput: { unit: '1/s', doc: 'Steps (a CPU burst plus a blocking call) completed per second, X.' },
+    throughput: {
+      unit: '1/s',
+      best: 'largest',
+      doc: 'Steps (a CPU burst plus a blocking call) completed per second, X.',
+    },
     meanCycle: {
       unit: 's',
       doc: 'Mean duration of one cycle of the workload: one request of a thread, the time between two barriers, or one fork-join round.',
     },
-    efficiency: { unit: '1', doc: 'Fraction of total core time spent on useful work, excluding overheads.' },
-    coreUtilisation: { unit: '1', doc: 'Time-average fraction of busy cores, including overheads.' },
+    efficiency: {
+      unit: '1',
+      kind: 'share',
+      best: 'largest',
+      doc: 'Fraction of total core time spent on useful work, excluding overheads.',
+    },
+    coreUtilisation: {
+      unit: '1',
+      kind: 'utilisation',
+      best: 'none',
+      doc: 'Time-average fraction of busy cores, including overheads.',
+    },
     wastedCores: {
       unit: 'cores',
+      best: 'smallest',
       doc: 'Time-average number of idle cores that ready user threads could use if they had kernel threads.',
     },
-    switchOverhead: { unit: '1', doc: 'Fraction of total core time spent switching between kernel threads.' },
+    switchOverhead: {
+      unit: '1',
+      kind: 'share',
+      best: 'smallest',
+      doc: 'Fraction of total core time spent switching between kernel threads.',
+    },
   },
   theory: formulas,
   run: { warmUp: 2, horizon: 42, replications: 10 },

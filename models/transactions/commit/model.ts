@@ -13,9 +13,21 @@ export default defineModel({
   dependsOn: { revolution: { log: 'disk' }, logBlock: { log: 'disk' } },
   metrics: {
     time: { unit: 's', doc: 'Mean time from the start of a transaction until its client knows the outcome.' },
-    localCalls: { unit: 'calls', doc: 'Local IPC calls per transaction to begin and commit it, excluding operations.' },
-    forces: { unit: 'records', doc: 'Forced (synchronous) log writes by the coordinator per transaction.' },
-    writes: { unit: 'records', doc: 'Unforced (asynchronous) log writes by the coordinator per transaction.' },
+    localCalls: {
+      unit: 'calls',
+      best: 'smallest',
+      doc: 'Local IPC calls per transaction to begin and commit it, excluding operations.',
+    },
+    forces: {
+      unit: 'records',
+      best: 'smallest',
+      doc: 'Forced (synchronous) log writes by the coordinator per transaction.',
+    },
+    writes: {
+      unit: 'records',
+      best: 'smallest',
+      doc: 'Unforced (asynchronous) log writes by the coordinator per transaction.',
+    },
   },
   theory: formulas,
   run: { warmUp: 1, horizon: 21, replications: 10 },

@@ -13,8 +13,17 @@ export default defineModel({
   dependsOn,
   metrics: {
     delay: { unit: 's', doc: "Mean time from a client's crash until all its server resources are freed." },
-    orphans: { unit: 'handles', doc: 'Time-average number of resources still held for crashed clients.' },
-    halfDone: { unit: '1', doc: 'Fraction of crashed clients whose writes persist at some servers but not all.' },
+    orphans: {
+      unit: 'handles',
+      best: 'smallest',
+      doc: 'Time-average number of resources still held for crashed clients.',
+    },
+    halfDone: {
+      unit: '1',
+      kind: 'share',
+      best: 'smallest',
+      doc: 'Fraction of crashed clients whose writes persist at some servers but not all.',
+    },
   },
   theory: formulas,
   laws: {

@@ -16,11 +16,27 @@ export default defineModel({
   metrics: {
     time: { unit: 's', doc: 'Mean time from the start of a commit until its outcome is decided.' },
     throughput: { unit: '1/s', doc: 'Transactions completed (committed or aborted) per second.', best: 'largest' },
-    messages: { unit: 'messages', doc: 'Messages per transaction.' },
-    forces: { unit: 'records', doc: 'Forced (synchronous) log writes by the coordinator per transaction.' },
-    writes: { unit: 'records', doc: 'Unforced (asynchronous) log writes by the coordinator per transaction.' },
-    cohortForces: { unit: 'records', doc: 'Forced (synchronous) log writes by all participants per transaction.' },
-    cohortWrites: { unit: 'records', doc: 'Unforced (asynchronous) log writes by all participants per transaction.' },
+    messages: { unit: 'messages', best: 'smallest', doc: 'Messages per transaction.' },
+    forces: {
+      unit: 'records',
+      best: 'smallest',
+      doc: 'Forced (synchronous) log writes by the coordinator per transaction.',
+    },
+    writes: {
+      unit: 'records',
+      best: 'smallest',
+      doc: 'Unforced (asynchronous) log writes by the coordinator per transaction.',
+    },
+    cohortForces: {
+      unit: 'records',
+      best: 'smallest',
+      doc: 'Forced (synchronous) log writes by all participants per transaction.',
+    },
+    cohortWrites: {
+      unit: 'records',
+      best: 'smallest',
+      doc: 'Unforced (asynchronous) log writes by all participants per transaction.',
+    },
   },
   theory: formulas,
   run: { warmUp: 1, horizon: 21, replications: 10 },

@@ -11,9 +11,19 @@ export default defineModel({
   parameters,
   dependsOn,
   metrics: {
-    hitRatio: { unit: '1', doc: "Hit ratio: fraction of requests served from a proxy's cache, h." },
-    originRate: { unit: '1/s', doc: 'Requests per second that reach the origin.' },
-    originUtilisation: { unit: '1', doc: 'Time-average fraction of busy servers at the origin.' },
+    hitRatio: {
+      unit: '1',
+      kind: 'share',
+      best: 'largest',
+      doc: "Hit ratio: fraction of requests served from a proxy's cache, h.",
+    },
+    originRate: { unit: '1/s', best: 'smallest', doc: 'Requests per second that reach the origin.' },
+    originUtilisation: {
+      unit: '1',
+      kind: 'utilisation',
+      best: 'none',
+      doc: 'Time-average fraction of busy servers at the origin.',
+    },
     meanResponse: { unit: 's', doc: 'Mean time from sending a request until its response arrives.' },
     p95Response: { unit: 's', doc: '95th percentile of the response time.', quantile: 0.95 },
   },

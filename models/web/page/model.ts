@@ -19,10 +19,14 @@ export default defineModel({
   dependsOn,
   metrics: {
     pageTime: { unit: 's', doc: 'Page load time: until the page and all embedded objects have arrived.' },
-    packets: { unit: 'packets', doc: 'Packets sent in both directions to load the page, excluding teardown.' },
-    bytes: { unit: 'B', doc: 'Bytes sent in both directions to load the page, headers included.' },
-    requests: { unit: 'requests', doc: 'Number of HTTP requests sent to load the page.' },
-    opened: { unit: 'connections', doc: 'Number of TCP connections opened to load the page.' },
+    packets: {
+      unit: 'packets',
+      best: 'smallest',
+      doc: 'Packets sent in both directions to load the page, excluding teardown.',
+    },
+    bytes: { unit: 'B', best: 'smallest', doc: 'Bytes sent in both directions to load the page, headers included.' },
+    requests: { unit: 'requests', best: 'none', doc: 'Number of HTTP requests sent to load the page.' },
+    opened: { unit: 'connections', best: 'smallest', doc: 'Number of TCP connections opened to load the page.' },
   },
   theory: { pageTime },
   run: { horizon: Infinity, replications: 3 },

@@ -37,8 +37,13 @@ export default defineModel({
     detection: { failsAt: { not: 'unlimited' } },
   },
   metrics: {
-    distance: { unit: '1', doc: 'Mean distance between a client and the edge server that it is sent to.' },
-    lost: { unit: 'requests', doc: 'Number of requests sent to a failed edge server.' },
+    distance: {
+      unit: '1',
+      kind: 'number',
+      best: 'smallest',
+      doc: 'Mean distance between a client and the edge server that it is sent to.',
+    },
+    lost: { unit: 'requests', best: 'smallest', doc: 'Number of requests sent to a failed edge server.' },
   },
   theory: formulas,
   run: { horizon: 200, replications: 10 },

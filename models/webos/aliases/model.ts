@@ -15,9 +15,19 @@ export default defineModel({
     load: amount(0.8, '1', 'Offered load as a fraction of the total capacity of the replicas.', { above: 0 }),
   },
   metrics: {
-    spread: { unit: '1', doc: 'Coefficient of variation of the load per replica.' },
-    largestShare: { unit: '1', doc: 'Load of the busiest replica relative to the mean load per replica.' },
-    overloaded: { unit: '1', doc: 'Fraction of replicas whose offered load reaches or exceeds their capacity.' },
+    spread: { unit: '1', kind: 'number', best: 'smallest', doc: 'Coefficient of variation of the load per replica.' },
+    largestShare: {
+      unit: '1',
+      kind: 'number',
+      best: 'smallest',
+      doc: 'Load of the busiest replica relative to the mean load per replica.',
+    },
+    overloaded: {
+      unit: '1',
+      kind: 'share',
+      best: 'smallest',
+      doc: 'Fraction of replicas whose offered load reaches or exceeds their capacity.',
+    },
   },
   theory: formulas,
   laws: { slow: (p) => [keptFor('the DNS time to live', p.ttl)] },

@@ -18,9 +18,18 @@ export default defineModel({
     meanDelay: { unit: 's', doc: 'Mean time from posting a message until a member receives it.' },
     p99Delay: { unit: 's', doc: '99th percentile of the delay of a message.', quantile: 0.99 },
     lastDelay: { unit: 's', doc: 'Mean time from posting a message until the last member receives it.' },
-    copies: { unit: '1/s', doc: 'Number of message copies that the server sends per second.' },
-    utilisation: { unit: '1', doc: "Fraction of time that the server's uplink is busy." },
-    largestRoom: { unit: 'members', doc: "Number of members per room at which the server's uplink would saturate." },
+    copies: { unit: '1/s', best: 'smallest', doc: 'Number of message copies that the server sends per second.' },
+    utilisation: {
+      unit: '1',
+      kind: 'utilisation',
+      best: 'none',
+      doc: "Fraction of time that the server's uplink is busy.",
+    },
+    largestRoom: {
+      unit: 'members',
+      best: 'largest',
+      doc: "Number of members per room at which the server's uplink would saturate.",
+    },
   },
   theory: {
     meanDelay,

@@ -17,10 +17,12 @@ export default defineModel({
   metrics: {
     conflicts: {
       unit: 'files',
+      best: 'smallest',
       doc: 'Mean number of files per offline period that both the offline client and another client changed.',
     },
     replayed: {
       unit: 'files',
+      best: 'none',
       doc: 'Mean number of files per offline period that the offline client changed and no other client did, so that they merge without conflict.',
     },
   },

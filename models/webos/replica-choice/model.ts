@@ -23,10 +23,19 @@ export default defineModel({
   eachFor,
   metrics: {
     serverTime: { unit: 's', doc: 'Mean time that a request spends at its replica, waiting and in service.' },
-    throughput: { unit: '1/s', doc: 'Requests completed per second.' },
-    busiestShare: { unit: '1', doc: 'Fraction of requests served by the busiest replica.' },
+    throughput: { unit: '1/s', best: 'largest', doc: 'Requests completed per second.' },
+    busiestShare: {
+      unit: '1',
+      kind: 'share',
+      best: 'smallest',
+      doc: 'Fraction of requests served by the busiest replica.',
+    },
     loadAge: { unit: 's', doc: "Mean age of piggybacked load data: the time since a client's last response." },
-    reports: { unit: '1/s', doc: 'Total number of load reports per second if choice = least-loaded.' },
+    reports: {
+      unit: '1/s',
+      best: 'smallest',
+      doc: 'Total number of load reports per second if choice = least-loaded.',
+    },
   },
   theory: formulas,
   laws: { queues, slow },

@@ -20,10 +20,19 @@ export default defineModel({
   metrics: {
     firstResponse: { unit: 's', doc: "Mean response time of a session's first request, with redirects and time-outs." },
     laterResponse: { unit: 's', doc: 'Mean response time, excluding the first request of each session.' },
-    mainUtilisation: { unit: '1', doc: 'Fraction of time that the main site is busy.' },
-    lost: { unit: 'requests', doc: 'Number of requests that get no response.' },
-    delayed: { unit: 'requests', doc: 'Number of requests that succeed only after one or more time-outs.' },
-    served: { unit: '1', doc: 'Fraction of sessions that lose no request.' },
+    mainUtilisation: {
+      unit: '1',
+      kind: 'utilisation',
+      best: 'none',
+      doc: 'Fraction of time that the main site is busy.',
+    },
+    lost: { unit: 'requests', best: 'smallest', doc: 'Number of requests that get no response.' },
+    delayed: {
+      unit: 'requests',
+      best: 'smallest',
+      doc: 'Number of requests that succeed only after one or more time-outs.',
+    },
+    served: { unit: '1', kind: 'share', best: 'largest', doc: 'Fraction of sessions that lose no request.' },
   },
   theory: formulas,
   run: { warmUp: 10, horizon: 60, replications: 10 },

@@ -10,11 +10,25 @@ export default defineModel({
   source: 'Vahdat et al., WebOS: operating system services for wide area applications, HPDC 1998',
   parameters,
   metrics: {
-    messages: { unit: '1/s', doc: 'Rate of consistency messages per client and file, including replies.' },
-    fetches: { unit: '1', doc: 'Fraction of reads that fetch the file from the server.' },
-    stale: { unit: '1', doc: 'Fraction of reads that return a stale version.' },
+    messages: {
+      unit: '1/s',
+      best: 'smallest',
+      doc: 'Rate of consistency messages per client and file, including replies.',
+    },
+    fetches: {
+      unit: '1',
+      kind: 'share',
+      best: 'smallest',
+      doc: 'Fraction of reads that fetch the file from the server.',
+    },
+    stale: { unit: '1', kind: 'share', best: 'smallest', doc: 'Fraction of reads that return a stale version.' },
     readTime: { unit: 's', doc: 'Mean time that a read waits for the network.' },
-    kept: { unit: '1', doc: 'Fraction of updates that are not overwritten by a concurrent writer.' },
+    kept: {
+      unit: '1',
+      kind: 'share',
+      best: 'largest',
+      doc: 'Fraction of updates that are not overwritten by a concurrent writer.',
+    },
   },
   theory: formulas,
   laws: {
