@@ -1,6 +1,7 @@
 /** The flags that put an estimate in doubt, in the same words for tables, charts and captions. */
-import { smallest } from './extremes.ts'
+import { smallest, largest } from './extremes.ts'
 import type { SummaryRow } from './summary.ts'
+import { percent } from './methods/words.ts'
 
 /** What each flag says of a value. `WIDE` is not among them: the interval shows it. */
 const meanings = {
@@ -42,13 +43,30 @@ export const unobservedText = (rows: readonly Pick<SummaryRow, 'metric'>[]): str
 
 /** One sentence for each doubt among some estimates: how many it concerns, and what it means. */
 export function doubtSentences(rows: readonly Pick<SummaryRow, 'flags'>[], except: readonly Doubt[] = []): string[] {
-  return doubts.flatMap((doubt) => {
+  const sentences = doubts.flatMap((doubt) => {
     const { length } = rows.filter(({ flags }) => doubtsIn(flags).includes(doubt))
     if (length === 0 || except.includes(doubt)) return []
     const bound = doubt === 'MORE-THAN' ? `more than ${leastRecovery(rows)} s, ` : ''
     return `${doubt}, ${length} of ${rows.length} values: ${bound}${meanings[doubt]}.`
   })
+  const shares = rows.map(unansweredOf).filter((share) => share > 0)
+  if (shares.length === 0) return sentences
+  const most = `${shares.length > 1 ? 'up to ' : ''}${percent(largest(shares), 3)}`
+  return [
+    ...sentences,
+    `UNANSWERED, ${shares.length} of ${rows.length} values: without the requests that failed, ${most} of all.`,
+  ]
 }
 
 const leastRecovery = (rows: readonly Pick<SummaryRow, 'flags'>[]): number =>
   smallest(rows.flatMap(({ flags }) => flags.flatMap((flag) => /^MORE-THAN=(.*)/.exec(flag)?.[1] ?? []).map(Number)))
+
+/** The value of a flag such as `CENSORED=3`. */
+export function numberIn(flags: readonly string[], name: string): number | undefined {
+  const flag = flags.find((one) => one.startsWith(`${name}=`))
+  return flag === undefined ? undefined : Number(flag.slice(name.length + 1))
+}
+
+/** The share of the requests that a latency leaves out; 0 if it does not matter. */
+export const unansweredOf = ({ flags = [] }: Partial<Pick<SummaryRow, 'flags'>>): number =>
+  numberIn(flags, 'UNANSWERED') ?? 0

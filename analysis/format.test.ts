@@ -38,13 +38,11 @@ it('tells two compared values apart, unless they differ by floating-point error'
   expect(formatCompared(0.1 + 0.2, 0.3, '1')).toEqual(['0.3', '0.3'])
 })
 
-it('takes only a share for a percentage', () => {
-  expect(displayUnit({ name: 'triesPerSuccess', unit: '1' })).toBe('1')
-  expect(
-    displayUnit({ unit: '1', doc: 'Cost: utilisation * 9.', derived: { expression: 'utilisation * 9', uses: [] } }),
-  ).toBe('1')
-  expect(displayUnit({ name: 'idle', unit: '1', doc: 'Fraction of time spent idle.' })).toBe('%')
-  expect(displayUnit({ name: 'largestShare', unit: '1', doc: 'Load relative to the mean.' })).toBe('1')
+it('takes only a declared share for a percentage', () => {
+  const kinds = ['share', 'success', 'utilisation', 'number'] as const
+  expect(kinds.map((kind) => displayUnit({ unit: '1', kind }))).toEqual(['%', '%', '%', '1'])
+  expect(displayUnit({ unit: '1', proportion: true })).toBe('%')
+  expect(displayUnit({ name: 'success', unit: '1', doc: 'Fraction of the calls.' })).toBe('1')
 })
 
 it.each([

@@ -8,6 +8,7 @@ import { lawOf, shownUnit, unitsFor } from './chart/units.ts'
 import { boundIn } from './few-events.ts'
 import type { MetricDescription, PlainValue, Quantity } from './record.ts'
 import { isShare } from './metric-kind.ts'
+import { unansweredOf } from './doubts.ts'
 
 /** The unit to format a metric with: `%` for a share. Other ratios, such as a slowdown, keep their `1`. */
 export const displayUnit = (metric: Partial<MetricDescription> = {}): string =>
@@ -88,12 +89,22 @@ export const inPoints = (text: string): string => singular(text.replaceAll(' %',
  * `47.4 ± 0.9 ms`, to one digit of the half-width, or two if it begins with 1 or 2. A lopsided interval is given by
  * its ends: `99.8 % (99.1 to 100.0)`. Without an interval, or with one of no width, it is the value alone.
  * A bound among the flags of a summary takes the place of the interval: `0 % (at most 0.3 %)`.
+ * The failures that a latency leaves out follow it: `98 ± 2 ms (37 % fail)`.
  * @param thresholds what the reader compares the estimate with
  */
-export function formatEstimate(
-  { estimate, low, high, flags = [] }: Record<'estimate' | 'low' | 'high', number> & { flags?: readonly string[] },
-  unit = '',
-  thresholds: readonly number[] = [],
+export function formatEstimate(estimate: Flagged, unit = '', thresholds: readonly number[] = []): string {
+  return withInterval(estimate, unit, thresholds) + failuresBeside(unansweredOf(estimate))
+}
+
+/** ` (37 % fail)`; empty for none. */
+export const failuresBeside = (share: number): string => (share > 0 ? ` (${formatValue(share, '%', 2)} fail)` : '')
+
+type Flagged = Record<'estimate' | 'low' | 'high', number> & { readonly flags?: readonly string[] }
+
+function withInterval(
+  { estimate, low, high, flags = [] }: Flagged,
+  unit: string,
+  thresholds: readonly number[],
 ): string {
   const half = (high - low) / 2
   const alone = (value: number): string => formatValue(value, unit, 4, thresholds)

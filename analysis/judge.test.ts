@@ -111,7 +111,7 @@ describe('the interval of a share near 1', () => {
 
   it('leaves a utilisation alone, and a ratio that may be above 1', () => {
     const [busy] = evidence('1', 0.875, 0.0625)
-    expect(withSkew({ ...busy!, metric: 'web.utilisation' })).toEqual({ low: 0.8125, high: 0.9375 })
+    expect(withSkew({ ...busy!, kind: 'utilisation' })).toEqual({ low: 0.8125, high: 0.9375 })
     expect(withSkew(evidence('1', 0.875, 0.25)[0]!)).toEqual({ low: 0.625, high: 1.125 })
   })
 })

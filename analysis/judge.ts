@@ -14,6 +14,8 @@ import { studentQuantile } from './statistics/student-t.ts'
 import type { SummaryRow } from './summary.ts'
 import { mayBeShare } from './metric-kind.ts'
 import type { MetricDescription } from './record.ts'
+import { numberIn, unansweredOf } from './doubts.ts'
+import { percent } from './methods/words.ts'
 
 /** The numbers from `low` to `high`. */
 export interface Range {
@@ -96,7 +98,11 @@ export function judge(condition: Condition, evidence: readonly Evidence[]): Judg
   const holds = holdsWith(['bound', 'noise', 'bias'])
   if (holds !== undefined) {
     const short = evidence.find(({ flags }) => flags.includes('SHORT'))
-    const reasons = [...(holds ? caveats : []), ...(short === undefined ? [] : [tooShort(short.metric)])]
+    const reasons = [
+      ...(holds ? caveats : []),
+      ...(short === undefined ? [] : [tooShort(short.metric)]),
+      ...evidence.flatMap(leftOut),
+    ]
     return { verdict: holds ? 'holds' : 'fails', reason: reasons.join('; ') }
   }
   const firstOf = (isBias: boolean): Doubt | undefined => doubts.flat().find(({ kind }) => (kind === 'bias') === isBias)
@@ -119,6 +125,12 @@ const exactly = ({ estimate }: Evidence): Range => ({ low: estimate, high: estim
 const runsOf = ({ replications, flags }: Evidence): number => replications + (numberIn(flags, 'MISSING') ?? 0)
 const hasNoInterval = ({ low }: Evidence): boolean => Number.isNaN(low)
 const tooShort = (metric: string): string => `the runs are too short for ${metric} to settle`
+
+/** What a verdict on a latency must say of the requests that it does not cover. */
+export function leftOut(one: Pick<Evidence, 'metric' | 'flags'>): string[] {
+  const share = unansweredOf(one)
+  return share === 0 ? [] : [`${one.metric} leaves out the ${percent(share, 3)} of the requests that failed`]
+}
 
 /** Whether the condition asks that something never happens, as `success >= 100%` does. It then holds until a run shows otherwise. */
 function isAtEdge(
@@ -145,12 +157,6 @@ function rangeOf(evidence: Evidence, doubts: readonly Doubt[], times: number): R
     )
   })
   return { low: ends.reduce((a, b) => Math.min(a, b)), high: ends.reduce((a, b) => Math.max(a, b)) }
-}
-
-/** The value of a flag such as `CENSORED=3`. */
-export function numberIn(flags: readonly string[], name: string): number | undefined {
-  const flag = flags.find((one) => one.startsWith(`${name}=`))
-  return flag === undefined ? undefined : Number(flag.slice(name.length + 1))
 }
 
 /** Some jobs wait at the end of any run near capacity. It biases the estimate once more than this share of the runs leave out many. */
@@ -214,6 +220,13 @@ function doubtsOf(evidence: Evidence): Doubt[] {
     const reason = `${metric} is ${Number(byFormula.toPrecision(3))} by an exact formula, far from what the runs show`
     add('bias', { low: byFormula, high: byFormula }, reason)
   }
+  // The closed form of a model may be an approximation, but hardly by a factor of two.
+  if (unit === 's' && closedForm < Infinity && closedForm > 2 * Math.max(0, high))
+    add(
+      'bias',
+      { high: closedForm },
+      `${metric} is ${Number(closedForm.toPrecision(3))} s by its closed form, far above what the runs show`,
+    )
   // A closed form limits how much worse a short run can get. It may be an approximation, so twice its value is used.
   const isForeseen = !isShare && best !== 'largest' && (evidence.closedForm ?? 0) > 0
   if (!isFlow && flags.includes('SHORT')) add('bias', isForeseen ? { high: 2 * closedForm } : worse, tooShort(metric))

@@ -1,5 +1,6 @@
 /** What the declaration of a metric implies. A user's model, and older results, may lack its kind and direction. */
-import type { MetricDescription } from './record.ts'
+import type { MetricDescription, RunRecord } from './record.ts'
+import { average } from './statistics/moments.ts'
 
 type Declared = { readonly [K in keyof MetricDescription]?: MetricDescription[K] | undefined }
 
@@ -19,3 +20,13 @@ export function directionOf({ best, unit, derived }: Declared): Best | undefined
   if (best !== undefined) return best === 'none' ? undefined : best
   return unit === 's' && derived === undefined ? 'smallest' : undefined
 }
+
+/** The mean share of the requests of some runs that a latency leaves out, because they failed or hang; 0 for other metrics. */
+export function unansweredIn({ success, failure }: Declared, runs: readonly RunRecord[]): number {
+  const name = success ?? failure
+  const values = name === undefined ? [] : runs.map(({ responses }) => responses[name] ?? NaN).filter(Number.isFinite)
+  return values.length === 0 ? 0 : average(values.map((value) => (success === undefined ? value : 1 - value)))
+}
+
+/** The share of failures beyond which a latency no longer stands for all requests: the tail of a percentile, or 1 % for a mean. */
+export const toleratedFailures = ({ quantile = 0.99 }: Declared): number => 1 - quantile

@@ -30,7 +30,7 @@ export interface RunRemark {
    * `short`: the run is too short against the time in which the system forgets what was before; `unseeded`: the model asks for
    * numbers that no seed governs; `code`: requests fail in the user's code as if by a mistake; `late`: in a real run the parts fell behind the wall clock;
    * `unrecovered`: the run ended before a part had recovered, so that the metric that is its subject is only a lower bound;
-   * `ineffective`: a part could never do what it is set to do.
+   * `ineffective`: a part could never do what it is set to do; `hanging`: requests have got no answer, and count as failed.
    */
   readonly kind:
     | 'leak'
@@ -45,12 +45,15 @@ export interface RunRemark {
     | 'code'
     | 'late'
     | 'ineffective'
+    | 'hanging'
   /** Name of the resource, of the statistic or of the law. */
   readonly subject: string
   /** One sentence with figures. */
   readonly text: string
   /** Present where it is about a part of a system that is overloaded: those that are full by themselves, for which it waits or refuses jobs. */
   readonly causes?: readonly string[]
+  /** Of a backlog: the sources of requests that do not wait for it. */
+  readonly spares?: readonly string[]
   /** Of a short run that has settled: so many replications make up for its length. */
   readonly replications?: number
 }
@@ -199,6 +202,10 @@ export interface MetricDescription extends Quantity {
   readonly kind?: 'share' | 'success' | 'utilisation' | 'number'
   /** Which values are better, where the model says. */
   readonly best?: 'smallest' | 'largest' | 'none'
+  /** Of a time that leaves out failed requests: the metric with the share of those that succeed. */
+  readonly success?: string
+  /** In place of `success`: the metric with the share of those that fail. */
+  readonly failure?: string
   /** Present where the study computes it, and not the model. */
   readonly derived?: Derivation
 }
@@ -306,6 +313,8 @@ export interface StudyDescription {
   readonly claims?: readonly StudyClaim[]
   /** Why the calibration or the default runs of the study do not support some of its results; absent when they do. */
   readonly doubts?: readonly string[]
+  /** For each of these doubts that concerns only some design points, their ids. */
+  readonly doubtedPoints?: Readonly<Record<string, readonly string[]>>
   /** Doc sentence of each factor, by name. */
   readonly factorDocs: Readonly<Record<string, string>>
 }

@@ -14,6 +14,7 @@ import type {
 import { confidenceOfEach, type Reduction, reductionAt } from './reduction.ts'
 import { isPrecise, relativeHalfWidth } from './statistics/mean-interval.ts'
 import { median } from './statistics/sample-quantile.ts'
+import { toleratedFailures, unansweredIn } from './metric-kind.ts'
 
 export { type SummaryMethod, summaryMethods } from './estimate.ts'
 
@@ -53,6 +54,7 @@ export interface SummaryRow {
    * - `MISSING=n`: runs without an observation of this metric.
    * - `INFINITE=n`: runs with an infinite response, which leaves no mean. Without n, the mean is infinite by theory.
    * - `CENSORED=n`: runs that left out many waits still going on at the end. It applies to times and clients' success.
+   * - `UNANSWERED=x`: a latency leaves out the share x of the requests, which failed or hang.
    * - `MORE-THAN=x`: some runs did not recover, so the recovery time x is a lower bound.
    * - `UNFINISHED=n`: planned runs that are not there.
    * - `WIDE`: the half-width is above 10 % of the mean.
@@ -158,12 +160,15 @@ function estimate(
   // Which statistic a metric was read from is not known; a rate or a ratio is not one of waits.
   const isCensored = (run: RunRecord, { name, unit }: Quantity): boolean =>
     unit === 's'
-      ? hasRemark(run, 'censored') || isCutOff(run, name)
+      ? run.remarks?.some((remark) => remark.kind === 'censored' && !spares(remark, name)) === true ||
+        isCutOff(run, name)
       : run.remarks?.some(({ kind, subject }) => kind === 'censored' && name === `${subject}.success`) === true
   const used = sources?.map(({ metric: name, unit }) => ({ name, unit })) ?? [metric]
   count(flags, 'CENSORED', finished.filter((run) => used.some((one) => isCensored(run, one))).length)
   if (!Number.isNaN(estimate) && finished.some((run) => isCutOff(run, metric.name)))
     flags.push(`MORE-THAN=${Number(estimate.toPrecision(4))}`)
+  const inherited = sources?.flatMap((source) => source.flags).find((flag) => flag.startsWith('UNANSWERED='))
+  flags.push(...(inherited === undefined ? unansweredFlag(metric, finished) : [inherited]))
   count(flags, 'LAW', finished.filter((run) => hasRemark(run, 'law')).length)
   count(flags, 'UNFINISHED', study.replications - runs.length)
   if (relativeHalfWidth(interval) > wideRelativeHalfWidth) flags.push('WIDE')
@@ -186,6 +191,17 @@ function estimate(
     flags,
   }
 }
+
+/** Failures matter from 1 % on, or from half the tail of a percentile: that makes a p99 the p98.5 of all requests. */
+function unansweredFlag(metric: MetricDescription, runs: readonly RunRecord[]): string[] {
+  const share = unansweredIn(metric, runs)
+  const least = metric.quantile === undefined ? 0.01 : Math.min(0.01, toleratedFailures(metric) / 2)
+  return share > least ? [`UNANSWERED=${Number(share.toPrecision(3))}`] : []
+}
+
+/** Whether a metric is of clients that do not wait for a backlog. */
+export const spares = (remark: RunRemark, metric: string): boolean =>
+  remark.spares?.some((source) => metric.startsWith(`${source}.`)) === true
 
 /** What antithetic pairs or control variates are worth for each metric, in runs: the median over the design points. */
 export function gainsOf(summary: readonly SummaryRow[]): Map<string, number> {

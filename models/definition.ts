@@ -177,6 +177,9 @@ function* estimateProblems(where: string, metric: Metric, metrics: Metrics): Gen
   const observed = pooledWith === undefined ? undefined : (metrics[pooledWith] ?? metric)
   if (observed && (quantile === undefined || observed.quantile === undefined || observed.pooledWith !== undefined))
     yield `${where}: pooledWith needs a quantile, and the name of a metric that has its own observations.`
+  for (const [key, name] of Object.entries({ success: metric.success, failure: metric.failure }))
+    if (name !== undefined && metrics[name]?.unit !== '1')
+      yield `${where}: ${key} names "${name}", which is not a metric of the unit "1".`
   for (const name of ratio ?? [])
     if (!Object.hasOwn(metrics, name)) yield `${where}: ratio names "${name}", which is not a metric.`
 }

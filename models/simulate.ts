@@ -10,7 +10,7 @@ import { describeParameters, resolveAgain } from './contract/model/resolve.ts'
 import { checkResponses, type Given } from './contract/model/responses.ts'
 import { checkRun, type Run, type RunOfStudy } from './contract/model/run.ts'
 import { type Drowning, GrowingQueues } from './contract/metrics/growing-queues.ts'
-import { auditParts, closeRun, remarksOfParts } from './contract/metrics/run-end.ts'
+import { auditParts, closeAccounts, closeRun, remarksOfParts } from './contract/metrics/run-end.ts'
 import { fewerLooks, isNone, looksOf } from './contract/model/looks.ts'
 
 export type { Run, RunOfStudy } from './contract/model/run.ts'
@@ -152,12 +152,13 @@ export function* simulateInStretches(
     }
     const stop = yield* runUntil(horizon)
     audit(sim)
+    const accounts = closeAccounts(sim)
     const { responses, sketches } = checkResponses(model, read())
     sim.addResponses(responses)
     const shown = { p: resolved, responses, measured: sim.now - warmUp }
     const remarks = [
-      ...remarksOn(sim, model.ofWaits && ((censored) => model.ofWaits!({ ...shown, censored }))).map((remark) =>
-        queues.date(remark),
+      ...remarksOn(sim, model.ofWaits && ((censored) => model.ofWaits!({ ...shown, censored })), accounts).map(
+        (remark) => queues.date(remark),
       ),
       ...remarksOfParts(sim),
       ...brokenLaws(laws, resolved, responses, sim.now - warmUp),

@@ -35,7 +35,7 @@ export function readObservations(
 ): ChartData {
   const kept = keptRows(study, chart, all)
     .filter(({ metric }) => metric === chart.x)
-    .map(withAtom)
+    .map((row, i, own) => (chart.kind === 'histogram' && trimmed(row, own[i - 1], own[i + 1])) || withAtom(row, i, own))
   if (kept.length === 0)
     throw new AnalysisError(`Chart "${chart.id}": distributions.csv has no observations of ${chart.x} for it.`)
   const columns = new StudyColumns(study, chart, kept)
@@ -102,10 +102,33 @@ function withAtom(row: DistributionRow, i: number, rows: readonly DistributionRo
   const { from, to, batches } = row
   const before = rows[i - 1]
   if (before?.to === from && countOf(batches) <= 3 * countOf(before.batches)) return row
-  const rounded = [1, 2, 3].map((digits) => Number(((from + to) / 2).toPrecision(digits)))
-  const value =
-    Number.isInteger(from) && to - from <= 1 ? from : (rounded.find((one) => one >= from && one < to) ?? from)
+  const value = Number.isInteger(from) && to - from <= 1 ? from : (roundestIn(row) ?? from)
   return { ...row, from: value, to: value }
+}
+
+const roundestIn = ({ from, to }: Bucket): number | undefined =>
+  [1, 2, 3].map((digits) => Number(((from + to) / 2).toPrecision(digits))).find((one) => one >= from && one < to)
+
+/**
+ * The first or last bucket of a density that ends abruptly is filled only in part. It shrinks until it is as dense as its
+ * neighbour, and ends at a round number if that is within chance. Undefined for a bucket that is no part of a density.
+ */
+function trimmed(
+  row: DistributionRow,
+  before: Bucket | undefined,
+  after: Bucket | undefined,
+): DistributionRow | undefined {
+  const { from, to } = row
+  const [isFirst, isLast] = [before?.to !== from, after?.from !== to]
+  if ((isFirst && isLast) || areWhole([row])) return undefined
+  const inner = (isLast ? before : after)!
+  const [own, beside] = [countOf(row.batches), countOf(inner.batches)]
+  if (beside < 30 || own > 3 * beside) return undefined
+  if (!isFirst && !isLast) return row
+  const width = Math.min(to - from, ((inner.to - inner.from) * own) / beside)
+  const [end, round = NaN] = [isFirst ? to - width : from + width, roundestIn(row)]
+  const isRound = Math.abs(round - end) <= 3 * width * Math.sqrt(1 / own + 1 / beside)
+  return { ...row, [isFirst ? 'from' : 'to']: isRound ? round : end }
 }
 
 /** A fraction at a value or, with `x2`, in a bin. */

@@ -57,6 +57,7 @@ interface Point {
   readonly rows: readonly SummaryRow[]
   readonly metrics: StudyDescription['metrics']
   readonly exact: readonly ExactValue[]
+  readonly doubts: readonly string[]
 }
 
 /**
@@ -90,7 +91,7 @@ export function checkClaims(
 }
 
 function designPoints(
-  { factors, metrics, pairs }: StudyDescription,
+  { factors, metrics, pairs, doubts = [], doubtedPoints }: StudyDescription,
   runs: readonly RunRecord[],
   summary: readonly SummaryRow[],
   exact: readonly ExactValue[],
@@ -109,11 +110,12 @@ function designPoints(
     rows: rows.get(ofPoint[0]!.point) ?? [],
     metrics,
     exact: values.get(ofPoint[0]!.point) ?? [],
+    doubts: doubts.filter((doubt) => doubtedPoints?.[doubt]?.includes(ofPoint[0]!.point) ?? true),
   }))
 }
 
 function checkClaim(
-  { confidence, factors, doubts = [], pairs }: StudyDescription,
+  { confidence, factors, pairs }: StudyDescription,
   points: readonly Point[],
   claim: StudyClaim,
   read: ReadClaim,
@@ -123,9 +125,17 @@ function checkClaim(
   const groups = placesOf(points, read, claim, names)
   const count = groups.length * relations.length
   const options = { confidence, places: count, near }
-  const places = groups
-    .flatMap((group) => relations.map((relation) => checkPlace(group, relation, options)))
-    .map((place) => doubted(pairs === undefined ? place : inRuns(place), doubts))
+  const places = groups.flatMap((group) =>
+    relations.map((relation) => {
+      const place = checkPlace(group, relation, options)
+      const terms = [...relation.left.terms, ...relation.right.terms]
+      const used = group.points.filter(({ levels }) => terms.some((term) => term.isMeant(levels)))
+      return doubted(
+        pairs === undefined ? place : inRuns(place),
+        used.flatMap(({ doubts }) => doubts),
+      )
+    }),
+  )
   return { claim: claim.claim, expect: claim.expect, ...both(places), places }
 }
 
@@ -135,7 +145,7 @@ function inRuns(place: CheckedPlace): CheckedPlace {
   return { ...place, replications: 2 * replications, ...(needed !== undefined && { needed: 2 * needed }) }
 }
 
-/** A doubt about the study leaves every verdict open, and no number of replications decides it. */
+/** A doubt about a design point leaves every verdict on it open, and no number of replications decides it. */
 function doubted(place: CheckedPlace, [doubt]: readonly string[]): CheckedPlace {
   if (doubt === undefined) return place
   const { needed: _, verdict, reason, ...rest } = place

@@ -17,7 +17,14 @@ import { holm } from '../statistics/holm.ts'
 import { compareMetric, type CompareVerdict, falseAlarms, type Finding, verdictOn } from './compare-metric.ts'
 import { readMargins } from './margin.ts'
 import { type MatchedPoint, type Matching, matchPoints, type Side } from './match-points.ts'
-import { gatedMetrics, gateVerdict, withDirections, type OneSided, type OneSidedVerdict } from './one-sided.ts'
+import {
+  gatedMetrics,
+  gateVerdict,
+  hiddenFailures,
+  withDirections,
+  type OneSided,
+  type OneSidedVerdict,
+} from './one-sided.ts'
 import { directionOf } from '../metric-kind.ts'
 
 /** One metric at one design point. */
@@ -114,7 +121,14 @@ export function compareRuns(a: Side, b: Side, options: CompareOptions = {}): Com
     const adjustedP = adjusted[index]!
     const judged = verdictOn(finding, adjustedP, tests, marginOf(metric.name))
     const ofGate = oneSided && gateVerdict(judged.verdict, finding, metric.name, point, [a, b])
-    return { ...differenceOf(one), adjustedP, ...judged, ...ofGate }
+    const passes = oneSided !== undefined && (judged.verdict === 'EQUIVALENT' || judged.verdict === 'IDENTICAL')
+    return {
+      ...differenceOf(one),
+      adjustedP,
+      ...judged,
+      ...ofGate,
+      ...(passes && hiddenFailures(metric, metrics, point, [a, b])),
+    }
   })
   const unjudged = findingsOf(oneSided ? all.filter((metric) => !metrics.includes(metric)) : [])
     .filter(({ finding }) => finding.certain?.verdict !== 'IDENTICAL')

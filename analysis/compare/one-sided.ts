@@ -3,12 +3,13 @@
  * a test of non-inferiority (NO-WORSE) and a one-sided t-test (WORSE). Any other metric that the user has asked for
  * gets the two-sided tests: it passes if it stays the same, and is INCONCLUSIVE if it changes.
  */
-import { doubtsIn } from '../doubts.ts'
+import { doubtsIn, unansweredOf } from '../doubts.ts'
 import { AnalysisError } from '../errors.ts'
 import type { MetricDescription, RunRecord } from '../record.ts'
 import type { CompareVerdict, Finding } from './compare-metric.ts'
 import type { MatchedPoint, Side } from './match-points.ts'
 import { directionOf } from '../metric-kind.ts'
+import { percent } from '../methods/words.ts'
 
 export type OneSidedVerdict = 'NO-WORSE' | 'WORSE'
 
@@ -78,6 +79,22 @@ export function gateVerdict(
     backlogsOf(b, point.b, metric).find((one) => isNoWorse && one !== 'UNSTABLE')
   if (doubt !== undefined) return { verdict: 'INCONCLUSIVE', reason: `${doubt} in B` }
   return isNoWorse ? { verdict: 'NO-WORSE' } : undefined
+}
+
+/** Why a latency that passes shows nothing: more requests fail, and the gate does not judge that. Undefined if it is not so. */
+export function hiddenFailures(
+  { name, success, failure }: MetricDescription,
+  judged: readonly MetricDescription[],
+  point: MatchedPoint,
+  [a, b]: readonly [Side, Side],
+): { verdict: 'INCONCLUSIVE'; reason: string } | undefined {
+  const shareIn = ({ summary }: Side, [run]: readonly RunRecord[]): number =>
+    unansweredOf(summary?.get(run!.point)?.find(({ metric }) => metric === name) ?? {})
+  const [share, after] = [success ?? failure, shareIn(b, point.b)]
+  const isSame = point.b.every(({ fingerprint }, i) => fingerprint === point.a[i]?.fingerprint)
+  if (isSame || after <= shareIn(a, point.a) || share === undefined || judged.some((one) => one.name === share))
+    return undefined
+  return { verdict: 'INCONCLUSIVE', reason: `${percent(after, 3)} of the requests fail in B; judge ${share} too` }
 }
 
 const failed = (runs: readonly RunRecord[]): number => runs.filter(({ stop }) => stop === 'error').length

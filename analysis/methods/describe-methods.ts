@@ -183,6 +183,7 @@ const flagWords: Readonly<Record<string, string>> = {
   INFINITE: 'have no mean, because a run measured infinity',
   CENSORED: 'are biased low by waits still in progress at the end of a run',
   'MORE-THAN': 'are only a lower bound, because a run ended before the system had recovered',
+  UNANSWERED: 'exclude a notable share of failed requests',
   UNFINISHED: 'lack planned runs',
   WIDE: 'have a half-width above 10 % of the estimate',
   UNSTABLE: 'have no value, because the system is unstable',

@@ -187,7 +187,8 @@ function effectiveCount(runs: readonly Sketch[], quantile: number, p: number): n
   return Number.isNaN(variance) ? total : total / Math.max(1, variance / independent)
 }
 
-function countWhere({ buckets }: Sketch, chosen: (low: number, end: number) => boolean): number {
+/** The observations in the buckets that are chosen by their ends. */
+export function countWhere({ buckets }: Sketch, chosen: (low: number, end: number) => boolean): number {
   let sum = 0
   for (const [bucket, count] of buckets) {
     const [low, end] = endsOf(bucket)

@@ -106,6 +106,14 @@ export class ProcessorSharing {
     return this.sharing
   }
 
+  /** For how long the oldest of them has been here, seconds; 0 without any. */
+  get oldest(): number {
+    return this.finishes.heapArray.reduce(
+      (most, { since, onDone }) => (onDone === undefined ? most : Math.max(most, this.sim.now - since)),
+      0,
+    )
+  }
+
   /** Waits until `work` seconds of a core have been received: `yield* cores.serve(0.01)`. */
   serve(work: number): Waitable<void> {
     return new Share(this, this.checked(work))

@@ -45,6 +45,21 @@ const textsOf = (svg: string) => Array.from(svg.matchAll(/<text[^>]*>(.*?)<\/tex
 const mm1 = { x: 'clients.latency', where: { 'clients.rate': 50, 'web.work': 'exponential(10ms)' } }
 const line = { kind: 'line', x: 'clients.rate', y: 'clients.meanLatency', by: 'web.work' }
 
+it('gives each bin of a uniform distribution the same share, the first and the last too', async () => {
+  const found = await sweep({
+    ...content,
+    system: { ...content.system, web: { part: 'station', servers: 'unlimited', work: 'uniform(100ms, 110ms)' } },
+    vary: { 'clients.rate': [100] },
+    charts: [{ id: 'c', kind: 'histogram', x: 'clients.latency' }],
+  })
+  const { description } = found
+  const distributions = () => distributionsOf({ description, runs: found.runs })
+  const { points } = readChart(description, description.charts[0]!, found.summary, { runs: () => [], distributions })
+    .panels[0]!
+  // 50 000 observations: a standard error of 0.001.
+  expect(points.filter(({ y }) => y > 0).map(({ y }) => y)).toEqual(Array(20).fill(expect.closeTo(0.05, 2)))
+})
+
 describe('the distribution of observations', () => {
   // The time in an M/M/1 queue is exponential, with the rate 100/s - 50/s.
   const beyond = (ms: number) => Math.exp(-0.05 * ms)

@@ -21,6 +21,7 @@ import { calibrationDoubts } from './calibrated.ts'
 import { statedWindow } from './default-windows.ts'
 import type { Assignment } from './design.ts'
 import type { Study } from './study.ts'
+import { pointId } from './design/run-id.ts'
 
 /**
  * Why the runs of a study do not support an answer about a setting, each reason with its remedy.
@@ -32,11 +33,19 @@ export function doubtsAt(study: Study, values: Assignment, stated = statedWindow
 }
 
 /** The doubts at all design points of a study, each once. */
-export function studyDoubts(study: Study, at: (study: Study, values: Assignment) => string[] = doubtsAt): string[] {
-  const { points } = study
-  const all = points.flatMap((point) => at(study, point))
-  return [...groupBy(all, (text) => text)].map(([text, { length }]) =>
-    length === points.length ? text : `${text} (At ${length} of ${points.length} design points.)`,
+export const studyDoubts = (study: Study, at?: DoubtsAt): string[] => [...pointsByDoubt(study, at).keys()]
+
+type DoubtsAt = (study: Study, values: Assignment) => string[]
+
+/** The same, each with the ids of the design points that it concerns. */
+export function pointsByDoubt(study: Study, at: DoubtsAt = doubtsAt): Map<string, string[]> {
+  const { points, description } = study
+  const all = points.flatMap((point) => at(study, point).map((text) => ({ text, point })))
+  return new Map(
+    [...groupBy(all, ({ text }) => text)].map(([text, found]) => [
+      found.length === points.length ? text : `${text} (At ${found.length} of ${points.length} design points.)`,
+      found.map(({ point }) => pointId(point, description.added)),
+    ]),
   )
 }
 

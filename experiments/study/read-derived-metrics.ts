@@ -160,6 +160,12 @@ function degreesOf(tree: Tree, metrics: readonly string[]): [over: number, under
   return sign === '/' ? [a + d, b + c] : [sign === '*' ? a + c : Math.max(a + d, c + b), b + d]
 }
 
+/** Whether a study's own metric divides by metrics more than once, so that it is a mean of the runs' own ratios. */
+export function isMeanOfRatios(model: Model, { derived }: MetricDescription): boolean {
+  if (derived === undefined || derived.overRuns !== undefined) return false
+  return degreesOf(readTree(derived.expression, namesOf(model, derived.expression)), derived.uses)[1] > 1
+}
+
 /** A parameter that counts things, such as servers, is a plain number. */
 const plain = (unit: string): string => (Object.hasOwn(dimensions, unit) ? unit : '1')
 

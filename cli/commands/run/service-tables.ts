@@ -1,4 +1,4 @@
-import { doubtSentences, doubtsIn } from '../../../analysis/doubts.ts'
+import { doubtSentences, doubtsIn, unansweredOf } from '../../../analysis/doubts.ts'
 import { boundIn } from '../../../analysis/few-events.ts'
 import { formatEstimate, formatValue } from '../../../analysis/format.ts'
 import { fixedPercent } from '../../../analysis/methods/words.ts'
@@ -31,7 +31,8 @@ const uneven = 0.15
 const rounded = (value: number): string => formatValue(value, '', 3)
 
 function cellOf({ estimate, low, high, flags, unit }: SummaryRow, factor: number, hasInterval: boolean): string {
-  const mark = doubtsIn(flags).some((doubt) => !bounds.some((bound) => bound === doubt)) ? '*' : ''
+  const mark =
+    unansweredOf({ flags }) > 0 || doubtsIn(flags).some((doubt) => !bounds.some((bound) => bound === doubt)) ? '*' : ''
   if (Number.isNaN(estimate)) return `-${mark}`
   const edges = unit === '1' ? [0, 100] : []
   const mean = formatValue(factor * estimate, '', 3, edges) + mark

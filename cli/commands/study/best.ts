@@ -143,6 +143,13 @@ async function best(name: string, options: BestOptions & { metric: string; withi
     row.metric === metric && candidates.has(row.point) && row.flags.some((flag) => /^(MISSING|FAILED)=/.test(flag))
   if (result.summary.some(isLacking))
     warn(`Some runs of the remaining candidates have no ${metric} and are not compared (see summary.csv).`)
+  const { leftOut } = await import('../../../analysis/judge.ts')
+  const { formatPoint } = await import('../../../analysis/format.ts')
+  const notable = new Set(
+    rows.filter(({ standing, noMean }) => standing === 'best' || noMean === 'UNANSWERED').map(({ point }) => point),
+  )
+  for (const row of result.summary.filter((one) => one.metric === metric && notable.has(one.point)))
+    for (const text of leftOut(row)) warn(`At ${formatPoint(row.factors, description.factors)}, ${text}.`)
   const { doubts = [] } = result.description
   doubts.forEach(warn)
   if (doubts.length > 0) process.exitCode = exitCodes.incomplete

@@ -1,4 +1,4 @@
-import { formatEstimate, unitIn } from '../../../analysis/format.ts'
+import { formatEstimate, unitIn, failuresBeside } from '../../../analysis/format.ts'
 import { list, many, percent } from '../../../analysis/methods/words.ts'
 import type { Cheapest } from '../../../experiments/questions/cheapest/find-cheapest.ts'
 import type { CheapestQuestion } from '../../../experiments/questions/cheapest/read-question.ts'
@@ -12,6 +12,7 @@ import type { Figure } from '../../../experiments/questions/cheapest/sequential-
 import type { Assignment } from '../../../experiments/study/design.ts'
 import { roundedQuantity } from '../../../models/contract/values/quantity.ts'
 import type { Model } from '../../../models/definition.ts'
+import { unansweredOf } from '../../../analysis/doubts.ts'
 
 const costText = (cost: number): string => String(Number(cost.toPrecision(8)))
 
@@ -226,12 +227,13 @@ const forPeople =
     formatEstimate(figure, unitIn(metrics, figure.metric), thresholds)
 
 /** `114.6ms [109.8ms, 119.4ms]`, for sentences that are part of the JSON. */
-function forScripts({ estimate, low, high, unit }: Figure): string {
+function forScripts({ estimate, low, high, unit, flags = [] }: Figure): string {
   const isShare = unit === '1' && estimate >= 0 && estimate <= 1
   const written = (value: number): string =>
     isShare ? percent(value, estimate > 0.99 ? 5 : 3) : roundedQuantity(value, unit, 4)
   if (!Number.isFinite(estimate)) return Number.isNaN(estimate) ? '-' : 'infinite'
-  return low < high ? `${written(estimate)} [${written(low)}, ${written(high)}]` : written(estimate)
+  const interval = low < high ? ` [${written(low)}, ${written(high)}]` : ''
+  return written(estimate) + interval + failuresBeside(unansweredOf({ flags }))
 }
 
 /** `clients.p99Latency is 115 ± 5 ms in 10 runs`. */

@@ -16,7 +16,14 @@ import { didYouMean } from '../../../models/contract/values/suggest.ts'
 import type { Study } from '../../study/study.ts'
 import { beyondCalibration, designRules } from './design-rules.ts'
 import { chartRules } from './chart-rules.ts'
-import { factorWithoutEffect, hiddenEffect, latencyOfFew, resultRules, uncachedPrompts } from './result-rules.ts'
+import {
+  factorWithoutEffect,
+  hiddenEffect,
+  latencyOfFew,
+  meanOfRatios,
+  resultRules,
+  uncachedPrompts,
+} from './result-rules.ts'
 import { failureKind } from './failure-kinds.ts'
 import { loadLength } from './load-length.ts'
 import { missedTheoryRule } from './missed-theory.ts'
@@ -98,6 +105,7 @@ export function lintSummary(
     failureKind,
     factorWithoutEffect,
     latencyOfFew,
+    meanOfRatios,
     missedTheoryRule,
     unusedControl,
     hiddenEffect,

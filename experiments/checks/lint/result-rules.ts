@@ -1,9 +1,8 @@
 import { commandLine } from '../../../analysis/command-line.ts'
 import { chartMetrics } from '../../../analysis/chart/check-chart.ts'
-import { ofPart } from '../../../analysis/chart/text.ts'
 import { savedMeasurements } from '../../../analysis/csv/files/saved-measurements.ts'
 import type { MeasuredPoint } from '../../../analysis/csv/measured.ts'
-import { type Doubt, doubtsIn, isTooLow } from '../../../analysis/doubts.ts'
+import { type Doubt, doubtsIn, isTooLow, unansweredOf } from '../../../analysis/doubts.ts'
 import { largest, smallest } from '../../../analysis/extremes.ts'
 import { groupBy } from '../../../analysis/group-by.ts'
 import { many } from '../../../analysis/methods/words.ts'
@@ -14,6 +13,7 @@ import { uncachedPromptsHint } from '../../inputs/measurements/uncached-prompts.
 import type { Study } from '../../study/study.ts'
 import { missedTheory } from './missed-theory.ts'
 import { fewOf, type LintRule, pointText } from './rule.ts'
+import { isMeanOfRatios } from '../../study/read-derived-metrics.ts'
 
 export const factorWithoutEffect: LintRule = {
   code: 'factor-without-effect',
@@ -34,24 +34,30 @@ const enough = 0.99
 export const latencyOfFew: LintRule = {
   code: 'latency-of-few',
   severity: 'warning',
-  why: 'Client latency counts only successful requests, so it can improve when many requests fail.',
+  why: 'A latency counts only successful requests, so it can improve when many requests fail.',
   find({ study, results }, report) {
-    // The default charts show the success rate beside the latency.
-    if (study.content.charts === undefined && study.description.charts.length > 0) return
-    const rows = results?.summary.filter(({ method }) => method !== 'theory') ?? []
-    const few = new Set(
-      rows
-        .filter(({ metric, estimate }) => metric.endsWith('.success') && estimate < enough)
-        .map(({ metric, point }) => `${metric.slice(0, -'.success'.length)} ${point}`),
+    const { charts, metrics } = study.description
+    const shown = charts.length > 0 ? charts.flatMap((chart) => chartMetrics(chart)) : metrics.map(({ name }) => name)
+    const misleading = groupBy(
+      results?.summary.filter((row) => unansweredOf(row) > 1 - enough) ?? [],
+      (row) => row.metric,
     )
-    const misleading = rows.filter(
-      ({ metric, point }) => metric.endsWith('Latency') && few.has(`${ofPart(metric)[0]} ${point}`),
-    )
-    for (const [metric, { length: points }] of groupBy(misleading, (row) => row.metric)) {
-      const client = ofPart(metric)[0]
-      const text = `At ${many(points, 'design point')} fewer than 99 % of the requests succeed, and ${metric} covers only those; show ${client}.success beside it.`
+    for (const { name, success, failure } of metrics) {
+      const [rows, share] = [misleading.get(name), success ?? failure]
+      if (rows === undefined || share === undefined || shown.includes(share)) continue
+      const text = `At ${many(rows.length, 'design point')} fewer than 99 % of the requests succeed, and ${name} covers only those; show ${share} beside it.`
       report(['measure'], text)
     }
+  },
+}
+
+export const meanOfRatios: LintRule = {
+  code: 'mean-of-ratios',
+  severity: 'warning',
+  why: 'The mean of the ratios of single runs is biased, and its interval does not show that.',
+  find({ study: { model, description } }, report) {
+    for (const { name } of description.metrics.filter((metric) => isMeanOfRatios(model, metric)))
+      report(['metrics', name], `${name} divides by metrics more than once; make each ratio a metric of its own.`)
   },
 }
 
@@ -117,6 +123,7 @@ export const resultRules: readonly LintRule[] = [
   },
   factorWithoutEffect,
   latencyOfFew,
+  meanOfRatios,
   harmfulReduction,
   {
     code: 'short-run',

@@ -56,7 +56,8 @@ export function overloadOf(
   const loads = Object.fromEntries(lasting.map(({ part, comes, does }) => [part, comes / does]))
   const left = activeFaults(resolved).faults.reduce((product, fault) => product * leastLeft(fault), 1)
   const remains = left === 1 || Object.values(loads).some((load) => load * left > 1)
-  return { loads, isCertain: isPermanent && remains && losesNoJob(model, resolved) }
+  const isAwaited = lasting.some(({ part }) => objective.waitsFor(part))
+  return { loads, isCertain: isPermanent && isAwaited && remains && losesNoJob(model, resolved) }
 }
 
 /**

@@ -1,5 +1,5 @@
 import type { Condition, Range } from '../../../analysis/judge.ts'
-import type { MetricDescription, RunRecord } from '../../../analysis/record.ts'
+import type { MetricDescription, RunRecord, RunRemark } from '../../../analysis/record.ts'
 import { callsOf } from '../../../models/contract/model/flat-calls.ts'
 import { metricNamed } from '../../../models/contract/metrics/percentiles.ts'
 import { parseQuantity } from '../../../models/contract/values/quantity.ts'
@@ -9,17 +9,21 @@ import { readTree, type Tree } from '../../study/expression/expression-tree.ts'
 import { compile, type Expression, namesIn, type Run } from '../../study/expression/expression.ts'
 import { readObjective } from '../../study/read-objective.ts'
 import { asRange, rangeOf } from './ranges.ts'
-import { mayBeShare } from '../../../analysis/metric-kind.ts'
+import { mayBeShare, unansweredIn } from '../../../analysis/metric-kind.ts'
+import { type LateShare, lateShareOf } from './late-share.ts'
+import { spares } from '../../../analysis/summary.ts'
+import { valuesOf } from '../../../analysis/estimate.ts'
+import { average } from '../../../analysis/statistics/moments.ts'
 
 /** Values of metrics by name. */
 export type MetricValues = Readonly<Record<string, number>>
 
 /** One comparison of an objective: `lesser` must not exceed `greater`. */
 interface Constraint {
-  readonly lesser: Tree
-  readonly greater: Tree
   readonly isStrict: boolean
-  readonly sides: readonly [Run, Run]
+  readonly sides: readonly [lesser: Run, greater: Run]
+  /** Where the sides may lie. */
+  ranges(intervals: Readonly<Record<string, Range>>): readonly [lesser: Range, greater: Range]
   /** What a relative tolerance refers to. */
   scale(values: MetricValues): number
   /** The tolerance in the unit of the sides. */
@@ -38,12 +42,17 @@ export class Objective implements Condition {
   readonly metrics: readonly MetricDescription[]
   /** The tolerance as it was given. */
   readonly within: string
+  /** The sides of its comparisons that are constants: 0.2 for `p99Wait < 200ms`. */
+  readonly thresholds: number[] = []
   readonly #constraints: Constraint[] = []
+  readonly #lateShares: LateShare[] = []
   readonly #logic: Logic
   /** The parts of a system that the objective does not name, and that no named part calls, directly or not. */
   readonly #others: ReadonlySet<string>
   /** Those of them that send no load to the rest. */
   readonly #unrelated: ReadonlySet<string>
+  /** The named parts, and those for which they wait. */
+  readonly #awaited: ReadonlySet<string>
 
   /**
    * @param within a percentage of each threshold, a difference in the unit of the metrics, or `none`
@@ -57,6 +66,11 @@ export class Objective implements Condition {
     this.#logic = this.#read(readTree(text, names), false)
     const { parts = {} } = model.system ?? {}
     const behind = new Set(names.map((name) => name.split('.')[0]!))
+    const awaited = new Set(behind)
+    for (const part of awaited)
+      for (const call of Object.hasOwn(parts, part) ? callsOf(parts[part]!) : [])
+        if (call.async !== true && parts[call.to]?.part !== 'queue') awaited.add(call.to)
+    this.#awaited = awaited
     // Iterating a set visits what is added meanwhile: this loop adds all callees, and the next one all their callers.
     for (const part of behind)
       for (const { to } of Object.hasOwn(parts, part) ? callsOf(parts[part]!) : []) behind.add(to)
@@ -90,17 +104,37 @@ export class Objective implements Condition {
       // The queue length leaves out the jobs that share a CPU.
       !responses[`${part}.cpuUsage`] &&
       Object.entries(keepingUp).every(([metric, most]) => (responses[`${part}.${metric}`] ?? Infinity) < most)
-    return remarks.find(
-      ({ kind, subject }) =>
-        this.dependsOn(subject) && (kind === 'unstable' || (kind === 'censored' && !keepsUp(subject))),
-    )?.text
+    return remarks
+      .filter((remark) => !this.isSparedBy(remark))
+      .find(
+        ({ kind, subject }) =>
+          this.dependsOn(subject) && (kind === 'unstable' || (kind === 'censored' && !keepsUp(subject))),
+      )?.text
   }
 
-  /** The sides of its comparisons that are constants: 0.2 for `p99Wait < 200ms`. */
-  get thresholds(): number[] {
-    return this.#constraints.flatMap(({ lesser, greater, sides }) =>
-      [lesser, greater].flatMap((side, i) => (namesIn(side).length === 0 ? Number(sides[i]!({})) : [])),
-    )
+  /** False for a part that is only reached through an asynchronous call or a message queue. */
+  waitsFor(part: string): boolean {
+    return this.#awaited.has(part)
+  }
+
+  /** Whether a remark is of a backlog for which none of the objective's clients waits. */
+  isSparedBy(remark: RunRemark): boolean {
+    return this.expression.names.every((name) => spares(remark, name))
+  }
+
+  /** The shares that it implies a limit on (`late-share.ts`), as far as requests have failed in these runs. */
+  lateSharesIn(runs: readonly RunRecord[]): LateShare[] {
+    return this.#lateShares.filter(({ latency }) => unansweredIn(latency, runs) > 0)
+  }
+
+  /** Plain means over some runs of all that it limits. */
+  meansOf(runs: readonly RunRecord[]): MetricValues {
+    return Object.fromEntries([
+      ...this.expression.names.map((name) => [name, meanOf(name, runs)] as const),
+      ...this.lateSharesIn(runs).map(
+        (share) => [share.metric.name, average(runs.map((run) => share.valueIn(run)))] as const,
+      ),
+    ])
   }
 
   /** By how much each constraint is missed, relative to its threshold: at most 0 where it holds, Infinity without a value. */
@@ -135,10 +169,9 @@ export class Objective implements Condition {
    *   Research Logistics 57 (2010); for several constraints, Batur and Kim, ACM TOMACS 20(3) (2010)
    */
   holds(values: MetricValues, intervals: Readonly<Record<string, Range>>): boolean | undefined {
-    const range = (side: Tree): Range => asRange(rangeOf(side, (name) => intervals[name]!))
     const misses = this.excesses(values).map((excess, i) => {
       const constraint = this.#constraints[i]!
-      const [lesser, greater] = [range(constraint.lesser), range(constraint.greater)]
+      const [lesser, greater] = constraint.ranges(intervals)
       const tolerance = constraint.tolerance(values)
       if (excess <= 0) return lesser.high - greater.low <= tolerance ? -1 : 0
       return lesser.low - greater.high >= -tolerance ? 1 : 0
@@ -173,7 +206,7 @@ export class Objective implements Condition {
     return sign.startsWith('<') === isNegated ? this.#add(right, left, isStrict) : this.#add(left, right, isStrict)
   }
 
-  #add(lesser: Tree, greater: Tree, isStrict: boolean): number {
+  #add(lesser: Tree, greater: Tree, isStrict: boolean): Logic {
     const { names } = this.expression
     const sides = [compile(lesser, { names }), compile(greater, { names })] as const
     const threshold = sides[namesIn(lesser).length === 0 ? 0 : 1]
@@ -187,11 +220,52 @@ export class Objective implements Condition {
     const isRelative = /%\s*$/.test(this.within)
     const amount = this.within === 'none' ? 0 : readTolerance(this.within, isRelative, isRelative ? ['1'] : units)
     const tolerance = (values: MetricValues): number => (isRelative ? amount * scale(values) : amount)
-    const constraint = { lesser, greater, isStrict, sides, scale, tolerance }
+    const ranges: Constraint['ranges'] = (intervals) => {
+      const range = (side: Tree): Range => asRange(rangeOf(side, (name) => intervals[name]!))
+      return [range(lesser), range(greater)]
+    }
+    const constraint = { isStrict, sides, ranges, scale, tolerance }
     // A comparison with a text fails here, before any run.
     differenceOf(constraint, Object.fromEntries(names.map((name) => [name, 1])))
+    for (const [i, side] of [lesser, greater].entries())
+      if (namesIn(side).length === 0) this.thresholds.push(Number(sides[i]!({})))
+    const limit = lesser.kind === 'name' && metrics.length === 1 ? Number(threshold({})) + tolerance({}) : Infinity
+    const own = this.#constraints.push(constraint) - 1
+    const implied = metrics
+      .filter((metric) => this.#countsFailures(metric))
+      .map((latency) => this.#addLateShare(lateShareOf(latency, limit), isRelative ? amount : 0))
+    return { all: true, of: [own, ...implied] }
+  }
+
+  /** Whether a metric is a latency of answered requests, and the objective says nothing of how many those are. */
+  #countsFailures({ success, failure }: MetricDescription): boolean {
+    const share = success ?? failure
+    const partOf = (name: string): string => name.slice(0, name.indexOf('.') + 1)
+    // The success of a whole part covers its classes.
+    const isStated = ({ name, kind }: MetricDescription): boolean =>
+      name === share || (kind === 'success' && name.split('.').length <= 2 && partOf(name) === partOf(share!))
+    return share !== undefined && !this.metrics.some(isStated)
+  }
+
+  /** Where no request has failed the share has no value, and the constraint holds. */
+  #addLateShare(share: LateShare, within: number): number {
+    const { atMost, metric } = share
+    this.#lateShares.push(share)
+    const constraint: Constraint = {
+      isStrict: false,
+      sides: [(values) => values[metric.name] ?? 0, () => atMost],
+      ranges: (intervals) => [intervals[metric.name] ?? { low: 0, high: 0 }, { low: atMost, high: atMost }],
+      scale: () => atMost,
+      tolerance: () => within * atMost,
+    }
     return this.#constraints.push(constraint) - 1
   }
+}
+
+/** The mean of a metric over the runs that have it; infinite if one of them is. */
+export function meanOf(name: string, runs: readonly RunRecord[]): number {
+  const values = valuesOf(name, runs)
+  return values.find((value) => !Number.isFinite(value)) ?? (values.length === 0 ? NaN : average(values))
 }
 
 function differenceOf({ sides }: Constraint, values: MetricValues): number {

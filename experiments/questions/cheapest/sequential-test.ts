@@ -5,13 +5,13 @@
  * A look is an interim analysis: the judge compares the confidence intervals of the replications so far with the
  * objective. Each look spends a share of the allowed probability of error.
  *
- * A setting without a steady state meets nothing. Only the parts that the objective names, and those that they call, count for that.
+ * A setting without a steady state meets nothing. Only the parts that the objective names, and those that they wait for, count for that.
  * A default run is made longer where it is too short to decide; a stated one never is.
  *
  * While every run of a setting has a backlog, its metrics decide nothing, so its runs may be cut short (`early-end.ts`).
  * Once one run has none, those are repeated in full. No estimate is ever made from a part of a run.
  */
-import { type Evidence, judge, type Judgement, numberIn, type Range, withSkew } from '../../../analysis/judge.ts'
+import { type Evidence, judge, type Judgement, type Range, withSkew } from '../../../analysis/judge.ts'
 import {
   type RunRecord,
   type RunRemark,
@@ -19,7 +19,6 @@ import {
   type TheoryValue,
   type MetricDescription,
 } from '../../../analysis/record.ts'
-import { average } from '../../../analysis/statistics/moments.ts'
 import { type PointNote, summarise, type SummaryRow } from '../../../analysis/summary.ts'
 import { defaultWindows } from '../../../models/contract/model/default-window.ts'
 import { resolveParameters } from '../../../models/contract/model/resolve.ts'
@@ -40,8 +39,11 @@ import { chooseWarmUp } from '../../run/precision/choose-warm-up.ts'
 import { pilotSpecs } from '../../run/precision/pilot-runs.ts'
 import type { PlannedStudy } from '../../study/planned.ts'
 import { type PredictedOverload, overloadOf, queueBoundsOf } from './forecast.ts'
-import type { Objective, MetricValues } from './objective.ts'
+import { type Objective, type MetricValues, meanOf } from './objective.ts'
 import { mayBeShare } from '../../../analysis/metric-kind.ts'
+import { numberIn } from '../../../analysis/doubts.ts'
+import { valuesOf } from '../../../analysis/estimate.ts'
+import type { LateShare } from './late-share.ts'
 
 /** A computation that asks for runs, and receives their records in the same order. */
 export type Steps<T = void> = Generator<readonly RunSpec[], T, readonly RunRecord[]>
@@ -69,6 +71,8 @@ export interface Figure {
   readonly estimate: number
   readonly low: number
   readonly high: number
+  /** Present with the flag `UNANSWERED`, if a latency leaves out a notable share of the requests. */
+  readonly flags?: readonly string[]
 }
 
 /**
@@ -121,7 +125,7 @@ export class SequentialTest {
   constructor(criterion: Criterion, parameters: DesignPoint['parameters'] | string, share = 1) {
     const { study, objective, confidence } = criterion
     this.#criterion = criterion
-    this.#error = ((1 - confidence) * share) / objective.metrics.length
+    this.#error = (1 - confidence) * share
     if (typeof parameters === 'string') {
       this.#decide('refused', parameters)
       return
@@ -243,7 +247,7 @@ export class SequentialTest {
 
   /** Judges so many replications. @param share of this look in the probability of error of the setting */
   *look(replications: number, share: number): Steps {
-    const { study, atMost } = this.#criterion
+    const { study, objective, atMost } = this.#criterion
     const wanted = Math.min(atMost, replications)
     const count = study.description.pairs === undefined ? wanted : wanted + (wanted % 2)
     // Where the analysis expects an overload, one run can confirm it.
@@ -251,7 +255,9 @@ export class SequentialTest {
     if (!this.fails) yield* this.run(count)
     if (this.fails || !this.canRun) return
     const runs = this.runs.slice(0, count)
-    const evidence = this.#evidence(runs, 1 - Math.max(1e-15, this.#error * share))
+    const late = objective.lateSharesIn(runs)
+    const error = (this.#error * share) / (objective.metrics.length + late.length)
+    const evidence = this.#evidence(runs, 1 - Math.max(1e-15, error), late)
     const judgement = this.#judge(evidence, count)
     const { verdict, reason, wants, needed = Infinity } = judgement
     const values = Object.fromEntries(evidence.map(({ metric, estimate }) => [metric, estimate]))
@@ -279,7 +285,7 @@ export class SequentialTest {
   means(from = 0, to = this.runs.length): MetricValues | undefined {
     const runs = this.runs.slice(from, to)
     if (2 * runs.filter((run) => this.#backlog(run) !== undefined).length > runs.length) return undefined
-    return Object.fromEntries(this.#criterion.objective.expression.names.map((name) => [name, meanOf(name, runs)]))
+    return this.#criterion.objective.meansOf(runs)
   }
 
   /** The estimates from all its runs, with ordinary confidence intervals, or the bound of what no run has seen. NaN if a run is cut short. */
@@ -290,12 +296,14 @@ export class SequentialTest {
       return responses === undefined ? [] : [{ ...run, responses, stop: 'horizon' }]
     })
     return this.#evidence(seen, this.#criterion.confidence).map(({ metric, unit, estimate, low, high, flags }) => {
+      const unanswered = flags.filter((flag) => flag.startsWith('UNANSWERED='))
       return {
         metric,
         unit,
         estimate,
         low: numberIn(flags, 'AT-LEAST') ?? low,
         high: numberIn(flags, 'AT-MOST') ?? high,
+        ...(unanswered.length > 0 && { flags: unanswered }),
       }
     })
   }
@@ -320,12 +328,20 @@ export class SequentialTest {
   /** What limits its verdict, a sentence each. */
   get caveats(): string[] {
     const need = this.#anyNeed()
-    const remark = this.runs[0]?.remarks?.find(({ kind }) => kind === 'short')?.text
+    const { objective } = this.#criterion
+    const remarks = this.runs[0]?.remarks ?? []
+    const remark = remarks.find(({ kind }) => kind === 'short')?.text
     // More replications have made up for a run that is only short in what it measures.
     const isUnsettled = need !== undefined && isShortFor({ ...need, measure: 0 }, this.window)
     return [
       ...(this.verdict === 'meets' && this.reason !== undefined ? [`At the answer, ${this.reason}.`] : []),
       ...(isUnsettled && remark !== undefined ? [remark] : []),
+      ...remarks
+        .filter(({ kind, subject }) => kind === 'hanging' && objective.dependsOn(subject))
+        .map(({ text }) => text),
+      ...remarks
+        .filter((one) => objective.dependsOn(one.subject) && objective.isSparedBy(one))
+        .map(({ subject }) => `${subject} does not keep up, but the clients do not wait for it.`),
     ]
   }
 
@@ -340,7 +356,7 @@ export class SequentialTest {
     const { metrics } = this.#criterion.objective
     const flagged = evidence.map((one, i) => ({
       ...one,
-      ...(metrics[i]!.proportion !== true && withSkew(one)),
+      ...(metrics[i]?.proportion !== true && withSkew(one)),
       flags: isUnsettled ? [...one.flags, 'SHORT'] : one.flags,
     }))
     const judgement = judge(this.#criterion.objective, flagged)
@@ -350,22 +366,29 @@ export class SequentialTest {
   }
 
   /** The summary of some runs. Remarks on other parts, and on the length of the runs, are left out: `#need` tells of that. */
-  #evidence(runs: readonly RunRecord[], confidence: number): Evidence[] {
+  #evidence(runs: readonly RunRecord[], confidence: number, late: readonly LateShare[] = []): Evidence[] {
     const { study, objective } = this.#criterion
-    const { metrics } = objective
+    const metrics = [...objective.metrics, ...late.map(({ metric }) => metric)]
     const { simultaneous: _, ...description } = study.description
     const counts = (run: RunRecord, remark: RunRemark): boolean =>
       remark.kind === 'unrecovered' ||
       (remark.kind === 'censored' && objective.backlogOf({ ...run, remarks: [remark] }) !== undefined)
-    const own = runs.map((run) => ({ ...run, remarks: run.remarks?.filter((remark) => counts(run, remark)) ?? [] }))
+    const own = runs.map((run) => ({
+      ...run,
+      responses: {
+        ...run.responses,
+        ...Object.fromEntries(late.map((share) => [share.metric.name, share.valueIn(run)])),
+      },
+      remarks: run.remarks?.filter((remark) => counts(run, remark)) ?? [],
+    }))
     const theory = (this.#theory ??= this.#exactValues())
     const rows = summarise({ ...description, metrics, confidence }, own, theory, this.#notes)
     return metrics.map((one) => {
       const { name, unit, quantile, best, kind } = one
       const row: SummaryRow | undefined = rows.find(({ metric }) => metric === name)
       const { estimate = NaN, low = NaN, high = NaN, replications = 0, flags = [] } = row ?? {}
-      const mean = meanOf(name, runs)
-      const ends = Math.abs(mean) === Infinity ? { low: mean, high: mean } : possible({ low, high }, one, runs)
+      const mean = meanOf(name, own)
+      const ends = Math.abs(mean) === Infinity ? { low: mean, high: mean } : possible({ low, high }, one, own)
       const closedForm = theory.find(({ metric }) => metric === name)?.value
       const byFormula = study.model.system === undefined ? undefined : closedForm
       const known = { metric: name, unit, confidence, replications, flags, closedForm, byFormula, quantile, best, kind }
@@ -456,14 +479,6 @@ export class SequentialTest {
   #backlog(run: RunRecord): string | undefined {
     return this.#criterion.objective.backlogOf(run)
   }
-}
-
-const valuesOf = (name: string, runs: readonly RunRecord[]): number[] =>
-  runs.map(({ responses }) => responses[name] ?? NaN).filter((value) => !Number.isNaN(value))
-
-function meanOf(name: string, runs: readonly RunRecord[]): number {
-  const values = valuesOf(name, runs)
-  return values.find((value) => !Number.isFinite(value)) ?? (values.length === 0 ? NaN : average(values))
 }
 
 /** The part of an interval in which the metric can lie, as far as its values tell: from 0 on, and shares up to 1. */

@@ -60,9 +60,9 @@ export function diagnose(model: Model, runs: readonly RunRecord[], objective: Ob
 
 /** The runs that miss an objective, each by itself. */
 function missing(objective: Objective, runs: readonly RunRecord[]): RunRecord[] {
-  const valuesOf = ({ responses }: RunRecord): Record<string, number> =>
-    Object.fromEntries(objective.expression.names.map((name) => [name, responses[name] ?? NaN]))
-  return runs.filter((run) => objective.backlogOf(run) !== undefined || objective.excessOf(valuesOf(run)) > 0)
+  return runs.filter(
+    (run) => objective.backlogOf(run) !== undefined || objective.excessOf(objective.meansOf([run])) > 0,
+  )
 }
 
 /** Applies where a metric has no value although requests succeed, as a time to recover has without a fault. */

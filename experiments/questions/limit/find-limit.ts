@@ -24,6 +24,7 @@ import { resolveParameters } from '../../../models/contract/model/resolve.ts'
 import { unlimitedServices } from '../cheapest/services.ts'
 import { loadFactor } from './load-factor.ts'
 import type { Objective } from '../cheapest/objective.ts'
+import { leftOut } from '../../../analysis/judge.ts'
 
 export interface LimitQuestion extends CriterionOptions {
   /**
@@ -100,6 +101,7 @@ export async function findLimit(study: SingleRunStudy, question: LimitQuestion, 
   const doubts = [
     ...(isDecided || hasNoLimit ? [] : whyUndecided(open, good !== undefined, bad !== undefined)),
     ...(good?.test.caveats ?? []),
+    ...(bad === undefined ? [] : failuresAt(bad.test, objective)),
     ...codeWarnings((good ?? probes[0])?.test.runs ?? []),
     ...unlimitedServices(study.model, study.values, objective),
     ...(good?.test.runs[0]?.remarks ?? [])
@@ -156,6 +158,16 @@ export async function findFirst(
   const { good, probes } = results[0]!
   const first = good ?? probes.findLast((_, i) => probes.slice(0, i + 1).every(({ holds }) => holds))
   return first && { index: first.value - 1, isShown: good !== undefined }
+}
+
+/** Says that failures count against an objective on latency, where they matter. */
+function failuresAt(test: SequentialTest, objective: Objective): string[] {
+  if (objective.lateSharesIn(test.runs).length === 0) return []
+  return test
+    .figures()
+    .flatMap(({ metric, flags = [] }) => leftOut({ metric, flags }))
+    .slice(0, 1)
+    .map((text) => `Where the objective is missed, ${text}. They count as too slow unless it states a success rate.`)
 }
 
 function whyUndecided(open: readonly Probe[], hasGood: boolean, hasBad: boolean): string[] {

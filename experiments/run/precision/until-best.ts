@@ -7,6 +7,8 @@ import { pointsOf } from '../../study/design/plan.ts'
 import type { Study } from '../../study/study.ts'
 import type { Allocation, Sampling } from './sampling.ts'
 import { increment } from './until-precise.ts'
+import { toleratedFailures, unansweredIn } from '../../../analysis/metric-kind.ts'
+import { linearised } from '../../../analysis/estimate.ts'
 
 /** Replications of every design point before any is compared: from them the spread of each difference is learnt. */
 export const firstOfBest = 10
@@ -30,7 +32,7 @@ export interface BestSearch {
 interface PointStanding extends Standing {
   readonly point: string
   /** Why it has no mean that could be compared. */
-  readonly noMean?: 'UNSTABLE' | 'INFINITE' | 'MISSING'
+  readonly noMean?: 'UNSTABLE' | 'INFINITE' | 'MISSING' | 'UNANSWERED'
 }
 
 /** What is known of the best. */
@@ -71,9 +73,11 @@ function judge(
 ): Judgement {
   const sign = isLargest ? -1 : 1
   const systems = points.map(({ records }) =>
-    records.map(({ stop, responses }) => (stop === 'error' ? NaN : sign * (responses[metric.name] ?? NaN))),
+    linearised(metric, records).map(({ stop, responses }) =>
+      stop === 'error' ? NaN : sign * (responses[metric.name] ?? NaN),
+    ),
   )
-  const reasons = points.map(({ point, records }, i) => {
+  const noMeans = points.map(({ point, records }, i) => {
     const isGrowing = notes.some(
       (note) => note.flag === 'UNSTABLE' && note.point === point && note.metric === metric.name,
     )
@@ -81,6 +85,12 @@ function judge(
     const isThere = systems[i]!.slice(0, firstOfBest).filter(Number.isFinite).length > firstOfBest / 2
     return whyNoMean(finished, closedForms.get(point), isGrowing) ?? (isThere ? undefined : 'MISSING')
   })
+  // Failed requests count as too slow, unless that leaves nothing to choose from.
+  const fails = points.map(
+    ({ records }) => unansweredIn(metric, records.slice(0, firstOfBest)) > toleratedFailures(metric),
+  )
+  const isChoice = !isLargest && noMeans.some((reason, i) => reason === undefined && !fails[i])
+  const reasons = noMeans.map((reason, i) => reason ?? (isChoice && fails[i] ? 'UNANSWERED' : undefined))
   const most = systems.reduce((longest, { length }) => Math.max(longest, length), 0)
   // Those that are out got no more replications.
   const outs = new Set(systems.flatMap(({ length }, i) => (length < most || reasons[i] !== undefined ? [i] : [])))

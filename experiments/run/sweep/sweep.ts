@@ -26,7 +26,7 @@ import { formulaRows, formulasAt, spread } from '../../study/design/formulas.ts'
 import { hasFormulas } from '../../study/design/has-formulas.ts'
 import { planSettings, pointsOf } from '../../study/design/plan.ts'
 import { theoryValues } from '../../study/design/theory.ts'
-import { studyDoubts } from '../../study/doubts.ts'
+import { pointsByDoubt } from '../../study/doubts.ts'
 import type { PlannedStudy } from '../../study/planned.ts'
 import type { Study } from '../../study/study.ts'
 import type { Executor } from '../executor/executor.ts'
@@ -150,8 +150,10 @@ export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promi
 
 /** In its description, the doubts about a study reach the manifest and the captions of the charts. */
 function withDoubts(study: AllocatedStudy): AllocatedStudy {
-  const doubts = studyDoubts(study)
-  return doubts.length === 0 ? study : { ...study, description: { ...study.description, doubts } }
+  const found = pointsByDoubt(study)
+  if (found.size === 0) return study
+  const doubtedPoints = Object.fromEntries([...found].filter(([, ids]) => ids.length < study.points.length))
+  return { ...study, description: { ...study.description, doubts: [...found.keys()], doubtedPoints } }
 }
 
 /** Loads what draws the charts while the workers are busy; afterwards all cores but one would be idle. */
@@ -216,7 +218,7 @@ async function writeResults(
     ...unseededIn(runs),
     ...codeWarnings(runs),
     ...lateWarnings(runs),
-    ...ineffectiveParts(runs),
+    ...partWarnings(runs),
     ...outdatedWarnings(out),
   ]
   if (study.charts.length === 0) return doubts
@@ -239,10 +241,11 @@ function outdatedWarnings(out: string): string[] {
   return places.length === 0 ? [] : [text]
 }
 
-function ineffectiveParts(runs: readonly RunRecord[]): Set<string> {
-  return new Set(
-    runs.flatMap(({ remarks = [] }) => remarks.flatMap(({ kind, text }) => (kind === 'ineffective' ? text : []))),
-  )
+/** Of each part that has no effect, and of the first run in which requests hang. */
+function partWarnings(runs: readonly RunRecord[]): Set<string> {
+  const textsOf = (wanted: string): string[] =>
+    runs.flatMap(({ remarks = [] }) => remarks.flatMap(({ kind, text }) => (kind === wanted ? text : [])))
+  return new Set([...textsOf('ineffective'), ...textsOf('hanging').slice(0, 1)])
 }
 
 /** One warning for all real runs in which the parts fell behind. */

@@ -31,6 +31,10 @@ export interface Metric {
   readonly kind?: 'share' | 'success' | 'utilisation' | 'number'
   /** Which values are better, for `meanwhile best` and a gate; `none` if that depends on the question. Default for times: the smallest. */
   readonly best?: 'smallest' | 'largest' | 'none'
+  /** Of a time that leaves out failed requests: the metric with the share of those that succeed. */
+  readonly success?: string
+  /** In place of `success`: the metric with the share of those that fail. */
+  readonly failure?: string
 }
 
 /** The metrics of a model by name, in the order of the columns in a CSV file. */

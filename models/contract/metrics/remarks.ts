@@ -1,5 +1,6 @@
-import type { Censored, Leak, Simulation, Stuck } from '../../../engine/index.ts'
+import { type Censored, type Leak, type Simulation, type Stuck, math } from '../../../engine/index.ts'
 import { getOrInsert } from '../values/maps.ts'
+import { largest } from '../values/extremes.ts'
 
 /** A warning about a run that affects how its responses should be read. */
 export interface Remark {
@@ -8,7 +9,7 @@ export interface Remark {
    * `censored`: unfinished waits bias a mean downwards; `overloaded`: a part rejects many jobs, or saturates in bursts;
    * `law` and `unstable`: see `brokenLaws`; `short`: see `shortRun`; `code`: requests fail in the user's code as if by a mistake;
    * `unrecovered`: the run ended before a part had recovered from its faults, so that this metric is only a lower bound;
-   * `ineffective`: a part could never do what it is set to do.
+   * `ineffective`: a part could never do what it is set to do; `hanging`: requests have got no answer, and count as failed.
    */
   readonly kind:
     | 'leak'
@@ -21,14 +22,27 @@ export interface Remark {
     | 'code'
     | 'unrecovered'
     | 'ineffective'
+    | 'hanging'
   /** Name of the resource, of the statistic or of the law. */
   readonly subject: string
   /** One sentence with figures. */
   readonly text: string
   /** For an overloaded part of a system: the bottlenecks that make it queue or reject jobs. */
   readonly causes?: readonly string[]
+  /** Of a backlog: the sources of requests that do not wait for it. */
+  readonly spares?: readonly string[]
   /** Set by `shortRun` if the run is too short but unbiased: the number of replications that compensates for that. */
   readonly replications?: number
+}
+
+/** What became of the requests of a source in a run. */
+export interface Account {
+  readonly source: string
+  readonly success: number
+  /** Requests that have been open for so long that they count as failed. */
+  readonly hung: number
+  /** The longest time that a request has been open, whether or not it has ended, s. */
+  readonly longest: number
 }
 
 /**
@@ -41,13 +55,48 @@ export const censoredFraction = 0.05
  * Remarks on a run that has ended, at most one for each resource and statistic.
  * @param ofWaits what a model says of waits that still last, if it knows more than the name of each queue
  */
-export function remarksOn(sim: Simulation, ofWaits?: (censored: readonly Censored[]) => readonly Remark[]): Remark[] {
+export function remarksOn(
+  sim: Simulation,
+  ofWaits?: (censored: readonly Censored[]) => readonly Remark[],
+  accounts: readonly Account[] = [],
+): Remark[] {
   const report = sim.inspect()
+  const waits = ofWaits?.(report.censored) ?? thoseThatMatter(report.censored).map(stillWaits)
   return [
     ...byResource(report.leaks).map(leak),
     ...byResource(report.stuck).map(stuck),
-    ...(ofWaits?.(report.censored) ?? report.censored.filter(waitsMatter).map(stillWaits)),
+    ...waits.map((remark) => withSpared(remark, report.censored, accounts)),
+    ...accounts.filter(({ hung }) => hung > 0).map(hanging),
   ]
+}
+
+/** With less success than this, clients may escape a backlog only by giving up on it. */
+const leastSuccess = 0.95
+
+/** Names the sources that do not wait for a backlog: no request of theirs has been open for a quarter as long as its oldest job. */
+function withSpared(remark: Remark, censored: readonly Censored[], accounts: readonly Account[]): Remark {
+  if (remark.kind !== 'censored' || accounts.length === 0) return remark
+  const own = censored.filter(({ statistic }) => `${statistic}.`.startsWith(`${remark.subject}.`))
+  const oldest = largest([0, ...own.map(({ longest }) => longest)])
+  const spares = accounts.flatMap(({ source, success, longest }) =>
+    success >= leastSuccess && 4 * longest < oldest ? source : [],
+  )
+  return spares.length === 0 ? remark : { ...remark, spares }
+}
+
+function hanging({ source, hung, longest }: Account): Remark {
+  const text = `Requests of ${source} hang, and count as failed: ${hung} at the end of the run, the oldest for about ${Number(longest.toPrecision(2))} s. A time-out would end them; if they are only slow, run for longer.`
+  return { kind: 'hanging', subject: source, text }
+}
+
+/**
+ * The queues whose unfinished waits matter. The length of a stable queue has a geometric tail, so the longest of many grows with the
+ * logarithm of their number. Beyond ten queues the threshold does too, unless all together exceed it.
+ */
+function thoseThatMatter(censored: readonly Censored[]): Censored[] {
+  const excess = censored.reduce((sum, { waiting, observed }) => sum + waiting - censoredFraction * observed, 0)
+  const allowance = excess > 0 ? 1 : 1 + math.ln(Math.max(1, censored.length / 10))
+  return censored.filter((one) => waitsMatter({ ...one, waiting: one.waiting / allowance }))
 }
 
 /** Who holds servers of each resource, in the order of the report. */

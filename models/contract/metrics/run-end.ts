@@ -1,8 +1,10 @@
 import type { Simulation } from '../../../engine/index.ts'
-import type { Remark } from './remarks.ts'
+import type { Account, Remark } from './remarks.ts'
 
 /** What a part does at the end of a run. */
 export interface RunEnd {
+  /** Of a source of requests. It is called before the responses of a whole run are read. */
+  closeAccount?(): Account
   /** Its warnings about a run that has come to its end. It may throw, and the run then fails. */
   remarks?(): readonly Remark[]
   /** Checks its invariants, if the audit is on. @throws when one is broken */
@@ -21,6 +23,9 @@ export function onRunEnd(sim: Simulation, end: RunEnd): void {
 
 export const remarksOfParts = (sim: Simulation): Remark[] =>
   (ends.get(sim) ?? []).flatMap((end) => end.remarks?.() ?? [])
+
+export const closeAccounts = (sim: Simulation): Account[] =>
+  (ends.get(sim) ?? []).flatMap((end) => end.closeAccount?.() ?? [])
 
 export function auditParts(sim: Simulation): void {
   for (const end of ends.get(sim) ?? []) end.audit?.()

@@ -12,6 +12,8 @@ export interface FlatCall extends Exclude<CallOf, string> {
   /** The endpoint of the caller that makes it. */
   readonly from?: string | undefined
   readonly class?: string
+  /** Present if the caller does not wait for it. */
+  readonly async?: true
   /** The keys that lead to it within its part. */
   readonly at: readonly (string | number)[]
 }
@@ -33,6 +35,7 @@ function flatten(calls: PartOf['calls'] = [], around: Omit<FlatCall, 'to'>): Fla
       ...(times !== undefined && { times: times * (around.times ?? 1) }),
       ...(step.share !== undefined && { share: step.share * (around.share ?? 1) }),
       ...((step.optional === true || step.async === true) && { optional: true }),
+      ...(step.async === true && { async: true as const }),
       ...(step.class !== undefined && { class: step.class }),
       at: Array.isArray(calls) ? [...around.at, index] : around.at,
     }

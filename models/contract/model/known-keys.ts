@@ -40,6 +40,8 @@ const ofMetric: OptionNames<Metric> = {
   pooledWith: true,
   kind: true,
   best: true,
+  success: true,
+  failure: true,
 }
 const ofRun: OptionNames<RunLength> = { warmUp: true, horizon: true, replications: true, seed: true, confidence: true }
 

@@ -12,8 +12,8 @@ export default defineModel({
   parameters,
   dependsOn,
   metrics: {
-    meanCall: { unit: 's', doc: 'Mean latency of a call, R.' },
-    p99Call: { unit: 's', doc: '99th percentile of the latency of a call.', quantile: 0.99 },
+    meanCall: { unit: 's', success: 'success', doc: 'Mean latency of a call, R.' },
+    p99Call: { unit: 's', success: 'success', doc: '99th percentile of the latency of a call.', quantile: 0.99 },
     throughput: { unit: '1/s', best: 'largest', doc: 'Calls completed per second.' },
     utilisation: { unit: '1', kind: 'utilisation', best: 'none', doc: 'Time-average fraction of busy threads.' },
     success: { unit: '1', kind: 'success', best: 'largest', doc: 'Fraction of calls that are not rejected.' },

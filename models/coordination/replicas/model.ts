@@ -35,7 +35,7 @@ export default defineModel({
     },
     readTime: { unit: 's', doc: 'Mean time until a quorum of replicas has answered a read.' },
     writeTime: { unit: 's', doc: 'Mean time until a quorum of replicas has acknowledged a write.' },
-    latency: { unit: 's', doc: 'Mean response time of successful requests, retries included.' },
+    latency: { unit: 's', success: 'success', doc: 'Mean response time of successful requests, retries included.' },
     success: {
       unit: '1',
       kind: 'success',

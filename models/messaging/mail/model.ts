@@ -15,8 +15,12 @@ export default defineModel({
   parameters,
   dependsOn,
   metrics: {
-    meanDelay: { unit: 's', doc: 'Mean delivery delay, from when a message is written until it is received.' },
-    p99Delay: { unit: 's', doc: '99th percentile of the delivery delay.', quantile: 0.99 },
+    meanDelay: {
+      unit: 's',
+      success: 'delivered',
+      doc: 'Mean delivery delay, from when a message is written until it is received.',
+    },
+    p99Delay: { unit: 's', success: 'delivered', doc: '99th percentile of the delivery delay.', quantile: 0.99 },
     delivered: {
       unit: '1',
       kind: 'share',
@@ -76,6 +80,7 @@ export default defineModel({
     arrivals(sim, { rate: p.messageRate, stream: sim.stream('writing') }, (number) => {
       if (p.written === 'online' && !sender.isHere) return
       const message = new Request(number, sim.now, seen)
+      seen.begin(message)
       sim.begin(post.call(message), message)
     })
 

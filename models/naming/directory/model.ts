@@ -65,6 +65,7 @@ export default defineModel({
     }
     anybody('look-ups', p.lookupRate, (node, name) => {
       const request = new Request(node, sim.now, seen)
+      seen.begin(request)
       sim.begin(lookUp(node, name), request)
     })
     anybody('changes', p.updateRate, (node, name) => {

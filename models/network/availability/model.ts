@@ -49,7 +49,7 @@ export default defineModel({
       doc: 'Fraction of messages dropped by a network partition.',
     },
     lost: { unit: '1', kind: 'share', best: 'smallest', doc: 'Fraction of messages dropped by injected packet loss.' },
-    meanDelay: { unit: 's', doc: 'Mean one-way delay of delivered messages.' },
+    meanDelay: { unit: 's', success: 'delivered', doc: 'Mean one-way delay of delivered messages.' },
   },
   theory: { availability, quorumAvailability, crashRate, delivered },
   laws: { slow },

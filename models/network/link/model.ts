@@ -23,8 +23,17 @@ export default defineModel({
       best: 'none',
       doc: 'Fraction of time that the first link is transmitting, rho.',
     },
-    meanDelay: { unit: 's', doc: 'Mean end-to-end delay of delivered packets, up to their last bit.' },
-    p99Delay: { unit: 's', doc: '99th percentile of the end-to-end delay of delivered packets.', quantile: 0.99 },
+    meanDelay: {
+      unit: 's',
+      failure: 'lossRatio',
+      doc: 'Mean end-to-end delay of delivered packets, up to their last bit.',
+    },
+    p99Delay: {
+      unit: 's',
+      failure: 'lossRatio',
+      doc: '99th percentile of the end-to-end delay of delivered packets.',
+      quantile: 0.99,
+    },
     queueDrops: {
       unit: '1',
       kind: 'share',

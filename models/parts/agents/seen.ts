@@ -13,14 +13,29 @@ export const metrics = {
   unfinishedTasks: { unit: 'tasks', best: 'none', doc: 'Number of tasks still in progress at the end of the run.' },
   taskRate: { unit: '1/s', doc: 'Tasks finished per second.', best: 'largest' },
   activeTasks: { unit: 'tasks', best: 'none', doc: 'Time-average number of tasks in progress.' },
-  meanTaskTime: { unit: 's', doc: 'Mean duration of a finished task, from its first call to its last answer.' },
-  p99TaskTime: { unit: 's', doc: '99th percentile of the duration of finished tasks.', quantile: 0.99 },
+  meanTaskTime: {
+    unit: 's',
+    success: 'taskSuccess',
+    doc: 'Mean duration of a finished task, from its first call to its last answer.',
+  },
+  p99TaskTime: {
+    unit: 's',
+    success: 'taskSuccess',
+    doc: '99th percentile of the duration of finished tasks.',
+    quantile: 0.99,
+  },
   ...clientMetrics,
   meanFirstToken: {
     unit: 's',
+    success: 'success',
     doc: 'Mean time from sending a successful call until its first token is generated, including retries.',
   },
-  p99FirstToken: { unit: 's', doc: '99th percentile of the time to first token, including retries.', quantile: 0.99 },
+  p99FirstToken: {
+    unit: 's',
+    success: 'success',
+    doc: '99th percentile of the time to first token, including retries.',
+    quantile: 0.99,
+  },
   tokensPerTask: {
     unit: 'tokens',
     best: 'none',
@@ -119,7 +134,10 @@ export class AgentsSeen extends ClientsSeen implements Responses<typeof metrics>
   }
 
   get taskSuccess(): number {
-    return this.finished.tasks.count / (this.finished.tasks.count + this.failedTasks)
+    return (
+      this.finished.tasks.count /
+      (this.finished.tasks.count + this.failedTasks + Math.min(this.hung, this.unfinishedTasks))
+    )
   }
 
   get failedTasks(): number {

@@ -101,7 +101,7 @@ export class Task {
     const { seen, model } = this.at
     const job = this.job()
     const tokens = (job.tokens = this.bill.call(this.context, output, this.prefix()))
-    seen.inside++
+    seen.begin(job)
     const outcome = yield* model.call(job)
     seen.end(job.enteredAt, outcome, job.kind)
     if (outcome !== undefined) return undefined

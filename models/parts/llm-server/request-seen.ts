@@ -4,8 +4,17 @@ import type { Outcome } from '../../systems/calls/service.ts'
 
 /** The metrics that are kept for all requests, and for each class. */
 export const requestMetrics = {
-  meanFirstToken: { unit: 's', doc: 'Mean time to first token (TTFT), from the arrival of a request at the server.' },
-  p99FirstToken: { unit: 's', quantile: 0.99, doc: '99th percentile of the time to first token (TTFT).' },
+  meanFirstToken: {
+    unit: 's',
+    failure: 'failed',
+    doc: 'Mean time to first token (TTFT), from the arrival of a request at the server.',
+  },
+  p99FirstToken: {
+    unit: 's',
+    failure: 'failed',
+    quantile: 0.99,
+    doc: '99th percentile of the time to first token (TTFT).',
+  },
   meanPerToken: {
     unit: 's',
     doc: 'Mean time per output token (TPOT): the time from the first to the last token of a request, per token after the first.',
@@ -17,9 +26,14 @@ export const requestMetrics = {
     quantile: 0.99,
     doc: '99th percentile of the time between two consecutive tokens of an answer (ITL).',
   },
-  meanLatency: { unit: 's', doc: 'Mean time from the arrival of a request at the server to its last token.' },
+  meanLatency: {
+    unit: 's',
+    failure: 'failed',
+    doc: 'Mean time from the arrival of a request at the server to its last token.',
+  },
   p99Latency: {
     unit: 's',
+    failure: 'failed',
     quantile: 0.99,
     doc: '99th percentile of the time from the arrival of a request at the server to its last token.',
   },

@@ -30,8 +30,8 @@ export class OpenClients {
     this.seen = new ClientsSeen(sim, name, options.classes)
     this.source = new Arrivals(sim, name, { rate, pace }, (number) => {
       const request = new Request(number, sim.now, this.seen)
-      this.seen.inside++
       describe(request)
+      this.seen.begin(request)
       // A long queue stores the request as numbers: see `station/shelf.ts`.
       const called = next.routeCall?.(request) ?? next
       if (called.parkRequest?.(request) !== true) sim.begin(called.call(request), request)

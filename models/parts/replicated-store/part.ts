@@ -35,8 +35,8 @@ const metrics = {
     best: 'smallest',
     doc: 'Fraction of reads that miss a write that completed before they began.',
   },
-  readTime: { unit: 's', doc: 'Mean latency of successful reads.' },
-  writeTime: { unit: 's', doc: 'Mean latency of successful writes.' },
+  readTime: { unit: 's', failure: 'failedReads', doc: 'Mean latency of successful reads.' },
+  writeTime: { unit: 's', failure: 'failedWrites', doc: 'Mean latency of successful writes.' },
   failedReads: { unit: '1', kind: 'share', best: 'smallest', doc: 'Fraction of reads that failed to reach a quorum.' },
   failedWrites: {
     unit: '1',

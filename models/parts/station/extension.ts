@@ -55,8 +55,17 @@ export const cpuParameters = {
 export type CpuSettings = Resolved<typeof cpuParameters>
 
 const latencyMetrics = {
-  meanLatency: { unit: 's', doc: 'Mean time from arrival to a successful response, including calls to other parts.' },
-  p99Latency: { unit: 's', doc: '99th percentile of the time from arrival to a successful response.', quantile: 0.99 },
+  meanLatency: {
+    unit: 's',
+    failure: 'failed',
+    doc: 'Mean time from arrival to a successful response, including calls to other parts.',
+  },
+  p99Latency: {
+    unit: 's',
+    failure: 'failed',
+    doc: '99th percentile of the time from arrival to a successful response.',
+    quantile: 0.99,
+  },
 }
 
 /** The metrics of an `EndpointStation` beyond those of a plain station. */

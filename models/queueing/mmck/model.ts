@@ -26,8 +26,16 @@ export default defineModel({
       best: 'smallest',
       doc: 'Fraction of served customers who had to wait.',
     },
-    meanWait: { unit: 's', doc: 'Mean time from arrival to start of service, over served customers.' },
-    meanTimeInSystem: { unit: 's', doc: 'Mean time from arrival to departure, over served customers, W.' },
+    meanWait: {
+      unit: 's',
+      failure: 'blocking',
+      doc: 'Mean time from arrival to start of service, over served customers.',
+    },
+    meanTimeInSystem: {
+      unit: 's',
+      failure: 'blocking',
+      doc: 'Mean time from arrival to departure, over served customers, W.',
+    },
     meanCustomers: { unit: 'customers', best: 'smallest', doc: 'Time-average number of customers in the system, L.' },
     utilisation: { unit: '1', kind: 'utilisation', best: 'none', doc: 'Time-average fraction of busy servers.' },
   },

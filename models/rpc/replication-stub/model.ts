@@ -14,8 +14,17 @@ export default defineModel({
   parameters,
   dependsOn: { rebinding: { calling: 'one' }, meanDown: { meanUp: { not: 'unlimited' } } },
   metrics: {
-    meanCall: { unit: 's', doc: 'Mean latency of calls answered by the replicas rather than from the cache.' },
-    p99Call: { unit: 's', doc: '99th percentile of the latency of calls answered by the replicas.', quantile: 0.99 },
+    meanCall: {
+      unit: 's',
+      success: 'success',
+      doc: 'Mean latency of calls answered by the replicas rather than from the cache.',
+    },
+    p99Call: {
+      unit: 's',
+      success: 'success',
+      doc: '99th percentile of the latency of calls answered by the replicas.',
+      quantile: 0.99,
+    },
     success: {
       unit: '1',
       kind: 'success',

@@ -59,9 +59,23 @@ export default defineModel({
       doc: 'Mean number of replies per call that arrive after the call has ended.',
     },
     retryWait: { unit: 's', doc: 'Mean time that a call spends in back-off.' },
-    meanLatency: { unit: 's', doc: 'Mean latency of successful calls, from first request to reply, retries included.' },
-    p99Latency: { unit: 's', doc: '99th percentile of the latency of successful calls.', quantile: 0.99 },
-    p999Latency: { unit: 's', doc: '99.9th percentile of the latency of successful calls.', quantile: 0.999 },
+    meanLatency: {
+      unit: 's',
+      success: 'success',
+      doc: 'Mean latency of successful calls, from first request to reply, retries included.',
+    },
+    p99Latency: {
+      unit: 's',
+      success: 'success',
+      doc: '99th percentile of the latency of successful calls.',
+      quantile: 0.99,
+    },
+    p999Latency: {
+      unit: 's',
+      success: 'success',
+      doc: '99.9th percentile of the latency of successful calls.',
+      quantile: 0.999,
+    },
     hedges: {
       unit: 'requests',
       best: 'none',

@@ -16,8 +16,12 @@ export default defineModel({
   dependsOn,
   metrics: {
     throughput: { unit: '1/s', best: 'largest', doc: 'Requests completed per second, X.' },
-    meanResponse: { unit: 's', doc: 'Mean time from arrival to response, R, excluding refused connections.' },
-    p99Response: { unit: 's', doc: '99th percentile of the response time.', quantile: 0.99 },
+    meanResponse: {
+      unit: 's',
+      failure: 'rejection',
+      doc: 'Mean time from arrival to response, R, excluding refused connections.',
+    },
+    p99Response: { unit: 's', failure: 'rejection', doc: '99th percentile of the response time.', quantile: 0.99 },
     meanWait: { unit: 's', doc: 'Mean time from the arrival of a connection until it is accepted.' },
     rejection: { unit: '1', kind: 'share', best: 'smallest', doc: 'Fraction of connections that are refused.' },
     synDrops: {

@@ -21,8 +21,12 @@ export default defineModel({
   parameters,
   dependsOn,
   metrics: {
-    response: { unit: 's', doc: 'Mean time from requesting a screen update until it is fully displayed.' },
-    p99Response: { unit: 's', doc: '99th percentile of the response time.', quantile: 0.99 },
+    response: {
+      unit: 's',
+      success: 'success',
+      doc: 'Mean time from requesting a screen update until it is fully displayed.',
+    },
+    p99Response: { unit: 's', success: 'success', doc: '99th percentile of the response time.', quantile: 0.99 },
     drawingTime: { unit: 's', doc: 'Mean network time to deliver a screen update.' },
     serverTime: { unit: 's', doc: 'Mean time that an update spends in the application and its back ends.' },
     throughput: { unit: '1/s', best: 'largest', doc: 'Screen updates displayed per second.' },
@@ -111,6 +115,7 @@ function startPlayers(sim: Simulation, { clients, frameRate }: Settings, next: S
     yield* sim.delay(start)
     for (let number = 0; ; number++) {
       const frame = new Request(number, sim.now, seen)
+      seen.begin(frame)
       frame.ended(yield* next.call(frame))
       const took = sim.now - frame.enteredAt
       if (took < interval) yield* sim.delay(interval - took)

@@ -115,7 +115,7 @@ class Client implements EndListener<Outcome> {
     const { sim } = all
     const job = new Job(all.number(), sim.now)
     all.describe(job)
-    all.seen.inside++
+    all.seen.begin(job)
     this.askedAt = sim.now
     this.kind = job.kind
     sim.begin(all.next.call(job), this)

@@ -2,12 +2,29 @@ import type { Counter, EndListener, Quantiles, Simulation, Tally } from '../../.
 import { brokenInvariant } from '../../contract/model/audit.ts'
 import { Job } from './job.ts'
 import { Occupied, type Outcome } from './service.ts'
+import { OpenRequests } from './open-requests.ts'
+import type { Account } from '../../contract/metrics/remarks.ts'
+import { onRunEnd } from '../../contract/metrics/run-end.ts'
 
 /** The metrics of clients of any kind. */
 export const clientMetrics = {
-  meanLatency: { unit: 's', doc: 'Mean latency of successful requests, from sending to receiving the response.' },
-  p99Latency: { unit: 's', doc: '99th percentile of the latency of successful requests.', quantile: 0.99 },
-  success: { unit: '1', kind: 'success', doc: 'Fraction of finished requests that succeeded.', best: 'largest' },
+  meanLatency: {
+    unit: 's',
+    success: 'success',
+    doc: 'Mean latency of successful requests, from sending to receiving the response.',
+  },
+  p99Latency: {
+    unit: 's',
+    success: 'success',
+    doc: '99th percentile of the latency of successful requests.',
+    quantile: 0.99,
+  },
+  success: {
+    unit: '1',
+    kind: 'success',
+    doc: 'Fraction of finished requests that succeeded; one that hangs counts as failed.',
+    best: 'largest',
+  },
   throughput: { unit: '1/s', doc: 'Successful requests per second.', best: 'largest' },
   unfinished: { unit: 'requests', best: 'none', doc: 'Number of requests still in flight at the end of the run.' },
 } as const
@@ -18,7 +35,13 @@ export const clientSigns = {
   meanLatency: { timesUsual: 3, says: 'latency is high' },
 } as const
 
-/** Statistics of the requests of clients, each counted when it ends. */
+/**
+ * Open requests hang if they are so many times as old as the slowest that has ended. A heavy tail can leave one or two of twice that
+ * age, so it takes several of them, or one that is far older.
+ */
+const hanging = { age: 2, several: 3, aloneAge: 100 }
+
+/** The account of the requests of clients. Each is counted when it ends, and one that hangs at the end of the run. */
 export class ClientsSeen extends Occupied {
   readonly p99Latency: Quantiles
   readonly succeeded: Counter
@@ -27,8 +50,15 @@ export class ClientsSeen extends Occupied {
   private readonly sim: Simulation
   private readonly latency: Tally
   private readonly ended: Counter
+  private readonly open = new OpenRequests()
+  /** The longest time that a request has taken to end, the warm-up included, s. */
+  private slowest = 0
+  private measuredFrom = 0
+  /** Requests of the measured time that hang; known once the run has ended. */
+  protected hung = 0
 
-  constructor(sim: Simulation, name: string, classes: readonly string[] = []) {
+  /** @param isClass set for the requests of one class, whose account is closed with that of all */
+  constructor(sim: Simulation, name: string, classes: readonly string[] = [], isClass = false) {
     super()
     this.sim = sim
     this.latency = sim.tally(`${name}.latency`)
@@ -36,7 +66,28 @@ export class ClientsSeen extends Occupied {
     this.ended = sim.counter(`${name}.ended`)
     this.succeeded = sim.counter(`${name}.succeeded`)
     this.byClass =
-      classes.length < 2 ? undefined : new Map(classes.map((one) => [one, new ClientsSeen(sim, `${name}.${one}`)]))
+      classes.length < 2
+        ? undefined
+        : new Map(classes.map((one) => [one, new ClientsSeen(sim, `${name}.${one}`, [], true)]))
+    if (isClass) return
+    sim.onWarmUpEnd(() => (this.measuredFrom = sim.now))
+    onRunEnd(sim, { closeAccount: () => this.closeAccount(name) })
+  }
+
+  /** A request is sent. */
+  begin({ enteredAt, kind }: Job): void {
+    this.inside++
+    this.open.add(enteredAt)
+    this.byClass?.get(kind)?.open.add(enteredAt)
+  }
+
+  private closeAccount(source: string): Account {
+    const { open, slowest, measuredFrom } = this
+    const { now } = this.sim
+    const olderThan = (age: number, of = open): number => of.sentBetween(measuredFrom, now - age * slowest)
+    if (slowest > 0 && (olderThan(hanging.age) >= hanging.several || olderThan(hanging.aloneAge) > 0))
+      for (const one of [this, ...(this.byClass?.values() ?? [])]) one.hung = olderThan(hanging.age, one.open)
+    return { source, success: this.success, hung: this.hung, longest: Math.max(slowest, now - open.since) }
   }
 
   /** A request has ended. @param kind its class */
@@ -48,14 +99,15 @@ export class ClientsSeen extends Occupied {
 
   private count(enteredAt: number, outcome: Outcome): void {
     this.ended.increment()
-    if (outcome !== undefined) return
+    this.open.remove(enteredAt)
     const latency = this.sim.now - enteredAt
+    if (latency > this.slowest) this.slowest = latency
+    if (outcome !== undefined) return
     this.succeeded.increment()
     this.latency.record(latency)
     this.p99Latency.record(latency)
   }
 
-  /** The clients raise `inside` when they send a request, and `end` lowers it. */
   get unfinished(): number {
     return this.inside
   }
@@ -65,7 +117,7 @@ export class ClientsSeen extends Occupied {
   }
 
   get success(): number {
-    return this.succeeded.count / this.ended.count
+    return this.succeeded.count / (this.ended.count + this.hung)
   }
 
   get throughput(): number {

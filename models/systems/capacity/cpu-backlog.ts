@@ -17,14 +17,15 @@ export function reportCpuBacklog(sim: Simulation, part: string, copies: () => re
     isListed: true,
     isIdle: false,
     inspect({ censored }) {
-      let [waiting, observed] = [0, 0]
+      let [waiting, observed, longest] = [0, 0, 0]
       for (const { cpu, servers } of copies()) {
         // A queue for threads reports itself.
         if (cpu === undefined || servers!.queueLength > 0) continue
         waiting += Math.max(0, cpu.cores.jobs - Math.ceil(cpu.limit))
         observed += Math.max(0, cpu.cores.wait.count - cpu.cores.jobs)
+        longest = Math.max(longest, cpu.cores.oldest)
       }
-      if (waiting >= minBacklog) censored.push({ statistic: `${part}.cpuWait`, waiting, observed, longest: NaN })
+      if (waiting >= minBacklog) censored.push({ statistic: `${part}.cpuWait`, waiting, observed, longest })
     },
   })
 }

@@ -63,7 +63,7 @@ export function backlogWarnings(findings: RunFindings): Remark[] {
     const hidden = predicted.filter(({ part, isHidden = false }) => isHidden && !causes.includes(part))
     const enough = [...causes.flatMap(sufficientSizes), ...hidden]
     const advice = enough.length === 0 ? '' : ` ${describeSufficientSizes(enough, p)}`
-    const oldest = Number.isNaN(all.longest) ? '' : `, the oldest for ${Number(all.longest.toPrecision(3))} s`
+    const oldest = `, the oldest for ${Number(all.longest.toPrecision(3))} s`
     const text = `${overloadedBy(name, causes)}: ${all.waiting} jobs are still waiting at the end of the run${oldest}.${advice} Mean times leave these jobs out and are too low.`
     return { kind: 'censored', subject: name, text, causes: causes }
   })

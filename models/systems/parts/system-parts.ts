@@ -192,7 +192,15 @@ export function metricsOf({ name, kind, classes }: SystemPart): PartMetric[] {
       of,
     })),
   )
-  return [...own, ...byClass]
+  const names = new Set([...own, ...byClass].map((one) => one.name))
+  return [...own, ...byClass].map((one) => ({ ...one, metric: withFullNames(one, names) }))
+}
+
+/** A latency refers to the success or failure of its own part, class or endpoint, if that is measured. */
+function withFullNames({ name, key, metric }: PartMetric, names: ReadonlySet<string>): Metric {
+  const { success, failure, ...plain } = metric
+  const full = name.slice(0, -key.length) + String(success ?? failure)
+  return names.has(full) ? { ...plain, [success === undefined ? 'failure' : 'success']: full } : plain
 }
 
 const ofClass = <T extends { doc: string }>(declared: T, name: string): T => ({

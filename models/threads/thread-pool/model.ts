@@ -14,8 +14,12 @@ export default defineModel({
   dependsOn: { clients: { load: 'closed' }, think: { load: 'closed' }, arrivalRate: { load: 'open' } },
   metrics: {
     throughput: { unit: '1/s', doc: 'Requests completed per second, X.', best: 'largest' },
-    meanResponse: { unit: 's', doc: 'Mean time from sending a request to its response, R, excluding rejections.' },
-    p99Response: { unit: 's', doc: '99th percentile of the response time.', quantile: 0.99 },
+    meanResponse: {
+      unit: 's',
+      failure: 'rejection',
+      doc: 'Mean time from sending a request to its response, R, excluding rejections.',
+    },
+    p99Response: { unit: 's', failure: 'rejection', doc: '99th percentile of the response time.', quantile: 0.99 },
     meanThreadWait: { unit: 's', doc: 'Mean time that a request waits for a thread.' },
     waitProbability: {
       unit: '1',

@@ -1,0 +1,39 @@
+/**
+ * The requests of a source that have not ended, counted by when they were sent. It keeps no request, since a long queue stores
+ * them as numbers. The run so far is divided into equal bins, which are merged in pairs whenever its length has doubled.
+ */
+const bins = 1024
+
+export class OpenRequests {
+  private readonly counts = new Int32Array(bins)
+  /** A power of two, so that merging moves no request to another bin than its time says. */
+  private binsPerSecond = 1 << 14
+
+  add(sentAt: number): void {
+    while (sentAt * this.binsPerSecond >= bins) this.merge()
+    this.counts[(sentAt * this.binsPerSecond) | 0]!++
+  }
+
+  remove(sentAt: number): void {
+    this.counts[(sentAt * this.binsPerSecond) | 0]!--
+  }
+
+  /** How many were sent between two times, each rounded down to its bin. */
+  sentBetween(from: number, until: number): number {
+    const [first, end] = [from, until].map((time) => Math.max(0, Math.floor(time * this.binsPerSecond)))
+    return this.counts.subarray(first, end).reduce((sum, count) => sum + count, 0)
+  }
+
+  /** When the oldest was sent, rounded down to its bin; Infinity without any. */
+  get since(): number {
+    const first = this.counts.findIndex((count) => count > 0)
+    return first < 0 ? Infinity : first / this.binsPerSecond
+  }
+
+  private merge(): void {
+    const { counts } = this
+    for (let i = 0; i < bins / 2; i++) counts[i] = counts[2 * i]! + counts[2 * i + 1]!
+    counts.fill(0, bins / 2)
+    this.binsPerSecond /= 2
+  }
+}
