@@ -487,9 +487,9 @@ describe('a calibration of M/M/1 with 10 ms of work', () => {
     expect([code, out + err]).toEqual([expected, expect.stringContaining(said)])
   })
 
-  it('writes no study that varies its unknown', async () => {
-    const { code, err } = await calibrate(light, 'vary: { web.work: [2ms, 3ms] }', '--out', 'varied.yaml')
-    expect([code, err]).toEqual([1, expect.stringContaining('Take it out of "vary"')])
+  it('warns if the study that it writes varies its unknown', async () => {
+    const { err } = await calibrate(light, 'vary: { web.work: [2ms, 3ms] }', '--out', 'varied.yaml')
+    expect(err).toContain('warning: varied.yaml will lack the calibrated value of web.work')
   })
 
   it('leaves check, best and rare undecided beyond its measurements', async () => {

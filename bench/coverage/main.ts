@@ -1,9 +1,6 @@
 import { countOf, runProgram } from '../program.ts'
 import { batchCases, type CoverageCase, replicationCases, skewedCases } from './cases.ts'
 import { coverageOf } from './coverage.ts'
-import { defaultRunCases } from './default-runs.ts'
-import { bestCases, narrowerCases } from './fewer-runs.ts'
-import { systemControlCases } from './system-controls.ts'
 
 const USAGE = `Usage: npm run bench:coverage -- [--repetitions N] [--defaults | --fewer-runs | --controls]
 
@@ -21,15 +18,19 @@ await runProgram(
     console.log(`${count} repetitions with fixed seeds.\n`)
     console.log('| Method | Data | Nominal | Coverage | Refused | Expected |')
     console.log('| --- | --- | --- | --- | --- | --- |')
+    // The cases that simulate take a second to load.
     if (values.controls) {
+      const { systemControlCases } = await import('./system-controls.ts')
       for await (const one of systemControlCases(count)) report(one)
       return
     }
     if (values['fewer-runs']) {
+      const { bestCases, narrowerCases } = await import('./fewer-runs.ts')
       for (const cases of [narrowerCases, bestCases]) cases(count).forEach(report)
       return
     }
     if (!values.defaults) for (const cases of [skewedCases, batchCases, replicationCases]) cases(count).forEach(report)
+    const { defaultRunCases } = await import('./default-runs.ts')
     // These are long runs.
     for await (const one of defaultRunCases(Math.ceil(count / (values.defaults ? 10 : 100)))) report(one)
   },

@@ -8,7 +8,7 @@ const DRAWS = 200_000
 
 function sample(law: Law, count = DRAWS): Float64Array {
   const stream = new RandomStream('laws', law.toString())
-  return Float64Array.from({ length: count }, () => law.sample(stream))
+  return new Float64Array(count).map(() => law.sample(stream))
 }
 
 /** Fourth central moment over the squared variance, from the raw moments m1..m4. */
