@@ -61,7 +61,7 @@ describe('a job with tokens', () => {
 
   it.each([...forwarding, ['batcher', {}] as const])('gets retry-after back through a %s', (kind, options) => {
     // A station is a server, and passes it on as a response.
-    const passed = kind === 'station' ? { ...limited, status: 429 } : limited
+    const passed = kind === 'station' ? { ...limited, status: 429, isRelayed: true } : limited
     expect(through(part(kind, options), limited).outcomes).toEqual(Array.from({ length: 100 }, () => passed))
   })
 

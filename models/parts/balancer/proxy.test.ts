@@ -300,6 +300,24 @@ describe('a balancer in a system', () => {
     ])
   })
 
+  it.each(['remote', 'retry', 'bulkhead', 'balancer'])('sees the rate limit of a server through a %s', (part) => {
+    const parts = {
+      clients: { part: 'open-clients', rate: 20, calls: 'lb' },
+      lb: { part: 'balancer', policy: 'random', attempts: 2, retryOn: 'limited', calls: ['between', 'spare'] },
+      between: { part, calls: 'web' },
+      web: { part: 'service', work: 0 },
+      spare: { part: 'station', work: 0 },
+    }
+    const model = system({
+      name: 'test/proxy',
+      title: 'Proxy',
+      parts,
+      faults: '[{ kind: fail, part: web, with: 429 }]',
+    })
+    const { responses } = simulate(model, { parameters: {}, seed: '1', replication: 0, warmUp: 0, horizon: 5 })
+    expect(responses['clients.success']).toBe(1)
+  })
+
   it('like Envoy, but not like HAProxy, times out while it connects', () => {
     const cutOff = { kind: 'partition', part: 'near', share: undefined }
     const hasTimedOut = (like: string) => runOf(like, cutOff, { timeout: 0.5 }).responses['clients.success'] === 0

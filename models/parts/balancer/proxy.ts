@@ -187,7 +187,7 @@ export class Proxy implements CallContext {
 
 /** A rejection by a part behind a server is that server's error response, and only its status is known. */
 const asSeen = (outcome: Failure, server: Server): Failure =>
-  outcome.status === undefined || outcome.part === server.name ? outcome : { ...outcome, reason: 'failed' }
+  outcome.isRelayed && outcome.part !== server.name ? { ...outcome, reason: 'failed' } : outcome
 
 function detectorOf(sim: Simulation, p: Settings, rotation: Rotation, { out }: Seen): Detector | undefined {
   if (p.maxFails === Infinity && p.deviations === Infinity) return undefined

@@ -24,6 +24,8 @@ export interface Failure {
   readonly part: string
   /** Present if a server has accepted the call and answered with this HTTP status. `reason` and `part` then tell where it began. */
   readonly status?: number
+  /** Present if a server has passed it on from a call of its own. Libraries and networks do not set it. */
+  readonly isRelayed?: true
   /** After how long the part expects to accept the call, s: the `retry-after` of HTTP. Undefined if it does not say. */
   readonly retryAfter?: number
   /** Present if an LLM cannot take the request because it is too long: the most tokens that it takes. */
@@ -102,7 +104,7 @@ export const kindOf = ({ status, reason }: Failure): Reason =>
 
 /** What a server answers after a call of its own has failed: the same status or, if there was none, the given one. */
 export const asResponse = (cause: Failure, otherwise = 500): Failure =>
-  cause.status === undefined ? { ...cause, status: statusOf(cause) ?? otherwise } : cause
+  cause.isRelayed ? cause : { ...cause, status: statusOf(cause) ?? otherwise, isRelayed: true }
 
 /** A call as the body of a process, which others can join. */
 export function* calling(service: Pick<Service, 'call'>, job: Job): ProcessBody<Outcome> {
