@@ -16,6 +16,8 @@ export type Scaled = Service & {
   readonly hasDelay?: boolean
   /** Its busy cores, and the most that it can use on average, if these are limited. */
   readonly cpu?: { readonly cores: { readonly busy: TimeWeighted }; readonly limit: number } | undefined
+  /** The connection pools of a service, by their parameter. */
+  readonly pools?: ReadonlyMap<string, { readonly pool: Pick<Resource, 'capacity' | 'busy'> }>
 }
 
 /** Notified when a copy begins to accept calls, and when it stops. */

@@ -1,5 +1,7 @@
 import type { Simulation } from '../../../engine/index.ts'
+import { largest } from '../../contract/values/extremes.ts'
 import type { Copies } from '../../systems/calls/copies.ts'
+import { FaultGate } from '../../systems/calls/fault-gate.ts'
 import type { Scaled, Source } from './fleet.ts'
 
 /** What an autoscaler may look at: the metrics of a station of these names, or the jobs that are waiting or in progress. */
@@ -21,24 +23,31 @@ const integrals: Readonly<Record<Averaged, (copy: Scaled) => number>> = {
   queueLength: ({ servers }) => servers.queue.lifetimeIntegral,
 }
 
+/** The integrals of a copy by resource. Its utilisation is that of the threads, the CPU or a pool, whichever is highest. */
+function integralsOf(copy: Scaled, follows: Averaged): Map<string, number> {
+  const all = new Map([['servers', integrals[follows](copy)]])
+  if (follows !== 'utilisation') return all
+  if (copy.cpu?.cores !== undefined) all.set('cpu', integrals.cpu(copy))
+  for (const [name, { pool }] of copy.pools ?? []) all.set(name, pool.busy.lifetimeIntegral / pool.capacity)
+  return all
+}
+
 /**
- * Returns a function that measures the load: the sum over the copies of their mean level since its last call. A copy
- * added in between counts as 0 before it existed. The function returns undefined if no time has passed.
+ * Returns a function that measures the load: the sum over the copies that are up of their mean level since its last call.
+ * A copy added in between counts as 0 before it existed. The function returns undefined if no time has passed.
  */
 export function loadMeter(sim: Simulation, follows: Averaged): (copies: readonly Scaled[]) => number | undefined {
-  // The utilisation is that of the threads or of the CPU, whichever is higher.
-  const ofCpu = follows === 'utilisation' ? loadMeter(sim, 'cpu') : undefined
-  let last = { at: sim.now, integrals: new Map<Scaled, number>() }
+  let last = { at: sim.now, integrals: new Map<Scaled, Map<string, number>>() }
   return (copies) => {
     const { at, integrals: before } = last
-    const now = new Map(copies.map((copy) => [copy, integrals[follows](copy)]))
+    const now = new Map(copies.map((copy) => [copy, integralsOf(copy, follows)]))
     last = { at: sim.now, integrals: now }
-    const cpuLoad = ofCpu?.(copies.filter(({ cpu }) => cpu?.cores !== undefined)) ?? 0
     if (sim.now === at) return undefined
-    return Math.max(
-      cpuLoad,
-      copies.reduce((sum, copy) => sum + now.get(copy)! - (before.get(copy) ?? 0), 0) / (sim.now - at),
-    )
+    const sums = new Map<string, number>()
+    for (const copy of copies.filter(FaultGate.isUp))
+      for (const [name, integral] of now.get(copy)!)
+        sums.set(name, (sums.get(name) ?? 0) + integral - (before.get(copy)?.get(name) ?? 0))
+    return largest([0, ...sums.values()]) / (sim.now - at)
   }
 }
 

@@ -1,5 +1,7 @@
 import type { ProcessBody, Signal, Simulation } from '../../../engine/index.ts'
 import { Copies } from '../../systems/calls/copies.ts'
+import { FaultGate } from '../../systems/calls/fault-gate.ts'
+import { noPreset } from '../../systems/parts/presets.ts'
 import { type PartOptions, readOptions } from '../../systems/parts/options.ts'
 import { definePart } from '../../systems/parts/part.ts'
 import { goneAfter } from '../../contract/run-length/slow-times.ts'
@@ -42,12 +44,12 @@ export class Autoscaler {
     const p = readOptions(name, parameters, options, check)
     if (!(scales instanceof Copies)) throw new RangeError(`${name}.scales is missing: expected copies of a station.`)
     const { follows } = p
-    const limit = scales.members.map((copy) => missingLimit(copy, p)).find(Boolean)
+    const queues = p.pulls ? (options.queues ?? []) : []
+    const limit = scales.members.map((copy) => missingLimit(copy, p, queues.length > 0)).find(Boolean)
     if (limit !== undefined)
       throw new RangeError(
-        `${name}.follows is ${follows}, which needs a limit: give ${scales.name} one, such as ${limit}, or use follows: backlog.`,
+        `${name}.follows is ${followsCpu(p) ? 'the CPU usage' : follows}, which needs a limit: give ${scales.name} one, such as ${limit}, or use follows: backlog.`,
       )
-    const queues = p.pulls ? (options.queues ?? []) : []
     const fleet = new Fleet(sim, name, scales, p.startUp)
     this.name = name
     this.seen = fleet.seen
@@ -78,10 +80,12 @@ export class Autoscaler {
     const { fleet, meter, p } = this
     const { ready, size: copies } = fleet
     const load = meter === undefined ? this.jobs() : meter(ready)
-    const measured = meter === undefined ? copies : ready.length
+    const missing = meter === undefined ? 0 : ready.filter((copy) => !FaultGate.isUp(copy)).length
+    const measured = meter === undefined ? copies : ready.length - missing
     // With polling and no copies, only `startActivator` starts one.
     const isAsleep = copies === 0 && p.min === 0 && !this.isOnDemand
-    if (load !== undefined && !isAsleep) fleet.resize(this.policy.decide(this.sim.now, { load, measured, copies }))
+    if (load !== undefined && !isAsleep)
+      fleet.resize(this.policy.decide(this.sim.now, { load, measured, missing, copies }))
     // With no copies, decisions pause until the next job starts one.
     if (fleet.ready.length > 0 || !this.isOnDemand) this.scheduleDecision()
   }
@@ -98,12 +102,19 @@ export class Autoscaler {
   }
 }
 
+/** The products of the presets know nothing of threads: their `working` is the CPU usage. */
+const followsCpu = ({ follows, like }: Settings): boolean =>
+  follows === 'cpu' || (follows === 'working' && like !== noPreset)
+
 /** The key without which a service, or a station like one, does not have the metric that is followed. */
-function missingLimit({ hasDelay, cpu, servers }: Scaled, { follows, pulls }: Settings): string | undefined {
+function missingLimit({ hasDelay, cpu, servers, pools }: Scaled, p: Settings, hasQueue: boolean): string | undefined {
+  const { follows } = p
   if (hasDelay === undefined || follows === 'backlog') return undefined
   const isUnlimited = servers.capacity === Infinity
-  if (follows === 'queueLength') return isUnlimited && !pulls ? '50 threads' : undefined
-  return cpu === undefined && (isUnlimited || (follows === 'cpu' && hasDelay)) ? 'cpu: 500m' : undefined
+  if (follows === 'queueLength') return isUnlimited && !hasQueue ? '50 threads' : undefined
+  if (follows === 'utilisation' && [...(pools?.values() ?? [])].some(({ pool }) => pool.capacity < Infinity))
+    return undefined
+  return cpu === undefined && (isUnlimited || (followsCpu(p) && hasDelay)) ? 'cpu: 500m' : undefined
 }
 
 const polls = { min: 0, pollingInterval: { not: 0 } }

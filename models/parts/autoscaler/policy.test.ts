@@ -29,6 +29,18 @@ describe('the policy of an autoscaler', () => {
     expect([8, 9, 15, 22, 23].map(after)).toEqual([8, 20, 20, 20, 23])
   })
 
+  it('counts copies without metrics as idle on the way up and as full on the way down, and keeps the direction', () => {
+    const after = (load: number, missing = 2, follows = 'cpu'): number =>
+      policyOf({ like: 'kubernetes', follows, target: 0.5, scaleDownWindow: 0 }, 10).decide(15, {
+        load,
+        measured: 10 - missing,
+        missing,
+        copies: 10,
+      })
+    expect([1, 3.9, 4.1, 6].map((load) => after(load))).toEqual([6, 10, 10, 12])
+    expect([after(0, 10), after(1, 2, 'queueLength')]).toEqual([10, 4])
+  })
+
   it('takes the lowest recommendation of one window on the way up, and the highest of another on the way down', () => {
     expect(copiesAfter({ scaleUpWindow: '30s' }, 1, [9, 5, 7, 1])).toEqual([1, 5, 5, 1])
     expect(copiesAfter({ scaleDownWindow: '45s' }, 9, [1, 5, 2, 1, 1, 1])).toEqual([9, 9, 5, 5, 2, 1])

@@ -18,10 +18,12 @@ interface Decision {
 
 /** What an autoscaler sees at a decision. */
 export interface Reading {
-  /** The metric, summed over all copies. */
+  /** The metric, summed over the measured copies. */
   readonly load: number
   /** Copies that the metric is averaged over: those that are starting report no utilisation. */
   readonly measured: number
+  /** Copies that have started but report no metric, because they are down; default 0. */
+  readonly missing?: number
   /** All copies, including those that are starting. */
   readonly copies: number
 }
@@ -62,11 +64,17 @@ export class Policy {
     return wanted
   }
 
-  private recommend({ load, measured, copies }: Reading): number {
-    const { target, scaleUpTolerance: above, scaleDownTolerance: below } = this.p
+  /** @source Kubernetes, `GetResourceReplicas` and `calcPlainMetricReplicas` in replica_calculator.go */
+  private recommend({ load, measured, missing = 0, copies }: Reading): number {
+    const { follows, target, scaleUpTolerance: above, scaleDownTolerance: below } = this.p
     const needed = load / target
+    if (missing > 0 && needed < measured) {
+      // On the way down a copy without metrics counts as fully used or, for a number of jobs, as on target.
+      const assumed = needed + missing * (follows === 'queueLength' ? 1 : Math.max(1, 1 / target))
+      return assumed >= (measured + missing) * (1 - below) - slack ? copies : Math.ceil(assumed - slack)
+    }
     // Copies that are starting count as idle on the way up, and are left out on the way down.
     const isTolerated = needed >= measured * (1 - below) - slack && needed <= copies * (1 + above) + slack
-    return above + below > 0 && isTolerated ? copies : Math.ceil(needed - slack)
+    return (above + below > 0 || missing > 0) && isTolerated ? copies : Math.ceil(needed - slack)
   }
 }

@@ -165,6 +165,32 @@ describe('a copy', () => {
     const scaler = { part: 'autoscaler', scales: 'web', follows }
     expect(() => run({ users: users('web'), web: service(keys), scaler })).toThrow(advice)
   })
+
+  it.each([
+    [{}, { threads: 4, delay: '1s' }, 'cpu: 500m'],
+    [{ follows: 'queueLength' }, { cores: 1 }, '50 threads'],
+  ])('cannot be scaled like Kubernetes with %j and %j', (own, keys, advice) => {
+    const scaler = { part: 'autoscaler', like: 'kubernetes', scales: 'web', ...own }
+    expect(() => run({ users: users('web'), web: service(keys), scaler })).toThrow(advice)
+  })
+
+  it.each([{ cpu: 1 }, {}])('is added until its pool is used as much as the target says, with %j', (keys) => {
+    const parts = {
+      users: users('web', 14),
+      web: service({ ...keys, copies: 3, pools: { db: 1 }, calls: 'db' }),
+      db: service({ work: '150ms' }),
+      scaler: { part: 'autoscaler', scales: 'web', target: '60%', startUp: '1s' },
+    }
+    // 2.1 connections are 3.5 times 60 % of one.
+    expect(run(parts, { warmUp: 70, horizon: 150 })['scaler.copies']).toBe(4)
+  })
+
+  it('is not removed because dead ones look idle', () => {
+    const web = service({ copies: 10, cores: 1, work: '1s', notReadyAfter: 0 })
+    const scaler = { part: 'autoscaler', like: 'kubernetes', scales: 'web', scaleDownWindow: 0 }
+    const lost = { zones: { names: ['a', 'b'] }, faults: '[{ kind: crash, zone: a, at: 0s }]', horizon: 60 }
+    expect(run({ users: users('web', 7), web, scaler }, lost)['scaler.copies']).toBe(10)
+  })
 })
 
 describe('defaults', () => {

@@ -70,6 +70,11 @@ class ServiceCopy extends EndpointStation {
     client.pools.forEach(client.onPool)
   }
 
+  /** See `Scaled`. */
+  get pools(): Client['pools'] {
+    return this.client.pools
+  }
+
   /** The statistics of an endpoint, of `client`, or of a pool such as `pools.redis`. */
   override seenOf(name: string): ClassSeen | undefined {
     const observe = name === 'client' ? observeRetries : name.startsWith('pools.') ? observePools : undefined
