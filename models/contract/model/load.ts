@@ -131,6 +131,8 @@ export interface Overload {
   readonly tightest?: { readonly parameter: string; readonly enough: number | undefined }
   /** Present if copies are down at that time, so that `does` is the capacity of the others: how many are down. */
   readonly down?: number
+  /** Present if a hot key or local routing gives one copy this fraction of the calls: `does` is the rate that fills it. */
+  readonly hot?: { readonly cause: 'key' | 'zone'; readonly share: number }
   /** When the overload begins, s; absent if from the start. */
   readonly from?: number
   /** When the overload ends, s; absent if never. Of recurring overloads, the one with the highest load. */
@@ -139,7 +141,7 @@ export interface Overload {
   readonly lasts?: number
   /** Present if an upstream bottleneck shields it: it is the next bottleneck once that one is removed. */
   readonly isHidden?: true
-  /** Present if every copy gets every job, so that more copies do not help. */
+  /** Present if more copies need not help, because each gets every job or the load is uneven. */
   readonly isForAll?: true
   /** Present if closed-loop clients saturate it: they slow down, so no queue grows without bound. */
   readonly isClosed?: true

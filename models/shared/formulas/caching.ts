@@ -1,4 +1,5 @@
 import { math } from '../../../engine/index.ts'
+import { zipfGroups } from '../../contract/formulas/zipf.ts'
 
 /** Request probabilities of n keys with Zipf-distributed popularity. */
 export function zipfShares(n: number, exponent: number): number[] {
@@ -52,23 +53,6 @@ export function timedHits(shares: readonly number[], requests: number): number {
  */
 function insideOnceFetched(expected: number): number {
   return expected / (1 + expected)
-}
-
-/** A group of keys of about equal popularity. */
-interface KeyGroup {
-  readonly share: number
-  readonly count: number
-}
-
-/** The same shares as those of `zipfShares`, within a percent: a few hundred groups instead of any number of keys. */
-function zipfGroups(n: number, exponent: number): KeyGroup[] {
-  const groups: KeyGroup[] = []
-  for (let first = 1, next; first <= n; first = next) {
-    next = Math.min(n, Math.floor(first * 1.03)) + 1
-    groups.push({ share: math.pow((first + next - 1) / 2, -exponent), count: next - first })
-  }
-  const total = groups.reduce((sum, { share, count }) => sum + count * share, 0)
-  return groups.map(({ share, count }) => ({ share: share / total, count }))
 }
 
 /**

@@ -61,8 +61,10 @@ it('blames a hot copy, and not the half idle part that it calls, and names serve
   }
   const model = system({ name: 'test/hot', title: 'Hot copy', parts })
   const overloads = (settings: Settings) => toldAfter(model, settings).filter((text) => text.includes('overloaded'))
-  expect(overloads({})).toEqual([expect.stringMatching(/^web is overloaded: .* web\.servers=2 would be enough\./)])
-  expect(overloads({ 'web.servers': 2 })).toEqual([])
+  // The size also allows for the second key, and for waits at the database.
+  expect(settingsIn(toldBefore(model, {}))).toEqual({ 'web.servers': 4 })
+  expect(overloads({})).toEqual([expect.stringMatching(/^web is overloaded: .* web\.servers=4 would be enough\./)])
+  expect(overloads({ 'web.servers': 4 })).toEqual([])
   // Overloaded on average too: the hot copy needs 0.83 x 600/s x 5.5 ms = 2.7 servers, and the mean is 1.1.
   const heavy = { 'clients.rate': 600, 'web.work': 0.005, 'database.work': 0.0005 }
   expect(overloads({ ...heavy, ...settingsIn(overloads(heavy)) })).toEqual([])

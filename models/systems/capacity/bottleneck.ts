@@ -1,7 +1,7 @@
 import { smallest } from '../../contract/values/extremes.ts'
 import { isCodeKind } from '../../contract/model/description.ts'
 import { copiesDownForGood } from './copies-down.ts'
-import { type FlowGraph, downstreamTimesOf } from './flow.ts'
+import { type FlowGraph, downstreamTimesOf, upstreamOf } from './flow.ts'
 import type { Overload, Shown } from '../../contract/model/load.ts'
 import { peakOfferedLoad, overloads } from './overload.ts'
 import { copiesOf, isSizedByCopies, slotsOfCopy } from '../parts/system-parts.ts'
@@ -17,6 +17,8 @@ export interface RunFindings extends Shown {
 
 /** Utilisation from which a part counts as saturated. */
 const saturatedUtilisation = 0.98
+/** Utilisation, and wait as a fraction of the response time, below which a part does not explain a full caller. */
+const spare = { utilisation: 0.5, wait: 0.05 }
 /** Success rate from which clients count as getting their answers. */
 const minSuccessRate = 0.95
 
@@ -81,13 +83,18 @@ export function bottlenecks(
     const most = graph.get(name)!.flow.limits && responses[`${name}.utilisation`]
     return Math.min(mean, most ?? Infinity) * imbalanceOf(name, graph, { p, responses })
   }
+  /** Whether more slots would hardly shorten its calls. */
+  const hasSlotsToSpare = (name: string): boolean => {
+    const of = (metric: string): number => responses[`${name}.${metric}`] ?? NaN
+    const time = of('meanTime') || of('meanLatency')
+    return of('busiest') < spare.utilisation && of('meanWait') + (of('cpuWait') || 0) < spare.wait * time
+  }
   return (name) => {
     const saturated = saturatedFrom(name)
     // If nothing downstream is saturated on average, blame the part with the highest utilisation from its own work.
     if (saturated.some((one) => one !== name || overloaded.has(one))) return saturated
-    return [
-      [...reachableFrom(name)].reduce((most, one) => (ownUtilisation(one) > ownUtilisation(most) ? one : most), name),
-    ]
+    const suspects = [...reachableFrom(name)].filter((one) => saturated.length === 0 || !hasSlotsToSpare(one))
+    return [suspects.reduce((most, one) => (ownUtilisation(one) > ownUtilisation(most) ? one : most), name)]
   }
 }
 
@@ -96,13 +103,10 @@ export function bottlenecks(
  * number, unless other clients overload it, or these leave jobs behind: in a message queue, or after a time-out.
  */
 export function isSaturatedOnPurpose(part: string, { graph, p, predicted, responses }: RunFindings): boolean {
-  const upstream = new Set([graph.get(part)!])
-  // The loop also visits what it adds.
-  for (const { name } of upstream)
-    for (const node of graph.values()) if (node.to.some(({ to }) => to === name)) upstream.add(node)
-  const sources = [...upstream].filter(({ kind }) => kind.isCalled === false)
+  const upstream = upstreamOf(part, graph)
+  const sources = upstream.filter(({ kind }) => kind.isCalled === false)
   if (!sources.some(({ flow }) => flow.clients?.think === 0) || predicted.some((one) => one.part === part)) return false
-  const patience = smallest([...upstream].map(({ flow }) => flow.patience ?? flow.client?.timeout ?? Infinity))
+  const patience = smallest(upstream.map(({ flow }) => flow.patience ?? flow.client?.timeout ?? Infinity))
   const givesUp =
     patience < Infinity && sources.some(({ name }) => (responses[`${name}.success`] ?? 0) < minSuccessRate)
   if (patience === 0 || givesUp) return false

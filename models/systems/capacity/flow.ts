@@ -2,7 +2,8 @@
  * Capacity analysis: which part of a system is overloaded, and what size would be enough.
  * From the parameters alone: this file builds the call graph from the `Flow` that each part declares. `traffic.ts`
  * solves the traffic equations on it. `load-over-time.ts` cuts a run into phases of constant load, during which copies
- * may be down (`copies-down.ts`). `overload.ts` compares load with capacity in each phase, and sizes the parts as M/M/c
+ * may be down (`copies-down.ts`) or have more than their share (`uneven-load.ts`).
+ * `overload.ts` compares load with capacity in each phase, and sizes the parts as M/M/c
  * queues. `time-scales.ts` derives how long a run must be.
  * After a run: `bottleneck.ts` finds the part that saturates the others, `measured-size.ts` sizes it from its metrics,
  * and `warnings.ts` reports it. `tell-overload.ts` has the wording.
@@ -143,6 +144,15 @@ export function callTime(
     (caller.flow.client?.roundTrip ?? 0) +
     Math.min(patience, wait + work + passes * (downstreamTimes.get(operation) ?? 0))
   )
+}
+
+/** A part and those that call it, directly or not. */
+export function upstreamOf(part: string, graph: FlowGraph): FlowNode[] {
+  const upstream = new Set([graph.get(part)!])
+  // The loop also visits what it adds.
+  for (const { name } of upstream)
+    for (const node of graph.values()) if (node.to.some(({ to }) => to === name)) upstream.add(node)
+  return [...upstream]
 }
 
 /** The parts in topological order, callers first; those in or behind a cycle are left out. */

@@ -11,6 +11,8 @@ import {
   maxUtilisation,
   withWaitingRoom,
 } from './overload.ts'
+import { traffic } from './traffic.ts'
+import { copiesStep } from './uneven-load.ts'
 
 /** A sufficient size of a part. */
 export type SufficientSize = Pick<
@@ -41,24 +43,23 @@ export function sufficientSizeFromRun(part: string, findings: RunFindings, serve
     // A run does not show how far the limit of one copy could be raised.
     const limit = flow.tightest ?? flow.limits?.[0]
     const tightest = limit && { parameter: `${part}.${limit.parameter}`, enough: undefined }
-    if (isSizedByCopies(graph.get(part)!))
-      return [
-        {
-          places: slotsParameter,
-          enough: withSpares(
-            sufficientCopies(measuredLoad * copies, copies),
-            down,
-            graph.get(part)!,
-            lastingOutages(p),
-          ),
-          ...(tightest && { tightest }),
-        },
-      ]
+    const imbalance = imbalanceOf(part, graph, findings)
+    if (isSizedByCopies(graph.get(part)!)) {
+      // More copies need not relieve a hot one.
+      if (imbalance > 1) return []
+      const step = copiesStep(graph.get(part)!, p)
+      const evenly = withSpares(
+        sufficientCopies(measuredLoad * copies, copies),
+        down,
+        graph.get(part)!,
+        lastingOutages(p),
+      )
+      return [{ places: slotsParameter, enough: step * Math.ceil(evenly / step), ...(tightest && { tightest }) }]
+    }
     // If the predicted load nearly fills the part, the excess that was measured is retries, which more slots will end.
     const ofLoad = peakOfferedLoad(graph, p, part) / copies
     const mean = ofLoad > maxUtilisation * slots ? Math.min(ofLoad, measuredLoad) : measuredLoad
     // A hot copy is always busy, and has the unserved jobs of all copies too. More copies need not relieve it.
-    const imbalance = imbalanceOf(part, graph, findings)
     const offered = imbalance > 1 ? slots + copies * measuredLoad * (1 - served) : mean
     const enough = Math.max(Math.floor(slots) + 1, sufficientSlots(offered), burstsAt(part, findings)?.enough ?? 0)
     const size = { places: slotsParameter, ...withWaitingRoom(offered, enough, flow), ...(down > 0 && { down }) }
@@ -66,7 +67,8 @@ export function sufficientSizeFromRun(part: string, findings: RunFindings, serve
   }
   // The autoscaler was too late or added too few, so its minimum must cover the peak load.
   const { least, most, mean } = scaling
-  const slotsPerCopy = isSizedByCopies(graph.get(part)!) ? (flow.places ?? 1) : slots
+  const demand = flow.limits && traffic(graph, p)().find((one) => one.part === part)
+  const slotsPerCopy = isSizedByCopies(graph.get(part)!) ? ((demand ?? flow).places ?? 1) : slots
   const busySlots = measuredLoad * (slotsPerCopy / slots) * (responses[mean] ?? 1)
   const needed = sufficientSlots(Math.max(busySlots, peakOfferedLoad(graph, p, part))) / slotsPerCopy
   const enough = Math.max(Number(p[least]) + 1, Math.ceil(needed))

@@ -7,10 +7,11 @@ import type { Flow, Overload, Values } from '../../contract/model/load.ts'
 import { type LoadOverTime, loadOverTime, type Phase } from './load-over-time.ts'
 import { isSizedByCopies } from '../parts/system-parts.ts'
 import { type Demand, reachesCapacity, slowed, traffic } from './traffic.ts'
+import { copiesStep, type SpreadDemand, spreadOverCopies } from './uneven-load.ts'
 
 /** The load of one part during a period of constant conditions. */
 interface PhaseDemand {
-  readonly demand: Demand
+  readonly demand: SpreadDemand
   readonly phase: Phase
   readonly outages: readonly Outage[]
 }
@@ -18,7 +19,7 @@ interface PhaseDemand {
 /** A period in which a part is overloaded. */
 interface OverloadPeriod extends Pick<Overload, 'from' | 'until'> {
   /** The demand of the phase that needs the most slots. */
-  readonly worst: Demand
+  readonly worst: SpreadDemand
 }
 
 type SlotsAndRoom = Pick<Overload, 'enough' | 'room' | 'others'>
@@ -41,14 +42,14 @@ export function overloads(graph: FlowGraph, p: Values, horizon = Infinity): Over
   const atPeak = load.peakDuration === Infinity ? atMean : timelines(graph, p, load, true)
   const enough = sufficientSlotsByPart(graph, atPeak)
   const demands = traffic(graph, p)
-  return demands().flatMap((mean): Overload[] => {
+  return spreadOverCopies(demands(), graph, p, []).flatMap((mean): Overload[] => {
     const { part } = mean
     const node = graph.get(part)!
     if (node.kind.places === undefined) return []
     const scheduled = worstOverload(atMean.get(part)!, load)
     const peak = worstOverload(atPeak.get(part)!, load, load.peakDuration) ?? scheduled
     if (peak === undefined) return []
-    const { wanted, capacity, copies } = peak.worst
+    const { wanted, capacity, copies, hot, effectiveWith } = peak.worst
     const down = mean.copies - copies
     const { outages } = [...atPeak.get(part)!, ...atMean.get(part)!].find(({ demand }) => demand === peak.worst)!
     const { worst: _, ...when } = scheduled ?? peak
@@ -63,11 +64,12 @@ export function overloads(graph: FlowGraph, p: Values, horizon = Infinity): Over
         comes: wanted,
         does: capacity,
         ...(down > 0 && { down }),
-        ...sizeAtPeak(node, peak.worst, mean, enough.get(part)!, outages),
+        ...(hot && { hot }),
+        ...sizeAtPeak(node, peak.worst, mean, enough.get(part)!, outages, copiesStep(node, p)),
         ...(!isAlways && when),
         ...(scheduled === undefined && { lasts: load.peakDuration }),
         ...(!isFull && { isHidden: true as const }),
-        ...(!sharesJobs(graph, p, part) && { isForAll: true as const }),
+        ...((!sharesJobs(graph, p, part) || effectiveWith !== undefined) && { isForAll: true as const }),
         ...(isClosed(peak.worst) && { isClosed: true as const }),
         ...(peak.worst.limits[0]?.heldBy !== 'work' && awaitsCache(node, graph, p) && { isBestCase: true as const }),
       },
@@ -89,25 +91,31 @@ function awaitsCache(node: FlowNode, graph: FlowGraph, p: Values): boolean {
 /**
  * The parameter to raise in an overloaded part, and its values for the peak load.
  * @param enoughSlots for each copy
+ * @param step in which copies are added
  */
 function sizeAtPeak(
   node: FlowNode,
-  peak: Demand,
+  peak: SpreadDemand,
   mean: Demand,
   enoughSlots: number,
   outages: readonly Outage[],
+  step: number,
 ): SlotsAndRoom & Pick<Overload, 'places' | 'needs' | 'tightest'> {
   const { name, kind, scaling, flow } = node
-  const { wanted, copies } = peak
+  const { wanted, effectiveCopies: copies, effectiveWith } = peak
   if (isSizedByCopies({ kind })) {
     const { tightest, least } =
       peak.limits.length === 0 ? { tightest: flow.tightest, least: 0 } : ofLimits(peak, enoughSlots)
-    const down = mean.copies - copies
+    const down = mean.copies - peak.copies
     const busyCopies = offeredLoad(peak) / peak.places
+    const needed = Math.max(least, sufficientCopies(busyCopies, Math.floor(copies + 1e-9)))
+    const evenly = withSpares(needed, down, node, outages)
+    const enough = effectiveWith === undefined ? evenly : copiesForBusiest(effectiveWith, needed, evenly, step)
+    if (enough === undefined && peak.limits.length > 0) return largerCopy(peak, enoughSlots)
     return {
       places: scaling?.most ?? `${name}.copies`,
       needs: busyCopies + down,
-      enough: withSpares(Math.max(least, sufficientCopies(busyCopies, copies)), down, node, outages),
+      enough: enough ?? evenly,
       ...(tightest && {
         tightest: { parameter: `${name}.${tightest.parameter}`, enough: tightest.enoughFor(wanted / copies) },
       }),
@@ -120,21 +128,57 @@ function sizeAtPeak(
   return { places: scaling.most, needs: busySlots * copiesPerSlot, enough: Math.ceil(enoughSlots * copiesPerSlot) }
 }
 
+/** Copies are no remedy where a hot key needs more than this many times those of an even load. */
+const maxCopiesFactor = 4
+
+/** The fewest copies from `evenly` on that are worth `needed` evenly loaded ones; undefined if there are none. */
+function copiesForBusiest(
+  effectiveWith: (copies: number) => number,
+  needed: number,
+  evenly: number,
+  step: number,
+): number | undefined {
+  const most = Math.min(1e5, maxCopiesFactor * step * evenly)
+  for (let copies = step * Math.ceil(evenly / step); copies <= most;) {
+    const lacking = needed - effectiveWith(copies) - 1e-9
+    if (lacking <= 0) return copies
+    copies += step * Math.ceil(lacking / step)
+  }
+  return undefined
+}
+
+/** The limits with which the busiest copy carries its load. */
+function largerCopy(demand: SpreadDemand, enoughSlots: number): SlotsAndRoom & Pick<Overload, 'places' | 'needs'> {
+  const { parameter, time } = demand.limits[0]!
+  const needs = (demand.wanted * time) / demand.effectiveCopies
+  const enough = parameter === 'cpu' ? Math.ceil(needs / maxCpuUsage) : enoughSlots
+  return { places: `${demand.part}.${parameter}`, needs, enough, others: otherLimits(demand) }
+}
+
+/**
+ * The values of the limits that must rise with the tightest. Jobs hold their threads while they wait for the CPU or a
+ * pool, so these need room to spare.
+ */
+function otherLimits({ limits, wanted, effectiveCopies }: SpreadDemand): Record<string, number> {
+  const rate = wanted / effectiveCopies
+  const tight = limits.slice(1).filter(({ time, size }) => 2 * rate * time >= size)
+  return Object.fromEntries(tight.map(({ parameter, time }) => [parameter, Math.floor(2 * rate * time) + 1]))
+}
+
 /** Highest usage of a CPU limit that is large enough: throttling adds to the waits. */
 const maxCpuUsage = 0.8
 /** The highest CPU limit that is proposed, cores. */
 export const mostCpu = 96
 
 /** The value that the tightest limit of a copy needs, and the least number of copies that give as much. */
-function ofLimits({ limits, wanted, copies }: Demand, enoughSlots: number): Pick<Flow, 'tightest'> & { least: number } {
+function ofLimits(demand: SpreadDemand, enoughSlots: number): Pick<Flow, 'tightest'> & { least: number } {
+  const { limits, wanted, effectiveCopies: copies } = demand
   const { parameter, size, time } = limits[0]!
   const rate = wanted / copies
   const needed = parameter === 'cpu' ? (rate * time) / maxCpuUsage : enoughSlots
   // In steps of 50m.
   const enough = Math.ceil(20 * needed - 1e-9) / 20
-  // Jobs hold their threads while they wait for the CPU or a pool, so the other limits need room to spare.
-  const helps =
-    limits.slice(1).every((other) => 2 * rate * other.time < other.size) && (parameter !== 'cpu' || enough <= mostCpu)
+  const helps = Object.keys(otherLimits(demand)).length === 0 && (parameter !== 'cpu' || enough <= mostCpu)
   return {
     least: Math.ceil((copies * needed) / size - 1e-9),
     tightest: { parameter, enoughFor: () => (helps ? enough : undefined) },
@@ -161,7 +205,8 @@ function timelines(graph: FlowGraph, p: Values, load: LoadOverTime, atPeak: bool
     const outages = load.outagesAt(phase.from, atPeak)
     const state = JSON.stringify([...slowness, ...outages])
     const demands = getOrInsert(byState, state, () => traffic(...duringOutages(slowed(graph, slowness), p, outages)))
-    for (const demand of demands((part) => load.paceOf(part, phase.from, atPeak), phase.from))
+    const even = demands((part) => load.paceOf(part, phase.from, atPeak), phase.from)
+    for (const demand of spreadOverCopies(even, graph, p, outages))
       getOrInsert(byPart, demand.part, () => []).push({ demand, phase, outages })
   }
   return byPart
@@ -215,10 +260,12 @@ function worstOverload(
 const offeredLoad = ({ wanted, holdingTime }: Demand): number => wanted * holdingTime
 
 /** Whether `a` has the higher offered load per copy. The number of copies may be Infinity. */
-const isBusier = (a: Demand, b: Demand): boolean =>
-  a.copies === b.copies ? offeredLoad(a) > offeredLoad(b) : offeredLoad(a) / a.copies > offeredLoad(b) / b.copies
+const isBusier = (a: SpreadDemand, b: SpreadDemand): boolean =>
+  a.effectiveCopies === b.effectiveCopies
+    ? offeredLoad(a) > offeredLoad(b)
+    : offeredLoad(a) / a.effectiveCopies > offeredLoad(b) / b.effectiveCopies
 
-const busiest = (timeline: readonly PhaseDemand[]): Demand =>
+const busiest = (timeline: readonly PhaseDemand[]): SpreadDemand =>
   timeline.reduce((most, { demand }) => (isBusier(demand, most) ? demand : most), timeline[0]!.demand)
 
 /**
@@ -233,7 +280,7 @@ function sufficientSlotsByPart(graph: FlowGraph, byPart: ReadonlyMap<string, Pha
   downstreamTimesOf(graph, (part, downstreamTime, operation) => {
     const timeline = byPart.get(part)
     if (timeline === undefined) return 0
-    const { wanted, capacity, holdingTime, copies, places: slots, limits } = busiest(timeline)
+    const { wanted, capacity, holdingTime, effectiveCopies: copies, places: slots, limits } = busiest(timeline)
     if (capacity === Infinity) return 0
     const { holds = true, waits = Infinity } = graph.get(part)!.flow
     const { heldBy = 'job' } = limits[0] ?? {}

@@ -136,3 +136,56 @@ it('a default is reported once, and only if it has no effect in any service', ()
   }
   expect([{}, { threads: 4 }].map(names)).toEqual([['defaults.service.queueLimit'], []])
 })
+
+describe('advice', () => {
+  const toldAfter = ({ model }: ReturnType<typeof analysed>, parameters = {}): string[] =>
+    (simulate(model, { parameters, seed: '1', replication: 0, warmUp: 0, horizon: 60 }).remarks ?? []).flatMap(
+      ({ text, causes }) => (causes ? text : []),
+    )
+  const keyed = (api: System['parts'][string], rate = 20) =>
+    analysed({
+      users: { ...clients(rate, 'lb'), keys: 'zipf(100, 2)' },
+      lb: { part: 'balancer', policy: 'hash', calls: 'api' },
+      api: { ...api, copies: 4, work: '100ms' },
+    })
+
+  it.each([
+    ['station', 'servers'],
+    ['service', 'threads'],
+  ])('for a hot key is a larger %s, before and after a run', (part, key) => {
+    // The first key has 1 / H(100, 2) = 61.16 % of the calls.
+    const hot = keyed({ part, [key]: 1 })
+    const advice = `. api.${key}=3 would be enough.`
+    expect(hot.warnings).toEqual([expect.stringContaining(`A hot key sends 61 % of the calls to one copy${advice}`)])
+    expect(toldAfter(hot)).toEqual([expect.stringContaining(advice)])
+    expect(toldAfter(hot, { [`api.${key}`]: 3 })).toEqual([])
+    expect(keyed({ part, [key]: 1 }, 16).warnings).toEqual([])
+  })
+
+  it('under local routing is enough for every zone', () => {
+    const told = (copies: number, web = {}, more: Partial<System> = {}) =>
+      analysed(
+        {
+          users: clients(33, 'web'),
+          web: service({ copies: 3, calls: 'api', ...web }),
+          api: service({ copies, threads: 1, work: '100ms' }),
+        },
+        { zones: { names: ['a', 'b', 'c'], routing: 'local' }, ...more },
+      ).warnings.map((text) => /api\.copies=(\d+)/.exec(text)![1])
+    // Each zone gets 11/s, and a copy handles 10/s.
+    expect([3, 4, 5, 6].map((copies) => told(copies))).toEqual([['6'], ['6'], ['6'], []])
+    expect(told(3, { zone: 'c' })).toEqual(['12'])
+    expect(told(6, {}, { faults: '[{ kind: crash, part: api.1, at: 0s }]' })).toEqual(['9'])
+  })
+
+  it('does not blame an idle part for the full pool of its caller', () => {
+    const pooled = analysed({
+      users: clients(15, 'api'),
+      api: service({ cpu: 1, work: '1ms', pools: { db: 1 }, calls: 'db' }),
+      db: { part: 'station', servers: 50, work: '150ms' },
+      hpa: { part: 'autoscaler', scales: 'api', follows: 'cpu' },
+    })
+    // 2.25 connections are in use.
+    expect(toldAfter(pooled)).toEqual([expect.stringMatching(/^api is overloaded: .* hpa\.min=3 would be enough/)])
+  })
+})

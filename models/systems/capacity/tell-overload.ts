@@ -24,15 +24,20 @@ export function describeOverload(
   const others =
     down === undefined
       ? ''
-      : ` with ${down} of ${String(p[`${part}.copies`])} copies down, a load of ${Math.round((100 * arrivalRate) / capacity)} % on the others`
-  return `${part} ${is}${timeOf(overload)}${where.points}: ${roundedQuantity(arrivalRate, '1/s')} ${arrive}${where.worst}, and it handles ${overload.isBestCase ? 'at most ' : ''}${roundedQuantity(capacity, '1/s')} (${currentSize})${others}. ${describeSufficientSizes([overload], p)}`
+      : ` with ${down} of ${String(p[`${part}.copies`])} copies down, a load of ${Math.round((100 * arrivalRate) / capacity)} % on the ${overload.hot ? 'busiest' : 'others'}`
+  const hot = overload.hot === undefined ? '' : ` ${describeHotCopy(overload.hot)}`
+  return `${part} ${is}${timeOf(overload)}${where.points}: ${roundedQuantity(arrivalRate, '1/s')} ${arrive}${where.worst}, and it handles ${overload.isBestCase ? 'at most ' : ''}${roundedQuantity(capacity, '1/s')} (${currentSize})${others}.${hot} ${describeSufficientSizes([overload], p)}`
 }
+
+/** Why one copy is full before the others. */
+export const describeHotCopy = ({ cause, share }: NonNullable<Overload['hot']>): string =>
+  `${cause === 'key' ? 'A hot key' : 'Local routing'} sends ${Number((100 * share).toPrecision(2))} % of the calls to one copy.`
 
 /** Settings that give some parts enough capacity, as they would be typed. */
 export function describeSufficientSizes(parts: readonly SufficientSize[], p: Values): string {
   const settings = parts.map(
     ({ places: slotsParameter, enough, room, others, tightest, down = 0, isForAll = false }) => {
-      const part = slotsParameter.slice(0, slotsParameter.lastIndexOf('.'))
+      const part = slotsParameter.slice(0, slotsParameter.search(/(\.pools)?\.[^.]+$/))
       const copies = `${part}.copies`
       const further = Object.entries({ ...others, ...(room !== undefined && { room }) })
       const also = further.map(([name, value]) => `${part}.${name}=${value}`).join(' and ')
@@ -43,8 +48,8 @@ export function describeSufficientSizes(parts: readonly SufficientSize[], p: Val
           ? more
           : `${tightest.parameter}=${sizeText(tightest.parameter, tightest.enough)} or ${more}`
       }
-      // A lost zone would take some of the added copies too.
-      if (down > 0 && 'zones.routing' in p) return moreSlots
+      // A lost zone would take some of the added copies too, and under local routing they may be in the wrong zone.
+      if ((down > 0 && 'zones.routing' in p) || p['zones.routing'] === 'local') return moreSlots
       if (isForAll || slotsParameter === copies || p[copies] === undefined) return moreSlots
       return `${moreSlots} or ${copies}=${down + Math.ceil(((Number(p[copies]) - down) * enough) / Number(p[slotsParameter]))}`
     },

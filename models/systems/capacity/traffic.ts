@@ -28,6 +28,8 @@ const none: ArrivalRates = { rate: 0, wanted: 0, closedRate: 0, awaitedRate: 0 }
 /** The load and the capacity of a part. */
 export interface Demand extends ArrivalRates {
   readonly part: string
+  /** `wanted`, by the part that makes the calls. */
+  readonly byCaller: ReadonlyMap<string, number>
   /** Highest throughput of all copies, 1/s; Infinity if unknown. */
   readonly capacity: number
   /** Mean time that a job holds a slot, s. */
@@ -59,6 +61,7 @@ export function traffic(graph: FlowGraph, p: Values): (paceOf?: (part: string) =
   const downstreamTimes = downstreamTimesOf(graph, undefined, timingOut)
   return (paceOf = () => 1, time) => {
     const arrivals = new Map<string, ArrivalRates>()
+    const byCaller = new Map([...graph.keys()].map((name) => [name, new Map<string, number>()]))
     return nodes.map((node) => {
       const { name: part, given, scaling } = node
       const { passes = 1, isLimited, patience = Infinity } = node.flow
@@ -75,17 +78,20 @@ export function traffic(graph: FlowGraph, p: Values): (paceOf?: (part: string) =
           : 1 / node.operations.size
       const { places, holdingTime, limits } = slotsOf(node, shareOf)
       const capacity = holdingTime === 0 || given.only !== undefined ? Infinity : (copies * places) / holdingTime
-      for (const { from, operation, calls } of node.to) {
+      for (const { from, to, operation, calls } of node.to) {
         const givesUp =
           timingOut.has(from) || (isLimited === true && downstreamTimes.get(from)! * timeoutMargin > patience)
         const own = arrivals.get(from) ?? none
         const rate = rates.rate > capacity ? capacity * shareOf(from) : own.rate
+        const forwarded = givesUp ? 0 : passes * calls
+        const callers = byCaller.get(to)!
+        callers.set(part, (callers.get(part) ?? 0) + own.wanted * forwarded)
         arrivals.set(
           operation,
-          addRates(arrivals.get(operation), { ...own, rate: Math.min(own.rate, rate) }, givesUp ? 0 : passes * calls),
+          addRates(arrivals.get(operation), { ...own, rate: Math.min(own.rate, rate) }, forwarded),
         )
       }
-      return { part, ...rates, capacity, holdingTime, copies, places, limits }
+      return { part, byCaller: byCaller.get(part)!, ...rates, capacity, holdingTime, copies, places, limits }
     })
   }
 

@@ -50,8 +50,9 @@ export function backlogWarnings(findings: RunFindings): Remark[] {
   }
   const sufficientSizes = (part: string): readonly SufficientSize[] => {
     const overload = predicted.find((one) => one.part === part)
-    // The prediction assumes that all copies get the same load.
-    if (overload !== undefined && imbalanceOf(part, graph, findings) === 1) return [overload]
+    // A run may show a hot copy that the prediction does not know of.
+    if (overload !== undefined && (overload.hot !== undefined || imbalanceOf(part, graph, findings) === 1))
+      return [overload]
     const caused = waits.filter(({ causes }) => causes.includes(part))
     // Scale up by the unserved jobs, at the part where their fraction is largest.
     const served = smallest(
