@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { Content } from '../catalogue.ts'
 import { controlLabel } from '../words.ts'
+import { criterionOf } from '../../experiments/questions/cheapest/question.ts'
+import { diagnose } from '../../experiments/questions/diagnose/diagnose.ts'
 import { remediesFor } from '../../experiments/questions/diagnose/remedies.ts'
 import { type Enough, findEnough, tryFaults } from '../../experiments/questions/diagnose/trials.ts'
 import { withOwnFactors } from './shortfall.ts'
@@ -246,4 +248,21 @@ it.for([
     }),
   )
   expect(diagnosis.seen.overloads.map(({ isBestCase }) => isBestCase)).toEqual([is])
+})
+
+it.for([
+  ['p99Latency <= 300ms', '5%', true],
+  ['meanLatency <= 100ms', '50%', true],
+  ['p99Latency <= 5ms', '0.1%', undefined],
+] as const)('a slow callee is why %s is missed, if %s of the requests call it: %s', async ([until, share, is]) => {
+  const { study, diagnosis } = await examined(
+    systemOf({
+      clients: { part: 'open-clients', rate: '20/s', calls: 'web' },
+      web: { part: 'service', cores: 1, work: '10ms', calls: [{ to: 'bank', share }] },
+      bank: { part: 'service', work: '0s', delay: '800ms' },
+    }),
+  )
+  const { objective } = criterionOf(study, true, { until: `clients.${until}` })
+  const { part, isServiceTime } = diagnose(study.model, diagnosis.runs, objective)
+  expect([part, isServiceTime]).toEqual([is && 'bank', is])
 })

@@ -96,6 +96,9 @@ async function printRemedies(shortfall: Shortfall, running: Omit<StudyOptions, '
     const notes = [words, !isShown && 'probably: the runs were too few to decide'].filter(Boolean).join('; ')
     printLines([`  ${option}${notes && `  (${notes})`}`])
   }
-  if (count === 0)
-    print('None of the single changes that were tried is enough. To combine several, use meanwhile best.')
+  if (count > 0) return
+  const next = shortfall.diagnosis.isServiceTime
+    ? 'No size shortens these calls: make them faster or rarer, or do not wait for them.'
+    : 'To combine several, use meanwhile best.'
+  print(`None of the single changes that were tried is enough. ${next}`)
 }

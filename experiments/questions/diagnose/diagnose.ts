@@ -14,7 +14,8 @@ import type { RunRecord } from '../../../analysis/record.ts'
 import { hasServices } from '../../../models/contract/model/has-services.ts'
 import type { Model } from '../../../models/definition.ts'
 import { bottlenecks, fullUtilisation } from '../../../models/systems/capacity/bottleneck.ts'
-import { downstreamTimesOf } from '../../../models/systems/capacity/flow.ts'
+import { downstreamTimesOf, timesAt } from '../../../models/systems/capacity/flow.ts'
+import { describeHotCopy } from '../../../models/systems/capacity/tell-overload.ts'
 import { activeFaults } from '../../../models/systems/parts/faults-of-system.ts'
 import { counted, figure, perCent, quantity } from '../../../analysis/chart/amounts.ts'
 import { clientsOf } from './load.ts'
@@ -50,6 +51,7 @@ export function diagnose(model: Model, runs: readonly RunRecord[], objective: Ob
     unmeasured(seen, objective) ??
     lastingOverload(seen, parts) ??
     whyFull(seen, parts) ??
+    slowCallee(seen, objective) ??
     beyondReach(seen, objective) ??
     whyWithoutOverload(seen, parts)
   // Means over a run cannot tell which of several faults does the harm, so all are named.
@@ -73,6 +75,56 @@ function unmeasured(seen: Measured, objective: Objective): Reason | undefined {
   const fails = clientsOf(seen).some((one) => seen.responses[`${one}.success`] === 0)
   if (names.length === 0 || fails || seen.runs.some((run) => objective.backlogOf(run))) return undefined
   return { isUnmeasured: true, headline: `These runs have no value of ${list(names)}.`, sentences: [], bars: [] }
+}
+
+/**
+ * Applies where a latency is missed, and is mostly the service time of one part behind another: four times all other
+ * work and waits. For a percentile, a call counts in full if more requests make it than lie beyond that percentile.
+ */
+function slowCallee(seen: Measured, objective: Objective): Reason | undefined {
+  if (activeFaults(seen.p).faults.length > 0) return undefined
+  const found = objective.expression.names.flatMap((name) => {
+    const [, clients = '', percentile] = /^([^.]+)\.(?:mean|p(\d+))Latency$/.exec(name) ?? []
+    if (!clientsOf(seen).includes(clients) || !(seen.metric(clients, 'success') > 0.995)) return []
+    const latency = seen.responses[name]!
+    const excessAt = (value: number): number => objective.excessOf({ ...seen.responses, [name]: value })
+    return calleesOf(seen, clients).flatMap((part) =>
+      [...seen.node(part).operations.keys()].flatMap((operation) => {
+        const { work: time = 0 } = timesAt(seen.node(part), operation)
+        const share = Math.min(1, seen.metric(operation, 'calls') / seen.metric(clients, 'throughput'))
+        const adds = percentile === undefined ? share * time : share > 1 - Number(`0.${percentile}`) ? time : 0
+        const wait = seen.metric(part, 'meanWait') + seen.metric(part, 'cpuWait')
+        const rest = Math.max(wait, Math.abs(seen.metric(clients, 'meanLatency') - share * time))
+        // The 99th percentile of an exponential time is 4.6 times its mean.
+        const alone = percentile === undefined ? adds : Math.min(latency - 5 * rest, 5 * adds)
+        return adds > 4 * rest && excessAt(alone) > Math.max(0, excessAt(0)) ? { part, time, share, adds } : []
+      }),
+    )
+  })
+  const [slowest] = found.toSorted((a, b) => b.adds - a.adds)
+  if (slowest === undefined) return undefined
+  const { part, time, share } = slowest
+  return {
+    part,
+    isServiceTime: true,
+    headline: `Calls to ${seen.name(part)} take too long.`,
+    sentences: [
+      `${perCent(share)} of the requests wait for it, and a call takes ${quantity(time, 's')} on average without any queueing.`,
+    ],
+    bars: [],
+  }
+}
+
+/** The stations and services behind others that only these clients reach, and always wait for. */
+function calleesOf(seen: Measured, clients: string): string[] {
+  const isServer = (part: string): boolean => ['station', 'service'].includes(seen.kindOf(part))
+  const isAwaited = (part: string): boolean =>
+    seen.node(part).flow.patience !== 0 &&
+    seen.callersOf(part).every(({ calls }) => calls.every((call) => call.to !== part || !(call.async || call.optional)))
+  const shared = clientsOf(seen).flatMap((one) => (one === clients ? [] : seen.downstream(one)))
+  return seen
+    .downstream(clients, isAwaited)
+    .filter((part) => isServer(part) && !shared.includes(part) && seen.upstream(part).some(isServer))
 }
 
 /** Applies where the clients would miss the objective even if no request waited or failed. */
@@ -232,6 +284,7 @@ function lastingOverload(seen: Measured, parts: readonly string[]): Reason | und
     headline: `${seen.subject(part)} is overloaded${when(overload)}.`,
     sentences: [
       `Without retries, ${figure(comes)} calls per second arrive, and it can handle ${overload.isBestCase ? 'at most ' : ''}${figure(does)}${down ? ` with ${counted(down, 'copies')} down` : ''}.`,
+      overload.hot && describeHotCopy(overload.hot),
       moreCalls(seen, part),
       limit && `Each copy is bound by its ${limitName(seen, limit)}.`,
     ],
@@ -311,6 +364,7 @@ function hotCopy(seen: Measured, part: string): Reason {
   return {
     part,
     isFull: true,
+    coveredParts: [part],
     headline: `The busiest copy of ${seen.name(part)} is the bottleneck.`,
     sentences: [
       `It is ${perCent(seen.highestUtilisation(part))} busy, while the average of the ${counted(seen.copies(part), 'copies')} is ${perCent(seen.metric(part, 'utilisation'))}.`,

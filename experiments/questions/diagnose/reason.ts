@@ -17,6 +17,8 @@ export interface Reason {
   readonly part?: string
   /** Whether that part lacks capacity, so that less load would help it. */
   readonly isFull?: boolean
+  /** Present if the cause is the service time of that part, which no size shortens. */
+  readonly isServiceTime?: true
   /** Parts whose permanent overload it already describes. */
   readonly coveredParts?: readonly string[]
   /** Present if it describes the overload of its part during a peak or a fault. */
