@@ -6,7 +6,7 @@ import { timeToFill } from '../../../experiments/questions/plan/saturation.ts'
 import { type Plan, type SizedPlan, sizesText } from '../../../experiments/questions/plan/plan.ts'
 import type { Candidate } from '../../../experiments/questions/plan/sizing.ts'
 import type { RetryOutcome } from '../../../experiments/questions/plan/retries.ts'
-import { sizeText } from '../../../models/systems/capacity/tell-overload.ts'
+import { describeHotCopy, sizeText } from '../../../models/systems/capacity/tell-overload.ts'
 import { right, table } from '../../terminal/table.ts'
 
 const short = (value: number, digits = 2): number => Number(value.toPrecision(digits))
@@ -69,9 +69,10 @@ function bottleneckText({ limits, full, scenario: { load } }: SizedPlan): string
   // `fullAt` and `load.by` are multiples of the usual load: where a part saturates, and the peak.
   if (first === undefined || first.fullAt >= load.by)
     return full.length === 0 ? '' : `Bottleneck: ${full.join(' and ')}.`
-  const { part, comes: arrivalRate, does: capacity } = first
+  const { part, comes: arrivalRate, does: capacity, limit, hot } = first
+  const why = `${limit ? ` Its limit is ${limit}.` : ''}${hot ? ` ${describeHotCopy(hot)}` : ''}`
   const when = load.ends ? `, ${time(timeToFill(first, load.by))} after the load begins` : ''
-  return `${part} saturates first${when}: ${short(arrivalRate * load.by, 4)}/s arrive, and it handles ${short(capacity, 4)}/s.`
+  return `${part} saturates first${when}: ${short(arrivalRate * load.by, 4)}/s arrive, and it handles ${short(capacity, 4)}/s.${why}`
 }
 
 const usualLoad = ({ scenario: { load, clients } }: SizedPlan): string =>
@@ -113,7 +114,7 @@ function headroomText(plan: Plan): string {
   } = plan
   if (margin === undefined) return ''
   const { holdsAt, failsAt } = margin
-  const raised = new Set(Object.keys(enough[0]!.sizes).map((name) => name.replace(/\.\w+$/, '')))
+  const raised = new Set(Object.keys(enough[0]!.sizes).map((name) => name.replace(/(\.pools)?\.[^.]+$/, '')))
   const next = limits.filter(({ part, fullAt }) => fullAt > load.by && !raised.has(part)).slice(0, 3)
   const upTo =
     failsAt === Infinity

@@ -117,9 +117,10 @@ export function studyOfPlan(plan: ComparedPlan): Record<string, unknown> {
   const { replications, seed, confidence } = setting.description
   const { warmUp, horizon } = plan.enough[0]?.test.window ?? setting.description
   const { pairs, limits, budget } = study.content.run ?? {}
-  // A default window that misses a fault stays unwritten: stating it would silence the warning.
+  // A default window that misses a fault or a peak stays unwritten: stating it would silence the warning.
   const isWritten = (key: 'warmUp' | 'horizon'): boolean =>
-    key in setting.stated || missedByDefault(model, values, setting.stated).length === 0
+    (key === 'warmUp' || scenario.missedPeaks.length === 0) &&
+    (key in setting.stated || missedByDefault(model, values, setting.stated).length === 0)
   const measured = new Set([...objective.expression.names, ...clients.map((name) => `${name}.success`)])
   return {
     title,

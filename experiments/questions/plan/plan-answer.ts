@@ -1,3 +1,4 @@
+import type { Overload } from '../../../models/contract/model/load.ts'
 import type { PlainValue } from '../../../models/contract/parameters/parameter.ts'
 import type { Figure } from '../cheapest/sequential-test.ts'
 
@@ -5,8 +6,10 @@ import type { Figure } from '../cheapest/sequential-test.ts'
 export type Sizes = Readonly<Record<string, number>>
 
 /** A part and the load at which it saturates. */
-export interface PartLimit {
+export interface PartLimit extends Pick<Overload, 'hot'> {
   readonly part: string
+  /** For a service: the parameter of the CPU, threads or pool that fills first. */
+  readonly limit?: string
   /** Multiple of the usual load at which the part saturates, if no other part is the bottleneck. */
   readonly fullAt: number
   /** Arrival rate under the usual load, and capacity, in jobs per second. */

@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { meanWait } from '../../../models/queueing/mmc/theory.ts'
 import { buildRoot } from '../../../models/catalogue/package-root.ts'
 import type * as serial from '../../run/executor/serial.ts'
+import { studyOfPlan, studyText } from './comparison.ts'
 import type * as planning from './plan.ts'
 import type * as scenarios from './scenario.ts'
 
@@ -37,6 +38,41 @@ const counter = (servers: number): string => `
 `
 
 describe('a plan', () => {
+  it.each([
+    ['pools: { db: 1 }', 'api.pools.db'],
+    ['threads: 1', 'api.threads'],
+  ])('adds no cores to a service that is bound by %s', async (keys, limit) => {
+    // M/D/c at 1.2 erlangs: the mean wait is 0.29 s with two slots, and 0.04 s with three.
+    const shop = `
+  clients: { part: open-clients, rate: 1.2/s, calls: api }
+  api: { part: service, cores: 2, work: 1ms, ${keys}, calls: db }
+  db: { part: service, work: 1s }`
+    const { enough, limits } = await planOf(shop, { until: 'clients.meanLatency <= 1.15s' })
+    expect([enough[0]!.sizes, enough[0]!.cost, limits[0]!.limit]).toEqual([{ [limit]: 3 }, 0, limit])
+  })
+
+  it.each([
+    [4, 6],
+    [3, 5],
+  ])('adds no copy that a lost zone takes: %i are left of %i', async (left, copies) => {
+    const shop = `
+  clients: { part: open-clients, rate: ${(left - 0.9) / 2}/s, calls: api }
+  api: { part: service, copies: 4, threads: 1, work: 2s, notReadyAfter: 0s }
+zones: [a, b, c]
+faults: [{ kind: crash, zone: a, at: 0s }]`
+    const { enough } = await planOf(shop, { until: 'clients.meanLatency <= 4s' })
+    expect(enough.map(({ sizes }) => sizes)).toEqual([{ 'api.copies': copies }])
+  })
+
+  it('writes a study that keeps its doubt about a later peak', async () => {
+    const shop = counter(1).replace('10/s', '"steps(1/s, 6/s at 200s, 1/s at 250s)"')
+    const plan = await planOf(shop, { until: 'clients.meanLatency <= 1s', load: { by: 3 }, lasts: 30 })
+    const file = join(folder, 'written.yaml')
+    writeFileSync(file, studyText(studyOfPlan(plan)))
+    const { scenarioOf } = await compiled<typeof scenarios>('questions/plan/scenario.js')
+    expect((await scenarioOf(file, {})).missedPeaks).toEqual([expect.stringContaining('--set clients.rate=6')])
+  })
+
   it('does not rule out all sizes by an imported delay', { tags: 'long' }, async () => {
     const shop = `
   clients: { part: open-clients, rate: 1/s, calls: web }

@@ -1,6 +1,7 @@
 import { resolveParameters } from '../../../models/contract/model/resolve.ts'
 import { timesPattern } from '../../../models/contract/arrivals/arrival-pattern.ts'
 import { flowsOf } from '../../../models/systems/capacity/flow.ts'
+import { traffic } from '../../../models/systems/capacity/traffic.ts'
 import { isSizedByCopies } from '../../../models/systems/parts/system-parts.ts'
 import type { Scenario } from './scenario.ts'
 import type { PartLimit, Sizes } from './plan-answer.ts'
@@ -12,7 +13,7 @@ const highestMultiple = 100
  * The parts in the order in which a growing load saturates them, assuming unlimited capacity upstream, by the traffic equations.
  * @param sizes those that differ from the present ones
  */
-export function partLimitsOf({ usual, kinds, clients, load }: Scenario, sizes: Sizes = {}): PartLimit[] {
+export function partLimitsOf({ usual, clients, load }: Scenario, sizes: Sizes = {}): PartLimit[] {
   // The equations below scale all clients alike.
   if (clients.some((name) => !load.of.includes(name))) return []
   const { model, values } = usual.at(sizes)
@@ -29,15 +30,16 @@ export function partLimitsOf({ usual, kinds, clients, load }: Scenario, sizes: S
     ...Object.fromEntries(rates),
   })
   const graph = flowsOf(model, resolved)
+  const demands = new Map(traffic(graph, resolved)().map((demand) => [demand.part, demand]))
   return model.overloads!(resolved, load.until)
-    .map(({ part, comes: arrivalRate, does: capacity, needs, places: sizeParameter }) => {
-      const kind = kinds.get(model.system!.parts[part]!.part)!
-      const slotsParameter = `${part}.${kind.places}`
-      // `needs` counts slots per copy, or copies where an autoscaler adds them. The other size gives the total.
-      const otherSize = sizeParameter.startsWith(`${part}.`) ? values[`${part}.copies`] : values[slotsParameter]
-      const holdingTime = (needs * (isSizedByCopies(graph.get(part)!) ? 1 : Number(otherSize ?? 1))) / arrivalRate
+    .map(({ part, comes: arrivalRate, does: capacity, hot }) => {
+      const demand = demands.get(part)!
+      const [tightest] = demand.limits
+      const holdingTime = demand.holdingTime / (isSizedByCopies(graph.get(part)!) ? demand.places : 1)
       return {
         part,
+        ...(tightest && { limit: `${part}.${tightest.parameter}` }),
+        ...(hot && { hot }),
         fullAt: (multiple * capacity) / arrivalRate,
         comes: arrivalRate / multiple,
         does: capacity,

@@ -115,7 +115,7 @@ export async function scenarioOf(file: string, options: ScenarioOptions): Promis
       !load.isPermanent &&
       !isOutside(one, stated.warmUp ?? 0, stated.horizon ?? Infinity),
   )
-  const isTimedByStudy = faults.some(({ kind }) => kind === 'load')
+  const isTimedByStudy = stated.horizon !== undefined && faults.some(({ kind }) => kind === 'load')
   const loaded = load.isPermanent
     ? clients
     : [...new Set([...clients, ...load.of])].filter((part) => peakOf(load.faults, part) !== 1 || load.of.includes(part))

@@ -1,7 +1,8 @@
 import { groupBy } from '../../../analysis/group-by.ts'
 import { flowGraph, sharesJobs } from '../../../models/systems/capacity/flow.ts'
+import { type Demand, traffic } from '../../../models/systems/capacity/traffic.ts'
 import { isPulled } from '../../../models/systems/parts/pulled-queues.ts'
-import { isSizedByCopies, partsOf } from '../../../models/systems/parts/system-parts.ts'
+import { isService, isSizedByCopies, partsOf } from '../../../models/systems/parts/system-parts.ts'
 import { resolveParameters } from '../../../models/contract/model/resolve.ts'
 import { cpuStep, needsEvenZones, stepped } from '../cheapest/services.ts'
 import { parametersOrReason } from '../cheapest/question.ts'
@@ -19,6 +20,8 @@ export interface SizeParameter {
   readonly step?: number
   /** For copies: whether only a CPU limit, which is a size too, bounds each. */
   readonly isCpuBound?: boolean
+  /** Set for a pool or threads that keep a copy from using the capacity that it has. They add no slots. */
+  readonly isCap?: true
   /** What one more costs. */
   readonly price: number
   /** Whether that price was given. */
@@ -80,6 +83,9 @@ export function sizeParametersOf({ study, kinds, setting }: Scenario, prices: Si
     ]
     return all.map(({ adds, ...size }) => ({ ...size, price: prices[size.parameter] ?? adds }))
   })
+  for (const demand of traffic(graph, resolved)().filter(({ part }) => isService(graph.get(part)!.kind)))
+    for (const parameter of capsOf(demand))
+      sizes.push({ part: demand.part, parameter, isCap: true, price: prices[parameter] ?? 0 })
   const names = sizes.map(({ parameter }) => parameter)
   const unknown = Object.keys(prices).find((name) => !names.includes(name))
   if (unknown !== undefined)
@@ -99,6 +105,12 @@ export function sizeParametersOf({ study, kinds, setting }: Scenario, prices: Si
   }))
 }
 
+/** The limits of a copy that fill before its CPU does or, without a limit on that, before its threads. */
+function capsOf({ part, limits }: Demand): string[] {
+  const capacity = limits.find(({ heldBy }) => heldBy === 'work') ?? limits.find(({ heldBy }) => heldBy === 'job')
+  return limits.slice(0, capacity && limits.indexOf(capacity)).map(({ parameter }) => `${part}.${parameter}`)
+}
+
 /** The chosen sizes, with their upper bounds (`atMost`, `boundedBy`) raised as far as they need. */
 export function withUpperBounds(sizes: readonly SizeParameter[], base: Assignment, chosen: Sizes): Sizes {
   const most = sizes.flatMap(({ parameter, atMost }) => {
@@ -116,10 +128,11 @@ export function withUpperBounds(sizes: readonly SizeParameter[], base: Assignmen
 
 /** The cost above the current sizes, as an expression. A part without a price costs the slots that it gains. */
 export function costText(sizes: readonly SizeParameter[], base: Assignment): string {
-  const ofParts = [...groupBy(sizes, ({ part }) => part)].flatMap(([part, own]) =>
-    own.length > 1 && !own.some(({ isPriced }) => isPriced)
-      ? `(${own.map(({ parameter }) => parameter).join(' * ')} - ${slotsOf(sizes, base, part)})`
-      : own.map(({ parameter, price }) => `${price} * (${parameter} - ${base[parameter]})`),
+  const ofParts = [...groupBy(sizes, ({ part, parameter, isCap }) => (isCap ? parameter : part))].flatMap(
+    ([part, own]) =>
+      own.length > 1 && !own.some(({ isPriced }) => isPriced)
+        ? `(${own.map(({ parameter }) => parameter).join(' * ')} - ${slotsOf(sizes, base, part)})`
+        : own.map(({ parameter, price }) => `${price} * (${parameter} - ${base[parameter]})`),
   )
   return ofParts.join(' + ')
 }
@@ -132,7 +145,10 @@ export function costOf(sizes: readonly SizeParameter[], base: Assignment, chosen
 
 /** The slots of a part, over all its copies. */
 export function slotsOf(sizes: readonly SizeParameter[], values: Assignment, part: string): number {
-  return sizes.reduce((all, size) => (size.part === part ? all * Number(values[size.parameter]) : all), 1)
+  return sizes.reduce(
+    (all, size) => (size.part === part && !size.isCap ? all * Number(values[size.parameter]) : all),
+    1,
+  )
 }
 
 /** The ways to give a part at least this capacity by changing a single size, cheapest first. */
@@ -145,7 +161,8 @@ export function singleSizeChanges(
   const own = sizes.filter((size) => size.part === part)
   const now = slotsOf(sizes, values, part)
   return own
-    .map(({ parameter, price, step = 1 }) => {
+    .map(({ parameter, price, step: searchStep = 1 }) => {
+      const step = Math.min(1, searchStep)
       const value = Number(values[parameter])
       const needed = stepped(value, step, Math.max(0, Math.ceil(((slots * value) / now - value) / step - 1e-9)))
       return { parameter, needed, cost: (needed - value) * price }

@@ -114,26 +114,50 @@ export function* findSizes(question: SizingQuestion, onStep: (step: string) => v
   if (failed !== undefined) throw new Error(failed.reason)
   const ofTrial = (test: Trial): Candidate => ({ ...changeTo(question, test), test })
   const { answer, stoppedAt } = search
-  const cheapest = answer && ofTrial(answer)
+  const fewer = answer === undefined ? [] : yield* fewerCopies(question, ofTrial(answer))
+  const cheapest = fewer.findLast(({ test }) => test.isConfirmed) ?? (answer && ofTrial(answer))
   const enough = cheapest === undefined ? [] : [cheapest, ...(yield* equivalentSizes(question, cheapest))]
-  const [tooFew] = search.trials
-    .filter(({ fails, cost, runs }) => fails && runs.length > 0 && cost > 0 && cost < (answer?.cost ?? 0))
+  // The search gives free sizes a tiny price, which orders those of equal cost.
+  const cheaper = search.trials
+    .filter(({ cost }) => cost > 0 && cost < (answer?.cost ?? 0))
     .sort((a, b) => b.cost - a.cost)
-  if (tooFew !== undefined) yield* tooFew.complete()
+  const [tooFew] = [...cheaper.map(ofTrial), ...fewer]
+    .filter(({ test, cost }) => test.fails && test.runs.length > 0 && cost <= cheapest!.cost)
+    .sort((a, b) => b.cost - a.cost)
+  if (tooFew !== undefined) yield* tooFew.test.complete()
   yield* now.test.complete()
   const byCost = (a: Candidate, b: Candidate): number => a.cost - b.cost || addedCopies(b) - addedCopies(a)
   return {
     now,
     full: criterion.objective.excessOf(now.test.means()) > 0 ? full : [],
     ample,
-    tooFew: tooFew && ofTrial(tooFew),
+    tooFew,
     enough: enough.sort(byCost),
-    undecided: search.leftOpen.map(ofTrial).sort(byCost),
+    undecided: [...search.leftOpen.map(ofTrial), ...open(fewer)].sort(byCost),
     searched: searched.map(({ parameter, step = 1 }) =>
-      step === 1 ? parameter : `${parameter} in steps of ${sizeText(parameter, step)}`,
+      step === 1 ? parameter : `${parameter} in steps of ${sizeText(parameter, step)}${step > 1 ? ' (then of 1)' : ''}`,
     ),
     stoppedAt,
   }
+}
+
+/** Tests the numbers of copies that the last step over all zones has skipped, one part after another. */
+function* fewerCopies(question: SizingQuestion, { sizes }: Candidate): Steps<Candidate[]> {
+  const { values } = question.scenario.setting
+  const isChosen = (name: string): boolean =>
+    question.sizes.some(({ parameter, atMost, isDerived }) => name === atMost || (name === parameter && !isDerived))
+  const chosen = Object.fromEntries(Object.entries(sizes).filter(([name]) => isChosen(name)))
+  const tried: Candidate[] = []
+  for (const { parameter, step = 1 } of question.sizes.filter((size) => size.parameter in chosen)) {
+    const below = Math.max(Number(values[parameter]), chosen[parameter]! - step)
+    for (let copies = below + 1; copies < chosen[parameter]!; copies++) {
+      const candidate = candidateOf(question, { ...chosen, [parameter]: copies })
+      yield* decideOrThrow(candidate.test)
+      tried.push(candidate)
+      if (candidate.test.isConfirmed) chosen[parameter] = copies
+    }
+  }
+  return tried
 }
 
 /** Whether no other parameter changes with the sizes. If one is derived from them, more may be worse. */
@@ -195,6 +219,7 @@ function searchOf(
     const range = defaultRange.times * now * Math.max(1, scenario.load.by)
     if (isCpuLimit(setting.model, parameter)) return cpuAxis(parameter, now, step, range)
     const count = Math.max(defaultRange.least, Math.ceil(range / step))
+    const valueAt = (level: number): number => Math.max(now, step * (Math.floor(now / step) + level))
     return {
       names: [parameter],
       count,
@@ -202,8 +227,8 @@ function searchOf(
       isSorted: true,
       isGiven: false,
       isEven: true,
-      at: (level) => withUpperBounds(sizes, values, { [parameter]: now + step * level }),
-      between: (_, from, to) => ({ low: now + step * from, high: now + step * to }),
+      at: (level) => withUpperBounds(sizes, values, { [parameter]: valueAt(level) }),
+      between: (_, from, to) => ({ low: valueAt(from), high: valueAt(to) }),
     }
   })
   // A size with a price of 0 gets a tiny one, so that the search takes no more of it than is needed.
@@ -243,14 +268,18 @@ function ampleSizes(
 ): Sizes {
   const entries = parts.flatMap((part) => {
     // A part's first size: its slots, or its copies if it has no other.
-    const [{ parameter }, copies] = sizes.filter((size) => size.part === part) as [SizeParameter, SizeParameter?]
+    const [{ parameter }, copies] = sizes.filter((size) => size.part === part && !size.isCap) as [
+      SizeParameter,
+      SizeParameter?,
+    ]
     const { fullAt = 1 } = limits.find((limit) => limit.part === part) ?? {}
     const factor = (ampleFactor * Math.max(1, load.by)) / Math.min(1, fullAt)
     const raised = (name: string) => [name, Math.ceil(Number(setting.values[name]) * factor)] as const
-    if (!isCpuLimit(setting.model, parameter)) return [raised(parameter)]
+    const caps = sizes.filter((size) => size.part === part && size.isCap).map((size) => raised(size.parameter))
+    if (!isCpuLimit(setting.model, parameter)) return [raised(parameter), ...caps]
     // A CPU limit throttles long work even in an idle copy.
     const cpu = [parameter, Math.max(mostCpu, Number(setting.values[parameter]))] as const
-    return copies !== undefined && (addsCopies || !copies.isCpuBound) ? [cpu, raised(copies.parameter)] : [cpu]
+    return copies !== undefined && (addsCopies || !copies.isCpuBound) ? [cpu, raised(copies.parameter), ...caps] : [cpu]
   })
   return Object.fromEntries(entries)
 }
@@ -288,8 +317,8 @@ function* holdsWithoutFaults(question: SizingQuestion, { sizes }: Candidate): St
 
 /** The same slots by other sizes, such as copies in place of servers in each. */
 function* equivalentSizes(question: SizingQuestion, { sizes: chosen }: Candidate): Steps<Candidate[]> {
-  const { scenario, sizes } = question
-  const { values } = scenario.setting
+  const sizes = question.sizes.filter(({ isCap }) => !isCap)
+  const { values } = question.scenario.setting
   const found: Candidate[] = []
   for (const part of new Set(sizes.filter(({ parameter }) => parameter in chosen).map((size) => size.part))) {
     const isOwn = (name: string): boolean => sizes.some((size) => size.part === part && size.parameter === name)
