@@ -120,7 +120,7 @@ function calleesOf(seen: Measured, clients: string): string[] {
   const isServer = (part: string): boolean => ['station', 'service'].includes(seen.kindOf(part))
   const isAwaited = (part: string): boolean =>
     seen.node(part).flow.patience !== 0 &&
-    seen.callersOf(part).every(({ calls }) => calls.every((call) => call.to !== part || !(call.async || call.optional)))
+    seen.callersOf(part).every(({ calls }) => calls.every((call) => call.to !== part || !call.optional))
   const shared = clientsOf(seen).flatMap((one) => (one === clients ? [] : seen.downstream(one)))
   return seen
     .downstream(clients, isAwaited)
