@@ -64,6 +64,13 @@ faults: [{ kind: crash, zone: a, at: 0s }]`
     expect(enough.map(({ sizes }) => sizes)).toEqual([{ 'api.copies': copies }])
   })
 
+  it('finds headroom where it takes many runs to show a success rate', { tags: 'long' }, async () => {
+    // The desk is full at 3 times the planned load, and no request can fail.
+    const options = { until: 'clients.meanLatency <= 400ms and clients.success >= 99.9%', load: { by: 1.1 }, lasts: 20 }
+    const { margin } = await planOf(counter(1).replace('10/s', '3/s'), options)
+    expect(margin!.holdsAt).toBeGreaterThan(2)
+  })
+
   it('writes a study that keeps its doubt about a later peak', async () => {
     const shop = counter(1).replace('10/s', '"steps(1/s, 6/s at 200s, 1/s at 250s)"')
     const plan = await planOf(shop, { until: 'clients.meanLatency <= 1s', load: { by: 3 }, lasts: 30 })

@@ -19,7 +19,7 @@ import { codeWarnings } from '../../run/executor/executor.ts'
 import { runSteps } from '../cheapest/find-cheapest.ts'
 import type { Objective } from '../cheapest/objective.ts'
 import { parametersOrReason, criterionOf, type CriterionOptions } from '../cheapest/question.ts'
-import type { Steps } from '../cheapest/sequential-test.ts'
+import { fewestForAnswer, type Steps } from '../cheapest/sequential-test.ts'
 import { calibrationDoubts } from '../../study/calibrated.ts'
 import { hiddenWaits, unseenLimits } from '../../study/imported.ts'
 import { doubtsAt } from '../../study/doubts.ts'
@@ -202,13 +202,18 @@ function derivedFromRate({ study, usual, clients }: Scenario): string[] {
   return derived.flatMap(([name, text]) => (rates.some((rate) => JSON.stringify(text).includes(rate)) ? name : []))
 }
 
-/** How closely the headroom is searched, the highest multiple of the planned load that is tried, and the most replications of a load. */
+/** How closely the headroom is searched, the highest multiple of the planned load that is tried, and the usual limit on replications. */
 const headroomSearch = { precision: 0.03, highest: 16, replications: 30 }
 
 function* findHeadroom({ scenario, criterion }: SizingQuestion, { sizes, test }: Candidate): Steps<Headroom> {
   const { setting, load } = scenario
   // Beyond the load that saturates a part there is no steady state, and runs are slow.
   const first = partLimitsOf(scenario, sizes).find(({ part }) => criterion.objective.dependsOn(part))
+  // A success rate without any failure is shown by the number of requests alone, however far the load is from its limit.
+  const hasNoFailure = Object.entries(test.means() ?? {}).some(
+    ([name, mean]) => name.endsWith('.success') && mean === 1,
+  )
+  const toShowNoFailure = hasNoFailure && test.runs.length > fewestForAnswer ? test.runs.length : 0
   const { good, bad } = yield* findBoundary({
     ...criterion,
     keepsLength: true,
@@ -220,7 +225,7 @@ function* findHeadroom({ scenario, criterion }: SizingQuestion, { sizes, test }:
     holdsAbove: false,
     isWhole: false,
     parametersAt: (by) => parametersOrReason(() => setting.at({ ...sizes, ...underLoad(scenario, by) }).values),
-    replications: Math.min(headroomSearch.replications, Math.ceil(test.runs.length / 2)),
+    replications: Math.max(toShowNoFailure, Math.min(headroomSearch.replications, Math.ceil(test.runs.length / 2))),
     isLast: ({ value }) => value >= headroomSearch.highest * load.by,
     known: { value: load.by, test, holds: true },
   })
