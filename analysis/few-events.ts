@@ -49,7 +49,9 @@ export function fewEventsOf(
   const seen = runs.filter(({ responses }) => Number.isFinite(responses[name] ?? NaN))
   const observations = seen.reduce((sum, { looks = 1, looksBy }) => sum + (looksBy?.[name] ?? looks), 0)
   const responses = seen.map((run) => run.responses[name]!)
-  return fewEvents(responses, { isShare: mayBeShare({ unit, kind }), observations, confidence, closedForm })
+  // A number of events per job that is 0 in all runs has the same bound as their share.
+  const isShare = mayBeShare({ unit, kind }) || (unit === '1' && responses.every((value) => value === 0))
+  return fewEvents(responses, { isShare, observations, confidence, closedForm })
 }
 
 /**

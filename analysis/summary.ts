@@ -168,7 +168,8 @@ function estimate(
   if (!Number.isNaN(estimate) && finished.some((run) => isCutOff(run, metric.name)))
     flags.push(`MORE-THAN=${Number(estimate.toPrecision(4))}`)
   const inherited = sources?.flatMap((source) => source.flags).find((flag) => flag.startsWith('UNANSWERED='))
-  flags.push(...(inherited === undefined ? unansweredFlag(metric, finished) : [inherited]))
+  const unanswered = inherited ?? unansweredFlag(metric, finished)
+  if (unanswered !== undefined) flags.push(unanswered)
   count(flags, 'LAW', finished.filter((run) => hasRemark(run, 'law')).length)
   count(flags, 'UNFINISHED', study.replications - runs.length)
   if (relativeHalfWidth(interval) > wideRelativeHalfWidth) flags.push('WIDE')
@@ -193,10 +194,10 @@ function estimate(
 }
 
 /** Failures matter from 1 % on, or from half the tail of a percentile: that makes a p99 the p98.5 of all requests. */
-function unansweredFlag(metric: MetricDescription, runs: readonly RunRecord[]): string[] {
+function unansweredFlag(metric: MetricDescription, runs: readonly RunRecord[]): string | undefined {
   const share = unansweredIn(metric, runs)
   const least = metric.quantile === undefined ? 0.01 : Math.min(0.01, toleratedFailures(metric) / 2)
-  return share > least ? [`UNANSWERED=${Number(share.toPrecision(3))}`] : []
+  return share > least ? `UNANSWERED=${Number(share.toPrecision(3))}` : undefined
 }
 
 /** Whether a metric is of clients that do not wait for a backlog. */

@@ -65,7 +65,7 @@ describe('best', () => {
       ['servers.yaml', '--metric', 'meanWait', '--within', '5 apples'],
       '--within 5 apples: expected a tolerance above 0',
     ],
-    [['servers.yaml', '--metric', 'throughput', '--within', '5%'], 'add --smallest or --largest'],
+    [['servers.yaml', '--metric', 'utilisation', '--within', '5%'], 'add --smallest or --largest'],
     [['servers.yaml', '--metric', 'meanWait', '--within', '5%', '--at-most', '5'], '--at-most 5: expected at least 10'],
     [
       ['servers.yaml', '--metric', 'meanWait', '--within', '5%', '--shard', '1/2'],

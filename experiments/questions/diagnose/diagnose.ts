@@ -83,8 +83,8 @@ function unmeasured(seen: Measured, objective: Objective): Reason | undefined {
  */
 function slowCallee(seen: Measured, objective: Objective): Reason | undefined {
   if (activeFaults(seen.p).faults.length > 0) return undefined
-  const found = objective.expression.names.flatMap((name) => {
-    const [, clients = '', percentile] = /^([^.]+)\.(?:mean|p(\d+))Latency$/.exec(name) ?? []
+  const found = objective.metrics.flatMap(({ name, quantile }) => {
+    const [, clients = ''] = /^([^.]+)\.(?:mean|p[\d.]+)Latency$/.exec(name) ?? []
     if (!clientsOf(seen).includes(clients) || !(seen.metric(clients, 'success') > 0.995)) return []
     const latency = seen.responses[name]!
     const excessAt = (value: number): number => objective.excessOf({ ...seen.responses, [name]: value })
@@ -92,11 +92,11 @@ function slowCallee(seen: Measured, objective: Objective): Reason | undefined {
       [...seen.node(part).operations.keys()].flatMap((operation) => {
         const { work: time = 0 } = timesAt(seen.node(part), operation)
         const share = Math.min(1, seen.metric(operation, 'calls') / seen.metric(clients, 'throughput'))
-        const adds = percentile === undefined ? share * time : share > 1 - Number(`0.${percentile}`) ? time : 0
+        const adds = quantile === undefined ? share * time : share > 1 - quantile ? time : 0
         const wait = seen.metric(part, 'meanWait') + seen.metric(part, 'cpuWait')
         const rest = Math.max(wait, Math.abs(seen.metric(clients, 'meanLatency') - share * time))
         // The 99th percentile of an exponential time is 4.6 times its mean.
-        const alone = percentile === undefined ? adds : Math.min(latency - 5 * rest, 5 * adds)
+        const alone = quantile === undefined ? adds : Math.min(latency - 5 * rest, 5 * adds)
         return adds > 4 * rest && excessAt(alone) > Math.max(0, excessAt(0)) ? { part, time, share, adds } : []
       }),
     )

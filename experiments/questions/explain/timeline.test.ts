@@ -3,7 +3,10 @@ import { system } from '../../../models/parts/index.ts'
 import { simulate } from '../../../models/simulate.ts'
 import { scatteredFailures, saturatedCopies, timelineOf } from './timeline.ts'
 
-const metrics = { 'web.load': { unit: '1', doc: 'Fraction of time busy.' }, latency: { unit: 's', doc: 'Latency.' } }
+const metrics = {
+  'web.load': { unit: '1', kind: 'utilisation' as const, doc: 'Fraction of time busy.' },
+  latency: { unit: 's', doc: 'Latency.' },
+}
 const told = (series: Record<string, (number | null)[]>, signs: object, disturbed?: number): string[] =>
   timelineOf(metrics, signs, { series, horizon: 100, disturbed }).map(({ time, text }) => `${time} ${text}`)
 
@@ -16,7 +19,7 @@ describe('the story of a run', () => {
   })
 
   it('names a part whose copies are saturated while another is idle, and a recovery that does not come', () => {
-    const share = { unit: '1', doc: 'Share.' }
+    const share = { unit: '1', kind: 'utilisation' as const, doc: 'Share.' }
     const series = { 'web.utilisation': [0.8, 0.8, 0.67, 0.67], 'web.busiest': [0.8, 0.8, 1, 1] }
     const story = timelineOf(
       { 'web.utilisation': share, 'web.busiest': share },

@@ -210,8 +210,8 @@ function* findHeadroom({ scenario, criterion }: SizingQuestion, { sizes, test }:
   // Beyond the load that saturates a part there is no steady state, and runs are slow.
   const first = partLimitsOf(scenario, sizes).find(({ part }) => criterion.objective.dependsOn(part))
   // A success rate without any failure is shown by the number of requests alone, however far the load is from its limit.
-  const hasNoFailure = Object.entries(test.means() ?? {}).some(
-    ([name, mean]) => name.endsWith('.success') && mean === 1,
+  const hasNoFailure = criterion.objective.metrics.some(
+    ({ name, kind }) => kind === 'success' && test.means()?.[name] === 1,
   )
   const toShowNoFailure = hasNoFailure && test.runs.length > fewestForAnswer ? test.runs.length : 0
   const { good, bad } = yield* findBoundary({

@@ -22,7 +22,7 @@ export default defineModel({
     },
     extraRequests: {
       unit: '1',
-      kind: 'share',
+      kind: 'number',
       best: 'smallest',
       doc: 'Number of hedged (duplicate) requests per original leaf request.',
     },

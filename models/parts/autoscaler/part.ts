@@ -11,6 +11,7 @@ import { Fleet, pullFrom, type Scaled, type Source } from './fleet.ts'
 import { jobsFor, loadMeter } from './load.ts'
 import { check, parameters, type Settings } from './parameters.ts'
 import { Policy } from './policy.ts'
+import { onRunEnd } from '../../contract/metrics/run-end.ts'
 
 const metrics = {
   copies: { unit: 'copies', best: 'none', doc: 'Time-average number of copies, including those that are starting up.' },
@@ -46,10 +47,12 @@ export class Autoscaler {
     const { follows } = p
     const queues = p.pulls ? (options.queues ?? []) : []
     const limit = scales.members.map((copy) => missingLimit(copy, p, queues.length > 0)).find(Boolean)
-    if (limit !== undefined)
-      throw new RangeError(
-        `${name}.follows is ${followsCpu(p) ? 'the CPU usage' : follows}, which needs a limit: give ${scales.name} one, such as ${limit}, or use follows: backlog.`,
-      )
+    if (limit !== undefined) {
+      const text = `${name}.follows is ${followsCpu(p) ? 'the CPU usage' : follows}, which needs a limit: give ${scales.name} one, such as ${limit}, or use follows: backlog.`
+      // With `pulls` and no queue to pull from, the result is right: nothing waits, and nothing is added.
+      if (follows !== 'queueLength' || !p.pulls) throw new RangeError(text)
+      onRunEnd(sim, { remarks: () => [{ kind: 'ineffective', subject: name, text }] })
+    }
     const fleet = new Fleet(sim, name, scales, p.startUp)
     this.name = name
     this.seen = fleet.seen

@@ -166,12 +166,18 @@ describe('a copy', () => {
     expect(() => run({ users: users('web'), web: service(keys), scaler })).toThrow(advice)
   })
 
-  it.each([
-    [{}, { threads: 4, delay: '1s' }, 'cpu: 500m'],
-    [{ follows: 'queueLength' }, { cores: 1 }, '50 threads'],
-  ])('cannot be scaled like Kubernetes with %j and %j', (own, keys, advice) => {
-    const scaler = { part: 'autoscaler', like: 'kubernetes', scales: 'web', ...own }
-    expect(() => run({ users: users('web'), web: service(keys), scaler })).toThrow(advice)
+  it('cannot be scaled like Kubernetes without a CPU, and gets a warning without a queue', () => {
+    const scaler = { part: 'autoscaler', like: 'kubernetes', scales: 'web' }
+    expect(() => run({ users: users('web'), web: service({ threads: 4, delay: '1s' }), scaler })).toThrow('cpu: 500m')
+    const parts = { users: users('web'), web: service({ cores: 1 }), scaler: { ...scaler, follows: 'queueLength' } }
+    const { remarks } = simulate(system({ name: 'test/scaled', title: 'Scaled', parts }), {
+      parameters: {},
+      seed: '1',
+      replication: 0,
+      warmUp: 0,
+      horizon: 5,
+    })
+    expect(remarks!.find(({ kind }) => kind === 'ineffective')!.text).toContain('50 threads')
   })
 
   it.each([{ cpu: 1 }, {}])('is added until its pool is used as much as the target says, with %j', (keys) => {
