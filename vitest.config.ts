@@ -23,8 +23,8 @@ const forShortTests = [
   '--initial-old-space-size=1500',
 ]
 
-/** Node parses extra certificates at each start, and no short test needs them. Huge pages save page faults. */
-const forShortProcesses = { NODE_EXTRA_CA_CERTS: '', GLIBC_TUNABLES: 'glibc.malloc.hugetlb=1' }
+/** Node parses extra certificates at each start, and no short test needs them. */
+const forShortProcesses = { NODE_EXTRA_CA_CERTS: '' }
 
 const shared = {
   // One less than there are cores, the default, would leave half of a machine of two idle.

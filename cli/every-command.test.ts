@@ -106,6 +106,7 @@ claims: [{ claim: The shop is quick., expect: clients.meanLatency < 1s }]
 
   it.each([['chart'], ['methods'], ['export', '--dat'], ['compare', 'results/shop']])(
     'takes a study for its results: %s',
+    { tags: 'long' },
     async (command, ...more) => {
       const [ofStudy, ofFolder] = [
         await runHere(command, 'shop.yaml', ...more),

@@ -102,7 +102,7 @@ it('says when a sweep drops the replications that extend has added', { tags: 'lo
   expect((await sweep()).err).toContain('extend --by 2 puts them back')
 })
 
-it('draws the charts that the study has now from the saved runs', async () => {
+it('draws the charts that the study has now from the saved runs', { tags: 'long' }, async () => {
   const edit = (from: string, to: string) =>
     writeFileSync('wait.yaml', readFileSync('wait.yaml', 'utf8').replace(from, to))
   edit('[meanWait, utilisation]', '[p99Wait, utilisation]')

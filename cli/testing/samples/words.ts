@@ -47,27 +47,29 @@ async function wrongCommand([program, ...words]: string[], made: readonly string
   return missing === undefined ? undefined : `there is no ${missing}`
 }
 
+/** The arguments of the command that was parsed last, unless it makes something new. */
+let operands: readonly string[] = []
+
+/** A command with no action left that would do something. */
+function tamed(command: Command): Command {
+  command.configureOutput({ writeOut: () => {}, writeErr: () => {} })
+  command.commands.forEach(tamed)
+  if (command.commands.length > 0) return command
+  return command.action(() => void (operands = command.parent?.name() === 'new' ? [] : command.args))
+}
+
+const meanwhile = tamed(makeProgram())
+
 async function wrongMeanwhile(words: string[], made: readonly string[]): Promise<string | undefined> {
-  const program = makeProgram()
-  let unknown: string | undefined
   const isUnknown = (name: string): boolean =>
     /^[\w-]+\/[\w-]+$/.test(name) && areas.has(name.split('/')[0]) && !names.has(name) && !made.includes(name)
-  // No action is left that would do something.
-  const tame = (command: Command): void => {
-    command.configureOutput({ writeOut: () => {}, writeErr: () => {} })
-    command.commands.forEach(tame)
-    if (command.commands.length > 0) return
-    command.action(() => {
-      if (command.parent?.name() !== 'new') unknown = command.args.find(isUnknown)
-    })
-  }
-  tame(program)
   try {
-    await program.parseAsync(words, { from: 'user' })
+    await meanwhile.parseAsync(words, { from: 'user' })
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error
     return unfinished.includes(error.code) ? undefined : error.message
   }
+  const unknown = operands.find(isUnknown)
   return unknown === undefined ? undefined : `there is no model or study ${unknown}`
 }
 

@@ -164,7 +164,7 @@ describe('capacity', () => {
     ).toContain('The CPU usage of web is left out')
   })
 
-  it('is in doubt where one copy has most of the calls', async () => {
+  it('is in doubt where one copy has most of the calls', { tags: 'long' }, async () => {
     const model = await modelOf(
       `users: { part: open-clients, calls: lb }, lb: { part: balancer, policy: random, weights: '9:1', calls: web }, web: { part: service, copies: 2 }`,
     )

@@ -41,7 +41,7 @@ describe('a plan', () => {
   it.each([
     ['pools: { db: 1 }', 'api.pools.db'],
     ['threads: 1', 'api.threads'],
-  ])('adds no cores to a service that is bound by %s', async (keys, limit) => {
+  ])('adds no cores to a service that is bound by %s', { tags: 'long' }, async (keys, limit) => {
     // M/D/c at 1.2 erlangs: the mean wait is 0.29 s with two slots, and 0.04 s with three.
     const shop = `
   clients: { part: open-clients, rate: 1.2/s, calls: api }
@@ -54,7 +54,7 @@ describe('a plan', () => {
   it.each([
     [4, 6],
     [3, 5],
-  ])('adds no copy that a lost zone takes: %i are left of %i', async (left, copies) => {
+  ])('adds no copy that a lost zone takes: %i are left of %i', { tags: 'long' }, async (left, copies) => {
     const shop = `
   clients: { part: open-clients, rate: ${(left - 0.9) / 2}/s, calls: api }
   api: { part: service, copies: 4, threads: 1, work: 2s, notReadyAfter: 0s }
@@ -71,7 +71,7 @@ faults: [{ kind: crash, zone: a, at: 0s }]`
     expect(margin!.holdsAt).toBeGreaterThan(2)
   })
 
-  it('writes a study that keeps its doubt about a later peak', async () => {
+  it('writes a study that keeps its doubt about a later peak', { tags: 'long' }, async () => {
     const shop = counter(1).replace('10/s', '"steps(1/s, 6/s at 200s, 1/s at 250s)"')
     const plan = await planOf(shop, { until: 'clients.meanLatency <= 1s', load: { by: 3 }, lasts: 30 })
     const file = join(folder, 'written.yaml')
@@ -111,7 +111,7 @@ imported: { fit: fits, rates: { clients: 1/s } }`
     })
   })
 
-  it('has as many servers as the formula of Erlang asks for', async () => {
+  it('has as many servers as the formula of Erlang asks for', { tags: 'long' }, async () => {
     const objective = 0.115
     const { enough, limits } = await planOf(counter(2), {
       load: { by: 3 },
