@@ -124,6 +124,9 @@ const exactly = ({ estimate }: Evidence): Range => ({ low: estimate, high: estim
 /** The number of runs, including those without a value of the metric. */
 const runsOf = ({ replications, flags }: Evidence): number => replications + (numberIn(flags, 'MISSING') ?? 0)
 const hasNoInterval = ({ low }: Evidence): boolean => Number.isNaN(low)
+/** Where no kind is declared, as in older results, the name has to tell. */
+const isUtilisation = ({ metric, kind }: Pick<Evidence, 'metric' | 'kind'>): boolean =>
+  kind === undefined ? /utili[sz]ation(\[|$)/i.test(metric) : kind === 'utilisation'
 const tooShort = (metric: string): string => `the runs are too short for ${metric} to settle`
 
 /** What a verdict on a latency must say of the requests that it does not cover. */
@@ -201,7 +204,7 @@ function doubtsOf(evidence: Evidence): Doubt[] {
     add('noise', range, `${metric} rests on too few events`)
   }
   // A run begins empty, so one that has not settled looks too good. Rates and utilisations settle long before queues do.
-  const isFlow = !isDerived && (unit === '1/s' || evidence.kind === 'utilisation')
+  const isFlow = !isDerived && (unit === '1/s' || isUtilisation(evidence))
   // Not every share does: a cache begins cold.
   const tooGood = evidence.kind === 'share' ? undefined : best
   const ofShare = { ...(tooGood !== 'smallest' && { low: 0 }), ...(tooGood !== 'largest' && { high: 1 }) }
@@ -241,9 +244,9 @@ const nearEdge = 0.2
  * bursts, so their share is skewed. At the high confidence of a search, a symmetric interval is then too short towards more failures.
  * @source Wilson and Hilferty, The distribution of chi-square, PNAS 17 (1931); for counts, the cube root removes the skew of Student's t
  */
-export function withSkew({ kind, unit, estimate, low, high, flags }: Evidence): Range {
+export function withSkew({ metric, kind, unit, estimate, low, high, flags }: Evidence): Range {
   const small = Math.min(estimate, 1 - estimate)
-  const isShare = mayBeShare({ unit, kind }, [low, high]) && kind !== 'utilisation'
+  const isShare = mayBeShare({ unit, kind }, [low, high]) && !isUtilisation({ metric, kind })
   if (!isShare || !(small > 0 && small <= nearEdge) || flags.includes('FEW-EVENTS')) return { low, high }
   const step = Math.max(high - estimate, estimate - low) / small / 3
   const [least, most] = [small * Math.max(0, 1 - step) ** 3, Math.min(1, small * (1 + step) ** 3)]

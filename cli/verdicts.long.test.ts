@@ -518,3 +518,19 @@ calibrated: { load: clients.rate, range: [10/s, 20/s], fit: fits, showsCapacity:
     expect([rare.code, rare.answers[0].warnings[0]]).toEqual([2, expect.stringContaining('above the range')])
   })
 })
+
+it('saved results keep the terms of a ratio, and the design points of a doubt', async () => {
+  const file = study(
+    'saved',
+    `system:
+  clients: { part: open-clients, calls: web }
+  web: { part: station, room: 1, work: 100ms }
+vary: { clients.rate: [10, "steps(10/s, 60/s at 1s, 10/s at 2s)"] }
+metrics: { each: 1 / web.failed }
+charts: []
+claims: [{ claim: Half are rejected., expect: each == 2, within: 10%, at: clients.rate == 10 }]`,
+  )
+  await runHere('sweep', file, '--jobs', '1')
+  expect((await ask('check', file))[0]).toMatchObject({ verdict: 'PASS' })
+  expect((await runHere('reproduce', 'results/saved', '--jobs', '1')).code).toBe(0)
+})

@@ -79,8 +79,11 @@ export function compareMetric(
   const paired = sameSeed(runsA, runsB)
   const [rowsA, rowsB] = paired ? commonReplications(runsA, runsB) : [runsA, runsB]
   // A run with a denominator of 0 has no ratio of its own, but counts in the totals.
-  const cellsA = linearised(metric, rowsA).map((run) => cell(run, metric.name))
-  const cellsB = linearised(metric, rowsB).map((run) => cell(run, metric.name))
+  // Older results lack the terms of a study's own ratio.
+  const [linearA, linearB] = [linearised(metric, rowsA), linearised(metric, rowsB)]
+  const hasTotals = linearA !== rowsA && linearB !== rowsB
+  const cellsA = (hasTotals ? linearA : rowsA).map((run) => cell(run, metric.name))
+  const cellsB = (hasTotals ? linearB : rowsB).map((run) => cell(run, metric.name))
   const certain =
     withoutTest(rowsA, rowsB, cellsA, cellsB, paired) ??
     (paired && cellsA.every((value, i) => isRounded(value, cellsB[i]!, margin))

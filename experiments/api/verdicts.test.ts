@@ -92,6 +92,18 @@ describe('a request that is open at the end', () => {
     expect(results.runs[0]!.remarks).toMatchObject([{ kind: 'hanging', subject: 'users' }])
   })
 
+  it('leaves a claim open if it may hang, and others have been as slow', async () => {
+    const faults = [
+      { kind: 'delay', part: 'api', by: 10, at: 10, for: 0.1 },
+      { kind: 'crash', part: 'api', at: 43.5, silent: true },
+    ]
+    const results = await sweep(system(50, { api: { part: 'station', work: '1ms' } }, { faults }))
+    expect(check(results, 'users.success >= 98%')).toMatchObject({
+      verdict: 'UNDECIDED',
+      reason: expect.stringContaining('unfinished'),
+    })
+  })
+
   it.each([
     ['in an overloaded queue', { work: 'exponential(40ms)' }],
     ['in a long service', { work: 'exponential(3s)', servers: 'unlimited' }],
@@ -118,6 +130,12 @@ describe('a backlog', () => {
       expect(check(await sweep(calling(call)), 'users.p99Latency <= 100ms').verdict).toBe('PASS')
     },
   )
+
+  it('does in a message queue that will be full', async () => {
+    const api = { part: 'queue', consumers: 1, room: 3000, calls: 'worker' }
+    const filling = system(20, { api, worker: { part: 'station', work: '100ms' } })
+    expect((await search(filling, 'users.success >= 90%')).verdict).toBe('overloaded')
+  })
 
   it('does where the clients wait for it', async () => {
     const slow = calling({ timeout: '100s', optional: true })

@@ -57,10 +57,9 @@ export function modelOfSystem(system: System, kinds: ReadonlyMap<string, PartKin
     for (const [key, before] of Object.entries(addedTo(kind))) added[`${called}.${key}`] = before
     for (const [key, sign] of Object.entries(kind.signs ?? {})) signs[`${called}.${key}`] = sign!
   }
-  const seenByClients = measured
-    .filter((own) => own.some(({ metric }) => metric.kind === 'success'))
-    .flatMap((own) => own.map((one) => one.name))
   const ofFaults = faults === undefined ? undefined : addedByFaults(parts, faults)
+  Object.assign(metrics, ofFaults?.metrics)
+  const seenByClients = metricsOfClients(parts, metrics)
   const analysis = oncePerPoint((p: Values) => {
     const graph = flowGraph(parts, p)
     return { graph, predicted: overloads(graph, p) }
@@ -74,7 +73,7 @@ export function modelOfSystem(system: System, kinds: ReadonlyMap<string, PartKin
     signs,
     parameters: Object.assign(parameters, ofFaults?.parameters),
     added,
-    metrics: Object.assign(metrics, ofFaults?.metrics),
+    metrics,
     ...(seenByClients.length > 0 && { seenByClients }),
     run: run ?? defaultRun(parts, parameters),
     check: (p) => problemOfParts(system, parts, p) ?? ofFaults?.check(p),
@@ -111,6 +110,19 @@ export function modelOfSystem(system: System, kinds: ReadonlyMap<string, PartKin
       }
     },
   })
+}
+
+/** The metrics of the sources of requests, and what becomes of the jobs that they leave in message queues. */
+function metricsOfClients(parts: readonly SystemPart[], metrics: Readonly<Record<string, Metric>>): string[] {
+  const isSource = ({ kind }: SystemPart): boolean => Object.values(kind.metrics).some((one) => one.kind === 'success')
+  const sources = parts.filter(isSource).map(({ name }) => `${name}.`)
+  if (sources.length === 0) return []
+  const ofQueues = parts.flatMap(({ name, kind }) =>
+    kind.name === 'queue' ? [`${name}.meanTime`, `${name}.dead`] : [],
+  )
+  return Object.keys(metrics).filter(
+    (name) => ofQueues.includes(name) || sources.some((source) => name.startsWith(source)),
+  )
 }
 
 /** The run length of a system that states none, by the values in its description. */

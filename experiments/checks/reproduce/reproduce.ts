@@ -25,6 +25,7 @@ import { scratchFolder } from '../../../analysis/scratch-folder.ts'
 import { summarise, type SummaryRow } from '../../../analysis/summary.ts'
 import type { DesignPoint } from '../../study/design/plan.ts'
 import { theoryValues } from '../../study/design/theory.ts'
+import { withRatioTerms } from '../../study/derived-metrics.ts'
 
 /** The outcome of reproducing a results folder. */
 export interface Reproduction {
@@ -217,7 +218,9 @@ export function resummarise(
 ): Resummarised {
   const points = new Map(records.map(({ point, parameters }) => [point, { id: point, parameters } as DesignPoint]))
   const again = new Map(
-    summarise(study, records, theoryValues(model, [...points.values()], study.control)).map((row) => [keyOf(row), row]),
+    summarise(study, withRatioTerms(study, records), theoryValues(model, [...points.values()], study.control)).map(
+      (row) => [keyOf(row), row],
+    ),
   )
   const before = readSummary(join(results, 'summary.csv'), { study }).filter(
     ({ point }) => repeated?.has(point) ?? true,

@@ -231,7 +231,8 @@ export class Objective implements Condition {
       if (namesIn(side).length === 0) this.thresholds.push(Number(sides[i]!({})))
     const limit = lesser.kind === 'name' && metrics.length === 1 ? Number(threshold({})) + tolerance({}) : Infinity
     const own = this.#constraints.push(constraint) - 1
-    const implied = metrics
+    // A latency that should be the greater side is so all the more with its failures.
+    const implied = (greater.kind === 'name' ? metrics.slice(0, -1) : metrics)
       .filter((metric) => this.#countsFailures(metric))
       .map((latency) => this.#addLateShare(lateShareOf(latency, limit), isRelative ? amount : 0))
     return { all: true, of: [own, ...implied] }

@@ -162,12 +162,17 @@ export async function findFirst(
 
 /** Says that failures count against an objective on latency, where they matter. */
 function failuresAt(test: SequentialTest, objective: Objective): string[] {
-  if (objective.lateSharesIn(test.runs).length === 0) return []
+  const [late] = objective.lateSharesIn(test.runs)
+  if (late === undefined) return []
+  const { success, failure } = late.latency
   return test
     .figures()
     .flatMap(({ metric, flags = [] }) => leftOut({ metric, flags }))
     .slice(0, 1)
-    .map((text) => `Where the objective is missed, ${text}. They count as too slow unless it states a success rate.`)
+    .map(
+      (text) =>
+        `Where the objective is missed, ${text}. They count as too slow unless it also limits ${success ?? failure}.`,
+    )
 }
 
 function whyUndecided(open: readonly Probe[], hasGood: boolean, hasBad: boolean): string[] {

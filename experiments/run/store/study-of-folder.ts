@@ -8,7 +8,7 @@ import { hasCode } from '../../../models/contract/model/description.ts'
 import { readSummary } from '../../../analysis/csv/files/read-tables.ts'
 import type { Settings } from '../../../analysis/command-line.ts'
 import { hasManifest, type Manifest, readManifest } from '../../../analysis/manifest.ts'
-import type { Quantity } from '../../../analysis/record.ts'
+import type { MetricDescription, Quantity } from '../../../analysis/record.ts'
 import { percentileOf } from '../../study/chart-values.ts'
 import { findStudy } from '../../study/files/bundled.ts'
 import { loadStudy } from '../../study/files/load-study.ts'
@@ -48,8 +48,11 @@ export function changesSince(asked: Study, folder: string, isExact = false): str
   const named = charts.flatMap(({ x, y = [], z = [] }) => [x, y, z].flat())
   const drawn = named.map((name) => percentileOf(metrics, name) ?? name)
   const needed = metrics.filter(({ name }) => isExact || !drawn.includes(name) || has(saved.metrics, name))
-  const description = { ...asked.description, metrics: needed }
-  const study = { ...saved, metrics: saved.metrics.filter(({ name }) => isExact || has(metrics, name)) }
+  const description = { ...asked.description, metrics: needed.map(definitionOf) }
+  const study = {
+    ...saved,
+    metrics: saved.metrics.filter(({ name }) => isExact || has(metrics, name)).map(definitionOf),
+  }
   const keys = ['model', 'factors', 'metrics', 'seed', 'horizon'] as const
   let changed: string[] = keys.filter((key) => essence(description[key]) !== essence(study[key]))
   // More replications than the study asks for are no change: `extend` may have added them.
@@ -60,6 +63,9 @@ export function changesSince(asked: Study, folder: string, isExact = false): str
   if (changed.length === 0) changed = changedCode(asked, folder)
   return changed
 }
+
+/** What a study says of a metric. What its model declares may grow from one release to the next. */
+const definitionOf = ({ name, derived }: MetricDescription): unknown[] => [name, derived?.expression, derived?.overRuns]
 
 const has = (metrics: readonly Quantity[], name: string): boolean => metrics.some((one) => one.name === name)
 

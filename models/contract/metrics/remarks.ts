@@ -41,6 +41,8 @@ export interface Account {
   readonly success: number
   /** Requests that have been open for so long that they count as failed. */
   readonly hung: number
+  /** Further ones that may hang, or be slow. */
+  readonly overdue: number
   /** The longest time that a request has been open, whether or not it has ended, s. */
   readonly longest: number
 }
@@ -67,6 +69,9 @@ export function remarksOn(
     ...byResource(report.stuck).map(stuck),
     ...waits.map((remark) => withSpared(remark, report.censored, accounts)),
     ...accounts.filter(({ hung }) => hung > 0).map(hanging),
+    ...(waits.some(({ kind }) => kind === 'censored')
+      ? []
+      : accounts.filter(({ overdue }) => overdue > 0).map(mayHang)),
   ]
 }
 
@@ -75,13 +80,18 @@ const leastSuccess = 0.95
 
 /** Names the sources that do not wait for a backlog: no request of theirs has been open for a quarter as long as its oldest job. */
 function withSpared(remark: Remark, censored: readonly Censored[], accounts: readonly Account[]): Remark {
-  if (remark.kind !== 'censored' || accounts.length === 0) return remark
+  if (remark.kind !== 'censored' || remark.spares !== undefined || accounts.length === 0) return remark
   const own = censored.filter(({ statistic }) => `${statistic}.`.startsWith(`${remark.subject}.`))
   const oldest = largest([0, ...own.map(({ longest }) => longest)])
   const spares = accounts.flatMap(({ source, success, longest }) =>
     success >= leastSuccess && 4 * longest < oldest ? source : [],
   )
   return spares.length === 0 ? remark : { ...remark, spares }
+}
+
+function mayHang({ source, overdue }: Account): Remark {
+  const text = `${overdue} requests of ${source} have long had no answer at the end of the run. Success and latency leave them out: a longer run would show whether they hang.`
+  return { kind: 'censored', subject: source, text }
 }
 
 function hanging({ source, hung, longest }: Account): Remark {

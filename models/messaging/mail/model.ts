@@ -76,7 +76,8 @@ export default defineModel({
     const mail = { name: 'mail', inside: 0, call }
     const post = new Retry(sim, { name: 'post', attempts: 1, timeout: p.timeToLive, cancels: 'all', calls: mail })
 
-    const seen = new ClientsSeen(sim, 'messages')
+    // A stored message does not hang, however long its receiver is away.
+    const seen = new ClientsSeen(sim, 'messages', [], false)
     arrivals(sim, { rate: p.messageRate, stream: sim.stream('writing') }, (number) => {
       if (p.written === 'online' && !sender.isHere) return
       const message = new Request(number, sim.now, seen)

@@ -20,7 +20,7 @@ export default defineModel({
       best: 'none',
       doc: 'Time-average fraction of busy servers; the parallel efficiency if load = barrier.',
     },
-    throughput: { unit: '1/s', best: 'smallest', doc: 'Jobs completed per second.' },
+    throughput: { unit: '1/s', best: 'largest', doc: 'Jobs completed per second.' },
   },
   theory: formulas,
   laws: {

@@ -41,6 +41,9 @@ export const clientSigns = {
  */
 const hanging = { age: 2, several: 3, aloneAge: 100 }
 
+/** The age of an old request in 99th percentiles; how many must be open, and how many more for each that ended so late. */
+const doubtful = { age: 10, least: 10, times: 3 }
+
 /** The account of the requests of clients. Each is counted when it ends, and one that hangs at the end of the run. */
 export class ClientsSeen extends Occupied {
   readonly p99Latency: Quantiles
@@ -53,12 +56,13 @@ export class ClientsSeen extends Occupied {
   private readonly open = new OpenRequests()
   /** The longest time that a request has taken to end, the warm-up included, s. */
   private slowest = 0
+  private slowestFailure = 0
   private measuredFrom = 0
   /** Requests of the measured time that hang; known once the run has ended. */
   protected hung = 0
 
-  /** @param isClass set for the requests of one class, whose account is closed with that of all */
-  constructor(sim: Simulation, name: string, classes: readonly string[] = [], isClass = false) {
+  /** @param findsHanging false where any delay is in order, and for one class: its account is closed with that of all */
+  constructor(sim: Simulation, name: string, classes: readonly string[] = [], findsHanging = true) {
     super()
     this.sim = sim
     this.latency = sim.tally(`${name}.latency`)
@@ -68,8 +72,8 @@ export class ClientsSeen extends Occupied {
     this.byClass =
       classes.length < 2
         ? undefined
-        : new Map(classes.map((one) => [one, new ClientsSeen(sim, `${name}.${one}`, [], true)]))
-    if (isClass) return
+        : new Map(classes.map((one) => [one, new ClientsSeen(sim, `${name}.${one}`, [], false)]))
+    if (!findsHanging) return
     sim.onWarmUpEnd(() => (this.measuredFrom = sim.now))
     onRunEnd(sim, { closeAccount: () => this.closeAccount(name) })
   }
@@ -87,7 +91,15 @@ export class ClientsSeen extends Occupied {
     const olderThan = (age: number, of = open): number => of.sentBetween(measuredFrom, now - age * slowest)
     if (slowest > 0 && (olderThan(hanging.age) >= hanging.several || olderThan(hanging.aloneAge) > 0))
       for (const one of [this, ...(this.byClass?.values() ?? [])]) one.hung = olderThan(hanging.age, one.open)
-    return { source, success: this.success, hung: this.hung, longest: Math.max(slowest, now - open.since) }
+    // One very slow request hides those that hang from the rule above. Far more old ones than the tail explains still raise a doubt.
+    const tail = Math.max(doubtful.age * this.p99Latency.quantile(0.99), this.slowestFailure)
+    const old = tail > 0 ? open.sentBetween(measuredFrom, now - tail) - this.hung : 0
+    const ended =
+      old < doubtful.least
+        ? 0
+        : this.p99Latency.buckets(1).reduce((sum, { high, count }) => sum + (high > tail ? count : 0), 0)
+    const overdue = old >= doubtful.least + doubtful.times * ended && old > this.hung ? old : 0
+    return { source, success: this.success, hung: this.hung, overdue, longest: Math.max(slowest, now - open.since) }
   }
 
   /** A request has ended. @param kind its class */
@@ -102,7 +114,10 @@ export class ClientsSeen extends Occupied {
     this.open.remove(enteredAt)
     const latency = this.sim.now - enteredAt
     if (latency > this.slowest) this.slowest = latency
-    if (outcome !== undefined) return
+    if (outcome !== undefined) {
+      this.slowestFailure = Math.max(this.slowestFailure, latency)
+      return
+    }
     this.succeeded.increment()
     this.latency.record(latency)
     this.p99Latency.record(latency)

@@ -66,7 +66,9 @@ export function backlogWarnings(findings: RunFindings): Remark[] {
     const advice = enough.length === 0 ? '' : ` ${describeSufficientSizes(enough, p)}`
     const oldest = `, the oldest for ${Number(all.longest.toPrecision(3))} s`
     const text = `${overloadedBy(name, causes)}: ${all.waiting} jobs are still waiting at the end of the run${oldest}.${advice} Mean times leave these jobs out and are too low.`
-    return { kind: 'censored', subject: name, text, causes: causes }
+    // A message queue that fills up will reject its producers.
+    const { isLimited, patience } = graph.get(name)!.flow
+    return { kind: 'censored', subject: name, text, causes, ...(isLimited && patience === 0 && { spares: [] }) }
   })
   const remarks = [...ofParts, ...others.filter(waitsMatter).map(stillWaits)]
   return remarks.length > 0 ? remarks : unansweredWarnings(findings)
