@@ -30,6 +30,8 @@ export interface Evidence extends Pick<
 > {
   /** Its exact value by theory, if there is one. */
   readonly closedForm?: number | undefined
+  /** Set if a time far below its closed form is in doubt. A search, which chooses its own runs, takes a closed form as a hint. */
+  readonly heedsClosedForm?: true
   /** Its exact value in steady state by the formulas for systems of parts, if there is one. */
   readonly byFormula?: number | undefined
   /** Present if it is this quantile. */
@@ -224,7 +226,7 @@ function doubtsOf(evidence: Evidence): Doubt[] {
     add('bias', { low: byFormula, high: byFormula }, reason)
   }
   // The closed form of a model may be an approximation, but hardly by a factor of two.
-  if (unit === 's' && closedForm < Infinity && closedForm > 2 * Math.max(0, high))
+  if (evidence.heedsClosedForm && unit === 's' && closedForm < Infinity && closedForm > 2 * Math.max(0, high))
     add(
       'bias',
       { high: closedForm },

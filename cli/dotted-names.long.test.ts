@@ -29,7 +29,7 @@ export default defineModel({
   },
   metrics: {
     'clients.meanWait': { unit: 's', doc: 'Mean wait.' },
-    'web.utilisation': { unit: '1', doc: 'Share of busy servers.' },
+    'web.utilisation': { unit: '1', kind: 'utilisation', doc: 'Share of busy servers.' },
   },
   theory: { 'web.utilisation': (p) => (p['clients.rate'] * p['web.work'].mean) / p['web.copies'] },
   run: { warmUp: 10, horizon: 60, replications: 3 },

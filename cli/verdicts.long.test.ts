@@ -259,13 +259,17 @@ describe('what the runs cannot have seen', () => {
   const web = 'web: { part: station, servers: 4, work: exponential(10ms) }'
   const plain = `system: { clients: { part: open-clients, rate: 20/s, calls: web }, ${web} }`
 
+  it('fails a claim on success where requests never end', async () => {
+    const rest = `run: { warmUp: 5s, horizon: 65s }\ncharts: []\nclaims: [{ claim: It does, expect: clients.success >= 99% }]`
+    const file = study('hanging', `${plain}\nfaults: [{ kind: crash, part: web, silent: true, at: 30s }]\n${rest}`)
+    expect((await runHere('sweep', file, '--jobs', '1')).err).toContain('Requests of clients hang')
+    expect((await ask('check', file))[0]).toMatchObject({
+      verdict: 'FAIL',
+      places: [{ left: expect.closeTo(25 / 60, 1) }],
+    })
+  })
+
   it.each([
-    [
-      'requests that never end',
-      `${plain}\nfaults: [{ kind: crash, part: web, silent: true, at: 30s }]`,
-      'clients.success >= 99%',
-      /unfinished/,
-    ],
     [
       'a fault that comes every ten hours',
       `${plain}\nfaults: [{ kind: crash, part: web, every: exponential(10h), for: 1h }]`,

@@ -332,7 +332,16 @@ function knownOf(
   }
   const byFormula = exact.find((one) => one.metric === metric)?.value
   return {
-    evidence: { ...evidence, quantile, best, kind, isDerived, byFormula, closedForm: theory?.estimate },
+    evidence: {
+      ...evidence,
+      quantile,
+      best,
+      kind,
+      isDerived,
+      byFormula,
+      closedForm: theory?.estimate,
+      heedsClosedForm: true,
+    },
     shift: estimate - mean,
     shown,
   }

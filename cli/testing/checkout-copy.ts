@@ -3,8 +3,24 @@ import { tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
 import { packageRoot } from '../../models/catalogue/package-root.ts'
 
+/** The folders below models/ that the build needs: those that hold no models, the parts, and the models of the benchmarks. */
+const kept = [
+  'contract',
+  'systems',
+  'catalogue',
+  'solver',
+  'shared',
+  'parts',
+  'queueing/mmc',
+  'threads/thread-pool',
+  'servers/organisation',
+  'rpc/retries',
+  'p2p/chord',
+  'p2p/bittorrent',
+]
+
 /**
- * A copy of the checkout, for tests that add models; of those that are there it has queueing/mmc and the parts alone.
+ * A copy of the checkout, for tests that add models. It has few of those that are there.
  * @returns its folder, to be removed
  */
 export function checkoutCopy(): string {
@@ -20,11 +36,13 @@ export function checkoutCopy(): string {
     'docs/systems.md',
   ]
   parts.push('engine', 'models', 'runtime', 'experiments', 'analysis', 'bench', 'cli', 'tools', 'build', 'dist')
-  // Every model but queueing/mmc and the parts, in the sources, build/ and dist/.
-  const isOtherModel = (path: string): boolean =>
-    /^(build\/|dist\/)?models\/((?!queueing$|(?:contract|systems|catalogue|solver|shared|parts)$)[^/.]+|queueing\/(?!mmc$)[^/.]+)$/.test(
-      relative(packageRoot, path),
+  // In the sources, build/ and dist/.
+  const isOtherModel = (path: string): boolean => {
+    const [, folder] = /^(?:build\/|dist\/)?models\/([^/.]+(?:\/[^/.]+)?)$/.exec(relative(packageRoot, path)) ?? []
+    return (
+      folder !== undefined && !kept.some((one) => `${one}/`.startsWith(`${folder}/`) || folder.startsWith(`${one}/`))
     )
+  }
   const options = { recursive: true, preserveTimestamps: true, filter: (path: string) => !isOtherModel(path) }
   for (const part of parts) cpSync(join(packageRoot, part), join(root, part), options)
   symlinkSync(join(packageRoot, 'node_modules'), join(root, 'node_modules'))

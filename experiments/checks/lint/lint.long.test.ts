@@ -231,12 +231,14 @@ run: { warmUp: 10s, horizon: 60s, replications: 5 }
   })
 
   it('warns of a latency that only few requests have', async () => {
-    const of = (metric: string, estimate: number) => ({ ...row(10, estimate), metric })
+    const shop = await parseStudy(
+      { name: 'shop', file: 'shop.yaml' },
+      `system: { a: { part: open-clients, calls: web }, b: { part: open-clients, calls: web }, web: { part: station } }
+measure: [a.p99Latency, b.p99Latency]`,
+    )
+    const of = (metric: string, ...flags: string[]) => ({ ...row(10, 1), metric, flags })
     const found = async (success: number) =>
-      textsOf(
-        'latency-of-few',
-        subject(await study, [of('a.success', success), of('a.p99Latency', 1), of('b.p99Latency', 1)]),
-      )
+      textsOf('latency-of-few', subject(shop, [of('a.p99Latency', `UNANSWERED=${1 - success}`), of('b.p99Latency')]))
     expect(await found(0.98)).toEqual([expect.stringContaining('and a.p99Latency covers only those')])
     expect(await found(0.995)).toEqual([])
   })

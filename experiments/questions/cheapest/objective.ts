@@ -53,12 +53,15 @@ export class Objective implements Condition {
   readonly #unrelated: ReadonlySet<string>
   /** The named parts, and those for which they wait. */
   readonly #awaited: ReadonlySet<string>
+  /** The message queues that must keep up, and the parts behind them. */
+  readonly #drained: ReadonlySet<string>
 
   /**
    * @param within a percentage of each threshold, a difference in the unit of the metrics, or `none`
+   * @param drainsQueues whether message queues must keep up too, although their producers do not wait
    * @throws when the condition or the tolerance cannot be used
    */
-  constructor(text: string, within: string, model: Pick<Model, 'metrics' | 'system'>) {
+  constructor(text: string, within: string, model: Pick<Model, 'metrics' | 'system'>, drainsQueues = false) {
     this.expression = readObjective(text, model)
     const { names } = this.expression
     this.metrics = names.map((name) => ({ name, ...metricNamed(model.metrics, name)! }))
@@ -71,6 +74,9 @@ export class Objective implements Condition {
       for (const call of Object.hasOwn(parts, part) ? callsOf(parts[part]!) : [])
         if (call.async !== true && parts[call.to]?.part !== 'queue') awaited.add(call.to)
     this.#awaited = awaited
+    const drained = new Set(Object.keys(parts).filter((part) => drainsQueues && parts[part]!.part === 'queue'))
+    for (const part of drained) for (const { to } of callsOf(parts[part]!)) drained.add(to)
+    this.#drained = drained
     // Iterating a set visits what is added meanwhile: this loop adds all callees, and the next one all their callers.
     for (const part of behind)
       for (const { to } of Object.hasOwn(parts, part) ? callsOf(parts[part]!) : []) behind.add(to)
@@ -112,14 +118,14 @@ export class Objective implements Condition {
       )?.text
   }
 
-  /** False for a part that is only reached through an asynchronous call or a message queue. */
+  /** False for a part that is only reached through an asynchronous call or a message queue that may grow. */
   waitsFor(part: string): boolean {
-    return this.#awaited.has(part)
+    return this.#awaited.has(part) || this.#drained.has(part)
   }
 
   /** Whether a remark is of a backlog for which none of the objective's clients waits. */
   isSparedBy(remark: RunRemark): boolean {
-    return this.expression.names.every((name) => spares(remark, name))
+    return !this.#drained.has(remark.subject) && this.expression.names.every((name) => spares(remark, name))
   }
 
   /** The shares that it implies a limit on (`late-share.ts`), as far as requests have failed in these runs. */

@@ -33,6 +33,7 @@ export function criterionOf<S extends Criterion['study']>(
   study: S,
   statesWindow: boolean,
   { until, within = '5%', confidence = study.description.confidence, atMost = defaultAtMost }: CriterionOptions,
+  { drainsQueues = false } = {},
 ): Criterion & { readonly study: S } {
   const words = wordsIn(until).map(({ text }) => text)
   const own = derivedOf(study.description).find(({ name }) => words.includes(name))
@@ -42,7 +43,7 @@ export function criterionOf<S extends Criterion['study']>(
       `The objective cannot be used: the study computes "${own.name}", and an objective takes only metrics of the model${uses.length === 0 ? '' : `, such as ${uses.join(', ')}`}.`,
     )
   }
-  const objective = new Objective(until, within, study.model)
+  const objective = new Objective(until, within, study.model, drainsQueues)
   if (atMost < fewestForAnswer)
     throw new Error(`--at-most ${atMost}: expected at least ${fewestForAnswer}, to estimate the variance.`)
   return { study: measuringPercentiles(study, objective.expression.names), statesWindow, objective, confidence, atMost }
