@@ -35,6 +35,6 @@ it('leaves published results as they are when functions have other names, and te
   expect(published()).toEqual(before)
 
   copy.write(model(), text.replace('stream.uniform01() }', '5 + stream.uniform01() }'))
-  expect(publish().stdout).toMatch(/^small: changed\n {2}value at work=\d+: changed by 5 /)
+  expect(publish().stdout).toMatch(/^small: changed\n {2}value at work=\d+: changed by 5\.0+ ± /)
   expect(published()).not.toEqual(before)
 })
