@@ -24,10 +24,12 @@ export type LevelParser = (factor: string, given: unknown) => PlainValue
 
 /** Among some metrics, the percentile whose observations have this name: `clients.p99Latency` for `clients.latency`. */
 export function percentileOf(
-  metrics: readonly Pick<MetricDescription, 'name' | 'quantile'>[],
+  metrics: readonly Pick<MetricDescription, 'name' | 'quantile' | 'pooledWith'>[],
   name: string,
 ): string | undefined {
-  return metrics.find((metric) => metric.quantile !== undefined && observedName(metric.name) === name)?.name
+  return metrics.find(
+    (metric) => metric.quantile !== undefined && metric.pooledWith === undefined && observedName(metric.name) === name,
+  )?.name
 }
 
 /**

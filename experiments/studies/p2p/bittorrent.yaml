@@ -33,7 +33,7 @@ charts:
     title: Download times in the swarm and the distribution bound
     kind: line
     x: leechers
-    y: [lowerBound, meanDownload, p95Download, makespan]
+    y: [lowerBound, meanDownload, makespan]
     yLabel: Time (s)
     where: { distribution: swarm }
     xScale: log

@@ -124,7 +124,7 @@ export function keylessShare({ placement, keys, nodes, virtualNodes }: Chord): n
  */
 export function keysQuantile(q: number, { placement, keys, nodes, virtualNodes }: Chord): number | undefined {
   if (placement === 'even' || keys === 0) return undefined
-  return betaBinomialOrderStatistic(Math.ceil(q * nodes), nodes, keys, virtualNodes)
+  return betaBinomialQuantile(q, nodes, keys, virtualNodes)
 }
 
 /**
@@ -186,28 +186,15 @@ function betaBinomialZero(trials: number, a: number, b: number): number {
   return ratio
 }
 
-/**
- * Mean of the rank-th smallest load among `hosts`, each with `positions` on the ring and `keys` stored in all.
- *
- * The level of that order statistic is taken from exponential variates, 1 - exp(-(H_N - H_{N - rank})). Where the sampling
- * noise of the rank is far below one key, the answer is a whole number of keys; where it is above, whole numbers average out
- * and the answer lies between; in the twilight, undefined.
- * @source David and Nagaraja, Order Statistics (3rd ed. 2003), ch. 4, for the level
- */
-function betaBinomialOrderStatistic(rank: number, hosts: number, keys: number, positions: number): number | undefined {
+/** The quantile of the load of one among `hosts`, each with `positions` on the ring and `keys` stored in all. */
+function betaBinomialQuantile(q: number, hosts: number, keys: number, positions: number): number | undefined {
   if (hosts < 100) return undefined
-  const above = math.exp(harmonic(hosts - rank) - harmonic(hosts))
-  const noise = Math.sqrt((above * (1 - above)) / hosts)
   const others = (hosts - 1) * positions
   let probability = betaBinomialZero(keys, positions, others)
   let below = 0
   for (let load = 0; load < keys; load++) {
-    const next = below + probability
-    if (next >= 1 - above) {
-      if (1 - above - below > 4 * noise && next - (1 - above) > 4 * noise) return load
-      return noise > 0.7 * probability ? load + (1 - above - below) / probability - 0.5 : undefined
-    }
-    below = next
+    below += probability
+    if (below >= q) return load
     probability *= (((keys - load) / (load + 1)) * (load + positions)) / (keys - load - 1 + others)
   }
   return undefined
