@@ -76,7 +76,7 @@ export function quickstartStudies(
 }
 
 /** The flags that an interval does not show by itself. */
-const doubtsOf = ({ flags }: SummaryRow): string[] => flags.filter((flag) => !/^(WIDE|GAIN)/.test(flag))
+const doubtsOf = ({ flags }: SummaryRow): string[] => flags.filter((flag) => !/^(WIDE|GAIN|UNANSWERED)/.test(flag))
 
 /**
  * What the results say to the question of a main study. Another study, or one that was edited and lacks a design point,
