@@ -9,7 +9,7 @@ import { readTree, type Tree } from '../../study/expression/expression-tree.ts'
 import { compile, type Expression, namesIn, type Run } from '../../study/expression/expression.ts'
 import { readObjective } from '../../study/read-objective.ts'
 import { asRange, rangeOf } from './ranges.ts'
-import { mayBeShare, unansweredIn } from '../../../analysis/metric-kind.ts'
+import { unansweredIn } from '../../../analysis/metric-kind.ts'
 import { type LateShare, lateShareOf } from './late-share.ts'
 import { spares } from '../../../analysis/summary.ts'
 import { valuesOf } from '../../../analysis/estimate.ts'
@@ -221,7 +221,7 @@ export class Objective implements Condition {
     const scale = (values: MetricValues): number => {
       const size = Math.abs(Number(threshold(values)))
       // Of a success rate of 99.9 % it is the remaining 0.1 % that counts.
-      return size > 0.5 && metrics.every((metric) => mayBeShare(metric, [size])) ? 1 - size : size
+      return units.every((unit) => unit === '1') && size > 0.5 && size <= 1 ? 1 - size : size
     }
     const isRelative = /%\s*$/.test(this.within)
     const amount = this.within === 'none' ? 0 : readTolerance(this.within, isRelative, isRelative ? ['1'] : units)
@@ -237,7 +237,7 @@ export class Objective implements Condition {
       if (namesIn(side).length === 0) this.thresholds.push(Number(sides[i]!({})))
     const limit = lesser.kind === 'name' && metrics.length === 1 ? Number(threshold({})) + tolerance({}) : Infinity
     const own = this.#constraints.push(constraint) - 1
-    // A latency that should be the greater side is so all the more with its failures.
+    // Failures count as slow, so they cannot break a lower bound on a latency.
     const implied = (greater.kind === 'name' ? metrics.slice(0, -1) : metrics)
       .filter((metric) => this.#countsFailures(metric))
       .map((latency) => this.#addLateShare(lateShareOf(latency, limit), isRelative ? amount : 0))
