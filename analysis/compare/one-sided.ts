@@ -91,7 +91,9 @@ export function hiddenFailures(
   const shareIn = ({ summary }: Side, [run]: readonly RunRecord[]): number =>
     unansweredOf(summary?.get(run!.point)?.find(({ metric }) => metric === name) ?? {})
   const [share, after] = [success ?? failure, shareIn(b, point.b)]
-  const isSame = point.b.every(({ fingerprint }, i) => fingerprint === point.a[i]?.fingerprint)
+  // Older results lack the flag, so equal trajectories have to do. A request can also fail without changing any event.
+  const isSame =
+    a.study.gated === undefined && point.b.every(({ fingerprint }, i) => fingerprint === point.a[i]?.fingerprint)
   if (isSame || after <= shareIn(a, point.a) || share === undefined || judged.some((one) => one.name === share))
     return undefined
   return { verdict: 'INCONCLUSIVE', reason: `${percent(after, 3)} of the requests fail in B; judge ${share} too` }

@@ -63,15 +63,16 @@ export function remarksOn(
   accounts: readonly Account[] = [],
 ): Remark[] {
   const report = sim.inspect()
-  const waits = ofWaits?.(report.censored) ?? thoseThatMatter(report.censored).map(stillWaits)
+  const found = ofWaits?.(report.censored) ?? thoseThatMatter(report.censored).map(stillWaits)
+  const waits = found.map((remark) => withSpared(remark, report.censored, accounts))
+  const isInDoubt = (source: string): boolean =>
+    waits.some(({ kind, spares = [] }) => kind === 'censored' && !spares.includes(source))
   return [
     ...byResource(report.leaks).map(leak),
     ...byResource(report.stuck).map(stuck),
-    ...waits.map((remark) => withSpared(remark, report.censored, accounts)),
+    ...waits,
     ...accounts.filter(({ hung }) => hung > 0).map(hanging),
-    ...(waits.some(({ kind }) => kind === 'censored')
-      ? []
-      : accounts.filter(({ overdue }) => overdue > 0).map(mayHang)),
+    ...accounts.filter(({ source, overdue }) => overdue > 0 && !isInDoubt(source)).map(mayHang),
   ]
 }
 
