@@ -104,7 +104,7 @@ export function compareMetric(
   const hasSides = isShare(metric)
     ? metric.kind !== 'utilisation'
     : best !== undefined && mayBeShare(metric, [...a, ...b])
-  // Less 1, a share has the size of its remainder, and the same differences.
+  // Subtracting 1 keeps the differences, and makes a relative margin refer to the remainder.
   const lessOne = (values: readonly number[]): number[] => values.map((value) => value - 1)
   const small = hasSides && ratio.meanA > 0.5 ? new MeanRatio(lessOne(a), lessOne(b), paired) : ratio
   const withinP =
@@ -122,7 +122,7 @@ export function compareMetric(
     relativeLow,
     relativeHigh,
     p: best === undefined ? ratio.p : ratio.movedP(worseSign[best]),
-    // Any margin holds no difference at all, even one relative to 0.
+    // A difference of exactly 0 is within any margin, even one relative to 0.
     equivalenceP: low === 0 && high === 0 ? 0 : withinP,
     scale: Math.abs(small.meanA),
     spread: ratio.error * Math.sqrt(Math.min(a.length, b.length)),
