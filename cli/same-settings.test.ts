@@ -1,7 +1,6 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { Worker } from 'node:worker_threads'
 import fc from 'fast-check'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import { replicationOf, type RunSpec } from '../experiments/study/design/plan.ts'
@@ -10,6 +9,8 @@ import { run, studySchema } from '../experiments/study/schema.ts'
 import { makeProgram } from './program.ts'
 import { keys, randomStudies, runKeys, withoutEffect } from './testing/random-studies.ts'
 import { runHere } from './testing/run-here.ts'
+import { WorkerThreads } from '../experiments/run/executor/worker-threads.ts'
+import { executeRun } from '../experiments/run/executor/execute-run.ts'
 
 const before = process.cwd()
 beforeAll(() => process.chdir(mkdtempSync(join(tmpdir(), 'meanwhile-settings-'))))
@@ -48,12 +49,16 @@ const calls = makeProgram()
   })
   .concat([['explain', 'study.yaml']])
 
-/** What a command says, and the runs that it sends to its workers. */
+/** What a command says, and the runs that it sends to its workers. They are made here: a worker takes longer to start. */
 async function observed(words: readonly string[]) {
-  const sent = vi.spyOn(Worker.prototype, 'postMessage')
+  const sent = vi.spyOn(WorkerThreads.prototype, 'run').mockImplementation(async (specs) => ({
+    records: await Promise.all(specs.map((spec) => executeRun(spec))),
+    remaining: [],
+    suspects: [],
+  }))
   try {
     const said = await runHere(...words)
-    return { ...said, specs: sent.mock.calls.flatMap(([batch]) => (batch as { specs?: RunSpec[] }).specs ?? []) }
+    return { ...said, specs: sent.mock.calls.flatMap(([specs]) => specs) }
   } finally {
     sent.mockRestore()
   }
