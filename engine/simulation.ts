@@ -585,8 +585,7 @@ export class Simulation {
     while (events.taken < last && this.stopping === false) {
       const action = events.take(limit)
       if (action === undefined) return false
-      // The lowest 32 bits of a key are those of its insertion number: there is no need for a division.
-      if (hash !== undefined) hash.add(events.now, events.key)
+      if (hash !== undefined) hash.add(events.now, events.tag)
       perform(action)
     }
     return true
@@ -599,7 +598,7 @@ export class Simulation {
     const action = events.take(this.scheduler.limit)
     if (action === undefined) return false
     if (this.executed === clockWatch.nextLook) clockWatch.look(events.now, this.executed)
-    if (hash !== undefined) hash.add(events.now, events.key)
+    if (hash !== undefined) hash.add(events.now, events.tag)
     if (watch === undefined) perform(action)
     else watch(action, this.executed, events.now, Math.floor(events.key / KEY_STRIDE), events.key % KEY_STRIDE)
     return true

@@ -70,6 +70,8 @@ export interface FutureEventList {
 export interface KeepingEventList extends FutureEventList {
   /** Slot of the event taken last, or -1. The scheduler also sets it: see `Scheduler.skipsTo`. */
   takenSlot: number
+  /** The lowest 32 bits of `key`, which are those of the insertion number. Unlike a key, they need no allocation. */
+  readonly tag: number
   /**
    * Counts an event of the class `normal` as inserted and taken, if it would be the very next one.
    * @returns its key; -1, and nothing happens, if the list cannot tell that at once

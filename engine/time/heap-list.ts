@@ -63,6 +63,10 @@ export class HeapList implements KeepingEventList {
     this.insertKept(this.now, order, slot)
   }
 
+  get tag(): number {
+    return this.key | 0
+  }
+
   takeAtOnce(): number {
     return -1
   }

@@ -21,6 +21,10 @@ export class LadderList extends Ladder implements KeepingEventList {
     return this.keyAt(this.head - 1)
   }
 
+  get tag(): number {
+    return this.stamp[this.slots[this.head - 1]! + 1]! | 0
+  }
+
   insert(time: number, order: Order, action: Action): number {
     // `takeSlot`, in place: where V8 stops inlining, there is then one call and not two.
     if (this.firstFree < 0) this.extend()
