@@ -42,6 +42,8 @@ function time(command: (folder: string) => string[], chart: string, table: strin
 const sweep = [process.execPath, join(packageRoot, 'dist/cli/main.js'), 'sweep', join(here, 'mmc.yaml'), '--out']
 const own = (): Took =>
   time((folder) => [...sweep, join(folder, 'out')], 'out/charts/wait.svg', 'out/summary.csv', 'estimate')
+/** The median of three: a few busy seconds of the machine can double this time, but hardly change SimPy's minute. */
+const ownMedian = (): Took => [own(), own(), own()].sort((a, b) => a.wall - b.wall)[1]!
 const simPy = (): Took =>
   time((folder) => [python, join(here, 'mmc_study.py'), folder], 'wait.svg', 'summary.csv', 'meanWait')
 
@@ -52,11 +54,11 @@ export function requireSimPy(): void {
 }
 
 /**
- * Runs the study once here and once with SimPy, each on all cores. Which comes first depends on the round.
+ * Runs the study here and with SimPy, each on all cores. Which comes first depends on the round.
  * @throws when they do not find the same waits
  */
 export function measureStudy(round: number): [own: Took, simPy: Took] {
-  const both = inTurn(round, own, simPy)
+  const both = inTurn(round, ownMedian, simPy)
   const [{ waits }, { waits: theirs }] = both
   const apart = [...waits].filter(([rate, wait]) => !(Math.abs(theirs.get(rate)! / wait - 1) < nearness))
   if (apart.length > 0)
