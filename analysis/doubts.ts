@@ -6,6 +6,7 @@ import { percent } from './methods/words.ts'
 /** What each flag says of a value. `WIDE` is not among them: the interval shows it. */
 const meanings = {
   UNSTABLE: 'no estimate, because the system has no steady state',
+  OVERLOADED: 'growing without bound, because more work arrives than can be done',
   'MORE-THAN': 'because a run ended before the system had recovered',
   CENSORED: 'biased low by waits still in progress when a run ended',
   SHORT: 'from runs that are too short for the system to settle',
@@ -26,12 +27,13 @@ export function doubtsIn(flags: readonly string[]): Doubt[] {
   const names = new Set(flags.map((flag) => flag.split('=')[0]))
   // Of a recovery time both say the same.
   if (names.has('MORE-THAN')) names.delete('CENSORED')
+  if (names.has('UNSTABLE')) names.delete('OVERLOADED')
   return doubts.filter((doubt) => names.has(doubt))
 }
 
 /** Whether the true value lies above the estimate, by an unknown amount. */
 export const isTooLow = (flags: readonly string[]): boolean =>
-  doubtsIn(flags).some((doubt) => doubt === 'CENSORED' || doubt === 'MORE-THAN')
+  doubtsIn(flags).some((doubt) => doubt === 'CENSORED' || doubt === 'OVERLOADED' || doubt === 'MORE-THAN')
 
 /** Whether no run observed a metric, and no flag gives a reason: as a rule, it does not apply to the setting. */
 export const isUnobserved = ({ estimate, flags }: SummaryRow): boolean =>

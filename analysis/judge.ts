@@ -212,7 +212,7 @@ function doubtsOf(evidence: Evidence): Doubt[] {
   const ofShare = { ...(tooGood !== 'smallest' && { low: 0 }), ...(tooGood !== 'largest' && { high: 1 }) }
   const ofOthers = best === 'largest' ? { low: -Infinity, ...(unit !== 's' && anything) } : { high: Infinity }
   const worse = isDerived ? anything : isShare ? ofShare : ofOthers
-  if (!isShare && !isFlow && flags.some((flag) => flag === 'UNSTABLE' || flag === 'INFINITE'))
+  if (!isShare && !isFlow && flags.some((flag) => ['UNSTABLE', 'INFINITE', 'OVERLOADED'].includes(flag)))
     add('bias', worse, `${metric} has no finite mean in steady state`)
   if ((numberIn(flags, 'CENSORED') ?? 0) > mostCensored * replications || numberIn(flags, 'MORE-THAN') !== undefined)
     add('bias', worse, `${metric} leaves out what was unfinished at the end of the runs`)
@@ -234,7 +234,15 @@ function doubtsOf(evidence: Evidence): Doubt[] {
     )
   // A closed form limits how much worse a short run can get. It may be an approximation, so twice its value is used.
   const isForeseen = !isShare && best !== 'largest' && (evidence.closedForm ?? 0) > 0
-  if (!isFlow && flags.includes('SHORT')) add('bias', isForeseen ? { high: 2 * closedForm } : worse, tooShort(metric))
+  if (flags.includes('RISING'))
+    add(
+      'bias',
+      { high: isShare ? 1 : isForeseen && closedForm > estimate ? 2 * closedForm : Infinity },
+      `${metric} still rises after the warm-up`,
+    )
+  else if (flags.includes('FALLING')) add('bias', { low: 0 }, `${metric} still falls after the warm-up`)
+  else if (!isFlow && flags.includes('SHORT'))
+    add('bias', isForeseen ? { high: 2 * closedForm } : worse, tooShort(metric))
   return doubts
 }
 

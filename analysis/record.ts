@@ -116,6 +116,10 @@ export interface RunRecord {
   readonly looksBy?: Readonly<Record<string, number>>
   /** Observations of the metrics that are pooled over the runs, by metric, as `parseSketch` reads them; no column of `runs.csv`. */
   readonly sketches?: Readonly<Record<string, string>>
+  /** By metric: its means in the quarters of the measured time, and the correlation of its batch means. See `settling.ts`. */
+  readonly courses?: Readonly<Record<string, readonly [number, number, number, number, correlation: number]>>
+  /** Present beside `courses` if the model is known to follow no script. */
+  readonly isSteady?: true
   /** Only of a pilot run, which has no responses: each metric in equal intervals of [warmUp, horizon], null without observations. */
   readonly series?: Readonly<Record<string, readonly (number | null)[]>>
   /** Only beside `series`: when each rollout began and, if it did, ended, s. */

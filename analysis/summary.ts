@@ -14,19 +14,20 @@ import type {
 import { confidenceOfEach, type Reduction, reductionAt } from './reduction.ts'
 import { isPrecise, relativeHalfWidth } from './statistics/mean-interval.ts'
 import { median } from './statistics/sample-quantile.ts'
-import { toleratedFailures, unansweredIn } from './metric-kind.ts'
+import { toleratedFailures, unansweredIn, mayBeShare } from './metric-kind.ts'
+import { driftOf, type Drift } from './settling.ts'
 
 export { type SummaryMethod, summaryMethods } from './estimate.ts'
 
 /** Relative half-width above which an estimate is flagged `WIDE`. */
 const wideRelativeHalfWidth = 0.1
 
-/** What the search for the warm-up found out about one metric at one design point. */
+/** What is known of one metric at one design point beside its runs. */
 export interface PointNote {
   readonly point: string
   readonly metric: string
-  /** `UNSTABLE`: it still grows at the end of the runs; `SHORT`: they are too short to tell where the warm-up ends. */
-  readonly flag: 'UNSTABLE' | 'SHORT'
+  /** `UNSTABLE`: it still grows at the end of the runs; `SHORT`: they are too short to tell where the warm-up ends; `OVERLOADED`: see `SummaryRow`. */
+  readonly flag: 'UNSTABLE' | 'SHORT' | 'OVERLOADED'
 }
 
 /** One metric at one design point. A row of `summary.csv`. */
@@ -60,6 +61,8 @@ export interface SummaryRow {
    * - `WIDE`: the half-width is above 10 % of the mean.
    * - `UNSTABLE`: no estimate, because the system is overloaded or the metric still grows at the end.
    * - `SHORT`: the runs are too short for the system to settle, or to tell where the warm-up ends.
+   * - `RISING`, `FALLING`, beside `SHORT`: the metric does so within the measured time.
+   * - `OVERLOADED`: a time that grows without bound, because more work arrives than can be done.
    * - `FEWTAIL=n`: a rough interval or no estimate: n effective observations are too few for this quantile.
    * - `AT-MOST=x`, `AT-LEAST=x`: the bound of a share if no run has seen any event.
    * - `FEW-EVENTS`: too few events to trust the interval.
@@ -86,6 +89,7 @@ export function summarise(
 ): SummaryRow[] {
   const closedForms = new Map(theory.map((entry) => [`${entry.point} ${entry.metric}`, entry.value]))
   const points = groupBy(records.toSorted(designOrder(study)), (run) => run.point)
+  const notesAt = groupBy(notes, (note) => note.point)
   const confidence = confidenceOfEach(study, points.size)
   return [...points].flatMap(([point, runs]) => {
     const reduction = reductionAt(study, (metric) => closedForms.get(`${point} ${metric}`))
@@ -95,7 +99,13 @@ export function summarise(
       const sources = metric.derived?.uses.flatMap((name) => rows.get(name) ?? [])
       const simulated = metric.derived?.isMultiple
         ? multipleOf(sources![0]!, metric, runs)
-        : estimate(study, metric, runs, { closedForm: value, notes, confidence, reduction, sources })
+        : estimate(study, metric, runs, {
+            closedForm: value,
+            notes: notesAt.get(point) ?? [],
+            confidence,
+            reduction,
+            sources,
+          })
       rows.set(metric.name, simulated)
       return value !== undefined && Number.isFinite(value) ? [simulated, theoryRow(simulated, value)] : [simulated]
     })
@@ -118,7 +128,7 @@ function multipleOf(source: SummaryRow, { name, unit }: MetricDescription, runs:
   const factor = factors.find(Number.isFinite) ?? (runs.some(({ responses }) => responses[name] === 0) ? 0 : NaN)
   const [low, high] = (factor < 0 ? [source.high, source.low] : [source.low, source.high]).map((end) => end * factor)
   const flags = source.flags
-    .filter((flag) => !/^(MORE-THAN|TARGET-MISSED)/.test(flag))
+    .filter((flag) => !/^(MORE-THAN|TARGET-MISSED|RISING|FALLING)/.test(flag))
     .map((flag) => (flag.startsWith('AT-') ? 'FEW-EVENTS' : flag))
   return { ...source, metric: name, unit, estimate: source.estimate * factor, low: low!, high: high!, flags }
 }
@@ -133,9 +143,7 @@ function estimate(
   const finished = runs.filter((run) => run.stop !== 'error')
   const { point = '', parameters = {} } = runs[0] ?? {}
   const found = estimateMetric(metric, finished, confidence, reduction)
-  const noted = new Set(
-    notes.filter((note) => note.point === point && note.metric === metric.name).map(({ flag }) => flag),
-  )
+  const noted = new Set(notes.filter((note) => note.metric === metric.name).map(({ flag }) => flag))
   const inherits = (flag: string): boolean => sources?.some(({ flags }) => flags.includes(flag)) === true
   const noMean =
     sources === undefined
@@ -151,7 +159,10 @@ function estimate(
   // What must be the same in every run has no interval to be wrong.
   const mayBeWrong = !Number.isNaN(estimate) && (low !== high || few.flags.length > 0)
   const isShort = mayBeWrong && finished.some((run) => hasRemark(run, 'short'))
-  if (noted.has('SHORT') || isShort || inherits('SHORT')) flags.push('SHORT')
+  const drift = noMean !== undefined || noted.has('OVERLOADED') ? undefined : driftIn(metric, finished)
+  if (noted.has('SHORT') || isShort || drift !== undefined || inherits('SHORT')) flags.push('SHORT')
+  if (drift !== undefined && drift !== 'UNKNOWN') flags.push(drift)
+  if (noted.has('OVERLOADED') || inherits('OVERLOADED')) flags.push('OVERLOADED')
   count(flags, 'FAILED', runs.length - finished.length)
   count(flags, 'MISSING', finished.length - found.count)
   count(flags, 'INFINITE', found.infinite)
@@ -192,6 +203,10 @@ function estimate(
     flags,
   }
 }
+
+/** A further percentile has the drift of the observations that it is read from. */
+export const driftIn = (metric: MetricDescription, runs: readonly RunRecord[]): Drift | undefined =>
+  driftOf(metric.pooledWith ?? metric.of ?? metric.name, runs, mayBeShare(metric))
 
 /** Failures matter from 1 % on, or from half the tail of a percentile: that makes a p99 the p98.5 of all requests. */
 function unansweredFlag(metric: MetricDescription, runs: readonly RunRecord[]): string | undefined {

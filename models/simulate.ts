@@ -4,7 +4,7 @@ import { defaultOf } from './contract/parameters/defaults.ts'
 import type { PlainValue } from './contract/parameters/parameter.ts'
 import { auditResources, isAuditOn } from './contract/model/audit.ts'
 import { hasCode } from './contract/model/description.ts'
-import { brokenLaws, shortRun } from './contract/model/laws.ts'
+import { brokenLaws, shortRun, isScripted } from './contract/model/laws.ts'
 import { remarksOn, type Remark } from './contract/metrics/remarks.ts'
 import { describeParameters, resolveAgain } from './contract/model/resolve.ts'
 import { checkResponses, type Given } from './contract/model/responses.ts'
@@ -12,6 +12,7 @@ import { checkRun, type Run, type RunOfStudy } from './contract/model/run.ts'
 import { type Drowning, GrowingQueues } from './contract/metrics/growing-queues.ts'
 import { auditParts, closeAccounts, closeRun, remarksOfParts } from './contract/metrics/run-end.ts'
 import { fewerLooks, isNone, looksOf } from './contract/model/looks.ts'
+import { batches, type Course, Courses } from './contract/metrics/courses.ts'
 
 export type { Run, RunOfStudy } from './contract/model/run.ts'
 
@@ -48,6 +49,10 @@ export interface RunResult {
   readonly looksBy?: Readonly<Record<string, number>>
   /** Observations of each metric that has a `quantile`, as `sketchText` writes them; absent when none has. */
   readonly sketches?: Readonly<Record<string, string>>
+  /** Only in a study: how each metric changed over the measured time. Absent where the model follows a script. */
+  readonly courses?: Readonly<Record<string, Course>>
+  /** Present beside `courses` if the model is known to follow none. */
+  readonly isSteady?: true
   /** Only of a run that was asked for a series, which has null for every response: each metric in each interval. */
   readonly series?: Readonly<Record<string, readonly (number | null)[]>>
 }
@@ -150,10 +155,14 @@ export function* simulateInStretches(
       const remarks = [...remarksOfParts(sim), ...brokenLaws(laws, resolved, {}, horizon - warmUp)]
       return remarks.length === 0 ? observed : { ...observed, remarks }
     }
-    const stop = yield* runUntil(horizon)
+    const scripted = run.notesCourses !== true || horizon === Infinity || isScripted(laws, resolved, warmUp)
+    const followed = scripted === true ? undefined : new Courses(sim, model.metrics)
+    const stop = yield* followed === undefined ? runUntil(horizon) : inBatches(followed, run, runUntil)
     audit(sim)
     const accounts = closeAccounts(sim)
-    const { responses, sketches } = checkResponses(model, read())
+    const given = read()
+    const { responses, sketches } = checkResponses(model, given)
+    const courses = stop === 'horizon' ? followed?.of(given, (laws.queues ?? laws.slow) !== undefined) : undefined
     sim.addResponses(responses)
     const shown = { p: resolved, responses, measured: sim.now - warmUp }
     const remarks = [
@@ -177,6 +186,7 @@ export function* simulateInStretches(
       ...(looks !== undefined && { looks }),
       ...(Object.keys(looksBy).length > 0 && { looksBy }),
       ...(Object.keys(sketches).length > 0 && { sketches }),
+      ...(courses && Object.keys(courses).length > 0 && { courses, ...(scripted === false && { isSteady: true }) }),
     }
   } catch (error) {
     if (error instanceof EndedEarly) {
@@ -190,6 +200,18 @@ export function* simulateInStretches(
     throw error
   } finally {
     closeRun(sim)
+  }
+}
+
+function* inBatches(
+  courses: Courses,
+  { warmUp, horizon }: Run,
+  runUntil: (end: number) => Generator<void, StopReason, void>,
+): Generator<void, StopReason, void> {
+  for (let i = 1; ; i++) {
+    const stop = yield* runUntil(i === batches ? horizon : warmUp + ((horizon - warmUp) * i) / batches)
+    courses.note()
+    if (i === batches || stop === 'stopped') return stop
   }
 }
 

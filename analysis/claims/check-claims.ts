@@ -235,16 +235,24 @@ function checkPlace(
   if (failed > 0) return { ...means, verdict: 'UNDECIDED', reason: `${failed} runs failed` }
   const missing = all.length - pairs.length
   const lacks = missing > 0 ? [`${missing} replications without a finite value`] : []
-  const plain = comparePairs(lefts, rights, operator, options)
-  const unstable = known.find(({ evidence }) => evidence.flags.includes('UNSTABLE'))?.evidence.metric
-  // More replications would only compare two queues that are still growing.
-  if (plain.verdict === 'UNDECIDED' && unstable !== undefined)
-    return { ...means, verdict: 'UNDECIDED', reason: `${unstable} has no steady state; ${ifUnstable}` }
-  if (plain.verdict === 'UNDECIDED') return { ...means, ...plain, reason: lacks.join() }
   // Both sides are linear in their terms, so `weights` is the coefficient of each term in `left - right`.
   const gapAt = (values: readonly number[]): number => sidesAt(values).reduce((a, b) => a - b)
   const zeros = terms.map(() => 0)
   const weights = terms.map((_, i) => gapAt(zeros.with(i, 1)) - gapAt(zeros))
+  const overloaded = boundedByClaim(known, weights, operator)
+  if (overloaded !== undefined)
+    return {
+      ...means,
+      verdict: 'FAIL',
+      reason: `${overloaded} grows without bound: more work arrives than can be done`,
+    }
+  const plain = comparePairs(lefts, rights, operator, options)
+  const unstable = known.find(({ evidence }) => evidence.flags.some((flag) => /^(UNSTABLE|OVERLOADED)/.test(flag)))
+    ?.evidence.metric
+  // More replications would only compare two queues that are still growing.
+  if (plain.verdict === 'UNDECIDED' && unstable !== undefined)
+    return { ...means, verdict: 'UNDECIDED', reason: `${unstable} has no steady state; ${ifUnstable}` }
+  if (plain.verdict === 'UNDECIDED') return { ...means, ...plain, reason: lacks.join() }
   const holds = (_: unknown, ranges: Readonly<Record<string, Range>>): boolean | undefined => {
     const slack = { low: 0, high: 0 }
     for (const [i, { evidence, shown }] of known.entries()) {
@@ -269,6 +277,22 @@ function checkPlace(
     ...(wants === 'longer runs' ? [unstable === undefined ? 'needs longer runs' : ifUnstable] : []),
   ]
   return { ...means, verdict: verdicts[verdict], ...(needed !== undefined && { needed }), reason: reasons.join('; ') }
+}
+
+/** A term that grows without bound, although the relation limits it by terms that do not. */
+function boundedByClaim(
+  known: readonly Known[],
+  weights: readonly number[],
+  operator: Relation['operator'],
+): string | undefined {
+  const mayGrow = ({ evidence }: Known): boolean =>
+    evidence.flags.some((flag) => /^(OVERLOADED|UNSTABLE|INFINITE|CENSORED|RISING)/.test(flag))
+  return known.find(({ evidence }, i) => {
+    const sign = Math.sign(weights[i]!)
+    const isLimited = operator === '==' ? sign !== 0 : sign === (operator.startsWith('<') ? 1 : -1)
+    const isOffset = known.some((other, j) => sign * weights[j]! < 0 && mayGrow(other))
+    return evidence.flags.includes('OVERLOADED') && evidence.isDerived !== true && isLimited && !isOffset
+  })?.evidence.metric
 }
 
 const isExtreme = ({ evidence }: Known): boolean => evidence.quantile === 0 || evidence.quantile === 1

@@ -10,7 +10,7 @@ import { type Manifest, type Results, resultsOf } from '../manifest.ts'
 import type { StudyDescription } from '../record.ts'
 import type { SummaryMethod, SummaryRow } from '../summary.ts'
 import { largest, smallest } from '../extremes.ts'
-import { cut, list, many, percent, quoted } from './words.ts'
+import { cut, list, many, percent, quoted, otherWindows } from './words.ts'
 
 /** How `describeMethods` writes: plain sentences, or the same for LaTeX. */
 export type MethodsFormat = 'text' | 'latex'
@@ -122,7 +122,7 @@ function seeds({ seed, pairs, control }: StudyDescription): string {
   )
 }
 
-function warmUp({ warmUp: start, warmUpRule, horizon, real }: StudyDescription): string {
+function warmUp({ warmUp: start, warmUpRule, horizon, real, windows }: StudyDescription): string {
   const end = Number.isFinite(horizon)
     ? `to ${horizon} s of ${real ? 'real' : 'simulated'} time`
     : 'until it ended by itself'
@@ -133,6 +133,7 @@ function warmUp({ warmUp: start, warmUpRule, horizon, real }: StudyDescription):
     )
   }
   const time = warmUpRule?.rule === 'fixed' ? warmUpRule.time : start
+  if (windows !== undefined) return `By default a run was measured from ${time} s ${end}${otherWindows(windows)}.`
   if (time > 0) return `Each run was measured from ${time} s ${end}, after a warm-up period fixed in advance.`
   return `Each run was measured from its start ${end}, without warm-up.`
 }
@@ -183,6 +184,7 @@ const flagWords: Readonly<Record<string, string>> = {
   INFINITE: 'have no mean, because a run measured infinity',
   CENSORED: 'are biased low by waits still in progress at the end of a run',
   'MORE-THAN': 'are only a lower bound, because a run ended before the system had recovered',
+  OVERLOADED: 'grow without bound under overload',
   UNANSWERED: 'exclude a notable share of failed requests',
   UNFINISHED: 'lack planned runs',
   WIDE: 'have a half-width above 10 % of the estimate',

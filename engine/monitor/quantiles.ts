@@ -43,6 +43,8 @@ export class Quantiles {
   private zeros = 0
   /** Observations >= 0. */
   private total = 0
+  /** Internal: their sum. */
+  sum = 0
   /** Those below 0, with the sign turned; undefined until the first. */
   private negative: Quantiles | undefined = undefined
   private lowest = Infinity
@@ -65,6 +67,7 @@ export class Quantiles {
   record(x: number): void {
     if (!(x >= 0 && Number.isFinite(x))) return this.recordNegative(x)
     this.total++
+    this.sum += x
     if (x < this.lowest) this.lowest = x
     if (x > this.highest) this.highest = x
     if (x === 0) {
@@ -94,6 +97,7 @@ export class Quantiles {
     if (times === 1) return
     if (x < 0) return this.negative!.recordMany(-x, times - 1)
     this.total += times - 1
+    this.sum += x * (times - 1)
     buffer[0] = x
     if (x === 0) this.zeros += times - 1
     else this.counts[((words[HIGH] as number) >> this.shift) - this.base]! += times - 1
@@ -201,6 +205,7 @@ export class Quantiles {
     this.negative?.reset()
     this.zeros = 0
     this.total = 0
+    this.sum = 0
     this.lowest = Infinity
     this.highest = -Infinity
   }

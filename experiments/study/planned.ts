@@ -29,6 +29,8 @@ export interface PlannedStudy {
     readonly budget: number | undefined
     /** Runs made once more as time series; undefined: none. */
     readonly series: SeriesRule | undefined
+    /** Set if runs are lengthened until they have settled: neither their warm-up nor their horizon was given. */
+    readonly grows?: boolean
   }
   /** Every parameter of the model at each design point, in factor order. */
   readonly points: readonly Readonly<Record<string, PlainValue>>[]
@@ -40,6 +42,7 @@ type Decided = Omit<StudyDescription, 'model' | 'data' | 'parameters' | 'added' 
   readonly derived?: readonly MetricDescription[] | undefined
   readonly points: PlannedStudy['points']
   readonly series?: SeriesRule | undefined
+  readonly grows?: boolean
 }
 
 /** Some metrics of a model and those that the derived ones use, then the derived ones. */
@@ -73,7 +76,7 @@ export function withRatioParts({ metrics }: Model, names: readonly string[]): st
 
 /** Describes a study. Every single run comes here too, so that this must load neither the YAML reader nor the schema. */
 export function plannedStudy({ model, data }: FoundModel, decided: Decided): PlannedStudy {
-  const { name, title, parts, factors, metrics, derived = [], points, series, ...others } = decided
+  const { name, title, parts, factors, metrics, derived = [], points, series, grows = false, ...others } = decided
   const added = declaredAdded(model)
   const description: StudyDescription = {
     name,
@@ -91,5 +94,10 @@ export function plannedStudy({ model, data }: FoundModel, decided: Decided): Pla
   }
   const { replications: count, replicationRule: replications = { min: count, max: count, until: {} } } = others
   const { warmUp: time, warmUpRule: warmUp = { rule: 'fixed', time } as const, limits = {}, budget } = others
-  return { model, description, rules: { replications, warmUp, limits, budget, series }, points }
+  return {
+    model,
+    description,
+    rules: { replications, warmUp, limits, budget, series, ...(grows && { grows }) },
+    points,
+  }
 }

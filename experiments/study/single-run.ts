@@ -105,6 +105,7 @@ export function studyOfRun(found: FoundModel, options: SingleRunOptions, written
       ...run,
       ...(usual && { warmUp: usual.warmUp, horizon: usual.horizon }),
       ...(usual?.turn !== undefined && { windows: { [pointId(values, declaredAdded(model))]: usual } }),
+      grows: !statesWindow,
       charts: [],
     })
     return {

@@ -30,7 +30,7 @@ import { checkShape, wellShaped } from './check-shape.ts'
 import { readDatabases } from './sql-key.ts'
 import { type BoxOfStudy, isCodeBox, readCodeBox } from './code-box.ts'
 import { defaultCharts, wantsDefaultCharts, withTitle } from './defaults.ts'
-import { pointsWithLongerWindows } from './default-windows.ts'
+import { pointsWithLongerWindows, statesWindow } from './default-windows.ts'
 import type { Assignment, StudyDesign } from './design.ts'
 import { drawnParts } from './drawn-parts.ts'
 import { withFreeFactors } from './free-factors.ts'
@@ -189,6 +189,7 @@ async function studyOf(
       points,
       ...(control.length > 0 ? { ...run, control } : others),
       ...(windows && { windows }),
+      grows: !statesWindow({ content }),
       ...(design.kind !== 'full' && { design: design.kind }),
       // The schema and checkCharts make sure of it; the schema's type has its optional keys as "| undefined".
       charts: (content.charts ?? []) as ChartSpec[],

@@ -14,7 +14,7 @@ import { type RunLength, steadyRun, untilDone } from '../contract/run-length/run
 import { oncePerPoint } from '../contract/model/resolve.ts'
 import { spectatorOf } from './parts/spectator.ts'
 import { bottlenecks, isSaturatedOnPurpose } from './capacity/bottleneck.ts'
-import type { System } from '../contract/model/description.ts'
+import { type System, hasCode } from '../contract/model/description.ts'
 import { addedByFaults } from './parts/faults-of-system.ts'
 import { reportCpuBacklog } from './capacity/cpu-backlog.ts'
 import { flowGraph, registerParts } from './capacity/flow.ts'
@@ -22,7 +22,7 @@ import { burstWarnings, rejectionWarnings, backlogWarnings } from './capacity/wa
 import { idleInSystem } from './parts/idle-in-system.ts'
 import type { Values } from '../contract/model/load.ts'
 import { overloads } from './capacity/overload.ts'
-import { jobTimes, slowTimes, steadyRate, timelessParameters } from './capacity/time-scales.ts'
+import { jobTimes, slowTimes, steadyRate, timelessParameters, hasScript } from './capacity/time-scales.ts'
 import type { PartKind } from './parts/part.ts'
 import { addedTo, presetProblem } from './parts/presets.ts'
 import { isPulled } from './parts/pulled-queues.ts'
@@ -79,6 +79,8 @@ export function modelOfSystem(system: System, kinds: ReadonlyMap<string, PartKin
     check: (p) => problemOfParts(system, parts, p) ?? ofFaults?.check(p),
     laws: {
       ends,
+      // The user's code may have timers of its own.
+      scripted: (p, warmUp) => hasScript(parts, p, warmUp) || (hasCode(system) ? undefined : false),
       slow: oncePerPoint((p: Values) => (ends(p) ? [] : slowTimes(parts, p))),
       jobTimes: oncePerPoint((p: Values) => (ends(p) ? [] : jobTimes(flowGraph(parts, p), p))),
       steadyRate: oncePerPoint((p: Values) => steadyRate(flowGraph(parts, p), p)),

@@ -32,6 +32,7 @@ export interface Finding {
 /** The flags of an estimate that are shown as remarks. A wide interval needs none, since the reader can see it. */
 const meanings: readonly (readonly [flag: string, words: string])[] = [
   ['UNSTABLE', 'no steady state'],
+  ['OVERLOADED', 'grows without bound'],
   ['SHORT', 'runs are too short'],
   ['FAILED', 'some runs failed'],
   ['MORE-THAN', 'a lower bound: not recovered when a run ended'],

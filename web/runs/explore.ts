@@ -41,6 +41,7 @@ export async function explore(
   }
   const results = await experiment(study, webWorkers(JSON.stringify(study.content), 'estimates', report), {
     signal,
+    keepsLength: true,
     onRun(run, done, total) {
       runs.push(run)
       if (done === total || signal.aborted || performance.now() - sentAt < pace) return

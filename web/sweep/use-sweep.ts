@@ -43,6 +43,8 @@ async function sweep(content: Content, signal: AbortSignal, update: (news: Parti
   const soFar = (): Partial<Sweeping> =>
     runs.length === 0 ? {} : { ...counts, swept: { content, study, findings: findingsOf(study, runs) } }
   const { findings } = await runStudy(study, {
+    // Saved tables have no manifest that could hold another length.
+    keepsLength: true,
     signal,
     executor: webWorkers(JSON.stringify(study.content), 'sweep', ({ share }) => look(() => ({ ...soFar(), share }))),
     onRun(run, done, total) {

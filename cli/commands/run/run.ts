@@ -177,7 +177,7 @@ async function makeRuns(study: SingleRunStudy, options: RunOptions): Promise<Run
   const executor = isFollowed ? followingTheFirst(chosen) : chosen
   const made: RunRecord[] = []
   try {
-    const { findings } = await runStudy(study, { executor, onRun: (run) => made.push(run) })
+    const { findings } = await runStudy(study, { executor, notice: note, onRun: (run) => made.push(run) })
     return { findings: findings! }
   } catch (error) {
     if (!(error instanceof Interrupted)) throw error
@@ -203,7 +203,8 @@ async function show(asked: SingleRunStudy, findings: Findings, { json, csv }: Ru
   const output = await import('./run-output.ts')
   // The rules of a study may have chosen the warm-up and the number of replications.
   const replications = Math.max(asked.description.replications, findings.runs.length)
-  const study = { ...asked, description: { ...findings.description, replications } }
+  const [{ warmUp, horizon } = findings.description] = Object.values(findings.description.windows ?? {})
+  const study = { ...asked, description: { ...findings.description, warmUp, horizon, replications } }
   if (json === true) print(output.asJson(study, findings))
   else if (csv === true) printCsv(output.asCsv(findings))
   else {

@@ -14,6 +14,7 @@ import { type LateShare, lateShareOf } from './late-share.ts'
 import { spares } from '../../../analysis/summary.ts'
 import { valuesOf } from '../../../analysis/estimate.ts'
 import { average } from '../../../analysis/statistics/moments.ts'
+import { awaitedBy } from '../../study/design/overloads.ts'
 
 /** Values of metrics by name. */
 export type MetricValues = Readonly<Record<string, number>>
@@ -52,7 +53,7 @@ export class Objective implements Condition {
   /** Those of them that send no load to the rest. */
   readonly #unrelated: ReadonlySet<string>
   /** The named parts, and those for which they wait. */
-  readonly #awaited: ReadonlySet<string>
+  readonly #awaited: ReadonlyMap<string, number>
   /** The message queues that must keep up, and the parts behind them. */
   readonly #drained: ReadonlySet<string>
 
@@ -69,11 +70,7 @@ export class Objective implements Condition {
     this.#logic = this.#read(readTree(text, names), false)
     const { parts = {} } = model.system ?? {}
     const behind = new Set(names.map((name) => name.split('.')[0]!))
-    const awaited = new Set(behind)
-    for (const part of awaited)
-      for (const call of Object.hasOwn(parts, part) ? callsOf(parts[part]!) : [])
-        if (call.async !== true && parts[call.to]?.part !== 'queue') awaited.add(call.to)
-    this.#awaited = awaited
+    this.#awaited = awaitedBy(behind, parts)
     const drained = new Set(Object.keys(parts).filter((part) => drainsQueues && parts[part]!.part === 'queue'))
     for (const part of drained) for (const { to } of callsOf(parts[part]!)) drained.add(to)
     this.#drained = drained

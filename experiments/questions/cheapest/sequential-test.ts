@@ -38,12 +38,15 @@ import { theoryValues } from '../../study/design/theory.ts'
 import { chooseWarmUp } from '../../run/precision/choose-warm-up.ts'
 import { pilotSpecs } from '../../run/precision/pilot-runs.ts'
 import type { PlannedStudy } from '../../study/planned.ts'
-import { type PredictedOverload, overloadOf, queueBoundsOf } from './forecast.ts'
+import { queueBoundsOf } from './forecast.ts'
 import { type Objective, type MetricValues, meanOf } from './objective.ts'
 import { mayBeShare } from '../../../analysis/metric-kind.ts'
 import { numberIn } from '../../../analysis/doubts.ts'
 import { valuesOf } from '../../../analysis/estimate.ts'
 import type { LateShare } from './late-share.ts'
+import { type PredictedOverload, overloadOf } from '../../study/design/overloads.ts'
+import { longerWindow, mostEvents } from '../../run/precision/until-settled.ts'
+import { mayDrift } from '../../../analysis/settling.ts'
 
 /** A computation that asks for runs, and receives their records in the same order. */
 export type Steps<T = void> = Generator<readonly RunSpec[], T, readonly RunRecord[]>
@@ -93,8 +96,8 @@ const errorLeftBefore = (look: number): number => 5 / (look + 5)
 
 /** A setting is given up once it seems to need so many times the budget. */
 const giveUpFactor = 20
-/** Events to which a default run is lengthened at most: to let it settle, and to save replications. */
-const longestRun = { settled: 2e6, larger: 5e4 }
+/** Events to which a default run is lengthened at most to save replications. */
+const largerRun = 5e4
 /** Replications that lengthened runs should need. */
 const targetReplications = 20
 
@@ -112,6 +115,8 @@ export class SequentialTest {
   /** Replications at the latest look, the estimates then, and what the judge said. */
   looked: { readonly count: number; readonly values: MetricValues; readonly judgement: Judgement } | undefined
   #looks = 0
+  /** How often its runs were lengthened because they drift. */
+  #steps = 0
   #settings: PlanSettings | undefined
   #notes: readonly PointNote[] = []
   #theory: readonly TheoryValue[] | undefined
@@ -266,6 +271,8 @@ export class SequentialTest {
     const isMostlyUnsettled = 2 * backlogs.length > count
     const isEnough = count >= fewestForAnswer
     if (backlogs.length === count || (isMostlyUnsettled && isEnough)) return this.#decide('overloaded', backlogs[0])
+    if (verdict === 'fails' && count < Math.min(fewestForAnswer, atMost) && this.#mayImprove(runs))
+      return this.#decide('open')
     if (verdict === 'fails') return this.#decide('misses', reason)
     if (verdict === 'holds' && !isMostlyUnsettled) return this.#decide('meets', reason)
     const longer = wants === 'longer runs' ? this.#settledWindow() : isEnough ? this.#largerWindow(needed) : undefined
@@ -448,6 +455,13 @@ export class SequentialTest {
     )
   }
 
+  /** Whether a metric of the objective seems to recover from the start of the runs. */
+  #mayImprove(runs: readonly RunRecord[]): boolean {
+    return this.#criterion.objective.metrics.some((one) =>
+      mayDrift(one.of ?? one.name, runs, mayBeShare(one), one.best === 'largest' ? 1 : -1),
+    )
+  }
+
   #mayLengthen(): boolean {
     const { statesWindow, keepsLength = false } = this.#criterion
     return !statesWindow && !keepsLength && !this.#followsScript()
@@ -456,10 +470,13 @@ export class SequentialTest {
   /** A window in which a default run settles, as far as that can be afforded; undefined if the present one is all there is. */
   #settledWindow(): RunWindow | undefined {
     const need = this.#need()
-    if (!this.#mayLengthen() || need === undefined) return undefined
+    if (!this.#mayLengthen()) return undefined
     const { horizon } = this.window
-    const longer = sufficientWindow(need, (horizon * longestRun.settled) / Math.max(1, this.runs[0]!.events))
-    return longer.horizon < 2 * horizon ? undefined : longer
+    const longer = need && sufficientWindow(need, (horizon * mostEvents) / Math.max(1, this.runs[0]!.events))
+    if (longer !== undefined && longer.horizon >= 2 * horizon) return longer
+    const next = longerWindow(this.#criterion.study.model.metrics, this.runs, this.window, this.#steps)
+    if (next !== undefined) this.#steps++
+    return next
   }
 
   /**
@@ -470,7 +487,7 @@ export class SequentialTest {
     const { warmUp, horizon } = this.window
     const isSystem = this.#criterion.study.model.system !== undefined
     if (!isSystem || !this.#mayLengthen() || this.runs[0]!.stop !== 'horizon') return undefined
-    const most = Math.min(needed / targetReplications, longestRun.larger / Math.max(1, this.runs[0]!.events))
+    const most = Math.min(needed / targetReplications, largerRun / Math.max(1, this.runs[0]!.events))
     // Powers of two, so that similar settings have the same window.
     const times = 1 << Math.floor(Math.log2(Math.max(1, most)))
     return times < 4 ? undefined : { warmUp, horizon: warmUp + times * (horizon - warmUp) }

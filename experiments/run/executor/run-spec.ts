@@ -34,7 +34,7 @@ export function* runInStretches(
   let backlog: RunRemark | undefined
   const stretches = simulateInStretches(
     model,
-    runOf(spec, eventList),
+    { ...runOf(spec, eventList), notesCourses: true },
     endingEarly(spec, hasRollouts ? noting(rollouts, observer) : observer, (remark) => (backlog = remark)),
   )
   const unseeded = new Map<string, RunRemark>()

@@ -8,7 +8,7 @@ import type { PointNote } from '../../../analysis/summary.ts'
 export interface MetricWarmUp {
   /** Seconds from the start; 0 if undetermined. */
   readonly cut: number
-  readonly flag?: PointNote['flag']
+  readonly flag?: 'UNSTABLE' | 'SHORT'
 }
 
 export interface WarmUpChoice {

@@ -3,14 +3,14 @@
  *
  * A `StudySampler` works in stages. If the warm-up is not fixed, it first asks for `pilot-runs.ts`, from which
  * `choose-warm-up.ts` picks one. Then an `Allocation` (`sampling.ts`) gives the counts of each stage: a fixed number,
- * `until-precise.ts`, `until-best.ts`, or a time budget.
+ * `until-precise.ts`, `until-best.ts`, or a time budget. Default runs are lengthened after the first stage (`until-settled.ts`).
  *
  * A stage is decided only when the one before is complete, so the order in which runs finish does not matter. Only a
  * time budget depends on the clock; its counts are saved (`files/allocation.ts`) so that they can be repeated.
  * @module
  */
 import { smallest } from '../../../analysis/extremes.ts'
-import type { RunRecord } from '../../../analysis/record.ts'
+import type { RunRecord, RunWindow } from '../../../analysis/record.ts'
 import { confidenceOfEach, type Reduction, reductionAt } from '../../../analysis/reduction.ts'
 import type { PointNote } from '../../../analysis/summary.ts'
 import { type DesignPoint, planSettings, pointsOf, type RunSpec, specOf } from '../../study/design/plan.ts'
@@ -20,6 +20,7 @@ import { chooseWarmUp, type WarmUpChoice } from './choose-warm-up.ts'
 import { pilotSpecs } from './pilot-runs.ts'
 import type { Allocation, Sampling } from './sampling.ts'
 import { anyTarget, distanceToTargets, increment, untilPrecise } from './until-precise.ts'
+import { decidingReplications, driftsIn, longerWindow } from './until-settled.ts'
 
 /** Chooses the next runs as a pure function of the records so far, so every executor and resume gives the same. */
 export interface Sampler {
@@ -42,6 +43,11 @@ export class StudySampler implements Sampler {
   #counts: number[]
   /** The specs made so far, by design point. They are cached because the id of each is a hash. */
   readonly #specs: RunSpec[][]
+  /** The windows of the design points whose runs have been lengthened, by their ids. */
+  readonly lengthened = new Map<string, RunWindow>()
+  /** The design points whose length is still to be tested, and how often they have been lengthened. */
+  #untested: number[]
+  #steps = 0
 
   /** @throws when a warm-up is to be found in runs without a finite horizon */
   constructor(sampling: Sampling) {
@@ -53,6 +59,7 @@ export class StudySampler implements Sampler {
     if (warmUp.rule === 'fixed') this.choice = { warmUp: warmUp.time, notes: [] }
     this.#counts = points.map(() => 0)
     this.#specs = points.map(() => [])
+    this.#untested = sampling.settling === undefined ? [] : [...points.keys()]
     this.#allocation = allocationFor(sampling, () => this.choice?.notes ?? [])
   }
 
@@ -67,6 +74,11 @@ export class StudySampler implements Sampler {
     for (;;) {
       const missing = this.chosen().filter(({ id }) => !byId.has(id))
       if (missing.length > 0) return missing
+      if (this.#untested.length > 0 && this.#counts.some((count) => count > 0)) {
+        this.#untested = this.#untested.filter((point) => this.#lengthens(point, byId))
+        this.#steps++
+        continue
+      }
       const next = this.#allocation(this.#counts, (point, replications) =>
         this.#specsOf(point, replications).map(({ id }) => byId.get(id)!),
       )
@@ -75,6 +87,24 @@ export class StudySampler implements Sampler {
       if (next.every((count, point) => count === this.#counts[point])) return []
       this.#counts = next
     }
+  }
+
+  /** Gives a design point its next window, if any. One that settles in none goes back to its default, and is flagged. */
+  #lengthens(point: number, byId: ReadonlyMap<string, RunRecord>): boolean {
+    const { settings, points, settling } = this.#sampling
+    const { id } = points[point]!
+    const runs = this.#specsOf(point, Math.min(decidingReplications, this.#counts[point]!)).map((spec) =>
+      byId.get(spec.id)!,
+    )
+    const window = this.lengthened.get(id) ??
+      settings.windows?.[id] ?? { warmUp: settings.warmUp, horizon: settings.horizon }
+    const longer = longerWindow(settling!, runs, window, this.#steps)
+    if (longer !== undefined) this.lengthened.set(id, longer)
+    else if (this.#steps === 0 || (runs.every(({ courses }) => courses) && driftsIn(settling!, runs).length === 0))
+      return false
+    else this.lengthened.delete(id)
+    this.#specs[point] = []
+    return longer !== undefined
   }
 
   /** The runs that the result is made of, as far as they are decided, in the order of the plan; no pilot runs. */
@@ -89,7 +119,13 @@ export class StudySampler implements Sampler {
 
   #specsOf(point: number, replications: number): RunSpec[] {
     const { settings, points } = this.#sampling
-    const settled = { ...settings, warmUp: this.choice?.warmUp ?? settings.warmUp }
+    const { id } = points[point]!
+    const longer = this.lengthened.get(id)
+    const settled = {
+      ...settings,
+      warmUp: this.choice?.warmUp ?? settings.warmUp,
+      ...(longer && { windows: { [id]: longer } }),
+    }
     const specs = this.#specs[point]!
     while (specs.length < replications) specs.push(specOf(settled, points[point]!, specs.length))
     return specs.slice(0, replications)
@@ -164,7 +200,9 @@ export function samplerOf(
   const hasTargets = Object.keys(rules.replications.until).length > 0
   const planned = pointsOf(study)
   const closedForms = pairs || control || hasTargets ? closedFormsOf(study, planned) : undefined
+  const grows = rules.grows === true && (allocation ?? rules.budget ?? rules.series ?? description.real) === undefined
   const sampling: Sampling = {
+    ...(grows && { settling: study.model.metrics }),
     settings: planSettings(study),
     points: planned,
     metrics,

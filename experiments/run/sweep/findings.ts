@@ -5,8 +5,8 @@ import { type DistributionRow, distributionRows } from '../../../analysis/csv/di
 import type { SeriesRow } from '../../../analysis/csv/series.ts'
 import type { TheoryRow } from '../../../analysis/csv/theory.ts'
 import { groupBy } from '../../../analysis/group-by.ts'
-import type { RunRecord, StudyDescription, TheoryValue } from '../../../analysis/record.ts'
-import { type PointNote, summarise, type SummaryRow } from '../../../analysis/summary.ts'
+import { type RunRecord, type StudyDescription, type TheoryValue, windowOf } from '../../../analysis/record.ts'
+import { type PointNote, summarise, type SummaryRow, driftIn } from '../../../analysis/summary.ts'
 import { ParameterError, resolveParameters } from '../../../models/contract/model/resolve.ts'
 import type { Model } from '../../../models/definition.ts'
 import { formulaRows, withExactValues } from '../../study/design/formulas.ts'
@@ -14,6 +14,7 @@ import { hasFormulas } from '../../study/design/has-formulas.ts'
 import { type DesignPoint, pointsOf } from '../../study/design/plan.ts'
 import { theoryValues } from '../../study/design/theory.ts'
 import type { PlannedStudy } from '../../study/study.ts'
+import { unboundedTimes } from '../../study/design/overloads.ts'
 
 /** What the runs of a study found out, before any of it is a file. */
 export interface Findings {
@@ -42,13 +43,25 @@ export function distributionsOf(
 /** What some runs of a study have found out, be they all or those that are there so far. */
 export function findingsOf(
   study: PlannedStudy,
-  runs: readonly RunRecord[],
+  made: readonly RunRecord[],
   known: { description?: StudyDescription; notes?: readonly PointNote[]; theory?: readonly TheoryValue[] } = {},
 ): Findings {
   const { description = study.description, notes = [] } = known
+  // Longer runs count only once the description has their window.
+  const runs = made.filter(
+    ({ point, replication, horizon }) => horizon <= windowOf(description, point, replication).horizon,
+  )
   const points = pointsOf(study)
   const { theory = theoryValues(study.model, points, description.control) } = known
-  const summary = summarise(description, runs, theory, notes)
+  const overloads = [...groupBy(runs, ({ point }) => point)].flatMap(([point, own]) =>
+    unboundedTimes(
+      study.model,
+      own[0]!.parameters,
+      description.metrics,
+      (metric) => driftIn(metric, own) === 'RISING',
+    ).map(({ name }): PointNote => ({ point, metric: name, flag: 'OVERLOADED' })),
+  )
+  const summary = summarise(description, runs, theory, [...notes, ...overloads])
   return { description, runs, summary, theory: theoryRows(study.model, description, points) }
 }
 

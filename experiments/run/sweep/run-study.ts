@@ -6,7 +6,7 @@
  * order, and only when no run is missing. `runs-of-other-code.ts` decides on saved runs that other code has made.
  * @module
  */
-import type { RunRecord, TheoryValue } from '../../../analysis/record.ts'
+import type { RunRecord, RunWindow, TheoryValue } from '../../../analysis/record.ts'
 import { computedOf, withComputed } from '../../study/derived-metrics.ts'
 import { planSettings, pointsOf, type RunSpec, withoutFiles } from '../../study/design/plan.ts'
 import { theoryValues } from '../../study/design/theory.ts'
@@ -43,6 +43,10 @@ export interface StudyOptions {
   readonly shard?: Shard | undefined
   /** The runs that others have saved as failed count as done. */
   readonly merging?: boolean
+  /** Set if default runs are not lengthened, but only flagged. */
+  readonly keepsLength?: boolean
+  /** Receives messages for the user. */
+  readonly notice?: (text: string) => void
   /** Asked for more runs whenever all are done, until it wants none. Default: that of the study. */
   readonly sampler?: Sampler
   /** The closed forms at its design points, where they are known. */
@@ -74,7 +78,9 @@ export interface StudyRuns {
 export async function runStudy(study: Parameters<typeof samplerOf>[0], options: StudyOptions): Promise<StudyRuns> {
   const { series: seriesRule } = study.rules
   const points = pointsOf(study)
-  const { sampler = samplerOf(study) } = options
+  // A shard has too few of the runs to test them.
+  const { keepsLength = options.shard !== undefined || options.merging === true } = options
+  const { sampler = samplerOf(keepsLength ? { ...study, rules: { ...study.rules, grows: false } } : study) } = options
   const estimated = sampler instanceof StudySampler ? sampler : undefined
   const theory = options.theory ?? (estimated && theoryValues(study.model, points, study.description.control))
   const series = seriesRule === undefined ? [] : pilotSpecs(planSettings(study), points, seriesRule)
@@ -84,10 +90,19 @@ export async function runStudy(study: Parameters<typeof samplerOf>[0], options: 
   if (!isComplete || estimated === undefined) return made
   const found = { ...made, allocation: estimated.allocation }
   const { warmUp, notes } = estimated.choice!
-  const description = { ...study.description, warmUp }
+  const { lengthened } = estimated
+  const windows = { ...study.description.windows, ...Object.fromEntries(lengthened) }
+  const description = { ...study.description, warmUp, ...(lengthened.size > 0 && { windows }) }
+  if (lengthened.size > 0) options.notice?.(lengthenedText([...lengthened.values()], points.length))
   const findings = findingsOf(study, rounds.records(estimated.chosen()), { description, notes, theory: theory! })
   if (seriesRule === undefined) return { ...found, findings }
   return { ...found, findings: { ...findings, series: seriesRows(description, rounds.records(series)) } }
+}
+
+function lengthenedText(windows: readonly RunWindow[], points: number): string {
+  const { warmUp, horizon } = windows.reduce((a, b) => (b.horizon > a.horizon ? b : a))
+  const where = points === 1 ? '' : ` at ${windows.length} of ${points} design points`
+  return `The default runs had not settled${where}. They were lengthened ${windows.length > 1 ? 'up ' : ''}to a warm-up of ${warmUp} s and a horizon of ${horizon} s.`
 }
 
 export function memoryStore(): RunStore {

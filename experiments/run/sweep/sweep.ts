@@ -60,8 +60,6 @@ export interface SweepOptions extends Omit<StudyOptions, 'store' | 'onRun' | 'lo
   readonly reuse?: readonly string[] | undefined
   /** Use saved runs of other code too, once a sample of them has been done again and has given the same results. */
   readonly sameCode?: boolean | undefined
-  /** Receives messages for the user before the runs start. */
-  readonly notice?: (text: string) => void
 }
 
 export interface SweepResult extends Omit<StudyRuns, 'allocation' | 'findings'> {

@@ -11,6 +11,8 @@ import {
   sufficientWindow,
   type Window,
 } from '../run-length/sufficient-window.ts'
+import { isChanging } from '../arrivals/population.ts'
+import { isPattern } from '../arrivals/arrival-kinds.ts'
 
 /**
  * Relations between the responses of a run that hold whatever its arrivals and services look like, as long as what
@@ -24,6 +26,11 @@ export interface Laws<P, Name extends string> extends Pace<P> {
   load?(p: P): number
   /** Whether the model does a fixed amount of work at these parameters, and then ends: all of such a run should be measured. */
   ends?(p: P): boolean
+  /**
+   * Whether the model changes by the clock after the warm-up, as with an outage at a given time. Its metrics are then not
+   * expected to settle. Where this is undefined, their course has to tell.
+   */
+  scripted?(p: P, warmUp: number): boolean | undefined
   /** Little's law: number = rate x time, all of the same customers. */
   readonly little?: readonly {
     /** Time-average number of customers at some place. */
@@ -67,6 +74,13 @@ export function offeredLoad<P>({ load, queues }: Laws<P, string>, p: P): number 
   if (load !== undefined) return load(p)
   const loads = (queues?.(p) ?? []).map(({ rate, service, servers }) => (rate * service.mean) / servers)
   return loads.length === 0 ? undefined : largest(loads)
+}
+
+/** See `Laws.scripted`. A fixed amount of work, and a load that follows the clock, are scripts too. */
+export function isScripted<P extends object>(laws: Laws<P, string>, p: P, warmUp: number): boolean | undefined {
+  const changes = (value: unknown): boolean =>
+    isChanging(value) || (isPattern(value) && !value.isDrawn && value.rates.changes.length > 1)
+  return laws.ends?.(p) === true || Object.values(p).some(changes) || laws.scripted?.(p, warmUp)
 }
 
 /**

@@ -33,6 +33,8 @@ export interface Run {
 export interface RunOfStudy extends Run {
   /** Further percentiles for a series and for partial results, which have no sketches to read them from. */
   readonly percentiles?: readonly FurtherPercentile[]
+  /** Whether the result has the `courses` of the metrics. */
+  readonly notesCourses?: boolean
 }
 
 /** @throws {RangeError} when warm-up, horizon, seed, replication or intervals of a run are unsound */

@@ -196,6 +196,15 @@ export function steadyRate(graph: FlowGraph, p: Values): number | undefined {
   return hasEpisode || hasStages ? undefined : startRate(graph, p)
 }
 
+/** Whether a fault comes or goes by the clock after a time, or some clients stop. */
+export function hasScript(parts: readonly SystemPart[], p: Values, after: number): boolean {
+  const isTimed = (fault: PartFault): boolean =>
+    isEpisode(fault) ||
+    (fault.at ?? 0) >= (after || Number.MIN_VALUE) ||
+    ('every' in fault && typeof fault.every === 'number')
+  return activeFaults(p).faults.some(isTimed) || parts.some((part) => part.kind.stops?.(ownValues(part, p)) === true)
+}
+
 /**
  * The parameters that set no time scale of a system: those without effect, such as the `keepAlive` of a pool that never
  * grows, and the rates of parts other than clients, which are limits.

@@ -11,6 +11,7 @@ import { fromJson, toJson } from '../../../../analysis/json.ts'
 import { withStoredIds } from '../../store/stored-ids.ts'
 import type { Study } from '../../../study/study.ts'
 import type { AllocatedStudy } from '../sampler.ts'
+import { hasManifest, readManifest } from '../../../../analysis/manifest.ts'
 
 /** File in a results folder that holds the number of replications of each design point. */
 const allocationFile = 'allocation.json'
@@ -41,10 +42,22 @@ export function withSpending(study: Study, { budget, allocation }: Spending): Al
   if (allocation !== undefined) {
     const file = allocation.endsWith('.json') ? allocation : join(allocation, allocationFile)
     // The file is keyed by the point ids of the results beside it, so the study must make its ids the same way.
-    return { ...withStoredIds(study, undefined, [dirname(file)]), allocation: readAllocation(file) }
+    return {
+      ...withSavedWindows(withStoredIds(study, undefined, [dirname(file)]), dirname(file)),
+      allocation: readAllocation(file),
+    }
   }
   if (budget === undefined) return study
   return { ...study, description: { ...study.description, budget }, rules: { ...study.rules, budget } }
+}
+
+/** The study with the lengths to which its default runs grew in some results. */
+export function withSavedWindows(study: Study, folder: string): Study {
+  const { description, rules } = study
+  const saved = rules.grows === true && hasManifest(folder) ? readManifest(folder).study.windows : undefined
+  return saved === undefined
+    ? study
+    : { ...study, description: { ...description, windows: { ...description.windows, ...saved } } }
 }
 
 function readAllocation(file: string): Record<string, number> {

@@ -9,6 +9,7 @@ import { runsOfRows } from '../../store/recorded-runs.ts'
 import { withStoredIds } from '../../store/stored-ids.ts'
 import type { Study } from '../../../study/study.ts'
 import { type AllocatedStudy, samplerOf } from '../sampler.ts'
+import { withSavedWindows } from './allocation.ts'
 
 /**
  * A study with more replications of each design point than its results folder holds; those that it holds are the first
@@ -19,7 +20,7 @@ import { type AllocatedStudy, samplerOf } from '../sampler.ts'
  *   be added to, and everything would be run again
  */
 export function extendedStudy(asked: Study, out: string, more: number, sameCode = false): AllocatedStudy {
-  const study = withStoredIds(asked, out)
+  const study = withSavedWindows(withStoredIds(asked, out), out)
   const manifest = readManifest(out)
   const file = join(out, 'runs.csv')
   const rows = runsOfRows(study.model, manifest, readRecords(file, manifest.study), file)

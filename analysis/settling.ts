@@ -1,0 +1,97 @@
+/**
+ * Whether the runs of a design point have settled, by the course of each metric over the measured time.
+ *
+ * The drift of a run is the mean of its second half less that of its first quarter. Replications are independent, so a
+ * t test over them needs no assumption about the dependence within a run. A single queue near saturation is too noisy
+ * for that test. It shows by the correlation of its batch means, which is near that of a random walk.
+ * @source Law, Simulation Modeling and Analysis, sections 9.5.1 and 9.5.3
+ */
+import type { RunRecord } from './record.ts'
+import { average, moments } from './statistics/moments.ts'
+import { studentTail } from './statistics/student-t.ts'
+
+/** Where a metric that has not settled is heading; `UNKNOWN` if it changes too slowly for the runs to tell. */
+export type Drift = 'RISING' | 'FALLING' | 'UNKNOWN'
+
+type Course = NonNullable<RunRecord['courses']>[string]
+
+/** Probability of finding a drift in any metric of a settled design point. */
+const testLevel = 0.01
+/** Relative drift that matters: one that is over biases a mean by a quarter of its size, but one that goes on may lead anywhere. */
+const leastDrift = { over: 0.15, goingOn: 0.02 }
+/** Of 16 batch means: the correlation from which a run holds only a few independent observations, and its standard deviation without any. */
+const correlation = { high: 0.5, noise: 0.235 }
+
+/**
+ * The drift of one metric; undefined if it has settled, or has no course.
+ * @param runs of one design point
+ * @param isShare whether its drift is relative to its small side
+ */
+export function driftOf(metric: string, runs: readonly RunRecord[], isShare: boolean): Drift | undefined {
+  // The twin of an antithetic pair is no independent replication.
+  const followed = runs.filter(({ courses, twinOf }) => twinOf === undefined && courses?.[metric] !== undefined)
+  if (followed.length === 0) return undefined
+  const courses = followed.map((run) => run.courses![metric]!)
+  const { warmUp, horizon, isSteady = false } = followed[0]!
+  const drift = contrast(courses, ([a, , c, d]) => (c + d) / 2 - a)
+  const sign = Math.sign(drift.mean)
+  // A run without a warm-up is meant to measure its start, but no queue that keeps growing.
+  if (warmUp === 0 && (isShare || sign < 0)) return undefined
+  const mean = average(courses.map(([a, b, c, d]) => (a + b + c + d) / 4))
+  // What grows from time 0 changes little within a late window.
+  const scale = (isShare && mean < 1 ? Math.min(mean, 1 - mean) : mean) * (1 - warmUp / horizon)
+  const isSlow =
+    average(courses.map((course) => course[4])) >
+    Math.max(correlation.high, (3 * correlation.noise) / Math.sqrt(courses.length))
+  if (!isSlow && Math.abs(drift.mean) <= leastDrift.goingOn * scale) return undefined
+  if (!isSteady && followsScript(courses, sign, scale)) return undefined
+  const goesOn = isAbove(
+    contrast(courses, ([, b, , d]) => sign * (d - b)),
+    testLevel,
+  )
+  const least = scale * (goesOn ? leastDrift.goingOn : leastDrift.over)
+  const size = { ...drift, mean: Math.abs(drift.mean) }
+  // Relative drifts vary less than absolute ones, whose size depends on the luck of a run.
+  const relative = contrast(courses, ([a, , c, d]) => (sign * (c + d - 2 * a)) / (c + d + 2 * a) || 0)
+  const level = testLevel / 4 / Object.keys(followed[0]!.courses!).length
+  const isShown = isAbove(size, level) || (isAbove(size, 0.05) && isAbove(relative, level))
+  if (size.mean > least && isShown && (warmUp > 0 || goesOn)) return sign > 0 ? 'RISING' : 'FALLING'
+  return isSlow && size.mean + 2 * (size.error || 0) > leastDrift.over * scale ? 'UNKNOWN' : undefined
+}
+
+/** Whether each of a few runs, too few for the test, changes by a third or more in one direction. */
+export function mayDrift(metric: string, runs: readonly RunRecord[], isShare: boolean, sign: 1 | -1): boolean {
+  return runs.every(({ courses, warmUp }) => {
+    const [a = 0, , c = 0, d = 0] = courses?.[metric] ?? []
+    return warmUp > 0 && sign * ((c + d) / 2 - a) > (isShare ? Math.min(a, 1 - a) : a) / 3
+  })
+}
+
+/** The effect of the start fades. A course that turns back, or changes faster later on, follows a script of its model. */
+function followsScript(courses: readonly Course[], sign: number, scale: number): boolean {
+  const isClear = (of: (course: Course) => number): boolean =>
+    isAbove(
+      contrast(courses, (course) => sign * of(course) - leastDrift.goingOn * scale),
+      testLevel / 5,
+    )
+  return (
+    [0, 1, 2].some((i) => isClear((one) => one[i]! - one[i + 1]!)) ||
+    [1, 2].some((i) => isClear((one) => one[i + 1]! - one[i]! - 2 * (one[1] - one[0])))
+  )
+}
+
+/** A mean over the replications, with its standard error. */
+interface Contrast {
+  readonly count: number
+  readonly mean: number
+  readonly error: number
+}
+
+function contrast(courses: readonly Course[], of: (course: Course) => number): Contrast {
+  const { count, mean, variance } = moments(courses.map(of))
+  return { count, mean, error: Math.sqrt(variance / count) }
+}
+
+/** One-sided t test against 0. */
+const isAbove = ({ count, mean, error }: Contrast, level: number): boolean =>
+  count > 1 && mean > error && (error === 0 || studentTail(mean / error, count - 1) < level)

@@ -1,0 +1,147 @@
+/**
+ * The course of each metric over the measured time of a run. `analysis/settling.ts` tests it for a drift.
+ *
+ * A model is asked for its responses only once, since reading them may change it. So the totals of the engine's
+ * statistics are noted after each batch of time, and a response is matched by its value with the statistic that it was
+ * read from: a mean, the observations of a percentile, or a share of two counts.
+ */
+import { Counter, Quantiles, type Simulation, Tally, TimeWeighted } from '../../../engine/index.ts'
+import type { Metrics } from './metric.ts'
+
+/** How a metric changed within a run. */
+export type Course = readonly [
+  /** Of a percentile, these are means of its observations. */
+  firstQuarter: number,
+  secondQuarter: number,
+  thirdQuarter: number,
+  lastQuarter: number,
+  /** The correlation of successive batch means; 0 where it is not to be tested. */
+  correlation: number,
+]
+
+export const batches = 16
+const ends = Array.from({ length: batches + 1 }, (_, i) => i)
+
+type Statistic = Tally | Quantiles | TimeWeighted | Counter
+
+/** Totals at the start and after each batch. A mean is a difference of `over` by that of `under`. */
+interface Totals {
+  readonly over: number[]
+  readonly under: number[]
+}
+
+interface Followed extends Totals {
+  readonly statistic: Statistic
+}
+
+/** Follows the statistics of a run from the end of its warm-up. */
+export class Courses {
+  readonly #sim: Simulation
+  readonly #metrics: Metrics
+  readonly #from: number
+  #followed: Followed[] | undefined
+
+  constructor(sim: Simulation, metrics: Metrics) {
+    this.#sim = sim
+    this.#metrics = metrics
+    this.#from = sim.now
+    // Such a model chooses its own measured time.
+    sim.onWarmUpEnd(() => (this.#followed = []))
+  }
+
+  /** To be called at the end of each batch. */
+  note(): void {
+    const elapsed = this.#sim.now - this.#from
+    for (const { statistic, over, under } of (this.#followed ??= this.#busiest())) {
+      const isLevel = statistic instanceof TimeWeighted
+      over.push(isLevel ? statistic.integral : statistic instanceof Counter ? 0 : statistic.sum)
+      under.push(isLevel ? elapsed : statistic.count)
+    }
+  }
+
+  /** Of thousands of statistics, those with most observations are the ones that sum up the model. */
+  #busiest(): Followed[] {
+    const most = 500 + 4 * Object.keys(this.#metrics).length
+    const all = this.#sim.monitors.filter(
+      (one) =>
+        one instanceof Tally || one instanceof TimeWeighted || one instanceof Counter || one instanceof Quantiles,
+    )
+    const chosen =
+      all.length <= most
+        ? all
+        : all
+            .map((one) => ({ one, size: one instanceof TimeWeighted ? one.max : one.count }))
+            .sort((a, b) => b.size - a.size)
+            .slice(0, most)
+            .map(({ one }) => one)
+    return chosen.map((statistic) => ({ statistic, over: [0], under: [0] }))
+  }
+
+  /**
+   * The courses of the metrics that vary and have a match.
+   * @param given the responses, as the model has returned them
+   * @param knowsPace whether the model declares how slow it is, which then need not be told from its queues and correlations
+   */
+  of(given: Readonly<Record<string, unknown>>, knowsPace: boolean): Record<string, Course> {
+    const [means, counts] = [new Map<unknown, Totals>(), new Map<number, number[]>()]
+    const followed = this.#followed ?? []
+    for (const one of followed) {
+      const { statistic, under } = one
+      if (!(statistic instanceof Counter)) means.set(statistic instanceof Quantiles ? statistic : statistic.mean, one)
+      if (!(statistic instanceof TimeWeighted) && under[batches]! > 0) counts.set(under[batches]!, under)
+    }
+    const courses: Record<string, Course> = {}
+    for (const [name, { unit, kind }] of Object.entries(this.#metrics)) {
+      const value = given[name]
+      if (!value || kind === 'utilisation') continue
+      const totals =
+        means.get(value) ??
+        (unit === '1' ? shareAmong(counts, Number(value)) : undefined) ??
+        (unit === 's' && !knowsPace ? withWaits(followed, Number(value)) : undefined)
+      const course = totals && courseOf(totals, !knowsPace && unit !== '1')
+      if (course !== undefined) courses[name] = course
+    }
+    return courses
+  }
+}
+
+/** Two counts a and b, if a share is a / b, 1 - a / b or b / (a + b). @param counts by their last value */
+function shareAmong(counts: ReadonlyMap<number, number[]>, share: number): Totals | undefined {
+  if (!(share > 0 && share < 1)) return undefined
+  const find = (count: number): number[] | undefined =>
+    Math.abs(count - Math.round(count)) < 1e-7 ? counts.get(Math.round(count)) : undefined
+  for (const [total, b] of counts) {
+    const [part, rest, others] = [find(share * total), find((1 - share) * total), find(total / share - total)]
+    if (part !== undefined) return { over: part, under: b }
+    if (rest !== undefined) return { over: b.map((count, i) => count - rest[i]!), under: b }
+    if (others !== undefined) return { over: b, under: b.map((count, i) => count + others[i]!) }
+  }
+  return undefined
+}
+
+/** A time that a model computes itself is taken to contain the mean wait for its resources, if it is long enough for that. */
+function withWaits(followed: readonly Followed[], time: number): Totals | undefined {
+  const waits = followed.filter(({ statistic }) => statistic instanceof Tally && statistic.name.endsWith('.wait'))
+  const added = (key: keyof Totals): number[] => ends.map((i) => waits.reduce((sum, one) => sum + one[key][i]!, 0))
+  const [over, under] = [added('over'), added('under')]
+  const wait = over[batches]! / under[batches]!
+  return time > wait / 2 ? { over: over.map((sum, i) => sum + Math.max(0, time - wait) * under[i]!), under } : undefined
+}
+
+/** @source von Neumann, Distribution of the ratio of the mean square successive difference to the variance, Ann. Math. Statist. 12 (1941) */
+function courseOf({ over, under }: Totals, correlates: boolean): Course | undefined {
+  const mean = (from: number, to: number): number =>
+    under[to]! > under[from]! ? (over[to]! - over[from]!) / (under[to]! - under[from]!) : NaN
+  const quarters = [0, 1, 2, 3].map((i) => Number(mean((i * batches) / 4, ((i + 1) * batches) / 4).toPrecision(5)))
+  if (!quarters.every((one) => one >= 0) || quarters.every((one) => one === quarters[0])) return undefined
+  const values = correlates ? ends.slice(1).map((i) => mean(i - 1, i)) : []
+  const level = values.reduce((sum, value) => sum + value, 0) / batches
+  let [steps, squares] = [0, 0]
+  for (const [i, value] of values.entries()) {
+    const step = value - (values[i - 1] ?? value)
+    steps += step * step
+    squares += (value - level) * (value - level)
+  }
+  const correlation = Math.round(100 - (50 * steps) / squares) / 100 || 0
+  return [quarters[0]!, quarters[1]!, quarters[2]!, quarters[3]!, correlation]
+}
