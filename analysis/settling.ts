@@ -46,7 +46,7 @@ export function driftOf(metric: string, runs: readonly RunRecord[], isShare: boo
   if (!isSlow && Math.abs(drift.mean) <= leastDrift.goingOn * scale) return undefined
   if (!isSteady && followsScript(courses, sign, scale)) return undefined
   const goesOn = isAbove(
-    contrast(courses, ([, b, , d]) => sign * (d - b)),
+    contrast(courses, ([a, b, c, d]) => Math.min(sign * (c - a), sign * (d - b)) - (leastDrift.goingOn * scale) / 4),
     testLevel,
   )
   const least = scale * (goesOn ? leastDrift.goingOn : leastDrift.over)

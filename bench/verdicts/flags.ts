@@ -2,7 +2,7 @@
 import { doubtsIn } from '../../analysis/doubts.ts'
 import { arrivals, Resource, Simulation } from '../../engine/index.ts'
 import { sweep } from '../../experiments/api/index.ts'
-import { amount, count, defineModel, flag } from '../../models/definition.ts'
+import { amount, boolean, count, defineModel } from '../../models/definition.ts'
 
 /** Independent queues with one server each, and a mean service time of 1 s. */
 export const plainQueues = defineModel({
@@ -12,7 +12,7 @@ export const plainQueues = defineModel({
   parameters: {
     load: amount(0.5, '1', 'Offered load of each queue.'),
     queues: count(1, 'queues', 'Number of queues.'),
-    constant: flag(false, 'Whether service times are constant.'),
+    constant: boolean({ default: false, doc: 'Whether service times are constant.' }),
   },
   metrics: { meanTime: { unit: 's', doc: 'Mean response time.' } },
   run: { warmUp: 100, horizon: 1100, replications: 10 },

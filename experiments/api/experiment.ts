@@ -8,7 +8,7 @@ import type { Executor } from '../run/executor/executor.ts'
 import type { StudyOf } from '../study/files/module.ts'
 import type { StudyInput } from '../study/schema.ts'
 import type { Study } from '../study/study.ts'
-import { runStudy, type StudyOptions } from '../run/sweep/run-study.ts'
+import { runStudy } from '../run/sweep/run-study.ts'
 import { type MeasuredReader, Results } from './results.ts'
 
 /** Options for running an experiment. */
@@ -72,7 +72,7 @@ export function studyOfSetting<P extends Parameters, M extends Metrics>(
 export async function experiment<Metric extends string>(
   study: Study,
   executor: Executor,
-  options: Options & Pick<StudyOptions, 'keepsLength'>,
+  options: Options & { readonly keepsLength?: boolean },
   measured?: MeasuredReader,
 ): Promise<Results<Metric>> {
   try {

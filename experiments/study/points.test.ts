@@ -205,6 +205,7 @@ describe('the rules of a run', () => {
     const { rules, description, model } = await read('')
     const { replications, warmUp } = model.run
     expect(rules).toEqual({
+      grows: true,
       replications: { min: replications, max: replications, until: {} },
       warmUp: { rule: 'fixed', time: warmUp },
       limits: {},

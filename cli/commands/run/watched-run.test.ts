@@ -22,7 +22,8 @@ describe('a run under observation', () => {
     const spec = await shortRun()
     const trace = join(folder, 'mmc.log')
     const { record, events } = await watchRun(spec, { trace })
-    expect(record).toEqual({ ...spec, ...simulate(await loadModel(spec.model), spec) })
+    const run = { ...spec, notesCourses: true }
+    expect(record).toEqual({ ...spec, ...simulate(await loadModel(spec.model), run) })
     const lines = readFileSync(trace, 'utf8').trimEnd().split('\n')
     expect([lines.length, events]).toEqual([record!.events, record!.events])
     expect(lines[0]).toMatch(/^0\.\d+ #1 arrival$/)

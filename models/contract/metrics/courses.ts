@@ -7,6 +7,7 @@
  */
 import { Counter, Quantiles, type Simulation, Tally, TimeWeighted } from '../../../engine/index.ts'
 import type { Metrics } from './metric.ts'
+import { isOfWaits } from './remarks.ts'
 
 /** How a metric changed within a run. */
 export type Course = readonly [
@@ -93,7 +94,10 @@ export class Courses {
     const courses: Record<string, Course> = {}
     for (const [name, { unit, kind }] of Object.entries(this.#metrics)) {
       const value = given[name]
-      if (!value || kind === 'utilisation') continue
+      // The rounding error of a difference of two instants grows with the clock.
+      const isRounding =
+        unit === 's' && Number(value instanceof Quantiles ? value.sum / value.count : value) < 1e-14 * this.#sim.now
+      if (!value || isRounding || kind === 'utilisation') continue
       const totals =
         means.get(value) ??
         (unit === '1' ? shareAmong(counts, Number(value)) : undefined) ??
@@ -121,7 +125,7 @@ function shareAmong(counts: ReadonlyMap<number, number[]>, share: number): Total
 
 /** A time that a model computes itself is taken to contain the mean wait for its resources, if it is long enough for that. */
 function withWaits(followed: readonly Followed[], time: number): Totals | undefined {
-  const waits = followed.filter(({ statistic }) => statistic instanceof Tally && statistic.name.endsWith('.wait'))
+  const waits = followed.filter(({ statistic }) => isOfWaits(statistic))
   const added = (key: keyof Totals): number[] => ends.map((i) => waits.reduce((sum, one) => sum + one[key][i]!, 0))
   const [over, under] = [added('over'), added('under')]
   const wait = over[batches]! / under[batches]!

@@ -1,4 +1,12 @@
-import { type Censored, type Leak, type Simulation, type Stuck, math } from '../../../engine/index.ts'
+import {
+  type Censored,
+  type Leak,
+  type Simulation,
+  type Stuck,
+  math,
+  type Monitor,
+  Tally,
+} from '../../../engine/index.ts'
 import { getOrInsert } from '../values/maps.ts'
 import { largest } from '../values/extremes.ts'
 
@@ -63,7 +71,7 @@ export function remarksOn(
   accounts: readonly Account[] = [],
 ): Remark[] {
   const report = sim.inspect()
-  const found = ofWaits?.(report.censored) ?? thoseThatMatter(report.censored).map(stillWaits)
+  const found = ofWaits?.(report.censored) ?? thoseThatMatter(report.censored, sim.monitors).map(stillWaits)
   const waits = found.map((remark) => withSpared(remark, report.censored, accounts))
   const isInDoubt = (source: string): boolean =>
     waits.some(({ kind, spares = [] }) => kind === 'censored' && !spares.includes(source))
@@ -100,14 +108,21 @@ function hanging({ source, hung, longest }: Account): Remark {
   return { kind: 'hanging', subject: source, text }
 }
 
+/** The waiting times of a resource. */
+export const isOfWaits = (monitor: Monitor): monitor is Tally =>
+  monitor instanceof Tally && /\.(w|getW|putW)ait$/.test(monitor.name)
+
 /**
  * The queues whose unfinished waits matter. The length of a stable queue has a geometric tail, so the longest of many grows with the
- * logarithm of their number. Beyond ten queues the threshold does too, unless all together exceed it.
+ * logarithm of their number. Beyond ten queues, one has to be longer than that, unless it is stuck or all together matter.
  */
-function thoseThatMatter(censored: readonly Censored[]): Censored[] {
-  const excess = censored.reduce((sum, { waiting, observed }) => sum + waiting - censoredFraction * observed, 0)
-  const allowance = excess > 0 ? 1 : 1 + math.ln(Math.max(1, censored.length / 10))
-  return censored.filter((one) => waitsMatter({ ...one, waiting: one.waiting / allowance }))
+function thoseThatMatter(censored: readonly Censored[], monitors: readonly Monitor[]): Censored[] {
+  const found = censored.filter(waitsMatter)
+  const queues = found.length === 0 ? [] : monitors.filter(isOfWaits)
+  const all = censored.reduce((sum, { waiting }) => sum + waiting, 0)
+  if (queues.length <= 10 || all > censoredFraction * queues.reduce((sum, { count }) => sum + count, 0)) return found
+  const byChance = (1 + all / queues.length) * (5 + math.ln(queues.length))
+  return found.filter(({ waiting, observed }) => waiting > Math.min(byChance, observed))
 }
 
 /** Who holds servers of each resource, in the order of the report. */

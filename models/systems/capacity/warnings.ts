@@ -1,8 +1,7 @@
 import type { Censored, Law } from '../../../engine/index.ts'
 import { isCodeKind } from '../../contract/model/description.ts'
 import { smallest } from '../../contract/values/extremes.ts'
-import { censoredFraction, type Remark, stillWaits, waitsMatter } from '../../contract/metrics/remarks.ts'
-import { activeFaults } from '../parts/faults-of-system.ts'
+import { type Remark, stillWaits, waitsMatter } from '../../contract/metrics/remarks.ts'
 import { ownValues } from '../parts/system-parts.ts'
 import { roundedQuantity } from '../../contract/values/quantity.ts'
 import { imbalanceOf, overloadedBy, type RunFindings } from './bottleneck.ts'
@@ -70,26 +69,7 @@ export function backlogWarnings(findings: RunFindings): Remark[] {
     const { isLimited, patience } = graph.get(name)!.flow
     return { kind: 'censored', subject: name, text, causes, ...(isLimited && patience === 0 && { spares: [] }) }
   })
-  const remarks = [...ofParts, ...others.filter(waitsMatter).map(stillWaits)]
-  return remarks.length > 0 ? remarks : unansweredWarnings(findings)
-}
-
-/**
- * Warnings about requests lost to a fault. They wait in no queue and, without a time-out, never fail; only their number
- * shows them.
- */
-function unansweredWarnings({ graph, p, responses, measured = Infinity }: RunFindings): Remark[] {
-  if (activeFaults(p).faults.length === 0) return []
-  return [...graph.keys()].flatMap((name): Remark[] => {
-    const valueOf = (metric: string): number => responses[`${name}.${metric}`] || 0
-    const [open, rate] = [valueOf('unfinished'), valueOf('throughput')]
-    const seldomFails = !((responses[`${name}.success`] ?? 1) < 0.99)
-    // By Little's law.
-    const usual = rate * valueOf('meanLatency')
-    if (!seldomFails || open <= 10 * (1 + usual) || open <= censoredFraction * (rate * measured || 0)) return []
-    const text = `${open} requests of ${name} have no answer at the end of the run. Success and latency leave them out: a time-out would count them as failed.`
-    return [{ kind: 'censored', subject: name, text }]
-  })
+  return [...ofParts, ...others.filter(waitsMatter).map(stillWaits)]
 }
 
 /** Fraction of rejected jobs, and of failed client requests, above which a warning is given. */
