@@ -12,7 +12,7 @@ import { checkRun, type Run, type RunOfStudy } from './contract/model/run.ts'
 import { type Drowning, GrowingQueues } from './contract/metrics/growing-queues.ts'
 import { auditParts, closeAccounts, closeRun, remarksOfParts } from './contract/metrics/run-end.ts'
 import { fewerLooks, isNone, looksOf } from './contract/model/looks.ts'
-import { batches, type Course, Courses } from './contract/metrics/courses.ts'
+import { type Course, Courses } from './contract/metrics/courses.ts'
 
 export type { Run, RunOfStudy } from './contract/model/run.ts'
 
@@ -156,13 +156,14 @@ export function* simulateInStretches(
       return remarks.length === 0 ? observed : { ...observed, remarks }
     }
     const scripted = run.notesCourses !== true || horizon === Infinity || isScripted(laws, resolved, warmUp)
-    const followed = scripted === true ? undefined : new Courses(sim, model.metrics)
+    const followed =
+      scripted === true ? undefined : new Courses(sim, model.metrics, (laws.queues ?? laws.slow) !== undefined)
     const stop = yield* followed === undefined ? runUntil(horizon) : inBatches(followed, run, runUntil)
     audit(sim)
     const accounts = closeAccounts(sim)
     const given = read()
     const { responses, sketches } = checkResponses(model, given)
-    const courses = stop === 'horizon' ? followed?.of(given, (laws.queues ?? laws.slow) !== undefined) : undefined
+    const courses = stop === 'horizon' ? followed?.of(given) : undefined
     sim.addResponses(responses)
     const shown = { p: resolved, responses, measured: sim.now - warmUp }
     const remarks = [
@@ -208,6 +209,7 @@ function* inBatches(
   { warmUp, horizon }: Run,
   runUntil: (end: number) => Generator<void, StopReason, void>,
 ): Generator<void, StopReason, void> {
+  const { batches } = courses
   for (let i = 1; ; i++) {
     const stop = yield* runUntil(i === batches ? horizon : warmUp + ((horizon - warmUp) * i) / batches)
     courses.note()

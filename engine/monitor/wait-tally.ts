@@ -66,7 +66,7 @@ export class WaitTally extends Tally {
   }
 
   override get count(): number {
-    return this.copy().count
+    return this.others.length > 0 ? this.copy().count : this.settled.count + Number(this.last === this.last)
   }
 
   override get mean(): number {
@@ -86,6 +86,6 @@ export class WaitTally extends Tally {
   }
 
   override get sum(): number {
-    return this.copy().sum
+    return this.others.length > 0 ? this.copy().sum : this.settled.sum + (this.last || 0)
   }
 }

@@ -20,9 +20,6 @@ export type Course = readonly [
   correlation: number,
 ]
 
-export const batches = 16
-const ends = Array.from({ length: batches + 1 }, (_, i) => i)
-
 type Statistic = Tally | Quantiles | TimeWeighted | Counter
 
 /** Totals at the start and after each batch. A mean is a difference of `over` by that of `under`. */
@@ -37,12 +34,18 @@ interface Followed extends Totals {
 
 /** Follows the statistics of a run from the end of its warm-up. */
 export class Courses {
+  /** Equal parts of the measured time: quarters, or enough for a correlation. */
+  readonly batches: number
+  readonly #knowsPace: boolean
   readonly #sim: Simulation
   readonly #metrics: Metrics
   readonly #from: number
   #followed: Followed[] | undefined
 
-  constructor(sim: Simulation, metrics: Metrics) {
+  /** @param knowsPace whether the model declares how slow it is, which then need not be told from its queues and correlations */
+  constructor(sim: Simulation, metrics: Metrics, knowsPace: boolean) {
+    this.batches = knowsPace ? 4 : 16
+    this.#knowsPace = knowsPace
     this.#sim = sim
     this.#metrics = metrics
     this.#from = sim.now
@@ -60,30 +63,28 @@ export class Courses {
     }
   }
 
-  /** Of thousands of statistics, those with most observations are the ones that sum up the model. */
+  /** Of very many statistics, those with most observations are the ones that sum up the model. */
   #busiest(): Followed[] {
-    const most = 500 + 4 * Object.keys(this.#metrics).length
+    const most = 100 + 4 * Object.keys(this.#metrics).length
     const all = this.#sim.monitors.filter(
       (one) =>
         one instanceof Tally || one instanceof TimeWeighted || one instanceof Counter || one instanceof Quantiles,
     )
+    const sizes = all.length <= most ? [] : all.map((one) => (one instanceof TimeWeighted ? one.max : one.count))
+    const least = new Float64Array(sizes).sort().at(-most)
     const chosen =
-      all.length <= most
+      least === undefined
         ? all
-        : all
-            .map((one) => ({ one, size: one instanceof TimeWeighted ? one.max : one.count }))
-            .sort((a, b) => b.size - a.size)
-            .slice(0, most)
-            .map(({ one }) => one)
+        : [...all.filter((_, i) => sizes[i]! > least), ...all.filter((_, i) => sizes[i] === least)].slice(0, most)
     return chosen.map((statistic) => ({ statistic, over: [0], under: [0] }))
   }
 
   /**
    * The courses of the metrics that vary and have a match.
    * @param given the responses, as the model has returned them
-   * @param knowsPace whether the model declares how slow it is, which then need not be told from its queues and correlations
    */
-  of(given: Readonly<Record<string, unknown>>, knowsPace: boolean): Record<string, Course> {
+  of(given: Readonly<Record<string, unknown>>): Record<string, Course> {
+    const [batches, knowsPace] = [this.batches, this.#knowsPace]
     const [means, counts] = [new Map<unknown, Totals>(), new Map<number, number[]>()]
     const followed = this.#followed ?? []
     for (const one of followed) {
@@ -126,19 +127,22 @@ function shareAmong(counts: ReadonlyMap<number, number[]>, share: number): Total
 /** A time that a model computes itself is taken to contain the mean wait for its resources, if it is long enough for that. */
 function withWaits(followed: readonly Followed[], time: number): Totals | undefined {
   const waits = followed.filter(({ statistic }) => isOfWaits(statistic))
-  const added = (key: keyof Totals): number[] => ends.map((i) => waits.reduce((sum, one) => sum + one[key][i]!, 0))
+  if (waits.length === 0) return undefined
+  const added = (key: keyof Totals): number[] =>
+    waits[0]!.under.map((_, i) => waits.reduce((sum, one) => sum + one[key][i]!, 0))
   const [over, under] = [added('over'), added('under')]
-  const wait = over[batches]! / under[batches]!
+  const wait = over.at(-1)! / under.at(-1)!
   return time > wait / 2 ? { over: over.map((sum, i) => sum + Math.max(0, time - wait) * under[i]!), under } : undefined
 }
 
 /** @source von Neumann, Distribution of the ratio of the mean square successive difference to the variance, Ann. Math. Statist. 12 (1941) */
 function courseOf({ over, under }: Totals, correlates: boolean): Course | undefined {
+  const batches = over.length - 1
   const mean = (from: number, to: number): number =>
     under[to]! > under[from]! ? (over[to]! - over[from]!) / (under[to]! - under[from]!) : NaN
   const quarters = [0, 1, 2, 3].map((i) => Number(mean((i * batches) / 4, ((i + 1) * batches) / 4).toPrecision(5)))
   if (!quarters.every((one) => one >= 0) || quarters.every((one) => one === quarters[0])) return undefined
-  const values = correlates ? ends.slice(1).map((i) => mean(i - 1, i)) : []
+  const values = correlates ? over.slice(1).map((_, i) => mean(i, i + 1)) : []
   const level = values.reduce((sum, value) => sum + value, 0) / batches
   let [steps, squares] = [0, 0]
   for (const [i, value] of values.entries()) {
