@@ -102,7 +102,7 @@ export function judge(condition: Condition, evidence: readonly Evidence[]): Judg
     const short = evidence.find(({ flags }) => flags.includes('SHORT'))
     const reasons = [
       ...(holds ? caveats : []),
-      ...(short === undefined ? [] : [tooShort(short.metric)]),
+      ...(short === undefined ? [] : [unsettled(short)]),
       ...evidence.flatMap(leftOut),
     ]
     return { verdict: holds ? 'holds' : 'fails', reason: reasons.join('; ') }
@@ -130,6 +130,14 @@ const hasNoInterval = ({ low }: Evidence): boolean => Number.isNaN(low)
 const isUtilisation = ({ metric, kind }: Pick<Evidence, 'metric' | 'kind'>): boolean =>
   kind === undefined ? /utili[sz]ation(\[|$)/i.test(metric) : kind === 'utilisation'
 const tooShort = (metric: string): string => `the runs are too short for ${metric} to settle`
+
+function unsettled({ metric, flags }: Evidence): string {
+  const does = flags.includes('RISING') ? 'rises' : flags.includes('FALLING') ? 'falls' : undefined
+  if (does === undefined) return tooShort(metric)
+  return flags.includes('ADAPTING')
+    ? `${metric} depends on a cache that is still filling`
+    : `${metric} still ${does} after the warm-up`
+}
 
 /** What a verdict on a latency must say of the requests that it does not cover. */
 export function leftOut(one: Pick<Evidence, 'metric' | 'flags'>): string[] {
@@ -238,9 +246,12 @@ function doubtsOf(evidence: Evidence): Doubt[] {
     add(
       'bias',
       { high: isShare ? 1 : isForeseen && closedForm > estimate ? 2 * closedForm : Infinity },
-      `${metric} still rises after the warm-up`,
+      unsettled(evidence),
     )
-  else if (flags.includes('FALLING')) add('bias', { low: 0 }, `${metric} still falls after the warm-up`)
+  if (flags.includes('FALLING')) add('bias', { low: 0 }, unsettled(evidence))
+  if (flags.includes('RISING') || flags.includes('FALLING')) return doubts
+  if (flags.includes('ADAPTING'))
+    add('bias', { low: 0, high: isShare ? 1 : Infinity }, `${metric} depends on an autoscaler that has not settled`)
   else if (!isFlow && flags.includes('SHORT'))
     add('bias', isForeseen ? { high: 2 * closedForm } : worse, tooShort(metric))
   return doubts

@@ -30,7 +30,7 @@ const correlation = { high: 0.5, noise: 0.235 }
 export function driftOf(metric: string, runs: readonly RunRecord[], isShare: boolean): Drift | undefined {
   // The twin of an antithetic pair is no independent replication.
   const followed = runs.filter(({ courses, twinOf }) => twinOf === undefined && courses?.[metric] !== undefined)
-  if (followed.length === 0) return undefined
+  if (4 * followed.length < runs.length || followed.length === 0) return undefined
   const courses = followed.map((run) => run.courses![metric]!)
   const { warmUp, horizon, isSteady = false } = followed[0]!
   const drift = contrast(courses, ([a, , c, d]) => (c + d) / 2 - a)
@@ -40,6 +40,9 @@ export function driftOf(metric: string, runs: readonly RunRecord[], isShare: boo
   const mean = average(courses.map(([a, b, c, d]) => (a + b + c + d) / 4))
   // What grows from time 0 changes little within a late window.
   const scale = (isShare && mean < 1 ? Math.min(mean, 1 - mean) : mean) * (1 - warmUp / horizon)
+  // Each metric has up to six one-sided tests.
+  const level = testLevel / 6 / Object.keys(followed[0]!.courses!).length
+  if (isSteady && warmUp > 0 && !isShare && isPastPeak(courses, scale, level)) return 'FALLING'
   const isSlow =
     average(courses.map((course) => course[4])) >
     Math.max(correlation.high, (3 * correlation.noise) / Math.sqrt(courses.length))
@@ -53,10 +56,19 @@ export function driftOf(metric: string, runs: readonly RunRecord[], isShare: boo
   const size = { ...drift, mean: Math.abs(drift.mean) }
   // Relative drifts vary less than absolute ones, whose size depends on the luck of a run.
   const relative = contrast(courses, ([a, , c, d]) => (sign * (c + d - 2 * a)) / (c + d + 2 * a) || 0)
-  const level = testLevel / 4 / Object.keys(followed[0]!.courses!).length
   const isShown = isAbove(size, level) || (isAbove(size, 0.05) && isAbove(relative, level))
   if (size.mean > least && isShown && (warmUp > 0 || goesOn)) return sign > 0 ? 'RISING' : 'FALLING'
   return isSlow && size.mean + 2 * (size.error || 0) > leastDrift.over * scale ? 'UNKNOWN' : undefined
+}
+
+/** Whether the last quarter is clearly below an earlier one. A level second half at a tenth of the first quarter, in every run, needs no test. */
+function isPastPeak(courses: readonly Course[], scale: number, level: number): boolean {
+  const isFarBelow = ([a, , c, d]: Course): boolean => d > 0 && a > 10 * d && c < 2 * d && d < 2 * c
+  if (courses.length >= 3 && courses.every(isFarBelow)) return true
+  return [1, 2].some((i) => {
+    const fall = contrast(courses, (one) => one[i]! - one[3])
+    return fall.mean > 2 * leastDrift.over * scale && isAbove(fall, level)
+  })
 }
 
 /** Whether each of a few runs, too few for the test, changes by a third or more in one direction. */

@@ -26,8 +26,8 @@ const wideRelativeHalfWidth = 0.1
 export interface PointNote {
   readonly point: string
   readonly metric: string
-  /** `UNSTABLE`: it still grows at the end of the runs; `SHORT`: they are too short to tell where the warm-up ends; `OVERLOADED`: see `SummaryRow`. */
-  readonly flag: 'UNSTABLE' | 'SHORT' | 'OVERLOADED'
+  /** `UNSTABLE`: it still grows at the end of the runs; `SHORT`: they are too short to tell where the warm-up ends; for the others see `SummaryRow`. */
+  readonly flag: 'UNSTABLE' | 'SHORT' | 'OVERLOADED' | 'ADAPTING' | 'RISING' | 'FALLING'
 }
 
 /** One metric at one design point. A row of `summary.csv`. */
@@ -62,6 +62,7 @@ export interface SummaryRow {
    * - `UNSTABLE`: no estimate, because the system is overloaded or the metric still grows at the end.
    * - `SHORT`: the runs are too short for the system to settle, or to tell where the warm-up ends.
    * - `RISING`, `FALLING`, beside `SHORT`: the metric does so within the measured time.
+   * - `ADAPTING`, beside `SHORT`: it depends on an autoscaler or a cache that has not settled.
    * - `OVERLOADED`: a time that grows without bound, because more work arrives than can be done.
    * - `FEWTAIL=n`: a rough interval or no estimate: n effective observations are too few for this quantile.
    * - `AT-MOST=x`, `AT-LEAST=x`: the bound of a share if no run has seen any event.
@@ -158,10 +159,18 @@ function estimate(
   if ((inherits('FEW-EVENTS') || isUnseen) && !flags.includes('FEW-EVENTS')) flags.push('FEW-EVENTS')
   // What must be the same in every run has no interval to be wrong.
   const mayBeWrong = !Number.isNaN(estimate) && (low !== high || few.flags.length > 0)
-  const isShort = mayBeWrong && finished.some((run) => hasRemark(run, 'short'))
+  const isShort =
+    mayBeWrong &&
+    finished.some(({ remarks }) => remarks?.some((one) => one.kind === 'short' && !spares(one, metric.name)))
   const drift = noMean !== undefined || noted.has('OVERLOADED') ? undefined : driftIn(metric, finished)
-  if (noted.has('SHORT') || isShort || drift !== undefined || inherits('SHORT')) flags.push('SHORT')
-  if (drift !== undefined && drift !== 'UNKNOWN') flags.push(drift)
+  // While an autoscaler adapts, the present direction does not tell where a metric will end.
+  if (drift !== undefined && (!noted.has('ADAPTING') || noted.has('RISING') || noted.has('FALLING')))
+    noted.add(drift === 'UNKNOWN' ? 'SHORT' : drift)
+  const unsettled = Number.isNaN(estimate)
+    ? []
+    : (['ADAPTING', 'RISING', 'FALLING'] as const).filter((flag) => noted.has(flag))
+  if (noted.has('SHORT') || isShort || unsettled.length > 0 || inherits('SHORT'))
+    for (const flag of ['SHORT', ...unsettled]) flags.push(flag)
   if (noted.has('OVERLOADED') || inherits('OVERLOADED')) flags.push('OVERLOADED')
   count(flags, 'FAILED', runs.length - finished.length)
   count(flags, 'MISSING', finished.length - found.count)
@@ -173,7 +182,8 @@ function estimate(
     unit === 's'
       ? run.remarks?.some((remark) => remark.kind === 'censored' && !spares(remark, name)) === true ||
         isCutOff(run, name)
-      : run.remarks?.some(({ kind, subject }) => kind === 'censored' && name === `${subject}.success`) === true
+      : run.remarks?.some(({ kind, subject }) => kind === 'censored' && name === `${subject}.success`) === true ||
+        leavesManyOpen(run, name)
   const used = sources?.map(({ metric: name, unit }) => ({ name, unit })) ?? [metric]
   count(flags, 'CENSORED', finished.filter((run) => used.some((one) => isCensored(run, one))).length)
   if (!Number.isNaN(estimate) && finished.some((run) => isCutOff(run, metric.name)))
@@ -204,6 +214,16 @@ function estimate(
   }
 }
 
+/** Whether a success rate leaves out more than 5 % of the requests, which still wait in a backlog. */
+function leavesManyOpen({ remarks, responses, warmUp, horizon }: RunRecord, metric: string): boolean {
+  if (remarks?.some((remark) => remark.kind === 'censored' && !spares(remark, metric)) !== true) return false
+  const [source] = metric.split('.')
+  const of = (name: string): number => responses[`${source}.${name}`] ?? NaN
+  return (
+    metric === `${source}.success` && of('unfinished') * of('success') > 0.05 * of('throughput') * (horizon - warmUp)
+  )
+}
+
 /** A further percentile has the drift of the observations that it is read from. */
 export const driftIn = (metric: MetricDescription, runs: readonly RunRecord[]): Drift | undefined =>
   driftOf(metric.pooledWith ?? metric.of ?? metric.name, runs, mayBeShare(metric))
@@ -215,7 +235,7 @@ function unansweredFlag(metric: MetricDescription, runs: readonly RunRecord[]): 
   return share > least ? `UNANSWERED=${Number(share.toPrecision(3))}` : undefined
 }
 
-/** Whether a metric is of clients that do not wait for a backlog. */
+/** Whether a metric is of a part that a remark does not concern. */
 export const spares = (remark: RunRemark, metric: string): boolean =>
   remark.spares?.some((source) => metric.startsWith(`${source}.`)) === true
 

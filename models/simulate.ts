@@ -172,7 +172,7 @@ export function* simulateInStretches(
       ),
       ...remarksOfParts(sim),
       ...brokenLaws(laws, resolved, responses, sim.now - warmUp),
-      ...shortRun(laws, resolved, { warmUp, horizon: sim.now }),
+      ...shortRun(laws, resolved, { warmUp, horizon: sim.now }, model.system?.parts),
     ]
     const unseen = Object.keys(responses).filter((name) => isNone(model.metrics[name]!, responses[name]!))
     const looks =

@@ -252,6 +252,11 @@ function checkPlace(
   // More replications would only compare two queues that are still growing.
   if (plain.verdict === 'UNDECIDED' && unstable !== undefined)
     return { ...means, verdict: 'UNDECIDED', reason: `${unstable} has no steady state; ${ifUnstable}` }
+  const growing = known.find(({ evidence: { unit, flags } }) => unit === 's' && flags.includes('RISING'))?.evidence
+    .metric
+  const longer = `needs longer runs${growing === undefined ? '' : ', or a lower load if it is overloaded'}`
+  if (plain.verdict === 'UNDECIDED' && growing !== undefined)
+    return { ...means, verdict: 'UNDECIDED', reason: `${growing} still rises after the warm-up; ${longer}` }
   if (plain.verdict === 'UNDECIDED') return { ...means, ...plain, reason: lacks.join() }
   const holds = (_: unknown, ranges: Readonly<Record<string, Range>>): boolean | undefined => {
     const slack = { low: 0, high: 0 }
@@ -274,7 +279,7 @@ function checkPlace(
     ...(verdict === 'undecided' && known.some(isExtreme)
       ? ['no number of runs bounds min or max; claim a percentile']
       : []),
-    ...(wants === 'longer runs' ? [unstable === undefined ? 'needs longer runs' : ifUnstable] : []),
+    ...(wants === 'longer runs' ? [unstable === undefined ? longer : ifUnstable] : []),
   ]
   return { ...means, verdict: verdicts[verdict], ...(needed !== undefined && { needed }), reason: reasons.join('; ') }
 }

@@ -26,7 +26,7 @@ function following(mean: (now: number) => number, more: object = {}) {
       arrivals(sim, { rate: 4, stream }, () => {
         for (const one of [meanTime, p90Time]) one.record(mean(sim.now) * stream.uniform(0.9, 1.1))
       })
-      return () => ({ meanTime, p90Time })
+      return () => ('metrics' in more ? ({ meanTime, served: meanTime.count } as never) : { meanTime, p90Time })
     },
   })
   return sweep({ model, title: 'Test' })
@@ -53,6 +53,17 @@ describe('a model without laws', () => {
     expect([flagsOf(results), check(results, 'meanTime < 1.2s')]).toEqual([['SHORT', 'FALLING'], 'UNDECIDED'])
     expect(check(await following(early, { laws: { scripted: () => false } }), 'meanTime < 1.2s')).toBe('PASS')
     expect(check(await following(early, { laws: { scripted: () => true } }), 'meanTime < 1.2s')).toBe('FAIL')
+  })
+
+  it('is lengthened beyond a peak in the second quarter, if it has no script', async () => {
+    const results = await following((now) => (now > 35 && now < 60 ? 5 : 1), { laws: { scripted: () => false } })
+    expect(check(results, 'meanTime < 1.2s')).toBe('PASS')
+  })
+
+  it('keeps its length if it has a total', async () => {
+    const metrics = { meanTime: { unit: 's', doc: 'Mean.' }, served: { unit: 'jobs', doc: 'Total.' } }
+    const results = await following((now) => Math.min(now, 100), { metrics })
+    expect([results.runs[0]!.horizon, flagsOf(results)]).toEqual([110, ['SHORT', 'RISING']])
   })
 
   it.each([
@@ -122,6 +133,8 @@ describe('a system', () => {
         startUp: '60s',
       },
     }
+    for (const more of [{}, { faults: [{ kind: 'slow', part: 'api', by: 2, at: 30, for: 1 }] }])
+      expect(check(await swept({ rate: 3 }, parts, more), 'users.meanLatency < 1.2s')).toBe('UNDECIDED')
     const results = await swept({ rate: 3 }, parts, { run: { replications: 10 } })
     // Six copies in turn at half load hardly queue.
     expect(check(results, 'users.meanLatency < 1.2s')).toBe('PASS')
@@ -133,7 +146,8 @@ describe('a system', () => {
     const results = await swept({ rate: 30, keys: 'uniform(1, 2000)' }, { api: cache, db: { ...api, servers: 10 } })
     expect(flagsOf(results, 'api.hits')).toContain('RISING')
     // In the end it holds every key.
-    expect(check(results, 'api.hits > 90%')).toBe('UNDECIDED')
+    for (const claim of ['api.hits > 90%', 'db.calls < 1/s']) expect(check(results, claim)).toBe('UNDECIDED')
+    expect(check(results, 'users.meanLatency < 1s')).toBe('PASS')
   })
 
   it('fails every limit on a latency that waits for an overload', async () => {
@@ -145,6 +159,45 @@ describe('a system', () => {
       'users.throughput < 30/s',
     ]
     expect(claims.map((claim) => check(results, claim))).toEqual(['FAIL', 'FAIL', 'PASS', 'PASS'])
+  })
+
+  it('passes no success rate that leaves out a backlog, whatever its other parts are', async () => {
+    const others = { more: { part: 'open-clients', rate: 5, calls: 'small' }, small: { ...api, room: 2 } }
+    const results = await swept({ rate: 30 }, { api, ...others })
+    expect([check(results, 'users.success > 90%'), check(results, 'users.meanLatency < 1h')]).toEqual([
+      'UNDECIDED',
+      'FAIL',
+    ])
+  })
+
+  it('is not too short for a queue that its clients have nothing to do with', async () => {
+    const results = await swept(
+      { rate: 19 },
+      { api, more: { part: 'open-clients', rate: 5, calls: 'idle' }, idle: api },
+    )
+    expect(['users', 'more'].map((part) => flagsOf(results, `${part}.meanLatency`).includes('SHORT'))).toEqual([
+      true,
+      false,
+    ])
+  })
+
+  it('doubts the success of slow requests soon after they begin to hang', async () => {
+    const slow = { part: 'service', copies: 2, notReadyAfter: '1min', work: 'exponential(2s)' }
+    const results = await swept(
+      { rate: 10 },
+      { api: slow },
+      { faults: [{ kind: 'crash', part: 'api.1', at: 28, silent: true }] },
+    )
+    expect(check(results, 'users.success > 95%')).not.toBe('PASS')
+  })
+
+  it('does not fail a median that overtakes the backlog', async () => {
+    const results = await swept(
+      { rate: 22 },
+      { api: { ...api, discipline: 'lifo' } },
+      { measure: ['users.p50Latency'] },
+    )
+    expect(check(results, 'users.p50Latency < 10s')).not.toBe('FAIL')
   })
 
   it('does not blame an overload that a percentile, or a client, does not wait for', async () => {

@@ -72,6 +72,10 @@ export async function printDiagnosis(
         'It has no steady state, though these runs are too short to show that.',
         ...overloadsInRun({ ...study, accepted: [] }),
       ])
+    if (test.verdict === 'undecided' && test.isRecovering)
+      return printLines([
+        'The system is still getting over its start. Give it a longer --warm-up and --horizon before you change it.',
+      ])
     const isShort = missed.length > 0 && verdict !== 'holds'
     const shortfall = isShort ? await tryFaults(first, running) : first
     const { headline, sentences, trials = [] } = shortfall.diagnosis

@@ -146,8 +146,8 @@ async function run(name: string, settings: readonly string[], options: RunOption
     process.exitCode = exitCodes.incomplete
   }
   if (options.otlp === undefined || interrupted !== undefined) return
-  const traced = { from: findings.description.warmUp, sample: options.otlpSample, start: options.otlpStart }
-  await (await import('./otlp-file.ts')).saveOtlp(options.otlp, study, traced)
+  const traced = { from: records[0]!.warmUp, sample: options.otlpSample, start: options.otlpStart }
+  await (await import('./otlp-file.ts')).saveOtlp(options.otlp, { ...study, description: findings.description }, traced)
 }
 
 /** The outcome of the runs; stopped runs count as failed. */
@@ -247,6 +247,7 @@ async function watch(study: SingleRunStudy, options: RunOptions): Promise<void> 
     await show(study, findingsOf(study, [withComputed(record, study.description.metrics)]), options)
     const { warnOfIneffective, warnOfRemarks } = await import('./remarks.ts')
     warnOfRemarks([record])
+    if (!study.statesWindow && record.courses) note('A single run is not lengthened until it has settled.')
     warnOfIneffective(study)
   }
   if (whereItStands !== undefined) print(whereItStands)

@@ -122,7 +122,11 @@ export class Objective implements Condition {
 
   /** Whether a remark is of a backlog for which none of the objective's clients waits. */
   isSparedBy(remark: RunRemark): boolean {
-    return !this.#drained.has(remark.subject) && this.expression.names.every((name) => spares(remark, name))
+    return (
+      remark.kind === 'censored' &&
+      !this.#drained.has(remark.subject) &&
+      this.expression.names.every((name) => spares(remark, name))
+    )
   }
 
   /** The shares that it implies a limit on (`late-share.ts`), as far as requests have failed in these runs. */

@@ -47,6 +47,7 @@ import type { LateShare } from './late-share.ts'
 import { type PredictedOverload, overloadOf } from '../../study/design/overloads.ts'
 import { longerWindow, mostEvents } from '../../run/precision/until-settled.ts'
 import { mayDrift } from '../../../analysis/settling.ts'
+import { stillScaling, unsettledNotes } from '../../run/precision/unsettled.ts'
 
 /** A computation that asks for runs, and receives their records in the same order. */
 export type Steps<T = void> = Generator<readonly RunSpec[], T, readonly RunRecord[]>
@@ -149,6 +150,11 @@ export class SequentialTest {
   get isConfirmed(): boolean {
     const fewest = Math.max(fewestForAnswer, this.#criterion.study.description.replications)
     return this.verdict === 'meets' && this.looked!.count >= Math.min(fewest, this.#criterion.atMost)
+  }
+
+  /** Whether its runs still show the start of the system, and may get better. */
+  get isRecovering(): boolean {
+    return this.#mayImprove(this.runs) || stillScaling(this.#criterion.study.model, this.runs).size > 0
   }
 
   /** Whether it has runs, or can get some. */
@@ -267,7 +273,11 @@ export class SequentialTest {
     const { verdict, reason, wants, needed = Infinity } = judgement
     const values = Object.fromEntries(evidence.map(({ metric, estimate }) => [metric, estimate]))
     this.looked = { count, values, judgement }
-    const backlogs = runs.flatMap((run) => this.#backlog(run) ?? [])
+    // An autoscaler that is still catching up may work its backlog off.
+    const backlogs =
+      stillScaling(study.model, runs).size > 0 && verdict === 'undecided'
+        ? []
+        : runs.flatMap((run) => this.#backlog(run) ?? [])
     const isMostlyUnsettled = 2 * backlogs.length > count
     const isEnough = count >= fewestForAnswer
     if (backlogs.length === count || (isMostlyUnsettled && isEnough)) return this.#decide('overloaded', backlogs[0])
@@ -389,7 +399,10 @@ export class SequentialTest {
       remarks: run.remarks?.filter((remark) => counts(run, remark)) ?? [],
     }))
     const theory = (this.#theory ??= this.#exactValues())
-    const rows = summarise({ ...description, metrics, confidence }, own, theory, this.#notes)
+    const rows = summarise({ ...description, metrics, confidence }, own, theory, [
+      ...this.#notes,
+      ...unsettledNotes(study.model, objective.metrics, runs),
+    ])
     return metrics.map((one) => {
       const { name, unit, quantile, best, kind } = one
       const row: SummaryRow | undefined = rows.find(({ metric }) => metric === name)
@@ -474,7 +487,7 @@ export class SequentialTest {
     const { horizon } = this.window
     const longer = need && sufficientWindow(need, (horizon * mostEvents) / Math.max(1, this.runs[0]!.events))
     if (longer !== undefined && longer.horizon >= 2 * horizon) return longer
-    const next = longerWindow(this.#criterion.study.model.metrics, this.runs, this.window, this.#steps)
+    const next = longerWindow(this.#criterion.study.model, this.runs, this.window, this.#steps)
     if (next !== undefined) this.#steps++
     return next
   }

@@ -20,7 +20,8 @@ import { chooseWarmUp, type WarmUpChoice } from './choose-warm-up.ts'
 import { pilotSpecs } from './pilot-runs.ts'
 import type { Allocation, Sampling } from './sampling.ts'
 import { anyTarget, distanceToTargets, increment, untilPrecise } from './until-precise.ts'
-import { decidingReplications, driftsIn, longerWindow } from './until-settled.ts'
+import { decidingReplications, longerWindow } from './until-settled.ts'
+import { driftsIn } from './unsettled.ts'
 
 /** Chooses the next runs as a pure function of the records so far, so every executor and resume gives the same. */
 export interface Sampler {
@@ -45,6 +46,8 @@ export class StudySampler implements Sampler {
   readonly #specs: RunSpec[][]
   /** The windows of the design points whose runs have been lengthened, by their ids. */
   readonly lengthened = new Map<string, RunWindow>()
+  /** The drifts in the longest runs of the design points that have gone back to their default. */
+  readonly drifting: PointNote[] = []
   /** The design points whose length is still to be tested, and how often they have been lengthened. */
   #untested: number[]
   #steps = 0
@@ -89,7 +92,7 @@ export class StudySampler implements Sampler {
     }
   }
 
-  /** Gives a design point its next window, if any. One that settles in none goes back to its default, and is flagged. */
+  /** Gives a design point its next window, if any. One that settles in none, and may follow a script, goes back to its default. */
   #lengthens(point: number, byId: ReadonlyMap<string, RunRecord>): boolean {
     const { settings, points, settling } = this.#sampling
     const { id } = points[point]!
@@ -100,9 +103,14 @@ export class StudySampler implements Sampler {
       settings.windows?.[id] ?? { warmUp: settings.warmUp, horizon: settings.horizon }
     const longer = longerWindow(settling!, runs, window, this.#steps)
     if (longer !== undefined) this.lengthened.set(id, longer)
-    else if (this.#steps === 0 || (runs.every(({ courses }) => courses) && driftsIn(settling!, runs).length === 0))
-      return false
-    else this.lengthened.delete(id)
+    else {
+      if (this.#steps === 0) return false
+      const drifts = driftsIn(settling!, runs)
+      if (runs.every(({ courses, isSteady }) => courses && (isSteady || drifts.length === 0))) return false
+      this.lengthened.delete(id)
+      for (const [metric, drift] of drifts)
+        if (drift === 'RISING') this.drifting.push({ point: id, metric, flag: drift })
+    }
     this.#specs[point] = []
     return longer !== undefined
   }
@@ -202,7 +210,7 @@ export function samplerOf(
   const closedForms = pairs || control || hasTargets ? closedFormsOf(study, planned) : undefined
   const grows = rules.grows === true && (allocation ?? rules.budget ?? rules.series ?? description.real) === undefined
   const sampling: Sampling = {
-    ...(grows && { settling: study.model.metrics }),
+    ...(grows && { settling: study.model }),
     settings: planSettings(study),
     points: planned,
     metrics,

@@ -2,7 +2,7 @@ import type { MetricDescription, ReplicationRule, RunRecord, WarmUpRule } from '
 import type { Reduction } from '../../../analysis/reduction.ts'
 import type { PointNote } from '../../../analysis/summary.ts'
 import type { DesignPoint, PlanSettings } from '../../study/design/plan.ts'
-import type { Metrics } from '../../../models/contract/metrics/metric.ts'
+import type { Model } from '../../../models/definition.ts'
 
 /** What a sampler needs to know of a study. */
 export interface Sampling {
@@ -18,8 +18,8 @@ export interface Sampling {
   readonly closedForms?: ReadonlyMap<string, number>
   readonly replications: ReplicationRule
   readonly warmUp: WarmUpRule
-  /** Present if runs are lengthened until these have settled: all metrics of the model, whichever are measured. */
-  readonly settling?: Metrics
+  /** Present if runs are lengthened until all metrics of this model have settled, whichever are measured. */
+  readonly settling?: Model
   /**
    * Present where time decides how many replications there are: tells whether it is over. Looked at between two rounds.
    */

@@ -1,8 +1,8 @@
 /** Lengthens default runs whose metrics still drift. Sweeps and searches take the same steps, and so share their runs. */
 import { directionOf, mayBeShare } from '../../../analysis/metric-kind.ts'
 import type { RunRecord, RunWindow } from '../../../analysis/record.ts'
-import { type Drift, driftOf } from '../../../analysis/settling.ts'
-import type { Metrics } from '../../../models/contract/metrics/metric.ts'
+import type { Model } from '../../../models/definition.ts'
+import { driftsIn, stillScaling } from './unsettled.ts'
 
 /** The first replications decide on the length, so that further ones keep it. */
 export const decidingReplications = 10
@@ -10,27 +10,20 @@ export const decidingReplications = 10
 export const mostEvents = 2e6
 const mostSteps = 3
 
-/** The metrics that have not settled in the runs of one design point. */
-export function driftsIn(metrics: Metrics, runs: readonly RunRecord[]): [metric: string, drift: Drift][] {
-  return Object.entries(metrics).flatMap(([name, metric]): [string, Drift][] => {
-    const drift = driftOf(name, runs, mayBeShare(metric))
-    return drift === undefined ? [] : [[name, drift]]
-  })
-}
-
 /**
  * The next window for runs that have not settled: all of the present one becomes the warm-up. Undefined if they have
  * settled, never will, or are as long as can be afforded.
  * @param steps how often they have been lengthened
  */
 export function longerWindow(
-  metrics: Metrics,
+  model: Model,
   runs: readonly RunRecord[],
   window: RunWindow,
   steps: number,
 ): RunWindow | undefined {
   if (steps >= mostSteps || window.warmUp === 0 || runs.some(({ stop }) => stop !== 'horizon')) return undefined
-  const drifts = driftsIn(metrics, runs)
+  const { metrics } = model
+  const drifts = driftsIn(model, runs)
   if (drifts.length === 0) return undefined
   const { isSteady = false, events } = runs[0]!
   const mayImprove = drifts.some(
@@ -39,11 +32,16 @@ export function longerWindow(
   )
   // The model may have scripted an early peak or outage, which a longer warm-up would hide.
   if (!isSteady && mayImprove) return undefined
+  // A total or a maximum would grow with the runs. Those of a system have no fixed length anyway.
+  const isMean = ([name, metric]: [string, Model['metrics'][string]]): boolean =>
+    metric.unit === '1/s' ||
+    runs.every(({ courses, responses }) => !responses[name] || courses?.[name] || mayBeShare(metric, [responses[name]]))
+  if (model.system === undefined && !Object.entries(metrics).every(isMean)) return undefined
   const isBacklogged = runs.every(({ remarks = [] }) =>
     remarks.some(({ kind }) => kind === 'unstable' || kind === 'censored'),
   )
-  if (isBacklogged && !drifts.some(([name, drift]) => drift === 'FALLING' && metrics[name]!.unit === 's'))
-    return undefined
+  const recovers = drifts.some(([name, drift]) => drift === 'FALLING' && metrics[name]!.unit !== '1')
+  if (isBacklogged && !recovers && stillScaling(model, runs).size === 0) return undefined
   const times = 4 * events <= mostEvents ? 4 : steps === 0 ? 2 : undefined
   return times && { ...window, warmUp: window.horizon, horizon: times * window.horizon }
 }

@@ -15,6 +15,7 @@ import { type DesignPoint, pointsOf } from '../../study/design/plan.ts'
 import { theoryValues } from '../../study/design/theory.ts'
 import type { PlannedStudy } from '../../study/study.ts'
 import { unboundedTimes } from '../../study/design/overloads.ts'
+import { unsettledNotes } from '../precision/unsettled.ts'
 
 /** What the runs of a study found out, before any of it is a file. */
 export interface Findings {
@@ -53,15 +54,16 @@ export function findingsOf(
   )
   const points = pointsOf(study)
   const { theory = theoryValues(study.model, points, description.control) } = known
-  const overloads = [...groupBy(runs, ({ point }) => point)].flatMap(([point, own]) =>
-    unboundedTimes(
+  const ofRuns = [...groupBy(runs, ({ point }) => point)].flatMap(([point, own]) => [
+    ...unboundedTimes(
       study.model,
       own[0]!.parameters,
       description.metrics,
       (metric) => driftIn(metric, own) === 'RISING',
     ).map(({ name }): PointNote => ({ point, metric: name, flag: 'OVERLOADED' })),
-  )
-  const summary = summarise(description, runs, theory, [...notes, ...overloads])
+    ...unsettledNotes(study.model, description.metrics, own),
+  ])
+  const summary = summarise(description, runs, theory, [...notes, ...ofRuns])
   return { description, runs, summary, theory: theoryRows(study.model, description, points) }
 }
 

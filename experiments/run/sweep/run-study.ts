@@ -89,12 +89,21 @@ export async function runStudy(study: Parameters<typeof samplerOf>[0], options: 
   const made = rounds.counts()
   if (!isComplete || estimated === undefined) return made
   const found = { ...made, allocation: estimated.allocation }
-  const { warmUp, notes } = estimated.choice!
+  const { warmUp } = estimated.choice!
+  const notes = [...estimated.choice!.notes, ...estimated.drifting]
   const { lengthened } = estimated
   const windows = { ...study.description.windows, ...Object.fromEntries(lengthened) }
   const description = { ...study.description, warmUp, ...(lengthened.size > 0 && { windows }) }
   if (lengthened.size > 0) options.notice?.(lengthenedText([...lengthened.values()], points.length))
   const findings = findingsOf(study, rounds.records(estimated.chosen()), { description, notes, theory: theory! })
+  if (estimated.drifting.length > 0)
+    options.notice?.(`${estimated.drifting[0]!.metric} kept growing in longer runs too: the model may be overloaded.`)
+  if (
+    keepsLength &&
+    study.rules.grows &&
+    findings.summary.some(({ flags }) => flags.includes('RISING') || flags.includes('FALLING'))
+  )
+    options.notice?.('Some default runs have not settled. Run meanwhile sweep, without shards, to lengthen them.')
   if (seriesRule === undefined) return { ...found, findings }
   return { ...found, findings: { ...findings, series: seriesRows(description, rounds.records(series)) } }
 }

@@ -50,9 +50,10 @@ export function lookForOtherCode(journal: Journal, options: TakeOverOptions): (w
     if (lacksMetrics(runs, journal.readOther(runs[0]!.id)!)) return
     const ids = runs.map(({ id }) => id)
     const chosen = sampleOf(ids, sample, 'same code').map((position) => runs[position]!)
-    let equal = 0
+    let [equal, isUntested] = [0, false]
     let other: RunRecord | undefined
     for await (const record of executor.execute(chosen, signal)) {
+      isUntested ||= record.courses !== undefined && journal.readOther(record.id)!.courses === undefined
       if (hasOutcomeOf(journal.readOther(record.id)!, record)) equal++
       else other ??= record
       journal.append(record)
@@ -63,6 +64,8 @@ export function lookForOtherCode(journal: Journal, options: TakeOverOptions): (w
     } else if (equal === chosen.length) {
       journal.acceptCode(code)
       report(runs, `reused from different code: a sample of ${equal} was repeated with identical results.`)
+      if (isUntested)
+        notice?.('These runs are too old to be tested for whether they have settled; --fresh repeats and tests them.')
     }
   }
 

@@ -9,7 +9,7 @@ import {
   stepsOf,
   type System,
 } from '../../../models/contract/model/description.ts'
-import { callsOf } from '../../../models/contract/model/flat-calls.ts'
+import { callsOf, connectedTo } from '../../../models/contract/model/flat-calls.ts'
 import { offeredLoad } from '../../../models/contract/model/laws.ts'
 import type { Overload, Values as Resolved } from '../../../models/contract/model/load.ts'
 import { resolveParameters } from '../../../models/contract/model/resolve.ts'
@@ -58,7 +58,14 @@ export function overloadOf(
   const left = activeFaults(resolved).faults.reduce((product, fault) => product * leastLeft(fault), 1)
   const remains = left === 1 || Object.values(loads).some((load) => load * left > 1)
   const isAwaited = lasting.some(({ part }) => objective.waitsFor(part))
-  return { loads, isCertain: isPermanent && isAwaited && remains && losesNoJob(model, resolved) }
+  return {
+    loads,
+    isCertain:
+      isPermanent &&
+      isAwaited &&
+      remains &&
+      losesNoJob(model, resolved, connectedTo(Object.keys(loads), model.system.parts)),
+  }
 }
 
 /**
@@ -82,18 +89,20 @@ const hasTimeout = (step: StepOf): boolean =>
   (step.timeout !== undefined || ('to' in step ? [] : 'calls' in step ? step.calls : step.together).some(hasTimeout))
 
 /** Whether every job is served in full, however long it waits. */
-export function losesNoJob(model: Model, resolved: Resolved): boolean {
-  return [...flowsOf(model, resolved).values()].every(
-    ({ name, given, flow }) =>
-      lossless.has(given.part) &&
-      flow.isLimited !== true &&
-      // After a time-out a job leaves out its other calls.
-      (flow.client?.timeout ?? Infinity) === Infinity &&
-      ![given, ...Object.values(endpointsOf(given))].flatMap(stepsOf).some(hasTimeout) &&
-      (given.part === 'retry' || given.part === 'queue' || flow.patience === undefined) &&
-      (flow.passes ?? 1) > 0 &&
-      (resolved[`${name}.cancels`] ?? 'nothing') === 'nothing',
-  )
+export function losesNoJob(model: Model, resolved: Resolved, among?: ReadonlySet<string>): boolean {
+  return [...flowsOf(model, resolved).values()]
+    .filter(({ name }) => among?.has(name) !== false)
+    .every(
+      ({ name, given, flow }) =>
+        lossless.has(given.part) &&
+        flow.isLimited !== true &&
+        // After a time-out a job leaves out its other calls.
+        (flow.client?.timeout ?? Infinity) === Infinity &&
+        ![given, ...Object.values(endpointsOf(given))].flatMap(stepsOf).some(hasTimeout) &&
+        (given.part === 'retry' || given.part === 'queue' || flow.patience === undefined) &&
+        (flow.passes ?? 1) > 0 &&
+        (resolved[`${name}.cancels`] ?? 'nothing') === 'nothing',
+    )
 }
 
 /** The parts for which the requests of some parts wait, each with the largest share of them that takes one path to it. */
@@ -125,15 +134,22 @@ export function unboundedTimes(
 ): MetricDescription[] {
   const window = (): RunWindow => ({ warmUp: 0, horizon: Infinity })
   const found = overloadOf(model, parameters, { dependsOn: () => true, waitsFor: () => true }, window)
-  if (found?.isCertain !== true) return []
+  if (found === undefined) return []
   const times = metrics.filter(({ unit, derived }) => unit === 's' && derived === undefined)
-  if (model.system === undefined) return times.filter(rises)
+  if (model.system === undefined) return times.filter((metric) => metric.quantile === undefined && rises(metric))
   const { parts } = model.system
-  const isPlain = Object.values(parts).every(
-    (part) => part['endpoints'] === undefined && part['class'] === undefined && stepsOf(part).every(isPlainStep),
+  // Under another discipline, some of the requests get ahead of the backlog.
+  const isInOrder = Object.keys(parts).every((part) =>
+    ['fifo', 'processor-sharing'].includes(String(parameters[`${part}.discipline`] ?? 'fifo')),
   )
+  const isPlain =
+    isInOrder &&
+    Object.values(parts).every(
+      (part) => part['endpoints'] === undefined && part['class'] === undefined && stepsOf(part).every(isPlainStep),
+    )
   return times.filter((metric) => {
     const { name, quantile = 1, success } = metric
+    if (quantile < 1 && !isInOrder) return false
     const shares = awaitedBy(name.split('.', 1), parts)
     const waitsFor = (part: string): boolean => (shares.get(part) ?? 0) > 1 - quantile
     if (!Object.keys(found.loads).some(waitsFor) || !((isPlain && success !== undefined) || rises(metric))) return false

@@ -20,6 +20,9 @@ export type Course = readonly [
   correlation: number,
 ]
 
+/** The name of the course of all waits for resources. A model has it if it computes a time itself. */
+export const allWaits = '*'
+
 type Statistic = Tally | Quantiles | TimeWeighted | Counter
 
 /** Totals at the start and after each batch. A mean is a difference of `over` by that of `under`. */
@@ -93,20 +96,20 @@ export class Courses {
       if (!(statistic instanceof TimeWeighted) && under[batches]! > 0) counts.set(under[batches]!, under)
     }
     const courses: Record<string, Course> = {}
+    let hasOwnTime = false
     for (const [name, { unit, kind }] of Object.entries(this.#metrics)) {
       const value = given[name]
       // The rounding error of a difference of two instants grows with the clock.
       const isRounding =
         unit === 's' && Number(value instanceof Quantiles ? value.sum / value.count : value) < 1e-14 * this.#sim.now
       if (!value || isRounding || kind === 'utilisation') continue
-      const totals =
-        means.get(value) ??
-        (unit === '1' ? shareAmong(counts, Number(value)) : undefined) ??
-        (unit === 's' && !knowsPace ? withWaits(followed, Number(value)) : undefined)
+      const totals = means.get(value) ?? (unit === '1' ? shareAmong(counts, Number(value)) : undefined)
       const course = totals && courseOf(totals, !knowsPace && unit !== '1')
       if (course !== undefined) courses[name] = course
+      hasOwnTime ||= unit === 's' && totals === undefined
     }
-    return courses
+    const waits = hasOwnTime && !knowsPace ? ofAllWaits(followed) : undefined
+    return waits === undefined ? courses : { ...courses, [allWaits]: waits }
   }
 }
 
@@ -124,15 +127,11 @@ function shareAmong(counts: ReadonlyMap<number, number[]>, share: number): Total
   return undefined
 }
 
-/** A time that a model computes itself is taken to contain the mean wait for its resources, if it is long enough for that. */
-function withWaits(followed: readonly Followed[], time: number): Totals | undefined {
+function ofAllWaits(followed: readonly Followed[]): Course | undefined {
   const waits = followed.filter(({ statistic }) => isOfWaits(statistic))
-  if (waits.length === 0) return undefined
   const added = (key: keyof Totals): number[] =>
     waits[0]!.under.map((_, i) => waits.reduce((sum, one) => sum + one[key][i]!, 0))
-  const [over, under] = [added('over'), added('under')]
-  const wait = over.at(-1)! / under.at(-1)!
-  return time > wait / 2 ? { over: over.map((sum, i) => sum + Math.max(0, time - wait) * under[i]!), under } : undefined
+  return waits.length === 0 ? undefined : courseOf({ over: added('over'), under: added('under') }, true)
 }
 
 /** @source von Neumann, Distribution of the ratio of the mean square successive difference to the variance, Ann. Math. Statist. 12 (1941) */

@@ -45,3 +45,21 @@ function flatten(calls: PartOf['calls'] = [], around: Omit<FlatCall, 'to'>): Fla
     return [{ ...call, to, endpoint }]
   })
 }
+
+/** Some parts, and all that are linked with them in either direction: by a call, or by being named, as under `scales`. */
+export function connectedTo(some: Iterable<string>, parts: Readonly<Record<string, PartOf>>): Set<string> {
+  const found = new Set(some)
+  if (found.size === 0) return found
+  const links = new Map<unknown, string[]>(Object.keys(parts).map((name) => [name, []]))
+  for (const [name, part] of Object.entries(parts)) {
+    const { part: _kind, ...keys } = part
+    for (const other of [...callsOf(part).map(({ to }) => to), ...Object.values(keys).flat()]) {
+      if (!links.has(other)) continue
+      links.get(other)!.push(name)
+      links.get(name)!.push(String(other))
+    }
+  }
+  // The loop also visits what it adds.
+  for (const name of found) for (const other of links.get(name) ?? []) found.add(other)
+  return found
+}

@@ -13,6 +13,8 @@ import {
 } from '../run-length/sufficient-window.ts'
 import { isChanging } from '../arrivals/population.ts'
 import { isPattern } from '../arrivals/arrival-kinds.ts'
+import { connectedTo } from './flat-calls.ts'
+import type { System } from './description.ts'
 
 /**
  * Relations between the responses of a run that hold whatever its arrivals and services look like, as long as what
@@ -126,7 +128,7 @@ export function brokenLaws<P>(laws: Laws<P, string>, p: P, responses: Values, wi
 const mostAdvisedJobs = 1e9
 
 /** A warning about a run that is too short for the relaxation time of its model. */
-export function shortRun<P>(laws: Laws<P, string>, p: P, window: Window): Remark[] {
+export function shortRun<P>(laws: Laws<P, string>, p: P, window: Window, parts: System['parts'] = {}): Remark[] {
   const need = needOfRun(laws, p)
   if (need === undefined || !isShort(need, window)) return []
   const { settle } = need
@@ -146,7 +148,13 @@ export function shortRun<P>(laws: Laws<P, string>, p: P, window: Window): Remark
         ? `The run is short for its load: the relaxation time of the queue is ${short(settle / 2)} s, ${enough}`
         : `The run is short for ${slow.what}, ${enough}`
   const replications = isBiased(need, window) ? {} : { replications: replicationsFor(need, window) }
-  return [{ kind: 'short', subject: 'run length', text, ...replications }]
+  // A time of a part is called `the queue of web`.
+  const slowParts = [...(laws.slow?.(p) ?? []), ...(laws.jobTimes?.(p) ?? [])]
+    .filter((time) => time.measure < Infinity && isShort(time, window))
+    .map(({ what }) => what.split(' of ').at(-1)!)
+  const concerned = slowParts.every((name) => Object.hasOwn(parts, name)) ? connectedTo(slowParts, parts) : undefined
+  const spares = Object.keys(parts).filter((name) => concerned?.has(name) === false)
+  return [{ kind: 'short', subject: 'run length', text, ...replications, ...(spares.length > 0 && { spares }) }]
 }
 
 /** What is wrong with the names in the laws of a model. */

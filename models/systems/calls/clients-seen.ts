@@ -98,8 +98,23 @@ export class ClientsSeen extends Occupied {
       old < doubtful.least
         ? 0
         : this.p99Latency.buckets(1).reduce((sum, { high, count }) => sum + (high > tail ? count : 0), 0)
-    const overdue = old >= doubtful.least + doubtful.times * ended && old > this.hung ? old : 0
+    const overdue = old >= doubtful.least + doubtful.times * ended && old > this.hung ? old : this.beyondTail()
     return { source, success: this.success, hung: this.hung, overdue, longest: Math.max(slowest, now - open.since) }
+  }
+
+  /**
+   * The open requests that are older than the 99th percentile, if they are 2 % of all and ten times as many as Little's
+   * law gives for the time that requests spend beyond it; otherwise 0. So slow requests show soon after they begin to hang.
+   */
+  private beyondTail(): number {
+    const { now } = this.sim
+    const tail = Math.max(this.p99Latency.quantile(0.99), this.slowestFailure)
+    const old = tail > 0 ? this.open.sentBetween(this.measuredFrom, now - tail) - this.hung : 0
+    if (old < Math.max(doubtful.least, 0.02 * this.ended.count, this.hung)) return 0
+    const beyond = this.p99Latency
+      .buckets(8)
+      .reduce((sum, { high, count }) => sum + count * Math.max(0, high - tail), 0)
+    return old > (10 * beyond) / (now - this.measuredFrom) ? old : 0
   }
 
   /** A request has ended. @param kind its class */

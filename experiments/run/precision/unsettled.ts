@@ -1,0 +1,120 @@
+/** Which metrics of a design point have not settled: by their own course, or because of what they depend on. */
+import { mayBeShare } from '../../../analysis/metric-kind.ts'
+import type { MetricDescription, RunRecord } from '../../../analysis/record.ts'
+import { type Drift, driftOf } from '../../../analysis/settling.ts'
+import { average } from '../../../analysis/statistics/moments.ts'
+import type { PointNote } from '../../../analysis/summary.ts'
+import { allWaits } from '../../../models/contract/metrics/courses.ts'
+import { connectedTo } from '../../../models/contract/model/flat-calls.ts'
+import type { Overload, Values } from '../../../models/contract/model/load.ts'
+import { resolveParameters } from '../../../models/contract/model/resolve.ts'
+import { isBiased } from '../../../models/contract/run-length/sufficient-window.ts'
+import type { Model } from '../../../models/definition.ts'
+import { awaitedBy } from '../../study/design/overloads.ts'
+import { type Duration, meanTime } from '../../../models/contract/values/durations.ts'
+
+type Runs = readonly RunRecord[]
+
+/** The metrics that drift in the runs of one design point. */
+export function driftsIn({ metrics }: Model, runs: Runs): [metric: string, drift: Drift][] {
+  return Object.entries(metrics).flatMap(([name, metric]): [string, Drift][] => {
+    const drift = driftOf(name, runs, mayBeShare(metric))
+    return drift === undefined ? [] : [[name, drift]]
+  })
+}
+
+/** The parts of a kind, unless the runs are meant to measure their start. */
+function warmedUp({ system }: Model, [run]: Runs, kind: string): string[] {
+  const parts = run !== undefined && run.warmUp > 0 ? (system?.parts ?? {}) : {}
+  return Object.keys(parts).filter((name) => parts[name]!.part === kind)
+}
+
+/** The parts around each autoscaler that could keep up, but has not yet found its size or worked off its first backlog. */
+export function stillScaling(model: Model, runs: Runs): Set<string> {
+  const parts = model.system?.parts ?? {}
+  const scalers = warmedUp(model, runs, 'autoscaler').filter((name) => {
+    const { resolved } = resolveParameters(model, runs[0]!.parameters)
+    const around = connectedTo([name], parts)
+    if (model.overloads!(resolved).some(({ part, isClosed }) => around.has(part) && !isClosed)) return false
+    const scaled = String(parts[name]!['scales'])
+    if (runs[0]!.isSteady !== true) return startsTooSmall(model, resolved, name, runs[0]!.warmUp)
+    const drifts = driftsIn(model, runs)
+    const does = (part: string, wanted: Drift): boolean =>
+      drifts.some(([metric, drift]) => metric.startsWith(`${part}.`) && drift === wanted)
+    const isFixed = resolved[`${name}.min`] === resolved[`${name}.max`]
+    const waits = !isFixed && isBiased({ settle: Number(resolved[`${name}.scaleDownWindow`]), measure: 0 }, runs[0]!)
+    // The jobs of a backlog that shrinks have waited longer and longer.
+    return waits || does(name, 'RISING') || does(name, 'FALLING') || (does(scaled, 'FALLING') && does(scaled, 'RISING'))
+  })
+  return connectedTo(scalers, parts)
+}
+
+/** Under a script the course tells nothing. An autoscaler that is overloaded from the start then needs a warm-up of ten of its steps. */
+function startsTooSmall(model: Model, p: Values, name: string, warmUp: number): boolean {
+  const scaled = String(model.system!.parts[name]!['scales'])
+  const step = meanTime(p[`${name}.startUp`] as Duration) + Number(p[`${name}.coolDown`])
+  const copies = Math.max(1, Number(p[`${scaled}.copies`] ?? 1), Number(p[`${name}.min`]))
+  const isAtStart = ({ part, from = 0, lasts }: Overload): boolean =>
+    part === scaled && from === 0 && lasts === undefined
+  return warmUp < 10 * step && model.overloads!({ ...p, [`${name}.max`]: copies }, warmUp).some(isAtStart)
+}
+
+/** The caches that miss more than 1 % of their reads, and get better: their hits rise, or they cannot have lost a key yet. */
+function stillFilling(model: Model, runs: Runs): string[] {
+  if (runs[0]!.isSteady !== true) return []
+  return warmedUp(model, runs, 'cache').filter((name) => {
+    const { resolved } = resolveParameters(model, runs[0]!.parameters)
+    const mean = (metric: string): number => average(runs.map(({ responses }) => responses[`${name}.${metric}`] ?? NaN))
+    const keepsAll =
+      resolved[`${name}.hitRatio`] === undefined &&
+      resolved[`${name}.starts`] === 'empty' &&
+      ['timeToLive', 'timeToIdle'].every((key) => resolved[`${name}.${key}`] === Infinity) &&
+      mean('writesOn') === 0 &&
+      mean('calls') * runs[0]!.horizon < Number(resolved[`${name}.size`])
+    return mean('hits') < 0.99 && (keepsAll || driftOf(`${name}.hits`, runs, true) === 'RISING')
+  })
+}
+
+/** Notes on the metrics that depend on something that has not settled, whatever their own course shows. */
+export function unsettledNotes(model: Model, metrics: readonly MetricDescription[], runs: Runs): PointNote[] {
+  if (runs.length === 0) return []
+  const flagsOf = model.system === undefined ? inModel(model, runs) : inSystem(model, runs)
+  return metrics
+    .filter(({ derived }) => derived === undefined)
+    .flatMap((metric) => flagsOf(metric).map((flag) => ({ point: runs[0]!.point, metric: metric.name, flag })))
+}
+
+type FlagsOf = (metric: MetricDescription) => PointNote['flag'][]
+
+/** A time that a model computes itself has no course. It is in doubt while anything else grows, or the waits for resources do. */
+function inModel(model: Model, runs: Runs): FlagsOf {
+  const grows = (): boolean =>
+    [driftOf(allWaits, runs, false), ...driftsIn(model, runs).map(([, drift]) => drift)].some(
+      (drift) => drift === 'RISING' || drift === 'UNKNOWN',
+    )
+  return ({ name, of = name, pooledWith = of, unit }) => {
+    const isUntested = unit === 's' && runs.every(({ courses }) => courses?.[pooledWith] === undefined)
+    return isUntested && runs.some(({ responses }) => responses[name] !== runs[0]!.responses[name]) && grows()
+      ? ['SHORT']
+      : []
+  }
+}
+
+function inSystem(model: Model, runs: Runs): FlagsOf {
+  const { parts } = model.system!
+  const [scaling, caches] = [stillScaling(model, runs), stillFilling(model, runs)]
+  const behind = awaitedBy(caches, parts)
+  return ({ name, unit, kind }) => {
+    const [part = ''] = name.split('.')
+    if (scaling.has(part)) return ['ADAPTING']
+    if (caches.includes(part))
+      return name === `${part}.hits`
+        ? ['ADAPTING', 'RISING']
+        : name === `${part}.fetches`
+          ? ['ADAPTING', 'FALLING']
+          : []
+    if (behind.has(part)) return ['ADAPTING', 'FALLING']
+    if (!caches.some((cache) => awaitedBy([part], parts).has(cache))) return []
+    return kind === 'success' ? ['ADAPTING', 'RISING'] : unit === 's' ? ['ADAPTING', 'FALLING'] : []
+  }
+}
