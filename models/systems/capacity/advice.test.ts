@@ -69,3 +69,18 @@ it('blames a hot copy, and not the half idle part that it calls, and names serve
   const heavy = { 'clients.rate': 600, 'web.work': 0.005, 'database.work': 0.0005 }
   expect(overloads({ ...heavy, ...settingsIn(overloads(heavy)) })).toEqual([])
 })
+
+it.each(['none', '[{ kind: crash, part: llm, at: 5s, for: 4s }]'])(
+  'blames a full pool, and not the LLM server with free slots behind it, with the faults %s',
+  (faults) => {
+    // The limiter hides the load from the traffic equations. Three connections cannot fill eight slots.
+    const parts = {
+      clients: { part: 'open-clients', rate: '20/s', calls: 'web' },
+      web: { part: 'service', work: '1ms', pools: { limiter: 3 }, calls: 'limiter' },
+      limiter: { part: 'rate-limiter', rate: '100/s', calls: 'llm' },
+      llm: { part: 'llm-server', maxSequences: 8, outputTokens: 2, stepTime: '70ms', prefillTime: 0, overhead: 0 },
+    }
+    const told = toldAfter(system({ name: 'test/pool', title: 'Pool', parts, faults }), {})
+    expect(told.filter((text) => text.includes('overloaded'))).toEqual([expect.stringMatching(/^web is overloaded:/)])
+  },
+)

@@ -87,13 +87,16 @@ export function bottlenecks(
   const hasSlotsToSpare = (name: string): boolean => {
     const of = (metric: string): number => responses[`${name}.${metric}`] ?? NaN
     const time = of('meanTime') || of('meanLatency')
-    return of('busiest') < spare.utilisation && of('meanWait') + (of('cpuWait') || 0) < spare.wait * time
+    // Even with free slots, a request to an LLM server waits for the running step and for the one already scheduled.
+    const wait = of('meanWait') + (of('cpuWait') || 0) - 2 * (of('meanPerToken') || 0)
+    return of('busiest') < spare.utilisation && wait < spare.wait * time
   }
   return (name) => {
     const saturated = saturatedFrom(name)
     // If nothing downstream is saturated on average, blame the part with the highest utilisation from its own work.
     if (saturated.some((one) => one !== name || overloaded.has(one))) return saturated
-    const suspects = [...reachableFrom(name)].filter((one) => saturated.length === 0 || !hasSlotsToSpare(one))
+    const isBusy = (responses[`${name}.utilisation`] ?? 0) >= spare.utilisation
+    const suspects = [...reachableFrom(name)].filter((one) => !isBusy || !hasSlotsToSpare(one))
     return [suspects.reduce((most, one) => (ownUtilisation(one) > ownUtilisation(most) ? one : most), name)]
   }
 }
