@@ -204,8 +204,8 @@ async function* consistency({ content, findings, goal, size, explained, planned 
   const best = (await withinBudget(content, (options) => findCheapest(question, options)))?.searches[0]
   const least = best?.answer?.cost ?? Infinity
   yield* agreement(`as it is: ${until}`, {
-    // A claim is about the answered requests, and says so where that matters.
-    check: checked.holds && mentionsFailures(checked) ? undefined : checked.holds,
+    // A search also counts failures and asks for a steady state. A claim may pass without these if it says so.
+    check: checked.holds && /\bfail|overload|steady state/.test(checked.reason) ? undefined : checked.holds,
     explain: explained.holds,
     limit: holdsAt >= 1 ? true : failsAt <= 1 ? false : undefined,
     plan: plan && holdsIn(plan.now.test),

@@ -1,6 +1,6 @@
 /**
  * Random studies of every kind of part and fault. `users` call the service `web`, which calls `api` through up to two
- * other parts. A third of them are overloaded. No formula knows their answers.
+ * other parts. About a third of them are overloaded. No formula knows their answers.
  */
 import { RandomStream } from '../../engine/index.ts'
 import type { FaultOf } from '../../models/contract/faults/part-faults.ts'
@@ -55,6 +55,12 @@ const links = (calls: string, work: number): PartOf[] => [
   { part: 'retry', attempts: 2, timeout: 10 * work, calls },
 ]
 
+function withLink(random: RandomStream, name: string, parts: Parts, work: number): Parts {
+  const link = random.pick(links(Object.keys(parts)[0]!, work))
+  const spare = { part: 'station', servers: 'unlimited', work }
+  return { [name]: link, ...parts, ...(Array.isArray(link.calls) && { spare }) }
+}
+
 /** `api`, with what spreads calls over its copies. The first part takes the calls. */
 function backEnd(random: RandomStream, slots: number, mean: number): Parts {
   const law = (time: number): string => random.pick([`exponential(${time})`, `lognormal(${time}, 0.5)`])
@@ -106,11 +112,7 @@ export function randomStudy(seed: string): RandomStudy {
   const api = parts['api']!
   const hasZones = api.part === 'service' && slots > 2 && !('scaler' in parts) && random.bernoulli(0.8)
   // A part between two services would hide their zones.
-  for (let i = hasZones ? 0 : random.integer(0, 2); i > 0; i--) {
-    const link = random.pick(links(Object.keys(parts)[0]!, work))
-    const spare = { part: 'station', servers: 'unlimited', work }
-    parts = { [`link${i}`]: link, ...parts, ...(Array.isArray(link.calls) && { spare }) }
-  }
+  for (let i = hasZones ? 0 : random.integer(0, 2); i > 0; i--) parts = withLink(random, `link${i}`, parts, work)
   const calls = Object.keys(parts)[0]!
   const pools = random.bernoulli(0.15) && { pools: { [calls]: 1 } }
   const system = {
