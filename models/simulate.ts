@@ -187,7 +187,7 @@ export function* simulateInStretches(
       ...(looks !== undefined && { looks }),
       ...(Object.keys(looksBy).length > 0 && { looksBy }),
       ...(Object.keys(sketches).length > 0 && { sketches }),
-      ...(courses && Object.keys(courses).length > 0 && { courses, ...(scripted === false && { isSteady: true }) }),
+      ...(courses && { courses, ...(scripted === false && { isSteady: true }) }),
     }
   } catch (error) {
     if (error instanceof EndedEarly) {

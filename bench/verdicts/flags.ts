@@ -5,7 +5,7 @@ import { sweep } from '../../experiments/api/index.ts'
 import { amount, boolean, count, defineModel } from '../../models/definition.ts'
 
 /** Independent queues with one server each, and a mean service time of 1 s. */
-export const plainQueues = defineModel({
+const plainQueues = defineModel({
   name: 'bench/plain-queues',
   title: 'Queues that declare nothing',
   source: 'M/M/1 and M/D/1',

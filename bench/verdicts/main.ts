@@ -1,6 +1,7 @@
 /**
  * Asks `check`, `limit`, `plan` and `best` random questions whose answers are known by formula (cases.ts), and counts
- * the wrong and the undecided verdicts. Then tests the properties of verdicts (properties.ts) on random systems.
+ * the wrong and the undecided verdicts. Then counts the flags of plain queues (flags.ts), and tests the properties of
+ * verdicts (properties.ts) on random systems.
  * @module
  */
 import { findCheapest } from '../../experiments/questions/cheapest/find-cheapest.ts'
@@ -13,10 +14,11 @@ import { type Case, caseOf, kinds, requests, root } from './cases.ts'
 import { check, executor, fromFile, settingOf, sweep } from './commands.ts'
 import { properties, tryProperties } from './properties.ts'
 import { randomStudy } from './random-study.ts'
+import { flagRates } from './flags.ts'
 
 const usage = `Asks check, limit, plan and best questions with known answers, and counts the wrong and the undecided ones.
-Then tests the properties of verdicts on random systems.
-  npm run bench:verdicts -- [--filter COMMAND|properties|PROPERTY] [--cases 200] [--systems 500] [--seed verdicts] [--each]
+Then counts the flags of plain queues, and tests the properties of verdicts on random systems.
+  npm run bench:verdicts -- [--filter COMMAND|flags|properties|PROPERTY] [--cases 200] [--systems 500] [--seed verdicts] [--each]
 --each prints every case; otherwise only those that count against a bar. The exit code is 1 if a bar is missed.`
 
 /** A property must apply to a share of the systems, and may be violated by chance on a share of those. */
@@ -168,13 +170,20 @@ await runProgram(
   { filter: '', cases: '200', systems: '500', seed: 'verdicts', each: false },
   async (options) => {
     const [cases, systems] = [countOf('cases', options.cases), countOf('systems', options.systems)]
-    const all = [...Object.keys(commands), ...properties.map(({ name }) => `properties/${name}`)].map((name) => ({
-      name,
-    }))
+    const all = [...Object.keys(commands), 'flags', ...properties.map(({ name }) => `properties/${name}`)].map(
+      (name) => ({
+        name,
+      }),
+    )
     const names = matching(all, options.filter).map(({ name }) => name)
     const asked = names.filter((name) => name in commands)
     const tested = properties.filter(({ name }) => names.includes(`properties/${name}`))
     if (asked.length > 0) await askCommands(asked, cases, options)
+    if (names.includes('flags')) {
+      const { table, isMet } = await flagRates(cases, options.seed)
+      console.log(`${table}\n`)
+      if (!isMet) process.exitCode = 1
+    }
     if (tested.length > 0) await testProperties(tested, systems, options)
   },
 )

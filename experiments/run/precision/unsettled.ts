@@ -6,12 +6,12 @@ import { average } from '../../../analysis/statistics/moments.ts'
 import type { PointNote } from '../../../analysis/summary.ts'
 import { allWaits } from '../../../models/contract/metrics/courses.ts'
 import { connectedTo } from '../../../models/contract/model/flat-calls.ts'
-import type { Overload, Values } from '../../../models/contract/model/load.ts'
+import type { Law } from '../../../engine/index.ts'
 import { resolveParameters } from '../../../models/contract/model/resolve.ts'
 import { isBiased } from '../../../models/contract/run-length/sufficient-window.ts'
 import type { Model } from '../../../models/definition.ts'
 import { awaitedBy } from '../../study/design/overloads.ts'
-import { type Duration, meanTime } from '../../../models/contract/values/durations.ts'
+import { meanTime } from '../../../models/contract/values/durations.ts'
 
 type Runs = readonly RunRecord[]
 
@@ -37,7 +37,23 @@ export function stillScaling(model: Model, runs: Runs): Set<string> {
     const around = connectedTo([name], parts)
     if (model.overloads!(resolved).some(({ part, isClosed }) => around.has(part) && !isClosed)) return false
     const scaled = String(parts[name]!['scales'])
-    if (runs[0]!.isSteady !== true) return startsTooSmall(model, resolved, name, runs[0]!.warmUp)
+    const { isSteady, warmUp, responses } = runs[0]!
+    const step = meanTime(resolved[`${name}.startUp`] as Law | number) + Number(resolved[`${name}.coolDown`])
+    const first = Math.max(1, Number(resolved[`${scaled}.copies`] ?? 1), Number(resolved[`${name}.min`]))
+    const isEarly = warmUp < 10 * step
+    // Under a script the course tells nothing, so an overload at the start has to.
+    if (isSteady !== true)
+      return (
+        isEarly &&
+        model.overloads!({ ...resolved, [`${name}.max`]: first }, warmUp).some(
+          ({ part, from = 0, lasts }) => part === scaled && from === 0 && lasts === undefined,
+        )
+      )
+    const [before, after] = [0, 3].map((i) =>
+      average(runs.map(({ courses }) => courses?.[`${scaled}.meanTime`]?.[i] ?? 0)),
+    ) as [number, number]
+    // Where a backlog is to be expected, it need not be significant.
+    if (isEarly && responses[`${name}.copies`]! > 2 * first && Math.abs(after - before) > 0.2 * before) return true
     const drifts = driftsIn(model, runs)
     const does = (part: string, wanted: Drift): boolean =>
       drifts.some(([metric, drift]) => metric.startsWith(`${part}.`) && drift === wanted)
@@ -47,16 +63,6 @@ export function stillScaling(model: Model, runs: Runs): Set<string> {
     return waits || does(name, 'RISING') || does(name, 'FALLING') || (does(scaled, 'FALLING') && does(scaled, 'RISING'))
   })
   return connectedTo(scalers, parts)
-}
-
-/** Under a script the course tells nothing. An autoscaler that is overloaded from the start then needs a warm-up of ten of its steps. */
-function startsTooSmall(model: Model, p: Values, name: string, warmUp: number): boolean {
-  const scaled = String(model.system!.parts[name]!['scales'])
-  const step = meanTime(p[`${name}.startUp`] as Duration) + Number(p[`${name}.coolDown`])
-  const copies = Math.max(1, Number(p[`${scaled}.copies`] ?? 1), Number(p[`${name}.min`]))
-  const isAtStart = ({ part, from = 0, lasts }: Overload): boolean =>
-    part === scaled && from === 0 && lasts === undefined
-  return warmUp < 10 * step && model.overloads!({ ...p, [`${name}.max`]: copies }, warmUp).some(isAtStart)
 }
 
 /** The caches that miss more than 1 % of their reads, and get better: their hits rise, or they cannot have lost a key yet. */
@@ -93,7 +99,7 @@ function inModel(model: Model, runs: Runs): FlagsOf {
       (drift) => drift === 'RISING' || drift === 'UNKNOWN',
     )
   return ({ name, of = name, pooledWith = of, unit }) => {
-    const isUntested = unit === 's' && runs.every(({ courses }) => courses?.[pooledWith] === undefined)
+    const isUntested = unit === 's' && runs.some(({ courses }) => courses?.[pooledWith] === undefined)
     return isUntested && runs.some(({ responses }) => responses[name] !== runs[0]!.responses[name]) && grows()
       ? ['SHORT']
       : []

@@ -24,8 +24,9 @@ export function longerWindow(
   if (steps >= mostSteps || window.warmUp === 0 || runs.some(({ stop }) => stop !== 'horizon')) return undefined
   const { metrics } = model
   const drifts = driftsIn(model, runs)
-  if (drifts.length === 0) return undefined
-  const { isSteady = false, events } = runs[0]!
+  const { isSteady = false, events = 0 } = runs[0] ?? {}
+  const isScaling = isSteady && stillScaling(model, runs).size > 0
+  if (drifts.length === 0 && !isScaling) return undefined
   const mayImprove = drifts.some(
     ([name, drift]) =>
       drift !== 'UNKNOWN' && (directionOf(metrics[name]!) ?? 'none') !== (drift === 'RISING' ? 'smallest' : 'largest'),
@@ -41,7 +42,7 @@ export function longerWindow(
     remarks.some(({ kind }) => kind === 'unstable' || kind === 'censored'),
   )
   const recovers = drifts.some(([name, drift]) => drift === 'FALLING' && metrics[name]!.unit !== '1')
-  if (isBacklogged && !recovers && stillScaling(model, runs).size === 0) return undefined
+  if (isBacklogged && !recovers && !isScaling) return undefined
   const times = 4 * events <= mostEvents ? 4 : steps === 0 ? 2 : undefined
   return times && { ...window, warmUp: window.horizon, horizon: times * window.horizon }
 }

@@ -13,6 +13,8 @@ import {
 } from './overload.ts'
 import { traffic } from './traffic.ts'
 import { copiesStep } from './uneven-load.ts'
+import { activeFaults } from '../parts/faults-of-system.ts'
+import { isEpisode } from './time-scales.ts'
 
 /** A sufficient size of a part. */
 export type SufficientSize = Pick<
@@ -38,6 +40,9 @@ export function sufficientSizeFromRun(part: string, findings: RunFindings, serve
   if (flow.isPartitioned === true && responses[`${part}.utilisation`]! < maxUtilisation) return []
   // Shared cores leave jobs half done, and time-outs cut calls short, so such a run does not show the load.
   if (flow.limits !== undefined && responses[`${part}.cpuUsage`]! >= responses[`${part}.utilisation`]!) return []
+  // Nor does one in which an outage has freed its pools for a while.
+  if (flow.limits !== undefined && activeFaults(p).faults.some((fault) => fault.kind !== 'load' && isEpisode(fault)))
+    return []
   if (scaling === undefined) {
     const copies = copiesOf(part, p) - down
     // A run does not show how far the limit of one copy could be raised.
