@@ -50,7 +50,9 @@ export function stillScaling(model: Model, runs: Runs): Set<string> {
         )
       )
     const [before, after] = [0, 3].map((i) =>
-      average(runs.map(({ courses }) => courses?.[`${scaled}.meanTime`]?.[i] ?? 0)),
+      average(
+        runs.map(({ courses }) => (courses?.[`${scaled}.meanTime`] ?? courses?.[`${scaled}.meanLatency`])?.[i] ?? 0),
+      ),
     ) as [number, number]
     // Where a backlog is to be expected, it need not be significant.
     if (isEarly && responses[`${name}.copies`]! > 2 * first && Math.abs(after - before) > 0.2 * before) return true
