@@ -1,7 +1,7 @@
 import type { StudyDescription } from '../record.ts'
 import { doubtSentences } from '../doubts.ts'
 import { intervalWords } from '../estimate.ts'
-import { percent } from '../methods/words.ts'
+import { percent, otherWindows } from '../methods/words.ts'
 import type { SummaryRow } from '../summary.ts'
 import { asDrawn } from './as-drawn.ts'
 import type { ChartData } from './chart-data.ts'
@@ -186,6 +186,8 @@ function runSentence(study: StudyDescription, { kind }: ChartSpec): string {
   const end = Number.isFinite(study.horizon)
     ? `to ${study.horizon} s of ${study.real ? 'real' : 'simulated'} time`
     : 'until it ends by itself'
+  if (study.windows !== undefined && !isWhole)
+    return `Model ${study.model}; by default a run is measured ${start} ${end}${otherWindows(study.windows)}; seed ${study.seed}.`
   return `Model ${study.model}; each run is measured ${start} ${end}; seed ${study.seed}.`
 }
 
