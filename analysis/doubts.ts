@@ -31,9 +31,14 @@ export function doubtsIn(flags: readonly string[]): Doubt[] {
   return doubts.filter((doubt) => names.has(doubt))
 }
 
-/** Whether the true value lies above the estimate, by an unknown amount. */
-export const isTooLow = (flags: readonly string[]): boolean =>
+/** Whether an estimate is biased, by an unknown amount, because its runs ended with unfinished work. */
+export const isCutOff = (flags: readonly string[]): boolean =>
   doubtsIn(flags).some((doubt) => doubt === 'CENSORED' || doubt === 'OVERLOADED' || doubt === 'MORE-THAN')
+
+type Flagged = Pick<SummaryRow, 'flags' | 'unit'>
+
+/** Whether the true value lies above the estimate. That is known of a time; a success rate that is cut off is too high. */
+export const isTooLow = ({ flags, unit }: Flagged): boolean => unit === 's' && isCutOff(flags)
 
 /** Whether no run observed a metric, and no flag gives a reason: as a rule, it does not apply to the setting. */
 export const isUnobserved = ({ estimate, flags }: SummaryRow): boolean =>
@@ -44,12 +49,16 @@ export const unobservedText = (rows: readonly Pick<SummaryRow, 'metric'>[]): str
   `Left out where no run has a value: ${[...new Set(rows.map(({ metric }) => metric))].join(', ')}.`
 
 /** One sentence for each doubt among some estimates: how many it concerns, and what it means. */
-export function doubtSentences(rows: readonly Pick<SummaryRow, 'flags'>[], except: readonly Doubt[] = []): string[] {
+export function doubtSentences(rows: readonly Flagged[], except: readonly Doubt[] = []): string[] {
   const sentences = doubts.flatMap((doubt) => {
-    const { length } = rows.filter(({ flags }) => doubtsIn(flags).includes(doubt))
-    if (length === 0 || except.includes(doubt)) return []
+    const concerned = rows.filter(({ flags }) => doubtsIn(flags).includes(doubt))
+    if (concerned.length === 0 || except.includes(doubt)) return []
     const bound = doubt === 'MORE-THAN' ? `more than ${leastRecovery(rows)} s, ` : ''
-    return `${doubt}, ${length} of ${rows.length} values: ${bound}${meanings[doubt]}.`
+    const meaning =
+      doubt === 'CENSORED' && !concerned.every(isTooLow)
+        ? 'without the requests still in progress when a run ended'
+        : meanings[doubt]
+    return `${doubt}, ${concerned.length} of ${rows.length} values: ${bound}${meaning}.`
   })
   const shares = rows.map(unansweredOf).filter((share) => share > 0)
   if (shares.length === 0) return sentences

@@ -102,7 +102,7 @@ export function judge(condition: Condition, evidence: readonly Evidence[]): Judg
     const short = evidence.find(({ flags }) => flags.includes('SHORT'))
     const reasons = [
       ...(holds ? caveats : []),
-      ...(short === undefined ? [] : [unsettled(short)]),
+      ...(short === undefined ? [] : [holds ? unsettled(short) : `even though ${unsettled(short)}`]),
       ...evidence.flatMap(leftOut),
     ]
     return { verdict: holds ? 'holds' : 'fails', reason: reasons.join('; ') }
@@ -251,7 +251,11 @@ function doubtsOf(evidence: Evidence): Doubt[] {
   if (flags.includes('FALLING')) add('bias', { low: 0 }, unsettled(evidence))
   if (flags.includes('RISING') || flags.includes('FALLING')) return doubts
   if (flags.includes('ADAPTING'))
-    add('bias', { low: 0, high: isShare ? 1 : Infinity }, `${metric} depends on an autoscaler that has not settled`)
+    add(
+      'bias',
+      { low: 0, high: isShare ? 1 : Infinity },
+      `${metric} depends on an autoscaler or a cache that has not settled`,
+    )
   else if (!isFlow && flags.includes('SHORT'))
     add('bias', isForeseen ? { high: 2 * closedForm } : worse, tooShort(metric))
   return doubts

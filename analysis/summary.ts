@@ -2,15 +2,7 @@ import { designOrder } from './design-order.ts'
 import { estimateMetric, type SummaryMethod } from './estimate.ts'
 import { boundIn, fewEventsOf } from './few-events.ts'
 import { groupBy } from './group-by.ts'
-import type {
-  MetricDescription,
-  PlainValue,
-  Quantity,
-  RunRecord,
-  RunRemark,
-  StudyDescription,
-  TheoryValue,
-} from './record.ts'
+import type { MetricDescription, PlainValue, RunRecord, RunRemark, StudyDescription, TheoryValue } from './record.ts'
 import { confidenceOfEach, type Reduction, reductionAt } from './reduction.ts'
 import { isPrecise, relativeHalfWidth } from './statistics/mean-interval.ts'
 import { median } from './statistics/sample-quantile.ts'
@@ -129,7 +121,7 @@ function multipleOf(source: SummaryRow, { name, unit }: MetricDescription, runs:
   const factor = factors.find(Number.isFinite) ?? (runs.some(({ responses }) => responses[name] === 0) ? 0 : NaN)
   const [low, high] = (factor < 0 ? [source.high, source.low] : [source.low, source.high]).map((end) => end * factor)
   const flags = source.flags
-    .filter((flag) => !/^(MORE-THAN|TARGET-MISSED|RISING|FALLING)/.test(flag))
+    .filter((flag) => !/^(MORE-THAN|TARGET-MISSED|ADAPTING|RISING|FALLING)/.test(flag))
     .map((flag) => (flag.startsWith('AT-') ? 'FEW-EVENTS' : flag))
   return { ...source, metric: name, unit, estimate: source.estimate * factor, low: low!, high: high!, flags }
 }
@@ -159,34 +151,21 @@ function estimate(
   if ((inherits('FEW-EVENTS') || isUnseen) && !flags.includes('FEW-EVENTS')) flags.push('FEW-EVENTS')
   // What must be the same in every run has no interval to be wrong.
   const mayBeWrong = !Number.isNaN(estimate) && (low !== high || few.flags.length > 0)
-  const isShort =
-    mayBeWrong &&
-    finished.some(({ remarks }) => remarks?.some((one) => one.kind === 'short' && !spares(one, metric.name)))
+  const ofLength = (mayBeWrong ? finished : []).flatMap(({ remarks = [] }) =>
+    remarks.filter((one) => one.kind === 'short' && !spares(one, metric.name)),
+  )
   const drift = noMean !== undefined || noted.has('OVERLOADED') ? undefined : driftIn(metric, finished)
-  // While an autoscaler adapts, the present direction does not tell where a metric will end.
-  if (drift !== undefined && (!noted.has('ADAPTING') || noted.has('RISING') || noted.has('FALLING')))
-    noted.add(drift === 'UNKNOWN' ? 'SHORT' : drift)
-  const unsettled = Number.isNaN(estimate)
-    ? []
-    : (['ADAPTING', 'RISING', 'FALLING'] as const).filter((flag) => noted.has(flag))
-  if (noted.has('SHORT') || isShort || unsettled.length > 0 || inherits('SHORT'))
+  const isBiased = ofLength.some(({ replications }) => replications === undefined)
+  const unsettled = Number.isNaN(estimate) ? [] : unsettledFlags(noted, drift, isBiased)
+  if (noted.has('SHORT') || ofLength.length > 0 || drift === 'UNKNOWN' || unsettled.length > 0 || inherits('SHORT'))
     for (const flag of ['SHORT', ...unsettled]) flags.push(flag)
   if (noted.has('OVERLOADED') || inherits('OVERLOADED')) flags.push('OVERLOADED')
   count(flags, 'FAILED', runs.length - finished.length)
   count(flags, 'MISSING', finished.length - found.count)
   count(flags, 'INFINITE', found.infinite)
-  const isCutOff = ({ remarks = [] }: RunRecord, name: string): boolean =>
-    remarks.some(({ kind, subject }) => kind === 'unrecovered' && subject === name)
-  // Which statistic a metric was read from is not known; a rate or a ratio is not one of waits.
-  const isCensored = (run: RunRecord, { name, unit }: Quantity): boolean =>
-    unit === 's'
-      ? run.remarks?.some((remark) => remark.kind === 'censored' && !spares(remark, name)) === true ||
-        isCutOff(run, name)
-      : run.remarks?.some(({ kind, subject }) => kind === 'censored' && name === `${subject}.success`) === true ||
-        leavesManyOpen(run, name)
-  const used = sources?.map(({ metric: name, unit }) => ({ name, unit })) ?? [metric]
+  const used = sources?.map((source) => study.metrics.find(({ name }) => name === source.metric)!) ?? [metric]
   count(flags, 'CENSORED', finished.filter((run) => used.some((one) => isCensored(run, one))).length)
-  if (!Number.isNaN(estimate) && finished.some((run) => isCutOff(run, metric.name)))
+  if (!Number.isNaN(estimate) && finished.some((run) => isUnrecovered(run, metric.name)))
     flags.push(`MORE-THAN=${Number(estimate.toPrecision(4))}`)
   const inherited = sources?.flatMap((source) => source.flags).find((flag) => flag.startsWith('UNANSWERED='))
   const unanswered = inherited ?? unansweredFlag(metric, finished)
@@ -214,14 +193,29 @@ function estimate(
   }
 }
 
-/** Whether a success rate leaves out more than 5 % of the requests, which still wait in a backlog. */
-function leavesManyOpen({ remarks, responses, warmUp, horizon }: RunRecord, metric: string): boolean {
-  if (remarks?.some((remark) => remark.kind === 'censored' && !spares(remark, metric)) !== true) return false
-  const [source] = metric.split('.')
-  const of = (name: string): number => responses[`${source}.${name}`] ?? NaN
-  return (
-    metric === `${source}.success` && of('unfinished') * of('success') > 0.05 * of('throughput') * (horizon - warmUp)
-  )
+/**
+ * The flags beside `SHORT`. A direction promises that the true value is not on the other side. There is none while an
+ * autoscaler adapts, or while a cache and a queue both fill.
+ * @param isBiased whether the runs are too short by the time scales that the model declares
+ */
+function unsettledFlags(noted: ReadonlySet<string>, drift: Drift | undefined, isBiased: boolean): string[] {
+  const directions = ['RISING', 'FALLING']
+  if (noted.has('ADAPTING') && (isBiased || !directions.some((flag) => noted.has(flag)))) return ['ADAPTING']
+  return ['ADAPTING', ...directions].filter((flag) => noted.has(flag) || flag === drift)
+}
+
+const isUnrecovered = ({ remarks = [] }: RunRecord, metric: string): boolean =>
+  remarks.some(({ kind, subject }) => kind === 'unrecovered' && subject === metric)
+
+/** Any backlog censors a time. It censors a success rate if requests may hang, or more than 5 % of them are still open. */
+function isCensored(run: RunRecord, { name, unit, kind }: MetricDescription): boolean {
+  const backlogs = run.remarks?.filter((remark) => remark.kind === 'censored' && !spares(remark, name)) ?? []
+  if (unit === 's') return backlogs.length > 0 || isUnrecovered(run, name)
+  if (kind !== 'success' || backlogs.length === 0) return false
+  const [source] = name.split('.')
+  const of = (metric: string): number => run.responses[`${source}.${metric}`] ?? NaN
+  const leavesManyOpen = of('unfinished') * of('success') > 0.05 * of('throughput') * (run.horizon - run.warmUp)
+  return leavesManyOpen || backlogs.some(({ subject }) => subject === source)
 }
 
 /** A further percentile has the drift of the observations that it is read from. */

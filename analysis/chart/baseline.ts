@@ -1,4 +1,4 @@
-import { doubtsIn, isTooLow } from '../doubts.ts'
+import { doubtsIn, isCutOff } from '../doubts.ts'
 import { AnalysisError } from '../errors.ts'
 import type { StudyDescription } from '../record.ts'
 import type { SummaryRow } from '../summary.ts'
@@ -46,13 +46,14 @@ export function overBaseline(
  *   Statistical Methods in Medical Research 21 (2012): the limits of a ratio by the method of variance estimates recovery.
  */
 function ratioOf(row: SummaryRow, base: SummaryRow | undefined): SummaryRow {
-  const none = { ...row, unit: '', low: NaN, high: NaN }
+  // The row keeps its unit, which tells the direction of a bias. The axis has that of the metric.
+  const none = { ...row, low: NaN, high: NaN }
   if (base === undefined || isUnbounded(base) || !(base.estimate > 0)) return { ...none, estimate: NaN, flags: [] }
   if (row === base) return { ...none, estimate: 1 }
   const [a, b] = [row.estimate, base.estimate]
   // Over a doubtful baseline, a lower bound is none of the ratio.
   const isSound = doubtsIn(base.flags).length === 0
-  const flags = isSound ? row.flags : [...row.flags.filter((flag) => !isTooLow([flag])), 'BASELINE']
+  const flags = isSound ? row.flags : [...row.flags.filter((flag) => !isCutOff([flag])), 'BASELINE']
   if (!(a >= 0 && base.low > 0)) return { ...none, estimate: a / b, flags }
   // Each limit is a root r of (a - r b)² = (a - aEnd)² + r² (b - bEnd)², which is q r² - 2 a b r + p = 0.
   const term = (value: number, end: number): number => end * (2 * value - end)

@@ -12,8 +12,8 @@ import { ink } from './theme.ts'
  */
 const visible = 0.01
 
-export function doubtMarkOf({ estimate, flags }: SummaryRow): { readonly doubt?: DoubtMark } {
-  if (isTooLow(flags)) return { doubt: 'lower bound' }
+export function doubtMarkOf({ estimate, flags, unit }: SummaryRow): { readonly doubt?: DoubtMark } {
+  if (isTooLow({ flags, unit })) return { doubt: 'lower bound' }
   const isHidden = (flag: string): boolean =>
     flag.startsWith('AT-') && Math.abs(Number(flag.split('=')[1]) - estimate) < visible
   return doubtsIn(flags.filter((flag) => !isHidden(flag))).length > 0 ? { doubt: 'uncertain' } : {}

@@ -155,6 +155,13 @@ describe('the caption', () => {
     )
   })
 
+  it('takes no censored share for a lower bound', () => {
+    const flagged = rows([1, 2, 3, 4]).map((row) => ({ ...row, unit: '1', flags: ['CENSORED=3'] }))
+    expect(chartCaption(sampleStudy, byServers, readChart(sampleStudy, byServers, flagged))).toMatch(
+      /root\. A ring marks an uncertain value\. CENSORED, 4 of 4 values: without the requests still in progress/,
+    )
+  })
+
   it('explains the marks on values in doubt, which a bound gets only if it is far enough to be seen', () => {
     const flags = [['CENSORED=3', 'MORE-THAN=240'], ['SHORT'], ['AT-LEAST=0.999'], ['AT-LEAST=0.9']]
     const waits = rows([1, 1, 1, 1]).filter(({ metric }) => metric === 'meanWait')

@@ -334,15 +334,17 @@ function knownOf(
   const shown = { low: estimate - halfWidth, high: estimate + halfWidth }
   const { low, high } = isPooled || given?.method === 'wilson' ? given : shown
   const { unit = '', flags: all = [] } = row ?? {}
+  const { quantile, best, kind, derived } = metrics.find(({ name }) => name === metric) ?? {}
+  const drifts = rows.some(
+    (one) => derived?.uses.includes(one.metric) && one.flags.some((flag) => /^(ADAPTING|RISING|FALLING)/.test(flag)),
+  )
   // Short runs that have settled make up for their length by their number.
   const needed = [...runs.values()].map(
     ({ remarks = [] }) => remarks.find(({ kind }) => kind === 'short')?.replications,
   )
-  const flags = needed.every((count = Infinity) => count <= values.length)
-    ? all.filter((flag) => flag !== 'SHORT')
-    : all
+  const flags =
+    !drifts && needed.every((count = Infinity) => count <= values.length) ? all.filter((flag) => flag !== 'SHORT') : all
   const evidence = { metric: text, unit, estimate, low, high, confidence, replications: values.length, flags }
-  const { quantile, best, kind, derived } = metrics.find(({ name }) => name === metric) ?? {}
   const isDerived = derived !== undefined
   if (derived?.overRuns !== undefined) {
     const { overRuns } = derived

@@ -3,7 +3,7 @@
  * a test of non-inferiority (NO-WORSE) and a one-sided t-test (WORSE). Any other metric that the user has asked for
  * gets the two-sided tests: it passes if it stays the same, and is INCONCLUSIVE if it changes.
  */
-import { doubtsIn, unansweredOf } from '../doubts.ts'
+import { doubtsIn, isCutOff, unansweredOf } from '../doubts.ts'
 import { AnalysisError } from '../errors.ts'
 import type { MetricDescription, RunRecord } from '../record.ts'
 import type { CompareVerdict, Finding } from './compare-metric.ts'
@@ -72,7 +72,8 @@ export function gateVerdict(
   }
   if (verdict === 'INCONCLUSIVE') return undefined
   const isNoWorse = verdict === 'EQUIVALENT' && best !== undefined
-  const before = backlogsOf(a, point.a)
+  // Older results lack the flag of an overload.
+  const before = [...backlogsOf(a, point.a), ...(a.study.gated === undefined ? ['OVERLOADED'] : [])]
   // A new backlog counts whichever metric shows it: the requests that are finished may all succeed.
   const doubt =
     backlogsOf(b, point.b).find((one) => !before.includes(one)) ??
@@ -105,5 +106,5 @@ const failed = (runs: readonly RunRecord[]): number => runs.filter(({ stop }) =>
 function backlogsOf({ summary }: Side, [run]: readonly RunRecord[], metric?: string): string[] {
   const rows = summary?.get(run!.point)?.filter((row) => row.metric === (metric ?? row.metric)) ?? []
   const doubts = rows.flatMap(({ flags }) => doubtsIn(flags))
-  return doubts.filter((one) => one === 'CENSORED' || one === 'MORE-THAN' || one === 'UNSTABLE')
+  return doubts.filter((one) => one === 'UNSTABLE' || isCutOff([one]))
 }

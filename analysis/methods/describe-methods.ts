@@ -182,7 +182,7 @@ const flagWords: Readonly<Record<string, string>> = {
   'FEW-REPLICATIONS': 'have no confidence interval (too few replications)',
   MISSING: 'exclude runs without an observation',
   INFINITE: 'have no mean, because a run measured infinity',
-  CENSORED: 'are biased low by waits still in progress at the end of a run',
+  CENSORED: 'are biased by waits still in progress at the end of a run',
   'MORE-THAN': 'are only a lower bound, because a run ended before the system had recovered',
   OVERLOADED: 'grow without bound under overload',
   UNANSWERED: 'exclude a notable share of failed requests',
@@ -202,7 +202,7 @@ const flagWords: Readonly<Record<string, string>> = {
 
 /** `have no interval` of one: `has no interval`. */
 function singular(words: string): string {
-  return words.replace(/^(have|are|exclude|lack|come|mix)\b/, (verb) =>
+  return words.replace(/^(have|are|exclude|grow|lack|come|mix)\b/, (verb) =>
     verb === 'have' ? 'has' : verb === 'are' ? 'is' : verb === 'mix' ? 'mixes' : `${verb}s`,
   )
 }

@@ -107,12 +107,15 @@ async function* lostRequests({ content, findings }: Subject, random: RandomStrea
   }[how]
   const [after, until] = [await sweep(changed), textOf(goal)]
   const isWarned = after.runs.some(({ remarks }) => remarks?.some(({ kind }) => kind === 'hanging'))
+  // A search counts failed requests as too slow, so no words excuse it.
+  const mustMiss = how !== 'hanging' && failsClearly(after, { metric: 'success', most: 0.01 })
   for (const [command, answer] of Object.entries({
     check: check(after, until),
     explain: await explain(changed, until),
   }))
     yield {
-      isViolated: answer.holds === true && !mentionsFailures(answer) && !isWarned,
+      isViolated:
+        answer.holds === true && ((command === 'explain' && mustMiss) || (!mentionsFailures(answer) && !isWarned)),
       text: `${how}, ${command}: ${until}`,
     }
 }
@@ -236,7 +239,11 @@ async function* advice({ content, findings, goal, explained, planned }: Subject,
     // In a short run, the usual queue of a busy part can pass for a backlog.
     const longer = { ...applied(fix), run: { ...applied(fix).run, horizon: 5 * content.run.horizon, replications: 3 } }
     const left = (await overloadsOf(longer, await sweep(longer))).filter((text) =>
-      Object.keys(fix).some((parameter) => text.includes(`${parameter}=`)),
+      Object.keys(fix).some(
+        (parameter) =>
+          text.includes(`${parameter}=`) ||
+          (!text.includes('=') && text.startsWith(`${parameter.split('.')[0]} is overloaded:`)),
+      ),
     )
     yield { isViolated: left.length > 0, text: `warning: ${JSON.stringify(fix)} ${left[0] ?? ''}` }
   }

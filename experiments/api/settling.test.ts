@@ -135,6 +135,12 @@ describe('a system', () => {
     }
     for (const more of [{}, { faults: [{ kind: 'slow', part: 'api', by: 2, at: 30, for: 1 }] }])
       expect(check(await swept({ rate: 3 }, parts, more), 'users.meanLatency < 1.2s')).toBe('UNDECIDED')
+    const audited = {
+      ...parts,
+      api: { ...parts.api, calls: [{ to: 'audit', async: true }] },
+      audit: { ...api, work: 1 },
+    }
+    expect(flagsOf(await swept({ rate: 3 }, audited), 'users.meanLatency')).toContain('ADAPTING')
     const results = await swept({ rate: 3 }, parts, { run: { replications: 10 } })
     // Six copies in turn at half load hardly queue.
     expect(check(results, 'users.meanLatency < 1.2s')).toBe('PASS')
@@ -148,6 +154,18 @@ describe('a system', () => {
     // In the end it holds every key.
     for (const claim of ['api.hits > 90%', 'db.calls < 1/s']) expect(check(results, claim)).toBe('UNDECIDED')
     expect(check(results, 'users.meanLatency < 1s')).toBe('PASS')
+  })
+
+  it('stays too short for its queue while its cache fills', async () => {
+    const parts = {
+      api: { ...api, calls: 'cache' },
+      cache: { part: 'cache', size: 5000, calls: 'db' },
+      db: { ...api, work: '10us' },
+    }
+    // M/M/1 gives 2.5 s.
+    expect(check(await swept({ rate: 19.6, keys: 'uniform(1, 1000000)' }, parts), 'users.meanLatency < 2s')).toBe(
+      'UNDECIDED',
+    )
   })
 
   it('fails every limit on a latency that waits for an overload', async () => {

@@ -36,7 +36,7 @@ const meanings: readonly (readonly [flag: string, words: string])[] = [
   ['SHORT', 'runs are too short'],
   ['FAILED', 'some runs failed'],
   ['MORE-THAN', 'a lower bound: not recovered when a run ended'],
-  ['CENSORED', 'biased low: many still waiting'],
+  ['CENSORED', 'biased: many still waiting'],
   ['UNANSWERED', 'without the requests that failed'],
   ['LAW', 'violates a law of the model'],
   ['FEWTAIL', 'rough: too few observations'],

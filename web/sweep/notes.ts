@@ -142,7 +142,7 @@ export function methodOf(model: Model, { swept, chart, figure, isPublished, unde
     dots?.some(({ y }) => y === Infinity) && 'An arrow marks a value that grows without bound.',
     offAxis > 0 && `The logarithmic axis has no place for ${offAxis} value${offAxis === 1 ? '' : 's'} of 0 or less.`,
     isFlagged('FAILED=') && 'Runs that failed are left out.',
-    isFlagged('CENSORED=') && 'Some values are too low: they leave out waits that had not ended.',
+    isFlagged('CENSORED=') && 'Some values are biased: they leave out waits that had not ended.',
   ]
     .filter(Boolean)
     .join(' ')

@@ -91,16 +91,16 @@ function claimsOfResults({ manifest }: Results, where: string): StudyClaim[] | u
 
 /**
  * The table of verdicts. A claim is checked at several "places", or combinations of factor levels. The table shows up
- * to five places that do not pass, or the first if all do. Left and Right are the two sides of the comparison.
+ * to five places that do not pass, failures first, or the first if all do. Left and Right are the two sides of the comparison.
  */
 function claimTable(checked: readonly CheckedClaim[], claims: readonly StudyClaim[], study: StudyDescription): string {
   const rows = checked.flatMap(({ claim, verdict, needed, places }, i) => {
     const { relations } = readClaim(claims[i]!, study)
     const unitAt = (place: CheckedPlace): string =>
       unitOf(relations[places.indexOf(place) % relations.length]!, place.factors, study)
-    const open = places.filter((place) => place.verdict !== 'PASS')
+    const open = ['FAIL', 'UNDECIDED'].flatMap((wanted) => places.filter((place) => place.verdict === wanted))
     const shown = open.length > 0 ? open.slice(0, 5) : places.slice(0, 1)
-    return shown.map((place, index) => [
+    const lines = shown.map((place, index) => [
       index === 0 ? claim : '',
       formatPoint(place.factors, study.factors),
       ...formatCompared(place.left, place.right, unitAt(place)),
@@ -111,6 +111,8 @@ function claimTable(checked: readonly CheckedClaim[], claims: readonly StudyClai
           )
         : placeText(place, index === 0 && verdict === 'UNDECIDED' ? needed : place.needed),
     ])
+    const more = open.length - shown.length
+    return more > 0 ? [...lines, ['', `${more} more`, '', '', 'see --json']] : lines
   })
   return table(['Claim', 'At', right('Left'), right('Right'), 'Verdict'], rows)
 }

@@ -15,7 +15,7 @@ import { formatCompared, formatPoint, formatValue, inPoints, unitIn } from '../.
 import { groupBy } from '../../../analysis/group-by.ts'
 import { toJson } from '../../../analysis/json.ts'
 import { resultsOf } from '../../../analysis/manifest.ts'
-import { percent } from '../../../analysis/methods/words.ts'
+import { percent, many } from '../../../analysis/methods/words.ts'
 import { savedSketches } from '../../../experiments/run/store/saved-runs.ts'
 import { right, table } from '../../terminal/table.ts'
 import { exitCodes, note, print, warn } from '../../terminal/terminal.ts'
@@ -104,7 +104,7 @@ function comparisonTable(report: ComparisonReport, { factors, metrics }: Side['s
     ...report.notes,
     ...(report.notes.length > 0 ? [''] : []),
     ...(shown.length > listed ? [`... and ${shown.length - listed} more; --json has them all.`, ''] : []),
-    `${comparisons.length} comparisons: ${counts.join(', ') || 'none'}.`,
+    `${many(comparisons.length, 'comparison')}: ${counts.join(', ') || 'none'}.`,
     pairs === 0
       ? 'No runs with equal seeds: the samples are independent.'
       : `${equalFingerprints} of ${pairs} pairs of runs with equal seeds have equal fingerprints.`,

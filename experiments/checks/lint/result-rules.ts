@@ -2,7 +2,7 @@ import { commandLine } from '../../../analysis/command-line.ts'
 import { chartMetrics } from '../../../analysis/chart/check-chart.ts'
 import { savedMeasurements } from '../../../analysis/csv/files/saved-measurements.ts'
 import type { MeasuredPoint } from '../../../analysis/csv/measured.ts'
-import { type Doubt, doubtsIn, isTooLow, unansweredOf } from '../../../analysis/doubts.ts'
+import { type Doubt, doubtsIn, isCutOff, unansweredOf } from '../../../analysis/doubts.ts'
 import { largest, smallest } from '../../../analysis/extremes.ts'
 import { groupBy } from '../../../analysis/group-by.ts'
 import { many } from '../../../analysis/methods/words.ts'
@@ -83,7 +83,7 @@ const ofShortRuns: readonly (readonly [Doubt, string, string])[] = [
   ['SHORT', 'the runs are too short for the system to settle', 'Use a longer horizon.'],
   [
     'CENSORED',
-    'times are too low, because many jobs still waited when the runs ended',
+    'times are too low, or success rates too high, because many jobs still waited when the runs ended',
     'Use a longer warm-up and horizon; times that keep growing with them mean overload.',
   ],
   ['MORE-THAN', 'the runs ended before the system had recovered', 'Use a longer horizon; it may never recover.'],
@@ -145,7 +145,7 @@ export const resultRules: readonly LintRule[] = [
     why: 'The confidence interval is wider than 10 % of the mean: run more replications.',
     find({ results }, report) {
       // More replications do not help where the runs are too short.
-      const isLong = ({ flags }: SummaryRow): boolean => !flags.includes('SHORT') && !isTooLow(flags)
+      const isLong = ({ flags }: SummaryRow): boolean => !flags.includes('SHORT') && !isCutOff(flags)
       const missed = new Set(missedTheory(results?.summary ?? []))
       const rows = (results?.summary ?? []).filter(
         (row) => row.flags.includes('WIDE') && isLong(row) && !missed.has(row),
@@ -193,7 +193,7 @@ export const hiddenEffect: LintRule = {
     const missed = missedTheory(results.summary).map(({ metric }) => metric)
     const metrics = new Set(askedFor(study).filter((metric) => !missed.includes(metric)))
     const rows = results.summary.filter(
-      ({ metric, low, high, flags }) => metrics.has(metric) && high >= low && !isTooLow(flags),
+      ({ metric, low, high, flags }) => metrics.has(metric) && high >= low && !isCutOff(flags),
     )
     for (const { name, follows } of study.description.factors) {
       if (follows !== undefined) continue

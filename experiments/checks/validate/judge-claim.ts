@@ -9,6 +9,7 @@ import { comparisonsOf, isOrder, type Comparison } from '../../../models/contrac
 import { metricNamed, percentilesAmong } from '../../../models/contract/metrics/percentiles.ts'
 import type { Model } from '../../../models/definition.ts'
 import { claimConfidence, type Evidence, judgeAsStated, judgeMean, type Verdict } from '../../../models/verdict.ts'
+import { mayBeShare } from '../../../analysis/metric-kind.ts'
 
 /** The verdict on one expected value of a claim, or on one pair of settings that it compares. */
 export interface ClaimResult {
@@ -97,9 +98,8 @@ function judgeValue(
   const finished = runs.filter(({ stop }) => stop !== 'error')
   const description = { name: metric, ...metricNamed(model.metrics, metric)! }
   const { estimate: mean, low, high } = estimateMetric(description, finished, claimConfidence)
-  // Other ratios, such as a speed-up, have the same unit as a share.
   const values = [claim.expected[metric]!, ...finished.map(({ responses }) => responses[metric] ?? 0)]
-  const isShare = description.unit === '1' && !values.some((value) => value < -1e-9 || value > 1 + 1e-9)
+  const isShare = mayBeShare(description, values)
   const evidence: Evidence = { mean, halfWidth: (high - low) / 2, interval: [low, high] }
   const { excess, ...found } = findingOf(claim, metric, isShare, evidence, rule)
   return { result: { ...found, replications: runs.length }, needed: Math.ceil(runs.length * reserve * excess ** 2) }

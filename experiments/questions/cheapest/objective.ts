@@ -9,7 +9,7 @@ import { readTree, type Tree } from '../../study/expression/expression-tree.ts'
 import { compile, type Expression, namesIn, type Run } from '../../study/expression/expression.ts'
 import { readObjective } from '../../study/read-objective.ts'
 import { asRange, rangeOf } from './ranges.ts'
-import { unansweredIn } from '../../../analysis/metric-kind.ts'
+import { mayBeShare, unansweredIn } from '../../../analysis/metric-kind.ts'
 import { type LateShare, lateShareOf } from './late-share.ts'
 import { spares } from '../../../analysis/summary.ts'
 import { valuesOf } from '../../../analysis/estimate.ts'
@@ -108,7 +108,7 @@ export class Objective implements Condition {
       !responses[`${part}.cpuUsage`] &&
       Object.entries(keepingUp).every(([metric, most]) => (responses[`${part}.${metric}`] ?? Infinity) < most)
     return remarks
-      .filter((remark) => !this.isSparedBy(remark))
+      .filter((remark) => !this.isSparedBy(remark) && !isOfSource(remark, { responses }))
       .find(
         ({ kind, subject }) =>
           this.dependsOn(subject) && (kind === 'unstable' || (kind === 'censored' && !keepsUp(subject))),
@@ -222,7 +222,7 @@ export class Objective implements Condition {
     const scale = (values: MetricValues): number => {
       const size = Math.abs(Number(threshold(values)))
       // Of a success rate of 99.9 % it is the remaining 0.1 % that counts.
-      return units.every((unit) => unit === '1') && size > 0.5 && size <= 1 ? 1 - size : size
+      return metrics.every((metric) => mayBeShare(metric)) && size > 0.5 && size <= 1 ? 1 - size : size
     }
     const isRelative = /%\s*$/.test(this.within)
     const amount = this.within === 'none' ? 0 : readTolerance(this.within, isRelative, isRelative ? ['1'] : units)
@@ -269,6 +269,10 @@ export class Objective implements Condition {
     return this.#constraints.push(constraint) - 1
   }
 }
+
+/** Whether a remark is of requests that have long been open, though no queue grows. They may only be slow. */
+export const isOfSource = ({ subject, causes }: RunRemark, { responses }: Pick<RunRecord, 'responses'>): boolean =>
+  causes === undefined && `${subject}.unfinished` in responses
 
 /** The mean of a metric over the runs that have it; infinite if one of them is. */
 export function meanOf(name: string, runs: readonly RunRecord[]): number {

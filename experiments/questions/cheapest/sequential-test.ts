@@ -6,7 +6,7 @@
  * objective. Each look spends a share of the allowed probability of error.
  *
  * A setting without a steady state meets nothing. Only the parts that the objective names, and those that they wait for, count for that.
- * A default run is made longer where it is too short to decide; a stated one never is.
+ * A default run is made longer where it is too short to decide (`run-length.ts`); a stated one never is.
  *
  * While every run of a setting has a backlog, its metrics decide nothing, so its runs may be cut short (`early-end.ts`).
  * Once one run has none, those are repeated in full. No estimate is ever made from a part of a run.
@@ -21,14 +21,10 @@ import {
 } from '../../../analysis/record.ts'
 import { type PointNote, summarise, type SummaryRow } from '../../../analysis/summary.ts'
 import { defaultWindows } from '../../../models/contract/model/default-window.ts'
-import { resolveParameters } from '../../../models/contract/model/resolve.ts'
-import type { SlowTime } from '../../../models/contract/run-length/slow-times.ts'
 import {
   isBiased,
   isShort as isShortFor,
   replicationsFor,
-  type Need,
-  needOfRun,
   sufficientWindow,
 } from '../../../models/contract/run-length/sufficient-window.ts'
 import { withExactValues } from '../../study/design/formulas.ts'
@@ -39,15 +35,15 @@ import { chooseWarmUp } from '../../run/precision/choose-warm-up.ts'
 import { pilotSpecs } from '../../run/precision/pilot-runs.ts'
 import type { PlannedStudy } from '../../study/planned.ts'
 import { queueBoundsOf } from './forecast.ts'
-import { type Objective, type MetricValues, meanOf } from './objective.ts'
+import { type Objective, type MetricValues, isOfSource, meanOf } from './objective.ts'
 import { mayBeShare } from '../../../analysis/metric-kind.ts'
 import { numberIn } from '../../../analysis/doubts.ts'
 import { valuesOf } from '../../../analysis/estimate.ts'
 import type { LateShare } from './late-share.ts'
 import { type PredictedOverload, overloadOf } from '../../study/design/overloads.ts'
-import { longerWindow, mostEvents } from '../../run/precision/until-settled.ts'
 import { mayDrift } from '../../../analysis/settling.ts'
 import { stillScaling, unsettledNotes } from '../../run/precision/unsettled.ts'
+import { RunLength } from './run-length.ts'
 
 /** A computation that asks for runs, and receives their records in the same order. */
 export type Steps<T = void> = Generator<readonly RunSpec[], T, readonly RunRecord[]>
@@ -97,10 +93,6 @@ const errorLeftBefore = (look: number): number => 5 / (look + 5)
 
 /** A setting is given up once it seems to need so many times the budget. */
 const giveUpFactor = 20
-/** Events to which a default run is lengthened at most to save replications. */
-const largerRun = 5e4
-/** Replications that lengthened runs should need. */
-const targetReplications = 20
 
 /** The test of one setting. Its generator methods yield the runs that they need, and are resumed with the records. */
 export class SequentialTest {
@@ -116,8 +108,8 @@ export class SequentialTest {
   /** Replications at the latest look, the estimates then, and what the judge said. */
   looked: { readonly count: number; readonly values: MetricValues; readonly judgement: Judgement } | undefined
   #looks = 0
-  /** How often its runs were lengthened because they drift. */
-  #steps = 0
+  /** Undefined if it is refused. */
+  readonly #length: RunLength | undefined
   #settings: PlanSettings | undefined
   #notes: readonly PointNote[] = []
   #theory: readonly TheoryValue[] | undefined
@@ -137,6 +129,12 @@ export class SequentialTest {
       return
     }
     this.point = { id: pointId(parameters, study.description.added), parameters }
+    this.#length = new RunLength(
+      study.model,
+      parameters,
+      objective,
+      criterion.statesWindow || criterion.keepsLength === true,
+    )
     this.overload = overloadOf(study.model, parameters, objective, () => this.window)
     if (this.overload?.isCertain === true) this.verdict = 'overloaded'
   }
@@ -154,7 +152,7 @@ export class SequentialTest {
 
   /** Whether its runs still show the start of the system, and may get better. */
   get isRecovering(): boolean {
-    return this.#mayImprove(this.runs) || stillScaling(this.#criterion.study.model, this.runs).size > 0
+    return this.#mayImprove(this.runs) || this.#isScaling(this.runs)
   }
 
   /** Whether it has runs, or can get some. */
@@ -275,9 +273,7 @@ export class SequentialTest {
     this.looked = { count, values, judgement }
     // An autoscaler that is still catching up may work its backlog off.
     const backlogs =
-      stillScaling(study.model, runs).size > 0 && verdict === 'undecided'
-        ? []
-        : runs.flatMap((run) => this.#backlog(run) ?? [])
+      this.#isScaling(runs) && verdict === 'undecided' ? [] : runs.flatMap((run) => this.#backlog(run) ?? [])
     const isMostlyUnsettled = 2 * backlogs.length > count
     const isEnough = count >= fewestForAnswer
     if (backlogs.length === count || (isMostlyUnsettled && isEnough)) return this.#decide('overloaded', backlogs[0])
@@ -285,7 +281,12 @@ export class SequentialTest {
       return this.#decide('open')
     if (verdict === 'fails') return this.#decide('misses', reason)
     if (verdict === 'holds' && !isMostlyUnsettled) return this.#decide('meets', reason)
-    const longer = wants === 'longer runs' ? this.#settledWindow() : isEnough ? this.#largerWindow(needed) : undefined
+    const longer =
+      wants === 'longer runs'
+        ? this.#length!.settled(this.window, this.runs)
+        : isEnough
+          ? this.#length!.larger(this.window, runs[0]!, needed)
+          : undefined
     if (longer !== undefined) {
       this.#settings = { ...this.#settings!, ...longer }
       this.runs.length = 0
@@ -329,10 +330,10 @@ export class SequentialTest {
   get remedy(): string {
     const { wants, needed } = this.looked?.judgement ?? {}
     if (this.verdict !== 'undecided' && this.verdict !== 'open') return ''
-    const need = this.#need()
+    const need = this.#length?.attainableNeed
     if (wants === 'longer runs' && need !== undefined && isBiased(need, this.window)) {
       const { warmUp, horizon } = sufficientWindow(need)
-      if (this.#followsScript())
+      if (this.#length!.followsScript)
         return `The system takes ${warmUp} s to settle: give it that warm-up, and move its faults and changes of load behind it.`
       return `Longer runs would decide it: --warm-up ${warmUp}s --horizon ${horizon}s.`
     }
@@ -344,7 +345,7 @@ export class SequentialTest {
 
   /** What limits its verdict, a sentence each. */
   get caveats(): string[] {
-    const need = this.#anyNeed()
+    const need = this.#length?.need
     const { objective } = this.#criterion
     const remarks = this.runs[0]?.remarks ?? []
     const remark = remarks.find(({ kind }) => kind === 'short')?.text
@@ -368,13 +369,13 @@ export class SequentialTest {
   }
 
   #judge(evidence: readonly Evidence[], count: number): Judgement {
-    const need = this.#need()
+    const need = this.#length?.attainableNeed
     const isUnsettled = need !== undefined && isBiased(need, this.window)
     const { metrics } = this.#criterion.objective
     const flagged = evidence.map((one, i) => ({
       ...one,
       ...(metrics[i]?.proportion !== true && withSkew(one)),
-      flags: isUnsettled ? [...one.flags, 'SHORT'] : one.flags,
+      flags: isUnsettled ? [...withoutInferredDirection(one.flags), 'SHORT'] : one.flags,
     }))
     const judgement = judge(this.#criterion.objective, flagged)
     const needed = need === undefined || isUnsettled ? 0 : replicationsFor(need, this.window)
@@ -382,14 +383,15 @@ export class SequentialTest {
     return { verdict: 'undecided', reason: 'the runs are short, and too few for that', wants: 'more runs', needed }
   }
 
-  /** The summary of some runs. Remarks on other parts, and on the length of the runs, are left out: `#need` tells of that. */
+  /** The summary of some runs. Remarks on other parts, and on the length of the runs, are left out: `#length` tells of that. */
   #evidence(runs: readonly RunRecord[], confidence: number, late: readonly LateShare[] = []): Evidence[] {
     const { study, objective } = this.#criterion
     const metrics = [...objective.metrics, ...late.map(({ metric }) => metric)]
     const { simultaneous: _, ...description } = study.description
     const counts = (run: RunRecord, remark: RunRemark): boolean =>
       remark.kind === 'unrecovered' ||
-      (remark.kind === 'censored' && objective.backlogOf({ ...run, remarks: [remark] }) !== undefined)
+      (remark.kind === 'censored' &&
+        (isOfSource(remark, run) || objective.backlogOf({ ...run, remarks: [remark] }) !== undefined))
     const own = runs.map((run) => ({
       ...run,
       responses: {
@@ -399,9 +401,14 @@ export class SequentialTest {
       remarks: run.remarks?.filter((remark) => counts(run, remark)) ?? [],
     }))
     const theory = (this.#theory ??= this.#exactValues())
+    const unsettled = unsettledNotes(study.model, objective.metrics, runs)
+    const ofLate = late.flatMap(({ latency, metric }) =>
+      unsettled.filter((note) => note.metric === latency.name).map((note) => ({ ...note, metric: metric.name })),
+    )
     const rows = summarise({ ...description, metrics, confidence }, own, theory, [
       ...this.#notes,
-      ...unsettledNotes(study.model, objective.metrics, runs),
+      ...unsettled,
+      ...ofLate,
     ])
     return metrics.map((one) => {
       const { name, unit, quantile, best, kind } = one
@@ -439,35 +446,6 @@ export class SequentialTest {
     return { ...settings, warmUp }
   }
 
-  /** How long its runs have to be; undefined if nothing is slow, or no length is enough. */
-  #need(): Need | undefined {
-    const need = this.#anyNeed()
-    return need?.settle === Infinity ? undefined : need
-  }
-
-  #anyNeed(): Need | undefined {
-    const { study, objective } = this.#criterion
-    const { laws = {} } = study.model
-    if (this.point === undefined) return undefined
-    const { resolved } = resolveParameters(study.model, this.point.parameters)
-    // A time of a part is called `the queue of web`.
-    const concerning =
-      (times: readonly SlowTime[] = []) =>
-      (): SlowTime[] =>
-        times.filter(({ what }) => objective.dependsOnLoadOf(what.split(' of ').at(-1)!))
-    const [slow, jobTimes] = [concerning(laws.slow?.(resolved)), concerning(laws.jobTimes?.(resolved))]
-    return needOfRun({ ...laws, slow, jobTimes }, resolved)
-  }
-
-  /** Whether it is about a fault that comes and goes, or a load that does not repeat. Other times of the run would miss that. */
-  #followsScript(): boolean {
-    const { model } = this.#criterion.study
-    const { steadyRate } = model.laws ?? {}
-    return (
-      steadyRate !== undefined && steadyRate(resolveParameters(model, this.point!.parameters).resolved) === undefined
-    )
-  }
-
   /** Whether a metric of the objective seems to recover from the start of the runs. */
   #mayImprove(runs: readonly RunRecord[]): boolean {
     return this.#criterion.objective.metrics.some((one) =>
@@ -475,41 +453,19 @@ export class SequentialTest {
     )
   }
 
-  #mayLengthen(): boolean {
-    const { statesWindow, keepsLength = false } = this.#criterion
-    return !statesWindow && !keepsLength && !this.#followsScript()
-  }
-
-  /** A window in which a default run settles, as far as that can be afforded; undefined if the present one is all there is. */
-  #settledWindow(): RunWindow | undefined {
-    const need = this.#need()
-    if (!this.#mayLengthen()) return undefined
-    const { horizon } = this.window
-    const longer = need && sufficientWindow(need, (horizon * mostEvents) / Math.max(1, this.runs[0]!.events))
-    if (longer !== undefined && longer.horizon >= 2 * horizon) return longer
-    const next = longerWindow(this.#criterion.study.model, this.runs, this.window, this.#steps)
-    if (next !== undefined) this.#steps++
-    return next
-  }
-
-  /**
-   * A longer window for a default run of few jobs in a steady state. Many such runs would cost more than a few long ones, and their
-   * interval would be narrower than the bias that a share or a mean has in so small a sample.
-   */
-  #largerWindow(needed: number): RunWindow | undefined {
-    const { warmUp, horizon } = this.window
-    const isSystem = this.#criterion.study.model.system !== undefined
-    if (!isSystem || !this.#mayLengthen() || this.runs[0]!.stop !== 'horizon') return undefined
-    const most = Math.min(needed / targetReplications, largerRun / Math.max(1, this.runs[0]!.events))
-    // Powers of two, so that similar settings have the same window.
-    const times = 1 << Math.floor(Math.log2(Math.max(1, most)))
-    return times < 4 ? undefined : { warmUp, horizon: warmUp + times * (horizon - warmUp) }
+  #isScaling(runs: readonly RunRecord[]): boolean {
+    const { study, objective } = this.#criterion
+    return [...stillScaling(study.model, runs)].some((part) => objective.dependsOn(part))
   }
 
   #backlog(run: RunRecord): string | undefined {
     return this.#criterion.objective.backlogOf(run)
   }
 }
+
+/** Where a queue is still filling, a filling cache does not tell where a metric will end. */
+const withoutInferredDirection = (flags: readonly string[]): readonly string[] =>
+  flags.includes('ADAPTING') ? flags.filter((flag) => flag !== 'RISING' && flag !== 'FALLING') : flags
 
 /** The part of an interval in which the metric can lie, as far as its values tell: from 0 on, and shares up to 1. */
 function possible({ low, high }: Range, metric: MetricDescription, runs: readonly RunRecord[]): Range {

@@ -12,6 +12,8 @@ import { isBiased } from '../../../models/contract/run-length/sufficient-window.
 import type { Model } from '../../../models/definition.ts'
 import { awaitedBy } from '../../study/design/overloads.ts'
 import { meanTime } from '../../../models/contract/values/durations.ts'
+import { list } from '../../../analysis/methods/words.ts'
+import type { PlannedStudy } from '../../study/planned.ts'
 
 type Runs = readonly RunRecord[]
 
@@ -34,9 +36,13 @@ export function stillScaling(model: Model, runs: Runs): Set<string> {
   const parts = model.system?.parts ?? {}
   const scalers = warmedUp(model, runs, 'autoscaler').filter((name) => {
     const { resolved } = resolveParameters(model, runs[0]!.parameters)
-    const around = connectedTo([name], parts)
-    if (model.overloads!(resolved).some(({ part, isClosed }) => around.has(part) && !isClosed)) return false
     const scaled = String(parts[name]!['scales'])
+    const isOnPath = (part: string): boolean =>
+      awaitedBy([scaled], parts).has(part) || awaitedBy([part], parts).has(scaled)
+    const lasting = model.overloads!(resolved).filter(
+      ({ until, lasts, isClosed }) => (until ?? lasts ?? isClosed) === undefined,
+    )
+    if (lasting.some(({ part }) => isOnPath(part))) return false
     const { isSteady, warmUp, responses } = runs[0]!
     const step = meanTime(resolved[`${name}.startUp`] as Law | number) + Number(resolved[`${name}.coolDown`])
     const first = Math.max(1, Number(resolved[`${scaled}.copies`] ?? 1), Number(resolved[`${name}.min`]))
@@ -113,16 +119,29 @@ function inSystem(model: Model, runs: Runs): FlagsOf {
   const [scaling, caches] = [stillScaling(model, runs), stillFilling(model, runs)]
   const behind = awaitedBy(caches, parts)
   return ({ name, unit, kind }) => {
-    const [part = ''] = name.split('.')
+    const [part = '', own = ''] = name.split('.')
     if (scaling.has(part)) return ['ADAPTING']
-    if (caches.includes(part))
-      return name === `${part}.hits`
-        ? ['ADAPTING', 'RISING']
-        : name === `${part}.fetches`
-          ? ['ADAPTING', 'FALLING']
-          : []
-    if (behind.has(part)) return ['ADAPTING', 'FALLING']
+    const heading = (rises: boolean): PointNote['flag'][] => ['ADAPTING', rises ? 'RISING' : 'FALLING']
+    if (caches.includes(part)) return ['hits', 'kept', 'fetches'].includes(own) ? heading(own !== 'fetches') : []
+    if (behind.has(part)) return heading(kind === 'success')
     if (!caches.some((cache) => awaitedBy([part], parts).has(cache))) return []
-    return kind === 'success' ? ['ADAPTING', 'RISING'] : unit === 's' ? ['ADAPTING', 'FALLING'] : []
+    const rises = kind === 'success' || (unit === '1/s' && parts[part]!.part === 'closed-clients')
+    return rises || unit === 's' ? heading(rises) : []
   }
+}
+
+/** A warning if the times of a user's model could not be tested at all: it uses no statistic and no resource of the engine. */
+export function untestedWarnings({ model, description }: PlannedStudy, runs: Runs): string[] {
+  const { program, system, laws, theory } = model
+  if (program === undefined || (system ?? laws ?? theory ?? description.warmUpRule) !== undefined) return []
+  if (runs.some(({ courses }) => courses === undefined || Object.keys(courses).length > 0)) return []
+  const varies = (name: string): boolean =>
+    runs.some(
+      ({ point, responses }, i) => point === runs[i - 1]?.point && responses[name] !== runs[i - 1]!.responses[name],
+    )
+  const times = description.metrics.filter(
+    ({ name, unit, derived }) => unit === 's' && derived === undefined && varies(name),
+  )
+  const text = `the runs could not be tested for overload or a short warm-up. Record ${list(times.map(({ name }) => name))} with sim.tally or sim.quantiles.`
+  return times.length > 0 && description.warmUp > 0 ? [text] : []
 }

@@ -47,6 +47,7 @@ import { measuredOfSweep } from './measured-of-sweep.ts'
 import { type OverloadedPart, overloadedParts } from './overloaded-parts.ts'
 import { runStudy, type StudyOptions, type StudyRuns } from './run-study.ts'
 import { lookForOtherCode } from './runs-of-other-code.ts'
+import { untestedWarnings } from '../precision/unsettled.ts'
 
 export interface SweepOptions extends Omit<StudyOptions, 'store' | 'onRun' | 'look' | 'theory'> {
   /** Results folder; made when it does not exist. */
@@ -136,7 +137,11 @@ export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promi
     saveInputs(out, study.model, findings.runs)
     saveMeasurements(out, findings.description, measured.points)
     const formulas = formulaRows(study, points)
-    const warnings = [...dropped, ...(await writeResults(findings, texts, formulas, codeHash, options))]
+    const warnings = [
+      ...dropped,
+      ...untestedWarnings(study, findings.runs),
+      ...(await writeResults(findings, texts, formulas, codeHash, options)),
+    ]
     const extras = { keptPrevious, hasFormulas: formulas.length > 0, hint: controlHint(study, findings) }
     const overloaded = study.model.system === undefined ? [] : overloadedParts(findings.runs)
     return { out, description: settled, ...counts, complete: true, summary, overloaded, warnings, ...extras }

@@ -80,7 +80,7 @@ export function remarksOn(
     ...byResource(report.stuck).map(stuck),
     ...waits,
     ...accounts.filter(({ hung }) => hung > 0).map(hanging),
-    ...accounts.filter(({ source, overdue }) => overdue > 0 && !isInDoubt(source)).map(mayHang),
+    ...accounts.filter(({ source, overdue }) => overdue > 0 && !isInDoubt(source)).map((one) => mayHang(one, accounts)),
   ]
 }
 
@@ -98,9 +98,10 @@ function withSpared(remark: Remark, censored: readonly Censored[], accounts: rea
   return spares.length === 0 ? remark : { ...remark, spares }
 }
 
-function mayHang({ source, overdue }: Account): Remark {
+function mayHang({ source, overdue }: Account, all: readonly Account[]): Remark {
   const text = `${overdue} requests of ${source} have long had no answer at the end of the run. Success and latency leave them out: a longer run would show whether they hang.`
-  return { kind: 'censored', subject: source, text }
+  const spares = all.map((one) => one.source).filter((other) => other !== source)
+  return { kind: 'censored', subject: source, text, ...(spares.length > 0 && { spares }) }
 }
 
 function hanging({ source, hung, longest }: Account): Remark {
