@@ -5,6 +5,7 @@ import { pairsOf } from './reduction.ts'
 import { holm } from './statistics/holm.ts'
 import { average } from './statistics/moments.ts'
 import { pairedDifference, type PairedDifference } from './statistics/paired-difference.ts'
+import { mergedLevels } from './variants.ts'
 
 /** A metric at one level of a factor less the metric at the baseline, all else being equal. */
 export interface Contrast extends PairedDifference {
@@ -49,13 +50,20 @@ export function contrasts(
     Object.fromEntries(names.filter((name) => name !== factor).map((name) => [name, row.factors[name]!]))
   // The two runs of an antithetic pair are correlated, so their average counts as one replication.
   const finished = study.pairs === undefined ? rows.filter(({ stop }) => stop !== 'error') : pairsOf(rows)
-  for (const here of groupBy(finished, (row) => JSON.stringify(othersOf(row))).values()) {
-    const others = othersOf(here[0]!)
-    const runsAt = (level: PlainValue) =>
-      new Map(here.filter((row) => row.factors[factor] === level).map((row) => [row.replication, row]))
-    const base = runsAt(baseline)
+  const groups = [...groupBy(finished, (row) => JSON.stringify(othersOf(row))).values()]
+  const runsAt = (here: readonly RunRow[], level: PlainValue): Map<number, RunRow> =>
+    new Map(here.filter((row) => row.factors[factor] === level).map((row) => [row.replication, row]))
+  // A variant that lacks a factor is compared with the others at each of its levels.
+  const isRagged = study.factors.some(({ levels }) => levels.includes(''))
+  const places = groups.flatMap((here) =>
+    (isRagged ? groups : [here]).flatMap((there) => {
+      const others = mergedLevels(othersOf(here[0]!), othersOf(there[0]!))
+      return others === undefined ? [] : { here, others, base: runsAt(there, baseline) }
+    }),
+  )
+  for (const { here, others, base } of places) {
     for (const level of varied.levels.filter((one) => one !== baseline)) {
-      const runs = runsAt(level)
+      const runs = runsAt(here, level)
       for (const metric of means) {
         const pairs = [...base]
           .map(([replication, row]) => [runs.get(replication)?.responses[metric] ?? NaN, row.responses[metric] ?? NaN])

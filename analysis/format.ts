@@ -139,8 +139,8 @@ export function formatLevel(level: PlainValue, unit = ''): string {
 
 /** A design point: `servers=2, dirtyRate=700 Mbit/s`; a dash where nothing varies. */
 export function formatPoint(levels: Readonly<Record<string, PlainValue>>, factors: readonly Quantity[]): string {
-  const texts = Object.entries(levels).map(
-    ([name, level]) => `${name}=${formatLevel(level, factors.find((factor) => factor.name === name)?.unit)}`,
-  )
+  const texts = Object.entries(levels)
+    .filter(([, level]) => level !== '')
+    .map(([name, level]) => `${name}=${formatLevel(level, factors.find((factor) => factor.name === name)?.unit)}`)
   return texts.join(', ') || '-'
 }

@@ -1,12 +1,13 @@
 import { execFileSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { arch, cpus, platform } from 'node:os'
-import { join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { writeWholeFile } from './atomic-file.ts'
 import { designOrder } from './design-order.ts'
 import { AnalysisError, fileError } from './errors.ts'
 import { fromJson, toJson } from './json.ts'
 import type { PlainValue, RunRecord, StudyDescription } from './record.ts'
+import { variantsFolder } from './variants.ts'
 
 /** Name and version of the manifest's format. */
 const manifestSchema = 'meanwhile/manifest@1'
@@ -114,7 +115,7 @@ export function buildManifest(input: ManifestInput): Manifest {
       runs: records.length,
       finished: records.length - failed.length,
       failed: failed.length,
-      ...otherParameters(study, records),
+      ...(study.variants === undefined && otherParameters(study, records)),
     },
     failures: failed.map((run) => ({
       id: run.id,
@@ -216,6 +217,11 @@ export function hasManifest(resultsDir: string): boolean {
   return existsSync(join(resultsDir, 'manifest.json'))
 }
 
+/** Whether a folder has the results of one variant, below those of its study. */
+export function isOfVariant(folder: string): boolean {
+  return basename(dirname(folder)) === variantsFolder && hasManifest(dirname(dirname(folder)))
+}
+
 /**
  * The manifest of a folder of results.
  * @throws AnalysisError when there is none, or when it is broken or of another format.
@@ -265,6 +271,13 @@ const levels: Rule = [
 ]
 const optional = ([expected, holds]: Rule): Rule => [expected, (value) => value === undefined || holds(value)]
 
+const variants: Rule = [
+  `a list with the name, the study and the folder under ${variantsFolder}/ of each`,
+  (value) =>
+    Array.isArray(value) &&
+    value.every((one) => isMap(one) && isMap(one['study']) && /^variants\/[a-z0-9-]+$/.test(String(one['folder']))),
+]
+
 const quantity: Rules = { name: text, unit: text }
 /** The lists of a study, and what each of their entries has. */
 const lists: Readonly<Record<string, Rules>> = {
@@ -285,6 +298,7 @@ const study: Rules = {
   added: optional(map),
   set: optional(map),
   windows: optional(map),
+  variants: optional(variants),
 }
 const design: Rules = { points: count, runs: count, fixed: optional(map), derived: optional(map) }
 

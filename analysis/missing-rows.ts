@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import type { QuantityReader } from './csv/factor-table.ts'
 import { readSummary } from './csv/files/read-tables.ts'
 import { type Results, resultsOf } from './manifest.ts'
+import type { Quantity } from './record.ts'
 
 /**
  * What the tables of a results folder lack against its manifest, such as `12 of 20 runs in runs.csv`; empty when nothing.
@@ -17,10 +18,12 @@ export function missingRows(results: string | Results, readQuantity?: QuantityRe
   if (rows < design.runs) found.push(`${rows} of ${design.runs} runs in runs.csv`)
   const summary = join(folder, 'summary.csv')
   if (!existsSync(summary)) return found
-  const points = new Map<string, number>(study.metrics.map(({ name }) => [name, 0]))
+  const isOfAll = ({ name }: Quantity): boolean =>
+    study.variants?.every((one) => one.study.metrics.some((own) => own.name === name)) ?? true
+  const points = new Map<string, number>(study.metrics.filter(isOfAll).map(({ name }) => [name, 0]))
   for (const { metric, method } of readSummary(summary, { study, readQuantity }))
-    if (method !== 'theory') points.set(metric, (points.get(metric) ?? 0) + 1)
-  const [metric, fewest] = [...points].reduce((least, next) => (next[1] < least[1] ? next : least))
+    if (method !== 'theory' && points.has(metric)) points.set(metric, points.get(metric)! + 1)
+  const [metric, fewest] = [...points].reduce((least, next) => (next[1] < least[1] ? next : least), ['', Infinity])
   if (fewest < design.points) found.push(`${fewest} of ${design.points} design points of ${metric} in summary.csv`)
   return found
 }

@@ -321,6 +321,19 @@ export interface StudyDescription {
   readonly doubtedPoints?: Readonly<Record<string, readonly string[]>>
   /** Doc sentence of each factor, by name. */
   readonly factorDocs: Readonly<Record<string, string>>
+  /** Present in a study with variants. Models, run lengths and rules are then those of each: see `variants.ts`. */
+  readonly variants?: readonly Variant[]
+}
+
+/** One of the designs that a study compares. */
+export interface Variant {
+  readonly name: string
+  /** Its own results folder, from that of the study. */
+  readonly folder: string
+  /** Hash of the code that made its runs; present in a manifest. */
+  readonly code?: string | undefined
+  /** The variant as an ordinary study, without charts and claims. */
+  readonly study: StudyDescription
 }
 
 /** Value that a closed form gives for a metric at a design point. */

@@ -14,7 +14,7 @@ import { threadsOfMachine } from '../experiments/run/executor/machine.ts'
 import { packageRoot } from '../models/catalogue/package-root.ts'
 import { publish, type Published } from '../experiments/checks/publish/publish.ts'
 import { bundledStudies } from '../experiments/study/files/bundled.ts'
-import { loadStudy } from '../experiments/study/files/load-study.ts'
+import { loadWholeStudy } from '../experiments/study/files/load-study.ts'
 
 /** Maximum number of differences that are printed for each study. */
 const told = 3
@@ -23,7 +23,7 @@ async function main(given: readonly string[]): Promise<void> {
   const names = given.length > 0 ? given : bundledStudies().map(({ name }) => name)
   let changed = 0
   for (const name of names) {
-    const study = await loadStudy(name)
+    const study = await loadWholeStudy(name)
     // Kept, so that a stopped command goes on where it was, and the next one does only what other code would do otherwise.
     const out = join(packageRoot, 'results', 'publish', ...study.name.split('/'))
     const { complete, failures } = await runSweep(study, out, { jobs: threadsOfMachine() })

@@ -31,6 +31,7 @@ import {
   type Side,
   type Term,
 } from './relation.ts'
+import { mergedLevels, metricsAt } from '../variants.ts'
 
 /** A relation of a claim at one combination of the factors that it leaves open. */
 export interface CheckedPlace extends Judgement {
@@ -91,27 +92,31 @@ export function checkClaims(
 }
 
 function designPoints(
-  { factors, metrics, pairs, doubts = [], doubtedPoints }: StudyDescription,
+  study: StudyDescription,
   runs: readonly RunRecord[],
   summary: readonly SummaryRow[],
   exact: readonly ExactValue[],
 ): Point[] {
+  const { factors, pairs, doubts = [], doubtedPoints } = study
   const values = groupBy(exact, ({ point }) => point)
   const rows = groupBy(summary, ({ point }) => point)
   // The two runs of an antithetic pair are correlated, so they count as one. Failed runs stay, to be reported.
   const independent = pairs === undefined ? runs : [...pairsOf(runs), ...runs.filter(({ stop }) => stop === 'error')]
-  return Array.from(groupBy(independent, ({ point }) => point).values(), (ofPoint) => ({
-    levels: Object.fromEntries(factors.map(({ name }) => [name, ofPoint[0]!.parameters[name]!])),
-    runs: new Map(
-      metrics
-        .reduce<readonly RunRecord[]>((all, metric) => linearised(metric, all), ofPoint)
-        .map((run) => [`${run.seed}/${run.replication}`, run]),
-    ),
-    rows: rows.get(ofPoint[0]!.point) ?? [],
-    metrics,
-    exact: values.get(ofPoint[0]!.point) ?? [],
-    doubts: doubts.filter((doubt) => doubtedPoints?.[doubt]?.includes(ofPoint[0]!.point) ?? true),
-  }))
+  return Array.from(groupBy(independent, ({ point }) => point).values(), (ofPoint) => {
+    const metrics = metricsAt(study, ofPoint[0]!.parameters)
+    return {
+      levels: Object.fromEntries(factors.map(({ name }) => [name, ofPoint[0]!.parameters[name]!])),
+      runs: new Map(
+        metrics
+          .reduce<readonly RunRecord[]>((all, metric) => linearised(metric, all), ofPoint)
+          .map((run) => [`${run.seed}/${run.replication}`, run]),
+      ),
+      rows: rows.get(ofPoint[0]!.point) ?? [],
+      metrics,
+      exact: values.get(ofPoint[0]!.point) ?? [],
+      doubts: doubts.filter((doubt) => doubtedPoints?.[doubt]?.includes(ofPoint[0]!.point) ?? true),
+    }
+  })
 }
 
 function checkClaim(
@@ -171,6 +176,13 @@ function placesOf(
   const named = new Set(terms.flatMap((term) => term.names))
   const open = factors.filter((name) => !named.has(name))
   const factorsOf = ({ levels }: Point): Levels => Object.fromEntries(open.map((name) => [name, levels[name]!]))
+  if (points.some(({ levels }) => open.some((name) => levels[name] === ''))) {
+    const places = acrossVariants(points, terms, factorsOf).filter((place) =>
+      place.points.every(({ levels }) => isMeant({ ...levels, ...place.factors })),
+    )
+    if (places.length > 0) return places
+    throw new AnalysisError(noPointsText(points, terms, claim, !points.some(({ levels }) => isMeant(levels))))
+  }
   const groups = groupBy(
     points.filter(({ levels }) => isMeant(levels)),
     (point) => JSON.stringify(factorsOf(point)),
@@ -181,6 +193,33 @@ function placesOf(
   )
   if (complete.length === 0) throw new AnalysisError(noPointsText(points, terms, claim, groups.size === 0))
   return complete.map((group) => ({ factors: factorsOf(group[0]!), points: group }))
+}
+
+/** A variant that lacks an open factor is compared with the others at each of its levels. */
+function acrossVariants(
+  points: readonly Point[],
+  terms: readonly Term[],
+  factorsOf: (point: Point) => Levels,
+): Group[] {
+  const keyOf = (levels: Levels): string => JSON.stringify(levels)
+  return terms
+    .map((term) =>
+      Array.from(
+        groupBy(
+          points.filter(({ levels }) => term.isMeant(levels)),
+          (point) => keyOf(factorsOf(point)),
+        ).values(),
+        (own): Group => ({ factors: factorsOf(own[0]!), points: own }),
+      ),
+    )
+    .reduce((places, ofTerm) =>
+      places.flatMap((a) =>
+        ofTerm.flatMap((b) => {
+          const factors = mergedLevels(a.factors, b.factors)
+          return factors === undefined ? [] : { factors, points: [...new Set([...a.points, ...b.points])] }
+        }),
+      ),
+    )
 }
 
 function noPointsText(points: readonly Point[], terms: Side['terms'], { at }: StudyClaim, none: boolean): string {

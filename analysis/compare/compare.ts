@@ -11,7 +11,7 @@
 import { type Columns, factorText } from '../csv/factor-table.ts'
 import { AnalysisError } from '../errors.ts'
 import type { SummaryMethod } from '../estimate.ts'
-import type { MetricDescription, PlainValue } from '../record.ts'
+import { type MetricDescription, type PlainValue, type StudyDescription } from '../record.ts'
 import { pairsOf } from '../reduction.ts'
 import { holm } from '../statistics/holm.ts'
 import { compareMetric, type CompareVerdict, falseAlarms, type Finding, verdictOn } from './compare-metric.ts'
@@ -26,6 +26,7 @@ import {
   type OneSidedVerdict,
 } from './one-sided.ts'
 import { directionOf } from '../metric-kind.ts'
+import { metricsAt } from '../variants.ts'
 
 /** One metric at one design point. */
 export interface Difference extends Omit<Finding, 'certain' | 'spread' | 'scale'> {
@@ -107,7 +108,7 @@ export function compareRuns(a: Side, b: Side, options: CompareOptions = {}): Com
   const metrics = options.metrics === undefined ? byDefault : all.filter(({ name }) => wanted.includes(name))
   const findingsOf = (some: readonly MetricDescription[]): Found[] =>
     points.flatMap((point) =>
-      some.map((metric) => ({
+      asDefinedAt(point, b.study, some).map((metric) => ({
         point,
         metric,
         finding: compareMetric(metric, point.a, point.b, marginOf(metric.name), oneSided && directionOf(metric)),
@@ -143,6 +144,21 @@ export function compareRuns(a: Side, b: Side, options: CompareOptions = {}): Com
   if (oneSided !== undefined && unmatched[1] > 0)
     notes.push(`Not compared: ${unmatched[1]} design points that only ${b.name} has.`)
   return { a: a.name, b: b.name, differences, comparisons, unjudged, verdict, ...fingerprints(points), remarks, notes }
+}
+
+/** Some metrics as the variant of a design point computes them, without those that it has on neither side. */
+function asDefinedAt(
+  { a, b }: MatchedPoint,
+  study: StudyDescription,
+  some: readonly MetricDescription[],
+): readonly MetricDescription[] {
+  if (study.variants === undefined) return some
+  const own = metricsAt(study, b[0]!.parameters)
+  return some.flatMap((metric) => {
+    const defined = own.find(({ name }) => name === metric.name)
+    if (defined !== undefined) return { ...defined, ...(metric.best && { best: metric.best }) }
+    return a.some(({ responses }) => responses[metric.name] !== null) ? metric : []
+  })
 }
 
 interface Found {

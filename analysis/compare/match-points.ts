@@ -2,6 +2,7 @@ import { AnalysisError } from '../errors.ts'
 import { groupBy } from '../group-by.ts'
 import type { PlainValue, RunRecord, StudyDescription } from '../record.ts'
 import type { SummaryRow } from '../summary.ts'
+import { variantAt } from '../variants.ts'
 
 /** One side of a comparison. */
 export interface Side {
@@ -40,8 +41,15 @@ export function matchPoints(a: Side, b: Side, ignore: readonly string[]): Matchi
   const factors = [...a.study.factors, ...b.study.factors].map(({ name }) => name)
   const comparable = common(a, b, ignore)
   const names = [...new Set(factors)].filter((name) => comparable.includes(name))
-  const pointsA = group(a, names)
-  const pointsB = group(b, names)
+  // A factor of one variant says nothing of the others, whichever side has that variant.
+  const keyOf = ({ parameters }: RunRecord): string => {
+    const own = [a, b].flatMap(({ study }) =>
+      (variantAt(study, parameters)?.study ?? study).factors.map(({ name }) => name),
+    )
+    return JSON.stringify(names.map((name) => (name === 'variant' || own.includes(name) ? parameters[name] : '')))
+  }
+  const pointsA = group(a, keyOf)
+  const pointsB = group(b, keyOf)
   const shared = [...pointsA.keys()].filter((key) => pointsB.has(key))
   if (shared.length === 0) throw noneInCommon(a, b, names)
   const points = shared.map((key) => {
@@ -59,7 +67,7 @@ const listedValues = 4
 function differences(a: StudyDescription, b: StudyDescription, points: readonly MatchedPoint[]): string[] {
   const pairs = points.map((point) => [point.a[0]!, point.b[0]!] as const)
   const differ = (name: string, unit: string, read: (run: RunRecord) => PlainValue | undefined): string[] => {
-    const apart = pairs.filter(([one, other]) => read(one) !== read(other))
+    const apart = pairs.filter(([one, other]) => read(one) !== read(other) && read(one) !== '' && read(other) !== '')
     const values = (side: 0 | 1): string => {
       const all = [...new Set(apart.map((pair) => read(pair[side])))]
       const shown = all.slice(0, listedValues).join(', ') + (all.length > listedValues ? ', ...' : '')
@@ -98,8 +106,8 @@ function common(a: Side, b: Side, ignore: readonly string[]): string[] {
   return shared.filter((name) => !ignore.includes(name))
 }
 
-function group({ name, runs }: Side, names: readonly string[]): Map<string, RunRecord[]> {
-  const points = groupBy(runs, (run) => JSON.stringify(names.map((parameter) => run.parameters[parameter])))
+function group({ name, runs }: Side, keyOf: (run: RunRecord) => string): Map<string, RunRecord[]> {
+  const points = groupBy(runs, keyOf)
   for (const [first, ...others] of points.values()) {
     const other = others.find(({ point }) => point !== first!.point)
     if (other !== undefined)

@@ -76,7 +76,7 @@ function matchesLevel(cell: string, level: PlainValue): boolean {
   const value = plainValue(cell)
   if (value === level) return true
   const number = Number(cell)
-  if (cell.trim() === '' || Number.isNaN(number) || typeof level === 'boolean') return false
+  if (cell.trim() === '' || Number.isNaN(number) || typeof level === 'boolean' || level === '') return false
   // Of a text such as 007 a spreadsheet makes a number.
   if (typeof level === 'string') return number === Number(level)
   const digits = cell.replace(/e.*$/i, '').replace(/^[-+0.]+|[-+.]/g, '').length

@@ -5,6 +5,7 @@ import type { PlainValue, RunRecord, StudyDescription } from '../record.ts'
 import { pairsOf } from '../reduction.ts'
 import { endsOf, parseSketch } from '../statistics/sketch.ts'
 import { type Columns, factorLines, factorText, type TableOwner, unitOfRow } from './factor-table.ts'
+import { metricsAt } from '../variants.ts'
 
 /** The observations behind a percentile that fell into one bucket, at one design point. A row of `distributions.csv`. */
 export interface DistributionRow {
@@ -34,7 +35,8 @@ export function distributionRows(
   return [...groupBy(usable, ({ point }) => point).values()].flatMap((runs) => {
     const factors = Object.fromEntries(study.factors.map(({ name }) => [name, runs[0]!.parameters[name] ?? '']))
     return metrics.flatMap((metric) => {
-      const { pooledWith = metric, of: declared = pooledWith } = study.metrics.find(({ name }) => name === metric) ?? {}
+      const { pooledWith = metric, of: declared = pooledWith } =
+        metricsAt(study, factors).find(({ name }) => name === metric) ?? {}
       const sketches = sketchesOf(declared, runs)
         .map(parseSketch)
         .filter(({ count }) => count > 0)

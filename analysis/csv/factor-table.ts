@@ -148,12 +148,15 @@ function factorReader(
   const factor = owner?.study.factors.find((one) => one.name === name)
   if (factor === undefined) return (cell) => plainValue(cell)
   const read =
-    isBetweenLevels && factor.levels.every((level) => typeof level === 'number') ? numberOrFail : levelReader(factor)
+    isBetweenLevels && factor.levels.every((level) => typeof level === 'number' || level === '')
+      ? numberOrFail
+      : levelReader(factor)
   if (unit === undefined || unit === factor.unit) return read
   return (cell, where) =>
     read(String(inBase({ cell, unit, base: factor.unit, where, column: name }, owner?.readQuantity)), where)
 
-  function numberOrFail(cell: string, where: string): number {
+  function numberOrFail(cell: string, where: string): PlainValue {
+    if (cell === '' && factor!.levels.includes('')) return ''
     const value = numberIn(cell, where, name)
     if (!Number.isNaN(value)) return value
     throw new AnalysisError(`${where}: ${name} is empty; expected a number.`)

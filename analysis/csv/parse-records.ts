@@ -57,7 +57,7 @@ function parseRun(
     const remedy = 'Remove it, or run the study again to rewrite the file'
     throw new AnalysisError(`${where}: this row is not a run: it has no study and no model. ${remedy}.`)
   }
-  if (name !== study.name || model !== study.model) {
+  if (name !== study.name || (model !== study.model && !study.variants?.some((one) => one.study.model === model))) {
     throw new AnalysisError(
       `${where}: a run of study "${name}" with model "${model}"; the manifest says "${study.name}" with "${study.model}". Were two files concatenated?`,
     )

@@ -7,10 +7,12 @@ import { join } from 'node:path'
 import { readSummary } from '../csv/files/read-tables.ts'
 import { groupBy } from '../group-by.ts'
 import { type Manifest, type Results, resultsOf } from '../manifest.ts'
-import type { StudyDescription } from '../record.ts'
+import type { StudyDescription, Variant } from '../record.ts'
 import type { SummaryMethod, SummaryRow } from '../summary.ts'
 import { largest, smallest } from '../extremes.ts'
 import { cut, list, many, percent, quoted, otherWindows } from './words.ts'
+import { levelOf } from '../variants.ts'
+import { numberIn } from '../doubts.ts'
 
 /** How `describeMethods` writes: plain sentences, or the same for LaTeX. */
 export type MethodsFormat = 'text' | 'latex'
@@ -32,20 +34,34 @@ export function methodsText(manifest: Manifest, summary: readonly SummaryRow[]):
   const { study } = manifest
   return [
     versions(manifest),
-    design(manifest),
-    ...replications(manifest, summary),
-    seeds(study),
-    warmUp(study),
+    ...(study.variants === undefined
+      ? [design(manifest), ...replications(manifest, summary), seeds(study), warmUp(study)]
+      : [...study.variants.flatMap((variant) => ofVariant(variant, manifest, summary)), seeds(study)]),
     ...intervals(study, summary),
     ...theory(summary),
     ...exceptions(manifest, summary),
   ].join(' ')
 }
 
+function ofVariant(variant: Variant, whole: Manifest, summary: readonly SummaryRow[]): string[] {
+  const { name, study } = variant
+  const rows = summary.filter(({ factors }) => factors['variant'] === levelOf(variant))
+  const counts = rows
+    .filter(({ metric, method }) => metric === rows[0]!.metric && method !== 'theory')
+    .map((row) => ['FAILED', 'MISSING'].reduce((sum, flag) => sum + (numberIn(row.flags, flag) ?? 0), row.replications))
+  const own = {
+    ...whole,
+    study,
+    design: { ...whole.design, points: counts.length, runs: counts.reduce((a, b) => a + b, 0) },
+  }
+  return [design(own, `The variant ${quoted(name)} (${study.model})`), ...replications(own, rows), warmUp(study)]
+}
+
 function versions({ study, version, code, node, host }: Manifest): string {
   const changes = code.dirty === true ? ' with local changes' : ''
   const commit = code.commit === null ? '' : `, commit ${code.commit.slice(0, 12)}${changes}`
   const tool = `with Meanwhile ${version}${commit} on Node.js ${node}`
+  if (study.variants) return `We simulated ${many(study.variants.length, 'variant')} ${tool}.`
   if (!study.real) return `We simulated the model ${study.model} ${tool}.`
   return (
     `We measured the code of ${study.model} in real time ${tool} (${host.cpu}, ${many(host.cores, 'core')}, ${host.os}). ` +
@@ -65,9 +81,9 @@ const designWords: Readonly<Record<string, string>> = {
   file: 'a list of points',
 }
 
-function design({ study, design: { points } }: Manifest): string {
+function design({ study, design: { points } }: Manifest, subject = 'The study'): string {
   const factors = study.factors.filter(({ levels }) => levels.length > 1)
-  if (factors.length === 0) return `The study has ${many(points, 'design point')}.`
+  if (factors.length === 0) return `${subject} has ${many(points, 'design point')}.`
   const kind = study.design ?? 'full'
   // An incomplete factorial, by conditions or by factors in lockstep, is no full one.
   const whole = factors
@@ -76,7 +92,7 @@ function design({ study, design: { points } }: Manifest): string {
   const isCut = kind === 'full' && whole !== points
   const what = isCut ? 'an incomplete factorial design' : (designWords[kind] ?? `a design of kind ${kind}`)
   const names = factors.map(({ name, levels }) => `${name} (${many(levels.length, 'level')})`)
-  return `The study has ${many(points, 'design point')}, ${what} over ${list(names)}.`
+  return `${subject} has ${many(points, 'design point')}, ${what} over ${list(names)}.`
 }
 
 function replications({ study, design: { runs } }: Manifest, summary: readonly SummaryRow[]): string[] {

@@ -26,6 +26,8 @@ export const packSchema = 'meanwhile/pack@1'
 /** Path of the description of a pack inside it. */
 export const packFile = 'pack.json'
 
+const required = ['manifest.json', 'runs.csv', 'summary.csv']
+
 /** Files of results that some studies have, and what they are. */
 const optional: readonly (readonly [name: string, what: string])[] = [
   ['estimates.csv', 'the estimates of the summary in one row per design point'],
@@ -65,8 +67,7 @@ export function makePack({ results, study, program, extra, contents, minutes }: 
   readSomeRecords(join(results, 'runs.csv'), manifest.study)
   readSummary(join(results, 'summary.csv'))
   const files = new Map<string, Uint8Array>(extra)
-  for (const name of ['manifest.json', 'runs.csv', 'summary.csv'])
-    files.set(`results/${name}`, bytesOf(join(results, name)))
+  for (const name of required) files.set(`results/${name}`, bytesOf(join(results, name)))
   const more = optional.filter(([name]) =>
     name === measuredFile ? hasSavedMeasurements(results) : existsSync(join(results, name)),
   )
@@ -74,7 +75,11 @@ export function makePack({ results, study, program, extra, contents, minutes }: 
   const outdated = outdatedFiles(results)
   const charts = pathsBelow(results, 'charts').filter((path) => !outdated.includes(path))
   const inputs = pathsBelow(results, 'inputs')
-  for (const path of [...charts, ...inputs]) files.set(`results/${path}`, bytesOf(join(results, path)))
+  const ofVariants = (manifest.study.variants ?? []).flatMap(({ folder }) => [
+    ...required.map((name) => `${folder}/${name}`),
+    ...pathsBelow(results, `${folder}/inputs`),
+  ])
+  for (const path of [...charts, ...inputs, ...ofVariants]) files.set(`results/${path}`, bytesOf(join(results, path)))
   const figures = figuresOf(manifest, charts, results)
   const settings = settingWords(manifest.study.set)
   const runWith = settings.length === 0 ? '' : `; run with \`${commandLine(settings)}\``
@@ -89,6 +94,7 @@ export function makePack({ results, study, program, extra, contents, minutes }: 
     ...(inputs.length > 0
       ? [['results/inputs/', 'input files named by parameters, and any user-defined model'] as const]
       : []),
+    ...(ofVariants.length > 0 ? [['results/variants/', 'the tables and inputs of each variant'] as const] : []),
     ...contents,
     [packFile, 'machine-readable description of the pack'],
     [checksumsFile, 'SHA-256 of every file'],
@@ -122,7 +128,7 @@ function description(manifest: Manifest, figures: readonly FigureCost[], minutes
   }
 }
 
-function pathsBelow(results: string, folder: 'charts' | 'inputs'): string[] {
+function pathsBelow(results: string, folder: string): string[] {
   try {
     return readdirSync(join(results, folder), { recursive: true, withFileTypes: true })
       .filter((entry) => entry.isFile())

@@ -109,7 +109,7 @@ function longOf(folder: string, study: StudyDescription, copies: Copies): string
 /** Type of a parameter column; `''` where DuckDB has to look: a parameter that is the same in all runs. */
 function typeOf(levels: readonly PlainValue[] | undefined): string {
   if (levels === undefined || levels.length === 0) return ''
-  const kinds = new Set(levels.map((level) => typeof level))
+  const kinds = new Set(levels.filter((level) => level !== '').map((level) => typeof level))
   if (kinds.size > 1) return 'VARCHAR'
   return kinds.has('number') ? 'DOUBLE' : kinds.has('boolean') ? 'BOOLEAN' : 'VARCHAR'
 }

@@ -18,7 +18,8 @@ export function bundledSystems(): string[] {
     readdirSync(join(packageRoot, folder)).flatMap((file) =>
       file.endsWith('.yaml') ? join(packageRoot, folder, file) : [],
     )
-  const studies = bundledStudies().filter(({ file }) => /^(system:|model: parts\/)/m.test(readFileSync(file, 'utf8')))
+  const isOneSystem = (text: string): boolean => /^(system:|model: parts\/)/m.test(text) && !/^variants:/m.test(text)
+  const studies = bundledStudies().filter(({ file }) => isOneSystem(readFileSync(file, 'utf8')))
   const others = [...inFolder('examples'), ...inFolder('bench/measured/studies')]
   return [...studies.map(({ name }) => name), ...others.filter((file) => /^system:/m.test(readFileSync(file, 'utf8')))]
 }

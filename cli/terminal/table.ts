@@ -101,7 +101,7 @@ function linesOf(row: readonly string[]): (readonly string[])[] {
 
 /** A level of a factor. A distribution or a pattern is written as it is typed. */
 export function levelCell({ unit, format }: Parameter, level: PlainValue): string {
-  return typeof level === 'number' ? formatLevel(level, unit) : format(level)
+  return typeof level === 'number' || level === '' ? formatLevel(level, unit) : format(level)
 }
 
 /** A number for scripts: five significant digits, no exponent for ordinary sizes; a dash for a missing one. */

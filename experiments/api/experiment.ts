@@ -7,9 +7,13 @@ import type { RunSpec } from '../study/design/plan.ts'
 import type { Executor } from '../run/executor/executor.ts'
 import type { StudyOf } from '../study/files/module.ts'
 import type { StudyInput } from '../study/schema.ts'
-import type { Study } from '../study/study.ts'
+import type { Study, StudyLibrary } from '../study/study.ts'
 import { runStudy } from '../run/sweep/run-study.ts'
 import { type MeasuredReader, Results } from './results.ts'
+import { readVariants, type VariantStudy } from '../study/variants/read-variants.ts'
+import { sourceOfObject } from '../study/study-object.ts'
+import type { Findings } from '../run/sweep/findings.ts'
+import { joinedFindings } from '../run/sweep/joined-findings.ts'
 
 /** Options for running an experiment. */
 export interface Options {
@@ -75,13 +79,52 @@ export async function experiment<Metric extends string>(
   options: Options & { readonly keepsLength?: boolean },
   measured?: MeasuredReader,
 ): Promise<Results<Metric>> {
+  return new Results(await findingsIn(study, executor, options), measured)
+}
+
+async function findingsIn(study: Study, executor: Executor, options: Options): Promise<Findings> {
   try {
     const { findings } = await runStudy(study, { ...options, executor })
     if (findings === undefined) throw stopped(options.signal)
-    return new Results(findings, measured)
+    return findings
   } finally {
     await executor.close?.()
   }
+}
+
+/** Runs each variant with an executor of its own, and joins their results. */
+export async function experimentOfVariants<Metric extends string>(
+  study: VariantStudy,
+  executorOf: (variant: Study) => Executor | Promise<Executor>,
+  options: Options,
+): Promise<Results<Metric>> {
+  const found: Findings[] = []
+  for (const variant of study.variants)
+    found.push(await findingsIn(variant.study, await executorOf(variant.study), options))
+  return new Results(joinedFindings(study, found), async (_, given) => {
+    if (given === undefined) return { points: [], notes: [] }
+    throw new Error('"measured" belongs to one system, and the study has variants; give the chart "published" points.')
+  })
+}
+
+type WithModels = Pick<StudyObject, 'variants'> & { readonly model?: unknown }
+
+/** The models that a study or its variants give as objects. */
+export function modelsIn({ model, variants = {} }: WithModels): Model[] {
+  return [model, ...Object.values(variants).map((keys) => keys?.model)].filter(
+    (one) => typeof one === 'object',
+  ) as Model[]
+}
+
+/** Reads the variants that a program has made. Two model objects may have one name, so each is looked up by its position. */
+export function variantsOfObject(study: WithModels, library: StudyLibrary): Promise<VariantStudy> {
+  const models: unknown[] = modelsIn(study)
+  const named = (keys: { readonly model?: unknown }): object =>
+    models.includes(keys?.model) ? { ...keys, model: String(models.indexOf(keys.model)) } : keys
+  const variants = Object.fromEntries(Object.entries(study.variants!).map(([name, keys]) => [name, named(keys)]))
+  const findModel: StudyLibrary['findModel'] = async (given) =>
+    Number(given) in models ? { model: models[Number(given)] as Model } : library.findModel(given)
+  return readVariants('study', sourceOfObject({ ...named(study), variants }), { ...library, findModel })
 }
 
 /** What to throw when an experiment was stopped: the reason of its signal, if there is one. */

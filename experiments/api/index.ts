@@ -9,7 +9,7 @@ import type { MetricName } from '../../models/contract/metrics/percentiles.ts'
 import type { Model } from '../../models/definition.ts'
 import { recordOf } from '../run/executor/execute-run.ts'
 import type { Executor } from '../run/executor/executor.ts'
-import { loadStudy } from '../study/files/load-study.ts'
+import { loadWholeStudy } from '../study/files/load-study.ts'
 import { onDisk } from '../study/files/library.ts'
 import { namedModel } from '../study/files/named-model.ts'
 import type { Study } from '../study/study.ts'
@@ -18,6 +18,9 @@ import { validate as validateNames, type ClaimResult } from '../checks/validate/
 import {
   checkSweep,
   experiment,
+  experimentOfVariants,
+  modelsIn,
+  variantsOfObject,
   inThisThread,
   type Options,
   type ReplicateOptions,
@@ -26,6 +29,7 @@ import {
   studyOfSetting,
 } from './experiment.ts'
 import type { MeasuredReader, Results } from './results.ts'
+import type { VariantStudy } from '../study/variants/read-variants.ts'
 
 export type { RunRecord, StudyDescription } from '../../analysis/record.ts'
 export type { SummaryRow } from '../../analysis/summary.ts'
@@ -60,11 +64,13 @@ export async function sweep<P extends Parameters, M extends Metrics>(
   options: Options = {},
 ): Promise<Results<MetricName<M>>> {
   const { jobs = 1 } = options
-  checkSweep(options, typeof given === 'object' && typeof given.model === 'object')
-  const study = typeof given === 'string' ? await loadStudy(given) : await readObject(given)
+  checkSweep(options, typeof given === 'object' && modelsIn(given).length > 0)
+  const study = typeof given === 'string' ? await loadWholeStudy(given) : await readObject(given)
+  const executorOf = async ({ model }: Study): Promise<Executor> =>
+    jobs === 1 ? inThisThread((spec) => recordOf(async () => model, spec)) : threads(jobs)
+  if ('variants' in study) return await experimentOfVariants(study, executorOf, options)
   const measured = await measuredReader(study)
-  const executor = jobs === 1 ? inThisThread((spec) => recordOf(async () => study.model, spec)) : await threads(jobs)
-  return await experiment(study, executor, options, measured)
+  return await experiment(study, await executorOf(study), options, measured)
 }
 
 /**
@@ -102,9 +108,12 @@ export async function validate(
   }
 }
 
-async function readObject<P extends Parameters, M extends Metrics>(given: StudyObject<P, M>): Promise<Study> {
+async function readObject<P extends Parameters, M extends Metrics>(
+  given: StudyObject<P, M>,
+): Promise<Study | VariantStudy> {
   const model = given.model as string | Model | undefined
   const disk = onDisk('.')
+  if (given.variants !== undefined) return await variantsOfObject(given, disk)
   const library = typeof model === 'object' ? holding(model, disk.readText) : disk
   return await studyOfObject({ ...given, model }, library)
 }

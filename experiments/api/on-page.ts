@@ -11,6 +11,8 @@ import { holding, studyOfObject } from '../study/study-object.ts'
 import {
   checkSweep,
   experiment,
+  experimentOfVariants,
+  variantsOfObject,
   inThisThread,
   type Options,
   type ReplicateOptions,
@@ -18,6 +20,7 @@ import {
   studyOfSetting,
 } from './experiment.ts'
 import type { Results } from './results.ts'
+import type { Executor } from '../run/executor/executor.ts'
 
 export { simulate } from '../../models/run-model.ts'
 export { Chart, Results } from './results.ts'
@@ -36,15 +39,22 @@ export async function sweep<P extends Parameters, M extends Metrics>(
       `"${model}" is a name, which a browser cannot look up: pass the model object, such as one imported from "meanwhile/models/queueing/mmc".`,
     )
   checkSweep(options, true)
+  if (typeof given === 'object' && given.variants !== undefined) {
+    const nothing = { modelNames: async () => [], findModel: async () => undefined, readText: () => undefined }
+    return await experimentOfVariants(await variantsOfObject(given, nothing), executorOf, options)
+  }
   const study = await studyOfObject({ ...(given as object), model }, holding(model))
-  const executor = inThisThread((spec) => {
+  return await experiment(study, executorOf({ model }), options)
+}
+
+function executorOf({ model }: { readonly model: Model }): Executor {
+  return inThisThread((spec) => {
     try {
       return runSpec(model, spec)
     } catch (error) {
       return failedRun(spec, error instanceof Error ? error.message : String(error))
     }
   })
-  return await experiment(study, executor, options)
 }
 
 /**

@@ -11,6 +11,8 @@ export interface View {
   readonly kept?: Changes | undefined
   /** Which chart is shown, as JSON that the sweep makes and checks. */
   readonly chart?: unknown
+  /** Of a study with variants: the one that is shown; by default the first. */
+  readonly variant?: string | undefined
   /** The replication that is watched, from 0. */
   readonly replication?: number | undefined
 }
@@ -26,8 +28,8 @@ const readable = (text: string): string =>
     .replaceAll(/[()'!*]/g, (sign) => `%${sign.charCodeAt(0).toString(16)}`)
 
 /** `#systems/retry-storm?retry.attempts=3`. @param base the part of the address that names or holds the study */
-export function linkToView(base: string, { set, kept, chart, replication }: View): string {
-  const others = Object.entries({ kept, chart, replication }).filter(([, value]) => value !== undefined)
+export function linkToView(base: string, { set, kept, chart, variant, replication }: View): string {
+  const others = Object.entries({ variant, kept, chart, replication }).filter(([, value]) => value !== undefined)
   const pairs = [
     ...Object.entries(set).map(([name, value]) => [name, String(value)]),
     ...others.map(([name, value]) => [own + name, JSON.stringify(value)]),
@@ -49,7 +51,7 @@ export function viewInLink(hash: string): View | undefined {
     if (kept !== undefined && !isChanges(kept)) return undefined
     if (replication !== undefined && !(Number.isSafeInteger(replication) && Number(replication) >= 0)) return undefined
     const set = Object.fromEntries(pairs.filter(([name]) => !name.startsWith(own)))
-    return { set, kept, chart, replication: replication as number | undefined }
+    return { set, kept, chart, variant: json('variant')?.toString(), replication: replication as number | undefined }
   } catch {
     return undefined
   }

@@ -4,12 +4,13 @@ import { hasInlineCode } from './code-box.ts'
 import { isMap } from './place.ts'
 import type { StudySource } from './text.ts'
 
-/** A study of a system that has no title, with its name as one; any other as it is. */
+/** A study of a system, or a variant, that has no title, with its name as one; any other as it is. */
 export function withTitle(source: StudySource, name: string): StudySource {
-  const { file, content } = source
-  if (!isMap(content) || content['system'] === undefined || 'title' in content) return source
+  const { file, variant, content } = source
+  if (!isMap(content) || (variant ?? content['system']) === undefined || 'title' in content) return source
   return {
     file,
+    variant,
     content: { title: name, ...content },
     error: source.error.bind(source),
     place: source.place.bind(source),

@@ -7,6 +7,9 @@ import type { MetricDescription, RunRecord, StudyDescription } from '../../analy
 import { numberOf } from './expression/expression-functions.ts'
 import { readTree, type Tree } from './expression/expression-tree.ts'
 import { compile, type Run, type Scope } from './expression/expression.ts'
+import { variantAt } from '../../analysis/variants.ts'
+import { wordsIn } from './expression/expression-tokens.ts'
+import { getOrInsert } from '../../models/contract/values/maps.ts'
 
 /** A metric that is computed after a run: a further percentile, or a derived one. */
 export type ComputedMetric = Pick<MetricDescription, 'name' | 'of' | 'quantile' | 'derived'>
@@ -41,9 +44,25 @@ function fractionOf(tree: Tree, names: readonly string[]): Fraction {
 }
 
 /** Restores the terms of a study's own ratios, which are no columns of `runs.csv`. */
-export function withRatioTerms({ metrics }: StudyDescription, runs: readonly RunRecord[]): RunRecord[] {
-  const ratios = metrics.filter(({ derived }) => derived?.isRatio)
-  return runs.map((run) => withComputed(run, ratios))
+export function withRatioTerms(study: StudyDescription, runs: readonly RunRecord[]): RunRecord[] {
+  const ratios = new Map<string, MetricDescription[]>()
+  const ratiosOf = ({ parameters, responses }: RunRecord): MetricDescription[] => {
+    const own = variantAt(study, parameters)?.study ?? study
+    // The joined tables of variants lack the values of one whose names mean something else in another.
+    const isLost = (name: string): boolean =>
+      own.metrics.some((one) => one.name === name)
+        ? !(name in responses)
+        : own.parameters.some((one) => one.name === name) && (parameters[name] ?? '') === ''
+    return own.metrics.filter(
+      ({ derived }) => derived?.isRatio && !wordsIn(derived.expression).some(({ text }) => isLost(text)),
+    )
+  }
+  return runs.map((run) =>
+    withComputed(
+      run,
+      getOrInsert(ratios, run.point, () => ratiosOf(run)),
+    ),
+  )
 }
 
 const compiled = new WeakMap<object, { value: Run; fraction: Fraction | undefined }>()

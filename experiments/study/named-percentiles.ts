@@ -21,7 +21,8 @@ export function namedPercentiles(root: Place, content: StudyContent, model: Mode
   const all = [...mentions(root, content)].filter(
     ([name]) => !Object.hasOwn({ ...model.parameters, ...content.metrics }, name),
   )
-  for (const [name, error] of all) {
+  // Another variant may have the metric.
+  for (const [name, error] of root.source.variant === undefined ? all : []) {
     const advice = percentileAdvice(model.metrics, name)
     if (advice !== undefined) throw error(`model "${model.name}" has no metric "${name}". ${advice}`)
   }

@@ -27,9 +27,9 @@ export class ClaimProblem extends AnalysisError {
  * of products and quotients cannot. A number may be computed of factors: `meanWait[policy == 'fifo'] == 1 / (servers - load)`.
  * @throws {ClaimProblem} when one cannot be read; its functions throw it for one that cannot be computed
  */
-export const readClaim: ClaimReader = (claim, { metrics, factors }) => {
+export const readClaim: ClaimReader = (claim, { metrics, factors, variants }) => {
   const names = metrics.map(({ name }) => name)
-  const kinds = new Map(factors.map(({ name, levels }) => [name, kindOfAll(levels)]))
+  const kinds = new Map(factors.map(({ name, levels }) => [name, kindOfAll(levels.filter((level) => level !== ''))]))
   const guard =
     (key: ClaimProblem['key']): Guard =>
     (compute) => {
@@ -47,9 +47,16 @@ export const readClaim: ClaimReader = (claim, { metrics, factors }) => {
     }
     return new Reader(names, kinds, guard('expect')).relations(readTree(expect, [...names, ...kinds.keys()]))
   })
-  const isMeant = guard('at')(() =>
+  const holdsAt = guard('at')(() =>
     at === undefined ? () => true : new Reader(names, kinds, guard('at')).condition(readTree(at, [...kinds.keys()])),
   )
+  const named = factors.filter(({ name }) => wordsIn(at ?? '').some(({ text }) => text === name))
+  // A variant that lacks a factor stands for each of its levels.
+  const isMeant = (levels: Levels): boolean => {
+    const lacking = named.find(({ name }) => levels[name] === '')
+    if (lacking === undefined || variants === undefined) return holdsAt(levels)
+    return lacking.levels.some((level) => level !== '' && isMeant({ ...levels, [lacking.name]: level }))
+  }
   const near = guard(claim.within === undefined ? 'expect' : 'within')(() => nearness(claim, relations))
   return { relations, isMeant, near }
 }
@@ -83,7 +90,13 @@ class Reader {
     if (this.#kindOf(tree) !== 'boolean')
       throw new ExpressionProblem('expected a condition such as servers == 11', tree.token.at)
     const run = compile(tree, this.#factors)
-    return (levels) => this.#guard(() => run(levels) === true)
+    return (levels) => this.#guard(() => run(this.#withNumbers(levels)) === true)
+  }
+
+  /** A numeric factor that a variant lacks meets no comparison, and gives no number. */
+  #withNumbers(levels: Levels): Levels {
+    const lacking = Object.keys(levels).filter((name) => levels[name] === '' && this.#kinds.get(name) === 'number')
+    return { ...levels, ...Object.fromEntries(lacking.map((name) => [name, NaN])) }
   }
 
   /** The comparisons that a claim expects; all of them must hold. */
@@ -130,7 +143,7 @@ class Reader {
     const run = compile(tree, { ...this.#factors, names: [...this.#metrics, ...this.#factors.names], read })
     this.#checkSum(tree)
     const valueAt: Side['valueAt'] = (levels, values) =>
-      this.#guard(() => numberOf(run({ ...levels, ...Object.fromEntries(values.entries()) })) ?? NaN)
+      this.#guard(() => numberOf(run({ ...this.#withNumbers(levels), ...Object.fromEntries(values.entries()) })) ?? NaN)
     return { terms, valueAt }
   }
 

@@ -57,13 +57,15 @@ export function readDerivedMetrics(
   return readEach(derivedNames(root, content, model), (name) => {
     const isOwn = Object.hasOwn(metrics, name)
     const place = root.at(isOwn ? 'metrics' : 'derive', name)
-    if (isOwn && !/^[a-z]\w*$/i.test(name))
+    if (isOwn && !/^[a-z]\w*(?:(?<=p\d+)\.\d\w*)?$/i.test(name))
       throw place.keyError(`"${name}" cannot be the name of a metric; expected letters and digits, such as slowdown`)
     if (isOwn && (taken.includes(name) || metricNamed(model.metrics, name) !== undefined))
       throw place.keyError(`the study has a "${name}" already; give your metric another name`)
     if (isOwn && /_(?:low|high|flags)$/.test(name))
       throw place.keyError(`names that end like "${name}" are kept for the columns of estimates.csv; choose another`)
-    if (content.charts?.some(({ kind, y }) => kind === 'timeseries' && [y].flat().includes(name)))
+    const isCommonName =
+      root.source.variant !== undefined && metricNamed(model.metrics, String(metrics[name])) !== undefined
+    if (!isCommonName && content.charts?.some(({ kind, y }) => kind === 'timeseries' && [y].flat().includes(name)))
       throw place.keyError(`"${name}" is computed from whole runs, so a timeseries cannot show it`)
     const given = isOwn ? metrics[name]! : name
     const { value: text, unit } = typeof given === 'string' ? { value: given, unit: undefined } : given

@@ -22,7 +22,13 @@ const mostWarmUp = 0.2
  * Reads what stands under `run` into the keys of a description, and the rule of time series; what is missing comes from the model.
  * @throws {StudyError} for a value that cannot be used
  */
-export function readRun(place: Place, run: Run, model: Model, metrics: readonly string[]) {
+export function readRun(
+  place: Place,
+  run: Run,
+  model: Model,
+  metrics: readonly string[],
+  own: StudyContent['metrics'] = {},
+) {
   const given = readWarmUp(place.at('warmUp'), run.warmUp)
   const warmUp = given?.rule === 'fixed' ? given.time : (model.run.warmUp ?? 0)
   const horizon = run.horizon === undefined ? model.run.horizon : read(place.at('horizon'), parseTime)
@@ -34,7 +40,7 @@ export function readRun(place: Place, run: Run, model: Model, metrics: readonly 
   }
   // The number of the model may be odd, which would leave one run without its twin.
   const usual = model.run.replications + (run.pairs === undefined ? 0 : model.run.replications % 2)
-  const replications = readReplications(place.at('replications'), run.replications ?? usual, model, metrics)
+  const replications = readReplications(place.at('replications'), run.replications ?? usual, model, metrics, own)
   const reduction = readReduction(place, run, model, replications)
   const { time, memory } = run.limits ?? {}
   const limits = {
@@ -75,6 +81,7 @@ function readReplications(
   given: NonNullable<Run['replications']>,
   model: Model,
   metrics: readonly string[],
+  own: NonNullable<StudyContent['metrics']>,
 ): ReplicationRule {
   if (typeof given === 'number') return { min: given, max: given, until: {} }
   const { min = Math.min(fewestSequential, given.max ?? fewestSequential), max = Math.max(mostSequential, min) } = given
@@ -82,7 +89,9 @@ function readReplications(
   const until = place.at('until')
   const targets = Object.keys(given.until).map((metric) => {
     const target = until.at(metric)
-    if (Object.hasOwn(Object(Object(target.source.content).metrics) as object, metric))
+    const original = metricNamed(model.metrics, String(own[metric]))
+    if (original !== undefined) return [String(own[metric]), readTarget(target, original.unit)] as const
+    if (Object.hasOwn(own, metric))
       throw target.keyError(`"${metric}" is derived; give the target for a metric that it uses`)
     if (metrics.includes(metric)) return [metric, readTarget(target, metricNamed(model.metrics, metric)!.unit)] as const
     const reason = Object.hasOwn(model.metrics, metric)

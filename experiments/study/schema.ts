@@ -12,6 +12,7 @@ import { logsSchema, measuredEntry, measuredSchema } from './measured-schema.ts'
 import { either, integer, keys, listOf, mapOf, optional, quantity } from './schema-forms.ts'
 import { explained, type JsonSchema, schemaOfModels } from './schema-of-models.ts'
 import { schemaOfSystem } from './schema-of-system.ts'
+import { variantKeys } from './variants/overlay.ts'
 
 const settings = mapOf(
   'a map from parameters to values, such as { retry.attempts: 3 }',
@@ -232,6 +233,10 @@ export const studySchema = keys('a map of keys', {
     z.unknown(),
   ),
   faults: optional('Faults to inject into the parts of a system, and when they occur.', z.unknown()),
+  variants: optional(
+    'Designs to compare, by name. Each lays its keys over those of the study, and `variant` becomes a factor.',
+    mapOf('a map from names to what differs', z.unknown()),
+  ),
   title: text('a title (text)').describe(
     'One-line title of the study, shown in lists and reports. With a system it defaults to the name of the file.',
   ),
@@ -346,11 +351,23 @@ export function studyJsonSchema(
       ...(properties as object),
       system: schemaOfSystem(kinds, code),
       faults: schemaOfFaults(),
+      variants: { ...(general.properties!['variants'] as object), additionalProperties: schemaOfVariant(models) },
     },
     ...ofModels,
     required: [],
-    anyOf: [{ required: ['model', 'title'] }, { required: ['system'] }],
+    anyOf: [{ required: ['model', 'title'] }, { required: ['system'] }, { required: ['variants'] }],
     title: 'Meanwhile study',
+  }
+}
+
+/** A variant has the keys of a study. It may give only some keys of a part, or remove one with an empty value. */
+function schemaOfVariant(models: readonly Model[]): JsonSchema {
+  const like = (key: string): JsonSchema => ({ anyOf: [{ $ref: `#/properties/${key}` }, { type: ['object', 'null'] }] })
+  return {
+    type: ['object', 'null'],
+    properties: Object.fromEntries(variantKeys.map((key) => [key, like(key)])),
+    additionalProperties: false,
+    allOf: models.map((_, i) => ({ $ref: `#/allOf/${i}` })),
   }
 }
 

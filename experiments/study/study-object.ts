@@ -12,11 +12,19 @@ export async function studyOfObject(
   library: StudyLibrary,
 ): Promise<Study> {
   const { model } = study
-  const content = { title: 'Study', ...study, model: typeof model === 'object' ? model.name : model }
+  return readStudy(
+    'study',
+    sourceOfObject({ ...study, model: typeof model === 'object' ? model.name : model }),
+    library,
+  )
+}
+
+export function sourceOfObject(study: object): StudySource {
+  const content = { title: 'Study', ...study }
   // Its keys have no place in a file.
   const error: StudySource['error'] = (path, message) =>
     new StudyError(path.length === 0 ? message : `${path.join('.')}: ${message}`, 'study')
-  return readStudy('study', { file: 'study', content, error, place: () => undefined }, library)
+  return { file: 'study', content, error, place: () => undefined }
 }
 
 /** The library for a study whose model is given as an object: every name of a model resolves to that one. */

@@ -9,6 +9,7 @@
  *
  * Models and files come from a `StudyLibrary`, so a browser can read a study too; `files/` has the one for Node.
  * `single-run.ts` and `setting.ts` prepare a single setting. `design/plan.ts` turns a study into runs.
+ * `variants/` reads a study of several designs as several ordinary ones.
  * @module
  */
 import type { ChartSpec, StudyDescription } from '../../analysis/record.ts'
@@ -52,6 +53,9 @@ import { readValues } from './values.ts'
 import { ExpressionProblem } from './expression/expression.ts'
 import { readObjective } from './read-objective.ts'
 import { directionOf } from '../../analysis/metric-kind.ts'
+import { hasVariants, variantNames } from './variants/overlay.ts'
+import { withCommonNames } from './variants/common-names.ts'
+import { commandLine } from '../../analysis/command-line.ts'
 
 export type { FoundModel, PlannedStudy } from './planned.ts'
 
@@ -72,6 +76,11 @@ export interface Study extends PlannedStudy {
   readonly fixed: Assignment
   /** Finds the files that its values name. */
   readonly readText: StudyLibrary['readText']
+}
+
+/** What tables and charts need of a study, with or without variants. */
+export interface StudyTable extends Pick<Study, 'description' | 'points'> {
+  readonly model: Pick<Model, 'parameters' | 'metrics'>
 }
 
 /** The kinds of parts that there are, and how a system of them becomes a model. */
@@ -113,6 +122,15 @@ export async function readStudy(
   library: StudyLibrary,
   pointsOf: typeof makePoints = makePoints,
 ): Promise<Study> {
+  if (hasVariants(source)) {
+    const names = variantNames(source)
+    const option = commandLine(['--set', `variant=${names[0]}`])
+    throw source.error(
+      ['variants'],
+      `this takes one design, and the study has variants: ${names.join(', ')}. Choose one with ${option}`,
+      'key',
+    )
+  }
   const root = new Place(withTitle(source, name))
   const modelOf = async (content: StudyContent): Promise<FoundModel> => {
     const found = await (content.system === undefined
@@ -122,10 +140,11 @@ export async function readStudy(
   }
   const shaped = caught(StudyError, () => checkShape(root))
   const problems = shaped instanceof StudyError ? [shaped] : []
-  const content = shaped instanceof StudyError ? wellShaped(root) : shaped
+  let content = shaped instanceof StudyError ? wellShaped(root) : shaped
   let found: FoundModel | undefined
   try {
     found = content && (await modelOf(content))
+    if (found && source.variant !== undefined) content = withCommonNames(root, content!, found.model)
     if (problems.length === 0) return await studyOf({ name, source, root, library, pointsOf }, content!, found!)
   } catch (error) {
     if (error instanceof StudyError) problems.push(error)
@@ -141,10 +160,13 @@ function problemsOfKeys(root: Place, content: StudyContent, model: Model): Study
   const checks = [
     () => void readMeasure(root, content, model),
     () =>
-      void readRun(root.at('run'), content.run ?? {}, model, [
-        ...Object.keys(model.metrics),
-        ...namedPercentiles(root, content, model),
-      ]),
+      void readRun(
+        root.at('run'),
+        content.run ?? {},
+        model,
+        [...Object.keys(model.metrics), ...namedPercentiles(root, content, model)],
+        content.metrics,
+      ),
     () => void readValues(root.at('fix'), content.fix, model),
     () => void readFactors(root.at('vary'), content, model, content.design !== undefined),
     () => void readValues(root.at('opening'), content.opening, model),
@@ -166,8 +188,11 @@ async function studyOf(
   found: FoundModel,
 ): Promise<Study> {
   const { model } = found
+  // A variant measures what the charts and claims of its study need, and has none itself.
+  const { figures: _figures, claims: _claims, ...rest } = content
+  const own: StudyContent = source.variant === undefined ? content : { ...rest, charts: [] }
   const metrics = readMeasure(root, content, model)
-  const run = readRun(root.at('run'), content.run ?? {}, model, metrics)
+  const run = readRun(root.at('run'), content.run ?? {}, model, metrics, content.metrics)
   // Imported on demand: it loads the solvers, which only control variates of a system need.
   const controls = run.control !== undefined && hasFormulas(model) ? await import('./controls.ts') : undefined
   const { design, ...planned } = withFiles(inputReader(library.readText, content.logs), () => {
@@ -192,21 +217,13 @@ async function studyOf(
       grows: !statesWindow({ content }),
       ...(design.kind !== 'full' && { design: design.kind }),
       // The schema and checkCharts make sure of it; the schema's type has its optional keys as "| undefined".
-      charts: (content.charts ?? []) as ChartSpec[],
-      ...(content.figures !== undefined && { figures: content.figures }),
-      ...(content.claims !== undefined && { claims: content.claims }),
+      charts: (own.charts ?? []) as ChartSpec[],
+      ...(own.figures !== undefined && { figures: own.figures }),
+      ...(own.claims !== undefined && { claims: own.claims }),
     })
     const description = withGated(study.description, root, content, model)
-    readEach(
-      [
-        () => checkCharts(root.at('charts'), description, model),
-        () => checkTogether(root.at('charts'), description, points),
-        () => checkFigures(root.at('figures'), description),
-        () => checkClaims(root, content, description),
-      ],
-      (check) => check(),
-    )
-    if (!wantsDefaultCharts(source)) return { ...study, description, design, fixed }
+    checkShown(root, { description, model, points })
+    if (source.variant !== undefined || !wantsDefaultCharts(source)) return { ...study, description, design, fixed }
     return { ...study, description: { ...description, charts: defaultCharts(description) }, design, fixed }
   })
   readValues(root.at('opening'), content.opening, model)
@@ -214,7 +231,7 @@ async function studyOf(
   if (content.imported !== undefined) checkImported(root.at('imported'), content.imported, model)
   if (content.calibrated !== undefined) checkCalibrated(root.at('calibrated'), content.calibrated, model)
   const question = content.question ?? content.description
-  return { ...planned, name, file: source.file, question, design, content, source, readText: library.readText }
+  return { ...planned, name, file: source.file, question, design, content: own, source, readText: library.readText }
 }
 
 /** Adds what a gate judges: `measure`, or else what the clients see, and the study's own metrics and those of its claims. */
@@ -230,8 +247,21 @@ function withGated(study: StudyDescription, root: Place, content: StudyContent, 
   return { ...study, gated: gated.map(({ name }) => name) }
 }
 
-function checkClaims(root: Place, { claims = [] }: StudyContent, description: StudyDescription): void {
-  readEach(claims, (claim, index) => {
+/** Checks the charts, figures and claims of a study, and reads the values in them. @throws {StudyError} */
+export function checkShown(root: Place, { description, model, points }: StudyTable): void {
+  readEach(
+    [
+      () => checkCharts(root.at('charts'), description, model),
+      () => checkTogether(root.at('charts'), description, points),
+      () => checkFigures(root.at('figures'), description),
+      () => checkClaims(root, description),
+    ],
+    (check) => check(),
+  )
+}
+
+function checkClaims(root: Place, description: StudyDescription): void {
+  readEach(description.claims ?? [], (claim, index) => {
     const read = caught(ClaimProblem, () => readClaim(claim, description))
     if (!(read instanceof ClaimProblem)) return
     const place = root.at('claims', index, read.key)

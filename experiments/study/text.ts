@@ -12,6 +12,8 @@ export type StudyPath = readonly (string | number)[]
 export interface StudySource {
   /** Name of the file, for messages. */
   readonly file: string
+  /** Present if the content is that of one variant of the study: its name. */
+  readonly variant?: string | undefined
   /** The content as plain JavaScript values. */
   readonly content: unknown
   /**

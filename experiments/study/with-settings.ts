@@ -88,11 +88,15 @@ function withOptions(source: StudySource, content: unknown, options: Options): S
   }
   return {
     file: source.file,
+    variant: source.variant,
     content,
     error(path, message, at, offset) {
       const option = optionAt(path)
       if (option === undefined) return source.error(path, message, at, offset)
-      return new StudyError(`${option}: ${message.replace(/^(fix|vary|run)\./, '')}`, source.file)
+      return new StudyError(
+        `${option}${source.variant === undefined ? '' : `, variant "${source.variant}"`}: ${message.replace(/^(fix|vary|run)\./, '')}`,
+        source.file,
+      )
     },
     place: (path, at) => (optionAt(path) === undefined ? source.place(path, at) : undefined),
   }

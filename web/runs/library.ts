@@ -1,10 +1,11 @@
 import type { PartKind } from '../../models/systems/parts/part.ts'
 import { getOrInsert } from '../../models/contract/values/maps.ts'
 import type { Model } from '../../models/definition.ts'
-import { studyOfObject } from '../../experiments/study/study-object.ts'
+import { studyOfObject, sourceOfObject } from '../../experiments/study/study-object.ts'
 import { readStudy, type Study, type StudyLibrary } from '../../experiments/study/study.ts'
 import type { Content } from '../catalogue.ts'
 import { noteFollowers } from '../words/followers.ts'
+import { chosenVariant } from '../../experiments/study/variants/overlay.ts'
 
 /** Each bundled model, loaded when it is opened. */
 const modules = import.meta.glob<{ default: Model }>('../../models/*/*/model.ts')
@@ -88,6 +89,13 @@ async function readContent(content: Content): Promise<Study> {
     () => studyOfObject(content, libraryWith(own)),
   )
   return noteFollowers(study)
+}
+
+/** One variant of a study, as the content of an ordinary one. @throws {StudyError} for the first problem */
+export async function contentOfVariant(content: Content, variant: string): Promise<Content> {
+  const [source] = chosenVariant(sourceOfObject(content), { variant })
+  const own = isBundledModel((source.content as Content).model) ? undefined : await broughtModel()
+  return (await readStudy('study', source, libraryWith(own))).content as Content
 }
 
 /**

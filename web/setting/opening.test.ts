@@ -7,7 +7,7 @@ import { studiesRoot } from '../../models/catalogue/package-root.ts'
 import { bundledStudies } from '../../experiments/study/files/bundled.ts'
 import { isWithin } from '../../experiments/study/opening.ts'
 import type { Content } from '../catalogue.ts'
-import { studyOf } from '../runs/library.ts'
+import { studyOf, contentOfVariant } from '../runs/library.ts'
 import { asWritten, oneSetting } from './contents.ts'
 import { mainMetrics, mainParameters, openingOf } from './opening.ts'
 import { settingOf } from './use-setting.ts'
@@ -56,8 +56,12 @@ describe('the opening setting', () => {
     expect([await rateAt({}), await rateAt({ servers: 20 }), await rateAt({ arrivalRate: 3 })]).toEqual([5, 10, 3])
   })
 
-  it.each(bundledStudies().map(({ name }) => name))('of %s is one that its study asks about', async (name) => {
-    const content = bundled(name)
+  it.each(
+    bundledStudies().flatMap(({ name }) =>
+      Object.keys(bundled(name)['variants'] ?? { '': {} }).map((variant) => [name, variant]),
+    ),
+  )('of %s %s is one that its study asks about', async (name, variant) => {
+    const content = variant === '' ? bundled(name) : await contentOfVariant(bundled(name), variant)
     const opened = await openingOf(content)
     const { model, description, points } = await studyOf(content)
     const [values] = (await settingOf(opened)).study.points

@@ -17,6 +17,7 @@ export async function addressOfFile(file: File): Promise<string> {
   if ('model' in study && hasServiceKeys(study.model)) return linkTo(text)
   const content = await readLink(linkTo(text))
   if (content === undefined && /^system:/m.test(text)) throw study
+  if (content !== undefined && 'variants' in content) return linkTo(text)
   if (content !== undefined && 'system' in content) return linkTo(text, 'drawing')
   if (content !== undefined && 'model' in content) return linkTo(text)
   throw new Error(`${file.name} is not a study file: expected valid YAML with the key "system" or "model".`)

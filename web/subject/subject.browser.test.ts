@@ -79,3 +79,17 @@ it('copies a link to the published site', async ({ page, serveWith }) => {
   )
   expect(await page.locator('[property="og:title"]').getAttribute('content')).toBe('What one more server is worth')
 })
+
+it('lets one choose a variant, and keeps it in the link', async ({ page, address }) => {
+  await page.goto(
+    `${address}${linkTo('title: Two\nmodel: queueing/mmc\nvariants: { usual: {}, "<b>large": { fix: { servers: 14 } } }')}`,
+  )
+  await settled(page)
+  const servers = () => page.locator('#parameter-servers').inputValue()
+  expect(await servers()).toBe('10')
+  await page.getByRole('link', { name: '<b>large' }).click()
+  await expect.poll(servers, { timeout: 20_000 }).toBe('14')
+  await page.reload()
+  await settled(page)
+  expect([await servers(), await barriers(page)]).toEqual(['14', []])
+})

@@ -7,7 +7,7 @@
  */
 import { useState } from 'preact/hooks'
 import overview from 'virtual:overview'
-import type { FunctionComponent } from 'preact'
+import type { ComponentChildren, FunctionComponent } from 'preact'
 import { baseOf, linkToView, type View, viewInLink } from '../../experiments/explorer/view-link.ts'
 import { isJson, textInLink } from '../../experiments/study/study-link.ts'
 import { hasServiceKeys } from '../../models/contract/model/has-services.ts'
@@ -36,6 +36,7 @@ import { followInAddress } from '../address.ts'
 import { save } from '../save.ts'
 import { topicOf } from '../topics.ts'
 import { firstPicture } from '../runs/first-picture.ts'
+import { contentOfVariant } from '../runs/library.ts'
 
 /** A component whose code is loaded once the first picture is drawn. */
 function afterPicture<Props extends object>(load: () => Promise<FunctionComponent<Props>>): FunctionComponent<Props> {
@@ -72,8 +73,49 @@ interface SubjectProps {
   readonly hash: string
 }
 
-/** One model or system: its picture, its setting, what the runs say of it, and how that changes over a range. */
+/** A study, or the variant of it that the address names, with links to the others. */
 export function Subject({ given, hash }: SubjectProps) {
+  const names = Object.keys(given['variants'] ?? {})
+  const { variant = names[0] } = names.length === 0 ? {} : (viewInLink(hash) ?? {})
+  const chosen = useAwaited(
+    async () =>
+      variant === undefined
+        ? undefined
+        : { variant, content: await contentOfVariant(given, variant).catch((error: Error) => error) },
+    [given, variant],
+  )
+  if (variant === undefined) return <OneDesign {...{ given, hash }} />
+  const links = (
+    <p class="variants" role="group" aria-label="Variants">
+      {names.map((name) => (
+        <a
+          key={name}
+          class={name === variant ? 'button primary' : 'button'}
+          aria-current={name === variant}
+          href={linkToView(baseOf(hash), { set: {}, variant: name })}
+        >
+          {name}
+        </a>
+      ))}
+    </p>
+  )
+  const content = chosen?.variant === variant ? chosen.content : undefined
+  if (content !== undefined && !(content instanceof Error))
+    return <OneDesign key={variant} given={content} {...{ hash, links }} />
+  return (
+    <article class="subject">
+      <Heading content={given} name={nameIn(hash)} />
+      {links}
+      {content === undefined ? <p role="status">Loading …</p> : <p role="alert">{content.message}</p>}
+    </article>
+  )
+}
+
+/** The name of a bundled study. */
+const nameIn = (hash: string): string | undefined => (baseOf(hash).includes('=') ? undefined : baseOf(hash).slice(1))
+
+/** One model or system: its picture, its setting, what the runs say of it, and how that changes over a range. */
+function OneDesign({ given, hash, links }: SubjectProps & { readonly links?: ComponentChildren }) {
   const { view, link, isDamaged, change } = useView(hash)
   const opened = useAwaited(() => open(given, hash), [given])
   const [onStage, setOnStage] = useState<OnStage | undefined>()
@@ -84,12 +126,13 @@ export function Subject({ given, hash }: SubjectProps) {
   )
   const compared = useCompared(setting, baseline)
   const search = useLimit(setting)
-  const name = baseOf(hash).includes('=') ? undefined : baseOf(hash).slice(1)
+  const name = nameIn(hash)
   const isChanged = Object.keys(view.set).length > 0 || view.kept !== undefined
   const reset = (): void => change({ set: {}, kept: undefined })
   const heading = (
     <>
       <Heading content={given} name={name} />
+      {links}
       {isDamaged && (
         <p role="alert">The end of this link is missing or damaged, so the page shows its opening setting.</p>
       )}

@@ -55,5 +55,7 @@ export async function loadPublished(name: string): Promise<Swept | undefined> {
     results[`../../results/published/${name}/summary.csv`]?.().then(unpacked),
     studies[`../../experiments/studies/${name}.yaml`]?.(),
   ])
+  // The page sweeps one variant at a time.
+  if (content?.['variants'] !== undefined) return undefined
   return texts && content && { content, study: await studyOf(content), findings: publishedFindings(texts) }
 }

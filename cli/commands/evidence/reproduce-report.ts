@@ -84,7 +84,11 @@ function studyTable(done: readonly Reproduction[]): string {
     one.rows ? `${one.equal} equal` : 'no runs.csv',
     `${one.summary.equal} equal${one.summary.different.length > 0 ? `, ${one.summary.different.length} not` : ''}`,
     `${one.charts.filter(({ different }) => different.length === 0).length} of ${one.charts.length} equal`,
-    one.manifest.code.hash === undefined ? 'not recorded' : one.sameCode ? 'same' : 'different',
+    (one.manifest.code.hash ?? one.manifest.study.variants) === undefined
+      ? 'not recorded'
+      : one.sameCode
+        ? 'same'
+        : 'different',
     one.reproduced ? 'REPRODUCED' : 'DIFFERS',
   ])
   const headings = ['Study', 'Runs repeated', 'Rows', 'Summary', 'Charts', 'Code', 'Verdict']

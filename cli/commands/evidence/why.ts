@@ -1,3 +1,4 @@
+import { join } from 'node:path'
 import type { Command } from '../../options/command.ts'
 import { table } from '../../terminal/table.ts'
 import { print } from '../../terminal/terminal.ts'
@@ -34,12 +35,16 @@ async function why(given: string, options: WhyOptions): Promise<void> {
   const { explainPlan } = await import('../../../experiments/run/store/why.ts')
   const { withStoredIds } = await import('../../../experiments/run/store/stored-ids.ts')
   const { idRuleOf } = await import('../../../experiments/run/store/id-rule.ts')
-  const { study: named, out } = await studyOfFolder(given, folders[0])
-  const study = withStoredIds(named, out)
-  const { total, saved, reasons } = explainPlan(wantedRuns(study, out), out, idRuleOf(study))
-  print(`${out}: ${saved} of ${total} runs are saved and up to date, ${total - saved} to do.`)
-  const width = largest(reasons.map(({ runs }) => String(runs).length))
-  for (const { text, runs } of reasons) print(`${String(runs).padStart(width)}  ${text}`)
+  const { studiesIn } = await import('../../../experiments/study/variants/read-variants.ts')
+  const whole = await studyOfFolder(given, folders[0])
+  for (const { study: named, folder } of studiesIn(whole.study)) {
+    const out = join(whole.out, folder)
+    const study = withStoredIds(named, out)
+    const { total, saved, reasons } = explainPlan(wantedRuns(study, out), out, idRuleOf(study))
+    print(`${out}: ${saved} of ${total} runs are saved and up to date, ${total - saved} to do.`)
+    const width = largest(reasons.map(({ runs }) => String(runs).length))
+    for (const { text, runs } of reasons) print(`${String(runs).padStart(width)}  ${text}`)
+  }
 }
 
 async function whyRun(id: string, folders: string[]): Promise<void> {

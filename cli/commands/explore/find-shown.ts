@@ -1,13 +1,13 @@
 import { existsSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { stringify } from 'yaml'
 import { commandLine } from '../../../analysis/command-line.ts'
-import { hasManifest, type Manifest } from '../../../analysis/manifest.ts'
+import { hasManifest, type Manifest, isOfVariant } from '../../../analysis/manifest.ts'
 import { baseOf, linkToView } from '../../../experiments/explorer/view-link.ts'
 import { registerModel } from '../../../experiments/inputs/user-model/register-model.ts'
 import { bundledStudies } from '../../../experiments/study/files/bundled.ts'
 import { textOf } from '../../../experiments/study/files/library.ts'
-import { loadStudy } from '../../../experiments/study/files/load-study.ts'
+import { loadWholeStudy } from '../../../experiments/study/files/load-study.ts'
 import { isModule } from '../../../experiments/study/files/module.ts'
 import { linkTo, readLink, textInLink } from '../../../experiments/study/study-link.ts'
 import type { Study } from '../../../experiments/study/study.ts'
@@ -18,12 +18,13 @@ import { settingOf, type SettingOptions } from '../../options/options.ts'
 import { runCode } from '../../../experiments/run/store/code-hash.ts'
 import { findRun } from '../../../experiments/run/store/find-run.ts'
 import { codeChange } from '../../../experiments/run/store/why.ts'
-import { studyWithSystem } from '../../../experiments/study/files/named-model.ts'
 import { defaultOf } from '../../../models/contract/parameters/defaults.ts'
 import { formatQuantity } from '../../../models/contract/values/quantity.ts'
 import { warn } from '../../terminal/terminal.ts'
 import { openResults } from '../results/open-results.ts'
 import { studyFileIn } from '../study/own-folder.ts'
+import { studiesIn, type VariantStudy } from '../../../experiments/study/variants/read-variants.ts'
+import { variantKeys } from '../../../experiments/study/variants/overlay.ts'
 
 /** What the explorer is to show. */
 export interface Shown {
@@ -62,7 +63,7 @@ export async function findShown(given?: string, options: RunOptions = { set: [] 
   if (given === undefined) return { place: '' }
   if (inAddress !== undefined) return await findLinked(inAddress)
   if (bundledStudies().some(({ name }) => name === given)) return { place: `#${given}` }
-  if (/\.(ya?ml|study\.m?[jt]s)$/i.test(given)) return ofStudy(await loadStudy(given))
+  if (/\.(ya?ml|study\.m?[jt]s)$/i.test(given)) return ofStudy(await loadWholeStudy(given))
   if (isResults(given)) return ofStudy(await studyOfResults(given))
   const { model } = await registerModel(given)
   return withModel(linkTo({ title: model.title, model: model.name }), model)
@@ -84,13 +85,45 @@ async function findLinked(place: string): Promise<Shown> {
 }
 
 /** A system goes to the page as the text of its file, if any, so that the editor keeps the comments. */
-function ofStudy(study: Study): Shown {
+function ofStudy(study: Study | VariantStudy): Shown {
+  if ('variants' in study) return ofVariants(study)
   const { content, model, file, description } = study
   if (content.system === undefined) return withModel(linkTo(asText({ ...content, model: model.name })), model)
   return {
     place: linkTo(isModule(file) || description.set ? asText(content) : textOf(file, 'study ')),
     ...(hasCode(model.system) && { withCode: study }),
   }
+}
+
+/** The page chooses among the variants, each written out in full. It can be brought only one model of the user's. */
+function ofVariants({ variants, description, file }: VariantStudy): Shown {
+  const models = variants.map(({ study }) => study.model)
+  const own = models.filter(({ program, system }) => program !== undefined && system === undefined)
+  if (new Set(own.map(({ program }) => program)).size > 1 || models.some(({ system }) => hasCode(system)))
+    throw new Error(
+      `The variants of ${file} run your own code, so the explorer shows one at a time. Choose it with ${commandLine(['--set', `variant=${variants[0]!.name}`])}`,
+    )
+  const written = variants.map(({ name, study: { content, model } }) => {
+    const keys = Object.fromEntries(variantKeys.map((key) => [key, content[key]]))
+    const { warmUp, horizon, replications } = content.run ?? {}
+    return [
+      name,
+      { ...keys, run: { warmUp, horizon, replications }, ...(content.model && { model: model.name }) },
+    ] as const
+  })
+  const { title, seed, confidence, pairs } = description
+  const { question, where, opening } = variants[0]!.study.content
+  const place = linkTo(
+    asText({
+      title,
+      question,
+      where,
+      opening,
+      run: { seed, confidence, pairs },
+      variants: Object.fromEntries(written),
+    }),
+  )
+  return own.length === 0 ? { place } : withModel(place, own[0]!)
 }
 
 /** The page takes text for a study, and JSON for one setting of it. */
@@ -120,9 +153,9 @@ type Values = Readonly<Record<string, PlainValue>>
 
 /** The first replication of `meanwhile run` with the same words. @throws when that command would */
 async function runOfOptions(given: string, options: SettingOptions): Promise<ShownRun> {
-  const { model, values, description } = await settingOf(given, options)
+  const { model, values, description, from } = await settingOf(given, options)
   const { seed, replications, windows } = description
-  const system = await studyWithSystem(given)
+  const system = from?.content.system && from
   // A window that differs between replications follows from the model, on the page too.
   const run = { seed, replications, ...(windows === undefined && windowOf(description)) }
   return { model, system, content: contentOf(model, system, values, run), replication: 0 }
@@ -142,7 +175,8 @@ async function runOfResults(id: string, root: string): Promise<ShownRun> {
     throw new Error(
       `Run ${spec.id} is the antithetic twin of replication ${spec.twinOf}, and the explorer shows no twins. Trace it with: ${rerun}`,
     )
-  const system = found.model.system && (await studyOfResults(folder))
+  const whole = found.model.system && (await studyOfResults(isOfVariant(folder) ? join(folder, '..', '..') : folder))
+  const system = whole && studiesIn(whole).find((one) => folder.endsWith(basename(one.folder)))?.study
   const { model } = system ?? found
   const now = runCode({ model: model.name, program: model.program })
   if (codeHash !== undefined && codeHash !== now.hash)
@@ -152,9 +186,9 @@ async function runOfResults(id: string, root: string): Promise<ShownRun> {
 }
 
 /** The study that made some results, with what `sweep --set` gave. @throws when its file is gone */
-async function studyOfResults(folder: string): Promise<Study> {
+async function studyOfResults(folder: string): Promise<Study | VariantStudy> {
   const { manifest } = await openResults(folder)
-  return await loadStudy(studyIn(folder, manifest), manifest.study.set)
+  return await loadWholeStudy(studyIn(folder, manifest), manifest.study.set)
 }
 
 function studyIn(folder: string, { command, study }: Manifest): string {

@@ -21,7 +21,7 @@ import type { LogOptions } from '../../../experiments/inputs/measurements/logs/l
 import type { MeasuredLoad, Measurements } from '../../../experiments/inputs/measurements/measured-load.ts'
 import { copyInputs } from '../../../experiments/questions/plan/copy-inputs.ts'
 import { textOf } from '../../../experiments/study/files/library.ts'
-import { loadStudy, parseStudy } from '../../../experiments/study/files/load-study.ts'
+import { loadWholeStudy, parseStudy } from '../../../experiments/study/files/load-study.ts'
 import type { Study } from '../../../experiments/study/study.ts'
 import { sweep, type SweepOptions } from '../../../experiments/run/sweep/sweep.ts'
 import { assignments } from '../../options/assignments.ts'
@@ -74,7 +74,11 @@ export async function calibrateStudy(name: string | undefined, options: Calibrat
   checkOptions(name, options)
   const set = assignments(options.set)
   const read = new Set<string>()
-  const study = name === undefined ? undefined : await loadStudy(name, {}, read)
+  const study = name === undefined ? undefined : await loadWholeStudy(name, {}, read)
+  if (study !== undefined && 'variants' in study)
+    throw new Error(
+      `${name} has variants, and measurements belong to one system. Calibrate a study of that system, then add the variants.`,
+    )
   const logs = logsOf(study, options)
   const measurements = loadMeasurements(options.measured, '.', logs)
   requireRequestTimes(measurements, options.measured)

@@ -61,14 +61,19 @@ async function describe(given: string, options: { set: string[]; all?: boolean }
   const { UnknownModelError } = await import('../../../models/catalogue/registry.ts')
   const { factsOf } = await import('../../../models/catalogue/facts.ts')
   const { describing } = await import('../../../experiments/study/files/library.ts')
-  const study = await studyWithSystem(given, describing)
+  const study = await studyWithSystem(given, set, describing)
   if (study !== undefined) {
     const { withFormulas, withSet } = await import('./describe-formulas.ts')
-    const asked = withSet(study, set)
+    const { variant: _, ...values } = set
+    const asked = withSet(study, study.source.variant === undefined ? set : values)
     const { studyDoubts } = await import('../../../experiments/study/doubts.ts')
     studyDoubts(asked).forEach(warn)
     const described = withFormulas(factsOf(study.model, [], study.description), asked)
-    return printModel({ given, all, name: study.model.name }, described, study.content.claims ?? [])
+    return printModel(
+      { given, all, name: study.model.name, variant: study.source.variant },
+      described,
+      study.content.claims ?? [],
+    )
   }
   let known: KnownModel
   try {
@@ -170,13 +175,14 @@ function printParameters(rows: Rows, all: boolean): void {
 interface Asked {
   /** What the user calls the model. */
   readonly given: string
+  readonly variant?: string | undefined
   readonly name: string
   readonly all: boolean
 }
 
 /** @param ofStudy the claims of the study file, if the model is that file's system; otherwise undefined */
 async function printModel(
-  { given, name, all }: Asked,
+  { given, variant, name, all }: Asked,
   { title, source, system, parameters, metrics, percentiles, run, claims, answer }: Described,
   ofStudy?: readonly StudyClaim[],
 ): Promise<void> {
@@ -201,10 +207,11 @@ async function printModel(
     hasTables ? 'Accepted values' : 'Parameters, metrics',
     ...(claims.length > 0 ? [many(claims.length, 'claim')] : []),
   ]
-  if (!all) print(`${rest.join(', ')} and full texts: ${commandLine(['meanwhile', 'describe', given, '--all'])}`)
+  const chosen = variant === undefined ? [given] : [given, '--set', `variant=${variant}`]
+  if (!all) print(`${rest.join(', ')} and full texts: ${commandLine(['meanwhile', 'describe', ...chosen, '--all'])}`)
   const swept = ofStudy === undefined ? bundledStudies().find((study) => study.name === name)?.name : given
   const sweep = swept === undefined ? '' : `   or: ${commandLine(['meanwhile', 'sweep', swept])}`
-  print(`Try: ${commandLine(['meanwhile', 'run', given])}${sweep}`)
+  print(`Try: ${commandLine(['meanwhile', 'run', ...chosen])}${sweep}`)
 }
 
 function claimLine({ claim, expected, source }: ClaimFacts): string {

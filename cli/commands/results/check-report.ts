@@ -19,6 +19,8 @@ import { right, table } from '../../terminal/table.ts'
 import { exitCodes, print, warn } from '../../terminal/terminal.ts'
 import { openResults, warnIfEdited } from './open-results.ts'
 import { withRatioTerms } from '../../../experiments/study/derived-metrics.ts'
+import { variantAt } from '../../../analysis/variants.ts'
+import { groupBy } from '../../../analysis/group-by.ts'
 
 /** Options as commander gives them. */
 export interface CheckOptions {
@@ -38,7 +40,11 @@ export async function checkAndReport(target: string, options: CheckOptions): Pro
   const formulas = join(results.folder, 'formulas.csv')
   const checked = checkClaims(
     study,
-    isShort ? withRemarks(runs, results.folder) : runs,
+    isShort
+      ? [...groupBy(runs, ({ parameters }) => variantAt(study, parameters)?.folder ?? '')].flatMap(([below, own]) =>
+          withRemarks(own, join(results.folder, below)),
+        )
+      : runs,
     claims,
     where,
     readClaim,

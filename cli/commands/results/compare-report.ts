@@ -16,7 +16,7 @@ import { groupBy } from '../../../analysis/group-by.ts'
 import { toJson } from '../../../analysis/json.ts'
 import { resultsOf } from '../../../analysis/manifest.ts'
 import { percent, many } from '../../../analysis/methods/words.ts'
-import { savedSketches } from '../../../experiments/run/store/saved-runs.ts'
+import { withSavedSketches } from '../../../experiments/run/store/saved-runs.ts'
 import { right, table } from '../../terminal/table.ts'
 import { exitCodes, note, print, warn } from '../../terminal/terminal.ts'
 import { findSides, type FoundSide, type SidesOptions } from './compare-sides.ts'
@@ -47,9 +47,10 @@ export async function compareAndReport(
   const oneSided = options.oneSided === true ? { smallest, largest } : undefined
   const [sideA, sideB] = await findSides(a, b, options)
   const load = ({ results, name }: FoundSide): Side => {
-    const saved = loadSide(results, name, savedSketches)
-    const side = { ...saved, runs: withRatioTerms(saved.study, saved.runs) }
-    const summary = join(resultsOf(results).folder, 'summary.csv')
+    const saved = loadSide(results, name)
+    const { folder } = resultsOf(results)
+    const side = { ...saved, runs: withRatioTerms(saved.study, withSavedSketches(folder, saved.study, saved.runs)) }
+    const summary = join(folder, 'summary.csv')
     if (oneSided === undefined || !existsSync(summary)) return side
     return { ...side, summary: groupBy(readSummary(summary), ({ point }) => point) }
   }

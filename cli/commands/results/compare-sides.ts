@@ -19,7 +19,7 @@ import { copyRevision, pathInRepository, repositoryOf } from '../../../experimen
 import { otherResults } from '../../../experiments/run/store/journal.ts'
 import { savedTables } from '../../../experiments/run/store/tables-of-study.ts'
 import { findStudy } from '../../../experiments/study/files/bundled.ts'
-import { loadStudy } from '../../../experiments/study/files/load-study.ts'
+import { loadWholeStudy } from '../../../experiments/study/files/load-study.ts'
 import { packageRoot, studiesRoot } from '../../../models/catalogue/package-root.ts'
 import { overridesOf, type SettingOptions } from '../../options/options.ts'
 import { isCheckout } from '../../rebuild.ts'
@@ -140,7 +140,7 @@ async function runUserRevision({ side, root, file, overrides, scratch, results, 
   const own = isCommit ? join(scratch, path) : file
   if (!existsSync(own)) throw new Error(`${side} has no ${path}. Commit the study, or name a revision that has it.`)
   const read = new Set<string>()
-  const { name, description } = await loadStudy(own, overrides, read).catch((cause: Error) => {
+  const { name, description } = await loadWholeStudy(own, overrides, read).catch((cause: Error) => {
     if (!isCommit) throw cause
     const message = cause.message.replaceAll(join(scratch, '/'), '')
     throw new Error(`The study cannot be read at ${side}, which has only committed files:\n${message}`, { cause })
@@ -156,7 +156,12 @@ async function runUserRevision({ side, root, file, overrides, scratch, results, 
       warn(`${side} has another ${otherLocks[0]}, but runs with the packages that are installed now.`)
   }
   // The folder may hold the runs of other settings or of another model.
-  const isOther = otherResults(results, { study: name, model: description.model, set: description.set }) !== undefined
+  const isOther =
+    otherResults(results, {
+      study: name,
+      model: description.variants ? 'variants' : description.model,
+      set: description.set,
+    }) !== undefined
   note(`Running ${path} ${isCommit ? `at ${side}` : 'in the working tree'} ...`)
   await runStudyIn(packageRoot, own, results, jobs, [...settingWords(overrides), ...(isOther ? ['--fresh'] : [])])
 }

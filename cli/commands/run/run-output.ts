@@ -23,6 +23,7 @@ import { right, table, wrapped } from '../../terminal/table.ts'
 import { warn } from '../../terminal/terminal.ts'
 import type { FollowedRun } from '../../../experiments/run/executor/execute-run.ts'
 import { criticalPathTable, serviceTables } from './service-tables.ts'
+import type { NamedSetting } from '../../../experiments/study/files/named-model.ts'
 
 interface Response {
   unit: string
@@ -184,7 +185,7 @@ function methodText({ description }: SingleRunStudy, methods: readonly SummaryMe
 const fileHash = /@[0-9a-f]{16}\b/
 
 /** The command that gives the same results and, for the user's code, the one that shows their first run. */
-function commands({ model, called, given, measure, values, description }: SingleRunStudy): string {
+function commands({ model, called, given, measure, values, description, from }: NamedSetting): string {
   const changed = Object.entries(values)
     // In a study, even the default of the model may be a change.
     .filter(([name]) => Object.hasOwn(given, name))
@@ -194,6 +195,7 @@ function commands({ model, called, given, measure, values, description }: Single
       ([name, value]) =>
         `${name}=${fileHash.test(String(value)) ? given[name] : model.parameters[name]!.format(value)}`,
     )
+  if (from?.source.variant !== undefined) changed.unshift(`variant=${from.source.variant}`)
   const { seed, replications, warmUp, horizon, windows } = description
   const measured = measure === undefined ? [] : ['--metric', ...measure]
   const setting = [called, ...(changed.length > 0 ? ['--set', ...changed] : [])]

@@ -2,7 +2,7 @@ import { formatValue, inPoints, unitIn } from '../../../analysis/format.ts'
 import { percent } from '../../../analysis/methods/words.ts'
 import type { Quantity } from '../../../analysis/record.ts'
 import type { BestSearch, Judgement, StandingRow, Word } from '../../../experiments/run/precision/until-best.ts'
-import type { Study } from '../../../experiments/study/study.ts'
+import type { StudyTable } from '../../../experiments/study/study.ts'
 import { levelCell, right, table } from '../../terminal/table.ts'
 
 const words: Readonly<Record<Word, string>> = {
@@ -19,7 +19,7 @@ const order = Object.keys(words)
 const listed = 30
 
 /** The table of `meanwhile best --metric`: the design points, the best first, with how far each may be behind. */
-export function standingTable(study: Study, { name }: Quantity, rows: readonly StandingRow[]): string {
+export function standingTable(study: StudyTable, { name }: Quantity, rows: readonly StandingRow[]): string {
   const unit = unitIn(study.description.metrics, name)
   const factors = study.description.factors.map((factor) => factor.name)
   const rank = ({ standing }: StandingRow): number => order.indexOf(standing)
@@ -40,13 +40,16 @@ export function standingTable(study: Study, { name }: Quantity, rows: readonly S
 
 /** Names the best design point, or the remaining candidates. `zone` is the largest difference that counts as a tie. */
 export function answer(
-  study: Study,
+  study: StudyTable,
   search: BestSearch,
   { best, zone }: Judgement,
   rows: readonly StandingRow[],
 ): string {
   const named = (row: StandingRow): string =>
-    study.description.factors.map(({ name }) => `${name}=${levelText(study, row, name)}`).join(' ')
+    study.description.factors
+      .filter(({ name }) => row.factors[name] !== '')
+      .map(({ name }) => `${name}=${levelText(study, row, name)}`)
+      .join(' ')
   const those = (standing: Word): string[] => rows.filter((row) => row.standing === standing).map(named)
   const { relative } = search.within
   const within = `${inPoints(formatValue(zone, unitIn(study.description.metrics, search.metric.name)))}${relative === undefined ? '' : ` (${percent(relative)})`}`
@@ -62,6 +65,6 @@ export function answer(
   return sentences.join('\n')
 }
 
-function levelText({ model }: Study, { factors }: StandingRow, name: string): string {
+function levelText({ model }: StudyTable, { factors }: StandingRow, name: string): string {
   return model.parameters[name]!.format(factors[name]!)
 }

@@ -6,6 +6,7 @@ import { addExecutorOptions } from '../../options/executor-options.ts'
 import { fraction, overridesOf, positiveInteger } from '../../options/options.ts'
 import { exitCodes, note, print, warn } from '../../terminal/terminal.ts'
 import type { CheapestOptions } from './cheapest.ts'
+import type { Study } from '../../../experiments/study/study.ts'
 
 interface BestOptions extends Omit<CheapestOptions, 'minimise' | 'until'> {
   metric?: string
@@ -105,32 +106,48 @@ async function choose(name: string, options: BestOptions): Promise<void> {
 async function best(name: string, options: BestOptions & { metric: string; within: string }): Promise<void> {
   const { smallest = false, largest = false, metric, within, confidence, atMost } = options
   if (smallest && largest) throw new Error('--smallest and --largest: give one of them.')
-  const { loadStudy } = await import('../../../experiments/study/files/load-study.ts')
+  const { loadWholeStudy } = await import('../../../experiments/study/files/load-study.ts')
   const { bestSearch } = await import('../../../experiments/run/precision/best-question.ts')
-  const { firstOfBest, standingRows, untilBest } = await import('../../../experiments/run/precision/until-best.ts')
+  const { firstOfBest, standingRows, untilBest, untilBestVariant } =
+    await import('../../../experiments/run/precision/until-best.ts')
   const { runSweep, reportSweep, reportPrevious, reportFailures } = await import('./sweep-report.ts')
   const { withStoredIds } = await import('../../../experiments/run/store/stored-ids.ts')
   const { measuringPercentiles } = await import('../../../experiments/study/planned.ts')
-  const named = measuringPercentiles(await loadStudy(name, overridesOf(options)), [metric])
+  const { withEach } = await import('../../../experiments/study/variants/read-variants.ts')
+  const named = await loadWholeStudy(name, overridesOf(options))
   const out = options.out ?? (await import('./own-folder.ts')).ownFolder(named)
-  const study = withStoredIds(named, options.fresh === true ? undefined : out, options.reuse)
+  const prepared = (one: Study, folder: string): Study => {
+    const stored = withStoredIds(
+      measuringPercentiles(one, [metric]),
+      options.fresh === true ? undefined : folder,
+      options.reuse,
+    )
+    // Differences on common random numbers are narrow as they are, and need replications that are independent.
+    const { replicationRule: _rule, budget: _budget, ...fixed } = stored.description
+    const { pairs: _pairs, control: _control, simultaneous: _simultaneous, ...description } = fixed
+    return {
+      ...stored,
+      description: { ...description, replications: firstOfBest },
+      rules: { ...stored.rules, budget: undefined },
+    }
+  }
+  const study =
+    'variants' in named ? withEach(named, (one) => prepared(one.study, `${out}/${one.folder}`)) : prepared(named, out)
+  const { description } = study
   const extreme = smallest ? 'smallest' : largest ? 'largest' : undefined
   const search = bestSearch(study, { metric, within, extreme, confidence, atMost })
   let found: Judgement | undefined
-  // Differences on common random numbers are narrow as they are, and need replications that are independent.
-  const { replicationRule: _rule, budget: _budget, ...fixed } = study.description
-  const { pairs: _pairs, control: _control, simultaneous: _simultaneous, ...description } = fixed
-  const searched = {
-    ...study,
-    description: { ...description, replications: firstOfBest },
-    rules: { ...study.rules, budget: undefined },
-    allocate: untilBest(search, (judgement) => (found = judgement)),
-  }
-  const result = await runSweep(searched, out, options)
+  const judged = (judgement: Judgement): void => void (found = judgement)
+  const { allocateIn, again } = untilBestVariant(search, judged)
+  const searched =
+    'variants' in study
+      ? withEach(study, (one) => ({ ...one.study, allocate: allocateIn(one) }))
+      : { ...study, allocate: untilBest(search, judged) }
+  const result = await runSweep(searched, out, { ...options, again })
   if (!result.complete || found === undefined) return reportSweep(result, searched)
   const { writeBest } = await import('../../../experiments/run/precision/files/best-table.ts')
   const { standingTable, answer } = await import('./best-report.ts')
-  const rows = standingRows(study, found)
+  const rows = standingRows(description, result.findings!.runs, found)
   writeBest(out, study.description.factors, search.metric, rows)
   print(standingTable(study, search.metric, rows))
   print(`\n${answer(study, search, found, rows)}`)

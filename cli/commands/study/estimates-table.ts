@@ -6,8 +6,9 @@ import type { SummaryRow } from '../../../analysis/summary.ts'
 import { answerText } from '../../../experiments/study/design/formula-words.ts'
 import { formulasAt } from '../../../experiments/study/design/formulas.ts'
 import { pointsOf } from '../../../experiments/study/design/plan.ts'
-import type { Study } from '../../../experiments/study/study.ts'
+import type { Study, StudyTable } from '../../../experiments/study/study.ts'
 import { levelCell, right, table } from '../../terminal/table.ts'
+import type { VariantStudy } from '../../../experiments/study/variants/read-variants.ts'
 
 /** More than these are for the charts and estimates.csv. */
 const most = { points: 12, metrics: 4 }
@@ -16,14 +17,14 @@ const most = { points: 12, metrics: 4 }
 const bounds: readonly Doubt[] = ['AT-LEAST', 'AT-MOST']
 
 /** All metrics of a study if they are few, or else those of its charts. */
-function mainMetrics({ description }: Study): string[] {
+function mainMetrics({ description }: StudyTable): string[] {
   const drawn = new Set(description.charts.flatMap((chart) => chartMetrics(chart)))
   const names = description.metrics.map(({ name }) => name)
   return names.length <= most.metrics ? names : names.filter((name) => drawn.has(name))
 }
 
 /** What is in doubt about the main estimates of a study, whether or not they fit a table: a line for each flag. */
-export function doubtLines(study: Study, summary: readonly SummaryRow[]): string[] {
+export function doubtLines(study: StudyTable, summary: readonly SummaryRow[]): string[] {
   const main = mainMetrics(study)
   const rows = summary.filter(
     ({ method, metric }) => method !== 'theory' && (main.length === 0 || main.includes(metric)),
@@ -32,7 +33,7 @@ export function doubtLines(study: Study, summary: readonly SummaryRow[]): string
 }
 
 /** The estimates of a study with few design points, a row for each of them, with the formulas of a system; undefined where there are too many. */
-export function estimatesTable(study: Study, summary: readonly SummaryRow[]): string | undefined {
+export function estimatesTable(study: Study | VariantStudy, summary: readonly SummaryRow[]): string | undefined {
   const { description, model } = study
   const wanted = mainMetrics(study)
   const points = groupBy(
@@ -42,7 +43,9 @@ export function estimatesTable(study: Study, summary: readonly SummaryRow[]): st
   if (points.size === 0 || points.size > most.points || wanted.length === 0 || wanted.length > most.metrics)
     return undefined
   const { factors } = description
-  const solved = new Map(pointsOf(study).map(({ id, parameters }) => [id, formulasAt(study, parameters)]))
+  const solved = new Map(
+    'variants' in study ? [] : pointsOf(study).map(({ id, parameters }) => [id, formulasAt(study, parameters)]),
+  )
   const byFormula = (point: string, name: string): string =>
     answerText(solved.get(point), name, unitIn(description.metrics, name))
   const known = wanted.filter((name) =>

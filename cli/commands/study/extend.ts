@@ -25,6 +25,11 @@ async function extend(name: string, options: ExtendOptions): Promise<void> {
   const { extendedStudy } = await import('../../../experiments/run/precision/files/extend.ts')
   const { runSweep, reportSweep } = await import('./sweep-report.ts')
   const { study, out } = await studyOfFolder(name, options.out)
-  const extended = extendedStudy(study, out, options.by, options.sameCode)
+  const { withEach } = await import('../../../experiments/study/variants/read-variants.ts')
+  const { by, sameCode } = options
+  const extended =
+    'variants' in study
+      ? withEach(study, (one) => extendedStudy(one.study, `${out}/${one.folder}`, by, sameCode))
+      : extendedStudy(study, out, by, sameCode)
   reportSweep(await runSweep(extended, out, options), extended)
 }

@@ -35,7 +35,7 @@ export function addLint(program: Command): void {
 
 async function lintStudies(names: string[], { results, json, rules }: LintOptions): Promise<void> {
   const { lintRules, lintStudy, openFindings } = await import('../../../experiments/checks/lint/lint.ts')
-  const { loadStudy } = await import('../../../experiments/study/files/load-study.ts')
+  const { loadWholeStudy } = await import('../../../experiments/study/files/load-study.ts')
   const { bundledStudies } = await import('../../../experiments/study/files/bundled.ts')
   const { measuredOfSweep } = await import('../../../experiments/run/sweep/measured-of-sweep.ts')
   const { findingLines, countFindings } = await import('../../terminal/findings.ts')
@@ -52,9 +52,10 @@ async function lintStudies(names: string[], { results, json, rules }: LintOption
   let unreadable = 0
   for (const name of names.length > 0 ? names : bundledStudies().map((study) => study.name)) {
     try {
-      const study = await loadStudy(name)
+      const study = await loadWholeStudy(name)
       const folder = results ?? join('results', ...study.name.split('/'))
       for (const finding of lintStudy(study, folder)) all.push(finding)
+      if ('variants' in study) continue
       await measuredOfSweep(study, folder)
       const found = names.length > 0 && json !== true ? answersOf(study) : []
       const heading = names.length > 1 ? `${name}:\n` : ''

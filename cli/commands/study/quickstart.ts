@@ -31,15 +31,15 @@ const legend = 'Each ± is a 95 % confidence interval.'
 async function quickstart({ jobs, out, all, main }: Options): Promise<void> {
   const { answerOf, quickstartStudies } = await import('../../../experiments/run/sweep/quickstart.ts')
   const { theoryVerdict } = await import('../../../experiments/checks/lint/missed-theory.ts')
-  const { loadStudy } = await import('../../../experiments/study/files/load-study.ts')
+  const { loadWholeStudy } = await import('../../../experiments/study/files/load-study.ts')
   const { writeOverview } = await import('../../../analysis/report/overview.ts')
   const { runSweep, reportFailures } = await import('./sweep-report.ts')
   const printIndented = (text: string): void => print(`  ${wrapped(text, 2, width)}`)
   const studies = quickstartStudies(out, all ? 'all' : main ? 'main' : 'areas')
   const entries: OverviewEntry[] = []
   for (const { name, out: folder } of studies) {
-    const study = await loadStudy(name)
-    const question = study.question ?? study.description.title
+    const study = await loadWholeStudy(name)
+    const { question = study.description.title, content } = 'variants' in study ? study.variants[0]!.study : study
     print(`${name} (${entries.length + 1} of ${studies.length})`)
     printIndented(question)
     const result = await runSweep(study, folder, { jobs })
@@ -47,7 +47,7 @@ async function quickstart({ jobs, out, all, main }: Options): Promise<void> {
       return stop(`${result.saved} of ${result.total} runs of ${name} saved; run the same command to resume.`)
     reportFailures(result)
     const answer = answerOf(result)
-    const theory = theoryVerdict(result.summary, study.content.accept?.['missed-theory'])
+    const theory = theoryVerdict(result.summary, content.accept?.['missed-theory'])
     printIndented(answer)
     printIndented(`${`${result.total} runs. ${theory}`.trim()}\n`)
     entries.push({ study: result.description, question, answer, theory })

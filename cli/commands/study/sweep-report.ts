@@ -22,20 +22,44 @@ import { readRuns } from '../../../analysis/csv/files/read-tables.ts'
 import { effectsCsv, effectTable } from '../../../experiments/run/sweep/effects.ts'
 import { right, table } from '../../terminal/table.ts'
 import { doubtLines, estimatesTable } from './estimates-table.ts'
+import { studiesIn, type VariantStudy } from '../../../experiments/study/variants/read-variants.ts'
+import { ofVariant } from '../../../experiments/study/variants/overlay.ts'
+import type { VariantOptions } from '../../../experiments/run/sweep/sweep-variants.ts'
 
 /** More failed runs than this are counted, not listed. */
 const listedFailures = 5
 
 /** Sweeps a study, with progress on standard error; ^C saves what is finished. @param given in place of the executor that the options choose */
 export async function runSweep(
-  study: AllocatedStudy,
+  study: AllocatedStudy | VariantStudy<AllocatedStudy>,
   out: string,
-  options: ExecutorChoice,
+  options: ExecutorChoice & Pick<VariantOptions, 'again'>,
   given?: Executor,
 ): Promise<SweepResult> {
+  if ('variants' in study) {
+    const { sweepVariants } = await import('../../../experiments/run/sweep/sweep-variants.ts')
+    const begun = new Set<string>()
+    const sweepOne: VariantOptions['sweepOne'] = (variant, where) => {
+      const fresh = options.fresh === true && !begun.has(variant.name)
+      begun.add(variant.name)
+      return runSweep(variant.study, where.out, { ...options, ...where, fresh })
+    }
+    return sweepVariants(study, { ...options, out, command: givenCommand(), sweepOne })
+  }
   const { fresh, shard, reuse, sameCode } = options
-  const chosen = { out, fresh, shard, reuse, sameCode, command: givenCommand(), notice: note }
-  const executor = attended(given ?? (await makeExecutor(options, out, study.description.limits)), study.name)
+  const chosen = {
+    out,
+    fresh,
+    shard,
+    reuse,
+    sameCode,
+    command: givenCommand(),
+    notice: (text: string) => note(ofVariant(study, text)),
+  }
+  const executor = attended(
+    given ?? (await makeExecutor(options, out, study.description.limits)),
+    study.source.variant ?? study.name,
+  )
   try {
     return await interruptible((signal) => sweep(study, { ...chosen, executor, signal }))
   } finally {
@@ -44,7 +68,7 @@ export async function runSweep(
 }
 
 /** Reports the outcome of a sweep, writes the effects that its design was made for, and sets the exit code. */
-export function reportSweep(result: SweepResult, asked: Study): void {
+export function reportSweep(result: SweepResult, asked: Study | VariantStudy): void {
   result.description.doubts?.forEach(warn)
   printResult(result)
   if (!result.complete) return
@@ -54,9 +78,14 @@ export function reportSweep(result: SweepResult, asked: Study): void {
   print(`\n${estimates ?? `Too many estimates for a table here: see ${result.out}/estimates.csv`}`)
   const doubts = doubtLines(study, result.summary)
   if (doubts.length > 0) print(`\n${doubts.join('\n')}`)
-  for (const { text, why } of lintSummary(study, result.out, result.summary, result.overloaded)) warn(`${text} ${why}`)
-  if (result.hint !== undefined) note(result.hint)
-  reportEffects(study, result.out)
+  const { each = [result] } = result
+  for (const [i, own] of each.entries()) {
+    const one = { ...studiesIn(asked)[i]!.study, description: own.description }
+    const found = lintSummary(one, own.out, own.summary, own.overloaded).map(({ text, why }) => `${text} ${why}`)
+    for (const text of [...(own === result ? [] : own.warnings), ...found]) warn(ofVariant(one, text))
+    if (own.hint !== undefined) note(ofVariant(one, own.hint))
+    reportEffects(one, own.out)
+  }
 }
 
 function printResult(result: SweepResult): void {

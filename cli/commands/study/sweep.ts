@@ -70,16 +70,23 @@ async function sweepStudy(name: string, options: SweepCommandOptions): Promise<v
     const words = process.argv.slice(2).filter((word) => word !== '--watch')
     return await repeatOnChange(name, words)
   }
-  const { loadStudy } = await import('../../../experiments/study/files/load-study.ts')
-  const { withSpending } = await import('../../../experiments/run/precision/files/allocation.ts')
+  const { loadWholeStudy } = await import('../../../experiments/study/files/load-study.ts')
+  const { withSharedSpending, withSpending } = await import('../../../experiments/run/precision/files/allocation.ts')
   // With --real, --replications applies only to the real runs; the simulated ones keep the number in the study.
   const overrides = overridesOf(options.real === true ? { ...options, replications: undefined } : options)
-  const study = withSpending(await loadStudy(name, overrides), options)
-  if (options.real === true) return await (await import('./real-sweep.ts')).sweepForReal(study, options)
+  const whole = await loadWholeStudy(name, overrides)
+  const study = 'variants' in whole ? withSharedSpending(whole, options) : withSpending(whole, options)
+  if (options.real === true) {
+    if ('variants' in study)
+      throw new Error(`--real measures one design, and ${name} has variants. Choose one with --set variant=NAME.`)
+    return await (await import('./real-sweep.ts')).sweepForReal(study, options)
+  }
   const out = options.out ?? (await import('./own-folder.ts')).ownFolder(study)
   if (options.plan === true) {
     const { describePlan } = await import('./sweep-plan.ts')
-    print(await describePlan(study, out, options))
+    if (!('variants' in study)) return print(await describePlan(study, out, options))
+    for (const one of study.variants)
+      print(`Variant ${one.name}\n${await describePlan(one.study, `${out}/${one.folder}`, options)}\n`)
     return
   }
   const { runSweep, reportSweep } = await import('./sweep-report.ts')

@@ -50,9 +50,9 @@ export async function repeatOnChange(study: string, words: readonly string[]): P
  */
 async function placesOfCode(study: string, read: Set<string>): Promise<Watched[]> {
   if (!existsSync(study) || !/\bcode["']?\s*:/.test(readFileSync(study, 'utf8'))) return []
-  const { loadStudy } = await import('../../../experiments/study/files/load-study.ts')
+  const { loadWholeStudy } = await import('../../../experiments/study/files/load-study.ts')
   // The command itself reports a mistake, which may be in any source file nearby.
-  const isBroken = await loadStudy(study, {}, read).then(
+  const isBroken = await loadWholeStudy(study, {}, read).then(
     () => false,
     () => true,
   )

@@ -18,7 +18,8 @@ export async function wrongStudy(sample: Sample, ofPage: readonly Sample[]): Pro
   const [, model] = /^model: (\S+)/m.exec(sample.text) ?? []
   const isShown = ({ file = '' }: Sample): boolean =>
     file === `models/${model}/model.ts` || (/\.(?:csv|ts)$/.test(file) && sample.text.includes(file))
-  if (ofPage.some(isShown)) return undefined
+  // So is one with variants.
+  if (ofPage.some(isShown) || (sample.file !== undefined && /^variants:/m.test(sample.text))) return undefined
   // Bundling a package takes a second, and the examples run this one.
   if (sample.text === readPage('examples/agents.yaml')) return undefined
   let text = '\n'.repeat(sample.line - 1) + sample.text

@@ -11,6 +11,7 @@ import { readStudy, type Study } from '../../study/study.ts'
 import { StudyError } from '../../study/study-error.ts'
 import { type StudyPath, type StudySource, StudyText } from '../../study/text.ts'
 import type { CodeTest } from './code-test.ts'
+import { chosenVariant } from '../../study/variants/overlay.ts'
 
 /** Keys of a study that only concern the presentation and checking of its results; a test drops them. */
 const ofResults = ['charts', 'claims', 'lesson', 'measure']
@@ -36,7 +37,8 @@ export async function studyOfTest(test: CodeTest): Promise<Study> {
     const { name, file } = findStudy(relative('.', resolve(folder, system)))
     const text = textOf(file, 'study ')
     const source = isModule(file) ? await readModule(file, text) : new StudyText(file, text)
-    study = await readStudy(name, withOptions(source, test), onDisk(dirname(file)))
+    const [chosen, set] = chosenVariant(source, test.set ?? {})
+    study = await readStudy(name, withOptions(chosen, { ...test, set }), onDisk(dirname(file)))
   } else {
     const files = Object.values(system).map((part) => mapOf(part)['code'])
     const missing = files.find(
@@ -96,6 +98,7 @@ function withOptions(source: StudySource, test: CodeTest): StudySource {
     key === 'fix' ? name in set : Reflect.get(test, key === 'run' ? name : (optionOf[key] ?? '')) !== undefined
   return {
     file: source.file,
+    variant: source.variant,
     content: { ...without(content, [...ofResults, 'vary']), ...own },
     error: (path, ...rest) => (isOption(path) ? optionError(path, rest[0]) : source.error(path, ...rest)),
     place: (path, at) => source.place(path, at),

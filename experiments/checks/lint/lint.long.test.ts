@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { RunRecord } from '../../../analysis/record.ts'
 import type { SummaryRow } from '../../../analysis/summary.ts'
 import { bundledStudies } from '../../study/files/bundled.ts'
-import { loadStudy, parseStudy } from '../../study/files/load-study.ts'
+import { loadWholeStudy, parseStudy } from '../../study/files/load-study.ts'
 import type { Study } from '../../study/study.ts'
 import { overloadedParts } from '../../run/sweep/overloaded-parts.ts'
 import { lintRules, lintStudy, lintSummary, openFindings } from './lint.ts'
@@ -100,7 +100,7 @@ describe('lint', () => {
   })
 
   it('finds no error in the bundled studies', async () => {
-    const studies = await Promise.all(bundledStudies().map(({ name }) => loadStudy(name)))
+    const studies = await Promise.all(bundledStudies().map(({ name }) => loadWholeStudy(name)))
     const errors = studies.flatMap((study) =>
       openFindings(lintStudy(study, nowhere)).filter(({ severity }) => severity === 'error'),
     )

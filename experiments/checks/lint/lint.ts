@@ -32,6 +32,8 @@ import type { OverloadedPart } from '../../run/sweep/overloaded-parts.ts'
 import type { LintRule, LintSubject, Severity, StudyResults } from './rule.ts'
 import { runRules, unusedControl } from './run-rules.ts'
 import { cpuUnit, overloadedPart } from './system-rules.ts'
+import type { VariantStudy } from '../../study/variants/read-variants.ts'
+import { groupBy } from '../../../analysis/group-by.ts'
 
 /**
  * All rules, after the checklists of R. Jain, The Art of Computer Systems Performance Analysis (1991), ch. 2, 10 and 25, and
@@ -73,7 +75,8 @@ export interface Finding {
  * @returns what was found, from the top of the file down; accepted findings are among them
  * @throws {AnalysisError} when there are results that cannot be read
  */
-export function lintStudy(study: Study, resultsFolder: string): Finding[] {
+export function lintStudy(study: Study | VariantStudy, resultsFolder: string): Finding[] {
+  if ('variants' in study) return lintVariants(study, resultsFolder)
   const { accept = {} } = study.content
   const findings = findingsBy(lintRules, { study, results: readResults(study, resultsFolder) })
   const codes = lintRules.map(({ code }) => code)
@@ -84,6 +87,24 @@ export function lintStudy(study: Study, resultsFolder: string): Finding[] {
     findings.push(finding(study, { code: 'unknown-rule', severity: 'error', why }, ['accept', code], text))
   }
   return findings.sort((a, b) => a.line - b.line || a.column - b.column)
+}
+
+/** Each variant by itself, and the charts of the study. What is found in several variants is said once. */
+function lintVariants({ variants, description, points, source }: VariantStudy, resultsFolder: string): Finding[] {
+  const each = variants.flatMap(({ name, folder, study }) =>
+    lintStudy(study, join(resultsFolder, folder)).map((found) => ({ name, found })),
+  )
+  const once = [...groupBy(each, ({ found }) => JSON.stringify(found)).values()].map((same) => {
+    const { found } = same[0]!
+    return same.length === variants.length
+      ? found
+      : { ...found, text: `${same.map(({ name }) => name).join(', ')}: ${found.text}` }
+  })
+  const ofCharts = findingsBy(chartRules, {
+    study: { ...variants[0]!.study, description, points, source },
+    results: undefined,
+  })
+  return [...once, ...ofCharts].sort((a, b) => a.line - b.line || a.column - b.column)
 }
 
 /**

@@ -8,6 +8,7 @@ import { dirname, join } from 'node:path'
 import { compareEstimates, type EstimatesComparison } from '../../../analysis/compare/compare-estimates.ts'
 import { inputsFolder } from '../../run/store/input-files.ts'
 import { readSummary } from '../../../analysis/csv/files/read-tables.ts'
+import type { StudyDescription } from '../../../analysis/record.ts'
 
 /** The outcome of publishing a study. */
 export interface Published {
@@ -34,17 +35,30 @@ export function publish(results: string, published: string): Published {
     ...filesIn(folder, 'charts', /\.svg$/),
     ...(same ? [] : filesIn(folder, inputsFolder, /./)),
   ])
-  const written = !same ? tables : studyIn(results) === studyIn(published) ? [] : ['manifest.json']
+  const written = !same
+    ? tables
+    : withoutCode(studyIn(results)) === withoutCode(studyIn(published))
+      ? []
+      : ['manifest.json']
   // Time series, and the exact values of a system, can change while every estimate stays.
   const names = [...new Set([...written, 'theory.csv', 'series.csv', 'distributions.csv', ...kept])]
-  return { comparison, files: names.filter((name) => syncFile(join(results, name), join(published, name))) }
+  const ofVariants = (studyIn(results).variants ?? []).flatMap(({ folder }) =>
+    publish(join(results, folder), join(published, folder)).files.map((name) => `${folder}/${name}`),
+  )
+  return {
+    comparison,
+    files: [...names.filter((name) => syncFile(join(results, name), join(published, name))), ...ofVariants],
+  }
 }
 
 /** What the manifest of results says of their study. */
-function studyIn(results: string): string {
-  const { study } = JSON.parse(readFileSync(join(results, 'manifest.json'), 'utf8')) as { study: unknown }
-  return JSON.stringify(study)
+function studyIn(results: string): StudyDescription {
+  const { study } = JSON.parse(readFileSync(join(results, 'manifest.json'), 'utf8')) as { study: StudyDescription }
+  return study
 }
+
+const withoutCode = (study: StudyDescription): string =>
+  JSON.stringify({ ...study, variants: study.variants?.map((variant) => ({ ...variant, code: undefined })) })
 
 function filesIn(results: string, folder: string, wanted: RegExp): string[] {
   const path = join(results, folder)

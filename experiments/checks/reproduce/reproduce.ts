@@ -10,9 +10,9 @@ import { cpSync, existsSync, readdirSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { readRecords, readSummary } from '../../../analysis/csv/files/read-tables.ts'
 import { runColumns } from '../../../analysis/csv/run-row.ts'
-import { runCells } from '../../../analysis/csv/runs-text.ts'
-import { chartFiles, type Manifest, resultsOf } from '../../../analysis/manifest.ts'
-import type { RunRecord } from '../../../analysis/record.ts'
+import { runCells, runsText } from '../../../analysis/csv/runs-text.ts'
+import { chartFiles, type Manifest, readManifest, resultsOf } from '../../../analysis/manifest.ts'
+import type { RunRecord, StudyDescription, Variant } from '../../../analysis/record.ts'
 import type { Model } from '../../../models/definition.ts'
 import { type Executor, recordsOf } from '../../run/executor/executor.ts'
 import { modelOfResults } from '../../run/store/input-files.ts'
@@ -26,6 +26,8 @@ import { summarise, type SummaryRow } from '../../../analysis/summary.ts'
 import type { DesignPoint } from '../../study/design/plan.ts'
 import { theoryValues } from '../../study/design/theory.ts'
 import { withRatioTerms } from '../../study/derived-metrics.ts'
+import { joinedRuns, joinedSummary } from '../../../analysis/variants.ts'
+import { summaryText } from '../../../analysis/csv/summary-text.ts'
 
 /** The outcome of reproducing a results folder. */
 export interface Reproduction {
@@ -74,19 +76,76 @@ export interface ReproduceOptions {
 export async function reproduce(results: string, options: ReproduceOptions): Promise<Reproduction | undefined> {
   const { manifest } = (await savedTables(results)) ?? resultsOf(results)
   if (manifest.study.real) throw new NotSimulated(results)
-  const model = await modelOfResults(results, manifest.study)
-  const rows = existsSync(join(results, 'runs.csv'))
-  const again = await (rows ? redoRows : redoPoints)(model, results, manifest, options)
+  const again = await (manifest.study.variants === undefined ? redo : redoVariants)(results, manifest, options)
   if (again === undefined) return undefined
   const charts = await redraw(results, manifest)
   const { different, summary } = again
   const reproduced =
     different.length === 0 && summary.different.length === 0 && charts.every((chart) => chart.different.length === 0)
-  const sameCode = manifest.code.hash === runCodeHash(model.name, model.program)
-  return { results, manifest, rows, ...again, sameCode, charts, reproduced }
+  return { results, manifest, ...again, charts, reproduced }
 }
 
 type Redone = Pick<Reproduction, 'runs' | 'rerun' | 'equal' | 'different' | 'summary'>
+
+type Repeated = Redone & Pick<Reproduction, 'rows' | 'sameCode'>
+
+async function redo(results: string, manifest: Manifest, options: ReproduceOptions): Promise<Repeated | undefined> {
+  const model = await modelOfResults(results, manifest.study)
+  const rows = existsSync(join(results, 'runs.csv'))
+  const again = await (rows ? redoRows : redoPoints)(model, results, manifest, options)
+  return again && { rows, ...again, sameCode: manifest.code.hash === runCodeHash(model.name, model.program) }
+}
+
+/** Repeats a sample of each variant, and requires the joined tables to be made of theirs. */
+async function redoVariants(
+  results: string,
+  { study }: Manifest,
+  options: ReproduceOptions,
+): Promise<Repeated | undefined> {
+  const each: Repeated[] = []
+  for (const { folder } of study.variants!) {
+    const again = await redo(join(results, folder), readManifest(join(results, folder)), options)
+    if (again === undefined) return undefined
+    each.push(again)
+  }
+  const sum = (of: (one: Repeated) => number): number => each.reduce((all, one) => all + of(one), 0)
+  const named = (of: (one: Repeated) => readonly string[]): string[] =>
+    each.flatMap((one, i) => of(one).map((text) => `${study.variants![i]!.name}: ${text}`))
+  return {
+    rows: each.every(({ rows }) => rows),
+    runs: sum(({ runs }) => runs),
+    rerun: sum(({ rerun }) => rerun),
+    equal: sum(({ equal }) => equal),
+    different: [...named(({ different }) => different), ...notJoined(results, study)],
+    summary: {
+      equal: sum(({ summary }) => summary.equal),
+      points: each.flatMap(({ summary }) => summary.points),
+      different: named(({ summary }) => summary.different),
+      skipped: sum(({ summary }) => summary.skipped),
+    },
+    sameCode: each.every(({ sameCode }) => sameCode),
+  }
+}
+
+/** A sentence for each table that is not the join of those of the variants. */
+function notJoined(results: string, study: StudyDescription): string[] {
+  function check<Row>(
+    name: string,
+    read: (file: string, of: StudyDescription) => Row[],
+    joined: (of: StudyDescription, variant: Variant, rows: Row[]) => Row[],
+    written: (of: StudyDescription, rows: Row[]) => string,
+  ): string[] {
+    if (!existsSync(join(results, name))) return []
+    const rows = study.variants!.flatMap((one) => joined(study, one, read(join(results, one.folder, name), one.study)))
+    return written(study, rows) === written(study, read(join(results, name), study))
+      ? []
+      : [`${name} differs from those of the variants`]
+  }
+  return [
+    ...check('runs.csv', readRecords, joinedRuns, runsText),
+    ...check('summary.csv', (file, of) => readSummary(file, { study: of }), joinedSummary, summaryText),
+  ]
+}
 
 async function redoRows(
   model: Model,

@@ -29,6 +29,12 @@ export async function runMinutes(results: string): Promise<number> {
     throw new Error(`${file} has no "minutes"; delete the file, and it will be measured again.`)
   }
   const manifest = readManifest(results)
+  if (manifest.study.variants !== undefined) {
+    let minutes = 0
+    for (const { folder } of manifest.study.variants) minutes += await runMinutes(join(results, folder))
+    writeWholeFile(file, `${toJson({ minutes, node: process.versions.node })}\n`)
+    return minutes
+  }
   const records = readRecords(join(results, 'runs.csv'), manifest.study)
   const specs = runsOfRows(await modelOfResults(results, manifest.study), manifest, records, join(results, 'runs.csv'))
   const ids = specs.map(({ id }) => id)

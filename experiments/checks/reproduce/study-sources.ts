@@ -5,16 +5,17 @@ import { textOfFile } from '../../../analysis/text-of-file.ts'
 import { compileModule } from '../../inputs/user-model/compile.ts'
 import { projectOf } from '../../inputs/user-model/register-model.ts'
 import { packageRoot } from '../../../models/catalogue/package-root.ts'
-import { loadStudy } from '../../study/files/load-study.ts'
+import { loadWholeStudy } from '../../study/files/load-study.ts'
 import { isModule } from '../../study/files/module.ts'
 import type { Study } from '../../study/study.ts'
+import { studiesIn, type VariantStudy } from '../../study/variants/read-variants.ts'
 
 /**
  * A study and the files that it reads, by their paths in a pack (an archive for reproducing the study). The files keep
  * their positions relative to each other.
  */
 export interface StudySources {
-  readonly study: Study
+  readonly study: Study | VariantStudy
   /** Path of the study file in the pack. */
   readonly name: string
   /** Contents as they are on disk, the study's among them. */
@@ -32,7 +33,7 @@ export interface StudySources {
  */
 export async function sourcesOf(given: string, set: Settings = {}): Promise<StudySources> {
   const read = new Set<string>()
-  const study = await loadStudy(given, set, read)
+  const study = await loadWholeStudy(given, set, read)
   // Only compiling a JavaScript study reveals its imports.
   if (isModule(study.file)) await compileModule(resolve(study.file), { inPlace: true, read })
   const own = resolve(study.file)
@@ -63,7 +64,15 @@ export interface Surroundings extends Pick<StudySources, 'files' | 'contents'> {
 }
 
 /** The source of a model and the versions of packages, as far as they are here. */
-export function surroundingsOf({ model, file }: Study): Surroundings {
+export function surroundingsOf(study: Study | VariantStudy): Surroundings {
+  const studies = studiesIn(study).map((variant) => variant.study)
+  // The user's project comes last, so that its package.json counts.
+  const all = studies.sort((a, b) => Number('program' in a.model) - Number('program' in b.model)).map(aroundModel)
+  const contents = [...new Map(all.flatMap((one) => one.contents))]
+  return { files: new Map(all.flatMap(({ files }) => [...files])), contents, program: all.at(-1)!.program }
+}
+
+function aroundModel({ model, file }: Study): Surroundings {
   // An installed package has no lock file of its own, and a model of the user is in their project.
   const isOwn = model.program !== undefined || !existsSync(join(packageRoot, 'package-lock.json'))
   const root = isOwn ? projectOf(dirname(file)) : packageRoot

@@ -21,6 +21,7 @@ import { defaultAxis, defaultRange, givenAxis, type DesignRules, Space } from '.
 import { cpuAxis, cpuStep, isCpuLimit, needsEvenZones } from './services.ts'
 import { Cost } from './cost.ts'
 import { parametersOrReason, criterionOf, type CriterionOptions, type SearchQuestion } from './question.ts'
+import { chosenVariant } from '../../study/variants/overlay.ts'
 
 /** The question of `best --minimise`. */
 export interface CheapestQuestion extends SearchQuestion {
@@ -59,8 +60,9 @@ export async function questionOf(
   { name, source: written, library }: OpenedStudy,
   words: CheapestRequest,
 ): Promise<CheapestQuestion> {
-  const { set = {}, vary = {}, run = {} } = words
-  const source = withOverrides(written, { set, vary, run })
+  const { vary = {}, run = {} } = words
+  const [chosen, set] = chosenVariant(written, words.set ?? {})
+  const source = withOverrides(chosen, { set, vary, run })
   const read = await readStudy(name, source, library, () => noPoints)
   const criterion = criterionOf(read, statesWindow(read), words)
   const { study } = criterion

@@ -13,7 +13,7 @@ import { isCodeBox } from '../../study/code-box.ts'
 import type { Assignment } from '../../study/design.ts'
 import { changingLoads, isMeasured } from '../../study/doubts.ts'
 import { onDisk } from '../../study/files/library.ts'
-import { loadStudy } from '../../study/files/load-study.ts'
+import { loadChosen } from '../../study/files/load-study.ts'
 import { inputReader, type TextReader } from '../../study/input-reader.ts'
 import { Place } from '../../study/place.ts'
 import { settingOfStudy } from '../../study/setting.ts'
@@ -60,9 +60,10 @@ export interface ScenarioOptions extends Omit<SingleRunOptions, 'parameters' | '
  * @throws when it has no system, or nobody whose load can change
  */
 export async function scenarioOf(file: string, options: ScenarioOptions): Promise<Scenario> {
-  const { set = {}, seed, replications, warmUp, horizon } = options
+  const { seed, replications, warmUp, horizon } = options
   const read = new Set<string>()
-  let study = await loadStudy(file, {}, read)
+  const [chosen, set] = await loadChosen(file, options.set ?? {}, read)
+  let study = chosen
   const { content, name } = study
   if (content.system === undefined)
     throw new Error(
@@ -186,6 +187,7 @@ const withCopies = (system: Readonly<Record<string, unknown>>): object =>
 function withContent(source: StudySource, content: unknown): StudySource {
   return {
     file: source.file,
+    variant: source.variant,
     content,
     error: (path, message, at, offset) => source.error(path, message, at, offset),
     place: (path, at) => source.place(path, at),

@@ -7,6 +7,8 @@ import type { Study } from '../../study/study.ts'
 import { theoryValues } from '../../study/design/theory.ts'
 import { type BestSearch, firstOfBest } from './until-best.ts'
 import { directionOf } from '../../../analysis/metric-kind.ts'
+import { studiesIn, type VariantStudy } from '../../study/variants/read-variants.ts'
+import { joinedPoint, metricsAt, namesOf } from '../../../analysis/variants.ts'
 
 /** The options of `meanwhile best`, which finds the design point with the best mean, as given on the command line. */
 export interface BestWords {
@@ -24,7 +26,10 @@ export interface BestWords {
  * The search for the best design point of a study.
  * @throws in one sentence, for what cannot be asked of it
  */
-export function bestSearch(study: Study, { metric: name, within, extreme, confidence, atMost }: BestWords): BestSearch {
+export function bestSearch(
+  study: Study | VariantStudy,
+  { metric: name, within, extreme, confidence, atMost }: BestWords,
+): BestSearch {
   const { description, model, points } = study
   if (points.length < 2)
     throw new Error(`${study.file} has only one design point: add levels under "vary" to choose from.`)
@@ -47,9 +52,18 @@ export function bestSearch(study: Study, { metric: name, within, extreme, confid
     throw new Error(`--metric ${name}: the model does not say which value is best; add --smallest or --largest.`)
   if (atMost < firstOfBest)
     throw new Error(`--at-most ${atMost}: expected at least ${firstOfBest}, to estimate the variance.`)
-  const forms = theoryValues(model, pointsOf({ description, points })).filter((one) => one.metric === name)
+  const lacking = description.variants?.find((variant) => variant.study.metrics.every((one) => one.name !== name))
+  if (lacking !== undefined)
+    throw new Error(`--metric ${name}: variant "${lacking.name}" has no such metric. Define it under its "metrics".`)
+  const forms = studiesIn(study).flatMap(({ study: own }, i) => {
+    const variant = description.variants?.[i]
+    return theoryValues(own.model, pointsOf(own))
+      .filter((one) => (variant ? namesOf(variant, one.metric) : [one.metric]).includes(name))
+      .map((one) => (variant ? { ...one, point: joinedPoint(variant, one.point) } : one))
+  })
   return {
     metric,
+    definitionAt: (levels) => metricsAt(description, levels).find((one) => one.name === name)!,
     isLargest: best === 'largest',
     within: readZone(within, metric.unit),
     confidence: confidence ?? description.confidence,

@@ -1,14 +1,21 @@
 import { largest, smallest } from '../../../analysis/extremes.ts'
-import type { MetricDescription, PlainValue, PrecisionTarget, RunRecord } from '../../../analysis/record.ts'
+import type {
+  MetricDescription,
+  PlainValue,
+  PrecisionTarget,
+  RunRecord,
+  StudyDescription,
+  Variant,
+} from '../../../analysis/record.ts'
 import { compareWithBest, type Standing } from '../../../analysis/statistics/compare-with-best.ts'
 import { average } from '../../../analysis/statistics/moments.ts'
-import { type PointNote, whyNoMean } from '../../../analysis/summary.ts'
-import { pointsOf } from '../../study/design/plan.ts'
-import type { Study } from '../../study/study.ts'
+import { type PointNote, type SummaryRow, whyNoMean } from '../../../analysis/summary.ts'
 import type { Allocation, Sampling } from './sampling.ts'
 import { increment } from './until-precise.ts'
 import { toleratedFailures, unansweredIn } from '../../../analysis/metric-kind.ts'
 import { linearised } from '../../../analysis/estimate.ts'
+import { joinedPoint } from '../../../analysis/variants.ts'
+import { groupBy } from '../../../analysis/group-by.ts'
 
 /** Replications of every design point before any is compared: from them the spread of each difference is learnt. */
 export const firstOfBest = 10
@@ -16,6 +23,8 @@ export const firstOfBest = 10
 /** Which design point is asked for. */
 export interface BestSearch {
   readonly metric: MetricDescription
+  /** The metric as the variant of a design point computes it. Default: `metric`. */
+  definitionAt?(parameters: RunRecord['parameters']): MetricDescription
   /** Whether the largest mean is the best; else the smallest. */
   readonly isLargest: boolean
   /** Difference that does not matter: `relative` to the mean that is best after the first replications, or `absolute`. */
@@ -52,7 +61,7 @@ export interface Judgement {
  * @throws while runs are asked for, when the zone is a share of 0
  */
 export function untilBest(search: BestSearch, judged: (judgement: Judgement) => void) {
-  return ({ points }: Sampling, notes: () => readonly PointNote[]): Allocation =>
+  return ({ points }: Pick<Sampling, 'points'>, notes: () => readonly PointNote[]): Allocation =>
     (counts, recordsOf) => {
       const most = largest(counts)
       if (most === 0) return counts.map(() => firstOfBest)
@@ -66,14 +75,42 @@ export function untilBest(search: BestSearch, judged: (judgement: Judgement) => 
     }
 }
 
+/**
+ * The same search across variants, which are swept one stage at a time.
+ * @returns the allocation of a variant, and what judges the joined runs of a stage and tells whether another one follows
+ */
+export function untilBestVariant(search: BestSearch, judged: (judgement: Judgement) => void) {
+  const wanted = new Map<string, number>()
+  return {
+    allocateIn:
+      (variant: Pick<Variant, 'folder'>) =>
+      ({ points }: Sampling): Allocation =>
+      () =>
+        points.map(({ id }) => wanted.get(joinedPoint(variant, id)) ?? firstOfBest),
+    again({ runs, summary }: { runs: readonly RunRecord[]; summary: readonly SummaryRow[] }): boolean {
+      const records = [...groupBy(runs, ({ point }) => point).values()]
+      const points = records.map(([run]) => ({ id: run!.point, parameters: run!.parameters }))
+      const notes = summary.flatMap(({ point, metric, flags }): PointNote[] =>
+        flags.includes('UNSTABLE') ? [{ point, metric, flag: 'UNSTABLE' }] : [],
+      )
+      const next = untilBest(search, judged)({ points }, () => notes)(
+        records.map(({ length }) => length),
+        (i) => records[i]!,
+      )
+      for (const [i, { id }] of points.entries()) wanted.set(id, next[i]!)
+      return next.some((count, i) => count > records[i]!.length)
+    },
+  }
+}
+
 function judge(
-  { metric, isLargest, within, confidence, closedForms }: BestSearch,
+  { metric, isLargest, within, confidence, closedForms, definitionAt = () => metric }: BestSearch,
   points: readonly { readonly point: string; readonly records: readonly RunRecord[] }[],
   notes: readonly PointNote[],
 ): Judgement {
   const sign = isLargest ? -1 : 1
   const systems = points.map(({ records }) =>
-    linearised(metric, records).map(({ stop, responses }) =>
+    linearised(definitionAt(records[0]!.parameters), records).map(({ stop, responses }) =>
       stop === 'error' ? NaN : sign * (responses[metric.name] ?? NaN),
     ),
   )
@@ -87,7 +124,8 @@ function judge(
   })
   // Failed requests count as too slow, unless that leaves nothing to choose from.
   const fails = points.map(
-    ({ records }) => unansweredIn(metric, records.slice(0, firstOfBest)) > toleratedFailures(metric),
+    ({ records }) =>
+      unansweredIn(definitionAt(records[0]!.parameters), records.slice(0, firstOfBest)) > toleratedFailures(metric),
   )
   const isChoice = !isLargest && noMeans.some((reason, i) => reason === undefined && !fails[i])
   const reasons = noMeans.map((reason, i) => reason ?? (isChoice && fails[i] ? 'UNANSWERED' : undefined))
@@ -126,8 +164,12 @@ export interface StandingRow extends PointStanding {
 }
 
 /** How each design point of a study stands, in its order. */
-export function standingRows({ description, points }: Study, { standings, best, zone }: Judgement): StandingRow[] {
-  const parameters = new Map(pointsOf({ description, points }).map((point) => [point.id, point.parameters]))
+export function standingRows(
+  description: StudyDescription,
+  runs: readonly RunRecord[],
+  { standings, best, zone }: Judgement,
+): StandingRow[] {
+  const parameters = new Map(runs.map((run) => [run.point, run.parameters]))
   return standings.map((one) => {
     const values = parameters.get(one.point)!
     const factors = Object.fromEntries(description.factors.map(({ name }) => [name, values[name]!]))

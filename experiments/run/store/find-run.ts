@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { parse } from 'csv-parse/sync'
-import { hasManifest, type Manifest, readManifest } from '../../../analysis/manifest.ts'
+import { hasManifest, isOfVariant, type Manifest, readManifest } from '../../../analysis/manifest.ts'
 import type { RunRecord, StudyDescription } from '../../../analysis/record.ts'
 import { missingParameters } from '../../../models/contract/model/added.ts'
 import { filesOfRun } from '../../../models/contract/parameters/programs.ts'
@@ -14,6 +14,7 @@ import { idOfRelease } from './first-release-ids.ts'
 import { resultsFolders, savedRuns } from './saved-runs.ts'
 import { addedSince } from './stored-ids.ts'
 import { savedTables } from './tables-of-study.ts'
+import { getOrInsert } from '../../../models/contract/values/maps.ts'
 
 /** A run found by its id. */
 export interface FoundRun {
@@ -51,8 +52,12 @@ export async function findRun(
   const found = new Map<string, FoundRun>()
   const folders = roots.flatMap((root) => [...new Set([...(tables.get(root) ? [root] : []), ...resultsFolders(root)])])
   for (const folder of folders)
-    for (const run of await runsIn(folder, id, tables.get(folder)))
-      if (!found.has(run.spec.id)) found.set(run.spec.id, run)
+    for (const run of await runsIn(folder, id, tables.get(folder))) {
+      const first = getOrInsert(found, run.spec.id, () => run)
+      // The structure of a system, and the code of a model, are no part of an id.
+      if (first.codeHash !== run.codeHash && isOfVariant(folder) && dirname(first.folder) === dirname(folder))
+        throw new Error(`Two variants have a run ${run.spec.id}: ${first.folder} and ${folder}. ${remedy}`)
+    }
   const [run, ...others] = found.values()
   if (run === undefined) {
     const where =
@@ -80,6 +85,8 @@ async function runsIn(folder: string, id: string, ofTables: Manifest | undefined
   const modelOf = (of: RunRecord | StudyDescription): Promise<Model> => (loading ??= modelOfResults(folder, of))
   const manifest = hasManifest(folder) ? readManifest(folder) : ofTables
   const study = manifest?.study
+  // Each variant has its runs in a folder below.
+  if (study?.variants !== undefined) return []
   const codeHash = manifest?.code.hash
   const isAsked = (each: string): boolean => each.startsWith(id)
   const runs = new Map<string, FoundRun>()

@@ -1,12 +1,14 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { basename, join, resolve } from 'node:path'
-import type { RunRecord } from '../../../analysis/record.ts'
+import type { RunRecord, StudyDescription } from '../../../analysis/record.ts'
 import { hasManifest, previousFolder, readManifest } from '../../../analysis/manifest.ts'
 import { pointId } from '../../study/design/run-id.ts'
 import type { RunCode } from './code-hash.ts'
 import { decodeRecord } from './journal-file.ts'
 import type { IdRule } from './id-rule.ts'
 import { Journal } from './journal.ts'
+import { variantAt, variantsFolder } from '../../../analysis/variants.ts'
+import { groupBy } from '../../../analysis/group-by.ts'
 
 export interface SavedRun {
   readonly record: RunRecord
@@ -56,7 +58,10 @@ export function resultsFolders(root: string, levels = depth): string[] {
     (entry) => entry.isDirectory() && !entry.name.startsWith('.') && entry.name !== previousFolder,
   )
   const below = levels === 0 ? [] : folders.map(({ name }) => join(root, name))
-  return [...(isOne ? [root] : []), ...below.sort().flatMap((folder) => resultsFolders(folder, levels - 1))]
+  return [
+    ...(isOne ? [root] : []),
+    ...below.sort().flatMap((folder) => resultsFolders(folder, basename(folder) === variantsFolder ? 1 : levels - 1)),
+  ]
 }
 
 /**
@@ -64,9 +69,23 @@ export function resultsFolders(root: string, levels = depth): string[] {
  * A journal may hold a run from several versions of the code: the one that made the tables counts.
  */
 export function savedSketches(folder: string): Map<string, NonNullable<RunRecord['sketches']>> {
-  const found = new Map<string, NonNullable<RunRecord['sketches']>>()
-  const journals = basename(resolve(folder)) === previousFolder ? join(folder, '..') : folder
-  const hash = hasManifest(folder) ? readManifest(folder).code.hash : undefined
+  return sketchesIn(journalsOf(folder), hasManifest(folder) ? readManifest(folder).code.hash : undefined)
+}
+
+const journalsOf = (folder: string): string =>
+  basename(resolve(folder)) === previousFolder ? join(folder, '..') : folder
+
+/** The rows of a folder's `runs.csv` with these observations. Those of a variant are in its own journal. */
+export function withSavedSketches(folder: string, study: StudyDescription, runs: readonly RunRecord[]): RunRecord[] {
+  if (study.metrics.every(({ quantile }) => quantile === undefined)) return [...runs]
+  return [...groupBy(runs, ({ parameters }) => variantAt(study, parameters))].flatMap(([variant, own]) => {
+    const saved = variant ? sketchesIn(join(journalsOf(folder), variant.folder), variant.code) : savedSketches(folder)
+    return own.map((run) => (saved.has(run.id) ? { ...run, sketches: saved.get(run.id)! } : run))
+  })
+}
+
+function sketchesIn(journals: string, hash: string | undefined): ReturnType<typeof savedSketches> {
+  const found: ReturnType<typeof savedSketches> = new Map()
   const codes = hash === undefined ? undefined : Journal.equivalentCodes(journals, hash)
   for (const entry of Journal.entries(journals)) {
     if (entry.kind !== 'run' || !entry.ok) continue

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { editedFiles } from './why.ts'
-import { savedRuns } from './saved-runs.ts'
+import { resultsFolders, savedRuns } from './saved-runs.ts'
 import { runCode } from './code-hash.ts'
 import { withStoredIds } from './stored-ids.ts'
 import { pointsOf } from '../../study/design/plan.ts'
@@ -8,12 +8,14 @@ import { hasCode } from '../../../models/contract/model/description.ts'
 import { readSummary } from '../../../analysis/csv/files/read-tables.ts'
 import type { Settings } from '../../../analysis/command-line.ts'
 import { hasManifest, type Manifest, readManifest } from '../../../analysis/manifest.ts'
-import type { MetricDescription, Quantity } from '../../../analysis/record.ts'
+import type { MetricDescription, Quantity, StudyDescription } from '../../../analysis/record.ts'
 import { percentileOf } from '../../study/chart-values.ts'
 import { findStudy } from '../../study/files/bundled.ts'
-import { loadStudy } from '../../study/files/load-study.ts'
+import { loadWholeStudy } from '../../study/files/load-study.ts'
 import type { Study } from '../../study/study.ts'
 import { Journal } from './journal.ts'
+import type { VariantStudy } from '../../study/variants/read-variants.ts'
+import { variantsFolder } from '../../../analysis/variants.ts'
 
 /**
  * A study as its results folder has it: with the settings that `sweep --set` gave.
@@ -25,10 +27,13 @@ export async function studyOfFolder(
   given: string,
   folder: string | undefined,
   parts: readonly string[] = [],
-): Promise<{ study: Study; out: string }> {
+): Promise<{ study: Study | VariantStudy; out: string }> {
   const out = folder ?? join('results', ...findStudy(given).name.split('/'))
-  const settings = [out, ...parts].map(settingsOf).find((each) => each !== undefined)
-  return { study: await loadStudy(given, settings), out }
+  const settings = [out, ...parts]
+    .flatMap((one) => [one, ...resultsFolders(join(one, variantsFolder))])
+    .map(settingsOf)
+    .find((each) => each !== undefined)
+  return { study: await loadWholeStudy(given, settings), out }
 }
 
 /** Undefined where there are no results. */
@@ -42,9 +47,20 @@ function settingsOf(folder: string): Settings | undefined {
  * @param isExact whether the tables must have the very metrics of the study. Otherwise they may have more, and lack
  *   those that a chart names: a chart adds them to its study, and reports itself that they are missing.
  */
-export function changesSince(asked: Study, folder: string, isExact = false): string[] {
+export function changesSince(
+  asked: Study | VariantStudy,
+  folder: string,
+  isExact = false,
+  charts = asked.description.charts,
+): string[] {
   const { study: saved, design } = readManifest(folder)
-  const { metrics, charts } = asked.description
+  const foldersOf = ({ variants = [] }: StudyDescription): string => variants.map((one) => one.folder).join()
+  if (foldersOf(asked.description) !== foldersOf(saved)) return ['variants']
+  if ('variants' in asked)
+    return [
+      ...new Set(asked.variants.flatMap((one) => changesSince(one.study, join(folder, one.folder), isExact, charts))),
+    ]
+  const { metrics } = asked.description
   const named = charts.flatMap(({ x, y = [], z = [] }) => [x, y, z].flat())
   const drawn = named.map((name) => percentileOf(metrics, name) ?? name)
   const needed = metrics.filter(({ name }) => isExact || !drawn.includes(name) || has(saved.metrics, name))

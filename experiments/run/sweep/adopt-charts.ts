@@ -12,10 +12,14 @@ import { fromJson, toJson } from '../../../analysis/json.ts'
 import { chartFiles, readManifest, writeManifest } from '../../../analysis/manifest.ts'
 import { pointsOf } from '../../study/design/plan.ts'
 import type { Study } from '../../study/study.ts'
-import { savedSketches } from '../store/saved-runs.ts'
+import { withSavedSketches } from '../store/saved-runs.ts'
 import { changesSince } from '../store/study-of-folder.ts'
 import { distributionsOf, theoryRows } from './findings.ts'
 import { measuredOfSweep } from './measured-of-sweep.ts'
+import { metricsAt } from '../../../analysis/variants.ts'
+import type { VariantStudy } from '../../study/variants/read-variants.ts'
+import type { RunRecord } from '../../../analysis/record.ts'
+import { joinedTheory } from './joined-findings.ts'
 
 /** As a manifest holds them, whatever the order of their keys. */
 const areEqual = (a: object, b: object): boolean => isDeepStrictEqual(fromJson(toJson(a)), fromJson(toJson(b)))
@@ -27,7 +31,7 @@ const areEqual = (a: object, b: object): boolean => isDeepStrictEqual(fromJson(t
  * @returns the ids of the charts and figures that are new or have changed
  * @throws AnalysisError for a chart that needs a factor or metric which the results lack
  */
-export async function adoptCharts(study: Study, folder: string, into = folder): Promise<string[]> {
+export async function adoptCharts(study: Study | VariantStudy, folder: string, into = folder): Promise<string[]> {
   const before = readManifest(folder)
   const { charts, figures } = study.description
   const { figures: earlier, ...rest } = before.study
@@ -36,17 +40,19 @@ export async function adoptCharts(study: Study, folder: string, into = folder): 
   if (problem !== undefined) throw new AnalysisError(`${problem} Sweep the study again: its saved runs are reused.`)
   const manifest = { ...before, study: description, charts: charts.map(({ id }) => chartFiles(id)) }
   const isSameStudy = changesSince(study, folder).length === 0
-  if (isSameStudy) saveMeasurements(into, description, (await measuredOfSweep(study, folder)).points)
+  if (isSameStudy && !('variants' in study))
+    saveMeasurements(into, description, (await measuredOfSweep(study, folder)).points)
   if (areEqual([charts, figures ?? []], [rest.charts, earlier ?? []])) return []
   if (isSameStudy) {
-    const theory = theoryRows(study.model, description, pointsOf(study))
+    const theory = 'variants' in study ? joinedTheory(study) : theoryRows(study.model, description, pointsOf(study))
     if (theory.length > 0) writeWholeFile(join(into, 'theory.csv'), theoryText(description, theory))
     else rmSync(join(into, 'theory.csv'), { force: true })
   }
-  const sketches = savedSketches(folder)
   const saved = existsSync(join(folder, 'runs.csv')) ? readRecords(join(folder, 'runs.csv'), description) : []
-  if (saved.length > 0 && saved.every(({ id, stop }) => stop === 'error' || sketches.has(id))) {
-    const runs = saved.map((run) => ({ ...run, sketches: sketches.get(run.id) ?? {} }))
+  const runs = withSavedSketches(folder, description, saved)
+  const lacksSketches = ({ stop, sketches, parameters }: RunRecord): boolean =>
+    stop !== 'error' && sketches === undefined && metricsAt(description, parameters).some(({ quantile }) => quantile)
+  if (runs.length > 0 && !runs.some(lacksSketches)) {
     const rows = distributionsOf({ description, runs })
     if (rows.length > 0) writeWholeFile(join(into, 'distributions.csv'), distributionsText(description, rows))
     else rmSync(join(into, 'distributions.csv'), { force: true })

@@ -63,7 +63,7 @@ export interface SweepOptions extends Omit<StudyOptions, 'store' | 'onRun' | 'lo
   readonly sameCode?: boolean | undefined
 }
 
-export interface SweepResult extends Omit<StudyRuns, 'allocation' | 'findings'> {
+export interface SweepResult extends Omit<StudyRuns, 'allocation'> {
   readonly out: string
   readonly description: StudyDescription
   readonly points: number
@@ -73,12 +73,16 @@ export interface SweepResult extends Omit<StudyRuns, 'allocation' | 'findings'> 
   readonly shard?: Shard
   /** False after a stop or a shard. Any tables and charts are then from an earlier command. */
   readonly complete: boolean
+  /** Whether the user has stopped it. */
+  readonly isStopped?: boolean | undefined
   /** Rows of summary.csv; empty when the sweep was stopped. */
   readonly summary: readonly SummaryRow[]
   /** Of a system; empty when the sweep was stopped. */
   readonly overloaded: readonly OverloadedPart[]
   /** Warnings about irreproducible results and misleading charts. */
   readonly warnings: readonly string[]
+  /** Of a study with variants: the result of each, in their order. After a stop, the later ones are missing. */
+  readonly each?: readonly SweepResult[]
   /** Whether there is a formulas.csv. */
   readonly hasFormulas?: boolean
   /** Whether the tables that this sweep replaced were kept. */
@@ -124,7 +128,7 @@ export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promi
     journal.sync()
     const counts = { points: points.length, ...runs, saved: runs.total - runs.missing - runs.failures.length }
     if (findings === undefined) {
-      const nothing = { complete: false, summary: [], overloaded: [], warnings: [] }
+      const nothing = { complete: false, isStopped: options.signal?.aborted, summary: [], overloaded: [], warnings: [] }
       return { out, description, ...counts, ...nothing, ...(shard && { shard }) }
     }
     const dropped = fewerReplications(out, smallest(Object.values(allocation)))
@@ -140,9 +144,10 @@ export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promi
     const warnings = [
       ...dropped,
       ...untestedWarnings(study, findings.runs),
+      ...[unseededIn, codeWarnings, lateWarnings, partWarnings].flatMap((warningsOf) => [...warningsOf(findings.runs)]),
       ...(await writeResults(findings, texts, formulas, codeHash, options)),
     ]
-    const extras = { keptPrevious, hasFormulas: formulas.length > 0, hint: controlHint(study, findings) }
+    const extras = { findings, keptPrevious, hasFormulas: formulas.length > 0, hint: controlHint(study, findings) }
     const overloaded = study.model.system === undefined ? [] : overloadedParts(findings.runs)
     return { out, description: settled, ...counts, complete: true, summary, overloaded, warnings, ...extras }
   } finally {
@@ -177,13 +182,13 @@ function commonCodeHash(journal: Journal, records: readonly RunRecord[], out: st
   )
 }
 
-/** @returns what the user should know of them */
-async function writeResults(
+/** Writes the tables, the manifest and the charts. @returns what the user should know of these files */
+export async function writeResults(
   { description: study, runs, summary, theory, series }: Findings,
   texts: { readonly runs: string; readonly summary: string },
   formulas: readonly FormulaRow[],
   codeHash: string | undefined,
-  { out, command }: SweepOptions,
+  { out, command }: Pick<SweepOptions, 'out' | 'command'>,
 ): Promise<string[]> {
   const summaryFile = join(out, 'summary.csv')
   // Its time of change tells which figures and exports are out of date.
@@ -217,13 +222,7 @@ async function writeResults(
     }),
   )
   removePartialFiles(out)
-  const doubts = [
-    ...unseededIn(runs),
-    ...codeWarnings(runs),
-    ...lateWarnings(runs),
-    ...partWarnings(runs),
-    ...outdatedWarnings(out),
-  ]
+  const doubts = outdatedWarnings(out)
   if (study.charts.length === 0) return doubts
   const { drawCharts } = await import('../../../analysis/chart/files/draw-charts.ts')
   return [...doubts, ...(await drawCharts(out)).flatMap(({ warnings }) => warnings)]

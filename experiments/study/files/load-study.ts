@@ -13,6 +13,8 @@ import { withSettings } from '../with-settings.ts'
 import { findStudy, type StudyFile } from './bundled.ts'
 import { onDisk, textOf } from './library.ts'
 import { isModule, readModule } from './module.ts'
+import { chosenVariant, hasVariants } from '../variants/overlay.ts'
+import type { VariantStudy } from '../variants/read-variants.ts'
 
 /**
  * Reads a study by the path of its file (YAML, or a module whose default export is made by `defineStudy`) or by the name
@@ -27,18 +29,47 @@ export async function loadStudy(
   read?: FilesRead,
   libraryIn = onDisk,
 ): Promise<Study> {
-  const { name, source, library } = await openStudy(nameOrFile, read, libraryIn)
+  return readOne(await openStudy(nameOrFile, read, libraryIn), set)
+}
+
+async function readOne({ name, source, library }: OpenedStudy, set: Settings): Promise<Study> {
   if (Object.keys(set).length === 0) return readStudy(name, source, library)
-  const study = await readStudy(name, withSettings(source, set), library)
+  const study = await readStudy(name, withSettings(...chosenVariant(source, set)), library)
   return { ...study, description: { ...study.description, set } }
 }
 
-/** A study as it is written, not yet checked, and where it finds what it names. */
-export async function openStudy(
+/** Like `loadStudy`, for the commands that work on all variants unless `set` chooses one. */
+export async function loadWholeStudy(
   nameOrFile: string,
+  set: Settings = {},
+  read?: FilesRead,
+): Promise<Study | VariantStudy> {
+  const opened = await openStudy(nameOrFile, read)
+  if (!hasVariants(opened.source) || 'variant' in set) return readOne(opened, set)
+  const { readVariants } = await import('../variants/read-variants.ts')
+  return readVariants(opened.name, opened.source, opened.library, set)
+}
+
+/** A study as it is written, or the variant of it that `set` chooses, and the settings that are still to be applied. */
+export async function loadChosen<S extends Readonly<Record<string, unknown>>>(
+  nameOrFile: string,
+  set: S,
   read?: FilesRead,
   libraryIn = onDisk,
-): Promise<{ name: string; source: StudySource; library: StudyLibrary }> {
+): Promise<[Study, S]> {
+  const { name, source, library } = await openStudy(nameOrFile, read, libraryIn)
+  const [chosen, rest] = chosenVariant(source, set)
+  return [await readStudy(name, chosen, library), rest]
+}
+
+interface OpenedStudy {
+  readonly name: string
+  readonly source: StudySource
+  readonly library: StudyLibrary
+}
+
+/** A study as it is written, not yet checked, and where it finds what it names. */
+export async function openStudy(nameOrFile: string, read?: FilesRead, libraryIn = onDisk): Promise<OpenedStudy> {
   const { name, file } = findStudy(nameOrFile)
   const text = textOf(file, 'study ')
   read?.add(resolve(file))

@@ -12,6 +12,7 @@ import { isMap } from '../place.ts'
 import type { StudyInput } from '../schema.ts'
 import { StudyError } from '../study-error.ts'
 import { type StudyPath, type StudySource } from '../text.ts'
+import type { variantKeys } from '../variants/overlay.ts'
 
 export type { ModuleFunction, StudyInput } from '../schema.ts'
 
@@ -29,12 +30,29 @@ const extensions = ['.ts', '.mts', '.js', '.mjs']
  * })
  */
 export function defineStudy<P extends Parameters, M extends Metrics>(study: StudyOf<P, M>): StudyInput {
-  const { model } = study
-  return { ...study, model: typeof model === 'object' ? model.name : model } as StudyInput
+  const named = <T extends { readonly model?: unknown }>(keys: T): T =>
+    typeof keys.model === 'object' ? { ...keys, model: (keys.model as Model).name } : keys
+  const variants =
+    study.variants && Object.fromEntries(Object.entries(study.variants).map(([name, keys]) => [name, named(keys)]))
+  return { ...named(study), ...(variants && { variants }) } as StudyInput
 }
 
 /** The keys of a study. Given the model object instead of its name, editors complete parameters and metrics. */
-export type StudyOf<P extends Parameters, M extends Metrics> = Omit<StudyInput, 'model' | 'fix' | 'measure'> & {
+export type StudyOf<P extends Parameters, M extends Metrics> = Omit<
+  StudyInput,
+  'model' | 'fix' | 'measure' | 'variants'
+> & {
+  /** Designs to compare, by name: the keys in which each differs. */
+  readonly variants?:
+    | Readonly<
+        Record<
+          string,
+          Pick<StudyInput, Exclude<(typeof variantKeys)[number], 'model'>> & {
+            readonly model?: string | Pick<Model, 'name'>
+          }
+        >
+      >
+    | undefined
   /** Name, path of a file, or a model that lies in `models/` of the project; none where there is a `system`. */
   readonly model?: string | Model<P, M>
   readonly fix?: { readonly [K in keyof P]?: NonNullable<StudyInput['fix']>[string] } | undefined

@@ -7,6 +7,7 @@ import { type SingleRunOptions, type SingleRunStudy, studyOfRun } from '../singl
 import type { Study } from '../study.ts'
 import { bundledStudies } from './bundled.ts'
 import { findModel, onDisk } from './library.ts'
+import type { Settings } from '../../../analysis/command-line.ts'
 
 /**
  * A model by what the user calls it: see `registerModel`, or a study with a system, by its path or bundled name.
@@ -18,11 +19,16 @@ export async function namedModel(given: string): Promise<Model> {
 
 /**
  * The study that is meant where a model is asked for, by its path or bundled name; undefined when a model is.
+ * @param set may choose a variant; no other value is applied
  * @param libraryIn where a study in a folder finds what it names
  * @throws when it has no system
  */
-export async function studyWithSystem(given: string, libraryIn = onDisk): Promise<Study | undefined> {
-  return isStudy(given) ? await loadSystem(given, libraryIn) : undefined
+export async function studyWithSystem(
+  given: string,
+  set: Settings = {},
+  libraryIn = onDisk,
+): Promise<Study | undefined> {
+  return isStudy(given) ? await loadSystem(given, set, libraryIn) : undefined
 }
 
 /** Whether a study is meant: many a bundled one has the name of its model. */
@@ -31,10 +37,10 @@ function isStudy(given: string): boolean {
   return !isBundled(given) && !projectModels().has(given) && bundledStudies().some(({ name }) => name === given)
 }
 
-async function loadSystem(file: string, libraryIn: typeof onDisk): Promise<Study> {
+async function loadSystem(file: string, set: Settings, libraryIn: typeof onDisk): Promise<Study> {
   // Imported on demand: the study reader takes as long to load as everything else.
-  const { loadStudy } = await import('./load-study.ts')
-  const study = await loadStudy(file, {}, undefined, libraryIn)
+  const { loadChosen } = await import('./load-study.ts')
+  const [study] = await loadChosen(file, set, undefined, libraryIn)
   if (study.content.system !== undefined) return study
   throw new Error(`${file} is a study of ${study.model.name} and has no system of its own: name the model.`)
 }
@@ -52,10 +58,10 @@ export async function singleRun(given: string, options: SingleRunOptions): Promi
   // Files in the options are those of the current folder.
   const { readText } = onDisk('.')
   if (isStudy(given)) {
-    const [{ loadStudy }, { settingOfStudy }] = [await import('./load-study.ts'), await import('../setting.ts')]
-    const from = await loadStudy(given)
+    const [{ loadChosen }, { settingOfStudy }] = [await import('./load-study.ts'), await import('../setting.ts')]
+    const [from, parameters] = await loadChosen(given, options.parameters)
     return {
-      ...withFiles(inputReader(readText, from.content.logs), () => settingOfStudy(from, options)),
+      ...withFiles(inputReader(readText, from.content.logs), () => settingOfStudy(from, { ...options, parameters })),
       from,
       called: given,
     }

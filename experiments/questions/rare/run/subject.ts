@@ -4,7 +4,7 @@ import { isBundled } from '../../../../models/catalogue/registry.ts'
 import { projectModels } from '../../../inputs/user-model/register-model.ts'
 import { bundledStudies } from '../../../study/files/bundled.ts'
 import { onDisk } from '../../../study/files/library.ts'
-import { loadStudy } from '../../../study/files/load-study.ts'
+import { loadChosen } from '../../../study/files/load-study.ts'
 import { singleRun } from '../../../study/files/named-model.ts'
 import type { PlannedStudy } from '../../../study/planned.ts'
 import { readStudy, type Study } from '../../../study/study.ts'
@@ -25,14 +25,14 @@ export interface RareSubject extends PlannedStudy, Partial<Pick<Study, 'content'
 export async function loadSubject(given: string, set: Settings, isStudy = false): Promise<RareSubject> {
   const isModel = isBundled(given) || projectModels().has(given)
   if (isStudy || /\.ya?ml$/i.test(given) || (!isModel && bundledStudies().some(({ name }) => name === given)))
-    return await pinned(await loadStudy(given), set)
+    return await pinned(...(await loadChosen(given, set)))
   try {
     const study = await singleRun(given, { parameters: set })
     return { ...study, name: study.model.name }
   } catch (problem) {
     // A module may be a model or a study.
     if (!/expected a default export/.test((problem as Error).message)) throw problem
-    return await pinned(await loadStudy(given), set)
+    return await pinned(...(await loadChosen(given, set)))
   }
 }
 

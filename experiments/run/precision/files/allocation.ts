@@ -12,6 +12,9 @@ import { withStoredIds } from '../../store/stored-ids.ts'
 import type { Study } from '../../../study/study.ts'
 import type { AllocatedStudy } from '../sampler.ts'
 import { hasManifest, readManifest } from '../../../../analysis/manifest.ts'
+import { type StudyVariant, type VariantStudy, withEach } from '../../../study/variants/read-variants.ts'
+import { joinedPoint } from '../../../../analysis/variants.ts'
+import { pointsOf } from '../../../study/design/plan.ts'
 
 /** File in a results folder that holds the number of replications of each design point. */
 const allocationFile = 'allocation.json'
@@ -40,7 +43,7 @@ export interface Spending {
  */
 export function withSpending(study: Study, { budget, allocation }: Spending): AllocatedStudy {
   if (allocation !== undefined) {
-    const file = allocation.endsWith('.json') ? allocation : join(allocation, allocationFile)
+    const file = fileOf(allocation)
     // The file is keyed by the point ids of the results beside it, so the study must make its ids the same way.
     return {
       ...withSavedWindows(withStoredIds(study, undefined, [dirname(file)]), dirname(file)),
@@ -50,6 +53,29 @@ export function withSpending(study: Study, { budget, allocation }: Spending): Al
   if (budget === undefined) return study
   return { ...study, description: { ...study.description, budget }, rules: { ...study.rules, budget } }
 }
+
+/** The same for each variant. They share a budget equally. */
+export function withSharedSpending(
+  whole: VariantStudy,
+  { budget, allocation }: Spending,
+): VariantStudy<AllocatedStudy> {
+  const spending = (variant: StudyVariant): AllocatedStudy => {
+    const { study } = variant
+    if (allocation === undefined)
+      return withSpending(study, budget === undefined ? {} : { budget: budget / whole.variants.length })
+    const folder = join(dirname(fileOf(allocation)), variant.folder)
+    const [own, counts] = [
+      withSavedWindows(withStoredIds(study, undefined, [folder]), folder),
+      readAllocation(fileOf(allocation)),
+    ]
+    const known = pointsOf(own).filter(({ id }) => joinedPoint(variant, id) in counts)
+    return { ...own, allocation: Object.fromEntries(known.map(({ id }) => [id, counts[joinedPoint(variant, id)]!])) }
+  }
+  return withEach(whole, spending)
+}
+
+const fileOf = (allocation: string): string =>
+  allocation.endsWith('.json') ? allocation : join(allocation, allocationFile)
 
 /** The study with the lengths to which its default runs grew in some results. */
 export function withSavedWindows(study: Study, folder: string): Study {

@@ -1,0 +1,69 @@
+/** The findings of a study with variants, from those of each. It touches no file. */
+import { yNames } from '../../../analysis/chart/check-chart.ts'
+import type { TheoryRow } from '../../../analysis/csv/theory.ts'
+import type { StudyDescription } from '../../../analysis/record.ts'
+import {
+  joinedDescription,
+  joinedLevels,
+  joinedPoint,
+  joinedRows,
+  joinedRuns,
+  joinedSummary,
+  namesOf,
+} from '../../../analysis/variants.ts'
+import { pointsOf } from '../../study/design/plan.ts'
+import type { VariantStudy } from '../../study/variants/read-variants.ts'
+import { type Findings, theoryRows } from './findings.ts'
+
+/** @param found in the order of the variants */
+export function joinedFindings(study: VariantStudy, found: readonly Findings[]): Findings {
+  const variants = study.variants.map((variant, i) => ({ ...variant, study: found[i]!.description }))
+  const plain = joinedDescription(study.description, variants)
+  const description = { ...plain, ...ofPoints(plain, found) }
+  const series = variants.flatMap((variant, i) =>
+    (found[i]!.series ?? []).flatMap((row) => {
+      const where = { point: joinedPoint(variant, row.point), factors: joinedLevels(description, variant, row.factors) }
+      return namesOf(variant, row.series).map((name) => ({ ...row, ...where, series: name }))
+    }),
+  )
+  return {
+    description,
+    runs: variants.flatMap((variant, i) => joinedRuns(description, variant, found[i]!.runs)),
+    summary: variants.flatMap((variant, i) => joinedSummary(description, variant, found[i]!.summary)),
+    theory: joinedTheory(study),
+    ...(series.length > 0 && { series }),
+  }
+}
+
+/** The windows and the doubts of the variants, by design point. */
+function ofPoints({ variants = [] }: StudyDescription, found: readonly Findings[]): Partial<StudyDescription> {
+  const each = variants.map((variant, i) => {
+    const { warmUp, horizon, windows, doubts = [], doubtedPoints } = variant.study
+    const points = [...new Set(found[i]!.runs.map(({ point }) => point))]
+    const idOf = (point: string): string => joinedPoint(variant, point)
+    return {
+      windows: points.map((point) => [idOf(point), windows?.[point] ?? { warmUp, horizon }] as const),
+      doubted: doubts.map(
+        (doubt) => [`Variant ${variant.name}: ${doubt}`, (doubtedPoints?.[doubt] ?? points).map(idOf)] as const,
+      ),
+    }
+  })
+  const doubted = each.flatMap((one) => one.doubted)
+  return {
+    windows: Object.fromEntries(each.flatMap(({ windows }) => windows)),
+    ...(doubted.length > 0 && { doubts: doubted.map(([text]) => text), doubtedPoints: Object.fromEntries(doubted) }),
+  }
+}
+
+/** The rows of `theory.csv`. Each variant is asked for the metrics that the charts show under their common names. */
+export function joinedTheory({ description, variants }: VariantStudy): TheoryRow[] {
+  return variants.flatMap(({ study }, i) => {
+    const variant = description.variants![i]!
+    const own = Object.keys(study.model.metrics)
+    const charts = description.charts.map((chart) => ({
+      ...chart,
+      y: [...yNames(chart), ...own.filter((name) => namesOf(variant, name).some((one) => yNames(chart).includes(one)))],
+    }))
+    return joinedRows(description, variant, theoryRows(study.model, { ...study.description, charts }, pointsOf(study)))
+  })
+}

@@ -1,0 +1,64 @@
+/** The metrics of one variant, where its study names those of all. */
+import { observedName } from '../../../analysis/chart/text.ts'
+import { aroundPercentile, metricNamed } from '../../../models/contract/metrics/percentiles.ts'
+import type { Model } from '../../../models/definition.ts'
+import { percentileOf } from '../chart-values.ts'
+import { wordsIn } from '../expression/expression-tokens.ts'
+import { mentions } from '../named-percentiles.ts'
+import type { Place } from '../place.ts'
+import type { StudyContent } from '../schema.ts'
+
+type Entry = readonly [name: string, definition: NonNullable<StudyContent['metrics']>[string]]
+
+/**
+ * Completes the common names under `metrics`, and keeps under `measure` what the variant has.
+ * `latency: clients.latency` gives `meanLatency` and `p99Latency`. With a common name of one percentile come the others
+ * that the study names.
+ * @throws {StudyError} if that leaves nothing to measure
+ */
+export function withCommonNames(root: Place, content: StudyContent, model: Model): StudyContent {
+  const isMetric = (name: unknown): name is string => metricNamed(model.metrics, String(name)) !== undefined
+  const given = Object.entries(content.metrics ?? {}).flatMap((entry) => ofObservations(entry, model) ?? [entry])
+  const renamed = given.filter(([, definition]) => isMetric(definition))
+  const named = [
+    ...Array.from(mentions(root, content), ([name]) => name),
+    ...given.flatMap(([, one]) => wordsIn(typeof one === 'string' ? one : one.value).map(({ text }) => text)),
+  ]
+  const further = renamed.flatMap(([common, own]) =>
+    named.flatMap((name): Entry[] => {
+      const [around, ofOwn] = [aroundPercentile(name), aroundPercentile(own as string)]
+      if (!around || !ofOwn || isMetric(name) || observedName(name) !== observedName(common)) return []
+      return [[name, ofOwn.join(name.slice(around[0].length, name.length - around[1].length))]]
+    }),
+  )
+  // Common names come first, so that the shared metrics can use them. A model may have the common name already.
+  const metrics = Object.fromEntries(
+    [...renamed, ...further, ...given].filter(([name, definition]) => name !== definition),
+  )
+  const measure = content.measure?.filter(
+    (name) => isMetric(name) || Object.hasOwn({ ...metrics, ...content.derive }, name),
+  )
+  if (measure?.length === 0)
+    throw root
+      .at('measure')
+      .error('it has none of these metrics; add one of its own, or give that the common name under its "metrics"')
+  return { ...content, metrics, ...(measure && { measure }) }
+}
+
+/** The mean and the declared percentile of some observations, by their common name; undefined for any other definition. */
+function ofObservations([common, own]: Entry, { metrics, parameters }: Model): Entry[] | undefined {
+  if (typeof own !== 'string' || Object.hasOwn({ ...metrics, ...parameters }, own)) return undefined
+  const percentile = percentileOf(
+    Object.entries(metrics).map(([name, metric]) => ({ ...metric, name })),
+    own,
+  )
+  if (percentile === undefined) return undefined
+  const prefixed = (prefix: string, name: string): string =>
+    name.replace(/\w(?=[^.]*$)/, (first) => prefix + first.toUpperCase())
+  const number = Number((100 * metrics[percentile]!.quantile!).toFixed(4))
+  const entries = [
+    [prefixed('mean', common), prefixed('mean', own)],
+    [prefixed(`p${number}`, common), percentile],
+  ] as const
+  return entries.filter(([, name]) => Object.hasOwn(metrics, name))
+}

@@ -1,0 +1,188 @@
+/**
+ * Reads a study with `variants`. Each is read as an ordinary study (`overlay.ts`, `common-names.ts`), so its runs are
+ * those that it would have alone. Charts and claims belong to the whole study, and are checked here against the joined
+ * description (`analysis/variants.ts`).
+ *
+ * A command that takes one setting never comes here: it reads only the variant that `--set variant=...` chooses.
+ * @module
+ */
+import { chartMetrics, keepsLevel, yNames } from '../../../analysis/chart/check-chart.ts'
+import type { Settings } from '../../../analysis/command-line.ts'
+import type { ChartSpec, StudyDescription, Variant } from '../../../analysis/record.ts'
+import {
+  clashesIn,
+  joinedDescription,
+  joinedLevels,
+  levelOf,
+  variantAt,
+  variantsFolder,
+} from '../../../analysis/variants.ts'
+import { withFiles } from '../../../models/contract/data/input-texts.ts'
+import { choice } from '../../../models/definition.ts'
+import { checkShape } from '../check-shape.ts'
+import { withTitle } from '../defaults.ts'
+import { inputReader } from '../input-reader.ts'
+import { mentions } from '../named-percentiles.ts'
+import { choices, Place } from '../place.ts'
+import { readClaim } from '../read-claim.ts'
+import type { StudyContent } from '../schema.ts'
+import { checkShown, readStudy, type Study, type StudyLibrary, type StudyTable } from '../study.ts'
+import type { StudySource } from '../text.ts'
+import { withSettings } from '../with-settings.ts'
+import { variantNames, variantSource, folderName } from './overlay.ts'
+
+/** A variant that is ready to run. */
+export interface StudyVariant<S extends Study = Study> extends Omit<Variant, 'study'> {
+  readonly study: S
+}
+
+/** A study with variants. It has no model to run: each of them has its own. */
+export interface VariantStudy<S extends Study = Study> extends StudyTable, Pick<Study, 'name' | 'file' | 'source'> {
+  readonly variants: readonly StudyVariant<S>[]
+}
+
+/** The ordinary studies in any study, each with its subfolder of the results. */
+export const studiesIn = (study: Study | VariantStudy): readonly StudyVariant[] =>
+  'variants' in study ? study.variants : [{ name: '', folder: '', study }]
+
+/** A study with each of its variants changed. */
+export function withEach<S extends Study>(study: VariantStudy, change: (variant: StudyVariant) => S): VariantStudy<S> {
+  const variants = study.variants.map((variant) => ({ ...variant, study: change(variant) }))
+  return { ...study, variants, description: joinedDescription(study.description, variants.map(described)) }
+}
+
+const described = (variant: StudyVariant): Variant => ({ ...variant, study: variant.study.description })
+
+/**
+ * @param set values in place of those in the file, for every variant
+ * @throws {StudyError} for the first problem, with its place
+ */
+export async function readVariants(
+  name: string,
+  source: StudySource,
+  library: StudyLibrary,
+  set: Settings = {},
+): Promise<VariantStudy> {
+  const root = new Place(source)
+  const names = variantNames(source)
+  refuseSingleKeys(root)
+  const variants: StudyVariant[] = []
+  for (const called of names) {
+    const read = await readStudy(name, withSettings(variantSource(source, called), set), library)
+    const budget = read.rules.budget === undefined ? {} : { budget: read.rules.budget / names.length }
+    const description = { ...read.description, ...budget, ...(Object.keys(set).length > 0 && { set }) }
+    const study = { ...read, description, rules: { ...read.rules, ...budget } }
+    variants.push({ name: called, folder: `${variantsFolder}/${folderName(called, study.model.name)}`, study })
+  }
+  const content = checkShape(new Place(withTitle(variants[0]!.study.source, name)))
+  const { charts = [], figures, claims } = content
+  const description = joinedDescription(
+    { charts: charts as ChartSpec[], ...(figures && { figures }), ...(claims && { claims }) },
+    variants.map(described),
+  )
+  checkColumns(root, content, variants, description)
+  const table = {
+    description,
+    model: columnsOf(variants),
+    points: variants.flatMap((one) =>
+      one.study.points.map((point) => joinedLevels(description, described(one), point)),
+    ),
+  }
+  withFiles(inputReader(library.readText, content.logs), () => checkShown(root, table))
+  checkEachHas(root, table)
+  return { ...table, name, file: source.file, source, variants }
+}
+
+function refuseSingleKeys(root: Place): void {
+  if (root.at('measured').value !== undefined)
+    throw root
+      .at('measured')
+      .keyError(
+        'measurements belong to one system, and the study has variants; give a chart their points under "published"',
+      )
+  if (root.at('run', 'intervals').value === 'simultaneous')
+    throw root
+      .at('run', 'intervals')
+      .wrong('they would hold for each variant, and not for all; raise "confidence" in its place')
+}
+
+/** How the levels of the factors are read and written, and the metrics that the models declare. */
+function columnsOf(variants: readonly StudyVariant[]): StudyTable['model'] {
+  const studies = variants.map(({ study }) => study)
+  const names = variants.map(({ name }) => name)
+  return {
+    parameters: Object.fromEntries([
+      ...studies.flatMap(({ model }) => Object.entries(model.parameters)),
+      ...studies.flatMap(({ model, description }) =>
+        description.factors.map(({ name }) => [name, model.parameters[name]!]),
+      ),
+      ['variant', choice(names, 'The design.')],
+    ]),
+    metrics: Object.fromEntries(studies.flatMap(({ model }) => Object.entries(model.metrics))),
+  }
+}
+
+/** @throws {StudyError} unless the variants fit into one table, as far as the study names its columns */
+function checkColumns(
+  root: Place,
+  content: StudyContent,
+  variants: readonly StudyVariant[],
+  joined: StudyDescription,
+): void {
+  const clashes = clashesIn(joined.variants!)
+  for (const { name, study } of variants) {
+    const { parameters, metrics, factors } = study.description
+    const place = root.at('variants', name)
+    if ([...parameters, ...metrics].some((one) => one.name === 'variant'))
+      throw place.keyError(
+        `"${name}" has a parameter or metric "variant", which is the column of the variants; rename it`,
+      )
+    const other = (['seed', 'confidence'] as const).find((key) => study.description[key] !== joined[key])
+    if (other !== undefined)
+      throw place.keyError(
+        `the model of "${name}" has another default ${other} than the first; state "${other}" under the "run" of the study`,
+      )
+    const factor = factors.find((one) =>
+      joined.factors.some((first) => first.name === one.name && first.unit !== one.unit),
+    )
+    if (factor !== undefined)
+      throw study.source.error(
+        ['vary', factor.name],
+        `${clashes.get(factor.name) ?? `"${factor.name}" has another unit than before`}; vary a factor of your own, and derive it from that`,
+        'key',
+      )
+  }
+  for (const [name, error] of mentions(root, content))
+    if (clashes.has(name))
+      throw error(`${clashes.get(name)}; define a metric of another name under the "metrics" of each variant`)
+  const known = joined.metrics.map(({ name }) => name)
+  for (const [i, name] of (content.measure ?? []).entries())
+    if (!known.includes(name))
+      throw root
+        .at('measure', i)
+        .error(
+          `no variant has a metric "${name}".${choices(name, Object.keys(columnsOf(variants).metrics), 'They have:')}`,
+        )
+}
+
+/** @throws {StudyError} for a chart or a claim about a metric that one of its variants lacks */
+function checkEachHas(root: Place, { description, points }: StudyTable): void {
+  const { charts, claims = [], metrics, variants = [] } = description
+  const check = (place: Place, { name, study }: Variant, metric: string, key: string): void => {
+    const own = study.metrics.map((one) => one.name)
+    if (own.includes(metric) || metrics.every((one) => one.name !== metric)) return
+    throw place.error(
+      `variant "${name}" has no metric "${metric}". Define it under the "metrics" of that variant, or leave the variant out with "${key}".${choices(metric, own)}`,
+    )
+  }
+  for (const [i, chart] of charts.entries())
+    for (const variant of variants.filter((one) => keepsLevel(chart, 'variant', levelOf(one))))
+      for (const metric of [chart.x, ...yNames(chart), ...chartMetrics(chart)])
+        check(root.at('charts', i), variant, metric, 'where')
+  for (const [i, claim] of claims.entries()) {
+    const { relations, isMeant } = readClaim(claim, description)
+    for (const term of relations.flatMap(({ left, right }) => [...left.terms, ...right.terms]))
+      for (const point of points.filter((one) => isMeant(one) && term.isMeant(one)))
+        check(root.at('claims', i, 'expect'), variantAt(description, point)!, term.metric, 'at')
+  }
+}
