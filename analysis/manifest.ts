@@ -46,6 +46,9 @@ export interface ChartFiles {
   readonly png: string
   /** The Vega-Lite specification. */
   readonly spec: string
+  /** Of a table. A manifest has empty texts for its four above. */
+  readonly tex?: string
+  readonly md?: string
   /** CSV of exactly what is drawn. */
   readonly data: string
   readonly caption: string
@@ -126,7 +129,7 @@ export function buildManifest(input: ManifestInput): Manifest {
       message: run.error ?? 'The run failed without a message.',
       ...(run.soFar && { soFar: run.soFar }),
     })),
-    charts: study.charts.map(({ id }) => chartFiles(id)),
+    charts: study.charts.map(listedFiles),
   }
 }
 
@@ -151,7 +154,7 @@ function otherParameters(
  * Where the files of a chart are, relative to the results folder.
  * @param folder Other than the folder of the declared charts for one that is drawn in another way.
  */
-export function chartFiles(id: string, folder = 'charts'): ChartFiles {
+export function chartFiles(id: string, folder = 'charts'): Required<ChartFiles> {
   const file = (extension: string): string => `${folder}/${id}.${extension}`
   return {
     id,
@@ -159,9 +162,17 @@ export function chartFiles(id: string, folder = 'charts'): ChartFiles {
     pdf: file('pdf'),
     png: file('png'),
     spec: file('vl.json'),
+    tex: file('tex'),
+    md: file('md'),
     data: file('csv'),
     caption: file('txt'),
   }
+}
+
+/** The files that a chart of this kind has. */
+export function listedFiles({ id, kind }: StudyDescription['charts'][number]): ChartFiles {
+  const { tex, md, ...ofPicture } = chartFiles(id)
+  return kind === 'table' ? { ...ofPicture, svg: '', pdf: '', png: '', spec: '', tex, md } : ofPicture
 }
 
 /**

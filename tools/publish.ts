@@ -47,7 +47,7 @@ async function drawWithoutRuns(out: string, { charts, figures = [] }: StudyDescr
   cpSync(out, tables.path, { recursive: true, filter: (path) => basename(path) !== 'runs.csv' })
   const own = charts.filter((chart) => chartSource(chart) !== 'runs.csv').map(({ id }) => id)
   const ids = [...own, ...figures.filter((figure) => figure.charts.every((id) => own.includes(id))).map(({ id }) => id)]
-  await drawCharts(tables.path, { ids, formats: ['svg'], out })
+  await drawCharts(tables.path, { ids, formats: ['svg', 'tex'], out })
 }
 
 function describe(study: StudyDescription, { comparison, files }: Published): string {

@@ -4,7 +4,18 @@ import type { ChartSpec } from './chart-spec.ts'
 import { hasLogY, isDistribution, isSurvival } from './check-chart.ts'
 import { textWidth } from './font.ts'
 import { axisGroups, isWithin, limitsOf, panelValues, setLimits, within, withIntervals } from './limits.ts'
-import { type AxisRange, linearRange, logRange, logTicks, niceRange, powerTexts, tickFormat, xRange } from './scales.ts'
+import {
+  type AxisRange,
+  linearRange,
+  logRange,
+  logTicks,
+  niceRange,
+  niceStep,
+  powerTexts,
+  prefixedTexts,
+  tickFormat,
+  xRange,
+} from './scales.ts'
 import type { Figure, PanelGrid, Spec } from './spec.ts'
 import { inTwoLines } from './text.ts'
 import { largest, smallest } from '../extremes.ts'
@@ -88,6 +99,7 @@ export function xAxisRange(chart: ChartSpec, data: ChartData): AxisRange | undef
     const points = [...own, ...panel.theory, ...panel.arrows, ...(panel.measured ?? [])]
     return [
       ...points.flatMap(({ x, x2 }) => (x2 === undefined ? [Number(x)] : [Number(x), x2])),
+      ...own.flatMap(({ x, xInterval = [] }) => xInterval.filter((end) => end > 0 || Number(x) <= 0)),
       ...annotationsIn(chart, data, panel).flatMap(({ x }) => x.map(Number)),
     ]
   })
@@ -113,8 +125,8 @@ function ownTicks(chart: ChartSpec, axis: 'x' | 'y', range: AxisRange, factor?: 
   if (ticks === undefined) return undefined
   const values = ticks.map(({ value }) => value)
   const isLog = axis === 'x' ? chart.xScale === 'log' : hasLogY(chart)
-  const powers = Array.isArray(chart[`${axis}Ticks`]) ? powerTexts(values, isLog) : undefined
-  const texts = written(ticks.map(({ value, text }) => [value, powers?.get(value) ?? text]))
+  const named = Array.isArray(chart[`${axis}Ticks`]) ? shortened(ticks, isLog) : ticks
+  const texts = written(named.map(({ value, text }) => [value, text]))
   return { values, tickCount: values.length, ...texts }
 }
 
@@ -155,7 +167,8 @@ export function xEncoding({ chart, data, grid }: Figure): Spec & { axis: Spec } 
 function xTicks(data: ChartData, range: AxisRange, grid: PanelGrid): Spec {
   const format = tickFormat(range)
   if (range.ticks === undefined && data.xTicks?.length !== 1) {
-    const tickCount = Math.min(10, Math.max(3, Math.round(grid.width / (3.5 * grid.look.labelSize))))
+    let tickCount = Math.min(10, Math.max(3, Math.round(grid.width / (3.5 * grid.look.labelSize))))
+    while (tickCount > 2 && isCrowded(range, tickCount, grid)) tickCount--
     // Integer levels, such as numbers of servers, get no fractional ticks.
     const areWhole = data.xTicks?.every(({ value }) => Number.isInteger(value)) ?? false
     const isShort = range.high - range.low < tickCount
@@ -165,12 +178,31 @@ function xTicks(data: ChartData, range: AxisRange, grid: PanelGrid): Spec {
   const levels = data.xTicks.filter(({ value }) => isWithin(range, value))
   // Levels such as 1 MiB carry a unit of their own.
   const areNumbers = levels.every(({ text }) => !Number.isNaN(Number(text)))
-  const values = levels.map(({ value }) => value)
-  const powers = areNumbers ? powerTexts(values, range.ticks !== undefined) : undefined
-  const named = levels.map(({ value, text }) => ({ value, text: powers?.get(value) ?? text }))
+  const named = areNumbers ? shortened(levels, range.ticks !== undefined) : levels
   const ticks = withRoom(named, grid.width / Math.log(range.high / range.low), grid.look)
   const texts = written(ticks.map(({ value, text }) => [value, text]))
   return { values: ticks.map(({ value }) => value), ...texts, labelOverlap: false }
+}
+
+/** Whether the labels of a linear x axis would touch. The chart library would then drop some, at uneven distances. */
+function isCrowded({ low, high }: AxisRange, tickCount: number, { width, look }: PanelGrid): boolean {
+  const { step, power } = niceStep((high - low) / tickCount)
+  const distance = step * power
+  const last = [0, 1].map((back) => String(Number(((Math.floor(high / distance) - back) * distance).toPrecision(12))))
+  const widths = prefixedTexts(last).map((text) => textWidth(text, look.labelSize, look.font))
+  return (width * distance) / (high - low) < largest(widths) + 3
+}
+
+/** Numbers in their short form: 2M, or powers of ten where they are tiny or all are such powers. */
+function shortened(ticks: readonly Tick[], isLog: boolean): Tick[] {
+  const powers = powerTexts(
+    ticks.map(({ value }) => value),
+    isLog,
+  )
+  const texts = ticks.map(({ text }) => text)
+  const prefixed = prefixedTexts(texts)
+  const hasPowers = powers !== undefined && (prefixed === texts || texts.every((text) => /^[0.]*10*$|e/.test(text)))
+  return ticks.map(({ value }, i) => ({ value, text: hasPowers ? powers.get(value)! : prefixed[i]! }))
 }
 
 /** How ticks are written: as powers of ten where that is shorter, else in a number format. */

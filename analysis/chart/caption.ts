@@ -1,10 +1,10 @@
-import type { StudyDescription } from '../record.ts'
-import { doubtSentences } from '../doubts.ts'
+import type { PlainValue, StudyDescription } from '../record.ts'
+import { doubtSentences, isCutOff } from '../doubts.ts'
 import { intervalWords } from '../estimate.ts'
-import { percent, otherWindows } from '../methods/words.ts'
+import { list, percent, otherWindows } from '../methods/words.ts'
 import type { SummaryRow } from '../summary.ts'
 import { asDrawn } from './as-drawn.ts'
-import type { ChartData } from './chart-data.ts'
+import type { ChartData, ChartRow } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
 import { byFactors, chartSource, hasLogY, isDistribution, yNames } from './check-chart.ts'
 import { doubtMarksIn } from './doubt-marks.ts'
@@ -12,18 +12,21 @@ import { drawsTheoryAsLine, isFilled } from './layers.ts'
 import { cutsOf, isWithin, setLimits } from './limits.ts'
 import { inSentence, observedName, settingText, withCapital } from './text.ts'
 import { smallest } from '../extremes.ts'
+import { groupBy } from '../group-by.ts'
+import { bestOf } from './frontier.ts'
+import { isAbsent, repeatsOver, variantsIn } from './variants.ts'
+import { prefixedTexts } from './scales.ts'
 
 /**
  * Caption of a chart: what it shows, then how each number was made, so that the figure can be judged and made again.
  */
 export function chartCaption(study: StudyDescription, chart: ChartSpec, data: ChartData): string {
-  const title = chart.caption ?? chart.title ?? defaultTitle(chart)
   return [
-    sentence(title),
-    ...(study.doubts ?? []),
-    ...whereSentence(study, chart),
+    ...subjectSentences(study, chart),
     replicationSentence(study, chart, data),
     ...baselineSentence(study, chart, data),
+    ...frontierSentences(study, chart, data),
+    ...repeatSentences(study, chart, data.rows),
     ...cutSentence(chart, data),
     ...beyondSentence(chart, data),
     ...theorySentence(chart, data),
@@ -31,6 +34,54 @@ export function chartCaption(study: StudyDescription, chart: ChartSpec, data: Ch
   ]
     .concat(runSentence(study, chart), qualitySentences(data))
     .join(' ')
+}
+
+/** The sentences of the caption of a table, its title first. */
+export function tableCaption(study: StudyDescription, chart: ChartSpec, rows: readonly ChartRow[]): string[] {
+  return [
+    ...subjectSentences(study, chart),
+    estimatesSentence(study, chart, rows, 'ranges'),
+    ...ratioSentence(
+      study,
+      chart,
+      rows,
+      rows.some(({ low, high }) => low < high),
+    ),
+    ...repeatSentences(study, chart, rows),
+    runSentence(study, chart),
+  ]
+}
+
+function subjectSentences(study: StudyDescription, chart: ChartSpec): string[] {
+  return [
+    sentence(chart.caption ?? chart.title ?? defaultTitle(chart)),
+    ...(study.doubts ?? []),
+    ...whereSentence(study, chart),
+  ]
+}
+
+function frontierSentences(study: StudyDescription, chart: ChartSpec, { rows }: ChartData): string[] {
+  if (!chart.frontier) return []
+  const aims = [chart.x, ...yNames(chart)].map((name) => `${bestOf(study, chart, name)} ${nameIn(chart, name)}`)
+  const biased = rows.some(({ flags }) => isCutOff(flags)) ? ', or biased by unfinished work' : ''
+  return [`Lines join the Pareto frontier of the estimates (${aims.join(', ')}); faint points are dominated${biased}.`]
+}
+
+function variantName({ names }: ChartSpec, variant: string): string {
+  const given = names?.['variant']
+  return typeof given === 'object' && Object.hasOwn(given, variant) ? given[variant]! : variant
+}
+
+function repeatSentences(study: StudyDescription, chart: ChartSpec, rows: readonly ChartRow[]): string[] {
+  return study.factors.flatMap(({ name }) => {
+    const lacking = rows.filter(
+      (row) => repeatsOver(chart, name) && isAbsent(study, (row.ratio?.of ?? row).factors[name]),
+    )
+    const variants = [...new Set(lacking.map(({ factors }) => variantName(chart, String(factors['variant']))))]
+    return variants.length === 0
+      ? []
+      : `For ${list(variants)}, the same runs stand for every value of ${nameIn(chart, name)}.`
+  })
 }
 
 /** A factor or metric as the chart calls it under `names`, or else in words. */
@@ -57,11 +108,18 @@ function shown(chart: ChartSpec): string {
   return chart.kind === 'timeseries' ? `${y} over time` : `${y} against ${x}`
 }
 
+/** `3M/s` for a rate of 3000000. */
+function shortSetting(level: PlainValue, unit: string): string {
+  const text = settingText(level, unit)
+  const [short = text] = typeof level === 'number' ? prefixedTexts([text]) : []
+  return short !== text && unit === '1/s' ? `${short}/s` : short
+}
+
 function levelsInWords(study: StudyDescription, chart: ChartSpec, where: NonNullable<ChartSpec['where']>): string {
   const parts = Object.entries(where).map(([name, level]) => {
     const unit = study.factors.find((factor) => factor.name === name)?.unit ?? ''
     const named = new Map(typeof chart.names?.[name] === 'object' ? Object.entries(chart.names[name]) : [])
-    const levels = [level].flat().map((value) => named.get(String(value)) ?? settingText(value, unit))
+    const levels = [level].flat().map((value) => named.get(String(value)) ?? shortSetting(value, unit))
     // As in a legend, levels with names of their own need no name of their factor.
     const areNamed = [level].flat().every((value) => named.has(String(value)))
     return `${areNamed ? '' : `${nameIn(chart, name)} = `}${levels.join(' or ')}`
@@ -75,11 +133,26 @@ function whereSentence(study: StudyDescription, chart: ChartSpec): string[] {
 }
 
 function baselineSentence(study: StudyDescription, chart: ChartSpec, data: ChartData): string[] {
-  const { baseline, band, stack } = chart
+  const { band, stack } = chart
   const hasIntervals = band !== 'none' && data.panels.some(({ points }) => points.some(({ low, high }) => low < high))
   if (stack === true && hasIntervals) return ['An error bar is that of its own segment, not of the sum.']
+  return ratioSentence(study, chart, data.rows, hasIntervals)
+}
+
+function ratioSentence(
+  study: StudyDescription,
+  chart: ChartSpec,
+  rows: readonly ChartRow[],
+  hasIntervals: boolean,
+): string[] {
+  const { baseline } = chart
   if (baseline === undefined) return []
-  const intervals = hasIntervals ? '; the intervals include its uncertainty, as if it were independent (MOVER)' : ''
+  const has = (isPaired: boolean): boolean =>
+    rows.some(({ ratio, low, high }) => ratio?.isPaired === isPaired && low < high)
+  const ways = [has(true) && 'from paired replications (Fieller)', has(false) && 'as if it were independent (MOVER)']
+  const intervals = hasIntervals
+    ? `; the intervals include its uncertainty, ${ways.filter(Boolean).join(' or else ')}`
+    : ''
   return [`Each value is divided by that at ${levelsInWords(study, chart, baseline)}${intervals}.`]
 }
 
@@ -115,20 +188,32 @@ function observationsSentence(study: StudyDescription, chart: ChartSpec, data: C
 function replicationSentence(study: StudyDescription, chart: ChartSpec, data: ChartData): string {
   if (data.observations !== undefined) return observationsSentence(study, chart, data)
   if (data.runs !== undefined) return runsSentence(study, chart, data, data.runs)
-  const simulated = data.rows.filter((row) => row.method !== 'theory' && Number.isFinite(row.estimate))
+  const isBand = chart.kind === 'line' && data.xLabels === undefined && !chart.frontier
+  return estimatesSentence(study, chart, data.rows, isBand ? 'bands' : 'error bars')
+}
+
+/** @param marks What shows the intervals. */
+function estimatesSentence(
+  study: StudyDescription,
+  chart: ChartSpec,
+  rows: readonly SummaryRow[],
+  marks: string,
+): string {
+  const simulated = rows.filter((row) => row.method !== 'theory' && Number.isFinite(row.estimate))
   const n = range(simulated.map((row) => row.replications))
-  const what = chart.kind === 'bar' ? 'Bars' : chart.kind === 'heatmap' ? 'Cells' : 'Markers'
-  const runs =
-    study.pairs === undefined ? `independent replication${n === '1' ? '' : 's'}` : 'replications in antithetic pairs'
+  const what = chart.kind === 'bar' ? 'Bars' : ['heatmap', 'table'].includes(chart.kind) ? 'Cells' : 'Markers'
+  const kinds = variantsIn(study, chart).map(({ study: { pairs } }) =>
+    pairs === undefined ? `independent replication${n === '1' ? '' : 's'}` : 'replications in antithetic pairs',
+  )
+  const runs = [...new Set(kinds)].join(' or ')
   const means = `${what} are ${estimateWords(simulated)} ${n} ${runs}`
   const isWithout = chart.kind === 'heatmap' || chart.band === 'none'
   const hasIntervals = !isWithout && simulated.some((row) => Number.isFinite(row.low))
   if (!hasIntervals) return `${means}; no confidence intervals are drawn.`
-  const isBand = chart.kind === 'line' && data.xLabels === undefined
   const together = study.simultaneous === true
   const how = `${methodWords(simulated)}${together ? '; Bonferroni over the design points' : ''}`
   const intervals = `${percent(study.confidence)} ${together ? 'simultaneous ' : ''}confidence intervals`
-  return `${means}; ${isBand ? 'bands' : 'error bars'} are ${intervals} (${how}).`
+  return `${means}; ${marks} are ${intervals} (${how}).`
 }
 
 /** Where the axis ends before an interval does: no wait is below 0, though the interval of its mean may reach there. */
@@ -176,19 +261,32 @@ function theorySentence(chart: ChartSpec, data: ChartData): string[] {
   return hasTheory ? [`${lines} show the closed-form result, where one exists.`] : []
 }
 
-function runSentence(study: StudyDescription, { kind }: ChartSpec): string {
+/** The model, window and seed. Of variants, what they share is said once. */
+function runSentence(study: StudyDescription, chart: ChartSpec): string {
+  const variants = variantsIn(study, chart)
+  const clause = (textOf: (one: StudyDescription) => string): string => {
+    const groups = [...groupBy(variants, (one) => textOf(one.study))]
+    const texts = groups.map(
+      ([text, same]) => `${text} (${same.map(({ name }) => variantName(chart, name)).join(', ')})`,
+    )
+    return groups.length === 1 ? groups[0]![0] : texts.join(', ')
+  }
+  const windows = clause((one) => windowClause(one, chart)).replaceAll(/(?<=is measured.*, )each run is measured /g, '')
+  return `Model ${clause(({ model }) => model)}; ${windows}; seed ${clause(({ seed }) => seed)}.`
+}
+
+function windowClause(study: StudyDescription, { kind }: ChartSpec): string {
   const { warmUpRule } = study
   // A chart over time shows the warm-up too.
   const isWhole = kind === 'timeseries'
-  if (warmUpRule?.rule === 'mser-5' && !isWhole)
-    return `Model ${study.model}; the warm-up of each run is truncated by MSER-5; seed ${study.seed}.`
+  if (warmUpRule?.rule === 'mser-5' && !isWhole) return 'the warm-up of each run is truncated by MSER-5'
   const start = study.warmUp > 0 && !isWhole ? `from ${study.warmUp} s` : 'from the start'
   const end = Number.isFinite(study.horizon)
     ? `to ${study.horizon} s of ${study.real ? 'real' : 'simulated'} time`
     : 'until it ends by itself'
   if (study.windows !== undefined && !isWhole)
-    return `Model ${study.model}; by default a run is measured ${start} ${end}${otherWindows(study.windows)}; seed ${study.seed}.`
-  return `Model ${study.model}; each run is measured ${start} ${end}; seed ${study.seed}.`
+    return `by default a run is measured ${start} ${end}${otherWindows(study.windows)}`
+  return `each run is measured ${start} ${end}`
 }
 
 function qualitySentences(data: ChartData): string[] {

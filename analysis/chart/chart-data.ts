@@ -5,6 +5,11 @@ import type { ChartSpec } from './chart-spec.ts'
 /** How an estimate that is in doubt is marked, in the words of the legend. */
 export type DoubtMark = 'lower bound' | 'uncertain'
 
+/** A row of the summary, or its ratio to a baseline. */
+export interface ChartRow extends SummaryRow {
+  readonly ratio?: { readonly of: SummaryRow; readonly base: SummaryRow | undefined; readonly isPaired: boolean }
+}
+
 /** One estimate as it is drawn, in the shown units. A gap between two points starts a new segment. */
 export interface ChartPoint {
   /** Number or, on an axis of words, the label. */
@@ -19,6 +24,11 @@ export interface ChartPoint {
   readonly high: number
   /** Whether there is an interval, if only one without width. */
   readonly hasInterval: boolean
+  /** Only in a chart with a frontier: the interval of x, and whether the frontier passes the point by. */
+  readonly xInterval?: readonly [low: number, high: number]
+  readonly isOffFrontier?: boolean
+  /** Present where its variant lacks the factor x, so that one estimate stands at every level. */
+  readonly isRepeated?: true
   readonly doubt?: DoubtMark
   readonly series: string
   readonly segment: number
@@ -112,7 +122,7 @@ export interface ChartData {
   readonly xFactor?: number
   readonly colors?: ColorScale
   /** Rows behind what is drawn, for the caption. */
-  readonly rows: readonly SummaryRow[]
+  readonly rows: readonly ChartRow[]
   /** Of a distribution or a time series: number of runs behind each curve, box or group of bars. */
   readonly runs?: readonly number[]
   /** Of a distribution of single observations: their number for each curve. */

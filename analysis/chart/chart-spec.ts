@@ -5,7 +5,7 @@ import { chartFonts, chartSizes, chartThemes, pointsOf } from './paper-look.ts'
 /**
  * What a chart draws. `line`, `bar`, `scatter` and `heatmap` show the estimates of `summary.csv`; `ecdf` and `box` show
  * how the runs of `runs.csv` spread; `timeseries` shows the samples of `series.csv`. `cdf`, `ccdf` and `histogram` show
- * the single observations of `distributions.csv`, or the runs.
+ * the single observations of `distributions.csv`, or the runs. A `table` has the estimates as text.
  */
 export const chartKinds = [
   'line',
@@ -18,6 +18,7 @@ export const chartKinds = [
   'timeseries',
   'cdf',
   'ccdf',
+  'table',
 ] as const
 export type ChartKind = (typeof chartKinds)[number]
 
@@ -109,7 +110,7 @@ export const chartSchema = z.strictObject(
     title,
     kind: oneOf(chartKinds),
     x: text('the name of a factor or metric').describe(
-      'The x axis: a factor or, for line and scatter, a metric. For cdf, ccdf, ecdf and histogram, what is distributed, such as clients.latency; for timeseries, the word time.',
+      'The x axis: a factor or, for line and scatter, a metric. For cdf, ccdf, ecdf and histogram, what is distributed, such as clients.latency; for timeseries, the word time; for table, the factor of the rows.',
     ),
     y: z
       .union([z.string(), z.array(text('the name of a metric')).min(1, { error: 'a list of names' })], {
@@ -128,7 +129,9 @@ export const chartSchema = z.strictObject(
         error: 'the name of a factor, or a list of two',
       })
       .optional()
-      .describe('Factor whose levels become curves, or bars side by side. It can be a list of two.'),
+      .describe(
+        'Factor whose levels become curves, bars side by side, or the columns of a table. It can be a list of two.',
+      ),
     facet: factor.optional().describe('Factor whose levels become panels.'),
     where: levels.optional().describe('Keeps only the design points with these levels, such as { servers: [1, 4] }.'),
     order: levels.optional().describe('Levels that come first among curves, panels or bars: { policy: [random] }.'),
@@ -142,6 +145,14 @@ export const chartSchema = z.strictObject(
       .record(z.string(), scalar('a level'), { error: 'a factor with its level, such as { policy: random }' })
       .optional()
       .describe('Divides each estimate by that at this level, such as { policy: random }.'),
+    frontier: z
+      .union([z.boolean(), z.record(z.string(), oneOf(['smallest', 'largest']))], {
+        error: 'true, or which values are better, such as { cost: smallest, throughput: largest }',
+      })
+      .optional()
+      .describe(
+        'Joins the Pareto frontier of each series, where x is a metric: true, or directions such as { cost: smallest }.',
+      ),
     stack: z.boolean({ error: 'true or false' }).optional().describe('Whether bars are stacked (default: false).'),
     xScale: scale.optional().describe('Scale of the x axis (default: linear). A log axis omits values <= 0.'),
     yScale: oneOf(['linear', 'log', 'nines'])

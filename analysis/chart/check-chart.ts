@@ -1,11 +1,12 @@
 import type { PlainValue, StudyDescription } from '../record.ts'
 import { type ChartKind, chartSchema, type ChartSpec } from './chart-spec.ts'
+import { bestOf } from './frontier.ts'
 
 /** What a chart may refer to. */
 export type ChartableStudy = Pick<StudyDescription, 'factors' | 'metrics' | 'design'>
 
 /** Designs whose points are no grid: a factor that a chart does not show does not multiply its points. */
-const withoutGrid: readonly string[] = ['2k-p', 'lhs', 'sobol', 'morris', 'file']
+const withoutGrid: readonly string[] = ['2k-p', 'lhs', 'sobol', 'morris', 'file', 'variants']
 
 /** What may stand on an axis of a chart. `series`: a name in `series.csv`, which the study does not declare. */
 export type ColumnKind = 'factor' | 'metric' | 'factor or metric' | 'time' | 'series' | 'nothing'
@@ -21,6 +22,7 @@ const columnsOfKind: Readonly<Record<ChartKind, ChartColumns>> = {
   line: { x: 'factor or metric', y: 'metric', z: 'nothing' },
   scatter: { x: 'factor or metric', y: 'metric', z: 'nothing' },
   bar: { x: 'factor', y: 'metric', z: 'nothing' },
+  table: { x: 'factor', y: 'metric', z: 'nothing' },
   box: { x: 'factor', y: 'metric', z: 'nothing' },
   ecdf: { x: 'metric', y: 'nothing', z: 'nothing' },
   histogram: { x: 'metric', y: 'nothing', z: 'nothing' },
@@ -92,7 +94,8 @@ export function keepsLevel(chart: ChartSpec, factor: string, level: PlainValue):
  * file is read, so that a typing error does not show after hours of runs.
  */
 export function chartProblem(study: ChartableStudy, chart: ChartSpec): string | undefined {
-  const problem = wordProblem(chart) ?? nameProblem(study, chart) ?? mappingProblem(study, chart)
+  const problem =
+    wordProblem(chart) ?? nameProblem(study, chart) ?? frontierProblem(study, chart) ?? mappingProblem(study, chart)
   return problem === undefined ? undefined : `Chart "${chart.id}": ${problem}`
 }
 
@@ -164,6 +167,24 @@ function unknown(key: string, name: string, what: string, known: readonly string
   return `${key} is "${name}"; expected ${what} of the study: ${known.join(', ') || 'none'}.`
 }
 
+/** Why a chart cannot have the frontier that it asks for. */
+export function frontierProblem(study: ChartableStudy, chart: ChartSpec): string | undefined {
+  if (!chart.frontier) return undefined
+  if (chartColumns(chart.kind).x !== 'factor or metric' || study.factors.some(({ name }) => name === chart.x))
+    return 'a frontier needs the kind scatter or line, with a metric as x.'
+  const shown = [chart.x, ...yNames(chart)]
+  const other = Object.keys(chart.frontier).find((name) => !shown.includes(name))
+  if (other !== undefined) return `frontier names "${other}"; expected a metric of the chart: ${shown.join(', ')}.`
+  const open = shown.filter((name) => bestOf(study, chart, name) === undefined)
+  if (open.length === 0) return undefined
+  const example = open.map((name) => `${name}: smallest`).join(', ')
+  return `nothing declares which values of ${open.join(' and ')} are better. Write frontier: { ${example} }, or largest.`
+}
+
+/** What to do about a factor whose levels would overlap. */
+export const mappingAdvice = ({ kind }: ChartSpec): string =>
+  `Map it with ${kind === 'heatmap' ? 'facet' : kind === 'table' ? 'by' : 'by or facet'}, or keep one level with where.`
+
 /** Finds a factor that is mapped twice, has no level left, or is not mapped so that its levels would overlap. */
 function mappingProblem(study: ChartableStudy, chart: ChartSpec): string | undefined {
   const onY = chart.kind === 'heatmap' ? yNames(chart) : []
@@ -178,10 +199,7 @@ function mappingProblem(study: ChartableStudy, chart: ChartSpec): string | undef
     const kept = levels.filter((level) => keepsLevel(chart, name, level))
     if (kept.length === 0) return `where keeps no level of "${name}"; it has ${levels.join(', ')}.`
     if (!groups.has(lockstep(study, name)) && kept.length > 1 && isGrid && !isScatter) {
-      return (
-        `the factor "${name}" has ${kept.length} levels, which would be drawn on top of each other. ` +
-        `Map it with ${chart.kind === 'heatmap' ? 'facet' : 'by or facet'}, or keep one level with where.`
-      )
+      return `the factor "${name}" has ${kept.length} levels, which would be drawn on top of each other. ${mappingAdvice(chart)}`
     }
   }
   return undefined

@@ -14,6 +14,7 @@ export function drawnCsv(chart: ChartSpec, data: ChartData): string {
     ? ['panel', 'x', 'y', 'z']
     : ['panel', 'y_title', 'series', 'what', 'x', 'x2', 'y', 'low', 'high']
   if (isSpread) header.push('low_quartile', 'high_quartile', 'runs')
+  if (chart.frontier) header.push('x_low', 'x_high', 'frontier')
   const rows = data.panels.flatMap((panel): Cell[][] => {
     if (isMap) return panel.cells.map(({ x, y, z }) => [panel.title ?? '', x, y, z])
     return isSpread ? boxRows(panel) : pointRows(chart, panel)
@@ -23,9 +24,11 @@ export function drawnCsv(chart: ChartSpec, data: ChartData): string {
 
 function pointRows(chart: ChartSpec, panel: ChartPanel): Cell[][] {
   const isInterval = chart.band !== 'none'
-  const row = (what: string, { series, x, x2, y, low, high, hasInterval }: ChartPoint): Cell[] => {
+  const row = (what: string, point: ChartPoint): Cell[] => {
+    const { series, x, x2, y, low, high, hasInterval, xInterval = [null, null], isOffFrontier } = point
+    const ofFrontier = chart.frontier ? [...xInterval, isOffFrontier === false] : []
     const ends = isInterval && hasInterval ? [low, high] : [null, null]
-    return [panel.title ?? '', panel.yTitle, series, what, x, x2 ?? null, y, ...ends]
+    return [panel.title ?? '', panel.yTitle, series, what, x, x2 ?? null, y, ...ends, ...ofFrontier]
   }
   return [
     ...panel.points.map((point) =>

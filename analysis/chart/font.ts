@@ -1,5 +1,6 @@
 import { fontWidths } from './font-widths.ts'
 import type { ChartFont } from './paper-look.ts'
+import { spansOf } from './formula.ts'
 
 /** The fonts that charts are set in, which have the widths of Times and of Helvetica. */
 export const fontNames: Readonly<Record<ChartFont, string>> = { serif: 'Tinos', sans: 'Arimo' }
@@ -40,11 +41,31 @@ function readWidths(text: string): Map<number, number> {
 /**
  * Width of a text in a chart font. Vega without a canvas guesses widths, which leaves margins too wide and legends
  * uneven; reading them from the font gives the same layout on every machine.
- * @param text Any text; kerning is left out.
+ * @param text Any text, with formulas; kerning is left out.
  * @param fontSize In points.
  * @returns In points.
  */
 export function textWidth(text: string, fontSize: number, font: ChartFont = 'serif'): number {
+  return typeset(text, fontSize, font).reduce((end, { x, width }) => Math.max(end, x + width), 0)
+}
+
+/** A span of a label, with its font size and its place from the start of the baseline, in points. */
+type SetSpan = { readonly text: string } & Readonly<Record<'size' | 'x' | 'y' | 'width', number>>
+
+/** Lays out a label. A subscript and a superscript that follow each other stand one above the other. */
+export function typeset(label: string, fontSize: number, font: ChartFont = 'serif'): SetSpan[] {
+  let [x, end] = [0, 0]
+  return spansOf(label).map(({ text, script }, i, spans) => {
+    const before = spans[i - 1]?.script
+    if (script === undefined || before === undefined || before === script) x = end
+    const size = script === undefined ? fontSize : 0.72 * fontSize
+    const width = plainWidth(text, size, font)
+    end = Math.max(end, x + width)
+    return { text, size, x, y: script === undefined ? 0 : (script === '_' ? 0.2 : -0.36) * fontSize, width }
+  })
+}
+
+function plainWidth(text: string, fontSize: number, font: ChartFont): number {
   const { unitsPerEm, box } = fontWidths[font]
   let units = 0
   for (const character of text) {

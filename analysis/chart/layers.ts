@@ -22,8 +22,12 @@ export function isFilled(chart: ChartSpec, data: ChartData): boolean {
 
 /** Whether a line connects the points of a series. */
 export function hasLine(chart: ChartSpec): boolean {
-  return chart.kind === 'line' || bareLines.includes(chart.kind)
+  return chart.kind === 'line' || bareLines.includes(chart.kind) || Boolean(chart.frontier)
 }
+
+/** Whether a point has a marker. The horizontal line of a variant without the factor x has none: nothing was run there. */
+export const hasMarker = (chart: ChartSpec, { isRepeated, alone }: ChartPoint): boolean =>
+  !isRepeated || alone || chart.kind !== 'line'
 
 /** The colour channel of a panel, with a legend where the chart library is to make it. */
 export function seriesEncoding(figure: Figure): Spec {
@@ -117,14 +121,27 @@ export function layers(figure: Figure, panel: ChartPanel, range: AxisRange): Spe
   const parts = data.series.map((series, index) => {
     const isMine = (point: ChartPoint): boolean => point.series === series
     const points = clipped(chart, panel.points.filter(isMine), range)
-    return seriesLayers(figure, { ...panel, points, theory: panel.theory.filter(isMine) }, index, range)
+    const [on, off] = [points.filter((point) => !point.isOffFrontier), points.filter((point) => point.isOffFrontier)]
+    const own = seriesLayers(figure, { ...panel, points: on, theory: panel.theory.filter(isMine) }, index, range)
+    return off.length === 0
+      ? own
+      : [...own, ...faint(seriesLayers(figure, { ...panel, points: off, theory: [] }, index, range))]
   })
   // Kind by kind, so that no band covers the line of another series.
-  const drawn = ['area', 'rule', 'line', 'theory', 'point'].flatMap((kind) =>
-    parts.flatMap((part) => part.filter((entry) => entry.kind === kind).map((entry) => entry.spec)),
-  )
+  const ofKind = (kind: string): Spec[] =>
+    parts
+      .flat()
+      .filter((entry) => entry.kind === kind)
+      .map(({ spec }) => spec)
   const offset: Offset = (index) => ({ mark: { xOffset: dodge(data, index) }, encoding: {} })
-  const above = [...doubtLayers(figure, panel.points, offset), ...measuredLayers(figure, marks, offset)]
+  // A published curve lies below the simulated one, which it would hide wherever they agree.
+  const [published, measured] = [marks.filter(({ alone }) => !alone), marks.filter(({ alone }) => alone)]
+  const drawn = [
+    ...ofKind('area'),
+    ...measuredLayers(figure, published, offset),
+    ...['faint', 'rule', 'line', 'theory', 'point'].flatMap(ofKind),
+  ]
+  const above = [...doubtLayers(figure, panel.points, offset), ...measuredLayers(figure, measured, offset)]
   return [...drawn, ...above, ...arrowLayers(data, panel), ...directLabelLayers(figure, panel, range)]
 }
 
@@ -133,12 +150,27 @@ interface SeriesLayer {
   readonly spec: Spec
 }
 
+/** The markers and error bars among some layers, made faint. */
+const faint = (all: readonly SeriesLayer[]): SeriesLayer[] =>
+  all
+    .filter(({ kind }) => kind !== 'line')
+    .map(({ spec }) => ({ kind: 'faint', spec: { ...spec, mark: { ...(spec['mark'] as Spec), opacity: 0.3 } } }))
+
+/** The intervals of x. One that reaches below 0 ends with the axis. */
+function horizontalBars({ chart, data }: Figure, points: readonly ChartPoint[]): Spec {
+  const least = chart.frontier ? xAxisRange(chart, data)!.low : 0
+  const bars = points.flatMap(({ xInterval: ends, y, series }) =>
+    ends === undefined || ends[1] < least ? [] : { x: Math.max(least, ends[0]), x2: ends[1], y, series },
+  )
+  return layer('rule', { strokeWidth: 0.8 }, bars, { x2: { field: 'x2' } })
+}
+
 function seriesLayers(figure: Figure, { points, theory }: ChartPanel, index: number, range: AxisRange): SeriesLayer[] {
   const { chart, data, grid } = figure
   const move = { xOffset: dodge(data, index) }
   const segments = { detail: { field: 'segment', type: 'nominal' } }
   const spans = { y: { field: 'low', type: 'quantitative' }, y2: { field: 'high' } }
-  const isBand = hasLine(chart) && data.xLabels === undefined
+  const isBand = hasLine(chart) && data.xLabels === undefined && !chart.frontier
   const isStep = chart.kind === 'histogram' || (isDistribution(chart) && data.observations === undefined)
   const course = isStep ? { interpolate: 'step-after' } : {}
   const { bands, bars } = isBand
@@ -147,6 +179,7 @@ function seriesLayers(figure: Figure, { points, theory }: ChartPanel, index: num
   const detail = { detail: { field: 'band', type: 'nominal' } }
   const all = [
     { kind: 'rule', spec: layer('rule', { strokeWidth: 0.8, ...move }, bars, spans) },
+    { kind: 'rule', spec: horizontalBars(figure, points) },
     { kind: 'area', spec: layer('area', { opacity: 0.2, ...course }, bands, { ...spans, ...detail }) },
   ]
   if (hasLine(chart)) {
@@ -165,9 +198,10 @@ function seriesLayers(figure: Figure, { points, theory }: ChartPanel, index: num
   all.push({ kind: 'theory', spec: layer('tick', level, others, color) })
   // Points that are not seen: on a screen they are what the mouse finds on a line, on paper they only keep the axes.
   const hovered = grid.forScreen === true ? points : []
+  const marked = points.filter((point) => hasMarker(chart, point))
   const symbols = bareLines.includes(chart.kind)
     ? layer('point', { filled: true, opacity: 0, size: 60 }, hovered, {})
-    : layer('point', { ...symbol(figure, index), ...move }, points, channelOf(figure, 'shape'))
+    : layer('point', { ...symbol(figure, index), ...move }, marked, channelOf(figure, 'shape'))
   // The points stay even when there are none: a panel needs a layer to have axes.
   return [
     ...all.filter(({ spec }) => (spec['data'] as { values: unknown[] }).values.length > 0),

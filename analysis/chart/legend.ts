@@ -5,7 +5,7 @@ import { hasDirectLabels } from './direct-labels.ts'
 import { doubtLook, doubtMarksIn } from './doubt-marks.ts'
 import { fontFamily, textWidth } from './font.ts'
 import { heatColor, shortNumber } from './heat-layers.ts'
-import { bareLines, drawsTheoryAsLine, hasLine, isFilled } from './layers.ts'
+import { bareLines, drawsTheoryAsLine, hasLine, hasMarker, isFilled } from './layers.ts'
 import type { Drawn } from './spec.ts'
 import type { Look } from './paper-look.ts'
 import {
@@ -36,6 +36,8 @@ interface Entry {
   readonly mark?: Readonly<Record<string, unknown>>
   readonly hollow: boolean
   readonly swatch: boolean
+  /** Of a series that is also drawn as bars: the colour of a swatch after its line. */
+  readonly barColor?: string
   readonly line: boolean
   readonly x: number
   readonly row: number
@@ -64,9 +66,7 @@ export function legend(charts: readonly Drawn[], width: number, look: Look): Leg
     const prefix = titles.length > 1 && data.seriesTitle !== '' ? `${data.seriesTitle} = ` : ''
     return entries(chart, data, prefix, width, look).filter(({ label }) => named.length === 0 || label !== 'simulation')
   })
-  // Of the entries for one series, that with a marker shows the most.
-  const same = groupBy(found, ({ swatch, label }) => `${swatch} ${label}`).values()
-  const unique = Array.from(same, (group) => group.find(({ shape }) => shape !== undefined) ?? group[0]!)
+  const unique = Array.from(groupBy(found, ({ label }) => label).values(), merged)
   const all = unique.toSorted((a, b) => Number(isAside(a)) - Number(isAside(b)))
   if (all.length < (labelled.some(({ chart, data }) => hasDirectLabels(chart, data)) ? 1 : 2)) return undefined
   const { labelSize } = look
@@ -78,20 +78,28 @@ export function legend(charts: readonly Drawn[], width: number, look: Look): Leg
   const y = (row: number): number => row * rowHeight + rowHeight / 2
   const marks = placed.flatMap((entry) => [
     ...keyMarks(entry, y(entry.row), 0.27 * labelSize * labelSize),
-    textMark(entry.label, entry.x + keyWidth + keyGap, y(entry.row), look),
+    textMark(entry.label, entry.x + keysWidth(entry), y(entry.row), look),
   ])
   return { spec: { width, height, padding: 0, autosize: 'none', background: null, marks }, height }
 }
 
-/** Whether one legend serves these charts: two of them show the same series in the same way, or none has a series. */
+/** Whether one legend serves these charts: two of them show the same series, or none has a series. */
 export function shareLegend(charts: readonly Drawn[]): boolean {
-  const keys = charts.flatMap(({ chart, data }) =>
-    data.series.filter(Boolean).map((label) => `${isFilled(chart, data)} ${data.seriesTitle} ${label}`),
-  )
+  const keys = charts.flatMap(({ data }) => data.series.filter(Boolean).map((label) => `${data.seriesTitle} ${label}`))
   return keys.length === 0 || new Set(keys).size < keys.length
 }
 
 type Unplaced = Omit<Entry, 'x' | 'row'>
+
+/** One entry for a series that several charts show. Of its lines, one with a marker shows the most. */
+function merged(same: readonly Unplaced[]): Unplaced {
+  const line = same.find(({ shape }) => shape !== undefined) ?? same.find(({ swatch }) => !swatch)
+  const bar = same.find(({ swatch }) => swatch)
+  return line && bar ? { ...line, barColor: bar.color } : (line ?? bar!)
+}
+
+/** The width of what stands before the label of an entry, in points. */
+const keysWidth = ({ barColor }: Unplaced): number => (barColor === undefined ? 1 : 2) * keyWidth + keyGap
 
 /** Whether an entry stands for no series, and so comes after these. */
 const isAside = ({ mark, label }: Unplaced): boolean => mark !== undefined || label === 'theory'
@@ -108,7 +116,9 @@ function entries(chart: ChartSpec, data: ChartData, prefix: string, width: numbe
     const { color, shape, dash, hollow } = seriesStyle(data, index, look.theme)
     // A single series is named only to tell it from closed forms and measurements.
     const text = label === '' ? 'simulation' : shorten(prefix + label, longestLabel(width), look.labelSize, look.font)
-    const marker = swatch || bareLines.includes(chart.kind) ? {} : { shape }
+    const mine = data.panels.flatMap(({ points }) => points.filter((point) => point.series === label))
+    const isBare = bareLines.includes(chart.kind) || (mine.length > 0 && !mine.some((point) => hasMarker(chart, point)))
+    const marker = swatch || isBare ? {} : { shape }
     const fill = swatch ? fillColor(data.styles?.[index]?.[0] ?? index, look.theme) : color
     return { label: text, color: fill, dash: line ? dash : [], ...marker, hollow, swatch, line }
   })
@@ -149,7 +159,7 @@ function wrap(title: string, all: readonly Unplaced[], width: number, { labelSiz
     rows[0] = { entries: [name], width: textWidth(label, labelSize, font) }
   }
   for (const entry of all) {
-    const wide = keyWidth + keyGap + textWidth(entry.label, labelSize, font)
+    const wide = keysWidth(entry) + textWidth(entry.label, labelSize, font)
     let row = rows.at(-1)
     if (row === undefined || (row.width > 0 && row.width + entryGap + wide > width)) {
       row = { entries: [], width: 0 }
@@ -187,8 +197,9 @@ function keyMarks(entry: Entry, y: number, size: number): object[] {
     marks.push(fixed('symbol', { x: middle, y, size, shape: entry.shape, ...paint }))
   }
   if (entry.mark !== undefined) marks.push(fixed('symbol', { x: middle, y, fill: entry.color, ...entry.mark }))
-  const box = { x: middle - 6, width: 12, y: y - 3.5, height: 7 }
-  if (entry.swatch) marks.push(fixed('rect', { ...box, fill: entry.color, stroke: ink, strokeWidth: 0.4 }))
+  const box = { x: middle - 6 + (entry.swatch ? 0 : keyWidth), width: 12, y: y - 3.5, height: 7 }
+  const fill = entry.swatch ? entry.color : entry.barColor
+  if (fill !== undefined) marks.push(fixed('rect', { ...box, fill, stroke: ink, strokeWidth: 0.4 }))
   return marks
 }
 

@@ -9,6 +9,7 @@ import { measuredStyle } from './theme.ts'
 import type { Selection, StudyColumns } from './study-columns.ts'
 import { inSentence, settingText } from './text.ts'
 import type { ShownUnit } from './units.ts'
+import { isAbsent } from './variants.ts'
 
 /** A rate that was counted is never exactly the one that was set: within this fraction of a level, it is at that level. */
 export const rateTolerance = 0.05
@@ -41,7 +42,8 @@ export function levelAt({ unit, levels }: Pick<Factor, 'unit' | 'levels'>, value
  */
 function continuousFactor(study: StudyDescription, chart: ChartSpec): string | undefined {
   if (chart.kind !== 'line' && chart.kind !== 'scatter') return undefined
-  const kept = ({ name, levels }: Factor): PlainValue[] => levels.filter((level) => keepsLevel(chart, name, level))
+  const kept = ({ name, levels }: Factor): PlainValue[] =>
+    levels.filter((level) => keepsLevel(chart, name, level) && !isAbsent(study, level))
   const numeric = study.factors.filter((factor) => kept(factor).every((level) => Number.isFinite(level)))
   if (study.factors.some(({ name }) => name === chart.x)) return numeric.find(({ name }) => name === chart.x)?.name
   return numeric.find((factor) => ![...byFactors(chart), chart.facet].includes(factor.name) && kept(factor).length > 1)

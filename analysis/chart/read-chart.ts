@@ -14,6 +14,7 @@ import {
   type ChartData,
   type ChartPanel,
   type ChartPoint,
+  type ChartRow,
   Gaps,
   isUnbounded,
   nothingDrawn,
@@ -33,6 +34,9 @@ import { doubtMarkOf } from './doubt-marks.ts'
 import { withUnit } from './text.ts'
 import { axisUnit, ownLabel, shownUnit, type ShownUnit } from './units.ts'
 import { observedIn } from './limits.ts'
+import { formulaWarnings, lettersOf } from './formula.ts'
+import { pairingOf } from './paired-runs.ts'
+import { overlapProblem, variantsIn } from './variants.ts'
 
 /** What charts other than those of estimates are drawn from; each is read only when a chart needs it. */
 export interface ChartSources {
@@ -60,14 +64,37 @@ export function readChart(
   summary: readonly SummaryRow[],
   sources: ChartSources = {},
 ): ChartData {
-  const problem = chartProblem(study, chart)
-  if (problem !== undefined) throw new AnalysisError(problem)
-  checkTwice(summary)
-  const [shown, rows] = chart.baseline === undefined ? [study, summary] : overBaseline(study, chart, summary)
-  const data = withPublished(chart, read(shown, chart, keptRows(study, chart, rows), sources))
+  const [shown, rows] = chartRows(study, chart, summary, sources)
+  const data = withPublished(chart, read(shown, chart, rows, sources))
   const { notes } = placeMeasurements(study, chart, sources.measured?.() ?? [])
   const ofMeasurements = notes.map((note) => `Chart "${chart.id}" ${note}.`)
-  return { ...data, warnings: [...data.warnings, ...ofMeasurements, ...letterWarnings(chart, data)] }
+  const labels = labelsIn(chart, data)
+  const ofLabels = [...letterWarnings(chart, labels), ...formulaWarnings(chart.id, labels)]
+  return { ...data, warnings: [...data.warnings, ...ofMeasurements, ...ofLabels] }
+}
+
+/**
+ * The rows that a chart keeps, divided by its baseline, and the study with their units.
+ * @throws AnalysisError when the chart does not fit the study.
+ */
+export function chartRows(
+  study: StudyDescription,
+  chart: ChartSpec,
+  summary: readonly SummaryRow[],
+  { runs }: ChartSources,
+): readonly [StudyDescription, ChartRow[]] {
+  const problem =
+    chartProblem(study, chart) ??
+    overlapProblem(
+      study,
+      chart,
+      summary.map(({ factors }) => factors),
+    )
+  if (problem !== undefined) throw new AnalysisError(problem)
+  checkTwice(summary)
+  return chart.baseline === undefined
+    ? [study, keptRows(study, chart, summary)]
+    : overBaseline(study, chart, summary, pairingOf(readable(runs)))
 }
 
 function read(
@@ -93,8 +120,8 @@ function read(
   return readEstimates(study, chart, rows, between, () => readable(runs), points)
 }
 
-/** The rows of `runs.csv`, or none if they cannot be read: here they only refine the limits of an axis. */
-function readable(runs: ChartSources['runs']): readonly RunRow[] {
+/** The rows of `runs.csv`, or none if they cannot be read: here they only refine intervals and the limits of an axis. */
+export function readable(runs: ChartSources['runs']): readonly RunRow[] {
   try {
     return runs?.() ?? []
   } catch (problem) {
@@ -123,13 +150,19 @@ function checkTwice(summary: readonly SummaryRow[]): void {
   }
 }
 
-/** Letters that the font of the charts does not have. */
-function letterWarnings(chart: ChartSpec, data: ChartData): string[] {
+/** The texts in a chart that come from its study. */
+export function labelsIn(chart: ChartSpec, data: ChartData): string[] {
   const titles = [data.xTitle, data.seriesTitle, data.colors?.title ?? '', ...(data.measured?.labels ?? [])]
   const ofPanels = data.panels.flatMap(({ yTitle, title = '' }) => [yTitle, title])
   const texts = [...titles, ...data.series, ...(data.xLabels ?? []), ...(data.yLabels ?? []), ...ofPanels]
   const notes = chart.annotations?.map(({ text = '' }) => text) ?? []
-  const missing = missingGlyphs([...texts, ...notes].join(''), chart.font)
+  const ticks = [chart.xTicks, chart.yTicks].flatMap((given = []) => Object.values(given).map(String))
+  return [...texts, ...notes, ...ticks]
+}
+
+/** Letters that the font of the charts does not have. */
+function letterWarnings(chart: ChartSpec, labels: readonly string[]): string[] {
+  const missing = missingGlyphs(labels.map(lettersOf).join(''), chart.font)
   if (missing.length === 0) return []
   const shown = `${missing.slice(0, 8).join(' ')}${missing.length > 8 ? ' …' : ''}`
   return [
@@ -155,18 +188,18 @@ function readHeatMap(study: StudyDescription, chart: ChartSpec, rows: readonly S
   )
   let gaps = 0
   const cells = (facetRows: readonly SummaryRow[]): ChartCell[] => {
-    const found = new Map(facetRows.map((row) => [`${row.factors[chart.x]} ${row.factors[y]}`, row]))
-    return columns.levels(chart.x).flatMap((xLevel) =>
-      columns.levels(y).map((yLevel) => {
-        const row = found.get(`${xLevel} ${yLevel}`)
+    return columns.levels(chart.x).flatMap((xLevel) => {
+      const column = facetRows.filter((row) => columns.isAt(row, chart.x, xLevel))
+      return columns.levels(y).map((yLevel) => {
+        const row = column.findLast((one) => columns.isAt(one, y, yLevel))
         const place = { x: columns.label(chart.x, xLevel), y: columns.label(y, yLevel) }
         if (row !== undefined && isUnbounded(row)) return { ...place, z: Infinity }
         if (row !== undefined && usable(row.estimate))
           return { ...place, z: row.estimate * unit.factor, ...doubtMarkOf(row) }
         gaps++
         return { ...place, z: NaN }
-      }),
-    )
+      })
+    })
   }
   const panels = columns.facets().map(
     (facet): ChartPanel => ({
@@ -226,7 +259,14 @@ function readTimeSeries(
     's',
     rows.map((row) => row.time),
   )
-  const intervals = intervalsOf(samples, study.horizon)
+  const intervals = new Map(
+    variantsIn(study, chart).flatMap(({ name, study: { horizon } }) => [
+      ...intervalsOf(
+        name === '' ? samples : samples.filter(({ factors }) => String(factors['variant']) === name),
+        horizon,
+      ),
+    ]),
+  )
   const gaps = new Gaps(chart)
   const marks = new MeasuredMarks(columns, measured, (point) => point.time! * time.factor)
   const means: Simulated[] = []

@@ -120,7 +120,7 @@ function readBoxes(columns: StudyColumns, runs: readonly RunRow[]): WithoutRows 
     const boxes = series.flatMap((selection) =>
       columns.levels(chart.x).flatMap((level): ChartBox[] => {
         const values = here
-          .filter((run) => columns.isInSeries(run, selection) && String(run.factors[chart.x]) === String(level))
+          .filter((run) => columns.isInSeries(run, selection) && columns.isAt(run, chart.x, level))
           .map((run) => run.responses[selection.metric] ?? NaN)
           .filter((value) => gaps.canDraw(selection.metric, '', value))
         const box = boxOf(values.map((value) => value * unit.factor))

@@ -1,6 +1,7 @@
 import type { MeasuredPoint } from '../csv/measured.ts'
 import type { RunRow } from '../csv/run-row.ts'
 import type { TheoryRow } from '../csv/theory.ts'
+import { isCutOff } from '../doubts.ts'
 import { groupBy } from '../group-by.ts'
 import type { PlainValue, StudyDescription } from '../record.ts'
 import type { SummaryRow } from '../summary.ts'
@@ -12,6 +13,8 @@ import { observedIn } from './limits.ts'
 import { MeasuredMarks, rateTolerance } from './measured.ts'
 import { keptRows, levelText, numbers, type Selection, StudyColumns } from './study-columns.ts'
 import { axisUnit, ownLabel, type ShownUnit } from './units.ts'
+import { bestOf, withFrontier } from './frontier.ts'
+import { isAbsent, variantsIn } from './variants.ts'
 
 /** How x values are found and shown. */
 interface XAxis {
@@ -22,8 +25,8 @@ interface XAxis {
   readonly isText: boolean
 }
 
-/** A place on the x axis with the row that belongs there; no row is a gap. */
-type Placed<Row = SummaryRow> = readonly [x: number | string, row: Row | undefined]
+/** A place on the x axis with the row that belongs there; no row is a gap. Where x is a metric, it has a row too. */
+type Placed<Row = SummaryRow> = readonly [x: number | string, row: Row | undefined, xRow?: Row | undefined]
 
 type Valued = Pick<SummaryRow, 'factors' | 'estimate'>
 
@@ -62,7 +65,25 @@ export function readEstimates(
     const y = row.estimate * factor
     const hasInterval = Number.isFinite(row.low) && Number.isFinite(row.high)
     const [low, high] = hasInterval ? [row.low * factor, row.high * factor] : [y, y]
-    return { x: at, y, low, high, hasInterval, series, ...doubtMarkOf(row) }
+    const isRepeated = !x.isMetric && isAbsent(study, row.factors[chart.x])
+    return { x: at, y, low, high, hasInterval, series, ...doubtMarkOf(row), ...(isRepeated && { isRepeated }) }
+  }
+
+  const curve = (places: readonly Placed[], { label, metric }: Selection, unit: ShownUnit): ChartPoint[] => {
+    if (!chart.frontier) return segmented(places.map(([at, row]) => simulated(at, row, label, unit)))
+    const points = places.flatMap(([at, row, xRow]): PlacedPoint | [] => {
+      const point = simulated(at, row, label, unit)
+      if (point === undefined) return []
+      const { low, high, flags } = xRow!
+      return {
+        ...(doubtMarkOf(xRow!).doubt && { doubt: 'uncertain' }),
+        ...point,
+        ...(low <= high && chart.band !== 'none' && { xInterval: [low * x.unit.factor, high * x.unit.factor] }),
+        // Such a point looks better than it is, and would push sound ones off the frontier.
+        isOffFrontier: isCutOff([...row!.flags, ...flags]),
+      }
+    })
+    return withFrontier(points, bestOf(study, chart, chart.x)!, bestOf(study, chart, metric)!)
   }
 
   /** Closed forms at the design points and, on a numeric axis, between them. */
@@ -104,27 +125,33 @@ export function readEstimates(
   const drawn = columns.panels(metrics, valuesOf, (series, unit, facet) => {
     const here = rows.filter((row) => columns.isInPanel(row, facet))
     const inside = closedForms.filter((row) => columns.isInPanel(row, facet))
+    // A level that only other variants have is no gap in a curve.
+    const axisOf = (selection: Selection): XAxis => {
+      if (study.design !== 'variants') return x
+      const mine = ofSeries(here, selection)
+      return { ...x, levels: x.levels.filter((level) => mine.some((row) => columns.isAt(row, chart.x, level))) }
+    }
     const overlaid = chart.overlay === 'none' || x.isMetric || chart.stack === true ? [] : series
     const forms = overlaid.flatMap((selection) => {
       const mine = ofSeries(here, selection).filter((row) => row.method === 'theory')
       const ofTable = ofSeries(inside, selection)
       // The exact values of a system at its design points are in theory.csv too.
-      const isSystem = mine.length === 0 && study.parts !== undefined
+      const isSystem = mine.length === 0 && variantsIn(study, chart).some((one) => one.study.parts !== undefined)
       const atPoints = isSystem ? ofTable.map(({ factors, value }) => ({ factors, estimate: value })) : mine
-      return theory(placedByFactor(columns, x, atPoints), ofTable, selection.label, unit)
+      return theory(placedByFactor(columns, axisOf(selection), atPoints), ofTable, selection.label, unit)
     })
     const placed = series.map((selection) => {
       const mine = ofSeries(here, selection).filter((row) => row.method !== 'theory')
-      const places = x.isMetric ? placedByMetric(chart, x, here, mine) : placedByFactor(columns, x, mine)
-      return { label: selection.label, places }
+      const places = x.isMetric
+        ? placedByMetric(chart, x, here, mine)
+        : placedByFactor(columns, axisOf(selection), mine)
+      return { selection, places }
     })
     return {
       ...observedIn(observed(series.map(({ metric }) => metric)), unit.factor),
-      points: placed.flatMap(({ label, places }) =>
-        segmented(places.map(([at, row]) => simulated(at, row, label, unit))),
-      ),
+      points: placed.flatMap(({ selection, places }) => curve(places, selection, unit)),
       theory: forms,
-      arrows: placed.flatMap(({ label, places }) => arrows(places, label)),
+      arrows: placed.flatMap(({ selection, places }) => arrows(places, selection.label)),
       ...marks.inPanel(series, unit, facet),
     }
   })
@@ -134,7 +161,9 @@ export function readEstimates(
     xTitle:
       ownLabel(chart.xLabel, x.unit) ?? (x.isText ? columns.factorTitle(chart.x) : columns.title(chart.x, x.unit)),
     xFactor: x.unit.factor,
-    rows: rows.filter((row) => metrics.some(({ name }) => name === row.metric)),
+    rows: rows.filter(
+      (row) => metrics.some(({ name }) => name === row.metric) || (chart.frontier && row.metric === chart.x),
+    ),
     ...gaps.report(),
   }
   return marks.annotate(data, () => data.rows.filter(({ method }) => method !== 'theory'))
@@ -185,10 +214,11 @@ function measuredX(columns: StudyColumns, x: XAxis, { factors, metrics }: Measur
 function placedByFactor<Row extends Valued>(columns: StudyColumns, x: XAxis, rows: readonly Row[]): Placed<Row>[] {
   const { chart } = columns
   const byLevel = groupBy(rows, (row) => String(row.factors[chart.x]))
+  const everywhere = rows.filter((row) => isAbsent(columns.study, row.factors[chart.x]))
   const levels = x.isText ? x.levels : numbers(x.levels).toSorted((a, b) => a - b)
   return levels.map((level) => {
     const place = x.isText ? columns.label(chart.x, level) : Number(level) * x.unit.factor
-    const here = byLevel.get(String(level)) ?? []
+    const here = byLevel.get(String(level)) ?? everywhere
     if ((columns.study.design ?? 'full') === 'full') columns.checkOnePoint(here)
     return [place, here.at(-1)]
   })
@@ -202,8 +232,8 @@ function placedByMetric(
   mine: readonly SummaryRow[],
 ): Placed[] {
   const xRows = rows.filter((row) => row.metric === chart.x && row.method !== 'theory')
-  const byPoint = new Map(xRows.map((row) => [row.point, row.estimate]))
-  return mine.map((row) => [(byPoint.get(row.point) ?? NaN) * x.unit.factor, row])
+  const byPoint = new Map(xRows.map((row) => [row.point, row]))
+  return mine.map((row) => [(byPoint.get(row.point)?.estimate ?? NaN) * x.unit.factor, row, byPoint.get(row.point)])
 }
 
 /** Where a value grows without bound, an arrow points out of the panel: a number would be made up. */

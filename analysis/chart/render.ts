@@ -2,7 +2,7 @@ import { AnalysisError } from '../errors.ts'
 import { largest } from '../extremes.ts'
 import type { ChartData } from './chart-data.ts'
 import type { ChartSpec, FigureSpec } from './chart-spec.ts'
-import { fontFamily, fontNames, textWidth, withAccents } from './font.ts'
+import { fontFamily, fontNames, textWidth, typeset, withAccents } from './font.ts'
 import { columnCount, type Drawn, panelHeight, type Spec } from './spec.ts'
 import { isFilled } from './layers.ts'
 import { legend, shareLegend } from './legend.ts'
@@ -98,18 +98,13 @@ export async function renderFigure(
   return await page(charts, look, draw, { title, description, hasLegend: hasOneLegend })
 }
 
-/**
- * Numbers the series of several charts by their labels: those of lines, and apart from them those of bars. A chart's
- * only series comes last, if it has no name.
- */
+/** Numbers the series of several charts by their labels. A chart's only series comes last, if it has no name. */
 function withSharedStyles(parts: readonly Drawn[]): Drawn[] {
   const keysOf = ({ data }: Drawn): string[] => data.series.map((label) => label && `${data.seriesTitle} ${label}`)
+  const ofParts = parts.map(keysOf)
+  if (new Set(ofParts.map((keys) => keys.join('\n'))).size === 1) return [...parts]
+  const all = [...new Set(ofParts.flat())].toSorted((a, b) => Number(a === '') - Number(b === ''))
   return parts.map((part) => {
-    const alike = parts
-      .filter(({ chart, data }) => isFilled(chart, data) === isFilled(part.chart, part.data))
-      .map(keysOf)
-    if (alike.every((keys) => keys.join('\n') === keysOf(part).join('\n'))) return part
-    const all = [...new Set(alike.flat())].toSorted((a, b) => Number(a === '') - Number(b === ''))
     const styles = keysOf(part).map((key) => [all.indexOf(key), all.indexOf(key)] as const)
     return { ...part, data: { ...part.data, styles } }
   })
@@ -234,7 +229,15 @@ function compact(body: string, font: ChartFont | undefined): string {
       .replaceAll(
         /<text([^>]*font-size="([\d.]+)px"[^>]*)>([^<]+)<\/text>/g,
         (_, attributes: string, size: string, text: string) =>
-          withLength(attributes, text, textWidth(unescaped(text), Number(size), font)),
+          withLength(
+            attributes,
+            withFormulas(text, Number(size), font),
+            textWidth(unescaped(text), Number(size), font),
+          ),
+      )
+      // The lines of a text that has several.
+      .replaceAll(/<text[^>]*font-size="([\d.]+)px"[^>]*><tspan>.*?<\/text>/g, (lines, size: string) =>
+        withFormulasInLines(lines, Number(size), font),
       )
       // A curve along the top of its panel keeps its whole width.
       .replaceAll(
@@ -245,6 +248,23 @@ function compact(body: string, font: ChartFont | undefined): string {
       .replaceAll(/(?<=>)[^<]+/g, (text) => withAccents(text, font))
   )
 }
+
+/** The content of a text element, with its formulas set. */
+function withFormulas(content: string, fontSize: number, font: ChartFont | undefined): string {
+  if (!content.includes('$')) return content
+  const spans = typeset(unescaped(content), fontSize, font).map(({ text, size, x, y }, i, all) => {
+    const before = all[i - 1] ?? { x: 0, y: 0, width: 0 }
+    if (y === 0 && before.y === 0) return escaped(text)
+    const shift = `dx="${round(x - before.x - before.width)}" dy="${round(y - before.y)}"`
+    // A renderer may drop a plain space at the start of a span.
+    return `<tspan ${shift} font-size="${round(size)}px">${escaped(text).replace(/^ /, '\u00A0')}</tspan>`
+  })
+  return spans.join('')
+}
+
+/** The same for several lines. A hair space at the end of each returns to its baseline, from which the next is placed. */
+const withFormulasInLines = (lines: string, fontSize: number, font: ChartFont | undefined): string =>
+  lines.replaceAll(/(?<=>)[^<]+/g, (line) => withFormulas(line.endsWith('$') ? `${line}\u200A` : line, fontSize, font))
 
 /** A text with its length, so that a viewer with another font keeps the layout. */
 function withLength(attributes: string, text: string, length: number): string {

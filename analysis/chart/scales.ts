@@ -42,7 +42,7 @@ export function niceRange(range: AxisRange, tickCount: number): AxisRange {
 }
 
 /** The 1, 2 or 5 times a power of ten that is nearest to a distance of ticks, where the chart library would change. */
-function niceStep(raw: number): { step: number; power: number } {
+export function niceStep(raw: number): { step: number; power: number } {
   const power = Number(`1e${Math.floor(Math.log10(raw))}`)
   const steps = [10, 5, 2, 1]
   const step = steps.find((candidate, i) => raw / power >= Math.sqrt(candidate * (steps[i + 1] ?? 0))) ?? 1
@@ -114,6 +114,19 @@ export function tickFormat(range: AxisRange): string {
   if (largest < 1e-3 || smallest < 1e-5) return '~e'
   // Without commas between thousands: those are missing in the levels that stand beside them.
   return '~f'
+}
+
+/**
+ * Labels whose numbers reach a million, with the prefixes of the SI: 500k, 1M, 1.5M. They stay as they are if that is not
+ * shorter, as for 1048576, and so does any label that is no number.
+ */
+export function prefixedTexts(texts: readonly string[]): readonly string[] {
+  const sizeOf = (text: string): number => (/^-?[\d.]+$/.test(text) ? Math.abs(Number(text)) : 0)
+  const short = texts.map((text) => {
+    const power = [12, 9, 6, 3].find((one) => sizeOf(text) >= Number(`1e${one}`))
+    return power === undefined ? text : `${Number(`${text}e-${power}`)}${'kMGT'[power / 3 - 1]}`
+  })
+  return texts.some((text) => sizeOf(text) >= 1e6) && short.join('').length < texts.join('').length ? short : texts
 }
 
 /**

@@ -2,9 +2,11 @@ import { AnalysisError } from '../errors.ts'
 import type { MetricDescription, PlainValue, Quantity, StudyDescription } from '../record.ts'
 import { type ChartData, type ChartPanel, nothingDrawn } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
-import { byFactors, keepsLevel } from './check-chart.ts'
+import { byFactors } from './check-chart.ts'
 import { inWords, labelsOf, settingText, sharedTitle, withUnit } from './text.ts'
 import { axisUnit, lawOf, lawUnit, levelUnit, ownLabel, type ShownUnit } from './units.ts'
+import { prefixedTexts } from './scales.ts'
+import { isAbsent, isVariant, keepsPoint, overlapText, repeatsOver } from './variants.ts'
 
 /** Anything that belongs to a design point. */
 export interface AtFactors {
@@ -71,10 +73,15 @@ export class StudyColumns {
     const found = this.#rows.map((row) => row.factors[name] ?? '')
     const present = new Set(found.map(String))
     const known = new Set(declared.map(String))
-    return [
+    const all = [
       ...declared.filter((level) => present.has(String(level))),
       ...new Set(found.filter((level) => !known.has(String(level)))),
     ]
+    return all.length > 1 && repeatsOver(this.chart, name) ? all.filter((level) => !isAbsent(this.study, level)) : all
+  }
+
+  #realLevels(name: string): PlainValue[] {
+    return this.levels(name).filter((level) => !isAbsent(this.study, level))
   }
 
   factorUnit(name: string): string {
@@ -82,7 +89,7 @@ export class StudyColumns {
   }
 
   levelUnit(name: string): ShownUnit {
-    const levels = this.levels(name)
+    const levels = this.#realLevels(name)
     if (name === this.chart.x && this.chart.xUnit !== undefined)
       return axisUnit(this.chart, 'x', this.factorUnit(name), [])
     return lawUnit(this.factorUnit(name), levels) ?? levelUnit(this.factorUnit(name), numbers(levels))
@@ -96,7 +103,9 @@ export class StudyColumns {
 
   #findLabels(name: string): string[] {
     const [levels, unit] = [this.levels(name), this.levelUnit(name)]
-    const texts = levels.map((level) => this.ownName(name, level) ?? this.#text(name, level, unit))
+    const written = levels.map((level) => this.#text(name, level, unit))
+    const short = numbers(levels).length > 0 ? prefixedTexts(written) : written
+    const texts = levels.map((level, i) => this.ownName(name, level) ?? short[i]!)
     const plain = texts.map((text) => text.replaceAll(/@[0-9a-f]{4}\b/g, ''))
     if (this.chart.names?.[name] !== undefined) this.#checkDistinct(texts)
     return new Set(plain).size === plain.length ? plain : texts
@@ -109,6 +118,8 @@ export class StudyColumns {
 
   /** Levels that the title can give no unit, such as a mix of distributions, carry their own. */
   #text(name: string, level: PlainValue, unit: ShownUnit): string {
+    if (isAbsent(this.study, level)) return 'n/a'
+    if (isVariant(this.study, name)) return String(level)
     if (this.#hasCommonUnit(name)) return levelText(level, unit)
     const [law, mean = level] = lawOf(level) ?? []
     const base = this.factorUnit(name)
@@ -130,7 +141,7 @@ export class StudyColumns {
 
   /** Whether all levels of a factor have names, which need no title. */
   #isNamed(name: string): boolean {
-    return this.levels(name).every((level) => this.ownName(name, level) !== undefined)
+    return this.#realLevels(name).every((level) => this.ownName(name, level) !== undefined)
   }
 
   /** The name of a factor or metric with its unit. */
@@ -146,7 +157,7 @@ export class StudyColumns {
 
   /** A level with its factor: `Servers: 4`, or only its own name. */
   #inFull(name: string, level: PlainValue): string {
-    if (this.ownName(name, level) !== undefined) return this.label(name, level)
+    if (this.ownName(name, level) !== undefined || isVariant(this.study, name)) return this.label(name, level)
     const unit = this.levelUnit(name)
     const what = this.title(name, { ...unit, unit: '' })
     const isPlain = withUnit(what, unit.unit) === what || !this.#hasCommonUnit(name)
@@ -158,11 +169,7 @@ export class StudyColumns {
   checkOnePoint([first, second]: readonly AtFactors[]): void {
     if (first === undefined || second === undefined) return
     const { name } = this.study.factors.find((one) => first.factors[one.name] !== second.factors[one.name]) ?? {}
-    if (name === undefined) return
-    throw new AnalysisError(
-      `Chart "${this.chart.id}": design points that differ in "${name}" would be drawn on top of each other. ` +
-        'Map it with by or facet, or keep one level with where.',
-    )
+    if (name !== undefined) throw new AnalysisError(overlapText(this.chart, name))
   }
 
   metric(name: string): MetricDescription {
@@ -190,7 +197,12 @@ export class StudyColumns {
   /** Whether a row belongs to the panel of a level. */
   isInPanel(row: AtFactors, level: PlainValue | undefined): boolean {
     const name = this.chart.facet
-    return name === undefined || String(row.factors[name]) === String(level)
+    return name === undefined || this.isAt(row, name, level!)
+  }
+
+  /** Whether a row is drawn at a level of an axis or of the facet. A variant that lacks the factor is drawn at each. */
+  isAt({ factors }: AtFactors, name: string, level: PlainValue): boolean {
+    return String(factors[name]) === String(level) || isAbsent(this.study, factors[name])
   }
 
   /** The series of some metrics that share a panel: levels of `by`, or the metrics themselves. */
@@ -202,8 +214,13 @@ export class StudyColumns {
         (all, name) => all.flatMap((at) => this.levels(name).map((level) => ({ ...at, [name]: level }))),
         [{}],
       )
+      const label = (at: Selection['at']): string => {
+        // Only beside the name of a variant is it clear which factor a label leaves out.
+        const shown = by.includes('variant') ? by.filter((name) => !isAbsent(this.study, at[name])) : by
+        return shown.map((name) => this.label(name, at[name]!)).join(', ')
+      }
       return settings
-        .map((at) => ({ label: by.map((name) => this.label(name, at[name]!)).join(', '), metric: first, at }))
+        .map((at) => ({ label: label(at), metric: first, at }))
         .filter((selection) => this.#rows.some((row) => this.isInSeries(row, selection)))
     }
     if (metrics.length < 2) return [{ label: '', metric: first, at: {} }]
@@ -253,7 +270,9 @@ export class StudyColumns {
   /** What a chart needs to know of its series. Of two factors, the first chooses the colour and the second the dashes. */
   seriesOf(selections: readonly Selection[]): SeriesData {
     const by = byFactors(this.chart)
-    const titles = by.filter((name) => !this.#isNamed(name)).map((name) => this.factorTitle(name))
+    const unnamed = by.filter((name) => !this.#isNamed(name))
+    const areVariants = unnamed.every((name) => isVariant(this.study, name) && this.ownName(name) === undefined)
+    const titles = areVariants ? [] : unnamed.map((name) => this.factorTitle(name))
     const series = { series: selections.map(({ label }) => label), seriesTitle: titles.join(', ') }
     if (by.length === 0) return series
     const index = (name: string, { at }: Selection): number => this.levels(name).indexOf(at[name]!)
@@ -271,5 +290,5 @@ const own = <T>(map: Readonly<Record<string, T>> | undefined, key: string): T | 
 
 /** The rows whose levels `where` keeps. */
 export function keptRows<T extends AtFactors>(study: StudyDescription, chart: ChartSpec, rows: readonly T[]): T[] {
-  return rows.filter((row) => study.factors.every(({ name }) => keepsLevel(chart, name, row.factors[name] ?? '')))
+  return rows.filter((row) => keepsPoint(study, chart, row.factors))
 }

@@ -2,6 +2,7 @@ import type { PlainValue } from '../record.ts'
 import { textWidth } from './font.ts'
 import type { ChartFont } from './paper-look.ts'
 import { shownUnit } from './units.ts'
+import { formulas } from './formula.ts'
 
 /** Words that are written in capitals, whatever the name of a parameter makes of them. */
 const abbreviations = new Set('ack cpu dht dns http id io ip lan llm ram rpc rtt tcp ttl udp wan'.split(' '))
@@ -70,7 +71,8 @@ export function settingText(level: PlainValue, base: string): string {
 /** A text cut to a width in points, with an ellipsis for what is left out. */
 export function shorten(text: string, width: number, fontSize: number, font?: ChartFont): string {
   if (textWidth(text, fontSize, font) <= width) return text
-  const letters = Array.from(text)
+  // A formula stays whole, or goes.
+  const letters = text.match(new RegExp(`${formulas.source}|.`, 'gsu')) ?? []
   const start = (length: number): string => `${letters.slice(0, length).join('').trimEnd()}…`
   let cut = letters.length - 1
   while (cut > 1 && textWidth(start(cut), fontSize, font) > width) cut--
@@ -80,8 +82,11 @@ export function shorten(text: string, width: number, fontSize: number, font?: Ch
 /** A text in at most two lines of a width in points; what does not fit ends in an ellipsis. */
 export function inTwoLines(text: string, width: number, fontSize: number, font?: ChartFont): string[] {
   if (textWidth(text, fontSize, font) <= width) return [text]
-  // A line does not break inside parentheses.
-  const words = text.split(/ (?![^()]{0,12}\))/)
+  // A line does not break inside parentheses or a formula.
+  const words = text
+    .replaceAll(formulas, (formula) => formula.replaceAll(' ', '\0'))
+    .split(/ (?![^()]{0,12}\))/)
+    .map((word) => word.replaceAll('\0', ' '))
   let fitting = words.length - 1
   while (fitting > 1 && textWidth(words.slice(0, fitting).join(' '), fontSize, font) > width) fitting--
   const lines = [words.slice(0, fitting).join(' '), words.slice(fitting).join(' ')]

@@ -86,16 +86,27 @@ export function shownUnit(unit: string, values: readonly number[]): ShownUnit {
   return largest === 0 || ladder === undefined ? { unit, factor: 1 } : rung(ladder, largest)
 }
 
-/** The units in which an axis can show a quantity of this base unit. */
+/** The multiples of a base unit. */
 export function unitsFor(base: string): readonly ShownUnit[] {
   if (base === '1') return [{ unit: '%', factor: 100 }]
   if (base === 's') return [...time, { unit: 'min', factor: 1 / 60 }]
   return base === 'B' ? [...binary.slice(0, -1), ...decimal('B')] : (ladderOf(base, []) ?? [])
 }
 
+const rates: readonly ShownUnit[] = [
+  ...decimal('/s').slice(1, -1),
+  ...decimal('rps').slice(2),
+  { unit: '1/s', factor: 1 },
+  { unit: '1/min', factor: 60 },
+  { unit: '1/h', factor: hour },
+]
+
+/** The units that a chart can name for an axis. Rates change theirs only in this way. */
+export const axisUnits = (base: string): readonly ShownUnit[] => (base === '1/s' ? rates : unitsFor(base))
+
 /** The unit of an axis: the one that its chart names, else the one that suits its upper limit or its values. */
 export function axisUnit(chart: ChartSpec, axis: 'x' | 'y', base: string, values: readonly number[]): ShownUnit {
-  const named = unitsFor(base).find(({ unit }) => unit === chart[`${axis}Unit`])
+  const named = axisUnits(base).find(({ unit }) => unit === chart[`${axis}Unit`])
   const high = chart[`${axis}Limits`]?.[1]
   return named ?? shownUnit(base, typeof high === 'number' ? [high] : values)
 }
@@ -104,8 +115,14 @@ export function axisUnit(chart: ChartSpec, axis: 'x' | 'y', base: string, values
 export function ownLabel(label: string | undefined, { unit }: ShownUnit): string | undefined {
   if (unit === '%' && label?.includes('%') === false) return `${label} (%)`
   const [, words, written] = /^(.*[([])([^()[\]]+)[)\]]$/s.exec(label ?? '') ?? []
-  const has = (ladder: Ladder, name: string | undefined): boolean => ladder.some((step) => step.unit === name)
-  const ladders = [time, [...binary, ...decimal('B')], ...['B/s', 'bit/s', 'bit'].map(decimal)]
+  const has = (ladder: readonly ShownUnit[], name: string | undefined): boolean =>
+    ladder.some((step) => step.unit === name)
+  const ladders = [
+    time,
+    [...binary, ...decimal('B')],
+    ...['B/s', 'bit/s', 'bit'].map(decimal),
+    unit === '1/s' ? [] : rates,
+  ]
   return ladders.some((one) => has(one, written) && has(one, unit)) ? `${words}${unit}${label!.at(-1)}` : label
 }
 

@@ -48,7 +48,10 @@ export interface ReadClaim {
  * Reads the expressions of a claim.
  * @throws AnalysisError when one cannot be read, or names what the study does not have
  */
-export type ClaimReader = (claim: StudyClaim, study: Pick<StudyDescription, 'metrics' | 'factors'>) => ReadClaim
+export type ClaimReader = (
+  claim: StudyClaim,
+  study: Pick<StudyDescription, 'factors' | 'metrics' | 'variants'>,
+) => ReadClaim
 
 /** `PASS`: shown. `FAIL`: the opposite is shown. `UNDECIDED`: too few replications to tell. */
 export type ClaimVerdict = 'PASS' | 'FAIL' | 'UNDECIDED'

@@ -10,9 +10,9 @@ import { type Manifest, type Results, resultsOf } from '../manifest.ts'
 import type { StudyDescription, Variant } from '../record.ts'
 import type { SummaryMethod, SummaryRow } from '../summary.ts'
 import { largest, smallest } from '../extremes.ts'
-import { cut, list, many, percent, quoted, otherWindows } from './words.ts'
 import { levelOf } from '../variants.ts'
 import { numberIn } from '../doubts.ts'
+import { cut, latexText, list, many, percent, quoted, otherWindows } from './words.ts'
 
 /** How `describeMethods` writes: plain sentences, or the same for LaTeX. */
 export type MethodsFormat = 'text' | 'latex'
@@ -237,26 +237,4 @@ function exceptions({ design: { failed, runs } }: Manifest, summary: readonly Su
       : []),
     ...(weak.length > 0 ? [`Of the ${many(simulated.length, 'estimate')}, ${list(weak)}.`] : []),
   ]
-}
-
-const special: Readonly<Record<string, string>> = {
-  '\\': '\\textbackslash{}',
-  '{': '\\{',
-  '}': '\\}',
-  $: '\\$',
-  '&': '\\&',
-  '#': '\\#',
-  _: '\\_',
-  '%': '\\%',
-  '~': '\\textasciitilde{}',
-  '^': '\\textasciicircum{}',
-}
-
-/** A sentence as LaTeX: special characters escaped, straight quotes made curly but for those within curly ones, no break between number and unit. */
-export function latexText(text: string): string {
-  return text
-    .replaceAll(/[\\{}$&#_%~^]/g, (letter) => special[letter] ?? letter)
-    .replaceAll(/“([^”]*)”/g, (_, inner: string) => `\`\`${inner.replaceAll('"', '\\texttt{\\char34}')}''`)
-    .replaceAll(/"([^"]*)"/g, "``$1''")
-    .replaceAll(/(\d) (\\%|s\b)/g, '$1\\,$2')
 }

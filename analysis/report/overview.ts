@@ -28,9 +28,12 @@ export function writeOverview(root: string, subtitle: string, entries: readonly 
 
 function section(root: string, { study, question, answer, theory }: OverviewEntry): Html {
   const link = (file: string, text = file): Html => html`<a href="${study.name}/${file}">${text}</a>`
-  const figures = [...study.charts, ...(study.figures ?? [])].map(({ id }) => {
-    const { svg, pdf, caption } = chartFiles(id)
+  const figures = [...study.charts, ...(study.figures ?? [])].map((chart) => {
+    const { id } = chart
+    const { svg, pdf, tex, md, caption } = chartFiles(id)
     const text = readFileSync(join(root, study.name, caption), 'utf8')
+    if ('kind' in chart && chart.kind === 'table')
+      return html`<p>${text} ${link(md, 'Markdown')}, ${link(tex, 'LaTeX')}</p>`
     return html`<figure>
       <a href="${study.name}/${svg}"><img src="${study.name}/${svg}" alt="Chart: ${id}" /></a>
       <figcaption>${text} ${link(pdf, 'PDF')}</figcaption>

@@ -8,8 +8,8 @@ export interface PageChart {
   readonly id: string
   readonly title: string
   readonly caption: string
-  /** Shown until, or instead of, the chart that can be hovered. */
-  readonly svg: string
+  /** Shown until, or instead of, the chart that can be hovered: its SVG, or the HTML of a table. */
+  readonly markup: string
   /** Vega-Lite specification; absent for a chart of so much data that only its drawing is shown. */
   readonly spec?: object
   /** Chart data as a table; absent for a figure, whose charts have theirs. */
@@ -122,7 +122,7 @@ function figure(chart: PageChart): Html {
           ${chart.data}
         </details>`
   return html`<figure id="${chart.id}">
-    <div class="chart" ${attribute}>${new Html(chart.svg)}</div>
+    <div class="chart" ${attribute}>${new Html(chart.markup)}</div>
     <figcaption><strong>${chart.title}</strong> ${chart.caption}</figcaption>
     ${table} ${spec}
   </figure>`

@@ -12,7 +12,10 @@ import { chartCaption, sentence } from '../chart/caption.ts'
 import { chartSources } from '../chart/files/draw-charts.ts'
 import { drawFigure } from '../chart/draw-chart.ts'
 import { drawnCsv } from '../chart/drawn-csv.ts'
-import { readChart } from '../chart/read-chart.ts'
+import { lettersOf } from '../chart/formula.ts'
+import { labelsIn, readChart } from '../chart/read-chart.ts'
+import { readTable } from '../chart/table/read-table.ts'
+import { tableTexts } from '../chart/table/table-text.ts'
 import { renderSvg } from '../chart/render.ts'
 import { screenSpec } from '../chart/panel-spec.ts'
 import type { ChartSources } from '../chart/read-chart.ts'
@@ -27,6 +30,7 @@ import { Html, html } from './html.ts'
 import { page, type PageChart } from './page.ts'
 import { systemDrawing } from './system-drawing.ts'
 import { csvTable, failuresTable, provenanceTable, summaryTable } from './tables.ts'
+import { tableHtml } from './paper-table.ts'
 
 /** A report that was written. */
 export interface WrittenReport {
@@ -105,14 +109,21 @@ async function pageCharts(
     try {
       if (!('kind' in chart)) {
         const { svg, caption } = await drawFigure(study, chart, summary, sources)
-        charts.push({ id: chart.id, title: '', caption, svg })
+        charts.push({ id: chart.id, title: '', caption, markup: svg })
+        continue
+      }
+      if (chart.kind === 'table') {
+        const table = readTable(study, chart, summary, sources)
+        charts.push({ id: chart.id, title: '', caption: tableTexts(table).caption, markup: tableHtml(table).text })
         continue
       }
       const data = readChart(study, chart, summary, sources)
       for (const warning of data.warnings) warnings.push(warning)
-      const entry = await pageChart(study, chart, data, room)
+      // The chart library would print a formula as typed.
+      const hasFormula = labelsIn(chart, data).some((label) => lettersOf(label) !== label)
+      const entry = await pageChart(study, chart, data, hasFormula ? 0 : room)
       room -= entry.spec === undefined ? 0 : JSON.stringify(entry.spec).length
-      if (entry.spec === undefined)
+      if (entry.spec === undefined && !hasFormula)
         warnings.push(`Chart "${chart.id}": too much data for an interactive chart; it is shown as a static image.`)
       charts.push(entry)
     } catch (problem) {
@@ -138,7 +149,7 @@ async function pageChart(
     id: chart.id,
     title,
     caption: chart.caption === undefined && chart.title !== undefined ? caption.slice(title.length + 1) : caption,
-    svg: await renderSvg(
+    markup: await renderSvg(
       { ...chart, size: 'lncs', theme: 'light', width: undefined, height: undefined },
       data,
       chart.title ?? study.title,

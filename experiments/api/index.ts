@@ -42,7 +42,7 @@ export { plan, type PlanQuestion } from './plan.ts'
 export type { RareAnswer, RareValue } from '../questions/rare/run/answer.ts'
 export { rare, type RareOptions } from './rare.ts'
 export type { MeasuredInput } from '../study/measured-schema.ts'
-export { Chart, type ChartOptions, Results } from './results.ts'
+export { Chart, type ChartOptions, Results, Table } from './results.ts'
 
 /**
  * Loads a model by name (bundled, or in the project's `models/`) or by file path.

@@ -23,7 +23,7 @@ import type { Results } from './results.ts'
 import type { Executor } from '../run/executor/executor.ts'
 
 export { simulate } from '../../models/run-model.ts'
-export { Chart, Results } from './results.ts'
+export { Chart, Results, Table } from './results.ts'
 
 /**
  * Runs a study whose model is an object.

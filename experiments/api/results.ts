@@ -6,6 +6,7 @@ import { runsText } from '../../analysis/csv/runs-text.ts'
 import { seriesText } from '../../analysis/csv/series.ts'
 import { summaryText } from '../../analysis/csv/summary-text.ts'
 import { theoryText } from '../../analysis/csv/theory.ts'
+import { html } from '../../analysis/report/html.ts'
 import { summaryTable } from '../../analysis/report/tables.ts'
 import { chartKeys, type ChartSpec } from '../../analysis/chart/chart-spec.ts'
 import { chartProblem } from '../../analysis/chart/check-chart.ts'
@@ -129,6 +130,34 @@ export class Chart extends Shown {
   }
 }
 
+/** A table for a paper; notebooks display it inline. */
+export class Table extends Shown {
+  /** A float that needs the package booktabs. */
+  readonly latex: string
+  readonly markdown: string
+  readonly caption: string
+  /** Warnings about what LaTeX may not set well. */
+  readonly warnings: readonly string[]
+  readonly #html: string
+
+  constructor(texts: Pick<Table, 'latex' | 'markdown' | 'caption' | 'warnings'>, markup: string) {
+    super()
+    this.latex = texts.latex
+    this.markdown = texts.markdown
+    this.caption = texts.caption
+    this.warnings = texts.warnings
+    this.#html = markup
+  }
+
+  html(): string {
+    return this.#html + html`<p><small>${this.caption}</small></p>`.text
+  }
+
+  protected forms(): Forms {
+    return { 'text/html': this.html(), 'text/plain': this.markdown }
+  }
+}
+
 /** The results of a sweep: runs, estimates with confidence intervals, and charts. */
 export class Results<Metric extends string = string> extends Shown {
   readonly description: StudyDescription
@@ -211,11 +240,12 @@ export class Results<Metric extends string = string> extends Shown {
     const spec =
       typeof chart === 'object'
         ? ownChart({ id: 'chart', ...chart }, description)
-        : charts.find(({ id }) => id === (chart ?? id))
+        : charts.find(({ id }) => id === (chart ?? description.charts.find(({ kind }) => kind !== 'table')?.id ?? id))
     if (spec === undefined) {
       const there = charts.length === 0 ? 'the study has none' : `it has: ${charts.map(({ id }) => id).join(', ')}`
       throw new Error(`There is no chart${chart === undefined ? '' : ` "${String(chart)}"`} in the study; ${there}.`)
     }
+    if ('kind' in spec && spec.kind === 'table') throw new Error(`Chart "${spec.id}" is a table; get it with table().`)
     const rows = this.runs.map((run) => runRow(this.description, run))
     const parts = 'kind' in spec ? [spec] : description.charts.filter(({ id }) => spec.charts.includes(id))
     const { points, notes } = await this.#measured(parts[0]!, options.measured)
@@ -232,6 +262,32 @@ export class Results<Metric extends string = string> extends Shown {
       ? drawChart(description, spec, this.summary, sources)
       : drawFigure(description, spec, this.summary, sources))
     return new Chart({ ...drawing, warnings: [...notes, ...drawing.warnings] })
+  }
+
+  /**
+   * Makes a table for a paper, as LaTeX and Markdown.
+   * @param table the `id` of one of the study's charts of the kind `table`, or the keys of one; default: its first table
+   * @throws when there is no such table, or it does not fit the study
+   */
+  async table(table?: string | (Omit<ChartSpec, 'id' | 'kind'> & { readonly id?: string })): Promise<Table> {
+    if (typeof table === 'object') checkOptions('table', table as ChartSpec, chartOptions)
+    const { description } = this
+    const tables = description.charts.filter(({ kind }) => kind === 'table')
+    const spec =
+      typeof table === 'object'
+        ? ownChart({ id: 'table', ...table, kind: 'table' }, description)
+        : tables.find(({ id }) => id === (table ?? id))
+    if (spec === undefined)
+      throw new Error(
+        `There is no such table in the study; it has: ${tables.map(({ id }) => id).join(', ') || 'none'}.`,
+      )
+    const { readTable } = await import('../../analysis/chart/table/read-table.ts')
+    const { tableTexts } = await import('../../analysis/chart/table/table-text.ts')
+    const { tableHtml } = await import('../../analysis/report/paper-table.ts')
+    const data = readTable(description, spec, this.summary, {
+      runs: () => this.runs.map((run) => runRow(description, run)),
+    })
+    return new Table(tableTexts(data), tableHtml(data).text)
   }
 
   /** The estimates as a table. */

@@ -8,7 +8,8 @@ import {
   yNames,
 } from '../../analysis/chart/check-chart.ts'
 import { observedName } from '../../analysis/chart/text.ts'
-import { unitsFor } from '../../analysis/chart/units.ts'
+import { axisUnits } from '../../analysis/chart/units.ts'
+import { isAbsent } from '../../analysis/chart/variants.ts'
 import type { MetricDescription, PlainValue, StudyDescription } from '../../analysis/record.ts'
 import { numbersOf } from '../../models/contract/data/data-column.ts'
 import { readColumn } from '../../models/contract/data/input-texts.ts'
@@ -68,8 +69,8 @@ const needs: Partial<
     'bars with "by", or several metrics of one unit',
   ],
   baseline: [
-    ({ kind, stack }) => ['line', 'scatter', 'bar', 'heatmap'].includes(kind) && stack !== true,
-    'the kind line, scatter, heatmap or bar, without stack',
+    ({ kind, stack }) => ['line', 'scatter', 'bar', 'heatmap', 'table'].includes(kind) && stack !== true,
+    'the kind line, scatter, heatmap, table or bar, without stack',
   ],
   yScale: [
     ({ kind, yScale }) => yScale !== 'nines' || ['cdf', 'ccdf', 'ecdf'].includes(kind),
@@ -82,13 +83,13 @@ const needs: Partial<
     'several panels',
   ],
   xUnit: [
-    (chart, study) => chart.kind !== 'heatmap' && unitsFor(baseOf(chart, study, 'x')).length > 0,
-    'an axis of times, sizes, bit rates or fractions',
+    (chart, study) => chart.kind !== 'heatmap' && axisUnits(baseOf(chart, study, 'x')).length > 0,
+    'an axis of times, sizes, rates or fractions',
   ],
   yUnit: [
     (chart, study) =>
-      hasNumbers(chart, study, 'y') && chart.yScale !== 'nines' && unitsFor(baseOf(chart, study, 'y')).length > 0,
-    'an axis of times, sizes, bit rates or fractions',
+      hasNumbers(chart, study, 'y') && chart.yScale !== 'nines' && axisUnits(baseOf(chart, study, 'y')).length > 0,
+    'an axis of times, sizes, rates or fractions',
   ],
   ...Object.fromEntries([
     ...['xLimits', 'xTicks'].map((key) => [
@@ -115,6 +116,8 @@ const needs: Partial<
   ],
 }
 
+const tableKeys = 'id title kind x y by where order names baseline xUnit yUnit caption'.split(' ')
+
 /** Values that say what a chart does anyway. */
 const harmless: readonly unknown[] = [undefined, false]
 
@@ -123,6 +126,9 @@ export function ineffectiveKey(
   chart: ChartSpec,
   study: StudyDescription,
 ): readonly [key: string, needs: string] | undefined {
+  const ofPictures = chartKeys.find((one) => !harmless.includes(chart[one]) && !tableKeys.includes(one))
+  if (chart.kind === 'table' && ofPictures !== undefined)
+    return [ofPictures, `another kind than table, whose keys are ${tableKeys.join(', ')}`]
   const key = chartKeys.find((one) => !harmless.includes(chart[one]) && needs[one]?.[0](chart, study) === false)
   return key && [key, needs[key]![1]]
 }
@@ -133,9 +139,9 @@ function hasNumbers(chart: ChartSpec, study: StudyDescription, axis: Axis): bool
   if (axis === 'y')
     return chart.baseline !== undefined || new Set(yNames(chart).map((name) => unitOf(study, name))).size < 2
   const { levels = [] } = study.factors.find(({ name }) => name === chart.x) ?? {}
-  const kept = [chart.where?.[chart.x] ?? levels].flat()
+  const kept = [chart.where?.[chart.x] ?? levels].flat().filter((level) => !isAbsent(study, level))
   const isNamed = typeof chart.names?.[chart.x] === 'object'
-  return chart.kind !== 'bar' && chart.kind !== 'box' && !isNamed && kept.every((level) => Number.isFinite(level))
+  return !['bar', 'box', 'table'].includes(chart.kind) && !isNamed && kept.every((level) => Number.isFinite(level))
 }
 
 const unitOf = ({ factors, metrics }: StudyDescription, name: string): string =>
@@ -290,7 +296,7 @@ function axisKeys(
         : Object.fromEntries(Object.entries(given).map(([tick, text]) => [amount(axis, tick), text])),
     ),
     ...read('Unit', chart[`${axis}Unit`], (given) => {
-      const units = unitsFor(base).map(({ unit }) => unit)
+      const units = axisUnits(base).map(({ unit }) => unit)
       const unit = given.replace(/^[uμ]s$/, 'µs')
       if (units.includes(unit)) return unit
       throw new ValueProblem(given, `one of ${units.join(', ')}`)

@@ -234,6 +234,11 @@ describe('a chart', () => {
     expect((await (await shown({ ...line, published })).drawn()).caption).toContain('show Li et al. Model')
   })
 
+  it('shows a rate in the unit that it names', async () => {
+    const { data, points } = await shown({ ...line, xUnit: '1/min', xLabel: 'Load (1/s)' })
+    expect([data.xTitle, points[0]!.x]).toEqual(['Load (1/min)', 1200])
+  })
+
   it('takes a Vega-Lite patch', async () => {
     const vegaLite = { layer: [{ mark: 'text', encoding: { text: { value: 'here' } } }] }
     expect(textsOf((await (await shown({ ...line, vegaLite })).drawn()).svg)).toContain('here')
@@ -259,6 +264,11 @@ describe('a chart', () => {
   it.each([
     [{ kind: 'bar', xLimits: [0, 1] }, 'it needs an x axis of numbers'],
     [{ kind: 'bar', yLimits: ['1ms', 'auto'] }, 'the length of a bar is its value'],
+    [{ kind: 'table', yScale: 'log' }, 'charts[0].yScale has no effect here: it needs another kind than table'],
+    [{ kind: 'table', by: undefined }, 'Map it with by, or keep'],
+    [{ frontier: true }, 'charts[0].frontier: a frontier needs the kind scatter or line, with a metric as x'],
+    [{ x: 'web.utilisation', frontier: true }, 'Write frontier: { web.utilisation: smallest }, or largest'],
+    [{ x: 'web.utilisation', frontier: { cost: 'smallest' } }, 'frontier names "cost"'],
     [{ yScale: 'nines' }, 'for nines the kind cdf or ccdf'],
     [{ yLimits: ['2s', '1s'] }, 'the lower end first'],
     [{ yLimits: [0, '1kB'] }, 'charts[0].yLimits is "1kB"'],
@@ -307,7 +317,7 @@ describe('the text of an annotation', () => {
   })
 })
 
-it('gives each chart of a figure its own legend if they show their series differently', async () => {
+it('has one legend entry for a level that a figure shows as a line and as bars', async () => {
   const charts = [
     { id: 'lines', ...line },
     { id: 'bars', ...line, kind: 'bar' },
@@ -317,7 +327,7 @@ it('gives each chart of a figure its own legend if they show their series differ
     figures: [{ id: 'both', charts: ['lines', 'bars'], size: 'acm-wide' }],
   })
   const texts = textsOf((await drawFigure(description, description.figures![0]!, summary)).svg)
-  expect(texts.filter((text) => /^\(|^10 ms/.test(text!))).toEqual(['10 ms', '(a)', '10 ms', '(b)'])
+  expect(texts.filter((text) => /^\(|^10 ms/.test(text!))).toEqual(['10 ms', '(a)', '(b)'])
 })
 
 it('draws charts as the panels of a figure, with one legend', async () => {
@@ -329,4 +339,14 @@ it('draws charts as the panels of a figure, with one legend', async () => {
   const texts = textsOf((await drawFigure(description, description.figures![0]!, summary)).svg)
   expect(texts.filter((text) => /^\(|^10 ms/.test(text!))).toEqual(['10 ms', '(a) Mean', '(b)'])
   await expect(studyWith({ charts, figures: [{ id: 'both', charts: ['mean', 'tale'] }] })).rejects.toThrow('"tail"')
+})
+
+it('takes no table as a panel of a figure', async () => {
+  const charts = [
+    { id: 'a', ...line },
+    { id: 'b', ...line, kind: 'table' },
+  ]
+  await expect(studyWith({ charts, figures: [{ id: 'both', charts: ['a', 'b'] }] })).rejects.toThrow(
+    'a table cannot be',
+  )
 })

@@ -1,4 +1,11 @@
-import { byFactors, chartColumns, chartProblem, type ColumnKind, yNames } from '../../analysis/chart/check-chart.ts'
+import {
+  byFactors,
+  chartColumns,
+  chartProblem,
+  type ColumnKind,
+  frontierProblem,
+  yNames,
+} from '../../analysis/chart/check-chart.ts'
 import type { StudyDescription } from '../../analysis/record.ts'
 import type { Model, PlainValue } from '../../models/definition.ts'
 import { didYouMean } from '../../models/contract/values/suggest.ts'
@@ -11,7 +18,7 @@ import { readEach } from './study-error.ts'
  * stand for (`10ms` by 0.01).
  * @throws {StudyError} for the charts that cannot be drawn
  */
-export function checkCharts(list: Place, study: StudyDescription, model: Model): void {
+export function checkCharts(list: Place, study: StudyDescription, model: Pick<Model, 'parameters' | 'metrics'>): void {
   const { charts, factors, design = 'full' } = study
   const factorNames = factors.map(({ name }) => name)
   const metrics = study.metrics.map(({ name }) => name)
@@ -42,12 +49,14 @@ export function checkCharts(list: Place, study: StudyDescription, model: Model):
         const at = place.at(key, name)
         throw at.keyError(`${at.name}: ${unknownColumn(name, factorNames, 'factor', model)}`)
       }
-    const parse = (name: string, level: unknown): PlainValue => model.parameters[name]!.parse(level)
+    const parse = (name: string, level: unknown): PlainValue => model.parameters[name]?.parse(level) ?? String(level)
     const { where } = place.checked(() =>
       withValues({ id: chart.id, kind: chart.kind, x: chart.x, y: chart.y, where: chart.where }, study, parse),
     )
     const [key, needs] = ineffectiveKey({ ...chart, where }, study) ?? []
     if (key !== undefined) throw place.at(key).keyError(`${place.at(key).name} has no effect here: it needs ${needs}`)
+    const ofFrontier = frontierProblem(study, chart)
+    if (ofFrontier !== undefined) throw place.at('frontier').error(`${place.at('frontier').name}: ${ofFrontier}`)
     Object.assign(
       written,
       place.checked(() => withValues(chart, study, parse)),
@@ -57,7 +66,7 @@ export function checkCharts(list: Place, study: StudyDescription, model: Model):
   })
 }
 
-/** @throws {StudyError} for the figures that name no chart of the study, or a heat map */
+/** @throws {StudyError} for the figures that name no chart of the study, a heat map or a table */
 export function checkFigures(list: Place, { charts, figures = [] }: StudyDescription): void {
   readEach(figures, (figure, i) => {
     checkId(list.at(i, 'id'), figure, [...charts, ...figures])
@@ -71,6 +80,7 @@ export function checkFigures(list: Place, { charts, figures = [] }: StudyDescrip
             'Charts:',
           )}`,
         )
+      if (chart.kind === 'table') throw place.wrong('a table cannot be a panel of a figure')
       if (chart.kind === 'heatmap') throw place.wrong('a heat map has a colour scale, and cannot share a legend')
     }
   })
@@ -85,7 +95,12 @@ function checkId(place: Place, chart: { readonly id: string }, charts: readonly 
   throw place.error(`${other} has the id ${has}; the files of one would overwrite the other`)
 }
 
-function unknownColumn(name: string, columns: readonly string[], kind: string, model: Model): string {
+function unknownColumn(
+  name: string,
+  columns: readonly string[],
+  kind: string,
+  model: Pick<Model, 'parameters' | 'metrics'>,
+): string {
   const reason = Object.hasOwn(model.parameters, name)
     ? `"${name}" is a parameter that this study does not vary.`
     : Object.hasOwn(model.metrics, name)

@@ -1,4 +1,5 @@
 import { byFactors, chartColumns, keepsLevel, lockstep, yNames } from '../../analysis/chart/check-chart.ts'
+import { overlapProblem } from '../../analysis/chart/variants.ts'
 import { groupBy } from '../../analysis/group-by.ts'
 import type { StudyDescription } from '../../analysis/record.ts'
 import type { Assignment } from './design.ts'
@@ -6,14 +7,17 @@ import type { Place } from './place.ts'
 import { readEach } from './study-error.ts'
 
 /**
- * Any factor of a group in `together` tells its combinations apart, unless it repeats a level.
- * @throws {StudyError} for the charts that would draw two of these combinations as one
+ * Any factor of a group in `together` tells its combinations apart, unless it repeats a level. Variants form no grid, so
+ * only their design points tell what overlaps.
+ * @throws {StudyError} for the charts that would draw two design points as one
  */
 export function checkTogether(list: Place, study: StudyDescription, points: readonly Assignment[]): void {
   const names = study.factors.map(({ name }) => name)
   const repeating = study.factors.filter(({ steps }) => steps !== undefined).map(({ name }) => name)
-  if (repeating.length === 0 || study.design !== undefined) return
   readEach(study.charts, (chart, i) => {
+    const ofVariants = overlapProblem(study, chart, points)
+    if (ofVariants !== undefined) throw list.at(i).error(ofVariants)
+    if (repeating.length === 0 || study.design !== undefined) return
     // With a metric on x, each design point has a place of its own.
     if (!names.includes(chart.x) && chartColumns(chart.kind).y === 'metric') return
     const mapped = [chart.x, ...yNames(chart), ...byFactors(chart), chart.facet ?? ''].filter((one) =>

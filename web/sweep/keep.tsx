@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks'
 import { chartSource } from '../../analysis/chart/check-chart.ts'
 import { save } from '../save.ts'
-import { chartSvg, type Shown, studyYaml, tableCsv } from './shown.ts'
+import { chartSvg, paperTable, type Shown, studyYaml, tableCsv } from './shown.ts'
 import { ValuesTable } from './tables.tsx'
 
 interface KeepProps {
@@ -46,6 +46,17 @@ function Save({ name, type, make, isWhole, children }: SaveProps) {
 }
 
 export function SaveChart({ shown, isWhole }: KeepProps) {
+  if (shown.chart.kind === 'table')
+    return (
+      <Save
+        name={`${shown.chart.id}.tex`}
+        type="text/x-tex"
+        make={async () => (await paperTable(shown)).latex}
+        isWhole={isWhole}
+      >
+        Save table
+      </Save>
+    )
   return (
     <Save name={`${shown.chart.id}.svg`} type="image/svg+xml" make={() => chartSvg(shown)} isWhole={isWhole}>
       Save chart

@@ -1,7 +1,7 @@
 import type { ChartSpec } from '../../analysis/chart/chart-spec.ts'
 import { byFactors, chartSource, isDistribution, yNames } from '../../analysis/chart/check-chart.ts'
 import { AnalysisError } from '../../analysis/errors.ts'
-import { Results } from '../../experiments/api/results.ts'
+import { Results, type Table } from '../../experiments/api/results.ts'
 import type { Study } from '../../experiments/study/study.ts'
 import { type Asked, scalesOf } from './asked.ts'
 import { type Figure, figureOf, type Layer } from './figure.ts'
@@ -23,14 +23,19 @@ export interface Shown {
 }
 
 /** Keys that only the chart for papers follows. */
-const paperKeys = 'order names baseline stack xLimits yLimits xTicks yTicks annotations published vegaLite'.split(' ')
+const paperKeys =
+  'order names baseline frontier stack xLimits yLimits xTicks yTicks annotations published vegaLite'.split(' ')
 
 /** Whether the page shows a chart as it is drawn for papers, because its own drawing would leave something out. */
 export function isOnPaper(chart: ChartSpec): boolean {
   const isOfTails =
     ['cdf', 'ccdf'].includes(chart.kind) || (isDistribution(chart) && (chart.yScale ?? 'linear') !== 'linear')
   return (
-    isOfTails || chart.of === 'observations' || byFactors(chart).length > 1 || paperKeys.some((key) => key in chart)
+    isOfTails ||
+    chart.kind === 'table' ||
+    chart.of === 'observations' ||
+    byFactors(chart).length > 1 ||
+    paperKeys.some((key) => key in chart)
   )
 }
 
@@ -69,7 +74,7 @@ export function shownOf(
     const { charts } = swept.findings.description
     const declared = charts.find(({ id }) => id === asked.chart) ?? charts[0]
     if (declared === undefined) return undefined
-    const chart = { ...declared, ...scalesOf(asked) }
+    const chart = declared.kind === 'table' ? declared : { ...declared, ...scalesOf(asked) }
     const isPublished = swept === published
     if (chart.kind === 'heatmap' || isOnPaper(chart))
       return {
@@ -103,6 +108,8 @@ type Saved = Pick<Shown, 'swept' | 'chart'>
 export async function chartSvg({ swept, chart }: Saved): Promise<string> {
   return (await new Results(swept.findings).chart(chart)).svg
 }
+
+export const paperTable = ({ swept, chart }: Saved): Promise<Table> => new Results(swept.findings).table(chart.id)
 
 /** The study of a sweep, with the scales of the chart as it is shown. */
 export async function studyYaml({ swept: { content }, chart: { id, xScale, yScale } }: Saved): Promise<string> {

@@ -58,11 +58,12 @@ export function firstSweep(setting: Setting, published: Swept | undefined, chart
 
 /**
  * The sweep that draws the present setting over a published chart. One curve is enough if x is a parameter or time; a
- * heat map or a chart over a metric needs the whole study.
+ * heat map, a table or a chart over a metric needs the whole study.
  */
 export function sweepOver(setting: Setting, published: Swept, chart: ChartSpec): Asked {
   const sweep = firstSweep(setting, published, chart)
-  const isOneCurve = chart.kind === 'timeseries' || (chart.kind !== 'heatmap' && sweep.x?.name === chart.x)
+  const isOneCurve =
+    chart.kind === 'timeseries' || (!['heatmap', 'table'].includes(chart.kind) && sweep.x?.name === chart.x)
   if (!isOneCurve) return { sweep: 'study', chart: chart.id }
   return { sweep, ...(chart.xScale === 'log' && { logX: true }), ...(chart.yScale === 'log' && { logY: true }) }
 }

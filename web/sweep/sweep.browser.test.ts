@@ -17,6 +17,7 @@ const of: Readonly<Record<(typeof chartKinds)[number], object>> = {
   timeseries: { x: 'time', y: 'meanWait', by: 'servers', facet: 'arrivalRate' },
   cdf: { x: 'wait', by: ['servers', 'arrivalRate'], yScale: 'nines', font: 'sans' },
   ccdf: { x: 'wait', by: 'servers', where: { arrivalRate: 9 }, xLimits: [0, '2s'], annotations: [{ y: '1%' }] },
+  table: { x: 'arrivalRate', y: 'meanWait', by: 'servers' },
 }
 
 const savedText = async (page: Page, folder: string, button: string): Promise<string> =>
@@ -38,8 +39,9 @@ it('shows each kind of chart, and saves it as the command line draws it', async 
   for (const kind of chartKinds) {
     await page.getByRole('radio', { name: kind, exact: true }).check()
     await page.locator('.sweep :is(.chart :is(.line, td), img.on-paper)').first().waitFor({ state: 'attached' })
-    const svg = readFileSync(join(folder, 'out', 'charts', `${kind}.svg`), 'utf8')
-    expect({ kind, svg: await savedText(page, folder, 'Save chart') }).toEqual({ kind, svg })
+    const [extension, button] = kind === 'table' ? ['tex', 'Save table'] : ['svg', 'Save chart']
+    const text = readFileSync(join(folder, 'out', 'charts', `${kind}.${extension}`), 'utf8')
+    expect({ kind, text: await savedText(page, folder, button) }).toEqual({ kind, text })
   }
 })
 

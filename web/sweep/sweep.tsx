@@ -20,7 +20,7 @@ import { Fields } from './fields.tsx'
 import { SaveChart, ValuesAndFiles } from './keep.tsx'
 import { absenceOf, chartNames, comparisonOf, headingOf, isOfOther, methodOf, subtitleOf } from './notes.ts'
 import { loadPublished, type Swept } from './published.ts'
-import { chartSvg, isOnPaper, type Shown, shownOf } from './shown.ts'
+import { chartSvg, isOnPaper, paperTable, type Shown, shownOf } from './shown.ts'
 import { firstSweep, sweepOver } from './suggestions.ts'
 import { useSweep } from './use-sweep.ts'
 import { HeatMap } from './tables.tsx'
@@ -225,6 +225,8 @@ function Captioned({ model, shown, isOutdated, isBusy, onSweep }: CaptionedProps
       <p class="small quiet">{subtitleOf(model, shown)}</p>
       {shown.figure ? (
         <Chart figure={shown.figure} />
+      ) : shown.chart.kind === 'table' ? (
+        <PaperTable shown={shown} />
       ) : isOnPaper(shown.chart) ? (
         <PaperChart shown={shown} />
       ) : (
@@ -264,6 +266,21 @@ function PaperChart({ shown: { swept, chart } }: { readonly shown: Shown }) {
       class="on-paper"
       src={`data:image/svg+xml,${encodeURIComponent(drawn)}`}
       alt={chart.title ?? `Chart ${chart.id}`}
+    />
+  )
+}
+
+function PaperTable({ shown }: { readonly shown: Shown }) {
+  const table = useAwaited(() => paperTable(shown).catch((problem: Error) => problem), [shown.swept, shown.chart.id])
+  if (table === undefined) return <div class="waiting" />
+  if (table instanceof Error) return <p class="small quiet">{table.message}</p>
+  return (
+    <div
+      class="chart scrolls"
+      tabIndex={0}
+      role="group"
+      aria-label={shown.chart.id}
+      dangerouslySetInnerHTML={{ __html: table.html() }}
     />
   )
 }

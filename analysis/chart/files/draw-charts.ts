@@ -30,11 +30,13 @@ import { renderPng } from './png.ts'
 import { drawnCsv } from '../drawn-csv.ts'
 import type { ChartSources } from '../read-chart.ts'
 import { screenSpec } from '../panel-spec.ts'
+import { readTable } from '../table/read-table.ts'
+import { tableTexts } from '../table/table-text.ts'
 
 export { loadLibraries } from './load-libraries.ts'
 
-/** Which files of a chart there are: drawings, its Vega-Lite specification, and the CSV of exactly what is drawn. */
-export const chartFormats = ['svg', 'pdf', 'png', 'spec', 'data'] as const
+/** Which files of a chart there are: drawings, its Vega-Lite specification, the texts of a table, and the CSV of exactly what is drawn. */
+export const chartFormats = ['svg', 'pdf', 'png', 'spec', 'tex', 'md', 'data'] as const
 export type ChartFormat = (typeof chartFormats)[number]
 
 /** A chart that was drawn: its files and what a reader should know. Only `files` were written. */
@@ -63,7 +65,8 @@ export interface DrawOptions {
 
 /**
  * Draws the charts that a study declares into `<results>/charts`: `<id>.svg`, `.pdf`, `.png`, `.vl.json`, `.csv` and
- * the caption `.txt`. With another theme or size than the study declares they go into a folder of that name:
+ * the caption `.txt`; a table has `.tex` and `.md` in place of the first four.
+ * With another theme or size than the study declares they go into a folder of that name:
  * `charts/print/wait.svg`. Only
  * `manifest.json` (what to draw) and the CSV files (the numbers) are read, so the charts can be drawn again at any time,
  * with the same bytes.
@@ -85,18 +88,25 @@ export async function drawCharts(results: string | Results, options: DrawOptions
 /** A chart, or a figure of several. */
 type Declared = ChartSpec | FigureSpec
 
-function chosenCharts({ name, charts, figures = [] }: StudyDescription, { ids }: DrawOptions): Declared[] {
+const isTable = (chart: Declared): boolean => 'kind' in chart && chart.kind === 'table'
+
+function chosenCharts({ name, charts, figures = [] }: StudyDescription, { ids, measured }: DrawOptions): Declared[] {
   const all = [...charts, ...figures]
   const declared = all.map(({ id }) => id)
   const unknown = ids?.find((id) => !declared.includes(id))
   if (unknown !== undefined) {
     throw new AnalysisError(`Study ${name} has no chart "${unknown}". It has: ${declared.join(', ') || 'none'}.`)
   }
-  return all.filter(({ id }) => ids === undefined || ids.includes(id))
+  if (ids === undefined) return all.filter((one) => measured === undefined || !isTable(one))
+  const chosen = all.filter(({ id }) => ids.includes(id))
+  const table = measured && chosen.find(isTable)
+  if (table !== undefined) throw new AnalysisError(`Chart "${table.id}" is a table, which shows no measurements.`)
+  return chosen
 }
 
 /** A chart in the theme and size that is asked for, and the folder for it. */
 function asWanted(chart: Declared, { theme, size, measured }: DrawOptions): { chart: Declared; folder: string } {
+  if (isTable(chart)) return { chart, folder: 'charts' }
   const otherTheme = theme === undefined || theme === (chart.theme ?? 'light') ? {} : { theme }
   const isOfSize = size === (chart.size ?? 'acm-column') && (chart.width ?? chart.fontSize) === undefined
   const otherSize = size === undefined || isOfSize ? {} : { size }
@@ -131,6 +141,36 @@ export function chartSources(resultsDir: string, study: StudyDescription, readQu
   }
 }
 
+/** What makes each file that a chart has. */
+type Contents = Partial<Record<ChartFormat, () => string | Promise<Uint8Array>>> & Pick<Drawing, 'caption' | 'warnings'>
+
+async function contentsOf(
+  study: StudyDescription,
+  chart: Declared,
+  summary: readonly SummaryRow[],
+  sources: ChartSources,
+): Promise<Contents> {
+  const pictures = ({ title, caption, svg, warnings }: Omit<Drawing, 'data'>): Contents => ({
+    caption,
+    warnings,
+    svg: () => svg,
+    pdf: () => renderPdf(svg, title, caption),
+    png: () => renderPng(svg),
+  })
+  // The values of a figure are in the files of its charts.
+  if (!('kind' in chart)) return pictures(await drawFigure(study, chart, summary, sources))
+  if (chart.kind === 'table') {
+    const { latex, markdown, csv, caption, warnings } = tableTexts(readTable(study, chart, summary, sources))
+    return { caption, warnings, tex: () => latex, md: () => markdown, data: () => csv }
+  }
+  const drawing = await drawChart(study, chart, summary, sources)
+  return {
+    ...pictures(drawing),
+    spec: () => `${JSON.stringify(screenSpec(chart, drawing.data, drawing.caption, lookOf(chart)), null, 1)}\n`,
+    data: () => drawnCsv(chart, drawing.data),
+  }
+}
+
 async function writeChart(
   resultsDir: string,
   study: StudyDescription,
@@ -141,22 +181,8 @@ async function writeChart(
 ): Promise<DrawnChart> {
   const { formats = chartFormats, out = resultsDir } = options
   const { chart, folder } = asWanted(declared, options)
-  const drawing = await ('kind' in chart
-    ? drawChart(study, chart, summary, sources)
-    : drawFigure(study, chart, summary, sources))
-  const { title, caption, svg, warnings } = drawing
+  const { caption, warnings, ...contents } = await contentsOf(study, chart, summary, sources)
   const names = chartFiles(chart.id, folder)
-  const contents: Partial<Record<ChartFormat, () => string | Uint8Array | Promise<Uint8Array>>> = {
-    svg: () => svg,
-    pdf: () => renderPdf(svg, title, caption),
-    png: () => renderPng(svg),
-  }
-  // The values of a figure are in the files of its charts.
-  if ('kind' in chart) {
-    const { data } = drawing as Drawing
-    contents.spec = () => `${JSON.stringify(screenSpec(chart, data, caption, lookOf(chart)), null, 1)}\n`
-    contents.data = () => drawnCsv(chart, data)
-  }
   const files: string[] = []
   for (const format of chartFormats) {
     if (!formats.includes(format) || contents[format] === undefined) continue

@@ -19,6 +19,8 @@ const formats: Readonly<Record<string, ChartFormat>> = {
   png: 'png',
   'vl.json': 'spec',
   csv: 'data',
+  tex: 'tex',
+  md: 'md',
 }
 
 interface ChartCommandOptions extends LogOptions {

@@ -112,7 +112,12 @@ function printResult(result: SweepResult): void {
   if (gains.length > 0) print(`Variance reduction factor (median of the design points): ${gains.join(', ')}`)
   const formulas = result.hasFormulas === true ? 'formulas.csv,' : ''
   print(`Results: ${out}/{runs.csv,summary.csv,estimates.csv,${formulas}manifest.json}`)
-  for (const { id } of description.charts) print(`Chart:   ${out}/charts/${id}.{svg,pdf,png,vl.json,csv,txt}`)
+  for (const { id, kind } of description.charts)
+    print(
+      kind === 'table'
+        ? `Table:   ${out}/charts/${id}.{tex,md,csv,txt}`
+        : `Chart:   ${out}/charts/${id}.{svg,pdf,png,vl.json,csv,txt}`,
+    )
   for (const { id } of description.figures ?? []) print(`Figure:  ${out}/charts/${id}.{svg,pdf,png,txt}`)
   reportPrevious(result)
   result.warnings.forEach(warn)

@@ -1,5 +1,6 @@
 import type { ChartSpec, PlainValue } from '../../../analysis/record.ts'
 import { byFactors, keepsLevel, yMetrics, ignoredKeys } from '../../../analysis/chart/check-chart.ts'
+import { isAbsent, keepsPoint } from '../../../analysis/chart/variants.ts'
 import type { Study } from '../../study/study.ts'
 import type { LintRule, Report } from './rule.ts'
 
@@ -30,14 +31,12 @@ export const chartRules: readonly LintRule[] = [
     find: inEachChart((chart, report, study) => {
       // Several metrics with "by" have a panel each.
       const by = byFactors(chart)
-      const kept = study.points.filter((point) =>
-        Object.keys(chart.where ?? {}).every((name) => keepsLevel(chart, name, point[name]!)),
-      )
+      const kept = study.points.filter((point) => keepsPoint(study.description, chart, point))
       const curves =
         by.length === 0
           ? yMetrics(chart).length
           : new Set(kept.map((point) => JSON.stringify(by.map((name) => point[name])))).size
-      if (curves > mostCurves)
+      if (curves > mostCurves && chart.kind !== 'table')
         report([], `Chart "${chart.id}" has ${curves} curves; use "where" or "facet" to show at most ${mostCurves}.`)
     }),
   },
@@ -75,5 +74,5 @@ export const chartRules: readonly LintRule[] = [
 
 function keptLevels({ description }: Study, chart: ChartSpec, name: string): PlainValue[] {
   const levels = description.factors.find((factor) => factor.name === name)?.levels ?? []
-  return levels.filter((level) => keepsLevel(chart, name, level))
+  return levels.filter((level) => keepsLevel(chart, name, level) && !isAbsent(description, level))
 }

@@ -32,7 +32,7 @@ export function publish(results: string, published: string): Published {
     : undefined
   const same = comparison?.verdict === 'identical'
   const kept = [results, published].flatMap((folder) => [
-    ...filesIn(folder, 'charts', /\.svg$/),
+    ...filesIn(folder, 'charts', /\.(?:svg|tex)$/),
     ...(same ? [] : filesIn(folder, inputsFolder, /./)),
   ])
   const written = !same

@@ -233,7 +233,7 @@ async function redraw(results: string, manifest: Manifest): Promise<Redrawn[]> {
   const figures = manifest.study.figures?.filter((figure) => figure.charts.every((id) => drawable.includes(id))) ?? []
   const ids = [...drawable, ...figures.map(({ id }) => id)]
   const there = readdirSync(join(results, 'charts'))
-  const formats = chartFormats.filter((format) => there.includes(basename(chartFiles(ids[0]!)[format])))
+  const formats = chartFormats.filter((format) => ids.some((id) => there.includes(basename(chartFiles(id)[format]))))
   await drawCharts({ folder: scratch.path, manifest }, { ids, formats })
   return ids.map((id) => compareFiles(id, ids, join(results, 'charts'), join(scratch.path, 'charts')))
 }

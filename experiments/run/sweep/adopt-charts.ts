@@ -9,7 +9,7 @@ import { saveMeasurements } from '../../../analysis/csv/files/saved-measurements
 import { theoryText } from '../../../analysis/csv/theory.ts'
 import { AnalysisError } from '../../../analysis/errors.ts'
 import { fromJson, toJson } from '../../../analysis/json.ts'
-import { chartFiles, readManifest, writeManifest } from '../../../analysis/manifest.ts'
+import { listedFiles, readManifest, writeManifest } from '../../../analysis/manifest.ts'
 import { pointsOf } from '../../study/design/plan.ts'
 import type { Study } from '../../study/study.ts'
 import { withSavedSketches } from '../store/saved-runs.ts'
@@ -38,7 +38,7 @@ export async function adoptCharts(study: Study | VariantStudy, folder: string, i
   const description = { ...rest, charts, ...(figures && { figures }) }
   const problem = charts.map((chart) => chartProblem(description, chart)).find(Boolean)
   if (problem !== undefined) throw new AnalysisError(`${problem} Sweep the study again: its saved runs are reused.`)
-  const manifest = { ...before, study: description, charts: charts.map(({ id }) => chartFiles(id)) }
+  const manifest = { ...before, study: description, charts: charts.map(listedFiles) }
   const isSameStudy = changesSince(study, folder).length === 0
   if (isSameStudy && !('variants' in study))
     saveMeasurements(into, description, (await measuredOfSweep(study, folder)).points)

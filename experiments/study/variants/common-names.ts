@@ -17,7 +17,7 @@ type Entry = readonly [name: string, definition: NonNullable<StudyContent['metri
  * @throws {StudyError} if that leaves nothing to measure
  */
 export function withCommonNames(root: Place, content: StudyContent, model: Model): StudyContent {
-  const isMetric = (name: unknown): name is string => metricNamed(model.metrics, String(name)) !== undefined
+  const isMetric = (name: unknown): boolean => metricNamed(model.metrics, String(name)) !== undefined
   const given = Object.entries(content.metrics ?? {}).flatMap((entry) => ofObservations(entry, model) ?? [entry])
   const renamed = given.filter(([, definition]) => isMetric(definition))
   const named = [

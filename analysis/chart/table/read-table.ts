@@ -1,0 +1,157 @@
+/**
+ * Tables for papers: the charts of the kind `table`. The levels of `x` are the rows, and each metric has a column for each
+ * level of `by`.
+ *
+ * This file turns estimates into cells, `best-value.ts` decides which are bold, and `table-text.ts` writes LaTeX, Markdown
+ * and CSV. All text is plain until then, so that no name can become markup. Closed forms and measurements are left out.
+ * @module
+ */
+import { doubtSentences, doubtsIn } from '../../doubts.ts'
+import { AnalysisError } from '../../errors.ts'
+import { largest } from '../../extremes.ts'
+import { formatEstimate } from '../../format.ts'
+import { percent } from '../../methods/words.ts'
+import { directionOf, isShare } from '../../metric-kind.ts'
+import type { MetricDescription, StudyDescription } from '../../record.ts'
+import type { SummaryRow } from '../../summary.ts'
+import { tableCaption } from '../caption.ts'
+import { type ChartRow, isUnbounded } from '../chart-data.ts'
+import type { ChartSpec } from '../chart-spec.ts'
+import { yMetrics } from '../check-chart.ts'
+import { pairingOf } from '../paired-runs.ts'
+import { chartRows, type ChartSources, readable } from '../read-chart.ts'
+import { StudyColumns } from '../study-columns.ts'
+import { axisUnit, type ShownUnit } from '../units.ts'
+import { isVariant } from '../variants.ts'
+import { significantlyBest } from './best-value.ts'
+
+export interface TableCell {
+  /** In the unit of its column; absent where the design has no such point. */
+  readonly row?: SummaryRow
+  /** The estimate, and what follows it: `47.4` and ` ± 0.9 (3 % fail)`. */
+  readonly value: string
+  readonly rest: string
+  /** The letters of its footnotes. */
+  readonly marks: string
+  readonly isBest: boolean
+}
+
+/** A table as plain text. */
+export interface TableData {
+  readonly id: string
+  /** What it shows, and how the numbers were made. */
+  readonly title: string
+  readonly method: string
+  readonly footnotes: readonly { readonly mark: string; readonly text: string }[]
+  readonly xTitle: string
+  readonly xLabels: readonly string[]
+  /** Names with units. Each has a column for each of `series`, which is one empty label without `by`. */
+  readonly metrics: readonly string[]
+  readonly seriesTitle: string
+  readonly series: readonly string[]
+  /** Row by row. */
+  readonly cells: readonly (readonly TableCell[])[]
+}
+
+/** The flags that get a footnote, besides the doubts. */
+const remarks: Readonly<Record<string, string>> = {
+  INFINITE: 'The mean is infinite.',
+  FAILED: 'Without the runs that failed.',
+  MISSING: 'Without the runs that have no value.',
+  UNFINISHED: 'Some planned runs are missing.',
+  'MIXED-CODE': 'From runs of different code versions.',
+  'FEW-REPLICATIONS': 'Too few replications for an interval.',
+  COVERS: 'The most extreme run, which has no interval.',
+}
+
+const notedFlags = ({ flags }: SummaryRow): string[] => [
+  ...doubtsIn(flags),
+  ...Object.keys(remarks).filter((name) => flags.some((flag) => flag.split('=')[0] === name)),
+]
+
+/** @throws AnalysisError when the table names something that the study lacks, or two design points would share a cell. */
+export function readTable(
+  study: StudyDescription,
+  chart: ChartSpec,
+  summary: readonly SummaryRow[],
+  sources: ChartSources = {},
+): TableData {
+  const [shown, kept] = chartRows(study, chart, summary, sources)
+  const rows = kept.filter(({ metric, method }) => method !== 'theory' && yMetrics(chart).includes(metric))
+  if (rows.length === 0) throw new AnalysisError(`Chart "${chart.id}": summary.csv has no row for it.`)
+  const columns = new StudyColumns(shown, chart, rows)
+  const selections = columns.selections([''])
+  const isByColumn =
+    selections.length === 1 || isVariant(study, chart.x) || Object.hasOwn(chart.baseline ?? {}, chart.x)
+  const blocks = yMetrics(chart).map((name) => {
+    const mine = rows.filter(({ metric }) => metric === name)
+    const grid = columns.levels(chart.x).map((level) =>
+      selections.map((selection) => {
+        const here = mine.filter((row) => columns.isAt(row, chart.x, level) && columns.isInSeries(row, selection))
+        columns.checkOnePoint(here)
+        // A copy: an estimate that stands in several rows may be the best in only one.
+        return here[0] && { ...here[0] }
+      }),
+    )
+    const lines = isByColumn ? selections.map((_, j) => grid.map((line) => line[j])) : grid
+    const best = directionOf(study.metrics.find((metric) => metric.name === name)!)
+    const contests =
+      best === undefined ? [] : lines.map((line) => ({ best, rows: line.filter((row) => row !== undefined) }))
+    return { name, grid, contests, unit: unitOf(chart, columns.metric(name), mine) }
+  })
+  const bold = significantlyBest(
+    blocks.flatMap(({ contests }) => contests),
+    study.confidence,
+    pairingOf(readable(sources.runs)),
+  )
+  const flags = [...new Set(rows.flatMap(notedFlags))]
+  const markOf = (flag: string): string => String.fromCodePoint(97 + flags.indexOf(flag))
+  const cell = (row: ChartRow | undefined, unit: ShownUnit): TableCell =>
+    row === undefined
+      ? { value: '–', rest: '', marks: '', isBest: false }
+      : { ...inUnit(row, unit), marks: notedFlags(row).map(markOf).sort().join(','), isBest: bold.has(row) }
+  const doubts = doubtSentences(rows)
+  const [title, ...method] = tableCaption(study, chart, rows)
+  if (bold.size > 0)
+    method.push(
+      `Bold: significantly the best of its ${isByColumn ? 'column' : 'row'} (${percent(1 - study.confidence)} level, Bonferroni over the table).`,
+    )
+  if (rows.some(({ ratio, estimate, flags }) => ratio && Number.isNaN(estimate) && flags.length === 0))
+    method.push('There is no ratio where the baseline has no value above 0.')
+  if (doubts.some((text) => text.startsWith('UNANSWERED'))) method.push('Times leave out the requests that fail.')
+  return {
+    id: chart.id,
+    title: title!,
+    method: method.join(' '),
+    footnotes: flags.map((flag) => ({
+      mark: markOf(flag),
+      text: remarks[flag] ?? doubts.find((text) => text.startsWith(flag))!,
+    })),
+    xTitle: columns.factorTitle(chart.x),
+    xLabels: columns.labels(chart.x),
+    metrics: blocks.map(({ name, unit }) => columns.title(name, unit) + (chart.baseline ? ' (normalised)' : '')),
+    ...columns.seriesOf(selections),
+    cells: columns
+      .levels(chart.x)
+      .map((_, i) => blocks.flatMap(({ grid, unit }) => grid[i]!.map((row) => cell(row, unit)))),
+  }
+}
+
+/** As on an axis, but shares are in per cent, and high rates in thousands or millions. */
+function unitOf(chart: ChartSpec, metric: MetricDescription, rows: readonly SummaryRow[]): ShownUnit {
+  const values = rows.map(({ estimate }) => estimate).filter(Number.isFinite)
+  const ofRate = largest(values) >= 1e6 ? 'M/s' : largest(values) >= 1e4 ? 'k/s' : undefined
+  return axisUnit({ ...chart, yUnit: chart.yUnit ?? (isShare(metric) ? '%' : ofRate) }, 'y', metric.unit, values)
+}
+
+function inUnit(given: ChartRow, { unit, factor }: ShownUnit): Pick<TableCell, 'row' | 'value' | 'rest'> {
+  const row = { ...given, estimate: given.estimate * factor, low: given.low * factor, high: given.high * factor }
+  if (Number.isNaN(row.estimate)) return { row, value: isUnbounded(row) && row.unit === 's' ? '∞' : '–', rest: '' }
+  // The bound of a share is in its base unit, and is no bound of a ratio.
+  const flags = row.flags
+    .filter((flag) => given.ratio === undefined || !flag.startsWith('AT-'))
+    .map((flag) => flag.replace(/(?<=^AT-\w+=).*/, (bound) => String(Number(bound) * factor)))
+  const text = formatEstimate({ ...row, flags }, '', unit === '%' ? [0, 100] : []).replaceAll('-', '−')
+  const [value = ''] = text.split(/ [±(]/)
+  return { row, value, rest: text.slice(value.length) }
+}

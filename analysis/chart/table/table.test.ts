@@ -1,0 +1,95 @@
+import { readFileSync } from 'node:fs'
+import { describe, expect, it } from 'vitest'
+import { tableHtml } from '../../report/paper-table.ts'
+import { writeReport } from '../../report/write-report.ts'
+import { scratchFolder } from '../../scratch-folder.ts'
+import { galleryStudy, writeGallery } from '../../testing/sample-gallery.ts'
+import { type SamplePoint, sampleVariants } from '../../testing/sample-variants.ts'
+import type { ChartSpec } from '../chart-spec.ts'
+import { drawCharts } from '../files/draw-charts.ts'
+import { readTable } from './read-table.ts'
+import { tableTexts } from './table-text.ts'
+
+type Results = ReturnType<typeof sampleVariants>
+const read = ({ study, summary, sources }: Results, keys: Partial<ChartSpec> = {}) =>
+  readTable(study, { id: 't', kind: 'table', x: 'k', y: 'wait', by: 'variant', ...keys }, summary, sources)
+const bold = (results: Results, keys?: Partial<ChartSpec>) =>
+  read(results, keys)
+    .cells.flat()
+    .flatMap(({ isBest, row }) => (isBest ? row!.factors['variant'] : []))
+const two = sampleVariants(['A', 1, 2, 1], ['B', 1, 4, 5])
+const flagged = (variant: string, ...flags: string[]): Results => ({
+  ...two,
+  summary: two.summary.map((row) => (row.factors['variant'] === variant ? { ...row, flags } : row)),
+})
+
+describe('a table', () => {
+  it('has the digits of its intervals, a dash for no design point, and a variant without x in each row', () => {
+    const { markdown } = tableTexts(read(sampleVariants(['A', 1, 2.3456], ['B', 2, 4], ['C', '', 3])))
+    expect(markdown).toContain('| 1 | **2.35** ± 0.10 | – | 3.00 ± 0.10 |\n| 2 | – | 4.00 ± 0.10 | **3.00** ± 0.10 |')
+  })
+
+  it('shows flags and failures', () => {
+    const { markdown } = tableTexts(read(flagged('A', 'SHORT', 'FAILED=1', 'UNANSWERED=0.37')))
+    expect(markdown).toMatch(
+      /\| 2.00 ± 0.10 \(37 % fail\)<sup>a,b<\/sup>.*a<\/sup> SHORT.*b<\/sup> Without the runs that failed/s,
+    )
+  })
+
+  it('keeps names as text, and sets formulas', () => {
+    const table = read(sampleVariants(['[a_b] & <i>|\\x 5%', 1, 2], ['$\\mu_1$', 1, 4]), {
+      x: 'variant',
+      by: undefined,
+    })
+    const { latex, markdown } = tableTexts(table)
+    expect(latex).toContain(String.raw`{}[a\_b] \& $<$i$>$$|$\textbackslash{}x 5\% &`)
+    expect(latex).toContain(String.raw`$\mu$\textsubscript{1} &`)
+    expect(markdown).toContain(String.raw`| \[a\_b\] \& \<i\>\|\\x 5% |`)
+    expect(tableHtml(table).text).toContain('&lt;i&gt;')
+  })
+
+  it('is written into the results and their report', async () => {
+    using folder = scratchFolder('table')
+    writeGallery(folder.path, {
+      ...galleryStudy,
+      charts: [{ id: 't', kind: 'table', x: 'load', y: 'meanWait', by: 'servers' }],
+    })
+    expect((await drawCharts(folder.path))[0]!.files).toEqual(
+      ['tex', 'md', 'csv', 'txt'].map((end) => `charts/t.${end}`),
+    )
+    expect(readFileSync((await writeReport(folder.path)).path, 'utf8')).toContain('<b>4.8</b>')
+  })
+})
+
+describe('the best value of a table', () => {
+  it('follows the declared direction, also among ratios', () => {
+    const metrics = two.study.metrics.map((metric) => ({ ...metric, best: 'largest' as const }))
+    expect(bold(two, { y: ['wait', 'cost'] })).toEqual(['A'])
+    expect(bold({ ...two, study: { ...two.study, metrics } })).toEqual(['B'])
+    expect(bold(two, { baseline: { variant: 'A' } })).toEqual(['A'])
+  })
+
+  it('uses pairs of runs where it has them, and is none in a tie', () => {
+    const [close, sources] = [sampleVariants(['A', 1, 2], ['B', 1, 2.1]), { runs: () => [] }]
+    expect([bold(close), bold({ ...close, sources }), bold({ ...two, sources })]).toEqual([['A'], [], ['A']])
+    expect(bold(sampleVariants(['A', 1, 2], ['B', 1, 2], ['C', 1, 9]))).toEqual([])
+  })
+
+  it('allows for the number of comparisons', () => {
+    // t = 3.1 with 4 degrees of freedom: p = 0.036.
+    const row = (k: number): SamplePoint[] => [
+      ['A', k, [2, 2, 2, 2, 2]],
+      ['B', k, 2.11],
+    ]
+    expect([bold(sampleVariants(...row(1))), bold(sampleVariants(...row(1), ...row(2)))]).toEqual([['A'], []])
+  })
+
+  it.each([
+    ['A', 'SHORT', []],
+    ['A', 'UNANSWERED=0.1', []],
+    ['B', 'SHORT', []],
+    ['B', 'CENSORED=2', ['A']],
+  ])('with %s flagged %s is %j', (variant, flag, best) => {
+    expect(bold(flagged(variant, flag))).toEqual(best)
+  })
+})
