@@ -86,7 +86,7 @@ export * from './network/index.ts'
 // Randomness: named streams, laws, and the elementary functions that give the same bits on every machine.
 export { RandomStream, type StreamOptions } from './random/stream.ts'
 export type { Law } from './random/law.ts'
-export { inversionOf, laws } from './random/laws.ts'
+export { boundedParetoMoment, inversionOf, laws } from './random/laws.ts'
 export { parseLaw } from './random/parse-law.ts'
 export { math } from './random/math.ts'
 
@@ -98,6 +98,7 @@ export { WeightedTally } from './monitor/weighted-tally.ts'
 export { Counter } from './monitor/counter.ts'
 export { Quantiles } from './monitor/quantiles.ts'
 export { P2Quantile } from './monitor/p2-quantile.ts'
+export { Binned, type Binning, binsOf, mostLevels } from './binned.ts'
 export { Histogram } from './monitor/histogram.ts'
 export { Fingerprint, type Ingredient } from './monitor/fingerprint.ts'
 

@@ -1,6 +1,7 @@
 import { requireNumber, shown, SimulationError, Stalled } from './errors.ts'
 import { checkOptions } from './options.ts'
 import type { Clock } from './monitor/clock.ts'
+import { Binned, type Binning } from './binned.ts'
 import { Counter } from './monitor/counter.ts'
 import { Observation } from './monitor/event-watch.ts'
 import { passingClass, WarmUps } from './monitor/passing-monitors.ts'
@@ -412,6 +413,19 @@ export class Simulation {
   /** Quantiles of observations, reset at the end of warm-up. */
   quantiles(name: string): Quantiles {
     return this.observe(Quantiles, name)
+  }
+
+  /**
+   * A tally for each bin of a second value: `record(slowdown, size)`.
+   * @throws RangeError for a range that cannot be divided
+   */
+  tallyBy(name: string, bins: Binning): Binned<Tally> {
+    return new Binned(name, bins, (bin) => this.tally(bin))
+  }
+
+  /** Quantiles for each bin of a second value: see `tallyBy`. */
+  quantilesBy(name: string, bins: Binning): Binned<Quantiles> {
+    return new Binned(name, bins, (bin) => this.quantiles(bin))
   }
 
   /**

@@ -154,6 +154,35 @@ function pareto(shape: number, minimum: number): Law {
 }
 
 /**
+ * Pareto cut off at a maximum, the usual model of heavy-tailed job sizes: the density is proportional to x^-(shape + 1)
+ * on [minimum, maximum]. Spends one uniform.
+ * @throws RangeError unless shape > 0 and 0 < minimum < maximum, all finite.
+ */
+function boundedPareto(shape: number, minimum: number, maximum: number): Law {
+  const valid = positive(shape) && positive(minimum) && minimum < maximum && finite(maximum / minimum)
+  const mean = boundedParetoMoment(1, shape, minimum, maximum)
+  const mass = -math.expm1(-shape * ln(maximum / minimum))
+  return makeLaw(
+    'boundedPareto',
+    { shape, minimum, maximum },
+    valid,
+    'a shape > 0 and 0 < minimum < maximum, all finite',
+    {
+      mean,
+      variance: Math.max(0, boundedParetoMoment(2, shape, minimum, maximum) - mean * mean),
+      sample: (stream) => Math.min(maximum, minimum * exp(-math.log1p(-mass * stream.uniform01()) / shape)),
+    },
+  )
+}
+
+/** Internal: E[X^k] of the bounded Pareto law, the integral of x^(k - shape - 1) over that of x^(-shape - 1). */
+export function boundedParetoMoment(k: number, shape: number, minimum: number, maximum: number): number {
+  const width = ln(maximum / minimum)
+  const integral = (power: number): number => (power === 0 ? width : math.expm1(power * width) / power)
+  return (math.pow(minimum, k) * integral(k - shape)) / integral(-shape)
+}
+
+/**
  * Weibull: mean scale G(1 + 1/shape), variance scale^2 (G(1 + 2/shape) - G(1 + 1/shape)^2), G the gamma function.
  * Below shape 0.012 the variance, below 0.006 the mean overflow to Infinity.
  * @throws RangeError unless both are finite and > 0.
@@ -204,7 +233,7 @@ const listed = {
   zipf,
 } as const
 
-const later = { beta, percentiles, trace, triangular } as const
+const later = { beta, boundedPareto, percentiles, trace, triangular } as const
 
 /**
  * Factories of all distributions. Arguments with a unit (mean, scale, minimum...) fix the unit of the variates. Newer

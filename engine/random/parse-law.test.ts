@@ -55,7 +55,7 @@ describe('parseLaw', () => {
       `Law "exponentail(10ms)": there is no law "exponentail". Did you mean "exponential"? The laws are: ${lawForms.join(', ')}.`,
     )
     expect(() => parseLaw('cauchy(1s)', seconds)).toThrow(
-      /^Law "cauchy\(1s\)": there is no law "cauchy"\. The laws are: beta\(a, b, low, high\), deterministic\(value\), empirical/,
+      /^Law "cauchy\(1s\)": there is no law "cauchy"\. The laws are: beta\(a, b, low, high\), boundedPareto\(shape, minimum, maximum\), deterministic\(value\), empirical/,
     )
     expect(() => parseLaw('lognromal', seconds)).toThrow(
       'is not of the form name(arguments). Did you mean "lognormal"?',

@@ -17,6 +17,7 @@ const number = (name: string): Argument => ({ name, kind: 'number' })
 /** The arguments of each law that takes a fixed number of them. */
 const FORMS: Readonly<Record<Form, readonly Argument[]>> = {
   beta: [number('a'), number('b'), quantity('low'), quantity('high')],
+  boundedPareto: [number('shape'), quantity('minimum'), quantity('maximum')],
   deterministic: [quantity('value')],
   erlang: [number('k'), quantity('mean')],
   exponential: [quantity('mean')],
@@ -74,7 +75,7 @@ export function parseLaw(text: string, parseQuantity: (text: string) => number):
   if (name === 'percentiles') return laws.percentiles(given.map((part) => readPercentile(text, part, parseQuantity)))
   if (name === 'trace') return laws.trace(given.map((part) => readQuantity(text, 'value', part, parseQuantity)))
 
-  const form = forms.find((candidate) => candidate === name || ALIASES[candidate] === name)
+  const form = forms.find((candidate) => candidate.toLowerCase() === name || ALIASES[candidate] === name)
   if (form === undefined) throw unknown(text, `: there is no law "${name}"${suggestion(name)}`)
   if (given.length !== FORMS[form].length) {
     const counted = given.length === 1 ? '1 argument' : `${given.length} arguments`
