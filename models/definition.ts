@@ -13,7 +13,7 @@ import { unknownKeys } from './contract/model/known-keys.ts'
 import { lawProblems } from './contract/model/laws.ts'
 import type { Metric, Metrics } from './contract/metrics/metric.ts'
 import { aroundPercentile } from './contract/metrics/percentiles.ts'
-import type { Model, ModelDeclaration, Resolved } from './contract/model/declaration.ts'
+import type { Model, ModelDeclaration, Observed, Resolved } from './contract/model/declaration.ts'
 import { responsesOf } from './contract/model/responses.ts'
 import type { Parameters } from './contract/parameters/parameter.ts'
 import { baseUnitInsteadOf } from './contract/values/quantity.ts'
@@ -37,6 +37,7 @@ export type { ArrivalPattern, PeakRate } from './contract/arrivals/arrival-kinds
 export { arrivalPattern } from './contract/arrivals/arrival-pattern.ts'
 export { file } from './contract/parameters/file.ts'
 export { fileValue, type InputFile } from './contract/data/input-texts.ts'
+export type { ByLevel } from './contract/metrics/levels.ts'
 export type { Laws } from './contract/model/laws.ts'
 export type { Metric, Metrics } from './contract/metrics/metric.ts'
 export type { Model, ModelDeclaration, Resolved, Responses, Theory } from './contract/model/declaration.ts'
@@ -89,7 +90,7 @@ export function defineModel<const P extends Parameters, const M extends Metrics>
   // Whoever calls `build` gets responses, whatever they are read from.
   Reflect.set(model, 'build', (sim: Simulation, p: Resolved<P>) => {
     const read = build.call(model, sim, p)
-    return () => responsesOf(read())
+    return () => responsesOf(read() as Record<string, Observed>, model.metrics)
   })
   return model
 }
@@ -151,12 +152,14 @@ function* metricProblems({
     if (metric.unit.trim() === '') yield `${where}: unit is empty; use "1" for ratios.`
     if (Object.hasOwn(parameters, name)) yield `${where}: a parameter has this name too; both are CSV columns.`
     yield* estimateProblems(where, metric, metrics)
+    yield* levelProblems(where, metric, metrics)
   }
   if (Object.keys(metrics).length === 0) yield 'metrics are empty: a model without output cannot be studied.'
   for (const name of Object.keys(theory))
     if (!Object.hasOwn(metrics, name)) yield `theory "${name}": there is no metric of this name.`
   for (const name of controls)
     if (!Object.hasOwn(theory, name)) yield `controls: "${name}" has no closed form under "theory".`
+    else if (metrics[name]?.by !== undefined) yield `controls: "${name}" has levels; expected a metric with one value.`
   for (const name of seenByClients)
     if (!Object.hasOwn(metrics, name)) yield `seenByClients names "${name}", which is not a metric.`
   yield* lawProblems(laws, metrics)
@@ -182,6 +185,24 @@ function* estimateProblems(where: string, metric: Metric, metrics: Metrics): Gen
       yield `${where}: ${key} names "${name}", which is not a metric of the unit "1".`
   for (const name of ratio ?? [])
     if (!Object.hasOwn(metrics, name)) yield `${where}: ratio names "${name}", which is not a metric.`
+}
+
+function* levelProblems(where: string, metric: Metric, metrics: Metrics): Generator<string> {
+  const { by, byUnit, ratio = [], pooledWith, success, failure } = metric
+  for (const name of [...ratio, pooledWith, success, failure])
+    if (name !== undefined && metrics[name] && metrics[name].by !== by)
+      yield `${where}: it refers to "${name}", so both need the same "by".`
+  if (by === undefined) {
+    if (byUnit !== undefined) yield `${where}: byUnit needs a key, such as by: 'size'.`
+    return
+  }
+  if (typeof by !== 'string' || !/^[a-z][a-zA-Z0-9]*$/.test(by))
+    yield `${where}: by is ${show(by)}; expected one camelCase name, such as "size".`
+  else if (reservedColumns.has(by) || ['variant', 'time'].includes(by) || Object.hasOwn(metrics, by))
+    yield `${where}: the result files have a column "${by}"; choose another name for its key.`
+  if (byUnit !== undefined) yield* unitProblems(`${where}, byUnit`, byUnit)
+  if (Object.values(metrics).find((other) => other.by === by)!.byUnit !== byUnit)
+    yield `${where}: all metrics by ${by} need the same byUnit.`
 }
 
 function* columnProblems(name: string, where: string, doc: string): Generator<string> {

@@ -13,6 +13,7 @@ import { type Drowning, GrowingQueues } from './contract/metrics/growing-queues.
 import { auditParts, closeAccounts, closeRun, remarksOfParts } from './contract/metrics/run-end.ts'
 import { fewerLooks, isNone, looksOf } from './contract/model/looks.ts'
 import { type Course, Courses } from './contract/metrics/courses.ts'
+import { declaredName } from './contract/metrics/levels.ts'
 
 export type { Run, RunOfStudy } from './contract/model/run.ts'
 
@@ -33,7 +34,7 @@ export interface RunObserver {
 
 /** The results of one run. */
 export interface RunResult {
-  /** By metric, in the order of the model; null where the run has no value. */
+  /** By metric, in the order of the model, and by level as `slowdown[10]`; null where the run has no value. */
   readonly responses: Record<string, number | null>
   /** Number of events executed, warm-up included. */
   readonly events: number
@@ -174,7 +175,7 @@ export function* simulateInStretches(
       ...brokenLaws(laws, resolved, responses, sim.now - warmUp),
       ...shortRun(laws, resolved, { warmUp, horizon: sim.now }, model.system?.parts),
     ]
-    const unseen = Object.keys(responses).filter((name) => isNone(model.metrics[name]!, responses[name]!))
+    const unseen = Object.keys(responses).filter((name) => isNone(model.metrics[declaredName(name)]!, responses[name]!))
     const looks =
       unseen.length === 0 ? undefined : looksOf(model, resolved, { warmUp, horizon }, model.timeless?.(values))
     const looksBy = looks === undefined || model.system === undefined ? {} : fewerLooks(sim, unseen, looks)
@@ -264,7 +265,9 @@ function* observeSeries(
     if (stop === 'horizon') stop = yield* runUntil(end)
     // A model that has ended by itself has nothing to show of the intervals after.
     const responses = stop === 'horizon' ? checkResponses(model, read(), percentiles).responses : undefined
-    for (const name of names) series[name]!.push(responses?.[name] ?? null)
+    // A level of a key may first appear in any interval.
+    for (const name of Object.keys(responses ?? {})) series[name] ??= Array.from({ length: i - 1 }, () => null)
+    for (const [name, values] of Object.entries(series)) values.push(responses?.[name] ?? null)
     sim.endWarmUp()
   }
   const responses = Object.fromEntries(names.map((name) => [name, null]))

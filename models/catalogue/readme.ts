@@ -79,9 +79,9 @@ function parameterTable(model: Model): string {
 }
 
 function metricTable(model: Model): string {
-  const rows = Object.entries(model.metrics).map(([name, { unit, doc }]) => [
+  const rows = Object.entries(model.metrics).map(([name, { unit, by, doc }]) => [
     `\`${name}\``,
-    unit,
+    by === undefined ? unit : `${unit}, by ${by}`,
     Object.hasOwn(model.theory ?? {}, name) ? 'yes' : '',
     doc,
   ])

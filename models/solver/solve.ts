@@ -22,6 +22,7 @@ import { outOfScope } from './results/scope.ts'
 import { type Sight, valuesOf } from './results/values.ts'
 import { behind, NoFormula, offeredLoadOf } from './system/network.ts'
 import { overloadBehind, solveNetwork } from './system/solve-network.ts'
+import { valuesBySize } from './results/by-size.ts'
 
 /** Larger systems take too long. */
 const mostParts = 300
@@ -55,6 +56,8 @@ export function solveSystem(model: Model, p: Values, { percentiles = [] }: Formu
     return unknown.response.has(name) ? 'own' : overloadBehind(visit) === undefined ? 'all' : 'stalled'
   }
   const values = valuesOf(solved, sight, unknownFrom(reading, beyond.keys(), []), model.metrics, percentiles)
+  for (const part of reading.graph.values())
+    for (const [name, value] of valuesBySize(part, reading)) values[name] = value
   const assumed = new Map(Array.from(solved.checks, ([{ part }, { text }]) => [part.name, text]))
   const notes = (texts: ReadonlyMap<string, string>): PartNote[] =>
     names.flatMap((part) => (texts.has(part) ? { part, text: texts.get(part)! } : []))

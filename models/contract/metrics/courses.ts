@@ -5,9 +5,10 @@
  * statistics are noted after each batch of time, and a response is matched by its value with the statistic that it was
  * read from: a mean, the observations of a percentile, or a share of two counts.
  */
-import { Counter, Quantiles, type Simulation, Tally, TimeWeighted } from '../../../engine/index.ts'
+import { Counter, mostLevels, Quantiles, type Simulation, Tally, TimeWeighted } from '../../../engine/index.ts'
 import type { Metrics } from './metric.ts'
 import { isOfWaits } from './remarks.ts'
+import { declaredName } from './levels.ts'
 
 /** How a metric changed within a run. */
 export type Course = readonly [
@@ -68,7 +69,8 @@ export class Courses {
 
   /** Of very many statistics, those with most observations are the ones that sum up the model. */
   #busiest(): Followed[] {
-    const most = 100 + 4 * Object.keys(this.#metrics).length
+    const most =
+      100 + Object.values(this.#metrics).reduce((sum, { by }) => sum + (by === undefined ? 4 : mostLevels), 0)
     const all = this.#sim.monitors.filter(
       (one) =>
         one instanceof Tally || one instanceof TimeWeighted || one instanceof Counter || one instanceof Quantiles,
@@ -97,7 +99,8 @@ export class Courses {
     }
     const courses: Record<string, Course> = {}
     let hasOwnTime = false
-    for (const [name, { unit, kind }] of Object.entries(this.#metrics)) {
+    for (const name of Object.keys({ ...this.#metrics, ...given })) {
+      const { unit, kind } = this.#metrics[declaredName(name)]!
       const value = given[name]
       // The rounding error of a difference of two instants grows with the clock.
       const isRounding =

@@ -1,6 +1,7 @@
 /**
  * The outputs of a model. A *metric* is the declaration; its value in one run is a *response*.
  * `percentiles.ts` derives `p95Latency` from a declared `p99Latency`, and `percentile-hints.ts` corrects misspelt ones.
+ * `levels.ts` gives a metric by a key one response for each level.
  * `sketch.ts` writes the observations of a run as a histogram that can be pooled with those of other runs.
  * `remarks.ts` has the warnings about a finished run; `growing-queues.ts` and the parts (`run-end.ts`) add to them.
  * Estimates over several runs are left to `analysis/`.
@@ -35,6 +36,14 @@ export interface Metric {
   readonly success?: string
   /** In place of `success`: the metric with the share of those that fail. */
   readonly failure?: string
+  /** The name of a key, such as `size`. `build` and `theory` then give a value for each of its levels, up to 200. */
+  readonly by?: string
+  /** The base unit of levels that are numbers, such as `s` or `B`. */
+  readonly byUnit?: string
+  /** Set by a system: the class of requests that it is about. */
+  readonly class?: string
+  /** It is a time over a size, such as a slowdown, and a backlog flags it as it does a time. */
+  readonly normalisedTime?: true
 }
 
 /** The metrics of a model by name, in the order of the columns in a CSV file. */

@@ -11,6 +11,7 @@
  * @module
  */
 import type { Quantiles, Simulation } from '../../../engine/index.ts'
+import type { ByLevel } from '../metrics/levels.ts'
 import type { Laws } from './laws.ts'
 import type { Metrics, Signs } from '../metrics/metric.ts'
 import type { Dependencies, EachFor, Idle } from '../parameters/dependencies.ts'
@@ -35,12 +36,15 @@ export type Responses<M extends Metrics> = { readonly [K in keyof M]: number | Q
 /** A response, or the statistic that it is read from: a tally and a level over time stand for their mean, a counter for its rate. */
 export type Observed = Responses<Metrics>[string] | { readonly mean: number } | { readonly rate: number | undefined }
 
+/** A value for each level, if a metric is declared with a key. */
+export type IfKeyed<M, T> = M extends { readonly by: string } ? ByLevel<T> : never
+
 /** What `defineModel` takes: a model whose `build` may return statistics in place of responses. */
 export type ModelDeclaration<P extends Parameters, M extends Metrics> = Omit<Model<P, M>, 'build' | 'run'> & {
   /** See `Model.run`. */
   readonly run: WrittenRunLength
   /** See `Model.build`. */
-  build(sim: Simulation, p: Resolved<P>): () => { readonly [K in keyof M]: Observed }
+  build(sim: Simulation, p: Resolved<P>): () => { readonly [K in keyof M]: Observed | IfKeyed<M[K], Observed> }
 }
 
 /** A system as it is declared: what goes in, what comes out, and how it is wired. */
@@ -107,5 +111,7 @@ export interface Model<P extends Parameters = Parameters, M extends Metrics = Me
 
 /** See `Model.theory`. Written with method types so that a precise model can be used wherever any model can. */
 export type Theory<P extends Parameters, M extends Metrics> = {
-  readonly [K in keyof M]?: { formula(p: Resolved<P>): number | undefined }['formula'] | undefined
+  readonly [K in keyof M]?:
+    | { formula(p: Resolved<P>): number | undefined | IfKeyed<M[K], number | undefined> }['formula']
+    | undefined
 }

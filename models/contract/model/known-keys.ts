@@ -42,6 +42,10 @@ const ofMetric: OptionNames<Metric> = {
   best: true,
   success: true,
   failure: true,
+  by: true,
+  byUnit: true,
+  class: true,
+  normalisedTime: true,
 }
 const ofRun: OptionNames<RunLength> = { warmUp: true, horizon: true, replications: true, seed: true, confidence: true }
 

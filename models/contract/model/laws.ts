@@ -166,7 +166,12 @@ export function lawProblems(laws: Laws<never, string>, metrics: Metrics): string
     flow: flow.map(({ departures }) => departures),
   }
   return Object.entries(used).flatMap(([law, names]) =>
-    names.filter((name) => !Object.hasOwn(metrics, name)).map((name) => `laws.${law}: there is no metric "${name}".`),
+    names.flatMap((name) => {
+      if (!Object.hasOwn(metrics, name)) return `laws.${law}: there is no metric "${name}".`
+      return metrics[name]!.by === undefined
+        ? []
+        : `laws.${law}: "${name}" has levels; expected a metric with one value.`
+    }),
   )
 }
 

@@ -4,6 +4,7 @@ import type { Model, Observed, Responses } from './declaration.ts'
 import type { FurtherPercentile } from '../metrics/percentiles.ts'
 import { sketchText } from '../metrics/sketch.ts'
 import { didYouMean } from '../values/suggest.ts'
+import { declaredName, levelEntries, responseNames } from '../metrics/levels.ts'
 
 /** What a model returns at the end of a run. */
 export type Given = Responses<Metrics>
@@ -19,7 +20,9 @@ export function checkResponses(
   percentiles: readonly FurtherPercentile[] = [],
 ): { responses: Record<string, number | null>; sketches: Record<string, string> } {
   const names = Object.keys(model.metrics)
-  const unknown = Object.keys(given).find((name) => !Object.hasOwn(model.metrics, name))
+  const unknown = Object.keys(given).find(
+    (name) => !Object.hasOwn(model.metrics, name) && model.metrics[declaredName(name)]?.by === undefined,
+  )
   if (unknown !== undefined) {
     const hint = didYouMean(unknown, names)
     throw new Error(
@@ -33,11 +36,15 @@ export function checkResponses(
       throw new Error(`build returned no response "${name}"; return undefined where a run has no value.`)
     const metric = model.metrics[name]!
     const quantile = metric.pooledWith === undefined ? metric.quantile : undefined
-    const observations = given[name]
-    if (observations instanceof Quantiles && quantile !== undefined) sketches[name] = sketchText(observations)
-    responses[name] = checkValue(name, valueOf(name, quantile, observations))
+    for (const one of responseNames(model.metrics, name, given)) {
+      const observations = given[one]
+      if (observations instanceof Quantiles && quantile !== undefined) sketches[one] = sketchText(observations)
+      responses[one] = checkValue(one, valueOf(one, quantile, observations))
+    }
   }
-  for (const { name, of, quantile } of percentiles) responses[name] = checkValue(name, valueOf(of, quantile, given[of]))
+  for (const { name, of, quantile } of percentiles)
+    for (const one of responseNames(model.metrics, of, given))
+      responses[name + one.slice(of.length)] = checkValue(name, valueOf(one, quantile, given[one]))
   return { responses, sketches }
 }
 
@@ -54,19 +61,28 @@ function valueOf(name: string, quantile: number | undefined, given: Given[string
 }
 
 /** The responses that some statistics stand for. What is none of them is left for `checkResponses` to refuse. */
-export function responsesOf(observed: Readonly<Record<string, Observed>>): Given {
+export function responsesOf(observed: Readonly<Record<string, Observed>>, metrics: Metrics): Given {
   const read = (one: Observed): Given[string] => {
     if (typeof one !== 'object' || one === null || one instanceof Quantiles) return one
     return 'mean' in one ? one.mean : 'rate' in one ? one.rate : one
   }
   const given: Record<string, Given[string]> = {}
-  for (const name of Object.keys(observed)) given[name] = read(observed[name])
+  for (const name of Object.keys(observed)) {
+    const key = metrics[name]?.by
+    given[name] = key === undefined ? read(observed[name]) : undefined
+    if (key !== undefined)
+      for (const [one, value] of levelEntries<Observed>(name, key, observed[name])) given[one] = read(value)
+  }
   return given
 }
 
 function checkValue(name: string, value: number | undefined): number | null {
   if (value === undefined || Number.isNaN(value)) return null
   if (Number.isFinite(value)) return value
+  if (typeof value === 'object' && value !== null)
+    throw new Error(
+      `response "${name}" is an object; expected a finite number. A metric with levels declares one key, such as by: 'size'.`,
+    )
   throw new Error(
     `response "${name}" is ${String(value)}; expected a finite number, or undefined where a run has no value.`,
   )

@@ -14,6 +14,7 @@ import { RuledVisit } from './ruled-visit.ts'
 import type { Rules } from './rules.ts'
 import type { ClassSeen } from './seen.ts'
 import { Station } from './station.ts'
+import { sizeParameters } from './sizes.ts'
 
 /** The parameters of an endpoint stand under dotted names: `home.work`. */
 export type EndpointStationOptions = Options<typeof parameters & typeof cpuParameters> & WiredCalls
@@ -61,7 +62,18 @@ export class EndpointStation extends Station {
     const { name, calls, together, classes, byClass, endpoints } = options
     const seen = sharedBy(sim, name, (all) => new EndpointStationSeen(sim, all))
     const ofClasses = endpoints === undefined && { classes, byClass }
-    super(sim, { ...ownOptions(parameters, options), name, calls, together, ...ofClasses }, seen)
+    super(
+      sim,
+      {
+        ...ownOptions(parameters, options),
+        ...ownOptions(sizeParameters, options),
+        name,
+        calls,
+        together,
+        ...ofClasses,
+      },
+      seen,
+    )
     const pool = poolOf(name)
     const p = readOptions(name, cpuParameters, ownOptions(cpuParameters, options))
     // Linux starts the periods of each group at a random phase.

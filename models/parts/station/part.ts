@@ -14,6 +14,7 @@ import {
 } from './extension.ts'
 import { copyLimits, serviceTimes } from './endpoint-flow.ts'
 import { Station } from './station.ts'
+import { sizeMetrics, sizeParameters } from './sizes.ts'
 
 export { Station }
 
@@ -62,15 +63,20 @@ const plain = definePart({
   make: (sim, options) => new Station(sim, options),
 })
 
-/** A station has the parameters and metrics of `extension.ts` only if it states one of its keys. */
+/** A station has the parameters and metrics of `extension.ts`, or of `sizes.ts`, only if it states one of their keys. */
 export default {
   ...plain,
-  parameters: { ...parameters, ...cpuParameters },
-  metrics: { ...metrics, ...cpuMetrics },
+  parameters: { ...parameters, ...cpuParameters, ...sizeParameters },
+  metrics: { ...metrics, ...cpuMetrics, ...sizeMetrics },
   declare(given): Partial<PartKind> {
-    if (!statesExtension(given)) return { parameters, metrics }
+    const [isExtended, hasSizes] = [statesExtension(given), given['sizeBins'] !== undefined]
+    const stated = {
+      parameters: { ...parameters, ...(isExtended && cpuParameters), ...(hasSizes && sizeParameters) },
+      metrics: { ...metrics, ...(isExtended && cpuMetrics), ...(hasSizes && sizeMetrics) },
+    }
+    if (!isExtended) return stated
     return {
-      ...declareEndpoints(given, this),
+      ...declareEndpoints(given, stated),
       dependsOn: { ...plain.dependsOn, ...cpuDependsOn },
       signs: cpuSigns,
       check: (p, called) => extensionProblem(p as Settings) ?? check(p as Settings, called),
@@ -83,4 +89,4 @@ export default {
       make: (sim, options) => new EndpointStation(sim, options as EndpointStationOptions) as never,
     }
   },
-} as PartKind<typeof parameters & typeof cpuParameters, typeof metrics>
+} as PartKind<typeof parameters & typeof cpuParameters & typeof sizeParameters, typeof metrics>

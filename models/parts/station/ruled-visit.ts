@@ -79,6 +79,7 @@ export class RuledVisit extends Visit implements Sheddable {
     const { seen } = this.own
     this.leaveQueue()
     seen?.wait.record(this.station.sim.now - this.entered)
+    this.rules.sizes?.meanWaitBySize.record(this.station.sim.now - this.entered, this.work)
     seen?.busy.add(1)
     this.rules.pool?.track()
     return super.begin()
@@ -114,6 +115,7 @@ export class RuledVisit extends Visit implements Sheddable {
     super.count(outcome)
     this.own.seen?.time.record(this.station.sim.now - this.entered)
     this.own.seen?.count(outcome)
+    this.rules.sizes?.record(this.station.sim.now - this.entered, this.work)
   }
 
   /** Does nothing: a station with `Rules` does not store abandoned visits as rows on its shelf. */

@@ -2,9 +2,11 @@ import type { RandomStream, Resource, Simulation, TimeWeighted } from '../../../
 import { readByClass } from '../../systems/parts/classes.ts'
 import type { Job } from '../../systems/calls/job.ts'
 import type { Options } from '../../systems/parts/called-part.ts'
-import { poolOf } from '../../systems/calls/seen.ts'
+import { poolOf, sharedBy } from '../../systems/calls/seen.ts'
 import { ClassSeen, type StationSeen } from './seen.ts'
 import { grows, mostServers, parameters, roomOf, type Settings, shares } from './parameters.ts'
+import { SizeSeen, sizeParameters } from './sizes.ts'
+import { ownOptions, readOptions } from '../../systems/parts/options.ts'
 
 /** What applies to the jobs of one class. */
 export interface JobClass {
@@ -39,6 +41,8 @@ export class Rules {
   readonly pool: Pool | undefined
   /** The jobs in the queue in order of arrival; undefined where none is ever dropped. */
   readonly waiting: Sheddable[] | undefined
+  /** Undefined unless the station states `sizeBins`. */
+  readonly sizes: SizeSeen | undefined
   private readonly usual: JobClass
   private readonly classes = new Map<string, JobClass>()
   private readonly stream: RandomStream
@@ -46,13 +50,20 @@ export class Rules {
   /** @returns undefined for a plain station, which then pays nothing for any of this */
   static of(station: Ruled, p: Settings, options: Options<typeof parameters>, isNeeded: boolean): Rules | undefined {
     const classes = readByClass(parameters, options)
+    const sizes = sizesOf(station, options)
     const sheds = p.whenFull !== 'reject' && p.room < Infinity
-    const isPlain = classes === undefined && !sheds && p.queueLimit === Infinity && p.workPerItem === 0
-    return isPlain && !shares(p) && !isNeeded ? undefined : new Rules(station, p, classes ?? new Map())
+    const isPlain = (classes ?? sizes) === undefined && !sheds && p.queueLimit === Infinity && p.workPerItem === 0
+    return isPlain && !shares(p) && !isNeeded ? undefined : new Rules(station, p, classes ?? new Map(), sizes)
   }
 
-  private constructor({ name, sim, servers, seen }: Ruled, p: Settings, classes: ReadonlyMap<string, Settings>) {
+  private constructor(
+    { name, sim, servers, seen }: Ruled,
+    p: Settings,
+    classes: ReadonlyMap<string, Settings>,
+    sizes: SizeSeen | undefined,
+  ) {
     this.p = p
+    this.sizes = sizes
     this.usual = { p, seen: undefined, inside: 0, waiting: 0 }
     for (const [one, own] of classes)
       this.classes.set(one, { ...this.usual, p: own, seen: ClassSeen.of(sim, name, one, seen) })
@@ -89,6 +100,17 @@ export class Rules {
       if (one.job.priority > priority && one.job.priority >= (victim?.job.priority ?? priority)) victim = one
     return victim
   }
+}
+
+/** The statistics by size, which the first copy adds to those of the station. */
+function sizesOf({ name, sim, seen }: Ruled, options: object): SizeSeen | undefined {
+  const given = ownOptions(sizeParameters, options)
+  if (given.sizeBins === undefined) return undefined
+  return sharedBy(sim, `${poolOf(name)} by size`, () => {
+    const sizes = new SizeSeen(sim, poolOf(name), readOptions(name, sizeParameters, given).sizeBins)
+    Object.assign(seen, sizes)
+    return sizes
+  })
 }
 
 /** Sets the number of servers of a station: it grows on demand, and shrinks when servers have been idle for `keepAlive`. */

@@ -39,12 +39,14 @@ export class Sharing {
     if (!hasReservation) station.inside++
     own.inside++
     try {
-      yield* this.work(job, own)
+      const size = rules.draw(own.p, job)
+      yield* this.work(job, own, size)
       const outcome = yield* this.callOn(job)
       for (const seen of [station.seen, own.seen]) {
         seen?.time.record(station.sim.now - entered)
         seen?.count(outcome)
       }
+      rules.sizes?.record(station.sim.now - entered, size)
       return outcome === undefined || outcome.part === station.servers.name ? outcome : asResponse(outcome)
     } finally {
       own.inside--
@@ -52,9 +54,9 @@ export class Sharing {
     }
   }
 
-  private *work(job: Job, own: JobClass): ProcessBody<void> {
+  private *work(job: Job, own: JobClass, size: number): ProcessBody<void> {
     const { sim, servers, slowdown } = this.station
-    const [since, work] = [sim.now, this.rules.draw(own.p, job) * slowdown]
+    const [since, work] = [sim.now, size * slowdown]
     this.requests.add(servers.request(() => {}))
     this.count(own, 1)
     try {
@@ -67,6 +69,7 @@ export class Sharing {
     }
     const wait = Math.max(0, sim.now - since - work)
     own.seen?.wait.record(wait)
+    this.rules.sizes?.meanWaitBySize.record(wait, size)
     if (job.frame !== undefined) job.frame.waited += wait
   }
 

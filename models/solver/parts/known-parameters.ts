@@ -20,7 +20,7 @@ export const knownParameters: Readonly<Record<string, Known | string>> = {
   sessions: { read: 'rate pace requests think class keys writes priority', idle: requests, fixed: '' },
   station: {
     read: 'servers work room discipline holds workPerItem queueLimit maxServers whenFull',
-    idle: 'like keepAlive',
+    idle: 'like keepAlive sizeBins',
     fixed: 'blocks crowding delay cores cpu cpuPeriod overhead correlation',
   },
   bulkhead: {
@@ -97,7 +97,9 @@ export function unknownSetting(kind: PartKind, own: Values): string | undefined 
   if (typeof known === 'string') return known
   if (!toCheck.has(kind)) {
     const free = new Set([...namesIn(known.read), ...namesIn(known.idle)])
-    if ([...free].some((name) => !Object.hasOwn(kind.parameters, name))) return 'it is no built-in kind of part'
+    // A station has `sizeBins` only where it states them.
+    if ([...free].some((name) => name !== 'sizeBins' && !Object.hasOwn(kind.parameters, name)))
+      return 'it is no built-in kind of part'
     const others = Object.entries(kind.parameters).filter(([name]) => !free.has(name))
     toCheck.set(
       kind,

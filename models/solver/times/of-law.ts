@@ -28,6 +28,7 @@ const densities: Readonly<Record<string, (a: number, b: number, c: number, d: nu
   normal: (mean, sd) => [mean - 6 * sd, mean + 7 * sd, (t) => (-(t - mean) * (t - mean)) / (2 * sd * sd)],
   beta: (a, b, low, high) => [low, high, (t) => (a - 1) * ln(t - low) + (b - 1) * ln(high - t)],
   pareto: (shape, least) => [least, least * exp(28 / shape), (_, lnT) => -(shape + 1) * lnT],
+  boundedPareto: (shape, least, most) => [least, most, (_, lnT) => -(shape + 1) * lnT],
   weibull: (shape, scale) => [
     scale * exp(-9 / shape),
     scale * exp(3.5 / shape),

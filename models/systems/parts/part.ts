@@ -13,7 +13,7 @@
 import type { Simulation } from '../../../engine/index.ts'
 import type { Dependencies, EachFor, Trait } from '../../contract/parameters/dependencies.ts'
 import type { Metrics, Signs } from '../../contract/metrics/metric.ts'
-import type { AddedParameters, Resolved, Responses } from '../../contract/model/declaration.ts'
+import type { AddedParameters, IfKeyed, Observed, Resolved, Responses } from '../../contract/model/declaration.ts'
 import type { Parameters } from '../../contract/parameters/parameter.ts'
 import type { SlowTime } from '../../contract/run-length/slow-times.ts'
 import type { Calls } from '../calls/calls.ts'
@@ -61,7 +61,7 @@ export interface Connections {
 /** An instance of a part. `seen` has its metrics, over all copies, since the end of the warm-up. */
 export interface PartInstance<M extends Metrics = Metrics> {
   readonly name: string
-  readonly seen: Responses<M>
+  readonly seen: { readonly [K in keyof M]: Responses<M>[K] | IfKeyed<M[K], Observed> }
   /** The metrics that its kind lists under `byClass`, for the requests of one of its `classes`. */
   seenOf?(name: string): Partial<Responses<M>> | undefined
   /** Set by the system if its kind `stops`. */

@@ -187,7 +187,7 @@ export function metricsOf({ name, kind, classes }: SystemPart): PartMetric[] {
   const byClass = reported.flatMap((of) =>
     (kind.byClass?.metrics ?? []).map((key) => ({
       name: `${name}.${of}.${key}`,
-      metric: ofClass(kind.metrics[key]!, of),
+      metric: { ...ofClass(kind.metrics[key]!, of), class: of },
       key,
       of,
     })),
