@@ -9,6 +9,7 @@ import { boundIn } from './few-events.ts'
 import type { MetricDescription, PlainValue, Quantity } from './record.ts'
 import { isShare } from './metric-kind.ts'
 import { unansweredOf } from './doubts.ts'
+import { plannedName } from './levels.ts'
 
 /** The unit to format a metric with: `%` for a share. Other ratios, such as a slowdown, keep their `1`. */
 export const displayUnit = (metric: Partial<MetricDescription> = {}): string =>
@@ -16,7 +17,7 @@ export const displayUnit = (metric: Partial<MetricDescription> = {}): string =>
 
 /** The {@link displayUnit} of one of the metrics of a study. */
 export const unitIn = (metrics: readonly MetricDescription[], metric: string): string =>
-  displayUnit(metrics.find(({ name }) => name === metric))
+  displayUnit(metrics.find((one) => one.name === metric || plannedName(one) === metric))
 
 const exponentOf = (value: number): number => Number(value.toExponential(12).split('e')[1])
 

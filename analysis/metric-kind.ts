@@ -15,6 +15,9 @@ export function mayBeShare({ unit, kind }: Declared, values: readonly number[] =
   return unit === '1' && kind !== 'number' && values.every((value) => value >= -1e-9 && value <= 1 + 1e-9)
 }
 
+/** Whether it grows with a backlog, as a time or a slowdown does. */
+export const isTime = ({ unit, normalisedTime }: Declared): boolean => unit === 's' || normalisedTime === true
+
 /** Which values are better. A study's own metric has no direction by its unit: `100ms - meanWait` is a time too. */
 export function directionOf({ best, unit, derived }: Declared): Best | undefined {
   if (best !== undefined) return best === 'none' ? undefined : best

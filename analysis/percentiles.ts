@@ -1,5 +1,6 @@
 import type { MetricDescription, RunRecord } from './record.ts'
 import { parseSketch, quantileOfRun } from './statistics/sketch.ts'
+import { suffixesIn } from './levels.ts'
 
 /**
  * Adds to a run the percentiles that a study asks for but the model does not declare. Each is read from the sketch
@@ -12,9 +13,11 @@ export function withPercentiles<R extends Pick<RunRecord, 'responses' | 'sketche
 ): R {
   const further = metrics.flatMap(({ name, of, quantile }) => {
     if (of === undefined) return []
-    const [sketch, declared = null] = [run.sketches?.[of], run.responses[of]]
-    const isSeen = sketch !== undefined && declared !== null
-    return [[name, isSeen ? quantileOfRun(parseSketch(sketch), quantile!, declared) : null] as const]
+    return ['', ...suffixesIn(run.responses, of)].map((level) => {
+      const [sketch, declared = null] = [run.sketches?.[of + level], run.responses[of + level]]
+      const isSeen = sketch !== undefined && declared !== null
+      return [name + level, isSeen ? quantileOfRun(parseSketch(sketch), quantile!, declared) : null] as const
+    })
   })
   return further.length === 0 ? run : { ...run, responses: { ...run.responses, ...Object.fromEntries(further) } }
 }

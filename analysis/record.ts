@@ -210,6 +210,14 @@ export interface MetricDescription extends Quantity {
   readonly success?: string
   /** In place of `success`: the metric with the share of those that fail. */
   readonly failure?: string
+  /** Its key, such as `size`. In results each level is a metric, `slowdown[10]`: see `levels.ts`. */
+  readonly by?: string
+  /** The unit of the levels of its key. */
+  readonly byUnit?: string
+  /** The class of requests that it is about. */
+  readonly class?: string
+  /** Present where it is a time over a size, such as a slowdown. */
+  readonly normalisedTime?: true
   /** Present where the study computes it, and not the model. */
   readonly derived?: Derivation
 }

@@ -6,8 +6,9 @@ import type { MetricDescription, PlainValue, RunRecord, RunRemark, StudyDescript
 import { confidenceOfEach, type Reduction, reductionAt } from './reduction.ts'
 import { isPrecise, relativeHalfWidth } from './statistics/mean-interval.ts'
 import { median } from './statistics/sample-quantile.ts'
-import { toleratedFailures, unansweredIn, mayBeShare } from './metric-kind.ts'
+import { toleratedFailures, unansweredIn, mayBeShare, isTime } from './metric-kind.ts'
 import { driftOf, type Drift } from './settling.ts'
+import { plannedName } from './levels.ts'
 
 export { type SummaryMethod, summaryMethods } from './estimate.ts'
 
@@ -173,7 +174,7 @@ function estimate(
   count(flags, 'LAW', finished.filter((run) => hasRemark(run, 'law')).length)
   count(flags, 'UNFINISHED', study.replications - runs.length)
   if (relativeHalfWidth(interval) > wideRelativeHalfWidth) flags.push('WIDE')
-  const target = study.replicationRule?.until[metric.name]
+  const target = study.replicationRule?.until[plannedName(metric)]
   const known = { ...interval, halfWidth: Math.max(interval.halfWidth, few.unseen) }
   if (target !== undefined && !unstable && !isPrecise(known, target)) flags.push('TARGET-MISSED')
   if (found.gain !== undefined && noMean === undefined) flags.push(`GAIN=${Number(found.gain.toPrecision(2))}`)
@@ -208,9 +209,10 @@ const isUnrecovered = ({ remarks = [] }: RunRecord, metric: string): boolean =>
   remarks.some(({ kind, subject }) => kind === 'unrecovered' && subject === metric)
 
 /** Any backlog censors a time. It censors a success rate if requests may hang, or more than 5 % of them are still open. */
-function isCensored(run: RunRecord, { name, unit, kind }: MetricDescription): boolean {
+function isCensored(run: RunRecord, judged: MetricDescription): boolean {
+  const { name, kind } = judged
   const backlogs = run.remarks?.filter((remark) => remark.kind === 'censored' && !spares(remark, name)) ?? []
-  if (unit === 's') return backlogs.length > 0 || isUnrecovered(run, name)
+  if (isTime(judged)) return backlogs.length > 0 || isUnrecovered(run, name)
   if (kind !== 'success' || backlogs.length === 0) return false
   const [source] = name.split('.')
   const of = (metric: string): number => run.responses[`${source}.${metric}`] ?? NaN

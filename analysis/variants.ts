@@ -63,9 +63,9 @@ export function clashesIn(variants: readonly Variant[]): Map<string, string> {
   const inUnit = (unit: string): string => (unit === '' || unit === '1' ? 'without a unit' : `in ${unit}`)
   const uses = variants.flatMap(({ name: variant, study }) => [
     ...study.factors.map(({ name, unit }) => ({ variant, name, what: `a factor ${inUnit(unit)}` })),
-    ...metricsOf(study).map(({ name, unit, derived, quantile = derived?.overRuns }) => {
+    ...metricsOf(study).map(({ name, unit, by, byUnit, derived, quantile = derived?.overRuns }) => {
       const kind = quantile === undefined ? 'metric' : `${quantile} quantile${derived ? ' over runs' : ''}`
-      return { variant, name, what: `a ${kind} ${inUnit(unit)}` }
+      return { variant, name, what: `a ${kind} ${inUnit(unit)}${by ? ` by ${by}${byUnit ? ` (${byUnit})` : ''}` : ''}` }
     }),
   ])
   return new Map(

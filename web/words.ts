@@ -9,6 +9,7 @@ import { followersOf, twinsOf } from './words/followers.ts'
 import { type Label, labelOf, listed, withAbout, withSmall } from './words/labels.ts'
 import { nameInWords } from './words/of-names.ts'
 import { phraseOf } from './words/values.ts'
+import { declaredName } from '../analysis/levels.ts'
 
 export { choiceInWords } from './words/of-names.ts'
 
@@ -40,7 +41,7 @@ export function valueInWords(model: Model, name: string, value: PlainValue): str
 
 /** Whether a metric is a share, which is shown in per cent. Other ratios, such as a slowdown, have the same unit and are none. */
 export function isShare(model: Model, name: string): boolean {
-  return displayUnit(metricNamed(model.metrics, name)) === '%'
+  return displayUnit(metricNamed(model.metrics, declaredName(name))) === '%'
 }
 
 /** A value of a metric; a dash where nothing was observed. */
@@ -48,5 +49,5 @@ export function metricText(model: Model, metric: string, value: number | null, d
   if (value === null) return '–'
   return isShare(model, metric)
     ? perCent(value)
-    : quantity(value, metricNamed(model.metrics, metric)?.unit ?? '', digits)
+    : quantity(value, metricNamed(model.metrics, declaredName(metric))?.unit ?? '', digits)
 }

@@ -16,6 +16,7 @@ import { groupBy } from '../group-by.ts'
 import { bestOf } from './frontier.ts'
 import { isAbsent, repeatsOver, variantsIn } from './variants.ts'
 import { prefixedTexts } from './scales.ts'
+import { studyByKey } from './by-key.ts'
 
 /**
  * Caption of a chart: what it shows, then how each number was made, so that the figure can be judged and made again.
@@ -117,7 +118,7 @@ function shortSetting(level: PlainValue, unit: string): string {
 
 function levelsInWords(study: StudyDescription, chart: ChartSpec, where: NonNullable<ChartSpec['where']>): string {
   const parts = Object.entries(where).map(([name, level]) => {
-    const unit = study.factors.find((factor) => factor.name === name)?.unit ?? ''
+    const unit = studyByKey(study, chart).factors.find((factor) => factor.name === name)?.unit ?? ''
     const named = new Map(typeof chart.names?.[name] === 'object' ? Object.entries(chart.names[name]) : [])
     const levels = [level].flat().map((value) => named.get(String(value)) ?? shortSetting(value, unit))
     // As in a legend, levels with names of their own need no name of their factor.

@@ -197,7 +197,7 @@ function mappingProblem(study: ChartableStudy, chart: ChartSpec): string | undef
   const isScatter = !study.factors.some((factor) => factor.name === chart.x) && chartColumns(chart.kind).y === 'metric'
   for (const { name, levels } of study.factors) {
     const kept = levels.filter((level) => keepsLevel(chart, name, level))
-    if (kept.length === 0) return `where keeps no level of "${name}"; it has ${levels.join(', ')}.`
+    if (kept.length === 0 && levels.length > 0) return `where keeps no level of "${name}"; it has ${levels.join(', ')}.`
     if (!groups.has(lockstep(study, name)) && kept.length > 1 && isGrid && !isScatter) {
       return `the factor "${name}" has ${kept.length} levels, which would be drawn on top of each other. ${mappingAdvice(chart)}`
     }

@@ -19,8 +19,9 @@ import type { ChartSpec, FigureSpec } from './chart-spec.ts'
 import { hasLogY, ignoredKeys } from './check-chart.ts'
 import { hasDirectLabels } from './direct-labels.ts'
 import { measuredStyle, mostSeries } from './theme.ts'
-import { type ChartSources, readChart } from './read-chart.ts'
+import { readChart } from './read-chart.ts'
 import { renderFigure, renderSvg } from './render.ts'
+import type { ChartSources } from './chart-sources.ts'
 
 /** A chart of a study, drawn. */
 export interface Drawing {

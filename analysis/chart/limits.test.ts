@@ -8,8 +8,9 @@ import { yRanges } from './axes.ts'
 import { chartCaption } from './caption.ts'
 import type { ChartData } from './chart-data.ts'
 import { lookOf } from './paper-look.ts'
-import { type ChartSources, readChart } from './read-chart.ts'
+import { readChart } from './read-chart.ts'
 import { renderSvg } from './render.ts'
+import type { ChartSources } from './chart-sources.ts'
 
 const chart: ChartSpec = { id: 'chart', kind: 'line', x: 'load', y: 'meanWait', overlay: 'none', where: { servers: 1 } }
 

@@ -1,8 +1,6 @@
 import { AnalysisError } from '../errors.ts'
 import type { MeasuredPoint } from '../csv/measured.ts'
 import { intervalsOf, type SeriesRow } from '../csv/series.ts'
-import type { DistributionRow } from '../csv/distributions.ts'
-import type { TheoryRow } from '../csv/theory.ts'
 import type { RunRow } from '../csv/run-row.ts'
 import type { StudyDescription } from '../record.ts'
 import type { SummaryRow } from '../summary.ts'
@@ -37,20 +35,8 @@ import { observedIn } from './limits.ts'
 import { formulaWarnings, lettersOf } from './formula.ts'
 import { pairingOf } from './paired-runs.ts'
 import { overlapProblem, variantsIn } from './variants.ts'
-
-/** What charts other than those of estimates are drawn from; each is read only when a chart needs it. */
-export interface ChartSources {
-  /** Rows of `runs.csv`. */
-  readonly runs?: () => readonly RunRow[]
-  /** Rows of `series.csv`. */
-  readonly series?: () => readonly SeriesRow[]
-  /** Rows of `theory.csv`, which need not be there. */
-  readonly theory?: () => readonly TheoryRow[]
-  /** Rows of `distributions.csv`. */
-  readonly distributions?: () => readonly DistributionRow[]
-  /** Points of `measured.csv`, which need not be there. */
-  readonly measured?: () => readonly MeasuredPoint[]
-}
+import { byKey } from './by-key.ts'
+import type { ChartSources } from './chart-sources.ts'
 
 /**
  * What a chart shows: estimates from the rows of `summary.csv` alone, distributions from those of `runs.csv` or
@@ -59,13 +45,18 @@ export interface ChartSources {
  * design point stands twice in the summary.
  */
 export function readChart(
-  study: StudyDescription,
+  described: StudyDescription,
   chart: ChartSpec,
-  summary: readonly SummaryRow[],
-  sources: ChartSources = {},
+  estimates: readonly SummaryRow[],
+  tables: ChartSources = {},
 ): ChartData {
+  const [study, summary, sources] = byKey(described, chart, estimates, tables)
   const [shown, rows] = chartRows(study, chart, summary, sources)
-  const data = withPublished(chart, read(shown, chart, rows, sources))
+  const drawn = read(shown, chart, rows, sources)
+  // The middles of logarithmic bins are no round numbers.
+  const { xTicks: _, ...withEvenTicks } = drawn
+  const isOfBins = chart.xScale === 'log' && described.metrics.some(({ by }) => by === chart.x)
+  const data = withPublished(chart, isOfBins ? withEvenTicks : drawn)
   const { notes } = placeMeasurements(study, chart, sources.measured?.() ?? [])
   const ofMeasurements = notes.map((note) => `Chart "${chart.id}" ${note}.`)
   const labels = labelsIn(chart, data)

@@ -32,6 +32,7 @@ import {
   type Term,
 } from './relation.ts'
 import { mergedLevels, metricsAt } from '../variants.ts'
+import { keysOf, type Member } from '../levels.ts'
 
 /** A relation of a claim at one combination of the factors that it leaves open. */
 export interface CheckedPlace extends Judgement {
@@ -59,6 +60,8 @@ interface Point {
   readonly metrics: StudyDescription['metrics']
   readonly exact: readonly ExactValue[]
   readonly doubts: readonly string[]
+  /** At a level of a key: the name of that level for each metric by the key. */
+  readonly names?: ReadonlyMap<string, string>
 }
 
 /**
@@ -125,9 +128,9 @@ function checkClaim(
   claim: StudyClaim,
   read: ReadClaim,
 ): CheckedClaim {
-  const { relations, near } = read
-  const names = factors.map(({ name }) => name)
-  const groups = placesOf(points, read, claim, names)
+  const { relations, near, members } = read
+  const names = [...factors, ...keysOf(members)].map(({ name }) => name)
+  const groups = placesOf(atEachLevel(points, members), read, claim, names)
   const count = groups.length * relations.length
   const options = { confidence, places: count, near }
   const places = groups.flatMap((group) =>
@@ -142,6 +145,25 @@ function checkClaim(
     }),
   )
   return { claim: claim.claim, expect: claim.expect, ...both(places), places }
+}
+
+/** Each design point once for each level of a key. A variant leaves out the levels that only others have. */
+function atEachLevel(points: readonly Point[], members: readonly Member[]): readonly Point[] {
+  if (members.length === 0) return points
+  return points.flatMap((point) => {
+    const own = members.filter(({ metric }) => point.metrics.some(({ name }) => name === metric.name))
+    return Array.from(
+      groupBy(own.length > 0 ? own : members, ({ level = '' }) => level),
+      ([level, some]) => ({
+        ...point,
+        levels: { ...point.levels, [some[0]!.key]: level },
+        // A metric that lacks this level has no value, even if it has one for all classes together.
+        names: new Map(
+          members.map(({ family }) => [family, some.find((one) => one.family === family)?.metric.name ?? '']),
+        ),
+      }),
+    )
+  })
 }
 
 /** A place that was tested in antithetic pairs, with its counts in replications. */
@@ -239,15 +261,19 @@ function checkPlace(
   { left, operator, right }: Relation,
   options: PairedOptions,
 ): CheckedPlace {
-  const terms = [...left.terms, ...right.terms]
-  const meant = terms.map((term) => {
+  const written = [...left.terms, ...right.terms]
+  const meant = written.map((term) => {
     const found = points.filter(({ levels }) => term.isMeant(levels))
-    if (found.length === 1) return found[0]!
+    // A metric without a key is the same at all levels.
+    const isOne =
+      found.length > 0 && found.every(({ runs, names }) => runs === found[0]!.runs && !names?.has(term.metric))
+    if (found.length === 1 || isOne) return found[0]!
     const where = Object.entries(factors).map(([name, level]) => `${name}=${level}`)
     throw new AnalysisError(
       `${term.text} matches ${found.length} design points${where.length > 0 ? ` at ${where.join(', ')}` : ''}; expected one. Name its factors in the brackets`,
     )
   })
+  const terms = written.map((term, i) => ({ ...term, metric: meant[i]!.names?.get(term.metric) ?? term.metric }))
   const all = [...meant[0]!.runs.keys()]
   const failed = meant.flatMap(({ runs }) => [...runs.values()]).filter(({ stop }) => stop === 'error').length
   const whole = all

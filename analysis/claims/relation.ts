@@ -1,3 +1,4 @@
+import type { Member } from '../levels.ts'
 import type { Margin } from '../compare/margin.ts'
 import { neededReplications } from '../compare/needed-replications.ts'
 import { largest } from '../extremes.ts'
@@ -42,6 +43,8 @@ export interface ReadClaim {
   readonly isMeant: (levels: Levels) => boolean
   /** How near the sides of `==` have to be. */
   readonly near: Margin | undefined
+  /** The levels of its metrics by a key. The key is a factor of this claim. */
+  readonly members: readonly Member[]
 }
 
 /**

@@ -27,6 +27,7 @@ import {
 } from './one-sided.ts'
 import { directionOf } from '../metric-kind.ts'
 import { metricsAt } from '../variants.ts'
+import { eachLevel } from '../levels.ts'
 
 /** One metric at one design point. */
 export interface Difference extends Omit<Finding, 'certain' | 'spread' | 'scale'> {
@@ -86,7 +87,11 @@ export interface CompareOptions {
  * estimated as in `summary.csv`: quantiles are pooled where the runs come with their observations.
  * @throws AnalysisError when nothing can be compared, or an option makes no sense.
  */
-export function compareRuns(a: Side, b: Side, options: CompareOptions = {}): ComparisonReport {
+export function compareRuns(a: Side, b: Side, asked: CompareOptions = {}): ComparisonReport {
+  const options = forEachLevel(
+    asked,
+    a.study.metrics.filter(({ name, by }) => by !== undefined && b.study.metrics.some((one) => one.name === name)),
+  )
   const { margins = [], ignore = [], oneSided } = options
   const { points, unmatched, differences } = matchPoints(independent(a), independent(b), ignore)
   const ofB = new Map(b.study.metrics.map((metric) => [metric.name, metric]))
@@ -134,7 +139,7 @@ export function compareRuns(a: Side, b: Side, options: CompareOptions = {}): Com
   const unjudged = findingsOf(oneSided ? all.filter((metric) => !metrics.includes(metric)) : [])
     .filter(({ finding }) => finding.certain?.verdict !== 'IDENTICAL')
     .map(differenceOf)
-  const remarks = uncompared(a, b, unmatched, options)
+  const remarks = uncompared(a, b, unmatched, asked)
   const ofJudged = worst(comparisons, remarks.length > 0)
   const verdict = ofJudged === 'IDENTICAL' && unjudged.length > 0 ? 'NO-WORSE' : ofJudged
   const notes = methodNotes(metrics, comparisons)
@@ -143,6 +148,11 @@ export function compareRuns(a: Side, b: Side, options: CompareOptions = {}): Com
   if (unjudged.length > 0) notes.push('To judge another metric, name it under "measure" or after --metric.')
   if (oneSided !== undefined && unmatched[1] > 0)
     notes.push(`Not compared: ${unmatched[1]} design points that only ${b.name} has.`)
+  const added = b.study.metrics.filter(
+    ({ name, by }) => by !== undefined && a.study.metrics.every((one) => one.name !== name),
+  )
+  if (oneSided !== undefined && added.length > 0)
+    notes.push(`Not compared: ${added.map(({ name }) => name).join(', ')}, which only ${b.name} has.`)
   return { a: a.name, b: b.name, differences, comparisons, unjudged, verdict, ...fingerprints(points), remarks, notes }
 }
 
@@ -159,6 +169,21 @@ function asDefinedAt(
     if (defined !== undefined) return { ...defined, ...(metric.best && { best: metric.best }) }
     return a.some(({ responses }) => responses[metric.name] !== null) ? metric : []
   })
+}
+
+/** In the options, a metric by a key stands for each of these levels. */
+function forEachLevel(options: CompareOptions, levels: readonly MetricDescription[]): CompareOptions {
+  const { metrics, margins = [], oneSided } = options
+  const each = (names: readonly string[] = []): string[] => eachLevel(levels, names)
+  return {
+    ...options,
+    ...(metrics && { metrics: each(metrics) }),
+    ...(oneSided && { oneSided: { ...oneSided, smallest: each(oneSided.smallest), largest: each(oneSided.largest) } }),
+    margins: margins.flatMap((text) => {
+      const equals = Math.max(0, text.lastIndexOf('='))
+      return each([text.slice(0, equals)]).map((name) => name + text.slice(equals))
+    }),
+  }
 }
 
 interface Found {
@@ -195,7 +220,11 @@ function uncompared(
   const names = (kind: 'parameter' | 'metric', side: Side, other: Side): string[] =>
     side.study[`${kind}s`]
       .filter(({ name }) => !other.study[`${kind}s`].some((one) => one.name === name))
-      .filter(({ name }) => (kind === 'parameter' ? !isAsBefore(side, name) : metrics === undefined))
+      .filter(({ name }) =>
+        kind === 'parameter'
+          ? !isAsBefore(side, name)
+          : metrics === undefined || eachLevel(side.study.metrics, metrics).includes(name),
+      )
       .map(({ name }) => `${kind} "${name}" only in ${side.name}`)
   if (oneSided !== undefined) {
     // Runs that fail on both sides are identical, but show nothing.

@@ -34,6 +34,7 @@ const optional: readonly (readonly [name: string, what: string])[] = [
   ['theory.csv', 'closed forms between the design points, for smooth curves'],
   ['formulas.csv', 'the values of a system by formula, exact or with their stated error'],
   ['series.csv', 'samples over time of some runs'],
+  ['levels.csv', 'the estimates of metrics by a key, with the key as a column'],
   ['distributions.csv', 'histograms of the single observations that the charts show'],
   [measuredFile, 'the measurements of a real system that the charts show'],
   ['effects.csv', 'estimated effects of the factors'],

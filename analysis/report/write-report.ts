@@ -18,7 +18,6 @@ import { readTable } from '../chart/table/read-table.ts'
 import { tableTexts } from '../chart/table/table-text.ts'
 import { renderSvg } from '../chart/render.ts'
 import { screenSpec } from '../chart/panel-spec.ts'
-import type { ChartSources } from '../chart/read-chart.ts'
 import type { QuantityReader } from '../csv/factor-table.ts'
 import { readSummary } from '../csv/files/read-tables.ts'
 import { AnalysisError } from '../errors.ts'
@@ -31,6 +30,7 @@ import { page, type PageChart } from './page.ts'
 import { systemDrawing } from './system-drawing.ts'
 import { csvTable, failuresTable, provenanceTable, summaryTable } from './tables.ts'
 import { tableHtml } from './paper-table.ts'
+import type { ChartSources } from '../chart/chart-sources.ts'
 
 /** A report that was written. */
 export interface WrittenReport {

@@ -19,6 +19,9 @@ import { ValueProblem } from '../../models/contract/values/value-problem.ts'
 import type { MeasuredInput } from '../study/measured-schema.ts'
 import { ineffectiveKey, withObservations, withValues } from '../study/chart-values.ts'
 import { distributionsOf, type Findings } from '../run/sweep/findings.ts'
+import { studyByKey } from '../../analysis/chart/by-key.ts'
+import { membersNamed } from '../../analysis/levels.ts'
+import { levelsText } from '../../analysis/csv/levels-text.ts'
 
 /** Representations of a value by media type; plain text is always present. */
 type Forms = Readonly<Record<string, string>> & { readonly 'text/plain': string }
@@ -87,9 +90,10 @@ const noMeasuredFiles: MeasuredReader = async (_, given) => {
 }
 
 /** A chart that a program gives, with its amounts in base units. Its levels are the values of the factors. */
-function ownChart(given: ChartSpec, study: StudyDescription): ChartSpec {
+function ownChart(given: ChartSpec, described: StudyDescription): ChartSpec {
   try {
-    const chart = withObservations(given, study)
+    const chart = withObservations(given, described)
+    const study = studyByKey(described, chart)
     // Drawing it reports a wrong name or level, with those that there are.
     if (chartProblem(study, chart) !== undefined) return chart
     const [key, needs] = ineffectiveKey(chart, study) ?? []
@@ -186,10 +190,22 @@ export class Results<Metric extends string = string> extends Shown {
 
   /**
    * The estimate of a metric.
-   * @param at levels that identify the design point, such as `{ servers: 4 }`; not needed without factors
+   * @param at levels that identify the design point, such as `{ servers: 4 }`; and that of its key, if it has one
    * @throws unless exactly one design point has these levels
    */
   estimate(metric: Metric, at: SummaryRow['factors'] = {}): SummaryRow {
+    const members = membersNamed(this.description, [metric, ...Object.keys(at)]).filter(
+      ({ level }) => level !== undefined,
+    )
+    if (members.length > 0) {
+      const { key } = members[0]!
+      const { [key]: wanted, ...others } = at
+      const member = members.find(({ level }) => String(level) === String(wanted))
+      if (member !== undefined) return this.estimate(member.metric.name as Metric, others)
+      throw new Error(
+        `"${metric}" has a value for each ${key}; expected { ${key}: ... } with one of ${members.map(({ level }) => level).join(', ')}.`,
+      )
+    }
     for (const [name, there, what] of [
       [metric, this.description.metrics, 'metric'],
       ...Object.keys(at).map((factor) => [factor, this.description.factors, 'factor'] as const),
@@ -212,15 +228,16 @@ export class Results<Metric extends string = string> extends Shown {
   }
 
   /** A table as CSV text, identical to the file of the same name that `meanwhile sweep` writes. */
-  csv(table: 'summary' | 'estimates' | 'runs' | 'theory' | 'series' | 'distributions' = 'summary'): string {
+  csv(table: 'summary' | 'estimates' | 'levels' | 'runs' | 'theory' | 'series' | 'distributions' = 'summary'): string {
     if (table === 'runs') return runsText(this.description, this.runs)
     if (table === 'estimates') return estimatesText(this.description, this.summary)
+    if (table === 'levels') return levelsText(this.description, this.summary)
     if (table === 'theory') return theoryText(this.description, this.#theory)
     if (table === 'series') return seriesText(this.description, this.#series)
     if (table === 'distributions') return distributionsText(this.description, distributionsOf(this.#observed))
     if (table === 'summary') return summaryText(this.description, this.summary)
     throw new Error(
-      `There is no table "${String(table)}"; expected summary, estimates, runs, theory, series or distributions.`,
+      `There is no table "${String(table)}"; expected summary, estimates, levels, runs, theory, series or distributions.`,
     )
   }
 

@@ -15,6 +15,7 @@ import { numbersOf } from '../../models/contract/data/data-column.ts'
 import { readColumn } from '../../models/contract/data/input-texts.ts'
 import { parseQuantity } from '../../models/contract/values/quantity.ts'
 import { caught, expecting, readOrRefuse, ValueProblem } from '../../models/contract/values/value-problem.ts'
+import { declaredName, levelFrom } from '../../analysis/levels.ts'
 
 type Path = readonly (string | number)[]
 type Axis = 'x' | 'y'
@@ -37,8 +38,9 @@ export function percentileOf(
  * A distribution with a metric as its `x`, and with `of`. The name of some observations stands for those of a percentile.
  * @throws {ValueProblem} where it is not clear what is to be drawn
  */
-export function withObservations(chart: ChartSpec, { metrics }: Pick<StudyDescription, 'metrics'>): ChartSpec {
+export function withObservations(chart: ChartSpec, study: Pick<StudyDescription, 'metrics'>): ChartSpec {
   if (!isDistribution(chart) || chart.kind === 'ecdf') return chart
+  const metrics = study.metrics.map((one) => ({ ...one, name: declaredName(one.name) }))
   const metric = metrics.find(({ name }) => name === chart.x)
   const isOfRuns = chartSource(chart) === 'runs.csv'
   const percentile = percentileOf(metrics, observedName(chart.x))
@@ -177,9 +179,11 @@ const mapped = <T, U>(
  */
 export function withValues(written: ChartSpec, study: StudyDescription, parse: LevelParser): ChartSpec {
   const level = (factor: string, given: unknown): PlainValue => {
-    const { levels } = study.factors.find(({ name }) => name === factor) ?? {}
+    const { levels, unit = '' } = study.factors.find(({ name }) => name === factor) ?? {}
     if (levels === undefined)
       throw new ValueProblem(factor, `a factor: ${study.factors.map(({ name }) => name).join(', ')}`)
+    // Only runs show the levels of a key.
+    if (levels.length === 0) return unit === '' ? levelFrom(String(given)) : parseQuantity(String(given), unit)
     const value = levels.find((one) => String(one) === String(given)) ?? parse(factor, given)
     if (levels.includes(value)) return value
     throw new ValueProblem(given, `one of the levels ${levels.join(', ')}`)

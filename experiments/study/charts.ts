@@ -6,12 +6,13 @@ import {
   frontierProblem,
   yNames,
 } from '../../analysis/chart/check-chart.ts'
-import type { StudyDescription } from '../../analysis/record.ts'
+import type { ChartSpec, StudyDescription } from '../../analysis/record.ts'
 import type { Model, PlainValue } from '../../models/definition.ts'
 import { didYouMean } from '../../models/contract/values/suggest.ts'
 import { ineffectiveKey, withObservations, withValues } from './chart-values.ts'
 import { choices, type Place } from './place.ts'
 import { readEach } from './study-error.ts'
+import { keyProblem, studyByKey } from '../../analysis/chart/by-key.ts'
 
 /**
  * Checks that the charts of a study name columns which the study has. Levels and amounts are replaced by what they
@@ -19,7 +20,23 @@ import { readEach } from './study-error.ts'
  * @throws {StudyError} for the charts that cannot be drawn
  */
 export function checkCharts(list: Place, study: StudyDescription, model: Pick<Model, 'parameters' | 'metrics'>): void {
-  const { charts, factors, design = 'full' } = study
+  readEach(study.charts, (written, i) => {
+    const place = list.at(i)
+    checkId(place.at('id'), written, study.charts)
+    const chart = place.checked(() => withObservations(written, study))
+    const ofKey = keyProblem(study, chart)
+    if (ofKey !== undefined) throw place.error(ofKey)
+    Object.assign(written, checkedChart(place, chart, studyByKey(study, chart), model))
+  })
+}
+
+function checkedChart(
+  place: Place,
+  chart: ChartSpec,
+  study: StudyDescription,
+  model: Pick<Model, 'parameters' | 'metrics'>,
+): ChartSpec {
+  const { factors, design = 'full' } = study
   const factorNames = factors.map(({ name }) => name)
   const metrics = study.metrics.map(({ name }) => name)
   const columns: Partial<Record<ColumnKind, readonly string[]>> = {
@@ -27,43 +44,36 @@ export function checkCharts(list: Place, study: StudyDescription, model: Pick<Mo
     metric: metrics,
     'factor or metric': [...factorNames, ...metrics],
   }
-  const check = (place: Place, name: string | undefined, kind: ColumnKind): void => {
+  const check = (at: Place, name: string | undefined, kind: ColumnKind): void => {
     // Only factors and metrics are checked here: the study does not declare other columns, such as time or a series.
     if (name === undefined || columns[kind]?.includes(name) !== false) return
-    throw place.error(`${place.name}: ${unknownColumn(name, columns[kind], kind, model)}`)
+    throw at.error(`${at.name}: ${unknownColumn(name, columns[kind], kind, model)}`)
   }
-  readEach(charts, (written, i) => {
-    const place = list.at(i)
-    checkId(place.at('id'), written, charts)
-    const chart = place.checked(() => withObservations(written, study))
-    const kinds = chartColumns(chart.kind)
-    check(place.at('x'), chart.x, kinds.x)
-    yNames(chart).forEach((y, j) => check(typeof chart.y === 'object' ? place.at('y', j) : place.at('y'), y, kinds.y))
-    check(place.at('z'), chart.z, kinds.z)
-    byFactors(chart).forEach((by, j) =>
-      check(typeof chart.by === 'object' ? place.at('by', j) : place.at('by'), by, 'factor'),
-    )
-    check(place.at('facet'), chart.facet, 'factor')
-    for (const key of ['where', 'order', 'baseline'] as const)
-      for (const name of Object.keys(chart[key] ?? {}).filter((one) => !factorNames.includes(one))) {
-        const at = place.at(key, name)
-        throw at.keyError(`${at.name}: ${unknownColumn(name, factorNames, 'factor', model)}`)
-      }
-    const parse = (name: string, level: unknown): PlainValue => model.parameters[name]?.parse(level) ?? String(level)
-    const { where } = place.checked(() =>
-      withValues({ id: chart.id, kind: chart.kind, x: chart.x, y: chart.y, where: chart.where }, study, parse),
-    )
-    const [key, needs] = ineffectiveKey({ ...chart, where }, study) ?? []
-    if (key !== undefined) throw place.at(key).keyError(`${place.at(key).name} has no effect here: it needs ${needs}`)
-    const ofFrontier = frontierProblem(study, chart)
-    if (ofFrontier !== undefined) throw place.at('frontier').error(`${place.at('frontier').name}: ${ofFrontier}`)
-    Object.assign(
-      written,
-      place.checked(() => withValues(chart, study, parse)),
-    )
-    const problem = chartProblem({ ...study, design }, written)
-    if (problem !== undefined) throw place.error(problem)
-  })
+  const kinds = chartColumns(chart.kind)
+  check(place.at('x'), chart.x, kinds.x)
+  yNames(chart).forEach((y, j) => check(typeof chart.y === 'object' ? place.at('y', j) : place.at('y'), y, kinds.y))
+  check(place.at('z'), chart.z, kinds.z)
+  byFactors(chart).forEach((by, j) =>
+    check(typeof chart.by === 'object' ? place.at('by', j) : place.at('by'), by, 'factor'),
+  )
+  check(place.at('facet'), chart.facet, 'factor')
+  for (const key of ['where', 'order', 'baseline'] as const)
+    for (const name of Object.keys(chart[key] ?? {}).filter((one) => !factorNames.includes(one))) {
+      const at = place.at(key, name)
+      throw at.keyError(`${at.name}: ${unknownColumn(name, factorNames, 'factor', model)}`)
+    }
+  const parse = (name: string, level: unknown): PlainValue => model.parameters[name]?.parse(level) ?? String(level)
+  const { where } = place.checked(() =>
+    withValues({ id: chart.id, kind: chart.kind, x: chart.x, y: chart.y, where: chart.where }, study, parse),
+  )
+  const [key, needs] = ineffectiveKey({ ...chart, where }, study) ?? []
+  if (key !== undefined) throw place.at(key).keyError(`${place.at(key).name} has no effect here: it needs ${needs}`)
+  const ofFrontier = frontierProblem(study, chart)
+  if (ofFrontier !== undefined) throw place.at('frontier').error(`${place.at('frontier').name}: ${ofFrontier}`)
+  const read = place.checked(() => withValues(chart, study, parse))
+  const problem = chartProblem({ ...study, design }, read)
+  if (problem !== undefined) throw place.error(problem)
+  return read
 }
 
 /** @throws {StudyError} for the figures that name no chart of the study, a heat map or a table */

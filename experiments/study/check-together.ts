@@ -5,6 +5,7 @@ import type { StudyDescription } from '../../analysis/record.ts'
 import type { Assignment } from './design.ts'
 import type { Place } from './place.ts'
 import { readEach } from './study-error.ts'
+import { studyByKey } from '../../analysis/chart/by-key.ts'
 
 /**
  * Any factor of a group in `together` tells its combinations apart, unless it repeats a level. Variants form no grid, so
@@ -15,7 +16,7 @@ export function checkTogether(list: Place, study: StudyDescription, points: read
   const names = study.factors.map(({ name }) => name)
   const repeating = study.factors.filter(({ steps }) => steps !== undefined).map(({ name }) => name)
   readEach(study.charts, (chart, i) => {
-    const ofVariants = overlapProblem(study, chart, points)
+    const ofVariants = overlapProblem(studyByKey(study, chart), chart, points)
     if (ofVariants !== undefined) throw list.at(i).error(ofVariants)
     if (repeating.length === 0 || study.design !== undefined) return
     // With a metric on x, each design point has a place of its own.

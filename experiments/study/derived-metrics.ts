@@ -10,6 +10,7 @@ import { compile, type Run, type Scope } from './expression/expression.ts'
 import { variantAt } from '../../analysis/variants.ts'
 import { wordsIn } from './expression/expression-tokens.ts'
 import { getOrInsert } from '../../models/contract/values/maps.ts'
+import { suffixesIn } from '../../analysis/levels.ts'
 
 /** A metric that is computed after a run: a further percentile, or a derived one. */
 export type ComputedMetric = Pick<MetricDescription, 'name' | 'of' | 'quantile' | 'derived'>
@@ -75,6 +76,12 @@ export function withComputed(record: RunRecord, metrics: readonly ComputedMetric
   const scope = { ...run.parameters, ...responses } as Scope
   for (const { name, derived } of metrics) {
     if (derived === undefined) continue
+    if (derived.expression === derived.uses[0]) {
+      // Only another name, which a metric by a key may have too.
+      for (const level of ['', ...suffixesIn(run.responses, derived.expression)])
+        responses[name + level] = responses[derived.expression + level] ?? null
+      continue
+    }
     if (!compiled.has(derived)) {
       const names = [...Object.keys(run.parameters), ...derived.uses]
       const tree = readTree(derived.expression, names)

@@ -1,13 +1,14 @@
 import { chartColumns, isDistribution } from '../../analysis/chart/check-chart.ts'
 import type { ChartSpec } from '../../analysis/record.ts'
 import { percentileAdvice } from '../../models/contract/metrics/percentile-hints.ts'
-import { percentilesAmong } from '../../models/contract/metrics/percentiles.ts'
+import { percentilesAmong, metricNamed } from '../../models/contract/metrics/percentiles.ts'
 import type { Model } from '../../models/definition.ts'
 import { wordsIn } from './expression/expression-tokens.ts'
 import { percentileOf } from './chart-values.ts'
 import type { Place } from './place.ts'
 import type { StudyContent } from './schema.ts'
 import type { StudyError } from './study-error.ts'
+import { namesInChart } from '../../analysis/chart/by-key.ts'
 
 /** A name where a study may name a metric, and how to point at it. */
 type Mention = readonly [name: string, error: (message: string) => StudyError]
@@ -30,9 +31,26 @@ export function namedPercentiles(root: Place, content: StudyContent, model: Mode
   const declared = Object.entries(model.metrics).map(([name, metric]) => ({ ...metric, name }))
   const distributed = ((content.charts ?? []) as ChartSpec[]).filter(isDistribution).map(({ x }) => x)
   const observed = distributed.flatMap((name) =>
-    Object.hasOwn(model.metrics, name) ? [] : (percentileOf(declared, name) ?? []),
+    Object.hasOwn(model.metrics, name) && model.metrics[name]!.by === undefined
+      ? []
+      : (percentileOf(declared, name) ?? []),
   )
   return [...percentilesAmong(model.metrics, names).map(({ name }) => name), ...observed]
+}
+
+/** The names in the charts and claims that use the classes of a system as a key. */
+export function namesByClass({ charts = [], claims = [] }: StudyContent, { system, parameters }: Model): string[] {
+  if (system === undefined || Object.hasOwn(parameters, 'class')) return []
+  const ofClaims = claims.map((claim) => wordsIn(`${claim.expect} ${claim.at ?? ''}`).map(({ text }) => text))
+  return [...(charts as ChartSpec[]).map(namesInChart), ...ofClaims].filter((names) => names.includes('class')).flat()
+}
+
+/** The classes that have a metric of a part, each with its name for it: `clients.batch.p95Latency`. */
+export function byClass({ metrics }: Model, name: string): [level: string, name: string][] {
+  const classes = new Set(Object.values(metrics).flatMap((metric) => metric.class ?? []))
+  return Array.from(classes, (level): [string, string] => [level, name.replace('.', `.${level}.`)]).filter(
+    ([level, own]) => metricNamed(metrics, own)?.class === level,
+  )
 }
 
 /** The names in all places where a study may name a metric, but for its own `metrics`. */

@@ -7,6 +7,7 @@ import { numberOf } from './expression/expression-functions.ts'
 import { ExpressionProblem, readQuantity, wordsIn } from './expression/expression-tokens.ts'
 import { readTree, type Tree } from './expression/expression-tree.ts'
 import { compile, type Kind, kindOf, type Names, namesIn, type Run } from './expression/expression.ts'
+import { keysOf, type Member, membersNamed, plannedName } from '../../analysis/levels.ts'
 
 /** Something wrong in an expression of a claim. */
 export class ClaimProblem extends AnalysisError {
@@ -28,8 +29,17 @@ export class ClaimProblem extends AnalysisError {
  * @throws {ClaimProblem} when one cannot be read; its functions throw it for one that cannot be computed
  */
 export const readClaim: ClaimReader = (claim, { metrics, factors, variants }) => {
-  const names = metrics.map(({ name }) => name)
-  const kinds = new Map(factors.map(({ name, levels }) => [name, kindOfAll(levels.filter((level) => level !== ''))]))
+  const members = membersNamed(
+    { metrics, factors },
+    wordsIn(`${claim.expect} ${claim.at ?? ''}`).map(({ text }) => text),
+  )
+  const names = [...new Set([...metrics.map(plannedName), ...members.map(({ family }) => family)])]
+  const kinds = new Map(
+    [...factors, ...keysOf(members)].map(({ name, levels }) => [
+      name,
+      kindOfAll(levels.filter((level) => level !== '')),
+    ]),
+  )
   const guard =
     (key: ClaimProblem['key']): Guard =>
     (compute) => {
@@ -42,11 +52,12 @@ export const readClaim: ClaimReader = (claim, { metrics, factors, variants }) =>
   const { expect, at } = claim
   const relations = guard('expect')(() => {
     for (const word of wordsIn(expect)) {
-      const advice = howToMeasure(metrics, word.text)
+      const advice = names.includes(word.text) ? '' : howToMeasure(metrics, word.text)
       if (advice !== '') throw new ExpressionProblem(`the results have no "${word.text}".${advice}`, word.at)
     }
     return new Reader(names, kinds, guard('expect')).relations(readTree(expect, [...names, ...kinds.keys()]))
   })
+  guard('expect')(() => checkKey(expect, relations, members))
   const holdsAt = guard('at')(() =>
     at === undefined ? () => true : new Reader(names, kinds, guard('at')).condition(readTree(at, [...kinds.keys()])),
   )
@@ -58,7 +69,16 @@ export const readClaim: ClaimReader = (claim, { metrics, factors, variants }) =>
     return lacking.levels.some((level) => level !== '' && isMeant({ ...levels, [lacking.name]: level }))
   }
   const near = guard(claim.within === undefined ? 'expect' : 'within')(() => nearness(claim, relations))
-  return { relations, isMeant, near }
+  return { relations, isMeant, near, members }
+}
+
+/** @throws {ExpressionProblem} for two keys, and for a level of a metric that has none */
+function checkKey(expect: string, relations: readonly Relation[], members: readonly Member[]): void {
+  const [key = '', other] = keysOf(members).map(({ name }) => name)
+  if (other !== undefined) throw new ExpressionProblem(`it uses the keys ${key} and ${other}; make a claim for each`, 0)
+  for (const { metric, text, names } of relations.flatMap(({ left, right }) => [...left.terms, ...right.terms]))
+    if (names.includes(key) && members.every(({ family }) => family !== metric))
+      throw new ExpressionProblem(`"${metric}" is no metric by ${key}`, expect.indexOf(text))
 }
 
 /** Does something, and says in which expression of the claim anything is wrong. */

@@ -16,12 +16,13 @@ import { unitOfExpression } from './expression/expression-units.ts'
 import { compile, ExpressionProblem, namesIn } from './expression/expression.ts'
 import { numberOf } from './expression/expression-functions.ts'
 import { labelOf } from './free-factors.ts'
-import { mentions } from './named-percentiles.ts'
+import { mentions, byClass, namesByClass } from './named-percentiles.ts'
 import type { Place } from './place.ts'
 import { reservedColumns } from './read-free-factors.ts'
 import type { StudyContent } from './schema.ts'
 import { readEach } from './study-error.ts'
 import { isArithmetic, termsOf } from './derived-metrics.ts'
+import { needsOneValue } from '../../models/contract/metrics/levels.ts'
 
 /** The names of the derived metrics of a study. */
 export function derivedNames(root: Place, content: StudyContent, model: Model): string[] {
@@ -54,7 +55,7 @@ export function readDerivedMetrics(
   for (const name of Object.keys(model.metrics)) known.delete(name)
   const taken = [...Object.keys({ ...model.parameters, ...derive }), ...reservedColumns]
 
-  return readEach(derivedNames(root, content, model), (name) => {
+  const all = readEach(derivedNames(root, content, model), (name) => {
     const isOwn = Object.hasOwn(metrics, name)
     const place = root.at(isOwn ? 'metrics' : 'derive', name)
     if (isOwn && !/^[a-z]\w*(?:(?<=p\d+)\.\d\w*)?$/i.test(name))
@@ -90,6 +91,20 @@ export function readDerivedMetrics(
       throw at.error(`${place.name}: ${problem.message}`, Math.min(problem.offset, text.length - 1))
     }
   })
+  return namesByClass(content, model).length === 0
+    ? all
+    : all.flatMap((metric) => [metric, ...ofClasses(model, metric)])
+}
+
+/** If a metric is only another name, the same for each class of its original: `meanLatency[batch]`. */
+function ofClasses(model: Model, metric: MetricDescription): MetricDescription[] {
+  const derived = metric.derived!
+  return byClass(model, derived.expression).map(([level, expression]) => ({
+    ...metric,
+    name: `${metric.name}[${level}]`,
+    class: level,
+    derived: { ...derived, expression, uses: [expression] },
+  }))
 }
 
 /** The parameters and metrics of a model, with the further percentiles that an expression names. */
@@ -130,6 +145,16 @@ function describe(
   { name, expression, overRuns, unit: stated }: Definition,
 ): Omit<MetricDescription, 'doc'> {
   const names = namesOf(model, expression)
+  const { by, byUnit } = (overRuns === undefined && metricNamed(model.metrics, expression)) || {}
+  const ofLevels =
+    by === undefined
+      ? needsOneValue(
+          model.metrics,
+          wordsIn(expression).map(({ text }) => text),
+        )
+      : undefined
+  if (ofLevels !== undefined) throw new ExpressionProblem(ofLevels, 0)
+  const key = { ...(by && { by }), ...(byUnit && { byUnit }) }
   const tree = readTree(expression, names)
   const metricOf = (one: string): ReturnType<typeof metricNamed> => metricNamed(model.metrics, one)
   const uses = namesIn(tree).filter((one) => metricOf(one) !== undefined)
@@ -147,9 +172,9 @@ function describe(
   const pooled = uses.find((one) => (metricOf(one)!.quantile ?? metricOf(one)!.ratio) !== undefined)
   if (pooled === undefined && degreesOf(tree, uses)[1] === 1)
     return { name, unit, ratio: termsOf(name), derived: { expression, uses, isRatio: true } }
-  if (pooled === undefined) return { name, unit, derived: { expression, uses } }
+  if (pooled === undefined) return { name, unit, ...key, derived: { expression, uses } }
   if (uses.length === 1 && isMultiple(tree, pooled))
-    return { name, unit, derived: { expression, uses, isMultiple: true } }
+    return { name, unit, ...key, derived: { expression, uses, isMultiple: true } }
   const problem = `${pooled} is pooled over the runs, so it can only be multiplied or divided by parameters and numbers`
   throw new ExpressionProblem(`${problem}. For its values in single runs, write median(...) around the expression`, 0)
 }

@@ -3,6 +3,7 @@ import { percentilesAmong } from '../../models/contract/metrics/percentiles.ts'
 import type { Model } from '../../models/definition.ts'
 import { type Expression, ExpressionProblem, parseExpression } from './expression/expression.ts'
 import { wordsIn } from './expression/expression-tokens.ts'
+import { needsOneValue } from '../../models/contract/metrics/levels.ts'
 
 /**
  * Reads an objective: a condition on metrics.
@@ -11,6 +12,11 @@ import { wordsIn } from './expression/expression-tokens.ts'
 export function readObjective(text: string, model: Pick<Model, 'metrics'>): Expression {
   const names = Object.keys(model.metrics)
   const words = wordsIn(text)
+  const ofLevels = needsOneValue(
+    model.metrics,
+    words.map((word) => word.text),
+  )
+  if (ofLevels !== undefined) throw new Error(`The objective cannot be used: ${ofLevels}.`)
   const further = percentilesAmong(
     model.metrics,
     words.map((word) => word.text),

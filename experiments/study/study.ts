@@ -36,7 +36,7 @@ import type { Assignment, StudyDesign } from './design.ts'
 import { drawnParts } from './drawn-parts.ts'
 import { withFreeFactors } from './free-factors.ts'
 import { inputReader, type TextReader } from './input-reader.ts'
-import { namedPercentiles, mentions } from './named-percentiles.ts'
+import { namedPercentiles, mentions, byClass, namesByClass } from './named-percentiles.ts'
 import { choices, Place } from './place.ts'
 import { type FoundModel, plannedStudy, type PlannedStudy, withRatioParts } from './planned.ts'
 import { makePoints, readFactors } from './points.ts'
@@ -249,6 +249,15 @@ function withGated(study: StudyDescription, root: Place, content: StudyContent, 
 
 /** Checks the charts, figures and claims of a study, and reads the values in them. @throws {StudyError} */
 export function checkShown(root: Place, { description, model, points }: StudyTable): void {
+  const keyed = description.metrics.find(
+    ({ by }) => by !== undefined && [...description.factors, ...description.metrics].some(({ name }) => name === by),
+  )
+  if (keyed !== undefined)
+    throw root
+      .at('vary', keyed.by!)
+      .keyError(
+        `"${keyed.by}" is the key of the metric ${keyed.name}, so no factor or metric can have this name. To vary such a parameter, derive it from a factor of your own`,
+      )
   readEach(
     [
       () => checkCharts(root.at('charts'), description, model),
@@ -353,7 +362,15 @@ function readMeasure(root: Place, content: StudyContent, model: Model): string[]
       throw root.at('measure', i).error(`model "${model.name}" has no metric "${name}".${choices(name, names)}`)
   })
   const controls = [content.run?.control ?? []].flat().filter((name) => names.includes(name))
-  return inModelOrder(model.metrics, [...withRatioParts(model, measure ?? names), ...controls, ...further])
+  const keyed = namesByClass(content, model)
+  const ofClasses =
+    keyed.length === 0 ? [] : [...keyed, ...further].flatMap((name) => byClass(model, name).map(([, own]) => own))
+  return inModelOrder(model.metrics, [
+    ...withRatioParts(model, measure ?? names),
+    ...controls,
+    ...further,
+    ...ofClasses,
+  ])
 }
 
 type Lesson = NonNullable<StudyContent['lesson']>

@@ -94,7 +94,7 @@ function addImplied(parts: Record<string, PartOf>, parameter: string, kinds: Kin
   if (
     declare !== undefined &&
     key === undefined &&
-    ['cpu', 'cores', 'delay', 'overhead', 'correlation'].includes(second) &&
+    ['cpu', 'cores', 'delay', 'overhead', 'correlation', 'sizeBins'].includes(second) &&
     second in parameters
   )
     parts[name] = withStated(part, second, parameters[second]!.default)
@@ -228,6 +228,7 @@ function readOnly(place: Place, parameter: (at: Place) => PlainValue): PartOf['o
   const expected = 'a map from copy numbers to parameter overrides, such as { 1: { work: 300ms } }'
   const ofCopy = (at: Place): PlainValue => {
     if (at.key === 'like') throw at.keyError('all copies have the same preset; move "like" out of "only"')
+    if (at.key === 'sizeBins') throw at.keyError('all copies have the same bins; move "sizeBins" out of "only"')
     return parameter(at)
   }
   return readMap(place, expected, (copy) => {

@@ -8,6 +8,7 @@ import { metricLabel } from '../words.ts'
 import { Amount, Formula, hasAnswer } from './amount.tsx'
 import { type Finding, findingOf, missesFormula, type Uncertain } from './summary-rows.ts'
 import type { Compared } from './use-compared.ts'
+import { plannedName } from '../../analysis/levels.ts'
 import './estimates.css'
 
 interface EstimatesProps {
@@ -23,7 +24,7 @@ export function Estimates({ compared, first, children }: EstimatesProps) {
   const { study, progress, isOld = false, report, problem, results, comparison, formulas } = compared
   const failure = isOld ? undefined : progress?.results.runs.find(({ error }) => error !== undefined)?.error
   const metrics = progress?.results.description.metrics ?? []
-  const chosen = first.flatMap((name) => metrics.filter((metric) => metric.name === name))
+  const chosen = first.flatMap((name) => metrics.filter((metric) => plannedName(metric) === name))
   const others = chosen.length === 0 ? [] : metrics.filter((metric) => !chosen.includes(metric))
   const { warmUp = 0, horizon = Infinity, confidence = 0.95 } = study?.description ?? {}
   const rowsOf = (some: readonly MetricDescription[]): Row[] =>

@@ -15,7 +15,7 @@ export function Glance({
   const { study, progress, isOld = false, comparison, problem, formulas } = compared
   const metric = study?.description.metrics.find((one) => one.name === name)
   if (problem !== undefined) return null
-  if (study === undefined || metric === undefined) return <section class="glance" />
+  if (study === undefined || metric === undefined || metric.by !== undefined) return <section class="glance" />
   const finding = progress && findingOf(study.model, metric, progress.results, comparison?.kept)
   const byFormula = formulas?.values[metric.name]?.value
   const note = isOld ? 'small quiet old' : 'small quiet'

@@ -7,6 +7,7 @@ import { metricNamed } from '../../models/contract/metrics/percentiles.ts'
 import type { Model } from '../../models/definition.ts'
 import type { FormulaValue } from '../../models/solver/answer.ts'
 import { isShare } from '../words.ts'
+import { declaredName } from '../../analysis/levels.ts'
 
 /** A value, and half of its confidence interval. */
 export interface Uncertain {
@@ -64,7 +65,9 @@ export function findingOf(model: Model, { name }: MetricDescription, results: Re
 
 /** The unit in which some values of a metric are shown. */
 export const shownOf = (model: Model, name: string, values: readonly number[]): ShownUnit =>
-  isShare(model, name) ? { unit: '%', factor: 100 } : shownUnit(metricNamed(model.metrics, name)?.unit ?? '', values)
+  isShare(model, name)
+    ? { unit: '%', factor: 100 }
+    : shownUnit(metricNamed(model.metrics, declaredName(name))?.unit ?? '', values)
 
 /** Whether an interval misses a formula and all its stated error, by more than 1 %; not where the interval itself is in doubt. */
 export function missesFormula({ estimate, remarks }: Finding, formula: FormulaValue | undefined): boolean {

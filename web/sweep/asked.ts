@@ -94,13 +94,15 @@ function ownContent(setting: Setting, { x, by, metric }: OwnSweep): Content {
   const chosen = without(setting.content.fix, Object.keys(setting.derived ?? {}))
   const derive = without(setting.content['derive'] as Content['fix'], Object.keys(vary))
   const { fix, run, ...subject } = oneSetting({ ...setting.content, fix: chosen, derive })
+  const key = setting.study.description.metrics.find(({ name }) => name === metric)?.by
+  const curves = key === undefined ? by && { by: by.name } : { by: key, ...(by && { facet: by.name }) }
   return {
     ...subject,
     fix: without(fix, Object.keys(vary)),
     ...(varied.length > 0 && { vary }),
     run: { ...run, ...(x === undefined && { series: overTime }) },
     measure: [metric],
-    charts: [{ id: 'chart', kind, x: x?.name ?? 'time', y: metric, ...(by && { by: by.name }) }],
+    charts: [{ id: 'chart', kind, x: x?.name ?? 'time', y: metric, ...curves }],
   }
 }
 

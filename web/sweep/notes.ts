@@ -13,6 +13,7 @@ import { readingsAt } from './figure.ts'
 import type { Shown } from './shown.ts'
 import type { Standing } from './standing.ts'
 import { levelText, metricUnit, withUnitOnce } from './texts.ts'
+import { shownMetrics } from '../../analysis/chart/by-key.ts'
 
 /** The heading above a chart, by what its x axis shows: time, the load, or something else. */
 export function headingOf(model: Model, chart: ChartSpec | undefined): string {
@@ -115,8 +116,9 @@ export function comparisonOf({ figure, chart }: Shown): string | undefined {
 /** How the values were made, and what a reader must know of them. */
 export function methodOf(model: Model, { swept, chart, figure, isPublished, under }: Shown): string {
   const { description, summary, series = [] } = swept.findings
+  const shown = shownMetrics(description, chart)
   const rows = keptRows(description, chart, summary).filter(
-    ({ metric, method }) => method !== 'theory' && chartMetrics(chart).includes(metric),
+    ({ metric, method }) => method !== 'theory' && shown.includes(metric),
   )
   const counts =
     chart.kind === 'timeseries'

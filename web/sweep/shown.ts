@@ -8,6 +8,7 @@ import { type Figure, figureOf, type Layer } from './figure.ts'
 import { plotOf } from './plot.ts'
 import type { Swept } from './published.ts'
 import { type Standing, standingOf } from './standing.ts'
+import { hasKey } from '../../analysis/chart/by-key.ts'
 
 /** One chart of a sweep, ready to be drawn, described and saved. */
 export interface Shown {
@@ -27,7 +28,8 @@ const paperKeys =
   'order names baseline frontier stack xLimits yLimits xTicks yTicks annotations published vegaLite'.split(' ')
 
 /** Whether the page shows a chart as it is drawn for papers, because its own drawing would leave something out. */
-export function isOnPaper(chart: ChartSpec): boolean {
+export function isOnPaper({ findings }: Swept, chart: ChartSpec): boolean {
+  if (hasKey(findings.description, chart)) return true
   const isOfTails =
     ['cdf', 'ccdf'].includes(chart.kind) || (isDistribution(chart) && (chart.yScale ?? 'linear') !== 'linear')
   return (
@@ -53,7 +55,11 @@ function layerOf(swept: Swept, chart: ChartSpec, present: Study): Layer | undefi
 function layerUnder(published: Swept, chart: ChartSpec, present: Study): Layer | undefined {
   if (chartSource(chart) === 'runs.csv') return undefined
   const alike = published.findings.description.charts.filter(
-    (one) => one.x === chart.x && one.kind !== 'heatmap' && !isOnPaper(one) && chartSource(one) === chartSource(chart),
+    (one) =>
+      one.x === chart.x &&
+      one.kind !== 'heatmap' &&
+      !isOnPaper(published, one) &&
+      chartSource(one) === chartSource(chart),
   )
   const same =
     alike.find(({ id }) => id === chart.id) ?? alike.find((one) => yNames(one).includes(yNames(chart)[0]!)) ?? alike[0]
@@ -76,7 +82,7 @@ export function shownOf(
     if (declared === undefined) return undefined
     const chart = declared.kind === 'table' ? declared : { ...declared, ...scalesOf(asked) }
     const isPublished = swept === published
-    if (chart.kind === 'heatmap' || isOnPaper(chart))
+    if (chart.kind === 'heatmap' || isOnPaper(swept, chart))
       return {
         swept,
         isPublished,

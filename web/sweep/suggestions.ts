@@ -7,6 +7,7 @@ import type { Setting } from '../setting/setting.ts'
 import type { Asked, OwnSweep, Varied } from './asked.ts'
 import { levelsText, suggestedLevels, withLevel } from './levels.ts'
 import type { Swept } from './published.ts'
+import { hasKey } from '../../analysis/chart/by-key.ts'
 
 /** About how many levels to suggest: for the x axis, and for the parameter that tells curves apart. */
 export const [many, few] = [7, 3]
@@ -64,6 +65,6 @@ export function sweepOver(setting: Setting, published: Swept, chart: ChartSpec):
   const sweep = firstSweep(setting, published, chart)
   const isOneCurve =
     chart.kind === 'timeseries' || (!['heatmap', 'table'].includes(chart.kind) && sweep.x?.name === chart.x)
-  if (!isOneCurve) return { sweep: 'study', chart: chart.id }
+  if (!isOneCurve || hasKey(published.findings.description, chart)) return { sweep: 'study', chart: chart.id }
   return { sweep, ...(chart.xScale === 'log' && { logX: true }), ...(chart.yScale === 'log' && { logY: true }) }
 }

@@ -227,7 +227,7 @@ function Captioned({ model, shown, isOutdated, isBusy, onSweep }: CaptionedProps
         <Chart figure={shown.figure} />
       ) : shown.chart.kind === 'table' ? (
         <PaperTable shown={shown} />
-      ) : isOnPaper(shown.chart) ? (
+      ) : isOnPaper(shown.swept, shown.chart) ? (
         <PaperChart shown={shown} />
       ) : (
         <HeatMap {...shown} model={model} findings={shown.swept.findings} />

@@ -10,6 +10,7 @@ import type { Stop } from '../stage/moments.ts'
 import { observed, type Run } from '../stage/run.ts'
 import { newWorker } from '../runs/node-worker.ts'
 import type { Setting } from '../setting/setting.ts'
+import { declaredName } from '../../analysis/levels.ts'
 
 /** Complete histories that are kept. */
 const most = 20
@@ -71,7 +72,8 @@ export function runOfHistory(model: Model, { end, intervals, statistics }: Histo
   for (const statistic of statistics) {
     const { kind, values } = statistic
     const name = nameOf(statistic)
-    const metric = kind === 'metric' ? model.metrics[name] : { unit: kind === 'rate' ? '1/s' : '', doc: '' }
+    const metric =
+      kind === 'metric' ? model.metrics[declaredName(name)] : { unit: kind === 'rate' ? '1/s' : '', doc: '' }
     const known = values.filter((value) => !Number.isNaN(value))
     // Axes begin at 0, and a single value is no curve.
     if (metric === undefined || known.length < 2 || known.some((value) => value < 0)) continue

@@ -20,6 +20,7 @@ import { clockText } from '../words/amounts.ts'
 import { Player, seen, speeds, type Watched } from './player.ts'
 import { fading, Timeline, type TimeWindow, windowAt } from './timeline.tsx'
 import { hasView, View } from './view.tsx'
+import { withLevels } from '../../analysis/levels.ts'
 import './watch.css'
 
 const atStart: Watched = { time: 0, speed: 1, isPlaying: false }
@@ -106,7 +107,7 @@ function Outcome({ frame: { result }, model, metrics }: OutcomeProps) {
       <summary>Results of this run</summary>
       <table>
         <tbody>
-          {metrics.map(({ name, doc, unit }) => (
+          {withLevels({ metrics }, [{ responses: result }]).metrics.map(({ name, doc, unit }) => (
             <tr key={name}>
               <th scope="row" title={doc}>
                 {metricLabel(model, name)}

@@ -15,6 +15,8 @@ import { metricsOfModels, parametersOfModels } from './of-models.ts'
 import { labelOfName, nameInWords } from './of-names.ts'
 import { metricsOfParts, parametersOfParts } from './of-parts.ts'
 import { labelsIn } from './table.ts'
+import { declaredName, levelFrom } from '../../analysis/levels.ts'
+import { formatLevel } from '../../analysis/format.ts'
 
 /** How a parameter or metric is called. */
 export interface Label {
@@ -117,6 +119,15 @@ const known = {
 
 /** The label of a parameter or metric, unlike that of any other of its model. */
 export function labelOf(model: Model, sort: Sort, name: string): Label {
+  const declared = declaredName(name)
+  if (declared !== name) {
+    const label = labelOf(model, sort, declared)
+    const { by = 'level', byUnit } = metricNamed(model.metrics, declared) ?? {}
+    return {
+      ...label,
+      words: `${label.words}, ${by} ${formatLevel(levelFrom(name.slice(declared.length + 1, -1)), byUnit)}`,
+    }
+  }
   if (!known[sort].has(model)) known[sort].set(model, new Map())
   const labels = known[sort].get(model)!
   if (!labels.has(name))

@@ -104,7 +104,7 @@ export const parametersOfParts: Table = {
   service: `threads: ~threads; notReadyAfter: Time until a dead copy is out of rotation`,
   station: `servers: ~servers|# servers; holds: Blocking calls; blocks: Blocking after service
     crowding: Slowdown per job present; workPerItem: Service time per batch item; maxServers: Maximum pool size
-    keepAlive: Keep-alive time`,
+    keepAlive: Keep-alive time; sizeBins: Bins of job size`,
 }
 
 /** Labels of the metrics of parts, by kind. */
@@ -150,5 +150,6 @@ export const metricsOfParts: Table = {
   retry: `tries: Mean attempts per request; wasted: Late answers per second; gaveUp: Share of requests given up`,
   sessions: `sessions: Active sessions; meanSession: Mean session length`,
   service: `working: ~utilisation by own work`,
-  station: `working: ~CPU utilisation; poolSize: ~pool size`,
+  station: `working: ~CPU utilisation; poolSize: ~pool size; meanSlowdown: ~mean slowdown; slowdown: ~slowdown
+    p99Slowdown: ~p99 slowdown; meanWaitBySize: ~mean wait by size; meanTimeBySize: ~mean time by size; p99TimeBySize: ~p99 time by size`,
 }

@@ -28,10 +28,10 @@ import { type ChartSize, type ChartTheme, lookOf } from '../paper-look.ts'
 import { renderPdf } from './pdf.ts'
 import { renderPng } from './png.ts'
 import { drawnCsv } from '../drawn-csv.ts'
-import type { ChartSources } from '../read-chart.ts'
 import { screenSpec } from '../panel-spec.ts'
 import { readTable } from '../table/read-table.ts'
 import { tableTexts } from '../table/table-text.ts'
+import type { ChartSources } from '../chart-sources.ts'
 
 export { loadLibraries } from './load-libraries.ts'
 

@@ -19,11 +19,13 @@ import { type ChartRow, isUnbounded } from '../chart-data.ts'
 import type { ChartSpec } from '../chart-spec.ts'
 import { yMetrics } from '../check-chart.ts'
 import { pairingOf } from '../paired-runs.ts'
-import { chartRows, type ChartSources, readable } from '../read-chart.ts'
+import { chartRows, readable } from '../read-chart.ts'
 import { StudyColumns } from '../study-columns.ts'
 import { axisUnit, type ShownUnit } from '../units.ts'
 import { isVariant } from '../variants.ts'
 import { significantlyBest } from './best-value.ts'
+import { byKey } from '../by-key.ts'
+import type { ChartSources } from '../chart-sources.ts'
 
 export interface TableCell {
   /** In the unit of its column; absent where the design has no such point. */
@@ -71,11 +73,12 @@ const notedFlags = ({ flags }: SummaryRow): string[] => [
 
 /** @throws AnalysisError when the table names something that the study lacks, or two design points would share a cell. */
 export function readTable(
-  study: StudyDescription,
+  described: StudyDescription,
   chart: ChartSpec,
-  summary: readonly SummaryRow[],
-  sources: ChartSources = {},
+  estimates: readonly SummaryRow[],
+  tables: ChartSources = {},
 ): TableData {
+  const [study, summary, sources] = byKey(described, chart, estimates, tables)
   const [shown, kept] = chartRows(study, chart, summary, sources)
   const rows = kept.filter(({ metric, method }) => method !== 'theory' && yMetrics(chart).includes(metric))
   if (rows.length === 0) throw new AnalysisError(`Chart "${chart.id}": summary.csv has no row for it.`)

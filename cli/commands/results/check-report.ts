@@ -21,6 +21,7 @@ import { openResults, warnIfEdited } from './open-results.ts'
 import { withRatioTerms } from '../../../experiments/study/derived-metrics.ts'
 import { variantAt } from '../../../analysis/variants.ts'
 import { groupBy } from '../../../analysis/group-by.ts'
+import { keysOf } from '../../../analysis/levels.ts'
 
 /** Options as commander gives them. */
 export interface CheckOptions {
@@ -101,14 +102,14 @@ function claimsOfResults({ manifest }: Results, where: string): StudyClaim[] | u
  */
 function claimTable(checked: readonly CheckedClaim[], claims: readonly StudyClaim[], study: StudyDescription): string {
   const rows = checked.flatMap(({ claim, verdict, needed, places }, i) => {
-    const { relations } = readClaim(claims[i]!, study)
+    const { relations, members } = readClaim(claims[i]!, study)
     const unitAt = (place: CheckedPlace): string =>
       unitOf(relations[places.indexOf(place) % relations.length]!, place.factors, study)
     const open = ['FAIL', 'UNDECIDED'].flatMap((wanted) => places.filter((place) => place.verdict === wanted))
     const shown = open.length > 0 ? open.slice(0, 5) : places.slice(0, 1)
     const lines = shown.map((place, index) => [
       index === 0 ? claim : '',
-      formatPoint(place.factors, study.factors),
+      formatPoint(place.factors, [...study.factors, ...keysOf(members)]),
       ...formatCompared(place.left, place.right, unitAt(place)),
       place.verdict === 'PASS' && places.length > 1
         ? placeText({ ...place, reason: places.find(({ reason }) => reason !== '')?.reason ?? '' }, undefined).replace(

@@ -8,6 +8,7 @@ import type { Command } from '../../options/command.ts'
 import { formatHalfWidth, formatNumber, right, table } from '../../terminal/table.ts'
 import { note, print } from '../../terminal/terminal.ts'
 import { openResults } from './open-results.ts'
+import { eachLevel } from '../../../analysis/levels.ts'
 
 interface ContrastOptions {
   factor?: string
@@ -39,7 +40,7 @@ async function contrast(given: string, options: ContrastOptions): Promise<void> 
   } = await openResults(given)
   const factor = options.factor ?? study.factors[0]?.name
   if (factor === undefined) throw new Error(`${folder}: the study varies nothing, so there is nothing to compare.`)
-  const metrics = metricNames(study, options.metric)
+  const metrics = metricNames(study, eachLevel(study.metrics, options.metric))
   const baseline = levelOf(study, factor, options.baseline)
   const found = contrasts(study, readRuns(join(folder, 'runs.csv'), study), { factor, baseline, metrics })
   const others = study.factors.map(({ name }) => name).filter((name) => name !== factor)

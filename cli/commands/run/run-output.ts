@@ -24,6 +24,7 @@ import { warn } from '../../terminal/terminal.ts'
 import type { FollowedRun } from '../../../experiments/run/executor/execute-run.ts'
 import { criticalPathTable, serviceTables } from './service-tables.ts'
 import type { NamedSetting } from '../../../experiments/study/files/named-model.ts'
+import { withLevels } from '../../../analysis/levels.ts'
 
 interface Response {
   unit: string
@@ -143,7 +144,10 @@ export function warnOfMissedFormulas(study: SingleRunStudy, { summary }: Finding
 
 /** The metrics of runs that were ended before their time, each for itself: they make no mean. @param ended with responses so far */
 export function soFarTable({ description }: SingleRunStudy, ended: readonly RunRecord[]): string {
-  const { metrics, warmUp, horizon } = description
+  const { metrics, warmUp, horizon } = withLevels(
+    description,
+    ended.map(({ soFar }) => ({ responses: soFar!.responses! })),
+  )
   const columns = ended.map(({ replication, soFar }) => right(`${replication}: to ${time(soFar!.time)}`))
   const rows = metrics.map((metric) => [
     metric.name,

@@ -1,4 +1,3 @@
-import { chartMetrics } from '../../../analysis/chart/check-chart.ts'
 import { type Doubt, doubtSentences, doubtsIn } from '../../../analysis/doubts.ts'
 import { formatEstimate, unitIn } from '../../../analysis/format.ts'
 import { groupBy } from '../../../analysis/group-by.ts'
@@ -9,6 +8,7 @@ import { pointsOf } from '../../../experiments/study/design/plan.ts'
 import type { Study, StudyTable } from '../../../experiments/study/study.ts'
 import { levelCell, right, table } from '../../terminal/table.ts'
 import type { VariantStudy } from '../../../experiments/study/variants/read-variants.ts'
+import { chartedMetrics } from '../../../analysis/chart/by-key.ts'
 
 /** More than these are for the charts and estimates.csv. */
 const most = { points: 12, metrics: 4 }
@@ -18,7 +18,7 @@ const bounds: readonly Doubt[] = ['AT-LEAST', 'AT-MOST']
 
 /** All metrics of a study if they are few, or else those of its charts. */
 function mainMetrics({ description }: StudyTable): string[] {
-  const drawn = new Set(description.charts.flatMap((chart) => chartMetrics(chart)))
+  const drawn = new Set(chartedMetrics(description))
   const names = description.metrics.map(({ name }) => name)
   return names.length <= most.metrics ? names : names.filter((name) => drawn.has(name))
 }

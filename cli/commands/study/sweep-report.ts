@@ -1,6 +1,5 @@
 import { join } from 'node:path'
 import { commandLine } from '../../../analysis/command-line.ts'
-import { chartMetrics } from '../../../analysis/chart/check-chart.ts'
 import { formatValue } from '../../../analysis/format.ts'
 import { previousFolder } from '../../../analysis/manifest.ts'
 import { many } from '../../../analysis/methods/words.ts'
@@ -25,6 +24,7 @@ import { doubtLines, estimatesTable } from './estimates-table.ts'
 import { studiesIn, type VariantStudy } from '../../../experiments/study/variants/read-variants.ts'
 import { ofVariant } from '../../../experiments/study/variants/overlay.ts'
 import type { VariantOptions } from '../../../experiments/run/sweep/sweep-variants.ts'
+import { chartedMetrics, hasLevels } from '../../../analysis/chart/by-key.ts'
 
 /** More failed runs than this are counted, not listed. */
 const listedFailures = 5
@@ -104,14 +104,15 @@ function printResult(result: SweepResult): void {
   if (isSystem && description.control !== undefined) print(`Control variates: ${description.control.join(', ')}`)
   const all = [...gainsOf(result.summary)]
   // A system has dozens of metrics.
-  const drawn = description.charts.flatMap(chartMetrics)
+  const drawn = chartedMetrics(description)
   const main = all.filter(([metric]) => drawn.includes(metric) || metric.endsWith('.meanLatency'))
   const gains = (isSystem && all.length > 4 && main.length > 0 ? main : all).map(
     ([metric, gain]) => `${metric} ${gain}`,
   )
   if (gains.length > 0) print(`Variance reduction factor (median of the design points): ${gains.join(', ')}`)
   const formulas = result.hasFormulas === true ? 'formulas.csv,' : ''
-  print(`Results: ${out}/{runs.csv,summary.csv,estimates.csv,${formulas}manifest.json}`)
+  const levels = hasLevels(description) ? 'levels.csv,' : ''
+  print(`Results: ${out}/{runs.csv,summary.csv,estimates.csv,${levels}${formulas}manifest.json}`)
   for (const { id, kind } of description.charts)
     print(
       kind === 'table'

@@ -23,6 +23,7 @@ import type { ObservedRun } from './observed-run.ts'
 import { RunProcess } from './run-process.ts'
 import { studyOfTest } from './test-study.ts'
 import type { Interest } from './requests.ts'
+import { needsOneValue } from '../../../models/contract/metrics/levels.ts'
 
 const options: OptionNames<CodeTest> = {
   system: true,
@@ -156,6 +157,8 @@ function judgeOf(model: Model, expectation: Expectation): Judge {
   const names = [...Object.keys(model.metrics), ...percentilesIn(model, [expectation]).map(({ name }) => name)]
   try {
     const condition = parseExpression(expectation, names)
+    const ofLevels = needsOneValue(model.metrics, condition.names)
+    if (ofLevels !== undefined) throw new ExpressionProblem(ofLevels, 0)
     if (condition.yields === 'boolean') return ofCondition(model, condition)
     throw new ExpressionProblem(`it is neither true nor false; expected a condition ${example}`, 0)
   } catch (error) {

@@ -34,6 +34,7 @@ import { runRules, unusedControl } from './run-rules.ts'
 import { cpuUnit, overloadedPart } from './system-rules.ts'
 import type { VariantStudy } from '../../study/variants/read-variants.ts'
 import { groupBy } from '../../../analysis/group-by.ts'
+import { withoutLevels } from '../../../analysis/levels.ts'
 
 /**
  * All rules, after the checklists of R. Jain, The Art of Computer Systems Performance Analysis (1991), ch. 2, 10 and 25, and
@@ -174,7 +175,7 @@ function readResults(study: Study, folder: string): StudyResults | undefined {
   const same =
     description.name === study.name &&
     names(description.factors) === names(study.description.factors) &&
-    names(description.metrics) === names(study.description.metrics) &&
+    names(withoutLevels(description.metrics)) === names(study.description.metrics) &&
     String(settingWords(description.set)) === String(settingWords(study.description.set))
   if (!same) return undefined
   const summary = readSummary(join(folder, 'summary.csv'), { study: description })

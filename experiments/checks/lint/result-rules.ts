@@ -1,5 +1,4 @@
 import { commandLine } from '../../../analysis/command-line.ts'
-import { chartMetrics } from '../../../analysis/chart/check-chart.ts'
 import { savedMeasurements } from '../../../analysis/csv/files/saved-measurements.ts'
 import type { MeasuredPoint } from '../../../analysis/csv/measured.ts'
 import { type Doubt, doubtsIn, isCutOff, unansweredOf } from '../../../analysis/doubts.ts'
@@ -14,6 +13,7 @@ import type { Study } from '../../study/study.ts'
 import { missedTheory } from './missed-theory.ts'
 import { fewOf, type LintRule, pointText } from './rule.ts'
 import { isMeanOfRatios } from '../../study/read-derived-metrics.ts'
+import { chartedMetrics } from '../../../analysis/chart/by-key.ts'
 
 export const factorWithoutEffect: LintRule = {
   code: 'factor-without-effect',
@@ -37,7 +37,7 @@ export const latencyOfFew: LintRule = {
   why: 'A latency counts only successful requests, so it can improve when many requests fail.',
   find({ study, results }, report) {
     const { charts, metrics } = study.description
-    const shown = charts.length > 0 ? charts.flatMap((chart) => chartMetrics(chart)) : metrics.map(({ name }) => name)
+    const shown = charts.length > 0 ? chartedMetrics(study.description) : metrics.map(({ name }) => name)
     const misleading = groupBy(
       results?.summary.filter((row) => unansweredOf(row) > 1 - enough) ?? [],
       (row) => row.metric,
@@ -215,7 +215,7 @@ export const hiddenEffect: LintRule = {
 
 /** The metrics in the charts that a study declares; those that it measures where it declares none. */
 function askedFor({ description, content }: Study): readonly string[] {
-  const drawn = description.charts.flatMap((chart) => chartMetrics(chart))
+  const drawn = chartedMetrics(description)
   return drawn.length > 0 && content.charts !== undefined ? drawn : (content.measure ?? [])
 }
 

@@ -9,6 +9,7 @@ import { type BestSearch, firstOfBest } from './until-best.ts'
 import { directionOf } from '../../../analysis/metric-kind.ts'
 import { studiesIn, type VariantStudy } from '../../study/variants/read-variants.ts'
 import { joinedPoint, metricsAt, namesOf } from '../../../analysis/variants.ts'
+import { needsOneValue } from '../../../models/contract/metrics/levels.ts'
 
 /** The options of `meanwhile best`, which finds the design point with the best mean, as given on the command line. */
 export interface BestWords {
@@ -33,6 +34,8 @@ export function bestSearch(
   const { description, model, points } = study
   if (points.length < 2)
     throw new Error(`${study.file} has only one design point: add levels under "vary" to choose from.`)
+  const ofLevels = needsOneValue(Object.fromEntries(description.metrics.map((one) => [one.name, one])), [name])
+  if (ofLevels !== undefined) throw new Error(`--metric: ${ofLevels}.`)
   const metric = description.metrics.find((one) => one.name === name)
   if (metric === undefined) {
     const names = description.metrics.map((one) => one.name)

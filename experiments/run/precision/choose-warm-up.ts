@@ -3,6 +3,7 @@ import type { MetricDescription, RunRecord, WarmUpRule } from '../../../analysis
 import { isGrowing } from '../../../analysis/statistics/growth.ts'
 import { ensembleMean, mser } from '../../../analysis/statistics/warm-up.ts'
 import type { PointNote } from '../../../analysis/summary.ts'
+import { withLevels } from '../../../analysis/levels.ts'
 
 /** Where the warm-up of one metric at one design point ends. */
 export interface MetricWarmUp {
@@ -34,7 +35,7 @@ export function chooseWarmUp(
   let warmUp = 0
   for (const [point, runs] of groupBy(pilots, (run) => run.point)) {
     if (runs.some(({ remarks = [] }) => remarks.some(({ kind }) => kind === 'unstable'))) continue
-    for (const { name: metric, of = metric } of study.metrics) {
+    for (const { name: metric, of = metric } of withLevels(study, runs).metrics) {
       const series = runs.flatMap((run) => (run.series?.[of] ? [run.series[of]] : []))
       const { cut, flag } = warmUpOfMetric(series, study.settings.horizon, atMost)
       if (flag !== undefined) notes.push({ point, metric, flag })

@@ -7,6 +7,7 @@ import { planSettings, pointsOf, type RunSpec } from '../../study/design/plan.ts
 import type { SingleRunStudy } from '../../study/single-run.ts'
 import { type MetricWarmUp, warmUpOfMetric } from './choose-warm-up.ts'
 import { pilotSpecs } from './pilot-runs.ts'
+import { withLevels } from '../../../analysis/levels.ts'
 
 /** The start of one metric, averaged over replications. */
 export interface ObservedStart extends MetricWarmUp {
@@ -31,7 +32,7 @@ export async function observeStart(
 ): Promise<ObservedStart[]> {
   const { description } = study
   const records = await execute(executor, pilotSpecs(planSettings(study), pointsOf(study), options))
-  return description.metrics.map(({ name: metric, unit }) => {
+  return withLevels(description, records).metrics.map(({ name: metric, unit }) => {
     const series = records.flatMap((record) => (record.series?.[metric] ? [record.series[metric]] : []))
     return { metric, unit, mean: ensembleMean(series), ...warmUpOfMetric(series, description.horizon, atMost) }
   })

@@ -14,12 +14,15 @@ import { awaitedBy } from '../../study/design/overloads.ts'
 import { meanTime } from '../../../models/contract/values/durations.ts'
 import { list } from '../../../analysis/methods/words.ts'
 import type { PlannedStudy } from '../../study/planned.ts'
+import { withLevels } from '../../../analysis/levels.ts'
 
 type Runs = readonly RunRecord[]
 
 /** The metrics that drift in the runs of one design point. */
 export function driftsIn({ metrics }: Model, runs: Runs): [metric: string, drift: Drift][] {
-  return Object.entries(metrics).flatMap(([name, metric]): [string, Drift][] => {
+  const declared = Object.entries(metrics).map(([name, metric]) => ({ ...metric, name }))
+  return withLevels({ metrics: declared }, runs).metrics.flatMap((metric): [string, Drift][] => {
+    const { name } = metric
     const drift = driftOf(name, runs, mayBeShare(metric))
     return drift === undefined ? [] : [[name, drift]]
   })

@@ -4,6 +4,7 @@ import { fewEventsOf } from '../../../analysis/few-events.ts'
 import type { MetricDescription, PrecisionTarget, RunRecord } from '../../../analysis/record.ts'
 import type { PointNote } from '../../../analysis/summary.ts'
 import type { Allocation, Sampling } from './sampling.ts'
+import { plannedName, withLevels } from '../../../analysis/levels.ts'
 
 /** Replications that are added to a design point at once. */
 export const increment = 5
@@ -51,15 +52,17 @@ export function distanceToTargets(
   const finished = records.filter(({ stop }) => stop !== 'error')
   if (finished.length === 0) return 0
   if (finished.some(({ remarks = [] }) => remarks.some(({ kind }) => kind === 'unstable'))) return 0
-  const distances = metrics
-    .filter(({ name }) => Object.hasOwn(targets, name))
+  const distances = withLevels({ metrics: metrics.filter(({ name }) => Object.hasOwn(targets, name)) }, finished)
+    .metrics
+    // No number of runs fills a bin that lies outside all values.
+    .filter(({ name, by }) => by === undefined || finished.some(({ responses }) => Number.isFinite(responses[name])))
     .filter(({ name }) => !notes.some((note) => note.flag === 'UNSTABLE' && note.point === id && note.metric === name))
     .map((metric) => {
       const found = estimateMetric(metric, finished, confidence, reductions?.get(id))
       const closedForm = closedForms?.get(`${id} ${metric.name}`)
       const few = fewEventsOf(metric, finished, found, { confidence, closedForm })
       const halfWidth = (found.high - found.low) / 2
-      const target = targets[metric.name]!
+      const target = targets[plannedName(metric)]!
       if (few.unseen === 0 || target === any) return distance({ mean: found.estimate, halfWidth }, target)
       // All runs gave the same value, so `few.unseen`, the bound on what they may have missed, is the half-width. It is
       // also the least mean, since a relative target is meaningless for a mean of 0.

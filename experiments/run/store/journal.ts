@@ -59,6 +59,7 @@ export const tableNames: readonly string[] = [
   'runs.csv',
   'summary.csv',
   'estimates.csv',
+  'levels.csv',
   'theory.csv',
   'formulas.csv',
   'series.csv',

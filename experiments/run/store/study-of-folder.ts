@@ -16,6 +16,7 @@ import type { Study } from '../../study/study.ts'
 import { Journal } from './journal.ts'
 import type { VariantStudy } from '../../study/variants/read-variants.ts'
 import { variantsFolder } from '../../../analysis/variants.ts'
+import { withoutLevels } from '../../../analysis/levels.ts'
 
 /**
  * A study as its results folder has it: with the settings that `sweep --set` gave.
@@ -53,7 +54,8 @@ export function changesSince(
   isExact = false,
   charts = asked.description.charts,
 ): string[] {
-  const { study: saved, design } = readManifest(folder)
+  const { study: stored, design } = readManifest(folder)
+  const saved = { ...stored, metrics: withoutLevels(stored.metrics) }
   const foldersOf = ({ variants = [] }: StudyDescription): string => variants.map((one) => one.folder).join()
   if (foldersOf(asked.description) !== foldersOf(saved)) return ['variants']
   if ('variants' in asked)

@@ -20,6 +20,7 @@ import { metricsAt } from '../../../analysis/variants.ts'
 import type { VariantStudy } from '../../study/variants/read-variants.ts'
 import type { RunRecord } from '../../../analysis/record.ts'
 import { joinedTheory } from './joined-findings.ts'
+import { studyByKey } from '../../../analysis/chart/by-key.ts'
 
 /** As a manifest holds them, whatever the order of their keys. */
 const areEqual = (a: object, b: object): boolean => isDeepStrictEqual(fromJson(toJson(a)), fromJson(toJson(b)))
@@ -36,7 +37,7 @@ export async function adoptCharts(study: Study | VariantStudy, folder: string, i
   const { charts, figures } = study.description
   const { figures: earlier, ...rest } = before.study
   const description = { ...rest, charts, ...(figures && { figures }) }
-  const problem = charts.map((chart) => chartProblem(description, chart)).find(Boolean)
+  const problem = charts.map((chart) => chartProblem(studyByKey(description, chart), chart)).find(Boolean)
   if (problem !== undefined) throw new AnalysisError(`${problem} Sweep the study again: its saved runs are reused.`)
   const manifest = { ...before, study: description, charts: charts.map(listedFiles) }
   const isSameStudy = changesSince(study, folder).length === 0

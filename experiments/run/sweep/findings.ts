@@ -1,6 +1,6 @@
 import exp from '@stdlib/math-base-special-exp'
 import ln from '@stdlib/math-base-special-ln'
-import { chartMetrics, chartSource } from '../../../analysis/chart/check-chart.ts'
+import { chartSource } from '../../../analysis/chart/check-chart.ts'
 import { type DistributionRow, distributionRows } from '../../../analysis/csv/distributions.ts'
 import type { SeriesRow } from '../../../analysis/csv/series.ts'
 import type { TheoryRow } from '../../../analysis/csv/theory.ts'
@@ -16,6 +16,8 @@ import { theoryValues } from '../../study/design/theory.ts'
 import type { PlannedStudy } from '../../study/study.ts'
 import { unboundedTimes } from '../../study/design/overloads.ts'
 import { unsettledNotes } from '../precision/unsettled.ts'
+import { chartedMetrics } from '../../../analysis/chart/by-key.ts'
+import { declaredName, withLevels } from '../../../analysis/levels.ts'
 
 /** What the runs of a study found out, before any of it is a file. */
 export interface Findings {
@@ -37,7 +39,10 @@ export function distributionsOf(
   { description, runs, distributions }: Pick<Findings, 'description' | 'runs' | 'distributions'>,
   charts = description.charts,
 ): readonly DistributionRow[] {
-  const drawn = charts.filter((chart) => chartSource(chart) === 'distributions.csv').map(({ x }) => x)
+  const drawn = chartedMetrics(
+    description,
+    charts.filter((chart) => chartSource(chart) === 'distributions.csv'),
+  )
   return distributions ?? distributionRows(description, runs, [...new Set(drawn)])
 }
 
@@ -47,11 +52,12 @@ export function findingsOf(
   made: readonly RunRecord[],
   known: { description?: StudyDescription; notes?: readonly PointNote[]; theory?: readonly TheoryValue[] } = {},
 ): Findings {
-  const { description = study.description, notes = [] } = known
+  const { description: planned = study.description, notes = [] } = known
   // Longer runs count only once the description has their window.
   const runs = made.filter(
-    ({ point, replication, horizon }) => horizon <= windowOf(description, point, replication).horizon,
+    ({ point, replication, horizon }) => horizon <= windowOf(planned, point, replication).horizon,
   )
+  const description = withLevels(planned, runs)
   const points = pointsOf(study)
   const { theory = theoryValues(study.model, points, description.control) } = known
   const ofRuns = [...groupBy(runs, ({ point }) => point)].flatMap(([point, own]) => [
@@ -80,7 +86,7 @@ const mostWithCurves = 200
 export function theoryRows(model: Model, study: StudyDescription, points: readonly DesignPoint[]): TheoryRow[] {
   if (!hasFormulas(model)) return theoryGrid(model, study, points)
   const charts = study.charts.filter(({ kind, overlay }) => (kind === 'line' || kind === 'bar') && overlay !== 'none')
-  const drawn = [...new Set(charts.flatMap(chartMetrics))]
+  const drawn = [...new Set(chartedMetrics(study, charts))]
   if (drawn.length === 0) return []
   const rows = formulaRows({ model, description: study }, points)
     .filter(({ metric, isExact, value }) => isExact && Number.isFinite(value) && drawn.includes(metric))
@@ -101,9 +107,13 @@ export function theoryGrid(model: Model, study: StudyDescription, points: readon
     ({ kind, overlay, x }) => kind === 'line' && overlay !== 'none' && study.factors.some(({ name }) => name === x),
   )
   return [...groupBy(lines, ({ x }) => x)].flatMap(([factor, charts]) => {
-    const metrics = charts.flatMap(({ y }) => y ?? [])
+    const metrics = chartedMetrics(study, charts)
     // Some formulas are solved by iteration: only those that are drawn are evaluated.
-    const theory = Object.fromEntries(Object.entries(model.theory!).filter(([metric]) => metrics.includes(metric)))
+    const theory = Object.fromEntries(
+      Object.entries(model.theory!).filter(([metric]) =>
+        metrics.some((one) => one === metric || declaredName(one) === metric),
+      ),
+    )
     const rows = neighbours(points, factor).flatMap((pair) => rowsBetween({ ...model, theory }, study, pair, factor))
     return rows.filter(({ metric }) => metrics.includes(metric))
   })

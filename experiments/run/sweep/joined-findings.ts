@@ -14,6 +14,7 @@ import {
 import { pointsOf } from '../../study/design/plan.ts'
 import type { VariantStudy } from '../../study/variants/read-variants.ts'
 import { type Findings, theoryRows } from './findings.ts'
+import { shownMetrics } from '../../../analysis/chart/by-key.ts'
 
 /** @param found in the order of the variants */
 export function joinedFindings(study: VariantStudy, found: readonly Findings[]): Findings {
@@ -30,7 +31,7 @@ export function joinedFindings(study: VariantStudy, found: readonly Findings[]):
     description,
     runs: variants.flatMap((variant, i) => joinedRuns(description, variant, found[i]!.runs)),
     summary: variants.flatMap((variant, i) => joinedSummary(description, variant, found[i]!.summary)),
-    theory: joinedTheory(study),
+    theory: joinedTheory({ ...study, description }),
     ...(series.length > 0 && { series }),
   }
 }
@@ -59,11 +60,14 @@ function ofPoints({ variants = [] }: StudyDescription, found: readonly Findings[
 export function joinedTheory({ description, variants }: VariantStudy): TheoryRow[] {
   return variants.flatMap(({ study }, i) => {
     const variant = description.variants![i]!
-    const own = Object.keys(study.model.metrics)
+    const own = variant.study.metrics.map(({ name }) => name)
     const charts = description.charts.map((chart) => ({
       ...chart,
-      y: [...yNames(chart), ...own.filter((name) => namesOf(variant, name).some((one) => yNames(chart).includes(one)))],
+      y: [
+        ...yNames(chart),
+        ...own.filter((name) => namesOf(variant, name).some((one) => shownMetrics(description, chart).includes(one))),
+      ],
     }))
-    return joinedRows(description, variant, theoryRows(study.model, { ...study.description, charts }, pointsOf(study)))
+    return joinedRows(description, variant, theoryRows(study.model, { ...variant.study, charts }, pointsOf(study)))
   })
 }

@@ -17,6 +17,7 @@ import type { Journal } from '../store/journal.ts'
 import { isOfShard, type Shard } from '../store/shard.ts'
 import { seriesRows } from '../../study/series-runs.ts'
 import { type Findings, findingsOf } from './findings.ts'
+import { SeenLevels } from '../../../analysis/levels.ts'
 
 /** Where the records of runs are kept: the journal of a folder, or memory. */
 export type RunStore = Pick<Journal, 'has' | 'knows' | 'read' | 'append' | 'refresh'>
@@ -84,7 +85,13 @@ export async function runStudy(study: Parameters<typeof samplerOf>[0], options: 
   const estimated = sampler instanceof StudySampler ? sampler : undefined
   const theory = options.theory ?? (estimated && theoryValues(study.model, points, study.description.control))
   const series = seriesRule === undefined ? [] : pilotSpecs(planSettings(study), points, seriesRule)
-  const rounds = new Rounds(options)
+  // Too many levels end the study at once, and not after all its runs.
+  const levels = new SeenLevels(study.description.metrics)
+  const onRun: StudyOptions['onRun'] = (run, ...counts) => {
+    levels.add(run)
+    options.onRun?.(run, ...counts)
+  }
+  const rounds = new Rounds({ ...options, onRun })
   const isComplete = (await rounds.all(sampler)) && (await rounds.execute(series)) && options.shard === undefined
   const made = rounds.counts()
   if (!isComplete || estimated === undefined) return made
@@ -105,7 +112,7 @@ export async function runStudy(study: Parameters<typeof samplerOf>[0], options: 
   )
     options.notice?.('Some default runs have not settled. Run meanwhile sweep, without shards, to lengthen them.')
   if (seriesRule === undefined) return { ...found, findings }
-  return { ...found, findings: { ...findings, series: seriesRows(description, rounds.records(series)) } }
+  return { ...found, findings: { ...findings, series: seriesRows(findings.description, rounds.records(series)) } }
 }
 
 function lengthenedText(windows: readonly RunWindow[], points: number): string {

@@ -48,6 +48,8 @@ import { type OverloadedPart, overloadedParts } from './overloaded-parts.ts'
 import { runStudy, type StudyOptions, type StudyRuns } from './run-study.ts'
 import { lookForOtherCode } from './runs-of-other-code.ts'
 import { untestedWarnings } from '../precision/unsettled.ts'
+import { hasLevels } from '../../../analysis/chart/by-key.ts'
+import { levelsText } from '../../../analysis/csv/levels-text.ts'
 
 export interface SweepOptions extends Omit<StudyOptions, 'store' | 'onRun' | 'look' | 'theory'> {
   /** Results folder; made when it does not exist. */
@@ -140,10 +142,10 @@ export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promi
     const keptPrevious = keepPreviousTables(out, texts)
     saveInputs(out, study.model, findings.runs)
     saveMeasurements(out, findings.description, measured.points)
-    const formulas = formulaRows(study, points)
+    const formulas = formulaRows({ ...study, description: settled }, points)
     const warnings = [
       ...dropped,
-      ...untestedWarnings(study, findings.runs),
+      ...untestedWarnings({ ...study, description: settled }, findings.runs),
       ...[unseededIn, codeWarnings, lateWarnings, partWarnings].flatMap((warningsOf) => [...warningsOf(findings.runs)]),
       ...(await writeResults(findings, texts, formulas, codeHash, options)),
     ]
@@ -200,6 +202,8 @@ export async function writeResults(
   // After the summary: new runs beside an old summary, as a crash could leave them, would look like a further change.
   writeWholeFile(join(out, 'runs.csv'), texts.runs)
   writeWholeFile(join(out, 'estimates.csv'), estimatesText(study, summary))
+  if (hasLevels(study)) writeWholeFile(join(out, 'levels.csv'), levelsText(study, summary))
+  else rmSync(join(out, 'levels.csv'), { force: true })
   if (theory.length > 0) writeWholeFile(join(out, 'theory.csv'), theoryText(study, theory))
   else rmSync(join(out, 'theory.csv'), { force: true })
   if (formulas.length > 0) writeWholeFile(join(out, 'formulas.csv'), formulasText(study, formulas))

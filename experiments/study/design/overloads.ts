@@ -18,6 +18,7 @@ import { flowsOf } from '../../../models/systems/capacity/flow.ts'
 import { isEpisode } from '../../../models/systems/capacity/time-scales.ts'
 import { activeFaults } from '../../../models/systems/parts/faults-of-system.ts'
 import type { Assignment } from '../design.ts'
+import { isTime } from '../../../analysis/metric-kind.ts'
 
 /** More work arrives than a design can do. */
 export interface PredictedOverload {
@@ -135,7 +136,7 @@ export function unboundedTimes(
   const window = (): RunWindow => ({ warmUp: 0, horizon: Infinity })
   const found = overloadOf(model, parameters, { dependsOn: () => true, waitsFor: () => true }, window)
   if (found === undefined) return []
-  const times = metrics.filter(({ unit, derived }) => unit === 's' && derived === undefined)
+  const times = metrics.filter((metric) => isTime(metric) && metric.derived === undefined)
   if (model.system === undefined) return times.filter((metric) => metric.quantile === undefined && rises(metric))
   const { parts } = model.system
   // Under another discipline, some of the requests get ahead of the backlog.

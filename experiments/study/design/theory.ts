@@ -3,6 +3,7 @@ import type { Model } from '../../../models/definition.ts'
 import { describeParameters, resolveParameters } from '../../../models/contract/model/resolve.ts'
 import { withExactValues } from './formulas.ts'
 import type { DesignPoint } from './plan.ts'
+import { levelEntries } from '../../../models/contract/metrics/levels.ts'
 
 /**
  * A model's closed-form values (possibly infinite) and constant metrics at some design points.
@@ -20,8 +21,15 @@ export function theoryValues(
     const always = model.always?.(resolved) ?? {}
     const constant = Object.entries(always).map(([metric, value]) => ({ point: id, metric, value: value! }))
     const expected = formulas.flatMap(([metric, formula]) => {
-      const value = evaluated(model, metric, parameters, () => formula?.(resolved))
-      return value === undefined || Number.isNaN(value) ? [] : [{ point: id, metric, value }]
+      const key = model.metrics[metric]?.by
+      const values = evaluated(model, metric, parameters, () =>
+        key === undefined
+          ? [[metric, formula?.(resolved)] as const]
+          : levelEntries<number>(metric, key, formula?.(resolved)),
+      )
+      return values.flatMap(([name, value]) =>
+        value === undefined || Number.isNaN(value) ? [] : { point: id, metric: name, value },
+      )
     })
     return [...expected, ...constant]
   })

@@ -35,6 +35,7 @@ const ofLaw = (read: (law: Law) => number): ExpressionFunction => ({
 /** All that can be called. The elementary functions are those of the engine: a level must be equal on every machine. */
 export const functions: Readonly<Record<string, ExpressionFunction>> = {
   ...lawText('beta', 4),
+  ...lawText('boundedPareto', 3),
   ...lawText('deterministic', 1),
   ...lawText('erlang', 2),
   ...lawText('exponential', 1),

@@ -30,6 +30,7 @@ import { checkShown, readStudy, type Study, type StudyLibrary, type StudyTable }
 import type { StudySource } from '../text.ts'
 import { withSettings } from '../with-settings.ts'
 import { variantNames, variantSource, folderName } from './overlay.ts'
+import { hasKey } from '../../../analysis/chart/by-key.ts'
 
 /** A variant that is ready to run. */
 export interface StudyVariant<S extends Study = Study> extends Omit<Variant, 'study'> {
@@ -179,8 +180,17 @@ function checkEachHas(root: Place, { description, points }: StudyTable): void {
     for (const variant of variants.filter((one) => keepsLevel(chart, 'variant', levelOf(one))))
       for (const metric of [chart.x, ...yNames(chart), ...chartMetrics(chart)])
         check(root.at('charts', i), variant, metric, 'where')
+  for (const [i, chart] of charts.entries()) {
+    const lacking =
+      hasKey(description, chart) &&
+      variants.find((one) => keepsLevel(chart, 'variant', levelOf(one)) && !hasKey(one.study, chart))
+    if (lacking)
+      throw root.at('charts', i).error(`variant "${lacking.name}" has no metrics by class; leave it out with "where"`)
+  }
   for (const [i, claim] of claims.entries()) {
-    const { relations, isMeant } = readClaim(claim, description)
+    const { relations, isMeant, members } = readClaim(claim, description)
+    // Its conditions need the levels of a key, which only runs show.
+    if (members.length > 0) continue
     for (const term of relations.flatMap(({ left, right }) => [...left.terms, ...right.terms]))
       for (const point of points.filter((one) => isMeant(one) && term.isMeant(one)))
         check(root.at('claims', i, 'expect'), variantAt(description, point)!, term.metric, 'at')

@@ -59,16 +59,18 @@ export function watchParts(model: Model, sim: Simulation): (read: Built['read'])
 }
 
 function ofMetrics({ metrics }: Model): Quantity[] {
-  return Object.entries(metrics).map(([name, { unit, quantile }]) => ({
-    name,
-    doc: 'the value of the metric so far',
-    kind: 'metric',
-    unit,
-    bind:
-      ({ read }) =>
-      () => {
-        const value = read()[name]
-        return value instanceof Quantiles ? value.quantile(quantile!) : (value ?? NaN)
-      },
-  }))
+  return Object.entries(metrics)
+    .filter(([, { by }]) => by === undefined)
+    .map(([name, { unit, quantile }]) => ({
+      name,
+      doc: 'the value of the metric so far',
+      kind: 'metric',
+      unit,
+      bind:
+        ({ read }) =>
+        () => {
+          const value = read()[name]
+          return value instanceof Quantiles ? value.quantile(quantile!) : (value ?? NaN)
+        },
+    }))
 }

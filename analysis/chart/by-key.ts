@@ -1,0 +1,141 @@
+/** For a chart of metrics by a key, the key is a factor, and each level of a design point is a design point. */
+import { AnalysisError } from '../errors.ts'
+import { groupBy } from '../group-by.ts'
+import { keysOf, type Member, membersNamed, membersOf } from '../levels.ts'
+import type { PlainValue, StudyDescription } from '../record.ts'
+import type { SummaryRow } from '../summary.ts'
+import type { ChartSpec } from './chart-spec.ts'
+import { byFactors, chartColumns, chartMetrics, mappingAdvice, yNames } from './check-chart.ts'
+import type { AtFactors } from './study-columns.ts'
+import type { ChartSources } from './chart-sources.ts'
+
+type Columns = Pick<StudyDescription, 'metrics' | 'factors'>
+
+/** The factors, keys and metrics that a chart names. */
+export const namesInChart = (chart: ChartSpec): string[] =>
+  [chart.x, yNames(chart), chart.z ?? [], byFactors(chart), chart.facet ?? [], Object.keys(chart.where ?? {})].flat()
+
+export const hasKey = (study: Columns, chart: ChartSpec): boolean => membersNamed(study, namesInChart(chart)).length > 0
+
+/** Whether a study has a `levels.csv`. Classes alone give none, unless a chart uses them. */
+export const hasLevels = (study: StudyDescription): boolean =>
+  study.metrics.some(({ by }) => by !== undefined) || study.charts.some((chart) => hasKey(study, chart))
+
+/** The names in the tables of some metrics of a chart: one for each level, where it shows them by a key. */
+export function shownMetrics(study: Columns, chart: ChartSpec, names = chartMetrics(chart)): string[] {
+  const families = groupBy(membersNamed(study, namesInChart(chart)), ({ family }) => family)
+  return names.flatMap((name) => families.get(name)?.map(({ metric }) => metric.name) ?? name)
+}
+
+/** The same for all charts of a study. */
+export const chartedMetrics = (study: StudyDescription, charts = study.charts): string[] =>
+  charts.flatMap((chart) => shownMetrics(study, chart))
+
+/** What is wrong with the use of keys in a chart, as one sentence. */
+export function keyProblem(study: Columns, chart: ChartSpec): string | undefined {
+  const [names, all] = [namesInChart(chart), membersOf(study)]
+  const members = membersNamed(study, names)
+  const [key, other] = new Set([...members, ...all.filter((one) => names.includes(one.key))].map((one) => one.key))
+  if (key === undefined) return undefined
+  const start = `Chart "${chart.id}":`
+  if (other !== undefined) return `${start} it uses the keys ${key} and ${other}; make a chart for each.`
+  const families = new Set(all.flatMap((one) => (one.key === key ? one.family : [])))
+  const plain = (chart.kind === 'timeseries' ? yNames(chart) : chartMetrics(chart)).find((name) => !families.has(name))
+  if (plain !== undefined)
+    return `${start} "${plain}" is no metric by ${key}; expected one of ${[...families].join(', ')}.`
+  // With such a metric on x, each level has a place of its own.
+  if (names.includes(key) || (families.has(chart.x) && chartColumns(chart.kind).y === 'metric')) return undefined
+  return `${start} "${members[0]!.family}" has a value for each ${key}. ${mappingAdvice(chart)}`
+}
+
+/** A study as a chart sees it: with its key as a factor, and one metric for all levels. */
+export function studyByKey<S extends Columns>(study: S, chart: ChartSpec): S {
+  const members = membersNamed(study, namesInChart(chart))
+  if (members.length === 0) return study
+  const families = new Map(
+    members.map(({ family, metric: { by: _by, class: _class, ...metric } }) => [family, { ...metric, name: family }]),
+  )
+  const plain = study.metrics.filter((metric) => metric.by === undefined && !families.has(metric.name))
+  return { ...study, factors: [...study.factors, ...keysOf(members)], metrics: [...plain, ...families.values()] }
+}
+
+type Tables = readonly [study: StudyDescription, summary: readonly SummaryRow[], sources: ChartSources]
+
+/** The results of a study as a chart sees them. @throws AnalysisError for a key or a level that it cannot show */
+export function byKey(
+  study: StudyDescription,
+  chart: ChartSpec,
+  summary: readonly SummaryRow[],
+  sources: ChartSources,
+): Tables {
+  const members = membersNamed(study, namesInChart(chart))
+  const problem = keyProblem(study, chart) ?? levelProblem(members, chart)
+  if (problem !== undefined) throw new AnalysisError(problem)
+  const [key] = keysOf(members)
+  if (key === undefined) return [study, summary, sources]
+  const places = new Map(
+    members.map(({ metric, family, level }) => [metric.name, level === undefined ? [] : [{ family, level }]]),
+  )
+  // A metric on x that has no key is the same at all levels.
+  if (members.every(({ family }) => family !== chart.x))
+    places.set(
+      chart.x,
+      key.levels.map((level) => ({ family: chart.x, level })),
+    )
+  const at = <R extends AtFactors>(row: R, level: PlainValue): R => ({
+    ...row,
+    ...('point' in row && { point: `${String(row.point)}[${level}]` }),
+    factors: { ...row.factors, [key.name]: level },
+  })
+  const pivot = <C extends string, R extends AtFactors & Record<C, string>>(rows: readonly R[], column: C): R[] =>
+    rows.flatMap(
+      (row) => places.get(row[column])?.map(({ family, level }) => ({ ...at(row, level), [column]: family })) ?? [],
+    )
+  const columns = groupBy(
+    [...places].flatMap(([name, all]) => all.map((place) => ({ name, ...place }))),
+    ({ level }) => level,
+  )
+  const { runs, series, theory, distributions, measured } = sources
+  const ofLevel = <T>(values: Readonly<Record<string, T>>, level: PlainValue): Record<string, T> =>
+    Object.fromEntries(
+      columns.get(level)!.flatMap(({ name, family }) => (name in values ? [[family, values[name]!]] : [])),
+    )
+  return [
+    studyByKey(study, chart),
+    pivot(summary, 'metric'),
+    {
+      ...(series && { series: () => pivot(series(), 'series') }),
+      ...(theory && { theory: () => pivot(theory(), 'metric') }),
+      ...(distributions && { distributions: () => pivot(distributions(), 'metric') }),
+      ...(runs && {
+        runs: () =>
+          runs().flatMap((run) =>
+            key.levels.map((level) => ({ ...at(run, level), responses: ofLevel(run.responses, level) })),
+          ),
+      }),
+      ...(measured && {
+        measured: () =>
+          measured().flatMap((one) =>
+            key.levels.map((level) => ({ ...at(one, level), metrics: ofLevel(one.metrics, level) })),
+          ),
+      }),
+    },
+  ]
+}
+
+/** The levels that a chart names could not be checked before the runs. */
+function levelProblem(
+  members: readonly Member[],
+  { id, where, order, baseline, names }: ChartSpec,
+): string | undefined {
+  const [key] = keysOf(members)
+  if (key === undefined) return undefined
+  const { name, levels } = key
+  if (levels.length === 0) return `Chart "${id}": no run has a value of ${members[0]!.family} for any ${name}.`
+  const renamed = typeof names?.[name] === 'object' ? Object.keys(names[name]) : []
+  const named = [...[where, order, baseline].flatMap((map) => map?.[name] ?? []), ...renamed]
+  const unknown = named.find((level) => !levels.some((one) => String(one) === String(level)))
+  return unknown === undefined
+    ? undefined
+    : `Chart "${id}": no run has the ${name} ${unknown}; they have ${levels.join(', ')}.`
+}
