@@ -46,9 +46,9 @@ export function factsOf(model: Model, claims: Claims, run: Model['run'] = model.
       system: (hasServiceKeys(model) ? listSystem : drawSystem)(model.system, model.parameters),
     }),
     parameters: parameterRows(model),
-    metrics: Object.entries(metrics).map(([name, { unit, doc }]) => [
+    metrics: Object.entries(metrics).map(([name, { unit, by, doc }]) => [
       name,
-      unit,
+      by === undefined ? unit : `${unit}, by ${by}`,
       controls.includes(name) ? 'yes, control' : Object.hasOwn(theory, name) ? 'yes' : '-',
       doc,
     ]),

@@ -51,4 +51,6 @@ export function metricsOverTime(picture: Picture | undefined, runs: readonly Run
  * The metrics that the reader can choose for the curve. Not the time to recover, which is one number for a whole run.
  */
 export const statisticsOf = ({ model, series }: Run): string[] =>
-  Object.keys(model.metrics).filter((metric) => metric in series && !metric.endsWith('.recovery'))
+  Object.keys(model.metrics).filter(
+    (metric) => metric in series && model.metrics[metric]!.by === undefined && !metric.endsWith('.recovery'),
+  )

@@ -78,7 +78,9 @@ export function runOfHistory(model: Model, { end, intervals, statistics }: Histo
     // Axes begin at 0, and a single value is no curve.
     if (metric === undefined || known.length < 2 || known.some((value) => value < 0)) continue
     if (kind !== 'metric' && name in model.metrics) continue
-    metrics[name] = metric
+    // Here each level of a key is a metric of its own.
+    const { by: _, ...plain }: Model['metrics'][string] = metric
+    metrics[name] = plain
     series[name] = Array.from({ length: intervals }, (_, i) => (Number.isNaN(values[i] ?? NaN) ? null : values[i]!))
   }
   const drawn = { ...model, metrics, signs: {} }

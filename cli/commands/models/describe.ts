@@ -121,7 +121,9 @@ async function describePart(given: string, all: boolean, noModel: Error): Promis
   print(`${name}: ${title}\n`)
   if (caution !== undefined) print(`${wrapped(caution)}\n`)
   printParameters(rows, all)
-  const metrics = Object.entries(kind.metrics).map(([metric, { unit, doc }]) => [metric, unit, doc])
+  // All metrics of a station would not fit on a screen; `moreMetrics` names the others.
+  const listed = all || name !== 'station' ? kind.metrics : kind.declare!({ part: name }).metrics!
+  const metrics = Object.entries(listed).map(([metric, { unit, doc }]) => [metric, unit, doc])
   printTable(['Metric', 'Unit', 'Meaning'], metrics, all)
   if (name in moreMetrics) print(`${wrapped(moreMetrics[name]!)}\n`)
   const percentiles = otherPercentiles(kind.metrics)
@@ -157,7 +159,7 @@ const maps: Readonly<Record<string, string>> = {
 const ofEndpoints = 'Each endpoint has calls, failed, meanLatency and p99Latency.'
 
 const moreMetrics: Readonly<Record<string, string>> = {
-  station: `A station has the metrics from meanLatency on only if it states cpu, cores, delay or endpoints. Its utilisation is then that of its CPU or its servers, whichever is higher. ${ofEndpoints}`,
+  station: `A station has meanLatency, p99Latency, cpuUsage, throttled, cpuWait and throttledWait only if it states cpu, cores, delay or endpoints. Its utilisation is then that of its CPU or its servers, whichever is higher. ${ofEndpoints} With sizeBins a station has meanSlowdown and, by size, slowdown, p99Slowdown, meanWaitBySize, meanTimeBySize and p99TimeBySize.`,
   service: `${ofEndpoints} A client has tries, timedOut, wasted and gaveUp, and a pool has utilisation and meanWait.`,
 }
 
