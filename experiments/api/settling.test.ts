@@ -60,6 +60,23 @@ describe('a model without laws', () => {
     expect(check(results, 'meanTime < 1.2s')).toBe('PASS')
   })
 
+  it('gets longer default runs while one level of a key rises', async () => {
+    const model = defineModel({
+      name: 'test/levels',
+      title: 'A course by size',
+      source: 'None',
+      parameters: {},
+      metrics: { meanTime: { unit: 's', by: 'size', doc: 'Mean.' } },
+      run: { warmUp: 10, horizon: 110, replications: 5 },
+      build(sim) {
+        const [stream, large] = [sim.stream('noise'), sim.tally('large')]
+        arrivals(sim, { rate: 4, stream }, () => large.record(Math.min(sim.now, 100) * stream.uniform(0.9, 1.1)))
+        return () => ({ meanTime: { large } })
+      },
+    })
+    expect((await sweep({ model })).runs[0]).toMatchObject({ warmUp: 110, horizon: 440 })
+  })
+
   it('keeps its length if it has a total', async () => {
     const metrics = { meanTime: { unit: 's', doc: 'Mean.' }, served: { unit: 'jobs', doc: 'Total.' } }
     const results = await following((now) => Math.min(now, 100), { metrics })

@@ -18,10 +18,14 @@ import { withLevels } from '../../../analysis/levels.ts'
 
 type Runs = readonly RunRecord[]
 
+/** The metrics of a model, with one for each level of a key that some runs have. */
+export function metricsIn({ metrics }: Model, runs: Runs): readonly MetricDescription[] {
+  return withLevels({ metrics: Object.entries(metrics).map(([name, metric]) => ({ ...metric, name })) }, runs).metrics
+}
+
 /** The metrics that drift in the runs of one design point. */
-export function driftsIn({ metrics }: Model, runs: Runs): [metric: string, drift: Drift][] {
-  const declared = Object.entries(metrics).map(([name, metric]) => ({ ...metric, name }))
-  return withLevels({ metrics: declared }, runs).metrics.flatMap((metric): [string, Drift][] => {
+export function driftsIn(model: Model, runs: Runs): [metric: string, drift: Drift][] {
+  return metricsIn(model, runs).flatMap((metric): [string, Drift][] => {
     const { name } = metric
     const drift = driftOf(name, runs, mayBeShare(metric))
     return drift === undefined ? [] : [[name, drift]]

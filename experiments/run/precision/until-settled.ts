@@ -2,7 +2,7 @@
 import { directionOf, mayBeShare } from '../../../analysis/metric-kind.ts'
 import type { RunRecord, RunWindow } from '../../../analysis/record.ts'
 import type { Model } from '../../../models/definition.ts'
-import { driftsIn, stillScaling } from './unsettled.ts'
+import { driftsIn, metricsIn, stillScaling } from './unsettled.ts'
 
 /** The first replications decide on the length, so that further ones keep it. */
 export const decidingReplications = 10
@@ -22,7 +22,7 @@ export function longerWindow(
   steps: number,
 ): RunWindow | undefined {
   if (steps >= mostSteps || window.warmUp === 0 || runs.some(({ stop }) => stop !== 'horizon')) return undefined
-  const { metrics } = model
+  const metrics = Object.fromEntries(metricsIn(model, runs).map((metric) => [metric.name, metric]))
   const drifts = driftsIn(model, runs)
   const { isSteady = false, events = 0 } = runs[0] ?? {}
   const isScaling = isSteady && stillScaling(model, runs).size > 0
