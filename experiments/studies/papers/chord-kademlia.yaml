@@ -5,13 +5,18 @@ fix: { protocol: running, nodes: 512, lookups: 1000000000, latency: "lognormal(8
 variants:
   Chord:
     model: p2p/chord
-    fix: { keys: 0, style: recursive, routing: fingers-and-successors, destination: owner, stabilisePeriod: 20s }
-    vary: { successors: [4, 16, 32], fingersPerRound: [1, 4] }
+    fix: { keys: 0, style: recursive, routing: fingers-and-successors, destination: owner }
+    vary: { stabilisePeriod: [20s, 1min, 2min], successors: [8, 32] }
   Kademlia:
     model: p2p/kademlia
     fix: { bucketSize: 8 }
     vary: { refreshPeriod: [4min, 15min, 1h], parallel: [2, 4] }
 run: { warmUp: 1h, horizon: 2h, replications: 5 }
-measure: [bandwidth, meanLatency, failedShare]
+measure: [bandwidth, meanLatency]
+accept: { long-warm-up: the routing tables need a lifetime to age }
 charts:
-  - { id: figure, kind: scatter, x: bandwidth, y: meanLatency, by: variant, frontier: true, xScale: log }
+  - { id: figure, kind: scatter, x: bandwidth, y: meanLatency, by: variant, frontier: true, xScale: log, xLabel: Traffic per node (B/s) }
+claims:
+  - claim: Frequent refreshes buy latency with bandwidth.
+    expect: meanLatency[mean(refreshPeriod) == 4min] < meanLatency[mean(refreshPeriod) == 1h] and bandwidth[mean(refreshPeriod) == 4min] > bandwidth[mean(refreshPeriod) == 1h]
+    source: Li et al., INFOCOM 2005
