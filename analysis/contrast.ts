@@ -54,7 +54,7 @@ export function contrasts(
   const runsAt = (here: readonly RunRow[], level: PlainValue): Map<number, RunRow> =>
     new Map(here.filter((row) => row.factors[factor] === level).map((row) => [row.replication, row]))
   // A variant that lacks a factor is compared with the others at each of its levels.
-  const isRagged = study.factors.some(({ levels }) => levels.includes(''))
+  const isRagged = study.variants !== undefined && study.factors.some(({ levels }) => levels.includes(''))
   const places = groups.flatMap((here) =>
     (isRagged ? groups : [here]).flatMap((there) => {
       const others = mergedLevels(othersOf(here[0]!), othersOf(there[0]!))

@@ -1,5 +1,5 @@
 import type { PlainValue, StudyDescription } from '../record.ts'
-import { doubtSentences, isCutOff } from '../doubts.ts'
+import { doubtSentences } from '../doubts.ts'
 import { intervalWords } from '../estimate.ts'
 import { list, percent, otherWindows } from '../methods/words.ts'
 import type { SummaryRow } from '../summary.ts'
@@ -13,7 +13,7 @@ import { cutsOf, isWithin, setLimits } from './limits.ts'
 import { inSentence, observedName, settingText, withCapital } from './text.ts'
 import { smallest } from '../extremes.ts'
 import { groupBy } from '../group-by.ts'
-import { bestOf } from './frontier.ts'
+import { bestOf, looksTooGood } from './frontier.ts'
 import { isAbsent, repeatsOver, variantsIn } from './variants.ts'
 import { prefixedTexts } from './scales.ts'
 import { studyByKey } from './by-key.ts'
@@ -64,7 +64,9 @@ function subjectSentences(study: StudyDescription, chart: ChartSpec): string[] {
 function frontierSentences(study: StudyDescription, chart: ChartSpec, { rows }: ChartData): string[] {
   if (!chart.frontier) return []
   const aims = [chart.x, ...yNames(chart)].map((name) => `${bestOf(study, chart, name)} ${nameIn(chart, name)}`)
-  const biased = rows.some(({ flags }) => isCutOff(flags)) ? ', or biased by unfinished work' : ''
+  const biased = rows.some((row) => looksTooGood(study, chart, row))
+    ? ', or biased by unfinished work or failed requests'
+    : ''
   return [`Lines join the Pareto frontier of the estimates (${aims.join(', ')}); faint points are dominated${biased}.`]
 }
 

@@ -3,6 +3,8 @@ import { type Best, directionOf } from '../metric-kind.ts'
 import type { StudyDescription } from '../record.ts'
 import { type ChartPoint, type PlacedPoint, segmented } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
+import { isCutOff, unansweredOf } from '../doubts.ts'
+import type { SummaryRow } from '../summary.ts'
 
 /** Which values of a metric are better: as the chart says under `frontier`, or else as declared. */
 export function bestOf(
@@ -31,4 +33,10 @@ export function withFrontier(points: readonly PlacedPoint[], bestX: Best, bestY:
     else off.push({ ...point, isOffFrontier: true }, undefined)
   }
   return segmented([...off, ...(bestX === 'smallest' ? on : on.toReversed())])
+}
+
+/** Whether an estimate leaves out unfinished work, or failed requests that the chart does not show. */
+export function looksTooGood({ metrics }: StudyDescription, { x, y }: ChartSpec, row: SummaryRow): boolean {
+  const { failure, success = failure } = metrics.find(({ name }) => name === row.metric) ?? {}
+  return isCutOff(row.flags) || (unansweredOf(row) > 0 && ![x, y].flat().includes(success))
 }

@@ -1,7 +1,6 @@
 import type { MeasuredPoint } from '../csv/measured.ts'
 import type { RunRow } from '../csv/run-row.ts'
 import type { TheoryRow } from '../csv/theory.ts'
-import { isCutOff } from '../doubts.ts'
 import { groupBy } from '../group-by.ts'
 import type { PlainValue, StudyDescription } from '../record.ts'
 import type { SummaryRow } from '../summary.ts'
@@ -13,7 +12,7 @@ import { observedIn } from './limits.ts'
 import { MeasuredMarks, rateTolerance } from './measured.ts'
 import { keptRows, levelText, numbers, type Selection, StudyColumns } from './study-columns.ts'
 import { axisUnit, ownLabel, type ShownUnit } from './units.ts'
-import { bestOf, withFrontier } from './frontier.ts'
+import { bestOf, looksTooGood, withFrontier } from './frontier.ts'
 import { isAbsent, variantsIn } from './variants.ts'
 
 /** How x values are found and shown. */
@@ -74,13 +73,13 @@ export function readEstimates(
     const points = places.flatMap(([at, row, xRow]): PlacedPoint | [] => {
       const point = simulated(at, row, label, unit)
       if (point === undefined) return []
-      const { low, high, flags } = xRow!
+      const { low, high } = xRow!
       return {
         ...(doubtMarkOf(xRow!).doubt && { doubt: 'uncertain' }),
         ...point,
         ...(low <= high && chart.band !== 'none' && { xInterval: [low * x.unit.factor, high * x.unit.factor] }),
         // Such a point looks better than it is, and would push sound ones off the frontier.
-        isOffFrontier: isCutOff([...row!.flags, ...flags]),
+        isOffFrontier: [row!, xRow!].some((one) => looksTooGood(study, chart, one)),
       }
     })
     return withFrontier(points, bestOf(study, chart, chart.x)!, bestOf(study, chart, metric)!)

@@ -123,14 +123,14 @@ function designPoints(
 }
 
 function checkClaim(
-  { confidence, factors, pairs }: StudyDescription,
+  { confidence, factors, pairs, variants }: StudyDescription,
   points: readonly Point[],
   claim: StudyClaim,
   read: ReadClaim,
 ): CheckedClaim {
   const { relations, near, members } = read
   const names = [...factors, ...keysOf(members)].map(({ name }) => name)
-  const groups = placesOf(atEachLevel(points, members), read, claim, names)
+  const groups = placesOf(atEachLevel(points, members), read, claim, names, variants !== undefined)
   const count = groups.length * relations.length
   const options = { confidence, places: count, near }
   const places = groups.flatMap((group) =>
@@ -193,15 +193,19 @@ function placesOf(
   { relations, isMeant }: ReadClaim,
   claim: StudyClaim,
   factors: readonly string[],
+  hasVariants: boolean,
 ): Group[] {
   const terms = relations.flatMap(({ left, right }) => [...left.terms, ...right.terms])
   const named = new Set(terms.flatMap((term) => term.names))
   const open = factors.filter((name) => !named.has(name))
   const factorsOf = ({ levels }: Point): Levels => Object.fromEntries(open.map((name) => [name, levels[name]!]))
-  if (points.some(({ levels }) => open.some((name) => levels[name] === ''))) {
-    const places = acrossVariants(points, terms, factorsOf).filter((place) =>
-      place.points.every(({ levels }) => isMeant({ ...levels, ...place.factors })),
-    )
+  if (hasVariants && points.some(({ levels }) => open.some((name) => levels[name] === ''))) {
+    const places = acrossVariants(points, terms, factorsOf)
+      .map((place) => ({
+        ...place,
+        points: place.points.filter(({ levels }) => isMeant({ ...levels, ...place.factors })),
+      }))
+      .filter((place) => terms.every((term) => place.points.some(({ levels }) => term.isMeant(levels))))
     if (places.length > 0) return places
     throw new AnalysisError(noPointsText(points, terms, claim, !points.some(({ levels }) => isMeant(levels))))
   }

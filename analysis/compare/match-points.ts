@@ -67,7 +67,10 @@ const listedValues = 4
 function differences(a: StudyDescription, b: StudyDescription, points: readonly MatchedPoint[]): string[] {
   const pairs = points.map((point) => [point.a[0]!, point.b[0]!] as const)
   const differ = (name: string, unit: string, read: (run: RunRecord) => PlainValue | undefined): string[] => {
-    const apart = pairs.filter(([one, other]) => read(one) !== read(other) && read(one) !== '' && read(other) !== '')
+    const apart = pairs.filter(
+      ([one, other]) =>
+        read(one) !== read(other) && (a.variants === undefined || (read(one) !== '' && read(other) !== '')),
+    )
     const values = (side: 0 | 1): string => {
       const all = [...new Set(apart.map((pair) => read(pair[side])))]
       const shown = all.slice(0, listedValues).join(', ') + (all.length > listedValues ? ', ...' : '')

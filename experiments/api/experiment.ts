@@ -120,8 +120,8 @@ export function modelsIn({ model, variants = {} }: WithModels): Model[] {
 export function variantsOfObject(study: WithModels, library: StudyLibrary): Promise<VariantStudy> {
   const models: unknown[] = modelsIn(study)
   const named = (keys: { readonly model?: unknown }): object =>
-    models.includes(keys?.model) ? { ...keys, model: String(models.indexOf(keys.model)) } : keys
-  const variants = Object.fromEntries(Object.entries(study.variants!).map(([name, keys]) => [name, named(keys)]))
+    models.includes(keys.model) ? { ...keys, model: String(models.indexOf(keys.model)) } : keys
+  const variants = Object.fromEntries(Object.entries(study.variants!).map(([name, keys]) => [name, named(keys ?? {})]))
   const findModel: StudyLibrary['findModel'] = async (given) =>
     Number(given) in models ? { model: models[Number(given)] as Model } : library.findModel(given)
   return readVariants('study', sourceOfObject({ ...named(study), variants }), { ...library, findModel })

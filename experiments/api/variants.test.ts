@@ -35,7 +35,7 @@ describe('variants', () => {
       variants: {
         closed: { system: { clients: closed } },
         two: { system: { server: { servers: 2 } }, run: { horizon: 30 } },
-        queue: { model: 'queueing/mmc', fix: null as never },
+        queue: { model: 'queueing/mmc', fix: null },
       },
     })
     const alone = [

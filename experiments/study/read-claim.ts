@@ -8,6 +8,7 @@ import { ExpressionProblem, readQuantity, wordsIn } from './expression/expressio
 import { readTree, type Tree } from './expression/expression-tree.ts'
 import { compile, type Kind, kindOf, type Names, namesIn, type Run } from './expression/expression.ts'
 import { keysOf, type Member, membersNamed, plannedName } from '../../analysis/levels.ts'
+import { caught } from '../../models/contract/values/value-problem.ts'
 
 /** Something wrong in an expression of a claim. */
 export class ClaimProblem extends AnalysisError {
@@ -110,7 +111,12 @@ class Reader {
     if (this.#kindOf(tree) !== 'boolean')
       throw new ExpressionProblem('expected a condition such as servers == 11', tree.token.at)
     const run = compile(tree, this.#factors)
-    return (levels) => this.#guard(() => run(this.#withNumbers(levels)) === true)
+    const names = namesIn(tree)
+    return (levels) => {
+      const holds = (): boolean => run(this.#withNumbers(levels)) === true
+      // A function such as `mean` cannot be computed of a factor that a variant lacks.
+      return names.some((name) => levels[name] === '') ? caught(ExpressionProblem, holds) === true : this.#guard(holds)
+    }
   }
 
   /** A numeric factor that a variant lacks meets no comparison, and gives no number. */

@@ -235,7 +235,7 @@ export const studySchema = keys('a map of keys', {
   faults: optional('Faults to inject into the parts of a system, and when they occur.', z.unknown()),
   variants: optional(
     'Designs to compare, by name. Each lays its keys over those of the study, and `variant` becomes a factor.',
-    mapOf('a map from names to what differs', z.unknown()),
+    mapOf('a map from names to what differs', mapOf('a map of keys', z.unknown()).nullable()),
   ),
   title: text('a title (text)').describe(
     'One-line title of the study, shown in lists and reports. With a system it defaults to the name of the file.',

@@ -5,6 +5,7 @@ import { studentQuantile } from '../../statistics/student-t.ts'
 import type { SummaryRow } from '../../summary.ts'
 import { type ChartRow, isUnbounded } from '../chart-data.ts'
 import type { Pairing } from '../paired-runs.ts'
+import type { StudyDescription } from '../../record.ts'
 
 /** Estimates of one metric, of which at most one is the best. */
 export interface Contest {
@@ -19,7 +20,11 @@ const ofWidth = /^(WIDE|GAIN|TARGET-MISSED)/
  * The estimates that are significantly better than each other one of their contest. All two-sided tests together have the
  * error 1 - confidence, by Bonferroni's inequality. Ratios are compared by their numerators, if they have one baseline.
  */
-export function significantlyBest(contests: readonly Contest[], confidence: number, pairing: Pairing): Set<ChartRow> {
+export function significantlyBest(
+  contests: readonly Contest[],
+  { confidence, pairs }: StudyDescription,
+  pairing: Pairing,
+): Set<ChartRow> {
   const open = contests.filter(
     ({ rows }) => rows.length > 1 && new Set(rows.map(({ ratio }) => ratio?.base)).size === 1,
   )
@@ -27,14 +32,18 @@ export function significantlyBest(contests: readonly Contest[], confidence: numb
   const beats = (a: SummaryRow, b: SummaryRow, best: Best): boolean => {
     if (isUnbounded(b)) return best === 'smallest' && b.unit === 's'
     // A rival in doubt may be better than it looks, unless its bias is known to flatter it.
-    const mayBeBiased = doubtsIn(b.flags).length > 0 || numberIn(b.flags, 'FAILED') !== undefined
+    const mayBeBiased =
+      doubtsIn(b.flags).length > 0 || (numberIn(b.flags, 'FAILED') ?? numberIn(b.flags, 'MISSING')) !== undefined
     const isInDoubt = mayBeBiased && !(best === 'smallest' && isTooLow(b))
     const [lower, upper] = best === 'smallest' ? [a, b] : [b, a]
     const gap = upper.estimate - lower.estimate
     if (isInDoubt || !(gap > 1e-9 * Math.abs(upper.estimate))) return false
     const paired = pairing(a, b)
     if (paired !== undefined) return paired.p < error
-    const [up, down] = [reach(lower, 'high', error), reach(upper, 'low', error)]
+    const [up, down] = [
+      reach(lower, 'high', error, pairs !== undefined),
+      reach(upper, 'low', error, pairs !== undefined),
+    ]
     return gap * gap > up * up + down * down
   }
   const wins = (row: ChartRow, { best, rows }: Contest): boolean =>
@@ -45,13 +54,13 @@ export function significantlyBest(contests: readonly Contest[], confidence: numb
 }
 
 /** How far one end of an interval would be from its estimate at the confidence 1 - error; NaN without an interval. */
-function reach(row: SummaryRow, end: 'low' | 'high', error: number): number {
+function reach(row: SummaryRow, end: 'low' | 'high', error: number, isInPairs: boolean): number {
   const { estimate, method, replications, confidence } = row
   if (method === 'wilson')
     return Math.abs(proportionInterval(Math.round(estimate * replications), replications, 1 - error)[end] - estimate)
   // The interval of a percentile may be clipped at 0, and then its upper half has the true width.
   const distance = Math.abs((row[end] === 0 ? row.high : row[end]) - estimate)
   if (!(distance > 0)) return distance
-  const degrees = (method === 'antithetic-t' ? replications / 2 : replications) - 1
+  const degrees = (isInPairs ? replications / 2 : replications) - 1
   return (distance * studentQuantile(1 - error / 2, degrees)) / studentQuantile((1 + confidence) / 2, degrees)
 }

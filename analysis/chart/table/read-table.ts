@@ -104,7 +104,7 @@ export function readTable(
   })
   const bold = significantlyBest(
     blocks.flatMap(({ contests }) => contests),
-    study.confidence,
+    study,
     pairingOf(readable(sources.runs)),
   )
   const flags = [...new Set(rows.flatMap(notedFlags))]

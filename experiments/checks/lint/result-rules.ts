@@ -37,7 +37,10 @@ export const latencyOfFew: LintRule = {
   why: 'A latency counts only successful requests, so it can improve when many requests fail.',
   find({ study, results }, report) {
     const { charts, metrics } = study.description
-    const shown = charts.length > 0 ? chartedMetrics(study.description) : metrics.map(({ name }) => name)
+    const shown =
+      charts.length > 0
+        ? chartedMetrics(results?.description ?? study.description, charts)
+        : metrics.map(({ name }) => name)
     const misleading = groupBy(
       results?.summary.filter((row) => unansweredOf(row) > 1 - enough) ?? [],
       (row) => row.metric,

@@ -1,5 +1,5 @@
 /** Which metrics of a design point have not settled: by their own course, or because of what they depend on. */
-import { mayBeShare } from '../../../analysis/metric-kind.ts'
+import { isTime, mayBeShare } from '../../../analysis/metric-kind.ts'
 import type { MetricDescription, RunRecord } from '../../../analysis/record.ts'
 import { type Drift, driftOf } from '../../../analysis/settling.ts'
 import { average } from '../../../analysis/statistics/moments.ts'
@@ -113,8 +113,8 @@ function inModel(model: Model, runs: Runs): FlagsOf {
     [driftOf(allWaits, runs, false), ...driftsIn(model, runs).map(([, drift]) => drift)].some(
       (drift) => drift === 'RISING' || drift === 'UNKNOWN',
     )
-  return ({ name, of = name, pooledWith = of, unit }) => {
-    const isUntested = unit === 's' && runs.some(({ courses }) => courses?.[pooledWith] === undefined)
+  return ({ name, of = name, pooledWith = of, ...metric }) => {
+    const isUntested = isTime(metric) && runs.some(({ courses }) => courses?.[pooledWith] === undefined)
     return isUntested && runs.some(({ responses }) => responses[name] !== runs[0]!.responses[name]) && grows()
       ? ['SHORT']
       : []
@@ -125,7 +125,7 @@ function inSystem(model: Model, runs: Runs): FlagsOf {
   const { parts } = model.system!
   const [scaling, caches] = [stillScaling(model, runs), stillFilling(model, runs)]
   const behind = awaitedBy(caches, parts)
-  return ({ name, unit, kind }) => {
+  return ({ name, unit, kind, normalisedTime }) => {
     const [part = '', own = ''] = name.split('.')
     if (scaling.has(part)) return ['ADAPTING']
     const heading = (rises: boolean): PointNote['flag'][] => ['ADAPTING', rises ? 'RISING' : 'FALLING']
@@ -133,7 +133,7 @@ function inSystem(model: Model, runs: Runs): FlagsOf {
     if (behind.has(part)) return heading(kind === 'success')
     if (!caches.some((cache) => awaitedBy([part], parts).has(cache))) return []
     const rises = kind === 'success' || (unit === '1/s' && parts[part]!.part === 'closed-clients')
-    return rises || unit === 's' ? heading(rises) : []
+    return rises || isTime({ unit, normalisedTime }) ? heading(rises) : []
   }
 }
 

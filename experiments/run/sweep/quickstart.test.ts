@@ -4,7 +4,7 @@ import type { StudyDescription } from '../../../analysis/record.ts'
 import type { SummaryRow } from '../../../analysis/summary.ts'
 import { bundledStudies, findStudy } from '../../study/files/bundled.ts'
 import { answerOf, quickstartStudies } from './quickstart.ts'
-import { loadStudy } from '../../study/files/load-study.ts'
+import { loadStudy, loadWholeStudy } from '../../study/files/load-study.ts'
 
 const row = (change: Partial<SummaryRow>): SummaryRow => ({
   study: 's',
@@ -24,7 +24,7 @@ const row = (change: Partial<SummaryRow>): SummaryRow => ({
 
 describe('the bundled studies', () => {
   it.each(bundledStudies().map(({ name }) => name))('%s can be read', async (name) => {
-    expect((await loadStudy(name)).name).toBe(name)
+    expect((await loadWholeStudy(name)).name).toBe(name)
   })
 
   it('are found by name and by path, and have the same name either way', () => {

@@ -33,9 +33,13 @@ export function defineStudy<P extends Parameters, M extends Metrics>(study: Stud
   const named = <T extends { readonly model?: unknown }>(keys: T): T =>
     typeof keys.model === 'object' ? { ...keys, model: (keys.model as Model).name } : keys
   const variants =
-    study.variants && Object.fromEntries(Object.entries(study.variants).map(([name, keys]) => [name, named(keys)]))
+    study.variants &&
+    Object.fromEntries(Object.entries(study.variants).map(([name, keys]) => [name, named(keys ?? {})]))
   return { ...named(study), ...(variants && { variants }) } as StudyInput
 }
+
+/** The keys of a variant. Its `model` may be an object, and null removes a shared key. */
+type VariantOf = { readonly [K in (typeof variantKeys)[number]]?: unknown } | null
 
 /** The keys of a study. Given the model object instead of its name, editors complete parameters and metrics. */
 export type StudyOf<P extends Parameters, M extends Metrics> = Omit<
@@ -43,16 +47,7 @@ export type StudyOf<P extends Parameters, M extends Metrics> = Omit<
   'model' | 'fix' | 'measure' | 'variants'
 > & {
   /** Designs to compare, by name: the keys in which each differs. */
-  readonly variants?:
-    | Readonly<
-        Record<
-          string,
-          Pick<StudyInput, Exclude<(typeof variantKeys)[number], 'model'>> & {
-            readonly model?: string | Pick<Model, 'name'>
-          }
-        >
-      >
-    | undefined
+  readonly variants?: Readonly<Record<string, VariantOf>> | undefined
   /** Name, path of a file, or a model that lies in `models/` of the project; none where there is a `system`. */
   readonly model?: string | Model<P, M>
   readonly fix?: { readonly [K in keyof P]?: NonNullable<StudyInput['fix']>[string] } | undefined

@@ -17,7 +17,7 @@ import {
   variantAt,
   variantsFolder,
 } from '../../../analysis/variants.ts'
-import { withFiles } from '../../../models/contract/data/input-texts.ts'
+import { withFiles, tellOfFile } from '../../../models/contract/data/input-texts.ts'
 import { choice } from '../../../models/definition.ts'
 import { checkShape } from '../check-shape.ts'
 import { withTitle } from '../defaults.ts'
@@ -31,6 +31,8 @@ import type { StudySource } from '../text.ts'
 import { withSettings } from '../with-settings.ts'
 import { variantNames, variantSource, folderName } from './overlay.ts'
 import { hasKey } from '../../../analysis/chart/by-key.ts'
+import { caught } from '../../../models/contract/values/value-problem.ts'
+import { variantsIn } from '../../../analysis/chart/variants.ts'
 
 /** A variant that is ready to run. */
 export interface StudyVariant<S extends Study = Study> extends Omit<Variant, 'study'> {
@@ -91,6 +93,7 @@ export async function readVariants(
   }
   withFiles(inputReader(library.readText, content.logs), () => checkShown(root, table))
   checkEachHas(root, table)
+  warnOfUnlike(root, variants)
   return { ...table, name, file: source.file, source, variants }
 }
 
@@ -169,7 +172,7 @@ function checkColumns(
 /** @throws {StudyError} for a chart or a claim about a metric that one of its variants lacks */
 function checkEachHas(root: Place, { description, points }: StudyTable): void {
   const { charts, claims = [], metrics, variants = [] } = description
-  const check = (place: Place, { name, study }: Variant, metric: string, key: string): void => {
+  const check = (place: Place, { name, study }: Omit<Variant, 'folder'>, metric: string, key: string): void => {
     const own = study.metrics.map((one) => one.name)
     if (own.includes(metric) || metrics.every((one) => one.name !== metric)) return
     throw place.error(
@@ -177,7 +180,7 @@ function checkEachHas(root: Place, { description, points }: StudyTable): void {
     )
   }
   for (const [i, chart] of charts.entries())
-    for (const variant of variants.filter((one) => keepsLevel(chart, 'variant', levelOf(one))))
+    for (const variant of variantsIn(description, chart))
       for (const metric of [chart.x, ...yNames(chart), ...chartMetrics(chart)])
         check(root.at('charts', i), variant, metric, 'where')
   for (const [i, chart] of charts.entries()) {
@@ -188,11 +191,35 @@ function checkEachHas(root: Place, { description, points }: StudyTable): void {
       throw root.at('charts', i).error(`variant "${lacking.name}" has no metrics by class; leave it out with "where"`)
   }
   for (const [i, claim] of claims.entries()) {
-    const { relations, isMeant, members } = readClaim(claim, description)
-    // Its conditions need the levels of a key, which only runs show.
-    if (members.length > 0) continue
+    const { relations, isMeant } = readClaim(claim, description)
+    // Only runs show the levels of a key, and `check` reports a condition that cannot be computed.
     for (const term of relations.flatMap(({ left, right }) => [...left.terms, ...right.terms]))
-      for (const point of points.filter((one) => isMeant(one) && term.isMeant(one)))
+      for (const point of points.filter((one) => caught(Error, () => isMeant(one) && term.isMeant(one)) === true))
         check(root.at('claims', i, 'expect'), variantAt(description, point)!, term.metric, 'at')
+  }
+}
+
+/** Warns where variants stand side by side at a level that does not mean the same for them. */
+function warnOfUnlike(root: Place, variants: readonly StudyVariant[]): void {
+  const [first] = variants
+  const binsOf = ({ points }: Study): string =>
+    Object.keys(points[0]!)
+      .flatMap((name) => (name.endsWith('.sizeBins') ? points[0]![name]! : []))
+      .join(' ')
+  for (const { name, study } of variants) {
+    const warn = (text: string): void =>
+      tellOfFile(`${study.file}:${root.source.place(['variants', name], 'key')?.line ?? 1}: variant "${name}" ${text}.`)
+    for (const factor of Object.keys(root.at('vary').value ?? {})) {
+      const values = new Set(study.points.map((point) => point[factor]))
+      if (values.size > 1 || values.has(undefined) || study.description.factors.some((one) => one.name === factor))
+        continue
+      warn(
+        `holds ${factor} at ${study.model.parameters[factor]!.format([...values][0]!)}, which the study varies. Charts and claims show that one value at every level`,
+      )
+    }
+    if (binsOf(study) !== '' && ![binsOf(study), ''].includes(binsOf(first!.study)))
+      warn(
+        `has other sizeBins than "${first!.name}", so their values at one size are of different ranges. Give both the same bins`,
+      )
   }
 }
