@@ -55,7 +55,8 @@ export const settingOf = (content: object): Promise<SingleRunStudy> =>
 /** @param keys further keys of the study, which change no run */
 export async function sweep(content: object, keys = {}): Promise<Findings> {
   const findings = (await runStudy(await fromFile({ ...content, ...keys }, loadStudy), running(content))).findings!
-  const failed = findings.runs.find(({ stop }) => stop === 'error')
+  // A run stalls once the requests of all closed-loop clients hang. That leaves every verdict undecided.
+  const failed = findings.runs.find(({ error }) => error !== undefined && !error.includes('Nothing left to happen'))
   if (failed !== undefined) throw new Error(failed.error)
   return findings
 }

@@ -146,7 +146,12 @@ async function askCommands(names: readonly string[], count: number, options: Opt
 async function testProperties(chosen: typeof properties, count: number, { seed, each }: Options): Promise<void> {
   const rows = chosen.map(({ name }) => ({ name, applied: 0, violated: 0 }))
   for (let i = 0; i < count; i++) {
-    const all = await tryProperties(`${seed}/${i}`, chosen)
+    const all = await tryProperties(`${seed}/${i}`, chosen).catch((error: Error) => {
+      // One system must not cost the counts of all others.
+      console.error(`system ${i}: ${error.stack}`)
+      process.exitCode = 1
+      return chosen.map(() => [])
+    })
     for (const [k, row] of rows.entries()) {
       const trials = all[k]!
       if (trials.length > 0) row.applied++

@@ -53,9 +53,11 @@ export function backlogWarnings(findings: RunFindings): Remark[] {
     if (overload !== undefined && (overload.hot !== undefined || imbalanceOf(part, graph, findings) === 1))
       return [overload]
     const caused = waits.filter(({ causes }) => causes.includes(part))
-    // The pools or threads of a caller may be the limit, which more of a part that is not full would not lift.
+    // The pools, threads or consumers of a caller may be the limit, which more of a part that is not full would not lift.
     const isFull = (findings.responses[`${part}.utilisation`] ?? 1) >= fullUtilisation
-    if (!isFull && caused.every(({ name }) => name !== part && graph.get(name)!.flow.limits !== undefined)) return []
+    const hasLimit = (name: string): boolean =>
+      graph.get(name)!.flow.limits !== undefined || graph.get(name)!.kind.name === 'queue'
+    if (!isFull && caused.every(({ name }) => name !== part && hasLimit(name))) return []
     // Scale up by the unserved jobs, at the part where their fraction is largest.
     const served = smallest(
       caused.map(({ name, all }) => jobsServed(name, all) / (jobsServed(name, all) + all.waiting)),
