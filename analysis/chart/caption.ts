@@ -78,7 +78,9 @@ function variantName({ names }: ChartSpec, variant: string): string {
 function repeatSentences(study: StudyDescription, chart: ChartSpec, rows: readonly ChartRow[]): string[] {
   return study.factors.flatMap(({ name }) => {
     const lacking = rows.filter(
-      (row) => repeatsOver(chart, name) && isAbsent(study, (row.ratio?.of ?? row).factors[name]),
+      (row) =>
+        (repeatsOver(chart, name) || chart.where?.[name] !== undefined) &&
+        isAbsent(study, (row.ratio?.of ?? row).factors[name]),
     )
     const variants = [...new Set(lacking.map(({ factors }) => variantName(chart, String(factors['variant']))))]
     return variants.length === 0

@@ -33,6 +33,7 @@ import {
 } from './relation.ts'
 import { mergedLevels, metricsAt } from '../variants.ts'
 import { keysOf, type Member } from '../levels.ts'
+import { formatPoint } from '../format.ts'
 
 /** A relation of a claim at one combination of the factors that it leaves open. */
 export interface CheckedPlace extends Judgement {
@@ -130,7 +131,8 @@ function checkClaim(
 ): CheckedClaim {
   const { relations, near, members } = read
   const names = [...factors, ...keysOf(members)].map(({ name }) => name)
-  const groups = placesOf(atEachLevel(points, members), read, claim, names, variants !== undefined)
+  const all = atEachLevel(points, members)
+  const groups = placesOf(all, read, claim, names, variants !== undefined)
   const count = groups.length * relations.length
   const options = { confidence, places: count, near }
   const places = groups.flatMap((group) =>
@@ -144,6 +146,15 @@ function checkClaim(
       )
     }),
   )
+  const compared = new Set(groups.flatMap((group) => group.points))
+  const isMeant = ({ levels }: Point): boolean =>
+    read.isMeant(levels) &&
+    relations.some(({ left, right }) => [...left.terms, ...right.terms].some((term) => term.isMeant(levels)))
+  const [alone, ...more] = variants === undefined ? [] : all.filter((point) => !compared.has(point) && isMeant(point))
+  if (alone !== undefined) {
+    const text = `nothing to compare at ${formatPoint(alone.levels, factors)}${more.length > 0 ? ` and ${more.length} more` : ''}`
+    places[0] = { ...places[0]!, reason: [places[0]!.reason, text].filter(Boolean).join('; ') }
+  }
   return { claim: claim.claim, expect: claim.expect, ...both(places), places }
 }
 

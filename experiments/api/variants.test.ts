@@ -119,3 +119,18 @@ it.each([
   const text = `variants:\n  a: { model: queueing/mmc }\n  b: { model: p2p/chord }\n${more}\n`
   await expect(async () => readVariants('s', new StudyText('s.yaml', text), onDisk('.'))).rejects.toThrow(message)
 })
+
+it('keeps the order of variants whose names are numbers', async () => {
+  const text = new StudyText('s.yaml', 'model: queueing/mmc\nvariants: { z: {}, 10: {}, 2: {} }')
+  expect((await readVariants('s', text, onDisk('.'))).description.factors[0]!.levels).toEqual(['z', 10, 2])
+})
+
+it('says which levels a claim could not compare', async () => {
+  const { description, runs } = await sweep({
+    variants: { a: { model: times(1), vary: { k: [1, 2] } }, b: { model: times(2), vary: { k: [1] } } },
+  })
+  const claim = { claim: 'Faster.', expect: "delay[variant == 'a'] < delay[variant == 'b']" }
+  expect(checkClaims(description, runs, [claim], '', readClaim)[0]!.places).toMatchObject([
+    { verdict: 'PASS', reason: 'nothing to compare at variant=a, k=2' },
+  ])
+})

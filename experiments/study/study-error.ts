@@ -27,7 +27,9 @@ export function together([first, ...rest]: readonly StudyError[]): StudyError {
   return first!
 }
 
-export const inFileOrder = (a: StudyError, b: StudyError): number => a.line - b.line || a.column - b.column
+type Position = Pick<StudyError, 'line' | 'column'>
+
+export const inFileOrder = (a: Position, b: Position): number => a.line - b.line || a.column - b.column
 
 /** Like `map`, but an error does not keep the other items from being read. @throws {StudyError} the first, with the others */
 export function readEach<T, R>(items: readonly T[], read: (item: T, index: number) => R): R[] {

@@ -9,6 +9,7 @@ import type { Study, StudyTable } from '../../../experiments/study/study.ts'
 import { levelCell, right, table } from '../../terminal/table.ts'
 import type { VariantStudy } from '../../../experiments/study/variants/read-variants.ts'
 import { chartedMetrics } from '../../../analysis/chart/by-key.ts'
+import { many } from '../../../analysis/methods/words.ts'
 
 /** More than these are for the charts and estimates.csv. */
 const most = { points: 12, metrics: 4 }
@@ -29,7 +30,9 @@ export function doubtLines(study: StudyTable, summary: readonly SummaryRow[]): s
   const rows = summary.filter(
     ({ method, metric }) => method !== 'theory' && (main.length === 0 || main.includes(metric)),
   )
-  return doubtSentences(rows, bounds)
+  const { length } = summary.filter(({ flags }) => flags.includes('TARGET-MISSED'))
+  const missed = `TARGET-MISSED, ${many(length, 'value')}: less precise than asked; allow more replications.`
+  return [...doubtSentences(rows, bounds), ...(length > 0 ? [missed] : [])]
 }
 
 /** The estimates of a study with few design points, a row for each of them, with the formulas of a system; undefined where there are too many. */

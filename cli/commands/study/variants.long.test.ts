@@ -129,3 +129,9 @@ it('does not guess which of two runs with one id is meant', async () => {
   expect((await run(`rerun ${id}`)).err).toContain('Two variants have a run')
   await passes(`rerun ${id} --results results/s/variants/${readdirSync('results/s/variants')[0]}`)
 })
+
+it('warns of a variant that holds a shared factor, or loses its own value to --set', async () => {
+  write('  third: { fix: { clients.rate: 5, db.servers: 2 } }\nvary: { clients.rate: [10, 20] }')
+  const { err } = await run('sweep s.yaml --plan --no-pilot --set db.servers=3')
+  expect(err).toMatch(/s.yaml:13: variant "third" holds clients.rate at 5\/s.*"third" has its own db.servers/s)
+})

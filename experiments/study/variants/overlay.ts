@@ -2,7 +2,7 @@
 import type { Settings } from '../../../analysis/command-line.ts'
 import { levelOf } from '../../../analysis/variants.ts'
 import { choices, isMap, Place } from '../place.ts'
-import { readEach, StudyError } from '../study-error.ts'
+import { inFileOrder, readEach, StudyError } from '../study-error.ts'
 import type { StudyPath, StudySource } from '../text.ts'
 import { shortHash } from '../../../models/contract/values/hash.ts'
 
@@ -55,6 +55,18 @@ export function variantNames(source: StudySource): string[] {
     throw place.keyError(
       `there are ${names.length} variants; expected at most ${most.variants}. Put numbers under "vary"`,
     )
+  // An object lists the names that are whole numbers first.
+  const [at, start] = [
+    new Map(
+      names.map((name) => [
+        name,
+        source.place(['variants', name], 'key') ?? source.place(['variants', Number(name)], 'key'),
+      ]),
+    ),
+    { line: 0, column: 0 },
+  ]
+  if (names.some((name) => /^\d+$/.test(name)))
+    names.sort((a, b) => inFileOrder(at.get(a) ?? start, at.get(b) ?? start))
   return readEach(names, (name) => {
     const own = place.at(name)
     if (name === '' || name !== name.trim() || name.length > most.letters || /\p{Cc}/u.test(name))

@@ -199,7 +199,7 @@ function checkEachHas(root: Place, { description, points }: StudyTable): void {
   }
 }
 
-/** Warns where variants stand side by side at a level that does not mean the same for them. */
+/** Warns where variants stand side by side at a level that does not mean the same for them, or lose what tells them apart. */
 function warnOfUnlike(root: Place, variants: readonly StudyVariant[]): void {
   const [first] = variants
   const binsOf = ({ points }: Study): string =>
@@ -217,6 +217,10 @@ function warnOfUnlike(root: Place, variants: readonly StudyVariant[]): void {
         `holds ${factor} at ${study.model.parameters[factor]!.format([...values][0]!)}, which the study varies. Charts and claims show that one value at every level`,
       )
     }
+    const own = root.at('variants', name)
+    for (const key of Object.keys(study.description.set ?? {}))
+      if ((own.at('fix', key).value ?? own.at('system', ...key.split('.')).value) !== undefined)
+        warn(`has its own ${key}, which --set replaces`)
     if (binsOf(study) !== '' && ![binsOf(study), ''].includes(binsOf(first!.study)))
       warn(
         `has other sizeBins than "${first!.name}", so their values at one size are of different ranges. Give both the same bins`,
