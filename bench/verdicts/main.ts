@@ -61,7 +61,9 @@ const commands: Record<string, (one: Case, index: number) => Promise<Outcome>> =
   async check(one, index) {
     // Half of the claims are false.
     const size = Math.max(1, trueSize(one) - (Math.floor(index / kinds.length) % 2))
-    const findings = await sweep(one.study(1, size, { replications: atMost }))
+    // A high percentile is measured only if the study names it.
+    const claims = [{ claim: 'It holds.', expect: one.until }]
+    const findings = await sweep(one.study(1, size, { replications: atMost }), { claims })
     const { holds, reason } = check(findings, one.until)
     const [ratio, { runs }] = [one.ratio(1, size), findings]
     const isDecided = holds !== undefined
