@@ -54,14 +54,14 @@ describe.skipIf(redisProblem !== undefined)(`a sweep on a real Redis${skipped}`,
     expect(fleet.tables('redis')).toEqual(fleet.tables('alone'))
   })
 
-  it('runs a model of the user that is a file of the one who sweeps', async () => {
+  it.for(['own', 'two'])('runs a model that is a file of the one who sweeps, in %s.yaml', async (name) => {
     const worker = fleet.start(redis.env, 'worker', '--jobs', '1')
-    const sweep = fleet.start(redis.env, 'sweep', 'own.yaml', '--out', 'own', '--executor', 'bullmq')
+    const sweep = fleet.start(redis.env, 'sweep', `${name}.yaml`, '--out', name, '--executor', 'bullmq')
     expect([await sweep.ended, sweep.said()]).toEqual([0, expect.stringContaining('= 6 runs') as string])
     worker.child.kill('SIGTERM')
     await worker.ended
-    expect(fleet.run('sweep', 'own.yaml', '--out', 'own-alone').code).toBe(0)
-    expect(fleet.tables('own')).toEqual(fleet.tables('own-alone'))
+    expect(fleet.run('sweep', `${name}.yaml`, '--out', `${name}-alone`).code).toBe(0)
+    expect(fleet.tables(name)).toEqual(fleet.tables(`${name}-alone`))
   })
 
   it('sends recorded data once, not with every job, and leaves none of it behind', async () => {

@@ -45,11 +45,11 @@ describe.skipIf(slurmProblem !== undefined)(`a sweep on a real Slurm${skipped}`,
     expect(fleet.tables('slurm')).toEqual(fleet.tables('alone'))
   })
 
-  it('runs a model of the user that is a file of the one who sweeps', async () => {
-    const sweep = fleet.start(slurm.env, 'sweep', 'own.yaml', '--out', 'own', '--executor', 'slurm')
+  it.for(['own', 'two'])('runs a model that is a file of the one who sweeps, in %s.yaml', async (name) => {
+    const sweep = fleet.start(slurm.env, 'sweep', `${name}.yaml`, '--out', name, '--executor', 'slurm')
     expect([await sweep.ended, sweep.said()]).toEqual([0, expect.stringContaining('= 6 runs') as string])
-    expect(fleet.run('sweep', 'own.yaml', '--out', 'own-alone').code).toBe(0)
-    expect(fleet.tables('own')).toEqual(fleet.tables('own-alone'))
+    expect(fleet.run('sweep', `${name}.yaml`, '--out', `${name}-alone`).code).toBe(0)
+    expect(fleet.tables(name)).toEqual(fleet.tables(`${name}-alone`))
   })
 
   it('cancels its jobs when it is stopped, whatever the user has set for other looks at the queue', async () => {
