@@ -38,5 +38,8 @@ export function withFrontier(points: readonly PlacedPoint[], bestX: Best, bestY:
 /** Whether an estimate leaves out unfinished work, or failed requests that the chart does not show. */
 export function looksTooGood({ metrics }: StudyDescription, { x, y }: ChartSpec, row: SummaryRow): boolean {
   const { failure, success = failure } = metrics.find(({ name }) => name === row.metric) ?? {}
-  return isCutOff(row.flags) || (unansweredOf(row) > 0 && ![x, y].flat().includes(success))
+  const shown = metrics
+    .filter(({ name }) => [x, y].flat().includes(name))
+    .flatMap(({ name, derived }) => [name, ...(derived?.uses ?? [])])
+  return isCutOff(row.flags) || (unansweredOf(row) > 0 && !shown.includes(success!))
 }

@@ -97,6 +97,21 @@ describe('a frontier', () => {
     expect(on('smallest', { ...results, summary })).toEqual(['A4', 'A5', 'A9', 'B7'])
   })
 
+  it('leaves out a latency with failures, unless the other axis shows them', () => {
+    const summary = results.summary.map((row) =>
+      row.factors['k'] === 2 && row.metric === 'wait' ? { ...row, flags: ['UNANSWERED=0.2'] } : row,
+    )
+    const [wait, cost] = results.study.metrics
+    const firstWith = (used: string) => {
+      const metrics = [
+        { ...wait!, success: 'success' },
+        { ...cost!, derived: { expression: `1 - ${used}`, uses: [used] } },
+      ]
+      return on('smallest', { ...results, summary, study: { ...results.study, metrics } })[0]
+    }
+    expect([firstWith('success'), firstWith('idle')]).toEqual(['A3', 'A4'])
+  })
+
   it('draws each other point faintly, with two error bars', async () => {
     const { svg } = await drawChart(
       results.study,

@@ -33,7 +33,6 @@ import {
 } from './relation.ts'
 import { mergedLevels, metricsAt } from '../variants.ts'
 import { keysOf, type Member } from '../levels.ts'
-import { formatPoint } from '../format.ts'
 
 /** A relation of a claim at one combination of the factors that it leaves open. */
 export interface CheckedPlace extends Judgement {
@@ -50,7 +49,10 @@ export interface CheckedPlace extends Judgement {
 export interface CheckedClaim extends Judgement {
   readonly claim: string
   readonly expect: string
-  readonly places: readonly CheckedPlace[]
+  /** `relation` counts the comparisons of the claim from 0. */
+  readonly places: readonly (CheckedPlace & { readonly relation: number })[]
+  /** Design points of variants that had nothing to be compared with. */
+  readonly leftOut?: readonly Levels[]
 }
 
 interface Point {
@@ -132,31 +134,35 @@ function checkClaim(
   const { relations, near, members } = read
   const names = [...factors, ...keysOf(members)].map(({ name }) => name)
   const all = atEachLevel(points, members)
-  const groups = placesOf(all, read, claim, names, variants !== undefined)
-  const count = groups.length * relations.length
-  const options = { confidence, places: count, near }
-  const places = groups.flatMap((group) =>
-    relations.map((relation) => {
-      const place = checkPlace(group, relation, options)
-      const terms = [...relation.left.terms, ...relation.right.terms]
-      const used = group.points.filter(({ levels }) => terms.some((term) => term.isMeant(levels)))
-      return doubted(
-        pairs === undefined ? place : inRuns(place),
-        used.flatMap(({ doubts }) => doubts),
-      )
-    }),
+  const terms = relations.flatMap(termsOf)
+  const open = names.filter((name) => !terms.some((term) => term.names.includes(name)))
+  const found = relations.flatMap((relation, index) =>
+    placesOf(all, termsOf(relation), read, claim, open, variants !== undefined).map((group) => ({ ...group, index })),
   )
+  const groups = [...groupBy(found, (group) => JSON.stringify(group.factors)).values()].flat()
+  const options = { confidence, places: groups.length, near }
+  const places = groups.map((group) => {
+    const relation = relations[group.index]!
+    const place = checkPlace(group, relation, options)
+    const doubts = group.points.filter(usedBy(termsOf(relation))).flatMap((point) => point.doubts)
+    return { ...doubted(pairs === undefined ? place : inRuns(place), doubts), relation: group.index }
+  })
   const compared = new Set(groups.flatMap((group) => group.points))
-  const isMeant = ({ levels }: Point): boolean =>
-    read.isMeant(levels) &&
-    relations.some(({ left, right }) => [...left.terms, ...right.terms].some((term) => term.isMeant(levels)))
-  const [alone, ...more] = variants === undefined ? [] : all.filter((point) => !compared.has(point) && isMeant(point))
-  if (alone !== undefined) {
-    const text = `nothing to compare at ${formatPoint(alone.levels, factors)}${more.length > 0 ? ` and ${more.length} more` : ''}`
-    places[0] = { ...places[0]!, reason: [places[0]!.reason, text].filter(Boolean).join('; ') }
-  }
-  return { claim: claim.claim, expect: claim.expect, ...both(places), places }
+  const isLeftOut = (point: Point): boolean =>
+    !compared.has(point) &&
+    read.isMeant(point.levels) &&
+    (usedBy(terms)(point) ||
+      (open.includes('variant') && groups.every((group) => group.factors['variant'] !== point.levels['variant'])))
+  const leftOut = variants === undefined ? [] : all.filter(isLeftOut).map(({ levels }) => levels)
+  return { claim: claim.claim, expect: claim.expect, ...both(places), places, ...(leftOut.length > 0 && { leftOut }) }
 }
+
+const termsOf = ({ left, right }: Relation): Term[] => [...left.terms, ...right.terms]
+
+const usedBy =
+  (terms: readonly Term[]) =>
+  ({ levels }: Point): boolean =>
+    terms.some((term) => term.isMeant(levels))
 
 /** Each design point once for each level of a key. A variant leaves out the levels that only others have. */
 function atEachLevel(points: readonly Point[], members: readonly Member[]): readonly Point[] {
@@ -198,17 +204,15 @@ interface Group {
   readonly points: readonly Point[]
 }
 
-/** The points of each combination of the factors that no term of the claim names. */
+/** The points of each combination of the open factors that has all the terms of one relation. */
 function placesOf(
   points: readonly Point[],
-  { relations, isMeant }: ReadClaim,
+  terms: readonly Term[],
+  { isMeant }: ReadClaim,
   claim: StudyClaim,
-  factors: readonly string[],
+  open: readonly string[],
   hasVariants: boolean,
 ): Group[] {
-  const terms = relations.flatMap(({ left, right }) => [...left.terms, ...right.terms])
-  const named = new Set(terms.flatMap((term) => term.names))
-  const open = factors.filter((name) => !named.has(name))
   const factorsOf = ({ levels }: Point): Levels => Object.fromEntries(open.map((name) => [name, levels[name]!]))
   if (hasVariants && points.some(({ levels }) => open.some((name) => levels[name] === ''))) {
     const places = acrossVariants(points, terms, factorsOf)

@@ -130,7 +130,16 @@ it('says which levels a claim could not compare', async () => {
     variants: { a: { model: times(1), vary: { k: [1, 2] } }, b: { model: times(2), vary: { k: [1] } } },
   })
   const claim = { claim: 'Faster.', expect: "delay[variant == 'a'] < delay[variant == 'b']" }
-  expect(checkClaims(description, runs, [claim], '', readClaim)[0]!.places).toMatchObject([
-    { verdict: 'PASS', reason: 'nothing to compare at variant=a, k=2' },
+  expect(checkClaims(description, runs, [claim], '', readClaim)[0]).toMatchObject({
+    verdict: 'PASS',
+    leftOut: [{ variant: 'a', k: 2 }],
+  })
+  const checked = (text: string) => checkClaims(description, runs, [{ ...claim, expect: text }], '', readClaim)[0]!
+  expect(checked('delay[k == 2] > 1s').leftOut).toEqual([{ variant: 'b', k: 1 }])
+  // Each comparison is judged wherever it has its points.
+  expect(checked(`${claim.expect} and delay[variant == 'a'] < 1s`).places).toMatchObject([
+    { relation: 0, verdict: 'PASS' },
+    { relation: 1, factors: { k: 1 } },
+    { relation: 1, factors: { k: 2 }, verdict: 'FAIL' },
   ])
 })

@@ -110,8 +110,12 @@ class Reader {
   condition(tree: Tree): Term['isMeant'] {
     if (this.#kindOf(tree) !== 'boolean')
       throw new ExpressionProblem('expected a condition such as servers == 11', tree.token.at)
-    const run = compile(tree, this.#factors)
     const names = namesIn(tree)
+    if (names.includes('variant') && tree.kind === 'sign' && tree.token.value === '||') {
+      const either = tree.operands.map((operand) => this.condition(operand))
+      return (levels) => either.some((holds) => holds(levels))
+    }
+    const run = compile(tree, this.#factors)
     return (levels) => {
       const holds = (): boolean => run(this.#withNumbers(levels)) === true
       // A function such as `mean` cannot be computed of a factor that a variant lacks.

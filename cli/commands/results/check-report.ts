@@ -101,16 +101,15 @@ function claimsOfResults({ manifest }: Results, where: string): StudyClaim[] | u
  * to five places that do not pass, failures first, or the first if all do. Left and Right are the two sides of the comparison.
  */
 function claimTable(checked: readonly CheckedClaim[], claims: readonly StudyClaim[], study: StudyDescription): string {
-  const rows = checked.flatMap(({ claim, verdict, needed, places }, i) => {
+  const rows = checked.flatMap(({ claim, verdict, needed, places, leftOut = [] }, i) => {
     const { relations, members } = readClaim(claims[i]!, study)
-    const unitAt = (place: CheckedPlace): string =>
-      unitOf(relations[places.indexOf(place) % relations.length]!, place.factors, study)
+    const at = (levels: Levels): string => formatPoint(levels, [...study.factors, ...keysOf(members)])
     const open = ['FAIL', 'UNDECIDED'].flatMap((wanted) => places.filter((place) => place.verdict === wanted))
     const shown = open.length > 0 ? open.slice(0, 5) : places.slice(0, 1)
     const lines = shown.map((place, index) => [
       index === 0 ? claim : '',
-      formatPoint(place.factors, [...study.factors, ...keysOf(members)]),
-      ...formatCompared(place.left, place.right, unitAt(place)),
+      at(place.factors),
+      ...formatCompared(place.left, place.right, unitOf(relations[place.relation]!, place.factors, study)),
       place.verdict === 'PASS' && places.length > 1
         ? placeText({ ...place, reason: places.find(({ reason }) => reason !== '')?.reason ?? '' }, undefined).replace(
             'PASS',
@@ -119,7 +118,10 @@ function claimTable(checked: readonly CheckedClaim[], claims: readonly StudyClai
         : placeText(place, index === 0 && verdict === 'UNDECIDED' ? needed : place.needed),
     ])
     const more = open.length - shown.length
-    return more > 0 ? [...lines, ['', `${more} more`, '', '', 'see --json']] : lines
+    if (more > 0) lines.push(['', `${more} more`, '', '', 'see --json'])
+    const others = leftOut.length > 1 ? ` and ${leftOut.length - 1} more` : ''
+    if (leftOut.length > 0) lines.push(['', at(leftOut[0]!) + others, '', '', 'nothing to compare with'])
+    return lines
   })
   return table(['Claim', 'At', right('Left'), right('Right'), 'Verdict'], rows)
 }

@@ -1,3 +1,4 @@
+import { declaredName } from '../../../analysis/levels.ts'
 import { type Doubt, doubtSentences, doubtsIn } from '../../../analysis/doubts.ts'
 import { formatEstimate, unitIn } from '../../../analysis/format.ts'
 import { groupBy } from '../../../analysis/group-by.ts'
@@ -30,9 +31,9 @@ export function doubtLines(study: StudyTable, summary: readonly SummaryRow[]): s
   const rows = summary.filter(
     ({ method, metric }) => method !== 'theory' && (main.length === 0 || main.includes(metric)),
   )
-  const { length } = summary.filter(({ flags }) => flags.includes('TARGET-MISSED'))
-  const missed = `TARGET-MISSED, ${many(length, 'value')}: less precise than asked; allow more replications.`
-  return [...doubtSentences(rows, bounds), ...(length > 0 ? [missed] : [])]
+  const names = summary.flatMap(({ flags, metric }) => (flags.includes('TARGET-MISSED') ? declaredName(metric) : []))
+  const missed = `TARGET-MISSED, ${many(names.length, 'value')} of ${[...new Set(names)].join(', ')}: less precise than asked; raise run.replications.max.`
+  return [...doubtSentences(rows, bounds), ...(names.length > 0 ? [missed] : [])]
 }
 
 /** The estimates of a study with few design points, a row for each of them, with the formulas of a system; undefined where there are too many. */

@@ -135,3 +135,10 @@ it('warns of a variant that holds a shared factor, or loses its own value to --s
   const { err } = await run('sweep s.yaml --plan --no-pilot --set db.servers=3')
   expect(err).toMatch(/s.yaml:13: variant "third" holds clients.rate at 5\/s.*"third" has its own db.servers/s)
 })
+
+it('warns of unlike bins, at the line of a variant whose name is a number', async () => {
+  write([2, 5].map((bins) => `  ${bins}: { fix: { db.sizeBins: "log(1ms, 1s, ${bins})" } }`).join('\n'))
+  expect((await run('sweep s.yaml --plan --no-pilot')).err).toContain(
+    's.yaml:14: variant "5" has other sizeBins than "2"',
+  )
+})

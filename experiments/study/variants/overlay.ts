@@ -45,6 +45,10 @@ export function folderName(variant: string, model = ''): string {
   return [...words, shortHash(`${variant}/${model}`, 6)].join('-')
 }
 
+/** Where its name stands, which YAML may have read as a number. */
+export const placeOfVariant = (source: StudySource, name: string): { line: number; column: number } =>
+  source.place(['variants', name], 'key') ?? source.place(['variants', Number(name)], 'key') ?? { line: 1, column: 1 }
+
 /** @throws {StudyError} for a name or a key that a variant cannot have */
 export function variantNames(source: StudySource): string[] {
   const place = new Place(source, ['variants'])
@@ -56,17 +60,8 @@ export function variantNames(source: StudySource): string[] {
       `there are ${names.length} variants; expected at most ${most.variants}. Put numbers under "vary"`,
     )
   // An object lists the names that are whole numbers first.
-  const [at, start] = [
-    new Map(
-      names.map((name) => [
-        name,
-        source.place(['variants', name], 'key') ?? source.place(['variants', Number(name)], 'key'),
-      ]),
-    ),
-    { line: 0, column: 0 },
-  ]
   if (names.some((name) => /^\d+$/.test(name)))
-    names.sort((a, b) => inFileOrder(at.get(a) ?? start, at.get(b) ?? start))
+    names.sort((a, b) => inFileOrder(placeOfVariant(source, a), placeOfVariant(source, b)))
   return readEach(names, (name) => {
     const own = place.at(name)
     if (name === '' || name !== name.trim() || name.length > most.letters || /\p{Cc}/u.test(name))

@@ -29,7 +29,7 @@ import type { StudyContent } from '../schema.ts'
 import { checkShown, readStudy, type Study, type StudyLibrary, type StudyTable } from '../study.ts'
 import type { StudySource } from '../text.ts'
 import { withSettings } from '../with-settings.ts'
-import { variantNames, variantSource, folderName } from './overlay.ts'
+import { variantNames, variantSource, folderName, placeOfVariant } from './overlay.ts'
 import { hasKey } from '../../../analysis/chart/by-key.ts'
 import { caught } from '../../../models/contract/values/value-problem.ts'
 import { variantsIn } from '../../../analysis/chart/variants.ts'
@@ -201,27 +201,27 @@ function checkEachHas(root: Place, { description, points }: StudyTable): void {
 
 /** Warns where variants stand side by side at a level that does not mean the same for them, or lose what tells them apart. */
 function warnOfUnlike(root: Place, variants: readonly StudyVariant[]): void {
-  const [first] = variants
   const binsOf = ({ points }: Study): string =>
     Object.keys(points[0]!)
       .flatMap((name) => (name.endsWith('.sizeBins') ? points[0]![name]! : []))
       .join(' ')
+  const first = variants.find(({ study }) => binsOf(study) !== '')
   for (const { name, study } of variants) {
     const warn = (text: string): void =>
-      tellOfFile(`${study.file}:${root.source.place(['variants', name], 'key')?.line ?? 1}: variant "${name}" ${text}.`)
+      tellOfFile(`${study.file}:${placeOfVariant(root.source, name).line}: variant "${name}" ${text}.`)
     for (const factor of Object.keys(root.at('vary').value ?? {})) {
       const values = new Set(study.points.map((point) => point[factor]))
       if (values.size > 1 || values.has(undefined) || study.description.factors.some((one) => one.name === factor))
         continue
       warn(
-        `holds ${factor} at ${study.model.parameters[factor]!.format([...values][0]!)}, which the study varies. Charts and claims show that one value at every level`,
+        `holds ${factor} at ${study.model.parameters[factor]!.format([...values][0]!)}, which the study varies. It is compared with each level of the others at that one value`,
       )
     }
     const own = root.at('variants', name)
     for (const key of Object.keys(study.description.set ?? {}))
       if ((own.at('fix', key).value ?? own.at('system', ...key.split('.')).value) !== undefined)
         warn(`has its own ${key}, which --set replaces`)
-    if (binsOf(study) !== '' && ![binsOf(study), ''].includes(binsOf(first!.study)))
+    if (binsOf(study) !== '' && binsOf(study) !== binsOf(first!.study))
       warn(
         `has other sizeBins than "${first!.name}", so their values at one size are of different ranges. Give both the same bins`,
       )
