@@ -19,3 +19,50 @@ it('advises for the load, not for its retries, where that alone fills a part', (
   const { responses } = simulate(model, { ...run, parameters: { 'web.servers': 7 } })
   expect(responses['clients.success']).toBeGreaterThan(0.999)
 })
+
+const warningsOf = (parts: Parameters<typeof system>[0]['parts'], more = {}) =>
+  (
+    simulate(system({ name: 'test/advice', title: 'Advice', parts, ...more }), {
+      seed: 'advice',
+      replication: 0,
+      warmUp: 4,
+      horizon: 40,
+      parameters: {},
+    }).remarks ?? []
+  )
+    .map(({ text }) => text)
+    .join()
+/** Behind it, only a run shows the load. */
+const store = { part: 'replicated-store', calls: 'api' }
+
+it('advises no further copies of a store, whose keys may be hot', () => {
+  expect(
+    warningsOf({
+      users: { part: 'open-clients', rate: 20, keys: 'zipf(50, 1.5)', calls: 'store' },
+      store,
+      api: { part: 'station', copies: 3, servers: 3, work: '225ms' },
+    }),
+  ).toMatch(/api.servers=\d+ would be enough/)
+})
+
+it('names no size from a run in which a crash has emptied the queue', () => {
+  const text = warningsOf(
+    {
+      users: { part: 'open-clients', rate: 20, calls: 'store' },
+      store,
+      api: { part: 'station', copies: 3, work: '200ms' },
+    },
+    { faults: [{ kind: 'crash', part: 'api', at: 30, for: 2 }] },
+  )
+  expect([text.includes('api is overloaded'), text.includes('enough')]).toEqual([true, false])
+})
+
+it('advises for the requests that waiting sessions have yet to send', () => {
+  const text = warningsOf({
+    users: { part: 'sessions', rate: 5, requests: 8, think: '10ms', calls: 'store' },
+    store,
+    api: { part: 'station', copies: 3, servers: 2, work: '200ms' },
+  })
+  // 5/s x 8 x 200 ms keep 8 servers busy. A waiting session counts whole, though it may be half done.
+  expect(Number(/api.servers=(\d+)/.exec(text)![1])).toSatisfy((servers) => servers > 8 && servers <= 16)
+})

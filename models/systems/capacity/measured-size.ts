@@ -14,6 +14,7 @@ import {
 import { traffic } from './traffic.ts'
 import { copiesStep } from './uneven-load.ts'
 import { activeFaults } from '../parts/faults-of-system.ts'
+import { poolOf } from '../calls/seen.ts'
 import { isEpisode } from './time-scales.ts'
 
 /** A sufficient size of a part. */
@@ -41,17 +42,24 @@ export function sufficientSizeFromRun(part: string, findings: RunFindings, serve
   // Shared cores leave jobs half done, and time-outs cut calls short, so such a run does not show the load.
   if (flow.limits !== undefined && responses[`${part}.cpuUsage`]! >= responses[`${part}.utilisation`]!) return []
   // Nor does one in which an outage has freed its pools for a while.
-  if (flow.limits !== undefined && activeFaults(p).faults.some((fault) => fault.kind !== 'load' && isEpisode(fault)))
-    return []
+  const episodes = activeFaults(p).faults.filter((fault) => fault.kind !== 'load' && isEpisode(fault))
+  if (flow.limits !== undefined && episodes.length > 0) return []
+  // Nor one in which a crash has emptied its queue.
+  if (episodes.some(({ kind, parts }) => kind === 'crash' && parts.some((name) => poolOf(name) === part))) return []
   if (scaling === undefined) {
     const copies = copiesOf(part, p) - down
     // A run does not show how far the limit of one copy could be raised.
     const limit = flow.tightest ?? flow.limits?.[0]
     const tightest = limit && { parameter: `${part}.${limit.parameter}`, enough: undefined }
     const imbalance = imbalanceOf(part, graph, findings)
+    // More copies need not relieve a hot one. A store shows no hot keys while each copy has them all.
+    const mayBeHot =
+      imbalance > 1 ||
+      [...graph.values()].some(
+        ({ kind, calls }) => kind.name === 'replicated-store' && calls.some(({ to }) => to === part),
+      )
     if (isSizedByCopies(graph.get(part)!)) {
-      // More copies need not relieve a hot one.
-      if (imbalance > 1) return []
+      if (mayBeHot) return []
       const step = copiesStep(graph.get(part)!, p)
       const evenly = withSpares(
         sufficientCopies(measuredLoad * copies, copies),
@@ -68,7 +76,7 @@ export function sufficientSizeFromRun(part: string, findings: RunFindings, serve
     const offered = imbalance > 1 ? slots + copies * measuredLoad * (1 - served) : mean
     const enough = Math.max(Math.floor(slots) + 1, sufficientSlots(offered), burstsAt(part, findings)?.enough ?? 0)
     const size = { places: slotsParameter, ...withWaitingRoom(offered, enough, flow), ...(down > 0 && { down }) }
-    return [{ ...size, ...((imbalance > 1 || !sharesJobs(graph, p, part)) && { isForAll: true }) }]
+    return [{ ...size, ...((mayBeHot || !sharesJobs(graph, p, part)) && { isForAll: true }) }]
   }
   // The autoscaler was too late or added too few, so its minimum must cover the peak load.
   const { least, most, mean } = scaling

@@ -1,6 +1,6 @@
 import type { Censored, Law } from '../../../engine/index.ts'
 import { isCodeKind } from '../../contract/model/description.ts'
-import { smallest } from '../../contract/values/extremes.ts'
+import { largest, smallest } from '../../contract/values/extremes.ts'
 import { type Remark, stillWaits, waitsMatter } from '../../contract/metrics/remarks.ts'
 import { ownValues } from '../parts/system-parts.ts'
 import { roundedQuantity } from '../../contract/values/quantity.ts'
@@ -59,8 +59,10 @@ export function backlogWarnings(findings: RunFindings): Remark[] {
       graph.get(name)!.flow.limits !== undefined || graph.get(name)!.kind.name === 'queue'
     if (!isFull && caused.every(({ name }) => name !== part && hasLimit(name))) return []
     // Scale up by the unserved jobs, at the part where their fraction is largest.
+    // A waiting request holds back the rest of its session.
+    const requests = largest([...graph.values()].map(({ flow }) => flow.session?.requests ?? 1))
     const served = smallest(
-      caused.map(({ name, all }) => jobsServed(name, all) / (jobsServed(name, all) + all.waiting)),
+      caused.map(({ name, all }) => jobsServed(name, all) / (jobsServed(name, all) + requests * all.waiting)),
     )
     return sufficientSizeFromRun(part, findings, served)
   }
