@@ -2,6 +2,7 @@ import { shown } from './errors.ts'
 import { checkOptions } from './options.ts'
 import { exp, ln } from './random/elementary.ts'
 import { firstAbove } from './monitor/histogram.ts'
+import type { Tally } from './monitor/tally.ts'
 
 /** A range in bins of equal width, or on a `log` scale of equal ratio. */
 export interface Binning {
@@ -53,7 +54,7 @@ export function binsOf(binning: Binning): { from: number; to: number; level: num
 }
 
 /** A statistic for each bin of a second value, such as the slowdown by the size of a job. See `Simulation.tallyBy`. */
-export class Binned<M extends { record(x: number): void }> {
+export class Binned<M extends Pick<Tally, 'record'>> {
   readonly name: string
   private readonly edges: Float64Array
   private readonly bins: (readonly [level: number, statistic: M])[]
