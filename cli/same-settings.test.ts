@@ -22,7 +22,7 @@ afterAll(() => {
 
 it('has random values for every key of a study that changes its runs', () => {
   const known = (random: object, others: string): string[] => [...Object.keys(random), ...others.split(' ')].sort()
-  expect(Object.keys(studySchema.shape).sort()).toEqual(known(keys, `${withoutEffect.keys} model run`))
+  expect(Object.keys(studySchema.shape).sort()).toEqual(known(keys, `${withoutEffect.keys} model run variants`))
   expect(Object.keys(run.shape).sort()).toEqual(known(runKeys, withoutEffect.runKeys))
 })
 
@@ -98,4 +98,25 @@ it('runs in every command what a sweep runs, or describes that', { tags: 'long',
     expect(asWritten).toBe(await answer())
   })
   await fc.assert(property, { seed: 56, numRuns: 8, endOnFailure: true })
+})
+
+it('runs of a chosen variant what it runs of that study alone', { tags: 'long', timeout: 120_000 }, async () => {
+  const [{ system, fix, derive, faults, ...shared }] = fc.sample(randomStudies, { seed: 56, numRuns: 1 }) as [
+    Record<string, unknown>,
+  ]
+  const own = { system, fix, derive, faults }
+  const idsOf = async (study: object, words: readonly string[]) => {
+    rmSync('results', { recursive: true, force: true })
+    writeFileSync('study.yaml', JSON.stringify(study))
+    return (await observed(words)).specs.map(({ id }) => id)
+  }
+  for (const words of calls
+    .filter(([name]) => ['run', 'explain', 'limit', 'plan', 'best'].includes(name!))
+    .slice(0, 5)) {
+    const alone = await idsOf({ ...shared, ...own }, words)
+    expect(alone, words[0]).not.toEqual([])
+    expect(await idsOf({ ...shared, variants: { a: { system }, b: own } }, [...words, '--set', 'variant=b'])).toEqual(
+      alone,
+    )
+  }
 })

@@ -7,10 +7,12 @@ variants:
     model: p2p/chord
     fix: { keys: 0, style: recursive, routing: fingers-and-successors, destination: owner }
     vary: { stabilisePeriod: [20s, 1min, 2min], successors: [8, 32] }
+    opening: { successors: 8 }
   Kademlia:
     model: p2p/kademlia
     fix: { bucketSize: 8 }
     vary: { refreshPeriod: [4min, 15min, 1h], parallel: [2, 4] }
+    opening: { parallel: 2 }
 run: { warmUp: 1h, horizon: 2h, replications: 5 }
 measure: [bandwidth, meanLatency]
 accept: { long-warm-up: the routing tables need a lifetime to age }

@@ -21,6 +21,7 @@ export const variantKeys = [
   'derive',
   'run',
   'metrics',
+  'opening',
 ] as const
 
 const most = { variants: 100, letters: 100 }
