@@ -11,6 +11,7 @@ const published = join(packageRoot, 'results', 'published')
 const studies = readdirSync(published, { recursive: true, encoding: 'utf8' })
   .filter((path) => path.endsWith('manifest.json'))
   .map((path) => (JSON.parse(readFileSync(join(published, path), 'utf8')) as Manifest).study)
+  .flatMap((study) => study.variants?.map((variant) => variant.study) ?? study)
 
 /** Parameters of a model or part that published results do not have, and that it does not declare as added. */
 function undeclared(

@@ -25,7 +25,8 @@ function grid(charts: readonly ChartSpec[], points: readonly ReturnType<typeof p
     { name: 'load', unit: '1', levels: [] },
     { name: 'servers', unit: 'servers', levels: [] },
   ]
-  return theoryGrid(model, { factors, charts } as unknown as StudyDescription, points)
+  const metrics = Object.entries(model.metrics).map(([name, metric]) => ({ name, ...metric }))
+  return theoryGrid(model, { factors, metrics, charts } as unknown as StudyDescription, points)
 }
 
 const byLoad: ChartSpec = { id: 'a', kind: 'line', x: 'load', y: 'wait' }
