@@ -101,9 +101,8 @@ it('runs in every command what a sweep runs, or describes that', { tags: 'long',
 })
 
 it('runs of a chosen variant what it runs of that study alone', { tags: 'long', timeout: 120_000 }, async () => {
-  const [{ system, fix, derive, faults, ...shared }] = fc.sample(randomStudies, { seed: 56, numRuns: 1 }) as [
-    Record<string, unknown>,
-  ]
+  const whole: Record<string, unknown> = fc.sample(randomStudies, { seed: 56, numRuns: 1 })[0]!
+  const { system, fix, derive, faults, ...shared } = whole
   const own = { system, fix, derive, faults }
   const idsOf = async (study: object, words: readonly string[]) => {
     rmSync('results', { recursive: true, force: true })
