@@ -113,7 +113,7 @@ it('runs of a chosen variant what it runs of that study alone', { tags: 'long', 
     .filter(([name]) => ['run', 'explain', 'limit', 'plan', 'best'].includes(name!))
     .slice(0, 5)) {
     const alone = await idsOf({ ...shared, ...own }, words)
-    expect(alone, words[0]).not.toEqual([])
+    expect(alone, `runs of ${words[0]}`).not.toEqual([])
     expect(await idsOf({ ...shared, variants: { a: { system }, b: own } }, [...words, '--set', 'variant=b'])).toEqual(
       alone,
     )
