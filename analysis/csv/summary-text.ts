@@ -1,3 +1,4 @@
+import { keysOf, membersOf } from '../levels.ts'
 import { AnalysisError } from '../errors.ts'
 import type { StudyDescription } from '../record.ts'
 import { type SummaryMethod, summaryMethods, type SummaryRow } from '../summary.ts'
@@ -65,4 +66,17 @@ function methodOf({ where, text }: FactorLine): SummaryMethod {
   if (known !== undefined) return known
   const expected = summaryMethods.join(', ')
   throw new AnalysisError(`${where}: method is ${JSON.stringify(text('method'))}; expected one of ${expected}.`)
+}
+
+/** The content of `levels.csv`: the rows of the summary that have a key, with a column for each key after the factors. */
+export function levelsText(study: StudyDescription, summary: readonly SummaryRow[]): string {
+  const members = membersOf(study)
+  const byName = new Map(members.map((member) => [member.metric.name, member]))
+  const rows = summary.flatMap((row) => {
+    const member = byName.get(row.metric)
+    return member
+      ? { ...row, metric: member.family, factors: { ...row.factors, [member.key]: member.level ?? '' } }
+      : []
+  })
+  return summaryText({ ...study, factors: [...study.factors, ...keysOf(members)] }, rows)
 }

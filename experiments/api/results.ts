@@ -4,7 +4,7 @@ import { estimatesText } from '../../analysis/csv/estimates-text.ts'
 import { runRow } from '../../analysis/csv/run-row.ts'
 import { runsText } from '../../analysis/csv/runs-text.ts'
 import { seriesText } from '../../analysis/csv/series.ts'
-import { summaryText } from '../../analysis/csv/summary-text.ts'
+import { levelsText, summaryText } from '../../analysis/csv/summary-text.ts'
 import { theoryText } from '../../analysis/csv/theory.ts'
 import { html } from '../../analysis/report/html.ts'
 import { summaryTable } from '../../analysis/report/tables.ts'
@@ -21,7 +21,6 @@ import { ineffectiveKey, withObservations, withValues } from '../study/chart-val
 import { distributionsOf, type Findings } from '../run/sweep/findings.ts'
 import { studyByKey } from '../../analysis/chart/by-key.ts'
 import { membersNamed } from '../../analysis/levels.ts'
-import { levelsText } from '../../analysis/csv/levels-text.ts'
 
 /** Representations of a value by media type; plain text is always present. */
 type Forms = Readonly<Record<string, string>> & { readonly 'text/plain': string }

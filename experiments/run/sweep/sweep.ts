@@ -11,7 +11,7 @@ import { distributionsText } from '../../../analysis/csv/distributions.ts'
 import { estimatesText } from '../../../analysis/csv/estimates-text.ts'
 import { runsText } from '../../../analysis/csv/runs-text.ts'
 import { seriesText } from '../../../analysis/csv/series.ts'
-import { summaryText } from '../../../analysis/csv/summary-text.ts'
+import { levelsText, summaryText } from '../../../analysis/csv/summary-text.ts'
 import { theoryText } from '../../../analysis/csv/theory.ts'
 import { type Estimate, estimateMetric } from '../../../analysis/estimate.ts'
 import { smallest } from '../../../analysis/extremes.ts'
@@ -49,7 +49,6 @@ import { runStudy, type StudyOptions, type StudyRuns } from './run-study.ts'
 import { lookForOtherCode } from './runs-of-other-code.ts'
 import { untestedWarnings } from '../precision/unsettled.ts'
 import { hasLevels } from '../../../analysis/chart/by-key.ts'
-import { levelsText } from '../../../analysis/csv/levels-text.ts'
 
 export interface SweepOptions extends Omit<StudyOptions, 'store' | 'onRun' | 'look' | 'theory'> {
   /** Results folder; made when it does not exist. */
