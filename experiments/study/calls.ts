@@ -12,7 +12,7 @@ type Given = Readonly<Record<string, unknown>>
 
 /** A step has exactly one of these. */
 const targets = ['to', 'calls', 'together']
-const switches = ['optional', 'parallel', 'async']
+const switches = ['optional', 'parallel', 'async', 'exclusive']
 const keysOfStep = [...targets, 'times', 'share', 'timeout', ...switches]
 
 /** Reads `calls`: a name, a step or a list of steps. @param nesting the groups around it */

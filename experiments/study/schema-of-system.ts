@@ -18,6 +18,7 @@ const call = {
         timeout: { description: 'Time-out of the call, including its retries.' },
         times: { description: 'Number of times the call is made, in sequence, or a distribution such as poisson(5).' },
         parallel: { description: 'Whether the repeats are made at once.' },
+        exclusive: { description: 'Whether at most one of the calls of a group is made, each with its share.' },
         async: { description: 'Whether the caller goes on without waiting.' },
         share: { description: 'Fraction of jobs that make this call, such as 25%.' },
         optional: { description: 'Whether the job still succeeds if this call fails.' },

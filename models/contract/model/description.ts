@@ -15,6 +15,8 @@ export type StepOf =
       readonly times?: number | string
       /** Whether the repeats are made at once. */
       readonly parallel?: boolean
+      /** Of a group under `calls`: whether at most one of its steps is made, each with its `share`. */
+      readonly exclusive?: boolean
       /** Whether the caller goes on without waiting for the step. */
       readonly async?: boolean
       readonly share?: number
@@ -75,7 +77,7 @@ export const isPlainStep = (step: StepOf): boolean =>
   typeof step === 'string' ||
   ('to' in step &&
     typeof step.times !== 'string' &&
-    (step.timeout ?? step.class ?? step.parallel ?? step.async) === undefined)
+    (step.timeout ?? step.class ?? step.parallel ?? step.async ?? step.exclusive) === undefined)
 
 const codePrefix = 'code:'
 

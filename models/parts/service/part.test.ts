@@ -69,6 +69,23 @@ describe('the calls of an endpoint', () => {
     expect(seen['store.fast.calls']! / seen['web.calls']!).toBeCloseTo(0.3, 1)
   })
 
+  it('are made one at a time in an exclusive group, whose shares add up to at most 1', () => {
+    const choice = (share: number) => [
+      {
+        exclusive: true,
+        calls: [
+          { to: 'store.fast', share },
+          { to: 'store.slow', share: 0.3, async: true },
+        ],
+      },
+    ]
+    const seen = through(choice(0.7))
+    // One request may be on its way at the end.
+    expect(Math.abs(seen['store.calls']! - seen['web.calls']!)).toBeLessThanOrEqual(1 / 20)
+    expect(seen['store.slow.calls']! / seen['web.calls']!).toBeCloseTo(0.3, 1)
+    expect(() => through(choice(0.8))).toThrow('add up to 110 %')
+  })
+
   it('are all made if they are parallel and nobody waits for them', () => {
     const seen = through([{ to: 'store.slow', times: 'uniform(0, 4)', parallel: true, async: true }])
     expect(seen['store.slow.calls']! / seen['web.calls']!).toBeCloseTo(2, 0)

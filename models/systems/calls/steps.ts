@@ -29,6 +29,25 @@ export function wireSteps(
     return calledBy(sim, { name: `${caller}.groups`, calls: steps, together })
   }
 
+  /** One draw decides among the steps, or for none of them. */
+  function choice(steps: readonly StepOf[]): Service {
+    const stream = sim.stream(`${caller}.choices`)
+    const branches = steps.map((step) => {
+      const { share = 1, ...always } = typeof step === 'string' ? { to: step } : step
+      return { share, to: group([wire(always as StepOf)], false) }
+    })
+    return {
+      name: `${caller}.groups`,
+      get inside() {
+        return branches.reduce((sum, { to }) => sum + to.inside, 0)
+      },
+      call(job) {
+        let left = stream.uniform01()
+        return branches.find(({ share }) => (left -= share) < 0)?.to.call(job) ?? answer(undefined)
+      },
+    }
+  }
+
   function limited(service: Service, seconds: number): Service {
     const context: CallContext = {
       sim,
@@ -58,7 +77,9 @@ export function wireSteps(
       'to' in step
         ? target(step.to)
         : 'calls' in step
-          ? group(step.calls.map(wire), false)
+          ? step.exclusive === true
+            ? choice(step.calls)
+            : group(step.calls.map(wire), false)
           : group(step.together.map(wire), true)
     const branch = {
       ...others,

@@ -1,4 +1,4 @@
-import { endpointsOf, isCodeKind, isPlainStep, stepsOf } from '../../contract/model/description.ts'
+import { endpointsOf, isCodeKind, isPlainStep, type StepOf, stepsOf } from '../../contract/model/description.ts'
 import type { FlatCall } from '../../contract/model/flat-calls.ts'
 import type { Values } from '../../contract/model/load.ts'
 import type { ClassShare } from '../../contract/parameters/class-mix.ts'
@@ -82,6 +82,13 @@ function partMistake({ name, kind, given, calls }: SystemPart, names: ReadonlySe
     return mistake(
       `${name} takes no groups of calls, parallel or async calls, time-outs of calls or counts from a distribution; these kinds do: ${sequencers.join(', ')}`,
     )
+  for (const [at, owner] of [
+    [['calls'], given],
+    ...Object.entries(endpointsOf(given)).map(([key, one]) => [['endpoints', key, 'calls'], one] as const),
+  ] as const) {
+    const problem = stepsOf(owner).map(choiceProblem).find(Boolean)
+    if (problem !== undefined) return mistake(problem, at)
+  }
   if (Object.keys(endpointsOf(given)).length > 0)
     for (const key of ['calls', 'together', 'byClass'].filter((one) => given[one] !== undefined))
       return mistake(`${name} has endpoints, and each has its own work and calls; remove "${key}" here`, [key])
@@ -104,6 +111,17 @@ function partMistake({ name, kind, given, calls }: SystemPart, names: ReadonlySe
   )
   if (unused === undefined) return undefined
   return mistake(`${name} does not call ${unused}; expected a pool for a part that it calls`, ['pools', unused])
+}
+
+function choiceProblem(step: StepOf): string | undefined {
+  if (typeof step === 'string') return undefined
+  const steps = 'to' in step ? [] : 'calls' in step ? step.calls : step.together
+  if (step.exclusive !== true) return steps.map(choiceProblem).find(Boolean)
+  const example = '{ calls: [{ to: a, share: 30% }, { to: b, share: 70% }], exclusive: true }'
+  if (!('calls' in step)) return `"exclusive" applies to a group of calls; write ${example}`
+  const all = steps.reduce((sum, one) => sum + ((typeof one === 'string' ? undefined : one.share) ?? 1), 0)
+  if (all <= 1 + 1e-9) return steps.map(choiceProblem).find(Boolean)
+  return `the shares of an exclusive group add up to ${Number((100 * all).toPrecision(6))} %; expected at most 100 %, as in ${example}`
 }
 
 function endpointMistake({ part, endpoint, calls, namedAt: at }: Operation): Mistake | undefined {

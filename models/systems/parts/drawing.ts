@@ -71,7 +71,7 @@ function stepText(step: StepOf): string {
   if (typeof step === 'string') return step
   // In a mix of endpoints, each has a class of its own name.
   if ('to' in step) return step.to + wordsOf(step).replace(` (for ${step.to.split('.').at(-1)})`, '')
-  return `[${'calls' in step ? step.calls.map(stepText).join(', ') : step.together.map(stepText).join(' & ')}]${wordsOf(step)}`
+  return `[${'calls' in step ? step.calls.map(stepText).join(step.exclusive === true ? ' or ' : ', ') : step.together.map(stepText).join(' & ')}]${wordsOf(step)}`
 }
 
 /** `servers 8`, `client (timeout 1s)`. */
