@@ -68,10 +68,13 @@ export function sizeParametersOf({ study, kinds, setting }: Scenario, prices: Si
         `plan sizes ${part} by its copies, and it has none. Give it copies: 1, and call it through a balancer.`,
       )
     const count = Number(values[copies.parameter] ?? 1)
+    // Nothing shows how further copies of an imported service with an uneven load would share it.
+    const isFixed =
+      given.copies === undefined || (!scaling && Object.hasOwn(study.content.imported?.uneven ?? {}, part))
     if (cpu !== undefined)
       return [
         { part, parameter: `${part}.cpu`, step: cpuStep(cpu), price: prices[`${part}.cpu`] ?? count },
-        ...(given.copies === undefined ? [] : [{ ...copies, isCpuBound, price: prices[copies.parameter] ?? cpu }]),
+        ...(isFixed ? [] : [{ ...copies, isCpuBound, price: prices[copies.parameter] ?? cpu }]),
       ]
     if (isSizedByCopies(node)) return [{ ...copies, price: prices[copies.parameter] ?? 1 }]
     const slotsPerCopy = Number(values[servers.parameter])
@@ -126,21 +129,34 @@ export function withUpperBounds(sizes: readonly SizeParameter[], base: Assignmen
   return all
 }
 
-/** The cost above the current sizes, as an expression. A part without a price costs the slots that it gains. */
-export function costText(sizes: readonly SizeParameter[], base: Assignment): string {
-  const ofParts = [...groupBy(sizes, ({ part, parameter, isCap }) => (isCap ? parameter : part))].flatMap(
-    ([part, own]) =>
-      own.length > 1 && !own.some(({ isPriced }) => isPriced)
-        ? `(${own.map(({ parameter }) => parameter).join(' * ')} - ${slotsOf(sizes, base, part)})`
-        : own.map(({ parameter, price }) => `${price} * (${parameter} - ${base[parameter]})`),
-  )
-  return ofParts.join(' + ')
+/**
+ * The cost above the current sizes, as an expression. A part without a price costs the slots that it gains. Under an autoscaler, that
+ * is the gain at the minimum or at the maximum of its copies, whichever is larger.
+ * @param ceilings the maxima that are raised
+ */
+export function costText(sizes: readonly SizeParameter[], base: Assignment, ceilings: Sizes = {}): string {
+  const gain = (own: readonly SizeParameter[], atMaximum: boolean): string => {
+    const terms = own.map(({ parameter, atMost, price }) =>
+      atMaximum && atMost !== undefined
+        ? { price, next: `max(${parameter}, ${ceilings[atMost] ?? base[atMost]})`, now: Number(base[atMost]) }
+        : { price, next: parameter, now: Number(base[parameter]) },
+    )
+    return own.length > 1 && !own.some(({ isPriced }) => isPriced)
+      ? `(${terms.map(({ next }) => next).join(' * ')} - ${terms.reduce((all, { now }) => all * now, 1)})`
+      : terms.map(({ price, next, now }) => `${price} * (${next} - ${now})`).join(' + ')
+  }
+  return Array.from(groupBy(sizes, ({ part, parameter, isCap }) => (isCap ? parameter : part)).values(), (own) =>
+    own.some(({ atMost }) => Number.isFinite(base[atMost ?? '']))
+      ? `max(${gain(own, false)}, ${gain(own, true)})`
+      : gain(own, false),
+  ).join(' + ')
 }
 
 /** The value of `costText` at the chosen sizes. @param base the current values of the parameters */
 export function costOf(sizes: readonly SizeParameter[], base: Assignment, chosen: Sizes): number {
   const names = sizes.map(({ parameter }) => parameter)
-  return sizes.length === 0 ? 0 : Number(parseExpression(costText(sizes, base), names).evaluate({ ...base, ...chosen }))
+  if (sizes.length === 0) return 0
+  return Number(parseExpression(costText(sizes, base, chosen), names).evaluate({ ...base, ...chosen }))
 }
 
 /** The slots of a part, over all its copies. */
