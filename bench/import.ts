@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { appendFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { scratchFolder } from '../analysis/scratch-folder.ts'
+import { sampleQuantile } from '../analysis/statistics/sample-quantile.ts'
 import {
   randomStudy,
   read,
@@ -10,10 +11,14 @@ import {
   writeTraces,
 } from '../experiments/questions/import/testing/round-trip.ts'
 import { distRoot } from '../models/catalogue/package-root.ts'
+import { importCluster } from './import-capacity.ts'
 import { countOf, runProgram } from './program.ts'
 
-const usage = `npm run bench:import -- [--systems 50] [--requests 10000] [--spans 1e6]
-Imports random systems from their own traces, then times the command on so many spans and on ten times as many. 0 skips either.`
+const usage = `npm run bench:import -- [--systems 50] [--clusters 100] [--seed 101] [--requests 10000] [--spans 1e6]
+Imports random systems from their own traces, then random clusters from that seed on, whose capacity is known. Then it times the
+command on so many spans and on ten times as many. 0 skips each.`
+
+const requestsOfCluster = 4000
 
 async function roundTrips(systems: number, requests: number): Promise<void> {
   let [exact, close, worst] = [0, 0, [0, 0]]
@@ -37,6 +42,24 @@ async function roundTrips(systems: number, requests: number): Promise<void> {
   if (Math.min(exact, close) < systems) process.exitCode = 1
 }
 
+async function capacities(clusters: number, first: number): Promise<void> {
+  const [ratios, missed] = [[] as number[], [] as number[]]
+  for (let seed = first; seed < first + clusters; seed++) {
+    const { limit, ratio, isTooHigh, doubts, result } = await importCluster(seed, requestsOfCluster)
+    const errors = (['p50', 'p99'] as const).map((p) => `${p} ${Math.round(100 * result.comparisons[0]![p].error)} %`)
+    const verdict = doubts.length > 0 ? `undecided: ${doubts[0]}` : isTooHigh ? 'TOO HIGH' : 'right'
+    if (verdict !== 'right' || ratio < 0.8)
+      console.log(`${seed}: ${ratio.toFixed(2)} times the capacity of ${limit}, ${errors.join(', ')}; ${verdict}`)
+    if (doubts.length === 0) ratios.push(ratio)
+    if (verdict === 'TOO HIGH') missed.push(seed)
+  }
+  const [low, middle, high] = [0.05, 0.5, 0.95].map((p) => sampleQuantile(ratios, p).toFixed(2))
+  console.log(
+    `Of ${clusters} clusters, ${ratios.length} are decided (at least 80 %), and ${missed.length} of those over 20 % too high (at most 5 % of all). Predicted over true capacity: ${low} (p5), ${middle} (p50), ${high} (p95).`,
+  )
+  if (ratios.length < 0.8 * clusters || missed.length > 0.05 * clusters) process.exitCode = 1
+}
+
 async function timeCommand(spans: number): Promise<void> {
   using folder = scratchFolder('import')
   const { model } = await read(randomStudy(1))
@@ -55,7 +78,10 @@ async function timeCommand(spans: number): Promise<void> {
   console.log(`${spans} spans: ${seconds!.toFixed(1)} s, ${Math.round(kilobytes! / 1024)} MB`)
 }
 
-await runProgram(usage, { systems: '50', requests: '10000', spans: '1e6' }, async ({ systems, requests, spans }) => {
+const defaults = { systems: '50', clusters: '100', seed: '101', requests: '10000', spans: '1e6' }
+
+await runProgram(usage, defaults, async ({ systems, clusters, seed, requests, spans }) => {
   if (systems !== '0') await roundTrips(countOf('systems', systems), countOf('requests', requests))
+  if (clusters !== '0') await capacities(countOf('clusters', clusters), countOf('seed', seed))
   if (spans !== '0') for (const factor of [1, 10]) await timeCommand(factor * countOf('spans', spans))
 })

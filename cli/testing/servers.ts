@@ -60,6 +60,25 @@ export async function startRedis(...more: string[]): Promise<RedisServer> {
   return { url, env: { MEANWHILE_REDIS: url }, ask, start, stop: () => end(server) }
 }
 
+/** What keeps a test from having a Prometheus of its own; undefined when nothing does. */
+export const prometheusProblem = ['prometheus', 'promtool', 'curl'].every(isThere)
+  ? undefined
+  : 'prometheus or curl is not installed'
+
+/** Starts a Prometheus that scrapes nothing, on a free port. @param samples its data, as lines of OpenMetrics */
+export async function startPrometheus(samples: readonly string[]): Promise<Server & { readonly url: string }> {
+  const cwd = mkdtempSync(join(tmpdir(), 'meanwhile-prometheus-'))
+  writeFileSync(join(cwd, 'samples'), `${samples.join('\n')}\n# EOF\n`)
+  writeFileSync(join(cwd, 'empty.yaml'), '')
+  spawnSync('promtool', ['tsdb', 'create-blocks-from', 'openmetrics', 'samples', 'data'], { cwd })
+  const address = `127.0.0.1:${await freePort()}`
+  const options = ['--config.file=empty.yaml', '--storage.tsdb.path=data', '--storage.tsdb.retention.time=100y']
+  const server = spawn('prometheus', [...options, `--web.listen-address=${address}`], { cwd, stdio: 'ignore' })
+  const url = `http://${address}`
+  await until(() => spawnSync('curl', ['-f', '--noproxy', '*', `${url}/-/ready`]).status === 0, 'Prometheus is ready')
+  return { url, env: {}, stop: () => end(server).then(() => rmSync(cwd, { recursive: true })) }
+}
+
 /** The programs of Debian's PostgreSQL, which are not on the path. */
 const postgresBin = existsSync('/usr/lib/postgresql')
   ? join('/usr/lib/postgresql', readdirSync('/usr/lib/postgresql').at(-1) ?? '', 'bin')

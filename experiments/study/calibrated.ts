@@ -17,7 +17,7 @@ import { resolveParameters } from '../../models/contract/model/resolve.ts'
 import type { Model } from '../../models/definition.ts'
 import { type Calibrated, numberOf } from './calibrated-schema.ts'
 import type { Assignment } from './design.ts'
-import { type Imported, importDoubts } from './imported.ts'
+import { demandsOf, type Imported, importDoubts, upperBoundText } from './imported.ts'
 import type { Study } from './study.ts'
 
 /** A setting within this factor of the measurements counts as measured: their rates are noisy, and the key rounds them. */
@@ -53,26 +53,38 @@ export function calibrationDoubts(
   ].filter((text) => text !== false)
 }
 
-function beyondTraces(imported: Imported, model: Model, values: Assignment): string[] {
+/** What an answer about a setting covers, if that has a higher load than the traces of an imported study. */
+export function upperBound(
+  { content: { calibrated, imported }, model }: Study,
+  values: Assignment,
+): string | undefined {
+  if (imported === undefined || calibrated !== undefined) return undefined
   const { resolved: p } = resolveParameters(model, values)
+  return exceedsTraces(imported, model, p) ? upperBoundText(model, p) : undefined
+}
+
+function exceedsTraces(imported: Imported, model: Model, p: Values): boolean {
   const clients = Object.keys(model.system?.parts ?? {}).filter((part) => `${part}.unfinished` in model.metrics)
-  const isHigher = clients.some(
+  return clients.some(
     (part) =>
       p[`${part}.rate`] === undefined ||
       peakLoad({ load: `${part}.rate` }, p) > margin * numberOf(imported.rates[part] ?? 0, '1/s'),
   )
-  const busier = (model.system === undefined ? [] : traffic(flowsOf(model, p), p)()).flatMap(
-    ({ part, wanted, copies }) =>
-      wanted / copies > margin * numberOf(imported.unmeasured?.[part] ?? 0, '1/s') ? part : [],
+}
+
+function beyondTraces(imported: Imported, model: Model, values: Assignment): string[] {
+  const { resolved: p } = resolveParameters(model, values)
+  const [isHigher, demands] = [exceedsTraces(imported, model, p), demandsOf(model, p)]
+  const busier = demands.flatMap(({ part, wanted, copies }) =>
+    wanted / copies > margin * numberOf(imported.unmeasured?.[part] ?? 0, '1/s') ? part : [],
   )
   const hasFewer = (name: string): boolean => Number(p[name]) < Number(model.parameters[name]?.default)
   const isStruck = (part: string): boolean =>
     activeFaults(p).faults.some(({ parts }) => parts.some((one) => poolOf(one) === part))
-  return importDoubts(
-    imported,
-    p,
-    (part) => isHigher || busier.includes(part) || hasFewer(`${part}.cpu`) || isStruck(part),
-  )
+  return importDoubts(imported, p, demands, {
+    isBusier: (part) => isHigher || busier.includes(part) || hasFewer(`${part}.cpu`) || isStruck(part),
+    isStruck,
+  })
 }
 
 function rangeText({ load, range: [lowest, highest], think }: Calibrated): string {

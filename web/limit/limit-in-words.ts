@@ -1,6 +1,7 @@
 import { largest, smallest } from '../../analysis/extremes.ts'
 import { list } from '../../analysis/methods/words.ts'
 import type { Limit } from '../../experiments/questions/limit/find-limit.ts'
+import { upperBound } from '../../experiments/study/calibrated.ts'
 import { doubtsAt } from '../../experiments/study/doubts.ts'
 import { activeFaults } from '../../models/systems/parts/faults-of-system.ts'
 import { resolveParameters } from '../../models/contract/model/resolve.ts'
@@ -33,7 +34,8 @@ export function limitInWords(answer: LimitAnswer): LimitText {
   const values = probes.map(({ value }) => value)
   const { point } = (probes.find(({ value }) => value === holdsAt) ?? probes[0]!).test
   const unsupported = doubtsAt(setting.study, point!.parameters)
-  const first = unsupported.length === 0 ? '' : `Undecided. ${unsupported.join(' ')} In the model alone: `
+  const bound = upperBound(setting.study, point!.parameters)?.concat(' ') ?? ''
+  const first = unsupported.length === 0 ? bound : `Undecided. ${unsupported.join(' ')} In the model alone: `
   const doubt = verdict === 'undecided' ? ` ${whyUndecided(limit)}` : limit.doubts.map((text) => ` ${text}`).join('')
   const sentence = (before: string, value: number, after: string, number = figure(value)): LimitText => ({
     before: first + before,

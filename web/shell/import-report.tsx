@@ -16,15 +16,25 @@ function errorText({ recorded, simulated, error, fit }: PercentileError): string
 }
 
 /** How far a study that was made of traces can be trusted. */
-export function ImportReport({ text, fit, requests, rate, comparisons, unmeasured, notes }: ImportResult) {
+export function ImportReport({
+  text,
+  fit,
+  causes,
+  requests,
+  rate,
+  comparisons,
+  unmeasured,
+  names,
+  notes,
+}: ImportResult) {
   const [overall, ...errors] = comparisons.map(({ name, p50, p99 }) => (
     <p key={name}>
-      <code>{name}</code>: p50 {errorText(p50)}; p99 {errorText(p99)}.
+      <code>{names[name] ?? name}</code>: p50 {errorText(p50)}; p99 {errorText(p99)}.
     </p>
   ))
   return (
     <section class="stage import-report small" aria-label="Import">
-      <strong role={fit === 'fits' ? 'status' : 'alert'}>{verdicts[fit]}</strong>
+      <strong role={fit === 'fits' ? 'status' : 'alert'}>{[verdicts[fit], ...causes].join(' ')}</strong>
       {overall}
       <p>
         Read {counted(requests, 'requests')}; the users send {perSecond(rate)}. {notes.join(' ')}

@@ -4,8 +4,11 @@ import { getHeapStatistics } from 'node:v8'
 import { writeWholeFile } from '../../../analysis/atomic-file.ts'
 import { commandLine } from '../../../analysis/command-line.ts'
 import { many, percent } from '../../../analysis/methods/words.ts'
+import type { Join } from '../../../experiments/inputs/measurements/cluster/cluster.ts'
+import { parseJoin } from '../../../experiments/inputs/measurements/cluster/join.ts'
 import { loadCpuUsage, loadManifests } from '../../../experiments/inputs/measurements/files/load-cluster.ts'
 import { loadSpans } from '../../../experiments/inputs/measurements/files/load-spans.ts'
+import { visible } from '../../../experiments/inputs/measurements/measured-load.ts'
 import type { Evidence } from '../../../experiments/questions/import/draft.ts'
 import {
   type Comparison,
@@ -25,6 +28,7 @@ export interface ImportOptions {
   readonly cpu?: readonly string[]
   readonly cpuUnit?: string
   readonly manifests?: readonly string[]
+  readonly join?: readonly string[]
   readonly sampling?: string
   readonly rate?: string
   readonly out: string
@@ -71,10 +75,13 @@ export async function importAndReport(traces: readonly string[], options: Import
   )
 }
 
-function evidenceOf({ cpu, cpuUnit, manifests, sampling, rate }: ImportOptions): Evidence {
+function evidenceOf({ cpu, cpuUnit, manifests, join = [], sampling, rate }: ImportOptions): Evidence {
   if (sampling !== undefined && rate !== undefined)
     throw new Error('Give --sampling or --rate, not both: one follows from the other.')
   if (cpuUnit !== undefined && cpu === undefined) throw new Error('--cpu-unit needs --cpu.')
+  if (join.length > 0 && (cpu ?? manifests) === undefined) throw new Error('--join needs --cpu or --manifests.')
+  const joins = new Map(join.map(parseJoin))
+  if (joins.size < join.length) throw new Error('--join names a service twice; give one workload for each.')
   const read = (
     flag: string,
     given: string | undefined,
@@ -89,15 +96,18 @@ function evidenceOf({ cpu, cpuUnit, manifests, sampling, rate }: ImportOptions):
   return {
     sampling: read('--sampling', sampling, '1', 1, 'a share above 0 and up to 100%, such as 10%'),
     rate: read('--rate', rate, '1/s', Infinity, 'a rate above 0, such as 200/s'),
+    joins,
     cluster(services) {
       const stated = manifests && loadManifests(manifests, services)
-      const limits = new Map(
-        [...(stated?.services ?? [])].flatMap(([name, { limit }]) => (limit === undefined ? [] : [[name, limit]])),
+      const usage = cpu && loadCpuUsage(cpu, services, { manifests: stated, unit: cpuUnit })
+      const lost = services.find(
+        ({ name, given }) => given?.workload && !stated?.joins.has(name) && !usage?.joins.has(name),
       )
-      return {
-        manifests: stated,
-        cpu: cpu && loadCpuUsage(cpu, services, { limits, owners: stated?.owners, unit: cpuUnit }),
-      }
+      if (lost !== undefined)
+        throw new Error(
+          `--join ${lost.name}: the files have no such workload. Without this option, the report lists theirs.`,
+        )
+      return { manifests: stated, cpu: usage }
     },
   }
 }
@@ -107,9 +117,9 @@ const marks = { fits: ' ', undecided: '?', 'does not fit': '!' }
 const verdicts = {
   fits: 'The model fits the traces that were set aside.',
   undecided: 'It is undecided whether the model fits: too few traces were set aside. Several thousand would decide it.',
-  'does not fit':
-    'The model does not fit the traces that were set aside. It assumes a steady load of independent users: a warm-up, an incident or a load test with few clients breaks that.',
+  'does not fit': 'The model does not fit the traces that were set aside.',
 }
+const noCause = 'The traces show no cause. The rows marked ! show where the model is off.'
 
 /** The first rows, and all that do not fit. */
 const shownOf = (all: readonly Comparison[]): Comparison[] =>
@@ -122,12 +132,24 @@ const cellsOf = ({ recorded, simulated, error, fit }: PercentileError): string[]
   `${Number.isFinite(error) ? `${error >= 0.005 ? '+' : ''}${Math.round(100 * error)} %` : '-'} ${marks[fit]}`,
 ]
 
-function reportText({ fit, comparisons, requests, rate, limits, unmeasured }: Omit<ImportResult, 'text'>): string {
+const joinText = (join: Join | undefined, container?: string): string =>
+  join === undefined ? '-' : `${join.workloads}${container === undefined ? '' : `:${container}`}, by ${join.by}`
+
+function reportText(result: Omit<ImportResult, 'text'>): string {
+  const { fit, causes, comparisons, requests, rate, limits, unmeasured, joins, names } = result
+  const label = (name: string): string => (Object.hasOwn(names, name) ? `${name} (${visible(names[name]!)})` : name)
+  const joined = table(
+    ['Service', 'CPU usage of', 'Manifests of'],
+    joins.map(({ part, cpu, manifests, container }) => [
+      label(part),
+      ...[joinText(cpu, container), joinText(manifests)].map(visible),
+    ]),
+  )
   const shown = shownOf(comparisons)
   const errors = table(
     ['Latency, ms', ...['Set aside', 'p50', 'Model', 'Error  ', 'p99', 'Model', 'Error  '].map(right)],
     shown.map(({ name, share, calls, p50, p99 }, i) => [
-      i > 0 && share > 0 ? `  ${name}` : name,
+      i > 0 && share > 0 ? `  ${label(name)}` : label(name),
       String(calls),
       ...cellsOf(p50),
       ...cellsOf(p99),
@@ -140,13 +162,15 @@ function reportText({ fit, comparisons, requests, rate, limits, unmeasured }: Om
     ['Saturates first', 'Limit', right('At this load'), right('Requests/s')],
     limits
       .slice(0, 5)
-      .map(({ part, parameter, fullAt }) => [part, parameter, `${rounded(fullAt)}x`, rounded(fullAt * rate)]),
+      .map(({ part, parameter, fullAt }) => [label(part), parameter, `${rounded(fullAt)}x`, rounded(fullAt * rate)]),
   )
   return [
-    `${verdicts[fit]}\nRead ${many(requests, 'request')}; the users send ${roundedQuantity(rate, '1/s')}.`,
+    `${[verdicts[fit], ...(fit === 'does not fit' && causes.length === 0 ? [noCause] : causes)].join('\n')}\nRead ${many(requests, 'request')}; the users send ${roundedQuantity(rate, '1/s')}.`,
     shown.length > 0 && `${errors}\n${legend}${rest}`,
+    joins.some(({ cpu, manifests }) => cpu ?? manifests) &&
+      `${joined}\nTo correct one: --join SERVICE=NAMESPACE/WORKLOAD:CONTAINER`,
     limits.length > 0 && `${saturation}\n${unseenLimits}`,
-    capacityTexts(unmeasured).join('\n'),
+    capacityTexts(Object.fromEntries(Object.entries(unmeasured).map(([part, what]) => [label(part), what]))).join('\n'),
   ]
     .filter(Boolean)
     .join('\n\n')

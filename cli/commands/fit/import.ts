@@ -14,6 +14,10 @@ export function addImport(program: Command): void {
       'manifests of Kubernetes and Istio: copies, limits, autoscalers, time-outs and retries',
     )
     .option(
+      '--join <service=workload...>',
+      'the workload of a service, as api=shop/api-web or api=api:php-fpm with a container, or api=none',
+    )
+    .option(
       '--sampling <share>',
       'share of the requests that the traces hold, such as 10% (default: what they say, or all)',
     )

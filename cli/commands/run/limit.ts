@@ -56,6 +56,8 @@ async function limit(name: string, options: LimitOptions): Promise<void> {
   const at = test?.point?.parameters ?? study.values
   const { from, model, stated } = study
   const unsupported = from === undefined ? missedByDefault(model, at, stated) : doubtsAt(from, at, stated)
+  const { upperBound } = await import('../../../experiments/study/calibrated.ts')
+  const bound = from && upperBound(from, at)
   // A replayed log ends sooner by the factor that was found. Other arrivals have no end.
   const end = (patternOf(study, vary)?.end ?? Infinity) / made.mean
   const ends = `At this load the log ends at t=${Number(end.toPrecision(3))} s and arrivals stop: use a shorter --horizon.`
@@ -63,12 +65,14 @@ async function limit(name: string, options: LimitOptions): Promise<void> {
   const found: Limit = {
     ...made,
     ...(unsupported.length > 0 && { verdict: 'undecided' }),
-    doubts: [...unsupported, ...doubts],
+    doubts: [...unsupported, ...(bound === undefined ? [] : [bound]), ...doubts],
   }
   if (options.json === true) print(JSON.stringify(asJson(study, question, found), undefined, 2))
   else
     print(
-      `${unsupported.length > 0 ? `Undecided. ${unsupported.join('\n')}\n\n` : ''}${limitText(study, question, found)}`,
+      [unsupported.length > 0 && `Undecided. ${unsupported.join('\n')}`, bound, limitText(study, question, found)]
+        .filter(Boolean)
+        .join('\n\n'),
     )
   doubts.forEach(warn)
   if (made.verdict === 'none') note(noLimitText(study, question, made))

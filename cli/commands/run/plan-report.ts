@@ -20,12 +20,13 @@ const percent = (share: number): string => formatValue(share, '%')
  * @param isPriced whether the user gave prices, which changes the heading of the costs
  */
 export function answerText(plan: SizedPlan, isPriced = false): string {
-  const { unsupported, doubts } = plan
+  const { unsupported, doubts, bound = '' } = plan
   const { calibrated, imported } = plan.scenario.study.content
   const alone = (calibrated ?? imported) === undefined ? 'these runs' : 'the model'
   const first =
     unsupported.length === 0 ? [] : [`Undecided. ${unsupported.join('\n')}`, `What follows holds for ${alone} alone.`]
-  const answers = [...first, ...answer(plan), doubts.slice(unsupported.length).join('\n')]
+  const others = doubts.slice(unsupported.length).filter((doubt) => doubt !== bound)
+  const answers = [...first, bound, ...answer(plan), others.join('\n')]
   return paragraphs([...answers, comparison(plan, isPriced)])
 }
 

@@ -19,7 +19,7 @@ export interface Call {
   readonly span: number
   /** The instance that made it; -1 for a request. */
   from: number
-  /** Those of `spanFlags`. */
+  /** Those of `spanFlags`, and `queued`. */
   flags: number
   /** In the order of their start. Undefined if the callee's span is lost, so that they are unknown. */
   calls: readonly Call[] | undefined
@@ -35,6 +35,9 @@ export interface Request {
   /** A message, a timer or a probe, for which no user waits. */
   readonly isJob: boolean
 }
+
+/** The flag of a call whose start was moved back to the time when it began to wait for a pool. */
+export const queued = 8
 
 export const isAsync = ({ flags }: Call): boolean => (flags & spanFlags.follows) !== 0
 export const hasFailed = ({ flags }: Call): boolean => (flags & spanFlags.failed) !== 0
@@ -62,6 +65,8 @@ const repairs = {
   orphan: (n: number) => `Missing parents: put ${many(n, 'span')} under the shortest span that was open at the time.`,
   fragment: (n: number) => `Missing roots: left out ${many(n, 'fragment')} of traces.`,
   entry: (n: number) => `Callers without spans: counted ${many(n, 'span')} whose parent is missing as requests.`,
+  stray: (n: number) => `Client spans without their endpoint: left out ${many(n, 'span')}.`,
+  proxy: (n: number) => `Sidecars: counted ${many(n, 'span')} of a service such as api.shop for the service api.`,
   lost: (n: number) => `Missing server spans: gave ${many(n, 'call')} the callee of other calls of the same name.`,
   skew: (n: number) => `Clock skew: moved ${many(n, 'span')} into the time of the caller.`,
   retry: (n: number) => `Retries: counted ${many(n, 'repeated attempt')} as ordinary calls.`,
@@ -82,9 +87,19 @@ const add = <K>(counts: Map<K, number>, key: K): void => void counts.set(key, (c
 const sends = ({ kind, isDatabase }: Operation): boolean =>
   kind === 'client' || kind === 'producer' || (isDatabase && kind === undefined)
 
+/** Istio calls the sidecar of api in the namespace shop "api.shop". */
+const isProxyOf = ({ service: proxy }: Operation, { service }: Operation): boolean =>
+  proxy[service.length] === '.' && proxy.startsWith(service) && /^[a-z\d-]+$/.test(proxy.slice(service.length + 1))
+
 /** Whether a span serves a call of its parent. */
 const serves = ({ operation: child }: Node, { operation: parent }: Node): boolean =>
-  child.service !== parent.service || child.kind === 'consumer' || (child.kind === 'server' && sends(parent))
+  (child.service !== parent.service && !(child.kind === 'client' && isProxyOf(child, parent))) ||
+  child.kind === 'consumer' ||
+  (child.kind === 'server' && sends(parent))
+
+/** Whether a span only wraps a request to its own service, as middleware or a test within the process does. */
+const hasOwnServer = ({ operation, children }: Node): boolean =>
+  children.some(({ operation: { service, kind } }) => kind === 'server' && service === operation.service)
 
 class TreeBuilder {
   readonly counts = new Map<string, number>()
@@ -96,18 +111,34 @@ class TreeBuilder {
   /** How often each operation has its parent. */
   private readonly attached = new Map<Operation, number>()
 
+  /** The service of each sidecar. */
+  private readonly proxied = new Map<string, string>()
+  /** The services that take requests, probes aside. */
+  private readonly servers: ReadonlySet<string>
+
   constructor(spans: Spans) {
     this.spans = spans
+    this.servers = new Set(
+      spans.operations.flatMap(({ service, kind, name }) => (kind === 'server' && !isProbe(name) ? service : [])),
+    )
   }
 
   build(): Request[] {
     const requests: Request[] = []
     const headless = new Map<Operation, Request[]>()
+    const ofClients = new Map<Operation, Request[]>()
     for (const indices of this.traces())
-      for (const top of this.topsOf(indices))
-        (this.spans.parent[top.index] === 0 ? requests : getOrInsert(headless, top.operation, () => [])).push(
-          this.request(top),
-        )
+      for (const top of this.topsOf(indices)) {
+        const others = this.spans.parent[top.index] !== 0 ? headless : top.operation.kind === 'client' && ofClients
+        ;(others ? getOrInsert(others, top.operation, () => []) : requests).push(this.request(top))
+      }
+    // A client span that usually has one callee holds several if the span of that is lost.
+    for (const [{ service }, all] of ofClients) {
+      const whole = all.filter(({ call }) => call.callee.service !== service)
+      const kept = whole.length > 0.9 * all.length ? whole : all
+      for (const request of kept) requests.push(request)
+      for (let i = kept.length; i < all.length; i++) add(this.counts, 'fragment')
+    }
     // An operation that mostly lacks its parent has a caller without spans. Other traces were cut off.
     for (const [operation, all] of headless) {
       const isEntry = all.length > (this.attached.get(operation) ?? 0)
@@ -117,6 +148,9 @@ class TreeBuilder {
       }
     }
     this.findLostCallees()
+    // Calls that a sidecar has answered itself.
+    for (const [proxy, service] of this.proxied)
+      for (const callee of this.callees.get(proxy)?.values() ?? []) Object.assign(callee, { service })
     this.markCalls(requests)
     return requests
   }
@@ -167,7 +201,10 @@ class TreeBuilder {
       let holder = root!
       for (let inner; (inner = holder.children.slice(-1000).find(holds));) holder = inner
       // Without the span of its own endpoint, a client span would be taken for one.
-      if (sends(top.operation) && serves(top, holder)) return true
+      if (sends(top.operation) && serves(top, holder)) {
+        add(this.counts, 'stray')
+        return false
+      }
       holders.set(top, holder)
       add(this.counts, 'orphan')
       return false
@@ -190,6 +227,7 @@ class TreeBuilder {
       kind === 'producer' ||
       top.operation.isDatabase ||
       isProbe(call.callee.name) ||
+      ((kind === 'client' || kind === 'internal') && this.servers.has(top.operation.service) && !hasOwnServer(top)) ||
       (kind === 'internal' && call.calls!.every(({ span }) => span < 0))
     return { call, weight: probability > 0 ? 1 / probability : undefined, isJob }
   }
@@ -219,6 +257,16 @@ class TreeBuilder {
   }
 
   private served(node: Node, depth: number): Call {
+    const { operation, children, start, end } = node
+    const behind = children.find((one) => one.operation.kind === 'server' && isProxyOf(operation, one.operation))
+    if (behind !== undefined && operation.kind === 'server') {
+      add(this.counts, 'proxy')
+      this.proxied.set(operation.service, behind.operation.service)
+      const sent = children.filter((one) => one !== behind)
+      const call = this.served({ ...behind, start, end, children: [...behind.children, ...sent] }, depth + 1)
+      call.flags |= this.spans.flags[node.index]!
+      return call
+    }
     const calls = this.callsUnder(node, depth).sort((a, b) => a.start - b.start || a.end - b.end)
     return this.call(node, node.operation.service, node.index, calls.length === 0 ? none : calls.slice())
   }

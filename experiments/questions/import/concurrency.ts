@@ -7,7 +7,7 @@ import { groupBy } from '../../../analysis/group-by.ts'
 import { median } from '../../../analysis/statistics/sample-quantile.ts'
 import type { Spans } from '../../inputs/measurements/traces/spans.ts'
 import { sum } from '../calibrate/matrix.ts'
-import { type Call, isAsync, latencyOf } from './call-trees.ts'
+import { type Call, isAsync, latencyOf, queued } from './call-trees.ts'
 import { type Endpoint, endpointOf, sampleOf } from './endpoints.ts'
 
 /** A limit of each copy of a part: on its calls to another, or else on its threads. */
@@ -82,24 +82,48 @@ function sizeOf(uses: readonly Use[], copyOf: (call: Call) => number, least: num
   const [slack, moment] = [Math.min(0.001, typical / 10), Math.min(0.003, typical / 10)]
   const copies = [...groupBy(uses, ({ call }) => copyOf(call)).values()].map((own) => levelsOf(own, slack))
   const size = largest(copies.map(({ times }) => times.length - 1))
-  const waited = copies.flatMap(({ starts }) =>
-    starts.filter(({ use, level, after }) => use.isLate && level === size && after < slack + moment),
+  const handOvers = copies.flatMap(({ starts }) =>
+    starts.filter(({ level, freed, after }) => level + freed >= size - 1 && after < slack + moment),
   )
-  // Without a limit, calls would also have begun while that many were open.
-  const expected = sum(copies.map(({ times, starts }) => ((times[size] ?? 0) * starts.length) / sum(times)))
+  // A request may limit its own calls, so only a hand-over between two requests shows a pool.
+  const waited = handOvers.filter(({ use, level, freed, isOwn }) => use.isLate && level + freed >= size && !isOwn)
+  // Without a limit, the calls of further requests would also have begun while that many were open.
+  const expected = sum(
+    copies.map(
+      ({ times, starts }) => ((times[size] ?? 0) * new Set(starts.map(({ use }) => use.caller)).size) / sum(times),
+    ),
+  )
   if (size < least || expected < 20 || waited.length < expected / 3) return undefined
-  for (const { use } of copies.flatMap(({ starts }) =>
-    starts.filter(({ level, after }) => level >= size - 1 && after < slack + moment),
-  ))
-    use.call.hasWaited = use.isLate
+  for (const { use, isOwn } of handOvers) if (!isOwn) use.call.hasWaited = use.isLate
+  const byCaller = [...groupBy(uses, ({ caller }) => caller).values()].filter(({ length }) => length > size)
+  const fillIt = sampleOf(byCaller, 1000).filter((own) => levelsOf([...own], slack).times.length > size)
+  if (size > 1 && fillIt.length > Math.min(1000, byCaller.length) / 4)
+    restoreQueue(byCaller, new Set(handOvers.map(({ use }) => use.call)))
   return size
 }
 
-/** The time with each number of open calls. For each start, the number from then on and the time since a call of another request ended. */
+/** Where a request alone fills a pool, its calls were made at once, and most have waited. Moves their starts back to the first. */
+function restoreQueue(byCaller: readonly (readonly Use[])[], handedOver: ReadonlySet<Call>): void {
+  for (const own of byCaller) {
+    const { caller } = own[0]!
+    const calls = own.map(({ call }) => call)
+    for (const [i, call] of calls.entries()) {
+      const before = calls[i - 1]
+      if (before?.callee !== call.callee || !handedOver.has(call) || call.start <= before.start) continue
+      Object.assign(call, { start: before.start, hasWaited: true, flags: call.flags | queued })
+    }
+    caller.calls = caller.calls!.toSorted((a, b) => a.start - b.start)
+  }
+}
+
+/**
+ * The time with each number of open calls. For each start, the number from then on and the time since a call ended, which may be of the same request.
+ * `freed` are the further calls that ended with that one.
+ */
 function levelsOf(
   uses: Use[],
   slack: number,
-): { times: number[]; starts: { use: Use; level: number; after: number }[] } {
+): { times: number[]; starts: { use: Use; level: number; freed: number; after: number; isOwn: boolean }[] } {
   const endOf = ({ start, end }: Use): number => Math.max(start + 1e-9, end - slack)
   const ends = uses.sort((a, b) => a.start - b.start).toSorted((a, b) => endOf(a) - endOf(b))
   const times = [0]
@@ -113,7 +137,15 @@ function levelsOf(
     advance(use.start)
     const [level, last] = [begun + 1 - ended, ends[ended - 1]]
     times[level] ??= 0
-    return { use, level, after: last === undefined || last.caller === use.caller ? Infinity : now - endOf(last) }
+    let freed = 0
+    while (freed + 1 < ended && endOf(last!) - endOf(ends[ended - 2 - freed]!) < slack / 10) freed++
+    return {
+      use,
+      level,
+      freed,
+      after: last === undefined ? Infinity : now - endOf(last),
+      isOwn: last?.caller === use.caller,
+    }
   })
   return { times, starts }
 }

@@ -3,21 +3,16 @@
  * @source The utilisation law as a regression: Rolia and Vetland, Parameter estimation for performance models of distributed
  * application systems, CASCON 1995
  */
+import { largest } from '../../../analysis/extremes.ts'
+import { groupBy } from '../../../analysis/group-by.ts'
 import { average } from '../../../analysis/statistics/moments.ts'
 import { median } from '../../../analysis/statistics/sample-quantile.ts'
 import type { UsageSample } from '../../inputs/measurements/cluster/cluster.ts'
+import { workloadOf } from '../../inputs/measurements/cluster/names.ts'
 import { firstFrom } from '../../inputs/measurements/loads/request-loads.ts'
 import { Cholesky, dot, type Matrix, sum, type Vector } from '../calibrate/matrix.ts'
 import type { Endpoint } from './endpoints.ts'
-
-/** When requests were traced, and how many each stands for. */
-export interface Recording {
-  /** Seconds since 1970, from which the other times count. */
-  readonly origin: number
-  readonly stretches: readonly (readonly [from: number, to: number])[]
-  readonly duration: number
-  readonly weight: number
-}
+import type { Recording } from './recording.ts'
 
 export interface CpuDemand {
   /** For each endpoint, s. */
@@ -25,9 +20,60 @@ export interface CpuDemand {
   /** Cores of one pod: without any request, as far as that shows, and on average. */
   readonly idle: number
   readonly usage: number
+  /** Those that served, and the usage of the busiest over their mean. */
   readonly pods: number
+  readonly skew: number
+  /** The other pods, and whether any of them is running. */
+  readonly unused: readonly string[]
+  readonly hasIdlePods: boolean
   /** Where the numbers came from. */
   readonly source: string
+}
+
+/** What else is known of the pods. */
+interface Pods {
+  hasServed(pod: string): boolean
+  readonly replicas: number | undefined
+}
+
+/** A pod with less of the usage of the busiest is idle. */
+const idleShare = 0.1
+
+const totalOf = ({ pods }: UsageSample): number => sum([...pods.values()])
+
+/** The usage and the number of the pods that served, in each sample. */
+function servingPods(samples: readonly UsageSample[], { hasServed, replicas = 0 }: Pods) {
+  // A range query repeats the last counter of a deleted pod for five minutes.
+  const running = samples.map((sample) => [...sample.pods].filter(([, cores]) => cores > 0 || totalOf(sample) === 0))
+  const byPod = groupBy(
+    running.flatMap((pods, at) => pods.map(([pod, cores]) => ({ pod, cores, at }))),
+    ({ pod }) => pod,
+  )
+  /** The usage of a pod over that of another series, while it runs. */
+  const over = (pod: string, other: readonly number[]): number =>
+    sum(byPod.get(pod)!.map(({ cores }) => cores)) / sum(byPod.get(pod)!.map(({ at }) => other[at]!))
+  const highest = running.map((pods) => largest(pods.map(([pod, cores]) => (hasServed(pod) ? cores : 0))))
+  const serving = new Set([...byPod.keys()].filter((pod) => hasServed(pod) && !(over(pod, highest) < idleShare)))
+  // After a deploy, rate() goes on for the old pods as long as its window. So only one ReplicaSet of a workload counts.
+  const most = sum(
+    Array.from(groupBy(serving, workloadOf).values(), (pods) =>
+      largest(Array.from(groupBy(pods, (pod) => pod.replace(/[-_][^-_]+$/, '')).values(), ({ length }) => length)),
+    ),
+  )
+  const served = running.map((pods) => pods.filter(([pod]) => serving.has(pod)))
+  const cores = served.map((pods) => sum(pods.map(([, used]) => used)))
+  const counts = served.map(({ length }) => Math.max(1, Math.min(length, Math.max(most, replicas))))
+  const means = cores.map((total, at) => total / counts[at]!)
+  // A pod that is there for a moment may be starting.
+  const lasting = [...serving].filter((pod) => byPod.get(pod)!.length >= samples.length / 3)
+  const all = new Set(samples.flatMap(({ pods }) => [...pods.keys()]))
+  return {
+    cores,
+    counts,
+    skew: largest([1, ...lasting.map((pod) => over(pod, means) || 1)]),
+    unused: [...all].filter((pod) => !serving.has(pod)),
+    hasIdlePods: [...byPod].some(([pod, { length }]) => !serving.has(pod) && length === samples.length),
+  }
 }
 
 /**
@@ -39,6 +85,7 @@ export function cpuDemand(
   endpoints: readonly Endpoint[],
   weights: Vector,
   { origin, stretches, duration, weight }: Recording,
+  known: Pods,
 ): CpuDemand | undefined {
   const traced = ({ from, to }: UsageSample): number =>
     sum(stretches.map(([begin, end]) => Math.max(0, Math.min(to - origin, end) - Math.max(from - origin, begin)))) /
@@ -48,7 +95,7 @@ export function cpuDemand(
   if (samples.length === 0) return undefined
   // A sample that reaches beyond the traces stands for them only if the usage was the same before and after.
   const around = [all[all.indexOf(samples[0]!) - 1], ...samples, all[all.indexOf(samples.at(-1)!) + 1]]
-  const isSteady = around.every((sample) => Math.abs((sample?.cores ?? NaN) / samples[0]!.cores - 1) < 0.3)
+  const isSteady = around.every((sample) => sample && Math.abs(totalOf(sample) / totalOf(samples[0]!) - 1) < 0.3)
   if (within.length === 0 && !isSteady && !Number.isNaN(samples[0]!.from)) return undefined
   const starts = endpoints.map(({ calls }) => Float64Array.from(calls, ({ start }) => start).sort())
   const rates = samples.map((sample) =>
@@ -59,17 +106,18 @@ export function cpuDemand(
           (traced(sample) * (sample.to - sample.from)),
     ),
   )
-  const cores = samples.map((sample) => sample.cores)
-  const pods = Math.round(median(samples.map((sample) => sample.pods)))
+  const { cores, counts, ...spread } = servingPods(samples, known)
+  const pods = Math.floor(median(counts))
   const found = (perCall: Vector, idle: number, source: string): CpuDemand => ({
     perCall,
     idle,
     usage: average(cores) / pods,
     pods,
+    ...spread,
     source,
   })
   const byEndpoint = regression(
-    rates.map((row, i) => [samples[i]!.pods, ...row]),
+    rates.map((row, i) => [counts[i]!, ...row]),
     cores,
   )
   if (byEndpoint !== undefined)
@@ -77,7 +125,7 @@ export function cpuDemand(
   const loads = rates.map((row) => dot(row, weights))
   if (sum(loads) === 0) return undefined
   const fitted = regression(
-    loads.map((load, i) => [samples[i]!.pods, load]),
+    loads.map((load, i) => [counts[i]!, load]),
     cores,
   )
   const [idle = 0, factor = sum(cores) / sum(loads)] = fitted ?? []

@@ -3,7 +3,7 @@ import { groupBy } from '../../../analysis/group-by.ts'
 import { many } from '../../../analysis/methods/words.ts'
 import { getOrInsert } from '../../../models/contract/values/maps.ts'
 import { limits } from '../../../models/systems/parts/check-calls.ts'
-import { sum } from '../calibrate/matrix.ts'
+import { dot, sum } from '../calibrate/matrix.ts'
 import { type Call, type Callee, forEachCall, latencyOf, type Request } from './call-trees.ts'
 
 /** After `findEndpoints`, the callee of each call. `service` and `name` are as in the traces. */
@@ -55,6 +55,7 @@ export function findEndpoints(requests: readonly Request[], notes: string[]): En
       forEachCall(calls[i + Math.round(noise(i))]!, (call) => (call.isSetAside = true))
   if (routes.length > roots.length)
     notes.push('Routes: requests of one name that make different calls became separate endpoints.')
+  separateBranches(routes.flat())
   const byService = groupBy(groupsOf(routes), ({ service }) => service)
   if (byService.size > limits.services)
     throw new RangeError(
@@ -157,6 +158,58 @@ function exclusiveMark(requests: readonly ReadonlySet<Callee>[]): Callee | undef
       ([other, { length }]) => own.length * length >= 7 * requests.length && !own.some((marks) => marks.has(other)),
     ),
   )?.[0]
+}
+
+/**
+ * Of several branches, just one may go on to some callee: the last of parallel calls saves the result. Each call on the way there
+ * gets a callee of its own, so that the steps can show the choice.
+ */
+function separateBranches(requests: readonly Call[]): void {
+  const forks = new Map<Callee, Call[]>()
+  for (const request of sampleOf(requests, 1000))
+    forEachCall(
+      request,
+      (call) => (call.calls?.length ?? 0) > 1 && getOrInsert(forks, call.callee, () => []).push(call),
+    )
+  const marks = new Map(Array.from(forks, ([callee, calls]) => [callee, reachedByOne(sampleOf(calls, 1000))]))
+  if (![...marks.values()].some(Boolean)) return
+  const variants = new Map<Callee, Map<Callee, Callee>>()
+  const originals = new Map<Callee, Callee>()
+  function leadsTo(call: Call, mark: Callee): boolean {
+    const leading = call.calls?.filter((next) => next.callee === mark || leadsTo(next, mark)) ?? []
+    if (leading.length === 0 || originals.has(call.callee)) return leading.length > 0
+    const { callee } = call
+    const own = getOrInsert(variants, callee, () => new Map<Callee, Callee>())
+    call.callee = getOrInsert(own, mark, () => ({ ...callee, word: `with ${shortName(mark.name)}` }))
+    originals.set(call.callee, callee)
+    return true
+  }
+  for (const request of requests)
+    forEachCall(request, ({ callee, calls = [] }) => {
+      const mark = marks.get(originals.get(callee) ?? callee)
+      if (mark !== undefined) for (const branch of calls) leadsTo(branch, mark)
+    })
+}
+
+/** A callee that hardly ever lies below two branches of a call, although by chance it would at least 7 times: p < 0.001. */
+function reachedByOne(forks: readonly Call[]): Callee | undefined {
+  const all = forks.map(({ calls }) =>
+    sampleOf(calls!, 20).map((branch) => {
+      const below = new Set<Callee>()
+      for (const next of branch.calls ?? []) forEachCall(next, ({ callee }) => below.add(callee))
+      return { callee: branch.callee, below }
+    }),
+  )
+  const byCallee = [...groupBy(all.flat(), ({ callee }) => callee)]
+  return [...new Set(all.flat().flatMap(({ below }) => [...below]))].slice(0, 100).find((mark) => {
+    const shares = new Map(
+      byCallee.map(([callee, own]) => [callee, own.filter(({ below }) => below.has(mark)).length / own.length]),
+    )
+    const pairs = (of: (branch: (typeof all)[0][0]) => number): number =>
+      sum(all.map((own) => own.map(of)).map((each) => (sum(each) * sum(each) - dot(each, each)) / 2))
+    const expected = pairs(({ callee }) => shares.get(callee)!)
+    return expected >= 7 && pairs(({ below }) => Number(below.has(mark))) < expected / 20 - 0.3
+  })
 }
 
 /** Groups the calls of each callee by the path that leads to them, and joins the paths that take about as long. */

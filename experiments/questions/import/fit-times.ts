@@ -22,7 +22,7 @@ const steps = [1, 0.6, 0.5, 0]
 
 /** Sets the times of the endpoints whose CPU time is known. @param modelOf gives the model of the draft as it is now */
 export async function fitTimes(draft: Draft, modelOf: () => Promise<Model>): Promise<void> {
-  const services = draft.services.filter(({ cpuSource }) => cpuSource !== undefined)
+  const services = draft.services.filter(({ sizes }) => sizes.demand !== undefined)
   const best = new Map<ServiceDraft, { error: number; times: EndpointDraft['times'][] }>()
   if (services.length === 0) return
   for (const shape of [undefined, lognormalCurve(0), lognormalCurve(0.5), exponentialCurve, lognormalCurve(2)]) {

@@ -1,9 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
+import { RandomStream } from '../../../engine/index.ts'
 import { resolveParameters } from '../../../models/contract/model/resolve.ts'
+import { simulate } from '../../../models/simulate.ts'
+import type { CpuUsage, Workload } from '../../inputs/measurements/cluster/cluster.ts'
 import { inMemory } from '../../inputs/measurements/logs/lines.ts'
 import { readSpans } from '../../inputs/measurements/traces/read-spans.ts'
 import { doubtsAt } from '../../study/doubts.ts'
+import { limitsFound } from '../../study/imported.ts'
 import { draftOf, type Evidence } from './draft.ts'
 import { importTraces } from './import.ts'
 import { studyText } from './study-text.ts'
@@ -46,6 +50,14 @@ const inSequence = (names: string) => [
 ]
 const modelOf = async (system: string) => (await read(`system: { ${system} }`)).model
 
+const byService = <T>(all: Record<string, T>) => ({
+  services: new Map(Object.entries(all)),
+  joins: new Map(),
+  notes: [],
+})
+const usageOf = (web: CpuUsage[]): Evidence => ({ cluster: () => ({ cpu: byService({ web }) }) })
+const stating = (all: Record<string, Workload>): Evidence => ({ cluster: () => ({ manifests: byService(all) }) })
+
 describe('imperfect traces', () => {
   const whole = [root, ...call('b', 'db', 10, 40)]
   it.each<[string, (i: number) => string[]]>([
@@ -54,6 +66,8 @@ describe('imperfect traces', () => {
     ['Missing server spans', (i) => (i % 10 === 0 ? whole.slice(0, 2) : whole)],
     ['Missing parents', () => [root, 'bs b db get server 10 40']],
     ['Missing roots', (i) => (i === 0 ? whole.slice(2) : whole)],
+    ['Client spans without their endpoint', () => [...whole, 'x y billing pay client 50 60']],
+    ['Sidecars', () => ['p - web.shop ingress server 0 100', 'a p web page server 1 99', ...whole.slice(1)]],
     ['Callers without spans', () => whole.with(0, 'a x web page server 0 100')],
   ])('give the same study, and a note: %s', (note, spans) => {
     const { web, db, users, notes } = drafted(table(40, spans))
@@ -98,6 +112,22 @@ describe('imperfect traces', () => {
     expect(drafted(spans, { sampling: 0.1 })).toMatchObject({ users: { rate: '5/s' }, jobs: { rate: '5/s' } })
   })
 
+  it('give the rate of several short exports', () => {
+    const spans = table(
+      300,
+      () => [root],
+      (i) => i / 4 + 8 * Math.floor(i / 60),
+    )
+    expect(drafted(spans).users.rate).toBe('4/s')
+  })
+
+  it('have the background work of a service as jobs', () => {
+    const spans = table(60, (i) =>
+      i % 3 ? [root] : [`a - web poll ${i % 2 ? 'client' : 'internal'} 0 900`, 'b a queue get server 1 899'],
+    )
+    expect(drafted(spans)).toMatchObject({ users: { calls: { 'web.page': '100%' } }, jobs: { rate: '0.333/s' } })
+  })
+
   it('cannot write anything but comments into the study', async () => {
     const text = studyText(
       draftOf(
@@ -126,6 +156,45 @@ describe('the structure', () => {
     ])
   })
 
+  it('has a choice where calls below the entry exclude each other', () => {
+    const inner = (id: string, to: string, at: number) => [
+      `${id} a api get server ${at} ${at + 9}`,
+      `${id}s ${id} ${to} get server ${at + 1} ${at + 5}`,
+    ]
+    const spans = table(200, (i) => [
+      root,
+      ...inner('b', i % 2 ? 'x' : 'y', 0),
+      ...inner('c', i % 4 < 2 ? 'x' : 'y', 20),
+    ])
+    const [{ calls, exclusive }] = drafted(spans).api.endpoints.get.calls
+    expect([exclusive, calls.map(({ to }: { to: string }) => to).sort()]).toEqual([true, ['x.get', 'y.get']])
+  })
+
+  it('has exactly one of parallel calls go on, where the traces have', async () => {
+    const spans = table(300, (i) => [
+      root,
+      ...['p', 'q', 'r'].map((name, k) => `${name} a api ${name} server 1 ${k === i % 3 ? 90 : 20}`),
+      `s ${'pqr'[i % 3]} store save server 30 80`,
+    ])
+    const { model } = await read(studyText(draftOf(spans, {})))
+    const { responses } = simulate(model, { parameters: {}, seed: '1', replication: 0, warmUp: 0, horizon: 500 })
+    expect(responses['users.meanLatency']).toBeCloseTo(0.1, 3)
+    expect(responses['store.calls']).toBeCloseTo(responses['web.calls']!, 2)
+  })
+
+  it('keeps the default retries of a sidecar for the calls that no route names', () => {
+    const traffic = new Map([['web', { route: { deadline: '5s' } }]])
+    const system = drafted(
+      table(20, () => inSequence('xy')),
+      stating({ web: { hasSidecar: true }, x: { traffic } }),
+    )
+    expect(system.web).toMatchObject({
+      client: { attempts: 1 },
+      endpoints: { page: { calls: ['toX.get', 'toY.get'] } },
+    })
+    expect(system.toY).toEqual({ part: 'retry', like: 'istio', calls: 'y' })
+  })
+
   it('has no correlation where a request makes one call', () => {
     expect(drafted(table(4400, (i) => [`a - web page server 0 ${1 + (i % 17)}`])).web).not.toHaveProperty('correlation')
   })
@@ -148,10 +217,83 @@ describe('the structure', () => {
 })
 
 describe('capacity', () => {
-  const cpuOf = (samples: { from: number; to: number; cores: number }[], limit: number): Evidence => ({
-    cluster: () => ({
-      cpu: { services: new Map([['web', { samples: samples.map((one) => ({ ...one, pods: 1 })), limit }]]), notes: [] },
-    }),
+  const cpuOf = (samples: { from: number; to: number; cores: number }[], limit: number): Evidence =>
+    usageOf([{ limit, samples: samples.map((one) => ({ ...one, pods: new Map([['web-0', one.cores]]) })) }])
+  const steady = (pods: Record<string, number>, limit = 1, name?: string) => ({
+    name,
+    limit,
+    samples: [{ from: NaN, to: NaN, pods: new Map(Object.entries(pods)) }],
+  })
+  /** Ten requests a second. */
+  const tenASecond = table(
+    600,
+    () => [root],
+    (i) => i / 10,
+  )
+
+  it.each<[string, number, number, Record<string, number>]>([
+    ['deleted pods', 2, 30, { 'web-0': 0.15, 'web-1': 0.15, 'web-2': 0, 'web-3': 0 }],
+    ['idle pods', 1, 50, { 'web-0': 0.5, 'web-1': 0.005, 'web-2': 0.005 }],
+    ['the old pods of a deploy', 1, 30, { 'web-579b9bff58-t2dbm': 0.15, 'web-6d8f7c9b54-x2k4p': 0.15 }],
+  ])('does not count %s', (_, copies, work, pods) => {
+    expect(drafted(tenASecond, usageOf([steady(pods)])).web).toMatchObject({
+      copies,
+      endpoints: { page: { work: `${work}ms` } },
+    })
+  })
+
+  it('is that of the busiest pod and its fullest container', { tags: 'long' }, async () => {
+    const limitsOf = async (...containers: CpuUsage[]) => {
+      const { limits, text } = await importTraces(tenASecond, read, usageOf(containers))
+      const study = await read(text)
+      const doubts = (set: object) => doubtsAt(study, resolveParameters(study.model, { ...set }).values).join()
+      expect(limitsFound(study.model, resolveParameters(study.model, {}).resolved)[0]!.fullAt).toBeCloseTo(
+        limits[0]!.fullAt,
+        1,
+      )
+      return { fullAt: limits[0]!.fullAt, doubts }
+    }
+    expect((await limitsOf(steady({ 'web-0': 0.22, 'web-1': 0.18 }))).fullAt).toBeCloseTo(1 / 0.22, 1)
+    const hot = await limitsOf(steady({ 'web-0': 0.25, 'web-1': 0.05, 'web-2': 0.05 }))
+    expect(hot.fullAt).toBeCloseTo(4, 1)
+    expect(hot.doubts({ 'web.cpu': 2 })).not.toContain('imported.uneven')
+    expect(hot.doubts({ 'web.copies': 4 })).toContain('imported.uneven')
+    const meshed = await limitsOf(steady({ 'web-0': 0.2 }, 1, 'web'), steady({ 'web-0': 0.1 }, 0.3, 'istio-proxy'))
+    expect(meshed.fullAt).toBeCloseTo(3, 1)
+    expect(meshed.doubts({ 'web.cpu': 2, 'users.rate': 30 })).not.toContain('imported.containers')
+    expect(meshed.doubts({ 'web.cpu': 2, 'users.rate': 45 })).toContain('imported.containers')
+  })
+
+  it('has a pool that one request fills, and one that all copies share if the spans name none', () => {
+    // Each request makes six calls of 25 ms at once, and two workers take them in turn.
+    const free = [0, 0]
+    const random = new RandomStream('pool', 'arrivals')
+    const starts = Array.from({ length: 400 }, () => 120 * random.uniform01()).sort((a, b) => a - b)
+    const at = (i: number) => starts[i]!
+    const spans = table(
+      400,
+      (i) => {
+        const calls = Array.from({ length: 6 }, (_, k) => {
+          const start = Math.max(free[k % 2]!, 1000 * at(i) + 5)
+          free[k % 2] = start + 21 + ((7 * i + 3 * k) % 9)
+          return [start, free[k % 2]!].map((time) => time - 1000 * at(i))
+        })
+        return [
+          `a - web page server 0 ${Math.max(...calls.flat()) + 1}`,
+          ...calls.map((times, k) => `c${k} a maps get server ${times.join(' ')}`),
+        ]
+      },
+      at,
+    )
+    expect(drafted(spans).web).toMatchObject({
+      pools: { maps: 2 },
+      endpoints: { page: { calls: [{ to: 'maps.get', times: 6, parallel: true }] } },
+    })
+    expect(drafted(spans, stating({ web: { replicas: 3 } })).poolWebMaps).toEqual({
+      part: 'bulkhead',
+      size: 2,
+      calls: 'maps',
+    })
   })
 
   it('has no CPU time from samples that are mostly outside a load test', () => {
@@ -164,11 +306,11 @@ describe('capacity', () => {
     ).toContain('The CPU usage of web is left out')
   })
 
-  it('is in doubt where one copy has most of the calls', { tags: 'long' }, async () => {
+  it('is uneven where one copy has most of the calls', { tags: 'long' }, async () => {
     const model = await modelOf(
       `users: { part: open-clients, calls: lb }, lb: { part: balancer, policy: random, weights: '9:1', calls: web }, web: { part: service, copies: 2 }`,
     )
-    expect(draftOf(spansOf(model, 40), {}).services.map(({ isUneven }) => isUneven)).toEqual([false, true])
+    expect(draftOf(spansOf(model, 40), {}).services.map(({ sizes }) => sizes.isUneven)).toEqual([false, true])
   })
 
   it('has the CPU time of each endpoint where their rates vary, and the idle usage', () => {
@@ -230,5 +372,8 @@ it('does not fit where the times of different services rise together', { tags: '
     `a - web page server 0 ${5 * slow(i)}`,
     ...'vwxyz'.split('').flatMap((to, k) => call(`c${k}`, to, k * slow(i), (k + 1) * slow(i))),
   ]
-  expect((await importTraces(table(600, spans), read)).fit).toBe('does not fit')
+  expect(await importTraces(table(600, spans), read)).toMatchObject({
+    fit: 'does not fit',
+    causes: [expect.stringContaining('The times of different services rise together')],
+  })
 })

@@ -1,12 +1,14 @@
 /**
  * Makes a study of traces, and measures how far it can be trusted.
  * 1. `call-trees.ts` repairs the spans and reduces them to calls. `endpoints.ts` groups these, and sets half of the requests aside.
- * 2. `draft.ts` learns from the other half the calls (`steps.ts`) and self times (`times.ts`) of each endpoint. It adds the capacity that is known, from
- *    `cpu-demand.ts`, `concurrency.ts` and the manifests. Rates, CPU time and pools need all traces.
+ * 2. `draft.ts` learns from the other half the calls (`steps.ts`) and self times (`times.ts`) of each endpoint. It adds the capacity that is known:
+ *    copies and CPU (`sizes.ts`), and pools (`concurrency.ts`). Rates, CPU time and pools need all traces.
  * 3. Recorded times include waits for the CPU, which a simulation adds again. `fit-times.ts` takes them out.
- * 4. `errors.ts` compares a run of the study (`study-text.ts`) with the requests that were set aside.
+ * 4. `errors.ts` compares a run of the study (`study-text.ts`) with the requests that were set aside. `dependence.ts` looks for the cause of a misfit.
  *
- * Invariants: what is simulated is the text that is written; time without evidence of CPU usage is delay, and gives no capacity.
+ * Invariants: what is simulated is the text that is written, but for the CPU time that the busiest pod has above the mean;
+ * time without evidence of CPU usage is delay, and gives no capacity;
+ * where the evidence leaves a choice, the lower capacity is taken.
  * Left out: failures, and any dependence between the times of different services. Nothing here touches the disk.
  * @module
  */
@@ -16,15 +18,15 @@ import { parseSketch } from '../../../analysis/statistics/sketch.ts'
 import { resolveParameters } from '../../../models/contract/model/resolve.ts'
 import { roundedQuantity } from '../../../models/contract/values/quantity.ts'
 import type { Model } from '../../../models/definition.ts'
-import { flowsOf } from '../../../models/systems/capacity/flow.ts'
-import { traffic } from '../../../models/systems/capacity/traffic.ts'
+import type { Join } from '../../inputs/measurements/cluster/cluster.ts'
 import type { Spans } from '../../inputs/measurements/traces/spans.ts'
-import { type Imported, missingCapacity, unevenText } from '../../study/imported.ts'
+import { demandsOf, type Imported, limitsFound, missingCapacity, unevenText } from '../../study/imported.ts'
 import { sum } from '../calibrate/matrix.ts'
 import { hasFailed } from './call-trees.ts'
+import { misfitCauses } from './dependence.ts'
 import { draftOf, type Evidence } from './draft.ts'
 import { endpointOf, nameOf } from './endpoints.ts'
-import { compare, type Comparison, overallFit } from './errors.ts'
+import { compare, type Comparison, overallFit, tolerances } from './errors.ts'
 import { percentText, studyText } from './study-text.ts'
 import { meanOf } from './times.ts'
 import { fitTimes, run } from './fit-times.ts'
@@ -32,6 +34,8 @@ import { fitTimes, run } from './fit-times.ts'
 export interface ImportResult {
   readonly text: string
   readonly fit: Imported['fit']
+  /** If it does not fit: what the traces show and the study lacks. */
+  readonly causes: readonly string[]
   readonly requests: number
   /** Of the users, 1/s. */
   readonly rate: number
@@ -41,6 +45,15 @@ export interface ImportResult {
   readonly limits: readonly { readonly part: string; readonly parameter: string; readonly fullAt: number }[]
   /** What to measure of each service without a capacity. */
   readonly unmeasured: Readonly<Record<string, string>>
+  /** The workloads of each part in the files of the cluster, and the container that sets its limit. */
+  readonly joins: readonly {
+    readonly part: string
+    readonly cpu: Join | undefined
+    readonly manifests: Join | undefined
+    readonly container: string | undefined
+  }[]
+  /** The names in the traces of parts and endpoints whose names in the study do not show them. */
+  readonly names: Readonly<Record<string, string>>
   readonly notes: readonly string[]
 }
 
@@ -63,7 +76,11 @@ export async function importTraces(
   const { requests, rate } = clients[0]!
   const count = sum(clients.map((one) => one.requests.length))
   const mix = groupBy(requests, endpointOf)
-  const pooled = new Set(services.flatMap(({ pools }) => [...pools.keys()]))
+  const pooled = new Set(
+    services.flatMap(({ part, pools, sizes: { instances, copies } }) =>
+      pools.flatMap(({ to }) => to ?? (instances < copies[0] ? part : [])),
+    ),
+  )
   const ofEndpoints = endpoints.flatMap(({ endpoint }) => {
     // The latency of a service does not include the wait for its caller's pool.
     const calls = endpoint.calls.filter(({ hasWaited }) => !hasWaited || !pooled.has(endpoint.part))
@@ -92,11 +109,28 @@ export async function importTraces(
   const failing = 1 - (responses['users.success'] ?? 0)
   // Failures are few, so only twice as many and half a per cent more count as a difference.
   const failsMore = failing > 2 * failed + 0.005
+  const fit = failsMore ? 'does not fit' : overallFit(comparisons)
+  const excess = new Map(services.map(({ part, sizes }) => [part, sizes.excess]))
+  const limits = limitsFound(model, resolved)
+    .map((one) =>
+      /^(?:cpu|cores)$/.test(one.parameter) ? { ...one, fullAt: one.fullAt / excess.get(one.part)! } : one,
+    )
+    .sort((a, b) => a.fullAt - b.fullAt)
+  const causes = fit === 'does not fit' ? misfitCauses(requests, draft.recording, limits.length > 0) : []
+  const tooSlow = services.flatMap(({ part, endpoints: [busiest] }) =>
+    responses[`${part}.throttled`]! > 0.1 &&
+    ofEndpoints.some(({ name, p99 }) => name === nameOf(busiest!.endpoint) && p99.error > tolerances.p99)
+      ? part
+      : [],
+  )
+  if (fit === 'does not fit' && tooSlow.length > 0)
+    causes.push(
+      `The CPU limit of ${list(tooSlow)} throttles the model, and the traces have a shorter tail. Check its usage and its limit.`,
+    )
   if (failsMore)
-    notes.push(
+    causes.unshift(
       `The model fails ${percentText(failing)} of the requests, and the traces ${percentText(failed)}. Check the stated time-outs.`,
     )
-  const fit = failsMore ? 'does not fit' : overallFit(comparisons)
   const throttled = services.flatMap(({ part, endpoints: [busiest] }) =>
     responses[`${part}.throttled`]! > 0.1 && meanOf(busiest!.times.delay) > responses[`${part}.throttledWait`]!
       ? part
@@ -106,32 +140,39 @@ export async function importTraces(
     notes.push(
       `Some of the delay of ${list(throttled)} may be throttling too, so more CPU may help more than the study shows.`,
     )
-  const uneven = services.flatMap(({ part, isUneven }) => (isUneven ? part : []))
-  if (uneven.length > 0) notes.push(unevenText(uneven))
-  const demands = traffic(flowsOf(model, resolved), resolved)()
-  const perCopy = new Map(demands.map(({ part, wanted, copies }) => [part, wanted / copies]))
+  const uneven = services.filter(({ sizes }) => sizes.isUneven)
+  if (uneven.length > 0) notes.push(unevenText(uneven.map(({ part }) => part)))
+  const perCopy = new Map(demandsOf(model, resolved).map(({ part, wanted, copies }) => [part, wanted / copies]))
+  const containers = services.flatMap(({ part, endpoints: own, sizes: { nextFullAt, copies } }) => {
+    const calls =
+      (sum(own.map(({ endpoint }) => endpoint.calls.length)) * draft.recording.weight) / draft.recording.duration
+    return nextFullAt < Infinity ? [[part, roundedQuantity((nextFullAt * calls) / copies[0], '1/s')]] : []
+  })
   const text = studyText(draft, {
     fit,
     rates: Object.fromEntries(clients.map((one) => [one.part, roundedQuantity(one.rate[0], '1/s')])),
     unmeasured: Object.fromEntries(
       Object.keys(unmeasured).map((part) => [part, roundedQuantity(perCopy.get(part) || 0, '1/s')]),
     ),
-    ...(uneven.length > 0 && { uneven }),
+    ...(uneven.length > 0 && { uneven: Object.fromEntries(uneven.map(({ part, sizes }) => [part, sizes.copies[0]])) }),
+    ...(containers.length > 0 && { containers: Object.fromEntries(containers) }),
     ...(failed >= 0.001 && { failed: percentText(failed) }),
   })
-  const limits = demands.flatMap(({ part, capacity, wanted, limits: [tightest] }) =>
-    tightest !== undefined && capacity / wanted < Infinity
-      ? { part, parameter: tightest.parameter, fullAt: capacity / wanted }
-      : [],
-  )
+  const names = endpoints.flatMap(({ endpoint }) => [
+    [endpoint.part, endpoint.service] as const,
+    [nameOf(endpoint), `${endpoint.service} ${endpoint.name}`] as const,
+  ])
   return {
     text,
     fit,
+    causes,
     requests: count,
     rate: rate[0],
     comparisons,
-    limits: limits.sort((a, b) => a.fullAt - b.fullAt),
+    limits: Array.from(groupBy(limits, ({ part }) => part).values(), ([tightest]) => tightest!),
     unmeasured,
+    joins: services.map(({ part, joins, sizes: { container } }) => ({ part, ...joins, container })),
+    names: Object.fromEntries(names.filter(([, name]) => /[^\P{L}\p{Script=Latin}]/u.test(name))),
     notes,
   }
 }

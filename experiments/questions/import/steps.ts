@@ -1,6 +1,6 @@
 /**
- * Finds the steps of an endpoint from the calls that each of its requests made. It cuts these into a sequence, a loop or parallel
- * branches, and then does the same within each piece. Every call goes to exactly one piece, so the mean number of calls is always kept.
+ * Finds the steps of an endpoint from the calls that each of its requests made. It cuts these into a sequence, a choice, a loop or
+ * parallel branches, and then does the same within each piece. Every call goes to exactly one piece, so the mean number of calls is always kept.
  * @source The inductive miner: Leemans, Fahland and van der Aalst, Discovering block-structured process models from event logs (2013)
  */
 import { largest } from '../../../analysis/extremes.ts'
@@ -100,7 +100,8 @@ function wrapped(steps: readonly StepOf[], keys: object): StepOf {
   const [first = ''] = steps
   if (steps.length === 1 && Object.keys(keys).length === 0) return first
   const step = typeof first === 'string' ? { to: first } : first
-  const isTaken = 'times' in keys && (step.times ?? step.share) !== undefined
+  const isTaken =
+    ('times' in keys && step.times !== undefined) || (('times' in keys || 'share' in keys) && step.share !== undefined)
   return steps.length > 1 || isTaken ? { calls: steps, ...keys } : { ...step, ...keys }
 }
 
@@ -112,13 +113,22 @@ function mine(all: Log, depth: number): StepOf[] {
   if (callees.length > (depth < maxDepth ? maxCallees : 1)) return byCallee(all).flatMap((piece) => mine(piece, depth))
   const { before, overlap } = relationsOf(sampleOf(log, 500))
   const ignores = ignoredBranches(log)
-  const ordered = components(callees, (a, b) => before(a, b) > noise || ignores(a, b))
+  const excludes = exclusionsOf(depth < maxDepth - 1 ? sampleOf(log, 1000) : [])
+  const ordered = components(callees, (a, b) => before(a, b) > noise || ignores(a, b) || excludes(a, b))
   const sequence = joined(ordered.map((some) => only(all, some)))
   // Optional pieces are one group only if they are absent together more often than by chance.
   const byChance = sequence.reduce((product, piece) => product * (1 - shareOf(piece, isPresent)), all.length)
   const isGroup = share < 1 && (sequence.length === 1 || all.length - log.length > byChance + 2 * Math.sqrt(byChance))
   if (isGroup) return [wrapped(mine(log, depth + 1), { share })]
   if (sequence.length > 1) return sequence.flatMap((piece) => mine(piece, depth))
+  const choice = choiceOf(log, callees, excludes)
+  if (choice.length > 1) {
+    // Rounded down, so that they add up to at most 1.
+    const calls = choice.map((some) =>
+      wrapped(mine(some, depth + 2), { share: Math.max(1, Math.floor((1e4 * some.length) / log.length)) / 1e4 }),
+    )
+    return [{ calls, exclusive: true }]
+  }
   const [stages, lanes] = [log.map(stagesOf), log.map(lanesOf)]
   const inSequence = (pieces?: readonly Log[]): StepOf[] | undefined =>
     pieces && joined(pieces).flatMap((piece) => mine(piece, depth))
@@ -146,6 +156,27 @@ function mine(all: Log, depth: number): StepOf[] {
   const areAlike = shareOf(lanes.flat(), ([first]) => first!.callee === callees[0]) > 0.9
   if (branches.length === 1 || areAlike) return repeated(lanes, { parallel: true })
   return [{ together: branches.map((some) => wrapped(mine(only(log, some), depth + 2), {})) }]
+}
+
+/** Whether no request calls both of two callees, although by chance at least 7 would: p < 0.001. */
+function exclusionsOf(log: Log): (a: Callee, b: Callee) => boolean {
+  const having = new Map<Callee, Set<Calls>>()
+  for (const calls of log) for (const { callee } of calls) getOrInsert(having, callee, () => new Set()).add(calls)
+  return (a, b) => {
+    const [some = new Set<Calls>(), others = new Set<Calls>()] = [having.get(a), having.get(b)]
+    return some.size * others.size >= 7 * Math.max(1, log.length) && ![...some].some((calls) => others.has(calls))
+  }
+}
+
+/** Divides the requests by which of some callees they call, if these exclude each other. The rarer callees are tried first. */
+function choiceOf(log: Log, callees: readonly Callee[], excludes: (a: Callee, b: Callee) => boolean): Log[] {
+  const marks: Callee[] = []
+  const shares = callees
+    .filter((a) => callees.some((b) => excludes(a, b)))
+    .map((callee) => ({ callee, share: shareOf(only(log, [callee]), isPresent) }))
+  for (const { callee } of shares.sort((a, b) => a.share - b.share))
+    if (marks.every((mark) => excludes(mark, callee))) marks.push(callee)
+  return [...groupBy(log, (calls) => calls.find(({ callee }) => marks.includes(callee))?.callee).values()]
 }
 
 /** The key `times` for the lengths of some lists. Of many lengths, ranges are joined at their mean. */

@@ -20,7 +20,7 @@ import { runSteps } from '../cheapest/find-cheapest.ts'
 import type { Objective } from '../cheapest/objective.ts'
 import { parametersOrReason, criterionOf, type CriterionOptions } from '../cheapest/question.ts'
 import { fewestForAnswer, type Steps } from '../cheapest/sequential-test.ts'
-import { calibrationDoubts } from '../../study/calibrated.ts'
+import { calibrationDoubts, upperBound } from '../../study/calibrated.ts'
 import { hiddenWaits, unseenLimits } from '../../study/imported.ts'
 import { doubtsAt } from '../../study/doubts.ts'
 import type { StudyOptions } from '../../run/sweep/run-study.ts'
@@ -58,6 +58,8 @@ export interface SizedPlan extends Sizing, Pick<PlanAnswer, 'verdict' | 'doubts'
   readonly confidence: number
   /** Why its runs, or the measurements behind a calibrated study, do not support it; these are the first of its doubts. */
   readonly unsupported: readonly string[]
+  /** Beyond the load of an imported study: which limits it covers. This is one of its doubts too. */
+  readonly bound: string | undefined
 }
 
 /** The same with headroom and recovery. The headroom may add a doubt. */
@@ -101,6 +103,8 @@ export async function plan(scenario: Scenario, options: PlanOptions): Promise<Pl
     const { parameters } = (cheapest ?? sizing.now).test.point!
     const unsupported = [...doubtsAt(study, parameters, setting.stated), ...scenario.missedPeaks]
     if (study.content.imported !== undefined && sizing.ample?.test.fails === true) unsupported.push(hiddenWaits)
+    const isSupported = ({ test }: Candidate): boolean => calibrationDoubts(study, test.point!.parameters).length === 0
+    const bound = upperBound(study, setting.values)
     const doubtsWith = (margin?: Headroom): string[] => [
       ...unsupported,
       ...doubtsOf(sizing, scenario, margin),
@@ -109,7 +113,7 @@ export async function plan(scenario: Scenario, options: PlanOptions): Promise<Pl
           ? `${part} is overloaded under this load, but the objective does not depend on it.`
           : [],
       ),
-      ...(study.content.imported ? [unseenLimits] : unlimitedServices(study.model, setting.values, objective)),
+      ...(study.content.imported ? [bound ?? unseenLimits] : unlimitedServices(study.model, setting.values, objective)),
     ]
     const isOpen = unsupported.length > 0 || sizing.undecided.length > 0 || sizing.stoppedAt !== undefined
     const verdict = isOpen ? 'undecided' : cheapest === undefined ? 'none' : 'enough'
@@ -119,7 +123,9 @@ export async function plan(scenario: Scenario, options: PlanOptions): Promise<Pl
       confidence,
       limits,
       ...sizing,
+      enough: sizing.enough.filter((one) => one === cheapest || unsupported.length > 0 || isSupported(one)),
       unsupported,
+      bound,
       verdict,
       doubts: doubtsWith(),
     }

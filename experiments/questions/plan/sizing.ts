@@ -233,7 +233,12 @@ function searchOf(
   })
   // A size with a price of 0 gets a tiny one, so that the search takes no more of it than is needed.
   const priced = searched.map((size) => ({ ...size, price: size.price || 1e-6 }))
-  const question = questionAlongAxes(setting, criterion, costText(priced, values), axes)
+  // So does a minimum of copies, which is free while the maximum sets the cost.
+  const minima = searched.flatMap(({ parameter, atMost }) =>
+    atMost ? `1e-6 * (${parameter} - ${values[parameter]})` : [],
+  )
+  const cost = [costText(priced, scenario.setting.values, ceilings), ...minima].join(' + ')
+  const question = questionAlongAxes(setting, criterion, cost, axes)
   return new Search(question, question.spaces[0]!)
 }
 

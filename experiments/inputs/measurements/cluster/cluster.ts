@@ -1,46 +1,99 @@
 /**
  * What a cluster knows of the services in some traces. `cpu-series.ts` reads each format of metrics as labelled series,
- * and `cpu-usage.ts` adds them up by service. `objects.ts` parses manifests, `manifests.ts` reads their workloads and
- * autoscalers, and `istio.ts` their routes and pools. `names.ts` matches workloads with services, never ambiguously.
- * All CPU figures are those of the application's container: a sidecar has a limit of its own.
+ * and `cpu-usage.ts` sorts them by service, container and pod. `objects.ts` parses manifests, `manifests.ts` reads their
+ * workloads and autoscalers, and `istio.ts` their routes and pools. `join.ts` joins all these with the services by one
+ * identity, never ambiguously.
+ * Invariants: a usage is paired only with the limit of its own container; what is given and not used gets a note.
  * @module
  */
 
-/** The mean CPU usage of all pods of a service in an interval. */
+/** Where a process runs, as far as that is known. */
+export type Identity = {
+  readonly [K in 'cluster' | 'namespace' | 'workload' | 'pod' | 'container']?: string | undefined
+}
+
+/** What the traces and the user say of a service. */
+export interface Traced {
+  readonly name: string
+  /** Of the processes that wrote its spans. */
+  readonly identities?: readonly Identity[]
+  /** The address at which it is called, if it writes no spans. */
+  readonly host?: string | undefined
+  /** The services that call it; undefined stands for callers outside the traces. */
+  readonly callers?: readonly (string | undefined)[]
+  /** From `--join`, which overrides all else. Without a workload, it is joined with nothing. */
+  readonly given?: Identity | undefined
+}
+
+/** The mean CPU usage of one container of a service in an interval. */
 export interface UsageSample {
   /** Seconds since 1970; NaN in a snapshot without times. */
   readonly from: number
   readonly to: number
-  readonly cores: number
-  readonly pods: number
+  /** Cores, by the name of the pod. */
+  readonly pods: ReadonlyMap<string, number>
 }
 
-export interface CpuUsage {
+/** CPU is in cores. */
+export interface Container {
+  /** Undefined if the metrics are of whole pods. */
+  readonly name?: string | undefined
+  readonly limit?: number | undefined
+  readonly request?: number | undefined
+}
+
+export interface CpuUsage extends Container {
   /** In the order of time. */
   readonly samples: readonly UsageSample[]
-  /** Of one pod, in cores, if the file has it. */
-  readonly limit?: number
 }
 
-/** What manifests state of a service. CPU is in cores, and times are in seconds. */
+/** A HorizontalPodAutoscaler. It aims at an `amount` of cores in a pod, or else at a `share` of their requests. */
+export interface Autoscaler {
+  readonly min: number
+  readonly max: number
+  readonly amount: number | undefined
+  readonly share: number
+  /** The only container that it follows. */
+  readonly container: string | undefined
+  /** Further parameters of the part `autoscaler`. */
+  readonly keys: Keys
+}
+
+/** What Istio does with the calls from one service to another. */
+export interface Traffic {
+  /** The parameters of a `retry` with `like: istio`, if a VirtualService states any. */
+  readonly route?: Keys | undefined
+  /** Calls that each copy of the caller can have open. */
+  readonly connections?: number | undefined
+}
+
+/** What manifests state of a service. */
 export interface Workload {
-  readonly replicas?: number
-  readonly limit?: number
-  readonly request?: number
-  /** `target` is the CPU usage of one pod. `keys` are further parameters of the part `autoscaler`. */
-  readonly autoscaler?: { readonly min: number; readonly max: number; readonly target: number; readonly keys: Keys }
-  /** The parameters of a `retry` with `like: istio` for the calls to it, if a VirtualService states any. */
-  readonly route?: Keys
-  /** Calls to it that each copy of a caller can have open. */
-  readonly connections?: number
-  readonly hasSidecar?: boolean
+  /** Those that get calls. */
+  readonly replicas?: number | undefined
+  /** The calls of the busiest replica over the mean, by the weights of routes. */
+  readonly skew?: number | undefined
+  /** Those that may be the application come first; `applications` is their number. */
+  readonly containers?: readonly Container[]
+  readonly applications?: number
+  readonly autoscaler?: Autoscaler | undefined
+  /** By caller, as in `Traced.callers`. */
+  readonly traffic?: ReadonlyMap<string | undefined, Traffic>
+  readonly hasSidecar?: boolean | undefined
 }
 
 export type Keys = Readonly<Record<string, string | number | boolean>>
 
+/** The workloads that a service was joined with, as `cluster/namespace/workload`, and by which rule. */
+export interface Join {
+  readonly workloads: string
+  readonly by: string
+}
+
 /** What some files say of services, by the names that these have in the traces. */
 export interface ByService<T> {
   readonly services: ReadonlyMap<string, T>
+  readonly joins: ReadonlyMap<string, Join>
   /** What was left out or assumed, a sentence each. */
   readonly notes: readonly string[]
 }

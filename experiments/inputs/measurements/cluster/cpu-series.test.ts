@@ -9,8 +9,6 @@ it('counts each instance of a job as a pod', () => {
     values: [0, 15, 30, 45].map((time) => [1.7e9 + offset + time, String(10 * offset + 0.2 * time)]),
   }))
   const series = readSeries('cpu.json', JSON.stringify({ result }), undefined, new Notes())
-  expect(cpuUsage(series, ['web'], {}, new Notes()).services.get('web')!.samples[0]).toMatchObject({
-    cores: expect.closeTo(0.4),
-    pods: 2,
-  })
+  const [usage] = cpuUsage(series, [{ name: 'web' }], {}, new Notes()).services.get('web')!
+  expect([...usage!.samples[0]!.pods.values()]).toEqual([expect.closeTo(0.2), expect.closeTo(0.2)])
 })

@@ -1,10 +1,12 @@
 import { groupBy } from '../../../../analysis/group-by.ts'
 import { valuesOf } from '../../../../models/contract/data/data-column.ts'
 import type { Column } from '../../../../models/contract/data/input-texts.ts'
+import { caught } from '../../../../models/contract/values/value-problem.ts'
 import { secondsOfDate } from '../../table/date-times.ts'
 import { isTotal } from '../../table/study-table.ts'
 import { MeasurementError, quotedExcerpt } from '../measured-load.ts'
 import { columnsOf, resultRows } from '../tables/result-table.ts'
+import type { Identity } from './cluster.ts'
 import { type Notes, workloadOf } from './names.ts'
 import { coresOf, type Json, listOf } from './objects.ts'
 
@@ -15,6 +17,8 @@ export interface Series {
   readonly path: string
   /** `usage` and `limit` are in cores, `counter` in CPU seconds, and `share` is a fraction of the limit. */
   readonly kind: 'usage' | 'counter' | 'share' | 'limit' | 'quota' | 'period'
+  /** Of the metric or the column. `rate()` and `sum()` drop it. */
+  readonly name: string | undefined
   readonly labels: Labels
   /** Whether cores are assumed. */
   readonly lacksUnit: boolean
@@ -30,6 +34,13 @@ export const podOf = (labels: Labels): string | undefined =>
   labels.service_name ||
   labels.service ||
   labels.job
+
+export const identityOf = (labels: Labels): Identity => ({
+  cluster: labels.cluster || labels.k8s_cluster_name,
+  namespace: labels.namespace || labels.k8s_namespace_name || labels.kubernetes_namespace || labels.namespace_name,
+  pod: podOf(labels),
+  container: labels.container ?? labels.container_name ?? labels.k8s_container_name,
+})
 
 /** The series of a file; none if it is about something else. @param unit of the usage, where a value has none */
 export function readSeries(path: string, text: string, unit: string | undefined, notes: Notes): Series[] {
@@ -60,24 +71,50 @@ function kindOf(name: string): Series['kind'] | undefined {
   return /seconds(?:_total)?$/.test(name) ? 'counter' : 'usage'
 }
 
+const isFraction = /util|(?<![a-z])ratio|percent|pct|^process_cpu_usage$/i
+
+/** As `kindOf`, but a metric is usage only if its name says so, or the user gives its unit. */
+function kindOfMetric(name: string, hasUnit: boolean): Series['kind'] | undefined {
+  const kind = kindOf(name)
+  if (kind !== 'usage' && kind !== 'counter') return kind
+  if (/count\b|pressure|sched|idle|wait|steal|_gc_|classes|capacity|allocatable|machine|recommend/.test(name))
+    return undefined
+  if (kind === 'counter') return kind
+  // OpenTelemetry and Micrometer report the JVM's share of its processors. The kubelet's "utilization" is in cores.
+  if (!hasUnit && /jvm_cpu_(?:recent_)?utilization|^process_cpu_usage$/.test(name)) return 'share'
+  if (hasUnit || /^(?:k8s_pod|container)_cpu_utilization/.test(name)) return kind
+  return !isFraction.test(name) && /usage|used|rate|(?:cpu|cores)$/i.test(name) ? kind : undefined
+}
+
 function unitOf(name: string): string | undefined {
   const units = { '%': /%|perc|pct/i, m: /milli|mcores|mcpu|[_ ([]m\b/i, n: /nano/i, cores: /cores/i }
   return Object.entries(units).find(([, form]) => form.test(name))?.[0]
 }
 
+const notUsage = 'These metrics are not known to be CPU usage or limits, and are not used (see --cpu-unit)'
+
 /** @source https://prometheus.io/docs/prometheus/latest/querying/api/#expression-query-result-formats */
 function prometheusSeries(path: string, text: string, unit: string | undefined, notes: Notes): Series[] {
   if (!text.includes('"metric"')) return []
-  const json: Json = JSON.parse(text)
-  return listOf(json.data?.result ?? json.result ?? json).flatMap(({ metric: labels = {}, values, value }) => {
-    const kind = (labels.resource ?? 'cpu') === 'cpu' ? kindOf(labels.__name__ ?? 'cpu') : undefined
-    if (kind === undefined) return notes.add('These metrics are not used', labels.resource ?? labels.__name__) ?? []
-    const stated = kind === 'usage' ? unit : 'cores'
+  const json: Json = caught(SyntaxError, () => JSON.parse(text))
+  const result = listOf(json.data?.result ?? json.result ?? json)
+  if (json instanceof SyntaxError || json.timestamps || result.some(({ timestamps }) => timestamps))
+    throw new MeasurementError(
+      path,
+      'expected one whole answer of /api/v1/query or /api/v1/query_range, as {"status":"success","data":...}; the lines of /api/v1/export are not read',
+    )
+  return result.flatMap(({ metric: labels = {}, values, value }) => {
+    const name = labels.__name__
+    const isCpu = (labels.resource ?? 'cpu') === 'cpu' && !/^(?:idle|i?o?wait)$/.test(labels.mode ?? labels.state)
+    // Usage has no label "resource", so it is a request or a limit that has lost its name.
+    const kind = isCpu && (name || !labels.resource) ? kindOfMetric(name ?? 'cpu', unit !== undefined) : undefined
+    if (kind === undefined) return notes.add(notUsage, [name, labels.resource].filter(Boolean).join(' of ')) ?? []
+    if (typeof podOf(labels) !== 'string') return notes.add('Series that name no pod are not used', name ?? path) ?? []
+    if (kind === 'share' && !/limit/.test(name)) notes.add('This is read as a fraction of the CPU limit', name)
+    const stated = kind === 'usage' ? (unit ?? unitOf(name ?? '')) : /nanosec/.test(name) ? 'n' : 'cores'
     const known = listOf(values ?? [value]).filter((point) => !/NaN|Inf/.test(point[1]))
     const points = known.map((point) => [timeOf(String(point[0]), path), coresOf(point[1], path, stated)] as const)
-    return typeof podOf(labels) === 'string'
-      ? { path, kind, labels: withPod(labels), points, lacksUnit: stated === undefined }
-      : []
+    return { path, kind, name, labels: withPod(labels), points, lacksUnit: stated === undefined }
   })
 }
 
@@ -102,6 +139,7 @@ function tableSeries(path: string, columns: readonly Column[], unit: string | un
   const pod = named(/^pod(?:name)?$/i) ?? named(/^(?:name|instance)$/i) ?? named(/^(?:service|container)(?:name)?$/i)
   // `kubectl top pods --containers` has POD and NAME.
   const [container, namespace] = [named(/^(?:container)?name$|^container$/i), named(/^namespace(?:name)?$/i)]
+  const cluster = named(/^cluster(?:name)?$/i)
   const metric = named(/^metric(?:name)?$/i)
   const read = (
     column: Column,
@@ -126,7 +164,8 @@ function tableSeries(path: string, columns: readonly Column[], unit: string | un
       })
       const { labels, line } = group[0]!
       if (!podOf(labels)) throw new MeasurementError(`${path}:${line}`, 'expected the name of a pod')
-      return { path, kind, labels, lacksUnit, points }
+      const name = pod === undefined ? labels.__name__ : column.name
+      return { path, kind, name, labels, lacksUnit, points }
     })
   }
   if (pod === undefined) {
@@ -135,8 +174,9 @@ function tableSeries(path: string, columns: readonly Column[], unit: string | un
       .map((column) => ({ column, labels: legendOf(column.name) }))
     if (!time || !pods.some(({ labels }) => workloadOf(podOf(labels)!) !== podOf(labels))) return []
     return pods.flatMap(({ column, labels }) => {
-      const kind = kindOf(labels.__name__ ?? 'cpu')
-      return kind ? read(column, kind, unitOf(column.name.replace(podOf(labels)!, '')), () => labels) : []
+      const kind = kindOfMetric(labels.__name__ ?? 'cpu', unit !== undefined)
+      if (kind === undefined) return notes.add(notUsage, labels.__name__!) ?? []
+      return read(column, kind, unitOf(column.name.replace(podOf(labels)!, '')), () => labels)
     })
   }
   if (metric) throw new MeasurementError(path, 'it has a column of metrics; expected the CPU alone, as time,pod,cpu')
@@ -144,6 +184,7 @@ function tableSeries(path: string, columns: readonly Column[], unit: string | un
     pod: pod.cells[row]!.text,
     container: container === pod ? undefined : container?.cells[row]!.text,
     namespace: namespace?.cells[row]!.text,
+    cluster: cluster?.cells[row]!.text,
   })
   const hasAmount = columns.some((one) => kindOf(one.name) === 'usage' && !isPercent(one))
   const kinds = groupBy(columns, (one) =>
@@ -156,7 +197,8 @@ function tableSeries(path: string, columns: readonly Column[], unit: string | un
 }
 
 const isPercent = ({ name, cells }: Column): boolean =>
-  /%|perc(?:ent(?:age)?)?\b|pct\b/i.test(name) || cells.some(({ text }) => text.endsWith('%'))
+  /%|perc(?:ent(?:age)?)?\b|pct\b|util[a-z]*$|(?<![a-z])ratio\b/i.test(name) ||
+  cells.some(({ text }) => text.endsWith('%'))
 
 /** The labels in a legend of Grafana: `web-0`, `web-0 (m)` or `metric{pod="web-0"}`. */
 function legendOf(name: string): Labels {

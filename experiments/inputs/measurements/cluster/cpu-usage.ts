@@ -1,16 +1,17 @@
 import { groupBy } from '../../../../analysis/group-by.ts'
 import { median } from '../../../../analysis/statistics/sample-quantile.ts'
 import { largest, smallest } from '../../../../models/contract/values/extremes.ts'
+import { firstFrom } from '../loads/request-loads.ts'
 import { MeasurementError } from '../measured-load.ts'
-import type { ByService, CpuUsage, UsageSample } from './cluster.ts'
-import { podOf, type Series } from './cpu-series.ts'
-import { isSidecar, matchServices, type Notes, stemOf, workloadOf } from './names.ts'
+import type { ByService, Container, CpuUsage, Traced, UsageSample, Workload } from './cluster.ts'
+import { identityOf, podOf, type Series } from './cpu-series.ts'
+import { joinServices } from './join.ts'
+import type { Manifests } from './manifests.ts'
+import { isSidecar, type Notes, someOf, stemOf, workloadOf } from './names.ts'
 
 export interface CpuOptions {
-  /** Of one pod of each service, in cores. A limit in the metrics takes precedence. */
-  readonly limits?: ReadonlyMap<string, number> | undefined
-  /** The service of each workload, by the manifests. */
-  readonly owners?: ReadonlyMap<string, string> | undefined
+  /** A limit in the metrics takes precedence over theirs. */
+  readonly manifests?: Pick<Manifests, 'services' | 'owners'> | undefined
   /** `cores`, `m` or `%` of a core. It overrides the header of a column. */
   readonly unit?: string | undefined
 }
@@ -25,68 +26,148 @@ const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b
 const millicores = (cores: number): string => `${Number((1000 * cores).toPrecision(3))}m`
 const isUsage = ({ kind }: Series): boolean => kind === 'usage' || kind === 'counter' || kind === 'share'
 
-/** Adds up the series of each service. @throws MeasurementError where a unit is in doubt */
+/** The usage of each container of each service, the application first. @throws MeasurementError where a unit is in doubt */
 export function cpuUsage(
   all: readonly Series[],
-  names: readonly string[],
-  options: CpuOptions,
+  traced: readonly Traced[],
+  { manifests, unit }: CpuOptions,
   notes: Notes,
-): ByService<CpuUsage> {
+): ByService<readonly CpuUsage[]> {
+  const names = new Set(traced.flatMap(({ name, given }) => [name, given?.workload]))
   const named = all.map((series) => {
-    const pod = podOf(series.labels)!
-    const name = names.includes(pod) ? pod : workloadOf(pod)
-    return { ...series, name, namespace: series.labels.namespace, declared: options.owners?.get(name) }
+    const identity = identityOf(series.labels)
+    const workload = names.has(identity.pod) ? identity.pod! : workloadOf(identity.pod!)
+    return { ...series, ...identity, workload, declared: manifests?.owners.get(workload) ?? [] }
   })
-  const services = new Map<string, CpuUsage>()
-  for (const [service, group] of matchServices(named, names, notes)) {
-    const series = joined(ofApplication(service, group, notes))
-    const limit = limitOf(service, series, notes)
-    const samples = samplesOf(usageOf(service, series, limit ?? options.limits?.get(service), options.unit, notes))
-    if (samples.length > 0) services.set(service, { samples, ...(limit !== undefined && { limit }) })
-    else notes.add('The metrics have too few values of CPU usage for', service)
-    if (group.some(({ name, labels }) => name === podOf(labels)))
-      notes.add('A name without the suffix of a pod counts as one pod', service)
+  const services = new Map<string, CpuUsage[]>()
+  const { matched, joins } = joinServices(named, traced, notes, true)
+  for (const [service, group] of matched) {
+    const { name } = service
+    const containers = Array.from(containersOf(service, group, notes), ([container, own], i): CpuUsage => {
+      const series = joined(fromOneSource(own, notes))
+      const stated = statedFor(container, i === 0, manifests?.services.get(name))
+      const measured = limitsOf(name, series)
+      const limits = measured.length > 0 ? measured : stated.flatMap(({ limit }) => limit ?? [])
+      const usage = usageOf(name, series, limits.length > 0 ? largest(limits) : undefined, unit, notes)
+      const { path, name: metric } = usage[0] ?? {}
+      const [level, ...others] = new Set(valuesOf(usage))
+      if (
+        !metric &&
+        others.length === 0 &&
+        stated.some(({ limit, request }) => level && [limit, request].includes(level))
+      )
+        throw new MeasurementError(path!, `the series of ${name} equals its CPU request or limit; expected its usage`)
+      const samples = samplesOf(usage)
+      const typical = median(samples.map(({ pods }) => largest([...pods.values()])))
+      const limit = limits.toSorted((a, b) => a - b).find((one) => one >= typical || one === largest(limits))
+      if (new Set(limits).size > 1)
+        notes.add('Of several CPU limits that may apply, the lowest above the usage is taken (see --join)', name)
+      const { request } = stated.find((one) => one.limit === limit) ?? stated[0] ?? {}
+      return { name: container, samples, limit, request }
+    })
+    if (containers[0]!.samples.length > 0) services.set(name, containers)
+    else notes.add('The metrics have too few values of CPU usage for', name)
+    if (group.some(({ workload, pod }) => workload === pod))
+      notes.add('A name without the suffix of a pod counts as one pod', name)
   }
-  if (services.size > 0) return { services, notes: notes.sentences() }
+  if (services.size > 0) return { services, joins, notes: notes.sentences() }
   throw new MeasurementError(all[0]!.path, 'it has no CPU usage; expected rates, or counters at two or more times')
 }
 
-/** cAdvisor reports each container, the pause container `POD`, and their sum without a name. */
-function ofApplication(service: string, all: readonly Series[], notes: Notes): Series[] {
-  const containers = groupBy(
-    all,
-    ({ labels }) => labels.container ?? labels.container_name ?? labels.k8s_container_name ?? '',
-  )
-  const usage = (name: string): number => sum(valuesOf(containers.get(name)!.filter(isUsage)))
+/** The containers in the manifests that one in the metrics may be. */
+function statedFor(name: string | undefined, isApplication: boolean, workload: Workload = {}): readonly Container[] {
+  const { containers = [], applications } = workload
+  const same = containers.filter((one) => name !== undefined && one.name === name)
+  return same.length > 0 || !isApplication ? same : containers.slice(0, applications)
+}
+
+/** The series of each container, the application first. cAdvisor also reports the pause container `POD`, and the pod without a name. */
+function containersOf(
+  { name: service, given, identities = [] }: Traced,
+  all: readonly Series[],
+  notes: Notes,
+): Map<string | undefined, Series[]> {
+  const containers = groupBy(all, ({ labels }) => identityOf(labels).container ?? '')
+  const usage = (name: string): number =>
+    sum(
+      containers
+        .get(name)!
+        .filter(isUsage)
+        .map((one) => meanOf(one) || 0),
+    )
   const names = [...containers.keys()]
     .filter((name) => name !== '' && name !== 'POD')
     .sort((a, b) => usage(b) - usage(a))
-  const main = names.find((name) => stemOf(name) === stemOf(service)) ?? names.find((name) => !isSidecar(name))
+  const chosen = given?.container
+  if (chosen !== undefined && names.length > 0 && !names.includes(chosen))
+    throw new MeasurementError('--join', `${service} has no container ${chosen}; expected one of ${someOf(names)}`)
+  const main =
+    names.find((name) => name === chosen) ??
+    names.find((name) => identities.some(({ container }) => container === name)) ??
+    names.find((name) => stemOf(name) === stemOf(service)) ??
+    names.find((name) => !isSidecar(name))
   const own = main === undefined ? [] : containers.get(main)!
   if (!own.some(isUsage)) {
-    notes.add('The CPU usage is that of whole pods, including any sidecars', service)
-    return [...own, ...(containers.get('') ?? []).filter((one) => own.length === 0 || isUsage(one))]
+    const ofPods = (containers.get('') ?? []).filter((one) => own.length === 0 || isUsage(one))
+    const twice = ofPods.some(({ name }) => name === undefined) ? '; a sum by pod of cAdvisor counts it twice' : ''
+    notes.add(`The CPU usage is that of whole pods, including any sidecars${twice}`, service)
+    return new Map([[chosen, [...own, ...ofPods]]])
   }
+  const found = new Map([[main, own]])
   // Another version of the service may have another name for its container.
   const pods = new Set(own.map(({ labels }) => podOf(labels)))
   for (const name of names.filter((one) => one !== main)) {
     const more = isSidecar(name) ? [] : containers.get(name)!.filter(({ labels }) => !pods.has(podOf(labels)))
-    if (more.length === 0) notes.add('The CPU usage of these containers is left out', name)
     for (const { labels } of more) pods.add(podOf(labels))
     for (const one of more) own.push(one)
+    if (more.length > 0) continue
+    if (chosen === undefined && usage(name) > 0) found.set(name, containers.get(name)!)
+    else notes.add('The CPU usage of these containers is left out', name)
   }
-  return own
+  return found
 }
 
-/** Joins the parts of each series in the order of time. A pod that several jobs scrape counts once. */
+/** The mean usage of a series between two times, in cores; NaN without any. */
+function meanOf(series: Series, from = -Infinity, to = Infinity): number {
+  const within = intervalsOf(series, 1).filter((one) => !(one.to < from || one.to > to))
+  return sum(within.map(({ cores }) => cores)) / within.length
+}
+
+/** Keeps one source for each pod: a metric with a name before one without, and then the higher. */
+function fromOneSource(all: readonly Series[], notes: Notes): Series[] {
+  const source = ({ name, labels }: Series): string =>
+    [name, labels.job, labels.metrics_path, labels.service, labels.prometheus_replica].join()
+  const key = ({ kind, labels }: Series): string => `${kind === 'counter' ? 'usage' : kind} ${podOf(labels)}`
+  return [...groupBy(all, key).values()].flatMap((series) => {
+    const [best, ...others] = [...groupBy(series, source).values()].sort(
+      (a, b) => Number(!a[0]!.name) - Number(!b[0]!.name) || meanOf(b[0]!) - meanOf(a[0]!),
+    )
+    const { name, kind, path, labels } = best![0]!
+    if (name === undefined && kind === 'usage') {
+      const times = best![0]!.points.map(([time]) => time)
+      const rival = series.find((one) => {
+        const [from, to] = [one.points[0]?.[0] ?? NaN, one.points.at(-1)?.[0] ?? NaN]
+        const ratio = meanOf(one, smallest(times), largest(times)) / meanOf(best![0]!, from, to)
+        return (one.path !== path || source(one) !== source(best![0]!)) && Math.abs(ratio - 1) > 0.2
+      })
+      if (rival !== undefined)
+        throw new MeasurementError(
+          rival.path,
+          `its series of ${podOf(labels)} differs from that in ${path}, and neither has a name; give only the CPU usage`,
+        )
+      notes.add('Series without the name of a metric are taken for CPU usage', path)
+    }
+    for (const [one] of others) notes.add('These repeat another series, and are not used', one!.name ?? one!.path)
+    return best!
+  })
+}
+
+/** Joins the parts of each series in the order of time. */
 function joined(all: readonly Series[]): Series[] {
-  const source = ({ labels }: Series): string =>
-    [labels.__name__, labels.job, labels.metrics_path, labels.service, labels.prometheus_replica].join()
-  const pods = [...groupBy(all, ({ kind, labels }) => `${kind} ${podOf(labels)}`).values()]
-  const once = pods.flatMap((series) => series.filter((one) => source(one) === source(series[0]!)))
   // These labels divide the usage of a container; a restart changes its id.
-  const key = ({ kind, labels }: Series): string => [kind, podOf(labels), labels.id, labels.cpu, labels.mode].join()
-  return [...groupBy(once, key).values()].map((parts) => {
+  const key = ({ kind, labels }: Series): string =>
+    [kind, podOf(labels), labels.id, labels.cpu, labels.mode, labels.state].join()
+  return [...groupBy(all, key).values()].map((parts) => {
     const last = parts.at(-1)!
     const fail = (problem: string): Error =>
       new MeasurementError(
@@ -100,17 +181,18 @@ function joined(all: readonly Series[]): Series[] {
   })
 }
 
-function limitOf(service: string, series: readonly Series[], notes: Notes): number | undefined {
+function limitsOf(service: string, series: readonly Series[]): number[] {
   const values = (kind: Series['kind']): number[] => valuesOf(series.filter((one) => one.kind === kind)).filter(Boolean)
   const [period = 100_000] = values('period')
-  const limits = [...values('limit'), ...values('quota').map((quota) => quota / period)].sort((a, b) => a - b)
+  const limits = [...new Set([...values('limit'), ...values('quota').map((quota) => quota / period)])].sort(
+    (a, b) => a - b,
+  )
   if (limits.at(-1)! >= 100)
     throw new MeasurementError(
       series[0]!.path,
       `${service} has a limit of ${limits.at(-1)} cores; write its unit, as in 500m`,
     )
-  if (limits[0] !== limits.at(-1)) notes.add('The CPU limit varies, and its median is used', service)
-  return limits[limits.length >> 1]
+  return limits
 }
 
 /** The series that give the usage, checked against each other and against the limit. */
@@ -125,7 +207,7 @@ function usageOf(
   const { counter, share = [], usage = [] } = Object.fromEntries(groupBy(series, ({ kind }) => kind))
   if (new Set(series.filter(isUsage).map(({ points }) => points.some(([time]) => Number.isNaN(time)))).size > 1)
     throw fail('has values with and without times; give only one kind')
-  if (counter) return counter
+  if (counter) return [...counter, ...usage]
   const [typical, typicalShare] = [usage, share].map((some) => median(valuesOf(some).filter(Boolean))) as [
     number,
     number,
@@ -167,7 +249,7 @@ function usageOf(
   return usage
 }
 
-function intervalsOf({ kind, points }: Series, step: number): Omit<UsageSample, 'pods'>[] {
+function intervalsOf({ kind, points }: Series, step: number): { from: number; to: number; cores: number }[] {
   return points.flatMap(([to, value], i) => {
     const [from, before] = points[i - 1] ?? [-Infinity, 0]
     // One missed scrape is bridged. In a longer gap the pod is taken to be gone.
@@ -176,42 +258,34 @@ function intervalsOf({ kind, points }: Series, step: number): Omit<UsageSample, 
   })
 }
 
-/** Cuts time at every scrape of any pod, adds up the pods, and joins the pieces into samples of about one step. */
+/** Cuts time at every scrape of any pod, and joins the pieces into samples of about one step. */
 function samplesOf(series: readonly Series[]): UsageSample[] {
-  const byPod = [...groupBy(series, ({ labels }) => podOf(labels)).values()]
+  const byPod = [...groupBy(series, ({ labels }) => podOf(labels)!)]
   const step = median(series.flatMap(({ points }) => points.slice(1).map(([time], i) => time - points[i]![0])))
   if (!(step > 0)) {
     const snapshots = largest(series.map(({ points }) => points.length))
     if (!(snapshots > 0) || series[0]!.kind === 'counter') return []
-    const pods = Math.round(sum(byPod.map(([one]) => one!.points.length)) / snapshots)
-    return [{ from: NaN, to: NaN, cores: sum(valuesOf(series)) / snapshots, pods }]
+    return [{ from: NaN, to: NaN, pods: new Map(byPod.map(([pod, own]) => [pod, sum(valuesOf(own)) / snapshots])) }]
   }
-  const pods = byPod.map((some) => some.flatMap((one) => intervalsOf(one, step)))
+  const pods = byPod.map(([, own]) => own.flatMap((one) => intervalsOf(one, step)))
   const cuts = [...new Set(pods.flat().flatMap(({ from, to }) => [from, to]))].sort((a, b) => a - b)
-  const index = new Map(cuts.map((time, i) => [time, i]))
-  const pieces = cuts.slice(1).map((to, i) => ({ from: cuts[i]!, to, cores: 0, pods: 0, lastPod: -1 }))
-  for (const [pod, intervals] of pods.entries())
-    for (const { from, to, cores } of intervals)
-      for (const piece of pieces.slice(index.get(from), index.get(to))) {
-        piece.cores += cores
-        if (piece.lastPod !== pod) piece.pods++
-        piece.lastPod = pod
-      }
   // Within a step of either end, a pod is missing only because it is scraped at another moment.
   const start = largest(
     pods.map((pod) => smallest(pod.map(({ from }) => from))).filter((time) => time < cuts[0]! + step),
   )
   const end = smallest(pods.map((pod) => largest(pod.map(({ to }) => to))).filter((time) => time > cuts.at(-1)! - step))
-  const groups: UsageSample[][] = []
-  for (const piece of pieces.filter((one) => one.pods > 0 && one.from >= start && one.to <= end)) {
-    const last = groups.at(-1)
-    if (last?.at(-1)!.to === piece.from && piece.to - last[0]!.from < 1.05 * step) last.push(piece)
-    else groups.push([piece])
+  const samples: { from: number; to: number; pods: Map<string, number> }[] = []
+  for (const to of cuts.filter((time) => time > start && time <= end)) {
+    const last = samples.at(-1)
+    if (last !== undefined && to - last.from < 1.05 * step) last.to = to
+    else samples.push({ from: last?.to ?? start, to, pods: new Map() })
   }
-  return groups.map((group) => {
-    const [from, to] = [group[0]!.from, group.at(-1)!.to]
-    const mean = (key: 'cores' | 'pods'): number =>
-      sum(group.map((one) => one[key] * ((one.to - one.from) / (to - from))))
-    return { from, to, cores: mean('cores'), pods: Math.round(mean('pods')) }
-  })
+  const ends = Float64Array.from(samples, ({ to }) => to)
+  for (const [i, [pod]] of byPod.entries())
+    for (const { from, to, cores } of pods[i]!)
+      for (const sample of samples.slice(firstFrom(ends, from), firstFrom(ends, to) + 1)) {
+        const share = (Math.min(to, sample.to) - Math.max(from, sample.from)) / (sample.to - sample.from)
+        if (share > 0) sample.pods.set(pod, (sample.pods.get(pod) ?? 0) + share * cores)
+      }
+  return samples.filter((sample) => sample.pods.size > 0)
 }

@@ -1,9 +1,29 @@
+/**
+ * The rules of Istio that apply to the calls from one workload to another.
+ * @source Istio 1.32, pilot/pkg: `destinationRule` in model/push_context.go, `DestinationRule` in model/sidecar.go, and
+ * `BuildHTTPRoutesForVirtualService` in networking/core/route/route.go
+ */
+import { largest } from '../../../../models/contract/values/extremes.ts'
 import { MeasurementError, quotedExcerpt } from '../measured-load.ts'
-import type { Keys, Workload } from './cluster.ts'
-import { countOf, type Json, type KubeObject, listOf } from './objects.ts'
+import type { Keys, Traffic } from './cluster.ts'
+import { isHost } from './names.ts'
+import { countOf, hasLabels, type Json, type KubeObject, listOf, shareNamespace } from './objects.ts'
 
 /** Reports a setting that is not carried over. */
 export type OnOmitted = (what: string) => undefined
+
+/** Some pods, and the names under which they are called. */
+export interface Pods {
+  readonly namespace?: string | undefined
+  readonly labels: Json
+  readonly names: readonly string[]
+}
+
+export interface Rules<T> extends Traffic {
+  /** The versions of the callee that each destination selects, and its share of the calls. Empty without a route. */
+  readonly destinations: readonly { readonly versions: readonly T[]; readonly share: number }[]
+  readonly applied: readonly KubeObject[]
+}
 
 /** The conditions of Envoy's retry_on as kinds of failure, as in the presets of the part `retry`. */
 const conditions = new Map([
@@ -15,37 +35,112 @@ const conditions = new Map([
   ['unavailable', '503'],
 ])
 
-/** The route and the pool of the calls to a service. @param isOwn whether a host in an object is the service */
-export function trafficOf(
-  objects: readonly KubeObject[],
-  isOwn: (host: Json, object: KubeObject) => boolean,
+/** How specifically a host in an object names some pods: 0 if not at all. A short name is one of the object's namespace. */
+function specificity(given: Json, object: KubeObject, pods: Pods): number {
+  const host = String(given).toLowerCase()
+  const namespace = pods.namespace ?? object.namespace ?? /^\*\.([^.]+)\.svc/.exec(host)?.[1]
+  if (host.startsWith('*'))
+    return pods.names.some((name) => `${name}.${namespace}.svc.cluster.local`.endsWith(host.slice(1))) ? host.length : 0
+  const isNamed = pods.names.some((name) => isHost(host, name, pods.namespace))
+  return isNamed && (host.includes('.') || shareNamespace(pods, object)) ? Infinity : 0
+}
+
+function mostSpecific(objects: readonly KubeObject[], hostsOf: (one: KubeObject) => Json[], to: readonly Pods[]) {
+  const scores = objects.map((one) =>
+    largest([0, ...hostsOf(one).flatMap((host) => to.map((pods) => specificity(host, one, pods)))]),
+  )
+  const best = largest(scores)
+  return objects.filter((_, i) => scores[i] === best && best > 0)
+}
+
+const hasMesh = (gateways: Json): boolean => listOf(gateways).length === 0 || gateways.includes('mesh')
+const destinationsOf = (http: Json): Json[] => listOf(http.route).map(({ destination }) => destination?.host)
+
+/** @param from undefined if nothing is known of the caller, which is then taken to be in the mesh */
+export function rulesOf<T extends Pods>(
+  all: readonly KubeObject[],
+  from: Pods | undefined,
+  to: readonly T[],
   omit: OnOmitted,
-): Workload {
-  const routes = objects
-    .filter(({ kind }) => kind === 'VirtualService')
-    .flatMap((object) =>
-      listOf(object.spec.http)
-        .filter(({ route }) => listOf(route).some(({ destination }) => isOwn(destination?.host, object)))
-        .flatMap((http) => {
-          const keys = retryKeys(http, object.path, omit)
-          const gateways = listOf(object.spec.gateways)
-          if (gateways.length > 0 && !gateways.includes('mesh')) {
-            if (keys) omit('time-outs and retries of a gateway')
-            return []
-          }
-          for (const key of ['fault', 'mirror', 'mirrors']) if (http[key]) omit(`${key} of a VirtualService`)
-          if (http.route.length > 1) omit('weights of routes')
-          return { keys, isDefault: !http.match }
-        }),
+): Rules<T> {
+  const home = from ?? to[0]!
+  const isVisible = (one: KubeObject): boolean =>
+    listOf(one.spec.exportTo ?? ['*']).some(
+      (name) => name === '*' || shareNamespace(home, { namespace: name === '.' ? one.namespace : name }),
     )
-  const route = (routes.find(({ isDefault }) => isDefault) ?? routes.at(-1))?.keys
-  if (routes.some(({ keys }) => JSON.stringify(keys) !== JSON.stringify(route)))
-    omit('time-outs and retries of single routes')
-  const rule = objects.find((one) => one.kind === 'DestinationRule' && isOwn(one.spec.host, one))
-  const ports = objects.flatMap((one) => (one.kind === 'Service' && isOwn(one.name, one) ? listOf(one.spec.ports) : []))
+  const visible = (kind: string): KubeObject[] => all.filter((one) => one.kind === kind && isVisible(one))
+  // A delegate has no hosts of its own.
+  const [service] = mostSpecific(
+    visible('VirtualService').filter(({ spec }) => hasMesh(spec.gateways)),
+    ({ spec }) => (spec.hosts ? listOf(spec.hosts) : listOf(spec.http).flatMap(destinationsOf)),
+    to,
+  )
+  const http = service && defaultRoute(service, from, omit)
+  const rulesFor = (some: readonly T[]): KubeObject[] => {
+    const inEach = [home, some[0]!, { namespace: 'istio-system' }].map((place) =>
+      mostSpecific(
+        visible('DestinationRule').filter((one) => shareNamespace(one, place)),
+        // Istio completes only a name without a dot.
+        ({ spec: { host } }) => (/^[^.*]+\.[^.]+(?:\.svc)?$/.test(host) ? [] : [host]),
+        some,
+      ),
+    )
+    const found = inEach.find(({ length }) => length > 0) ?? []
+    const selecting = found.filter(
+      (one) =>
+        from &&
+        one.spec.workloadSelector &&
+        shareNamespace(one, from) &&
+        hasLabels(from.labels, one.spec.workloadSelector.matchLabels),
+    )
+    return [...selecting, ...found.filter(({ spec }) => !spec.workloadSelector)]
+  }
+  const routes = listOf(http?.route)
+  const weights = routes.map((one) => (routes.length === 1 ? 1 : countOf(one, 'weight', service!.path, 0)))
+  const destinations = routes.flatMap(({ destination }, i) => {
+    const named = to.filter((pods) => specificity(destination?.host, service!, pods) > 0)
+    const subsets = named.length === 0 ? [] : rulesFor(named).flatMap(({ spec }) => listOf(spec.subsets))
+    const subset = subsets.find(({ name }) => name === destination.subset)
+    if (destination?.subset && !subset) omit('a subset that no DestinationRule defines')
+    const versions = named.filter(({ labels }) => hasLabels(labels, subset?.labels))
+    if (versions.length === 0) omit('a route to other workloads')
+    return weights[i]! > 0 && versions.length > 0
+      ? { versions, share: weights[i]! / weights.reduce((a, b) => a + b) }
+      : []
+  })
+  const rules = rulesFor(to)
+  const rule = rules.find(({ spec }) => spec.trafficPolicy) ?? rules[0]
+  const ports = all.flatMap((one) =>
+    one.kind === 'Service' && to.some((pods) => specificity(one.name, one, pods) > 0) ? listOf(one.spec.ports) : [],
+  )
   const isHttp2 = ports.some(({ appProtocol, name }) => /^(?:grpc|http2)|h2c$/.test(appProtocol ?? name))
   const connections = rule ? connectionsOf(rule, isHttp2, omit) : Infinity
-  return { ...(route && { route }), ...(connections < Infinity && { connections }) }
+  return {
+    route: http && retryKeys(http, service.path, omit),
+    connections: connections < Infinity ? connections : undefined,
+    destinations,
+    applied: [...(http ? [service] : []), ...rules.filter((one) => one === rule || one.spec.subsets)],
+  }
+}
+
+/** The first route that takes all requests of a caller, or else the last that takes any. */
+function defaultRoute({ spec, path }: KubeObject, from: Pods | undefined, omit: OnOmitted): Json {
+  const isFrom = ({ gateways, sourceLabels, sourceNamespace }: Json): boolean =>
+    gateways
+      ? hasMesh(gateways)
+      : hasLabels(from?.labels, sourceLabels) && (!sourceNamespace || sourceNamespace === from?.namespace)
+  const takesAll = ({ uri, ...others }: Json): boolean =>
+    (!uri || uri.prefix === '/' || uri.regex === '.*') &&
+    Object.keys(others).every((key) => /^(?:name|gateways|source|ignoreUriCase|statPrefix)/.test(key))
+  const matchesOf = ({ match }: Json): Json[] => (listOf(match).length === 0 ? [{}] : listOf(match).filter(isFrom))
+  const routes = listOf(spec.http).filter((http) => matchesOf(http).length > 0)
+  const found = routes.find((http) => matchesOf(http).some(takesAll)) ?? routes.at(-1)
+  const effect = (http: Json): string => JSON.stringify([retryKeys(http, path, omit), http.route])
+  if (routes.slice(0, routes.indexOf(found)).some((http) => effect(http) !== effect(found)))
+    omit('routes of single paths or headers')
+  for (const key of ['fault', 'mirror', 'mirrors', 'delegate'])
+    if (routes.some((http) => http[key])) omit(`${key} of a VirtualService`)
+  return found
 }
 
 /** @source ConvertPolicy in Istio's retry.go: `attempts` counts retries, and without it there is no policy at all */

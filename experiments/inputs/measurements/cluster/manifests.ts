@@ -1,56 +1,71 @@
 import { groupBy } from '../../../../analysis/group-by.ts'
+import { largest } from '../../../../models/contract/values/extremes.ts'
+import { getOrInsert } from '../../../../models/contract/values/maps.ts'
 import { MeasurementError } from '../measured-load.ts'
-import type { ByService, Keys, Workload } from './cluster.ts'
-import { type OnOmitted, trafficOf } from './istio.ts'
-import { isHost, isSidecar, matchServices, type Named, type Notes, stemOf } from './names.ts'
-import { coresOf, countOf, type Json, type KubeObject, listOf } from './objects.ts'
+import type { Autoscaler, ByService, Container, Keys, Traced, Workload } from './cluster.ts'
+import { type OnOmitted, type Pods, type Rules, rulesOf } from './istio.ts'
+import { joinServices, type Named } from './join.ts'
+import { isSidecar, type Notes, stemOf } from './names.ts'
+import { coresOf, countOf, hasLabels, type Json, type KubeObject, listOf, shareNamespace } from './objects.ts'
 
 export interface Manifests extends ByService<Workload> {
-  /** The service of each workload, by which its pods are found in metrics. */
-  readonly owners: ReadonlyMap<string, string>
+  /** The services of each workload, by which its pods are found in metrics. */
+  readonly owners: ReadonlyMap<string, readonly string[]>
 }
 
 /** Any object that runs pods. */
-interface Deployment extends Named {
-  /** Undefined if an autoscaler or the number of nodes decides. */
-  readonly replicas: number | undefined
-  readonly container: Json
-  readonly hasSidecar: boolean
-  readonly hasOtherContainers: boolean
+interface Deployment extends Named, Pods {
+  /** NaN if the number of nodes decides. */
+  readonly replicas: number
+  readonly containers: readonly Container[]
+  readonly applications: number
+  /** Undefined if the manifests do not say. */
+  readonly hasSidecar: boolean | undefined
   readonly hpa: KubeObject | undefined
 }
 
 const runsPods = /^(?:Deployment|StatefulSet|DaemonSet|Rollout)$/
-const unread =
-  /^(?:Kustomization|LimitRange|ScaledObject|VerticalPodAutoscaler|EnvoyFilter|(?:HTTP|GRPC)Route|ServiceProfile)$/
+const isRule = /^(?:VirtualService|DestinationRule|HorizontalPodAutoscaler)$/
+/** @source `global.proxy.resources` in the values.yaml of Istio's chart istio-discovery */
+const istioProxy = { limit: '2000m', request: '100m' }
 
 /** What some objects state of each service. @throws MeasurementError if they contradict each other */
-export function workloadsOf(all: readonly KubeObject[], names: readonly string[], notes: Notes): Manifests {
+export function workloadsOf(all: readonly KubeObject[], traced: readonly Traced[], notes: Notes): Manifests {
   const objects = [...groupBy(all, ({ kind, name, namespace }) => [kind, name, namespace].join()).values()].map(onlyOne)
-  for (const { kind } of objects) if (unread.test(kind)) notes.add('These kinds of manifest are not applied', kind)
+  for (const { kind } of objects)
+    if (!runsPods.test(kind) && !isRule.test(kind) && kind !== 'Service' && kind !== 'Namespace')
+      notes.add('These kinds of manifest are not applied', kind)
   const referenced = new Set(objects.map(({ spec }) => spec.workloadRef?.name))
   const deployments = objects
     .filter(({ kind, name }) => runsPods.test(kind) && !(kind === 'Deployment' && referenced.has(name)))
     .map((object) => deploymentOf(object, objects))
   if (deployments.length === 0)
     throw new MeasurementError(all[0]!.path, 'there is no Deployment, StatefulSet or Rollout; add their manifests')
-  const [services, owners] = [new Map<string, Workload>(), new Map<string, string>()]
-  for (const [service, versions] of matchServices(deployments, names, notes)) {
-    const omit: OnOmitted = (what) => notes.add(`The import leaves out ${what}`, service)
-    const isOwn = (host: Json, object: KubeObject): boolean =>
-      versions.some(
-        (one) =>
-          (String(host).includes('.') || shareNamespace(one, object)) &&
-          [service, one.name, ...one.hosts!].some((name) => isHost(String(host), name, one.namespace)),
-      )
-    services.set(service, { ...capacityOf(versions, omit), ...trafficOf(objects, isOwn, omit) })
-    for (const { name } of versions) owners.set(name, service)
+  const { matched, joins } = joinServices(deployments, traced, notes, false)
+  const byName = new Map(Array.from(matched, ([{ name }, versions]) => [name, versions]))
+  const [services, owners] = [new Map<string, Workload>(), new Map<string, string[]>()]
+  const unused = new Set<KubeObject | undefined>(objects.filter(({ kind }) => isRule.test(kind)))
+  for (const [{ name, callers = [undefined] }, own] of matched) {
+    const omit: OnOmitted = (what) => notes.add(`The import leaves out ${what}`, name)
+    const versions = own.map((one) => ({ ...one, names: [name.split('.')[0]!, ...one.names] }))
+    const traffic = new Map(
+      callers.map((caller) => {
+        const from = caller === undefined ? undefined : byName.get(caller)?.[0]
+        // Routes and pools are those of the caller's proxy.
+        return [caller, rulesOf(from?.hasSidecar === false ? [] : objects, from, versions, omit)]
+      }),
+    )
+    services.set(name, { ...capacityOf(versions, [...traffic.values()], omit), traffic })
+    for (const rule of [...traffic.values()].flatMap(({ applied }) => applied)) unused.delete(rule)
+    for (const { workload, hpa } of versions) {
+      getOrInsert(owners, workload, () => []).push(name)
+      unused.delete(hpa)
+    }
   }
-  return { services, owners, notes: notes.sentences() }
+  for (const one of unused)
+    notes.add('These name none of the traced calls, and are not applied', `${one!.kind} ${one!.name}`)
+  return { services, owners, joins, notes: notes.sentences() }
 }
-
-const shareNamespace = (a: Named | KubeObject, b: KubeObject): boolean =>
-  !a.namespace || !b.namespace || a.namespace === b.namespace
 
 function onlyOne(copies: readonly KubeObject[]): KubeObject {
   const first = copies[0]!
@@ -69,83 +84,116 @@ function deploymentOf(object: KubeObject, objects: readonly KubeObject[]): Deplo
   const containers = listOf(template?.spec?.containers)
   if (containers.length === 0)
     throw new MeasurementError(path, `${kind} ${name} has no containers; expected a whole manifest`)
-  const container =
+  const named =
     containers.find((one) => one.name === tags['kubectl.kubernetes.io/default-container']) ??
-    containers.find((one) => stemOf(String(one.name)) === stemOf(name)) ??
-    containers.find((one) => !isSidecar(one.name)) ??
-    containers[0]
-  const env = (key: string): Json => listOf(container.env).find((one) => one.name === key)
+    containers.find((one) => stemOf(String(one.name)) === stemOf(name))
+  const others = containers.filter((one) => !isSidecar(one.name))
+  const applications = named ? [named] : others.length > 0 ? others : containers
+  const env = (key: string): Json => applications.flatMap((one) => listOf(one.env)).find((one) => one.name === key)
   const { value, valueFrom } = env('OTEL_SERVICE_NAME') ?? {}
   const declared =
     value ??
     tags[/\['(.*)'\]/.exec(valueFrom?.fieldRef?.fieldPath)?.[1] ?? ''] ??
     /(?:^|,)service\.name=([^,]+)/.exec(env('OTEL_RESOURCE_ATTRIBUTES')?.value)?.[1]
-  const selects = (selector: [string, unknown][]): boolean =>
-    selector.length > 0 && selector.every(([key, tag]) => tags[key] === tag)
   const hpa = near('HorizontalPodAutoscaler').find((one) => one.spec.scaleTargetRef?.name === name)
   const mesh = { ...near('Namespace').find((one) => one.name === namespace)?.labels, ...tags }
   // In Istio, a label that disables the injection wins.
   const injection = `${mesh['istio-injection']} ${mesh['sidecar.istio.io/inject']}`
-  const isInjected = !/disabled|false/.test(injection) && (/enabled|true/.test(injection) || 'istio.io/rev' in mesh)
-  const hasSidecar =
-    isInjected || [...containers, ...listOf(template.spec.initContainers)].some((one) => one.name === 'istio-proxy')
-  const appLabels = [tags.app, tags['app.kubernetes.io/name'], tags['app.kubernetes.io/component']].filter(Boolean)
-  const hosts = near('Service')
-    .filter((one) => selects(Object.entries(one.spec.selector ?? {})))
-    .map((one) => one.name)
-  const replicas = kind === 'DaemonSet' || (hpa && !spec.replicas) ? undefined : countOf(spec, 'replicas', path, 1)
-  const hasOtherContainers = hasSidecar || containers.length > 1
-  return { path, name, namespace, declared, appLabels, hosts, replicas, container, hasSidecar, hasOtherContainers, hpa }
-}
-
-function cpuOf({ container: { resources }, path }: Deployment): Pick<Workload, 'limit' | 'request'> {
-  const limit = coresOf(resources?.limits?.cpu ?? 0, path)
-  // Kubernetes takes the limit for a missing request.
-  const request = coresOf(resources?.requests?.cpu ?? limit, path)
-  return { ...(limit > 0 && { limit }), ...(request > 0 && { request }) }
-}
-
-/** The replicas of all versions add up. The rest is that of the version with the most. */
-function capacityOf(versions: readonly Deployment[], omit: OnOmitted): Workload {
-  const [main, ...rest] = versions.toSorted((a, b) => (b.replicas ?? 1) - (a.replicas ?? 1)) as [
-    Deployment,
-    ...Deployment[],
+  const isInjected = /disabled|false/.test(injection)
+    ? false
+    : /enabled|true/.test(injection) || 'istio.io/rev' in mesh || undefined
+  const running = [
+    ...containers,
+    ...listOf(template.spec.initContainers).filter(
+      (one) => one.restartPolicy === 'Always' || one.name === 'istio-proxy',
+    ),
   ]
-  const others = rest.filter(({ replicas }) => replicas !== 0)
-  const replicas = versions.reduce((total, one) => total + (one.replicas ?? NaN), 0)
-  if (replicas === 0) omit('a count of 0 replicas')
-  if (others.some((one) => cpuOf(one).limit !== cpuOf(main).limit)) omit('the different CPU limits of smaller versions')
-  if (others.length > 0 && versions.some(({ hpa }) => hpa)) omit('autoscalers of single versions')
-  if (main.hasOtherContainers) omit('the CPU of sidecars, also in the target of an autoscaler')
-  const autoscaler = others.length === 0 && main.hpa && autoscalerOf(main.hpa, main, omit)
+  const hasProxy = running.some((one) => one.name === 'istio-proxy')
+  const limits = { cpu: tags['sidecar.istio.io/proxyCPULimit'] ?? istioProxy.limit }
+  const requests = { cpu: tags['sidecar.istio.io/proxyCPU'] ?? istioProxy.request }
+  if (isInjected && !hasProxy) running.push({ name: 'istio-proxy', resources: { limits, requests } })
+  const hosts = near('Service')
+    .filter(({ spec: { selector } }) => Object.keys(selector ?? {}).length > 0 && hasLabels(tags, selector))
+    .map((one) => one.name)
+  const stated = kind === 'DaemonSet' ? NaN : countOf(spec, 'replicas', path, 1)
+  const [min, max] = hpa ? rangeOf(hpa) : [0, Infinity]
   return {
-    ...(replicas > 0 && { replicas }),
-    ...cpuOf(main),
-    ...(autoscaler && { autoscaler }),
-    ...(main.hasSidecar && { hasSidecar: true }),
+    path,
+    namespace,
+    workload: name,
+    labels: tags,
+    declared: [declared],
+    appLabels: [tags.app, tags['app.kubernetes.io/name'], tags['app.kubernetes.io/component']].filter(Boolean),
+    hosts,
+    names: [name, ...hosts],
+    replicas: Math.min(max, Math.max(min, stated)),
+    containers: [...new Set([...applications, ...running])].map((one) => containerOf(one, path)),
+    applications: applications.length,
+    hasSidecar: hasProxy || isInjected,
+    hpa,
   }
 }
 
-/** @source Kubernetes, pkg/apis/autoscaling/v2/defaults.go, also for `behaviorKeys` */
-function autoscalerOf({ spec, path }: KubeObject, deployment: Deployment, omit: OnOmitted): Workload['autoscaler'] {
-  const { request = NaN, limit = Infinity } = cpuOf(deployment)
-  const metrics = listOf(spec.metrics).map((one) => one.resource ?? one.containerResource ?? {})
-  const cpu = metrics.find(
-    ({ name, container }) => name === 'cpu' && (!container || container === deployment.container.name),
+function containerOf({ name, resources }: Json, path: string): Container {
+  const limit = coresOf(resources?.limits?.cpu ?? 0, path)
+  // Kubernetes takes the limit for a missing request.
+  return { name, limit: limit || undefined, request: coresOf(resources?.requests?.cpu ?? limit, path) || undefined }
+}
+
+/** The replicas of all versions that get calls add up. The rest is that of the version with the lowest limit. */
+function capacityOf(all: readonly Deployment[], rules: readonly Rules<Deployment>[], omit: OnOmitted): Workload {
+  const replicasOf = (some: readonly Deployment[]): number => some.reduce((total, one) => total + one.replicas, 0)
+  // For each caller, the share of its calls that one pod of each version gets.
+  const shares = rules.map(({ destinations }) =>
+    all.map((one) =>
+      (destinations.length > 0 ? destinations : [{ versions: all, share: 1 }]).reduce(
+        (total, { versions, share }) => total + (versions.includes(one) ? share / (replicasOf(versions) || 1) : 0),
+        0,
+      ),
+    ),
   )
+  const served = all.filter((one, i) => one.replicas !== 0 && shares.some((own) => own[i]! > 0))
+  const limitOf = ({ containers }: Deployment): number => containers[0]!.limit ?? Number.MAX_VALUE
+  const [main = all[0]!, ...others] = served.toSorted((a, b) => limitOf(a) - limitOf(b))
+  const replicas = replicasOf(served)
+  if (replicas === 0) omit('a count of 0 replicas')
+  else if (served.length < all.length) omit('versions that get no calls')
+  if (others.some((one) => limitOf(one) !== limitOf(main))) omit('the higher CPU limits of some versions')
+  if (others.length > 0 && served.some(({ hpa }) => hpa)) omit('autoscalers of single versions')
+  return {
+    replicas: replicas || undefined,
+    skew: replicas * largest(shares.flatMap((own) => own.filter((_, i) => served.includes(all[i]!)))) || undefined,
+    containers: main.containers,
+    applications: main.applications,
+    autoscaler: others.length === 0 && main.hpa ? autoscalerOf(main.hpa, omit) : undefined,
+    hasSidecar: main.hasSidecar,
+  }
+}
+
+function rangeOf({ spec, path }: KubeObject): [min: number, max: number] {
+  const [min, max] = [countOf(spec, 'minReplicas', path, 1), countOf(spec, 'maxReplicas', path)]
+  if (min <= max) return [min, max]
+  throw new MeasurementError(path, `minReplicas is ${min}; expected at most maxReplicas, which is ${max}`)
+}
+
+/** @source Kubernetes, pkg/apis/autoscaling/v2/defaults.go, also for `behaviorKeys` */
+function autoscalerOf(hpa: KubeObject, omit: OnOmitted): Autoscaler | undefined {
+  const { spec, path } = hpa
+  const metrics = listOf(spec.metrics).map((one) => one.resource ?? one.containerResource ?? {})
+  const cpu = metrics.find(({ name }) => name === 'cpu')
   if (metrics.some((one) => one !== cpu)) omit('autoscaling on metrics other than CPU')
   if (metrics.length > 0 && !cpu) return undefined
   const amount = cpu?.target?.averageValue ?? cpu?.targetAverageValue
   const older = cpu ? cpu.targetAverageUtilization : countOf(spec, 'targetCPUUtilizationPercentage', path, 80)
-  const target = amount
-    ? coresOf(amount, path)
-    : (request * countOf(cpu?.target, 'averageUtilization', path, older)) / 100
-  if (!(target > 0 && target <= limit))
-    return omit('an autoscaler without a CPU request, or with a target above the limit')
-  const [min, max] = [countOf(spec, 'minReplicas', path, 1), countOf(spec, 'maxReplicas', path)]
-  if (min > max)
-    throw new MeasurementError(path, `minReplicas is ${min}; expected at most maxReplicas, which is ${max}`)
-  return { min, max, target, keys: spec.behavior ? behaviorKeys(spec.behavior, path) : {} }
+  const [min, max] = rangeOf(hpa)
+  return {
+    min,
+    max,
+    amount: amount && coresOf(amount, path),
+    share: amount ? 0 : countOf(cpu?.target, 'averageUtilization', path, older) / 100,
+    container: cpu?.container,
+    keys: spec.behavior ? behaviorKeys(spec.behavior, path) : {},
+  }
 }
 
 function behaviorKeys(behavior: Json, path: string): Keys {

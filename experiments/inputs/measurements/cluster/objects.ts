@@ -17,6 +17,15 @@ export interface KubeObject {
 
 export const listOf = (value: Json): Json[] => (Array.isArray(value) ? value.filter(Boolean) : [])
 
+type Placed = { readonly namespace?: string | undefined }
+
+/** An unknown namespace fits any. */
+export const shareNamespace = (a: Placed, b: Placed): boolean =>
+  !a.namespace || !b.namespace || a.namespace === b.namespace
+
+export const hasLabels = (labels: Json, wanted: Json): boolean =>
+  Object.entries(wanted ?? {}).every(([key, value]) => String(labels?.[key]) === String(value))
+
 const perCore: Readonly<Record<string, number>> = { core: 1, cores: 1, '%': 100, m: 1e3, u: 1e6, n: 1e9 }
 
 /** Reads `250m` or `0.25`. @param unit of a number without one */

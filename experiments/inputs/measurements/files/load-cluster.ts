@@ -1,7 +1,7 @@
 import { readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { textOfFile } from '../../../../analysis/text-of-file.ts'
-import type { ByService, CpuUsage } from '../cluster/cluster.ts'
+import type { ByService, CpuUsage, Traced } from '../cluster/cluster.ts'
 import { readSeries } from '../cluster/cpu-series.ts'
 import { type CpuOptions, cpuUsage } from '../cluster/cpu-usage.ts'
 import { type Manifests, workloadsOf } from '../cluster/manifests.ts'
@@ -17,9 +17,9 @@ import { fileTexts } from './log-texts.ts'
  */
 export function loadCpuUsage(
   paths: readonly string[],
-  services: readonly string[],
+  services: readonly Traced[],
   options: CpuOptions = {},
-): ByService<CpuUsage> {
+): ByService<readonly CpuUsage[]> {
   const [{ unit }, notes] = [options, new Notes()]
   if (unit !== undefined && !['cores', 'm', '%'].includes(unit))
     throw new MeasurementError('--cpu-unit', `it is ${quotedExcerpt(unit)}; expected cores, m or %`)
@@ -33,7 +33,7 @@ export function loadCpuUsage(
 }
 
 /** Reads what files and folders of manifests state of some services. @throws as `loadCpuUsage` does */
-export function loadManifests(paths: readonly string[], services: readonly string[]): Manifests {
+export function loadManifests(paths: readonly string[], services: readonly Traced[]): Manifests {
   const notes = new Notes()
   const objects = readAll(paths, notes, {
     content: 'manifests',
@@ -53,7 +53,8 @@ interface Reader<T> {
 }
 
 function readAll<T>(paths: readonly string[], notes: Notes, { content, expected, names, read }: Reader<T>): T[] {
-  const skip = (path: string): T[] => notes.add(`Skipped in the search for ${content}`, path) ?? []
+  const skipped = `Skipped in the search for ${content}`
+  const skip = (path: string): T[] => notes.add(skipped, path) ?? []
   const inFile = (file: string): T[] =>
     readable(file, () =>
       fileTexts(file, file).flatMap(({ member, bytes }) => {
@@ -73,6 +74,10 @@ function readAll<T>(paths: readonly string[], notes: Notes, { content, expected,
   const found = [...existingPaths(paths, '.')].flatMap((path) =>
     statSync(path).isDirectory() ? inFolder(path) : inFile(path),
   )
-  if (found.length === 0) throw new MeasurementError(paths.join(', '), `it has no ${content}; expected ${expected}`)
-  return found
+  if (found.length > 0) return found
+  const causes = notes.sentences().filter((text) => !text.startsWith(skipped))
+  throw new MeasurementError(
+    paths.join(', '),
+    [`it has no ${content}; expected ${expected}`, ...causes].join('. ').replace(/\.$/, ''),
+  )
 }

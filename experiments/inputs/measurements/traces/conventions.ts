@@ -12,7 +12,13 @@ import type { Operation } from './spans.ts'
 const sources = {
   service: 'service.name k8s.deployment.name',
   instance: 'service.instance.id client-uuid',
+  cluster: 'k8s.cluster.name',
+  podNamespace: 'k8s.namespace.name',
+  workload: 'k8s.statefulset.name k8s.daemonset.name',
   pod: 'k8s.pod.name',
+  container: 'k8s.container.name',
+  group: 'service.namespace',
+  environment: 'deployment.environment.name deployment.environment',
   machine: 'host.name hostname container.id ip',
   pid: 'process.pid',
   language: 'telemetry.sdk.language jaeger.version',
@@ -100,7 +106,8 @@ export function operationOf(service: string, spanName: string, tags: Attributes)
   const template = isQuery ? queryName(spanName, tags) : templateOf(spanName, tags, kind)
   const name = template ?? withoutIds(freeName(spanName, tags))
   const peer = kind === 'client' || kind === 'producer' ? peerOf(tags, isQuery) : undefined
-  return { service, name: name || 'unnamed', kind, peer, isDatabase: isQuery, isTemplate: template !== undefined }
+  const host = peer && tags.get('host')
+  return { service, name: name || 'unnamed', kind, peer, host, isDatabase: isQuery, isTemplate: template !== undefined }
 }
 
 function queryName(spanName: string, tags: Attributes): string {

@@ -25,6 +25,7 @@ export interface WrittenSpan {
 }
 
 const limits = { spans: 15_000_000, traces: 10_000_000, operations: 20_000, instances: 100_000 }
+const placeFields = ['cluster', 'podNamespace', 'container', 'group', 'environment'] as const
 /** Longer names are cut. */
 const longestName = 120
 
@@ -132,7 +133,14 @@ export class SpanBuilder {
     const [named, pod] = [resource.get('service'), resource.get('pod')]
     const name = [resource.get('instance'), pod ?? resource.get('machine'), resource.get('pid')].join(' ').trim()
     this.check('instances', this.instances.values.length)
-    return this.instances.indexOf(`${named?.slice(0, longestName)}\n${hashOf(name)}`, () => ({
+    const place = placeFields.reduce((text, field) => text + (resource.get(field) ?? ''), '')
+    return this.instances.indexOf(`${named?.slice(0, longestName)}\n${hashOf(name + place)}`, () => ({
+      cluster: resource.get('cluster'),
+      namespace: resource.get('podNamespace'),
+      workload: resource.get('workload') ?? (pod && workloadOf(pod)),
+      pod,
+      container: resource.get('container'),
+      environment: shortened([resource.get('group'), resource.get('environment')].filter(Boolean).join('/')),
       service: shortened(
         pod && (!named || named.startsWith('unknown_service')) ? workloadOf(pod) : (named ?? 'unknown'),
       ),

@@ -1,3 +1,5 @@
+import type { Identity } from '../cluster/cluster.ts'
+
 /** What spans have in common. No other text of a trace is kept. */
 export interface Operation {
   readonly service: string
@@ -7,12 +9,16 @@ export interface Operation {
   readonly kind: 'server' | 'client' | 'producer' | 'consumer' | 'internal' | undefined
   /** What a client or a producer calls, if it says so: a service, a host, a database or a broker. */
   readonly peer: string | undefined
+  /** The address of that peer. */
+  readonly host?: string | undefined
   readonly isDatabase: boolean
 }
 
 /** A process that wrote spans. */
-export interface Instance {
+export interface Instance extends Identity {
   readonly service: string
+  /** Its `service.namespace` and `deployment.environment`. */
+  readonly environment: string
   /** Whether the spans name it. If not, it stands for all copies of its service. */
   readonly isNamed: boolean
   /** As in `telemetry.sdk.language`. */
