@@ -54,10 +54,8 @@ export function calibrationDoubts(
 }
 
 /** What an answer about a setting covers, if that has a higher load than the traces of an imported study. */
-export function upperBound(
-  { content: { calibrated, imported }, model }: Study,
-  values: Assignment,
-): string | undefined {
+export function upperBound({ content, model }: Study, values: Assignment): string | undefined {
+  const { calibrated, imported } = content
   if (imported === undefined || calibrated !== undefined) return undefined
   const { resolved: p } = resolveParameters(model, values)
   return exceedsTraces(imported, model, p) ? upperBoundText(model, p) : undefined
@@ -81,10 +79,8 @@ function beyondTraces(imported: Imported, model: Model, values: Assignment): str
   const hasFewer = (name: string): boolean => Number(p[name]) < Number(model.parameters[name]?.default)
   const isStruck = (part: string): boolean =>
     activeFaults(p).faults.some(({ parts }) => parts.some((one) => poolOf(one) === part))
-  return importDoubts(imported, p, demands, {
-    isBusier: (part) => isHigher || busier.includes(part) || hasFewer(`${part}.cpu`) || isStruck(part),
-    isStruck,
-  })
+  const isBusier = (part: string) => isHigher || busier.includes(part) || hasFewer(`${part}.cpu`) || isStruck(part)
+  return importDoubts(imported, p, demands, isBusier, isStruck)
 }
 
 function rangeText({ load, range: [lowest, highest], think }: Calibrated): string {

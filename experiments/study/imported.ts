@@ -7,8 +7,7 @@ import type { Law } from '../../engine/index.ts'
 import type { Values } from '../../models/contract/model/load.ts'
 import type { Model } from '../../models/definition.ts'
 import { flowsOf } from '../../models/systems/capacity/flow.ts'
-import { traffic } from '../../models/systems/capacity/traffic.ts'
-import { type SpreadDemand, spreadOverCopies } from '../../models/systems/capacity/uneven-load.ts'
+import { type Demand, traffic } from '../../models/systems/capacity/traffic.ts'
 import { calibratedSchema, numberOf } from './calibrated-schema.ts'
 import type { Place } from './place.ts'
 import { keys, listOf, mapOf, optional, quantity } from './schema-forms.ts'
@@ -21,13 +20,13 @@ export const importedSchema = keys('a map as `meanwhile import` writes it', {
     mapOf('a map such as { db: 35/s }', quantity('a rate')),
   ),
   uneven: optional(
-    'Services in which one copy had far more calls than others, with the copies for which the study has that. In a list, it has not.',
+    'Services in which one copy had far more calls than others, with the copies for which the study allows for that.',
     z.union([mapOf('a map such as { api: 3 }', z.int().min(1)), listOf('a list of parts', text('a part'))], {
       error: 'a map such as { api: 3 }',
     }),
   ),
-  containers: optional(
-    'Services with a further container that has a CPU limit, with the calls to one copy at which that is full.',
+  otherLimits: optional(
+    'Services with a limit that the study lacks, such as a further container, with the calls to one copy that reach it.',
     mapOf('a map such as { api: 120/s }', quantity('a rate')),
   ),
   failed: optional('Share of the traced requests that failed.', quantity('a percentage')),
@@ -39,8 +38,8 @@ export type Imported = z.infer<typeof importedSchema>
 export function checkImported(place: Place, imported: Imported, { system }: Model): void {
   for (const [part, rate] of Object.entries(imported.rates))
     place.at('rates', part).checked(() => numberOf(rate, '1/s'))
-  for (const key of ['unmeasured', 'containers'] as const)
-    for (const [part, rate] of Object.entries(imported[key] ?? {})) {
+  for (const key of ['unmeasured', 'otherLimits', 'uneven'] as const)
+    for (const [part, rate] of Object.entries(Array.isArray(imported[key]) ? {} : (imported[key] ?? {}))) {
       const at = place.at(key, part)
       if (system?.parts[part] === undefined) throw at.keyError(`there is no part "${part}"; rename or remove it here`)
       at.checked(() => numberOf(rate, '1/s'))
@@ -66,40 +65,18 @@ export function missingCapacity(parts: readonly string[], p: Values): Record<str
   )
 }
 
-/** The load of each part, and the rate at which its busiest copy is full. */
-export function demandsOf(model: Model, p: Values): SpreadDemand[] {
-  if (model.system === undefined) return []
-  const graph = flowsOf(model, p)
-  return spreadOverCopies(traffic(graph, p)(), graph, p, [])
-}
+export const demandsOf = (model: Model, p: Values): Demand[] => (model.system ? traffic(flowsOf(model, p), p)() : [])
 
-/** The limits of a system, and the multiple of its load at which each is reached, the lowest first. */
-export function limitsFound(model: Model, p: Values): { part: string; parameter: string; fullAt: number }[] {
-  const all = demandsOf(model, p).flatMap(({ part, capacity, wanted, limits }) => {
-    const [tightest] = limits
-    if (tightest === undefined)
-      return {
-        part,
-        parameter: model.system!.parts[part]!.part === 'bulkhead' ? 'size' : '',
-        fullAt: capacity / wanted,
-      }
-    return limits.map(({ parameter, size, time }) => ({
-      part,
-      parameter,
-      fullAt: ((capacity / wanted) * (size / time)) / (tightest.size / tightest.time),
-    }))
-  })
-  return all
-    .filter(({ parameter, fullAt }) => parameter !== '' && fullAt < Infinity)
-    .sort((a, b) => a.fullAt - b.fullAt)
-}
+/** The parameters that limit a part, the tightest first. */
+export const limitsOf = ({ part, limits, capacity }: Demand, { system }: Model): string[] =>
+  system!.parts[part]!.part === 'bulkhead' ? ['size'] : capacity < Infinity ? limits.map((one) => one.parameter) : []
 
 /** What an answer beyond the traced load covers. */
 export function upperBoundText(model: Model, p: Values): string {
-  const names = limitsFound(model, p).map(({ part, parameter }) => `${part}.${parameter}`)
+  const demands = demandsOf(model, p).sort((a, b) => b.wanted / b.capacity - a.wanted / a.capacity)
+  const names = demands.flatMap((one) => limitsOf(one, model).map((parameter) => `${one.part}.${parameter}`))
   const shown = names.length > 12 ? [...names.slice(0, 10), `${names.length - 10} more`] : names
-  const found = names.length > 0 ? `only the limits that were found: ${list(shown)}` : 'no limit, since none was found'
-  return `Beyond the traced load, this is an upper bound on capacity. It covers ${found}.\n${unseenLimits}`
+  return `Beyond the traced load, this is an upper bound on capacity. It covers only the limits that were found: ${list(shown) || 'none'}.\n${unseenLimits}`
 }
 
 export const unevenText = (parts: readonly string[]): string =>
@@ -118,40 +95,36 @@ export const capacityTexts = (missing: Readonly<Record<string, string>>): string
     ([what, parts]) => `The capacity of ${list(parts)} is unknown: the import needs the ${what}.`,
   )
 
-/** From this share of its limit on, a container delays calls. */
-const busyContainer = 0.8
-
 /**
  * Why the traces behind a study do not support an answer about a setting, each reason with its remedy.
  * @param isBusier whether a service may have more to do for each copy than was traced
  * @param isStruck whether a fault strikes it
  */
 export function importDoubts(
-  { fit, failed, uneven = {}, unmeasured = {}, containers = {} }: Imported,
+  { fit, failed, uneven = {}, unmeasured = {}, otherLimits = {} }: Imported,
   p: Values,
-  demands: readonly SpreadDemand[],
-  { isBusier, isStruck }: Record<'isBusier' | 'isStruck', (part: string) => boolean>,
+  demands: readonly Demand[],
+  isBusier: (part: string) => boolean,
+  isStruck: (part: string) => boolean,
 ): string[] {
   const capacities = capacityTexts(missingCapacity(Object.keys(unmeasured).filter(isBusier), p))
-  const respread = Array.isArray(uneven)
-    ? []
-    : demands.flatMap(({ part, copies }) =>
-        Object.hasOwn(uneven, part) && (copies !== uneven[part] || isStruck(part)) ? part : [],
-      )
-  const crowded = demands.flatMap(({ part, copies, wanted, capacity }) => {
-    const full = Object.hasOwn(containers, part) ? copies * numberOf(containers[part]!, '1/s') : Infinity
-    return wanted > busyContainer * full && capacity > 1.05 * full ? part : []
+  // The list of earlier releases allows for no copies.
+  const traced = new Map(Array.isArray(uneven) ? uneven.map((part) => [part, 0]) : Object.entries(uneven))
+  const respread = demands.filter(
+    ({ part, copies }) => traced.has(part) && (copies !== traced.get(part) || isStruck(part)),
+  )
+  const crowded = demands.filter(({ part, copies, wanted, capacity }) => {
+    const full = Object.hasOwn(otherLimits, part) ? copies * numberOf(otherLimits[part]!, '1/s') : Infinity
+    // From four fifths of a limit on, calls wait for it.
+    return wanted > 0.8 * full && capacity > 1.05 * full
   })
   return [
     capacities.length > 0 &&
       `${capacities.join(' ')} If you know that a service has spare capacity, remove it from imported.unmeasured.`,
-    Array.isArray(uneven) &&
-      uneven.length > 0 &&
-      `One copy of ${list(uneven)} had far more than its share of the calls, so the model, which spreads them evenly, overstates the capacity. Import the traces again.`,
     respread.length > 0 &&
-      `One copy of ${list(respread)} had far more than its share of the calls, and it is unknown how other copies would share them. Even out the real load, or raise the CPU limit. If you know the shares, remove it from imported.uneven.`,
+      `${unevenText(respread.map(({ part }) => part))} Even out the real load, or import again and keep the copies. If you know better, remove it from imported.uneven.`,
     crowded.length > 0 &&
-      `Another container of ${list(crowded)} is full or nearly so, and the study has only one. Add copies, or raise the limits of both and remove it from imported.containers.`,
+      `${list(crowded.map(({ part }) => part))} is near a limit that the study lacks: another container, a pool for several calls, or that of its busiest copy. Raise it, and remove imported.otherLimits.`,
     fit === 'undecided' && 'The traces are too few to show that the imported model fits. Import several thousand.',
     fit === 'does not fit' &&
       'The imported model does not reproduce the traced latencies. Import traces of a steady load with their CPU usage, or calibrate it.',

@@ -16,17 +16,8 @@ function errorText({ recorded, simulated, error, fit }: PercentileError): string
 }
 
 /** How far a study that was made of traces can be trusted. */
-export function ImportReport({
-  text,
-  fit,
-  causes,
-  requests,
-  rate,
-  comparisons,
-  unmeasured,
-  names,
-  notes,
-}: ImportResult) {
+export function ImportReport(result: ImportResult) {
+  const { text, fit, cause, requests, rate, comparisons, unmeasured, names, notes } = result
   const [overall, ...errors] = comparisons.map(({ name, p50, p99 }) => (
     <p key={name}>
       <code>{names[name] ?? name}</code>: p50 {errorText(p50)}; p99 {errorText(p99)}.
@@ -34,7 +25,7 @@ export function ImportReport({
   ))
   return (
     <section class="stage import-report small" aria-label="Import">
-      <strong role={fit === 'fits' ? 'status' : 'alert'}>{[verdicts[fit], ...causes].join(' ')}</strong>
+      <strong role={fit === 'fits' ? 'status' : 'alert'}>{[verdicts[fit], cause].join(' ').trim()}</strong>
       {overall}
       <p>
         Read {counted(requests, 'requests')}; the users send {perSecond(rate)}. {notes.join(' ')}

@@ -4,7 +4,6 @@ import { getHeapStatistics } from 'node:v8'
 import { writeWholeFile } from '../../../analysis/atomic-file.ts'
 import { commandLine } from '../../../analysis/command-line.ts'
 import { many, percent } from '../../../analysis/methods/words.ts'
-import type { Join } from '../../../experiments/inputs/measurements/cluster/cluster.ts'
 import { parseJoin } from '../../../experiments/inputs/measurements/cluster/join.ts'
 import { loadCpuUsage, loadManifests } from '../../../experiments/inputs/measurements/files/load-cluster.ts'
 import { loadSpans } from '../../../experiments/inputs/measurements/files/load-spans.ts'
@@ -100,13 +99,9 @@ function evidenceOf({ cpu, cpuUnit, manifests, join = [], sampling, rate }: Impo
     cluster(services) {
       const stated = manifests && loadManifests(manifests, services)
       const usage = cpu && loadCpuUsage(cpu, services, { manifests: stated, unit: cpuUnit })
-      const lost = services.find(
-        ({ name, given }) => given?.workload && !stated?.joins.has(name) && !usage?.joins.has(name),
-      )
-      if (lost !== undefined)
-        throw new Error(
-          `--join ${lost.name}: the files have no such workload. Without this option, the report lists theirs.`,
-        )
+      for (const { name, given } of services)
+        if (given?.workload && !stated?.joins.has(name) && !usage?.joins.has(name))
+          throw new Error(`--join ${name}: the files have no workload ${given.workload}. Check its name.`)
       return { manifests: stated, cpu: usage }
     },
   }
@@ -119,7 +114,7 @@ const verdicts = {
   undecided: 'It is undecided whether the model fits: too few traces were set aside. Several thousand would decide it.',
   'does not fit': 'The model does not fit the traces that were set aside.',
 }
-const noCause = 'The traces show no cause. The rows marked ! show where the model is off.'
+const noCause = 'The rows marked ! show where.'
 
 /** The first rows, and all that do not fit. */
 const shownOf = (all: readonly Comparison[]): Comparison[] =>
@@ -132,18 +127,12 @@ const cellsOf = ({ recorded, simulated, error, fit }: PercentileError): string[]
   `${Number.isFinite(error) ? `${error >= 0.005 ? '+' : ''}${Math.round(100 * error)} %` : '-'} ${marks[fit]}`,
 ]
 
-const joinText = (join: Join | undefined, container?: string): string =>
-  join === undefined ? '-' : `${join.workloads}${container === undefined ? '' : `:${container}`}, by ${join.by}`
-
 function reportText(result: Omit<ImportResult, 'text'>): string {
-  const { fit, causes, comparisons, requests, rate, limits, unmeasured, joins, names } = result
+  const { fit, cause, comparisons, requests, rate, limits, unmeasured, joins, names } = result
   const label = (name: string): string => (Object.hasOwn(names, name) ? `${name} (${visible(names[name]!)})` : name)
   const joined = table(
     ['Service', 'CPU usage of', 'Manifests of'],
-    joins.map(({ part, cpu, manifests, container }) => [
-      label(part),
-      ...[joinText(cpu, container), joinText(manifests)].map(visible),
-    ]),
+    joins.map(({ part, cpu = '-', manifests = '-' }) => [label(part), visible(cpu), visible(manifests)]),
   )
   const shown = shownOf(comparisons)
   const errors = table(
@@ -159,13 +148,19 @@ function reportText(result: Omit<ImportResult, 'text'>): string {
   const rest =
     shown.length < comparisons.length ? ` --json has ${many(comparisons.length - shown.length, 'more endpoint')}.` : ''
   const saturation = table(
-    ['Saturates first', 'Limit', right('At this load'), right('Requests/s')],
+    ['Saturates first', 'Limit', right('Copies'), right('At this load'), right('Requests/s')],
     limits
       .slice(0, 5)
-      .map(({ part, parameter, fullAt }) => [label(part), parameter, `${rounded(fullAt)}x`, rounded(fullAt * rate)]),
+      .map(({ part, parameter, copies, fullAt }) => [
+        label(part),
+        parameter,
+        `${copies}`,
+        `${rounded(fullAt)}x`,
+        rounded(fullAt * rate),
+      ]),
   )
   return [
-    `${[verdicts[fit], ...(fit === 'does not fit' && causes.length === 0 ? [noCause] : causes)].join('\n')}\nRead ${many(requests, 'request')}; the users send ${roundedQuantity(rate, '1/s')}.`,
+    `${verdicts[fit]}${fit === 'does not fit' ? ` ${cause ?? noCause}` : ''}\nRead ${many(requests, 'request')}; the users send ${roundedQuantity(rate, '1/s')}.`,
     shown.length > 0 && `${errors}\n${legend}${rest}`,
     joins.some(({ cpu, manifests }) => cpu ?? manifests) &&
       `${joined}\nTo correct one: --join SERVICE=NAMESPACE/WORKLOAD:CONTAINER`,

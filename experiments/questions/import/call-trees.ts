@@ -65,7 +65,7 @@ const repairs = {
   orphan: (n: number) => `Missing parents: put ${many(n, 'span')} under the shortest span that was open at the time.`,
   fragment: (n: number) => `Missing roots: left out ${many(n, 'fragment')} of traces.`,
   entry: (n: number) => `Callers without spans: counted ${many(n, 'span')} whose parent is missing as requests.`,
-  stray: (n: number) => `Client spans without their endpoint: left out ${many(n, 'span')}.`,
+  stray: (n: number) => `Calls without their endpoint: left out ${many(n, 'span')}.`,
   proxy: (n: number) => `Sidecars: counted ${many(n, 'span')} of a service such as api.shop for the service api.`,
   lost: (n: number) => `Missing server spans: gave ${many(n, 'call')} the callee of other calls of the same name.`,
   skew: (n: number) => `Clock skew: moved ${many(n, 'span')} into the time of the caller.`,
@@ -83,7 +83,7 @@ export function callTrees(spans: Spans): { requests: Request[]; notes: string[] 
   return { requests: requests.sort((a, b) => a.call.start - b.call.start), notes }
 }
 
-const add = <K>(counts: Map<K, number>, key: K): void => void counts.set(key, (counts.get(key) ?? 0) + 1)
+const add = <K>(counts: Map<K, number>, key: K, by = 1): void => void counts.set(key, (counts.get(key) ?? 0) + by)
 const sends = ({ kind, isDatabase }: Operation): boolean =>
   kind === 'client' || kind === 'producer' || (isDatabase && kind === undefined)
 
@@ -97,10 +97,6 @@ const serves = ({ operation: child }: Node, { operation: parent }: Node): boolea
   child.kind === 'consumer' ||
   (child.kind === 'server' && sends(parent))
 
-/** Whether a span only wraps a request to its own service, as middleware or a test within the process does. */
-const hasOwnServer = ({ operation, children }: Node): boolean =>
-  children.some(({ operation: { service, kind } }) => kind === 'server' && service === operation.service)
-
 class TreeBuilder {
   readonly counts = new Map<string, number>()
   private readonly spans: Spans
@@ -111,34 +107,28 @@ class TreeBuilder {
   /** How often each operation has its parent. */
   private readonly attached = new Map<Operation, number>()
 
-  /** The service of each sidecar. */
-  private readonly proxied = new Map<string, string>()
-  /** The services that take requests, probes aside. */
-  private readonly servers: ReadonlySet<string>
+  /** The spans of each operation, and the requests that each service has taken, probes aside. */
+  private readonly uses = new Map<Operation, number>()
+  private readonly taken = new Map<string, number>()
 
   constructor(spans: Spans) {
     this.spans = spans
-    this.servers = new Set(
-      spans.operations.flatMap(({ service, kind, name }) => (kind === 'server' && !isProbe(name) ? service : [])),
-    )
+    const counts = new Uint32Array(spans.operations.length)
+    for (const index of spans.operation) counts[index]!++
+    spans.operations.forEach((one, i) => {
+      this.uses.set(one, counts[i]!)
+      if (one.kind === 'server' && !isProbe(one.name)) add(this.taken, one.service, counts[i])
+    })
   }
 
   build(): Request[] {
     const requests: Request[] = []
     const headless = new Map<Operation, Request[]>()
-    const ofClients = new Map<Operation, Request[]>()
     for (const indices of this.traces())
-      for (const top of this.topsOf(indices)) {
-        const others = this.spans.parent[top.index] !== 0 ? headless : top.operation.kind === 'client' && ofClients
-        ;(others ? getOrInsert(others, top.operation, () => []) : requests).push(this.request(top))
-      }
-    // A client span that usually has one callee holds several if the span of that is lost.
-    for (const [{ service }, all] of ofClients) {
-      const whole = all.filter(({ call }) => call.callee.service !== service)
-      const kept = whole.length > 0.9 * all.length ? whole : all
-      for (const request of kept) requests.push(request)
-      for (let i = kept.length; i < all.length; i++) add(this.counts, 'fragment')
-    }
+      for (const top of this.topsOf(indices))
+        (this.spans.parent[top.index] === 0 ? requests : getOrInsert(headless, top.operation, () => [])).push(
+          this.request(top),
+        )
     // An operation that mostly lacks its parent has a caller without spans. Other traces were cut off.
     for (const [operation, all] of headless) {
       const isEntry = all.length > (this.attached.get(operation) ?? 0)
@@ -148,9 +138,6 @@ class TreeBuilder {
       }
     }
     this.findLostCallees()
-    // Calls that a sidecar has answered itself.
-    for (const [proxy, service] of this.proxied)
-      for (const callee of this.callees.get(proxy)?.values() ?? []) Object.assign(callee, { service })
     this.markCalls(requests)
     return requests
   }
@@ -201,12 +188,9 @@ class TreeBuilder {
       let holder = root!
       for (let inner; (inner = holder.children.slice(-1000).find(holds));) holder = inner
       // Without the span of its own endpoint, a client span would be taken for one.
-      if (sends(top.operation) && serves(top, holder)) {
-        add(this.counts, 'stray')
-        return false
-      }
-      holders.set(top, holder)
-      add(this.counts, 'orphan')
+      const isStray = (sends(top.operation) && serves(top, holder)) || (holder === root && sends(root.operation))
+      if (!isStray) holders.set(top, holder)
+      add(this.counts, isStray ? 'stray' : 'orphan')
       return false
     })
     // Only now, or parallel orphans would hold each other.
@@ -222,12 +206,13 @@ class TreeBuilder {
     const probability = this.spans.probability[top.index]!
     call.from = -1
     call.flags &= ~spanFlags.follows
+    const taken = this.taken.get(top.operation.service) ?? 0
     const isJob =
       kind === 'consumer' ||
       kind === 'producer' ||
       top.operation.isDatabase ||
       isProbe(call.callee.name) ||
-      ((kind === 'client' || kind === 'internal') && this.servers.has(top.operation.service) && !hasOwnServer(top)) ||
+      (kind === 'client' ? taken > 0 : kind === 'internal' && taken > this.uses.get(top.operation)!) ||
       (kind === 'internal' && call.calls!.every(({ span }) => span < 0))
     return { call, weight: probability > 0 ? 1 / probability : undefined, isJob }
   }
@@ -261,11 +246,9 @@ class TreeBuilder {
     const behind = children.find((one) => one.operation.kind === 'server' && isProxyOf(operation, one.operation))
     if (behind !== undefined && operation.kind === 'server') {
       add(this.counts, 'proxy')
-      this.proxied.set(operation.service, behind.operation.service)
       const sent = children.filter((one) => one !== behind)
       const call = this.served({ ...behind, start, end, children: [...behind.children, ...sent] }, depth + 1)
-      call.flags |= this.spans.flags[node.index]!
-      return call
+      return Object.assign(call, { flags: call.flags | this.spans.flags[node.index]! })
     }
     const calls = this.callsUnder(node, depth).sort((a, b) => a.start - b.start || a.end - b.end)
     return this.call(node, node.operation.service, node.index, calls.length === 0 ? none : calls.slice())

@@ -23,17 +23,10 @@ export interface CpuDemand {
   /** Those that served, and the usage of the busiest over their mean. */
   readonly pods: number
   readonly skew: number
-  /** The other pods, and whether any of them is running. */
-  readonly unused: readonly string[]
-  readonly hasIdlePods: boolean
+  /** The other pods, and whether each is still running. */
+  readonly unused: ReadonlyMap<string, boolean>
   /** Where the numbers came from. */
   readonly source: string
-}
-
-/** What else is known of the pods. */
-interface Pods {
-  hasServed(pod: string): boolean
-  readonly replicas: number | undefined
 }
 
 /** A pod with less of the usage of the busiest is idle. */
@@ -42,37 +35,34 @@ const idleShare = 0.1
 const totalOf = ({ pods }: UsageSample): number => sum([...pods.values()])
 
 /** The usage and the number of the pods that served, in each sample. */
-function servingPods(samples: readonly UsageSample[], { hasServed, replicas = 0 }: Pods) {
+function servingPods(samples: readonly UsageSample[], all: readonly UsageSample[]) {
   // A range query repeats the last counter of a deleted pod for five minutes.
-  const running = samples.map((sample) => [...sample.pods].filter(([, cores]) => cores > 0 || totalOf(sample) === 0))
-  const byPod = groupBy(
-    running.flatMap((pods, at) => pods.map(([pod, cores]) => ({ pod, cores, at }))),
-    ({ pod }) => pod,
-  )
+  const running = samples.map((one) => [...one.pods].filter(([, cores]) => cores > 0 || totalOf(one) === 0))
+  const values = running.flatMap((pods, at) => pods.map(([pod, cores]) => ({ pod, cores, at })))
+  const byPod = groupBy(values, ({ pod }) => pod)
   /** The usage of a pod over that of another series, while it runs. */
   const over = (pod: string, other: readonly number[]): number =>
     sum(byPod.get(pod)!.map(({ cores }) => cores)) / sum(byPod.get(pod)!.map(({ at }) => other[at]!))
-  const highest = running.map((pods) => largest(pods.map(([pod, cores]) => (hasServed(pod) ? cores : 0))))
-  const serving = new Set([...byPod.keys()].filter((pod) => hasServed(pod) && !(over(pod, highest) < idleShare)))
-  // After a deploy, rate() goes on for the old pods as long as its window. So only one ReplicaSet of a workload counts.
-  const most = sum(
-    Array.from(groupBy(serving, workloadOf).values(), (pods) =>
-      largest(Array.from(groupBy(pods, (pod) => pod.replace(/[-_][^-_]+$/, '')).values(), ({ length }) => length)),
-    ),
-  )
-  const served = running.map((pods) => pods.filter(([pod]) => serving.has(pod)))
-  const cores = served.map((pods) => sum(pods.map(([, used]) => used)))
-  const counts = served.map(({ length }) => Math.max(1, Math.min(length, Math.max(most, replicas))))
-  const means = cores.map((total, at) => total / counts[at]!)
-  // A pod that is there for a moment may be starting.
+  const highest = running.map((pods) => largest(pods.map(([, cores]) => cores)))
+  const serving = new Set([...byPod.keys()].filter((pod) => !(over(pod, highest) < idleShare)))
+  // After a deploy, rate() fades out for the old pods. Only one ReplicaSet of that workload counts then.
+  const fades = (pod: string): boolean => (all.at(-1)!.pods.get(pod) ?? 0) < 0.7 * (all[0]!.pods.get(pod) ?? 0)
+  const most = Array.from(groupBy(serving, workloadOf).values(), (pods) => {
+    const sets = [...groupBy(pods, (pod) => pod.replace(/[-_][^-_]+$/, '')).values()]
+    return sets.some((set) => set.every(fades)) ? largest(sets.map(({ length }) => length)) : pods.length
+  })
+  const served = running.map((pods) => pods.flatMap(([pod, cores]) => (serving.has(pod) ? cores : [])))
+  const counts = served.map(({ length }) => Math.max(1, Math.min(length, sum(most))))
+  const means = served.map((cores, at) => sum(cores) / counts[at]!)
+  // A pod that is there for a moment may be starting. A hot spot may also move, but in single samples a small one is noise.
   const lasting = [...serving].filter((pod) => byPod.get(pod)!.length >= samples.length / 3)
-  const all = new Set(samples.flatMap(({ pods }) => [...pods.keys()]))
+  const moving = median(highest.map((cores, at) => cores / means[at]! || 1))
+  const unused = samples.flatMap(({ pods }) => [...pods.keys()]).filter((pod) => !serving.has(pod))
   return {
-    cores,
+    cores: served.map(sum),
     counts,
-    skew: largest([1, ...lasting.map((pod) => over(pod, means) || 1)]),
-    unused: [...all].filter((pod) => !serving.has(pod)),
-    hasIdlePods: [...byPod].some(([pod, { length }]) => !serving.has(pod) && length === samples.length),
+    skew: largest([moving > 1.4 ? moving : 1, ...lasting.map((pod) => over(pod, means) || 1)]),
+    unused: new Map(unused.map((pod) => [pod, byPod.get(pod)?.length === samples.length])),
   }
 }
 
@@ -82,10 +72,9 @@ function servingPods(samples: readonly UsageSample[], { hasServed, replicas = 0 
  */
 export function cpuDemand(
   all: readonly UsageSample[],
-  endpoints: readonly Endpoint[],
+  endpoints: readonly Pick<Endpoint, 'calls'>[],
   weights: Vector,
-  { origin, stretches, duration, weight }: Recording,
-  known: Pods,
+  { origin, stretches, extent, weight }: Recording,
 ): CpuDemand | undefined {
   const traced = ({ from, to }: UsageSample): number =>
     sum(stretches.map(([begin, end]) => Math.max(0, Math.min(to - origin, end) - Math.max(from - origin, begin)))) /
@@ -101,12 +90,12 @@ export function cpuDemand(
   const rates = samples.map((sample) =>
     starts.map((times) =>
       within.length === 0
-        ? (weight * times.length) / duration
+        ? (weight * times.length) / extent
         : (weight * (firstFrom(times, sample.to - origin) - firstFrom(times, sample.from - origin))) /
           (traced(sample) * (sample.to - sample.from)),
     ),
   )
-  const { cores, counts, ...spread } = servingPods(samples, known)
+  const { cores, counts, ...spread } = servingPods(samples, all)
   const pods = Math.floor(median(counts))
   const found = (perCall: Vector, idle: number, source: string): CpuDemand => ({
     perCall,

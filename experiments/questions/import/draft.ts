@@ -3,21 +3,14 @@ import { groupBy } from '../../../analysis/group-by.ts'
 import { list } from '../../../analysis/methods/words.ts'
 import type { StepOf } from '../../../models/contract/model/description.ts'
 import { getOrInsert } from '../../../models/contract/values/maps.ts'
-import type {
-  ByService,
-  CpuUsage,
-  Identity,
-  Join,
-  Traced,
-  Workload,
-} from '../../inputs/measurements/cluster/cluster.ts'
+import type { ByService, CpuUsage, Identity, Traced, Workload } from '../../inputs/measurements/cluster/cluster.ts'
 import { Notes, someOf } from '../../inputs/measurements/cluster/names.ts'
 import type { Spans } from '../../inputs/measurements/traces/spans.ts'
-import { type Call, callTrees, queued, type Request } from './call-trees.ts'
-import { findPools, type Pool } from './concurrency.ts'
-import { correlationsIn } from './dependence.ts'
+import { dot, sum } from '../calibrate/matrix.ts'
+import { type Call, callTrees, forEachCall, queued, type Request } from './call-trees.ts'
+import { findPools, otherPoolFullAt, type Pool } from './concurrency.ts'
 import { type Endpoint, endpointOf, findEndpoints, isTraining, sampleOf } from './endpoints.ts'
-import { type Recording, recordingOf, type Sampling } from './recording.ts'
+import { recordingOf, type Sampling } from './recording.ts'
 import { type Sizes, sizesOf, type Sourced } from './sizes.ts'
 import { findSteps, selfTime } from './steps.ts'
 import { type Curve, curveOf, meanOf, medianOf, scaled, timeText } from './times.ts'
@@ -54,13 +47,16 @@ export interface ServiceDraft {
   readonly pools: readonly Pool[]
   readonly correlation: number | undefined
   readonly workload: Workload
-  readonly joins: Readonly<Record<'cpu' | 'manifests', Join | undefined>>
+  /** The multiple of the traced load at which a limit is reached that the study cannot have. */
+  readonly otherFullAt: number
+  readonly joins: Readonly<Record<'cpu' | 'manifests', string | undefined>>
 }
 
 export interface Draft {
   readonly clients: readonly { readonly part: string; readonly rate: Sourced; readonly requests: readonly Call[] }[]
   readonly services: readonly ServiceDraft[]
-  readonly recording: Recording
+  /** Between the times of different services, which the study leaves out. */
+  readonly correlation: number | undefined
   readonly notes: string[]
 }
 
@@ -82,11 +78,10 @@ export function draftOf(spans: Spans, evidence: Evidence): Draft {
     for (const part of new Set(called.map((one) => one.part))) getOrInsert(callers, part, () => []).push(endpoint)
   const traced = tracedOf(byPart, callers, requests, spans, evidence, remarks)
   const { cpu, manifests } = evidence.cluster?.(traced) ?? {}
-  const pools =
-    recording.weight > 1.05
-      ? []
-      : [...byPart].flatMap(([part, own]) => findPools(part, own, callers.get(part) ?? [], spans))
-  const correlations = correlationsIn(requests.map(({ call }) => call))
+  const isWhole = recording.weight <= 1.05
+  const others = new Map([...byPart].map(([part, own]) => [part, isWhole ? otherPoolFullAt(own, spans) : Infinity]))
+  const pools = !isWhole ? [] : [...byPart.keys()].flatMap((part) => findPools(part, callers.get(part) ?? [], spans))
+  const correlations = correlationsIn(requests)
   const outOfTime: string[] = []
 
   const services = Array.from(byPart, ([part, endpoints]): ServiceDraft => {
@@ -105,6 +100,7 @@ export function draftOf(spans: Spans, evidence: Evidence): Draft {
       service,
       workload,
       sizes,
+      otherFullAt: Math.min(sizes.nextFullAt, others.get(part)!),
       joins: { cpu: cpu?.joins.get(service), manifests: manifests?.joins.get(service) },
       correlation: correlations.get(part),
       called: [...new Set(endpoints.flatMap((endpoint) => callees.get(endpoint)!.map((to) => to.part)))],
@@ -139,7 +135,7 @@ export function draftOf(spans: Spans, evidence: Evidence): Draft {
   return {
     clients: clients.sort((a) => (a.part === 'users' ? -1 : 1)),
     services,
-    recording,
+    correlation: correlations.get(''),
     notes: notes.concat(remarks.sentences(), cpu?.notes ?? [], manifests?.notes ?? []),
   }
 }
@@ -162,23 +158,16 @@ function tracedOf(
   const hosts = new Map(operations.map(({ peer, host }) => [peer, host]))
   return Array.from(byPart.keys(), (part, i) => {
     const [name, identities = []] = [names[i]!, processes.get(names[i]!)]
-    const places = new Set(
-      identities.map((one) => [one.cluster, one.namespace, one.environment].filter(Boolean).join('/')),
+    const places = identities.flatMap(
+      (one) => [one.cluster, one.namespace, one.environment].filter(Boolean).join('/') || [],
     )
-    places.delete('')
-    if (places.size > 1)
-      notes.add(
-        'The spans of several environments count as one service; export only one',
-        `${name} (${someOf(places)})`,
-      )
+    if (new Set(places).size > 1) notes.add('Several environments count as one service', `${name} (${someOf(places)})`)
+    const from = [...new Set(callers.get(part)?.map(({ service }) => service))]
     return {
       name,
       identities,
       host: identities.length === 0 ? hosts.get(name) : undefined,
-      callers: [
-        ...new Set(callers.get(part)?.map(({ service }) => service)),
-        ...(entries.has(part) ? [undefined] : []),
-      ],
+      callers: entries.has(part) ? [...from, undefined] : from,
       given: joins.get(name) ?? joins.get(part),
     }
   })
@@ -219,4 +208,30 @@ function selfTimes(endpoint: Endpoint): Curve {
     ({ hasWaited, calls }) => !hasWaited && !calls!.some((call) => call.hasWaited && !(call.flags & queued)),
   )
   return curveOf((prompt.length > 0 ? prompt : all).map(selfTime))
+}
+
+/** The correlation between the self times of the calls of one request, for each part in which it is clear. That between parts is under ''. */
+function correlationsIn(requests: readonly Request[]): Map<string, number> {
+  const all: { call: Call; request: Call; score: number }[] = []
+  for (const request of sampleOf(requests.map(({ call }) => call).filter(isTraining), 2000))
+    forEachCall(request, (call) => call.calls && all.push({ call, request, score: selfTime(call) }))
+  for (const own of groupBy(all, ({ call }) => call.callee).values()) {
+    const mean = sum(own.map(({ score }) => score)) / own.length
+    const deviation = Math.sqrt(sum(own.map(({ score }) => (score - mean) * (score - mean))) / own.length)
+    for (const one of own) one.score = (one.score - mean) / (deviation + 1e-6)
+  }
+  const byPart = groupBy(all, ({ call }) => endpointOf(call).part)
+  const onePerPart = [...byPart.values()].flatMap((own) => [...new Map(own.map((one) => [one.request, one])).values()])
+  return new Map(
+    [...byPart.set('', onePerPart)].flatMap(([part, own]) => {
+      const several = Array.from(groupBy(own, ({ request }) => request).values(), (calls) =>
+        calls.map(({ score }) => score),
+      ).filter(({ length }) => length > 1)
+      const products = several.map(
+        (scores) => (sum(scores) * sum(scores) - dot(scores, scores)) / (scores.length * (scores.length - 1)),
+      )
+      const correlation = sum(products) / sum(several.map((scores) => dot(scores, scores) / scores.length))
+      return correlation > Math.max(0.1, 3 / Math.sqrt(several.length)) ? [[part, correlation]] : []
+    }),
+  )
 }

@@ -127,7 +127,7 @@ function routesOf(callee: Callee, calls: Call[]): Call[][] {
     (call.calls ?? []).flatMap((next) => [next.callee, ...(depth > 0 ? below(next, depth - 1) : [])])
   const marksOf = (root: Call): Set<Callee> => new Set(below(root, gateways))
   function split(some: Call[], word: string | undefined, depth: number): Call[][] {
-    const mark = depth < 20 ? exclusiveMark(sampleOf(some, 1000).map(marksOf)) : undefined
+    const [mark] = depth < 20 ? exclusiveMarks(sampleOf(some, 1000).map(marksOf)).keys() : []
     if (mark !== undefined) {
       const halves = groupBy(some, (call) => marksOf(call).has(mark))
       return [
@@ -145,19 +145,19 @@ function routesOf(callee: Callee, calls: Call[]): Call[][] {
   return split(calls, undefined, 0)
 }
 
-/** The rarer of two callees that no request calls both of, although by chance at least 7 would: p < 0.001. */
-function exclusiveMark(requests: readonly ReadonlySet<Callee>[]): Callee | undefined {
+/** The callees that each excludes: no request calls both, although by chance at least 7 would: p < 0.001. The rarest comes first. */
+export function exclusiveMarks(requests: readonly ReadonlySet<Callee>[]): Map<Callee, Callee[]> {
   const having = new Map<Callee, ReadonlySet<Callee>[]>()
   for (const marks of requests) for (const mark of marks) getOrInsert(having, mark, () => []).push(marks)
   const common = [...having]
     .filter(([, { length }]) => length >= minCalls)
     .sort((a, b) => a[1].length - b[1].length)
     .slice(-100)
-  return common.find(([, own]) =>
-    common.some(
-      ([other, { length }]) => own.length * length >= 7 * requests.length && !own.some((marks) => marks.has(other)),
-    ),
-  )?.[0]
+  const excluded = (own: readonly ReadonlySet<Callee>[]): Callee[] =>
+    common.flatMap(([other, { length }]) =>
+      own.length * length >= 7 * requests.length && !own.some((marks) => marks.has(other)) ? other : [],
+    )
+  return new Map(common.map(([mark, own]) => [mark, excluded(own)] as const).filter(([, { length }]) => length > 0))
 }
 
 /**

@@ -7,7 +7,7 @@ import type { CpuUsage, Workload } from '../../inputs/measurements/cluster/clust
 import { inMemory } from '../../inputs/measurements/logs/lines.ts'
 import { readSpans } from '../../inputs/measurements/traces/read-spans.ts'
 import { doubtsAt } from '../../study/doubts.ts'
-import { limitsFound } from '../../study/imported.ts'
+import { demandsOf } from '../../study/imported.ts'
 import { draftOf, type Evidence } from './draft.ts'
 import { importTraces } from './import.ts'
 import { studyText } from './study-text.ts'
@@ -66,7 +66,7 @@ describe('imperfect traces', () => {
     ['Missing server spans', (i) => (i % 10 === 0 ? whole.slice(0, 2) : whole)],
     ['Missing parents', () => [root, 'bs b db get server 10 40']],
     ['Missing roots', (i) => (i === 0 ? whole.slice(2) : whole)],
-    ['Client spans without their endpoint', () => [...whole, 'x y billing pay client 50 60']],
+    ['Calls without their endpoint', () => [...whole, 'x y billing pay client 50 60']],
     ['Sidecars', () => ['p - web.shop ingress server 0 100', 'a p web page server 1 99', ...whole.slice(1)]],
     ['Callers without spans', () => whole.with(0, 'a x web page server 0 100')],
   ])('give the same study, and a note: %s', (note, spans) => {
@@ -234,7 +234,6 @@ describe('capacity', () => {
   it.each<[string, number, number, Record<string, number>]>([
     ['deleted pods', 2, 30, { 'web-0': 0.15, 'web-1': 0.15, 'web-2': 0, 'web-3': 0 }],
     ['idle pods', 1, 50, { 'web-0': 0.5, 'web-1': 0.005, 'web-2': 0.005 }],
-    ['the old pods of a deploy', 1, 30, { 'web-579b9bff58-t2dbm': 0.15, 'web-6d8f7c9b54-x2k4p': 0.15 }],
   ])('does not count %s', (_, copies, work, pods) => {
     expect(drafted(tenASecond, usageOf([steady(pods)])).web).toMatchObject({
       copies,
@@ -242,15 +241,81 @@ describe('capacity', () => {
     })
   })
 
+  /** Two samples of half a minute for each pod. */
+  const twice = (pods: Record<string, number[]>) =>
+    draftOf(
+      tenASecond,
+      usageOf([
+        {
+          limit: 1,
+          samples: [0, 1].map((i) => ({
+            from: 1.7e9 + 30 * i,
+            to: 1.7e9 + 30 * (i + 1),
+            pods: new Map(Object.entries(pods).map(([pod, cores]) => [pod, cores[i]!])),
+          })),
+        },
+      ]),
+    ).services[0]!.sizes
+
+  it('counts one ReplicaSet while rate() fades after a deploy, and both if they go on', () => {
+    const [old, next] = ['web-579b9bff58-t2dbm', 'web-6d8f7c9b54-x2k4p']
+    expect(twice({ [old]: [0.2, 0.1], [next]: [0.1, 0.2] }).copies[0]).toBe(1)
+    expect(twice({ [old]: [0.2, 0.2], [next]: [0.2, 0.2] }).copies[0]).toBe(2)
+  })
+
+  it('is that of a hot spot that moves', () => {
+    expect(twice({ 'web-0': [0.5, 0.1], 'web-1': [0.1, 0.5] }).skew).toBeCloseTo(0.5 / 0.3)
+  })
+
+  it('has the CPU time of a load that may have stopped in the pauses', () => {
+    const spans = table(
+      1200,
+      () => [root],
+      (i) => i / 30 + 20 * Math.floor(i / 300),
+    )
+    const samples = [-1, 0, 1, 2, 3, 4].map((i) => ({ from: 1.7e9 + 30 * i, to: 1.7e9 + 30 * (i + 1), cores: 0.12 }))
+    // 1200 calls in the 100 s from the first to the last.
+    expect(drafted(spans, cpuOf(samples, 1)).web.endpoints.page.work).toBe('10ms')
+  })
+
+  /** Ten requests a second, of which each needs one of two places for 100 ms. */
+  function inTurn(spans: (start: number, isOdd: boolean) => string[]) {
+    const [free, random] = [[0, 0], new RandomStream('pool', 'arrivals')]
+    const starts = Array.from({ length: 1200 }, () => 120 * random.uniform01()).sort((a, b) => a - b)
+    const ofRequest = (i: number) => {
+      const [k, now] = [Number(free[1]! < free[0]!), 1000 * starts[i]!]
+      const start = Math.max(free[k]! - now, 1)
+      free[k] = now + start + 100
+      return spans(start, random.uniform01() < 0.5)
+    }
+    return table(1200, ofRequest, (i) => starts[i]!)
+  }
+
+  it('has the threads of a callee once, if two services call it', () => {
+    const { x, y, db } = drafted(
+      inTurn((start, isOdd) => [
+        `a - ${isOdd ? 'x' : 'y'} page server 0 ${start + 101}`,
+        `b a db get server ${start} ${start + 100}`,
+      ]),
+    )
+    expect([x.pools, y.pools, db.threads]).toEqual([undefined, undefined, 2])
+  })
+
+  it('ends at a pool for several callees, which a study cannot have', () => {
+    const spans = inTurn((start, isOdd) => [
+      `a - web page server 0 ${start + 101}`,
+      ...call('b', isOdd ? 'x' : 'y', start, start + 100),
+    ])
+    expect(draftOf(spans, {}).services[0]!.otherFullAt).toBeCloseTo(2, 0)
+  })
+
   it('is that of the busiest pod and its fullest container', { tags: 'long' }, async () => {
     const limitsOf = async (...containers: CpuUsage[]) => {
       const { limits, text } = await importTraces(tenASecond, read, usageOf(containers))
       const study = await read(text)
       const doubts = (set: object) => doubtsAt(study, resolveParameters(study.model, { ...set }).values).join()
-      expect(limitsFound(study.model, resolveParameters(study.model, {}).resolved)[0]!.fullAt).toBeCloseTo(
-        limits[0]!.fullAt,
-        1,
-      )
+      const { capacity, wanted } = demandsOf(study.model, resolveParameters(study.model, {}).resolved).at(-1)!
+      expect(capacity / wanted).toBeCloseTo(limits[0]!.fullAt, 1)
       return { fullAt: limits[0]!.fullAt, doubts }
     }
     expect((await limitsOf(steady({ 'web-0': 0.22, 'web-1': 0.18 }))).fullAt).toBeCloseTo(1 / 0.22, 1)
@@ -260,8 +325,8 @@ describe('capacity', () => {
     expect(hot.doubts({ 'web.copies': 4 })).toContain('imported.uneven')
     const meshed = await limitsOf(steady({ 'web-0': 0.2 }, 1, 'web'), steady({ 'web-0': 0.1 }, 0.3, 'istio-proxy'))
     expect(meshed.fullAt).toBeCloseTo(3, 1)
-    expect(meshed.doubts({ 'web.cpu': 2, 'users.rate': 30 })).not.toContain('imported.containers')
-    expect(meshed.doubts({ 'web.cpu': 2, 'users.rate': 45 })).toContain('imported.containers')
+    expect(meshed.doubts({ 'web.cpu': 2, 'users.rate': 30 })).not.toContain('imported.otherLimits')
+    expect(meshed.doubts({ 'web.cpu': 2, 'users.rate': 45 })).toContain('imported.otherLimits')
   })
 
   it('has a pool that one request fills, and one that all copies share if the spans name none', () => {
@@ -289,7 +354,7 @@ describe('capacity', () => {
       pools: { maps: 2 },
       endpoints: { page: { calls: [{ to: 'maps.get', times: 6, parallel: true }] } },
     })
-    expect(drafted(spans, stating({ web: { replicas: 3 } })).poolWebMaps).toEqual({
+    expect(drafted(spans, stating({ web: { replicas: 3 } })).poolMaps).toEqual({
       part: 'bulkhead',
       size: 2,
       calls: 'maps',
@@ -357,7 +422,10 @@ describe('capacity', () => {
         read,
         cpuOf([{ from: NaN, to: NaN, cores: 0.12 }], 0.2),
       )
-      expect([fit, limits]).toEqual(['fits', [{ part: 'web', parameter: 'cpu', fullAt: expect.closeTo(1 / 0.6, 1) }]])
+      expect([fit, limits]).toEqual([
+        'fits',
+        [{ part: 'web', parameter: 'cpu', copies: 1, fullAt: expect.closeTo(1 / 0.6, 1) }],
+      ])
       const study = await read(text)
       const doubts = (set: object) => doubtsAt(study, resolveParameters(study.model, { ...set }).values)
       expect(doubts({ 'users.rate': 30 })).toEqual([expect.stringContaining('The capacity of db is unknown')])
@@ -374,6 +442,6 @@ it('does not fit where the times of different services rise together', { tags: '
   ]
   expect(await importTraces(table(600, spans), read)).toMatchObject({
     fit: 'does not fit',
-    causes: [expect.stringContaining('The times of different services rise together')],
+    cause: expect.stringContaining('The times of different services rise together'),
   })
 })

@@ -4,7 +4,7 @@
  * 2. `draft.ts` learns from the other half the calls (`steps.ts`) and self times (`times.ts`) of each endpoint. It adds the capacity that is known:
  *    copies and CPU (`sizes.ts`), and pools (`concurrency.ts`). Rates, CPU time and pools need all traces.
  * 3. Recorded times include waits for the CPU, which a simulation adds again. `fit-times.ts` takes them out.
- * 4. `errors.ts` compares a run of the study (`study-text.ts`) with the requests that were set aside. `dependence.ts` looks for the cause of a misfit.
+ * 4. `errors.ts` compares a run of the study (`study-text.ts`) with the requests that were set aside.
  *
  * Invariants: what is simulated is the text that is written, but for the CPU time that the busiest pod has above the mean;
  * time without evidence of CPU usage is delay, and gives no capacity;
@@ -18,15 +18,13 @@ import { parseSketch } from '../../../analysis/statistics/sketch.ts'
 import { resolveParameters } from '../../../models/contract/model/resolve.ts'
 import { roundedQuantity } from '../../../models/contract/values/quantity.ts'
 import type { Model } from '../../../models/definition.ts'
-import type { Join } from '../../inputs/measurements/cluster/cluster.ts'
 import type { Spans } from '../../inputs/measurements/traces/spans.ts'
-import { demandsOf, type Imported, limitsFound, missingCapacity, unevenText } from '../../study/imported.ts'
+import { demandsOf, type Imported, limitsOf, missingCapacity, unevenText } from '../../study/imported.ts'
 import { sum } from '../calibrate/matrix.ts'
 import { hasFailed } from './call-trees.ts'
-import { misfitCauses } from './dependence.ts'
-import { draftOf, type Evidence } from './draft.ts'
+import { draftOf, type Evidence, type ServiceDraft } from './draft.ts'
 import { endpointOf, nameOf } from './endpoints.ts'
-import { compare, type Comparison, overallFit, tolerances } from './errors.ts'
+import { compare, type Comparison, overallFit } from './errors.ts'
 import { percentText, studyText } from './study-text.ts'
 import { meanOf } from './times.ts'
 import { fitTimes, run } from './fit-times.ts'
@@ -34,24 +32,24 @@ import { fitTimes, run } from './fit-times.ts'
 export interface ImportResult {
   readonly text: string
   readonly fit: Imported['fit']
-  /** If it does not fit: what the traces show and the study lacks. */
-  readonly causes: readonly string[]
+  /** Why it does not fit, as far as the traces show. */
+  readonly cause: string | undefined
   readonly requests: number
   /** Of the users, 1/s. */
   readonly rate: number
   /** The users first, then the endpoints that they call, then the others. */
   readonly comparisons: readonly Comparison[]
   /** The tightest limit of each service that has one, and the multiple of the traced load at which it saturates, the lowest first. */
-  readonly limits: readonly { readonly part: string; readonly parameter: string; readonly fullAt: number }[]
+  readonly limits: readonly {
+    readonly part: string
+    readonly parameter: string
+    readonly copies: number
+    readonly fullAt: number
+  }[]
   /** What to measure of each service without a capacity. */
   readonly unmeasured: Readonly<Record<string, string>>
-  /** The workloads of each part in the files of the cluster, and the container that sets its limit. */
-  readonly joins: readonly {
-    readonly part: string
-    readonly cpu: Join | undefined
-    readonly manifests: Join | undefined
-    readonly container: string | undefined
-  }[]
+  /** The workloads of each part in the metrics and in the manifests. */
+  readonly joins: readonly ({ readonly part: string } & ServiceDraft['joins'])[]
   /** The names in the traces of parts and endpoints whose names in the study do not show them. */
   readonly names: Readonly<Record<string, string>>
   readonly notes: readonly string[]
@@ -76,11 +74,7 @@ export async function importTraces(
   const { requests, rate } = clients[0]!
   const count = sum(clients.map((one) => one.requests.length))
   const mix = groupBy(requests, endpointOf)
-  const pooled = new Set(
-    services.flatMap(({ part, pools, sizes: { instances, copies } }) =>
-      pools.flatMap(({ to }) => to ?? (instances < copies[0] ? part : [])),
-    ),
-  )
+  const pooled = new Set(services.flatMap(({ pools }) => pools.map(({ to }) => to)))
   const ofEndpoints = endpoints.flatMap(({ endpoint }) => {
     // The latency of a service does not include the wait for its caller's pool.
     const calls = endpoint.calls.filter(({ hasWaited }) => !hasWaited || !pooled.has(endpoint.part))
@@ -110,27 +104,11 @@ export async function importTraces(
   // Failures are few, so only twice as many and half a per cent more count as a difference.
   const failsMore = failing > 2 * failed + 0.005
   const fit = failsMore ? 'does not fit' : overallFit(comparisons)
-  const excess = new Map(services.map(({ part, sizes }) => [part, sizes.excess]))
-  const limits = limitsFound(model, resolved)
-    .map((one) =>
-      /^(?:cpu|cores)$/.test(one.parameter) ? { ...one, fullAt: one.fullAt / excess.get(one.part)! } : one,
-    )
-    .sort((a, b) => a.fullAt - b.fullAt)
-  const causes = fit === 'does not fit' ? misfitCauses(requests, draft.recording, limits.length > 0) : []
-  const tooSlow = services.flatMap(({ part, endpoints: [busiest] }) =>
-    responses[`${part}.throttled`]! > 0.1 &&
-    ofEndpoints.some(({ name, p99 }) => name === nameOf(busiest!.endpoint) && p99.error > tolerances.p99)
-      ? part
-      : [],
-  )
-  if (fit === 'does not fit' && tooSlow.length > 0)
-    causes.push(
-      `The CPU limit of ${list(tooSlow)} throttles the model, and the traces have a shorter tail. Check its usage and its limit.`,
-    )
-  if (failsMore)
-    causes.unshift(
-      `The model fails ${percentText(failing)} of the requests, and the traces ${percentText(failed)}. Check the stated time-outs.`,
-    )
+  const cause = failsMore
+    ? `The model fails ${percentText(failing)} of the requests, and the traces ${percentText(failed)}. Check the stated time-outs.`
+    : draft.correlation === undefined
+      ? undefined
+      : `The times of different services rise together (correlation ${draft.correlation.toFixed(2)}), as in a warm-up or on a shared machine. The study draws them independently.`
   const throttled = services.flatMap(({ part, endpoints: [busiest] }) =>
     responses[`${part}.throttled`]! > 0.1 && meanOf(busiest!.times.delay) > responses[`${part}.throttledWait`]!
       ? part
@@ -142,11 +120,24 @@ export async function importTraces(
     )
   const uneven = services.filter(({ sizes }) => sizes.isUneven)
   if (uneven.length > 0) notes.push(unevenText(uneven.map(({ part }) => part)))
-  const perCopy = new Map(demandsOf(model, resolved).map(({ part, wanted, copies }) => [part, wanted / copies]))
-  const containers = services.flatMap(({ part, endpoints: own, sizes: { nextFullAt, copies } }) => {
-    const calls =
-      (sum(own.map(({ endpoint }) => endpoint.calls.length)) * draft.recording.weight) / draft.recording.duration
-    return nextFullAt < Infinity ? [[part, roundedQuantity((nextFullAt * calls) / copies[0], '1/s')]] : []
+  const demands = demandsOf(model, resolved)
+  const perCopy = new Map(demands.map(({ part, wanted, copies }) => [part, wanted / copies]))
+  const others: [part: string, rate: string][] = []
+  const limits = demands.map((demand) => {
+    const { part, capacity, wanted, copies } = demand
+    const { sizes, otherFullAt = Infinity } = services.find((one) => one.part === part) ?? {}
+    const [skew, present] = [sizes?.skew ?? 1, sizes?.copies[0] ?? 1]
+    const [parameter = ''] = limitsOf(demand, model)
+    const fullAt = parameter === '' ? Infinity : capacity / wanted / skew
+    // The study gives all copies the CPU time of the busiest, but spreads calls over their pools evenly.
+    const other = Math.min(
+      (otherFullAt * copies) / present,
+      skew > 1.05 && !/^(?:cpu|cores)$/.test(parameter) ? fullAt : Infinity,
+    )
+    if (other < Infinity) others.push([part, roundedQuantity((other * wanted) / copies, '1/s')])
+    return other < fullAt / 1.05
+      ? { part, parameter: 'other', copies, fullAt: other }
+      : { part, parameter, copies, fullAt }
   })
   const text = studyText(draft, {
     fit,
@@ -155,7 +146,7 @@ export async function importTraces(
       Object.keys(unmeasured).map((part) => [part, roundedQuantity(perCopy.get(part) || 0, '1/s')]),
     ),
     ...(uneven.length > 0 && { uneven: Object.fromEntries(uneven.map(({ part, sizes }) => [part, sizes.copies[0]])) }),
-    ...(containers.length > 0 && { containers: Object.fromEntries(containers) }),
+    ...(others.length > 0 && { otherLimits: Object.fromEntries(others) }),
     ...(failed >= 0.001 && { failed: percentText(failed) }),
   })
   const names = endpoints.flatMap(({ endpoint }) => [
@@ -165,13 +156,13 @@ export async function importTraces(
   return {
     text,
     fit,
-    causes,
+    cause: fit === 'does not fit' ? cause : undefined,
     requests: count,
     rate: rate[0],
     comparisons,
-    limits: Array.from(groupBy(limits, ({ part }) => part).values(), ([tightest]) => tightest!),
+    limits: limits.filter(({ fullAt }) => fullAt < Infinity).sort((a, b) => a.fullAt - b.fullAt),
     unmeasured,
-    joins: services.map(({ part, joins, sizes: { container } }) => ({ part, ...joins, container })),
+    joins: services.map(({ part, joins }) => ({ part, ...joins })),
     names: Object.fromEntries(names.filter(([, name]) => /[^\P{L}\p{Script=Latin}]/u.test(name))),
     notes,
   }

@@ -12,6 +12,8 @@ export interface Recording {
   readonly origin: number
   readonly stretches: readonly (readonly [from: number, to: number])[]
   readonly duration: number
+  /** The same with the short pauses, in which the load may have stopped. */
+  readonly extent: number
   /** How many requests each traced one stands for. */
   readonly weight: number
 }
@@ -22,15 +24,15 @@ export interface Sampling {
   readonly rate?: number | undefined
 }
 
-/** A gap between exports is longer than this, s. */
-function shortestPause(gaps: readonly number[]): number {
+/** A gap between exports is longer than the first time, s, and certainly if it is longer than the second. */
+function pausesOf(gaps: readonly number[]): [number, number] {
   const usual = sampleQuantile(sampleOf(gaps, 1000), 0.9)
   // Of Poisson arrivals, one gap in 10^10 is ten times the 90th percentile.
   const [short, long] = [Math.max(2, 10 * usual), Math.max(30, 100 * usual)]
   const busy = gaps.filter((gap) => gap <= short)
   const stretches = gaps.length - busy.length + 1
   // Short bursts are the load itself.
-  return busy.length >= 20 * stretches && sum(busy) >= 5 * stretches ? short : long
+  return [busy.length >= 20 * stretches && sum(busy) >= 5 * stretches ? short : long, long]
 }
 
 /** @returns also where the rate came from */
@@ -44,7 +46,8 @@ export function recordingOf(
   if (length === 0) throw new RangeError('No trace has its root span. Export whole traces.')
   const starts = requests.map(({ call }) => call.start)
   const gaps = starts.slice(1).map((start, i) => start - starts[i]!)
-  const pause = shortestPause(gaps)
+  const [pause, certain] = pausesOf(gaps)
+  const doubtful = sum(gaps.filter((gap) => gap > pause && gap <= certain))
   const ends = [-1, ...gaps.flatMap((gap, i) => (gap > pause ? i : [])), length - 1]
   const stretches = ends.slice(1).map((end, i) => [starts[ends[i]! + 1]!, starts[end]!] as const)
   const duration = (sum(stretches.map(([from, to]) => to - from)) * length) / (length - stretches.length)
@@ -53,7 +56,7 @@ export function recordingOf(
       throw new RangeError(
         'The traces show no rate, since they have only one start. Export more of them, or state it: --rate 10/s',
       )
-    return [{ origin, stretches, duration: length / rate, weight: 1 }, 'stated']
+    return [{ origin, stretches, duration: length / rate, extent: length / rate, weight: 1 }, 'stated']
   }
   if (stretches.length > 1)
     notes.push(`Pauses: the rate leaves out ${stretches.length - 1} of more than ${timeText(pause)}.`)
@@ -79,5 +82,5 @@ export function recordingOf(
     rate !== undefined
       ? 'stated'
       : `measured, with ${percent(1 / weight, 3)} ${stated === undefined && weights.length === 0 ? 'assumed' : 'stated'} to be traced`
-  return [{ origin, stretches, duration, weight }, source]
+  return [{ origin, stretches, duration, extent: duration + doubtful, weight }, source]
 }

@@ -10,7 +10,7 @@ import { getOrInsert } from '../../../models/contract/values/maps.ts'
 import { limits } from '../../../models/systems/parts/check-calls.ts'
 import { sum } from '../calibrate/matrix.ts'
 import { type Call, type Callee, isAsync, latencyOf } from './call-trees.ts'
-import { endpointOf, nameOf, sampleOf } from './endpoints.ts'
+import { endpointOf, exclusiveMarks, nameOf, sampleOf } from './endpoints.ts'
 
 type Calls = readonly Call[]
 
@@ -113,15 +113,16 @@ function mine(all: Log, depth: number): StepOf[] {
   if (callees.length > (depth < maxDepth ? maxCallees : 1)) return byCallee(all).flatMap((piece) => mine(piece, depth))
   const { before, overlap } = relationsOf(sampleOf(log, 500))
   const ignores = ignoredBranches(log)
-  const excludes = exclusionsOf(depth < maxDepth - 1 ? sampleOf(log, 1000) : [])
-  const ordered = components(callees, (a, b) => before(a, b) > noise || ignores(a, b) || excludes(a, b))
+  const sample = depth < maxDepth - 1 ? sampleOf(log, 1000) : []
+  const excluded = exclusiveMarks(sample.map((calls) => new Set(calls.map(({ callee }) => callee))))
+  const ordered = components(callees, (a, b) => before(a, b) > noise || ignores(a, b) || !!excluded.get(a)?.includes(b))
   const sequence = joined(ordered.map((some) => only(all, some)))
   // Optional pieces are one group only if they are absent together more often than by chance.
   const byChance = sequence.reduce((product, piece) => product * (1 - shareOf(piece, isPresent)), all.length)
   const isGroup = share < 1 && (sequence.length === 1 || all.length - log.length > byChance + 2 * Math.sqrt(byChance))
   if (isGroup) return [wrapped(mine(log, depth + 1), { share })]
   if (sequence.length > 1) return sequence.flatMap((piece) => mine(piece, depth))
-  const choice = choiceOf(log, callees, excludes)
+  const choice = choiceOf(log, excluded)
   if (choice.length > 1) {
     // Rounded down, so that they add up to at most 1.
     const calls = choice.map((some) =>
@@ -158,24 +159,10 @@ function mine(all: Log, depth: number): StepOf[] {
   return [{ together: branches.map((some) => wrapped(mine(only(log, some), depth + 2), {})) }]
 }
 
-/** Whether no request calls both of two callees, although by chance at least 7 would: p < 0.001. */
-function exclusionsOf(log: Log): (a: Callee, b: Callee) => boolean {
-  const having = new Map<Callee, Set<Calls>>()
-  for (const calls of log) for (const { callee } of calls) getOrInsert(having, callee, () => new Set()).add(calls)
-  return (a, b) => {
-    const [some = new Set<Calls>(), others = new Set<Calls>()] = [having.get(a), having.get(b)]
-    return some.size * others.size >= 7 * Math.max(1, log.length) && ![...some].some((calls) => others.has(calls))
-  }
-}
-
-/** Divides the requests by which of some callees they call, if these exclude each other. The rarer callees are tried first. */
-function choiceOf(log: Log, callees: readonly Callee[], excludes: (a: Callee, b: Callee) => boolean): Log[] {
+/** Divides the requests by which of some callees they call, if these exclude each other. */
+function choiceOf(log: Log, excluded: ReadonlyMap<Callee, readonly Callee[]>): Log[] {
   const marks: Callee[] = []
-  const shares = callees
-    .filter((a) => callees.some((b) => excludes(a, b)))
-    .map((callee) => ({ callee, share: shareOf(only(log, [callee]), isPresent) }))
-  for (const { callee } of shares.sort((a, b) => a.share - b.share))
-    if (marks.every((mark) => excludes(mark, callee))) marks.push(callee)
+  for (const [callee, others] of excluded) if (marks.every((mark) => others.includes(mark))) marks.push(callee)
   return [...groupBy(log, (calls) => calls.find(({ callee }) => marks.includes(callee))?.callee).values()]
 }
 

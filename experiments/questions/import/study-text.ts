@@ -38,64 +38,27 @@ function poolOf({ pools, sizes: { copies, instances } }: ServiceDraft, to?: stri
   return size === undefined ? {} : instances < copies[0] ? { all: size * instances } : { each: size }
 }
 
-/** Writes the parts that stand in front of services: routes of Istio, pools that copies share, and balancers with weights. */
-class Fronts {
-  readonly lines: string[] = []
-  private readonly taken: Set<string>
-  private readonly services: ReadonlyMap<string, ServiceDraft>
-  private readonly names = new Map<string, string>()
-
-  constructor(services: readonly ServiceDraft[]) {
-    this.services = new Map(services.map((service) => [service.part, service]))
-    this.taken = new Set(this.services.keys())
-  }
-
-  traffic(from: ServiceDraft | undefined, to: string): Traffic {
-    return this.services.get(to)!.workload.traffic?.get(from?.service) ?? {}
-  }
-
-  /** Whether its retries are in routes, and not in its client. */
-  isRouted(from: ServiceDraft): boolean {
-    return from.called.some((to) => this.traffic(from, to).route !== undefined)
-  }
-
-  /** The part that a caller names in order to reach a service. */
-  entrance(from: ServiceDraft | undefined, to: string): string {
-    const service = this.services.get(to)!
-    const { skew, copies } = service.sizes
-    let calls = to
-    if (skew !== undefined) {
-      const weight = Math.min(1000, (skew[0] * (copies[0] - 1)) / Math.max(1e-9, copies[0] - skew[0]))
-      const weights = [Number(weight.toPrecision(3)), ...Array<number>(copies[0] - 1).fill(1)].join(':')
-      calls = this.add(`among ${to}`, { part: 'balancer', policy: 'random', weights, calls }, skew[1])
-    }
-    for (const [name, size] of [
-      [`threads of ${to}`, poolOf(service).all],
-      [`pool ${from?.part} ${to}`, from && poolOf(from, to).all],
-    ] as const)
-      if (size !== undefined) calls = this.add(name, { part: 'bulkhead', size, calls }, `${waited} in all copies`)
-    const { route = from?.workload.hasSidecar === true && this.isRouted(from) ? {} : undefined } = this.traffic(
-      from,
-      to,
-    )
-    return route ? this.add(`to ${to}`, { part: 'retry', like: 'istio', ...route, calls }, 'stated') : calls
-  }
-
-  /** @returns the name of the part, which is written once */
-  add(name: string, keys: object, source: string): string {
-    return getOrInsert(this.names, name + flow(keys), () => {
-      const own = uniqueName(name, this.taken)
-      this.lines.push(`${own}: ${flow(keys)} # ${source}`)
-      return own
-    })
-  }
-}
-
-/** @param imported given for the final text, which takes every copy to be as busy as the busiest */
+/** @param imported given for the final text, in which every copy has the CPU time of the busiest */
 export function studyText({ clients, services }: Draft, imported?: Imported): string {
-  const fronts = new Fronts(services)
-  const routed = (from: ServiceDraft | undefined) => (name: string) =>
-    `${fronts.entrance(from, targetOf(name)[0])}.${targetOf(name)[1]}`
+  const byPart = new Map(services.map((service) => [service.part, service]))
+  const [taken, further] = [new Set(byPart.keys()), new Map<string, string>()]
+  /** Adds a part that is no service, once. @returns its name */
+  const add = (name: string, keys: object, source: string): string =>
+    getOrInsert(further, `${flow(keys)} # ${source}`, () => uniqueName(name, taken))
+  const traffic = (from: ServiceDraft | undefined, to: string): Traffic =>
+    byPart.get(to)!.workload.traffic?.get(from?.service) ?? {}
+  // Its retries are then in routes, and not in its client.
+  const isRouted = (from: ServiceDraft): boolean => from.called.some((to) => traffic(from, to).route !== undefined)
+  /** The part that a caller names in order to reach a service: a route of Istio, or a pool that all copies share. */
+  function entrance(from: ServiceDraft | undefined, to: string): string {
+    const [owner, size] =
+      from && poolOf(from, to).all ? [from.part, poolOf(from, to).all] : [to, poolOf(byPart.get(to)!).all]
+    const pool = { part: 'bulkhead', size, calls: to }
+    const calls = size === undefined ? to : add(`pool ${to}`, pool, `${waited} in all copies of ${owner}`)
+    const route = traffic(from, to).route ?? (from?.workload.hasSidecar === true && isRouted(from) && {})
+    return route ? add(`to ${to}`, { part: 'retry', like: 'istio', ...route, calls }, 'stated') : calls
+  }
+  const routed = (from?: ServiceDraft) => (name: string) => `${entrance(from, targetOf(name)[0])}.${targetOf(name)[1]}`
   const ofClients = clients.flatMap(({ part, rate: [rate, source], requests }) => {
     const mix = [...groupBy(requests, endpointOf)].sort((a, b) => b[1].length - a[1].length)
     return under(`${part}:`, [
@@ -103,32 +66,22 @@ export function studyText({ clients, services }: Draft, imported?: Imported): st
       `rate: ${roundedQuantity(rate, '1/s')} # ${source}`,
       ...under(
         'calls: # measured',
-        mix.map(
-          ([endpoint, { length }]) =>
-            `${routed(undefined)(nameOf(endpoint))}: ${percentText(length / requests.length)}`,
-        ),
+        mix.map(([endpoint, { length }]) => `${routed()(nameOf(endpoint))}: ${percentText(length / requests.length)}`),
       ),
     ])
   })
   const ofServices = services.flatMap((service) => {
     const { part, sizes, called, workload, endpoints, correlation } = service
-    const { copies, cpu, cores, demand, autoscaler } = sizes
+    const { copies, cpu, cores, demand, skew, autoscaler } = sizes
     const threads = sourced(poolOf(service).each, waited)
     const pools = called.flatMap((to) => {
-      const size =
-        sourced(poolOf(service, to).each, waited) ?? sourced(fronts.traffic(service, to).connections, 'stated')
-      return size === undefined ? [] : `${fronts.entrance(service, to)}: ${size[0]} # ${size[1]}`
+      const size = sourced(poolOf(service, to).each, waited) ?? sourced(traffic(service, to).connections, 'stated')
+      return size === undefined ? [] : `${entrance(service, to)}: ${size[0]} # ${size[1]}`
     })
     if (autoscaler !== undefined) {
       const { min, max, target, keys } = autoscaler
-      const given = {
-        part: 'autoscaler',
-        like: 'kubernetes',
-        scales: part,
-        follows: 'cpu',
-        target: percentText(target),
-      }
-      fronts.add(`scale ${part}`, { ...given, min, max, ...keys }, 'stated; its start-up time is assumed')
+      const given = { scales: part, follows: 'cpu', target: percentText(target), min, max, ...keys }
+      add(`scale ${part}`, { part: 'autoscaler', like: 'kubernetes', ...given }, 'stated; its start-up time is assumed')
     }
     return under(`${part}:${service.service === part ? '' : ` # ${quoted(service.service)}`}`, [
       'part: service',
@@ -137,15 +90,15 @@ export function studyText({ clients, services }: Draft, imported?: Imported): st
       ),
       ...(correlation === undefined ? [] : [`correlation: ${correlation.toFixed(2)} # measured`]),
       ...(workload.hasSidecar === true && called.length > 0
-        ? [`client: { like: istio${fronts.isRouted(service) ? ', attempts: 1' : ''} } # stated: it has a sidecar`]
+        ? [`client: { like: istio${isRouted(service) ? ', attempts: 1' : ''} } # stated: it has a sidecar`]
         : []),
       ...(pools.length > 0 ? under('pools:', pools) : []),
       demand === undefined
         ? 'work: 0s # assumed: without CPU usage, all its time is delay'
-        : `# work and overhead: ${demand.source}${sizes.excess >= 1.005 ? `; of the busiest pod, at ${sizes.excess.toFixed(2)} times the mean` : ''}`,
+        : `# work and overhead: ${demand.source}${skew >= 1.005 ? `; of the busiest pod, at ${skew.toFixed(2)} times the mean` : ''}`,
       ...under(
         'endpoints:',
-        endpoints.flatMap((endpoint) => endpointLines(endpoint, imported ? sizes.excess : 1, routed(service))),
+        endpoints.flatMap((endpoint) => endpointLines(endpoint, imported ? skew : 1, routed(service))),
       ),
     ])
   })
@@ -156,7 +109,7 @@ export function studyText({ clients, services }: Draft, imported?: Imported): st
     ...(imported === undefined
       ? []
       : under('imported: # answers that this evidence does not support are undecided', trust)),
-    ...under('system:', [...ofClients, ...ofServices, ...fronts.lines]),
+    ...under('system:', [...ofClients, ...ofServices, ...Array.from(further, ([keys, name]) => `${name}: ${keys}`)]),
     '',
   ].join('\n')
 }
@@ -172,10 +125,10 @@ function renamed(step: StepOf, name: (target: string) => string): StepOf {
 /** CPU time beyond the work is overhead. */
 function endpointLines(
   { endpoint, steps, times, cpu }: EndpointDraft,
-  excess: number,
+  skew: number,
   routed: (name: string) => string,
 ): string[] {
-  const overhead = excess * (cpu ?? 0) - meanOf(times.work)
+  const overhead = skew * (cpu ?? 0) - meanOf(times.work)
   return under(
     `${endpoint.key}: # ${quoted(endpoint.name)}, measured on ${many(endpoint.calls.filter(isTraining).length, 'call')}`,
     [

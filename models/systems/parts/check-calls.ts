@@ -82,12 +82,9 @@ function partMistake({ name, kind, given, calls }: SystemPart, names: ReadonlySe
     return mistake(
       `${name} takes no groups of calls, parallel or async calls, time-outs of calls or counts from a distribution; these kinds do: ${sequencers.join(', ')}`,
     )
-  for (const [at, owner] of [
-    [['calls'], given],
-    ...Object.entries(endpointsOf(given)).map(([key, one]) => [['endpoints', key, 'calls'], one] as const),
-  ] as const) {
+  for (const [key, owner] of Object.entries({ '': given, ...endpointsOf(given) })) {
     const problem = stepsOf(owner).map(choiceProblem).find(Boolean)
-    if (problem !== undefined) return mistake(problem, at)
+    if (problem !== undefined) return mistake(problem, key === '' ? ['calls'] : ['endpoints', key, 'calls'])
   }
   if (Object.keys(endpointsOf(given)).length > 0)
     for (const key of ['calls', 'together', 'byClass'].filter((one) => given[one] !== undefined))

@@ -3,14 +3,13 @@
  * and `cpu-usage.ts` sorts them by service, container and pod. `objects.ts` parses manifests, `manifests.ts` reads their
  * workloads and autoscalers, and `istio.ts` their routes and pools. `join.ts` joins all these with the services by one
  * identity, never ambiguously.
- * Invariants: a usage is paired only with the limit of its own container; what is given and not used gets a note.
+ * Invariants: a usage is paired with the limit of its own container, or else with the lowest that may apply;
+ * what is given and not used gets a note.
  * @module
  */
 
 /** Where a process runs, as far as that is known. */
-export type Identity = {
-  readonly [K in 'cluster' | 'namespace' | 'workload' | 'pod' | 'container']?: string | undefined
-}
+export type Identity = Partial<Record<'cluster' | 'namespace' | 'workload' | 'pod' | 'container', string | undefined>>
 
 /** What the traces and the user say of a service. */
 export interface Traced {
@@ -73,9 +72,10 @@ export interface Workload {
   readonly replicas?: number | undefined
   /** The calls of the busiest replica over the mean, by the weights of routes. */
   readonly skew?: number | undefined
-  /** Those that may be the application come first; `applications` is their number. */
+  /** The application first, as far as it is known. */
   readonly containers?: readonly Container[]
-  readonly applications?: number
+  /** Of all containers of a pod together. */
+  readonly podLimit?: number | undefined
   readonly autoscaler?: Autoscaler | undefined
   /** By caller, as in `Traced.callers`. */
   readonly traffic?: ReadonlyMap<string | undefined, Traffic>
@@ -84,16 +84,11 @@ export interface Workload {
 
 export type Keys = Readonly<Record<string, string | number | boolean>>
 
-/** The workloads that a service was joined with, as `cluster/namespace/workload`, and by which rule. */
-export interface Join {
-  readonly workloads: string
-  readonly by: string
-}
-
 /** What some files say of services, by the names that these have in the traces. */
 export interface ByService<T> {
   readonly services: ReadonlyMap<string, T>
-  readonly joins: ReadonlyMap<string, Join>
+  /** The workloads of each, as `cluster/namespace/workload`, and the rule that joined them. */
+  readonly joins: ReadonlyMap<string, string>
   /** What was left out or assumed, a sentence each. */
   readonly notes: readonly string[]
 }

@@ -105,7 +105,9 @@ function prometheusSeries(path: string, text: string, unit: string | undefined, 
     )
   return result.flatMap(({ metric: labels = {}, values, value }) => {
     const name = labels.__name__
-    const isCpu = (labels.resource ?? 'cpu') === 'cpu' && !/^(?:idle|i?o?wait)$/.test(labels.mode ?? labels.state)
+    const isCpu =
+      (labels.resource ?? 'cpu') === 'cpu' &&
+      !/^(?:idle|i?o?wait)$/.test(labels.mode ?? labels.cpu_mode ?? labels.state)
     // Usage has no label "resource", so it is a request or a limit that has lost its name.
     const kind = isCpu && (name || !labels.resource) ? kindOfMetric(name ?? 'cpu', unit !== undefined) : undefined
     if (kind === undefined) return notes.add(notUsage, [name, labels.resource].filter(Boolean).join(' of ')) ?? []

@@ -1,9 +1,10 @@
 import { groupBy } from '../../../../analysis/group-by.ts'
+import { average } from '../../../../analysis/statistics/moments.ts'
 import { median } from '../../../../analysis/statistics/sample-quantile.ts'
 import { largest, smallest } from '../../../../models/contract/values/extremes.ts'
 import { firstFrom } from '../loads/request-loads.ts'
 import { MeasurementError } from '../measured-load.ts'
-import type { ByService, Container, CpuUsage, Traced, UsageSample, Workload } from './cluster.ts'
+import type { ByService, Container, CpuUsage, Traced, UsageSample } from './cluster.ts'
 import { identityOf, podOf, type Series } from './cpu-series.ts'
 import { joinServices } from './join.ts'
 import type { Manifests } from './manifests.ts'
@@ -40,30 +41,14 @@ export function cpuUsage(
     return { ...series, ...identity, workload, declared: manifests?.owners.get(workload) ?? [] }
   })
   const services = new Map<string, CpuUsage[]>()
-  const { matched, joins } = joinServices(named, traced, notes, true)
+  const { matched, joins } = joinServices(named, traced, notes, 'metrics')
   for (const [service, group] of matched) {
     const { name } = service
     const containers = Array.from(containersOf(service, group, notes), ([container, own], i): CpuUsage => {
-      const series = joined(fromOneSource(own, notes))
-      const stated = statedFor(container, i === 0, manifests?.services.get(name))
-      const measured = limitsOf(name, series)
-      const limits = measured.length > 0 ? measured : stated.flatMap(({ limit }) => limit ?? [])
-      const usage = usageOf(name, series, limits.length > 0 ? largest(limits) : undefined, unit, notes)
-      const { path, name: metric } = usage[0] ?? {}
-      const [level, ...others] = new Set(valuesOf(usage))
-      if (
-        !metric &&
-        others.length === 0 &&
-        stated.some(({ limit, request }) => level && [limit, request].includes(level))
-      )
-        throw new MeasurementError(path!, `the series of ${name} equals its CPU request or limit; expected its usage`)
-      const samples = samplesOf(usage)
-      const typical = median(samples.map(({ pods }) => largest([...pods.values()])))
-      const limit = limits.toSorted((a, b) => a - b).find((one) => one >= typical || one === largest(limits))
-      if (new Set(limits).size > 1)
-        notes.add('Of several CPU limits that may apply, the lowest above the usage is taken (see --join)', name)
-      const { request } = stated.find((one) => one.limit === limit) ?? stated[0] ?? {}
-      return { name: container, samples, limit, request }
+      const { containers: inManifests = [] } = manifests?.services.get(name) ?? {}
+      const same = inManifests.filter((one) => container !== undefined && one.name === container)
+      const stated = same.length > 0 || i > 0 ? same : inManifests.filter((one, k) => k === 0 || !isSidecar(one.name!))
+      return { name: container, ...containerOf(name, joined(fromOneSource(own, notes)), stated, unit, notes) }
     })
     if (containers[0]!.samples.length > 0) services.set(name, containers)
     else notes.add('The metrics have too few values of CPU usage for', name)
@@ -74,12 +59,34 @@ export function cpuUsage(
   throw new MeasurementError(all[0]!.path, 'it has no CPU usage; expected rates, or counters at two or more times')
 }
 
-/** The containers in the manifests that one in the metrics may be. */
-function statedFor(name: string | undefined, isApplication: boolean, workload: Workload = {}): readonly Container[] {
-  const { containers = [], applications } = workload
-  const same = containers.filter((one) => name !== undefined && one.name === name)
-  return same.length > 0 || !isApplication ? same : containers.slice(0, applications)
+/** The limit is that of the fullest pod, and the usage of each pod is in proportion to its own. @param stated those that it may be */
+function containerOf(
+  service: string,
+  series: readonly Series[],
+  stated: readonly Container[],
+  unit: string | undefined,
+  notes: Notes,
+): CpuUsage {
+  const measured = limitsOf(service, series)
+  const limits = measured.length > 0 ? measured : stated.flatMap(({ limit }) => limit ?? []).sort((a, b) => a - b)
+  const usage = usageOf(service, series, limits.at(-1), unit, notes)
+  const levels = [...new Set(valuesOf(usage))]
+  if (levels.length === 1 && !usage[0]!.name && stated.some((one) => [one.limit, one.request].includes(levels[0])))
+    throw new MeasurementError(usage[0]!.path, `${service} equals its CPU request or limit; expected its usage`)
+  if (new Set(limits).size > 1)
+    notes.add('Several CPU limits may apply, and the tightest is taken (see --join)', service)
+  const byPod = groupBy(series, ({ labels }) => podOf(labels))
+  const pods = usage.map((one) => {
+    const own = limitsOf(service, byPod.get(podOf(one.labels))!)
+    const [cores, possible] = [meanOf(one) || 0, own.length > 0 ? own : limits]
+    return { one, cores, limit: possible.find((limit) => limit >= cores) ?? possible.at(-1) }
+  })
+  const { limit } = pods.toSorted((a, b) => b.cores / b.limit! - a.cores / a.limit!)[0] ?? {}
+  const samples = samplesOf(pods.map((pod) => scaled(pod.one, limit! / pod.limit! || 1)))
+  return { samples, limit, request: (stated.find((one) => one.limit === limit) ?? stated[0])?.request }
 }
+
+const scaled = (one: Series, by: number): Series => ({ ...one, points: one.points.map(([at, cpu]) => [at, by * cpu]) })
 
 /** The series of each container, the application first. cAdvisor also reports the pause container `POD`, and the pod without a name. */
 function containersOf(
@@ -88,13 +95,7 @@ function containersOf(
   notes: Notes,
 ): Map<string | undefined, Series[]> {
   const containers = groupBy(all, ({ labels }) => identityOf(labels).container ?? '')
-  const usage = (name: string): number =>
-    sum(
-      containers
-        .get(name)!
-        .filter(isUsage)
-        .map((one) => meanOf(one) || 0),
-    )
+  const usage = (name: string): number => sum(containers.get(name)!.map((one) => (isUsage(one) && meanOf(one)) || 0))
   const names = [...containers.keys()]
     .filter((name) => name !== '' && name !== 'POD')
     .sort((a, b) => usage(b) - usage(a))
@@ -127,38 +128,26 @@ function containersOf(
   return found
 }
 
-/** The mean usage of a series between two times, in cores; NaN without any. */
-function meanOf(series: Series, from = -Infinity, to = Infinity): number {
-  const within = intervalsOf(series, 1).filter((one) => !(one.to < from || one.to > to))
-  return sum(within.map(({ cores }) => cores)) / within.length
-}
+/** The mean usage of a series, in cores; NaN without any. */
+const meanOf = (series: Series): number => average(intervalsOf(series, 1).map(({ cores }) => cores))
 
-/** Keeps one source for each pod: a metric with a name before one without, and then the higher. */
+/** Where several sources have a pod at the same time, keeps the highest. One that never changes is no usage, if another does. */
 function fromOneSource(all: readonly Series[], notes: Notes): Series[] {
-  const source = ({ name, labels }: Series): string =>
-    [name, labels.job, labels.metrics_path, labels.service, labels.prometheus_replica].join()
+  const source = ({ path, name, labels }: Series): string =>
+    [path, name, labels.job, labels.metrics_path, labels.service, labels.prometheus_replica].join()
   const key = ({ kind, labels }: Series): string => `${kind === 'counter' ? 'usage' : kind} ${podOf(labels)}`
+  const isFlat = (one: Series): number => Number(new Set(valuesOf([one])).size < 2)
   return [...groupBy(all, key).values()].flatMap((series) => {
-    const [best, ...others] = [...groupBy(series, source).values()].sort(
-      (a, b) => Number(!a[0]!.name) - Number(!b[0]!.name) || meanOf(b[0]!) - meanOf(a[0]!),
-    )
-    const { name, kind, path, labels } = best![0]!
-    if (name === undefined && kind === 'usage') {
-      const times = best![0]!.points.map(([time]) => time)
-      const rival = series.find((one) => {
-        const [from, to] = [one.points[0]?.[0] ?? NaN, one.points.at(-1)?.[0] ?? NaN]
-        const ratio = meanOf(one, smallest(times), largest(times)) / meanOf(best![0]!, from, to)
-        return (one.path !== path || source(one) !== source(best![0]!)) && Math.abs(ratio - 1) > 0.2
-      })
-      if (rival !== undefined)
-        throw new MeasurementError(
-          rival.path,
-          `its series of ${podOf(labels)} differs from that in ${path}, and neither has a name; give only the CPU usage`,
-        )
-      notes.add('Series without the name of a metric are taken for CPU usage', path)
+    const kept: Series[] = []
+    for (const one of series.toSorted((a, b) => isFlat(a) - isFlat(b) || meanOf(b) - meanOf(a))) {
+      const middle = one.points[one.points.length >> 1]?.[0] ?? NaN
+      const covers = ({ points }: Series): boolean => points.some(([at]) => at <= middle) && points.at(-1)![0] >= middle
+      const isLeft = kept.some((other) => source(other) !== source(one) && covers(other))
+      if (isLeft) notes.add('Of several series of one pod, the highest is used, and not', one.name ?? one.path)
+      else kept.push(one)
+      if (!isLeft && !one.name) notes.add('Series without a name are taken for CPU usage', one.path)
     }
-    for (const [one] of others) notes.add('These repeat another series, and are not used', one!.name ?? one!.path)
-    return best!
+    return kept
   })
 }
 
@@ -166,17 +155,13 @@ function fromOneSource(all: readonly Series[], notes: Notes): Series[] {
 function joined(all: readonly Series[]): Series[] {
   // These labels divide the usage of a container; a restart changes its id.
   const key = ({ kind, labels }: Series): string =>
-    [kind, podOf(labels), labels.id, labels.cpu, labels.mode, labels.state].join()
+    [kind, podOf(labels), labels.id, labels.cpu, labels.mode, labels.cpu_mode, labels.state].join()
   return [...groupBy(all, key).values()].map((parts) => {
     const last = parts.at(-1)!
-    const fail = (problem: string): Error =>
-      new MeasurementError(
-        last.path,
-        `${podOf(last.labels)} has ${problem}; give only one series of its CPU ${last.kind}`,
-      )
     const points = parts.flatMap((part) => part.points).sort(([a], [b]) => a - b)
     const clash = points.find(([time, value], i) => time === points[i - 1]?.[0] && value !== points[i - 1]![1])
-    if (clash) throw fail(`two values at the time ${clash[0]}`)
+    const problem = clash && `${podOf(last.labels)} has two values at the time ${clash[0]}`
+    if (problem) throw new MeasurementError(last.path, `${problem}; give only one series of its CPU ${last.kind}`)
     return { ...last, points: points.filter(([time], i) => time !== points[i - 1]?.[0]) }
   })
 }
@@ -184,9 +169,7 @@ function joined(all: readonly Series[]): Series[] {
 function limitsOf(service: string, series: readonly Series[]): number[] {
   const values = (kind: Series['kind']): number[] => valuesOf(series.filter((one) => one.kind === kind)).filter(Boolean)
   const [period = 100_000] = values('period')
-  const limits = [...new Set([...values('limit'), ...values('quota').map((quota) => quota / period)])].sort(
-    (a, b) => a - b,
-  )
+  const limits = [...values('limit'), ...values('quota').map((quota) => quota / period)].sort((a, b) => a - b)
   if (limits.at(-1)! >= 100)
     throw new MeasurementError(
       series[0]!.path,
@@ -225,7 +208,7 @@ function usageOf(
     if (limit === undefined)
       throw fail('has its CPU usage as a share of an unknown limit; add --manifests or a column "limit"')
     if (typicalShare > 1.5) throw fail(`uses ${typicalShare} times its limit; name the column "cpu (% of limit)"`)
-    return share.map((one) => ({ ...one, points: one.points.map(([time, value]) => [time, value * limit]) }))
+    return share.map((one) => scaled(one, limit))
   }
   if (disagree && implied < plausible.limit && unit === undefined)
     throw fail(

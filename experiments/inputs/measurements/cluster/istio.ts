@@ -5,7 +5,7 @@
  */
 import { largest } from '../../../../models/contract/values/extremes.ts'
 import { MeasurementError, quotedExcerpt } from '../measured-load.ts'
-import type { Keys, Traffic } from './cluster.ts'
+import type { Identity, Keys, Traffic } from './cluster.ts'
 import { isHost } from './names.ts'
 import { countOf, hasLabels, type Json, type KubeObject, listOf, shareNamespace } from './objects.ts'
 
@@ -13,8 +13,7 @@ import { countOf, hasLabels, type Json, type KubeObject, listOf, shareNamespace 
 export type OnOmitted = (what: string) => undefined
 
 /** Some pods, and the names under which they are called. */
-export interface Pods {
-  readonly namespace?: string | undefined
+export interface Pods extends Pick<Identity, 'namespace'> {
   readonly labels: Json
   readonly names: readonly string[]
 }
@@ -45,18 +44,28 @@ function specificity(given: Json, object: KubeObject, pods: Pods): number {
   return isNamed && (host.includes('.') || shareNamespace(pods, object)) ? Infinity : 0
 }
 
-function mostSpecific(objects: readonly KubeObject[], hostsOf: (one: KubeObject) => Json[], to: readonly Pods[]) {
-  const scores = objects.map((one) =>
-    largest([0, ...hostsOf(one).flatMap((host) => to.map((pods) => specificity(host, one, pods)))]),
-  )
-  const best = largest(scores)
-  return objects.filter((_, i) => scores[i] === best && best > 0)
-}
-
+const root = { namespace: 'istio-system' }
 const hasMesh = (gateways: Json): boolean => listOf(gateways).length === 0 || gateways.includes('mesh')
 const destinationsOf = (http: Json): Json[] => listOf(http.route).map(({ destination }) => destination?.host)
 
-/** @param from undefined if nothing is known of the caller, which is then taken to be in the mesh */
+/** A delegate has no hosts of its own. Istio completes the host of a DestinationRule only if it has no dot. */
+function hostsOf({ kind, name, spec: { host, hosts, http } }: KubeObject): Json[] {
+  if (kind === 'VirtualService') return hosts ? listOf(hosts) : listOf(http).flatMap(destinationsOf)
+  return kind === 'Service'
+    ? [name]
+    : kind === 'DestinationRule' && !/^[^.*]+\.[^.]+(?:\.svc)?$/.test(host)
+      ? [host]
+      : []
+}
+
+const scoreOf = (one: KubeObject, to: readonly Pods[]): number =>
+  largest([0, ...hostsOf(one).flatMap((host) => to.map((pods) => specificity(host, one, pods)))])
+
+/** The Services and the rules of Istio whose hosts are some pods, the most specific first. */
+export const naming = (objects: readonly KubeObject[], to: readonly Pods[]): KubeObject[] =>
+  objects.filter((one) => scoreOf(one, to) > 0).sort((a, b) => scoreOf(b, to) - scoreOf(a, to) || 0)
+
+/** @param all those that name the callee @param from undefined if nothing is known of the caller, which is then taken to be in the mesh */
 export function rulesOf<T extends Pods>(
   all: readonly KubeObject[],
   from: Pods | undefined,
@@ -69,31 +78,19 @@ export function rulesOf<T extends Pods>(
       (name) => name === '*' || shareNamespace(home, { namespace: name === '.' ? one.namespace : name }),
     )
   const visible = (kind: string): KubeObject[] => all.filter((one) => one.kind === kind && isVisible(one))
-  // A delegate has no hosts of its own.
-  const [service] = mostSpecific(
-    visible('VirtualService').filter(({ spec }) => hasMesh(spec.gateways)),
-    ({ spec }) => (spec.hosts ? listOf(spec.hosts) : listOf(spec.http).flatMap(destinationsOf)),
-    to,
-  )
+  const service = visible('VirtualService').find(({ spec }) => hasMesh(spec.gateways))
   const http = service && defaultRoute(service, from, omit)
   const rulesFor = (some: readonly T[]): KubeObject[] => {
-    const inEach = [home, some[0]!, { namespace: 'istio-system' }].map((place) =>
-      mostSpecific(
-        visible('DestinationRule').filter((one) => shareNamespace(one, place)),
-        // Istio completes only a name without a dot.
-        ({ spec: { host } }) => (/^[^.*]+\.[^.]+(?:\.svc)?$/.test(host) ? [] : [host]),
-        some,
-      ),
-    )
-    const found = inEach.find(({ length }) => length > 0) ?? []
-    const selecting = found.filter(
-      (one) =>
-        from &&
-        one.spec.workloadSelector &&
-        shareNamespace(one, from) &&
-        hasLabels(from.labels, one.spec.workloadSelector.matchLabels),
-    )
-    return [...selecting, ...found.filter(({ spec }) => !spec.workloadSelector)]
+    const rules = naming(visible('DestinationRule'), some)
+    const inEach = [home, some[0]!, root].map((place) => rules.filter((one) => shareNamespace(one, place)))
+    const near = inEach.find(({ length }) => length > 0) ?? []
+    const found = near.filter((one) => scoreOf(one, some) === scoreOf(near[0]!, some))
+    const selects = ({ spec: { workloadSelector }, namespace }: KubeObject): boolean =>
+      workloadSelector &&
+      from &&
+      shareNamespace({ namespace }, from) &&
+      hasLabels(from.labels, workloadSelector.matchLabels)
+    return [...found.filter(selects), ...found.filter(({ spec }) => !spec.workloadSelector)]
   }
   const routes = listOf(http?.route)
   const weights = routes.map((one) => (routes.length === 1 ? 1 : countOf(one, 'weight', service!.path, 0)))
@@ -104,15 +101,12 @@ export function rulesOf<T extends Pods>(
     if (destination?.subset && !subset) omit('a subset that no DestinationRule defines')
     const versions = named.filter(({ labels }) => hasLabels(labels, subset?.labels))
     if (versions.length === 0) omit('a route to other workloads')
-    return weights[i]! > 0 && versions.length > 0
-      ? { versions, share: weights[i]! / weights.reduce((a, b) => a + b) }
-      : []
+    const share = weights[i]! / weights.reduce((a, b) => a + b)
+    return share > 0 && versions.length > 0 ? { versions, share } : []
   })
   const rules = rulesFor(to)
   const rule = rules.find(({ spec }) => spec.trafficPolicy) ?? rules[0]
-  const ports = all.flatMap((one) =>
-    one.kind === 'Service' && to.some((pods) => specificity(one.name, one, pods) > 0) ? listOf(one.spec.ports) : [],
-  )
+  const ports = visible('Service').flatMap(({ spec }) => listOf(spec.ports))
   const isHttp2 = ports.some(({ appProtocol, name }) => /^(?:grpc|http2)|h2c$/.test(appProtocol ?? name))
   const connections = rule ? connectionsOf(rule, isHttp2, omit) : Infinity
   return {

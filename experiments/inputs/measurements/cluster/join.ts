@@ -1,7 +1,7 @@
 /* Joins workloads, from metrics or manifests, with the services of the traces. */
 import { groupBy } from '../../../../analysis/group-by.ts'
 import { MeasurementError, quotedExcerpt } from '../measured-load.ts'
-import type { Identity, Join, Traced } from './cluster.ts'
+import type { Identity, Traced } from './cluster.ts'
 import { isHost, type Notes, someOf, stemOf } from './names.ts'
 
 /** A workload, or a series of one of its pods. */
@@ -39,11 +39,7 @@ const isIn = (one: Identity, place: Identity): boolean =>
  * `final`: several services may share the workload, and later rules add no other to them. `certain`: it may give a service
  * several workloads of different names. `likely`: it may not.
  */
-type Rule<T> = readonly [
-  by: string,
-  strength: 'final' | 'certain' | 'likely',
-  fits: (one: T, service: Traced) => boolean,
-]
+type Rule<T> = readonly [by: string, kind: 'final' | 'certain' | 'likely', fits: (one: T, of: Traced) => boolean]
 
 function rulesFor<T extends Named>(all: readonly T[], services: readonly Traced[]): Rule<T>[] {
   const prefix = commonPrefix(all.map(unversioned))
@@ -57,7 +53,7 @@ function rulesFor<T extends Named>(all: readonly T[], services: readonly Traced[
   }
   const isAt = (host: string | undefined, { namespace }: T, names: readonly string[] = []): boolean =>
     host !== undefined && names.some((name) => host.includes(name) && isHost(host, name, namespace))
-  const similar = (name: string, service: Traced): boolean => stems.get(service) === stemOf(name)
+  const short = (one: T): string => unversioned(one).slice(one.workload.startsWith(prefix) ? prefix.length : 0)
   return [
     ['--join', 'final', (one, { given }) => !!given && [one.workload, unversioned(one)].includes(given.workload!)],
     ['its pods in the traces', 'final', (one, service) => inSpans.get(service)!.has(one.workload) && !isCollector(one)],
@@ -68,84 +64,71 @@ function rulesFor<T extends Named>(all: readonly T[], services: readonly Traced[
     ['a Service', 'certain', (one, { name }) => isAt(name, one, one.hosts)],
     ['its address', 'final', (one, { host }) => isAt(host, one, [...(one.hosts ?? []), unversioned(one)])],
     ['its address', 'likely', (one, { name }) => isAt(name, one, [unversioned(one), ...(one.appLabels ?? [])])],
-    ['a similar name', 'likely', (one, service) => similar(unversioned(one), service)],
-    [
-      'a similar name',
-      'likely',
-      (one, service) => one.workload.startsWith(prefix) && similar(unversioned(one).slice(prefix.length), service),
-    ],
+    ['a similar name', 'likely', (one, service) => stems.get(service) === stemOf(unversioned(one))],
+    ['a similar name', 'likely', (one, service) => stems.get(service) === stemOf(short(one))],
   ]
 }
 
 /**
  * The workloads of each service, by the first rule that fits.
- * @param isLive whether they are measured, so that their namespace is the real one. That of a manifest may be set when it is applied.
  * @throws MeasurementError if no service has any, or one could be in several namespaces
  */
 export function joinServices<T extends Named>(
   all: readonly T[],
   services: readonly Traced[],
   notes: Notes,
-  isLive: boolean,
-): { matched: Map<Traced, T[]>; joins: Map<string, Join> } {
-  const [matched, reasons, closed] = [new Map<Traced, T[]>(), new Map<Traced, string>(), new Set<Traced>()]
+  source: 'metrics' | 'manifests',
+): { matched: Map<Traced, T[]>; joins: Map<string, string> } {
+  const [matched, rules] = [new Map<Traced, T[]>(), new Map<Traced, Rule<T>>()]
   // The series of one workload are matched once.
-  const left = new Set(groupBy(all, (one) => (isLive ? pathOf(one) : one)).values())
-  for (const [by, strength, fits] of rulesFor(all, services)) {
-    const open = services.filter(
-      (one) => !closed.has(one) && (by === '--join' || !one.given) && (strength === 'certain' || !matched.has(one)),
+  const left = new Set(groupBy(all, (one) => (source === 'metrics' ? pathOf(one) : one)).values())
+  for (const rule of rulesFor(all, services)) {
+    const [by, kind, fits] = rule
+    const open = services.filter((one) =>
+      matched.has(one) ? kind === 'certain' && rules.get(one)![1] !== 'final' : by === '--join' || !one.given,
     )
     const pairs = [...left].flatMap((same) => {
-      const found = open.filter((service) => fits(same[0]!, service))
-      const isShared = strength === 'final' || (isLive && by === 'the manifests')
-      return found.length === 1 || isShared ? found.map((service) => ({ service, same })) : []
+      const found = open.filter((service) => fits(same[0]!, service)).map((service) => ({ service, same }))
+      return found.length === 1 || kind === 'final' || by === 'the manifests' ? found : []
     })
     for (const [service, own] of groupBy(pairs, (pair) => pair.service)) {
       const group = own.flatMap(({ same }) => same)
-      if (strength === 'likely' && new Set(group.map(unversioned)).size > 1) continue
+      if (kind === 'likely' && new Set(group.map(unversioned)).size > 1) continue
       matched.set(service, [...(matched.get(service) ?? []), ...group])
-      if (!reasons.has(service)) reasons.set(service, by)
-      if (strength === 'final') closed.add(service)
+      rules.set(service, rules.get(service) ?? rule)
       for (const { same } of own) left.delete(same)
     }
   }
-  for (const [service, group] of matched) {
-    const own = inOnePlace(service, group, notes, isLive)
-    if (own.length > 0) matched.set(service, own)
-    else matched.delete(service)
-  }
-  const used = new Set([...matched.values()].flat())
-  for (const one of all)
-    if (!used.has(one)) notes.add('These workloads match no single service, and are not used (see --join)', pathOf(one))
   if (matched.size === 0) {
     const problem = `none of ${someOf(all.map(pathOf))} matches a service of the traces`
-    const names = someOf(services.map(({ name }) => name))
+    const names = someOf(services.map(({ name, given }) => given?.workload ?? name))
     throw new MeasurementError(all[0]!.path, `${problem}; expected names such as ${names}, or --join SERVICE=WORKLOAD`)
   }
-  const joins = Array.from(
-    matched,
-    ([service, group]) => [service.name, { workloads: someOf(group.map(pathOf)), by: reasons.get(service)! }] as const,
-  )
-  return { matched, joins: new Map(joins) }
+  const joins = new Map<string, string>()
+  for (const [service, group] of matched) {
+    matched.set(service, inOnePlace(service, group, source))
+    joins.set(service.name, `${someOf(matched.get(service)!.map(pathOf))}, by ${rules.get(service)![0]}`)
+  }
+  const used = new Set([...matched.values()].flat())
+  for (const one of all.filter((any) => !used.has(any)))
+    notes.add(`In the ${source}, these workloads match no single service, and are not used (see --join)`, pathOf(one))
+  return { matched, joins }
 }
 
-/** Those of a group that are in the namespace and the cluster of a service. */
-function inOnePlace<T extends Named>(service: Traced, group: readonly T[], notes: Notes, isLive: boolean): T[] {
+/** Those of a group that are in the namespace and the cluster of a service. That of a manifest may be set when it is applied. */
+function inOnePlace<T extends Named>(service: Traced, group: T[], source: string): T[] {
   const { name, given, host = '', identities = [] } = service
-  const [, ofHost] = /([^.]+)\.svc\b/.exec(host) ?? []
-  const places = given ? [given] : identities.length > 0 ? identities : [{ namespace: ofHost }]
+  const ofSpans = identities.length > 0 ? identities : [{ namespace: /([^.]+)\.svc\b/.exec(host)?.[1] }]
+  // Spans and metrics may have different names for one cluster.
+  const isOne = group.every(({ cluster }) => cluster === group[0]!.cluster)
+  const places = given ? [given] : ofSpans.map((one) => (isOne ? { namespace: one.namespace } : one))
   const near = group.filter((one) => places.some((place) => isIn(one, place)))
-  const own = near.length > 0 || isLive || given ? near : [...group]
-  if (near.length < own.length) notes.add('The manifests and the traces name different namespaces for', name)
-  const [first] = own.toSorted(
-    (a, b) => Number(!a.cluster) + Number(!a.namespace) - Number(!b.cluster) - Number(!b.namespace),
-  )
-  if (own.every((one) => isIn(one, first!))) return own
-  const remedy = `export only one, or choose it: --join ${name}=${pathOf(first!)}`
-  throw new MeasurementError(
-    first!.path,
-    `${name} is in the namespaces ${someOf(own.map(placeOf).filter(Boolean))}; ${remedy}`,
-  )
+  const own = near.length > 0 || source === 'metrics' ? near : group
+  const first = own.find(({ cluster }) => cluster) ?? own.find(({ namespace }) => namespace) ?? group[0]!
+  if (own.length > 0 && own.every((one) => isIn(one, first))) return own
+  const where = someOf([...(own.length > 0 ? [] : places), ...group].map(placeOf).filter(Boolean))
+  const remedy = `export only one, or choose it: --join ${name}=${pathOf(first)}`
+  throw new MeasurementError(first.path, `${name} is in the namespaces ${where}; ${remedy}`)
 }
 
 /** The longest prefix that most names share: a project of Compose, or a release of Helm. */

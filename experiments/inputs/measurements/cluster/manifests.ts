@@ -3,7 +3,7 @@ import { largest } from '../../../../models/contract/values/extremes.ts'
 import { getOrInsert } from '../../../../models/contract/values/maps.ts'
 import { MeasurementError } from '../measured-load.ts'
 import type { Autoscaler, ByService, Container, Keys, Traced, Workload } from './cluster.ts'
-import { type OnOmitted, type Pods, type Rules, rulesOf } from './istio.ts'
+import { naming, type OnOmitted, type Pods, type Rules, rulesOf } from './istio.ts'
 import { joinServices, type Named } from './join.ts'
 import { isSidecar, type Notes, stemOf } from './names.ts'
 import { coresOf, countOf, hasLabels, type Json, type KubeObject, listOf, shareNamespace } from './objects.ts'
@@ -18,7 +18,7 @@ interface Deployment extends Named, Pods {
   /** NaN if the number of nodes decides. */
   readonly replicas: number
   readonly containers: readonly Container[]
-  readonly applications: number
+  readonly podLimit: number | undefined
   /** Undefined if the manifests do not say. */
   readonly hasSidecar: boolean | undefined
   readonly hpa: KubeObject | undefined
@@ -41,21 +41,22 @@ export function workloadsOf(all: readonly KubeObject[], traced: readonly Traced[
     .map((object) => deploymentOf(object, objects))
   if (deployments.length === 0)
     throw new MeasurementError(all[0]!.path, 'there is no Deployment, StatefulSet or Rollout; add their manifests')
-  const { matched, joins } = joinServices(deployments, traced, notes, false)
+  const { matched, joins } = joinServices(deployments, traced, notes, 'manifests')
   const byName = new Map(Array.from(matched, ([{ name }, versions]) => [name, versions]))
   const [services, owners] = [new Map<string, Workload>(), new Map<string, string[]>()]
   const unused = new Set<KubeObject | undefined>(objects.filter(({ kind }) => isRule.test(kind)))
   for (const [{ name, callers = [undefined] }, own] of matched) {
     const omit: OnOmitted = (what) => notes.add(`The import leaves out ${what}`, name)
     const versions = own.map((one) => ({ ...one, names: [name.split('.')[0]!, ...one.names] }))
+    const rules = naming(objects, versions)
     const traffic = new Map(
       callers.map((caller) => {
         const from = caller === undefined ? undefined : byName.get(caller)?.[0]
         // Routes and pools are those of the caller's proxy.
-        return [caller, rulesOf(from?.hasSidecar === false ? [] : objects, from, versions, omit)]
+        return [caller, rulesOf(from?.hasSidecar === false ? [] : rules, from, versions, omit)]
       }),
     )
-    services.set(name, { ...capacityOf(versions, [...traffic.values()], omit), traffic })
+    services.set(name, { ...capacityOf(name, versions, [...traffic.values()], omit), traffic })
     for (const rule of [...traffic.values()].flatMap(({ applied }) => applied)) unused.delete(rule)
     for (const { workload, hpa } of versions) {
       getOrInsert(owners, workload, () => []).push(name)
@@ -84,12 +85,12 @@ function deploymentOf(object: KubeObject, objects: readonly KubeObject[]): Deplo
   const containers = listOf(template?.spec?.containers)
   if (containers.length === 0)
     throw new MeasurementError(path, `${kind} ${name} has no containers; expected a whole manifest`)
-  const named =
+  const application =
     containers.find((one) => one.name === tags['kubectl.kubernetes.io/default-container']) ??
-    containers.find((one) => stemOf(String(one.name)) === stemOf(name))
-  const others = containers.filter((one) => !isSidecar(one.name))
-  const applications = named ? [named] : others.length > 0 ? others : containers
-  const env = (key: string): Json => applications.flatMap((one) => listOf(one.env)).find((one) => one.name === key)
+    containers.find((one) => stemOf(String(one.name)) === stemOf(name)) ??
+    containers.find((one) => !isSidecar(one.name)) ??
+    containers[0]
+  const env = (key: string): Json => listOf(application.env).find((one) => one.name === key)
   const { value, valueFrom } = env('OTEL_SERVICE_NAME') ?? {}
   const declared =
     value ??
@@ -101,13 +102,9 @@ function deploymentOf(object: KubeObject, objects: readonly KubeObject[]): Deplo
   const injection = `${mesh['istio-injection']} ${mesh['sidecar.istio.io/inject']}`
   const isInjected = /disabled|false/.test(injection)
     ? false
-    : /enabled|true/.test(injection) || 'istio.io/rev' in mesh || undefined
-  const running = [
-    ...containers,
-    ...listOf(template.spec.initContainers).filter(
-      (one) => one.restartPolicy === 'Always' || one.name === 'istio-proxy',
-    ),
-  ]
+    : /enabled|true/.test(injection) || 'istio.io/rev' in mesh || 'sidecar.istio.io/proxyCPULimit' in mesh || undefined
+  const isRunning = (one: Json): boolean => one.restartPolicy === 'Always' || one.name === 'istio-proxy'
+  const running = [...containers, ...listOf(template.spec.initContainers).filter(isRunning)]
   const hasProxy = running.some((one) => one.name === 'istio-proxy')
   const limits = { cpu: tags['sidecar.istio.io/proxyCPULimit'] ?? istioProxy.limit }
   const requests = { cpu: tags['sidecar.istio.io/proxyCPU'] ?? istioProxy.request }
@@ -127,8 +124,8 @@ function deploymentOf(object: KubeObject, objects: readonly KubeObject[]): Deplo
     hosts,
     names: [name, ...hosts],
     replicas: Math.min(max, Math.max(min, stated)),
-    containers: [...new Set([...applications, ...running])].map((one) => containerOf(one, path)),
-    applications: applications.length,
+    containers: [...new Set([application, ...running])].map((one) => containerOf(one, path)),
+    podLimit: containerOf(template.spec, path).limit,
     hasSidecar: hasProxy || isInjected,
     hpa,
   }
@@ -141,12 +138,19 @@ function containerOf({ name, resources }: Json, path: string): Container {
 }
 
 /** The replicas of all versions that get calls add up. The rest is that of the version with the lowest limit. */
-function capacityOf(all: readonly Deployment[], rules: readonly Rules<Deployment>[], omit: OnOmitted): Workload {
+function capacityOf(
+  name: string,
+  all: readonly Deployment[],
+  rules: readonly Rules<Deployment>[],
+  omit: OnOmitted,
+): Workload {
   const replicasOf = (some: readonly Deployment[]): number => some.reduce((total, one) => total + one.replicas, 0)
+  const selected = all.filter(({ hosts }) => hosts!.includes(name))
+  const unrouted = [{ versions: selected.length > 0 ? selected : all, share: 1 }]
   // For each caller, the share of its calls that one pod of each version gets.
   const shares = rules.map(({ destinations }) =>
     all.map((one) =>
-      (destinations.length > 0 ? destinations : [{ versions: all, share: 1 }]).reduce(
+      (destinations.length > 0 ? destinations : unrouted).reduce(
         (total, { versions, share }) => total + (versions.includes(one) ? share / (replicasOf(versions) || 1) : 0),
         0,
       ),
@@ -164,8 +168,8 @@ function capacityOf(all: readonly Deployment[], rules: readonly Rules<Deployment
     replicas: replicas || undefined,
     skew: replicas * largest(shares.flatMap((own) => own.filter((_, i) => served.includes(all[i]!)))) || undefined,
     containers: main.containers,
-    applications: main.applications,
-    autoscaler: others.length === 0 && main.hpa ? autoscalerOf(main.hpa, omit) : undefined,
+    podLimit: main.podLimit,
+    autoscaler: others.length === 0 && main.hpa ? autoscalerOf(main.hpa, main.containers, omit) : undefined,
     hasSidecar: main.hasSidecar,
   }
 }
@@ -176,8 +180,8 @@ function rangeOf({ spec, path }: KubeObject): [min: number, max: number] {
   throw new MeasurementError(path, `minReplicas is ${min}; expected at most maxReplicas, which is ${max}`)
 }
 
-/** @source Kubernetes, pkg/apis/autoscaling/v2/defaults.go, also for `behaviorKeys` */
-function autoscalerOf(hpa: KubeObject, omit: OnOmitted): Autoscaler | undefined {
+/** @source Kubernetes, pkg/apis/autoscaling/v2/defaults.go, also for `behaviorKeys`; pkg/controller/podautoscaler/replica_calculator.go */
+function autoscalerOf(hpa: KubeObject, all: readonly Container[], omit: OnOmitted): Autoscaler | undefined {
   const { spec, path } = hpa
   const metrics = listOf(spec.metrics).map((one) => one.resource ?? one.containerResource ?? {})
   const cpu = metrics.find(({ name }) => name === 'cpu')
@@ -185,6 +189,9 @@ function autoscalerOf(hpa: KubeObject, omit: OnOmitted): Autoscaler | undefined 
   if (metrics.length > 0 && !cpu) return undefined
   const amount = cpu?.target?.averageValue ?? cpu?.targetAverageValue
   const older = cpu ? cpu.targetAverageUtilization : countOf(spec, 'targetCPUUtilizationPercentage', path, 80)
+  const lacksRequest = all.some(({ name, request }) => !request && name === (cpu?.container ?? name))
+  if ((!amount && lacksRequest) || spec.behavior?.scaleUp?.selectPolicy === 'Disabled')
+    return omit('an autoscaler that cannot add pods, by its behavior or for a container without a CPU request')
   const [min, max] = rangeOf(hpa)
   return {
     min,

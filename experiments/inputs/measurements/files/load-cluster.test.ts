@@ -27,7 +27,7 @@ describe('CPU usage', () => {
   const web = (text: string, options = {}, traced = {}) => load(text, options, traced).services.get('web')![0]!
   const total = ({ pods }: UsageSample) => [...pods.values()].reduce((a, b) => a + b)
   const stating = (...containers: object[]) => ({
-    manifests: { owners: new Map(), services: new Map([['web', { containers, applications: containers.length }]]) },
+    manifests: { owners: new Map(), services: new Map([['web', { containers }]]) },
   })
   const samples = (text: string) =>
     web(text).samples.map((s) => `${s.from - t}..${s.to - t} ${total(s)} ${s.pods.size}`)
@@ -67,6 +67,8 @@ describe('CPU usage', () => {
     [matrix(series({ __name__: 'process_cpu_usage' }, [0.5])), stating({ limit: 0.5 })],
     [matrix(series({ __name__: 'app_cpu_utilization' }, [25])), { unit: '%' }],
     [matrix(series({ __name__: 'k8s_pod_cpu_usage' }, [0.25]), series({ __name__: 'jvm_cpu_count' }, [4])), {}],
+    [matrix(series({}, [1, 1]), series({ job: 'a' }, [0.25, 0.3])), {}],
+    [matrix(series({}, [0.25, 0.3]), series({ __name__: 'process_cpu_seconds_total' }, [0, 1])), {}],
     [matrix(series({ resource: 'cpu' }, [0.1]), series({}, [0.25])), {}],
     [matrix(series({ job: 'a' }, [0.1]), series({ __name__: 'k8s_pod_cpu_usage' }, [0.25])), {}],
   ])('is a quarter of a core in %j', (text, options) => expect(total(web(text, options).samples[0]!)).toBe(0.25))
@@ -87,8 +89,19 @@ describe('CPU usage', () => {
     [{ name: 'postgresql/ui.a.svc/shop', host: 'ui-0.ui.a.svc.cluster.local' }, 'a/ui, its address'],
   ])('is joined with the service %j', (traced, join) => {
     const { joins, notes } = load('namespace,pod,cpu\na,web-0,1\nb,web-0,1\na,ui-0,1', {}, traced)
-    expect([...joins.values()].map(({ workloads, by }) => `${workloads}, ${by}`)).toEqual([join])
+    expect([...joins.values()]).toEqual([join.replace(', ', ', by ')])
     expect(notes.join()).toMatch(/are not used \(see --join\): \w\/\w+, \w\/\w+\./)
+  })
+
+  it('is in proportion to the limit of each pod', () => {
+    const { limit, samples } = web('pod,cpu,limit\nweb-0,400m,500m\nweb-1,500m,2')
+    expect([limit, ...samples[0]!.pods.values()]).toEqual([0.5, 0.4, 0.125])
+  })
+
+  it('is refused in another namespace than the traces, but not in a cluster of another name', () => {
+    const text = 'cluster,namespace,pod,cpu\nprod,a,web-0,1'
+    expect(() => web(text, {}, { identities: [{ namespace: 'b' }] })).toThrow('namespaces b, prod/a')
+    expect(total(web(text, {}, { identities: [{ namespace: 'a', cluster: 'eks-prod' }] }).samples[0]!)).toBe(1)
   })
 
   it('is refused if it is the CPU request without its name', () => {
@@ -104,7 +117,6 @@ describe('CPU usage', () => {
     ['namespace,pod,cpu\na,web-0,1\nb,web-0,1', 'namespaces a, b'],
     [matrix(series({}, [1, 2, 3, 4, 5, 6, 7, 8])), 'like a counter'],
     [matrix(series({}, [1]), series({}, [2])), 'two values'],
-    [matrix(series({}, [1, 1]), series({ job: 'a' }, [3, 3])), 'neither has a name'],
     [matrix(series({ k8s_cluster_name: 'a' }, [1]), series({ k8s_cluster_name: 'b' }, [1])), 'namespaces a, b'],
     [matrix(series({ __name__: 'process_cpu_utilization_ratio' }, [0.1])), 'not known to be CPU usage'],
     [`{"metric":{},"values":[1],"timestamps":[${t}000]}\n`.repeat(2), 'expected one whole answer'],
@@ -116,7 +128,7 @@ describe('manifests', () => {
     `{kind: ${kind}, metadata: {name: ${name}}, spec: {${spec}}}`
   const app = 'name: app, resources: {limits: {cpu: 1}, requests: {cpu: 500m}}'
   const pods = (labels = '', env = '') =>
-    `replicas: 2, template: {metadata: {labels: {${labels}}}, spec: {containers: [{name: envoy}, {${app}, env: [${env}]}]}}`
+    `replicas: 2, template: {metadata: {labels: {${labels}}}, spec: {containers: [{name: envoy, resources: {requests: {cpu: 10m}}}, {${app}, env: [${env}]}]}}`
   const deployment = object('Deployment', pods())
   const load = (...objects: string[]) =>
     loadManifests(folder(objects.join('\n---\n')), [{ name: 'web', callers: [undefined, 'cart'] }, { name: 'cart' }])
@@ -154,6 +166,11 @@ describe('manifests', () => {
     expect(range).toEqual({ min: 1, max: 9, share: 0.6 })
     expect(keys).toMatchObject({ scaleUpLimit: '100% or 4 per 15s', scaleDownLimit: '4 per 60s and 10% per 30s' })
     expect(readOptions('a', parameters, keys)).toMatchObject({ scaleDownWindow: 0, scaleDownTolerance: 0.05 })
+  })
+
+  it('give no autoscaler that cannot add pods', () => {
+    expect(web(deployment.replace('cpu: 10m', ''), hpa('')).autoscaler).toBeUndefined()
+    expect(web(deployment, hpa('behavior: {scaleUp: {selectPolicy: Disabled}}')).autoscaler).toBeUndefined()
   })
 
   it('give a route that the part accepts', () => {
