@@ -14,7 +14,7 @@ import { distRoot } from '../models/catalogue/package-root.ts'
 import { importCluster } from './import-capacity.ts'
 import { countOf, runProgram } from './program.ts'
 
-const usage = `npm run bench:import -- [--systems 50] [--clusters 100] [--seed 101] [--requests 10000] [--spans 1e6]
+const usage = `npm run bench:import -- [--systems 50] [--clusters 100] [--seed 201] [--requests 10000] [--spans 1e6]
 Imports random systems from their own traces, then random clusters from that seed on, whose capacity is known. Then it times the
 command on so many spans and on ten times as many. 0 skips each.`
 
@@ -78,7 +78,7 @@ async function timeCommand(spans: number): Promise<void> {
   console.log(`${spans} spans: ${seconds!.toFixed(1)} s, ${Math.round(kilobytes! / 1024)} MB`)
 }
 
-const defaults = { systems: '50', clusters: '100', seed: '101', requests: '10000', spans: '1e6' }
+const defaults = { systems: '50', clusters: '100', seed: '201', requests: '10000', spans: '1e6' }
 
 await runProgram(usage, defaults, async ({ systems, clusters, seed, requests, spans }) => {
   if (systems !== '0') await roundTrips(countOf('systems', systems), countOf('requests', requests))
