@@ -61,9 +61,10 @@ export class Cores {
 
   /** @param onBurstEnd called when a thread has received all of a burst; it may call `run` for the same thread. */
   constructor(sim: Simulation, options: CoresOptions, onBurstEnd: (thread: number) => void) {
-    const { cores, threads } = options
+    const { cores, threads, contextSwitch, crowding, tolerated, interference, quantum } = options
     this.sim = sim
-    this.options = options
+    // A small object of one shape is read faster than all parameters of a model.
+    this.options = { cores, threads, contextSwitch, crowding, tolerated, interference, quantum }
     this.onBurstEnd = onBurstEnd
     this.busy = sim.timeWeighted('busy cores')
     this.waiting = sim.timeWeighted('run queue')
@@ -134,14 +135,15 @@ export class Cores {
   }
 
   private enqueue(thread: number): void {
-    this.runQueue[(this.head + this.length) % this.runQueue.length] = thread
+    const tail = this.head + this.length
+    this.runQueue[tail < this.runQueue.length ? tail : tail - this.runQueue.length] = thread
     this.length++
     this.waiting.set(this.length)
   }
 
   private dequeue(): number {
     const thread = this.runQueue[this.head]!
-    this.head = (this.head + 1) % this.runQueue.length
+    if (++this.head === this.runQueue.length) this.head = 0
     this.length--
     this.waiting.set(this.length)
     return thread
