@@ -141,22 +141,24 @@ export class Choker extends Slots {
   /** A peer has as many slots as its policy has filled. If that took all neighbours, it has at least the usual number. */
   private ownRound(own: ChokingPolicy, peer: number): number {
     const { peers, rules } = this
-    const giveSlots = (count: number): void => {
-      peers.regularSlots[peer] = Math.min(count, rules.regularSlots)
-      peers.optimisticSlots[peer] = count - peers.regularSlots[peer]
-    }
     const usual = peers.up[peer]! > 0 ? rules.regularSlots + rules.optimisticSlots : 0
     peers.rounds[peer]!++
-    giveSlots(usual)
+    this.giveSlots(peer, usual)
     const offered = this.offer(peer, true)
     const chosen = usual === 0 ? [] : own.choose(offered, uploader(peers, this.pieces, peer))
-    for (const [i, one] of chosen.entries()) {
-      this.chosen[i] = this.candidates[offered.indexOf(one)]!
+    for (let i = 0; i < chosen.length; i++) {
+      this.chosen[i] = this.candidates[offered.indexOf(chosen[i]!)]!
       this.chosenSlots[i] = i < rules.regularSlots ? Slot.regular : Slot.optimistic
     }
-    giveSlots(chosen.length < offered.length ? chosen.length : Math.max(chosen.length, usual))
+    this.giveSlots(peer, chosen.length < offered.length ? chosen.length : Math.max(chosen.length, usual))
     this.mark(peer)
     return chosen.length
+  }
+
+  private giveSlots(peer: number, count: number): void {
+    const regular = Math.min(count, this.rules.regularSlots)
+    this.peers.regularSlots[peer] = regular
+    this.peers.optimisticSlots[peer] = count - regular
   }
 
   private ownSuccessor(own: ChokingPolicy, peer: number, slot: Slot): number {
@@ -182,33 +184,46 @@ export class Choker extends Slots {
     if (own === undefined) return true
     if (own.next === undefined) return this.ownSuccessor(own, peer, slot) === half
     return (
-      own.next([this.show(half, peer)], uploader(this.peers, this.pieces, peer), slot === Slot.optimistic) !== undefined
+      own.next(
+        this.show(Int32Array.of(half), 1, peer),
+        uploader(this.peers, this.pieces, peer),
+        slot === Slot.optimistic,
+      ) !== undefined
     )
   }
 
   /** Gathers the candidates, as a policy is shown them. */
   private offer(peer: number, served: boolean): Neighbour[] {
     this.gather(peer, served)
-    const offered: Neighbour[] = []
-    for (let i = 0; i < this.found; i++) offered.push(this.show(this.candidates[i]!, peer))
-    return offered
+    return this.show(this.candidates, this.found, peer)
   }
 
-  private show(half: number, peer: number): Neighbour {
-    const { transfers, rules } = this
-    const other = this.connections.end[half]!
+  private show(halves: Int32Array, count: number, peer: number): Neighbour[] {
+    const { transfers, slot, markBefore, unchokedAt } = this
+    const { end } = this.connections
+    const { serial } = this.peers
+    const { held } = this.pieces
+    const { recentlyUsed } = transfers
     const back = this.peers.role[peer] === Role.leecher ? 1 : 0
-    return {
-      id: this.peers.serial[other]!,
-      recent: transfers.recentlyUsed[half] === 0 ? 0 : this.counted(half, back) - this.markBefore[half]!,
-      sent: transfers.sentSoFar(half),
-      received: transfers.sentSoFar(half ^ 1),
-      held: this.pieces.held[other]!,
-      isUnchoked: this.slot[half] !== Slot.none,
-      isOptimistic: this.slot[half] === Slot.optimistic,
-      unchokedAt: this.unchokedAt[half]!,
-      isSnubbing: back === 1 && rules.snubAfter < Infinity && this.isSnubbed(half),
+    const snubs = back === 1 && this.rules.snubAfter < Infinity
+    // oxlint-disable-next-line unicorn/no-new-array -- a list that grows is copied twice on the way
+    const shown = new Array<Neighbour>(count)
+    for (let i = 0; i < count; i++) {
+      const half = halves[i]!
+      const other = end[half]!
+      shown[i] = {
+        id: serial[other]!,
+        recent: recentlyUsed[half] === 0 ? 0 : this.counted(half, back) - markBefore[half]!,
+        sent: transfers.sentSoFar(half),
+        received: transfers.sentSoFar(half ^ 1),
+        held: held[other]!,
+        isUnchoked: slot[half] !== Slot.none,
+        isOptimistic: slot[half] === Slot.optimistic,
+        unchokedAt: unchokedAt[half]!,
+        isSnubbing: snubs && this.isSnubbed(half),
+      }
     }
+    return shown
   }
 
   /** A leecher has the whole file. */

@@ -112,7 +112,8 @@ function titForTat(context: Context, isBlind = false): ChokingPolicy {
   const all = regularSlots + optimisticSlots
   return {
     choose(neighbours, { round }) {
-      const [left, chosen] = [[...neighbours], [] as Neighbour[]]
+      const left = neighbours.slice()
+      const chosen: Neighbour[] = []
       while (chosen.length < regularSlots) {
         const best = isBlind ? -1 : fastest(left)
         if (best < 0) break
