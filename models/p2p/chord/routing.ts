@@ -1,6 +1,6 @@
 /** Chord's lookup in messages, on a static or a running ring. */
 import type { Messenger, Purpose } from '../../shared/overlay/messages.ts'
-import { iterative, type OnFound, recursive, type Step, type Visit } from '../../shared/overlay/routed.ts'
+import { iterative, type OnFound, recursive, type Route, type Step, type Visit } from '../../shared/overlay/routed.ts'
 import { closestBefore, distanceToKey, firstBehind, type Overlay, ownsAsFarAsItKnows } from './overlay.ts'
 import type { Chord } from './parameters.ts'
 
@@ -18,30 +18,62 @@ export function finder(
   p: Chord,
   miss: (node: number, silent: number) => void = () => {},
 ): Find {
-  const shortcuts = p.routing === 'fingers-and-successors'
   const travel = p.style === 'iterative' ? iterative : recursive
-  return (origin, key, done, purpose = 'lookup', first = origin) => {
-    // A joining node needs a successor that is known to be alive.
-    const toOwner = purpose === 'lookup' ? p.destination === 'owner' : first !== origin
-    const answer = (node: number): Step => ({ kind: 'answer', node, right: node >= 0 && overlay.isOwner(node, key) })
-    const step = ({ at, isOwner }: Visit, avoid: readonly number[]): Step => {
-      if (p.atDead === 'give up' && purpose === 'lookup' && avoid.length > 0) return answer(-1)
-      if (isOwner) {
-        const before = overlay.predecessor(at)
-        const walks = p.walkBack === 'always' && !ownsAsFarAsItKnows(overlay, at, key) && !avoid.includes(before)
-        return walks ? { kind: 'owner', node: before } : answer(at)
-      }
-      const distance = distanceToKey(overlay, at, key)
-      const next = closestBefore(overlay, at, distance, avoid, shortcuts)
-      if (next >= 0) return { kind: 'next', node: next }
-      // A node that has lost its successors does not know the owner, unless it is alone.
-      if (overlay.successor(at, 1) === at && overlay.predecessor(at) !== at) return answer(-1)
-      if (!toOwner && purpose === 'lookup') return answer(firstBehind(overlay, at, distance))
-      const owner = firstUntried(overlay, at, distance, avoid)
-      if (!toOwner) return answer(owner)
-      return owner === origin && p.walkBack !== 'always' ? answer(owner) : { kind: 'owner', node: owner }
+  return (origin, key, done, purpose = 'lookup', first = origin) =>
+    travel(messenger, new Lookup(overlay, p, miss, origin, first, purpose, key), done)
+}
+
+/** An object, not closures: among many nodes, each of those would cost a cache miss in every step. */
+class Lookup implements Route {
+  readonly miss: Route['miss']
+  readonly origin: number
+  readonly first: number
+  readonly purpose: Purpose
+  private readonly overlay: Overlay
+  private readonly p: Chord
+  private readonly key: number
+
+  constructor(
+    overlay: Overlay,
+    p: Chord,
+    miss: Route['miss'],
+    origin: number,
+    first: number,
+    purpose: Purpose,
+    key: number,
+  ) {
+    this.miss = miss
+    this.origin = origin
+    this.first = first
+    this.purpose = purpose
+    this.overlay = overlay
+    this.p = p
+    this.key = key
+  }
+
+  step({ at, isOwner }: Visit, avoid: readonly number[]): Step {
+    const { overlay, p, key, origin, purpose } = this
+    if (p.atDead === 'give up' && purpose === 'lookup' && avoid.length > 0) return this.answer(-1)
+    if (isOwner) {
+      const before = overlay.predecessor(at)
+      const walks = p.walkBack === 'always' && !ownsAsFarAsItKnows(overlay, at, key) && !avoid.includes(before)
+      return walks ? { kind: 'owner', node: before } : this.answer(at)
     }
-    travel(messenger, { origin, first, purpose, step, miss }, done)
+    const distance = distanceToKey(overlay, at, key)
+    const next = closestBefore(overlay, at, distance, avoid, p.routing === 'fingers-and-successors')
+    if (next >= 0) return { kind: 'next', node: next }
+    // A node that has lost its successors does not know the owner, unless it is alone.
+    if (overlay.successor(at, 1) === at && overlay.predecessor(at) !== at) return this.answer(-1)
+    // A joining node needs a successor that is known to be alive.
+    const toOwner = purpose === 'lookup' ? p.destination === 'owner' : this.first !== origin
+    if (!toOwner && purpose === 'lookup') return this.answer(firstBehind(overlay, at, distance))
+    const owner = firstUntried(overlay, at, distance, avoid)
+    if (!toOwner) return this.answer(owner)
+    return owner === origin && p.walkBack !== 'always' ? this.answer(owner) : { kind: 'owner', node: owner }
+  }
+
+  private answer(node: number): Step {
+    return { kind: 'answer', node, right: node >= 0 && this.overlay.isOwner(node, this.key) }
   }
 }
 

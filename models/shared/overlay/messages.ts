@@ -20,12 +20,6 @@ export interface Recipients {
   readonly traffic: Traffic | undefined
 }
 
-/** Both ends of a request: see `Messenger.ask`. */
-export interface Exchange {
-  serve(): readonly number[]
-  done(reply: readonly number[] | undefined): void
-}
-
 /** Round trips that a node waits at least, so that a distant node does not seem dead for ever. */
 const leastRoundTrips = 3
 
@@ -131,16 +125,16 @@ export class Messenger {
     serve: () => readonly number[],
     done: (reply: readonly number[] | undefined) => void,
   ): void {
-    this.request(from, to, entries, purpose, { serve, done })
+    new Exchange(this, from, to, entries, purpose, serve, done).start()
   }
 
-  /** Like `ask`. */
-  request(from: number, to: number, entries: number, purpose: Purpose, exchange: Exchange): void {
+  /** How long a node waits for the reply of another, s. */
+  timeoutOf(from: number, to: number): number {
     const { timeout } = this.p
     const least = leastRoundTrips * (this.latency(from, to) + this.latency(to, from))
     const isRaised = least > timeout && least < Infinity
     this.raised += isRaised ? 1 : -1
-    new Request(this, { from, to, entries, purpose, timeout: isRaised ? least : timeout }, exchange).arrive()
+    return isRaised ? least : timeout
   }
 
   private remarks(): Remark[] {
@@ -164,57 +158,101 @@ export class Messenger {
   }
 }
 
-type Addressed = Readonly<Record<'from' | 'to' | 'entries' | 'timeout', number>> & { readonly purpose: Purpose }
+/** A request on its way, which turns into its reply. */
+interface Message {
+  reply: readonly number[] | undefined
+  arrive(): void
+}
 
-/** A request with its attempts. Objects, not closures: among many nodes, collecting those would take a quarter of the time. */
-class Request {
-  private readonly messenger: Messenger
-  private readonly of: Addressed
-  private readonly exchange: Exchange
+/**
+ * A request with its attempts: see `Messenger.ask`. It is the message of its first attempt too, because among many nodes
+ * each further object costs a cache miss.
+ */
+export abstract class Request implements Message {
+  reply: readonly number[] | undefined = undefined
+  protected readonly messenger: Messenger
+  private readonly from: number
+  protected readonly to: number
+  private readonly entries: number
+  private readonly purpose: Purpose
   /** Attempts; below 0 once it is over. */
   private left: number
   private timer = -1
 
-  constructor(messenger: Messenger, of: Addressed, exchange: Exchange) {
+  constructor(messenger: Messenger, from: number, to: number, entries: number, purpose: Purpose) {
     this.messenger = messenger
-    this.of = of
-    this.exchange = exchange
+    this.from = from
+    this.to = to
+    this.entries = entries
+    this.purpose = purpose
     this.left = messenger.p.attempts
   }
 
-  /** The start, and each time-out. */
-  arrive(): void {
-    const { messenger, of } = this
-    if (this.left-- === 0 || !messenger.isAlive(of.from)) return this.exchange.done(undefined)
-    this.timer = messenger.sim.timeOut(of.timeout, this)
-    messenger.send(of.from, of.to, of.entries, of.purpose, new Message(this))
+  protected abstract serve(): readonly number[]
+  protected abstract done(reply: readonly number[] | undefined): void
+
+  start(): void {
+    this.attempt(new Timer(this, this.messenger.timeoutOf(this.from, this.to)), this)
   }
 
-  /** A message of it has come: the request itself, which turns into the reply, or that reply. */
+  attempt(timer: Timer, message: Message): void {
+    const { messenger, from } = this
+    if (this.left-- === 0 || !messenger.isAlive(from)) return this.done(undefined)
+    this.timer = messenger.sim.timeOut(timer.timeout, timer)
+    messenger.send(from, this.to, this.entries, this.purpose, message)
+  }
+
+  arrive(): void {
+    this.received(this)
+  }
+
   received(message: Message): void {
-    const { messenger, of } = this
+    const { messenger, from, to } = this
     if (message.reply === undefined) {
-      if (!messenger.isAlive(of.to)) return
-      message.reply = this.exchange.serve()
-      messenger.send(of.to, of.from, message.reply.length, of.purpose, message)
-    } else if (this.left >= 0 && messenger.isAlive(of.from)) {
+      if (!messenger.isAlive(to)) return
+      message.reply = this.serve()
+      messenger.send(to, from, message.reply.length, this.purpose, message)
+    } else if (this.left >= 0 && messenger.isAlive(from)) {
       this.left = -1
       messenger.sim.cancel(this.timer)
-      this.exchange.done(message.reply)
+      this.done(message.reply)
     }
   }
 }
 
-class Message {
-  reply: readonly number[] | undefined = undefined
+/** Makes the next attempt of a request. */
+class Timer {
+  readonly timeout: number
   private readonly request: Request
 
-  constructor(request: Request) {
+  constructor(request: Request, timeout: number) {
     this.request = request
+    this.timeout = timeout
   }
 
   arrive(): void {
-    this.request.received(this)
+    const message: Message = { reply: undefined, arrive: () => this.request.received(message) }
+    this.request.attempt(this, message)
+  }
+}
+
+/** A request whose two ends are functions. */
+class Exchange extends Request {
+  protected readonly serve: () => readonly number[]
+  protected readonly done: (reply: readonly number[] | undefined) => void
+
+  constructor(
+    messenger: Messenger,
+    from: number,
+    to: number,
+    entries: number,
+    purpose: Purpose,
+    serve: Exchange['serve'],
+    done: Exchange['done'],
+  ) {
+    super(messenger, from, to, entries, purpose)
+    this.serve = serve
+    this.done = done
   }
 }
 

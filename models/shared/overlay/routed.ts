@@ -1,5 +1,5 @@
 /** Lookups that go from node to node in messages. The overlay decides each step from the tables of the node that has the request. */
-import { type Exchange, type Messenger, noEntries, type Purpose } from './messages.ts'
+import { type Messenger, noEntries, type Purpose, Request } from './messages.ts'
 
 /** The end of a lookup that has an answer. */
 export interface Found {
@@ -53,57 +53,78 @@ const answerOf = ({ hops }: Visit, step: Step): Found | undefined =>
 
 /** The origin asks each node. After a time-out it tells the node before, and asks it for another. */
 export function iterative(messenger: Messenger, route: Route, done: OnFound): void {
-  new Question({ messenger, route, done }, startOf(route), undefined, noEntries()).ask()
+  new Question(messenger, route, done, undefined, route.first, false, noEntries()).ask()
 }
 
-/** What the origin of an iterative lookup asks one node. */
-class Question implements Exchange {
-  private readonly lookup: { readonly messenger: Messenger; readonly route: Route; readonly done: OnFound }
-  private readonly here: Visit
+/** What the origin of an iterative lookup asks one node. It holds its visit and its step in fields, which saves cache misses. */
+class Question extends Request implements Visit {
+  readonly isOwner: boolean
+  readonly hops: number
+  private readonly route: Route
+  private readonly onFound: OnFound
   /** The question to the node that has named this one. */
-  private readonly before: Question | undefined
+  private readonly previous: Question | undefined
   /** The nodes that have timed out, and the one that has just done so; -1 for none. */
   private readonly avoid: readonly number[]
-  private readonly silent: number
-  private step: Step | undefined = undefined
+  private silent = -1
+  private kind: Step['kind'] = 'next'
+  private node = -1
+  private right = false
 
   constructor(
-    lookup: Question['lookup'],
-    here: Visit,
-    before: Question | undefined,
+    messenger: Messenger,
+    route: Route,
+    onFound: OnFound,
+    previous: Question | undefined,
+    at: number,
+    isOwner: boolean,
     avoid: readonly number[],
-    silent = -1,
   ) {
-    this.lookup = lookup
-    this.here = here
-    this.before = before
+    super(messenger, route.origin, at, 1 + avoid.length, route.purpose)
+    this.isOwner = isOwner
+    this.hops = previous === undefined ? 0 : previous.hops + 1
+    this.route = route
+    this.onFound = onFound
+    this.previous = previous
     this.avoid = avoid
-    this.silent = silent
+  }
+
+  get at(): number {
+    return this.to
+  }
+
+  get before(): number {
+    return (this.previous ?? this).to
   }
 
   ask(): void {
-    const { messenger, route, done } = this.lookup
-    if (!messenger.isAlive(route.origin)) done(undefined)
-    else if (this.here.at === route.origin) this.done(this.serve())
-    else messenger.request(route.origin, this.here.at, 1 + this.avoid.length, route.purpose, this)
+    const { origin } = this.route
+    if (!this.messenger.isAlive(origin)) this.onFound(undefined)
+    else if (this.to === origin) this.done(this.serve())
+    else this.start()
   }
 
-  serve(): readonly number[] {
-    const { route } = this.lookup
-    if (this.silent >= 0) route.miss(this.here.at, this.silent)
-    this.step = route.step(this.here, this.avoid)
+  protected serve(): readonly number[] {
+    if (this.silent >= 0) this.route.miss(this.to, this.silent)
+    const step = this.route.step(this, this.avoid)
+    this.kind = step.kind
+    this.node = step.node
+    this.right = step.kind === 'answer' && step.right
     return oneEntry
   }
 
-  done(reply: readonly number[] | undefined): void {
-    const { lookup, here, before, avoid } = this
-    const step = this.step!
+  protected done(reply: readonly number[] | undefined): void {
+    const { messenger, route, onFound, previous, avoid, kind, node } = this
     if (reply === undefined) {
-      if (lookup.route.purpose === 'lookup') lookup.messenger.outcomes.timeouts++
-      if (before === undefined) lookup.done(undefined)
-      else new Question(lookup, before.here, before.before, [...avoid, here.at], here.at).ask()
-    } else if (step.kind === 'answer' || step.node < 0) lookup.done(answerOf(here, step))
-    else new Question(lookup, nextOf(here, step), this, avoid).ask()
+      if (route.purpose === 'lookup') messenger.outcomes.timeouts++
+      if (previous === undefined) return onFound(undefined)
+      const { to, isOwner } = previous
+      const again = new Question(messenger, route, onFound, previous.previous, to, isOwner, [...avoid, this.to])
+      again.silent = this.to
+      again.ask()
+    } else if (node < 0) onFound(undefined)
+    else if (kind === 'answer') onFound({ node, hops: this.hops, right: this.right })
+    else new Question(messenger, route, onFound, this, node, kind === 'owner', avoid).ask()
   }
 }
 
