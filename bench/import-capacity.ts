@@ -20,7 +20,7 @@ import type { EndpointStation } from '../models/parts/station/endpoint-station.t
 import { simulate } from '../models/simulate.ts'
 import { Copies } from '../models/systems/calls/copies.ts'
 import { type OtlpWriter, writeOtlp } from '../models/systems/parts/otlp.ts'
-import { showTo, spectatorOf } from '../models/systems/parts/spectator.ts'
+import { showTo, spectatorOf } from '../models/contract/model/spectator.ts'
 
 type Copy = EndpointStation & { readonly pools: ReadonlyMap<string, Bulkhead> }
 type Keys = Record<string, any>

@@ -17,8 +17,8 @@ export { onRunEnd, type RunEnd } from './contract/metrics/run-end.ts'
 export { openLoopHosts } from './contract/network/keys.ts'
 export { hasNetwork } from './contract/network/stated.ts'
 export { faults, faultsProblem } from './contract/faults/parameter.ts'
-export { type Nodes, spectatorOf, type Workers } from './systems/parts/spectator.ts'
-export type { LookupPath, ModelObserver, SequenceDiagram, StateMatrix } from './systems/parts/spectator.ts'
+export { type Nodes, spectatorOf, type Workers } from './contract/model/spectator.ts'
+export type { LookupPath, ModelObserver, SequenceDiagram, StateMatrix } from './contract/model/spectator.ts'
 export { RunFailed, type RunResult } from './simulate.ts'
 
 /** Options of one run; what is left out comes from the model. */

@@ -9,7 +9,7 @@
  * data. `view-link.ts` and `site.ts` make the addresses of pages. Drawing is left to `web/`.
  * @module
  */
-import type { LookupPath, SequenceDiagram, StateMatrix } from '../../models/systems/parts/spectator.ts'
+import type { LookupPath, SequenceDiagram, StateMatrix } from '../../models/contract/model/spectator.ts'
 import type { History } from './watch/history.ts'
 
 /** A condition on a monitor, such as `servers.queue > 20`. */

@@ -7,7 +7,9 @@
  * @module
  */
 import type { Simulation } from '../../../engine/index.ts'
-import { showTo } from '../../../models/systems/parts/spectator.ts'
+import { showTo } from '../../../models/contract/model/spectator.ts'
+import type { Copies } from '../../../models/systems/calls/copies.ts'
+import type { PartInstance } from '../../../models/systems/parts/part.ts'
 import type { Model } from '../../../models/definition.ts'
 import { EndedEarly } from '../../../models/simulate.ts'
 import type { RunSpec } from '../../study/design/plan.ts'
@@ -48,7 +50,7 @@ export function record(model: Model, spec: RunSpec, onProgress?: (soFar: Recordi
     begins(made) {
       sim = made
       showTo(sim, {
-        parts: (parts) => parts.forEach((part) => recorder.follow(part)),
+        parts: (parts: readonly (PartInstance | Copies)[]) => parts.forEach((part) => recorder.follow(part)),
         fault: (part, fault) => recorder.faults.begin(sim, part, fault, horizon),
       })
     },

@@ -1,5 +1,5 @@
 import { LatencyNetwork, Link, type MessageFate, type MessageObserver, type Simulation } from '../../../engine/index.ts'
-import type { Nodes } from '../../../models/systems/parts/spectator.ts'
+import type { Nodes } from '../../../models/contract/model/spectator.ts'
 import { messageSize, type MessagesShown } from '../protocol.ts'
 
 /** Messages that are remembered. */

@@ -20,7 +20,7 @@ import {
 import type { RunSpec } from '../../study/design/plan.ts'
 import { takeFiles } from '../../../models/contract/data/input-texts.ts'
 import type { Model } from '../../../models/definition.ts'
-import { type Nodes, showTo, type StateMatrix } from '../../../models/systems/parts/spectator.ts'
+import { type Nodes, showTo, type StateMatrix } from '../../../models/contract/model/spectator.ts'
 import { type RunResult, simulateInStretches } from '../../../models/simulate.ts'
 import type { Condition, Frame, Goal, MatrixShown, Monitored, NodesShown, Order, ProcessShown } from '../protocol.ts'
 import { Messages } from './messages.ts'

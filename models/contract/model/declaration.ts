@@ -5,6 +5,7 @@
  *   `with-network.ts` adds the parameters and metrics of a network.
  * - Before a run: `resolve.ts` completes and checks the parameters, `default-window.ts` chooses the length, and
  *   `run.ts` is the run as plain data.
+ * - During it: `spectator.ts` has what a model shows to an observer, such as the explorer.
  * - After it: `responses.ts` checks what the model returned, `laws.ts` tests operational laws such as Little's, and
  *   `looks.ts` counts the independent observations.
  * `description.ts` (a system as data) and `load.ts` (flows and overloads) are here because `Model` refers to them. The

@@ -1,7 +1,7 @@
 import type { Remark } from '../../contract/metrics/remarks.ts'
 import { onRunEnd } from '../../contract/metrics/run-end.ts'
 import { defineModel, type Metrics, type ModelNetwork } from '../../definition.ts'
-import { spectatorOf } from '../../systems/parts/spectator.ts'
+import { spectatorOf } from '../../contract/model/spectator.ts'
 import { openLedger } from './ledger.ts'
 import { type BitTorrent, dependsOn, parameters, rulesOf } from './parameters.ts'
 import { Role, Speed } from './peers.ts'

@@ -1,5 +1,5 @@
 import { idBits, idSpace } from '../../shared/overlay/identifiers.ts'
-import { type LookupPath, spectatorOf } from '../../systems/parts/spectator.ts'
+import { type LookupPath, spectatorOf } from '../../contract/model/spectator.ts'
 import { type ChordLookup, ChordLookups } from './lookup.ts'
 import { exponentBelow } from './ring.ts'
 

@@ -1,6 +1,6 @@
 import { defineModel } from '../../definition.ts'
 import type { Simulation } from '../../../engine/index.ts'
-import { spectatorOf } from '../../systems/parts/spectator.ts'
+import { spectatorOf } from '../../contract/model/spectator.ts'
 import { showInRows } from '../../shared/gossip/in-rows.ts'
 import { dependsOn, parameters } from './parameters.ts'
 import { Rumour } from './rumour.ts'

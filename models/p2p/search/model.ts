@@ -1,7 +1,7 @@
 import { defineModel } from '../../definition.ts'
 import { largestComponent } from '../../shared/graph/search.ts'
 import { math, type Simulation } from '../../../engine/index.ts'
-import { spectatorOf } from '../../systems/parts/spectator.ts'
+import { spectatorOf } from '../../contract/model/spectator.ts'
 import { showInRows } from '../../shared/gossip/in-rows.ts'
 import { gridGraph, powerLawGraph, randomGraph } from './graph.ts'
 import { dependsOn, parameters } from './parameters.ts'

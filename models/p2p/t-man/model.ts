@@ -1,6 +1,6 @@
 import { defineModel } from '../../definition.ts'
 import type { Simulation } from '../../../engine/index.ts'
-import { spectatorOf } from '../../systems/parts/spectator.ts'
+import { spectatorOf } from '../../contract/model/spectator.ts'
 import { inRows } from '../../shared/gossip/in-rows.ts'
 import { idealSampling, newscastSampling, TopologyManager } from './manager.ts'
 import { dependsOn, parameters, type TMan } from './parameters.ts'

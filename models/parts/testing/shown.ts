@@ -1,7 +1,7 @@
 import type { Simulation } from '../../../engine/index.ts'
 import type { Model, PlainValue } from '../../definition.ts'
 import { simulate } from '../../simulate.ts'
-import { type Nodes, showTo, type Workers } from '../../systems/parts/spectator.ts'
+import { type Nodes, showTo, type Workers } from '../../contract/model/spectator.ts'
 
 type Given = Readonly<Record<string, PlainValue>>
 

@@ -6,7 +6,7 @@
  * @module
  */
 import type { Counter, Simulation, TimeWeighted } from '../../../engine/index.ts'
-import { spectatorOf } from '../../systems/parts/spectator.ts'
+import { spectatorOf } from '../../contract/model/spectator.ts'
 
 /** Configuration of the cores; times in seconds. */
 export interface CoresOptions {

@@ -1,5 +1,5 @@
 import type { Simulation } from '../../../engine/index.ts'
-import { spectatorOf } from '../../systems/parts/spectator.ts'
+import { spectatorOf } from '../../contract/model/spectator.ts'
 
 /** Lays out nodes that have no position of their own in a square grid, for display. */
 export function inRows(count: number): (node: number) => readonly [x: number, y: number] {

@@ -1,5 +1,5 @@
 import type { Simulation, TimeWeighted } from '../../../engine/index.ts'
-import { type ModelObserver, spectatorOf } from '../../systems/parts/spectator.ts'
+import { type ModelObserver, spectatorOf } from '../../contract/model/spectator.ts'
 import type { Outcomes } from './outcomes.ts'
 import type { Traffic } from './traffic.ts'
 import type { Latency } from './underlay.ts'

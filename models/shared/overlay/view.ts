@@ -1,5 +1,5 @@
 import type { Simulation } from '../../../engine/index.ts'
-import { spectatorOf } from '../../systems/parts/spectator.ts'
+import { spectatorOf } from '../../contract/model/spectator.ts'
 import { idSpace } from './identifiers.ts'
 import type { Latency } from './underlay.ts'
 

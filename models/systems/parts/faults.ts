@@ -16,7 +16,7 @@ import {
 import { readFaults } from '../../contract/faults/read-faults.ts'
 import { getOrInsert } from '../../contract/values/maps.ts'
 import { Deployment, isReplaced } from './rollout.ts'
-import { spectatorOf } from './spectator.ts'
+import { spectatorOf } from '../../contract/model/spectator.ts'
 import { lostZones, zoneOf } from './zones.ts'
 import { caught, placeText, ValueProblem } from '../../contract/values/value-problem.ts'
 import { Copies } from '../calls/copies.ts'

@@ -6,8 +6,8 @@
  * - For a system: `system-parts.ts` pairs each described part with its kind, and gives its parameters and metrics their
  *   full names. `idle-in-system.ts` finds settings without effect. `faults-of-system.ts` declares the faults that
  *   `faults.ts` injects.
- * - For observers: `spectator.ts` shows them a run, `time-spent.ts` splits latency by part, `drawing.ts` draws a system
- *   as text. `span.ts` traces the calls of requests, for `critical-path.ts` and `otlp.ts`.
+ * - For observers: `time-spent.ts` splits latency by part, `drawing.ts` draws a system as text. `span.ts` traces the
+ *   calls of requests, for `critical-path.ts` and `otlp.ts`.
  * @module
  */
 import type { Simulation } from '../../../engine/index.ts'

@@ -8,7 +8,7 @@ import type { Frame, Job } from '../calls/job.ts'
 import { poolOf } from '../calls/seen.ts'
 import type { Outcome, Service } from '../calls/service.ts'
 import { Path, Readdressed } from '../calls/steps.ts'
-import { showTo } from './spectator.ts'
+import { showTo } from '../../contract/model/spectator.ts'
 
 /** What a call enters: a copy of a part, or a hop on the way to one. */
 export interface Site {

@@ -1,5 +1,5 @@
 import type { ProcessBody, Simulation } from '../../../engine/index.ts'
-import { showTo } from './spectator.ts'
+import { showTo } from '../../contract/model/spectator.ts'
 import { Copies } from '../calls/copies.ts'
 import type { Frame, Job } from '../calls/job.ts'
 import type { Outcome, Service } from '../calls/service.ts'

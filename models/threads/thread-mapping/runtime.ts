@@ -1,5 +1,5 @@
 import type { Simulation } from '../../../engine/index.ts'
-import { spectatorOf } from '../../systems/parts/spectator.ts'
+import { spectatorOf } from '../../contract/model/spectator.ts'
 import { Cores } from '../../shared/cores/cores.ts'
 import type { Mapping } from './parameters.ts'
 import { carriersOf, hasActivations, userThreads } from './theory.ts'

@@ -1,5 +1,5 @@
 import type { Counter, EventHandle, RandomStream, Simulation, TimeWeighted } from '../../../engine/index.ts'
-import { spectatorOf } from '../../systems/parts/spectator.ts'
+import { spectatorOf } from '../../contract/model/spectator.ts'
 import { Cores } from '../../shared/cores/cores.ts'
 import type { QueuedJob } from '../../shared/policies/discipline.ts'
 import { Line } from '../../shared/queue/line.ts'

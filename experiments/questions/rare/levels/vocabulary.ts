@@ -1,7 +1,7 @@
 import { Quantiles, Simulation } from '../../../../engine/index.ts'
 import { resolveParameters } from '../../../../models/contract/model/resolve.ts'
 import { closeRun } from '../../../../models/contract/metrics/run-end.ts'
-import { showTo } from '../../../../models/systems/parts/spectator.ts'
+import { showTo } from '../../../../models/contract/model/spectator.ts'
 import type { Model, PlainValue } from '../../../../models/definition.ts'
 import { ofMonitors } from './of-monitors.ts'
 import { ofParts } from './of-parts.ts'
@@ -54,7 +54,7 @@ export function vocabularyOf(model: Model, parameters: Readonly<Record<string, P
  */
 export function watchParts(model: Model, sim: Simulation): (read: Built['read']) => Built {
   let parts: Built['parts'] = []
-  if (model.system !== undefined) showTo(sim, { parts: (made) => (parts = made) })
+  if (model.system !== undefined) showTo(sim, { parts: (made: Built['parts']) => (parts = made) })
   return (read) => ({ sim, parts, read })
 }
 

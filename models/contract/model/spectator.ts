@@ -1,13 +1,11 @@
 import type { Simulation } from '../../../engine/index.ts'
-import type { PartFault } from '../../contract/faults/part-faults.ts'
-import type { PlainValue } from '../../contract/parameters/parameter.ts'
-import type { Copies } from '../calls/copies.ts'
-import type { PartInstance } from './part.ts'
+import type { PartFault } from '../faults/part-faults.ts'
+import type { PlainValue } from '../parameters/parameter.ts'
 
 /** An observer of what the engine does not know about a run. Without one, a model reports nothing and pays nothing. */
 export interface ModelObserver {
-  /** Receives all parts of a system, once they are built. */
-  readonly parts?: (parts: readonly (PartInstance | Copies)[]) => void
+  /** Receives all parts of a system, once they are built. Their classes are in `models/systems/`. */
+  parts?(parts: readonly { readonly name: string }[]): void
   /** Called when a fault strikes a part or one of its copies, such as `web.3`. @returns what is called when it ends */
   readonly fault?: (part: string, fault: PartFault) => () => void
   /** Receives the nodes of an overlay. */
