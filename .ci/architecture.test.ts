@@ -170,7 +170,7 @@ describe('the dependency rule', () => {
         /^models\/(contract|systems)\//.test(target) ||
         target.startsWith(area === 'solver' ? 'models/solver/' : `models/${area}/${name}/`) ||
         // Systems are put together from parts; a part stands for itself.
-        (target === 'models/parts/index.ts' && !path.endsWith('/part.ts')) ||
+        (/^models\/parts\/(index|crashing-replicas)\.ts$/.test(target) && !path.endsWith('/part.ts')) ||
         // The service is the one part that is made of others.
         (path.startsWith('models/parts/service/') &&
           /^models\/parts\/(station|retry|balancer|bulkhead|remote)\//.test(target)) ||
@@ -178,6 +178,23 @@ describe('the dependency rule', () => {
       )
     }
     expect(offenders(models, legal)).toEqual([])
+  })
+
+  it('lets no import run upwards in models/: see its README', () => {
+    const layers = [
+      /^models\/contract\//,
+      /^models\/(claim|check-claim|verdict|definition|with-policies|simulate)\.ts$/,
+      /^models\/systems\//,
+      /^models\/shared\//,
+      /^models\/solver\//,
+      /^models\/parts\//,
+      /^models\/(?!catalogue\/)[^/]+\//,
+      /^models\/(catalogue\/|(run-model|policies)\.ts$)/,
+    ]
+    const layer = (path: string): number => layers.findIndex((one) => one.test(path))
+    const files = inFolder('models')
+    expect(files.filter(({ path }) => layer(path) < 0).map(({ path }) => path)).toEqual([])
+    expect(offenders(files, (target, { path }) => layer(target) <= layer(path))).toEqual([])
   })
 
   it('keeps the contract of models apart from what only some of them need', () => {

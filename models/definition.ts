@@ -2,6 +2,7 @@
  * What the author of a model imports. `defineModel` checks a declaration when its file is loaded, and lists every
  * problem at once. The types and parameter kinds that this file re-exports are in `contract/`.
  * `claim.ts` declares what a model is expected to give, and `verdict.ts` judges a simulated mean against that.
+ * `check-claim.ts` checks claims, and expands those that compare settings. `with-policies.ts` adds a user's policies.
  * `simulate.ts` executes one run. `run-model.ts` is the entry point `meanwhile/models`, which adds default run lengths.
  * A run is a pure function of the model and a `Run`, and works in a browser. Replications, intervals and result files
  * belong to `experiments/` and `analysis/`.

@@ -8,7 +8,7 @@ import { inBaseUnits, type WrittenRunLength } from './contract/run-length/run-le
 import { windowOfReplication } from './contract/run-length/sufficient-window.ts'
 import { simulate as simulateRun, type Run, type RunResult } from './simulate.ts'
 import type { PassedPolicy } from './contract/policy/policy.ts'
-import { PassedPolicies } from './contract/policy/with-policies.ts'
+import { PassedPolicies } from './with-policies.ts'
 
 export * from './definition.ts'
 export { pairs, percent, rows } from './claim.ts'

@@ -1,7 +1,7 @@
 import { groupBy } from '../analysis/group-by.ts'
 import type { Claims } from '../models/claim.ts'
 import { type PresetText, presetsOfPart } from '../models/systems/parts/preset-texts.ts'
-import { settingsOf } from '../models/contract/model/order.ts'
+import { settingsOf } from '../models/check-claim.ts'
 import { markdownTable, withTable } from '../models/catalogue/readme.ts'
 import { isBundled, loadClaims, loadModel } from '../models/catalogue/registry.ts'
 import { partKinds } from '../models/parts/index.ts'

@@ -3,7 +3,7 @@ import { runSpec } from '../../experiments/run/executor/run-spec.ts'
 import { type ClaimResult, judgeClaim } from '../../experiments/checks/validate/judge-claim.ts'
 import { planClaim } from '../../experiments/checks/validate/validate.ts'
 import type { Claim, OrderClaim } from '../../models/claim.ts'
-import { isOrder } from '../../models/contract/model/order.ts'
+import { isOrder } from '../../models/check-claim.ts'
 import type { Model } from '../../models/definition.ts'
 
 /**

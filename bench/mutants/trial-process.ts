@@ -3,7 +3,7 @@
 import { join } from 'node:path'
 import { Worker } from 'node:worker_threads'
 import type { Claims } from '../../models/claim.ts'
-import { isRare } from '../../models/contract/model/order.ts'
+import { isRare } from '../../models/check-claim.ts'
 import type { Model } from '../../models/definition.ts'
 import { disagrees, firstGlimpse } from './claim-looks.ts'
 import { collectedTests } from './collected-tests.ts'

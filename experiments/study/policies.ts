@@ -1,6 +1,6 @@
 /** Finds the policy files that a study or a command names, and adds them to its model. */
 import { policyFileOf } from '../../models/contract/policy/policy.ts'
-import { type PassedPolicies, type PolicySource, withPolicies } from '../../models/contract/policy/with-policies.ts'
+import { type PassedPolicies, type PolicySource, withPolicies } from '../../models/with-policies.ts'
 import { PolicyError } from '../../models/contract/policy/start.ts'
 import type { Model } from '../../models/definition.ts'
 import type { Place } from './place.ts'

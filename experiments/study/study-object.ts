@@ -1,4 +1,4 @@
-import { PassedPolicies } from '../../models/contract/policy/with-policies.ts'
+import { PassedPolicies } from '../../models/with-policies.ts'
 import type { Model } from '../../models/definition.ts'
 import { isMap } from './place.ts'
 import { readStudy, type Study, type StudyLibrary } from './study.ts'

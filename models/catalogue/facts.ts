@@ -1,6 +1,6 @@
 import type { Claims } from '../claim.ts'
 import type { Model } from '../contract/model/declaration.ts'
-import { isOrder } from '../contract/model/order.ts'
+import { isOrder } from '../check-claim.ts'
 import { hasServiceKeys } from '../contract/model/has-services.ts'
 import { drawSystem, listSystem } from '../systems/parts/drawing.ts'
 import { otherPercentiles } from '../contract/metrics/percentile-hints.ts'

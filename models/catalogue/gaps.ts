@@ -1,6 +1,6 @@
 import type { Claim, Claims, OrderClaim } from '../claim.ts'
 import type { Model } from '../contract/model/declaration.ts'
-import { checkClaim, isOrder, settingsOf } from '../contract/model/order.ts'
+import { checkClaim, isOrder, settingsOf } from '../check-claim.ts'
 import type { PlainValue } from '../contract/parameters/parameter.ts'
 import { resolveParameters } from '../contract/model/resolve.ts'
 

@@ -1,6 +1,6 @@
 import { type Claim, type Claims, type MetricTolerance, type OrderClaim, percent, type RareEvent } from '../claim.ts'
 import type { Model } from '../definition.ts'
-import { isOrder, orderText, settingText } from '../contract/model/order.ts'
+import { isOrder, orderText, settingText } from '../check-claim.ts'
 import type { PartKind } from '../systems/parts/part.ts'
 import { listModels, loadClaims, loadModel, readReadme, writeReadme } from './registry.ts'
 import { largest } from '../contract/values/extremes.ts'

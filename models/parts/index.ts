@@ -64,7 +64,7 @@ export {
   concurrencyControl,
   type ControlKind,
 } from '../shared/transactions/concurrency-control.ts'
-import { PassedPolicies } from '../contract/policy/with-policies.ts'
+import { PassedPolicies } from '../with-policies.ts'
 export { Agents } from './agents/part.ts'
 export { Autoscaler } from './autoscaler/part.ts'
 export { Balancer } from './balancer/part.ts'

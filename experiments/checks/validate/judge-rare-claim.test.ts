@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { type Claim, claim, type RareEvent } from '../../../models/claim.ts'
-import { claimProblem, isRare } from '../../../models/contract/model/order.ts'
+import { claimProblem, isRare } from '../../../models/check-claim.ts'
 import { expectation } from '../../../models/catalogue/readme.ts'
 import model from '../../../models/coordination/redundancy/model.ts'
 import { judgeRareClaim } from './judge-rare-claim.ts'

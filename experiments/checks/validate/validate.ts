@@ -9,7 +9,7 @@
 import type { RunRecord } from '../../../analysis/record.ts'
 import type { Claim, OrderClaim, Setting } from '../../../models/claim.ts'
 import { defaultWindows } from '../../../models/contract/model/default-window.ts'
-import { checkClaim, isRare, settingsOf } from '../../../models/contract/model/order.ts'
+import { checkClaim, isRare, settingsOf } from '../../../models/check-claim.ts'
 import { resolveParameters } from '../../../models/contract/model/resolve.ts'
 import { inBaseUnits } from '../../../models/contract/run-length/run-length.ts'
 import type { Model } from '../../../models/definition.ts'

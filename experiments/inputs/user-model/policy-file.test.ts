@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
 import { loadModel } from '../../../models/catalogue/registry.ts'
 import { idleSettings, resolveParameters } from '../../../models/contract/model/resolve.ts'
-import { withPolicies } from '../../../models/contract/policy/with-policies.ts'
+import { withPolicies } from '../../../models/with-policies.ts'
 import { compilePolicy } from './policy-file.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'meanwhile-policy-'))

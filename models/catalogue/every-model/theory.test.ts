@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Claim } from '../../claim.ts'
 import { brokenLaws, offeredLoad } from '../../contract/model/laws.ts'
-import { isOrder, isRare, settingsOf } from '../../contract/model/order.ts'
+import { isOrder, isRare, settingsOf } from '../../check-claim.ts'
 import { resolveParameters } from '../../contract/model/resolve.ts'
 import { loaded } from './loaded.ts'
 

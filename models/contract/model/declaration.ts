@@ -1,8 +1,6 @@
 /**
  * What a model declares (`Model`), and the checks around one run of it.
- * - At definition: `known-keys.ts` finds misspelt keys. `order.ts` checks claims, and expands those that compare
- *   settings.
- *   `with-network.ts` adds the parameters and metrics of a network.
+ * - At definition: `known-keys.ts` finds misspelt keys. `with-network.ts` adds the parameters and metrics of a network.
  * - Before a run: `resolve.ts` completes and checks the parameters, `default-window.ts` chooses the length, and
  *   `run.ts` is the run as plain data.
  * - During it: `spectator.ts` has what a model shows to an observer, such as the explorer.

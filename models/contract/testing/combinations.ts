@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
-import type { Model, PlainValue } from '../../definition.ts'
+import type { Model } from '../model/declaration.ts'
 import { resolveParameters } from '../model/resolve.ts'
+import type { PlainValue } from '../parameters/parameter.ts'
 
 type Given = Readonly<Record<string, PlainValue>>
 

@@ -2,7 +2,7 @@ import { arrivals, type Counter, type ProcessBody, type Simulation } from '../..
 import { defineModel } from '../../definition.ts'
 import { failures } from '../../contract/run-length/slow-times.ts'
 import { FanOut, Hedge, type Job, OpenClients, type Outcome, Retry, type Service } from '../../parts/index.ts'
-import { crashingReplicas } from '../../shared/replicas/replicas.ts'
+import { crashingReplicas } from '../../parts/crashing-replicas.ts'
 import { answersNeeded, parameterProblem, parameters, type Settings } from './parameters.ts'
 import { formulas } from './theory.ts'
 

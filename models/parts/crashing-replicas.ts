@@ -1,5 +1,5 @@
-import { type Law, laws, type Simulation, type TimeWeighted } from '../../../engine/index.ts'
-import { copies, Faults, Station } from '../../parts/index.ts'
+import { type Law, laws, type Simulation, type TimeWeighted } from '../../engine/index.ts'
+import { copies, Faults, Station } from './index.ts'
 
 /**
  * Identical stations that crash and recover independently. The monitor `replicas.down` counts those that are down.

@@ -1,12 +1,12 @@
-import type { OptionNames } from '../../../engine/index.ts'
-import type { Claim, Order, OrderClaim, RareEvent, Setting } from '../../claim.ts'
-import type { Model } from './declaration.ts'
-import { keyProblems } from './known-keys.ts'
-import { noSuchMetric } from '../metrics/percentile-hints.ts'
-import { metricNamed } from '../metrics/percentiles.ts'
-import { runLengthProblem } from '../run-length/run-length.ts'
-import { show } from '../values/value-problem.ts'
-import { needsOneValue } from '../metrics/levels.ts'
+import type { OptionNames } from '../engine/index.ts'
+import type { Claim, Order, OrderClaim, RareEvent, Setting } from './claim.ts'
+import type { Model } from './contract/model/declaration.ts'
+import { keyProblems } from './contract/model/known-keys.ts'
+import { noSuchMetric } from './contract/metrics/percentile-hints.ts'
+import { metricNamed } from './contract/metrics/percentiles.ts'
+import { runLengthProblem } from './contract/run-length/run-length.ts'
+import { show } from './contract/values/value-problem.ts'
+import { needsOneValue } from './contract/metrics/levels.ts'
 
 /**
  * An order is a claim that ranks settings of the parameters by a metric. This is one pair of such settings: the metric

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import type { Order, OrderClaim } from '../../claim.ts'
-import { defineModel, integer, real } from '../../definition.ts'
-import { claimProblem, comparisonsOf, orderText, settingsOf } from './order.ts'
+import type { Order, OrderClaim } from './claim.ts'
+import { defineModel, integer, real } from './definition.ts'
+import { claimProblem, comparisonsOf, orderText, settingsOf } from './check-claim.ts'
 
 const model = defineModel({
   name: 'test/desk',

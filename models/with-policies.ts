@@ -4,19 +4,19 @@
  * an edit repeats and which file travels with a run. Like the policy's own parameters, it is `unused` in the runs of other
  * policies, and then no part of their ids.
  */
-import type { Counter, Quantiles, Simulation, Tally } from '../../../engine/index.ts'
-import { DefinitionError, defineModel } from '../../definition.ts'
-import type { Metric } from '../metrics/metric.ts'
-import type { Model, Resolved } from '../model/declaration.ts'
-import { idleSettings } from '../model/resolve.ts'
-import { responsesOf } from '../model/responses.ts'
-import { readsNoSettings } from '../parameters/dependencies.ts'
-import { choice, orWord, type Parameter, type Parameters, type PlainValue } from '../parameters/parameter.ts'
-import { shortHash } from '../values/hash.ts'
-import { whatItHas } from '../values/suggest.ts'
-import { caught } from '../values/value-problem.ts'
-import { type Decision, isOfPolicy, isPolicy, type Policy, policyFileOf } from './policy.ts'
-import { asPolicy, type BoundPolicy, type PolicyCall, PolicyError } from './start.ts'
+import type { Counter, Quantiles, Simulation, Tally } from '../engine/index.ts'
+import { DefinitionError, defineModel } from './definition.ts'
+import type { Metric } from './contract/metrics/metric.ts'
+import type { Model, Resolved } from './contract/model/declaration.ts'
+import { idleSettings } from './contract/model/resolve.ts'
+import { responsesOf } from './contract/model/responses.ts'
+import { readsNoSettings } from './contract/parameters/dependencies.ts'
+import { choice, orWord, type Parameter, type Parameters, type PlainValue } from './contract/parameters/parameter.ts'
+import { shortHash } from './contract/values/hash.ts'
+import { whatItHas } from './contract/values/suggest.ts'
+import { caught } from './contract/values/value-problem.ts'
+import { type Decision, isOfPolicy, isPolicy, type Policy, policyFileOf } from './contract/policy/policy.ts'
+import { asPolicy, type BoundPolicy, type PolicyCall, PolicyError } from './contract/policy/start.ts'
 
 /** A user's policy, ready to be used. */
 export interface PolicySource {
