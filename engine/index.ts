@@ -6,7 +6,8 @@
 /// <reference lib="esnext.disposable" preserve="true" />
 
 // The simulated world: clock, events, processes, streams, statistics.
-export { Simulation, type Monitor } from './simulation.ts'
+export { Simulation } from './simulation.ts'
+export type { Monitor } from './monitor/monitor-list.ts'
 export type { RunOptions, SimulationOptions, StopReason } from './simulation-options.ts'
 export {
   Baulked,

@@ -1,5 +1,6 @@
+import { requireNumber, SimulationError } from './errors.ts'
 import type { Ingredient } from './monitor/fingerprint.ts'
-import type { OptionNames } from './options.ts'
+import { checkOptions, type OptionNames } from './options.ts'
 import type { Trace } from './monitor/trace.ts'
 import type { EventListKind } from './time/scheduler.ts'
 
@@ -31,7 +32,7 @@ export interface SimulationOptions {
 }
 
 /** Their names. */
-export const simulationOptions: OptionNames<SimulationOptions> = {
+const simulationOptions: OptionNames<SimulationOptions> = {
   seed: true,
   startTime: true,
   eventList: true,
@@ -39,6 +40,25 @@ export const simulationOptions: OptionNames<SimulationOptions> = {
   antithetic: true,
   shuffleTies: true,
   fingerprint: true,
+}
+
+/** Seconds up to which a double holds every nanosecond. */
+const LATEST_START = 9_007_199
+
+/** @throws SimulationError for missing or unknown options, and a start time that is out of range */
+export function checkSimulationOptions(options: SimulationOptions): void {
+  if (options === undefined) {
+    throw new SimulationError(
+      "new Simulation(): expected a seed (any string), as in new Simulation({ seed: 'first' }).",
+    )
+  }
+  const { startTime = 0 } = checkOptions('Simulation', options, simulationOptions)
+  requireNumber(true, 'Simulation', 'startTime', startTime, 'a number of seconds')
+  if (!(Math.abs(startTime) <= LATEST_START)) {
+    throw new SimulationError(
+      `startTime = ${startTime}: expected at most ${LATEST_START} s (104 days) from 0, beyond which the clock loses nanosecond resolution. Start at 0, and add the date when you print times.`,
+    )
+  }
 }
 
 /** Why a run ended: the clock reached `until`, no events were pending, or `stop` was called. */

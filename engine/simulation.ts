@@ -1,10 +1,9 @@
 import { requireNumber, shown, SimulationError, Stalled } from './errors.ts'
 import { checkOptions } from './options.ts'
-import type { Clock } from './monitor/clock.ts'
 import { Binned, type Binning } from './binned.ts'
 import { Counter } from './monitor/counter.ts'
 import { Observation } from './monitor/event-watch.ts'
-import { passingClass, WarmUps } from './monitor/passing-monitors.ts'
+import { type Monitor, MonitorList } from './monitor/monitor-list.ts'
 import { Quantiles } from './monitor/quantiles.ts'
 import { Tally } from './monitor/tally.ts'
 import { TimeWeighted } from './monitor/time-weighted.ts'
@@ -24,16 +23,18 @@ import { Signal } from './process/signal.ts'
 import { Wait, type ProcessBody, type ValueOf, type Waitable } from './process/waitable.ts'
 import { type timedOut, Within } from './process/within.ts'
 import { RandomStream } from './random/stream.ts'
-import type { ClosingReport, Inspected } from './resource/closing-report.ts'
+import { type ClosingReport, type Inspected, InspectedList } from './resource/closing-report.ts'
 import { perform, refuseAction, type Action, type EventHandle, type KeepingEventList } from './time/event-list.ts'
 import { KEY_STRIDE, Order } from './time/order.ts'
 import { ClockWatch } from './time/clock-watch.ts'
 import { Scheduler } from './time/scheduler.ts'
-import { simulationOptions, type RunOptions, type SimulationOptions, type StopReason } from './simulation-options.ts'
+import {
+  checkSimulationOptions,
+  type RunOptions,
+  type SimulationOptions,
+  type StopReason,
+} from './simulation-options.ts'
 import { nextDown } from './time/next-down.ts'
-
-/** Once `monitors` has this many entries, statistics that are created during a run are no longer added to it. */
-const MOST_LISTED = 10_000
 
 /**
  * Events in one call of the inner run loop. V8 compiles a loop that never returns by on-stack replacement, which gives slower
@@ -44,9 +45,6 @@ const STRETCH = 256
 /** The scheduler of the innermost run. A process of an outer run must not skip a wait that one of the inner run begins by mistake. */
 let innermost: Scheduler | undefined
 
-/** Seconds up to which a double holds every nanosecond. */
-const LATEST_START = 9_007_199
-
 /** @throws SimulationError that says what to spawn */
 function refuseBody(body: unknown): never {
   const call = typeof body === 'function' ? (body.name === '' ? 'body()' : `${body.name}()`) : undefined
@@ -54,9 +52,6 @@ function refuseBody(body: unknown): never {
     call === undefined ? 'a generator, such as customer()' : `what the function returns; call it: spawn(${call})`
   throw new SimulationError(`spawn(${call === undefined ? shown(body) : call.slice(0, -2)}): expected ${hint}.`)
 }
-
-/** A statistics collector. */
-export type Monitor = Tally | TimeWeighted | Counter | Quantiles
 
 /**
  * One simulated world: its clock, its pending events, its processes, its random streams and its statistics. Nothing is
@@ -83,20 +78,18 @@ export class Simulation {
    * The statistics created by `tally`, `timeWeighted`, `counter` and `quantiles`, including those of resources; for
    * observers. Beyond 10 000, those created during a run are omitted, so that they can be garbage-collected.
    */
-  readonly monitors: Monitor[] = []
-  private readonly warmUps: WarmUps
-  /** The length of `inspectable` at which its idle entries are removed. */
-  private sweepAt = 1000
+  readonly monitors: Monitor[]
+  private readonly monitorList: MonitorList
+  private readonly inspectedList = new InspectedList()
   /**
    * The resources, stores, message carriers and the like created here; for observers. Beyond a thousand, only those in
    * use are kept.
    */
-  readonly inspectable: Inspected[] = []
+  readonly inspectable: Inspected[] = this.inspectedList.listed
   /** The packet links and latency networks created here; for observers that draw their messages. */
   readonly carriers: object[] = []
   /** Observer of the messages between hosts. Set it before creating links or networks, which read it once. */
   messageObserver: MessageObserver | undefined = undefined
-  private readonly warmUpEnd: (() => void)[] = []
   private spawned = 0
   private readonly spawnPart: Spawn = (body) => this.spawn(body)
   private stopping = false
@@ -106,24 +99,15 @@ export class Simulation {
   private inRun = false
 
   constructor(options: SimulationOptions) {
-    if (options === undefined) {
-      throw new SimulationError(
-        "new Simulation(): expected a seed (any string), as in new Simulation({ seed: 'first' }).",
-      )
-    }
-    const { seed, startTime = 0, eventList = 'ladder' } = checkOptions('Simulation', options, simulationOptions)
+    checkSimulationOptions(options)
+    const { seed, startTime = 0, eventList = 'ladder' } = options
     const { trace, antithetic = false, fingerprint = false, shuffleTies } = options
-    requireNumber(true, 'Simulation', 'startTime', startTime, 'a number of seconds')
-    if (!(Math.abs(startTime) <= LATEST_START)) {
-      throw new SimulationError(
-        `startTime = ${startTime}: expected at most ${LATEST_START} s (104 days) from 0, beyond which the clock loses nanosecond resolution. Start at 0, and add the date when you print times.`,
-      )
-    }
     this.seed = seed
     const ties = shuffleTies === undefined ? undefined : new RandomStream(shuffleTies, 'ties')
     this.scheduler = new Scheduler(startTime, eventList, ties && (() => ties.uniform01()))
     this.events = this.scheduler.events
-    this.warmUps = new WarmUps(this.events)
+    this.monitorList = new MonitorList(this.events, () => this.inRun)
+    this.monitors = this.monitorList.listed
     this.sleep = new Sleep(this.scheduler)
     this.clockWatch = new ClockWatch(this.scheduler)
     this.observation = new Observation(this.scheduler, trace, fingerprint)
@@ -392,27 +376,27 @@ export class Simulation {
 
   /** Statistics over observations, reset at the end of warm-up. */
   tally(name: string): Tally {
-    return this.observe(Tally, name)
+    return this.monitorList.create(Tally, name)
   }
 
   /** Internal: waiting times of requests whose grant may be undone before it is used. */
   waits(name: string): WaitTally {
-    return this.observe(WaitTally, name, this.clock)
+    return this.monitorList.create(WaitTally, name, this.monitorList.clock)
   }
 
   /** Statistics of a level over time; the end of warm-up resets its integral, never the level. */
   timeWeighted(name: string, initial = 0): TimeWeighted {
-    return this.observe(TimeWeighted, name, this.clock, initial)
+    return this.monitorList.create(TimeWeighted, name, this.monitorList.clock, initial)
   }
 
   /** A number of occurrences, reset at the end of warm-up. */
   counter(name: string): Counter {
-    return this.observe(Counter, name, this.clock)
+    return this.monitorList.create(Counter, name, this.monitorList.clock)
   }
 
   /** Quantiles of observations, reset at the end of warm-up. */
   quantiles(name: string): Quantiles {
-    return this.observe(Quantiles, name)
+    return this.monitorList.create(Quantiles, name)
   }
 
   /**
@@ -529,37 +513,22 @@ export class Simulation {
    * pending, and waits that are missing from the statistics because they are unfinished.
    */
   inspect(): ClosingReport {
-    const report: ClosingReport = { leaks: [], stuck: [], censored: [] }
-    for (const each of this.inspectable) each.inspect(report, this.pending === 0)
-    return report
+    return this.inspectedList.report(this.pending === 0)
   }
 
   /** Internal: registers a resource for `inspect`. */
   inspected(each: Inspected): void {
-    const { inspectable } = this
-    each.isListed = true
-    inspectable.push(each)
-    if (inspectable.length < this.sweepAt) return
-    let used = 0
-    for (const one of inspectable) {
-      // The one that registers now may still look idle, but is about to be used.
-      one.isListed = one === each || one.isIdle !== true
-      if (one.isListed) inspectable[used++] = one
-    }
-    inspectable.length = used
-    this.sweepAt = Math.max(1000, 2 * used)
+    this.inspectedList.add(each)
   }
 
   /** Ends the warm-up: integrals, tallies and counters are reset, levels are kept. */
   endWarmUp(): void {
-    this.warmUps.end()
-    for (const monitor of this.monitors) monitor.reset()
-    for (const callback of this.warmUpEnd) callback()
+    this.monitorList.endWarmUp()
   }
 
   /** Calls `callback` at the end of warm-up, for statistics that a model keeps itself. */
   onWarmUpEnd(callback: () => void): void {
-    this.warmUpEnd.push(callback)
+    this.monitorList.warmUpEnd.push(callback)
   }
 
   /**
@@ -621,26 +590,6 @@ export class Simulation {
   private reportStall(): void {
     const waiting = this.processes.filter(({ daemon }) => !daemon).map(({ name, waitsFor }) => `${name} (${waitsFor})`)
     if (waiting.length > 0) throw new Stalled(this.now, waiting)
-  }
-
-  /** Whether statistics created now count as short-lived: they are not listed, and reset themselves after warm-up. */
-  private get isPassing(): boolean {
-    return this.inRun && this.monitors.length >= MOST_LISTED
-  }
-
-  /** The clock of statistics that are made now. */
-  private get clock(): Clock {
-    return this.isPassing ? this.warmUps : this.events
-  }
-
-  private observe<A extends unknown[], M extends Monitor>(Class: new (...args: A) => M, ...args: A): M {
-    if (this.isPassing) {
-      const { warmUps } = this
-      return Object.assign(new (passingClass(Class))(...args), { warmUps, seen: warmUps.count })
-    }
-    const monitor = new Class(...args)
-    this.monitors.push(monitor)
-    return monitor
   }
 }
 

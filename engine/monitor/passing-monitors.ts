@@ -30,7 +30,7 @@ export class WarmUps implements Clock {
   }
 }
 
-/** A short-lived statistic. `Simulation.observe` assigns `warmUps` and `seen` right after it constructs one. */
+/** A short-lived statistic. `MonitorList.create` assigns `warmUps` and `seen` right after it constructs one. */
 interface Passing {
   warmUps: WarmUps
   /** `warmUps.count` when the statistic was created or last used. */

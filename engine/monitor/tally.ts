@@ -4,7 +4,7 @@
  * - Over time: counter.ts, time-weighted.ts, level-with-gaps.ts. They read the time from a `Clock` (clock.ts).
  * - Of the events themselves: fingerprint.ts, trace.ts and chrome-trace.ts, which event-watch.ts connects to the run.
  *
- * The end of the warm-up resets the statistics; short-lived ones reset themselves on their next use
+ * monitor-list.ts resets the statistics at the end of the warm-up; short-lived ones reset themselves on their next use
  * (passing-monitors.ts). Confidence intervals over replications are not here, but in analysis/.
  * @module
  */

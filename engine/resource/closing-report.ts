@@ -57,6 +57,35 @@ export interface Inspected {
   inspect(report: ClosingReport, ended: boolean): void
 }
 
+/** The objects of one simulation that contribute to its report. Beyond a thousand, only those in use are kept. */
+export class InspectedList {
+  readonly listed: Inspected[] = []
+  /** The length of `listed` at which its idle entries are removed. */
+  private sweepAt = 1000
+
+  add(each: Inspected): void {
+    const { listed } = this
+    each.isListed = true
+    listed.push(each)
+    if (listed.length < this.sweepAt) return
+    let used = 0
+    for (const one of listed) {
+      // The one that registers now may still look idle, but is about to be used.
+      one.isListed = one === each || one.isIdle !== true
+      if (one.isListed) listed[used++] = one
+    }
+    listed.length = used
+    this.sweepAt = Math.max(1000, 2 * used)
+  }
+
+  /** @param ended whether no events are pending */
+  report(ended: boolean): ClosingReport {
+    const report: ClosingReport = { leaks: [], stuck: [], censored: [] }
+    for (const each of this.listed) each.inspect(report, ended)
+    return report
+  }
+}
+
 /**
  * Reports servers held by a finished process (leaks), or held when no events are pending (stuck). While events are
  * pending, a lease that may have been handed on is not a leak.
