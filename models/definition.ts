@@ -111,9 +111,13 @@ export function defineModel<
 
 /** A model that is declared wrongly: the message lists every problem. */
 export class DefinitionError extends Error {
+  /** What is wrong, a sentence each. */
+  readonly problems: readonly string[]
+
   constructor(model: string, problems: readonly string[]) {
     super(`Model "${model}" is declared wrongly:\n${problems.map((problem) => `  - ${problem}`).join('\n')}`)
     this.name = 'DefinitionError'
+    this.problems = problems
   }
 }
 

@@ -72,6 +72,8 @@ export interface SoFar {
 export class EndedEarly extends Error {
   override readonly name = 'EndedEarly'
   soFar: SoFar | undefined = undefined
+  /** The longest of the queues that kept growing, if the run has exceeded a limit. */
+  queue: string | undefined = undefined
 }
 
 /** A run that broke off; the message says which run, when and why, and `cause` is the original error. */

@@ -164,7 +164,7 @@ function checked(decision: Decision, source: PolicySource, fileName: string): Po
       build: () => () => ({ any: undefined }),
     }),
   )
-  if (problem instanceof DefinitionError) throw wrong(problem.message.slice(problem.message.indexOf('\n'), -1))
+  if (problem instanceof DefinitionError) throw wrong(`\n  - ${problem.problems.join('\n  - ')}`.slice(0, -1))
   return declared
 }
 

@@ -10,6 +10,7 @@
  * @module
  */
 import type { LookupPath, SequenceDiagram, StateMatrix } from '../../models/contract/model/spectator.ts'
+import type { Overflow } from './run-task.ts'
 import type { History } from './watch/history.ts'
 
 /** A condition on a monitor, such as `servers.queue > 20`. */
@@ -46,7 +47,7 @@ export interface HistoryOrder extends Pick<Order, 'study' | 'replication'> {
 }
 
 /** What the worker answers, now and then until all intervals are done. */
-export type HistoryReply = History | { readonly problem: string }
+export type HistoryReply = History | { readonly problem: string; readonly overflow?: Overflow }
 
 /** What there is to draw of a run. */
 export interface Frame {

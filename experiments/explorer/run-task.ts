@@ -1,4 +1,5 @@
 import type { RunRecord } from '../../analysis/record.ts'
+import { moment } from '../../models/contract/metrics/growing-queues.ts'
 import type { Model } from '../../models/definition.ts'
 import { EndedEarly } from '../../models/simulate.ts'
 import type { RunSpec } from '../study/design/plan.ts'
@@ -27,14 +28,33 @@ const mostWaiting = 500_000
 export const exceeds = (waiting: number): string | undefined =>
   waiting > mostWaiting ? `more than ${mostWaiting} are waiting, the limit in the explorer.` : undefined
 
+/** A queue that has ended a run because more than `limit` jobs waited in it. */
+export interface Overflow {
+  readonly queue: string
+  /** When, as in `93.1s`. */
+  readonly time: string
+  readonly limit: number
+}
+
+/** The overflow that an error of a run stands for, if any. Unlike an error, it can be sent to the page. */
+export const overflowOf = (error: unknown): { readonly overflow?: Overflow } =>
+  error instanceof EndedEarly && error.queue !== undefined
+    ? { overflow: { queue: error.queue, time: moment(error.soFar!.time), limit: mostWaiting } }
+    : {}
+
+/** The record of a run of the explorer. */
+export interface TaskRecord extends RunRecord {
+  readonly overflow?: Overflow
+}
+
 /** Does one run for the explorer. A run that throws gives a record with `stop: 'error'`. */
-export function runTask(model: Model, spec: RunSpec, onReport: (report: Report) => void): RunRecord {
+export function runTask(model: Model, spec: RunSpec, onReport: (report: Report) => void): TaskRecord {
   const listener = { share: 0, notice: '', isStopped: false, exceeds }
   const report = (): void => onReport({ share: listener.share, notice: listener.notice })
   try {
     return runSpec(model, spec, undefined, watched(model, spec, listener, report))
   } catch (error) {
-    if (error instanceof EndedEarly) return failedRun(spec, error)
+    if (error instanceof EndedEarly) return { ...failedRun(spec, error), ...overflowOf(error) }
     return failedRun(spec, error instanceof Error ? error.message : String(error))
   }
 }

@@ -1,7 +1,7 @@
 import { groupBy } from '../../analysis/group-by.ts'
 import type { Factor } from '../../analysis/record.ts'
 import type { Model, PlainValue } from '../../models/definition.ts'
-import { resolveParameters } from '../../models/contract/model/resolve.ts'
+import { type ParameterError, resolveParameters } from '../../models/contract/model/resolve.ts'
 import { didYouMean } from '../../models/contract/values/suggest.ts'
 import { columnName, type ColumnName, findColumn, withUnitOf } from '../../models/contract/data/column-name.ts'
 import { studyRows } from '../inputs/table/study-table.ts'
@@ -224,19 +224,21 @@ function resolved(study: Place, content: StudyContent, model: Model, values: Ass
     // Each value is sound by itself, so the model rejects the combination.
     const point = Object.entries(row).map(([name, level]) => `${name}=${model.parameters[name]!.format(level)}`)
     const where = point.length === 0 ? 'these parameters' : `the design point ${point.join(', ')}`
-    const { message } = error as Error
-    const place = placeOfProblem(content, message)
+    const { message, about } = error as ParameterError
+    const place = placeOfProblem(content, about)
     throw study.source.error(place, `${where} cannot be run. ${message}`, place.length === 1 ? 'key' : 'value')
   }
 }
 
 /** Where the parameter stands that a model's own check begins with, such as `faults[0]`; else the part it is about. */
-function placeOfProblem({ fix, vary, system }: StudyContent, message: string): StudyPath {
-  const [, name = '', index] = /^Model "[^"]*": (\w+(?:\.\w+)*)(?:\[(\d+)\])?/.exec(message) ?? []
+function placeOfProblem(
+  { fix, vary, system }: StudyContent,
+  { name, index }: ParameterError['about'] = { name: '' },
+): StudyPath {
   const written = fix !== undefined && Object.hasOwn(fix, name) ? fix[name] : undefined
   if (written !== undefined) {
-    const entry = Array.isArray(written) && index !== undefined && Number(index) < written.length
-    return ['fix', name, ...(entry ? [Number(index)] : [])]
+    const entry = Array.isArray(written) && index !== undefined && index < written.length
+    return ['fix', name, ...(entry ? [index] : [])]
   }
   if (vary !== undefined && Object.hasOwn(vary, name)) return ['vary', name]
   const inSystem = placeInSystem(system, name)

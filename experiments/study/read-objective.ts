@@ -5,6 +5,17 @@ import { type Expression, ExpressionProblem, parseExpression } from './expressio
 import { wordsIn } from './expression/expression-tokens.ts'
 import { needsOneValue } from '../../models/contract/metrics/levels.ts'
 
+/** An objective that is no condition on metrics. */
+export class ObjectiveError extends Error {
+  declare readonly cause: ExpressionProblem
+  readonly expected: string
+
+  constructor(text: string, cause: ExpressionProblem, expected: string) {
+    super(`The objective cannot be used: ${cause.in(text)}; expected ${expected}.`, { cause })
+    this.expected = expected
+  }
+}
+
 /**
  * Reads an objective: a condition on metrics.
  * @throws when it is none, with what is wrong and where
@@ -30,8 +41,6 @@ export function readObjective(text: string, model: Pick<Model, 'metrics'>): Expr
     if (!(problem instanceof ExpressionProblem)) throw problem
     const share = names.find((name) => model.metrics[name]?.kind === 'success')
     const example = share === undefined ? `${names[0]} < 1` : `${share} >= 99.9%`
-    throw new Error(`The objective cannot be used: ${problem.in(text)}; expected a condition such as ${example}.`, {
-      cause: problem,
-    })
+    throw new ObjectiveError(text, problem, `a condition such as ${example}`)
   }
 }

@@ -9,6 +9,8 @@ export class StudyError extends Error {
   readonly column: number
   /** Further errors of the same study, as far as they do not depend on this one. */
   others: readonly StudyError[] = []
+  /** Present if the model that the study names, or its file, does not exist. */
+  readonly isModelMissing?: true
 
   constructor(message: string, file: string, line = 0, column = 0) {
     super(message)

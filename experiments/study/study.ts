@@ -53,8 +53,7 @@ import { readEach, StudyError, together } from './study-error.ts'
 import { type Layout, readParts } from './system.ts'
 import type { StudySource } from './text.ts'
 import { readValues } from './values.ts'
-import { ExpressionProblem } from './expression/expression.ts'
-import { readObjective } from './read-objective.ts'
+import { ObjectiveError, readObjective } from './read-objective.ts'
 import { directionOf } from '../../analysis/metric-kind.ts'
 import { hasVariants, variantNames } from './variants/overlay.ts'
 import { withCommonNames } from './variants/common-names.ts'
@@ -362,12 +361,13 @@ function systemName(study: string): string {
 }
 
 async function findModel(place: Place, given: string, library: StudyLibrary): Promise<FoundModel> {
-  const found = await library.findModel(given).catch((error: unknown) => {
-    throw place.error((error as Error).message)
+  const found = await library.findModel(given).catch(({ message, isModelMissing }: Error & Partial<StudyError>) => {
+    throw Object.assign(place.error(message), isModelMissing && { isModelMissing })
   })
   if (found !== undefined) return found
   const names = await library.modelNames()
-  throw place.error(`there is no model "${given}".${didYouMean(given, names)} Models: ${namesLike(given, names)}`)
+  const message = `there is no model "${given}".${didYouMean(given, names)} Models: ${namesLike(given, names)}`
+  throw Object.assign(place.error(message), { isModelMissing: true })
 }
 
 /** The metrics under `measure`, and the further percentiles that the study names anywhere. */
@@ -400,11 +400,10 @@ function checkLesson(place: Place, { set, picture, objective }: Lesson, model: M
   try {
     if (objective !== undefined) readObjective(objective, model)
   } catch (problem) {
-    const { cause, message } = problem as Error
     const at = place.at('objective')
-    if (!(cause instanceof ExpressionProblem)) throw at.error(message)
-    const advice = message.slice(message.lastIndexOf('; expected'), -1)
-    throw at.error(`${at.name}: ${cause.message}${advice}`, cause.offset)
+    if (!(problem instanceof ObjectiveError)) throw at.error((problem as Error).message)
+    const { cause, expected } = problem
+    throw at.error(`${at.name}: ${cause.message}; expected ${expected}`, cause.offset)
   }
   readValues(place.at('set'), set, model)
 }

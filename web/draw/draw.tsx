@@ -36,7 +36,7 @@ import { Board } from './board.tsx'
 import { withFixed, withValueOf } from './edit-text.ts'
 import { FaultsPanel } from './faults-panel.tsx'
 import { keyLabel, PartPanel } from './part-panel.tsx'
-import { fileName, type Read, useProblem } from './read-text.ts'
+import { fileName, type Read, type TextProblem, useProblem } from './read-text.ts'
 import { type Drawing, type Sheet, useDrawing } from './use-drawing.ts'
 import { settingWarnings, wiringWarnings } from './warnings.ts'
 import { inOrder, isClients, isService, kindOf } from './wiring.ts'
@@ -117,10 +117,10 @@ export function Draw({ given, view, isDamaged }: DrawProps) {
       <div class="bench">
         <Board
           {...{ sheet, setting, isOld, warnings, selection }}
-          problem={isSound || warnings.length > 0 ? undefined : (textProblem ?? problem ?? '').split('\n')[0]}
+          problem={isSound || warnings.length > 0 ? undefined : (textProblem?.message ?? problem ?? '').split('\n')[0]}
           onSelect={select}
           onRemove={remove}
-          onShowError={() => showError(area.current!, textProblem ?? '')}
+          onShowError={() => showError(area.current!, textProblem)}
         />
         <fieldset class="controls" disabled={!isRead} aria-label="Settings">
           <div>
@@ -253,13 +253,13 @@ function Heading({ drawing: { sheet, last, startWith } }: { readonly drawing: Dr
 
 interface TextPaneProps {
   readonly sheet: Sheet
-  readonly problem: string | undefined
+  readonly problem: TextProblem | undefined
   readonly area: RefObject<HTMLTextAreaElement | null>
 }
 
-/** Puts the cursor where a message of the form `file:line:column: ...` points. */
-function showError(area: HTMLTextAreaElement, problem: string): void {
-  const [, line = 1, column = 1] = /^[^:]+:(\d+):(\d+)/.exec(problem)?.map(Number) ?? []
+/** Puts the cursor where an error points; at the start if it has no place. */
+function showError(area: HTMLTextAreaElement, problem: TextProblem | undefined): void {
+  const [line, column] = [problem?.line || 1, problem?.column || 1]
   const before = area.value.split('\n').slice(0, line - 1)
   const start = before.reduce((sum, one) => sum + one.length + 1, column - 1)
   area.focus()
@@ -268,7 +268,7 @@ function showError(area: HTMLTextAreaElement, problem: string): void {
 
 /** The study file that the drawing is. */
 function TextPane({ sheet: { text, edit }, problem, area }: TextPaneProps) {
-  const [said = '', ...place] = (problem ?? '').split('\n')
+  const [said = '', ...place] = (problem?.message ?? '').split('\n')
   return (
     <section class="text-pane" aria-labelledby="file">
       <h2 id="file">The study file</h2>

@@ -1,4 +1,5 @@
 import { codeKind } from '../../runtime/box/code-kind.ts'
+import type { StudyError } from '../../experiments/study/study-error.ts'
 import { isCodeBox, isInlineCode, keysOfCode } from '../../experiments/study/code-box.ts'
 import { drawnParts } from '../../experiments/study/drawn-parts.ts'
 import { StudyText } from '../../experiments/study/text.ts'
@@ -56,8 +57,11 @@ export function tryToRead(text: string): Read | undefined {
   }
 }
 
+/** An error in a text. That of a study has a place. */
+export type TextProblem = Error & Partial<Pick<StudyError, 'line' | 'column'>>
+
 /** What is wrong with a text, in the words of the command line; undefined while nothing is known to be. */
-export function useProblem(text: string): string | undefined {
-  const look = async (): Promise<string | undefined> => void (await studyOfText(fileName, text))
-  return useAwaited(() => look().catch((error: unknown) => (error as Error).message), [text])
+export function useProblem(text: string): TextProblem | undefined {
+  const look = async (): Promise<undefined> => void (await studyOfText(fileName, text))
+  return useAwaited(() => look().catch((error: Error) => error), [text])
 }

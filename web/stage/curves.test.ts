@@ -1,4 +1,6 @@
 import { expect, it } from 'vitest'
+import { runTask } from '../../experiments/explorer/run-task.ts'
+import { system } from '../../models/parts/index.ts'
 import { perCent, timeText } from '../words/amounts.ts'
 import { placeFor } from './place.ts'
 import { problemInWords } from './run.ts'
@@ -49,9 +51,17 @@ it('times and shares are rounded without becoming false', () => {
 })
 
 it('a run that ends for too many waiting says where, and what to do', () => {
-  const message =
-    'Ended at t=93.1s: more than 500000 are waiting, the limit in the explorer. The queue at database has been growing since t=1s, to 500100 now.'
-  expect(problemInWords(message)).toBe(
-    'The run stopped at 93.1 s: more than 500,000 requests are waiting for Database. Lower the load, or limit the queue.',
+  const model = system({
+    name: 'test/overloaded',
+    title: 'Overloaded',
+    parts: {
+      clients: { part: 'open-clients', rate: '100000/s', calls: 'database' },
+      database: { part: 'station', work: '1s' },
+    },
+  })
+  const run = { parameters: {}, seed: '1', replication: 0, warmUp: 0, horizon: 100 }
+  const { error, overflow } = runTask(model, { ...run, id: '', study: '', model: model.name, point: '' }, () => {})
+  expect(problemInWords(error!, overflow)).toMatch(
+    /^The run stopped at [\d.]+ s: more than 500,000 requests are waiting for Database\. Lower the load, or limit the queue\.$/,
   )
 })

@@ -7,6 +7,7 @@ import {
   type Symptom,
   symptomsOf,
 } from '../../experiments/questions/explain/timeline.ts'
+import type { Overflow } from '../../experiments/explorer/run-task.ts'
 import type { Model } from '../../models/definition.ts'
 import type { Recording } from '../../experiments/explorer/recording/recording.ts'
 import type { Study } from '../../experiments/study/study.ts'
@@ -106,14 +107,12 @@ export function recoveryIn(run: Run, clients = clientsOf(run.model)): Recovery |
 }
 
 /** Why a run has no result, and what to do about it. @param message that of the run or of its worker */
-export function problemInWords(message: string): string {
-  const [, time, limit] = /^Ended at t=(\S+): more than (\d+) are waiting/.exec(message) ?? []
-  if (time === undefined)
-    return message.includes('meanwhile explore')
-      ? message
-      : `The run failed: ${message.replace(/\.?$/, '.')} Change the setting, or reload the page to try again.`
-  const [, part] = /queue at (\w+)/.exec(message) ?? []
-  const waiting = `more than ${inFull(Number(limit))} requests are waiting`
+export function problemInWords(message: string, overflow?: Overflow): string {
+  if (overflow === undefined)
+    return `The run failed: ${message.replace(/\.?$/, '.')} Change the setting, or reload the page to try again.`
+  const time = overflow.time.replace(/(?<=\d)(?=[a-zµ]+$)/, ' ')
+  const [part] = /^\w+/.exec(overflow.queue) ?? []
+  const waiting = `more than ${inFull(overflow.limit)} requests are waiting`
   const where = part === undefined ? '' : ` for ${partLabel(part)}`
-  return `The run stopped at ${time.replace(/(?<=\d)(?=[a-zµ]+$)/, ' ')}: ${waiting}${where}. Lower the load, or limit the queue.`
+  return `The run stopped at ${time}: ${waiting}${where}. Lower the load, or limit the queue.`
 }

@@ -24,7 +24,7 @@ import { type Clock, prefersStillness, useClock, useReading, usualSpeed } from '
 import { Curves } from './curves.tsx'
 import { type Outcome, outcomeOf } from './outcome.ts'
 import { metricsOverTime, pictureOf } from './picture.ts'
-import { mostRuns, problemInWords, roundStep, type Run, type Series, seriesSpecs } from './run.ts'
+import { mostRuns, roundStep, type Run, type Series, seriesSpecs } from './run.ts'
 import { MoreTime, Time } from './time.tsx'
 import { type Runs, useRuns, useShown } from './use-runs.ts'
 import { momentsOf } from './moments.ts'
@@ -163,7 +163,7 @@ function State({ runs: { series, problem }, running }: { readonly runs: Runs; re
   const isMissing = series.length === 0
   return (
     <div role="status">
-      {isMissing && problem !== undefined && <p class="state wrong">{problemInWords(problem)}</p>}
+      {isMissing && problem !== undefined && <p class="state wrong">{problem}</p>}
       {isMissing && running !== '' && <p class="state">{running}</p>}
     </div>
   )

@@ -1,9 +1,11 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { largest } from '../../analysis/extremes.ts'
 import type { RunRecord } from '../../analysis/record.ts'
+import type { TaskRecord } from '../../experiments/explorer/run-task.ts'
+import { NeedsNode } from '../runs/node-worker.ts'
 import { debounceMs, webWorkers } from '../runs/pool.ts'
 import type { Baseline, Setting } from '../setting/setting.ts'
-import { type Run, runOf, type Series, seriesSpecs } from './run.ts'
+import { problemInWords, type Run, runOf, type Series, seriesSpecs } from './run.ts'
 
 /** The runs of a setting, as far as they have come. */
 export interface Runs {
@@ -13,7 +15,7 @@ export interface Runs {
   readonly indexes: readonly number[]
   readonly done: number
   readonly total: number
-  /** The message of the first run that failed. */
+  /** Why the first run that failed has no result, and what to do about it. */
   readonly problem: string | undefined
 }
 
@@ -71,13 +73,15 @@ function reconcile(setting: Setting, entry: Entry): void {
   const run = async (): Promise<void> => {
     try {
       const executor = webWorkers(JSON.stringify(setting.study.content), upTo === 1 ? 'picture' : 'further curves')
-      for await (const { replication, series, rollouts, error } of executor.execute(specs, stop.signal)) {
+      const records: AsyncIterable<TaskRecord> = executor.execute(specs, stop.signal)
+      for await (const { replication, series, rollouts, error, overflow } of records) {
         if (series !== undefined) rolloutsOf.set(series, rollouts)
-        take(replication, series ?? error!)
+        take(replication, series ?? problemInWords(error!, overflow))
       }
     } catch (error) {
+      const problem = error instanceof NeedsNode ? error.message : problemInWords((error as Error).message)
       for (const { replication } of specs)
-        if (!stop.signal.aborted && !results.has(indexOf(replication))) take(replication, (error as Error).message)
+        if (!stop.signal.aborted && !results.has(indexOf(replication))) take(replication, problem)
     }
     if (stop.signal.aborted) return
     entry.work = undefined

@@ -89,7 +89,7 @@ export function RunningModel(props: ModelStageProps) {
   }, [key])
   const isOld = history === undefined
   const isDone = history !== undefined && history.done === history.intervals
-  const problem = reply && 'problem' in reply ? reply.problem : undefined
+  const problem = reply && 'problem' in reply ? problemInWords(reply.problem, reply.overflow) : undefined
   useEffect(() => void (problem !== undefined && clock.set({ isPlaying: false })), [problem])
   const [hasView, setHasView] = useState(true)
   const isConstant = drawn !== undefined && drawn.history.done === drawn.history.intervals && telling.length === 0
@@ -117,7 +117,7 @@ export function RunningModel(props: ModelStageProps) {
             )}
           </div>
           <div role="status">
-            {problem !== undefined && <p class="state wrong">{problemInWords(problem)}</p>}
+            {problem !== undefined && <p class="state wrong">{problem}</p>}
             {reply === undefined && slow === key && <p class="state">Running …</p>}
           </div>
         </div>

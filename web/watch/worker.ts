@@ -3,6 +3,7 @@
 
 import { replicationOf } from '../../experiments/study/design/plan.ts'
 import { brokenFrame, type HistoryOrder, type HistoryReply, type Order } from '../../experiments/explorer/protocol.ts'
+import { overflowOf } from '../../experiments/explorer/run-task.ts'
 import { historyOf } from '../../experiments/explorer/watch/history.ts'
 import { Watcher } from '../../experiments/explorer/watcher.ts'
 import type { Study } from '../../experiments/study/study.ts'
@@ -33,5 +34,7 @@ async function answer(order: Order | HistoryOrder): Promise<object> {
 }
 
 addEventListener('message', ({ data }: MessageEvent<Order | HistoryOrder>) => {
-  void answer(data).catch(brokenFrame).then(send)
+  void answer(data)
+    .catch((error: unknown) => ({ ...brokenFrame(error), ...overflowOf(error) }))
+    .then(send)
 })

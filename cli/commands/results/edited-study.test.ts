@@ -119,3 +119,14 @@ it('draws the charts that the study has now from the saved runs', { tags: 'long'
   edit('y: utilisation,', 'y: p95Wait,')
   expect((await run('chart wait.yaml')).err).toContain('Sweep the study again: its saved runs are reused.')
 })
+
+it.each(['queueing/gone', './gone.ts'])(
+  'reads results without a warning if their model %s is missing',
+  async (model) => {
+    writeFileSync('wait.yaml', readFileSync('wait.yaml', 'utf8').replace('queueing/mmc', model))
+    expect(await run('export wait.yaml --long')).toMatchObject({
+      code: 0,
+      err: expect.stringMatching(/^Written: .*\n$/),
+    })
+  },
+)

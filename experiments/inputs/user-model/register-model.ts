@@ -70,9 +70,8 @@ function fileOf(given: string, folder: string): string | undefined {
   if (looksLikePath.test(given)) {
     const file = isFolder(path) ? moduleIn(path) : path
     if (file !== undefined && existsSync(file)) return file
-    throw new Error(
-      `There is no model file "${given}"${file === undefined ? ': the folder has no model.ts or model.js' : ''}.`,
-    )
+    const message = `There is no model file "${given}"${file === undefined ? ': the folder has no model.ts or model.js' : ''}.`
+    throw Object.assign(new Error(message), { isModelMissing: true })
   }
   if (isBundled(given)) return undefined
   return projectModels(folder).get(given) ?? (isFolder(path) ? moduleIn(path) : undefined)

@@ -8,6 +8,7 @@ import {
   namesIn,
   parseExpression,
   type Scope,
+  UnknownName,
 } from '../../study/expression/expression.ts'
 import type { StudyContent } from '../../study/schema.ts'
 import { unbounded, asRange, type ValueOrRange, rangeOf } from './ranges.ts'
@@ -83,9 +84,10 @@ function readCost(text: string, names: readonly string[], model: Model): Express
     return cost
   } catch (problem) {
     if (!(problem instanceof ExpressionProblem)) throw problem
-    const [, unknown] = /^there is no "([^"]*)"/.exec(problem.message) ?? []
     const told =
-      unknown === undefined ? problem : new ExpressionProblem(noParameter(unknown, names, model), problem.offset)
+      problem instanceof UnknownName
+        ? new ExpressionProblem(noParameter(problem.given, names, model), problem.offset)
+        : problem
     throw new Error(`The cost cannot be used: ${told.in(text)}.`, { cause: problem })
   }
 }

@@ -54,7 +54,7 @@ export function parametersOrReason(values: () => Assignment | string): Assignmen
   try {
     return values()
   } catch (problem) {
-    if (problem instanceof ParameterError) return problem.message.replace(/^Model "[^"]*"[:,] | Given: .*$/gs, '')
+    if (problem instanceof ParameterError) return problem.reason
     if (problem instanceof StudyError) return problem.message.split('\n')[0]!
     throw problem
   }

@@ -45,8 +45,7 @@ export function diagnose(model: Model, runs: readonly RunRecord[], objective: Ob
   const missed = missing(objective, runs)
   const seen = new Measured(model, missed.length > 0 ? missed : runs, names)
   const parts = partsConcerned(seen, objective)
-  if (missed.length === 0)
-    return { ...withFailures(seen, parts, whyItHolds(seen, parts)), objective, runs, missed, seen }
+  if (missed.length === 0) return { ...withFailures(seen, parts), objective, runs, missed, seen }
   const reason =
     unmeasured(seen, objective) ??
     lastingOverload(seen, parts) ??
@@ -159,20 +158,18 @@ function beyondReach(seen: Measured, objective: Objective): Reason | undefined {
 }
 
 /** An objective may allow requests to fail, and then "it holds" is not the whole truth. */
-function withFailures(seen: Measured, parts: readonly string[], reason: Reason): Reason {
+function withFailures(seen: Measured, parts: readonly string[]): Reason {
   const clients = clientsOf(seen)
   const failing = clients.filter((one) => parts.includes(one) && (seen.responses[`${one}.success`] ?? 1) < 0.98)
-  if (failing.length === 0) return reason
+  if (failing.length === 0) return whyItHolds(seen, parts, 'It holds')
   const shares = failing.map(
     (one) =>
       `${perCent(1 - seen.metric(one, 'success'))} of the requests${clients.length > 1 ? ` from ${seen.name(one)}` : ''}`,
   )
-  const headline = reason.headline.replace(/^It holds/, 'It meets the objective')
-  const mentionsRejections = reason.sentences.some((sentence) => /\breject/.test(sentence ?? ''))
+  const reason = whyItHolds(seen, parts, 'It meets the objective')
   return {
     ...reason,
-    headline,
-    sentences: [...reason.sentences, `${mentionsRejections ? 'In all,' : 'Yet'} ${list(shares)} fail.`],
+    sentences: [...reason.sentences, `${reason.statesRejections ? 'In all,' : 'Yet'} ${list(shares)} fail.`],
   }
 }
 
@@ -185,30 +182,35 @@ function partsConcerned(seen: Measured, { expression }: Objective): string[] {
   return [...all].toSorted((a, b) => seen.upstream(a).length - seen.upstream(b).length)
 }
 
-/** The busiest part of a system that meets its objective, and how far it is from full. @param parts callers first */
-function whyItHolds(seen: Measured, parts: readonly string[]): Reason {
+/**
+ * The busiest part of a system that meets its objective, and how far it is from full.
+ * @param parts callers first
+ * @param holds the opening words of the headline
+ */
+function whyItHolds(seen: Measured, parts: readonly string[], holds: string): Reason {
   const part = seen.busiestOf(parts)
-  const ofQuota = whyQuotaHolds(seen, parts, part === undefined ? 0 : seen.highestUtilisation(part))
+  const ofQuota = whyQuotaHolds(seen, parts, part === undefined ? 0 : seen.highestUtilisation(part), holds)
   if (ofQuota !== undefined) return ofQuota
   if (parts.every((one) => !(seen.slots(one) < Infinity)))
-    return { headline: 'It holds, but no part has a limit on its servers, threads or CPU.', sentences: [], bars: [] }
+    return { headline: `${holds}, but no part has a limit on its servers, threads or CPU.`, sentences: [], bars: [] }
   if (part === undefined || seen.highestUtilisation(part) < 0.005)
-    return { headline: 'It holds, and no part is near full.', sentences: [moreCalls(seen, parts.at(-1)!)], bars: [] }
+    return { headline: `${holds}, and no part is near full.`, sentences: [moreCalls(seen, parts.at(-1)!)], bars: [] }
   const busy = seen.metric(part, 'utilisation')
   if (seen.highestUtilisation(part) > 0.5 && isHot(seen, part))
     return {
       part,
-      headline: `It holds. The busiest copy of ${seen.name(part)} is ${perCent(seen.highestUtilisation(part))} busy.`,
+      headline: `${holds}. The busiest copy of ${seen.name(part)} is ${perCent(seen.highestUtilisation(part))} busy.`,
       sentences: [`The average of the ${counted(seen.copies(part), 'copies')} is ${perCent(busy)}.`],
       bars: copyBars(seen, part),
     }
-  if (isLlm(seen, part)) return whyLlmHolds(seen, part)
+  if (isLlm(seen, part)) return whyLlmHolds(seen, part, holds)
   const [arriving, capacity, rejected] = [seen.arrivalRate(part), seen.capacity(part), seen.rejectedShare(part)]
   if (busy >= fullUtilisation)
     return {
       part,
       coveredParts: [part],
-      headline: `It holds, though ${seen.name(part)} is full.`,
+      statesRejections: rejected > 0.005,
+      headline: `${holds}, though ${seen.name(part)} is full.`,
       sentences: [
         `${figure(arriving)} calls per second arrive and its ${handles(seen, part, capacity)}${rejected > 0.005 ? `, so ${perCent(rejected)} are rejected` : ''}.`,
       ],
@@ -223,7 +225,8 @@ function whyItHolds(seen: Measured, parts: readonly string[]): Reason {
   return (
     catchesUp(seen, part) ?? {
       part,
-      headline: `It holds. The busiest part, ${seen.name(part)}, is ${perCent(busy)} busy.`,
+      statesRejections: rejected > 0.005,
+      headline: `${holds}. The busiest part, ${seen.name(part)}, is ${perCent(busy)} busy.`,
       sentences: [
         isKnown ? `${its} ${handles(seen, part, capacity, true)} calls per second, ${times}.` : undefined,
         rejected > 0.005 ? `At times it is full, and it rejects ${perCent(rejected)} of its calls.` : undefined,

@@ -30,14 +30,20 @@ export function whyOverQuota(seen: Measured, part: string): string | undefined {
  * Explains a system that meets its objective by its most used quota; undefined unless that is the fullest part.
  * @param busiest the highest utilisation of a part with limited slots
  */
-export function whyQuotaHolds(seen: Measured, parts: readonly string[], busiest: number): Reason | undefined {
+export function whyQuotaHolds(
+  seen: Measured,
+  parts: readonly string[],
+  busiest: number,
+  holds: string,
+): Reason | undefined {
   const [part] = parts.toSorted((a, b) => seen.metric(b, 'quotaUsed') - seen.metric(a, 'quotaUsed'))
   const used = part === undefined ? 0 : seen.metric(part, 'quotaUsed')
   if (part === undefined || used <= Math.max(busiest, 0.005)) return undefined
   const [rejected, wait] = [seen.rejectedShare(part), seen.metric(part, 'meanWait')]
   return {
     part,
-    headline: `It holds. ${seen.subject(part)} lets through ${perCent(used)} of its limit per minute.`,
+    statesRejections: rejected > 0.005,
+    headline: `${holds}. ${seen.subject(part)} lets through ${perCent(used)} of its limit per minute.`,
     sentences: [
       used > 1.01 ? 'That cannot last: it draws on the reserve of one minute with which it starts.' : undefined,
       rejected > 0.005 ? `It rejects ${perCent(rejected)} of its calls.` : undefined,
@@ -103,9 +109,9 @@ export function whyLlmIsFull(seen: Measured, part: string): Reason {
 }
 
 /** Of an LLM server that is the busiest part of a system that meets its objective. */
-export const whyLlmHolds = (seen: Measured, part: string): Reason => ({
+export const whyLlmHolds = (seen: Measured, part: string, holds: string): Reason => ({
   part,
-  headline: `It holds. The busiest part, ${seen.name(part)}, is ${perCent(seen.metric(part, 'utilisation'))} full.`,
+  headline: `${holds}. The busiest part, ${seen.name(part)}, is ${perCent(seen.metric(part, 'utilisation'))} full.`,
   sentences: [`${batchInWords(seen, part)}.`, timesInWords(seen, part), moreCalls(seen, part)],
   bars: busyBars(seen, part),
 })

@@ -62,7 +62,9 @@ export function watched(
       const problem = listener.exceeds?.(drowning?.waiting ?? 0)
       if (problem !== undefined) {
         const cause = drowning === undefined ? 'Does the model leak memory?' : inWords(drowning)
-        throw new EndedEarly(`Ended at t=${moment(now)}: ${problem} ${cause}`)
+        throw Object.assign(new EndedEarly(`Ended at t=${moment(now)}: ${problem} ${cause}`), {
+          queue: drowning?.where,
+        })
       }
       if (!isReportDue) return
       onReport(sim)

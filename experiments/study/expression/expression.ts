@@ -123,10 +123,23 @@ export function compile(tree: Tree, scope: Names): Run {
 
 function named({ token: { text, at } }: Tree, { names }: Names): Run {
   if (names.includes(text)) return (scope) => scope[text]!
-  const reason = Object.hasOwn(functions, text)
-    ? `"${text}" is a function; it is called as ${text}(...)`
-    : `there is no "${text}".${didYouMean(text, names)} Names: ${names.join(', ')}`
-  throw new ExpressionProblem(reason, at)
+  if (Object.hasOwn(functions, text))
+    throw new ExpressionProblem(`"${text}" is a function; it is called as ${text}(...)`, at)
+  throw new UnknownName(text, names, at)
+}
+
+/** A name in an expression that stands for nothing. */
+export class UnknownName extends ExpressionProblem {
+  readonly given: string
+  /** The message without its list of names. */
+  readonly brief: string
+
+  constructor(given: string, names: readonly string[], offset: number) {
+    const brief = `there is no "${given}".${didYouMean(given, names)}`
+    super(`${brief} Names: ${names.join(', ')}`, offset)
+    this.given = given
+    this.brief = brief
+  }
 }
 
 function called({ token: { text, at } }: Tree, runs: readonly Run[]): Run {

@@ -184,7 +184,7 @@ function inBrackets(text: string, base: string | undefined, besideStatistics: bo
 /** What is wrong with the unit found in a name, as part of a message; undefined if nothing is. */
 function doubt(unit: string | undefined, base: string | undefined): string | undefined {
   const problem = unit === undefined ? undefined : unitProblem(unit, base)
-  return problem && `says "${unit}", which ${problem.startsWith('has the unknown') ? 'is not a known unit' : problem}`
+  return problem && `says "${unit}", which ${problem}`
 }
 
 const examples: Readonly<Record<string, string>> = { s: 'ms', B: 'KiB', 'bit/s': 'Mbps', '1/s': '1/min', '1': '%' }

@@ -8,9 +8,31 @@ import { type Idle, idleParameters, surplusEntries } from '../parameters/depende
 import type { Model, Resolved } from './declaration.ts'
 import { toAddToBox } from './description.ts'
 
+interface ParameterErrorOptions extends ErrorOptions {
+  readonly reason?: string
+  readonly about?: { readonly name: string; readonly index?: number }
+}
+
 /** Parameters that a model does not have or cannot take. */
 export class ParameterError extends Error {
   override readonly name = 'ParameterError'
+  // Private, so that two errors with the same message stay equal in a user's test.
+  readonly #options: ParameterErrorOptions
+
+  constructor(message?: string, options: ParameterErrorOptions = {}) {
+    super(message, options)
+    this.#options = options
+  }
+
+  /** The message without the name of the model and the given values. */
+  get reason(): string {
+    return this.#options.reason ?? this.message
+  }
+
+  /** Where a model rejects a combination: the word that its check begins with, by convention a parameter such as `faults[0]`. */
+  get about(): ParameterErrorOptions['about'] {
+    return this.#options.about
+  }
 }
 
 /**
@@ -36,8 +58,10 @@ export function resolveParameters<P extends Parameters, M extends Metrics>(
     const isGiven = Object.hasOwn(given, name) && parameter.isDerived !== true
     const input = isGiven ? given[name] : defaultOf(model.parameters, name, given)
     const value = caught(ValueProblem, () => parameter.parse(input))
-    if (value instanceof ValueProblem)
-      throw new ParameterError(`Model "${model.name}", parameter "${name}"${refusal(input, value)}.`)
+    if (value instanceof ValueProblem) {
+      const reason = `parameter "${name}"${refusal(input, value)}.`
+      throw new ParameterError(`Model "${model.name}", ${reason}`, { reason })
+    }
     values[name] = value
     resolved[name] = parameter.resolve(value)
   }
@@ -50,7 +74,11 @@ export function resolveParameters<P extends Parameters, M extends Metrics>(
     const isShown = ([name, value]: [string, PlainValue]): boolean =>
       model.system === undefined || value !== defaultOf(model.parameters, name, values)
     const shown = describeParameters(model, Object.fromEntries(Object.entries(values).filter(isShown)))
-    throw new ParameterError(`Model "${model.name}": ${problem}${shown === '' ? '' : ` Given: ${shown}.`}`)
+    const [, name = '', index] = /^(\w+(?:\.\w+)*)(?:\[(\d+)\])?/.exec(problem) ?? []
+    throw new ParameterError(`Model "${model.name}": ${problem}${shown === '' ? '' : ` Given: ${shown}.`}`, {
+      reason: problem,
+      about: { name, ...(index !== undefined && { index: Number(index) }) },
+    })
   }
   return { values, resolved: complete }
 }
@@ -62,7 +90,8 @@ export function resolveParameters<P extends Parameters, M extends Metrics>(
 export function refuseReplaced(model: Model, given: object, values: Readonly<Record<string, unknown>>): void {
   const own = Object.entries(model.network?.replaces ?? {}).find(([name]) => Object.hasOwn(given, name))
   if (own === undefined || !hasNetwork(values) || Object.keys(model.parameters).every((name) => name in given)) return
-  throw new ParameterError(`Model "${model.name}": ${replacedBy(...own)}`)
+  const reason = replacedBy(...own)
+  throw new ParameterError(`Model "${model.name}": ${reason}`, { reason })
 }
 
 /** What follows the name of a parameter in a message: ` = 2.5: expected an integer`. */

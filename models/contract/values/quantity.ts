@@ -55,7 +55,11 @@ export function parseQuantity(text: string, base: string): number {
   if (scale === undefined) {
     const sum = base === 's' ? severalUnits(sign, written.slice(sign.length)) : undefined
     if (sum !== undefined) return sum
-    throw new ValueProblem(text, describeQuantity(base), numberSlip(written) ?? whatElse(unit, base))
+    throw new ValueProblem(
+      text,
+      describeQuantity(base),
+      numberSlip(written) ?? otherDimension(unit) ?? unknownUnit(unit, base),
+    )
   }
   const { exponent = 0, denominator = 1 } = scale
   const { mantissa, decimals } = scaled(digits, scale)
@@ -129,14 +133,17 @@ export function unitProblem(unit: string, base: string | undefined): string | un
   const readings = (base === undefined ? Object.keys(dimensions) : [base]).map((one) => readingOf(unit, one))
   if (readings.some((reading) => typeof reading === 'object')) return undefined
   const doubt = readings.find((reading) => typeof reading === 'function')
-  return doubt === undefined ? whatElse(unit, base ?? '') : `can be ${doubt('')}`
+  return doubt === undefined ? (otherDimension(unit) ?? 'is not a known unit') : `can be ${doubt('')}`
 }
 
-function whatElse(unit: string, base: string): string {
+function otherDimension(unit: string): string | undefined {
   // A prefix alone is of no dimension.
   const others = /^[kKMGT]$/.test(unit) ? [] : Object.keys(dimensions)
   const other = others.find((candidate) => readingOf(unit, candidate) !== undefined)
-  if (other !== undefined) return `is ${dimensions[other]!.phrase}`
+  return other && `is ${dimensions[other]!.phrase}`
+}
+
+function unknownUnit(unit: string, base: string): string {
   const units = Object.keys(dimensions[base]?.symbols ?? {})
   const meant = units.find((candidate) => candidate.toLowerCase() === unit.toLowerCase())
   return `has the unknown unit "${unit}"${meant === undefined ? '' : ` (did you mean "${meant}"?)`}`

@@ -1,6 +1,6 @@
 import { formatQuantity, parseQuantity } from '../../../../models/contract/values/quantity.ts'
 import { ValueProblem } from '../../../../models/contract/values/value-problem.ts'
-import { ExpressionProblem, parseExpression } from '../../../study/expression/expression.ts'
+import { ExpressionProblem, parseExpression, UnknownName } from '../../../study/expression/expression.ts'
 import type { Formula } from './formula.ts'
 import type { Vocabulary } from './vocabulary.ts'
 
@@ -20,7 +20,10 @@ export function readAmount(option: string, given: string | number, level: Formul
   } catch (problem) {
     if (problem instanceof ValueProblem) throw new Error(`${option} ${problem.message}.`, { cause: problem })
     if (!(problem instanceof ExpressionProblem)) throw problem
-    const reason = problem.message.replace(/ Names: .*/s, ' Expected a number, or an expression of parameters')
+    const reason =
+      problem instanceof UnknownName
+        ? `${problem.brief} Expected a number, or an expression of parameters`
+        : problem.message
     throw new Error(`${option} ${text || '""'}: ${reason}.`, { cause: problem })
   }
 }
