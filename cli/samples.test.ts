@@ -67,29 +67,17 @@ describe('commands on a page', () => {
     samples.some(({ language, notRun }) => language === 'sh' && notRun === undefined),
   )
 
-  /** Pages that sweep the same study as an earlier one, whose saved runs they find, as a reader of both does. */
-  const earlierPages = new Map([['docs/charts.md', 'docs/results.md']])
-  const followed = new Map<string, Promise<string | undefined>>()
-
-  function problemOf(page: string): Promise<string | undefined> {
-    if (!followed.has(page)) followed.set(page, followPage(page))
-    return followed.get(page)!
-  }
-
-  async function followPage(page: string): Promise<string | undefined> {
+  function followPage(page: string): Promise<string | undefined> {
     const folder = join(copy.folder, folderOf({ page }))
     // Recorded data lies where it does for a reader of the project.
     cpSync(join(packageRoot, 'docs/data'), join(folder, 'docs/data'), { recursive: true })
-    const earlier = earlierPages.get(page)
-    if (earlier !== undefined && (await problemOf(earlier)) === undefined)
-      cpSync(join(copy.folder, folderOf({ page: earlier }), 'results'), join(folder, 'results'), { recursive: true })
     const { samples } = withCommands.find((each) => each.page === page)!
     return follow(samples, folder, join(copy.folder, '../dist/cli/main.js'))
   }
 
   it.runIf(doesAll).concurrent.each(withCommands)(
     '$page do what they should, from top to bottom',
-    async ({ page }) => expect(await problemOf(page)).toBeUndefined(),
+    async ({ page }) => expect(await followPage(page)).toBeUndefined(),
     300_000,
   )
 
