@@ -11,7 +11,7 @@ import { system } from '../models/parts/index.ts'
 import { simulate } from '../models/simulate.ts'
 import { countOf, matching, runProgram } from './program.ts'
 
-const usage = `npm run bench:boutique -- FOLDER [--minutes 400] [--filter DESIGN]
+const usage = `npm run bench -- boutique FOLDER [--minutes 400] [--filter DESIGN]
 Compares examples/boutique.yaml with a recording, as docs/accuracy.md describes.
 FOLDER is construct_data/2022-08-23 of github.com/IntelligentDDS/Nezha at d814010.`
 

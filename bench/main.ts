@@ -2,7 +2,8 @@
  * `npm run bench`: measures the workloads of the engine (workloads/, measure.ts), then the speed targets (targets/).
  * With `--compare`, it measures the workloads against another revision (compare/). Each measurement has a fresh
  * process.
- * The other programs here stand alone, and share program.ts for their options. README.md has the results.
+ * With a name, it starts one of the other programs here (named.ts), which share program.ts for their options.
+ * README.md has the results.
  * @module
  */
 import { existsSync, readFileSync } from 'node:fs'
@@ -13,6 +14,7 @@ import type { Subject } from './compare/pair.ts'
 import { runFresh } from './fresh-process.ts'
 import { machine, writeFigures } from './machine.ts'
 import type { Result } from './measure.ts'
+import { runNamed } from './named.ts'
 import { defaults, USAGE } from './options.ts'
 import { countOf, matching, runProgram } from './program.ts'
 import { adversarial, header, row } from './table.ts'
@@ -77,6 +79,9 @@ function studyOf(given: string): Subject {
   const path = resolve(process.env['INIT_CWD'] ?? '.', given)
   return { kind: 'study', name: existsSync(path) ? path : given }
 }
+
+const [first, ...rest] = process.argv.slice(2)
+if (first !== undefined && !first.startsWith('-')) process.exit(runNamed(first, rest))
 
 await runProgram(USAGE, defaults, async ({ filter, json, write, save, compare, study, list, ...given }) => {
   const rounds = given.rounds === undefined ? undefined : countOf('rounds', given.rounds)

@@ -1,8 +1,10 @@
 // The options of `npm run bench`. The test of the docs reads them without starting the program.
+import { benches } from './named.ts'
 import { ROUNDS } from './targets/measure.ts'
 
 export const USAGE = `Usage: npm run bench -- [--filter TEXT] [--json FILE] [--rounds N] [--targets [--write] | --save]
        npm run bench -- --compare REV [--filter TEXT | --study FILE] [--within 5%] [--budget SECONDS] [--instructions]
+       npm run bench -- NAME [OPTIONS]
 
 Measures the core: operations per second of user CPU time, median over rounds; each benchmark in a fresh process.
 Then measures the project's targets for speed, and ends with 1 if a limit is missed. A missed goal is only shown.
@@ -20,7 +22,13 @@ Then measures the project's targets for speed, and ends with 1 if a limit is mis
   --study FILE      compare the cost of this study, a file or a bundled one, in place of the benchmarks
   --within 5%       the margin
   --budget SECONDS  the most time for each benchmark, default 120
-  --instructions    count instructions with perf, in place of CPU time`
+  --instructions    count instructions with perf, in place of CPU time
+
+With a NAME, runs another bench and passes the options on to it:
+
+${Object.entries(benches)
+  .map(([name, subject]) => `  ${name.padEnd(18)}${subject}`)
+  .join('\n')}`
 
 export const defaults = {
   filter: '',

@@ -11,7 +11,7 @@ import { simulate } from '../models/simulate.ts'
 import { cpuClock } from './usage.ts'
 
 /**
- * `npm run bench:policies -- [ROUNDS]`: for each decision, the user CPU time of a run under a user's policy file over
+ * `npm run bench -- policies [ROUNDS]`: for each decision, the user CPU time of a run under a user's policy file over
  * that under the same built-in policy. Exits with 1 if a median is above its limit, or the results differ.
  */
 

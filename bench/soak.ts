@@ -3,7 +3,7 @@ import { growth, type MemorySample } from './growth.ts'
 import { countOf, runProgram } from './program.ts'
 import { aliveBytes, cpuClock } from './usage.ts'
 
-const USAGE = `Usage: npm run bench:soak -- [--events N]
+const USAGE = `Usage: npm run bench -- soak [--events N]
 
 Runs one simulation that uses all of the kernel for N events, default 1e8 (some minutes), looks at memory forty times,
 and ends with 1 when it grows.`

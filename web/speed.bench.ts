@@ -7,7 +7,7 @@ import { median } from '../analysis/statistics/sample-quantile.ts'
 import { linkTo } from '../experiments/study/study-link.ts'
 import { it, settled, withMotion } from './in-chromium.ts'
 
-// npm run bench:web: how soon the explorer has its picture, how fast runs are there, and what is loaded for them.
+// npm run bench -- web: how soon the explorer has its picture, how fast runs are there, and what is loaded for them.
 
 const rounds = 5
 const built = join(import.meta.dirname, '..', 'dist', 'web')

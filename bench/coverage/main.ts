@@ -2,7 +2,7 @@ import { countOf, runProgram } from '../program.ts'
 import { batchCases, type CoverageCase, replicationCases, skewedCases } from './cases.ts'
 import { coverageOf } from './coverage.ts'
 
-const USAGE = `Usage: npm run bench:coverage -- [--repetitions N] [--defaults | --fewer-runs | --controls]
+const USAGE = `Usage: npm run bench -- coverage [--repetitions N] [--defaults | --fewer-runs | --controls]
 
 How often the intervals of Meanwhile hold the true value, on data where that is known: N repetitions, default 1000, with
 fixed seeds, some minutes; default runs of 19 models a hundredth as often, and with --defaults these alone, a tenth as often, in an hour;

@@ -55,7 +55,7 @@ async function fullSearch(
 }
 
 const usage = `Compares the search for the cheapest design with a full search, and with closed forms.
-  npm run bench:designs -- [--filter TEXT] [--seeds 3] [--no-full] [--each]
+  npm run bench -- designs [--filter TEXT] [--seeds 3] [--no-full] [--each]
 --no-full leaves out the full search and the one in order of cost; --each prints every seed.
 The exit code is 1 if a closed form contradicts an answer.`
 

@@ -12,7 +12,7 @@ import { agrees, confidence, header, lineOf, type Pair, row, simulatedPairs } fr
 import { bundledSystems, compareStudy } from './bundled.ts'
 import { drawSystem, type HardKind, hardKinds } from './random-system.ts'
 
-const USAGE = `Usage: npm run bench:formulas -- [--systems N] [--hard N] [--seed TEXT] [--misses]
+const USAGE = `Usage: npm run bench -- formulas [--systems N] [--hard N] [--seed TEXT] [--misses]
 
 Compares the answers by formula with simulation: at every design point of every bundled system, for random systems (--systems, default
 200), and for as many each with mixed work, heavy tails and parallel calls as --hard says (default 80), in about ten minutes. The stated

@@ -15,7 +15,7 @@ import { type Fitted, measuredServers } from '../../models/parts/llm-server/pres
 import { accuracyChart } from './chart.ts'
 import { errorOf, fit, guessed, meanError, predictAll, type Prediction, withConstants } from './predict.ts'
 
-const usage = `npm run bench:llm -- [--publish]
+const usage = `npm run bench -- llm [--publish]
 
 Fits each preset of llm-server to two measured points, and prints its errors at the others (docs/accuracy.md).
   --publish   also updates the tables and the chart of that page`

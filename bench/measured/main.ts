@@ -17,7 +17,7 @@ import { predict, type Prediction } from './predict.ts'
 import { versionOf } from './processes.ts'
 import { save, saveRequests } from './record.ts'
 
-const usage = `npm run bench:measured -- [--short | --publish] [--only measure|predict]
+const usage = `npm run bench -- measured [--short | --publish] [--only measure|predict]
 
 Measures four real services, calibrates a model of each at three loads, and predicts three others (docs/accuracy.md).
   --short         checks in seconds that every step works; its figures mean nothing

@@ -12,7 +12,7 @@ import { type GrowthCase, growthCases } from './growth-cases.ts'
 import { type CostLine, growthChart, growthOf, growthTable, mostGrowth } from './growth-report.ts'
 import type { MeasuredRun, RunCost } from './measure-run.ts'
 
-const USAGE = `Usage: npm run bench:overlays -- [bars | growth | largest] [--filter TEXT] [--seed S] [--sizes LIST] [--json FILE] [--chart FILE]
+const USAGE = `Usage: npm run bench -- overlays [bars | growth | largest] [--filter TEXT] [--seed S] [--sizes LIST] [--json FILE] [--chart FILE]
 
 bars      large runs of the overlays, each in its own process: user CPU time and largest memory beside what they may be
 growth    what a node and an event cost from 10^3 to 10^6 nodes; at most ${mostGrowth} times as much

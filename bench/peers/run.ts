@@ -46,7 +46,7 @@ function withoutObservers(dist: string, out: string): string {
   return join(out, 'dist/bench/peers/meanwhile.js')
 }
 
-const USAGE = `Usage: npm run bench:peers -- [--rounds N] [--filter TEXT] [--peers A,B] [--json FILE]
+const USAGE = `Usage: npm run bench -- peers [--rounds N] [--filter TEXT] [--peers A,B] [--json FILE]
 
 Runs the same workloads on Meanwhile and on the peers installed here, interleaved, each run a fresh process, and prints
 how many times the peer's rate Meanwhile makes: operations per second of user CPU time, the median over rounds of the

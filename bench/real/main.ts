@@ -1,7 +1,7 @@
 /**
- * `npm run bench:real`: runs libtorrent, the sockets and TCP of Linux, Java's executor and gRPC beside their models, in
- * the settings of `models/shared/real-programs/`. programs.ts runs the programs, compare.ts the models, and report.ts
- * makes the tables and the figure. It ends with 1 if a held-out value misses its aim.
+ * `npm run bench -- real`: runs libtorrent, the sockets and TCP of Linux, Java's executor and gRPC beside their
+ * models, in the settings of `models/shared/real-programs/`. programs.ts runs the programs, compare.ts the models,
+ * and report.ts makes the tables and the figure. It ends with 1 if a held-out value misses its aim.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -15,7 +15,7 @@ import { runProgram } from './programs.ts'
 import { fullTable, ratioChart, summaryTable } from './report.ts'
 
 const all = Object.keys(realPrograms) as ProgramName[]
-const usage = `Usage: npm run bench:real -- [PROGRAM ... | --stored | --short] [--publish]
+const usage = `Usage: npm run bench -- real [PROGRAM ... | --stored | --short] [--publish]
 
 Measures the programs anew, all of them in about an hour on an idle machine: ${all.join(', ')}.
   --stored   measure nothing, and compare the models with the stored measurements

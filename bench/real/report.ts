@@ -1,4 +1,4 @@
-/** The tables and the figure of `npm run bench:real`. */
+/** The tables and the figure of `npm run bench -- real`. */
 import { type ChartData, nothingDrawn, type PlacedPoint, segmented } from '../../analysis/chart/chart-data.ts'
 import { renderSvg } from '../../analysis/chart/render.ts'
 import { groupBy } from '../../analysis/group-by.ts'

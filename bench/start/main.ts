@@ -2,7 +2,7 @@ import { scratchFolder } from '../../analysis/scratch-folder.ts'
 import { median } from '../../analysis/statistics/sample-quantile.ts'
 import { bar, begin, command, examples, secondsOf, writeSystem } from './measure.ts'
 
-// How long commands take to begin, the runs left out: npm run bench:start [-- rounds]
+// How long commands take to begin, the runs left out: npm run bench -- start [ROUNDS]
 
 const rounds = Number(process.argv[2] ?? 11)
 

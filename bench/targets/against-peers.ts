@@ -20,7 +20,7 @@ export const kernel: readonly Target[] = [
 ]
 
 /**
- * A workload of `bench:peers` against one peer, as a target with the bar that it has there.
+ * A workload of the bench `peers` against one peer, as a target with the bar that it has there.
  * @throws Error when the workload has no bar for this peer
  */
 function againstPeer(name: string, peerName: string, kind: Target['kind']): Target {

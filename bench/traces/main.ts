@@ -19,7 +19,7 @@ import { countOf, matching, runProgram } from '../program.ts'
 import { cpuClock } from '../usage.ts'
 import { type Scenario, scenarios, services, type Setup } from './shop.ts'
 
-const usage = `npm run bench:traces -- [--filter TEXT] [--keep FOLDER] [--seconds 30]
+const usage = `npm run bench -- traces [--filter TEXT] [--keep FOLDER] [--seconds 30]
 
 Predicts the capacity of five real services from their traces. It needs two idle cores for five minutes.
   --filter   only the scenarios whose names contain the text

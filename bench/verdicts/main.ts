@@ -18,7 +18,7 @@ import { flagRates } from './flags.ts'
 
 const usage = `Asks check, limit, plan and best questions with known answers, and counts the wrong and the undecided ones.
 Then counts the flags of plain queues, and tests the properties of verdicts on random systems.
-  npm run bench:verdicts -- [--filter COMMAND|flags|properties|PROPERTY] [--cases 200] [--systems 500] [--seed verdicts] [--each]
+  npm run bench -- verdicts [--filter COMMAND|flags|properties|PROPERTY] [--cases 200] [--systems 500] [--seed verdicts] [--each]
 --each prints every case; otherwise only those that count against a bar. The exit code is 1 if a bar is missed.`
 
 /** A property must apply to a share of the systems, and may be violated by chance on a share of those. */

@@ -80,6 +80,8 @@ const accepted = new Set<string>()
 function wrongNpm([verb = '', ...words]: string[]): string | undefined {
   if (['ci', 'install', 'link', 'pack', 'version', 'publish'].includes(verb)) return undefined
   const [script = '', ...options] = verb === 'run' ? words : [verb, ...words]
+  if (script === 'bench' && options[0] === '--' && /^[a-z]/.test(options[1] ?? ''))
+    return wrongNpm(['run', `bench:${options[1]}`, ...options.slice(2)])
   if (scripts[script] === undefined) return `package.json has no script ${script}`
   if (!options.some((word) => word.startsWith('--') && word !== '--')) return undefined
   const program = /\bnode .*?([\w/.-]+\.js)$/.exec(scripts[script])?.[1]
