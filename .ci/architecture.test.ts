@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { dirname, join, relative, resolve } from 'node:path'
+import { dirname, join, posix, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { globSync } from 'tinyglobby'
 import { describe, expect, it } from 'vitest'
 import { groupBy } from '../analysis/group-by.ts'
 
@@ -19,10 +20,8 @@ interface SourceFile {
 const folders = ['engine', 'models', 'runtime', 'experiments', 'analysis', 'cli', 'bench', 'tools', 'web']
 
 const sources: SourceFile[] = folders
-  .flatMap((folder) =>
-    readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((path) => `${folder}/${path}`),
-  )
-  .filter((path) => /\.tsx?$/.test(path) && !path.endsWith('.d.ts') && !path.includes('node_modules'))
+  .flatMap((folder) => globSync(`${folder}/**/*.{ts,tsx}`, { cwd: root, ignore: ['**/*.d.ts', '**/node_modules'] }))
+  .toSorted()
   .map((path) => {
     const text = readFileSync(join(root, path), 'utf8')
     const statement =
@@ -31,7 +30,7 @@ const sources: SourceFile[] = folders
       const specifier = groups.find((group) => group !== undefined)!
       const own = specifier.startsWith('.')
       return {
-        target: own ? relative(root, resolve(root, dirname(path), specifier)) : specifier,
+        target: own ? posix.join(dirname(path), specifier) : specifier,
         isType: /^\s*(?:import|export) type\b/.test(words),
       }
     })

@@ -32,4 +32,6 @@ jobs:
       - uses: actions/setup-node@v4
         with: { node-version: 20 }
       - run: npm ci
-      - run: npm test
+      # Without CI, which GitHub sets, this is the quick tier: the long one needs the services of Linux.
+      - run: env -u CI npm test
+        shell: bash

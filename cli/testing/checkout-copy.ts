@@ -38,7 +38,8 @@ export function checkoutCopy(): string {
   parts.push('engine', 'models', 'runtime', 'experiments', 'analysis', 'bench', 'cli', 'tools', 'build', 'dist')
   // In the sources, build/ and dist/.
   const isOtherModel = (path: string): boolean => {
-    const [, folder] = /^(?:build\/|dist\/)?models\/([^/.]+(?:\/[^/.]+)?)$/.exec(relative(packageRoot, path)) ?? []
+    const fromRoot = relative(packageRoot, path).replaceAll('\\', '/')
+    const [, folder] = /^(?:build\/|dist\/)?models\/([^/.]+(?:\/[^/.]+)?)$/.exec(fromRoot) ?? []
     return (
       folder !== undefined && !kept.some((one) => `${one}/`.startsWith(`${folder}/`) || folder.startsWith(`${one}/`))
     )

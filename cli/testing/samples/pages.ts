@@ -5,8 +5,9 @@
  * files and runs its shell commands in order. Each returns a description of what is wrong, and asserts nothing.
  * @module
  */
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { globSync } from 'tinyglobby'
 import { packageRoot } from '../../../models/catalogue/package-root.ts'
 
 /** A fenced block of a page. */
@@ -32,19 +33,14 @@ export interface CommandLine {
   readonly text: string
 }
 
-const isPage = /^(README|CONTRIBUTING)\.md$|^docs\/.*\.md$|^(engine|models|bench|examples)\/.*README\.md$/
-
 /** The page that makes a model: what it says is done in a checkout, by the test of `meanwhile new`. */
 export const pageOfNewModel = 'docs/adding-a-model.md'
 
 /** The pages whose samples are tested, as paths from the root of the project. */
 export function allPages(): string[] {
-  const folders = ['docs', 'engine', 'models', 'bench', 'examples']
-  const below = (folder: string): string[] =>
-    readdirSync(join(packageRoot, folder), { recursive: true, encoding: 'utf8' }).map((path) => `${folder}/${path}`)
-  return [...readdirSync(packageRoot), ...folders.flatMap(below)].filter(
-    (path) => isPage.test(path) && !path.includes('/node_modules/'),
-  )
+  const patterns = ['{README,CONTRIBUTING}.md', 'docs/**/*.md', '{engine,models,bench,examples}/**/README.md']
+  // The API reference is generated, and its code is declarations.
+  return globSync(patterns, { cwd: packageRoot, ignore: ['docs/api', '**/node_modules'] }).toSorted()
 }
 
 export function readPage(page: string): string {
