@@ -16,11 +16,11 @@ export interface Binning {
   readonly scale?: 'linear' | 'log'
 }
 
-/** Internal: the most bins, and the most levels of a metric. */
+/** @internal The most bins, and the most levels of a metric. */
 export const mostLevels = 200
 
 /**
- * Internal: the bins of a range. The level of each is its middle on the scale, with few digits.
+ * @internal The bins of a range. The level of each is its middle on the scale, with few digits.
  * @throws RangeError for a range that cannot be divided
  */
 export function binsOf(binning: Binning): { from: number; to: number; level: number }[] {

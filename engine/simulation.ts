@@ -65,7 +65,7 @@ function refuseBody(body: unknown): never {
 export class Simulation {
   /** The seed of all random streams. */
   readonly seed: string
-  /** Internal: the clock and the pending events. */
+  /** @internal The clock and the pending events. */
   readonly scheduler: Scheduler
   private readonly events: KeepingEventList
   private readonly sleep: Sleep
@@ -379,7 +379,7 @@ export class Simulation {
     return this.monitorList.create(Tally, name)
   }
 
-  /** Internal: waiting times of requests whose grant may be undone before it is used. */
+  /** @internal Waiting times of requests whose grant may be undone before it is used. */
   waits(name: string): WaitTally {
     return this.monitorList.create(WaitTally, name, this.monitorList.clock)
   }
@@ -445,7 +445,7 @@ export class Simulation {
   }
 
   /**
-   * Internal: runs all events of the next instant before `until`, for an observer that reads the state between instants.
+   * @internal Runs all events of the next instant before `until`, for an observer that reads the state between instants.
    * @returns undefined if the run can go on; otherwise what `run(until)` returns
    */
   runInstant(until: number): StopReason | undefined {
@@ -458,7 +458,7 @@ export class Simulation {
   }
 
   /**
-   * Internal: true in the subclasses that estimate rare events by splitting. These can redraw a pending time only if a
+   * @internal True in the subclasses that estimate rare events by splitting. These can redraw a pending time only if a
    * sampler has returned it, so models must then avoid shortcuts that compute times in other ways.
    */
   get isSplit(): boolean {
@@ -516,7 +516,7 @@ export class Simulation {
     return this.inspectedList.report(this.pending === 0)
   }
 
-  /** Internal: registers a resource for `inspect`. */
+  /** @internal Registers a resource for `inspect`. */
   inspected(each: Inspected): void {
     this.inspectedList.add(each)
   }

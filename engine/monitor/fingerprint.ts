@@ -55,7 +55,7 @@ export class Fingerprint {
     this.add(1, text.length)
   }
 
-  /** Internal: 53 of its bits, which cost less to read than `hex`. */
+  /** @internal 53 of its bits, which cost less to read than `hex`. */
   get short(): number {
     return (this.lanes[0]! >>> 11) * 4_294_967_296 + (this.lanes[1]! >>> 0)
   }

@@ -43,7 +43,7 @@ export class Quantiles {
   private zeros = 0
   /** Observations >= 0. */
   private total = 0
-  /** Internal: their sum. */
+  /** @internal Their sum. */
   sum = 0
   /** Those below 0, with the sign turned; undefined until the first. */
   private negative: Quantiles | undefined = undefined

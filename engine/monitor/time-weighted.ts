@@ -17,7 +17,7 @@ export class TimeWeighted {
   private highest: number
   /** Integral up to the last reset. */
   private earlier = 0
-  /** Internal: whether `watch` was called, so that a change may schedule events. */
+  /** @internal Whether `watch` was called, so that a change may schedule events. */
   isWatched = false
 
   /** @param initial level from now on. @throws RangeError unless it is finite. */

@@ -59,14 +59,17 @@ export interface SpawnOptions {
  * and throws what it threw.
  */
 export class Process<T = unknown> implements Waitable<T>, Waiter {
+  /** @internal */
   readonly scheduler: Scheduler
+  /** @internal */
   processBody: ProcessBody<T>
   /** Sequence number of the process in its simulation, from 1. */
   readonly number: number
   /** What it waits for, or waited for last while it runs. */
   private waiting: Wait | undefined
-  /** What the current wait returns, see `Waiter`. */
+  /** @internal What the current wait returns, see `Waiter`. */
   arrival: unknown
+  /** @internal */
   slot: number
   /** True once it has returned or thrown. */
   done: boolean
@@ -78,9 +81,10 @@ export class Process<T = unknown> implements Waitable<T>, Waiter {
   private failure: { error: unknown } | undefined
   /** Called within the event in which the process returns; exceptions go to the joining processes instead. */
   listener: EndListener<T> | undefined
-  /** Whether it has ever spawned, scheduled or signalled anything. `Scheduler.tells` sets it. */
+  /** @internal Whether it has ever spawned, scheduled or signalled anything. `Scheduler.tells` sets it. */
   hasTold: boolean
 
+  /** @internal */
   constructor(scheduler: Scheduler, body: ProcessBody<T>, number: number, name: string | undefined, daemon: boolean) {
     // Fields lie in memory in the order in which they are set: what each wake-up needs comes first, and last of that the
     // body, so that to read it ahead fetches all of them.
@@ -100,12 +104,12 @@ export class Process<T = unknown> implements Waitable<T>, Waiter {
     this.hasTold = false
   }
 
-  /** Starts it at this instant, after the current event. */
+  /** @internal Starts it at this instant, after the current event. */
   startSoon(): void {
     this.scheduler.events.insertKeptNow(Order.before, this.slot)
   }
 
-  /** Starts it within the current event, even if another process is running. */
+  /** @internal Starts it within the current event, even if another process is running. */
   startAtOnce(): void {
     const { scheduler } = this
     const { latest, inProcess } = scheduler
@@ -121,6 +125,7 @@ export class Process<T = unknown> implements Waitable<T>, Waiter {
   /**
    * Whether its leases may have been handed on rather than leaked: to a process that it started, a callback, a waiter
    * that it signalled, or a process that joined it and received its result.
+   * @internal
    */
   get mayHaveHandedOn(): boolean {
     return this.hasTold || (typeof this.value === 'object' && this.value !== null)
@@ -191,7 +196,7 @@ export class Process<T = unknown> implements Waitable<T>, Waiter {
     return this.waiting === undefined || this.runs ? 'nothing, it runs' : this.waiting.describe(this)
   }
 
-  /** Runs the body until it waits again or ends. This is the event that starts the process or ends its wait. */
+  /** @internal Runs the body until it waits again or ends. This is the event that starts the process or ends its wait. */
   arrive(): void {
     const { scheduler } = this
     scheduler.latest = this.slot
@@ -217,7 +222,7 @@ export class Process<T = unknown> implements Waitable<T>, Waiter {
     this.end(result.value)
   }
 
-  /** Throws an error where the body waits, and then any error of a wait that cannot begin. */
+  /** @internal Throws an error where the body waits, and then any error of a wait that cannot begin. */
   fail(failure: unknown): void {
     if (this.done) return
     const { scheduler } = this
@@ -304,23 +309,27 @@ export class Process<T = unknown> implements Waitable<T>, Waiter {
     return this.outcome
   }
 
-  /** As a waiter, a process is its own owner. */
+  /** @internal As a waiter, a process is its own owner. */
   get owner(): this {
     return this
   }
 
+  /** @internal */
   arriveAt(time: number): void {
     this.scheduler.events.insertKept(time, Order.normal, this.slot)
   }
 
+  /** @internal */
   arriveNow(): void {
     this.scheduler.events.insertKeptNow(Order.normal, this.slot)
   }
 
+  /** @internal */
   cancelArrival(): void {
     this.slot = this.scheduler.events.cancelKept(this.slot)
   }
 
+  /** @internal */
   wake(value: unknown): void {
     // A time-out first cancels its child process, whose `finally` block may cancel this one.
     if (this.done) return
@@ -328,12 +337,12 @@ export class Process<T = unknown> implements Waitable<T>, Waiter {
     this.arrive()
   }
 
-  /** Internal: implements `interrupt`: throws an error where the process waits, within this instant. */
+  /** @internal Implements `interrupt`: throws an error where the process waits, within this instant. */
   throwInside(error: Interrupted): void {
     this.scheduler.insertNow(() => this.throwNow(error), Order.before)
   }
 
-  /** Like `throwInside`, within the current event; no process may be running. Does nothing if it has finished. */
+  /** @internal Like `throwInside`, within the current event; no process may be running. Does nothing if it has finished. */
   throwNow(error: Interrupted): void {
     if (this.done) return
     this.waiting?.detach(this)

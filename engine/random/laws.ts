@@ -103,7 +103,7 @@ function lognormal(mean: number, cv: number): Law {
 const inversions = new WeakMap<Law, (uniform: number) => number>()
 
 /**
- * Internal: the inverse CDF that maps a stream's `uniform01` to the variate that `sample` would draw, for lazy
+ * @internal The inverse CDF that maps a stream's `uniform01` to the variate that `sample` would draw, for lazy
  * evaluation. Undefined unless the inversion dominates the cost.
  */
 export function inversionOf(law: Law): ((uniform: number) => number) | undefined {
@@ -175,7 +175,7 @@ function boundedPareto(shape: number, minimum: number, maximum: number): Law {
   )
 }
 
-/** Internal: E[X^k] of the bounded Pareto law, the integral of x^(k - shape - 1) over that of x^(-shape - 1). */
+/** @internal E[X^k] of the bounded Pareto law, the integral of x^(k - shape - 1) over that of x^(-shape - 1). */
 export function boundedParetoMoment(k: number, shape: number, minimum: number, maximum: number): number {
   const width = ln(maximum / minimum)
   const integral = (power: number): number => (power === 0 ? width : math.expm1(power * width) / power)

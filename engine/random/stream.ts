@@ -76,7 +76,7 @@ export class RandomStream {
     this.filter = onDraw === undefined ? (antithetic ? mirrored : undefined) : reported(onDraw, antithetic)
   }
 
-  /** Internal: derives the state from `path`. A subclass with its own `uniform01` can save the time. */
+  /** @internal Derives the state from `path`. A subclass with its own `uniform01` can save the time. */
   protected seedGenerator(): void {
     // Not alea(path): then the first draws of neighbours such as peer-1 and peer-2 are weakly dependent. 128 of the
     // 256 bits are more than the state of alea holds, and halve the time to seed it.

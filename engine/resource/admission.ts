@@ -126,7 +126,7 @@ export abstract class Admission implements Servers {
     return this.observed().wait
   }
 
-  /** Internal: implements `acquire`: grants the request or queues it. */
+  /** @internal Implements `acquire`: grants the request or queues it. */
   enter(request: Request): void {
     if (!this.isListed) this.sim.inspected(this)
     request.since = this.events.now
@@ -177,7 +177,7 @@ export abstract class Admission implements Servers {
     this.waiting.shelve?.(shelf)
   }
 
-  /** Internal: counts a request that is about to go on the shelf of a FIFO queue. @returns false if that is not possible */
+  /** @internal Counts a request that is about to go on the shelf of a FIFO queue. @returns false if that is not possible */
   joinShelf(): boolean {
     if (!this.plain || !(this.waiting as Fifo<Request>).joinShelf()) return false
     this.statistics?.queue.set(this.waiting.length)
@@ -234,7 +234,7 @@ export abstract class Admission implements Servers {
     return this.used === 0 && this.waiting.length === 0
   }
 
-  /** Internal: implements `sim.inspect`. */
+  /** @internal Implements `sim.inspect`. */
   abstract inspect(report: ClosingReport, ended: boolean): void
 
   speedOf(request: Request): number {
@@ -273,13 +273,13 @@ export abstract class Admission implements Servers {
     this.setUsed(this.used + request.units)
   }
 
-  /** Internal: applies a scheduled change of capacity. Waiting requests are granted later in this instant. */
+  /** @internal Applies a scheduled change of capacity. Waiting requests are granted later in this instant. */
   changeCapacityInKernel(capacity: number): void {
     this.changeCapacity(capacity)
     this.admitInKernel()
   }
 
-  /** Internal: a slot with the given number of services begins now. */
+  /** @internal A slot with the given number of services begins now. */
   openSlot(size: number, capacitated: boolean): void {
     this.servers = this.checkedCapacity(size)
     if (capacitated) this.revokeExcess()

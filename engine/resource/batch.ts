@@ -85,7 +85,7 @@ export class Batch<T = void> {
   readonly wait: Tally
   private readonly timeout: number | (() => number)
   private joins: Join<T>[] = []
-  /** Internal: whether it is in `sim.inspectable`. If not, it registers again when it has something to report. */
+  /** @internal Whether it is in `sim.inspectable`. If not, it registers again when it has something to report. */
   isListed = true
   private deadline: EventHandle | undefined = undefined
 
@@ -109,7 +109,7 @@ export class Batch<T = void> {
     return new Join(this, item)
   }
 
-  /** Internal: implements `join`. */
+  /** @internal Implements `join`. */
   enter(join: Join<T>): void {
     if (!this.isListed) this.sim.inspected(this)
     join.since = this.sim.now
@@ -119,19 +119,19 @@ export class Batch<T = void> {
     else if (this.joins.length === 1) this.setDeadline()
   }
 
-  /** Internal: a member stops waiting. */
+  /** @internal A member stops waiting. */
   abandon(join: Join<T>): void {
     this.joins.splice(this.joins.indexOf(join), 1)
     this.waiting.add(-1)
     if (this.joins.length === 0) this.endDeadline()
   }
 
-  /** Internal: whether `inspect` has nothing to report, so that the simulation may drop it from `sim.inspectable`. */
+  /** @internal Whether `inspect` has nothing to report, so that the simulation may drop it from `sim.inspectable`. */
   get isIdle(): boolean {
     return this.joins.length === 0
   }
 
-  /** Internal: implements `sim.inspect`. */
+  /** @internal Implements `sim.inspect`. */
   inspect(report: ClosingReport): void {
     reportWaits(report, this.wait, this.joins, this.sim.now)
   }

@@ -128,7 +128,7 @@ export class Container {
   /** Wait of puts that were served, seconds. */
   readonly putWait: WaitTally
   private readonly strict: boolean
-  /** Internal: whether it is in `sim.inspectable`. If not, it registers again when it has something to report. */
+  /** @internal Whether it is in `sim.inspectable`. If not, it registers again when it has something to report. */
   isListed = true
   private readonly puts = new Priority<Move>()
   private readonly gets = new Priority<Move>()
@@ -193,7 +193,7 @@ export class Container {
     return this.levelWaits.fallsTo(level)
   }
 
-  /** Internal: does a put or get without an event, if it can: see `Scheduler.skipsTo`. */
+  /** @internal Does a put or get without an event, if it can: see `Scheduler.skipsTo`. */
   skips(move: Move): boolean {
     const { scheduler } = this.sim
     const { contents } = this
@@ -204,7 +204,7 @@ export class Container {
     return true
   }
 
-  /** Internal: a request joins its queue. */
+  /** @internal A request joins its queue. */
   enter(move: Move): void {
     const queue = this.queueOf(move)
     move.since = this.sim.now
@@ -220,7 +220,7 @@ export class Container {
     this.lengthOf(move).add(1)
   }
 
-  /** Internal: a waiting request is given up; it may have held back those behind it. */
+  /** @internal A waiting request is given up; it may have held back those behind it. */
   abandon(move: Move): void {
     const queue = this.queueOf(move)
     queue.leave(move)
@@ -228,7 +228,7 @@ export class Container {
     this.serve(queue)
   }
 
-  /** Internal: a request was served, but its process ended before it resumed. */
+  /** @internal A request was served, but its process ended before it resumed. */
   undo(move: Move): void {
     const { change, isTentative } = move
     if (isTentative) this.reserved -= Math.abs(change)
@@ -240,30 +240,30 @@ export class Container {
     this.serve(this.queueOf(move))
   }
 
-  /** Internal: returns an amount that was taken, even if that exceeds the capacity. */
+  /** @internal Returns an amount that was taken, even if that exceeds the capacity. */
   takeBack(amount: number): void {
     const level = this.contents.level + amount
     this.contents.set(level <= this.capacity + slackOf(amount) ? this.within(level) : level)
     this.serve(this.gets)
   }
 
-  /** Internal: a request of a combination has won. */
+  /** @internal A request of a combination has won. */
   confirm({ change }: Move): void {
     this.reserved -= Math.abs(change)
     if (change > 0) this.contents.set(this.within(this.contents.level + change))
   }
 
-  /** Internal: serves the gets after a put, and the puts after a get. */
+  /** @internal Serves the gets after a put, and the puts after a get. */
   serveOpposite(move: Move): void {
     this.serve(move.change > 0 ? this.gets : this.puts)
   }
 
-  /** Internal: whether `inspect` has nothing to report, so that the simulation may drop it from `sim.inspectable`. */
+  /** @internal Whether `inspect` has nothing to report, so that the simulation may drop it from `sim.inspectable`. */
   get isIdle(): boolean {
     return this.gets.length === 0 && this.puts.length === 0
   }
 
-  /** Internal: implements `sim.inspect`. */
+  /** @internal Implements `sim.inspect`. */
   inspect(report: ClosingReport): void {
     reportWaits(report, this.getWait, withoutDaemons(this.gets), this.sim.now)
     reportWaits(report, this.putWait, this.puts, this.sim.now)

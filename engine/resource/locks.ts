@@ -248,7 +248,7 @@ export class Locks<O = unknown, K = unknown> {
   /** How many leases there are, and how many there have been. */
   private held = 0
   private grants = 0
-  /** Internal: whether it is in `sim.inspectable`. If not, it registers again when it has something to report. */
+  /** @internal Whether it is in `sim.inspectable`. If not, it registers again when it has something to report. */
   isListed = true
 
   constructor(sim: Simulation, given: LocksOptions<O>) {
@@ -283,7 +283,7 @@ export class Locks<O = unknown, K = unknown> {
     }
   }
 
-  /** Internal: the wait for a lock begins. */
+  /** @internal The wait for a lock begins. */
   ask(asking: Asking<O, K>): ProcessBody<Lease> {
     if (!this.isListed) this.sim.inspected(this)
     const lock = this.locks.of(asking.key)
@@ -298,7 +298,7 @@ export class Locks<O = unknown, K = unknown> {
     return request as unknown as ProcessBody<Lease>
   }
 
-  /** Internal: ends a lease. */
+  /** @internal Ends a lease. */
   giveBack(lease: LockRequest<O, K>): void {
     const { lock, account } = lease
     if (lease.isHeld === false) return
@@ -309,7 +309,7 @@ export class Locks<O = unknown, K = unknown> {
     if (lock.queue.length > 0) this.serve(lock)
   }
 
-  /** Internal: a request has to wait. */
+  /** @internal A request has to wait. */
   enter(request: LockRequest<O, K>): void {
     const { lock, account } = request
     if (account.waiting !== undefined)
@@ -324,13 +324,13 @@ export class Locks<O = unknown, K = unknown> {
     if (account.latest !== undefined) this.resolveDeadlocks(request)
   }
 
-  /** Internal: a request is given up; it may have held back those behind it. */
+  /** @internal A request is given up; it may have held back those behind it. */
   abandon(request: LockRequest<O, K>): void {
     this.leaveQueue(request)
     this.serve(request.lock)
   }
 
-  /** Internal: a request was granted, but its process ended before it resumed. Restores what the owner held before. */
+  /** @internal A request was granted, but its process ended before it resumed. Restores what the owner held before. */
   undo(request: LockRequest<O, K>): void {
     const { lock, account } = request
     const lease = account.leaseOf(lock)
@@ -342,12 +342,12 @@ export class Locks<O = unknown, K = unknown> {
     }
   }
 
-  /** Internal: whether `inspect` has nothing to report, so that the simulation may drop it from `sim.inspectable`. */
+  /** @internal Whether `inspect` has nothing to report, so that the simulation may drop it from `sim.inspectable`. */
   get isIdle(): boolean {
     return this.held === 0 && this.queue.level === 0
   }
 
-  /** Internal: implements `sim.inspect`. */
+  /** @internal Implements `sim.inspect`. */
   inspect(report: ClosingReport, ended: boolean): void {
     const accounts = [...this.accounts.entries.values()].toSorted((a, b) => a.turn - b.turn)
     const leases: LockRequest<O, K>[] = []

@@ -78,7 +78,7 @@ export class ProcessorSharing {
   private readonly complete = (): void => this.completeFirst()
   private sharing = 0
   private isSuspended = false
-  /** Internal: whether it is in `sim.inspectable`. If not, it registers again when it has something to report. */
+  /** @internal Whether it is in `sim.inspectable`. If not, it registers again when it has something to report. */
   isListed = true
   private started = 0
   private virtualTime = 0
@@ -135,7 +135,7 @@ export class ProcessorSharing {
     this.changed()
   }
 
-  /** Internal: implements `serve`. */
+  /** @internal Implements `serve`. */
   start(work: number, onDone: () => void): Job {
     const job: Job = { finish: work, number: this.started++, since: this.sim.now, admittedAt: NaN, onDone }
     if (this.sharing < this.limit) {
@@ -150,7 +150,7 @@ export class ProcessorSharing {
     return job
   }
 
-  /** Internal: a job is given up. */
+  /** @internal A job is given up. */
   abandon(job: Job): void {
     if (this.waiting.delete(job)) {
       this.queue.add(-1)
@@ -165,12 +165,12 @@ export class ProcessorSharing {
     this.changed()
   }
 
-  /** Internal: whether `inspect` has nothing to report, so that the simulation may drop it from `sim.inspectable`. */
+  /** @internal Whether `inspect` has nothing to report, so that the simulation may drop it from `sim.inspectable`. */
   get isIdle(): boolean {
     return this.waiting.size === 0
   }
 
-  /** Internal: implements `sim.inspect`. */
+  /** @internal Implements `sim.inspect`. */
   inspect(report: ClosingReport): void {
     reportWaits(report, this.wait, this.waiting, this.sim.now)
   }

@@ -166,7 +166,7 @@ export class Resource extends Admission {
     return (this.lengthWaits ??= new LevelWaits(this.sim, `queue of "${this.name}"`, this.queue, Infinity))
   }
 
-  /** Internal: implements `sim.inspect`. */
+  /** @internal Implements `sim.inspect`. */
   inspect(report: ClosingReport, ended: boolean): void {
     reportUsers(report, this.name, this.users, ended)
     const { waiting } = this

@@ -125,9 +125,9 @@ export class Store<T> extends StoreItems<T> {
   private readonly levelWaits: LevelWaits
   private readonly puts = new Fifo<Put<T>>()
   private readonly gets = new Fifo<Get<T>>()
-  /** Internal: room reserved for tentative puts and gets. */
+  /** @internal Room reserved for tentative puts and gets. */
   reserved = 0
-  /** Internal: whether it is in `sim.inspectable`. If not, it registers again when it has something to report. */
+  /** @internal Whether it is in `sim.inspectable`. If not, it registers again when it has something to report. */
   isListed = true
 
   constructor(sim: Simulation, given: StoreOptions<T>) {
@@ -195,7 +195,7 @@ export class Store<T> extends StoreItems<T> {
     return true
   }
 
-  /** Internal: whether the running process skips the event of a put or get that need not wait: see `Scheduler.skipsTo`. */
+  /** @internal Whether the running process skips the event of a put or get that need not wait: see `Scheduler.skipsTo`. */
   skipsWait(): boolean {
     const { scheduler } = this.sim
     if (!this.isIdle || this.level.isWatched || !scheduler.skipsTo(scheduler.events.now)) return false
@@ -203,7 +203,7 @@ export class Store<T> extends StoreItems<T> {
     return true
   }
 
-  /** Internal: does a put without an event, if it can. */
+  /** @internal Does a put without an event, if it can. */
   skipsPut(item: T): boolean {
     if (!this.hasRoom || !this.skipsWait()) return false
     this.putWait.record(0)
@@ -211,13 +211,13 @@ export class Store<T> extends StoreItems<T> {
     return true
   }
 
-  /** Internal: does a get whose event is skipped. */
+  /** @internal Does a get whose event is skipped. */
   takeFirst(): T {
     this.getWait.record(0)
     return this.take(this.head)
   }
 
-  /** Internal: implements `put`. */
+  /** @internal Implements `put`. */
   enterPut(put: Put<T>): void {
     put.since = this.sim.now
     if (this.puts.length === 0 && this.hasRoom) {
@@ -230,7 +230,7 @@ export class Store<T> extends StoreItems<T> {
     this.servePuts()
   }
 
-  /** Internal: implements `get`. */
+  /** @internal Implements `get`. */
   enterGet(get: Get<T>): void {
     get.since = this.sim.now
     // Waiting gets go first: an item that arrived in this instant may be theirs.
@@ -245,19 +245,19 @@ export class Store<T> extends StoreItems<T> {
     this.getQueue.add(1)
   }
 
-  /** Internal: a waiting put is given up. */
+  /** @internal A waiting put is given up. */
   abandonPut(put: Put<T>): void {
     this.puts.leave(put)
     this.putQueue.add(-1)
   }
 
-  /** Internal: a waiting get is given up. */
+  /** @internal A waiting get is given up. */
   abandonGet(get: Get<T>): void {
     this.gets.leave(get)
     this.getQueue.add(-1)
   }
 
-  /** Internal: returns an item whose getter ended before it resumed. */
+  /** @internal Returns an item whose getter ended before it resumed. */
   giveBack(get: Get<T>, item: T): void {
     this.getWait.forget(this.sim.now - get.since)
     if (get.isTentative) this.reserved--
@@ -265,7 +265,7 @@ export class Store<T> extends StoreItems<T> {
   }
 
   /**
-   * Internal: returns an item that was taken, even if that exceeds the capacity.
+   * @internal Returns an item that was taken, even if that exceeds the capacity.
    * @param ahead number of items that were before it
    */
   takeBack(item: T, ahead = 0): void {
@@ -274,13 +274,13 @@ export class Store<T> extends StoreItems<T> {
     this.serveGets()
   }
 
-  /** Internal: a tentative put has won, and its item takes the reserved room. */
+  /** @internal A tentative put has won, and its item takes the reserved room. */
   confirmPut(put: Put<T>): void {
     this.reserved--
     this.add(put.item)
   }
 
-  /** Internal: a put was admitted, but its process ended before it resumed. */
+  /** @internal A put was admitted, but its process ended before it resumed. */
   withdraw(put: Put<T>): void {
     if (put.isTentative) this.reserved--
     else {
@@ -293,7 +293,7 @@ export class Store<T> extends StoreItems<T> {
     this.servePuts()
   }
 
-  /** Internal: admits puts while there is room. */
+  /** @internal Admits puts while there is room. */
   servePuts(): void {
     for (let put = this.puts.first(); put !== undefined && this.hasRoom; put = this.puts.first()) {
       this.puts.leave(put)
@@ -302,7 +302,7 @@ export class Store<T> extends StoreItems<T> {
     }
   }
 
-  /** Internal: serves gets while items match. */
+  /** @internal Serves gets while items match. */
   serveGets(): void {
     for (let get = this.gets.first(); get !== undefined && this.size > 0;) {
       const following = get.following as Get<T> | undefined
@@ -315,12 +315,12 @@ export class Store<T> extends StoreItems<T> {
     }
   }
 
-  /** Internal: whether `inspect` has nothing to report, so that the simulation may drop it from `sim.inspectable`. */
+  /** @internal Whether `inspect` has nothing to report, so that the simulation may drop it from `sim.inspectable`. */
   get isIdle(): boolean {
     return this.gets.length === 0 && this.puts.length === 0
   }
 
-  /** Internal: implements `sim.inspect`. */
+  /** @internal Implements `sim.inspect`. */
   inspect(report: ClosingReport): void {
     reportWaits(report, this.getWait, withoutDaemons(this.gets), this.sim.now)
     reportWaits(report, this.putWait, this.puts, this.sim.now)

@@ -19,6 +19,7 @@ const SLACK = 64
  *
  * heap-js removes an element in linear time, so cancelled entries are left in place and swept out when they outnumber
  * the live ones: amortised constant cost, and the heap never holds more than twice the pending events.
+ * @internal
  */
 export class HeapList implements KeepingEventList {
   now: number

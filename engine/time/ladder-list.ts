@@ -12,6 +12,7 @@ const SLACK = 1024
  *
  * An event is a slot (slot-pool.ts): `stamp[slot]` is its time, `stamp[slot | 1]` its tie-breaking key, and
  * `actions[slot >> 1]` its action. A cancelled event stays as a tombstone, without an action, until it is reached.
+ * @internal
  */
 export class LadderList extends Ladder implements KeepingEventList {
   private readonly ring = new InstantRing()

@@ -20,6 +20,7 @@ const handleOf = (insertion: number, slot: number): EventHandle => (insertion & 
  *
  * A slot is an even number, the index of the first of its two fields in `stamp` and in `link`, so that fields that are
  * used together share a cache line. `slot | 1` is `slot + 1` without a check for overflow.
+ * @internal
  */
 export abstract class SlotPool {
   /** `stamp[slot]` is the time, `stamp[slot + 1]` the key. */

@@ -68,7 +68,7 @@ export class FaultLayer implements Carrier {
   private readonly carrier: Carrier
   private readonly links: Links
   private readonly traffic: TrafficFaults
-  /** Internal: free list of objects for reuse. */
+  /** @internal Free list of objects for reuse. */
   readonly idle: Message[] = []
 
   constructor(carrier: Carrier, given: FaultLayerOptions = {}) {
@@ -175,7 +175,7 @@ export class FaultLayer implements Carrier {
     if (intensity > 0) installFaults({ name, machines, links, traffic }, faults, intensity)
   }
 
-  /** Internal: why a message that has crossed the network is dropped; undefined if it is delivered. */
+  /** @internal Why a message that has crossed the network is dropped; undefined if it is delivered. */
   verdict({ from, to, lost, life }: Message): DropReason | undefined {
     if (lost) return 'lost'
     const { machines, traffic } = this
@@ -183,14 +183,14 @@ export class FaultLayer implements Carrier {
     return traffic.any && traffic.separates(from, to) ? 'partitioned' : undefined
   }
 
-  /** Internal: the message has arrived. */
+  /** @internal The message has arrived. */
   count(bytes: number): void {
     this.delivered.increment()
     this.bytes.delivered += bytes
     this.bytes.inFlight -= bytes
   }
 
-  /** Internal: the message does not arrive. */
+  /** @internal The message does not arrive. */
   drop(bytes: number, reason: DropReason, onDropped: OnDropped | undefined): void {
     this.dropped.increment()
     this.bytes.dropped += bytes

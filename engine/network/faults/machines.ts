@@ -10,7 +10,7 @@ import { Order } from '../../time/order.ts'
 /** The processes of one incarnation of a host: they end when it crashes. Created by `machines.scope`. */
 export class HostScope extends Scope {
   private readonly host: number
-  /** Internal: the host has crashed. */
+  /** @internal The host has crashed. */
   over = false
 
   constructor(sim: Simulation, host: number) {

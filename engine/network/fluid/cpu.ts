@@ -48,7 +48,7 @@ export class Cpu {
   readonly cores: number
   /** The underlying fluid model: suspends, resumes and cancels tasks, and reports their rates. */
   readonly fluid: Fluid
-  /** Internal: the constraint for all cores together, and the per-thread constraint of one core. */
+  /** @internal The constraint for all cores together, and the per-thread constraint of one core. */
   readonly all: number
   readonly core: number
   private coreSpeed: number
@@ -124,7 +124,7 @@ export class Cpu {
     for (const callback of this.speedCallbacks) callback()
   }
 
-  /** Internal: calls `callback` after each change of speed. */
+  /** @internal Calls `callback` after each change of speed. */
   onSpeed(callback: () => void): void {
     this.speedCallbacks.push(callback)
   }

@@ -292,7 +292,7 @@ export class FluidNetwork implements Carrier {
     return this.fluid.meter.utilisation(this.constraintOf(link))
   }
 
-  /** Internal: the link's constraint in the fluid model. */
+  /** @internal The link's constraint in the fluid model. */
   constraintOf(link: number): number {
     const constraint = this.constraints[link]
     if (constraint !== undefined && constraint !== ABSENT) return constraint

@@ -226,7 +226,7 @@ export class Fluid {
     return true
   }
 
-  /** Internal: changes the share and the bound of a variable that is not ended. */
+  /** @internal Changes the share and the bound of a variable that is not ended. */
   change(v: number, share: number, bound: number): void {
     const { shares } = this
     if (share === shares.share[v] && bound === shares.bound[v]) return
@@ -301,7 +301,7 @@ export class Fluid {
     this.renewEvent()
   }
 
-  /** Internal: marks the rates for recomputation at the end of the instant. */
+  /** @internal Marks the rates for recomputation at the end of the instant. */
   touch(): void {
     if (this.solutionPending) return
     this.solutionPending = true
@@ -309,7 +309,7 @@ export class Fluid {
   }
 
   /**
-   * Internal: the variable of an activity; -1 when it has ended.
+   * @internal The variable of an activity; -1 when it has ended.
    * @throws SimulationError when there never was one of that id
    */
   slot(id: ActivityId): number {

@@ -153,7 +153,7 @@ export class LatencyNetwork implements Carrier {
     this.sim.schedule(delay, message)
   }
 
-  /** Internal: a message has reached the receiver's downlink, or its destination. */
+  /** @internal A message has reached the receiver's downlink, or its destination. */
   arrived(message: Message): void {
     const { to, bytes } = message
     if (to >= 0) {

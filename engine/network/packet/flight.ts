@@ -11,7 +11,7 @@ import type { Packet } from './packet.ts'
  * in flight.
  */
 export abstract class Flight extends LinkRecord implements Arrival {
-  /** Internal: schedules; a slot, unlike a handle, costs nothing to remember. */
+  /** @internal Schedules; a slot, unlike a handle, costs nothing to remember. */
   readonly scheduler: Scheduler
   private first: Packet | undefined = undefined
   private last: Packet | undefined = undefined
@@ -24,10 +24,10 @@ export abstract class Flight extends LinkRecord implements Arrival {
     this.slot = sim.scheduler.events.keepSlot(this)
   }
 
-  /** Internal: the packet is at the far end. */
+  /** @internal The packet is at the far end. */
   abstract receive(packet: Packet): void
 
-  /** Internal: the first of the packets is at the far end. */
+  /** @internal The first of the packets is at the far end. */
   arrive(): void {
     const packet = this.first!
     const { following } = packet

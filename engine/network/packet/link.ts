@@ -54,7 +54,7 @@ export class Link extends Flight implements LinkOnMedium {
   readonly medium: Medium
   /** Host at the far end, in a network; -1 otherwise. */
   readonly end: number
-  /** Internal: the waiting packets; undefined for drop-tail without events. */
+  /** @internal The waiting packets; undefined for drop-tail without events. */
   readonly queue: LinkQueue | undefined
   private readonly headerBytes: number
   /** Largest message that goes in one packet, bytes. */
@@ -180,7 +180,7 @@ export class Link extends Flight implements LinkOnMedium {
     this.medium.changeRate(this.sim.now, () => ((this as { bandwidth: number }).bandwidth = bandwidth))
   }
 
-  /** Internal: sends a packet of a network, whose size has its headers. */
+  /** @internal Sends a packet of a network, whose size has its headers. */
   transmit(packet: Packet): void {
     if (!this.plain) return this.transmitWith(packet)
     const { medium, sums } = this

@@ -46,7 +46,7 @@ export class Medium {
   readonly links: LinkOnMedium[] = []
 
   /**
-   * Internal: a link that is made.
+   * @internal A link that is made.
    * @param evented whether its transmissions are events of their own
    * @throws SimulationError when another link on the medium does it differently
    */
@@ -61,7 +61,7 @@ export class Medium {
     this.links.push(link)
   }
 
-  /** Internal: all its links go up or down together. */
+  /** @internal All its links go up or down together. */
   setUp(up: boolean): void {
     const changed = this.links.filter((link) => link.isUp !== up)
     // All are down before anybody is told of a packet, and may send another.
@@ -70,7 +70,7 @@ export class Medium {
   }
 
   /**
-   * Internal: a link transmits at another rate from now on, also what is left of the packet in transmission.
+   * @internal A link transmits at another rate from now on, also what is left of the packet in transmission.
    * @param change sets the new bandwidth of the link
    */
   changeRate(now: number, change: () => void): void {
@@ -101,7 +101,7 @@ export class Medium {
     return time
   }
 
-  /** Internal: nothing is transmitted, nothing waits. */
+  /** @internal Nothing is transmitted, nothing waits. */
   reset(now: number): void {
     this.freeAt = now
     this.transmitter?.halt()

@@ -169,7 +169,7 @@ export class PacketNetwork implements Carrier, Relay {
     }
   }
 
-  /** Internal: the packet, or its head, is at the end of a link. */
+  /** @internal The packet, or its head, is at the end of a link. */
   relay(packet: Packet): void {
     const { at, to } = packet
     if (at === to) {
@@ -188,7 +188,7 @@ export class PacketNetwork implements Carrier, Relay {
     this.lose(packet)
   }
 
-  /** Internal: a link drops the packet. */
+  /** @internal A link drops the packet. */
   droppedByLink(packet: Packet): void {
     this.ledger.count(dropped, packet.bytes)
   }

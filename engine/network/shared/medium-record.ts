@@ -23,7 +23,7 @@ export class MediumRecord {
   readonly backlog: TimeWeighted
   /** csma-cd: collisions per contention period, from a collision of new frames until a frame gets through. */
   readonly contention: Tally
-  /** Internal: number of stations with a frame to send. The stations update it, for the `known` backoff of csma-cd. */
+  /** @internal Number of stations with a frame to send. The stations update it, for the `known` backoff of csma-cd. */
   contenders = 0
 
   constructor(sim: Simulation, name: string, bandwidth: number) {

@@ -85,7 +85,7 @@ export class SharedMedium extends MediumRecord implements Carrier {
     this.access.offer(new Frame(this, this.access, bytes))
   }
 
-  /** Internal: implements `sim.inspect`. */
+  /** @internal Implements `sim.inspect`. */
   inspect(report: ClosingReport): void {
     const frames = [...this.stations.values()].flatMap((station) => [...station.frames])
     reportWaits(report, this.wait, frames, this.sim.now)

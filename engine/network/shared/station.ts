@@ -28,7 +28,7 @@ export class MediumStation {
   readonly number: number
   /** Whether it has left the medium. */
   hasLeft = false
-  /** Internal: unfinished frames; the first is being sent or retried. */
+  /** @internal Unfinished frames; the first is being sent or retried. */
   readonly frames = new Fifo<Frame>()
   private readonly medium: MediumRecord
   private readonly access: Access
@@ -76,12 +76,12 @@ export class MediumStation {
     }
   }
 
-  /** Internal, like the methods below: withdraws a frame that is no longer awaited. */
+  /** @internal Withdraws a frame that is no longer awaited. */
   takeBack(frame: Frame): void {
     if (!this.hasLeft && frame !== this.frames.first()) this.frames.leave(frame)
   }
 
-  /** Records a failed attempt of the first frame. @returns whether to try again, which it does up to a limit */
+  /** @internal Records a failed attempt of the first frame. @returns whether to try again, which it does up to a limit */
   fail(attemptLimit: number): boolean {
     const { medium } = this
     const frame = this.frames.first()!
@@ -92,7 +92,7 @@ export class MediumStation {
     return false
   }
 
-  /** Its first frame has got through, or is given up. */
+  /** @internal Its first frame has got through, or is given up. */
   finish(isSent: boolean): void {
     const { medium, access, frames } = this
     const frame = frames.first()!

@@ -144,7 +144,7 @@ export class TopologyBuilder {
     return id
   }
 
-  /** Internal: declares that the topology has a regular shape, see `Topology.shape`. */
+  /** @internal Declares that the topology has a regular shape, see `Topology.shape`. */
   declareShape(shape: Shape): void {
     this.shape = shape
   }

@@ -38,7 +38,7 @@ export class PacketTcp {
   private readonly setUpSteps: number
   private readonly sender: TcpSender | SackSender
   private readonly receiver: TcpReceiver
-  /** Internal: free list of packets. */
+  /** @internal Free list of packets. */
   readonly idle: TcpPacket[] = []
   /** Set-up steps and requests that the client has begun, and that the server has seen. */
   private step = 0
@@ -118,7 +118,7 @@ export class PacketTcp {
     this.end('was closed')
   }
 
-  /** Internal: a packet has arrived. @param number the step for ASK and ANSWER, otherwise a segment number */
+  /** @internal A packet has arrived. @param number the step for ASK and ANSWER, otherwise a segment number */
   arrived(kind: number, number: number, first = 0, last = -1): void {
     if (this.over) return
     if (kind === SEGMENT) return this.gotSegment(number)

@@ -51,15 +51,15 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
   readonly sim: Simulation
   /** Number of hosts, of all roles. */
   readonly hosts: number
-  /** Internal: places and routes. */
+  /** @internal Places and routes. */
   readonly layout: Layout
-  /** Internal: its keys. */
+  /** @internal Its keys. */
   readonly settings: NetworkSettings
   private readonly level: Level
   /** Present if messages can be dropped or held up. */
   private readonly faults: FaultLayer | undefined
   private readonly sent: Counter
-  /** Internal: bytes. */
+  /** @internal Bytes. */
   readonly betweenSites: Counter
   /** By link, since the warm-up: the bytes that no level has accounted for. */
   private readonly offered: Float64Array
@@ -71,7 +71,7 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
   /** Of the message that is passing the fault layer. */
   private onSent: (() => void) | undefined = undefined
 
-  /** Internal: `defineModel` makes it. */
+  /** @internal `defineModel` makes it. */
   constructor(sim: Simulation, use: NetworkUse, s: NetworkSettings) {
     const level = levelOf(use, s)
     this.sim = sim
@@ -135,7 +135,7 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
     this.faults.send(from, to, bytes, onDelivered, onDropped)
   }
 
-  /** Internal: counts bytes. A model that shares the links itself calls this in place of `send`. */
+  /** @internal Counts bytes. A model that shares the links itself calls this in place of `send`. */
   count(from: number, to: number, bytes: number, onLinks = true): void {
     const { layout } = this
     this.sent.increment(bytes)
@@ -144,7 +144,7 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
     if (onLinks) for (const link of layout.route(from, to).limited) this.offered[link]! += bytes
   }
 
-  /** Internal: forgets the traffic so far. */
+  /** @internal Forgets the traffic so far. */
   reset(): void {
     this.sent.reset()
     this.betweenSites.reset()
@@ -152,13 +152,13 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
     this.since = this.sim.now
   }
 
-  /** Internal: the number of sites at which a role has hosts. */
+  /** @internal The number of sites at which a role has hosts. */
   sitesOf(role: Role): number {
     const [first, { count }] = [this.host(role), this.settings.roles.find(({ name }) => name === role)!]
     return new Set(this.layout.siteOf.subarray(first, first + count)).size
   }
 
-  /** Internal: the values of `networkMetrics`. */
+  /** @internal The values of `networkMetrics`. */
   responses(): Record<keyof typeof networkMetrics, number | Counter | [string, number][] | undefined> {
     const { faults, sent } = this
     const links = this.utilisations()
