@@ -45,7 +45,10 @@ export abstract class Admission implements Servers {
   private admissionDue = false
   /** The callback of its admission events, created once. */
   private admission: (() => void) | undefined = undefined
-  /** Whether it is in `sim.inspectable`. The simulation may drop an idle one; its next request lists it again. */
+  /**
+   * Whether it is in `sim.inspectable`. The simulation may drop an idle one; its next request lists it again.
+   * @internal
+   */
   isListed = true
   private readonly slotted: boolean
   private readonly preemptive: boolean
@@ -165,6 +168,7 @@ export abstract class Admission implements Servers {
     this.statistics?.queue.set(this.waiting.length)
   }
 
+  /** @internal */
   enterGroup(request: Request): void {
     if (!this.isListed) this.sim.inspected(this)
     request.since = this.events.now
@@ -173,6 +177,7 @@ export abstract class Admission implements Servers {
     else request.denyEntry(refusal)
   }
 
+  /** @internal */
   shelve(shelf: Shelf<Request>): void {
     this.waiting.shelve?.(shelf)
   }
@@ -184,11 +189,13 @@ export abstract class Admission implements Servers {
     return true
   }
 
+  /** @internal */
   abandon(request: Request): void {
     this.dequeue(request, false)
     if (this.waiting.length > 0) this.admit()
   }
 
+  /** @internal */
   leave(request: Request): void {
     const next = this.waiting.first()
     const { units } = request
@@ -208,28 +215,33 @@ export abstract class Admission implements Servers {
     if (this.waiting.length > 0) this.admit()
   }
 
+  /** @internal */
   leaveInKernel(request: Request): void {
     this.users.remove(request)
     this.setUsed(this.used - request.units)
     if (this.waiting.length > 0) this.admitInKernel()
   }
 
+  /** @internal */
   leaveInPart(request: Request, units: number): void {
     this.users.shrink(request, units)
     this.setUsed(this.used - units)
     if (this.waiting.length > 0) this.admit()
   }
 
+  /** @internal */
   rank(request: Request, priority: number): void {
     if (this.waiting.rank === undefined) request.priority = priority
     else this.waiting.rank(request, priority)
     if (this.waiting.length > 0) this.admit()
   }
 
+  /** @internal */
   unheard(request: Request): void {
     this.statistics?.wait.forgetBefore(this.users.grantedAfter(request))
   }
 
+  /** @internal */
   get isIdle(): boolean {
     return this.used === 0 && this.waiting.length === 0
   }
@@ -237,10 +249,12 @@ export abstract class Admission implements Servers {
   /** @internal Implements `sim.inspect`. */
   abstract inspect(report: ClosingReport, ended: boolean): void
 
+  /** @internal */
   speedOf(request: Request): number {
     return this.users.speedOf(request)
   }
 
+  /** @internal */
   comeBack(request: Request): void {
     request.since = this.events.now
     const refusal = this.limits.present ? this.applyLimits(request, true) : undefined
@@ -248,10 +262,12 @@ export abstract class Admission implements Servers {
     else request.turnAway(refusal)
   }
 
+  /** @internal */
   couldTakeAtOnce(request: Request): boolean {
     return this.waiting.length === 0 && this.used + request.units <= this.limit && !this.ownDiscipline
   }
 
+  /** @internal */
   couldTake(request: Request): boolean {
     if (this.used + request.units > this.limit) return false
     const first = this.waiting.first()
@@ -264,6 +280,7 @@ export abstract class Admission implements Servers {
     return true
   }
 
+  /** @internal */
   take(request: Request, queued: boolean): void {
     if (!this.isListed) this.sim.inspected(this)
     if (queued) this.dequeue(request, true)
@@ -288,6 +305,7 @@ export abstract class Admission implements Servers {
     this.admitInKernel()
   }
 
+  /** @internal */
   admit(): void {
     for (let next = this.waiting.first(); next !== undefined; next = this.waiting.first()) {
       if (next.group !== undefined) {

@@ -212,6 +212,7 @@ export class Link extends Flight implements LinkOnMedium {
     if (this.checks) this.checkAccount()
   }
 
+  /** @internal */
   transmissionEnd({ bytes, tail }: Packet): number {
     const { now } = this.sim
     const end = this.rounds
@@ -220,6 +221,7 @@ export class Link extends Flight implements LinkOnMedium {
     return tail > end ? tail : end
   }
 
+  /** @internal */
   launch(packet: Packet, end: number): void {
     const { sums, sim } = this
     const now = sim.now
@@ -334,12 +336,14 @@ export class Link extends Flight implements LinkOnMedium {
     packet.relay?.droppedByLink(packet)
   }
 
+  /** @internal */
   tell(packet: Packet, reason: DropReason): void {
     const pool = packet.relay === undefined ? this.pool : this.transit!
     pool.drop(packet, reason)
     if (this.checks) this.checkAccount()
   }
 
+  /** @internal */
   changeState(up: boolean): Packet[] {
     this.up = up
     this.plain = up && this.canBePlain && this.observer === undefined
@@ -360,6 +364,7 @@ export class Link extends Flight implements LinkOnMedium {
     return caught
   }
 
+  /** @internal */
   recall(now: number): Packet[] {
     const { sums, backlog, propagation } = this
     sums[busy]! -= this.unsent()
@@ -376,6 +381,7 @@ export class Link extends Flight implements LinkOnMedium {
     return caught
   }
 
+  /** @internal */
   resume(packet: Packet, start: number, end: number): void {
     const { propagation, sim } = this
     const { now } = sim
