@@ -51,8 +51,20 @@ it('has the code hashes of the modules that it is made of', () => {
   expect(new Modules(distRoot).closure(entries)).toEqual(new Modules(buildRoot).closure(entries))
 })
 
-it('comes with the licences of its libraries', () => {
+it.each([
+  'commander',
+  'vega',
+  'vega-embed',
+  'vega-tooltip',
+  'pdfkit',
+  'bullmq',
+  'zod',
+  '@expo-google-fonts/tinos',
+  '@stdlib/math-base-special-exp',
+])('comes with the version and the licence of %s', (name) => {
+  const read = (file: string): string => readFileSync(join(packageRoot, 'node_modules', name, file), 'utf8').trim()
+  const { version, license } = JSON.parse(read('package.json')) as Record<string, string>
   const text = readFileSync(join(distRoot, 'LICENSES.txt'), 'utf8')
-  for (const name of ['commander', 'vega', 'pdfkit', 'bullmq', 'zod', '@stdlib/math-base-special-exp'])
-    expect(text).toContain(readFileSync(join(packageRoot, 'node_modules', name, 'LICENSE'), 'utf8').trim())
+  expect(text.split('\n')).toContain(`${name} ${version} (${license})`)
+  expect(text).toContain(read('LICENSE'))
 })

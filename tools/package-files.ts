@@ -8,6 +8,15 @@ import { dirname, join, relative } from 'node:path'
 import { globSync } from 'tinyglobby'
 import { buildRoot, distRoot, packageRoot } from '../models/catalogue/package-root.ts'
 
+interface Manifest {
+  readonly name: string
+  readonly version: string
+  readonly license?: string
+  readonly dependencies: Record<string, string>
+}
+
+const installed = join(packageRoot, 'node_modules')
+
 const manifestIn = <T>(folder: string): T => JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as T
 
 /** Some declaration files, and those that they import by a path. */
@@ -38,23 +47,22 @@ function filesOfPackages(): string[] {
     '@expo-google-fonts/{arimo,tinos}/{LICENSE_FONT,400Regular/*_400Regular.ttf}',
     'zod/{package.json,LICENSE}',
   ]
-  const installed = join(packageRoot, 'node_modules')
   const files = globSync(patterns, { cwd: installed }).map((path) => join(installed, path))
   return [...files, ...withImports([join(installed, 'zod', 'index.d.cts')])]
 }
 
-/** The licences and notices of the packages that some files belong to, each text once. */
-function licences(files: readonly string[]): string {
+/** The packages that some files belong to, with their versions, licences and notices. Each text appears once. */
+export function licences(files: readonly string[]): string {
   const folders = new Set(files.flatMap((file) => /^.*node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+/.exec(file) ?? []))
   const namesByText = new Map<string, string[]>()
   for (const folder of [...folders].sort()) {
-    const { name, license } = manifestIn<{ name: string; license?: string }>(folder)
+    const { name, version, license = 'see below' } = manifestIn<Manifest>(folder)
     const notices = readdirSync(folder).filter((file) => /^(licen[cs]e|notice)/i.test(file))
     const texts = notices.map((file) => readFileSync(join(folder, file), 'utf8').trim())
-    const text = texts.join('\n\n') || `Licence: ${license}. The package has no text of it.`
-    namesByText.set(text, [...(namesByText.get(text) ?? []), name])
+    const text = texts.join('\n\n') || 'The package has no text of its licence.'
+    namesByText.set(text, [...(namesByText.get(text) ?? []), `${name} ${version} (${license})`])
   }
-  return Array.from(namesByText, ([text, names]) => `${names.join(', ')}\n\n${text}\n`).join(`\n${'-'.repeat(80)}\n\n`)
+  return Array.from(namesByText, ([text, names]) => `${names.join('\n')}\n\n${text}\n`).join(`\n${'-'.repeat(80)}\n\n`)
 }
 
 /** @param bundled the files whose code is in the bundle */
@@ -66,6 +74,12 @@ export function copyPackageFiles(bundled: readonly string[]): void {
     mkdirSync(dirname(join(distRoot, path)), { recursive: true })
     writeFileSync(join(distRoot, path), header + readFileSync(file, 'utf8'))
   }
-  for (const file of filesOfPackages()) cpSync(file, join(distRoot, relative(packageRoot, file)))
-  writeFileSync(join(distRoot, 'LICENSES.txt'), licences(bundled))
+  const copied = filesOfPackages()
+  for (const file of copied) cpSync(file, join(distRoot, relative(packageRoot, file)))
+  // The copied file of vega-embed has its dependencies inside.
+  const embed = join(installed, 'vega-embed')
+  const inEmbed = Object.keys(manifestIn<Manifest>(embed).dependencies).map(
+    (name) => [join(embed, 'node_modules', name)].find(existsSync) ?? join(installed, name),
+  )
+  writeFileSync(join(distRoot, 'LICENSES.txt'), licences([...bundled, ...copied, ...inEmbed]))
 }

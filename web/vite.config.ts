@@ -1,6 +1,6 @@
-import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { defineConfig, normalizePath, type Plugin } from 'vite'
+import { licences } from '../tools/package-files.ts'
 import { catalogueModule } from './build/catalogue-module.ts'
 import { homeRunsModule } from './build/home-runs-module.ts'
 import { linkPreviews } from './build/link-previews.ts'
@@ -18,12 +18,13 @@ function inEngine(rest = ''): RegExp {
 /** Files of the engine that few models use. */
 const rare = 'resource/(?:locks|deadlock|store|container|batch|seize)|monitor/(?:.*trace|p2)'
 
-/** The font's licence asks to go wherever the font goes. */
-const fontLicence: Plugin = {
-  name: 'font-licence',
-  generateBundle() {
-    const source = readFileSync(join(root, '..', 'node_modules', '@fontsource-variable', 'inter', 'LICENSE'))
-    this.emitFile({ type: 'asset', fileName: 'assets/inter-licence.txt', source })
+/** The licences of the libraries and of the font go wherever the page goes. */
+const licenceFile: Plugin = {
+  name: 'licence-file',
+  generateBundle(_, bundle) {
+    const modules = Object.values(bundle).flatMap((file) => (file.type === 'chunk' ? file.moduleIds : []))
+    const font = join(root, '..', 'node_modules', '@fontsource-variable', 'inter')
+    this.emitFile({ type: 'asset', fileName: 'LICENSES.txt', source: licences([...modules, font]) })
   },
 }
 
@@ -32,7 +33,7 @@ export default defineConfig({
   root,
   base: './',
   plugins: [
-    fontLicence,
+    licenceFile,
     linkPreviews(),
     catalogueModule(),
     homeRunsModule(),

@@ -103,6 +103,15 @@ it('has docs and the schema of studies beside the code', () => {
   expect(existsSync(join(project, schema))).toBe(true)
 })
 
+it('has the API reference, and the licences of what the explorer bundles', () => {
+  const read = (file: string): string => readFileSync(join(project, 'node_modules/meanwhile', file), 'utf8')
+  expect(read('docs/api/engine.md')).toContain('\n## Simulation\n')
+  const licences = read('dist/web/LICENSES.txt')
+  expect(licences).toMatch(/^preact [\d.]+ \(MIT\)$/m)
+  for (const name of ['preact', '@fontsource-variable/inter'])
+    expect(licences).toContain(readFileSync(join(root, 'node_modules', name, 'LICENSE'), 'utf8').trim())
+})
+
 it('takes programs in plain JavaScript, and by require', () => {
   const program = `
 const { loadModel, replicate } = await import('meanwhile/experiments')
