@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { expect, it } from 'vitest'
-import { buildRoot, packageRoot } from '../models/catalogue/package-root.ts'
+import { buildRoot, distRoot, packageRoot } from '../models/catalogue/package-root.ts'
 import { publicTypes } from './package-files.ts'
 
 it('finds the declarations that the exports lead to, and no others', () => {
@@ -30,4 +30,15 @@ it('ships declarations that compile without @types/node', () => {
     encoding: 'utf8',
   })
   expect([status, stdout]).toEqual([0, ''])
+})
+
+it.each([
+  ['engine/process/process', 'hasTold'],
+  ['engine/time/ladder-list', 'LadderList'],
+  ['engine/time/scheduler', 'lastSkipped'],
+  ['engine/time/slot-pool', 'SlotPool'],
+])('declares an internal of %s, and leaves it out of the API reference', (path, name) => {
+  expect(readFileSync(join(distRoot, `${path}.d.ts`), 'utf8')).toContain(name)
+  for (const page of ['engine', 'types'])
+    expect(readFileSync(join(packageRoot, 'docs', 'api', `${page}.md`), 'utf8')).not.toContain(name)
 })
