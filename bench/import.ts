@@ -14,7 +14,7 @@ import { distRoot } from '../models/catalogue/package-root.ts'
 import { importCluster } from './import-capacity.ts'
 import { countOf, runProgram } from './program.ts'
 
-const usage = `npm run bench:import -- [--systems 50] [--clusters 100] [--seed 201] [--requests 10000] [--spans 1e6]
+const usage = `npm run bench -- import [--systems 50] [--clusters 100] [--seed 201] [--requests 10000] [--spans 1e6]
 Imports random systems from their own traces, then random clusters from that seed on, whose capacity is known. Then it times the
 command on so many spans and on ten times as many. 0 skips each.`
 

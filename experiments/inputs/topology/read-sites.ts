@@ -61,11 +61,12 @@ const roundTrip = /(?<![a-z])(?:rtts?|pings?|round[ _-]?trips?)(?![a-z])/i
 /** The factor that makes the latencies of a file one-way. @param heading what it calls them */
 function oneWayFactor(file: string, heading: string, way: string | undefined): number {
   if (way !== undefined) return way === 'round-trip' ? 0.5 : 1
+  if (/one[ _-]?way/i.test(heading)) return 1
   if (roundTrip.test(heading)) {
     tellOfFile(`${file} has round trips by its heading, so half of each is taken for one way.`)
     return 0.5
   }
-  if (roundTrip.test(file) && !/one[ _-]?way/i.test(heading))
+  if (roundTrip.test(file))
     tellOfFile(`${file} is read as one-way latencies. Write "${file} round-trip" to halve them, or "${file} one-way".`)
   return 1
 }

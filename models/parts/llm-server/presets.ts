@@ -19,7 +19,7 @@ interface Server extends Fitted {
 const h100 = { gpuMemory: 80 * 1024 * 1024 * 1024, gpuBandwidth: 8 * 3.35e12, gpuTeraflops: 989, gpuLink: 8 * 450e9 }
 const usual = { ...h100, bytesPerWeight: 2, kvHeads: 8, headSize: 128 }
 
-/** The servers of measured.ts, with the sizes in the config.json of their models. `npm run bench:llm` repeats their fit. */
+/** The servers of measured.ts, with the sizes in the config.json of their models. `npm run bench -- llm` repeats their fit. */
 export const measuredServers = {
   'llama-3.1-70b-4xh100': {
     model: 'Llama 3.1 70B',

@@ -26,7 +26,7 @@ export function claimsOfProgram(name: ProgramName, missed: readonly string[] = [
     })
     return {
       claim: `The model agrees with ${product}: ${setting}.`,
-      source: `${run.replications} runs of ${version} by npm run bench:real; see docs/accuracy.md`,
+      source: `${run.replications} runs of ${version} by npm run bench -- real; see docs/accuracy.md`,
       parameters: { ...common, ...parameters },
       run: { ...run, replications: 3 * run.replications },
       expected: Object.fromEntries(judged.map(([metric, [mean]]) => [metric, mean])),

@@ -1,4 +1,4 @@
-// The values are written by `npm run bench:real -- --publish`.
+// The values are written by `npm run bench -- real --publish`.
 import type { ProgramName } from './settings.ts'
 
 /** What a real program did. */

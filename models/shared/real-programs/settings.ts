@@ -1,5 +1,5 @@
 /**
- * The settings in which the five main models are held against real programs. `npm run bench:real` runs each program
+ * The settings in which the five main models are held against real programs. `npm run bench -- real` runs each program
  * in these settings and writes `measured.ts`; `claims.ts` turns the measurements into claims of the models.
  * Values are in base units, because the programs get them as they stand. What a setting leaves out is the default of
  * the program on one side and of the preset on the other.

@@ -51,7 +51,7 @@ export interface SplittingSettings {
   readonly maxEvents: number
 }
 
-/** The settings of `meanwhile rare`, of claims and of `npm run bench:rare`, unless others are given. */
+/** The settings of `meanwhile rare`, of claims and of `npm run bench -- rare`, unless others are given. */
 export const splittingDefaults = {
   method: 'fixed-effort',
   effort: 100,
