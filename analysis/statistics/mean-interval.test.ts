@@ -69,7 +69,7 @@ describe('meanInterval', () => {
   it('moves with a shift of the values and keeps its width', () => {
     const value = fc.double({ min: -1e3, max: 1e3, noNaN: true })
     fc.assert(
-      fc.property(fc.array(value, { minLength: 3, maxLength: 30 }), value, (values, shift) => {
+      fc.property(fc.array(value, { minLength: 3, maxLength: 30, size: 'max' }), value, (values, shift) => {
         const here = meanInterval(values, 0.95)
         const there = meanInterval(
           values.map((x) => x + shift),

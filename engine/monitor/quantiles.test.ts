@@ -40,13 +40,16 @@ describe('quantiles', () => {
   const negative = positive.map((x) => -x)
   it.each([1, 2, 3, 4, 5])('differ from the exact ones by at most 10^-%i relative', (digits) => {
     fc.assert(
-      fc.property(fc.array(fc.oneof(positive, negative, fc.constant(0)), { minLength: 1, maxLength: 60 }), (xs) => {
-        const quantiles = quantilesOf(xs, digits)
-        for (const k of [0, 1, 10, 50, 90, 95, 99, 100]) {
-          const exact = exactQuantile(xs, k, 100)
-          expect(Math.abs(quantiles.quantile(k / 100) - exact)).toBeLessThanOrEqual(Math.abs(exact) * 10 ** -digits)
-        }
-      }),
+      fc.property(
+        fc.array(fc.oneof(positive, negative, fc.constant(0)), { minLength: 1, maxLength: 60, size: 'max' }),
+        (xs) => {
+          const quantiles = quantilesOf(xs, digits)
+          for (const k of [0, 1, 10, 50, 90, 95, 99, 100]) {
+            const exact = exactQuantile(xs, k, 100)
+            expect(Math.abs(quantiles.quantile(k / 100) - exact)).toBeLessThanOrEqual(Math.abs(exact) * 10 ** -digits)
+          }
+        },
+      ),
       { seed: 1, numRuns: 60 },
     )
   })
@@ -90,7 +93,7 @@ describe('quantiles', () => {
     expect([quantiles.count, quantiles.quantile(0.5)]).toEqual([1, 5])
   })
 
-  const some = fc.array(fc.oneof(positive, negative), { maxLength: 20 })
+  const some = fc.array(fc.oneof(positive, negative), { maxLength: 20, size: 'max' })
   it('merge as if all observations had been recorded in one', () => {
     fc.assert(
       fc.property(some, some, (first, second) => {

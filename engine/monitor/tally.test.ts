@@ -33,7 +33,7 @@ describe('a tally', () => {
   })
 
   it('merges as if one tally had seen both samples', () => {
-    const sample = fc.array(fc.double({ min: -1e3, max: 1e3, noNaN: true }), { maxLength: 30 })
+    const sample = fc.array(fc.double({ min: -1e3, max: 1e3, noNaN: true }), { maxLength: 30, size: 'max' })
     fc.assert(
       fc.property(sample, sample, (first, second) => {
         const merged = tallyOf(first)

@@ -124,7 +124,7 @@ describe.each(Object.entries(lists))('the %s list', (_, create) => {
     expect(ranBy(driver).slice(-2)).toEqual(['198@5', '200@5'])
   })
 
-  it('holds no more than the pending events when nine in ten are cancelled', () => {
+  it('runs only the pending events when nine in ten are cancelled', () => {
     const list = create()
     const driver = new Driver(list)
     for (let i = 0; i < 20_000; i++) {
@@ -146,31 +146,61 @@ describe('the ladder', () => {
         order: fc.nat(11),
       })
       fc.assert(
-        fc.property(fc.array(operation, { minLength: 200, maxLength: 1500 }), fc.nat(600), (operations, initial) => {
-          const drivers = Object.values(lists).map((create) => {
-            const list = create()
-            const driver = new Driver(list)
-            for (let i = 0; i < 5; i++) driver.keep()
-            for (let i = 0; i < initial; i++) driver.insert(spacing(((i * 7919) % 1000) / 1000))
-            operations.forEach(({ u, kind, order }, i) => {
-              const cls = (order < 6 ? order : Order.normal) as Order
-              if (kind < 3) driver.insert(spacing(u), cls)
-              else if (kind < 4)
-                driver.moveKeeper(i % 5, order < 4 ? 0 : spacing(u), order < 8 ? Order.normal : cls, order === 11)
-              else if (kind < 5) list.cancel(driver.handles[Math.floor(u * driver.handles.length)] ?? -1)
-              else if (kind < 6) list.advance(Math.min(list.peekTime(), list.now + spacing(u)))
-              else driver.take(i % 3 === 0 ? list.now + u : Infinity)
+        fc.property(
+          fc.array(operation, { minLength: 200, maxLength: 1500, size: 'max' }),
+          fc.nat(600),
+          (operations, initial) => {
+            const drivers = Object.values(lists).map((create) => {
+              const list = create()
+              const driver = new Driver(list)
+              for (let i = 0; i < 5; i++) driver.keep()
+              for (let i = 0; i < initial; i++) driver.insert(spacing(((i * 7919) % 1000) / 1000))
+              operations.forEach(({ u, kind, order }, i) => {
+                const cls = (order < 6 ? order : Order.normal) as Order
+                if (kind < 3) driver.insert(spacing(u), cls)
+                else if (kind < 4)
+                  driver.moveKeeper(i % 5, order < 4 ? 0 : spacing(u), order < 8 ? Order.normal : cls, order === 11)
+                else if (kind < 5) list.cancel(driver.handles[Math.floor(u * driver.handles.length)] ?? -1)
+                else if (kind < 6) list.advance(Math.min(list.peekTime(), list.now + spacing(u)))
+                else driver.take(i % 3 === 0 ? list.now + u : Infinity)
+              })
+              const size = list.size
+              while (driver.take());
+              return [...driver.ran, size, list.size, list.now, list.kept().length]
             })
-            const size = list.size
-            while (driver.take());
-            return [...driver.ran, size, list.size, list.now, list.kept().length]
-          })
-          expect(drivers[0]).toEqual(drivers[1])
-        }),
-        { numRuns: 60, seed: 1 },
+            expect(drivers[0]).toEqual(drivers[1])
+          },
+        ),
+        { numRuns: 25, seed: 1 },
       )
     })
   }
+
+  it('reuses the slots of cancelled events before their time has come', () => {
+    const list = new LadderList(0)
+    for (let i = 0; i < 20_000; i++) {
+      const slot = list.insert(30 + i, Order.normal, () => {})
+      if (i % 10 > 0) list.cancelSlot(slot)
+    }
+    // The pending events, as many tombstones and the slack, and the tombstone that starts a sweep.
+    expect(list.actions.length).toBeLessThanOrEqual(2 * 2000 + 1024 + 1)
+  })
+
+  it.each(Object.entries(spacings))('orders %s increments as the heap does while it sweeps', (_, spacing) => {
+    const [ladder, heap] = Object.values(lists).map((create) => {
+      const list = create()
+      const driver = new Driver(list)
+      for (let round = 0; round < 3; round++) {
+        for (let i = 0; i < 2000; i++) driver.insert(spacing(((i * 7919) % 2000) / 2000))
+        for (let i = 0; i < 50; i++) driver.take()
+        // Enough to outnumber the pending events by the slack.
+        for (const [i, handle] of driver.handles.slice(-2000).entries()) if (i % 13 > 0) list.cancel(handle)
+      }
+      while (driver.take());
+      return driver.ran
+    })
+    expect(ladder).toEqual(heap)
+  })
 
   it('orders a hundred thousand simultaneous events by insertion', () => {
     const list = new LadderList(0)

@@ -46,6 +46,7 @@ const scenario = fc.record({
   messages: fc.array(fc.record({ at: time, from: host, to: host, bytes: fc.constantFrom(0, 100, 400, 1000) }), {
     minLength: 1,
     maxLength: 30,
+    size: 'max',
   }),
 })
 type Scenario = typeof scenario extends fc.Arbitrary<infer T> ? T : never

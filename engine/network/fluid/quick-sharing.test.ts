@@ -41,7 +41,7 @@ const scenario = fc.record({
   /** Who uses the other constraints: nobody, all on one or two of them besides the first, or anybody. */
   others: fc.constantFrom('nobody', 'one each', 'two each', 'anybody'),
   activities: fc.array(activity, { minLength: 20, maxLength: 50, size: 'max' }),
-  changes: fc.array(change, { maxLength: 12 }),
+  changes: fc.array(change, { maxLength: 12, size: 'max' }),
 })
 type Scenario = typeof scenario extends fc.Arbitrary<infer T> ? T : never
 
