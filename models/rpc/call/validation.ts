@@ -157,12 +157,21 @@ const processors = (cpus: number, alone: number, most: number, callers: number, 
     .tolerance({ relative: 0.1, reason: 'printed with two digits; two parameters fitted on two other rows' })
     .gives({ payloadRate: rate * 1e6 })
 
-/** Parts of a Firefly call that were measured one by one, us: send and receive of a short and of a full packet among them. */
-const parts = { stubs: 606, shortPacket: 954, fullPacket: 4414, marshalling: 550 }
-const composed = (procedure: string, micros: number, whole: number, relative: number): Claim =>
+/**
+ * Components of a Firefly call that were measured one by one. Sending and receiving takes 954 us for an empty packet, and
+ * 4414 us for one with 1440 bytes. Their 360 words are marshalled at one end and unmarshalled at the other, in 550 us.
+ */
+const components = {
+  ...bare,
+  clientStub: '606us',
+  latency: '954us',
+  bandwidth: (1440 * 8) / (4414e-6 - 954e-6),
+  marshalTime: 550e-6 / 360 / 2,
+}
+const composed = (procedure: string, resultWords: number, whole: number, relative: number): Claim =>
   claim(`The measured components of ${procedure} on the Firefly add up to nearly the measured total of ${whole} us.`)
     .from(`${firefly}: stubs and runtime 606 us, marshalling of 1440 bytes 550 us, packets 954 and 4414 us`)
-    .with({ ...bare, clientStub: `${micros}us` })
+    .with({ ...components, resultWords })
     .run(certain(0.5))
     .tolerance({
       relative,
@@ -245,8 +254,8 @@ export default [
   ...pairs({ 3: 4.25, 4: 4.65, 5: 4.69, 7: 4.69, 8: 4.69 }).map((row) => results(...row)),
   ...pairs({ 2: 3.4, 3: 4.6, 4: 4.7 }).map((row) => processors(5, 2.0, 4.7, ...row)),
   ...pairs({ 2: 2.0, 3: 2.4, 4: 2.5 }).map((row) => processors(1, 1.3, 2.5, ...row)),
-  composed('Null()', parts.stubs + 2 * parts.shortPacket, 2645, 0.055),
-  composed('MaxResult(b)', parts.stubs + parts.marshalling + parts.shortPacket + parts.fullPacket, 6350, 0.03),
+  composed('Null()', 0, 2645, 0.055),
+  composed('MaxResult(b)', 360, 6350, 0.03),
   ...domains,
   claim('LRPC makes 6300 calls per second on one processor.')
     .from(`${lrpc}, figure 2; the time of a null call is that of table IV`)
