@@ -7,7 +7,7 @@
  * @module
  */
 import type { RunRecord } from '../../../analysis/record.ts'
-import type { Claim, OrderClaim, Setting } from '../../../models/claim.ts'
+import type { Claim, Claims, OrderClaim, Setting } from '../../../models/claim.ts'
 import { defaultWindows } from '../../../models/contract/model/default-window.ts'
 import { checkClaim, isRare, settingsOf } from '../../../models/check-claim.ts'
 import { resolveParameters } from '../../../models/contract/model/resolve.ts'
@@ -47,6 +47,8 @@ interface Options {
   readonly executor: Executor
   /** Random seed in place of what the claims say: a claim that is true does not depend on it. */
   readonly seed?: string | undefined
+  /** Judged in place of the claims of the models. */
+  readonly claims?: Claims
   /** The words of a claim: the others are left out. */
   readonly only?: string
   /** How many of the claims, drawn by a salt; those that share their runs are mostly drawn together. */
@@ -70,7 +72,7 @@ export async function validate(names: readonly string[], options: Options): Prom
   const candidates: PlannedClaim[] = []
   for (const name of names) {
     const { model, ...known } = await registerModel(name)
-    const claims = await known.claims()
+    const claims = options.claims ?? (await known.claims())
     const wanted = only === undefined ? claims : claims.filter(({ claim }) => claim === only)
     const ofModel = wanted.map((claim) => planClaim(model, claim, seed))
     for (const one of sampled(ofModel, perModel)) candidates.push(one)

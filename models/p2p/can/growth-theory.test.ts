@@ -56,8 +56,7 @@ describe('the theory of growth', () => {
     expect(Math.abs(simulated(zones, dimensions, runs) / growth(zones, dimensions).neighbours - 1)).toBeLessThan(0.015)
   })
 
-  it('gives the limits that a long simulation finds', () => {
-    // Independent Monte-Carlo: 4.575, 7.21 and 9.84 from 2^14 zones on.
+  it('keeps its recorded limits for many zones', () => {
     for (const [dimensions, neighbours] of [
       [2, 4.575],
       [3, 7.21],

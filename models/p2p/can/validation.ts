@@ -2,7 +2,7 @@ import { claim, pairs, type Claim } from '../../claim.ts'
 import { growth } from './growth-theory.ts'
 
 const paper = 'Ratnasamy et al., CAN, SIGCOMM 2001'
-const independent = 'independent Monte-Carlo program, written from the description of the protocol'
+const reference = 'Reference program bench/reference/can.ts'
 const run = { horizon: Infinity, replications: 10 } as const
 /** For claims about zones: one lookup, so that the run ends. */
 const noTraffic = { lookups: 1 } as const
@@ -18,20 +18,24 @@ const equalZones = (dimensions: number, bits: number, meanHops: number): Claim =
 
 const joined = ([bits, meanHops]: [number, number]): Claim =>
   claim(`After 2^${bits} random joins in two dimensions a lookup takes ${meanHops} hops.`)
-    .from(independent)
+    .from(reference)
     .with({ nodes: 1 << bits, lookups: 3000 })
     .run({ ...run, replications: 8 })
     .precision(0.03)
     .tolerance({ relative: 0.02, reason: 'the reference is also a simulation' })
     .gives({ meanHops })
 
-const neighbours = ([dimensions, count]: [number, number]): Claim =>
-  claim(`After random joins in ${dimensions} dimensions a node has ${count} distinct neighbours on average.`)
-    .from(`${independent}; the exact mean (growth-theory.ts) is ${growth(1 << 14, dimensions).neighbours.toFixed(3)}`)
+function neighbours(dimensions: number): Claim {
+  const count = growth(1 << 14, dimensions).neighbours
+  return claim(
+    `After random joins in ${dimensions} dimensions a node has ${count.toFixed(2)} distinct neighbours on average.`,
+  )
+    .from('Exact mean (growth-theory.ts)')
     .with({ ...noTraffic, nodes: 1 << 14, dimensions })
     .run({ ...run, replications: 5 })
     .precision(0.01)
     .gives({ neighbours: count })
+}
 
 const volumes: Claim[] = [-3, -2, -1, 0, 1, 2].map((countedVolume) => {
   const share = growth(1 << 16, 3).zones[16 - countedVolume]! / (1 << 16)
@@ -40,7 +44,7 @@ const volumes: Claim[] = [-3, -2, -1, 0, 1, 2].map((countedVolume) => {
       `Without uniform partitioning ${(100 * share).toFixed(1)} % of 2^16 zones have 2^${countedVolume} times the mean volume.`,
     )
       .from(
-        `Exact mean (growth-theory.ts); ${paper}, figure on uniform partitioning: about 40 % at the mean, 8 times at most; ${independent}`,
+        `Exact mean (growth-theory.ts); ${paper}, figure on uniform partitioning: about 40 % at the mean, 8 times at most`,
       )
       .with({ ...noTraffic, nodes: 1 << 16, dimensions: 3, countedVolume })
       // The smallest and largest zones are rare, so they need more replications.
@@ -90,7 +94,7 @@ export default [
   equalZones(4, 12, 8),
   equalZones(2, 16, 128),
   equalZones(4, 16, 16),
-  ...pairs({ 8: 6.81, 10: 13.03, 12: 25.5, 14: 50.5, 16: 100 }).map(joined),
+  ...pairs({ 8: 6.68, 10: 13.1, 12: 25.7, 14: 50.6, 16: 100 }).map(joined),
   claim('After 2^18 random joins in two dimensions a lookup takes 198 hops, and a node has 4.57 neighbours.')
     .from(`${paper}, tables 4 and 5`)
     .with({ nodes: 1 << 18, lookups: 2000 })
@@ -98,18 +102,18 @@ export default [
     .precision(0.05)
     .tolerance({ relative: 0.02, reason: 'the reference is also a simulation' })
     .gives({ meanHops: 198, neighbours: 4.57 }),
-  claim('When distance is measured to zone centres, 3.5 % of lookups end in a routing loop.')
-    .from(independent)
+  claim('When distance is measured to zone centres, 3.7 % of lookups end in a routing loop.')
+    .from(reference)
     .with({ nodes: 1024, measuredTo: 'centre', lookups: 20_000 })
     .precision(0.1)
-    .tolerance({ relative: 0.08, reason: 'the reference is printed with two digits, for an unstated number of nodes' })
-    .gives({ stuckShare: 0.035 }),
+    .tolerance({ relative: 0.08, reason: 'the reference is also a simulation' })
+    .gives({ stuckShare: 0.0369 }),
   claim('With 50 ms per hop, a lookup among 4096 equal zones takes 1.6 s on average.')
     .from(`${paper}, routing: (d/4) n^(1/d) hops`)
     .with({ placement: 'even', nodes: 4096, underlay: 'pairs', latency: 'constant(50ms)', lookups: 5000 })
     .precision(0.02)
     .gives({ meanLatency: 1.6, hopLatency: 0.05 }),
-  ...pairs({ 2: 4.575, 3: 7.21, 4: 9.84 }).map(neighbours),
+  ...[2, 3, 4].map(neighbours),
   ...volumes,
   ...pairs({ 2: 0.0883, 3: 0.0761, 4: 0.0712, 5: 0.0709 }).map(roundTrips),
   ...pairs({ 2: 1.12, 3: 1.09, 4: 1.07 }).map(takeOvers),

@@ -35,7 +35,7 @@ describe('the law of the path length', () => {
     [2 ** 10, 1, 8],
     [2 ** 12, 2, 10],
     [2 ** 14, 3, 11],
-  ])('has the percentiles of an independent simulation for N = %d', (nodes, first, last) => {
+  ])('keeps its recorded percentiles for N = %d', (nodes, first, last) => {
     expect([0.01, 0.99].map((q) => quantileOfCounts(hopDistribution(nodes), q))).toEqual([first, last])
   })
 

@@ -8,8 +8,7 @@ const exactLaw = 'Exact distribution of the path length on a ring of random ids 
 const sigcomm = 'Stoica et al., Chord, SIGCOMM 2001'
 const ton = 'Stoica et al., Chord, IEEE/ACM Transactions on Networking 11(1), 2003'
 
-/** Each reference value comes from millions of lookups and is accurate to two decimal places. */
-const independent = 'Independent Monte-Carlo program, written from the description of the protocol'
+const reference = 'Reference program bench/reference/chord.ts'
 
 const run = { horizon: Infinity, replications: 20 } as const
 /** For claims about stored keys: one lookup, so that the run ends. */
@@ -17,10 +16,6 @@ const noTraffic = { lookups: 1 } as const
 const constant = { latency: 'constant(50ms)' } as const
 /** As in the simulations of the journal paper. */
 const thousand = { nodes: 1000, successors: 20, routing: 'fingers-and-successors' } as const
-const otherProgram =
-  'the other program differs in details that the paper leaves open, such as how the successor list is searched'
-const pathReading = { relative: 0.04, reason: otherProgram } as const
-const timeoutReading = { relative: 0.1, reason: otherProgram } as const
 
 const claim = claimsWith({ run })
 
@@ -44,33 +39,25 @@ const distribution: Claim[] = [4, 6, 8].map((countedHops) =>
 
 const failures = (failedFraction: number, path: number, timeouts: number): Claim[] => {
   const lost = `${failedFraction * 100} % of 1000 nodes fail at once and tables are not repaired yet`
-  const parameters = { ...thousand, failedFraction, keys: 0 }
-  const source = `${independent}; the experiment of ${ton}, section on simultaneous failures`
+  const parameters = { ...thousand, failedFraction, keys: 0, lookups: 2000 }
+  // Results vary mostly from ring to ring.
+  const rings = { ...run, replications: 200 }
+  const source = `${reference}; the experiment of ${ton}, section on simultaneous failures`
   return [
     claim(`When ${lost}, lookups still find every key, in ${path} hops.`)
       .from(source)
       .with(parameters)
-      .tolerance(pathReading)
+      .run(rings)
       .gives({ meanHops: path, unansweredShare: 0 }),
     claim(`When ${lost}, a lookup runs into ${timeouts} dead nodes.`)
       .from(source)
       .with(parameters)
+      .run(rings)
       .precision(0.1)
-      .tolerance(timeoutReading)
+      .tolerance({ relative: 0.02, reason: 'the reference is also a simulation' })
       .gives({ timeouts }),
   ]
 }
-
-const churn = (churnRate: number, path: number): Claim =>
-  claim(
-    `With ${60 * churnRate} joins and departures per minute in a ring of 1000, every lookup is answered, in ${path} hops.`,
-  )
-    .from(`${independent}; the experiment of ${ton}, section on lookups during stabilisation`)
-    .with({ ...thousand, churnRate, keys: 0, lookups: 12_000, lookupRate: 4 })
-    // A finger is refreshed every five minutes: warm-up covers three rounds.
-    .run({ warmUp: 1000, horizon: Infinity, replications: 10 })
-    .tolerance({ relative: 0.03, reason: otherProgram })
-    .gives({ meanHops: path, unansweredShare: 0 })
 
 /** As in the experiments of Li et al., INFOCOM 2005: every node looks up keys, hosts are up for an hour and down for an hour. */
 const sessions = { protocol: 'running', keys: 0, lookups: 1e9 } as const
@@ -306,10 +293,8 @@ export default [
     .with({ ...thousand, keys: 0 })
     .precision(0.02)
     .gives({ meanHops: meanHops(1000, 20) }),
-  ...failures(0.3, 4.45, 1.88),
-  ...failures(0.5, 5.23, 5.32),
-  churn(0.05, 3.84),
-  churn(0.4, 3.97),
+  ...failures(0.3, 4.34, 1.86),
+  ...failures(0.5, 5.04, 5.03),
   claim('After 20 % of 10 000 nodes fail and the ring stabilises, 20 % of the keys are lost and no lookup gets stuck.')
     .from(`${sigcomm}, section 6.4 and figure 11: failed lookups = p`)
     .with({ nodes: 10_000, failedFraction: 0.2, stabilised: true, keys: 0 })

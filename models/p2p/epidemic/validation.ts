@@ -27,12 +27,10 @@ const asking = table(3, { exchange: 'pull' })
 
 function everywhere(sentence: string, exchange: string, sites: number, lastDelay: number, replications: number): Claim {
   return claim(sentence)
-    .from(
-      `independent Monte-Carlo of the published rule (for push log2 n + ln n + 1.4, after Pittel, SIAM J. Appl. Math. 47, 1987)`,
-    )
+    .from('Reference program bench/reference/epidemic.ts')
     .with({ interest: 'for ever', exchange, sites })
     .run(runs(replications))
-    .tolerance({ relative: 0.03, reason: 'the reference is a mean of a few hundred runs' })
+    .tolerance({ relative: 0.03, reason: 'the reference is also a simulation' })
     .gives({ lastDelay, residue: 0 })
 }
 
@@ -136,9 +134,9 @@ export default [
     .with({ connections: 1 })
     .order({ residue: { falls: [{ hunts: 0 }, { hunts: 1 }, { hunts: 4 }] } }),
   thousand('Push anti-entropy reaches 1000 sites in 18 cycles.', 'push', 18.0383, 400),
-  everywhere('Push anti-entropy reaches 10,000 sites in 24 cycles.', 'push', 10_000, 23.7, 60),
+  everywhere('Push anti-entropy reaches 10,000 sites in 24 cycles.', 'push', 10_000, 23.6, 60),
   thousand('Pull anti-entropy reaches 1000 sites in 14 cycles.', 'pull', 13.7671, 400),
   everywhere('Pull anti-entropy reaches 10,000 sites in 17 cycles.', 'pull', 10_000, 17.5, 60),
   thousand('Push-pull anti-entropy reaches 1000 sites in 9 cycles.', 'push-pull', 9.15112, 300),
-  everywhere('Push-pull anti-entropy reaches 10,000 sites in 12 cycles.', 'push-pull', 10_000, 11.8, 60),
+  everywhere('Push-pull anti-entropy reaches 10,000 sites in 12 cycles.', 'push-pull', 10_000, 11.7, 60),
 ]

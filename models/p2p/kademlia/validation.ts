@@ -1,27 +1,10 @@
 import { math } from '../../../engine/index.ts'
-import { claim, pairs, type Claim } from '../../claim.ts'
+import { claim, type Claim } from '../../claim.ts'
 import { meanHops } from './hop-theory.ts'
 
 const exact = 'Exact mean on full buckets (hop-theory.ts)'
-const independent = 'independent Monte-Carlo program, written from the description of the protocol'
 const recursive = { style: 'recursive', lookups: 4000 } as const
 const oneByOne = { style: 'iterative', parallel: 1, latency: 'constant(50ms)', lookups: 4000 } as const
-
-/** @param paths mean hops by the binary logarithm of the nodes */
-const published = (bucketSize: number, paths: Readonly<Record<number, number>>): Claim[] =>
-  pairs(paths).map(([bits, hops]) =>
-    claim(
-      `With ${bucketSize} ${bucketSize === 1 ? 'contact' : 'contacts'} per bucket, a lookup among 2^${bits} nodes takes ${hops} hops to the node closest to the key.`,
-    )
-      .from(`${independent}; the exact mean (hop-theory.ts) is ${meanHops(1 << bits, bucketSize).toFixed(3)}`)
-      .with({ ...recursive, nodes: 1 << bits, bucketSize })
-      .precision(0.02)
-      .tolerance({
-        relative: 0.025,
-        reason: 'the reference is a simulation that differs in details, such as how buckets are filled',
-      })
-      .gives({ meanHops: hops, wrongShare: 0 }),
-  )
 
 const hops = (nodes: number, bucketSize: number): Claim =>
   claim(
@@ -119,9 +102,8 @@ const protocol: Claim[] = [
 ]
 
 export default [
-  ...published(1, { 10: 4.84, 16: 7.82 }),
-  ...published(8, { 10: 2.42, 12: 2.89, 14: 3.34, 16: 3.8 }),
-  ...published(20, { 10: 1.97, 12: 2.34, 14: 2.7, 16: 3.04 }),
+  ...[10, 16].map((bits) => hops(1 << bits, 1)),
+  ...[8, 20].flatMap((bucketSize) => [10, 12, 14, 16].map((bits) => hops(1 << bits, bucketSize))),
   hops(30, 3),
   hops(500, 8),
   hops(3000, 5),

@@ -4,7 +4,7 @@ import { deadShareBetweenChecks } from '../../shared/overlay/renewal.ts'
 import { tableEntries } from './theory.ts'
 
 const paper = 'Rowstron and Druschel, Pastry, Middleware 2001'
-const independent = 'independent Monte-Carlo program with random tables, written from the description of the protocol'
+const reference = 'Reference program bench/reference/pastry.ts'
 const simulated = {
   relative: 0.012,
   reason: 'the reference is also a simulation; one leaf fewer changes the result by 0.3 %',
@@ -12,7 +12,7 @@ const simulated = {
 
 const paths = (nodes: number, meanHops: number): Claim =>
   claim(`Among ${nodes} nodes with digits of four bits a message takes ${meanHops} hops.`)
-    .from(`${independent}; ${paper}: below log16 N`)
+    .from(`${reference}; ${paper}: below log16 N`)
     .with({ nodes, lookups: 10_000 })
     .precision(0.01)
     .tolerance(simulated)
@@ -45,14 +45,14 @@ const deadAfter = (period: number): number => deadShareBetweenChecks(laws.determ
 
 const protocol: Claim[] = [
   claim('Without churn, the running protocol takes as many hops as static tables do.')
-    .from(`${independent}; 28 bytes per hop`)
+    .from(`${reference}; 28 bytes per hop`)
     .with({ ...sessions, nodes: 1000, churn: false, lookupInterval: 10 })
     .run({ horizon: 100, replications: 10 })
     .precision(0.03)
     .tolerance(simulated)
-    .gives({ meanHops: 2.48, lookupBandwidth: (28 * 2.48) / 10, failedShare: 0 }),
+    .gives({ meanHops: 2.46, lookupBandwidth: (28 * 2.46) / 10, failedShare: 0 }),
   claim('Tables built by sequential joins are as good as full random tables.')
-    .from(independent)
+    .from(reference)
     .with({ ...sessions, nodes: 1000, churn: false, joinPhase: 500, lookupInterval: 10 })
     .run({ warmUp: 1800, horizon: 1900, replications: 6 })
     .precision(0.02)
@@ -60,7 +60,7 @@ const protocol: Claim[] = [
       relative: 0.03,
       reason: 'the reference has random tables; tables built by joins favour early nodes',
     })
-    .gives({ meanHops: 2.48, wrongShare: 0 }),
+    .gives({ meanHops: 2.46, wrongShare: 0 }),
   claim('Without churn, probing a leaf set of 16 every 30 s costs 21.3 B/s per node.')
     .from('A request and a reply of 20 bytes for each member')
     .with({ ...silent, nodes: 1000, churn: false, tablePeriod: 'constant(10h)' })
@@ -101,10 +101,10 @@ const protocol: Claim[] = [
 ]
 
 export default [
-  paths(1000, 2.48),
-  paths(5000, 2.95),
-  paths(10_000, 3.23),
-  paths(100_000, 3.97),
+  paths(1000, 2.46),
+  paths(5000, 2.94),
+  paths(10_000, 3.21),
+  paths(100_000, 3.96),
   shares(2, 0.0156, 0.06),
   shares(3, 0.1643, 0.03),
   shares(4, 0.6449, 0.03),
@@ -117,14 +117,14 @@ export default [
     .with({ nodes: 17, lookups: 10_000 })
     .precision(0.01)
     .gives({ meanHops: 16 / 17, stretch: 1, wrongShare: 0 }),
-  claim('Choosing the nearer of two candidates per entry cuts latency among 100 000 nodes from 199 ms to 128 ms.')
+  claim('Choosing the nearer of two candidates per entry cuts latency among 100 000 nodes from 198 ms to 128 ms.')
     .from(
-      `${independent} for the 3.97 hops; the minimum of two exponential delays has half the mean; this applies to the first three digits, each of which takes a hop with probability 15/16`,
+      `The 3.96 hops of bench/reference/pastry.ts; the minimum of two exponential delays has half the mean; this applies to the first three digits, each of which takes a hop with probability 15/16`,
     )
     .with({ nodes: 100_000, lookups: 10_000, candidates: 2 })
     .precision(0.02)
     .tolerance({ relative: 0.04, reason: 'a few of the later hops also have a choice' })
-    .gives({ meanLatency: 0.05 * (3.97 - (3 * 15) / 16 / 2) }),
+    .gives({ meanLatency: 0.05 * (3.96 - (3 * 15) / 16 / 2) }),
   claim('With 5 of 17 nodes failed and all in the leaf set, a message tries 0.38 dead nodes before a live one.')
     .from(
       'Nodes in order of distance, a random 5 of them failed: on average 5 / (12 + 1) precede the first of the 12 live ones',

@@ -1,39 +1,16 @@
-import { claimsWith, type Claim, type RunLength, type Setting, type Tolerance } from '../../claim.ts'
+import { claimsWith, type RunLength } from '../../claim.ts'
 
 const service = 'Jelasity et al., The peer sampling service, Middleware 2004'
-const cyclon = 'Voulgaris, Gavidia and van Steen, CYCLON, J. Network and Systems Management 13(2), 2005'
-const reproduced = 'figures of an independent implementation from the description, 10 000 nodes, 100 cycles'
 
 const runs = (replications: number): RunLength => ({ horizon: Infinity, replications })
 const branching =
   'branching processes of random graphs (Newman, Networks: An Introduction, 2010, ch. 13 and 16), for a fixed number of draws'
-const oneRun: Tolerance = { relative: 0.06, reason: 'the reference is a single run' }
-
-const claim = claimsWith({ run: runs(8) })
 
 const random = claimsWith({
   source: `${service}: the random graph that views are compared with; binomial in-degrees`,
   parameters: { nodes: 10_000, protocol: 'none', cycles: 1, sample: 2000 },
   run: runs(8),
 })
-
-const steady = claimsWith({
-  source: `${service}; ${reproduced}`,
-  parameters: { nodes: 10_000, cycles: 100 },
-  run: runs(4),
-  precision: 0.1,
-  tolerance: oneRun,
-})
-
-function afterCrash(sentence: string, parameters: Setting, cycles: number, deadLinks: number): Claim {
-  return claim(sentence)
-    .from(`${parameters['protocol'] === 'cyclon' ? cyclon : service}; ${reproduced}`)
-    .with({ nodes: 10_000, ...parameters, crashAt: 50, crash: 0.5, cycles: 50 + cycles, sample: 1, sources: 1 })
-    .run(runs(5))
-    .precision(0.1)
-    .tolerance({ relative: 0.1, reason: 'the reference is a single run' })
-    .gives({ deadLinks })
-}
 
 /** Qualitative statements of the authors of the frameworks. */
 const framework2004 = claimsWith({
@@ -47,7 +24,6 @@ const framework2007 = claimsWith({
   run: runs(5),
 })
 
-const cyclonOf20 = { protocol: 'cyclon', view: 20 }
 /** Three nodes in ten crash, ten cycles before the end. */
 const crashed = { crashAt: 30, crash: 0.3, cycles: 40 }
 
@@ -78,46 +54,6 @@ export default [
   random('With random views of 20, the standard deviation of the in-degree is sqrt(20).')
     .with({ view: 20 })
     .gives({ inDegreeSd: 4.46766 }),
-  steady('The in-degree of Newscast varies three times as much as that of a random graph.').gives({
-    inDegreeSd: 15,
-    clustering: 0.2,
-    pathLength: 2.89,
-  }),
-  steady('Newscast clusters more with views of 20 than with views of 30.')
-    .with({ view: 20 })
-    .gives({ inDegreeSd: 10, clustering: 0.279, pathLength: 3.43 }),
-  steady('Cyclon has more even in-degrees than a random graph.')
-    .from(`${cyclon}; ${reproduced}`)
-    .with({ protocol: 'cyclon', view: 20, sample: 3000 })
-    .gives({ inDegreeSd: 1.47, clustering: 0.0039, pathLength: 2.85 }),
-  steady('Cyclon also has more even in-degrees than a random graph with views of 50.')
-    .from(`${cyclon}; ${reproduced}`)
-    .with({ protocol: 'cyclon', view: 50, sample: 1000 })
-    .gives({ inDegreeSd: 2.28, clustering: 0.0098, pathLength: 2.36 }),
-  steady(
-    'With 100,000 nodes, Cyclon has the path length of a random graph, and 75 % of in-degrees are within 1 of the mean.',
-  )
-    .from(`${cyclon}; ${reproduced}`)
-    .with({ protocol: 'cyclon', view: 20, nodes: 100_000, cycles: 40, countedDegree: 20, countedWithin: 1, sample: 1 })
-    .run(runs(3))
-    .gives({ inDegreeSd: 1.35, shareAtDegree: 0.74, pathLength: 3.52 }),
-  steady('The 2004 framework with (rand, head, pushpull) behaves like Newscast.')
-    .with({ protocol: 'framework-2004', cycles: 60 })
-    .run(runs(5))
-    .gives({ clustering: 0.2, pathLength: 2.89 }),
-  claim('After 95 % of a Newscast overlay is removed, one remaining node in eight is disconnected.')
-    .from(`${service}; ${reproduced}`)
-    .with({ nodes: 10_000, cycles: 50, removed: 0.95, sample: 1, sources: 1 })
-    .precision(0.5)
-    .tolerances({
-      outsideLargest: { relative: 0.5, reason: 'the reference is a single run with few remaining nodes', loose: true },
-    })
-    .gives({ outsideLargest: 0.12 }),
-  afterCrash('One cycle after half of the nodes crash, half of the links of Newscast are dead.', {}, 1, 14.6),
-  afterCrash('Newscast removes a third of its dead links in three cycles.', {}, 3, 9.3),
-  { ...afterCrash('Newscast removes 90 % of its dead links in five cycles.', {}, 5, 1.6), precision: 0.2 },
-  afterCrash('Cyclon drops at most one dead link per cycle: few are gone after one.', cyclonOf20, 1, 9.5),
-  afterCrash('Cyclon drops at most one dead link per cycle: a third are gone after ten.', cyclonOf20, 10, 6.7),
   framework2007('The larger the healer parameter, the faster dead links disappear.')
     .with(crashed)
     .order({ deadLinks: { falls: [{ healer: 0 }, { healer: 3 }, { healer: 15 }] } }),

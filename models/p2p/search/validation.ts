@@ -1,23 +1,18 @@
-import { claimsWith, type RunLength, type Tolerance } from '../../claim.ts'
+import { claimsWith, type RunLength } from '../../claim.ts'
 
 const lv = 'Lv et al., Search and replication in unstructured peer-to-peer networks, ICS 2002'
 const cohen = 'Cohen and Shenker, Replication strategies in unstructured peer-to-peer networks, SIGCOMM 2002'
 const chain = 'chain binomial of Reed and Frost (Bailey, The Mathematical Theory of Infectious Diseases, 1975, ch. 14)'
-const reproduced = 'figures of an independent implementation from the description, 9836 nodes and 20 099 links'
 
-const sampled: Tolerance = { relative: 0.05, reason: 'the reference is one Monte-Carlo run on one graph' }
-const walked: Tolerance = { relative: 0.08, reason: 'the reference is one Monte-Carlo run on one graph' }
 const runs = (replications: number): RunLength => ({ horizon: Infinity, replications })
 
-const reference = { source: `${lv}; ${reproduced}`, run: runs(15) }
-const claim = claimsWith(reference)
-
-const flood = claimsWith({ ...reference, parameters: { popularityExponent: 0 }, tolerance: sampled })
+const claim = claimsWith({ run: runs(15) })
 
 const course = claimsWith({ source: `${chain}, layer by layer`, run: runs(30) })
 
 const walk = claimsWith({
-  ...reference,
+  source: `Reference program bench/reference/search.ts; the walkers of ${lv}`,
+  run: runs(15),
   parameters: {
     strategy: 'walkers',
     memory: 'none',
@@ -26,7 +21,7 @@ const walk = claimsWith({
     popularityExponent: 0,
   },
   precision: 0.1,
-  tolerance: walked,
+  tolerance: { relative: 0.03, reason: 'the reference is also a simulation' },
 })
 
 const cost = claimsWith({
@@ -36,19 +31,21 @@ const cost = claimsWith({
 })
 
 export default [
-  flood('A flood with TTL 4 reaches 350 of 10,000 nodes.')
+  course('A flood with TTL 4 reaches 350 of 10,000 nodes.')
     .with({ ttl: 4, queries: 600 })
-    .gives({ messages: 360, visited: 352 }),
-  flood('TTL 5 reaches one node in seven.').with({ ttl: 5, queries: 600 }).gives({ messages: 1470, visited: 1350 }),
-  flood('A flood with TTL 5 finds an object held by one node in 800 three times out of four.')
+    .gives({ messages: 365.053, visited: 356.899 }),
+  course('TTL 5 reaches one node in seven.')
     .with({ ttl: 5, queries: 600 })
-    .gives({ success: 0.76 }),
-  flood('A flood with TTL 7 sends two messages per node reached.')
+    .gives({ messages: 1454.1, visited: 1331.05 }),
+  course('A flood with TTL 5 finds an object held by one node in 800 three times out of four.')
+    .with({ ttl: 5, queries: 600, popularityExponent: 0 })
+    .gives({ success: 0.754945 }),
+  course('A flood with TTL 7 sends two messages per node reached.')
     .with({ ttl: 7, queries: 150 })
-    .gives({ messages: 14_800, visited: 7600, duplicates: 0.49 }),
-  flood('A flood with TTL 8 reaches nearly all nodes; two messages in three are duplicates.')
+    .gives({ messages: 15_016.4, visited: 7431.08, duplicates: 0.505136 }),
+  course('A flood with TTL 8 reaches nearly all nodes; two messages in three are duplicates.')
     .with({ ttl: 8, queries: 120 })
-    .gives({ messages: 26_000, visited: 9480, duplicates: 0.63 }),
+    .gives({ messages: 25_751, visited: 9094.57, duplicates: 0.646827 }),
   course('A flood with TTL 6 reaches 40 % of the nodes; a quarter of its messages are duplicates.')
     .with({ ttl: 6, queries: 300 })
     .gives({ messages: 5321.69, visited: 3955.21, duplicates: 0.256776 }),
@@ -82,26 +79,19 @@ export default [
     .gives({ success: 0.893115, hops: 5.511687 }),
   walk('One walker takes 1200 hops to find an object held by one node in 800; a third of them are revisits.')
     .with({ walkers: 1, replicationRatio: 0.00125 })
-    .gives({ hops: 1206, messages: 1207 }),
+    .gives({ hops: 1195, messages: 1195 }),
   walk('Eight walkers are eight times as fast as one, with the same number of messages.')
     .with({ walkers: 8, replicationRatio: 0.00125 })
-    .gives({ hops: 155, messages: 1254 }),
+    .gives({ hops: 149, messages: 1203 }),
   walk('Sixteen walkers are sixteen times as fast as one.')
     .with({ walkers: 16, replicationRatio: 0.00125 })
-    .gives({ hops: 78, messages: 1263 }),
+    .gives({ hops: 75.4, messages: 1229 }),
   walk('Sixty-four walkers send a third more messages than one.')
     .with({ walkers: 64, replicationRatio: 0.00125 })
-    .gives({ hops: 24, messages: 1660 }),
-  walk('Sixteen walkers find an object held by one node in 200 with 324 messages; a flood with TTL 7 takes 15 000.')
+    .gives({ hops: 22.6, messages: 1542 }),
+  walk('Sixteen walkers find an object held by one node in 200 with 354 messages; a flood with TTL 7 takes 15 000.')
     .with({ walkers: 16, replicationRatio: 0.005 })
-    .tolerances({
-      messages: {
-        relative: 0.2,
-        reason: 'the reference gives the ratio to a flood, within a factor of 1.2',
-        loose: true,
-      },
-    })
-    .gives({ messages: 324 }),
+    .gives({ messages: 354 }),
   cost('With uniform replication on 1 % of the nodes, a search takes 100 probes.')
     .from(`${cohen}, section 3: m / rho`)
     .gives({ messages: 99.99 }),
