@@ -1,11 +1,32 @@
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { admitsWrongValue } from '../../verdict.ts'
 import { resolveParameters } from '../../contract/model/resolve.ts'
 import { explainedGaps } from '../gaps.ts'
 import { claimProblem, isOrder, settingsOf } from '../../check-claim.ts'
+import { packageRoot } from '../package-root.ts'
 import { loadedFrom, readReadme } from '../registry.ts'
 import { sharedCode } from '../shared-code.ts'
 import { loaded } from './loaded.ts'
+
+/** Whether a source rests on another program without naming a file of this repository. */
+function citesUnnamedProgram(source: string): boolean {
+  const program =
+    /\b(independent|another|other|separate|second|reference) (\S+ )?(program|implementation|simulat|monte)/i
+  const files = source.match(/[\w-]+(\/[\w.-]+)+\.ts/g) ?? []
+  return program.test(source) && !files.some((file) => existsSync(join(packageRoot, file)))
+}
+
+it.each([
+  ['Independent Monte-Carlo program, written from the description of the protocol', true],
+  ['Lv et al., ICS 2002; figures of an independent implementation', true],
+  ['Reference program bench/reference/missing.ts', true],
+  ['Reference program bench/reference/chord.ts', false],
+  ['The owners in different realities are independent', false],
+])('"%s" cites an unnamed program: %s', (source, cites) => {
+  expect(citesUnnamedProgram(source)).toBe(cites)
+})
 
 describe.each([...loaded])('the model %s', (name, { model, claims }) => {
   it('makes at least one claim', () => {
@@ -23,6 +44,7 @@ describe.each([...loaded])('the model %s', (name, { model, claims }) => {
   it.each(claims.map((claim) => [claim.claim, claim] as const))('makes a sound claim: %s', (sentence, claim) => {
     expect(sentence.trim().endsWith('.'), 'A claim is a sentence').toBe(true)
     expect(claim.source.trim(), 'Name the theorem, table or figure behind the expected values').not.toBe('')
+    expect(citesUnnamedProgram(claim.source), 'Name the file of the program: see bench/reference').toBe(false)
     expect(claimProblem(model, claim)).toBeUndefined()
     for (const setting of settingsOf(claim))
       expect(() => resolveParameters(model, { ...claim.parameters, ...setting })).not.toThrow()
