@@ -118,8 +118,13 @@ describe.each([
   ['p2p/peer-sampling', peerSampling],
   ['p2p/t-man', tMan],
 ])('%s keeps its recorded values', (model, claims) => {
-  it.each(claims)('$claim', { timeout: 600_000 }, async (one) => {
-    const results = await validate([model], { executor: serialExecutor(), claims: [one] })
-    expect(results).toMatchObject(Object.keys(one.expected).map((metric) => ({ metric, verdict: 'agrees' })))
-  })
+  // As of the claims, CI checks one of each model for a commit, and all of them with --all.
+  it.each(process.env['MEANWHILE_CLAIMS'] === 'all' ? claims : claims.slice(0, 1))(
+    '$claim',
+    { timeout: 600_000 },
+    async (one) => {
+      const results = await validate([model], { executor: serialExecutor(), claims: [one] })
+      expect(results).toMatchObject(Object.keys(one.expected).map((metric) => ({ metric, verdict: 'agrees' })))
+    },
+  )
 })
