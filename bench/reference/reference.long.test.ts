@@ -22,20 +22,24 @@ for (const [name, program] of Object.entries(programs)) {
   const claims = ((await loadClaims(`p2p/${name}`)) as Claim[]).filter((claim) => claim.source.startsWith(source))
 
   describe(`the reference program of p2p/${name}`, { timeout: 300_000 }, () => {
-    it.each(claims)('gives what is claimed: $claim', ({ parameters, expected, run, tolerance }) => {
-      const generator = new Mulberry32(1)
-      const replicate = (): Record<string, number> => program(parameters, () => generator.uniform01())
-      const runs = Array.from({ length: run?.replications ?? 10 }, replicate)
-      const metrics = Object.keys(expected).filter((metric) => metric in runs[0]!)
-      expect(metrics).not.toEqual([])
-      for (const metric of metrics) {
-        const found = () => estimate(runs.map((one) => one[metric]!))
-        // The tolerance of a claim, or the 1 % that validation neglects, has to cover the error of the reference.
-        while (found().error > (tolerance?.relative ?? 0.01) * found().mean) runs.push(replicate())
-        const { mean, error } = found()
-        const rounding = 10 ** Math.floor(Math.log10(mean)) / 200
-        expect(Math.abs(expected[metric]! - mean), `${metric} = ${mean} ± ${error}`).toBeLessThan(error + rounding)
-      }
-    })
+    // All of them take minutes, and change only with their program.
+    it.each(process.env['MEANWHILE_CLAIMS'] === 'all' ? claims : claims.slice(0, 1))(
+      'gives what is claimed: $claim',
+      ({ parameters, expected, run, tolerance }) => {
+        const generator = new Mulberry32(1)
+        const replicate = (): Record<string, number> => program(parameters, () => generator.uniform01())
+        const runs = Array.from({ length: run?.replications ?? 10 }, replicate)
+        const metrics = Object.keys(expected).filter((metric) => metric in runs[0]!)
+        expect(metrics).not.toEqual([])
+        for (const metric of metrics) {
+          const found = () => estimate(runs.map((one) => one[metric]!))
+          // The tolerance of a claim, or the 1 % that validation neglects, has to cover the error of the reference.
+          while (found().error > (tolerance?.relative ?? 0.01) * found().mean) runs.push(replicate())
+          const { mean, error } = found()
+          const rounding = 10 ** Math.floor(Math.log10(mean)) / 200
+          expect(Math.abs(expected[metric]! - mean), `${metric} = ${mean} ± ${error}`).toBeLessThan(error + rounding)
+        }
+      },
+    )
   })
 }
