@@ -5,7 +5,7 @@ import type { Order } from './order.ts'
 export interface Arrival {
   /** Called when the event occurs. */
   arrive(): void
-  /** Body of the process that the event resumes, if any: read ahead, so that the processor has fetched it in time. */
+  /** What the event needs first, such as the body of the process that it resumes: read ahead, so that the processor has fetched it in time. */
   readonly processBody?: object
 }
 

@@ -89,6 +89,11 @@ class Question extends Request implements Visit {
     this.avoid = avoid
   }
 
+  /** The event list reads this ahead of the event, which fetches the route into the cache. */
+  get processBody(): object {
+    return this.route
+  }
+
   get at(): number {
     return this.to
   }
