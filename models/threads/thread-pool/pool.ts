@@ -77,7 +77,7 @@ export class Pool {
   /** Threads from this number on are those of callers, and the stack of those that are free. */
   private readonly firstCaller: number
   private readonly callers: number[]
-  /** Whether its threads never end, and take requests in the order of arrival. */
+  /** Whether its threads never end, and are the only ones that serve. */
   private readonly isPlain: boolean
   /** Requests completed since the start of the run. */
   private completed = 0
@@ -107,7 +107,7 @@ export class Pool {
     this.ends = Array.from<undefined>({ length: threads })
     const all = Array.from({ length: own }, (_, i) => own - 1 - i)
     const permanent = options.keepAlive === Infinity && !queuesFirst ? options.threads : 0
-    this.isPlain = permanent > 0 && options.sizing === 'fixed' && this.ranked === undefined
+    this.isPlain = permanent > 0 && options.sizing === 'fixed' && this.callers.length === 0
     this.absent = all.slice(0, own - permanent)
     for (const thread of all.slice(own - permanent)) this.idle.push(thread)
     this.seen.liveThreads.set(this.idle.length)
@@ -136,33 +136,24 @@ export class Pool {
     }
     request.arrivedAt = this.sim.now
     this.arrivals.increment()
-    // The usual case is apart, so that V8 can inline it.
-    const thread = this.isPlain ? this.idle.pop() : undefined
-    if (thread === undefined) this.admit(request)
-    else this.take(thread, request)
-  }
-
-  private admit(request: Request): void {
-    const thread = this.threadFor(request)
+    const thread = this.isPlain ? this.idle.pop() : this.threadFor(request)
     if (this.ranked !== undefined && (thread !== undefined || this.queue.length < this.options.queueLimit))
       this.show(request)
-    if (thread !== undefined) this.take(thread, request)
-    else if (this.queue.length < this.options.queueLimit) {
+    if (thread !== undefined) {
+      if (thread < this.firstCaller) this.seen.busyThreads.add(1)
+      this.seen.waitProbability.record(0)
+      this.begin(thread, request)
+    } else if (this.queue.length < this.options.queueLimit) {
       this.queue.push(request)
       this.seen.queueLength.set(this.queue.length)
-    } else {
-      this.refused.increment()
-      if (this.options.whenFull !== 'drop-oldest') return request.over()
-      this.queue.push(request)
-      this.queue.shift()!.over()
-    }
+    } else this.refuse(request)
   }
 
-  /** A request gets a thread without waiting. */
-  private take(thread: number, request: Request): void {
-    if (thread < this.firstCaller) this.seen.busyThreads.add(1)
-    this.seen.waitProbability.record(0)
-    this.begin(thread, request)
+  private refuse(request: Request): void {
+    this.refused.increment()
+    if (this.options.whenFull !== 'drop-oldest') return request.over()
+    this.queue.push(request)
+    this.queue.shift()!.over()
   }
 
   /** The thread that takes a new request at once, if any does. */
@@ -197,15 +188,14 @@ export class Pool {
     this.size = size
     while (liveThreads.level > size && this.idle.length > 0) this.end(this.idleThread()!)
     while (liveThreads.level < size && this.queue.length > 0) {
-      const request = this.dequeue()!
+      const request = this.dequeue()
       busyThreads.add(1)
       this.begin(this.newThread(request)!, request)
     }
   }
 
-  private dequeue(): Request | undefined {
-    const request = this.queue.shift()
-    if (request === undefined) return undefined
+  private dequeue(): Request {
+    const request = this.queue.shift()!
     this.seen.waitProbability.record(1)
     this.seen.queueLength.set(this.queue.length)
     return request
@@ -308,13 +298,12 @@ export class Pool {
     }
     request.over()
     if (thread >= this.firstCaller) return void this.callers.push(thread)
-    const next = !this.isPlain && this.seen.liveThreads.level > this.size ? undefined : this.dequeue()
-    if (next === undefined) {
+    if (this.queue.length === 0 || (!this.isPlain && this.seen.liveThreads.level > this.size)) {
       this.requests[thread] = undefined
       this.seen.busyThreads.add(-1)
       if (this.isPlain) this.idle.push(thread)
       else this.rest(thread)
-    } else this.begin(thread, next)
+    } else this.begin(thread, this.dequeue())
   }
 }
 
