@@ -97,6 +97,7 @@ describe('a matrix', () => {
     ['\ta\tb\na\t0\t10000\nb\t20000\t0', 'us'],
     ['rtt (ms),a,b\na,0,20\nb,40,0\n', ''],
     [',a,b\na,0,20\nb,40,0\n', 'ms round-trip'],
+    ['# pings.csv\none way (ms),a,b\na,0,10\nb,20,0\n', ''],
   ])('is the same as %j %s', async (text, words) => {
     expect(await sitesIn('matrix', text, words)).toEqual(plain)
   })
