@@ -183,23 +183,20 @@ export class Choker extends Slots {
     const own = this.own?.(peer)
     if (own === undefined) return true
     if (own.next === undefined) return this.ownSuccessor(own, peer, slot) === half
-    return (
-      own.next(
-        this.show(Int32Array.of(half), 1, peer),
-        uploader(this.peers, this.pieces, peer),
-        slot === Slot.optimistic,
-      ) !== undefined
-    )
+    this.candidates[0] = half
+    const shown = uploader(this.peers, this.pieces, peer)
+    return own.next(this.show(1, peer), shown, slot === Slot.optimistic) !== undefined
   }
 
   /** Gathers the candidates, as a policy is shown them. */
   private offer(peer: number, served: boolean): Neighbour[] {
     this.gather(peer, served)
-    return this.show(this.candidates, this.found, peer)
+    return this.show(this.found, peer)
   }
 
-  private show(halves: Int32Array, count: number, peer: number): Neighbour[] {
-    const { transfers, slot, markBefore, unchokedAt } = this
+  /** The first candidates. */
+  private show(count: number, peer: number): Neighbour[] {
+    const { candidates, transfers, slot, markBefore, unchokedAt } = this
     const { end } = this.connections
     const { serial } = this.peers
     const { held } = this.pieces
@@ -209,7 +206,7 @@ export class Choker extends Slots {
     // oxlint-disable-next-line unicorn/no-new-array -- a list that grows is copied twice on the way
     const shown = new Array<Neighbour>(count)
     for (let i = 0; i < count; i++) {
-      const half = halves[i]!
+      const half = candidates[i]!
       const other = end[half]!
       shown[i] = {
         id: serial[other]!,

@@ -152,6 +152,11 @@ function pairwise(context: Context): ChokingPolicy {
   return { ...titForTat(context), allows: (unreturned) => unreturned <= pairwiseCredit - 1 / pieceBits }
 }
 
+function areDistinctOf(some: readonly Neighbour[], all: readonly Neighbour[]): boolean {
+  for (let i = 0; i < some.length; i++) if (all.indexOf(some[i]!) < 0 || some.indexOf(some[i]!) < i) return false
+  return true
+}
+
 /**
  * The choker of BitTorrent: `leecherChoking` and `seedChoking`. The model runs the built-in ones on its tables.
  * @source Cohen, Incentives build robustness in BitTorrent, P2PEcon 2003, section 3.
@@ -170,9 +175,7 @@ export const choking = defineDecision<
   hooks: {
     choose: {
       expects: 'a list of some of the neighbours, each once',
-      accepts: (chosen, neighbours) =>
-        Array.isArray(chosen) &&
-        chosen.findIndex((one: Neighbour, i) => !neighbours.includes(one) || chosen.indexOf(one) < i) < 0,
+      accepts: (chosen, neighbours) => Array.isArray(chosen) && areDistinctOf(chosen, neighbours),
     },
     next: {
       expects: 'one of the choked neighbours, or undefined',
