@@ -61,9 +61,8 @@ describe('a claim that compares settings', () => {
 })
 
 describe('a claim of a value', () => {
-  /** Judges a metric of a bundled claim by ten runs that scatter by a thousandth around a mean. */
-  async function judged(name: string, words: RegExp, metric: string, mean: number): Promise<ClaimResult> {
-    const claim = (await loadClaims(name)).find((one) => words.test(one.claim))!
+  /** Judges a metric of a claim by ten runs that scatter by a thousandth around a mean. */
+  async function judged(name: string, claim: Claim, metric: string, mean: number): Promise<ClaimResult> {
     const runs = Array.from({ length: 10 }, (_, i) => ({ responses: { [metric]: mean + (i % 2 ? 0.001 : -0.001) } }))
     const results = judgeClaim(await loadModel(name), claim, () => runs as never).map(({ result }) => result)
     return results.find((result) => result.metric === metric)!
@@ -72,9 +71,20 @@ describe('a claim of a value', () => {
   it.each([
     ['rpc/replication-stub', /^3 replicas .* serve 99.9 %/, 'success', 0.9907],
     ['coordination/stale-reads', /R = W = 2 of 3/, 'staleReads', 0.049],
-    ['p2p/chord', /every lookup is answered/, 'unansweredShare', 0.029],
   ])('of %s, %s, disagrees if %s is %f', async (name, words, metric, mean) => {
-    expect(await judged(name, words, metric, mean)).toMatchObject({ verdict: 'disagrees' })
+    const claim = (await loadClaims(name)).find((one) => words.test(one.claim)) as Claim
+    expect(await judged(name, claim, metric, mean)).toMatchObject({ verdict: 'disagrees' })
+  })
+
+  it('disagrees if a share that should be 0 is 0.029, despite a relative tolerance of 3 %', async () => {
+    const claim: Claim = {
+      claim: 'Every lookup is answered.',
+      source: 'none',
+      parameters: {},
+      expected: { meanHops: 3.84, unansweredShare: 0 },
+      tolerance: { relative: 0.03, reason: 'for the hops' },
+    }
+    expect(await judged('p2p/chord', claim, 'unansweredShare', 0.029)).toMatchObject({ verdict: 'disagrees' })
   })
 
   it('takes a ratio for a share unless a run exceeds 1', () => {
