@@ -24,7 +24,7 @@ export class Protocol extends Running {
     this.messenger = messenger
     this.choose = choose
     this.lookUp = finder(messenger, this, p, (node, silent) => this.forget(node, silent))
-    messenger.nodes = { isAlive: (node) => this.roster.isAlive(node), traffic: this.traffic }
+    messenger.nodes = { isAlive: (node) => !messenger.hasLeft(node), traffic: this.traffic }
   }
 
   /** What the node believes: it may have left. */

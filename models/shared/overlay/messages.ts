@@ -8,6 +8,7 @@ import { spectatorOf } from '../../contract/model/spectator.ts'
 import { withRoomFor } from './growing.ts'
 import type { Outcomes } from './outcomes.ts'
 import type { MessageParameters } from './parameters.ts'
+import { type Timed, Timers } from './timers.ts'
 import type { Traffic } from './traffic.ts'
 
 /** What a message is counted as. */
@@ -28,6 +29,7 @@ export class Messenger {
   readonly sim: Simulation
   readonly outcomes: Outcomes
   readonly p: MessageParameters
+  readonly timers: Timers
   /** To be set before the first message. */
   nodes!: Recipients
   private readonly network: ModelNetwork
@@ -37,6 +39,8 @@ export class Messenger {
   /** Requests that wait longer than `timeout`, less the others. */
   private raised = 0
   private hosts = new Int32Array(0)
+  /** A bit for each node, so that it stays in the cache. */
+  private departed = new Int32Array(0)
   private readonly show: ((from: number, to: number, sentAt: number, arrivesAt: number) => void) | undefined
 
   constructor(network: ModelNetwork, outcomes: Outcomes, p: MessageParameters) {
@@ -44,6 +48,7 @@ export class Messenger {
     this.network = network
     this.outcomes = outcomes
     this.p = p
+    this.timers = new Timers(this.sim, p.timeout)
     this.free = this.sim.stream('hosts of nodes').shuffle(Array.from({ length: network.hosts }, (_, host) => host))
     this.show = spectatorOf(this.sim)?.message
     onRunEnd(this.sim, { remarks: () => this.remarks() })
@@ -77,6 +82,13 @@ export class Messenger {
   /** Frees the host of a node that has left. */
   leave(node: number): void {
     this.free.push(this.hostOf(node))
+    this.departed = withRoomFor(this.departed, (node >> 5) + 1)
+    this.departed[node >> 5]! |= 1 << node
+  }
+
+  /** Whether `leave` was called for a node. */
+  hasLeft(node: number): boolean {
+    return node >> 5 < this.departed.length && (this.departed[node >> 5]! & (1 << node)) !== 0
   }
 
   isAlive(node: number): boolean {
@@ -99,8 +111,16 @@ export class Messenger {
     })
   }
 
-  /** Like `tell`, but `arrival` runs even if the receiver has left. */
-  send(from: number, to: number, entries: number, purpose: Purpose, arrival: Action): void {
+  /** Like `tell`, but `arrival` runs even if the receiver has left. `source` and `target` are the hosts of the two. */
+  send(
+    from: number,
+    to: number,
+    entries: number,
+    purpose: Purpose,
+    arrival: Action,
+    source = this.hostOf(from),
+    target = this.hostOf(to),
+  ): void {
     const { nodes, p, sim } = this
     if (purpose === 'maintenance') nodes.traffic?.maintain(1, entries)
     else {
@@ -109,7 +129,7 @@ export class Messenger {
       if (entries > 0) this.outcomes.messages++
       if (entries > 0) this.show?.(from, to, sim.now, sim.now + Math.min(this.latency(from, to), p.timeout))
     }
-    this.network.send(this.hostOf(from), this.hostOf(to), p.headerBytes + entries * p.entryBytes, arrival)
+    this.network.send(source, target, p.headerBytes + entries * p.entryBytes, arrival)
   }
 
   /**
@@ -125,13 +145,13 @@ export class Messenger {
     serve: () => readonly number[],
     done: (reply: readonly number[] | undefined) => void,
   ): void {
-    new Exchange(this, from, to, entries, purpose, serve, done).start()
+    new Exchange(this, from, purpose, serve, done).start(to, entries)
   }
 
-  /** How long a node waits for the reply of another, s. */
-  timeoutOf(from: number, to: number): number {
+  /** How long a node waits for the reply of another, by their hosts, s. */
+  timeoutOf(source: number, target: number): number {
     const { timeout } = this.p
-    const least = leastRoundTrips * (this.latency(from, to) + this.latency(to, from))
+    const least = leastRoundTrips * (this.network.latency(source, target) + this.network.latency(target, source))
     const isRaised = least > timeout && least < Infinity
     this.raised += isRaised ? 1 : -1
     return isRaised ? least : timeout
@@ -153,7 +173,7 @@ export class Messenger {
     return Object.entries(texts).flatMap(([subject, text]) => (text ? [{ kind: 'ineffective', subject, text }] : []))
   }
 
-  private hostOf(node: number): number {
+  hostOf(node: number): number {
     return node < 0 ? -2 - node : this.hosts[node]!
   }
 }
@@ -168,71 +188,67 @@ interface Message {
  * A request with its attempts: see `Messenger.ask`. It is the message of its first attempt too, because among many nodes
  * each further object costs a cache miss.
  */
-export abstract class Request implements Message {
+export abstract class Request implements Message, Timed {
   reply: readonly number[] | undefined = undefined
+  timer = -1
   protected readonly messenger: Messenger
-  private readonly from: number
-  protected readonly to: number
-  private readonly entries: number
+  protected readonly from: number
+  protected to = -1
+  /** The hosts of the two. */
+  private readonly source: number
+  private target = -1
+  private entries = 0
   private readonly purpose: Purpose
-  /** Attempts; below 0 once it is over. */
-  private left: number
-  private timer = -1
+  /** Attempts that have timed out. */
+  protected expired = 0
 
-  constructor(messenger: Messenger, from: number, to: number, entries: number, purpose: Purpose) {
+  constructor(messenger: Messenger, from: number, purpose: Purpose) {
     this.messenger = messenger
     this.from = from
-    this.to = to
-    this.entries = entries
+    this.source = messenger.hostOf(from)
     this.purpose = purpose
-    this.left = messenger.p.attempts
   }
 
   protected abstract serve(): readonly number[]
   protected abstract done(reply: readonly number[] | undefined): void
 
-  start(): void {
-    this.attempt(new Timer(this, this.messenger.timeoutOf(this.from, this.to)), this)
+  /** It may start again once it is done, unless an attempt has timed out, whose message may still be on its way. */
+  start(to: number, entries: number): void {
+    this.to = to
+    this.target = this.messenger.hostOf(to)
+    this.entries = entries
+    this.reply = undefined
+    this.attempt(this)
   }
 
-  attempt(timer: Timer, message: Message): void {
-    const { messenger, from } = this
-    if (this.left-- === 0 || !messenger.isAlive(from)) return this.done(undefined)
-    this.timer = messenger.sim.timeOut(timer.timeout, timer)
-    messenger.send(from, this.to, this.entries, this.purpose, message)
+  expire(): void {
+    this.timer = -1
+    if (++this.expired === this.messenger.p.attempts) return this.done(undefined)
+    const message: Message = { reply: undefined, arrive: () => this.received(message) }
+    this.attempt(message)
+  }
+
+  private attempt(message: Message): void {
+    const { messenger, from, to, source, target } = this
+    if (!messenger.isAlive(from)) return this.done(undefined)
+    messenger.timers.start(this, messenger.timeoutOf(source, target))
+    messenger.send(from, to, this.entries, this.purpose, message, source, target)
   }
 
   arrive(): void {
     this.received(this)
   }
 
-  received(message: Message): void {
+  private received(message: Message): void {
     const { messenger, from, to } = this
     if (message.reply === undefined) {
       if (!messenger.isAlive(to)) return
       message.reply = this.serve()
-      messenger.send(to, from, message.reply.length, this.purpose, message)
-    } else if (this.left >= 0 && messenger.isAlive(from)) {
-      this.left = -1
-      messenger.sim.cancel(this.timer)
+      messenger.send(to, from, message.reply.length, this.purpose, message, this.target, this.source)
+    } else if (this.timer >= 0 && messenger.isAlive(from)) {
+      messenger.timers.cancel(this)
       this.done(message.reply)
     }
-  }
-}
-
-/** Makes the next attempt of a request. */
-class Timer {
-  readonly timeout: number
-  private readonly request: Request
-
-  constructor(request: Request, timeout: number) {
-    this.request = request
-    this.timeout = timeout
-  }
-
-  arrive(): void {
-    const message: Message = { reply: undefined, arrive: () => this.request.received(message) }
-    this.request.attempt(this, message)
   }
 }
 
@@ -241,20 +257,13 @@ class Exchange extends Request {
   protected readonly serve: () => readonly number[]
   protected readonly done: (reply: readonly number[] | undefined) => void
 
-  constructor(
-    messenger: Messenger,
-    from: number,
-    to: number,
-    entries: number,
-    purpose: Purpose,
-    serve: Exchange['serve'],
-    done: Exchange['done'],
-  ) {
-    super(messenger, from, to, entries, purpose)
+  constructor(messenger: Messenger, from: number, purpose: Purpose, serve: Exchange['serve'], done: Exchange['done']) {
+    super(messenger, from, purpose)
     this.serve = serve
     this.done = done
   }
 }
 
 /** The reply to a ping, and an acknowledgement. */
-export const noEntries = (): readonly number[] => []
+export const noEntries = (): readonly number[] => none
+const none: readonly number[] = []

@@ -53,40 +53,34 @@ const answerOf = ({ hops }: Visit, step: Step): Found | undefined =>
 
 /** The origin asks each node. After a time-out it tells the node before, and asks it for another. */
 export function iterative(messenger: Messenger, route: Route, done: OnFound): void {
-  new Question(messenger, route, done, undefined, route.first, false, noEntries()).ask()
+  new Question(messenger, route, done, [], noEntries()).ask(route.first, false, route.first)
 }
 
-/** What the origin of an iterative lookup asks one node. It holds its visit and its step in fields, which saves cache misses. */
+/**
+ * What the origin of an iterative lookup asks one node after the other. It holds its visit and its step in fields, and is
+ * replaced only after a time-out, which saves cache misses.
+ */
 class Question extends Request implements Visit {
-  readonly isOwner: boolean
-  readonly hops: number
+  before = -1
+  isOwner = false
+  hops = 0
   private readonly route: Route
-  private readonly onFound: OnFound
-  /** The question to the node that has named this one. */
-  private readonly previous: Question | undefined
   /** The nodes that have timed out, and the one that has just done so; -1 for none. */
   private readonly avoid: readonly number[]
   private silent = -1
   private kind: Step['kind'] = 'next'
   private node = -1
   private right = false
+  /** The nodes that have answered: twice the number of each, plus 1 if it was named as the owner. */
+  private readonly path: number[]
+  private readonly onFound: OnFound
 
-  constructor(
-    messenger: Messenger,
-    route: Route,
-    onFound: OnFound,
-    previous: Question | undefined,
-    at: number,
-    isOwner: boolean,
-    avoid: readonly number[],
-  ) {
-    super(messenger, route.origin, at, 1 + avoid.length, route.purpose)
-    this.isOwner = isOwner
-    this.hops = previous === undefined ? 0 : previous.hops + 1
+  constructor(messenger: Messenger, route: Route, onFound: OnFound, path: number[], avoid: readonly number[]) {
+    super(messenger, route.origin, route.purpose)
     this.route = route
-    this.onFound = onFound
-    this.previous = previous
     this.avoid = avoid
+    this.path = path
+    this.onFound = onFound
   }
 
   /** The event list reads this ahead of the event, which fetches the route into the cache. */
@@ -98,15 +92,15 @@ class Question extends Request implements Visit {
     return this.to
   }
 
-  get before(): number {
-    return (this.previous ?? this).to
-  }
-
-  ask(): void {
-    const { origin } = this.route
-    if (!this.messenger.isAlive(origin)) this.onFound(undefined)
-    else if (this.to === origin) this.done(this.serve())
-    else this.start()
+  ask(at: number, isOwner: boolean, before: number, silent = -1): void {
+    this.to = at
+    this.isOwner = isOwner
+    this.before = before
+    this.silent = silent
+    this.hops = this.path.length
+    if (!this.messenger.isAlive(this.from)) this.onFound(undefined)
+    else if (at === this.from) this.done(this.serve())
+    else this.start(at, 1 + this.avoid.length)
   }
 
   protected serve(): readonly number[] {
@@ -119,17 +113,20 @@ class Question extends Request implements Visit {
   }
 
   protected done(reply: readonly number[] | undefined): void {
-    const { messenger, route, onFound, previous, avoid, kind, node } = this
+    const { messenger, route, onFound, path, avoid, kind, node, to } = this
     if (reply === undefined) {
       if (route.purpose === 'lookup') messenger.outcomes.timeouts++
-      if (previous === undefined) return onFound(undefined)
-      const { to, isOwner } = previous
-      const again = new Question(messenger, route, onFound, previous.previous, to, isOwner, [...avoid, this.to])
-      again.silent = this.to
-      again.ask()
+      const last = path.pop()
+      if (last === undefined) return onFound(undefined)
+      const again = new Question(messenger, route, onFound, path, [...avoid, to])
+      again.ask(last >> 1, last % 2 === 1, (path.at(-1) ?? last) >> 1, to)
     } else if (node < 0) onFound(undefined)
     else if (kind === 'answer') onFound({ node, hops: this.hops, right: this.right })
-    else new Question(messenger, route, onFound, this, node, kind === 'owner', avoid).ask()
+    else {
+      path.push(2 * to + Number(this.isOwner))
+      const next = this.expired === 0 ? this : new Question(messenger, route, onFound, path, avoid)
+      next.ask(node, kind === 'owner', to)
+    }
   }
 }
 

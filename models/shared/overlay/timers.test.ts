@@ -1,0 +1,39 @@
+import { expect, it } from 'vitest'
+import { Simulation } from '../../../engine/index.ts'
+import { Timers } from './timers.ts'
+
+/** The expiries of 3000 time-outs, of which about 150 overlap. Some are longer, and two in three are cancelled. */
+function expiries(kind: (sim: Simulation) => (timeout: number, expire: () => void) => () => void) {
+  const sim = new Simulation({ seed: '1' })
+  const [start, random, found] = [kind(sim), sim.stream('times'), [] as number[][]]
+  for (let i = 0; i < 3000; i++) {
+    const timeout = i % 4 === 0 ? 1 + random.uniform01() : 1
+    const cancelledAfter = random.integer(0, 6) / 4
+    // Two bursts, with ties.
+    sim.schedule(random.integer(0, 160) / 16 + 20 * (i % 2), () => {
+      sim.schedule(
+        cancelledAfter,
+        start(timeout, () => found.push([i, sim.now])),
+      )
+    })
+  }
+  sim.run()
+  return found
+}
+
+it('expires as events of their own would, at the same times and in the same order', () => {
+  const expected = expiries((sim) => (timeout, expire) => {
+    const handle = sim.timeOut(timeout, expire)
+    return () => sim.cancel(handle)
+  })
+  const found = expiries((sim) => {
+    const timers = new Timers(sim, 1)
+    return (timeout, expire) => {
+      const timed = { timer: -1, expire }
+      timers.start(timed, timeout)
+      return () => timers.cancel(timed)
+    }
+  })
+  expect(expected.length).toBeGreaterThan(500)
+  expect(found).toEqual(expected)
+})
