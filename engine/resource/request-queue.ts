@@ -3,7 +3,7 @@ import type { EventHandle } from '../time/event-list.ts'
 import { Fifo, type Shelf } from './disciplines/fifo.ts'
 import { Lifo } from './disciplines/lifo.ts'
 import { Priority } from './disciplines/priority.ts'
-import { Supervised } from './disciplines/supervised.ts'
+import { PlacedSet, Supervised } from './disciplines/supervised.ts'
 import { makeDiscipline, type DisciplineMaker, type QueueOwner } from './queue-discipline.ts'
 import type { Request } from './request.ts'
 
@@ -101,5 +101,5 @@ const builtIn: Readonly<Record<Discipline, new () => RequestQueue>> = {
 export function requestQueue(discipline: Discipline | DisciplineMaker, servers: QueueServers): RequestQueue {
   if (typeof discipline === 'string' && Object.hasOwn(builtIn, discipline)) return new builtIn[discipline]()
   const own = makeDiscipline(discipline as DisciplineMaker, servers, 'fifo, lifo, priority, preemptive')
-  return new OwnQueue(new Supervised(servers.name, own), servers)
+  return new OwnQueue(new Supervised(servers.name, own, new PlacedSet<Request>()), servers)
 }

@@ -1,16 +1,60 @@
 import { SimulationError } from '../../errors.ts'
 import type { Queued, QueueDiscipline } from '../queue-discipline.ts'
 
+/** A set in order of insertion. */
+export type WaitingSet<Item> = Pick<Set<Item>, 'size' | 'has' | 'delete'> & Iterable<Item> & { add(item: Item): void }
+
+/** A set of items that carry their position. It saves the hash that a `Set` would give each new item. */
+export class PlacedSet<Item extends { place: number }> implements WaitingSet<Item> {
+  size = 0
+  /** A deleted item leaves a hole. All from `end` on are holes. */
+  private readonly items: (Item | undefined)[] = []
+  private end = 0
+
+  add(item: Item): void {
+    if (this.end > 2 * this.size + 16) this.closeHoles()
+    this.items[(item.place = this.end++)] = item
+    this.size++
+  }
+
+  has(item: Item): boolean {
+    // A discipline may name anything.
+    return typeof item?.place === 'number' && this.items[item.place] === item
+  }
+
+  delete(item: Item): boolean {
+    if (!this.has(item)) return false
+    this.items[item.place] = undefined
+    this.size--
+    return true
+  }
+
+  *[Symbol.iterator](): Generator<Item, void, undefined> {
+    for (let i = 0; i < this.end; i++) if (this.items[i] !== undefined) yield this.items[i]!
+  }
+
+  private closeHoles(): void {
+    const { items, end } = this
+    this.end = 0
+    for (let i = 0; i < end; i++) {
+      const item = items[i]
+      items[i] = undefined
+      if (item !== undefined) items[(item.place = this.end++)] = item
+    }
+  }
+}
+
 /** Wraps a custom discipline, checks that it keeps its contract, and tracks the waiting items independently of it. */
 export class Supervised<Item extends Queued> implements QueueDiscipline<Item>, Iterable<Item> {
   private readonly discipline: QueueDiscipline
   private readonly owner: string
-  private readonly waiting = new Set<Item>()
+  private readonly waiting: WaitingSet<Item>
   /** The item that `first` returned last, while it waits. */
   private named: Item | undefined = undefined
 
   /** @param owner begins error messages, such as `Resource "desk"` */
-  constructor(owner: string, discipline: QueueDiscipline) {
+  constructor(owner: string, discipline: QueueDiscipline, waiting: WaitingSet<Item> = new Set()) {
+    this.waiting = waiting
     this.owner = owner
     this.discipline = discipline
   }

@@ -203,16 +203,20 @@ export class Choker extends Slots {
     const { recentlyUsed } = transfers
     const back = this.peers.role[peer] === Role.leecher ? 1 : 0
     const snubs = back === 1 && this.rules.snubAfter < Infinity
+    const isContinuous = this.rules.rateCount === 'continuous'
     // oxlint-disable-next-line unicorn/no-new-array -- a list that grows is copied twice on the way
     const shown = new Array<Neighbour>(count)
     for (let i = 0; i < count; i++) {
       const half = candidates[i]!
       const other = end[half]!
+      const sent = transfers.sentSoFar(half)
+      const received = transfers.sentSoFar(half ^ 1)
+      const counted = isContinuous ? (back === 1 ? received : sent) : this.counted(half, back)
       shown[i] = {
         id: serial[other]!,
-        recent: recentlyUsed[half] === 0 ? 0 : this.counted(half, back) - markBefore[half]!,
-        sent: transfers.sentSoFar(half),
-        received: transfers.sentSoFar(half ^ 1),
+        recent: recentlyUsed[half] === 0 ? 0 : counted - markBefore[half]!,
+        sent,
+        received,
         held: held[other]!,
         isUnchoked: slot[half] !== Slot.none,
         isOptimistic: slot[half] === Slot.optimistic,

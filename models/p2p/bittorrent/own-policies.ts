@@ -23,13 +23,15 @@ function copiesOf<H extends Hooks, S>(
   lasts: (peer: number) => boolean,
 ): (peer: number) => H {
   const copies: { readonly serial: number; readonly policy: H }[] = []
+  // A function of its own, or each look-up would make room for the closure.
+  const start = (peer: number, serial: number): H => {
+    const isOver = (): boolean => peers.present[peer] === 0 || peers.serial[peer] !== serial || !lasts(peer)
+    copies[peer] = { serial, policy: startPolicy(sim, decision, chosen, { ...site, isOver }) }
+    return copies[peer].policy
+  }
   return (peer) => {
     const serial = peers.serial[peer]!
-    if (copies[peer]?.serial !== serial) {
-      const isOver = (): boolean => peers.present[peer] === 0 || peers.serial[peer] !== serial || !lasts(peer)
-      copies[peer] = { serial, policy: startPolicy(sim, decision, chosen, { ...site, isOver }) }
-    }
-    return copies[peer].policy
+    return copies[peer]?.serial === serial ? copies[peer].policy : start(peer, serial)
   }
 }
 

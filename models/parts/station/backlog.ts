@@ -24,8 +24,10 @@ export class Backlog {
   /** The jobs that wait, and their work before any slowdown. */
   private waiting = 0
   private queued = 0
-  /** When the work of each job in service ends. Ended ones are dropped when another begins. */
-  private readonly ends = new Map<object, number>()
+  /** The jobs in service, and when their work ends: the first `serving` entries. Ended ones are dropped when another begins. */
+  private readonly jobs: object[] = []
+  private readonly ends: number[] = []
+  private serving = 0
 
   constructor(station: Backlog['station']) {
     this.station = station
@@ -34,7 +36,7 @@ export class Backlog {
   get work(): number {
     const { clock, slowdown } = this.station
     let work = this.queued * slowdown
-    for (const end of this.ends.values()) work += Math.max(0, end - clock.now)
+    for (let i = 0; i < this.serving; i++) work += Math.max(0, this.ends[i]! - clock.now)
     return work
   }
 
@@ -48,13 +50,21 @@ export class Backlog {
   begin(job: object, work: number, seconds: number): void {
     const { now } = this.station.clock
     this.remove(work)
-    for (const [other, end] of this.ends) if (end <= now) this.ends.delete(other)
-    this.ends.set(job, now + seconds)
+    this.stop(job)
+    this.jobs[this.serving] = job
+    this.ends[this.serving++] = now + seconds
   }
 
   /** A job in service is cancelled or preempted. */
   stop(job: object): void {
-    this.ends.delete(job)
+    const { jobs, ends, serving } = this
+    const { now } = this.station.clock
+    this.serving = 0
+    for (let i = 0; i < serving; i++) {
+      if (jobs[i] === job || ends[i]! <= now) continue
+      jobs[this.serving] = jobs[i]!
+      ends[this.serving++] = ends[i]!
+    }
   }
 
   /** A job leaves the queue. An empty one has exactly no work, whatever rounding has left. */

@@ -77,7 +77,7 @@ type Context = PolicyContext<ChokingSettings, {}, {}>
 /** Removes an entry, and puts the last in its place. */
 function take(list: Neighbour[], at: number): Neighbour {
   const one = list[at]!
-  list[at] = list.at(-1)!
+  list[at] = list[list.length - 1]!
   list.pop()
   return one
 }
@@ -90,12 +90,13 @@ function keep(list: Neighbour[], chosen: Neighbour[], most: number, isKept: (one
 /** The place of the fastest that does not snub, preferring one that is unchoked already; -1 if there is none. */
 function fastest(list: readonly Neighbour[]): number {
   let best = -1
+  let most = -Infinity
   for (let i = 0; i < list.length; i++) {
-    const { recent, isUnchoked, isSnubbing } = list[i]!
-    const other = best < 0 ? undefined : list[best]!
-    if (isSnubbing) continue
-    if (other === undefined || recent > other.recent || (recent === other.recent && isUnchoked && !other.isUnchoked))
-      best = i
+    const one = list[i]!
+    if (one.recent < most || one.isSnubbing) continue
+    if (one.recent === most && best >= 0 && (!one.isUnchoked || list[best]!.isUnchoked)) continue
+    best = i
+    most = one.recent
   }
   return best
 }
@@ -103,12 +104,12 @@ function fastest(list: readonly Neighbour[]): number {
 const earliest = (list: readonly Neighbour[]): number =>
   list.reduce((first, { unchokedAt }, i) => (unchokedAt < list[first]!.unchokedAt ? i : first), 0)
 
-const anyPlace = ({ length }: readonly Neighbour[], { random }: Context): number =>
+const anyPlace = ({ length }: readonly Neighbour[], random: Context['random']): number =>
   length === 1 ? 0 : random.integer(0, length - 1)
 
 /** Regular slots for the fastest, and the others at random. Those are kept for `optimisticRounds`. */
-function titForTat(context: Context, isBlind = false): ChokingPolicy {
-  const { regularSlots, optimisticSlots, optimisticRounds } = context.settings
+function titForTat({ settings, random }: Context, isBlind = false): ChokingPolicy {
+  const { regularSlots, optimisticSlots, optimisticRounds } = settings
   const all = regularSlots + optimisticSlots
   return {
     choose(neighbours, { round }) {
@@ -121,28 +122,28 @@ function titForTat(context: Context, isBlind = false): ChokingPolicy {
       }
       if (round % optimisticRounds !== 0)
         keep(left, chosen, all, (one) => (isBlind ? one.isUnchoked : one.isOptimistic))
-      while (chosen.length < all && left.length > 0) chosen.push(take(left, anyPlace(left, context)))
+      while (chosen.length < all && left.length > 0) chosen.push(take(left, anyPlace(left, random)))
       return chosen
     },
     next(choked, _, isOptimistic) {
       const best = isBlind || isOptimistic ? -1 : fastest(choked)
-      return choked[best < 0 ? anyPlace(choked, context) : best]
+      return choked[best < 0 ? anyPlace(choked, random) : best]
     },
   }
 }
 
 /** Keeps all unchoked neighbours, except the one served longest if all slots are taken and another is waiting. */
-function inTurn(context: Context): ChokingPolicy {
-  const all = context.settings.regularSlots + context.settings.optimisticSlots
+function inTurn({ settings, random }: Context): ChokingPolicy {
+  const all = settings.regularSlots + settings.optimisticSlots
   return {
     choose(neighbours) {
       const [left, chosen] = [[...neighbours], [] as Neighbour[]]
       keep(left, chosen, Infinity, (one) => one.isUnchoked)
       if (chosen.length >= all && left.length > 0) take(chosen, earliest(chosen))
-      while (chosen.length < all && left.length > 0) chosen.push(take(left, anyPlace(left, context)))
+      while (chosen.length < all && left.length > 0) chosen.push(take(left, anyPlace(left, random)))
       return chosen
     },
-    next: (choked, _, isOptimistic) => choked[isOptimistic ? anyPlace(choked, context) : earliest(choked)],
+    next: (choked, _, isOptimistic) => choked[isOptimistic ? anyPlace(choked, random) : earliest(choked)],
   }
 }
 

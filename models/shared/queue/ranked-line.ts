@@ -15,7 +15,8 @@ export interface Place<T> {
   hasLeft: boolean
 }
 
-const byRank = (a: Place<unknown>, b: Place<unknown>): number => (a.rank === b.rank ? a.turn - b.turn : a.rank - b.rank)
+const byRank = (a: Place<unknown>, b: Place<unknown>): number =>
+  a.rank === b.rank ? a.turn - b.turn : a.rank < b.rank ? -1 : 1
 
 /**
  * A queue in the order of a discipline. The ranks of a policy in the short form do not change while a job waits, so they

@@ -35,7 +35,8 @@ export class SortedLine<T> {
   shift(): T | undefined {
     const { items, compare } = this
     if (items.length <= 1) return items.pop()
-    const [first, last] = [items[0]!, items.pop()!]
+    const first = items[0]!
+    const last = items.pop()!
     let place = 0
     for (let below = 1; below < items.length; below = 2 * place + 1) {
       if (below + 1 < items.length && compare(items[below + 1]!, items[below]!) < 0) below++
