@@ -68,7 +68,7 @@ async function observe(study: Keys, horizon: number, write?: (line: string, time
   return { pods, responses }
 }
 
-/** Gives a random system work on the CPU, and limits that the traced load fills to between 10 and 65 %. No CPU limit is below 200m. */
+/** Gives a random system work on the CPU, and limits that the traced load fills to between 10 and 65 %. No CPU limit is below 50m. */
 async function randomCluster(seed: number, requests: number) {
   const random = new RandomStream(String(seed), 'cluster')
   const between = (low: number, high: number): number => low + (high - low) * random.uniform01()
@@ -87,7 +87,7 @@ async function randomCluster(seed: number, requests: number) {
   }
   const study = { system: { users, ...services } }
   const sidecars = new Map<string, { perCall: number; limit: number }>()
-  const limitFor = (cores: number): number => Math.max(200, Math.ceil((1000 * cores) / between(0.1, 0.65))) / 1000
+  const limitFor = (cores: number): number => Math.max(50, Math.ceil((1000 * cores) / between(0.1, 0.65))) / 1000
   const busiest = (pods: readonly Pod[], part: string, of: (pod: Pod) => number): number =>
     largest(pods.filter((pod) => pod.part === part).map(of)) / horizon
   const { pods: free } = await observe(study, horizon)

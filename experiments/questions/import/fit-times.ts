@@ -19,6 +19,11 @@ import { corrected, type Curve, curveOf, distance, exponentialCurve, lognormalCu
 const runSize = { requests: 10_000, calls: 50_000 }
 /** The share of its error by which the delay is corrected after each round of a shape. */
 const steps = [1, 0.6, 0.5, 0]
+/**
+ * A delay can imitate any wait for the CPU, but it neither grows with the load nor strikes many calls at once. So its share of the self time
+ * counts as an error, with about half the weight of all percentiles in `distance`.
+ */
+const costOfDelay = 15
 
 /** Sets the times of the endpoints whose CPU time is known. @param modelOf gives the model of the draft as it is now */
 export async function fitTimes(draft: Draft, modelOf: () => Promise<Model>): Promise<void> {
@@ -54,7 +59,9 @@ function correct(one: EndpointDraft, step: number, times: readonly number[] = []
   // An endpoint this rare in the run is taken not to wait.
   const simulated = times.length >= 30 ? curveOf(times) : work.map((time, i) => time + delay[i]!)
   one.times = { work, delay: corrected(delay, recorded, simulated, step) }
-  return endpoint.calls.length * distance(recorded, simulated)
+  return (
+    endpoint.calls.length * (distance(recorded, simulated) + (costOfDelay * meanOf(delay)) / (meanOf(recorded) + 1e-6))
+  )
 }
 
 /** Simulates the traced load. @param size as a multiple of `runSize` */
