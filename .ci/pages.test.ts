@@ -54,7 +54,7 @@ it('installs every file to which an installed page links', () => {
 
 it('leads to every page under docs/ from the README', () => {
   const unlinked = [...pages.keys()].filter(
-    (page) => /^docs\/[^/]+$/.test(page) && !pages.get('README.md')!.includes(`](${page})`),
+    (page) => /^docs\/(?!decisions\/)/.test(page) && !pages.get('README.md')!.includes(`](${page})`),
   )
   expect(unlinked).toEqual([])
 })
@@ -74,7 +74,7 @@ it('finds every file that a page names by its path', () => {
 
 it('lists every distribution with its arguments, and an example that can be read', () => {
   const rows = Array.from(
-    pages.get('docs/distributions.md')!.matchAll(/^\| `(.*?)` \| (.*?) \|/gm),
+    pages.get('docs/studies/distributions.md')!.matchAll(/^\| `(.*?)` \| (.*?) \|/gm),
     ([, text, names]) => ({
       law: parseLaw(text!, parseFloat),
       names: names!.replaceAll('*', ''),
@@ -85,7 +85,7 @@ it('lists every distribution with its arguments, and an example that can be read
 })
 
 it('lists every part on the page of systems', () => {
-  const page = pages.get('docs/systems.md')!
+  const page = pages.get('docs/systems/systems.md')!
   expect(withParts(page, partKinds.values()) === page, 'Run: npm run docs:tables').toBe(true)
 })
 
@@ -104,7 +104,7 @@ it('names every key of a study file on the page of study files', () => {
   ]
   const keys = keysOf(JSON.parse(readPage('experiments/studies/study.schema.json')) as Schema)
   const code = pages
-    .get('docs/studies.md')!
+    .get('docs/studies/studies.md')!
     .match(/```[^]*?```|`.*?`/g)!
     .join(' ')
   expect(keys.length).toBeGreaterThan(40)

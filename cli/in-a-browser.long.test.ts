@@ -8,9 +8,9 @@ import { installedCopy, type InstalledCopy } from './testing/installed-copy.ts'
 import { follow } from './testing/samples/follow.ts'
 import { commandsOf, readPage, samplesOf } from './testing/samples/pages.ts'
 
-// The page that docs/in-a-browser.md makes, by the commands that it gives.
+// The page that docs/engine/in-a-browser.md makes, by the commands that it gives.
 
-const page = 'docs/in-a-browser.md'
+const page = 'docs/engine/in-a-browser.md'
 const samples = samplesOf(page, readPage(page))
 const commands = samples.filter(({ language }) => language === 'sh').flatMap(commandsOf)
 /** What each of the bundlers makes. */

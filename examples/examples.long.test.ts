@@ -78,8 +78,8 @@ it('finds that the claim of the own model agrees', async () => {
 })
 
 it('has the checkout and the agents that the pages show', () => {
-  for (const file of ['checkout.ts', 'checkout.yaml']) expect(read('../docs/your-code.md')).toContain(read(file))
-  expect(read('../docs/llm.md')).toContain(read('agents.yaml'))
+  for (const file of ['checkout.ts', 'checkout.yaml']) expect(read('../docs/code/your-code.md')).toContain(read(file))
+  expect(read('../docs/systems/llm.md')).toContain(read('agents.yaml'))
 })
 
 it('has the thread pool, the table and the chart that the README shows', async () => {
@@ -90,7 +90,7 @@ it('has the thread pool, the table and the chart that the README shows', async (
 })
 
 it('has the shop and the chart that the pages show', async () => {
-  for (const page of ['README.md', 'docs/systems.md']) expect(read(`../${page}`)).toContain(read('shop.yaml'))
+  for (const page of ['README.md', 'docs/systems/systems.md']) expect(read(`../${page}`)).toContain(read('shop.yaml'))
   await meanwhile(['sweep', 'examples/shop.yaml'])
   const chart = readFileSync(join(folder, 'results/shop/charts/latency.svg'), 'utf8')
   await expect(chart).toMatchFileSnapshot(join(examples, 'output/shop.svg'))

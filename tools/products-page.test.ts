@@ -33,7 +33,7 @@ describe.each(all)('the preset $like of $part', ({ like, part, source, sets, opt
   })
 })
 
-it('docs/products.md is up to date: run npm run docs:tables', async () => {
-  const page = readFileSync(new URL('../docs/products.md', import.meta.url), 'utf8')
+it('docs/systems/products.md is up to date: run npm run docs:tables', async () => {
+  const page = readFileSync(new URL('../docs/systems/products.md', import.meta.url), 'utf8')
   expect(await withProducts(page)).toBe(page)
 })

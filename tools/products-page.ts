@@ -45,7 +45,7 @@ function claimsAbout(claims: Claims, parameters: readonly string[], like: string
   return about.map(({ claim }) => claim)
 }
 
-/** docs/products.md with its index and its sections brought up to date. */
+/** docs/systems/products.md with its index and its sections brought up to date. */
 export async function withProducts(text: string): Promise<string> {
   const products = [...groupBy(await productParts(), ({ like }) => like)].toSorted(([a], [b]) => (a < b ? -1 : 1))
   const index = products.map(([like, parts]) => [
@@ -78,7 +78,7 @@ function paragraphs({ like, part, heading, source, evidence, sets, options, omit
           ),
         ]),
     ...(omits === undefined ? [] : [`Not modelled: ${omits}`]),
-    `Checked by [${code(model)}](../models/${model}/README.md#validation):`,
+    `Checked by [${code(model)}](../../models/${model}/README.md#validation):`,
     claims.map((claim) => `- ${claim}`).join('\n'),
   ]
 }

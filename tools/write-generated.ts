@@ -9,18 +9,18 @@ import { partKinds } from '../models/parts/index.ts'
 import { fontWidthsText } from './font-widths-text.ts'
 import { withProducts } from './products-page.ts'
 
-const page = join(packageRoot, 'docs', 'systems.md')
+const page = join(packageRoot, 'docs', 'systems', 'systems.md')
 const text = readFileSync(page, 'utf8')
 const fresh = withParts(text, partKinds.values())
 if (fresh !== text) writeFileSync(page, fresh)
 
-const products = join(packageRoot, 'docs', 'products.md')
+const products = join(packageRoot, 'docs', 'systems', 'products.md')
 writeFileSync(products, await withProducts(readFileSync(products, 'utf8')))
 
 writeFileSync(join(packageRoot, 'analysis', 'chart', 'font-widths.ts'), fontWidthsText())
 const changed = [
   ...(await updateReadmes()),
   ...((await writeJsonSchema()) ? ['study.schema.json'] : []),
-  ...(fresh === text ? [] : ['docs/systems.md']),
+  ...(fresh === text ? [] : ['docs/systems/systems.md']),
 ]
 console.log(changed.join('\n') || 'All is fresh.')

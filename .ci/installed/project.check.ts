@@ -73,12 +73,12 @@ it('runs a policy and a copy of a bundled model, which pass the type checker', (
   does(`'${join(root, 'node_modules/.bin/tsc')}' ${strict} policies/*.ts models/my/swarm/*.ts`)
 })
 
-it('draws the chart of docs/llm.md from its ten lines', async () => {
+it('draws the chart of docs/systems/llm.md from its ten lines', async () => {
   const folder = join(project, 'first')
   mkdirSync(join(folder, 'node_modules'), { recursive: true })
   // The version of the checkout, so that a release of the SDK cannot change the chart.
   symlinkSync(join(root, 'node_modules/openai'), join(folder, 'node_modules/openai'))
-  const study = /^```yaml\n([^]*?)^```/m.exec(readFileSync(join(root, 'docs/llm.md'), 'utf8'))![1]!
+  const study = /^```yaml\n([^]*?)^```/m.exec(readFileSync(join(root, 'docs/systems/llm.md'), 'utf8'))![1]!
   expect(study.trimEnd().split('\n')).toHaveLength(10)
   writeFileSync(join(folder, 'agents.yaml'), study)
   // Other tests have the other cores, and each thread has to compile the SDK anew.
@@ -97,7 +97,7 @@ it('runs, validates and tests its first model, and gets another', () => {
 
 it('has docs and the schema of studies beside the code', () => {
   const installed = join(project, 'node_modules/meanwhile')
-  expect(existsSync(join(installed, 'docs/your-own-project.md'))).toBe(true)
+  expect(existsSync(join(installed, 'docs/engine/your-own-project.md'))).toBe(true)
   const settings = JSON.parse(readFileSync(join(project, '.vscode/settings.json'), 'utf8')) as Record<string, object>
   const [schema = ''] = Object.keys(settings['yaml.schemas']!)
   expect(existsSync(join(project, schema))).toBe(true)

@@ -26,4 +26,4 @@ body:
     attributes:
       label: Would you write it?
       options:
-        - label: Yes, following docs/adding-a-model.md.
+        - label: Yes, following docs/engine/adding-a-model.md.

@@ -32,8 +32,8 @@ export function checkoutCopy(): string {
     'vitest.config.ts',
     '.ci/test-model.js',
     '.ci/compile-on-import.js',
-    'docs/products.md',
-    'docs/systems.md',
+    'docs/systems/products.md',
+    'docs/systems/systems.md',
   ]
   parts.push('engine', 'models', 'runtime', 'experiments', 'analysis', 'bench', 'cli', 'tools', 'build', 'dist')
   // In the sources, build/ and dist/.

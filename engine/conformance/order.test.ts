@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { Order, Resource, Schedule, Simulation, type EventHandle, type ProcessBody } from '../index.ts'
 
 // Section A of the conformance cases: which event comes first, and where a run ends. A9, the clock that stands still, is
-// in simulation.test.ts. The rules, and where other engines differ, are on docs/same-instant.md.
+// in simulation.test.ts. The rules, and where other engines differ, are on docs/engine/same-instant.md.
 
 const lists = ['ladder', 'heap'] as const
 

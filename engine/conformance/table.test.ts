@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 
-// cases.txt lists the cases, the tests are named after them, and docs/conformance.md tells where the engine has a rule of its own.
+// cases.txt lists the cases, the tests are named after them, and docs/engine/conformance.md tells where the engine has a rule of its own.
 
 const root = new URL('../../', import.meta.url)
 const read = (path: string): string => readFileSync(new URL(path, root), 'utf8')
@@ -29,7 +29,7 @@ describe('the cases of conformance', () => {
   })
 
   it('stand on the page under their own names', () => {
-    const rows = [...read('docs/conformance.md').matchAll(/^\| ([A-Z]\d+) +\| (.+?) +\|/gm)]
+    const rows = [...read('docs/engine/conformance.md').matchAll(/^\| ([A-Z]\d+) +\| (.+?) +\|/gm)]
     expect(rows.length).toBeGreaterThan(20)
     expect(rows.map(([, id, about]) => `${id} ${about}`).filter((row) => !cases.includes(row))).toEqual([])
   })

@@ -3,7 +3,7 @@
  * that share bandwidth) and latency/ (delays between hosts, without links). topology/ has graphs and routing.
  * Each level can carry whole messages as a `Carrier` (carrier.ts), the interface that transport/ and faults/ build on.
  * Hosts and links are integers. Sizes are in bytes, bandwidths in bit/s, and times in seconds.
- * conformance/ replays cases with results of ns-3 and SimGrid. docs/network.md says which level to use when.
+ * conformance/ replays cases with results of ns-3 and SimGrid. docs/engine/network.md says which level to use when.
  * @module
  */
 

@@ -156,7 +156,7 @@ export class RandomStream {
 
   /**
    * Normal with the given mean and standard deviation; the variate may be negative. Inversion: one uniform, monotone,
-   * and as quick as a ziggurat (see docs/random.md).
+   * and as quick as a ziggurat (see docs/engine/random.md).
    * @throws RangeError unless both are finite and sd >= 0.
    */
   normal(mean: number, sd: number): number {

@@ -6,7 +6,7 @@ import type { PlanAnswer, Sizes } from '../questions/plan/plan-answer.ts'
 import { readLasting, readLoad } from '../questions/plan/load.ts'
 import { scenarioOf } from '../questions/plan/scenario.ts'
 
-/** Options of `plan`: see docs/planning.md. */
+/** Options of `plan`: see docs/systems/planning.md. */
 export interface PlanQuestion {
   /** The objective: a condition on metrics that must hold during the load. */
   readonly until: string

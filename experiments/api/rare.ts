@@ -3,7 +3,7 @@ import { checkOptions, type OptionNames } from '../../engine/index.ts'
 import type { RareAnswer } from '../questions/rare/run/answer.ts'
 import type { RareChoices } from '../questions/rare/run/request.ts'
 
-/** Options of `rare`: see docs/rare-events.md. */
+/** Options of `rare`: see docs/systems/rare-events.md. */
 export interface RareOptions extends RareChoices {
   /** Parameter values that override those of the study or the model. */
   readonly set?: Settings

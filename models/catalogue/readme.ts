@@ -38,7 +38,7 @@ export function freshReadme(text: string, model: Model, claims: Claims): string 
  * @throws {Error} when the place of the table is missing
  */
 export function withParts(text: string, kinds: Iterable<PartKind>): string {
-  const rows = Array.from(kinds, ({ name, title }) => [`[\`${name}\`](../models/parts/${name}/README.md)`, title])
+  const rows = Array.from(kinds, ({ name, title }) => [`[\`${name}\`](../../models/parts/${name}/README.md)`, title])
   const sorted = rows.toSorted(([a = ''], [b = '']) => (a < b ? -1 : 1))
   return withTable(text, 'parts', markdownTable(['Part', 'What it is'], sorted), 'The page of systems')
 }

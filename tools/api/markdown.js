@@ -141,7 +141,7 @@ function pagesOf(project) {
   pages.push({ file: 'types.md', title: 'Types that the exports mention', sections })
   const links = pages.map(({ file, title }) => `- [${title}](${file})`).join('\n')
   const about =
-    'The names that a program can import, by entry point. The last page has the types that cannot be imported by name. Each bundled model is described by its [README](../models.md).'
+    'The names that a program can import, by entry point. The last page has the types that cannot be imported by name. Each bundled model is described by its [README](../studies/models.md).'
   return [...pages, { file: 'README.md', title: 'API reference', sections: [about, links] }]
 }
 

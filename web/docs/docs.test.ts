@@ -88,12 +88,12 @@ describe('the documentation in the explorer', () => {
   })
 
   it.for([
-    ['studies.md#expressions', '#docs/studies?expressions'],
+    ['../studies/studies.md#expressions', '#docs/studies?expressions'],
     ['#what-is-searched', '#docs/planning?what-is-searched'],
-    ['../engine/README.md', '#docs/engine/README'],
-    ['../models/queueing/mmc/README.md#claims', '#queueing/mmc'],
-    ['../examples/bank.mjs', undefined],
-  ])('leads from %s in docs/planning.md to %s', ([to, address]) => {
-    expect(addressOf('docs/planning.md', to!, new Set(['queueing/mmc']))).toBe(address)
+    ['../../engine/README.md', '#docs/engine/README'],
+    ['../../models/queueing/mmc/README.md#claims', '#queueing/mmc'],
+    ['../../examples/bank.mjs', undefined],
+  ])('leads from %s in docs/systems/planning.md to %s', ([to, address]) => {
+    expect(addressOf('docs/systems/planning.md', to!, new Set(['queueing/mmc']))).toBe(address)
   })
 })

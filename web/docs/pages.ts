@@ -26,8 +26,9 @@ const fromRoot = (key: string): string => resolved('web/docs/pages.ts', key)
 /** The path from the project's root of what a file links to. */
 const resolved = (file: string, to: string): string => new URL(to, `file:///${file}`).pathname.slice(1)
 
-/** `explorer` for docs/explorer.md, `engine/README` for engine/README.md. */
-const nameOf = (file: string): string => file.replace(/^docs\//, '').replace(/\.md$/, '')
+/** `charts` for docs/studies/charts.md, `engine/README` for engine/README.md. A reference page keeps its address in any folder. */
+const nameOf = (file: string): string =>
+  file.replace(/^docs\/(?:(?:studies|systems|code|engine)\/)?/, '').replace(/\.md$/, '')
 
 const pages = new Map(
   Object.entries(texts).map(([key, load]) => [nameOf(fromRoot(key)), { file: fromRoot(key), load }]),

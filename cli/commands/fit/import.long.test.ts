@@ -77,7 +77,9 @@ describe.skipIf(prometheusProblem)('a real Prometheus', () => {
   afterAll(() => server.stop())
 
   it('gives the capacity by the query of the docs', async () => {
-    const [command] = /^curl [^`]+/m.exec(readFileSync(new URL('../../../docs/traces.md', import.meta.url), 'utf8'))!
+    const [command] = /^curl [^`]+/m.exec(
+      readFileSync(new URL('../../../docs/systems/traces.md', import.meta.url), 'utf8'),
+    )!
     spawnSync('sh', ['-c', command.replace('http://localhost:9090', server.url)], {
       cwd: folder,
       env: { ...process.env, no_proxy: '*' },

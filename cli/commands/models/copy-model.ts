@@ -23,7 +23,7 @@ export function copyOfModel(from: string, name: string): SkeletonFile[] {
   const { models, files } = JSON.parse(readFileSync(sourcesFile, 'utf8')) as ModelSources
   if (!Object.hasOwn(models, from))
     throw new Error(
-      `${from} cannot be copied: it uses the internals of the parts. Give a part a policy, or write a part of your own: see docs/policies.md.`,
+      `${from} cannot be copied: it uses the internals of the parts. Give a part a policy, or write a part of your own: see docs/studies/policies.md.`,
     )
   const folder = `models/${from}/`
   const code = models[from]!.map((path) => ({

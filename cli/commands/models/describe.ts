@@ -212,10 +212,10 @@ async function printModel(
   if (presets !== undefined) {
     const own = presets.parameters.filter((key) => key !== 'like').join(', ')
     print(
-      `Preset: like=${presets.names.join(' or ')} (docs/products.md)${own === '' ? '' : `, which also uses ${own}`}.`,
+      `Preset: like=${presets.names.join(' or ')} (docs/systems/products.md)${own === '' ? '' : `, which also uses ${own}`}.`,
     )
   }
-  if (roles !== undefined) print(`It can run on a network (docs/own-network.md). Roles: ${roles.join(', ')}.`)
+  if (roles !== undefined) print(`It can run on a network (docs/studies/own-network.md). Roles: ${roles.join(', ')}.`)
   print(`Default run: ${run}.`)
   const more = (ofStudy ?? []).map(({ claim, expect, within, at, source: from }) => {
     const nearness = within === undefined ? '' : ` within ${within}`

@@ -30,7 +30,7 @@ describe('a new model', () => {
 
   // Validates it and has it tested as well.
   it.runIf(inCi)(
-    'becomes what docs/adding-a-model.md makes of it, from top to bottom',
+    'becomes what docs/engine/adding-a-model.md makes of it, from top to bottom',
     async () => {
       const samples = samplesOf(pageOfNewModel, readPage(pageOfNewModel))
       expect(await follow(samples, root, join(root, 'dist/cli/main.js'))).toBeUndefined()

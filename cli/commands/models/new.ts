@@ -83,7 +83,7 @@ async function newModel(name: string, { from }: { from?: string }): Promise<void
   }
   print(written.join('\n'))
   print(
-    `\nTry: meanwhile run ${name}, meanwhile sweep ${name}, meanwhile validate ${name}\nNext: docs/adding-a-model.md`,
+    `\nTry: meanwhile run ${name}, meanwhile sweep ${name}, meanwhile validate ${name}\nNext: docs/engine/adding-a-model.md`,
   )
 }
 

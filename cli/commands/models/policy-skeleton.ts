@@ -90,7 +90,7 @@ function parameterFor({ parameters }: Model, called: string, asked: string | und
   if (name !== undefined && second === undefined) return name
   if (all.length === 0)
     throw new Error(
-      `${called} has no parameter that takes a policy. To change its code, copy it: see "Where no hook is enough" in docs/policies.md.`,
+      `${called} has no parameter that takes a policy. To change its code, copy it: see "Where no hook is enough" in docs/studies/policies.md.`,
     )
   const problem =
     name === undefined

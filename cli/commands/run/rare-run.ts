@@ -96,7 +96,7 @@ const [progressDelay, progressInterval] = [700, 200]
 /** Milliseconds without a finished replication after which the user is told why. */
 const longPilot = 30_000
 const slowStart =
-  'No replication is finished yet. Every path is replayed from its start, so long paths are slow, as is a level that says little about how near the target is: see docs/rare-events.md. --budget limits the time.'
+  'No replication is finished yet. Every path is replayed from its start, so long paths are slow, as is a level that says little about how near the target is: see docs/systems/rare-events.md. --budget limits the time.'
 
 /** Asks with a progress bar, until ^C or the end of the budget. */
 async function askWithProgress(

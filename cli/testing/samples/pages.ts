@@ -34,7 +34,7 @@ export interface CommandLine {
 }
 
 /** The page that makes a model: what it says is done in a checkout, by the test of `meanwhile new`. */
-export const pageOfNewModel = 'docs/adding-a-model.md'
+export const pageOfNewModel = 'docs/engine/adding-a-model.md'
 
 /** The pages whose samples are tested, as paths from the root of the project. */
 export function allPages(): string[] {

@@ -9,7 +9,7 @@ import type { Sample } from './pages.ts'
 /** Samples are compiled without the types of Node, which our own must not need. */
 const environment = 'declare const process: { env: Record<string, string | undefined> };'
 
-/** The folder in which the samples of a page are files: `docs/network` for docs/network.md. */
+/** The folder in which the samples of a page are files: `docs/engine/network` for docs/engine/network.md. */
 export function folderOf({ page }: Pick<Sample, 'page'>): string {
   return page.replace(/\.md$/, '')
 }

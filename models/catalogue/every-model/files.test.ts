@@ -12,7 +12,7 @@ describe.each([...loaded])('the model %s', (name, { model, claims }) => {
   it('has all files of a model', () => {
     const expected = ['model.ts', 'model.test.ts', 'validation.ts', 'README.md']
     const missing = expected.filter((file) => !existsSync(join(folder, file)))
-    expect(missing, `Add to models/${name}: ${missing.join(', ')} (see docs/adding-a-model.md)`).toEqual([])
+    expect(missing, `Add to models/${name}: ${missing.join(', ')} (see docs/engine/adding-a-model.md)`).toEqual([])
   })
 
   it('comes with a study that draws at least one chart', () => {

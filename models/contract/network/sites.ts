@@ -164,7 +164,7 @@ export function sitesParameter(kind: 'matrix' | 'topology', doc: string): Parame
         throw new ValueProblem(input, problem.message.replace(/.*expected |\.$/g, ''))
       return formOf(...generator)
     }
-    const file = readOrRefuse(input, `a ${kind} as in docs/own-network.md`, () => readSites(input, kind))
+    const file = readOrRefuse(input, `a ${kind} as in docs/studies/own-network.md`, () => readSites(input, kind))
     if (file !== undefined) return fileValue(file)
     const meant = kind === 'topology' ? didYouMean(input.split('(')[0]!, Object.keys(generators)) : ''
     throw new ValueProblem(input, meant === '' ? expects : `${expects}.${meant.slice(0, -1)}`)

@@ -277,7 +277,7 @@ export class Backend {
       const why = (error as Error).message
       return hosts.host.refuse(
         `${what} to ${service.name}, which cannot simulate that: ${why}`,
-        'See "Limits of sql" in docs/code-protocols.md',
+        'See "Limits of sql" in docs/code/code-protocols.md',
         '',
       )
     }

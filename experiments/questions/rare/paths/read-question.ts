@@ -4,7 +4,7 @@ import type { Vocabulary } from '../levels/vocabulary.ts'
 
 /**
  * A rare-event question as the user gives it; values may have units. Its probability is that of one path, a simulated
- * trajectory. By default that is an excursion: the level leaves `from` and returns. See docs/rare-events.md.
+ * trajectory. By default that is an excursion: the level leaves `from` and returns. See docs/systems/rare-events.md.
  */
 export interface GivenQuestion {
   /** What is to reach the target: a name such as `web.inside`, or an expression. */

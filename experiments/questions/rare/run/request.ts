@@ -4,7 +4,7 @@ import type { GivenQuestion } from '../paths/read-question.ts'
 import { MOST_PATHS, splittingDefaults } from '../splitting/question.ts'
 import { mostReplications, type RareRequest } from './ask.ts'
 
-/** A question, and the method and effort of its answer: see docs/rare-events.md. */
+/** A question, and the method and effort of its answer: see docs/systems/rare-events.md. */
 export interface RareChoices extends GivenQuestion {
   /** Default: `fixed-effort`. */
   readonly method?: 'fixed-effort' | 'adaptive' | undefined
