@@ -11,7 +11,7 @@ import { requireCoverage } from './program.ts'
 import { cpuClock } from './usage.ts'
 
 /**
- * `node build/bench/calibrate.js [REPETITIONS] [FIRST]`: how closely `meanwhile calibrate` finds three known values, and how often its
+ * `npm run bench -- calibrate [REPETITIONS] [FIRST]`: how closely `meanwhile calibrate` finds three known values, and how often its
  * intervals hold them. Each repetition simulates a load test with its own seed, disturbs every value by 2 %, and calibrates from
  * values up to ten times off. The calibration is told neither the length of the test nor the size of the disturbance.
  */

@@ -5,7 +5,7 @@ import { parseStudy } from '../experiments/study/files/load-study.ts'
 import { runStudy } from '../experiments/run/sweep/run-study.ts'
 
 /**
- * `node build/bench/false-alarms.js [COMPARISONS]`: how often `meanwhile compare` says CHANGED where nothing has. Each
+ * `npm run bench -- false-alarms [COMPARISONS]`: how often `meanwhile compare` says CHANGED where nothing has. Each
  * comparison is of one small study of M/M/c with two seeds. Ends with code 1 above 7 %.
  */
 

@@ -5,7 +5,7 @@ import { incompleteGamma } from '../analysis/statistics/special-functions.ts'
 import { parseLaw, Simulation } from '../engine/index.ts'
 
 /**
- * `node build/bench/fit.js [SAMPLES]`: in how many samples of 1000 values `meanwhile fit` finds the law that they were drawn
+ * `npm run bench -- fit [SAMPLES]`: in how many samples of 1000 values `meanwhile fit` finds the law that they were drawn
  * from, with its parameters. Ends with code 1 when that is less than 95 % for one of the laws.
  */
 

@@ -7,7 +7,7 @@ import { sampleStudy } from '../analysis/testing/sample-study.ts'
 import { scratchFolder } from '../analysis/scratch-folder.ts'
 
 /**
- * `node build/bench/query-scale.js [ROWS]`: seconds that `meanwhile sql` takes over so many runs. Ends with code 1 above
+ * `npm run bench -- queries [ROWS]`: seconds that `meanwhile sql` takes over so many runs. Ends with code 1 above
  * 2 s for a million.
  */
 

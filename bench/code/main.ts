@@ -53,7 +53,7 @@ const drainings: Readonly<Record<string, Way>> = {
 }
 
 /**
- * `node build/bench/code/main.js [ROUNDS]`: processor time of the user's code, per request, beyond that of the same system without the box. In each round
+ * `npm run bench -- code [ROUNDS]`: processor time of the user's code, per request, beyond that of the same system without the box. In each round
  * all run in turn; medians of user and system time, all threads. Ends with code 1 when a number is above its bar.
  */
 

@@ -8,7 +8,7 @@ import { parseStudy } from '../../experiments/study/files/load-study.ts'
 import type { Study } from '../../experiments/study/study.ts'
 
 // Measures what a sweep of many short runs costs beside the runs themselves, and what resuming a finished one costs.
-// node --expose-gc build/bench/sweep/overhead.js [design points, a multiple of 200]
+// npm run bench -- sweep [design points, a multiple of 200]
 
 const points = Number(process.argv[2] ?? 20_000)
 const jobs = 2
