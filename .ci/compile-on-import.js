@@ -24,10 +24,13 @@ const withGlob = `import { glob as __glob } from '${import.meta.url}'; import.me
 
 const tsconfigRaw = { compilerOptions: { useDefineForClassFields: false, verbatimModuleSyntax: true } }
 
+/** The text that replaces a file, under `npm run mutants`. */
+const mutant = JSON.parse(process.env.MEANWHILE_MUTANT ?? '{}')
+
 /** Oxc is ten times as fast as esbuild here, but needs a library at run time for `using`, and for a closing script tag in a template. */
 async function compile(url) {
   const sourcefile = fileURLToPath(url)
-  const source = readFileSync(sourcefile, 'utf8')
+  const source = mutant[sourcefile] ?? readFileSync(sourcefile, 'utf8')
   const text = source.includes('import.meta.glob') ? withGlob + source : source
   if (/\busing \w+ (=|of)\s|<\/script/.test(text)) {
     const { transform } = await import('esbuild')

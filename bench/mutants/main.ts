@@ -2,6 +2,7 @@
  * Mutation testing of models. mutations.ts lists the possible changes, sample.ts draws some, and changed-model.ts
  * compiles them. trial.ts has a child process (trial-process.ts) run the tests and claims of each mutant, and report.ts
  * lists the survivors, apart from those in equivalent.yaml. kept.ts stores results, so that a run can resume.
+ * core.ts has the trials of the engine and the judge.
  * @module
  */
 import { readFileSync } from 'node:fs'
@@ -10,16 +11,18 @@ import { packageRoot } from '../../models/catalogue/package-root.ts'
 import { shortHash } from '../../models/contract/values/hash.ts'
 import { listModels, loadedFrom } from '../../models/catalogue/registry.ts'
 import { countOf, runProgram } from '../program.ts'
-import { moduleOf, sourcesOf } from './changed-model.ts'
+import { moduleOf } from './changed-model.ts'
+import { core, coreTrial } from './core.ts'
 import { Kept } from './kept.ts'
 import { outdatedOf, readEquivalent, type Row, rowOf, tableOf, type Tried } from './report.ts'
-import { sampleOf } from './sample.ts'
+import { filesOf, sampleOf } from './sample.ts'
 import { type Trial, trialOf } from './trial.ts'
 
 const USAGE = `Usage: npm run mutants -- (MODEL... | --all) [--count N] [--seed TEXT] [--json FILE]
 
 Would anybody notice if a line of a model were wrong? Changes one place in its code at a time, N in all, default 30, drawn by the
 seed; has its tests and then its claims look at each, and lists those that nobody notices.
+In place of a model, name a subject of the core: ${[...core.keys()].join(', ')}.
 
   --all         every bundled model and part
   --json FILE   keep there what came of each change, so that the same command goes on after a break and tries only what is missing`
@@ -31,7 +34,7 @@ await runProgram(USAGE, { all: false, count: '30', seed: 'mutants', json: undefi
   const equivalent = readEquivalent(join(packageRoot, 'bench', 'mutants', 'equivalent.yaml'))
   const kept = new Kept(values.json)
   // A wrong name should not wait for the others.
-  for (const model of models) loadedFrom(model)
+  for (const model of models) if (!core.has(model)) loadedFrom(model)
   const rows: Row[] = []
   for (const model of models) {
     try {
@@ -51,15 +54,18 @@ await runProgram(USAGE, { all: false, count: '30', seed: 'mutants', json: undefi
 /** Tests the sampled mutants of a model, except those whose saved result still holds. */
 async function tryModel(model: string, kept: Kept, drawn: { count: number; seed: string }): Promise<Tried[]> {
   const hash = (...texts: string[]): string => shortHash(JSON.stringify(texts), 16)
-  const sources = hash(drawn.seed, ...sourcesOf(model).map((file) => readFileSync(join(packageRoot, file), 'utf8')))
-  const whole = hash(await moduleOf(model))
+  const sources = hash(drawn.seed, ...filesOf(model).map((file) => readFileSync(join(packageRoot, file), 'utf8')))
+  const subject = core.get(model)
+  // The tests of the core are not hashed, so its survivors are always tried again.
+  const whole = hash(subject ? String(Date.now()) : await moduleOf(model))
   const known = kept.known(model, { sources, whole })
   const tried: Tried[] = []
   let trial: Trial | undefined
   try {
     for (const [at, changed] of sampleOf(model, drawn).entries()) {
       const { file, line, change } = changed
-      const noticed = known[at]?.noticed ?? (await (trial ??= await trialOf(model)).try(changed))
+      const noticed =
+        known[at]?.noticed ?? (await (trial ??= await (subject ? coreTrial(subject) : trialOf(model))).try(changed))
       tried.push({ file, line, change, noticed })
     }
   } finally {

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { packageRoot } from '../../models/catalogue/package-root.ts'
 import { shortHash } from '../../models/contract/values/hash.ts'
 import { type ChangedFile, compiled, sourcesOf } from './changed-model.ts'
+import { core } from './core.ts'
 import { describeMutation, type Mutation, mutationsOf } from './mutations.ts'
 
 /** A change of one place of a model. */
@@ -18,7 +19,7 @@ export interface Change extends ChangedFile {
  */
 export function sampleOf(model: string, { count, seed }: { count: number; seed: string }): Change[] {
   const chosen: Change[] = []
-  const seen = new Set(sourcesOf(model).map((file) => compiled(read(file))))
+  const seen = new Set(filesOf(model).map((file) => compiled(read(file))))
   for (const { file, text, mutation } of shuffled(model, seed)) {
     if (chosen.length === count) break
     const changed = text.slice(0, mutation.start) + mutation.replacement + text.slice(mutation.end)
@@ -35,7 +36,7 @@ export function sampleOf(model: string, { count, seed }: { count: number; seed: 
 
 /** All changes in the order of a hash. */
 function shuffled(model: string, seed: string): { file: string; text: string; mutation: Mutation; rank: string }[] {
-  const all = sourcesOf(model).flatMap((file) => {
+  const all = filesOf(model).flatMap((file) => {
     const text = read(file)
     const alike = new Map<string, number>()
     return mutationsOf(text).map((mutation) => {
@@ -47,6 +48,9 @@ function shuffled(model: string, seed: string): { file: string; text: string; mu
   })
   return all.sort((a, b) => (a.rank < b.rank ? -1 : 1))
 }
+
+/** The files that may change, of a model or of a subject of the core. */
+export const filesOf = (name: string): readonly string[] => core.get(name)?.sources ?? sourcesOf(name)
 
 const read = (file: string): string => readFileSync(join(packageRoot, file), 'utf8')
 
