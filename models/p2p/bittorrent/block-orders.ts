@@ -1,8 +1,6 @@
 import type { RandomStream, Simulation } from '../../../engine/index.ts'
-import { onRunEnd } from '../../contract/metrics/run-end.ts'
 import type { ModelNetwork } from '../../definition.ts'
 import { enlarge } from '../../shared/overlay/growing.ts'
-import { WATERMARK } from './libtorrent-choker.ts'
 import type { Orders } from './orders.ts'
 import type { Picker } from './picker.ts'
 import type { Rules } from './parameters.ts'
@@ -27,8 +25,7 @@ export function blockOrders(
   network?: ModelNetwork,
 ): Orders {
   const done: number[] = []
-  const adapts = rules.client === 'libtorrent'
-  const pauses = adapts || rules.roundTrip > 0 || network?.layout.hasLatency === true
+  const pauses = rules.roundTrip > 0 || network?.layout.hasLatency === true
   /** Requests open on a half, oldest first: the first `open[half]` entries from `half * pipeline`. */
   let queue = new Int32Array(0)
   let open = new Int32Array(0)
@@ -36,14 +33,6 @@ export function blockOrders(
   let readyAt = new Float64Array(0)
   /** Pending start of the oldest request, -1 for none. */
   let waiting = new Float64Array(0)
-  /** For the rules of libtorrent: when a half was unchoked, s, and the blocks that have arrived since. */
-  let begunAt = new Float64Array(0)
-  let arrivals = new Int32Array(0)
-  /** Whether `pipeline` has kept a transfer below the rate that libtorrent would reach. */
-  let isHeldBack = false
-  const text = 'pipeline limits the rate of some transfers. libtorrent allows 500 requests: raise it.'
-  if (adapts && rules.pipeline < 500)
-    onRunEnd(sim, { remarks: () => (isHeldBack ? [{ kind: 'ineffective', subject: 'pipeline', text }] : []) })
   const actions: (() => void)[] = []
   const blocks = new Blocks(peers, pieces, rules.blocksPerPiece, rules.maxUploaders)
   const blockBits = rules.pieceBits / rules.blocksPerPiece
@@ -52,12 +41,10 @@ export function blockOrders(
     queue = enlarge(queue, capacity * rules.pipeline)
     open = enlarge(open, capacity)
     if (pauses) readyAt = enlarge(readyAt, capacity * rules.pipeline)
-    if (adapts) [begunAt, arrivals] = [enlarge(begunAt, capacity), enlarge(arrivals, capacity)]
     waiting = enlarge(waiting, capacity).fill(-1, before)
   })
 
   function begin(half: number): void {
-    if (adapts) [begunAt[half], arrivals[half]] = [sim.now, 0]
     ask(half, -1)
     sendNext(half)
   }
@@ -67,7 +54,6 @@ export function blockOrders(
     const block = queue[half * rules.pipeline]!
     const piece = transfers.piece[half]!
     remove(half, 0)
-    if (adapts) arrivals[half]!++
     const others = blocks.timesAsked(receiver, block) - 1
     const complete = blocks.arrive(receiver, block)
     if (others > 0) cancel(receiver, block)
@@ -113,15 +99,8 @@ export function blockOrders(
     const from = peers.host[sender]!
     const to = peers.host[receiver]!
     const roundTrip = network ? network.latency(to, from) + network.latency(from, to) : rules.roundTrip
-    // A request waits behind the data that its peer has buffered for the other.
-    const buffered = adapts && transfers.piece[half ^ 1]! >= 0 ? WATERMARK + blockBits / 2 : 0
-    const behindData = buffered && (buffered * transfers.uploads[receiver]!) / peers.up[receiver]!
     let piece = last
-    // libtorrent keeps the blocks of 3 s on order, and at least two: update_desired_queue_size.
-    const wanted = adapts ? Math.max(2, Math.floor((3 * arrivals[half]!) / (sim.now - begunAt[half]!)) || 0) : pipeline
-    if (wanted > pipeline && pipeline * blockBits < roundTrip * Math.min(peers.up[sender]!, peers.down[receiver]!))
-      isHeldBack = true
-    while (open[half]! < Math.min(wanted, pipeline)) {
+    while (open[half]! < pipeline) {
       if (piece < 0 || !pieces.isBegun(receiver, piece)) piece = picker.pick(sender, receiver)
       if (piece < 0 && !(endGame && pieces.inEndGame(receiver))) return
       const block = piece >= 0 ? blocks.ask(receiver, piece) : askAgain(half, sender, receiver)
@@ -129,7 +108,7 @@ export function blockOrders(
       picker.countSent(sender, pieceOf(block), 1)
       const at = half * pipeline + open[half]!++
       queue[at] = block
-      if (pauses) readyAt[at] = sim.now + roundTrip + behindData
+      if (pauses) readyAt[at] = sim.now + roundTrip
     }
   }
 

@@ -27,20 +27,20 @@ export class Choker extends Slots {
   private markBefore = new Float64Array(0)
   /** The last result of `Pieces.shared` for a half. */
   private shared = new Uint16Array(0)
-  protected readonly sim: Simulation
+  private readonly sim: Simulation
   private readonly pieces: Pieces
-  protected readonly transfers: Transfers
-  protected readonly rules: Rules
-  protected readonly stream: RandomStream
-  protected readonly own: OwnChokers | undefined
+  private readonly transfers: Transfers
+  private readonly rules: Rules
+  private readonly stream: RandomStream
+  private readonly own: OwnChokers | undefined
   /** The halves that `round` has chosen, and the kind of slot for each. */
   chosen = new Int32Array(16)
   chosenSlots = new Uint8Array(16)
   private chosenCount = 0
   /** Candidates for a slot and their scores: the first `found` entries. */
-  protected candidates = new Int32Array(16)
+  private candidates = new Int32Array(16)
   private scores = new Float64Array(16)
-  protected found = 0
+  private found = 0
   /** Places of the candidates among which the best is, in no order: the first `listed` entries. */
   private shortlist = new Int32Array(16)
   private listed = 0
@@ -76,19 +76,6 @@ export class Choker extends Slots {
     for (let i = this.connections.degree[peer]! - 1; i >= 0; i--) this.transfers.recentlyUsed[list[i]!] = 1
     this.mark(peer)
     this.mark(peer)
-  }
-
-  /** A half is about to give up its slot, between rounds. */
-  lapsed(_half: number): void {}
-
-  /** Whether a round unchokes its choice at once, while those that it has choked still finish what is in flight. */
-  overbooks(_peer: number): boolean {
-    return false
-  }
-
-  /** Whether choking a half that is being sent on breaks its connection. */
-  isFatal(_half: number): boolean {
-    return false
   }
 
   /** The half that gets a slot freed between rounds; -1 if none would use it. */
@@ -271,7 +258,7 @@ export class Choker extends Slots {
    * Collects the candidates for a slot, from a random start for fairness.
    * @param served whether unchoked neighbours count too
    */
-  protected gather(peer: number, served: boolean): void {
+  private gather(peer: number, served: boolean): void {
     const { pieces, slot } = this
     const { neighbours, lists, degree } = this.connections
     const list = lists[peer]!
@@ -413,7 +400,7 @@ export class Choker extends Slots {
     return back === 1 ? this.transfers.delivered[half ^ 1]! : this.transfers.begun[half]!
   }
 
-  protected draw(count: number): number {
+  private draw(count: number): number {
     return count === 1 ? 0 : this.stream.integer(0, count - 1)
   }
 }

@@ -3,10 +3,11 @@ import { onRunEnd } from '../../contract/metrics/run-end.ts'
 import { defineModel, type Metrics, type ModelNetwork } from '../../definition.ts'
 import { spectatorOf } from '../../contract/model/spectator.ts'
 import { openLedger } from './ledger.ts'
+import { LibtorrentSwarm } from './libtorrent/swarm.ts'
 import { type BitTorrent, dependsOn, parameters, rulesOf } from './parameters.ts'
 import { Role, Speed } from './peers.ts'
 import { makePopulation } from './population.ts'
-import { Swarm } from './swarm.ts'
+import { type AnySwarm, Swarm } from './swarm.ts'
 import * as theory from './theory.ts'
 
 const metrics = {
@@ -124,15 +125,15 @@ export default defineModel({
       return `oneClub is ${p.oneClub}, with arrivals=${p.arrivals} and ${p.pieces} pieces: expected 0, or poisson and 2 pieces or more.`
     if (p.transferUnit === 'piece' && p.roundTrip > 0)
       return `roundTrip is ${p.roundTrip} s, but applies only to block requests: set transferUnit=block.`
-    if (p.client === 'libtorrent' && isOfMainline(p))
-      return 'client is libtorrent, whose choker has no snubAfter, no rateCount=by-piece, and no pairwise or random leecherChoking: remove them, or set client=mainline.'
+    const foreign = p.client === 'libtorrent' && ruleOfMainline(p)
+    if (foreign) return `client is libtorrent, which has no ${foreign}: change that, or set client=mainline.`
     if (p.roundTrip >= p.chokeInterval)
       return `roundTrip is ${p.roundTrip} s and chokeInterval ${p.chokeInterval} s: expected a shorter round trip, or nothing arrives before the next choke.`
     return undefined
   },
   build(sim, p, network) {
     const rules = rulesOf(p)
-    const swarm: Swarm = new Swarm(
+    const swarm: AnySwarm = new (p.client === 'libtorrent' ? LibtorrentSwarm : Swarm)(
       sim,
       rules,
       {
@@ -180,8 +181,15 @@ export default defineModel({
   },
 })
 
-const isOfMainline = ({ leecherChoking, snubAfter, rateCount }: BitTorrent): boolean =>
-  leecherChoking === 'pairwise' || leecherChoking === 'random' || snubAfter < Infinity || rateCount === 'by-piece'
+/** The first setting that only the original client has. */
+function ruleOfMainline(p: BitTorrent): string | undefined {
+  if (p.transferUnit === 'piece') return 'transferUnit=piece'
+  if (p.leecherChoking === 'pairwise' || p.leecherChoking === 'random') return `leecherChoking=${p.leecherChoking}`
+  if (p.rateCount === 'by-piece') return 'rateCount=by-piece'
+  if (p.chokeAt !== 'piece-end') return `chokeAt=${p.chokeAt}`
+  if (p.snubAfter < Infinity) return 'snubAfter'
+  return p.smartSeed ? 'smartSeed' : undefined
+}
 
 /** Warnings where the model is known to differ from the real libtorrent. */
 function knownMisses(p: BitTorrent): Remark[] {
@@ -192,7 +200,6 @@ function knownMisses(p: BitTorrent): Remark[] {
       p.freeRiderShare + p.slowShare + p.fastShare > 0 &&
       'Against small swarms of the real libtorrent, the extra time of free riders and slow peers is up to 40 points too high: see docs/accuracy.md.',
     blocksPerPiece:
-      p.transferUnit === 'block' &&
       Math.abs(p.blocksPerPiece / blocks - 1) > 0.2 &&
       `The blocks of libtorrent have 16 KiB: set blocksPerPiece to ${blocks}.`,
   }

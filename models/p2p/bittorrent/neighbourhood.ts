@@ -22,9 +22,6 @@ export function makeNeighbourhood(
   /** By peer: the number of the last tracker request that one of its neighbours has made. */
   let knownAt = new Float64Array(0)
   let requests = 0
-  /** Pairs of peers that may not connect for now. */
-  const apart = new Set<string>()
-  const pairOf = (a: number, b: number): string => String([peers.serial[a]!, peers.serial[b]!].sort((x, y) => x - y))
   peers.follow((capacity) => (knownAt = enlarge(knownAt, capacity)))
 
   /** Asks the tracker when neighbours are few, or when none of them has anything to offer to a leecher. */
@@ -47,7 +44,6 @@ export function makeNeighbourhood(
     for (const other of tracker.list(peer, trackerList)) {
       if (degree[other]! >= maxNeighbours || knownAt[other] === request) continue
       if (pieces.isComplete(peer) && pieces.isComplete(other)) continue
-      if (apart.size > 0 && apart.has(pairOf(peer, other))) continue
       connect(peer, other)
       if (degree[peer]! >= maxNeighbours) return
     }
@@ -62,23 +58,6 @@ export function makeNeighbourhood(
       choker.reset(direction)
       // A server always has a free slot, so the new client looks for its servers instead: see `Swarm.join`.
       if (choker.freeSlot(near) !== Slot.none && !rules.clientServer) couldServe(near)
-    }
-  }
-
-  /** Ends an idle connection until the returned function is called, which opens it again if both peers still want it. */
-  function suspend(half: number): () => void {
-    const ends = [connections.end[half]!, connections.end[half ^ 1]!] as const
-    const pair = pairOf(...ends)
-    apart.add(pair)
-    disconnect(half)
-    return () => {
-      apart.delete(pair)
-      const hasRoom = (peer: number): boolean =>
-        peers.present[peer] === 1 &&
-        peers.role[peer] !== Role.leaving &&
-        connections.degree[peer]! < rules.maxNeighbours
-      if (pairOf(...ends) === pair && ends.every(hasRoom) && !ends.every((peer) => pieces.isComplete(peer)))
-        connect(...ends)
     }
   }
 
@@ -115,7 +94,7 @@ export function makeNeighbourhood(
     }
   }
 
-  return { lookAround, askTracker, connect, disconnect, suspend, announce }
+  return { lookAround, askTracker, connect, disconnect, announce }
 }
 
 export type Neighbourhood = ReturnType<typeof makeNeighbourhood>
@@ -157,9 +136,10 @@ const patience = 6
 export function biased(
   all: Tracker,
   stream: RandomStream,
-  { peers, connections, transfers }: Omit<Tables, 'pieces'>,
+  { peers, connections }: Pick<Tables, 'peers' | 'connections'>,
   { layout, settings }: ModelNetwork,
   external: number,
+  isIdle: (peer: number) => boolean,
 ): Tracker {
   const bySite = settings.sites.names.map(() => makeTracker(stream))
   const siteOf = (peer: number): number => layout.siteOf[peers.host[peer]!]!
@@ -171,8 +151,7 @@ export function biased(
       const isFar = (peer: number): boolean => siteOf(peer) !== siteOf(asking)
       const known = connections.neighbours[asking]?.slice(0, connections.degree[asking]).filter(isFar).length ?? 0
       const near = bySite[siteOf(asking)]!.list(asking, count)
-      const isStuck =
-        peers.rounds[asking]! >= patience && [asking, ...near].every((peer) => transfers.downloads[peer] === 0)
+      const isStuck = peers.rounds[asking]! >= patience && [asking, ...near].every(isIdle)
       const wanted = Math.min(count, Math.max(external - known, Number(isStuck)))
       // So many that a few are at other sites, even if one site has most peers.
       const far = wanted === 0 ? [] : all.list(asking, 20 * wanted + count).filter(isFar)

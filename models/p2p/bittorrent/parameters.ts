@@ -139,7 +139,7 @@ const ownParameters = {
   ),
   client: choice(
     ['mainline', 'libtorrent'],
-    "Whose rules rank neighbours, refill free upload slots, finish begun pieces and size the pipeline: those of Cohen's original client, or of libtorrent.",
+    "Whose rules the peers follow: those of Cohen's original client, or those of libtorrent, which are simulated message by message and take longer to run.",
   ),
   exactShares: boolean('Whether each class of a flash crowd has exactly its share of the leechers, in a random order.'),
 }

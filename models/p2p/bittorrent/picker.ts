@@ -1,5 +1,4 @@
 import type { RandomStream } from '../../../engine/index.ts'
-import type { Connections } from './connections.ts'
 import { lowestBit, type Pieces } from './pieces.ts'
 import type { OwnPicker } from './own-policies.ts'
 import type { Rules } from './parameters.ts'
@@ -10,16 +9,13 @@ export class Picker {
   private readonly rules: Rules
   private readonly stream: RandomStream
   private readonly own: OwnPicker | undefined
-  /** Set only for the rules of libtorrent. */
-  private readonly connections: Connections | undefined
   /** The pieces to choose from, as a bitfield. */
   private readonly wanted: Int32Array
   private readonly ties: Int32Array
   /** Requests by `origin * pieces + piece`, so that a smart initial seed sends its least-sent piece; else empty. */
   private readonly timesSent: Int32Array
 
-  constructor(pieces: Pieces, rules: Rules, stream: RandomStream, own?: OwnPicker, connections?: Connections) {
-    this.connections = rules.client === 'libtorrent' ? connections : undefined
+  constructor(pieces: Pieces, rules: Rules, stream: RandomStream, own?: OwnPicker) {
     this.pieces = pieces
     this.rules = rules
     this.stream = stream
@@ -31,7 +27,7 @@ export class Picker {
 
   /** The piece `receiver` asks `sender` for, -1 when there is none. With strict priority a begun piece comes first. */
   pick(sender: number, receiver: number): number {
-    if (this.pieces.missing.size > 0 && (this.rules.strictPriority || this.mustFinish(receiver))) {
+    if (this.rules.strictPriority && this.pieces.missing.size > 0) {
       const resumed = this.resume(sender, receiver)
       if (resumed >= 0) return resumed
     }
@@ -43,23 +39,7 @@ export class Picker {
     if (policy === 'in-order') return this.first()
     if (this.own !== undefined) return this.ask(this.own, receiver)
     const rarest = policy === 'rarest' && held[receiver]! >= randomFirst
-    const found = rarest ? this.listLeast(availability, receiver) : this.listAll()
-    const begun = this.connections && this.ties.subarray(0, found).find((one) => this.pieces.isBegun(receiver, one))
-    return begun ?? this.choose(found)
-  }
-
-  /**
-   * libtorrent prefers a begun piece only to equally rare ones, unless a peer is new or has begun too many.
-   * @source libtorrent 2.0.8: picker_options in peer_connection.cpp, pick_pieces in piece_picker.cpp
-   */
-  private mustFinish(peer: number): boolean {
-    const { connections, pieces, rules } = this
-    if (connections === undefined) return false
-    let begun = 0
-    for (let i = 0; i < pieces.words; i++)
-      for (let rest = pieces.begun[peer * pieces.words + i]!; rest !== 0; rest &= rest - 1) begun++
-    const isTooMany = begun > 1.5 * connections.degree[peer]! || begun * rules.blocksPerPiece > 2048
-    return isTooMany || pieces.held[peer]! < rules.randomFirst
+    return this.choose(rarest ? this.listLeast(availability, receiver) : this.listAll())
   }
 
   /** Counts a request to `sender` for a piece or one of its blocks (1), or its cancellation (-1). */

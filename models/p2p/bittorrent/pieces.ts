@@ -68,10 +68,11 @@ export class Pieces {
     this.inFlight[peer] = 0
   }
 
-  /** For observers. 0: the peer holds the piece; 1: it has requested or received some of it; 2: neither. */
+  /** 0: the peer holds the piece; 1: it has requested or received some of it; 2: neither. */
   state(peer: number, piece: number): number {
-    const isIn = (bits: Int32Array): boolean => (bits[peer * this.words + (piece >>> 5)]! & (1 << (piece & 31))) !== 0
-    return isIn(this.have) ? 0 : isIn(this.taken) || isIn(this.begun) ? 1 : 2
+    const word = peer * this.words + (piece >>> 5)
+    const bit = 1 << (piece & 31)
+    return (this.have[word]! & bit) !== 0 ? 0 : ((this.taken[word]! | this.begun[word]!) & bit) !== 0 ? 1 : 2
   }
 
   /** The word of a row that has the piece which a peer gained last, or `back` pieces earlier; any word if unknown. */

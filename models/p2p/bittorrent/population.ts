@@ -2,11 +2,11 @@ import { arrivals, type Simulation } from '../../../engine/index.ts'
 import type { Ledger } from './ledger.ts'
 import type { BitTorrent } from './parameters.ts'
 import { Role, Speed } from './peers.ts'
-import type { Swarm } from './swarm.ts'
+import type { AnySwarm } from './swarm.ts'
 import { distributionBound } from './theory.ts'
 
 /** Makes leechers join, abort, complete and depart. A flash crowd ends the simulation with its last leecher. */
-export function makePopulation(sim: Simulation, crowd: BitTorrent, swarm: Swarm, ledger: Ledger) {
+export function makePopulation(sim: Simulation, crowd: BitTorrent, swarm: AnySwarm, ledger: Ledger) {
   /** Leechers so far, the upload rate of them all, and their slowest downlink, bit/s. */
   const joined = { count: 0, uploads: 0, slowest: Infinity }
   const linksOf = {

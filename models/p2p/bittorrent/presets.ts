@@ -8,12 +8,12 @@ export const presets = {
     runAgainst: 'libtorrent 2.0',
     sets: {
       transferUnit: { value: 'block', doc: 'Peers request blocks of 16 KiB; give blocksPerPiece to match.' },
-      client: { value: 'libtorrent', doc: 'The choker and the piece picker follow its source.' },
-      strictPriority: { value: false, doc: 'prioritize_partial_pieces is false.' },
-      pipeline: {
-        value: 50,
-        doc: 'It requests the blocks of 3 s, at least 2; the limit of 500 is lowered to save memory.',
+      client: {
+        value: 'libtorrent',
+        doc: 'The messages, the rate limiter, the choker and the piece picker follow its source.',
       },
+      strictPriority: { value: false, doc: 'prioritize_partial_pieces is false.' },
+      pipeline: { value: 500, doc: 'It requests the blocks of 3 s, up to max_out_request_queue.' },
       regularSlots: { value: 7, doc: 'unchoke_slots_limit is 8, of which a fifth, rounded down, is optimistic.' },
       chokeInterval: { value: '15s', doc: 'unchoke_interval is 15 s.' },
       optimisticRounds: { value: 2, doc: 'optimistic_unchoke_interval is 30 s.' },
@@ -26,6 +26,6 @@ export const presets = {
       sequential_download: 'pieceSelection: in-order',
     },
     omits:
-      'Allowed-fast pieces, requests for several whole pieces at once, snubbing, and the ticks of its rate limiter. It overstates what free riding and slow uplinks cost in small swarms.',
+      'Allowed-fast pieces, snubbing with its request time-outs, and the buffers and windows of TCP. Its rate limiter stands for the uplink.',
   },
 } satisfies Presets

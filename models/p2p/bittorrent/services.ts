@@ -45,7 +45,6 @@ export function makeServices(sim: Simulation, tables: Tables & { readonly choker
   function end(half: number): void {
     const { end } = connections
     if (orders.stop(half, true)) waiting.push(end[half]!)
-    choker.lapsed(half)
     choker.vacate(half)
     idle.push(end[half ^ 1]!)
   }

@@ -5,7 +5,6 @@ import { blockOrders } from './block-orders.ts'
 import { Choker } from './choker.ts'
 import { Connections } from './connections.ts'
 import { LastMileTransfers } from './last-mile.ts'
-import { LibtorrentChoker, RECONNECT_AFTER } from './libtorrent-choker.ts'
 import { MaxMinTransfers } from './max-min-transfers.ts'
 import { biased, makeNeighbourhood, makeTracker, type Neighbourhood, type Tracker } from './neighbourhood.ts'
 import type { Orders } from './orders.ts'
@@ -28,6 +27,12 @@ export interface Observer {
   /** Reports wasted bits. */
   readonly wasted: (bits: number) => void
 }
+
+/** What the model needs of a swarm, whatever its client. */
+export type AnySwarm = Pick<
+  Swarm,
+  'peers' | 'pieces' | 'join' | 'becomeSeed' | 'depart' | 'leave' | 'settleUp' | 'settle'
+>
 
 /** Slots of a server, which has no choke rounds: more than there can be clients. */
 const UNLIMITED = 1_000_000_000
@@ -58,29 +63,20 @@ export class Swarm {
     this.observer = observer
     this.pieces = new Pieces(this.peers, rules.pieces, rules.endGame, rules.maxUploaders)
     const callbacks: TransferCallbacks = { arrived: (half) => this.arrived(half), moved: observer.moved }
-    const shared = [sim, this.peers, this.connections, callbacks] as const
-    const equal = rules.bandwidth === 'equal-share'
-    this.transfers =
-      rules.bandwidth === 'max-min'
-        ? new MaxMinTransfers(...shared, network)
-        : network?.layout.topology.bandwidth.some(Number.isFinite)
-          ? new SharedLinkTransfers(...shared, equal, network)
-          : new LastMileTransfers(...shared, equal)
+    this.transfers = makeTransfers(rules, [sim, this.peers, this.connections, callbacks], network)
     const choice = sim.stream('piece choice')
     this.ownPicker = ownPicker(sim, this, rules)
-    const picker = new Picker(this.pieces, rules, choice, this.ownPicker, this.connections)
+    const picker = new Picker(this.pieces, rules, choice, this.ownPicker)
     this.orders =
       rules.transferUnit === 'piece'
         ? pieceOrders(this, picker, rules.pieceBits)
         : blockOrders(sim, this, picker, rules, choice, observer.wasted, network)
-    this.choker =
-      rules.client === 'libtorrent' && !rules.clientServer
-        ? new LibtorrentChoker(sim, this, rules, sim.stream('choking'), (peer) => this.roundSoon(peer))
-        : new Choker(sim, this, rules, sim.stream('choking'))
+    this.choker = new Choker(sim, this, rules, sim.stream('choking'))
     const tracker = makeTracker(sim.stream('tracker'))
+    const isIdle = (peer: number): boolean => this.transfers.downloads[peer] === 0
     this.tracker =
       network && rules.externalPeers < Infinity
-        ? biased(tracker, sim.stream('tracker'), this, network, rules.externalPeers)
+        ? biased(tracker, sim.stream('tracker'), this, network, rules.externalPeers, isIdle)
         : tracker
     this.neighbourhood = makeNeighbourhood(this, this.tracker, rules, (peer) => this.services.mayServe(peer))
     this.services = makeServices(sim, this, this.orders)
@@ -91,23 +87,9 @@ export class Swarm {
    * Adds a peer. Origins (initial seeds) must join first. Call `settleUp` after the last join of this instant.
    * @param lacking the only piece that a leecher lacks; -1: it lacks all
    */
-  join(role: Role, speed: Speed, { up, down }: Links, lacking = -1): number {
-    const { peers, rules } = this
-    const peer = peers.add()
-    peers.role[peer] = role
-    peers.speed[peer] = speed
-    const serial = peers.serial[peer]!
-    if (this.network)
-      peers.host[peer] =
-        role === Role.origin
-          ? this.network.host('seeds', serial)
-          : this.network.host('leechers', serial - rules.initialSeeds)
-    peers.up[peer] = up
-    peers.down[peer] = down
-    peers.joinedAt[peer] = this.sim.now
-    this.giveSlots(peer)
-    this.pieces.reset(peer, role !== Role.leecher)
-    if (lacking >= 0) this.pieces.fillBut(peer, lacking)
+  join(role: Role, speed: Speed, links: Links, lacking = -1): number {
+    const { rules } = this
+    const peer = addPeer(this, rules, { role, speed, links, lacking, now: this.sim.now }, this.network)
     this.tracker.add(peer)
     if (rules.clientServer) {
       // A client connects to every server, and there are no choke rounds.
@@ -121,22 +103,11 @@ export class Swarm {
     return peer
   }
 
-  /** Gives a peer the slots that its role entitles it to. */
-  private giveSlots(peer: number): void {
-    const { role, up, regularSlots, optimisticSlots } = this.peers
-    const { rules } = this
-    const serves = up[peer]! > 0 && (!rules.clientServer || role[peer] === Role.origin)
-    const blind = rules.blindLeechers && role[peer] === Role.leecher
-    const regular = blind ? 0 : rules.regularSlots
-    regularSlots[peer] = !serves ? 0 : rules.clientServer ? UNLIMITED : regular
-    optimisticSlots[peer] = serves && !rules.clientServer ? rules.regularSlots + rules.optimisticSlots - regular : 0
-  }
-
   /** A leecher that has the whole file stays to serve others. */
   becomeSeed(peer: number): void {
     const { end, lists, degree } = this.connections
     this.peers.role[peer] = Role.seed
-    this.giveSlots(peer)
+    giveSlots(this.peers, this.rules, peer)
     this.choker.becomeSeed(peer)
     // Two seeds have nothing to exchange, so the connection is freed for others.
     const list = lists[peer]!
@@ -177,7 +148,6 @@ export class Swarm {
       const half = transfers.firstIn[peer]!
       const sender = connections.end[half ^ 1]!
       services.mayServe(sender)
-      this.choker.lapsed(half)
       services.interrupt(half)
       if (peers.role[sender] === Role.leaving && transfers.uploads[sender] === 0) this.leave(sender)
     }
@@ -240,26 +210,6 @@ export class Swarm {
     this.peers.roundEvent[peer] = this.sim.schedule(delay, action)
   }
 
-  /** Moves the next round of a peer to its next tick. libtorrent ticks once a second. */
-  private roundSoon(peer: number): void {
-    if (this.peers.roundEvent[peer]! < 0) return
-    this.sim.cancel(this.peers.roundEvent[peer]!)
-    this.planRound(peer, this.phase.uniform(0, Math.min(1, this.rules.chokeInterval)))
-  }
-
-  /** Breaks a connection with data in flight both ways. It is opened again later. */
-  private drop(half: number): void {
-    const { services, connections } = this
-    this.choker.lapsed(half ^ 1)
-    for (const way of [half, half ^ 1]) services.interrupt(way)
-    services.mayServe(connections.end[half]!)
-    const resume = this.neighbourhood.suspend(half)
-    this.sim.schedule(RECONNECT_AFTER, () => {
-      resume()
-      this.settleUp()
-    })
-  }
-
   private chokeRound(peer: number): void {
     const { transfers, choker, services } = this
     const { chokeAt } = this.rules
@@ -272,8 +222,7 @@ export class Swarm {
     for (let half = transfers.firstOut[peer]!; half >= 0;) {
       const following = transfers.nextOut[half]!
       const choked = !choker.isChosen(half, count)
-      if (choked && choker.isFatal(half)) this.drop(half)
-      else if (choked && interrupts) services.interrupt(half)
+      if (choked && interrupts) services.interrupt(half)
       else services.close(half, choked)
       half = following
     }
@@ -282,11 +231,57 @@ export class Swarm {
       const half = chosen[i]!
       const slot = chosenSlots[i] as Slot
       if (choker.slot[half] !== Slot.none) choker.relabel(half, slot)
-      else if (choker.freeSlot(peer) !== Slot.none || choker.overbooks(peer)) services.begin(half, slot)
+      else if (choker.freeSlot(peer) !== Slot.none) services.begin(half, slot)
     }
     if (choker.freeSlot(peer) !== Slot.none) services.mayServe(peer)
     this.settleUp()
   }
+}
+
+/** The transfers that share bandwidth as the rules say. */
+export function makeTransfers(
+  { bandwidth }: Rules,
+  shared: ConstructorParameters<typeof Transfers>,
+  network?: ModelNetwork,
+): Transfers {
+  if (bandwidth === 'max-min') return new MaxMinTransfers(...shared, network)
+  const equal = bandwidth === 'equal-share'
+  return network?.layout.topology.bandwidth.some(Number.isFinite)
+    ? new SharedLinkTransfers(...shared, equal, network)
+    : new LastMileTransfers(...shared, equal)
+}
+
+/** Fills the rows of a new peer. */
+export function addPeer(
+  { peers, pieces }: AnySwarm,
+  rules: Rules,
+  { role, speed, links, lacking, now }: { role: Role; speed: Speed; links: Links; lacking: number; now: number },
+  network?: ModelNetwork,
+): number {
+  const peer = peers.add()
+  peers.role[peer] = role
+  peers.speed[peer] = speed
+  const serial = peers.serial[peer]!
+  if (network)
+    peers.host[peer] =
+      role === Role.origin ? network.host('seeds', serial) : network.host('leechers', serial - rules.initialSeeds)
+  peers.up[peer] = links.up
+  peers.down[peer] = links.down
+  peers.joinedAt[peer] = now
+  giveSlots(peers, rules, peer)
+  pieces.reset(peer, role !== Role.leecher)
+  if (lacking >= 0) pieces.fillBut(peer, lacking)
+  return peer
+}
+
+/** Gives a peer the slots that its role entitles it to. */
+export function giveSlots(peers: Peers, rules: Rules, peer: number): void {
+  const { role, up, regularSlots, optimisticSlots } = peers
+  const serves = up[peer]! > 0 && (!rules.clientServer || role[peer] === Role.origin)
+  const blind = rules.blindLeechers && role[peer] === Role.leecher
+  const regular = blind ? 0 : rules.regularSlots
+  regularSlots[peer] = !serves ? 0 : rules.clientServer ? UNLIMITED : regular
+  optimisticSlots[peer] = serves && !rules.clientServer ? rules.regularSlots + rules.optimisticSlots - regular : 0
 }
 
 /** Whole pieces: one request at a time per uploader, and never the same piece from two. */

@@ -33,6 +33,8 @@ export function sharedServerTime(arrivalRate: number, fileBits: number, serverRa
 /** Client-server download time, s: of each leecher of a flash crowd, or the Poisson mean; undefined if not known. */
 export function clientServerDownload(p: BitTorrent): number | undefined {
   if (p.distribution !== 'client-server' || p.initialSeeds !== 1 || p.abortRate > 0) return undefined
+  // The formulas leave out the time of messages.
+  if (p.client === 'libtorrent') return undefined
   const slowest = Math.min(
     p.fastShare + p.slowShare < 1 ? p.download : Infinity,
     p.fastShare > 0 ? p.fastDownload : Infinity,
@@ -210,7 +212,7 @@ export function contributorTime(
  */
 export function oneClubGrowth(p: BitTorrent): number | undefined {
   const others = p.abortRate + p.freeRiderShare + p.fastShare + p.slowShare > 0 || p.distribution !== 'swarm'
-  if (p.arrivals !== 'poisson' || p.oneClub === 0 || others) return undefined
+  if (p.arrivals !== 'poisson' || p.oneClub === 0 || others || p.client === 'libtorrent') return undefined
   const pieceBits = (8 * p.fileSize) / p.pieces
   const seeding = (p.initialSeeds * p.seedUpload) / pieceBits
   if (p.afterDownload === 'leave') return p.departure === 'at-once' ? p.arrivalRate - seeding : undefined
