@@ -131,8 +131,8 @@ export interface Overload {
   readonly tightest?: { readonly parameter: string; readonly enough: number | undefined }
   /** Present if copies are down at that time, so that `does` is the capacity of the others: how many are down. */
   readonly down?: number
-  /** Present if a hot key or local routing gives one copy this fraction of the calls: `does` is the rate that fills it. */
-  readonly hot?: { readonly cause: 'key' | 'zone'; readonly share: number }
+  /** Present if a hot key, local routing or a weight gives one copy this fraction of the calls: `does` is the rate that fills it. */
+  readonly hot?: { readonly cause: 'key' | 'zone' | 'weight'; readonly share: number }
   /** When the overload begins, s; absent if from the start. */
   readonly from?: number
   /** When the overload ends, s; absent if never. Of recurring overloads, the one with the highest load. */

@@ -162,6 +162,20 @@ describe('advice', () => {
     expect(keyed({ part, [key]: 1 }, 16).warnings).toEqual([])
   })
 
+  it('counts the weights of a balancer', () => {
+    const told = (rate: number) =>
+      analysed({
+        users: clients(rate, 'lb'),
+        lb: { part: 'balancer', policy: 'random', weights: '3:1:1', calls: 'api' },
+        api: service({ copies: 3, threads: 1, work: '100ms' }),
+      }).warnings
+    // A copy handles 10/s.
+    expect([told(16), told(17)]).toEqual([
+      [],
+      [expect.stringContaining('A balancer sends 60 % of the calls to one copy')],
+    ])
+  })
+
   it('under local routing is enough for every zone', () => {
     const told = (copies: number, web = {}, more: Partial<System> = {}) =>
       analysed(

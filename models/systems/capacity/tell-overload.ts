@@ -32,7 +32,7 @@ export function describeOverload(
 
 /** Why one copy is full before the others. */
 export const describeHotCopy = ({ cause, share }: NonNullable<Overload['hot']>): string =>
-  `${cause === 'key' ? 'A hot key' : 'Local routing'} sends ${Number((100 * share).toPrecision(2))} % of the calls to one copy.`
+  `${{ key: 'A hot key', zone: 'Local routing', weight: 'A balancer' }[cause]} sends ${Number((100 * share).toPrecision(2))} % of the calls to one copy.`
 
 /** Settings that give some parts enough capacity, as they would be typed. */
 export function describeSufficientSizes(parts: readonly SufficientSize[], p: Values): string {

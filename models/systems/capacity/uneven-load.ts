@@ -1,5 +1,6 @@
 /**
- * Copies that get more than their share of the calls: the owner of a hot key, and those of a zone under local routing.
+ * Copies that get more than their share of the calls: the owner of a hot key, those of a zone under local routing, and those
+ * with a high weight.
  * A part is overloaded as soon as its busiest copy is.
  */
 import type { Law } from '../../../engine/index.ts'
@@ -80,12 +81,14 @@ export function spreadOverCopies(
     }
   }
 
-  const cause = p['zones.routing'] === 'local' ? 'zone' : 'key'
+  const isLocal = p['zones.routing'] === 'local'
   return demands.map((demand) => {
     const { part, copies, capacity, wanted } = demand
     const node = graph.get(part)!
     const isKnown = wanted > 0 && node.scaling === undefined
-    const shareWith = isKnown && (cause === 'zone' ? zoneShare(node, demand) : keyShare(node, demand, graph, p))
+    const own = isKnown && (isLocal ? zoneShare(node, demand) : keyShare(node, demand, graph, p))
+    const weighted = isKnown && outages.length === 0 && (isLocal || !own) && weightShare(node, demand, graph, p)
+    const [cause, shareWith] = weighted ? (['weight', weighted] as const) : ([isLocal ? 'zone' : 'key', own] as const)
     if (!shareWith) return { ...demand, effectiveCopies: copies }
     const effectiveWith = (all: number): number => 1 / shareWith(all).planned
     const share = shareWith(copiesOf(part, p)).least
@@ -104,6 +107,33 @@ const blindPolicies: readonly unknown[] = [undefined, 'random', 'round-robin']
 /** A setting of a balancer, or of the client of a service. */
 const settingOf = ({ name, kind }: FlowNode, key: string, p: Values): unknown =>
   p[`${name}.${isService(kind) ? 'client.' : ''}${key}`]
+
+/** For a part behind a balancer that follows its weights whatever the load. */
+function weightShare(
+  node: FlowNode,
+  { byCaller, wanted }: Demand,
+  graph: FlowGraph,
+  p: Values,
+): BusiestShare | undefined {
+  const weighted = [...byCaller].flatMap(([name, rate]) => {
+    const caller = graph.get(name)!
+    const weights = (settingOf(caller, 'weights', p) ?? []) as readonly number[]
+    const isFixed = caller.flow.chooses !== undefined && Number(settingOf(caller, 'backups', p)) === 0
+    const spills = Number(settingOf(caller, 'maxFails', p)) < Infinity
+    const isSkewed = weights.some((weight) => weight !== weights[0]) && caller.given.calls === node.name
+    return isSkewed && isFixed && !spills ? { weights, share: rate / wanted } : []
+  })
+  if (weighted.length === 0) return undefined
+  return (copies) => {
+    const all = weighted.map(({ weights, share }) => {
+      const each = Array.from({ length: copies }, (_, i) => weights[i % weights.length]!)
+      const total = sum(each)
+      return each.map((weight) => (share * weight) / total)
+    })
+    const least = largest(all[0]!.map((_, i) => sum(all.map((shares) => shares[i]!))))
+    return { least, planned: least + (1 - sum(weighted.map(({ share }) => share))) / copies }
+  }
+}
 
 /** For a part behind a hash: the owner of the most popular key, which may own the second one too. */
 function keyShare(node: FlowNode, { byCaller, wanted }: Demand, graph: FlowGraph, p: Values): BusiestShare | undefined {
