@@ -128,9 +128,26 @@ describe('a topology', () => {
     ['from,to,latency,bandwidth\na,b,10ms,2Mbps\n', ''],
     ['source;target;delay (ms);capacity (Mbps)\na;b;10;1\nb;a;10;1\na;b;10;1\nb;a;10;1\n', ''],
     ['a b 10 2\n', 'ms Mbps'],
+    ['# from to bandwidth latency\na b 2 10\n', 'ms Mbps'],
+    ['# from to rtt_ms bandwidth\na b 20 2\n', 'Mbps'],
+    ['# round-trip times\na b 20 2\n', 'ms Mbps'],
+    ['# latency first, then bandwidth\na b 10 2\n', 'ms Mbps'],
+    ['from,to,avgRtt (ms),bandwidth\na,b,20,2\n', 'Mbps'],
+    ["a b {'rtt': 20, 'capacity': 2}\n", 'ms Mbps'],
     ["a b {'latency': 0.01, 'bandwidth': 2000000}\n", 's bps'],
   ])('is the same as %j %s', async (text, words) => {
     expect(await sitesIn('topology', text, words)).toEqual({ names: ['a', 'b'], links: [[0, 1, both, both]] })
+  })
+
+  it.each([
+    ['from,to,latency_ms\na,b,1\n', 's', ['is read in s']],
+    ['from,to,latency_ms,bandwidth (Mbps)\na,b,1,1\n', 'ms Mbps', []],
+    ['# RTT, not one-way\nfrom,to,latency\na,b,1\n', 'ms', ['is read as one-way']],
+  ])('warns of %j %s: %j', async (text, words, warnings) => {
+    const listener = listenToFiles()
+    await sitesIn('topology', text, words)
+    expect(listener.take()).toEqual(warnings.map((one) => expect.stringContaining(one)))
+    listener.stop()
   })
 
   it('takes names, speeds and distances from GraphML as the Topology Zoo writes it', async () => {

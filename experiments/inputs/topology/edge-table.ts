@@ -164,7 +164,7 @@ const entry = new RegExp(String.raw`\s*(${quoted})\s*:\s*(${quoted}|${word}(?:\s
  * @returns a table with the keys for names of columns; undefined for any other text
  * @throws TopologyFileError for a line that is no such edge
  */
-function dictionaryEdges(text: string, file: string): TableRow[] | undefined {
+export function dictionaryEdges(text: string, file: string): TableRow[] | undefined {
   const lines = text.split(/\r\n?|\n/).map((written, index) => ({ written, line: index + 1 }))
   const edges = lines.filter(({ written }) => /^\s*[^\s#]/.test(written))
   if (edges[0] === undefined || !endsInDictionary.test(edges[0].written)) return undefined

@@ -4,8 +4,9 @@ import { isUnit } from '../../../models/contract/data/column-name.ts'
 import { type InputFile, tellOfFile } from '../../../models/contract/data/input-texts.ts'
 import { largest, linksOf, type SiteLink, type Sites, unstated } from '../../../models/contract/network/sites.ts'
 import { caught } from '../../../models/contract/values/value-problem.ts'
-import { type EdgeColumns, ends, others } from './edge-table.ts'
-import { type FileUnits, readRows, readText, TopologyFileError } from './file-place.ts'
+import { namesInComment } from '../table/study-table.ts'
+import { dictionaryEdges, type EdgeColumns, ends, others } from './edge-table.ts'
+import { type FileUnits, readRows, readText, TopologyFileError, unitInName } from './file-place.ts'
 import { parseGraphml } from './graphml-document.ts'
 import { readEdgeList } from './read-edge-list.ts'
 import { readGraphml } from './read-graphml.ts'
@@ -56,25 +57,29 @@ export function readSiteFile(
 const inStudy = (message: string): string =>
   message.replace(/; (?:or set it|if they are different hosts, list all hosts) in the option "\w+"/, '')
 
-const roundTrip = /(?<![a-z])(?:rtts?|pings?|round[ _-]?trips?)(?![a-z])/i
+/** Also within a name in camel case. */
+const roundTrip = {
+  test: (text: string): boolean =>
+    /(?<![a-z])(?:rtts?|pings?|round[ _-]?trips?)(?![a-z])/i.test(text.replace(/(?<=[a-z])(?=[A-Z])/g, ' ')),
+}
 
 /** The factor that makes the latencies of a file one-way. @param heading what it calls them */
 function oneWayFactor(file: string, heading: string, way: string | undefined): number {
   if (way !== undefined) return way === 'round-trip' ? 0.5 : 1
-  if (/one[ _-]?way/i.test(heading)) return 1
-  if (roundTrip.test(heading)) {
+  const isOneWay = /one[ _-]?way/i.test(heading)
+  if (!isOneWay && roundTrip.test(heading)) {
     tellOfFile(`${file} has round trips by its heading, so half of each is taken for one way.`)
     return 0.5
   }
-  if (roundTrip.test(file))
+  if (roundTrip.test(isOneWay ? heading : file))
     tellOfFile(`${file} is read as one-way latencies. Write "${file} round-trip" to halve them, or "${file} one-way".`)
   return 1
 }
 
 /** Warns if a unit after the path overrides another in a heading. */
-function checkUnit(file: string, heading: string, base: string, given: string | undefined): void {
-  const own = /[([]([^()[\]]+)[)\]]\s*$/.exec(heading)?.[1]
-  if (given !== undefined && own !== undefined && own !== given && isUnit(own, base))
+function checkUnit(file: string, heading: string, base: 's' | 'bit/s', given: string | undefined): void {
+  const own = caught(TopologyFileError, () => unitInName(heading, base, [], file, { required: true }))
+  if (given !== undefined && typeof own === 'string' && own !== '' && own !== given)
     tellOfFile(`${file} is read in ${given}, as written after its path, although its heading says "${heading}".`)
 }
 
@@ -118,7 +123,7 @@ function topologyIn(text: string, file: string, { units, way }: Words): Sites {
 /** @returns the topology, and what the file calls its latencies */
 function fromGraphml(text: string, file: string, units: FileUnits): [Topology, string] {
   const { keys, items } = parseGraphml(text, file)
-  const find = (kind: string, pattern: RegExp): string | undefined =>
+  const find = (kind: string, pattern: Pick<RegExp, 'test'>): string | undefined =>
     keys.find(({ name, target }) => [kind, 'all'].includes(target) && pattern.test(name))?.name
   const [x, y] = [find('node', /^lon(?:g|gitude)?$/i), find('node', /^lat(?:itude)?$/i)]
   // The Topology Zoo gives speeds in bit/s under this name.
@@ -150,10 +155,8 @@ function fromGraphml(text: string, file: string, units: FileUnits): [Topology, s
 
 function fromEdges(text: string, file: string, units: FileUnits): [Topology, string] {
   const options = { file, units, defaults: { latency: unstated, bandwidth: unstated }, parallel: true }
-  if (text.includes('{')) return [readEdgeList(text, options), '']
-  const rows = readRows(text, file, { spaces: true })
-  const cells = rows[0]?.cells ?? []
-  const find = (pattern: RegExp): string | undefined => cells.find((cell) => pattern.test(cell))
+  const cells = firstCells(text, file)
+  const find = (pattern: Pick<RegExp, 'test'>): string | undefined => cells.find((cell) => pattern.test(cell))
   const [from, to] = ends.map(find)
   const [latency, bandwidth] = [find(others.latency) ?? find(roundTrip), find(others.bandwidth)]
   const values = { ...(latency && { latency }), ...(bandwidth && { bandwidth }) }
@@ -182,7 +185,21 @@ function fromEdges(text: string, file: string, units: FileUnits): [Topology, str
     )
   checkUnit(file, latency ?? '', 's', units.latency)
   checkUnit(file, bandwidth ?? '', 'bit/s', units.bandwidth)
-  return [directed ? readEdgeList(text, { ...options, columns, directed }) : topology, latency ?? '']
+  const heading = [latency, ...(text.match(/^#.*/gm) ?? [])].join(' ')
+  return [directed ? readEdgeList(text, { ...options, columns, directed }) : topology, heading]
+}
+
+/** The names of the columns of an edge list, from its first row, the comment above it or its dictionaries; else its first edge. */
+function firstCells(text: string, file: string): readonly string[] {
+  const [first] = dictionaryEdges(text, file) ?? readRows(text, file, { spaces: true })
+  if (first === undefined) return []
+  const isQuantity = (cell: string): boolean =>
+    [others.latency, others.bandwidth, roundTrip].some((one) => one.test(cell))
+  if (first.cells.some(isQuantity) || ends.every((end) => first.cells.some((cell) => end.test(cell))))
+    return first.cells
+  const above = namesInComment(text, first)?.cells ?? []
+  // A sentence such as "latency in ms" has no ends before its quantity.
+  return above.findIndex(isQuantity) >= 2 ? above : first.cells
 }
 
 /** Two sites with no route from the first to the second. */
