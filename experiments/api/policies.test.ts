@@ -57,6 +57,21 @@ it('earliest deadline first is a priority queue if the deadlines of two classes 
   expect(waits['server.late.meanWait']! / (0.004 / 0.12)).toBeCloseTo(1, 1)
 })
 
+it('counts the wait of a job that is cancelled in service, with or without preemption', () => {
+  const parts = {
+    clients: { part: 'open-clients', rate: 80, calls: 'retry' },
+    retry: { part: 'retry', attempts: 1, timeout: '50ms', cancels: 'all', calls: 'server' },
+    server: { part: 'station', work: 'exponential(10ms)' },
+  } as const
+  const model = system({ name: 'test/cancelled', title: 'Cancelled', parts })
+  const [plain, sliced] = [false, true].map(
+    (preempts) =>
+      run(model, { 'server.discipline': discipline.builtIn.fifo, 'server.preempts': preempts })['server.meanWait']!,
+  )
+  // They differ by the job that is in service at the end.
+  expect(sliced! / plain!).toBeCloseTo(1, 2)
+})
+
 it('a copy with a discipline of its own preempts as that implies', () => {
   const [usual, only] = [{ discipline: 'srpt' }, { only: { 1: { discipline: 'srpt' } } }].map((server) =>
     system({

@@ -158,10 +158,14 @@ export class SlicedVisit extends RuledVisit {
       return
     }
     order.working.delete(this)
-    const wait = Math.max(0, station.clock.now - this.entered - this.served)
-    order.waits!.record(wait)
-    this.recordWait(wait)
+    this.endWait()
     super.workDone()
+  }
+
+  private endWait(): void {
+    const wait = Math.max(0, this.station.clock.now - this.entered - this.served)
+    this.order.waits!.record(wait)
+    this.recordWait(wait)
   }
 
   /** Ends its slice early. */
@@ -191,7 +195,10 @@ export class SlicedVisit extends RuledVisit {
   }
 
   protected override givenUp(hadServer: boolean): void {
-    this.order.working.delete(this)
+    const wasWorking = this.order.working.delete(this)
+    if (wasWorking) this.served += (this.left - this.remaining) * this.slowdown
+    // As without preemption, every job that has started has a wait.
+    if (wasWorking || this.left > 0) this.endWait()
     super.givenUp(hadServer)
   }
 }
