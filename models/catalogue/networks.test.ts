@@ -187,6 +187,11 @@ describe('a setting that would mislead', () => {
     ['p2p/chord', { ...ring, timeout: '100ms' }, /timeout has no effect on most requests/],
     ['p2p/chord', { ...ring, 'network.loss': 0.2 }, /36 % of the requests to live nodes time out/],
     ['p2p/chord', { ...ring, 'network.faults': '[{kind: delay, by: 1s, at: 15s}]' }, /after the run has ended/],
+    [
+      'p2p/chord',
+      { ...ring, protocol: 'running', stabilisePeriod: '1s', lookups: 1e6, 'network.loss': 0.4 },
+      /have a wrong successor/,
+    ],
     ['rpc/retries', { ...access, replySize: '1MB', callRate: 0.5, timeout: 10 }, /one after the other/],
   ])('warns in %s: %j', async (name, parameters, message) => {
     expect(await remarks(name, parameters)).toMatch(message)

@@ -25,6 +25,16 @@ const unit = {
 }
 
 describe('a swarm', () => {
+  it('warns if the run ends before its flash crowd has finished', () => {
+    const remarks = (horizon: number) =>
+      simulate(model, { parameters: { ...unit, leechers: 7 }, seed: '1', replication: 0, warmUp: 0, horizon })
+        .remarks ?? []
+    expect([remarks(2.5), remarks(100)]).toMatchObject([
+      [{ kind: 'censored', text: expect.stringContaining('4 of 7') }],
+      [],
+    ])
+  })
+
   it('doubles the holders of a piece each round', () => {
     // 1 source, 7 leechers: 1 has it after 1 s, 2 more after 2 s, 4 more after 3 s: mean 17 / 7.
     const { meanDownload, medianDownload, makespan, uploadUse, maxServed } = run({ ...unit, leechers: 7 })

@@ -1,4 +1,6 @@
 import { arrivals, type Simulation } from '../../../engine/index.ts'
+import type { Remark } from '../../contract/metrics/remarks.ts'
+import { onRunEnd } from '../../contract/metrics/run-end.ts'
 import type { Ledger } from './ledger.ts'
 import type { BitTorrent } from './parameters.ts'
 import { Role, Speed } from './peers.ts'
@@ -101,5 +103,12 @@ export function makePopulation(sim: Simulation, crowd: BitTorrent, swarm: AnySwa
     if (crowd.arrivals === 'flash-crowd' && --left === 0) sim.stop()
   }
 
+  function unfinished(): Remark[] {
+    if (crowd.arrivals !== 'flash-crowd' || left === 0) return []
+    const text = `${left} of ${crowd.leechers} leechers have not finished at the end of the run. The download times leave them out, and are too low: give a longer horizon.`
+    return [{ kind: 'censored', subject: 'leechers', text }]
+  }
+
+  onRunEnd(sim, { remarks: unfinished })
   return { start, completed, lowerBound }
 }

@@ -2,6 +2,8 @@
  * Chord's maintenance in messages. A node reads only its own tables and what it is sent.
  * @source Stoica et al., Chord, IEEE/ACM Transactions on Networking 11(1), 2003, section IV-E
  */
+import type { Remark } from '../../contract/metrics/remarks.ts'
+import { onRunEnd } from '../../contract/metrics/run-end.ts'
 import { withRoomFor } from '../../shared/overlay/growing.ts'
 import { type Messenger, noEntries } from '../../shared/overlay/messages.ts'
 import type { ChooseFinger } from './fingers.ts'
@@ -25,6 +27,19 @@ export class Protocol extends Running {
     this.choose = choose
     this.lookUp = finder(messenger, this, p, (node, silent) => this.forget(node, silent))
     messenger.nodes = { isAlive: (node) => !messenger.hasLeft(node), traffic: this.traffic }
+    onRunEnd(this.sim, { remarks: () => this.brokenRing() })
+  }
+
+  /** A warning if a quarter of the nodes skip a live one, which ordinary churn does not explain. */
+  private brokenRing(): Remark[] {
+    const { roster } = this
+    const skips = (node: number): boolean => {
+      const known = this.successor(node, 1)
+      return roster.isAlive(known) && known !== roster.atOrAfter((this.idOf(node) + 1) % idSpace)
+    }
+    const count = roster.present().filter(skips).length
+    const text = `${count} of ${roster.size} nodes have a wrong successor at the end of the run. After a partition or heavy loss, Chord can stay split into several rings for ever.`
+    return count > Math.max(2, roster.size / 4) ? [{ kind: 'ineffective', subject: 'stabilisePeriod', text }] : []
   }
 
   /** What the node believes: it may have left. */

@@ -166,7 +166,7 @@ export class Messenger {
         this.raised > 0 &&
         `timeout has no effect on most requests, because a node waits at least ${leastRoundTrips} round trips. Give a longer one.`,
       attempts:
-        unanswered > 0.2 &&
+        unanswered > 0.1 &&
         worst < 1 &&
         `With this loss, ${Math.round(100 * unanswered)} % of the requests to live nodes time out. Such nodes count as dead, and routing may never recover. Raise attempts.`,
     }
