@@ -20,6 +20,7 @@ import type { Model } from '../../models/definition.ts'
 import { calibrationDoubts } from './calibrated.ts'
 import { statedWindow } from './default-windows.ts'
 import type { Assignment } from './design.ts'
+import { throttlingDoubts } from './imported.ts'
 import type { Study } from './study.ts'
 import { pointId } from './design/run-id.ts'
 
@@ -29,6 +30,13 @@ import { pointId } from './design/run-id.ts'
  * @param stated the warm-up and the horizon, as far as the study or an option gives them
  */
 export function doubtsAt(study: Study, values: Assignment, stated = statedWindow(study)): string[] {
+  const { imported } = study.content
+  const throttling = imported?.throttled && throttlingDoubts(imported, resolveParameters(study.model, values).resolved)
+  return [...doubtsOfSizes(study, values, stated), ...(throttling ?? [])]
+}
+
+/** Those doubts under which sizes that meet an objective in the runs may still be too small. */
+export function doubtsOfSizes(study: Study, values: Assignment, stated = statedWindow(study)): string[] {
   return [...calibrationDoubts(study, values), ...missedByDefault(study.model, values, stated)]
 }
 

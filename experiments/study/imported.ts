@@ -29,6 +29,10 @@ export const importedSchema = keys('a map as `meanwhile import` writes it', {
     'Services with a limit that the study lacks, such as a further container, with the calls to one copy that reach it.',
     mapOf('a map such as { api: 120/s }', quantity('a rate')),
   ),
+  throttled: optional(
+    'Services whose delay may hold throttling, with the CPU limit of all traced copies together, in cores.',
+    mapOf('a map such as { api: 0.6 }', z.number().min(0)),
+  ),
   failed: optional('Share of the traced requests that failed.', quantity('a percentage')),
 })
 
@@ -38,7 +42,7 @@ export type Imported = z.infer<typeof importedSchema>
 export function checkImported(place: Place, imported: Imported, { system }: Model): void {
   for (const [part, rate] of Object.entries(imported.rates))
     place.at('rates', part).checked(() => numberOf(rate, '1/s'))
-  for (const key of ['unmeasured', 'otherLimits', 'uneven'] as const)
+  for (const key of ['unmeasured', 'otherLimits', 'uneven', 'throttled'] as const)
     for (const [part, rate] of Object.entries(Array.isArray(imported[key]) ? {} : (imported[key] ?? {}))) {
       const at = place.at(key, part)
       if (system?.parts[part] === undefined) throw at.keyError(`there is no part "${part}"; rename or remove it here`)
@@ -84,6 +88,18 @@ export const unevenText = (parts: readonly string[]): string =>
 
 export const hiddenWaits =
   'Imported delays may hold queueing or throttling that more capacity would remove. Import traces of a lower load, or of higher limits.'
+
+/** The doubt about a setting that gives a throttled service more CPU than was traced. */
+export function throttlingDoubts({ throttled = {} }: Imported, p: Values): string[] {
+  const parts = Object.keys(throttled).filter(
+    (part) => Number(p[`${part}.cpu`]) * Number(p[`${part}.copies`] ?? 1) > 1.02 * throttled[part]!,
+  )
+  const remedy = 'Import traces of a higher limit. If you know better, remove it from imported.throttled.'
+  return parts.length === 0 ? [] : [`${throttledText(parts)} ${remedy}`]
+}
+
+export const throttledText = (parts: readonly string[]): string =>
+  `Some of the delay of ${list(parts)} may be throttling, so more CPU may help more than the study shows.`
 
 export const unseenLimits =
   'Traces do not show every pool, lock or disk, so the real limit may be lower. A load test would show it.'

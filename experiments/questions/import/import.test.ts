@@ -410,6 +410,19 @@ describe('capacity', () => {
     expect(drafted(spansOf(model, 30)).web.pools).toEqual(found)
   })
 
+  it('doubts what more CPU gains if the usage leaves some throttling unexplained', { tags: 'long' }, async () => {
+    const model = await modelOf(
+      'users: { part: open-clients, rate: 20, calls: web }, web: { part: service, cpu: 200m, work: exponential(6ms), delay: exponential(10ms) }',
+    )
+    const { text } = await importTraces(spansOf(model, 300), read, cpuOf([{ from: NaN, to: NaN, cores: 0.11 }], 0.2))
+    const study = await read(text)
+    const isDoubted = (set: object) =>
+      doubtsAt(study, resolveParameters(study.model, { ...set }).values).some((one) =>
+        one.includes('imported.throttled'),
+      )
+    expect([{}, { 'web.cpu': 2 }, { 'web.copies': 2 }].map(isDoubted)).toEqual([false, true, true])
+  })
+
   it(
     'takes the queueing out of the times, and doubts a higher load only for what was not measured',
     { tags: 'long' },

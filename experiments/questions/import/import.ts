@@ -13,20 +13,19 @@
  * @module
  */
 import { groupBy } from '../../../analysis/group-by.ts'
-import { list } from '../../../analysis/methods/words.ts'
 import { parseSketch } from '../../../analysis/statistics/sketch.ts'
 import { resolveParameters } from '../../../models/contract/model/resolve.ts'
 import { roundedQuantity } from '../../../models/contract/values/quantity.ts'
 import type { Model } from '../../../models/definition.ts'
 import type { Spans } from '../../inputs/measurements/traces/spans.ts'
-import { demandsOf, type Imported, limitsOf, missingCapacity, unevenText } from '../../study/imported.ts'
+import { demandsOf, type Imported, limitsOf, missingCapacity, throttledText, unevenText } from '../../study/imported.ts'
 import { sum } from '../calibrate/matrix.ts'
 import { hasFailed } from './call-trees.ts'
-import { draftOf, type Evidence, type ServiceDraft } from './draft.ts'
+import { draftOf, type EndpointDraft, type Evidence, type ServiceDraft } from './draft.ts'
 import { endpointOf, nameOf } from './endpoints.ts'
-import { compare, type Comparison, overallFit } from './errors.ts'
+import { compare, type Comparison, overallFit, tolerances } from './errors.ts'
 import { percentText, studyText } from './study-text.ts'
-import { meanOf } from './times.ts'
+import { p99Of } from './times.ts'
 import { fitTimes, run } from './fit-times.ts'
 
 export interface ImportResult {
@@ -109,15 +108,12 @@ export async function importTraces(
     : draft.correlation === undefined
       ? undefined
       : `The times of different services rise together (correlation ${draft.correlation.toFixed(2)}), as in a warm-up or on a shared machine. The study draws them independently.`
-  const throttled = services.flatMap(({ part, endpoints: [busiest] }) =>
-    responses[`${part}.throttled`]! > 0.1 && meanOf(busiest!.times.delay) > responses[`${part}.throttledWait`]!
-      ? part
-      : [],
-  )
-  if (throttled.length > 0)
-    notes.push(
-      `Some of the delay of ${list(throttled)} may be throttling too, so more CPU may help more than the study shows.`,
-    )
+  // Throttling that the work does not explain gives the delay a tail. It matters beyond the tolerance of the fit.
+  const hasTail = ({ times: { work, delay } }: EndpointDraft): boolean =>
+    p99Of(delay) - delay[0]! > tolerances.p99 * (p99Of(work) + p99Of(delay))
+  const throttled = services.filter((one) => responses[`${one.part}.throttled`]! > 0.1 && one.endpoints.some(hasTail))
+  if (throttled.length > 0) notes.push(throttledText(throttled.map(({ part }) => part)))
+  const cores = throttled.map(({ part, sizes }) => [part, Number((sizes.cpu![0] * sizes.copies[0]).toPrecision(4))])
   const uneven = services.filter(({ sizes }) => sizes.isUneven)
   if (uneven.length > 0) notes.push(unevenText(uneven.map(({ part }) => part)))
   const demands = demandsOf(model, resolved)
@@ -147,6 +143,7 @@ export async function importTraces(
     ),
     ...(uneven.length > 0 && { uneven: Object.fromEntries(uneven.map(({ part, sizes }) => [part, sizes.copies[0]])) }),
     ...(others.length > 0 && { otherLimits: Object.fromEntries(others) }),
+    ...(cores.length > 0 && { throttled: Object.fromEntries(cores) }),
     ...(failed >= 0.001 && { failed: percentText(failed) }),
   })
   const names = endpoints.flatMap(({ endpoint }) => [

@@ -22,6 +22,7 @@ const lawOf = (curve: Curve, kept = [...percents.keys()]) =>
 
 export const meanOf = (curve: Curve): number => lawOf(curve).mean
 export const medianOf = (curve: Curve): number => curve[percents.indexOf(50)]!
+export const p99Of = (curve: Curve): number => curve[percents.indexOf(99)]!
 
 /** One step towards the delay that gives the `recorded` self times, where the present one gave `simulated`. */
 export const corrected = (delay: Curve, recorded: Curve, simulated: Curve, step: number): Curve =>

@@ -22,7 +22,7 @@ import { parametersOrReason, criterionOf, type CriterionOptions } from '../cheap
 import { fewestForAnswer, type Steps } from '../cheapest/sequential-test.ts'
 import { calibrationDoubts, upperBound } from '../../study/calibrated.ts'
 import { hiddenWaits, unseenLimits } from '../../study/imported.ts'
-import { doubtsAt } from '../../study/doubts.ts'
+import { doubtsOfSizes } from '../../study/doubts.ts'
 import type { StudyOptions } from '../../run/sweep/run-study.ts'
 import { partLimitsOf } from './saturation.ts'
 import { sizeParametersOf } from './size-parameters.ts'
@@ -101,7 +101,7 @@ export async function plan(scenario: Scenario, options: PlanOptions): Promise<Pl
     const sizing = yield* findSizes(question, onStep)
     const [cheapest] = sizing.enough
     const { parameters } = (cheapest ?? sizing.now).test.point!
-    const unsupported = [...doubtsAt(study, parameters, setting.stated), ...scenario.missedPeaks]
+    const unsupported = [...doubtsOfSizes(study, parameters, setting.stated), ...scenario.missedPeaks]
     if (study.content.imported !== undefined && sizing.ample?.test.fails === true) unsupported.push(hiddenWaits)
     const isSupported = ({ test }: Candidate): boolean => calibrationDoubts(study, test.point!.parameters).length === 0
     const bound = upperBound(study, setting.values)
