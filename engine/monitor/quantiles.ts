@@ -65,15 +65,19 @@ export class Quantiles {
 
   /** Records one observation. @throws RangeError unless x is finite. */
   record(x: number): void {
-    if (!(x >= 0 && Number.isFinite(x))) return this.recordNegative(x)
+    // Most values lie between the extremes, and so are positive and finite.
+    if (!(typeof x === 'number' && x > this.lowest && x < this.highest)) {
+      if (!(x >= 0 && Number.isFinite(x))) return this.recordNegative(x)
+      if (x < this.lowest) this.lowest = x
+      if (x > this.highest) this.highest = x
+      if (x === 0) {
+        this.total++
+        this.zeros++
+        return
+      }
+    }
     this.total++
     this.sum += x
-    if (x < this.lowest) this.lowest = x
-    if (x > this.highest) this.highest = x
-    if (x === 0) {
-      this.zeros++
-      return
-    }
     buffer[0] = x
     const bucket = (words[HIGH] as number) >> this.shift
     let index = bucket - this.base
