@@ -137,6 +137,8 @@ export class Request extends Wait<ServerRequest> implements ServerRequest, Queue
   units: number
   /** Position among the waiting requests, then among the holders. */
   place = 0
+  /** @internal Position among those that wait under a custom discipline, which may use `place` itself. */
+  supervisedAt = 0
   /** Its order among requests of one priority: the number of its arrival or, while it holds servers, of its grant. */
   turn = 0
   /** Start of the wait, then start of use, seconds. */

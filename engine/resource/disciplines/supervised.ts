@@ -4,12 +4,8 @@ import type { Queued, QueueDiscipline } from '../queue-discipline.ts'
 /** A set in order of insertion. */
 export type WaitingSet<Item> = Pick<Set<Item>, 'size' | 'has' | 'delete'> & Iterable<Item> & { add(item: Item): void }
 
-/** A symbol, because a discipline may keep fields of its own in an item. */
-const place = Symbol('place')
-type Placed = { [place]: number }
-
 /** A set of items that carry their position. It saves the hash that a `Set` would give each new item. */
-export class PlacedSet<Item extends object> implements WaitingSet<Item> {
+export class PlacedSet<Item extends { supervisedAt: number }> implements WaitingSet<Item> {
   size = 0
   /** A deleted item leaves a hole. All from `end` on are holes. */
   private readonly items: (Item | undefined)[] = []
@@ -17,19 +13,18 @@ export class PlacedSet<Item extends object> implements WaitingSet<Item> {
 
   add(item: Item): void {
     if (this.end > 2 * this.size + 16) this.closeHoles()
-    this.items[((item as Placed)[place] = this.end++)] = item
+    this.items[(item.supervisedAt = this.end++)] = item
     this.size++
   }
 
   has(item: Item): boolean {
     // A discipline may name anything.
-    const at = (item as Placed | null)?.[place]
-    return at !== undefined && this.items[at] === item
+    return typeof item?.supervisedAt === 'number' && this.items[item.supervisedAt] === item
   }
 
   delete(item: Item): boolean {
     if (!this.has(item)) return false
-    this.items[(item as Placed)[place]] = undefined
+    this.items[item.supervisedAt] = undefined
     this.size--
     return true
   }
@@ -44,7 +39,7 @@ export class PlacedSet<Item extends object> implements WaitingSet<Item> {
     for (let i = 0; i < end; i++) {
       const item = items[i]
       items[i] = undefined
-      if (item !== undefined) items[((item as Placed)[place] = this.end++)] = item
+      if (item !== undefined) items[(item.supervisedAt = this.end++)] = item
     }
   }
 }
