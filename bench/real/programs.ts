@@ -46,11 +46,13 @@ export function runProgram(
     .flatMap(({ parameters }) => Array.from({ length: replications }, () => parameters))
     .map((parameters, id) => ({ id, seed: id + 1, ...length, ...parameters }))
   const lines: ({ version?: string; id?: number } & Values)[] = []
-  for (let first = 0; first < runs.length; first += atOnce) {
+  // Each batch mixes the settings: the largest swarms together would run out of file descriptors.
+  const batches = Math.max(1, Math.ceil(runs.length / atOnce))
+  for (let batch = 0; batch < batches; batch++) {
     const isolated = ['--map-root-user', '--net', 'sh', '-c', 'ip link set lo up && exec "$@"', 'sh', ...command]
     const { status, stdout } = spawnSync('unshare', isolated, {
       cwd: join(packageRoot, 'bench', 'real'),
-      input: JSON.stringify(runs.slice(first, first + atOnce)),
+      input: JSON.stringify(runs.filter(({ id }) => id % batches === batch)),
       stdio: ['pipe', 'pipe', 'inherit'],
       encoding: 'utf8',
     })

@@ -35,7 +35,7 @@ class Peer:
         self.session = lt.session({
             **OFFLINE, **choking(run), **({} if upload else {'unchoke_slots_limit': 0}),
             'listen_interfaces': f'{self.address}:{port}', 'outgoing_interfaces': self.address,
-            'upload_rate_limit': int(upload / 8),
+            'upload_rate_limit': int(upload / 8),  # 0 is no limit: the requests of a free rider leave at once.
         }, 0)  # No plugins, so no peer exchange.
         # Local peers are exempt from limits and from choking unless they are in the global class.
         everyone = lt.ip_filter()
@@ -77,6 +77,7 @@ class Swarm:
         for peer in leechers:
             if peer.time is None and any(isinstance(one, lt.torrent_finished_alert) for one in peer.session.pop_alerts()):
                 peer.time = time.monotonic() - self.began
+                assert peer.kind != 'freeRiderTime' or not peer.handle.status(0).total_payload_upload, 'a free rider uploaded'
                 if self.run.get('afterDownload') != 'stay':
                     peer.session.remove_torrent(peer.handle)
         if not all(peer.time for peer in leechers):
