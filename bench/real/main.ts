@@ -17,7 +17,7 @@ import { fullTable, ratioChart, summaryTable } from './report.ts'
 const all = Object.keys(realPrograms) as ProgramName[]
 const usage = `Usage: npm run bench -- real [PROGRAM ... | --stored | --short] [--publish]
 
-Measures the programs anew, all of them in about an hour on an idle machine: ${all.join(', ')}.
+Measures the programs anew, all of them in under two hours on an idle machine: ${all.join(', ')}.
   --stored   measure nothing, and compare the models with the stored measurements
   --short    only try that each program runs, for a few seconds
   --publish  store the measurements, and write the tables and the figure of docs/accuracy.md`

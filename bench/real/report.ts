@@ -72,7 +72,7 @@ export function ratioChart(all: readonly Comparison[]): Promise<string> {
         label: labels[setting.heldOut ? 0 : 1]!,
       })),
     )
-    const points = segmented([0, 11].map((x) => place(x, 1)))
+    const points = segmented([0, Math.max(10, settings.length) + 1].map((x) => place(x, 1)))
     return { ...nothingDrawn, title: product, yTitle: 'Simulated / real', unit: '', group: 0, points, measured: marks }
   })
   const caption = 'Each mark is one metric in one setting, with the 95 % interval of the real value.'

@@ -198,7 +198,7 @@ function knownMisses(p: BitTorrent): Remark[] {
   const texts = {
     client:
       p.freeRiderShare + p.slowShare + p.fastShare > 0 &&
-      'Against small swarms of the real libtorrent, the extra time of free riders and slow peers is up to 40 points too high: see docs/accuracy.md.',
+      'Against small swarms of the real libtorrent, the extra time of free riders and slow peers was off by up to 15 points: see docs/accuracy.md.',
     blocksPerPiece:
       Math.abs(p.blocksPerPiece / blocks - 1) > 0.2 &&
       `The blocks of libtorrent have 16 KiB: set blocksPerPiece to ${blocks}.`,

@@ -225,5 +225,5 @@ export default [
     .from(bindal)
     .with(providers)
     .order({ redundancy: { rises: [{ externalPeers: 1 }, { externalPeers: 5 }, { externalPeers: 'unlimited' }] } }),
-  ...claimsOfProgram('libtorrent', ['4 of 20 ride free, 5 slots', '6 of 24 ride free', '6 of 18 ride free, 4 slots']),
+  ...claimsOfProgram('libtorrent'),
 ]

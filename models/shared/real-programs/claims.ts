@@ -10,12 +10,11 @@ const precision = 0.1
 /**
  * What a real program did in each setting, as claims of its model. A difference counts only beyond the limit of the
  * metric, or the interval of the measurement if that is wider.
- * @param missed the settings in which the model is known to miss; its page says by how much
  */
-export function claimsOfProgram(name: ProgramName, missed: readonly string[] = []): Claim[] {
+export function claimsOfProgram(name: ProgramName): Claim[] {
   const { product, common, limits, run, settings } = realPrograms[name]
   const { version, values } = measured[name]
-  const claimed = settings.filter((setting) => setting.model === undefined && !missed.includes(setting.name))
+  const claimed = settings.filter((setting) => setting.model === undefined)
   return claimed.map(({ name: setting, parameters }) => {
     const judged = Object.entries(values[setting]!).filter(([metric]) => metric in limits)
     const tolerances = judged.map(([metric, [mean, halfWidth]]): [string, MetricTolerance] => {

@@ -41,14 +41,14 @@ const file = (pieces: number, kibibytes: number): Setting => ({
   blocksPerPiece: kibibytes / 16,
 })
 const crowd = (leechers: number, upload: number, seedUpload: number): Setting => ({ leechers, upload, seedUpload })
-const slow = (slowUpload: number): Setting => ({ slowShare: 0.5, slowUpload, slowDownload: 1e9 })
+const slow = (slowUpload: number, slowShare = 0.5): Setting => ({ slowShare, slowUpload, slowDownload: 1e9 })
 const mainline = { regularSlots: 4, chokeInterval: 10, optimisticRounds: 3, seedChoking: 'fastest' }
 
 const libtorrent: RealProgram = {
   product: 'libtorrent',
   model: 'p2p/bittorrent',
   common: { like: 'libtorrent', download: 1e9, exactShares: true },
-  run: { horizon: 900, replications: 6 },
+  run: { horizon: 900, replications: 12 },
   limits: { meanDownload: 0.1, contributorTime: 0.1, freeRiderTime: 0.1, typicalTime: 0.1, slowTime: 0.1 },
   settings: halves(
     {
@@ -56,8 +56,6 @@ const libtorrent: RealProgram = {
       '10 of 20 are slow, 5 slots': { ...file(160, 64), ...crowd(20, 800e3, 800e3), ...slow(160e3), ...mainline },
       '6 of 24 ride free': { ...file(64, 128), ...crowd(24, 320e3, 800e3), freeRiderShare: 0.25 },
       '10 of 20 are slow': { ...file(40, 256), ...crowd(20, 640e3, 1200e3), ...slow(160e3) },
-    },
-    {
       '6 of 30 ride free': { ...file(40, 256), ...crowd(30, 400e3, 1200e3), freeRiderShare: 0.2 },
       '8 of 16 are slow': { ...file(128, 64), ...crowd(16, 600e3, 960e3), ...slow(200e3) },
       '12 stay, slow seed': { ...file(256, 32), ...crowd(12, 480e3, 320e3), afterDownload: 'stay' },
@@ -66,6 +64,31 @@ const libtorrent: RealProgram = {
         ...crowd(18, 480e3, 640e3),
         freeRiderShare: 1 / 3,
         regularSlots: 3,
+      },
+    },
+    {
+      '5 of 25 ride free': { ...file(96, 64), ...crowd(25, 280e3, 720e3), freeRiderShare: 0.2 },
+      '8 of 20 ride free, 6 slots': {
+        ...file(56, 128),
+        ...crowd(20, 560e3, 1000e3),
+        freeRiderShare: 0.4,
+        regularSlots: 5,
+      },
+      '3 of 14 ride free, 5 slots': {
+        ...file(144, 64),
+        ...crowd(14, 400e3, 880e3),
+        freeRiderShare: 3 / 14,
+        ...mainline,
+      },
+      '8 of 32 ride free': { ...file(36, 256), ...crowd(32, 480e3, 1600e3), freeRiderShare: 0.25 },
+      '12 of 24 are slow': { ...file(80, 128), ...crowd(24, 720e3, 1400e3), ...slow(180e3) },
+      '6 of 12 are slow, 4 slots': { ...file(192, 32), ...crowd(12, 480e3, 640e3), ...slow(120e3), regularSlots: 3 },
+      '7 of 28 are slow, 5 slots': { ...file(128, 64), ...crowd(28, 440e3, 960e3), ...slow(110e3, 0.25), ...mainline },
+      '9 of 18 are slow, all stay': {
+        ...file(48, 256),
+        ...crowd(18, 960e3, 1200e3),
+        ...slow(240e3),
+        afterDownload: 'stay',
       },
     },
   ),
