@@ -199,6 +199,11 @@ function knownMisses(p: BitTorrent): Remark[] {
     client:
       p.freeRiderShare + p.slowShare + p.fastShare > 0 &&
       'Against small swarms of the real libtorrent, the extra time of free riders and slow peers was off by up to 15 points: see docs/accuracy.md.',
+    upload:
+      Math.max(p.seedUpload, p.upload, p.fastShare > 0 ? p.fastUpload : 0) > 100e6 &&
+      'The uplinks stand for the rate limiter of libtorrent, whose ticks can hold a connection far below a limit of over 100 Mbit/s. For fast links, set client=mainline.',
+    chokeInterval:
+      !Number.isInteger(p.chokeInterval) && 'libtorrent counts whole seconds, so chokeInterval is rounded up.',
     blocksPerPiece:
       Math.abs(p.blocksPerPiece / blocks - 1) > 0.2 &&
       `The blocks of libtorrent have 16 KiB: set blocksPerPiece to ${blocks}.`,

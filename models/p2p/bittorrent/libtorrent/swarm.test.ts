@@ -138,6 +138,14 @@ describe('a run', () => {
     expect(run({ leecherChoking: () => [] }).originShare).toBe(1)
   })
 
+  it.each([
+    [{ seedUpload: '1Gbps' }, 'upload'],
+    [{ chokeInterval: 2.5 }, 'chokeInterval'],
+  ])('warns of %j', (given, subject) => {
+    const { remarks } = simulate(model, { parameters: { ...file, leechers: 2, ...given }, horizon: 2000 })
+    expect(remarks).toMatchObject([{ subject }])
+  })
+
   it.each([{ transferUnit: 'piece' }, { chokeAt: 'at-once' }, { smartSeed: true }])('refuses %j', (given) => {
     expect(() => run(given)).toThrow(`has no ${Object.keys(given)[0]}`)
   })
