@@ -37,3 +37,13 @@ it('expires as events of their own would, at the same times and in the same orde
   expect(expected.length).toBeGreaterThan(500)
   expect(found).toEqual(expected)
 })
+
+it('expires both of two timers that start a rounding error apart', () => {
+  const sim = new Simulation({ seed: '1' })
+  const timers = new Timers(sim, 1)
+  let expired = 0
+  for (const time of [0.7 + 0.1, 0.8])
+    sim.scheduleAt(time, () => timers.start({ timer: -1, expire: () => expired++ }, 1))
+  sim.run()
+  expect(expired).toBe(2)
+})

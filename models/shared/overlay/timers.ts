@@ -56,7 +56,8 @@ export class Timers {
     const [timed, expires] = [waiting[place], times[2 * place + 1]!]
     waiting[place] = undefined
     while (this.first < this.next && waiting[this.placeOf(this.first)] === undefined) this.first++
-    if (this.first < this.next) sim.timeOutAt(times[2 * this.placeOf(this.first)]!, this)
+    // The slack for rounding can put the deadline of a later timer just before this one.
+    if (this.first < this.next) sim.timeOutAt(Math.max(sim.now, times[2 * this.placeOf(this.first)]!), this)
     if (timed === undefined) return
     if (expires <= sim.now) return timed.expire()
     sim.timeOutAt(expires, () => {
