@@ -15,6 +15,49 @@ function evidence(unit: string, estimate: number, half: number, ...flags: string
   return [{ metric: 'x', unit, estimate, ...ends, confidence: 0.95, replications: 10, flags }]
 }
 
+describe('what the judge takes to be possible', () => {
+  const time = evidence('s', 0.5, 0.1)[0]!
+  const never = evidence('1', 0, 0)[0]!
+  const heeding = { ...time, heedsClosedForm: true } as const
+
+  it.each<[string, Evidence, number, number]>([
+    ['a rising time', { ...time, flags: ['RISING'] }, 0.4, Infinity],
+    ['a rising time with a closed form', { ...time, flags: ['RISING'], closedForm: 0.8 }, 0.4, 1.6],
+    ['a falling time', { ...time, flags: ['FALLING'] }, 0, 0.6],
+    ['a time behind an autoscaler', { ...time, flags: ['ADAPTING'] }, 0, Infinity],
+    ['a time far below its closed form', { ...heeding, closedForm: 5 }, 0.4, 5],
+    ['a time near its closed form', { ...heeding, closedForm: 1 }, 0.4, 0.6],
+    ['a time whose closed form is only a hint', { ...time, closedForm: 5 }, 0.4, 0.6],
+    ['an event that no run has seen', { ...never, flags: ['AT-MOST=0.01'] }, 0, 0.01],
+  ])('of %s', (_, one, low, high) => {
+    const verdicts = (condition: Condition[]) => condition.map((each) => judge(each, [one]).verdict)
+    const inside = Math.min(1e9, high - 1e-3)
+    expect(verdicts([atLeast(low - 1e-3), atMost(high + 1e-3)])).toEqual(['holds', 'holds'])
+    expect(verdicts([atLeast(low + 1e-3), atMost(inside)])).toEqual(['undecided', 'undecided'])
+  })
+
+  it('of ten events is their Poisson interval, which ends at 18.39', () => {
+    // The t quantile of nine degrees of freedom is 2.262.
+    const few = evidence('jobs', 10, 2.262 * Math.sqrt(10), 'FEW-EVENTS')
+    expect([18.3, 18.5].map((most) => judge(atMost(most), few).verdict)).toEqual(['undecided', 'holds'])
+  })
+})
+
+describe('the replications that the judge asks for', () => {
+  it('include those without a value, and are certain only for a bound', () => {
+    const [all, half] = [[], ['MISSING=10']].map((flags) => judge(atMost(1.1), evidence('s', 1, 0.5, ...flags)))
+    expect(half!.needed! / all!.needed!).toBeCloseTo(2, 1)
+    const bounded = judge(atMost(0.001), evidence('1', 0, 0, 'AT-MOST=0.01'))
+    expect([all!.isBounded, bounded.isBounded]).toEqual([undefined, true])
+  })
+
+  it('give a p99 the 368 observations that its interval needs', () => {
+    const { needed } = judge(atMost(2), [{ ...evidence('s', 1, 0.1, 'FEWTAIL=100')[0]!, quantile: 0.99 }])
+    expect(needed).toBeGreaterThanOrEqual(37)
+    expect(needed).toBeLessThanOrEqual(46)
+  })
+})
+
 describe('the judge', () => {
   it('decides by the whole interval, and says how many replications would', () => {
     expect(judge(atMost(2), evidence('s', 1, 0.5))).toEqual({ verdict: 'holds', reason: '' })

@@ -138,6 +138,25 @@ describe.each(Object.entries(lists))('the %s list', (_, create) => {
 })
 
 describe('the ladder', () => {
+  it('runs a far event that has the first slot', () => {
+    const driver = new Driver(new LadderList(0))
+    for (let i = 1; i <= 200; i++) driver.insert(i)
+    driver.take()
+    driver.insert(1000)
+    while (driver.take());
+    expect(ranBy(driver)).toHaveLength(201)
+  })
+
+  it('reuses the slots of cancelled events that it has passed', () => {
+    const list = new LadderList(0)
+    for (let i = 1; i <= 100; i++) {
+      list.cancelSlot(list.insert(i - 0.5, Order.normal, () => {}))
+      list.insert(i, Order.normal, () => {})
+      list.take(Infinity)
+    }
+    expect(list.actions).toHaveLength(2)
+  })
+
   for (const [name, spacing] of Object.entries(spacings)) {
     it(`orders ${name} increments exactly as the reference heap`, () => {
       const operation = fc.record({

@@ -23,6 +23,32 @@ beforeEach(() => {
 const make = (options: Partial<LinkOptions> = {}): Link =>
   new Link(sim, { name: 'l', latency: 0.5, bandwidth: 8000, ...options })
 
+it('has room for the bytes of a packet from the instant at which it begins', () => {
+  const link = make({ queue: { kind: 'drop-tail', bytes: 2000 } })
+  for (let i = 0; i < 3; i++) link.send(1000, () => {})
+  sim.run(1)
+  for (const name of 'ab') link.send(1000, note(name), dropped(name))
+  sim.run()
+  expect(log).toEqual([
+    [1, 'b queue full'],
+    [4.5, 'a'],
+  ])
+})
+
+it('counts the waits of the packets of a message from when it is sent', () => {
+  const link = make({ mtu: 1000 })
+  sim.run(10)
+  link.send(3000, () => {})
+  sim.run()
+  expect(link.meanWait).toBe(1)
+})
+
+it('rounds to nanoseconds under the timing of ns-3, also at a fractional bandwidth', () => {
+  make({ latency: 0, bandwidth: 1.5, timing: 'ns-3' }).send(1, note('a'))
+  sim.run()
+  expect(log).toEqual([[5.333333333, 'a']])
+})
+
 describe('a message', () => {
   it('longer than a packet goes in several, each with a header, and arrives with the last', () => {
     const link = make({ latency: 0, mtu: 900, headerBytes: 100, check: true })
