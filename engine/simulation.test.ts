@@ -229,3 +229,7 @@ describe('equal seeds', () => {
     expect(trajectory('a', 'ladder')[0]).not.toBe(trajectory('b', 'ladder')[0])
   })
 })
+
+it('names sim.delay when a duration is no number', () => {
+  expect(() => new Simulation({ seed: '1' }).delay('5' as never)).toThrow(/sim\.delay.*duration/)
+})

@@ -80,34 +80,24 @@ models/p2p/anonymity/model.ts:
   "} while (choices.uniform01() < p.forwardProbability)  ->  } while (choices.uniform01() <= p.forwardProbability)": A number drawn from a continuous law never equals the limit.
 models/p2p/bittorrent/block-orders.ts:
   "return complete ? piece : -1  ->  return complete ? piece : -(1 + 1)": Any number below 0 stands for no piece.
-  "this.asked = mostServers < 255 ? new Uint8Array(0) : new Uint32Array(0)  ->  this.asked = mostServers < 255 ? new Uint8Array(0) : new Uint32Array(1)": It is made anew, as long as it has to be, before anything is kept in it.
 models/p2p/can/router.ts:
   "const gap = below < above ? below : above  ->  const gap = below <= above ? below : above": Where both gaps are equal, either is the smaller.
 models/p2p/chord/ring.ts:
   "return level < levels ? ids[fingers[position * levels + level]!]! : 0  ->  return level <= levels ? ids[fingers[position * levels + level]!]! : 0": What is read there is not used.
-  while (slices < ids.length) slices *= 2  ->  while (slices < ids.length) slices *= (2 + 1): However many slices there are, the search for an owner begins at or before it.
 models/p2p/client-server-distribution/model.ts:
   "else arrivals(sim, { rate: p.arrivalRate, stream: sim.stream('arrivals'), nextFirst: true }, arrive)  ->  else arrivals(sim, { rate: p.arrivalRate, stream: sim.stream('arrivals'), nextFirst: false }, arrive)": "Gaps have a stream of their own: the next one is the same whether it is drawn before or after a client is let in."
 models/p2p/kademlia/buckets.ts:
   for (; place > start && distances[place - 1]! > distance; place--) {  ->  for (; place >= start && distances[place - 1]! > distance; place--) {: "All contacts of the buckets before are closer to the key: the comparison ends there."
 models/p2p/kademlia/model.ts:
   for (let wanted = 1, seen = 0; ;) {  ->  for (let wanted = (1 + 1), seen = 0; ;) {: Contacts that are looked at too early stand behind the closest.
-models/p2p/kademlia/iterative.ts:
-  let key = 0  ->  let key = 1: It is set before it is read.
-  let origin = 0  ->  let origin = 1: It is set before it is read.
-models/p2p/kademlia/tables.ts:
-  "? this.closest(middle, high, cut, width / 2, key, alive)  ->  ? this.closest(middle, high, cut, width * 2, key, alive)": "Halves that lie too far up are empty: the search comes to the same node in more steps."
 models/p2p/peer-sampling/half-views.ts:
-  if (sent > 0) this.select(partner, sentPeers, sentFreshness, sent)  ->  if (sent >= 0) this.select(partner, sentPeers, sentFreshness, sent): Where nothing came, a view is as it was.
   this.known = new PeerSet(views.size + half + 1)  ->  this.known = new PeerSet(views.size + half + (1 + 1)): A set with more room holds the same.
-  for (let i = count - 1; i > 0; i--) swap(peer, freshness, from + i, from + ((stream.uniform01() * (i + 1)) | 0))  ->  for (let i = count - 1; i >= 0; i--) swap(peer, freshness, from + i, from + ((stream.uniform01() * (i + 1)) | 0)): The first entry can only change places with itself.
 models/p2p/peer-sampling/model.ts:
   for (let node = 0; node < joined; node++) if (views.alive[node] === 1) protocol.exchange(node, cycles)  ->  for (let node = 0; node <= joined; node++) if (views.alive[node] === 1) protocol.exchange(node, cycles): Who has not joined does not live, and begins nothing.
 models/p2p/peer-sampling/selection.ts:
   "return found < 0 ? -1 : peer[found]!  ->  return found < 0 ? -(1 + 1) : peer[found]!": Any number below 0 stands for nobody.
 models/p2p/peer-sampling/whole-views.ts:
   this.taken = new PeerSet(most + 1)  ->  this.taken = new PeerSet(most - 1): A set has three places for each number that it is made for.
-  "const others = propagation === 'pull' ? -1 : this.pool(partner, node, cycle, otherPeers, otherFreshness)  ->  const others = propagation === 'pull' ? -(1 + 1) : this.pool(partner, node, cycle, otherPeers, otherFreshness)": Any number below 0 stands for nothing heard.
 models/p2p/search/graph.ts:
   for (let i = 0; i < 40; i++) {  ->  for (let i = 1; i < 40; i++) {: The exponent is found to ten digits with one step less.
   let high = 16  ->  let high = (16 + 1): The search comes to the same exponent from a higher one, to ten digits.
@@ -115,24 +105,10 @@ models/p2p/super-peers/model.ts:
   if (stream.uniform01() * (p.uptime + p.replacement) < p.replacement) fail(cluster)  ->  if (stream.uniform01() * (p.uptime + p.replacement) <= p.replacement) fail(cluster): A number drawn from a continuous law never equals the limit.
 models/p2p/super-peers/overlay.ts:
   for (let cluster = 0; cluster < clusters; cluster++) order[cluster] = cluster  ->  for (let cluster = 0; cluster <= clusters; cluster++) order[cluster] = cluster: A typed array takes nothing behind its end.
-models/p2p/super-peers/sg-1.ts:
-  this.first = new Int32Array(peers).fill(-1)  ->  this.first = new Int32Array(peers).fill(-(1 + 1)): Any number below 0 stands for nobody.
 models/p2p/t-man/manager.ts:
   for (; at > place; at--) {  ->  for (; at >= place; at--) {: What is moved into the place is written over at once.
-models/parts/balancer/even.ts:
-  for (; index < before.length && steps >= before[index]!; index++) steps++  ->  for (; index <= before.length && steps >= before[index]!; index++) steps++: Behind the last index there is nothing that steps could reach.
-  if (drawn + 1 < few) before.splice(index, 0, steps)  ->  if (drawn + 1 <= few) before.splice(index, 0, steps): The last one drawn is compared with nobody, and forgotten before the next job.
-models/parts/balancer/weighted.ts:
-  for (const server of servers) if ((left -= server.weight) < 0) return server  ->  for (const server of servers) if ((left -= server.weight) <= 0) return server: A number drawn from a continuous law never equals the limit.
 models/parts/bulkhead/part.ts:
-  return this.members.reduce((total, { pool }) => total + of(pool), 0)  ->  return this.members.reduce((total, { pool }) => total - of(pool), 0): Only quotients of two such sums are used, from which the sign disappears.
   this.idle.length = 0  ->  this.idle.length = 1: What is left has been idle for longer than connections are kept, or is undefined, and counts as none either way.
-models/parts/fan-out/part.ts:
-  "this.ring = width < Infinity && picks === 'hash' ? new Ring(sim, name, points) : undefined  ->  this.ring = width <= Infinity && picks === 'hash' ? new Ring(sim, name, points) : undefined": A fan-out to all never asks the ring.
-models/parts/health-check/part.ts:
-  return new Attempt(sim, job, 1, () => {}).begin(service, p.timeout, late, 'all')[Symbol.iterator]()  ->  return new Attempt(sim, job, (1 + 1), () => {}).begin(service, p.timeout, late, 'all')[Symbol.iterator](): Nobody asks which attempt a probe is.
-models/parts/hedge/part.ts:
-  if (members.length > 0 && this.after < Infinity) return this.ask(job, members, this.firstOf(members))  ->  if (members.length > 0 && this.after <= Infinity) return this.ask(job, members, this.firstOf(members)): Who never asks another one has the same answer with a race and without.
 models/parts/hedge/race.ts:
   this.endTimer()  ->  ;: Who takes the answer ends the timer as well.
 models/parts/open-clients/model.ts:
@@ -145,8 +121,6 @@ models/parts/remote/part.ts:
   return this.passes < 1 && this.losses.uniform01() >= this.passes  ->  return this.passes < 1 && this.losses.uniform01() > this.passes: A number drawn from a continuous law never equals the limit.
   if (this.loss > 0 && this.losses.uniform01() < this.loss) return false  ->  if (this.loss > 0 && this.losses.uniform01() <= this.loss) return false: A number drawn from a continuous law never equals the limit.
   if (this.loss > 0 && this.losses.uniform01() < this.loss) return false  ->  if (this.loss >= 0 && this.losses.uniform01() < this.loss) return false: Where no message is lost, no number is below the limit.
-models/parts/retry/part.ts:
-  if (until > sim.now) yield* sim.delay(until - sim.now)  ->  if (until >= sim.now) yield* sim.delay(until - sim.now): A pause that takes no time is over at once either way.
 models/queueing/mg1/model.ts:
   let busySince = 0  ->  let busySince = 1: It is set before it is read.
 models/queueing/tandem/model.ts:
@@ -160,8 +134,6 @@ models/rpc/retries/schedule.ts:
   if (p.jitter === 'decorrelated') return [Math.max(timeouts, 1.5), Math.max(timeouts * timeouts, 3)]  ->  if (p.jitter === 'decorrelated') return [Math.max(timeouts, (1.5 + 1)), Math.max(timeouts * timeouts, 3)]: "More attempts are summed than matter: the others add nothing."
 models/rpc/retries/ledger.ts:
   if (sim.now >= start && sim.now < end) count++  ->  if (sim.now >= start && sim.now <= end) count++: "Nothing happens at the very end of a slice: times are continuous."
-models/servers/state/server.ts:
-  if (rest > 0) sim.schedule(rest, () => approved(file, write))  ->  if (rest >= 0) sim.schedule(rest, () => approved(file, write)): A write that has no time to wait is approved at once either way.
 models/servers/thin-client/model.ts:
   "const clients = clientsOf(sim, p, { name: 'updates', inside: 0, call: update })  ->  const clients = clientsOf(sim, p, { name: 'updates', inside: 1, call: update })": The clients never ask how many are inside.
   for (let number = 0; ; number++) {  ->  for (let number = 0; ; number--) {: Nobody asks which frame it is.

@@ -35,8 +35,8 @@ it('has room for the bytes of a packet from the instant at which it begins', () 
   ])
 })
 
-it('counts the waits of the packets of a message from when it is sent', () => {
-  const link = make({ mtu: 1000 })
+it.each([false, true])('counts the waits of packets from when they are sent, with check: %s', (check) => {
+  const link = make({ mtu: 1000, check })
   sim.run(10)
   link.send(3000, () => {})
   sim.run()
