@@ -71,7 +71,9 @@ export function modelSources(names: readonly string[]): ModelSources {
         if (entry !== undefined) return words.replace(`'${specifier}'`, `'${entry}'`)
         if (target.startsWith(folder) || copyable.test(target)) needed.add(target)
         else isWhole = false
-        return path.startsWith(folder) ? words.replace("'../../", "'./lib/") : words
+        if (!path.startsWith(folder) || target.startsWith(folder)) return words
+        const up = posix.relative(posix.dirname(path), folder) || '.'
+        return words.replace(`'${specifier}'`, `'${up}/lib/${target.slice('models/'.length)}'`)
       })
     if (!isWhole) continue
     models[name] = [...needed].sort()
