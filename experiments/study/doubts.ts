@@ -30,7 +30,8 @@ import { pointId } from './design/run-id.ts'
  * @param stated the warm-up and the horizon, as far as the study or an option gives them
  */
 export function doubtsAt(study: Study, values: Assignment, stated = statedWindow(study)): string[] {
-  const { imported } = study.content
+  // A calibration replaces the traces as the evidence.
+  const imported = study.content.calibrated === undefined ? study.content.imported : undefined
   const throttling = imported?.throttled && throttlingDoubts(imported, resolveParameters(study.model, values).resolved)
   return [...doubtsOfSizes(study, values, stated), ...(throttling ?? [])]
 }
