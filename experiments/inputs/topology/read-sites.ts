@@ -57,16 +57,16 @@ export function readSiteFile(
 const inStudy = (message: string): string =>
   message.replace(/; (?:or set it|if they are different hosts, list all hosts) in the option "\w+"/, '')
 
-/** Also within a name in camel case. */
+/** Also within a name such as avgRtt. */
 const roundTrip = {
   test: (text: string): boolean =>
-    /(?<![a-z])(?:rtts?|pings?|round[ _-]?trips?)(?![a-z])/i.test(text.replace(/(?<=[a-z])(?=[A-Z])/g, ' ')),
+    /(?<![a-z])(?:rtts?|pings?|round[ _-]?trips?)(?![a-z])/i.test(text.replace(/(?<=[a-z])(?=R)/g, ' ')),
 }
 
 /** The factor that makes the latencies of a file one-way. @param heading what it calls them */
 function oneWayFactor(file: string, heading: string, way: string | undefined): number {
   if (way !== undefined) return way === 'round-trip' ? 0.5 : 1
-  const isOneWay = /one[ _-]?way/i.test(heading)
+  const isOneWay = /one[ _-]?way|rtt ?\/ ?2/i.test(heading)
   if (!isOneWay && roundTrip.test(heading)) {
     tellOfFile(`${file} has round trips by its heading, so half of each is taken for one way.`)
     return 0.5
@@ -159,11 +159,16 @@ function fromEdges(text: string, file: string, units: FileUnits): [Topology, str
   const find = (pattern: Pick<RegExp, 'test'>): string | undefined => cells.find((cell) => pattern.test(cell))
   const [from, to] = ends.map(find)
   const [latency, bandwidth] = [find(others.latency) ?? find(roundTrip), find(others.bandwidth)]
-  const values = { ...(latency && { latency }), ...(bandwidth && { bandwidth }) }
+  // Both ends may have one name, such as "node".
+  const columnOf = (name: string, at = cells.indexOf(name)): string | number => (cells[0] === cells[1] ? at + 1 : name)
+  const values = {
+    ...(latency && { latency: columnOf(latency) }),
+    ...(bandwidth && { bandwidth: columnOf(bandwidth) }),
+  }
   const inOrder = ['from', 'to', 'latency', 'bandwidth'].slice(0, cells.length).map((what, i) => [what, i + 1])
   const columns: EdgeColumns =
     (from && to) || latency || bandwidth
-      ? { from: from ?? cells[0]!, to: to ?? cells[1]!, ...values }
+      ? { from: from ?? columnOf(cells[0]!), to: to ?? columnOf(cells[1]!, 1), ...values }
       : Object.fromEntries(inOrder)
   const topology = readEdgeList(text, { ...options, columns })
   // A list that has every edge in both directions gives each its own row.
@@ -185,7 +190,8 @@ function fromEdges(text: string, file: string, units: FileUnits): [Topology, str
     )
   checkUnit(file, latency ?? '', 's', units.latency)
   checkUnit(file, bandwidth ?? '', 'bit/s', units.bandwidth)
-  const heading = [latency, ...(text.match(/^#.*/gm) ?? [])].join(' ')
+  // The name of the column outweighs the comments.
+  const heading = latency && roundTrip.test(latency) ? latency : [latency, ...(text.match(/^#.*/gm) ?? [])].join(' ')
   return [directed ? readEdgeList(text, { ...options, columns, directed }) : topology, heading]
 }
 
@@ -198,8 +204,9 @@ function firstCells(text: string, file: string): readonly string[] {
   if (first.cells.some(isQuantity) || ends.every((end) => first.cells.some((cell) => end.test(cell))))
     return first.cells
   const above = namesInComment(text, first)?.cells ?? []
-  // A sentence such as "latency in ms" has no ends before its quantity.
-  return above.findIndex(isQuantity) >= 2 ? above : first.cells
+  // A sentence may have as many words as there are columns.
+  const isHeader = above.slice(2).every(isQuantity) || ends.every((end, i) => end.test(above[i]!))
+  return isHeader && above.findIndex(isQuantity) >= 2 ? above : first.cells
 }
 
 /** Two sites with no route from the first to the second. */
