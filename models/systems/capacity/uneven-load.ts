@@ -88,10 +88,14 @@ export function spreadOverCopies(
     const isKnown = wanted > 0 && node.scaling === undefined
     const own = isKnown && (isLocal ? zoneShare(node, demand) : keyShare(node, demand, graph, p))
     const weighted = isKnown && outages.length === 0 && (isLocal || !own) && weightShare(node, demand, graph, p)
-    const [cause, shareWith] = weighted ? (['weight', weighted] as const) : ([isLocal ? 'zone' : 'key', own] as const)
+    const leastOf = (share: BusiestShare): number => share(copiesOf(part, p)).least
+    const [cause, shareWith] =
+      weighted && (!own || leastOf(weighted) > leastOf(own))
+        ? (['weight', weighted] as const)
+        : ([isLocal ? 'zone' : 'key', own] as const)
     if (!shareWith) return { ...demand, effectiveCopies: copies }
     const effectiveWith = (all: number): number => 1 / shareWith(all).planned
-    const share = shareWith(copiesOf(part, p)).least
+    const share = leastOf(shareWith)
     return {
       ...demand,
       effectiveWith,
