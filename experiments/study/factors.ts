@@ -1,7 +1,7 @@
 import type { Parameter, PlainValue } from '../../models/definition.ts'
 import { tellOfFile } from '../../models/contract/data/input-texts.ts'
 import { quantitiesOfOneKind } from '../../models/contract/values/quantity.ts'
-import { checkWordLengths, show, ValueProblem } from '../../models/contract/values/value-problem.ts'
+import { checkWordLengths, MixedUnits, show } from '../../models/contract/values/value-problem.ts'
 import { boundTexts, logLevels, rangeLevels } from './design/levels.ts'
 import type { DesignFactor } from './design/space.ts'
 import { choices, type Place } from './place.ts'
@@ -56,7 +56,7 @@ function tellOfMixedUnits({ source, path, name }: Place, { kind, unit }: Paramet
     levels.map(String).forEach(quantitiesOfOneKind(unit))
   } catch (problem) {
     // What is no quantity, such as a pattern of arrivals, has been read already.
-    if (!(problem instanceof ValueProblem) || !problem.found?.startsWith('has no unit beside')) return
+    if (!(problem instanceof MixedUnits)) return
     const { line } = source.place(path) ?? { line: 1 }
     tellOfFile(`${source.file}:${line}: ${name}: ${show(problem.given)} ${problem.found}.`)
   }

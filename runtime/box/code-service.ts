@@ -5,7 +5,7 @@ import { errorResponse, failure, type Outcome, type Service } from '../../models
 import type { Remark } from '../../models/contract/metrics/remarks.ts'
 import { onRunEnd } from '../../models/contract/metrics/run-end.ts'
 import type { HttpResponse, Message } from '../network/message.ts'
-import { thrownText, Unavailable } from '../node/code-error.ts'
+import { hangs, thrownText, Unavailable } from '../node/code-error.ts'
 import { CodeProcess } from '../node/code-process.ts'
 import { checkDraining } from '../node/drain.ts'
 import { EventLoop } from '../node/event-loop.ts'
@@ -136,22 +136,18 @@ export class CodeService implements Service {
     }
     if (this.handler !== undefined)
       host.refuse(
-        `has a promise that never settles: ${since}, also while the code had no timer or call to wait for`,
+        `${hangs.promise}: ${since}, also while the code had no timer or call to wait for`,
         'Settle the promise, or end the response, on every path through the code; simulateCode shows what the request did last',
         '',
       )
     if (exports === undefined)
-      return host.refuse(
-        `never finishes its start: ${since}`,
-        host.withCause('Check what it awaits at its top level'),
-        '',
-      )
+      return host.refuse(`${hangs.start}: ${since}`, host.withCause('Check what it awaits at its top level'), '')
     const names = Object.keys(servedBy(exports)).join(', ')
     const remedy =
       names === ''
         ? 'Export a function, or start a server with listen()'
         : `Name one of its exports with "run": ${names}`
-    return host.refuse('has nothing that serves requests', host.withCause(remedy), '')
+    return host.refuse(hangs.handler, host.withCause(remedy), '')
   }
 }
 

@@ -6,6 +6,13 @@ export class CodeError extends Error {
   override readonly name = 'CodeError'
 }
 
+/** Why code leaves a request unanswered. A saved run keeps its error as text, in which readers look for these. */
+export const hangs = {
+  promise: 'has a promise that never settles',
+  start: 'never finishes its start',
+  handler: 'has nothing that serves requests',
+} as const
+
 /** A module that simulated code cannot have. The code may catch this, as many packages try one and do without; otherwise it ends the run. */
 export class Unavailable extends Error {
   /** As on Node's own error for a missing module. */

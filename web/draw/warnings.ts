@@ -118,7 +118,7 @@ function ofOverload({
   }
 }
 
-function ofIdle({ name, trait, text }: Idle, clients: readonly string[]): Warning {
+function ofIdle({ name, trait, consequence, text }: Idle, clients: readonly string[]): Warning {
   const part = name.split('.')[0]!
   if (trait !== 'key') return { part, brief: 'A setting has no effect', text, remedies: [] }
   const apply = (given: string): string =>
@@ -126,7 +126,7 @@ function ofIdle({ name, trait, text }: Idle, clients: readonly string[]): Warnin
   return {
     part,
     brief: 'Sees only one key',
-    text: text.replace(/ To spread them.*/, '').replace(`so ${part}`, `so ${partLabel(part)}`),
+    text: `All requests are for the same key, so ${partLabel(part)} ${consequence}.`,
     remedies: [{ label: 'Ask for many keys', apply }],
   }
 }

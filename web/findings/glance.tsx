@@ -37,9 +37,7 @@ export function Glance({
           Closed form: <Amount value={finding.closedForm} shown={finding.shown} />
         </p>
       )}
-      {finding?.remarks.includes('no steady state') && (
-        <p class={note}>Load exceeds capacity: there is no steady state.</p>
-      )}
+      {finding?.isUnstable && <p class={note}>Load exceeds capacity: there is no steady state.</p>}
     </section>
   )
 }

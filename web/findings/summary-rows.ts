@@ -21,6 +21,8 @@ export interface Finding {
   readonly closedForm: number | undefined
   /** The confidence interval misses the closed form. */
   readonly isOutside: boolean
+  /** The setting has no steady state. */
+  readonly isUnstable: boolean
   /** What a reader must know of the estimate. */
   readonly remarks: readonly string[]
   /** The estimate of the baseline, the setting that this one is compared with. */
@@ -54,6 +56,7 @@ export function findingOf(model: Model, { name }: MetricDescription, results: Re
     estimate: uncertain(found),
     closedForm: theory?.estimate,
     isOutside: isApart(found, theory),
+    isUnstable: found?.flags.includes('UNSTABLE') ?? false,
     remarks: (uncertain(found) ? meanings : meanings.filter(([flag]) => ['UNSTABLE', 'FAILED'].includes(flag)))
       .filter(([flag]) => found?.flags.some((given) => given.startsWith(flag)))
       .map(([, words]) => words),

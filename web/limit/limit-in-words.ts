@@ -61,8 +61,8 @@ export function limitInWords(answer: LimitAnswer): LimitText {
 }
 
 /** The first doubt, without the options of the command line. */
-const whyUndecided = ({ doubts: [doubt = ''] }: Limit): string =>
-  `${doubt.replace(/\. (About|Longer) .*$/s, '.')} More or longer runs may decide it: the command below makes more.`
+const whyUndecided = ({ reason, doubts: [doubt = ''] }: Limit): string =>
+  `${reason ?? doubt} More or longer runs may decide it: the command below makes more.`
 
 /** `With 3 attempts, it`: the factors that differ from the study as it was written, if they are few. */
 function subjectOf({ setting: { content, study }, load }: LimitQuestion): string {

@@ -134,7 +134,7 @@ function missingParts({ paths }: OpenPack): string[] {
 function badgeTable(done: readonly Reproduction[], broken: number, pack: OpenPack | undefined): string {
   const sum = (count: (one: Reproduction) => number): number => done.reduce((total, one) => total + count(one), 0)
   const rerun = sum((one) => one.rerun)
-  const ran = rerun - sum((one) => one.different.filter((text) => /stop was \w+, is error/.test(text)).length)
+  const ran = rerun - sum((one) => one.newlyFailed)
   const charts = sum((one) => one.charts.length)
   const redrawn = sum((one) => one.charts.filter(({ different }) => different.length === 0).length)
   const equal = sum((one) => one.equal)

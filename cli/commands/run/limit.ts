@@ -104,7 +104,11 @@ function patternOf(
 }
 
 /** The limit is in the parameter's unit. For an arrival pattern it is a scale factor, of the pattern in `factorOf`. */
-function asJson(study: SingleRunStudy, { vary, until }: LimitQuestion, { probes: _, ...found }: Limit): object {
+function asJson(
+  study: SingleRunStudy,
+  { vary, until }: LimitQuestion,
+  { probes: _, reason: _reason, ...found }: Limit,
+): object {
   const { unit, format } = study.model.parameters[vary] ?? ofLoad
   const isFactor = patternOf(study, vary) !== undefined
   const varied = isFactor ? { vary, factorOf: format(study.values[vary]!), unit: '1' } : { vary, unit }

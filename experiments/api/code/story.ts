@@ -1,4 +1,5 @@
 import { largest } from '../../../analysis/extremes.ts'
+import { hangs } from '../../../runtime/node/code-error.ts'
 import { durationText, timeText } from './event-text.ts'
 import { type Interest, isOpen, lastVisit, type Requests, type Step, took, type TracedRequest } from './requests.ts'
 
@@ -98,4 +99,4 @@ function titled(title: string, rows: readonly (readonly string[])[]): string[] {
 
 /** Which request explains the error that has ended a run. */
 export const interestIn = (error: string): Interest =>
-  /never settles|never finishes|nothing that serves/.test(error) ? 'unanswered' : 'last'
+  Object.values(hangs).some((hang) => error.includes(hang)) ? 'unanswered' : 'last'

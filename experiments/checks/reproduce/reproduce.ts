@@ -39,6 +39,8 @@ export interface Reproduction {
   readonly rerun: number
   /** Runs among them whose whole row is equal to the byte, the id apart; without rows, those of points with equal estimates. */
   readonly equal: number
+  /** Runs among them that failed, and did not when they were saved. */
+  readonly newlyFailed: number
   /** The differences, one line per run. */
   readonly different: readonly string[]
   /** Whether the code of today is the code that made the results. */
@@ -85,7 +87,7 @@ export async function reproduce(results: string, options: ReproduceOptions): Pro
   return { results, manifest, ...again, charts, reproduced }
 }
 
-type Redone = Pick<Reproduction, 'runs' | 'rerun' | 'equal' | 'different' | 'summary'>
+type Redone = Pick<Reproduction, 'runs' | 'rerun' | 'equal' | 'newlyFailed' | 'different' | 'summary'>
 
 type Repeated = Redone & Pick<Reproduction, 'rows' | 'sameCode'>
 
@@ -116,6 +118,7 @@ async function redoVariants(
     runs: sum(({ runs }) => runs),
     rerun: sum(({ rerun }) => rerun),
     equal: sum(({ equal }) => equal),
+    newlyFailed: sum(({ newlyFailed }) => newlyFailed),
     different: [...named(({ different }) => different), ...notJoined(results, study)],
     summary: {
       equal: sum(({ summary }) => summary.equal),
@@ -166,7 +169,9 @@ async function redoRows(
   if (again.length < asked.length) return undefined
   const different = again.flatMap((record) => rowDifference(manifest, originals.get(record.id)!, record))
   const summary = resummarise(model, results, manifest, records)
-  return { runs: records.length, rerun: again.length, equal: again.length - different.length, different, summary }
+  const newlyFailed = again.filter(({ id, stop }) => stop === 'error' && originals.get(id)!.stop !== 'error').length
+  const equal = again.length - different.length
+  return { runs: records.length, rerun: again.length, equal, newlyFailed, different, summary }
 }
 
 async function redoPoints(
@@ -186,7 +191,8 @@ async function redoPoints(
   const summary = resummarise(model, results, manifest, again, new Set(chosen.map(({ id }) => id)))
   const wrong = new Set(summary.points)
   const equal = again.filter(({ point }) => !wrong.has(point)).length
-  return { runs: manifest.design.runs, rerun: again.length, equal, different: [], summary }
+  const newlyFailed = again.filter(({ point, stop }) => stop === 'error' && wrong.has(point)).length
+  return { runs: manifest.design.runs, rerun: again.length, equal, newlyFailed, different: [], summary }
 }
 
 /** Describes how a row differs; empty if it is equal. */

@@ -15,6 +15,17 @@ export class TopologyFileError extends Error {
   override readonly name = 'TopologyFileError'
 }
 
+/** A problem that an option of the reader can solve. */
+export class NeedsOption extends TopologyFileError {
+  /** The message without that advice, for a study, which has no such options. */
+  readonly problem: string
+
+  constructor(problem: string, advice: string, options?: ErrorOptions) {
+    super(`${problem}; ${advice}.`, options)
+    this.problem = `${problem}.`
+  }
+}
+
 /**
  * The text of a file, which may be given as its bytes. A name is the same name however its letters are composed and its
  * spaces made.
@@ -94,7 +105,7 @@ export function unitInName(
     return columnName(name, base, header).unit ?? (required === true ? '' : base)
   } catch (problem) {
     if (!(problem instanceof ValueProblem)) throw problem
-    throw new TopologyFileError(`${where}: ${problem.message}; or set it in the option "units".`, { cause: problem })
+    throw new NeedsOption(`${where}: ${problem.message}`, 'or set it in the option "units"', { cause: problem })
   }
 }
 

@@ -1,7 +1,7 @@
 import { checkOptions, type LinkRule, type OptionNames, type Topology } from '../../../engine/index.ts'
 import type { TableRow } from '../../../analysis/csv/table.ts'
 import { edgeTable, type EdgeColumns } from './edge-table.ts'
-import { checkReader, readQuantity, TopologyFileError, type FileUnits } from './file-place.ts'
+import { checkReader, readQuantity, NeedsOption, TopologyFileError, type FileUnits } from './file-place.ts'
 import { topologyOfFile, type FileEdge } from './links-of-file.ts'
 
 /** Options of `readEdgeList`. */
@@ -93,9 +93,9 @@ function hostsOf(edges: readonly FileEdge[]): Iterable<string> {
       const before = hosts.get(plain)
       if (before === undefined) hosts.set(plain, { name, where })
       else if (before.name !== name)
-        throw new TopologyFileError(
-          `${where}: "${name}" is almost "${before.name}" (${before.where}). Spell each host consistently; if they ` +
-            'are different hosts, list all hosts in the option "hosts".',
+        throw new NeedsOption(
+          `${where}: "${name}" is almost "${before.name}" (${before.where}). Spell each host consistently`,
+          'if they are different hosts, list all hosts in the option "hosts"',
         )
     }
   }

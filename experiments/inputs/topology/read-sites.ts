@@ -6,7 +6,7 @@ import { largest, linksOf, type SiteLink, type Sites, unstated } from '../../../
 import { caught } from '../../../models/contract/values/value-problem.ts'
 import { namesInComment } from '../table/study-table.ts'
 import { dictionaryEdges, type EdgeColumns, ends, others } from './edge-table.ts'
-import { type FileUnits, readRows, readText, TopologyFileError, unitInName } from './file-place.ts'
+import { type FileUnits, NeedsOption, readRows, readText, TopologyFileError, unitInName } from './file-place.ts'
 import { parseGraphml } from './graphml-document.ts'
 import { readEdgeList } from './read-edge-list.ts'
 import { readGraphml } from './read-graphml.ts'
@@ -48,14 +48,11 @@ export function readSiteFile(
   const file = words.join(' ')
   const read = kind === 'matrix' ? matrixIn : topologyIn
   const sites = caught(TopologyFileError, () => read(readText(text, file), file, { units, way }))
-  if (sites instanceof TopologyFileError) throw new RangeError(inStudy(sites.message))
+  if (sites instanceof TopologyFileError)
+    throw new RangeError(sites instanceof NeedsOption ? sites.problem : sites.message)
   const names = sites.names.map((name) => name.replaceAll('"', "'").replaceAll(/\p{Cc}+/gu, ' '))
   return { name: file.replace(/^.*[/\\]/, ''), text: JSON.stringify({ ...sites, names }) }
 }
-
-/** A message of a reader without its advice on options, which a study does not have. */
-const inStudy = (message: string): string =>
-  message.replace(/; (?:or set it|if they are different hosts, list all hosts) in the option "\w+"/, '')
 
 /** Also within a name such as avgRtt. */
 const roundTrip = {

@@ -77,13 +77,16 @@ function fileOf(given: string, folder: string): string | undefined {
   return projectModels(folder).get(given) ?? (isFolder(path) ? moduleIn(path) : undefined)
 }
 
+/** A module whose default export is no model. */
+export class NotAModel extends Error {}
+
 async function knowFile(file: string, read: FilesRead): Promise<KnownModel> {
   const shown = relative(process.cwd(), file)
   const text = await compileModule(file, { read })
   const { default: model, claims } = await importModule(shown, text)
   const name = (model as Model | undefined)?.name
   if (typeof name !== 'string' || !('build' in (model as object)))
-    throw new Error(`${shown}: expected a default export, "export default defineModel({ ... })".`)
+    throw new NotAModel(`${shown}: expected a default export, "export default defineModel({ ... })".`)
   if (isBundled(name))
     throw new Error(`${shown} names its model "${name}", which is the name of a bundled model: choose another name.`)
   return {

@@ -80,6 +80,11 @@ function faultsAt(seen: Measured, part: string): { fault: PartFault; end: number
 
 /** What faults do to some parts while the runs measure, a sentence each; undefined if none strikes them. */
 export function faultOf(seen: Measured, ...parts: readonly string[]): string | undefined {
+  return faultSentences(seen, parts).join(' ') || undefined
+}
+
+/** A sentence for each fault of some parts. */
+export function faultSentences(seen: Measured, parts: readonly string[]): string[] {
   const { warmUp, horizon } = seen.runs[0]!
   const sentences = parts.flatMap((part) =>
     faultsAt(seen, part).flatMap(({ fault, end, copies }) => {
@@ -94,7 +99,7 @@ export function faultOf(seen: Measured, ...parts: readonly string[]): string | u
       return does === undefined ? [] : `A fault ${does}${isOnce ? span : ' at times'}.`
     }),
   )
-  return [...new Set(sentences)].join(' ') || undefined
+  return [...new Set(sentences)]
 }
 
 /** The services of which some copies, but not all, go down and stay in use for a while. */

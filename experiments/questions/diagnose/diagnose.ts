@@ -23,7 +23,7 @@ import { Measured, type PartNames } from './measured.ts'
 import type { Objective } from '../cheapest/objective.ts'
 import { whyWithoutOverload } from './without-overload.ts'
 import { callBars, copyBars, handles, isHot, limitName, type Reason, slotsInWords } from './reason.ts'
-import { faultOf, lessCapacity, moreCalls, retriesBefore, tooLate, waitedFor, when } from './causes.ts'
+import { faultOf, faultSentences, lessCapacity, moreCalls, retriesBefore, tooLate, waitedFor, when } from './causes.ts'
 import { isLlm, whyLlmHolds, whyLlmIsFull, whyQuotaHolds } from './llm.ts'
 
 /** What the runs of a setting show. */
@@ -54,8 +54,7 @@ export function diagnose(model: Model, runs: readonly RunRecord[], objective: Ob
     beyondReach(seen, objective) ??
     whyWithoutOverload(seen, parts)
   // Means over a run cannot tell which of several faults does the harm, so all are named.
-  const faults = new Set(parts.flatMap((part) => faultOf(seen, part)?.split(/(?<=\.) /) ?? []))
-  const unnamed = [...faults].filter((fault) => !reason.sentences.join().includes(fault))
+  const unnamed = faultSentences(seen, parts).filter((fault) => !reason.sentences.join().includes(fault))
   return { ...reason, sentences: [...reason.sentences, ...unnamed], objective, runs, missed, seen }
 }
 

@@ -58,6 +58,8 @@ export interface Limit {
   readonly runs: number
   /** Why it is undecided and what would decide it, and whatever else limits the answer; a sentence each. */
   readonly doubts: readonly string[]
+  /** If it is undecided: the first doubt, without its advice for the command line. */
+  readonly reason?: string
   /** Present if no value meets the objective: the known bottlenecks, one sentence each. */
   readonly limitedBy?: readonly string[]
   /** The values that count, from the side that holds to the side that fails. */
@@ -98,8 +100,9 @@ export async function findLimit(study: SingleRunStudy, question: LimitQuestion, 
   const { objective } = criterion
   const meetsIn = ({ test }: Probe, i: number): boolean =>
     i < test.runs.length && objective.excessOf(test.means(i, i + 1)) <= 0
+  const why = isDecided || hasNoLimit ? undefined : whyUndecided(open, good !== undefined, bad !== undefined)
   const doubts = [
-    ...(isDecided || hasNoLimit ? [] : whyUndecided(open, good !== undefined, bad !== undefined)),
+    ...(why === undefined ? [] : [why.join(' ')]),
     ...(good?.test.caveats ?? []),
     ...(bad === undefined ? [] : failuresAt(bad.test, objective)),
     ...codeWarnings((good ?? probes[0])?.test.runs ?? []),
@@ -122,6 +125,7 @@ export async function findLimit(study: SingleRunStudy, question: LimitQuestion, 
     replications: good?.test.runs.length ?? probes.reduce((most, { test }) => Math.max(most, test.runs.length), 0),
     runs,
     doubts,
+    ...(why && { reason: why[0] }),
     ...(hasNoLimit && good === undefined && { limitedBy: bottleneckTexts(study.model, probes[0]!.test, objective) }),
     probes,
   }
@@ -175,7 +179,7 @@ function failuresAt(test: SequentialTest, objective: Objective): string[] {
     )
 }
 
-function whyUndecided(open: readonly Probe[], hasGood: boolean, hasBad: boolean): string[] {
+function whyUndecided(open: readonly Probe[], hasGood: boolean, hasBad: boolean): [reason: string, remedy?: string] {
   const side = hasGood && hasBad ? open : open.filter(({ holds }) => holds !== hasGood)
   const needs = ({ test }: Probe): number => test.looked?.judgement.needed ?? Number.MAX_VALUE
   const [easiest] = (side.length > 0 ? side : open).toSorted((a, b) => needs(a) - needs(b))
@@ -183,7 +187,7 @@ function whyUndecided(open: readonly Probe[], hasGood: boolean, hasBad: boolean)
     hasGood && hasBad
       ? 'Values next to the limit are undecided'
       : `No value is shown to ${hasGood ? 'miss' : 'meet'} the objective`
-  return [easiest === undefined ? `${what}.` : `${what}: ${easiest.test.reason}. ${easiest.test.remedy}`]
+  return easiest === undefined ? [`${what}.`] : [`${what}: ${easiest.test.reason}.`, easiest.test.remedy]
 }
 
 interface SearchResult {

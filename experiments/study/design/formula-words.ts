@@ -13,15 +13,19 @@ export const digitsOf = ({ value, low, high }: FormulaValue): number => (high - 
 export const valueText = (found: FormulaValue, unit: string): string =>
   (found.isExact ? '' : '~') + formatValue(found.value, unit, digitsOf(found))
 
+/** Whether the stated error is small enough to be given in per cent. */
+const isRelative = ({ value, low, high, isExact }: FormulaValue): boolean =>
+  !isExact && (value - low) / value < 1 && (high - value) / value <= 1
+
 /**
  * The stated error: `exact`, `±10 %` or `-10 %/+25 %`. Where it is as large as the value itself, the two ends: `2 ms to 9 ms`.
  * @param written writes one of those ends
  */
-export function errorText({ value, low, high, isExact }: FormulaValue, written: (end: number) => string): string {
+export function errorText(found: FormulaValue, written: (end: number) => string): string {
+  const { value, low, high, isExact } = found
   if (isExact) return 'exact'
-  const [down, up] = [(value - low) / value, (high - value) / value]
-  if (!(down < 1 && up <= 1)) return low === high ? 'approximate' : `${written(low)} to ${written(high)}`
-  const [less, more] = [percentAbove(down), percentAbove(up)]
+  if (!isRelative(found)) return low === high ? 'approximate' : `${written(low)} to ${written(high)}`
+  const [less, more] = [percentAbove((value - low) / value), percentAbove((high - value) / value)]
   return less === more ? `±${more} %` : `-${less} %/+${more} %`
 }
 
@@ -37,8 +41,9 @@ export function answerText(formulas: Formulas | undefined, metric: string, unit:
   if (found === undefined) return bound === undefined ? '' : `${bound.side} ${formatValue(bound.value, unit, 3)}`
   const error = errorText(found, (end) => formatValue(end, unit, 2))
   // Beside a share, a relative error would read as percentage points.
-  const of = unit === '%' && /^[±-]/.test(error) ? ' of that' : ''
-  return `${valueText(found, unit)} ${error.includes(' to ') ? `(${error})` : error + of}`
+  const of = unit === '%' && isRelative(found) ? ' of that' : ''
+  const isRange = !found.isExact && !isRelative(found) && found.low !== found.high
+  return `${valueText(found, unit)} ${isRange ? `(${error})` : error + of}`
 }
 
 /** `web is overloaded (112 % of its capacity)`, for the part with the highest load; undefined if none is overloaded. */

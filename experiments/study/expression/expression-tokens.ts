@@ -1,6 +1,6 @@
 import type { PlainValue } from '../../../models/contract/parameters/parameter.ts'
 import { parseQuantity } from '../../../models/contract/values/quantity.ts'
-import { ValueProblem } from '../../../models/contract/values/value-problem.ts'
+import { AmbiguousUnit, ValueProblem } from '../../../models/contract/values/value-problem.ts'
 
 /** Something wrong in an expression, with its place in the text. */
 export class ExpressionProblem extends Error {
@@ -173,7 +173,7 @@ export function readQuantity(text: string): number | string {
       found.add(parseQuantity(text, base))
     } catch (problem) {
       if (!(problem instanceof ValueProblem)) throw problem
-      if (problem.found?.startsWith('can be')) doubt ??= problem.found
+      if (problem instanceof AmbiguousUnit) doubt ??= problem.found
     }
   }
   const [value, ...others] = found

@@ -2,11 +2,11 @@
  * The sites of a network, from a matrix of latencies or from a topology. A file is read once, by the study, and travels
  * with its runs as JSON in base units. So the same data give the same runs, however they were saved.
  */
-import { Simulation, SimulationError, type Topology, topologies, TopologyBuilder } from '../../../engine/index.ts'
+import { Simulation, type Topology, topologies, TopologyBuilder } from '../../../engine/index.ts'
 import { fileValue, readSites, textOfValue, valueForm } from '../data/input-texts.ts'
 import { define, type Parameter, type PlainValue } from '../parameters/parameter.ts'
 import { didYouMean } from '../values/suggest.ts'
-import { caught, readOrRefuse, ValueProblem } from '../values/value-problem.ts'
+import { readOrRefuse, ValueProblem } from '../values/value-problem.ts'
 
 /** The largest networks that a study may name. */
 export const largest = { sites: 5000, sitesOfMatrix: 3000, links: 100_000, hosts: 1_000_000, hostsOfPackets: 20_000 }
@@ -59,6 +59,8 @@ interface Generator {
   readonly sizes: Readonly<Record<string, number>>
   /** Number of sites and of links that it would have, at most. */
   count(...sizes: number[]): readonly [sites: number, links: number]
+  /** What is expected in place of sizes that it cannot have. */
+  refuse?(...sizes: number[]): string | false
   make(...sizes: number[]): Topology
 }
 
@@ -69,11 +71,17 @@ const generators: Readonly<Record<string, Generator>> = {
   dumbbell: { sizes: {}, count: () => [2, 1], make: () => topologies.line(2, open) },
   star: { sizes: { sites: NaN }, count: (n) => [n + 1, n], make: (n) => topologies.star(n, open) },
   line: { sizes: { sites: NaN }, count: (n) => [n, n], make: (n) => topologies.line(n, open) },
-  ring: { sizes: { sites: NaN }, count: (n) => [n, n], make: (n) => topologies.ring(n, open) },
+  ring: {
+    sizes: { sites: NaN },
+    count: (n) => [n, n],
+    refuse: (n) => n < 3 && 'at least 3 sites',
+    make: (n) => topologies.ring(n, open),
+  },
   mesh: { sizes: { sites: NaN }, count: (n) => [n, (n * (n - 1)) / 2], make: (n) => topologies.fullMesh(n, open) },
   'fat-tree': {
     sizes: { ports: 4 },
     count: (k) => [(k * k * (k + 5)) / 4, (3 * k * k * k) / 4],
+    refuse: (k) => k % 2 !== 0 && 'an even number of ports',
     make: (k) => topologies.fatTree(k, open),
   },
   // @source Ratnasamy et al., A scalable content-addressable network, SIGCOMM 2001, for the latencies.
@@ -99,13 +107,15 @@ const forms = Object.entries(generators).map(([name, { sizes }]) => formOf(name,
 function generatorIn(text: string): [name: string, sizes: number[]] | undefined {
   const [, name = '', inside = '', closed] = /^([a-z-]+)\s*(?:\(([^)]*)(\))?)?$/.exec(text) ?? []
   if (!Object.hasOwn(generators, name)) return undefined
-  const { sizes: usual, count } = generators[name]!
+  const { sizes: usual, count, refuse } = generators[name]!
   const form = formOf(name, Object.keys(usual))
   if (inside !== '' && closed === undefined)
     throw new ValueProblem(text, `'${form}' in quotes`, 'is cut off at a comma')
   const sizes = inside.trim() === '' ? Object.values(usual) : inside.split(',').map(Number)
   if (sizes.length !== Object.keys(usual).length || !sizes.every((size) => Number.isInteger(size) && size > 0))
     throw new ValueProblem(text, Object.keys(usual).length === 0 ? form : `${form}, with whole numbers above 0`)
+  const expected = refuse?.(...sizes)
+  if (expected) throw new ValueProblem(text, expected)
   const [sites, links] = count(...sizes)
   if (sites > largest.sites || links > largest.links)
     throw new ValueProblem(text, `at most ${largest.sites} sites and routers, and ${largest.links} links`)
@@ -158,12 +168,7 @@ export function sitesParameter(kind: 'matrix' | 'topology', doc: string): Parame
     if (name !== undefined) return fileValue({ name, text: text! })
     if (input === 'none' || valueForm.test(input)) return input
     const generator = kind === 'topology' ? generatorIn(input.trim()) : undefined
-    if (generator !== undefined) {
-      const problem = caught(SimulationError, () => sitesOf(formOf(...generator)))
-      if (problem instanceof SimulationError)
-        throw new ValueProblem(input, problem.message.replace(/.*expected |\.$/g, ''))
-      return formOf(...generator)
-    }
+    if (generator !== undefined) return formOf(...generator)
     const file = readOrRefuse(input, `a ${kind} as in docs/studies/own-network.md`, () => readSites(input, kind))
     if (file !== undefined) return fileValue(file)
     const meant = kind === 'topology' ? didYouMean(input.split('(')[0]!, Object.keys(generators)) : ''

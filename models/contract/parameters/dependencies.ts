@@ -37,6 +37,8 @@ export interface Idle {
   readonly name: string
   /** Set by `idle-in-system.ts` if the setting has no effect because all jobs are alike in this attribute. */
   readonly trait?: Trait
+  /** With `trait`: what the part does as a result, without its name. */
+  readonly consequence?: string
   /** Present if a preset is why: the setting contradicts it. */
   readonly contradicts?: true
   /** One sentence that names it, and what it would need. */

@@ -13,7 +13,12 @@ export interface SlowTime {
   readonly measure: number
   /** Present if the system is nearly periodic: its period. Each replication is then measured at another phase. */
   readonly turn?: number
+  /** Present if it is the time that a queue takes to settle, which the paths of `meanwhile rare` need not wait for. */
+  readonly isQueue?: true
 }
+
+/** Marks a time scale as that of a queue. */
+export const ofQueue = (time: SlowTime): SlowTime => ({ ...time, isQueue: true })
 
 /**
  * A transient that decays exponentially. Three time constants leave 5 % of it, which is 0.25 % of the mean over 20.
@@ -36,7 +41,7 @@ export function failures(what: string, { up, down, of = 1 }: { up: number; down:
 /** The time scale of a queue that may be limited in ways not known here; none if it is overloaded. */
 export function queueing(what: string, queue: OpenQueue): readonly SlowTime[] {
   const relaxation = relaxationTime([queue])
-  return relaxation === undefined ? [] : [fading(what, relaxation, (2 * relaxation) / (queue.copies ?? 1))]
+  return relaxation === undefined ? [] : [ofQueue(fading(what, relaxation, (2 * relaxation) / (queue.copies ?? 1)))]
 }
 
 /** A transient that is over after a fixed time. It needs that much warm-up, and no measurement time. */

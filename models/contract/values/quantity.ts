@@ -8,7 +8,7 @@
  * @module
  */
 import { dimensions, readingOf, type Scale } from './units.ts'
-import { longestWord, ValueProblem } from './value-problem.ts'
+import { AmbiguousUnit, longestWord, MixedUnits, ValueProblem } from './value-problem.ts'
 
 const numberThenUnit = /^([+-]?)(\d+\.?\d*|\.\d+)(?:e([+-]?\d+))?\s*(.*)$/is
 
@@ -50,7 +50,7 @@ export function parseQuantity(text: string, base: string): number {
   const scale = readingOf(unit, base)
   if (typeof scale === 'function') {
     const number = written.slice(0, written.length - unit.length).trim()
-    throw new ValueProblem(text, describeQuantity(base), `can be ${scale(number)}`)
+    throw new AmbiguousUnit(text, describeQuantity(base), `can be ${scale(number)}`)
   }
   if (scale === undefined) {
     const sum = base === 's' ? severalUnits(sign, written.slice(sign.length)) : undefined
@@ -91,7 +91,7 @@ export function quantitiesOfOneKind(base: string): (text: string) => number {
     else if (value !== Number.parseFloat(text) && !/\d\s*[kMGT]$/i.test(text.trim())) inUnit ??= text.trim()
     if (bare === undefined || inUnit === undefined) return value
     const meant = `${bare}${inUnit.replace(/^[-+\d.\s]+/, '')} or ${bare}${steps[base]?.find((unit) => scaleIsOne(unit, base)) ?? ''}`
-    throw new ValueProblem(bare, describeQuantity(base), `has no unit beside ${inUnit}: write ${meant}`)
+    throw new MixedUnits(bare, describeQuantity(base), `has no unit beside ${inUnit}: write ${meant}`)
   }
 }
 

@@ -24,6 +24,12 @@ export class ValueProblem extends Error {
   }
 }
 
+/** A unit with two readings, such as KB. */
+export class AmbiguousUnit extends ValueProblem {}
+
+/** A bare number beside one with a unit. */
+export class MixedUnits extends ValueProblem {}
+
 /** What some work returns, or the error of this kind that it throws. Other errors are passed on. */
 export function caught<T, E extends Error>(kind: new (...given: never[]) => E, work: () => T): T | E {
   try {

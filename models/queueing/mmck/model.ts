@@ -3,7 +3,7 @@ import { defineModel } from '../../definition.ts'
 import { meanIfRegular } from '../../contract/values/durations.ts'
 import { closedForms } from '../../shared/formulas/closed-forms.ts'
 import { relaxationWithin } from '../../contract/run-length/open-queue.ts'
-import { fading } from '../../contract/run-length/slow-times.ts'
+import { fading, ofQueue } from '../../contract/run-length/slow-times.ts'
 import { parameters } from './parameters.ts'
 import { steadyState } from './theory.ts'
 
@@ -49,7 +49,11 @@ export default defineModel({
     slow: ({ arrivalRate, service, servers, queueLimit }) =>
       queueLimit === Infinity
         ? []
-        : [fading('the queue', relaxationWithin(queueLimit + servers + 1, arrivalRate, servers / service.mean))],
+        : [
+            ofQueue(
+              fading('the queue', relaxationWithin(queueLimit + servers + 1, arrivalRate, servers / service.mean)),
+            ),
+          ],
     little: [{ number: 'meanCustomers', rate: 'throughput', time: 'meanTimeInSystem' }],
     utilisation: [{ serviceTime: (p) => meanIfRegular(p.service), servers: (p) => p.servers }],
   },

@@ -3,7 +3,7 @@ import { meanTime } from '../../contract/values/durations.ts'
 import { largest } from '../../contract/values/extremes.ts'
 import { relaxationTime, relaxationWithin } from '../../contract/run-length/open-queue.ts'
 import type { PlainValue } from '../../contract/parameters/parameter.ts'
-import { fading, failures, goneAfter, queueing, type SlowTime } from '../../contract/run-length/slow-times.ts'
+import { fading, failures, goneAfter, ofQueue, queueing, type SlowTime } from '../../contract/run-length/slow-times.ts'
 import type { PartFault } from '../../contract/faults/part-faults.ts'
 import { rolloutBounds, rolloutDefaults } from '../../contract/faults/rollout.ts'
 import { struckBy } from './copies-down.ts'
@@ -156,7 +156,7 @@ function boundedQueue(demand: Demand, graph: FlowGraph, toleratedWait = Infinity
   return [
     fading(`the queue of ${part}`, relaxation, (2 * relaxation) / copies),
     goneAfter(`the queue of ${part}`, toFill),
-  ]
+  ].map(ofQueue)
 }
 
 /** Jobs that start per second, those of closed-loop clients without queueing; Infinity if some clients do not say. */

@@ -65,7 +65,7 @@ export function idleInSystem(parts: readonly SystemPart[], values: Readonly<Reco
       const consequence = looksAt![trait]!
       return consequence === true
         ? []
-        : [{ name, trait, text: `All requests ${alike}, so ${name} ${consequence}. ${advice} in ${who}.` }]
+        : [{ name, trait, consequence, text: `All requests ${alike}, so ${name} ${consequence}. ${advice} in ${who}.` }]
     })
   })
   // The user's code, of which nothing is known, states tokens too.

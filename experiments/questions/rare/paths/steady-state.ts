@@ -148,7 +148,7 @@ function settlingTimes(
   usual: number,
 ): { readonly ofSurvey: number; readonly ofPath: number } {
   if (laws.queues === undefined && laws.slow === undefined) return { ofSurvey: usual, ofPath: usual }
-  const slow = (): SlowTime[] => laws.slow?.(resolved).filter(({ what }) => !what.startsWith('the queue')) ?? []
+  const slow = (): SlowTime[] => laws.slow?.(resolved).filter(({ isQueue }) => !isQueue) ?? []
   const settle = (pace: Pace<typeof resolved>): number => Number((needOf(pace, resolved)?.settle ?? 0).toPrecision(2))
   return { ofSurvey: settle(laws), ofPath: settle({ slow }) }
 }

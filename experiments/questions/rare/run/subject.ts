@@ -1,7 +1,7 @@
 import { dirname } from 'node:path'
 import type { Settings } from '../../../../analysis/command-line.ts'
 import { isBundled } from '../../../../models/catalogue/registry.ts'
-import { projectModels } from '../../../inputs/user-model/register-model.ts'
+import { NotAModel, projectModels } from '../../../inputs/user-model/register-model.ts'
 import { bundledStudies } from '../../../study/files/bundled.ts'
 import { onDisk } from '../../../study/files/library.ts'
 import { loadChosen } from '../../../study/files/load-study.ts'
@@ -31,7 +31,7 @@ export async function loadSubject(given: string, set: Settings, isStudy = false)
     return { ...study, name: study.model.name }
   } catch (problem) {
     // A module may be a model or a study.
-    if (!/expected a default export/.test((problem as Error).message)) throw problem
+    if (!(problem instanceof NotAModel)) throw problem
     return await pinned(...(await loadChosen(given, set)))
   }
 }
