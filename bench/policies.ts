@@ -17,8 +17,8 @@ import { cpuClock } from './usage.ts'
 
 const rounds = Number(process.argv[2] ?? 9)
 if (!(Number.isInteger(rounds) && rounds > 0)) throw new RangeError('ROUNDS must be an integer >= 1.')
-/** Rounds before those that count, in which V8 compiles. */
-const warmUpRounds = 2
+/** CPU time before the rounds that count, s. A new kind of policy makes V8 compile most of a model again. */
+const warmUp = 3
 
 interface Case {
   readonly model: string
@@ -85,11 +85,14 @@ async function measure(one: Case, folder: string): Promise<boolean> {
   const plain = await loadModel(one.model)
   writeFileSync(join(folder, 'own.ts'), policyText(plain, one))
   const extended = withPolicies(plain, new Map([[parameter, [await compilePolicy(join(folder, 'own.ts'))]]]))
-  const pairs = Array.from({ length: warmUpRounds + rounds }, (_, round) => {
+  const pair = (round: number) => {
     // They take turns to go first.
     const early = round % 2 === 0 ? timed(extended, one, 'own') : undefined
     return { usual: timed(plain, one, builtIn), own: early ?? timed(extended, one, 'own') }
-  }).slice(warmUpRounds)
+  }
+  const clock = cpuClock()
+  for (let round = 0; round < 2 || clock() < warmUp; round++) pair(round)
+  const pairs = Array.from({ length: rounds }, (_, round) => pair(round))
   const ratio = median(pairs.map(({ usual, own }) => own.seconds / usual.seconds))
   const time = `${(1000 * median(pairs.map(({ usual }) => usual.seconds))).toFixed(0)} ms`
   const isEqual = pairs.every(({ usual, own }) => isDeepStrictEqual(usual.responses, own.responses))
