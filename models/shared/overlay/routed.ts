@@ -83,11 +83,6 @@ class Question extends Request implements Visit {
     this.onFound = onFound
   }
 
-  /** The event list reads this ahead of the event, which fetches the route into the cache. */
-  get processBody(): object {
-    return this.route
-  }
-
   get at(): number {
     return this.to
   }
