@@ -17,7 +17,7 @@ import { theoryText } from '../../../analysis/csv/theory.ts'
 import { type Estimate, estimateMetric } from '../../../analysis/estimate.ts'
 import { smallest } from '../../../analysis/extremes.ts'
 import { groupBy } from '../../../analysis/group-by.ts'
-import { buildManifest, codeState, readManifest, writeManifest } from '../../../analysis/manifest.ts'
+import { buildManifest, type CodeState, codeState, readManifest, writeManifest } from '../../../analysis/manifest.ts'
 import type { MetricDescription, RunRecord, StudyDescription } from '../../../analysis/record.ts'
 import { median } from '../../../analysis/statistics/sample-quantile.ts'
 import type { SummaryRow } from '../../../analysis/summary.ts'
@@ -92,6 +92,9 @@ export interface SweepResult extends Omit<StudyRuns, 'allocation'> {
   /** What would give narrower intervals from the same runs; absent if nothing is known to. */
   readonly hint?: string | undefined
 }
+
+/** The commit of the code that this process has loaded. Git is asked once, since that takes longer than a small sweep. */
+let loadedCode: CodeState | undefined
 
 /** Milliseconds after which the workers have started and have their first runs. */
 const chartDelay = 200
@@ -223,7 +226,7 @@ export async function writeResults(
       version: packageVersion(),
       study,
       records: runs,
-      code: { ...codeState(packageRoot), ...(codeHash !== undefined && { hash: codeHash }) },
+      code: { ...(loadedCode ??= codeState(packageRoot)), ...(codeHash !== undefined && { hash: codeHash }) },
     }),
   )
   removePartialFiles(out)
