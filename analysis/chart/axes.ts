@@ -179,7 +179,12 @@ function xTicks(data: ChartData, range: AxisRange, grid: PanelGrid): Spec {
   // Levels such as 1 MiB carry a unit of their own.
   const areNumbers = levels.every(({ text }) => !Number.isNaN(Number(text)))
   const named = areNumbers ? shortened(levels, range.ticks !== undefined) : levels
-  const ticks = withRoom(named, grid.width / Math.log(range.high / range.low), grid.look)
+  const thinned = (some: readonly Tick[]): readonly Tick[] =>
+    withRoom(some, grid.width / Math.log(range.high / range.low), grid.look)
+  // Thinning must not drop most of the decades that were simulated.
+  const decades = named.filter(({ value }) => value.toExponential().startsWith('1e'))
+  const lost = decades.filter((tick) => !thinned(named).includes(tick))
+  const ticks = thinned(lost.length > Math.max(2, decades.length / 2) ? decades : named)
   const texts = written(ticks.map(({ value, text }) => [value, text]))
   return { values: ticks.map(({ value }) => value), ...texts, labelOverlap: false }
 }

@@ -60,6 +60,20 @@ it('gives each bin of a uniform distribution the same share, the first and the l
   expect(points.filter(({ y }) => y > 0).map(({ y }) => y)).toEqual(Array(20).fill(expect.closeTo(0.05, 2)))
 })
 
+it('keeps the decades of a log axis whose levels do not all fit', async () => {
+  const found = await sweep(
+    {
+      model: 'queueing/mmc',
+      fix: { serviceRate: 100 },
+      vary: { arrivalRate: [0.01, 0.02, 0.05, 0.1, 0.2, 0.3, 0.5, 0.7, 1, 1.5, 2, 3, 5, 10, 20, 50, 100] },
+      run: { warmUp: 0, horizon: 5, replications: 3 },
+      charts: [{ id: 'c', kind: 'line', x: 'arrivalRate', y: 'utilisation', xScale: 'log' }],
+    },
+    { jobs: 1 },
+  )
+  expect(textsOf((await found.chart('c')).svg).join(' ')).toContain('0.01 0.1 1 10 100')
+})
+
 describe('the distribution of observations', () => {
   // The time in an M/M/1 queue is exponential, with the rate 100/s - 50/s.
   const beyond = (ms: number) => Math.exp(-0.05 * ms)
