@@ -226,7 +226,7 @@ function* levelProblems(where: string, metric: Metric, metrics: Metrics): Genera
 function* columnProblems(name: string, where: string, doc: string): Generator<string> {
   // An environment variable of the user's code keeps its own name.
   if (!/^[a-z][a-zA-Z0-9]*(\.[a-z][a-zA-Z0-9]*)*(\.env\.[A-Za-z_]\w*)?$/.test(name))
-    yield `${where}: expected a camelCase name of letters and digits, or several with dots between them: web.copies.`
+    yield `${where}: expected a camelCase name of letters and digits, or several with dots between them: web.copies. Start it with a lower-case letter.`
   if (reservedColumns.has(name)) yield `${where}: the result files have a column of this name; choose another.`
   if (doc.trim() === '') yield `${where}: doc is empty; say in one sentence what it is.`
 }

@@ -107,6 +107,10 @@ describe('a matrix', () => {
     await expect(sitesIn('matrix', ',a,b\na,0,10\nb,20,0')).rejects.toThrow('column "b": 10 has no unit')
   })
 
+  it('is told from a list of edges', async () => {
+    await expect(sitesIn('matrix', 'from,to,latency\na,b,1ms')).rejects.toThrow('name it under "topology"')
+  })
+
   it('warns of zeros, which may be gaps', async () => {
     const listener = listenToFiles()
     await sitesIn('matrix', ',a,b\na,0,0\nb,1ms,0')
@@ -147,6 +151,7 @@ describe('a topology', () => {
   it.each([
     ['from,to,latency_ms\na,b,1\n', 's', ['is read in s']],
     ['from,to,latency_ms,bandwidth (Mbps)\na,b,1,1\n', 'ms Mbps', []],
+    ['from,to,latency_ms,bandwidth (Mbit/s)\na,b,1,1\n', 'Mbps', []],
     ['# RTT, not one-way\nfrom,to,latency\na,b,1\n', 'ms', ['is read as one-way']],
   ])('warns of %j %s: %j', async (text, words, warnings) => {
     const listener = listenToFiles()

@@ -185,6 +185,7 @@ describe('a setting that would mislead', () => {
 
   it.each([
     ['p2p/chord', { ...ring, timeout: '100ms' }, /timeout has no effect on most requests/],
+    ['p2p/chord', { ...ring, 'network.loss': 1 }, /network.loss is 100 %/],
     ['p2p/chord', { ...ring, 'network.loss': 0.2 }, /36 % of the requests to live nodes time out/],
     ['p2p/chord', { ...ring, 'network.faults': '[{kind: delay, by: 1s, at: 15s}]' }, /after the run has ended/],
     [

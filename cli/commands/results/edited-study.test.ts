@@ -50,7 +50,10 @@ it('does not let the results of an earlier study pass for those of its file', as
   expect(await run('check wait.yaml')).toMatchObject({ code: 2, err: warning })
   expect(await run('export wait.yaml --long')).toMatchObject({ code: 0, err: warning })
   write(0)
-  expect(await run('check wait.yaml')).toMatchObject({ code: 2, err: expect.stringContaining('can no longer be read') })
+  expect(await run('check wait.yaml')).toMatchObject({
+    code: 2,
+    err: expect.stringContaining('as it is now cannot be read'),
+  })
 })
 
 it('takes no edit of the charts for a change of the results, although they name the percentiles to measure', async () => {

@@ -41,7 +41,7 @@ export async function warnIfEdited(given: string, folder: string): Promise<boole
     // A file may hold nothing but claims, and results can be read without their model.
     const isStudy = existsSync(given) && /^(model|system|variants):|defineStudy/m.test(readFileSync(given, 'utf8'))
     if (!isStudy || 'isModelMissing' in found) return false
-    warn(`${folder} has the results of an earlier ${given}, which can no longer be read: ${found.message}`)
+    warn(`${folder} may be outdated, because ${given} as it is now cannot be read: ${found.message}`)
     return true
   }
   const { study } = found

@@ -3,7 +3,8 @@ import { ShortestPaths, type Topology } from '../../../engine/index.ts'
 import { isUnit } from '../../../models/contract/data/column-name.ts'
 import { type InputFile, tellOfFile } from '../../../models/contract/data/input-texts.ts'
 import { largest, linksOf, type SiteLink, type Sites, unstated } from '../../../models/contract/network/sites.ts'
-import { caught } from '../../../models/contract/values/value-problem.ts'
+import { parseQuantity } from '../../../models/contract/values/quantity.ts'
+import { caught, ValueProblem } from '../../../models/contract/values/value-problem.ts'
 import { namesInComment } from '../table/study-table.ts'
 import { dictionaryEdges, type EdgeColumns, ends, others } from './edge-table.ts'
 import { type FileUnits, NeedsOption, readRows, readText, TopologyFileError, unitInName } from './file-place.ts'
@@ -76,7 +77,9 @@ function oneWayFactor(file: string, heading: string, way: string | undefined): n
 /** Warns if a unit after the path overrides another in a heading. */
 function checkUnit(file: string, heading: string, base: 's' | 'bit/s', given: string | undefined): void {
   const own = caught(TopologyFileError, () => unitInName(heading, base, [], file, { required: true }))
-  if (given !== undefined && typeof own === 'string' && own !== '' && own !== given)
+  if (given === undefined || typeof own !== 'string' || own === '') return
+  const sizeOf = (unit: string): unknown => caught(ValueProblem, () => parseQuantity(`1 ${unit}`, base))
+  if (own !== given && sizeOf(own) !== sizeOf(given))
     tellOfFile(`${file} is read in ${given}, as written after its path, although its heading says "${heading}".`)
 }
 
@@ -85,6 +88,8 @@ function matrixIn(text: string, file: string, { units, way }: Words): Sites {
   const count = lines.filter((line) => !line.startsWith('#')).length - 1
   if (count > largest.sitesOfMatrix)
     throw new TopologyFileError(`${file} has ${count} rows; the limit is ${largest.sitesOfMatrix} sites.`)
+  if (/^\W*(?:from\W+to|source\W+target)\W+(?:latency|delay)/i.test(lines[0] ?? ''))
+    throw new TopologyFileError(`${file} is a list of edges; name it under "topology".`)
   const { names, rows } = readLatencyMatrix(text, { file, units })
   const [corner = ''] = readRows(lines.slice(0, 20).join('\n'), file, { spaces: true })[0]?.cells ?? []
   checkUnit(file, corner, 's', units.latency)

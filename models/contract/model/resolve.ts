@@ -70,9 +70,10 @@ export function resolveParameters<P extends Parameters, M extends Metrics>(
   const ofOne = names.map((name) => model.parameters[name]!.problem?.(resolved[name], name))
   const problem = ofOne.find((one) => one !== undefined) ?? model.check?.(complete)
   if (problem !== undefined) {
-    // A system has hundreds of parameters, and its own description gives their defaults.
+    // Many defaults would bury the message.
+    const hasFew = model.system === undefined && names.length <= 12
     const isShown = ([name, value]: [string, PlainValue]): boolean =>
-      model.system === undefined || value !== defaultOf(model.parameters, name, values)
+      hasFew || value !== defaultOf(model.parameters, name, values)
     const shown = describeParameters(model, Object.fromEntries(Object.entries(values).filter(isShown)))
     const [, name = '', index] = /^(\w+(?:\.\w+)*)(?:\[(\d+)\])?/.exec(problem) ?? []
     throw new ParameterError(`Model "${model.name}": ${problem}${shown === '' ? '' : ` Given: ${shown}.`}`, {

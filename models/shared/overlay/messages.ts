@@ -159,12 +159,16 @@ export class Messenger {
 
   private remarks(): Remark[] {
     const { loss, faults } = this.network.settings
-    const worst = largest([loss, ...faults.map(({ probability = 0 }) => probability)])
+    // A fault that loses everything is an outage, which more attempts would not bridge.
+    const worst = largest([loss, ...faults.map(({ probability = 0 }) => (probability < 1 ? probability : 0))])
     const unanswered = math.pow(worst * (2 - worst), this.p.attempts)
     const texts = {
       timeout:
         this.raised > 0 &&
         `timeout has no effect on most requests, because a node waits at least ${leastRoundTrips} round trips. Give a longer one.`,
+      'network.loss':
+        loss === 1 &&
+        'network.loss is 100 %, so a lookup succeeds only if its origin knows the answer. For one message in a hundred, write 1%.',
       attempts:
         unanswered > 0.1 &&
         worst < 1 &&
