@@ -58,7 +58,7 @@ export function readSiteFile(
 /** Also within a name such as avgRtt. */
 const roundTrip = {
   test: (text: string): boolean =>
-    /(?<![a-z])(?:rtts?|pings?|round[ _-]?trips?)(?![a-z])/i.test(text.replace(/(?<=[a-z])(?=R)/g, ' ')),
+    /(?<![a-z])(?:rtts?|pings?|round[ _-]?trips?)(?![a-z])/i.test(text.replace(/(?<=[a-z])(?=R|Ping)/g, ' ')),
 }
 
 /** The factor that makes the latencies of a file one-way. @param heading what it calls them */
@@ -207,8 +207,13 @@ function firstCells(text: string, file: string): readonly string[] {
     return first.cells
   const above = namesInComment(text, first)?.cells ?? []
   // A sentence may have as many words as there are columns.
-  const isHeader = above.slice(2).every(isQuantity) || ends.every((end, i) => end.test(above[i]!))
-  return isHeader && above.findIndex(isQuantity) >= 2 ? above : first.cells
+  const isHeader = above.slice(2, 4).every(isQuantity) || ends.every((end, i) => end.test(above[i]!))
+  if (isHeader && above.findIndex(isQuantity) >= 2) return above
+  if (above.some(isQuantity))
+    tellOfFile(
+      `${file} is read as from, to, latency and bandwidth. If its comment is a header, begin it with "from to".`,
+    )
+  return first.cells
 }
 
 /** Two sites with no route from the first to the second. */
