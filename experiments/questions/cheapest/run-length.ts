@@ -33,11 +33,10 @@ export class RunLength {
   get need(): Need | undefined {
     const { laws = {} } = this.#model
     const { resolved } = resolveParameters(this.#model, this.#parameters)
-    // A time of a part is called `the queue of web`.
     const concerning =
       (times: readonly SlowTime[] = []) =>
       (): SlowTime[] =>
-        times.filter(({ what }) => this.#objective.dependsOnLoadOf(what.split(' of ').at(-1)!))
+        times.filter(({ part }) => part === undefined || this.#objective.dependsOnLoadOf(part))
     const [slow, jobTimes] = [concerning(laws.slow?.(resolved)), concerning(laws.jobTimes?.(resolved))]
     return needOfRun({ ...laws, slow, jobTimes }, resolved)
   }

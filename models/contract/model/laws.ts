@@ -151,10 +151,9 @@ export function shortRun<P>(laws: Laws<P, string>, p: P, window: Window, parts: 
         ? `The run is short for its load: the relaxation time of the queue is ${short(settle / 2)} s, ${enough}`
         : `The run is short for ${slow.what}, ${enough}`
   const replications = isBiased(need, window) ? {} : { replications: replicationsFor(need, window) }
-  // A time of a part is called `the queue of web`.
   const slowParts = [...(laws.slow?.(p) ?? []), ...(laws.jobTimes?.(p) ?? [])]
     .filter((time) => time.measure < Infinity && isShort(time, window))
-    .map(({ what }) => what.split(' of ').at(-1)!)
+    .map(({ part = '' }) => part)
   const concerned = slowParts.every((name) => Object.hasOwn(parts, name)) ? connectedTo(slowParts, parts) : undefined
   const spares = Object.keys(parts).filter((name) => concerned?.has(name) === false)
   const length = horizon < Infinity ? { enough: { warmUp, horizon } } : {}

@@ -29,6 +29,12 @@ import { type Demand, reachesCapacity, traffic } from './traffic.ts'
 const lowerBoundFlow = ({ flow: { clients: _, ...flow } }: FlowNode): Flow =>
   flow.isLimited ? { ...flow, places: Infinity, passes: 0 } : flow
 
+/** Assigns a time scale to its part, unless it has several. */
+const ofPart =
+  (...parts: readonly string[]) =>
+  (time: SlowTime): SlowTime =>
+    parts.length === 1 ? { ...time, part: parts[0]! } : time
+
 /**
  * The slow time scales of a system: the queues of its parts where their load is known, those that parts declare, and
  * parts that fail and are repaired. Holding times are assumed to be exponential.
@@ -38,7 +44,7 @@ export function slowTimes(parts: readonly SystemPart[], p: Values): SlowTime[] {
   const queues = demands().flatMap(({ part, rate, capacity, holdingTime, copies, places: slots }) => {
     if (rate === 0 || capacity === Infinity || reachesCapacity(rate, capacity)) return []
     const service = { mean: holdingTime, variance: holdingTime * holdingTime }
-    return queueing(`the queue of ${part}`, { rate: rate / copies, service, servers: slots, copies })
+    return queueing(`the queue of ${part}`, { rate: rate / copies, service, servers: slots, copies }).map(ofPart(part))
   })
   const ofParts = parts.flatMap((part) => part.kind.slow?.(ownValues(part, p)) ?? [])
   const { faults, intensity } = activeFaults(p)
@@ -48,7 +54,7 @@ export function slowTimes(parts: readonly SystemPart[], p: Values): SlowTime[] {
       fault.zones === undefined ? fault.parts : parts.flatMap((part) => struckBy(fault, part, copiesOf(part.name, p)))
     const of = struck.reduce((sum, part) => sum + copiesOf(part, p), 0)
     const times = { up: meanTime(fault.up) / intensity, down: meanTime(fault.down), of }
-    return failures(`failures of ${fault.parts.join(', ')}`, times)
+    return ofPart(...fault.parts)(failures(`failures of ${fault.parts.join(', ')}`, times))
   })
   return [...queues, ...ofParts, ...ofChurn]
 }
@@ -83,7 +89,7 @@ export function jobTimes(graph: FlowGraph, p: Values): SlowTime[] {
     if (session !== undefined)
       times.push(fading(`the sessions of ${name}`, (session.requests - 1) * (session.think + response)))
     if (losesMessages) times.push(goneAfter(`the time-out of ${name}`, patience))
-    return times
+    return times.map(ofPart(name))
   })
   const ofQueues = traffic(graph, p)().flatMap((demand) => boundedQueue(demand, graph, toleratedWaits.get(demand.part)))
   return [
@@ -126,8 +132,11 @@ function recurringFaults(p: Values): SlowTime[] {
     if (fault.kind === 'churn' || fault.every === undefined) return []
     const what = `the faults of ${fault.parts.join(', ')}`
     const every = meanTime(fault.every) / intensity
-    if (typeof fault.every === 'number') return { what, lasts: every, settle: 0, measure: 2 * every }
-    return failures(what, { up: every, down: meanTime(fault.for ?? 0) })
+    const time =
+      typeof fault.every === 'number'
+        ? { what, lasts: every, settle: 0, measure: 2 * every }
+        : failures(what, { up: every, down: meanTime(fault.for ?? 0) })
+    return ofPart(...fault.parts)(time)
   })
 }
 
@@ -156,7 +165,9 @@ function boundedQueue(demand: Demand, graph: FlowGraph, toleratedWait = Infinity
   return [
     fading(`the queue of ${part}`, relaxation, (2 * relaxation) / copies),
     goneAfter(`the queue of ${part}`, toFill),
-  ].map(ofQueue)
+  ]
+    .map(ofQueue)
+    .map(ofPart(part))
 }
 
 /** Jobs that start per second, those of closed-loop clients without queueing; Infinity if some clients do not say. */
