@@ -83,7 +83,7 @@ const otherCalls = {
   designs: 'lhs morris sobol',
   topologies: 'line mesh ring star',
   ofPrometheus: 'increase sum',
-  ofNode: 'Date Function readFileSync',
+  ofNode: 'Function',
   ofPolicies: 'after every now',
   ofTheUser: 'helper onArrival',
 }
