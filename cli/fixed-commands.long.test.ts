@@ -39,6 +39,7 @@ charts: [{ id: a, kind: line, x: clients.rate, y: clients.meanLatency }]`,
   'my-system.yaml': shop,
   '../experiments/studies/queueing/mmc.yaml': `${queue}${claims}vary: { servers: [10, 11] }
 charts: [{ id: wait, kind: line, x: servers, y: meanWait }]`,
+  '../experiments/studies/systems/rolling-deploy.yaml': shop,
   'my-study.yaml': queue + claims,
   '../experiments/studies/threads/thread-pool.yaml': `title: Pool
 model: threads/thread-pool
@@ -54,6 +55,11 @@ run: { warmUp: 0s, horizon: 1s }`,
   'web.js': proposalFiles['web.js'],
   'test.csv': proposalFiles['my test.csv'],
   'load-test.csv': proposalFiles['my test.csv'],
+  'pods.csv': 'time,pod,cpu\n2025-01-01T00:00:05Z,web,200m\n2025-01-01T00:00:10Z,web,200m',
+  'k8s/web.yaml': `apiVersion: apps/v1
+kind: Deployment
+metadata: { name: web }
+spec: { replicas: 1, template: { spec: { containers: [{ name: web, resources: { limits: { cpu: 2 } } }] } } }`,
   'requests.csv': ['time,latency', ...requests.slice(0, 30)].join('\n'),
   'access.log': requests
     .map(([time, latency]) => JSON.stringify({ time, status: 200, latency_ms: latency }))
@@ -85,6 +91,8 @@ const fills: readonly (readonly [from: string | RegExp, to: string | (() => stri
   ['to repeat the outdated ones', 'mine.yaml'],
   [' runs with your files', ''],
   [' | source', ''],
+  ['traces.json --out shop.yaml', 'traces.json --out traced.yaml'],
+  [/^meanwhile new policy/, 'rm -f my-policy.*; $&'],
   ['--out shop.yaml', '--out found.yaml'],
   ['--budget 10min', '--budget 1s'],
   ['--for 10min', '--for 10s'],
@@ -127,6 +135,7 @@ beforeAll(async () => {
   const { code, said } = await shell(`set -e; meanwhile new model shop/tills
     git init -q -b main; git add shop.yaml; git -c user.name=Test -c user.email=test@example.com commit -qm Shop
     sed 's/(1ms)/(1.001ms)/' shop.yaml > edited; mv edited shop.yaml; meanwhile sweep shop.yaml; git checkout -q shop.yaml
+    meanwhile run my-system.yaml --otlp traces.json
     for study in queueing/mmc shop.yaml my-system.yaml my-study.yaml mine.yaml fifo.yaml
     do meanwhile sweep $study; done`)
   if (code !== 0) throw new Error(said)
