@@ -280,7 +280,7 @@ function runSentence(study: StudyDescription, chart: ChartSpec): string {
   return `Model ${clause(({ model }) => model)}; ${windows}; seed ${clause(({ seed }) => seed)}.`
 }
 
-function windowClause(study: StudyDescription, { kind }: ChartSpec): string {
+function windowClause(study: StudyDescription, { kind, where = {} }: ChartSpec): string {
   const { warmUpRule } = study
   // A chart over time shows the warm-up too.
   const isWhole = kind === 'timeseries'
@@ -290,7 +290,7 @@ function windowClause(study: StudyDescription, { kind }: ChartSpec): string {
     ? `to ${study.horizon} s of ${study.real ? 'real' : 'simulated'} time`
     : 'until it ends by itself'
   if (study.windows !== undefined && !isWhole)
-    return `by default a run is measured ${start} ${end}${otherWindows(study.windows)}`
+    return `by default a run is measured ${start} ${end}${otherWindows(study.windows)}${Object.keys(where).length === 0 ? '' : ' (counting points that are not shown)'}`
   return `each run is measured ${start} ${end}`
 }
 
