@@ -224,7 +224,7 @@ interface Redrawn {
 }
 
 /** Draws the charts of a results folder again, elsewhere, and compares every file. The folder is only read. */
-async function redraw(results: string, manifest: Manifest): Promise<Redrawn[]> {
+export async function redraw(results: string, manifest: Manifest): Promise<Redrawn[]> {
   // Charts of single runs need their rows, which published results do not have.
   const charts = manifest.study.charts.filter((chart) => existsSync(join(results, chartSource(chart))))
   // Tables that were saved from the explorer have no charts beside them.
