@@ -95,6 +95,8 @@ describe('a matrix', () => {
     [',a,b\na,0,10ms\nb,20ms,0\n', ''],
     ['\uFEFFfrom (ms);a;b\r\nb;20;\r\na;;10\r\n', ''],
     ['\ta\tb\na\t0\t10000\nb\t20000\t0', 'us'],
+    ['from/to latency (ms),a,b\na,0,10\nb,20,0\n', ''],
+    ['# from-to latency\n,a,b\na,0,10\nb,20,0\n', 'ms'],
     ['avgPing (ms),a,b\na,0,20\nb,40,0\n', ''],
     ['rtt (ms),a,b\na,0,20\nb,40,0\n', ''],
     [',a,b\na,0,20\nb,40,0\n', 'ms round-trip'],
@@ -139,6 +141,8 @@ describe('a topology', () => {
     ['# Links with bandwidth limits\na b 10 2\n', 'ms Mbps'],
     ['# node node bandwidth latency\na b 2 10\n', 'ms Mbps'],
     ['# u v bandwidth latency loss\na b 2 10 0\n', 'ms Mbps'],
+    ['# u v bandwidth loss latency\na b 2 0.1 10\n', 'ms Mbps'],
+    ['# node node loss latency bandwidth\na b 0.1 10 2\n', 'ms Mbps'],
     ['# latency = RTT/2\na b 10 2\n', 'ms Mbps'],
     ['# halve for one-way\nfrom to rtt bandwidth\na b 20 2\n', 'ms Mbps'],
     ['# round-trip times\na b 20 2\n', 'ms Mbps'],
@@ -154,7 +158,7 @@ describe('a topology', () => {
     ['from,to,latency_ms\na,b,1\n', 's', ['is read in s']],
     ['from,to,latency_ms,bandwidth (Mbps)\na,b,1,1\n', 'ms Mbps', []],
     ['from,to,latency_ms,bandwidth (Mbit/s)\na,b,1,1\n', 'Mbps', []],
-    ['# u v loss latency\na b 1 10\n', 'ms Mbps', ['If its comment is a header']],
+    ['# one other loss latency\na b 1 10\n', 'ms Mbps', ['If its comment is a header']],
     ['# RTT, not one-way\nfrom,to,latency\na,b,1\n', 'ms', ['is read as one-way']],
   ])('warns of %j %s: %j', async (text, words, warnings) => {
     const listener = listenToFiles()

@@ -88,10 +88,11 @@ function matrixIn(text: string, file: string, { units, way }: Words): Sites {
   const count = lines.filter((line) => !line.startsWith('#')).length - 1
   if (count > largest.sitesOfMatrix)
     throw new TopologyFileError(`${file} has ${count} rows; the limit is ${largest.sitesOfMatrix} sites.`)
-  if (/^\W*(?:from\W+to|source\W+target)\W+(?:latency|delay)/i.test(lines[0] ?? ''))
+  const header = readRows(text.split(/\r\n?|\n/, 100).join('\n'), file, { spaces: true })[0]?.cells ?? []
+  if (/^(?:from\nto|source\ntarget)\n(?:latency|delay)/i.test(header.join('\n')))
     throw new TopologyFileError(`${file} is a list of edges; name it under "topology".`)
   const { names, rows } = readLatencyMatrix(text, { file, units })
-  const [corner = ''] = readRows(lines.slice(0, 20).join('\n'), file, { spaces: true })[0]?.cells ?? []
+  const [corner = ''] = header
   checkUnit(file, corner, 's', units.latency)
   const factor = oneWayFactor(file, [corner, ...lines.filter((line) => line.startsWith('#'))].join(' '), way)
   // Measured data sets write 0 where a measurement has failed.
@@ -207,7 +208,8 @@ function firstCells(text: string, file: string): readonly string[] {
     return first.cells
   const above = namesInComment(text, first)?.cells ?? []
   // A sentence may have as many words as there are columns.
-  const isHeader = above.slice(2, 4).every(isQuantity) || ends.every((end, i) => end.test(above[i]!))
+  const namesEnds = above[0] === above[1] || ends.every((end, i) => above[i]?.length === 1 || end.test(above[i]!))
+  const isHeader = namesEnds || above.slice(2, 4).every(isQuantity)
   if (isHeader && above.findIndex(isQuantity) >= 2) return above
   if (above.some(isQuantity))
     tellOfFile(
