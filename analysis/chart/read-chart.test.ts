@@ -144,6 +144,13 @@ describe('the caption', () => {
     )
   })
 
+  it('says when its windows include those of points that are not shown', () => {
+    const study = { ...sampleStudy, windows: { 's1l0.9': { warmUp: 20, horizon: 200 } } }
+    const of = (chart: ChartSpec): string => chartCaption(study, chart, readChart(study, chart, rows([1, 2, 3, 4])))
+    expect(of(byServers)).toContain('at one design point from 20 s to 200 s;')
+    expect(of({ ...byServers, where: { servers: 2 } })).toContain('200 s (counting points that are not shown);')
+  })
+
   it('does not claim intervals that are not drawn', () => {
     expect(caption({ ...byServers, band: 'none' })).toContain('no confidence intervals are drawn')
   })

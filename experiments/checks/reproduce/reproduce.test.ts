@@ -2,6 +2,8 @@ import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, wri
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
+import type { Executor } from '../../run/executor/executor.ts'
+import { failedRun } from '../../run/executor/run-spec.ts'
 import { serialExecutor } from '../../run/executor/serial.ts'
 import { findRun } from '../../run/store/find-run.ts'
 import { sweep } from '../../run/sweep/sweep.ts'
@@ -44,6 +46,26 @@ function change(name: string, from: string | RegExp, to: string): void {
   expect(after).not.toBe(before)
   writeFileSync(join(results, name), after)
 }
+
+/** Fails the first replications of each design point. */
+const failing = (count: number): Executor => ({
+  async *execute(specs) {
+    for (const spec of specs) {
+      if (spec.replication < count) yield failedRun(spec, 'broken')
+      else yield* serialExecutor().execute([spec])
+    }
+  },
+})
+
+it('counts only the failures that are new, with and without rows', async () => {
+  const out = join(root, 'failing')
+  const study = await parseStudy({ name: 'small', file: 'small.yaml' }, text.replace(/^charts.*/m, ''))
+  await sweep(study, { out, executor: failing(1), command: 'test' })
+  const options = { sample: { share: 1 }, salt: '', executor: failing(2) }
+  expect(await reproduce(out, options)).toMatchObject({ rows: true, newlyFailed: 2 })
+  rmSync(join(out, 'runs.csv'))
+  expect(await reproduce(out, options)).toMatchObject({ rows: false, newlyFailed: 2 })
+})
 
 describe('reproducing', () => {
   it('finds all rows, estimates and charts equal where nothing was changed', async () => {

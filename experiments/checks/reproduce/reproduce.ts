@@ -11,6 +11,7 @@ import { basename, join } from 'node:path'
 import { readRecords, readSummary } from '../../../analysis/csv/files/read-tables.ts'
 import { runColumns } from '../../../analysis/csv/run-row.ts'
 import { runCells, runsText } from '../../../analysis/csv/runs-text.ts'
+import { numberIn } from '../../../analysis/doubts.ts'
 import { chartFiles, type Manifest, readManifest, resultsOf } from '../../../analysis/manifest.ts'
 import type { RunRecord, StudyDescription, Variant } from '../../../analysis/record.ts'
 import type { Model } from '../../../models/definition.ts'
@@ -191,7 +192,12 @@ async function redoPoints(
   const summary = resummarise(model, results, manifest, again, new Set(chosen.map(({ id }) => id)))
   const wrong = new Set(summary.points)
   const equal = again.filter(({ point }) => !wrong.has(point)).length
-  const newlyFailed = again.filter(({ point, stop }) => stop === 'error' && wrong.has(point)).length
+  const saved = readSummary(join(results, 'summary.csv'), { study: manifest.study })
+  const newlyFailed = [...wrong].reduce((sum, id) => {
+    const flags = saved.flatMap((row) => (row.point === id ? row.flags : []))
+    const failed = again.filter(({ point, stop }) => point === id && stop === 'error').length
+    return sum + Math.max(0, failed - (numberIn(flags, 'FAILED') ?? 0))
+  }, 0)
   return { runs: manifest.design.runs, rerun: again.length, equal, newlyFailed, different: [], summary }
 }
 
