@@ -31,6 +31,8 @@ for (const [name, program] of Object.entries(programs)) {
         const runs = Array.from({ length: run?.replications ?? 10 }, replicate)
         const metrics = Object.keys(expected).filter((metric) => metric in runs[0]!)
         expect(metrics).not.toEqual([])
+        const unchecked = Object.keys(expected).filter((metric) => !metrics.includes(metric))
+        expect(unchecked.filter((metric) => expected[metric] !== 0 && metric !== 'lookupBandwidth')).toEqual([])
         for (const metric of metrics) {
           const found = () => estimate(runs.map((one) => one[metric]!))
           // The tolerance of a claim, or the 1 % that validation neglects, has to cover the error of the reference.

@@ -1,6 +1,6 @@
 /**
- * Regression tests in the form of claims. No formula, paper or reference program gives these values, so they show that a
- * model has not changed, not that it is right. `meanwhile validate` does not count them.
+ * Regression tests in the form of claims. Their values come from programs that are not in the repository, so they show
+ * that a model stays within its tolerance, not that it is right. `meanwhile validate` does not count them.
  */
 import { describe, expect, it } from 'vitest'
 import { claimsWith, type Claim, type RunLength, type Setting } from '../../../models/claim.ts'

@@ -19,7 +19,7 @@ describe('a dispatcher', () => {
   })
 
   it('herds requests onto one server after another when load reports are stale', () => {
-    // Another simulation of the same rules found 6.15 service times, here within a tenth.
+    // A regression value: 6.15 service times, here within a tenth.
     const { meanTime } = run({ servers: 8, rate: 7.2, loadPeriod: 2 }, 10_000, 500)
     expect(Math.abs(meanTime! / 6.15 - 1)).toBeLessThan(0.1)
   })

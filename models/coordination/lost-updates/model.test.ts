@@ -35,7 +35,7 @@ describe('transactions', () => {
   })
 
   it('commit more often under optimistic control if compute times vary', () => {
-    // No closed form: figures of another simulation, where equal times give 0.667 and 0.333.
+    // No closed form: these are regression values. Equal times give 0.667 and 0.333.
     const alone = { accounts: 1, changes: 1, audits: 0, control: 'optimistic', restarts: 'never' }
     for (const [mean, expected] of [
       [0.5, 0.71],

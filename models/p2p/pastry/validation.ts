@@ -100,11 +100,13 @@ const protocol: Claim[] = [
     .gives({ livingNodes: 500 }),
 ]
 
+const hopsAmong100000 = 3.96
+
 export default [
   paths(1000, 2.46),
   paths(5000, 2.94),
   paths(10_000, 3.21),
-  paths(100_000, 3.96),
+  paths(100_000, hopsAmong100000),
   shares(2, 0.0156, 0.06),
   shares(3, 0.1643, 0.03),
   shares(4, 0.6449, 0.03),
@@ -119,12 +121,12 @@ export default [
     .gives({ meanHops: 16 / 17, stretch: 1, wrongShare: 0 }),
   claim('Choosing the nearer of two candidates per entry cuts latency among 100 000 nodes from 198 ms to 128 ms.')
     .from(
-      `The 3.96 hops of bench/reference/pastry.ts; the minimum of two exponential delays has half the mean; this applies to the first three digits, each of which takes a hop with probability 15/16`,
+      `The ${hopsAmong100000} hops of bench/reference/pastry.ts; the minimum of two exponential delays has half the mean; this applies to the first three digits, each of which takes a hop with probability 15/16`,
     )
     .with({ nodes: 100_000, lookups: 10_000, candidates: 2 })
     .precision(0.02)
     .tolerance({ relative: 0.04, reason: 'a few of the later hops also have a choice' })
-    .gives({ meanLatency: 0.05 * (3.96 - (3 * 15) / 16 / 2) }),
+    .gives({ meanLatency: 0.05 * (hopsAmong100000 - (3 * 15) / 16 / 2) }),
   claim('With 5 of 17 nodes failed and all in the leaf set, a message tries 0.38 dead nodes before a live one.')
     .from(
       'Nodes in order of distance, a random 5 of them failed: on average 5 / (12 + 1) precede the first of the 12 live ones',

@@ -77,7 +77,7 @@ export default [
     .with({ graph: 'torus', nodes: 10_000, ttl: 10, queries: 400, replicationRatio: 0.01, popularityExponent: 0 })
     .run(runs(20))
     .gives({ success: 0.893115, hops: 5.511687 }),
-  walk('One walker takes 1200 hops to find an object held by one node in 800; a third of them are revisits.')
+  walk('One walker takes 1200 hops to find an object held by one node in 800.')
     .with({ walkers: 1, replicationRatio: 0.00125 })
     .gives({ hops: 1195, messages: 1195 }),
   walk('Eight walkers are eight times as fast as one, with the same number of messages.')
@@ -86,7 +86,7 @@ export default [
   walk('Sixteen walkers are sixteen times as fast as one.')
     .with({ walkers: 16, replicationRatio: 0.00125 })
     .gives({ hops: 75.4, messages: 1229 }),
-  walk('Sixty-four walkers send a third more messages than one.')
+  walk('Sixty-four walkers send 29 % more messages than one.')
     .with({ walkers: 64, replicationRatio: 0.00125 })
     .gives({ hops: 22.6, messages: 1542 }),
   walk('Sixteen walkers find an object held by one node in 200 with 354 messages; a flood with TTL 7 takes 15 000.')

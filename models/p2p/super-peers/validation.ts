@@ -71,7 +71,7 @@ export default [
     .with({ peers: 100_000 })
     .gives({ fewest: 200 }),
   fewest('With capacities uniform up to 500, 2000 super-peers can serve a million peers.')
-    .from(`${montresor}; largest capacities first, sorted independently`)
+    .from(`${montresor}; each serves itself and 500 others: ceil(10^6 / 501)`)
     .with({ peers: 1_000_000 })
     .gives({ fewest: 1997 }),
   fewest('With power-law capacities up to 100, about ten times as many super-peers are needed.')

@@ -14,7 +14,7 @@ describe('edges', () => {
     [16, 0.1226],
     [64, 0.0621],
   ])('are nearer the more there are: %d of them', (edges, distance) => {
-    // Another simulation of the same mechanism gave these.
+    // Regression values.
     const runs = Array.from({ length: 150 }, (_, replication) =>
       run({ edges, rate: 1000 }, { horizon: 0.1, replication }),
     )
