@@ -15,7 +15,7 @@ import { choice, orWord, type Parameter, type Parameters, type PlainValue } from
 import { shortHash } from './contract/values/hash.ts'
 import { whatItHas } from './contract/values/suggest.ts'
 import { caught } from './contract/values/value-problem.ts'
-import { type Decision, isOfPolicy, isPolicy, type Policy, policyFileOf } from './contract/policy/policy.ts'
+import { type Decision, isPolicy, type Policy, policyFileOf } from './contract/policy/policy.ts'
 import { asPolicy, type BoundPolicy, type PolicyCall, PolicyError } from './contract/policy/start.ts'
 
 /** A user's policy, ready to be used. */
@@ -31,7 +31,8 @@ export interface PolicySource {
 /** The policies for each parameter, by its name. */
 export type PolicySources = ReadonlyMap<string, readonly PolicySource[]>
 
-const unused = 'unused'
+/** The value of a policy's file and parameters in the runs of other policies. */
+export const unused = 'unused'
 
 /** The most policies of the user's for one parameter. */
 const mostPolicies = 200
@@ -41,20 +42,6 @@ interface Level extends Policy {
   readonly level: string
   readonly fileName: string
   readonly source: PolicySource
-}
-
-/** The files that some runs use for each parameter, as `name@hash`. @param runs values of their parameters */
-export function policyFilesIn(
-  model: Model,
-  runs: readonly Readonly<Record<string, PlainValue>>[],
-): [string, string[]][] {
-  const names = new Set(runs.flatMap((run) => Object.keys(run).filter((name) => name.endsWith('.file'))))
-  return [...names]
-    .filter((name) => isOfPolicy(model, name))
-    .map((name) => {
-      const files = new Set(runs.map((run) => String(run[name] ?? unused)))
-      return [name.slice(0, -'.file'.length), [...files].filter((file) => file !== unused)]
-    })
 }
 
 /**

@@ -8,8 +8,9 @@ import { basename, relative } from 'node:path'
 import { RandomStream } from '../../../engine/index.ts'
 import { importProgram, ownCopy } from '../../../models/catalogue/import-program.ts'
 import { fileValue, textOfValue } from '../../../models/contract/data/input-texts.ts'
+import { isOfPolicy } from '../../../models/contract/policy/policy.ts'
 import { type PolicyCall, PolicyError } from '../../../models/contract/policy/start.ts'
-import { policyFilesIn, type PolicySource, withPolicies } from '../../../models/with-policies.ts'
+import { type PolicySource, unused, withPolicies } from '../../../models/with-policies.ts'
 import type { Model, PlainValue } from '../../../models/definition.ts'
 import { hooks } from '../../../runtime/bundle/bundle.ts'
 import { patience, Watchdog } from '../../../runtime/node/watchdog.ts'
@@ -118,15 +119,16 @@ function loopGuard(call: PolicyCall): () => void {
 export async function withPoliciesOfRuns(
   model: Model,
   runs: readonly Readonly<Record<string, PlainValue>>[],
-  ignored: readonly string[] = [],
 ): Promise<Model> {
+  const added = [...new Set(runs.flatMap(Object.keys))].filter((name) => isOfPolicy(model, name))
   const sources = new Map<string, PolicySource[]>()
-  for (const [name, files] of policyFilesIn(model, runs)) {
+  for (const name of added.filter((one) => one.endsWith('.file'))) {
+    const files = new Set(runs.map((run) => String(run[name] ?? unused)))
     // A model may bring a function of its own, which has no file.
-    const own = files.filter((file) => model.parameters[`${name}.file`]?.choices.includes(file) !== true)
+    const own = [...files].filter((file) => file !== unused && model.parameters[name]?.choices.includes(file) !== true)
     const missing = own.find((file) => textOfValue(file) === undefined)
     if (missing !== undefined) throw new Error(`The policy ${missing} is not available: sweep its study again.`)
-    if (own.length > 0) sources.set(name, await Promise.all(own.map(importPolicy)))
+    if (own.length > 0) sources.set(name.slice(0, -'.file'.length), await Promise.all(own.map(importPolicy)))
   }
-  return withPolicies(model, sources, ignored)
+  return withPolicies(model, sources, added)
 }

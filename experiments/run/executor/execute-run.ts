@@ -42,11 +42,7 @@ export async function modelOf(spec: RunSpec): Promise<Model> {
   const files = ofPolicies.map(([name, value]) => (name.endsWith('.file') ? [name, value] : name))
   return await getOrInsert(models, key + JSON.stringify(files), async () => {
     const { withPoliciesOfRuns } = await import('../../inputs/user-model/policy-file.ts')
-    return await withPoliciesOfRuns(
-      model,
-      [spec.parameters],
-      ofPolicies.map(([name]) => name),
-    )
+    return await withPoliciesOfRuns(model, [spec.parameters])
   })
 }
 

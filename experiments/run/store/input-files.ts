@@ -3,7 +3,6 @@ import { join } from 'node:path'
 import { writeWholeFile } from '../../../analysis/atomic-file.ts'
 import type { Manifest } from '../../../analysis/manifest.ts'
 import type { RunRecord } from '../../../analysis/record.ts'
-import { isOfPolicy } from '../../../models/contract/policy/policy.ts'
 import { contentsOf, piecesOf, takeFiles } from '../../../models/contract/data/input-texts.ts'
 import { filesOfRun, modelOfProgram } from '../../../models/contract/parameters/programs.ts'
 import { loadModel } from '../../../models/catalogue/registry.ts'
@@ -34,6 +33,5 @@ export async function modelOfResults(results: string, of: Manifest | RunRecord):
   takeFiles(Object.fromEntries(values.map((value) => [value, readFileSync(join(folder, value), 'utf8')])))
   const program = values.findLast((value) => modelOfProgram(value) === name)
   const model = program === undefined ? (await registerModel(name)).model : await loadModel(name, program)
-  const ofPolicies = runs.flatMap(Object.keys).filter((key) => isOfPolicy(model, key))
-  return withFreeFactors(ofPolicies.length === 0 ? model : await withPoliciesOfRuns(model, runs, ofPolicies), free)
+  return withFreeFactors(await withPoliciesOfRuns(model, runs), free)
 }
