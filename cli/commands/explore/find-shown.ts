@@ -88,8 +88,7 @@ async function findLinked(place: string): Promise<Shown> {
 
 /** A system goes to the page as the text of its file, if any, so that the editor keeps the comments. */
 function ofStudy(study: Study | VariantStudy): Shown {
-  for (const { points } of 'variants' in study ? study.variants.map((one) => one.study) : [study])
-    points.forEach(refusePolicy)
+  for (const variant of studiesIn(study)) variant.study.points.forEach(refusePolicy)
   if ('variants' in study) return ofVariants(study)
   const { content, model, file, description } = study
   if (content.system === undefined) return withModel(linkTo(asText({ ...withSites(study), model: model.name })), model)

@@ -15,11 +15,10 @@ import { changingLoads, isMeasured } from '../../study/doubts.ts'
 import { onDisk } from '../../study/files/library.ts'
 import { loadChosen } from '../../study/files/load-study.ts'
 import { inputReader, type TextReader } from '../../study/input-reader.ts'
-import { Place } from '../../study/place.ts'
+import { changedSource, Place } from '../../study/place.ts'
 import { settingOfStudy } from '../../study/setting.ts'
 import type { SingleRunOptions, SingleRunStudy } from '../../study/single-run.ts'
 import { readStudy, type Study, systemsFor } from '../../study/study.ts'
-import type { StudySource } from '../../study/text.ts'
 import { scaledParameterOf, scaledValue } from '../limit/load-factor.ts'
 import { type RequestedLoad, scaleDurations, type PlannedLoad, lateLoads, loadOfFaults, peakOf } from './load.ts'
 
@@ -82,7 +81,8 @@ export async function scenarioOf(file: string, options: ScenarioOptions): Promis
   const settingWith = (window: Pick<SingleRunOptions, 'warmUp' | 'horizon'>): SingleRunStudy =>
     withFiles(reader, () => settingOfStudy(study, { parameters: set, seed, replications, ...window }))
   const readWith = async (more: object): Promise<void> => {
-    study = await readStudy(name, withContent(study.source, { ...(study.source.content as object), ...more }), library)
+    const source = changedSource(study.source, { content: { ...(study.source.content as object), ...more } })
+    study = await readStudy(name, source, library)
   }
   if (Object.values(content.system).some(isCodeBox)) await readWith({ system: withCopies(content.system) })
   let usual = settingWith({ warmUp, horizon })
@@ -182,18 +182,6 @@ const withCopies = (system: Readonly<Record<string, unknown>>): object =>
   Object.fromEntries(
     Object.entries(system).map(([name, part]) => [name, isCodeBox(part) ? { copies: 1, ...(part as object) } : part]),
   )
-
-/** The same file with other content; errors still point to their place in it. */
-function withContent(source: StudySource, content: unknown): StudySource {
-  return {
-    file: source.file,
-    variant: source.variant,
-    settings: source.settings,
-    content,
-    error: (path, message, at, offset) => source.error(path, message, at, offset),
-    place: (path, at) => source.place(path, at),
-  }
-}
 
 function totalArrivalRate(
   { model, values, description }: SingleRunStudy,
