@@ -82,24 +82,8 @@ export function wire(
     if (given.copies === undefined) return place({}, () => [])
     const all: Copies = new Copies(name, (copy) => {
       const only = given.only?.[Number(copy.slice(name.length + 1))]
-      const heirs = Object.entries(only === undefined ? {} : kind.parameters).flatMap(([key, { inherits = '' }]) =>
-        inherits in only! ? [[key, only![inherits]]] : [],
-      )
-      // A discipline implies whether jobs are preempted, unless the part says so itself.
-      const implied = Object.entries(only?.['discipline'] === undefined ? {} : kind.parameters).flatMap(
-        ([key, one]) => {
-          const values: Values = options
-          const isImplied =
-            one.defaultBy?.[0]?.name === 'discipline' &&
-            given[key] === undefined &&
-            values[key] === one.resolve(defaultOf(kind.parameters, key, values))
-          return isImplied ? [[key, defaultOf(kind.parameters, key, only!)]] : []
-        },
-      )
-      return place(
-        { ...Object.fromEntries([...heirs, ...implied]), ...only, name: copy },
-        () => all.members,
-      ) as PartInstance & Service
+      const implied = only && impliedBy(only, part, options)
+      return place({ ...implied, ...only, name: copy }, () => all.members) as PartInstance & Service
     })
     for (let i = copiesOf(name, p); i > 0; i--) all.add()
     return all
@@ -136,6 +120,19 @@ export function wire(
 
   for (const part of parts) if (!made.has(part.name)) makeFrom(part)
   return made
+}
+
+/** The values of one copy that follow from those under `only`. @param usual the values of the other copies */
+function impliedBy(only: Values, { given, kind: { parameters } }: SystemPart, usual: Values): Values {
+  const implied: Record<string, unknown> = {}
+  for (const [key, one] of Object.entries(parameters)) {
+    if (one.inherits !== undefined && one.inherits in only) implied[key] = only[one.inherits]
+    // A discipline implies whether jobs are preempted, unless the part says so itself.
+    const follows = only['discipline'] !== undefined && one.defaultBy?.[0]?.name === 'discipline'
+    if (follows && given[key] === undefined && usual[key] === one.resolve(defaultOf(parameters, key, usual)))
+      implied[key] = defaultOf(parameters, key, only)
+  }
+  return implied
 }
 
 /** The calls of a part and of its endpoints. @param find gives the service for the name of a part */
