@@ -10,7 +10,7 @@ import * as exported from '../../../models/policies.ts'
 import type { SkeletonFile } from './skeleton.ts'
 
 /** For a bundled model: settings under which the policy matters, and what it changes there. */
-const settings: Readonly<Record<string, { fix?: Record<string, PlainValue>; metric?: string; skip?: string[] }>> = {
+const settings: Readonly<Record<string, { fix?: Record<string, PlainValue>; metric?: string }>> = {
   'threads/thread-pool discipline': { fix: { load: 'open', arrivalRate: 370, threads: 6 }, metric: 'meanResponse' },
   'threads/thread-pool sizing': { fix: { threads: 2 }, metric: 'meanResponse' },
   'servers/organisation sizing': { fix: { poolSize: 1 }, metric: 'meanResponse' },

@@ -2,7 +2,8 @@ import type { RandomStream, Simulation } from '../../../engine/index.ts'
 import type { Resolved } from '../model/declaration.ts'
 import type { Parameters } from '../parameters/parameter.ts'
 import { whatItHas } from '../values/suggest.ts'
-import { type Decision, definePolicy, type Hooks, notLoaded, type Policy, type PolicyContext } from './policy.ts'
+import { definePolicy, notLoaded } from './policy.ts'
+import type { Answer, Decision, Hooks, Policy, PolicyContext } from './policy.ts'
 
 /** Where a policy is used. */
 export interface PolicySite<S> {
@@ -58,7 +59,7 @@ export function startPolicy<H extends Hooks, S>(
   const hooks = guarded(own, context, 'start', own.start.bind(own))(context) as Record<string, unknown> | undefined
   if (typeof hooks?.['choose'] !== 'function')
     throw new PolicyError(`start of the policy ${own.label} returned ${shown(hooks)}; expected an object with "choose"`)
-  const answers = decision.hooks as Readonly<Record<string, CheckedAnswer | null>>
+  const answers = decision.hooks as Readonly<Record<string, Answer<Hook> | null>>
   const known = Object.keys(answers)
   const unknown = Object.keys(hooks).find((name) => !known.includes(name) && typeof hooks[name] === 'function')
   if (unknown !== undefined)
@@ -129,17 +130,12 @@ function contextOf<S>(sim: Simulation, site: PolicySite<S>, own?: BoundPolicy): 
 
 type Hook = (a?: unknown, b?: unknown, c?: unknown, d?: unknown) => unknown
 
-interface CheckedAnswer {
-  readonly expects: string
-  readonly accepts: (answer: unknown, ...given: unknown[]) => boolean
-}
-
 function guarded(
   { label, call, isShort }: BoundPolicy,
   context: PolicyCall['context'],
   name: string,
   hook: (...given: never[]) => unknown,
-  answer?: CheckedAnswer | null,
+  answer?: Answer<Hook> | null,
 ): Hook {
   const who = `${isShort ? '' : `${name} of `}the policy ${label}`
   return (a, b, c, d) => {

@@ -6,7 +6,7 @@ import type { Simulation } from '../../../engine/index.ts'
 import type { Policy } from '../../contract/policy/policy.ts'
 import { type Decision, type Hooks, startPolicy } from '../../definition.ts'
 import { choking, type ChokingPeer, type ChokingPolicy } from '../../shared/policies/choking.ts'
-import { type PickingPeer, type PiecePolicy, pieceSelection } from '../../shared/policies/piece-selection.ts'
+import { type PickingPeer, pieceSelection } from '../../shared/policies/piece-selection.ts'
 import type { Rules } from './parameters.ts'
 import { type Peers, Role } from './peers.ts'
 import type { Tables } from './tables.ts'
@@ -86,13 +86,7 @@ export function ownPicker(
   if (typeof chosen === 'string') return undefined
   const { peers } = tables
   const site = { name: 'piece choice', settings: { randomFirst } }
-  const of = copiesOf<PiecePolicy, typeof site.settings>(
-    sim,
-    peers,
-    [pieceSelection, chosen],
-    site,
-    (peer) => peers.role[peer] === Role.leecher,
-  )
+  const of = copiesOf(sim, peers, [pieceSelection, chosen], site, (peer) => peers.role[peer] === Role.leecher)
   return {
     choose: (candidates, peer) => of(peer).choose(candidates, new Downloader(tables, peer)),
     ended: (piece, peer) => of(peer).ended?.(piece, new Downloader(tables, peer)),
