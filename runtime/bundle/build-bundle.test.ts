@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
@@ -31,6 +32,19 @@ it('in a package of the type module, a file may have neither imports nor exports
   const source = 'import "./prepare"\nimport { two } from "tools"\nconsole.log(two)'
   expect(await logOf(source, others)).toEqual(['0 prepared', '0 2'])
   expect(await logOf('console.log(1)', others)).toEqual(['0 1'])
+})
+
+it('compiles after the program has left and deleted its first folder', () => {
+  writeFiles(folder, { 'first/empty': '', 'typed.ts': 'export const one: number = 1' })
+  const program = `
+    import { rmSync } from 'node:fs'
+    import { compileSource } from '${new URL('../../build/runtime/bundle/compile-source.js', import.meta.url)}'
+    await compileSource(process.argv[1], '', false)
+    process.chdir('..')
+    rmSync('first', { recursive: true })
+    console.log(await compileSource(process.argv[1], '', false))`
+  const words = ['--input-type=module', '-e', program, join(folder, 'typed.ts')]
+  expect(String(execFileSync(process.execPath, words, { cwd: join(folder, 'first') }))).toContain('one = 1')
 })
 
 it('a package may name another that is not installed, until it needs it', async () => {

@@ -19,6 +19,8 @@ export async function compileSource(path: string, source: string, isInline: bool
     ...(isInline
       ? { stdin: { contents: source, loader: 'ts', resolveDir: dirname(path), sourcefile: path } }
       : { entryPoints: [path] }),
+    // The default is the current folder when esbuild was loaded, which may be gone.
+    absWorkingDir: dirname(path),
     outdir: dirname(path),
     outExtension: { '.js': '.compiled' },
     write: false,
