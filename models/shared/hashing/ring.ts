@@ -12,6 +12,8 @@ export class Ring<M extends { readonly name: string }> {
   /** Drawn once per member, so one that rejoins gets its old points. */
   private readonly drawn = new Map<string, readonly number[]>()
   private places = new Float64Array(0)
+  /** The ring has as many equal arcs as points. For each arc, the number of points in earlier ones. */
+  private starts = new Int32Array(0)
   private owners: readonly M[] = []
 
   /**
@@ -32,6 +34,9 @@ export class Ring<M extends { readonly name: string }> {
     all.sort((a, b) => a.place - b.place)
     this.places = Float64Array.from(all, ({ place }) => place)
     this.owners = all.map(({ member }) => member)
+    const starts = (this.starts = new Int32Array(all.length + 1))
+    for (const { place } of all) starts[Math.floor(place * all.length) + 1]!++
+    for (let arc = 1; arc < all.length; arc++) starts[arc]! += starts[arc - 1]!
   }
 
   /** The member that owns a key. @param key only its integer part counts */
@@ -61,13 +66,9 @@ export class Ring<M extends { readonly name: string }> {
   private firstFrom(key: number): number {
     const { places } = this
     const place = (mixed(key) >>> 0) / 4_294_967_296
-    let [low, high] = [0, places.length]
-    while (low < high) {
-      const middle = (low + high) >> 1
-      if (places[middle]! < place) low = middle + 1
-      else high = middle
-    }
-    return low === places.length ? 0 : low
+    let first = this.starts[Math.floor(place * places.length)]!
+    while (first < places.length && places[first]! < place) first++
+    return first === places.length ? 0 : first
   }
 
   private placesOf(member: M, pointsOf: (member: M) => number): readonly number[] {

@@ -61,7 +61,9 @@ export default defineModel({
       const share = schemeOf(sim, p, `round ${number}`)
       const ownersAmong = (servers: readonly Server[]): Server[] => {
         const owner = share(servers)
-        return Array.from({ length: p.keys }, (_, key) => owner(key))
+        const owners: Server[] = []
+        for (let key = 0; key < p.keys; key++) owners.push(owner(key))
+        return owners
       }
       const before = ownersAmong(all.slice(1))
       const moved = (after: readonly Server[]): number =>
