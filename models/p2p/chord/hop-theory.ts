@@ -1,5 +1,5 @@
 import { math } from '../../../engine/index.ts'
-import { fairCoins } from '../../shared/formulas/binomial.ts'
+import { fairCoinsOf } from '../../shared/formulas/binomial.ts'
 import { memoized } from '../../shared/formulas/memoized.ts'
 
 /*
@@ -108,7 +108,7 @@ function shortStretches(points: number, reach: number): ShortStretches {
   const law = (n: number, m: number): Float64Array => laws[(n * (n + 1)) / 2 + m]!
   for (let n = 0; n <= points; n++) {
     if (law(n, 0) !== undefined) continue
-    const halves = Float64Array.from({ length: n + 1 }, (_, k) => fairCoins(n, k))
+    const halves = fairCoinsOf(n)
     for (let m = n; m >= 0; m--) {
       const index = (n * (n + 1)) / 2 + m
       const before = n - m

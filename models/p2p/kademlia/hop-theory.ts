@@ -1,5 +1,5 @@
 import { math } from '../../../engine/index.ts'
-import { fairCoins } from '../../shared/formulas/binomial.ts'
+import { fairCoins, fairCoinsOf } from '../../shared/formulas/binomial.ts'
 import { memoized } from '../../shared/formulas/memoized.ts'
 
 /*
@@ -77,12 +77,11 @@ function tabulate(capacity: number): Float64Array[] {
   const most = exactNodes + 5
   const table = Array.from({ length: capacity + 1 }, () => new Float64Array(most + 1))
   for (let u = 1; u <= most; u++) {
-    const others = Float64Array.from({ length: u + 1 }, (_, v) => fairCoins(u, v))
+    const others = fairCoinsOf(u)
     const first = others.findIndex((probability) => probability > negligible)
     for (let h = 1; h <= capacity; h++) {
       let sum = 0
-      for (let s = 0; s <= h; s++) {
-        const weight = fairCoins(h, s)
+      for (const [s, weight] of fairCoinsOf(h).entries()) {
         for (let v = first; v <= u - first; v++) {
           const probability = weight * others[v]!
           // The two cases in which nothing has changed are taken to the other side of the equation.

@@ -1,4 +1,5 @@
 import { math } from '../../../engine/index.ts'
+import { memoized } from './memoized.ts'
 
 /**
  * Logarithm of the binomial coefficient "n choose k", which itself overflows for large n.
@@ -13,6 +14,11 @@ export function lnBinomial(n: number, k: number): number {
 export function fairCoins(n: number, k: number): number {
   return math.exp(lnBinomial(n, k) - n * Math.LN2)
 }
+
+/** `fairCoins` for each k from 0 to n. */
+export const fairCoinsOf = memoized(
+  (n: number): Readonly<Float64Array> => Float64Array.from({ length: n + 1 }, (_, k) => fairCoins(n, k)),
+)
 
 /**
  * Probability of at least k successes in n trials, each of which succeeds with probability `success` independently.
