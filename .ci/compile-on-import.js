@@ -1,6 +1,6 @@
 // Lets Node import the sources in tests. Vitest's own module runner loads more slowly, and turns every use of an import into a call of a
 // getter, which slows simulations down.
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { register } from 'node:module'
 import { fileURLToPath } from 'node:url'
 import { isMainThread } from 'node:worker_threads'
@@ -27,6 +27,8 @@ const tsconfigRaw = { compilerOptions: { useDefineForClassFields: false, verbati
 /** The text that replaces a file, under `npm run mutants`. */
 const mutant = JSON.parse(process.env.MEANWHILE_MUTANT ?? '{}')
 
+let oxc
+
 /** Oxc is ten times as fast as esbuild here, but needs a library at run time for `using`, and for a closing script tag in a template. */
 async function compile(url) {
   const sourcefile = fileURLToPath(url)
@@ -37,11 +39,25 @@ async function compile(url) {
     const options = { loader: 'ts', target: 'es2022', sourcemap: 'inline', sourcesContent: false }
     return (await transform(text, { ...options, sourcefile, tsconfigRaw })).code
   }
-  const { transformSync } = await import('rolldown/utils')
+  const { transformSync } = await (oxc ??= import('rolldown/utils'))
   const { code, map, errors } = transformSync(sourcefile, text, { sourcemap: true, tsconfig: tsconfigRaw })
   if (errors.length > 0) throw errors[0]
   const inline = Buffer.from(JSON.stringify({ ...map, sourcesContent: undefined })).toString('base64')
   return `${code}\n//# sourceMappingURL=data:application/json;base64,${inline}`
+}
+
+/** The hook that Node calls for each import. */
+export function resolve(specifier, context, next) {
+  // Vitest's own hook reports every import to its main process, which needs them only to watch files.
+  if (specifier === '#nodejs-worker-loader' && process.env.VITEST_MODE === 'RUN')
+    return { url: 'data:text/javascript,', shortCircuit: true }
+  // The sources name each other by full relative paths. Node would look for links and for a package.json each time.
+  if (/^\..*\.ts$/.test(specifier) && context.parentURL?.startsWith('file:')) {
+    const url = new URL(specifier, context.parentURL)
+    if (existsSync(url)) return { url: url.href, format: 'module', shortCircuit: true }
+  }
+  // Without its hook, the mark by which Vitest reloads a test would be part of the file's name.
+  return next(specifier.replace(/%3Fvitest=\d+$/, ''), context)
 }
 
 let mending
