@@ -15,7 +15,7 @@ it('finds a case of every command among the tests that are not long', () => {
     .map((file) => readFileSync(join(import.meta.dirname, file), 'utf8'))
     .join('\n')
   const names = makeProgram().commands.map((command) => command.name())
-  const untested = names.filter((name) => !new RegExp(`\\brun(Here)?\\(\\s*'${name}'`).test(tests))
+  const untested = names.filter((name) => !new RegExp(`\\b(run|runHere|end)\\(\\s*'${name}'`).test(tests))
   expect(untested, "Call each as run('name', ...) or runHere('name', ...) in a test under cli/").toEqual([])
 })
 
@@ -36,18 +36,19 @@ claims: [{ claim: The shop is quick., expect: clients.meanLatency < 1s }]
     return out
   }
   const run = (...words: string[]): string => outputOf(copy.run(...words))
-  /** For a command that does not depend on the code of the copy. */
-  const runHere = async (...words: string[]): Promise<string> => outputOf(await runInThisProcess(...words))
+  /** For a command that does not depend on the files of the copy. It gets a process of its own only with CI=true. */
+  const end = process.env['CI'] === undefined ? runInThisProcess : async (...words: string[]) => copy.run(...words)
+  const runHere = async (...words: string[]): Promise<string> => outputOf(await end(...words))
   const before = process.cwd()
   const read = (path: string): string => readFileSync(join(copy.folder, path), 'utf8')
 
-  beforeAll(() => {
+  beforeAll(async () => {
     copy = installedCopy()
     process.chdir(copy.folder)
     copy.write('shop.yaml', study)
     copy.write('code.yaml', study.replace(/web: \{.*/, 'web: { code: ./web.js }').replace('60s', '6s'))
     copy.write('web.js', `export default () => new Response('hello')`)
-    run('sweep', 'shop.yaml', '--jobs', '1')
+    await runHere('sweep', 'shop.yaml', '--jobs', '1')
   })
   afterAll(() => {
     process.chdir(before)
@@ -84,16 +85,17 @@ claims: [{ claim: The shop is quick., expect: clients.meanLatency < 1s }]
     expect([code, out]).toEqual([3, expect.stringMatching(/disagrees.*The value is never 5/)])
   })
 
-  it('checks the claims of a study', () => expect(run('check', 'shop.yaml')).toContain('PASS'))
+  it('checks the claims of a study', async () => expect(await runHere('check', 'shop.yaml')).toContain('PASS'))
 
   it('compares results', async () =>
     expect(await runHere('compare', 'results/shop', 'results/shop')).toMatch(/identical/i))
 
-  it('says that saved runs are current', () => expect(run('why', 'shop.yaml')).toContain('5 of 5 runs are saved'))
+  it('says that saved runs are current', async () =>
+    expect(await runHere('why', 'shop.yaml')).toContain('5 of 5 runs are saved'))
 
-  it('repeats a saved run', () => {
+  it('repeats a saved run', async () => {
     const row = read('results/shop/runs.csv').split('\n')[1]!
-    expect(run('rerun', row.slice(0, row.indexOf(',')))).toContain(row)
+    expect(await runHere('rerun', row.slice(0, row.indexOf(',')))).toContain(row)
   })
 
   it('answers a query', async () =>
@@ -119,17 +121,17 @@ claims: [{ claim: The shop is quick., expect: clients.meanLatency < 1s }]
     },
   )
 
-  it('packs results and reproduces them', () => {
+  it('packs results and reproduces them', async () => {
     // A pack holds the files of the package, which take seconds to compress.
     copy.write('../package.json', JSON.stringify({ ...JSON.parse(read('../package.json')), files: [] }))
     run('pack', 'shop.yaml', '--study', 'shop.yaml', '-o', 'shop.zip')
-    expect(run('reproduce', 'shop.zip', '--jobs', '1')).toContain('3 of 3 rows, 1 of 1 estimates')
+    expect(await runHere('reproduce', 'shop.zip', '--jobs', '1')).toContain('3 of 3 rows, 1 of 1 estimates')
   })
 
-  it('finds code repeatable', () => expect(run('repeatable', 'code.yaml')).toMatch(/^Repeatable/))
+  it('finds code repeatable', async () => expect(await runHere('repeatable', 'code.yaml')).toMatch(/^Repeatable/))
 
-  it('measures code, and says first that files are real', () => {
-    const ended = copy.run('measure', 'code.yaml', '--calls', '20')
+  it('measures code, and says first that files are real', async () => {
+    const ended = await end('measure', 'code.yaml', '--calls', '20')
     expect(outputOf(ended)).toMatch(/^web: 20 requests/)
     expect(ended.err).toMatch(/^Running the code for real.* Files are real/)
   })
@@ -137,7 +139,7 @@ claims: [{ claim: The shop is quick., expect: clients.meanLatency < 1s }]
   it('does the runs of a Slurm task', async () => {
     const { specs } = planOf(await loadStudy(join(copy.folder, 'shop.yaml')))
     writeOrder(join(copy.folder, 'order.json'), { specs, code: {}, version: packageVersion(), limits: {} })
-    const { code, err } = copy.run('worker', '--order', 'order.json', '--shard', '1/1', '--jobs', '1')
+    const { code, err } = await end('worker', '--order', 'order.json', '--shard', '1/1', '--jobs', '1')
     expect([code, err]).toEqual([0, '5 runs done.\n'])
   })
 

@@ -1,10 +1,25 @@
 import { CommanderError } from 'commander'
-import { vi } from 'vitest'
+import { type MockInstance, vi } from 'vitest'
+import { WorkerPool } from '../../experiments/run/executor/worker-pool.ts'
+import { type Batch, runBatch } from '../../experiments/run/executor/worker.ts'
 import { makeProgram } from '../program.ts'
 import { reportError } from '../terminal/terminal.ts'
 import type { Ended } from './installed-copy.ts'
 
-/** Runs a command in this process: to start one takes longer than most of them do. */
+/** Has this thread do the batches of the workers, one at a time. A new thread loads and compiles all code again. */
+function withoutThreads(): MockInstance {
+  const { ask } = WorkerPool.prototype
+  let last: Promise<unknown> = Promise.resolve()
+  return vi.spyOn(WorkerPool.prototype, 'ask').mockImplementation(function (this: WorkerPool, question, signal) {
+    // Only a thread can be ended at a time limit, and `rare` has other workers.
+    if (signal !== undefined || !('specs' in (question as object))) return ask.call(this, question, signal)
+    // The memory of this thread is that of all tests.
+    const batch = { ...structuredClone(question as Batch), memory: Infinity }
+    return (last = last.then(async () => structuredClone(await runBatch(batch))))
+  })
+}
+
+/** Runs a command in this process: to start one takes longer than most of them do. It has worker threads only with CI=true. */
 export async function runHere(...words: string[]): Promise<Ended> {
   const said = { out: '', err: '' }
   const listen = (stream: 'stdout' | 'stderr', to: 'out' | 'err') =>
@@ -12,7 +27,8 @@ export async function runHere(...words: string[]): Promise<Ended> {
       said[to] += String(text)
       return true
     })
-  const spies = [listen('stdout', 'out'), listen('stderr', 'err')]
+  const spies: MockInstance[] = [listen('stdout', 'out'), listen('stderr', 'err')]
+  if (process.env['CI'] === undefined) spies.push(withoutThreads())
   process.exitCode = 0
   try {
     await makeProgram().parseAsync(words, { from: 'user' })
