@@ -81,16 +81,26 @@ describe('commands on a page', () => {
     300_000,
   )
 
-  it('exist, with their options, also where they are not run', async () => {
+  async function problemsOf(isChosen: (command: string) => boolean): Promise<string[]> {
     const problems: string[] = []
     for (const { page, text, samples } of pages) {
       const made = Array.from(text.matchAll(/meanwhile new model ([\w/-]+)/g), ([, name]) => name!)
       const notRun = samples.filter((sample) => sample.language === 'sh' && sample.notRun !== undefined)
       for (const command of [...notRun.flatMap(commandsOf), ...commandsWithin(page, text)]) {
-        const problem = await wrongWords(command.text, made)
+        const problem = isChosen(command.text) ? await wrongWords(command.text, made) : undefined
         if (problem !== undefined) problems.push(`${page}:${command.line}: ${command.text}: ${problem}`)
       }
     }
-    expect(problems).toEqual([])
-  })
+    return problems
+  }
+
+  /** The options of a script are checked by starting it. */
+  const startsScript = (command: string): boolean => /\bnpm run .* --[a-z]/.test(command)
+
+  it('exist, with their options, also where they are not run', async () =>
+    expect(await problemsOf((command) => !startsScript(command))).toEqual([]))
+
+  it('give scripts the options that these take', { tags: 'long' }, async () =>
+    expect(await problemsOf(startsScript)).toEqual([]),
+  )
 })

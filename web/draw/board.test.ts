@@ -82,6 +82,7 @@ describe('the palette', () => {
 
   it.each(items.map(({ label }) => label))(
     '%s gives a system that serves its clients, without warnings',
+    { tags: 'long' },
     async (label) => {
       for (const text of [drawn(label), drawn('Servers', 'Database', label, label)]) {
         expect(await warningsOf(text)).toEqual([])

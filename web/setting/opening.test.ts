@@ -60,7 +60,7 @@ describe('the opening setting', () => {
     bundledStudies().flatMap(({ name }) =>
       Object.keys(bundled(name)['variants'] ?? { '': {} }).map((variant) => [name, variant]),
     ),
-  )('of %s %s is one that its study asks about', async (name, variant) => {
+  )('of %s %s is one that its study asks about', { tags: 'long' }, async (name, variant) => {
     const content = variant === '' ? bundled(name) : await contentOfVariant(bundled(name), variant)
     const opened = await openingOf(content)
     const { model, description, points } = await studyOf(content)

@@ -47,7 +47,7 @@ describe.each([
     expect((await runHere(...(await proposed('fit', file, 'latency')))).out).toContain('100 values from 10ms to 70ms')
   })
 
-  it('lets calibrate read the log, and goes into a study that reads it too', async () => {
+  it('lets calibrate read the log, and goes into a study that reads it too', { tags: 'long' }, async () => {
     const out = file.replace(/log$/, 'yaml')
     const quick = ['--servers', '4', '--requests', '2000', '--jobs', '1', '--no-chart', '--results', `${file}.results`]
     await runHere(...(await proposed('calibrate', '--measured', file, '--out', out, ...quick)))

@@ -125,7 +125,7 @@ imported: { fit: fits, rates: { clients: 1/s } }`
     expect(limits).toMatchObject([{ part: 'desk', fullAt: expect.closeTo(2, 6), does: 20 }])
   })
 
-  it('gives its answer before it looks for headroom', async () => {
+  it('gives its answer before it looks for headroom', { tags: 'long' }, async () => {
     const events: unknown[] = []
     const { enough } = await planOf(counter(1), {
       until: 'clients.meanLatency <= 0.2',
