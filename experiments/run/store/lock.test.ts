@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process'
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { hostname, tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { lockFolder } from './lock.ts'
 
 let folder: string
@@ -26,6 +26,9 @@ async function zombie(): Promise<{ pid: number; forget: () => void }> {
 describe('the lock of a results folder', () => {
   it('is refused, after a moment, while a living process holds it, and free when given back', () => {
     const release = lockFolder(folder)
+    let now = performance.now()
+    const clock = vi.spyOn(performance, 'now').mockImplementation(() => (now += 700))
+    onTestFinished(() => clock.mockRestore())
     expect(() => lockFolder(folder)).toThrow(`is in use by another sweep (process ${process.pid} on ${hostname()})`)
     release()
     lockFolder(folder)()

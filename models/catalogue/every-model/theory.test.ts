@@ -3,6 +3,7 @@ import type { Claim } from '../../claim.ts'
 import { brokenLaws, offeredLoad } from '../../contract/model/laws.ts'
 import { isOrder, isRare, settingsOf } from '../../check-claim.ts'
 import { resolveParameters } from '../../contract/model/resolve.ts'
+import { getOrInsert } from '../../contract/values/maps.ts'
 import { loaded } from './loaded.ts'
 
 /** Claims about another part of a run than the theory of their model, which is about the whole of it. */
@@ -10,6 +11,11 @@ const later = new Set(['While the load keeps growing, a backlog of 200 builds up
 
 describe.each([...loaded])('the model %s', (_, { model, claims }) => {
   const { theory = {}, laws = {} } = model
+
+  /** Closed forms are computed once for each such object. */
+  const known = new Map()
+  const resolve = (given: Claim['parameters']) =>
+    getOrInsert(known, JSON.stringify(given), () => resolveParameters(model, given).resolved)
 
   /** One claim for each choice of parameters: theory of a million things takes seconds. */
   const chosen = new Map<string, Claim>()
@@ -19,7 +25,7 @@ describe.each([...loaded])('the model %s', (_, { model, claims }) => {
 
   it('expects what its theory says, which may be an approximation', () => {
     for (const { claim, parameters, expected, tolerance, tolerances = {} } of chosen.values()) {
-      const { resolved } = resolveParameters(model, parameters)
+      const resolved = resolve(parameters)
       const said = Object.keys(expected).map((metric) => [metric, theory[metric]?.(resolved)] as const)
       for (const [metric, value] of said) {
         if (value === undefined) continue
@@ -38,8 +44,7 @@ describe.each([...loaded])('the model %s', (_, { model, claims }) => {
     ]
     for (const [metric, formula] of Object.entries(theory)) {
       let value: number | undefined
-      for (const setting of settings)
-        if ((value = formula?.(resolveParameters(model, setting).resolved)) !== undefined) break
+      for (const setting of settings) if ((value = formula?.(resolve(setting))) !== undefined) break
       expect(Number.isFinite(value), `Theory of ${metric} is ${value}: return undefined outside its domain alone`).toBe(
         true,
       )
@@ -47,10 +52,10 @@ describe.each([...loaded])('the model %s', (_, { model, claims }) => {
   })
 
   it('declares laws that hold for what its claims expect, and defaults that can be served', () => {
-    expect(offeredLoad(laws, resolveParameters(model, {}).resolved) ?? 0).toBeLessThan(1)
+    expect(offeredLoad(laws, resolve({})) ?? 0).toBeLessThan(1)
     for (const claim of claims) {
       for (const setting of settingsOf(claim)) {
-        const { resolved } = resolveParameters(model, { ...claim.parameters, ...setting })
+        const resolved = resolve({ ...claim.parameters, ...setting })
         const { load, ...others } = laws
         const ofQueues = offeredLoad(others, resolved)
         if (load !== undefined && ofQueues !== undefined) expect(load(resolved)).toBeCloseTo(ofQueues, 12)
