@@ -2,7 +2,7 @@ import { spawn, spawnSync } from 'node:child_process'
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { writeWholeFile } from './atomic-file.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'meanwhile-busy-'))
@@ -22,9 +22,14 @@ describe.skipIf(!mayMount)(`a file that is busy${mayMount ? '' : ' (skipped: thi
   })
 
   it('is replaced as soon as it is free; when it stays busy, the message says so and nothing is left behind', () => {
+    // The second of patience passes in three attempts.
+    let now = performance.now()
+    const clock = vi.spyOn(performance, 'now').mockImplementation(() => (now += 400))
+    onTestFinished(() => clock.mockRestore())
     expect(() => writeWholeFile(file, 'new')).toThrow(
       `Cannot write ${file}: another program has the file open. Close it`,
     )
+    clock.mockRestore()
     expect(readdirSync(folder)).toEqual(['runs.csv'])
     spawn('sh', ['-c', 'sleep 0.2; umount "$0"', file])
     writeWholeFile(file, 'new')

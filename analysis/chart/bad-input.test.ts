@@ -16,13 +16,14 @@ afterEach(() => {
   rmSync(folder, { recursive: true })
 })
 
-/** Draws one chart of the given runs as SVG and data. */
-async function draw(
-  chart: Omit<ChartSpec, 'id'>,
-  runs?: RunRecord[],
-  change: Partial<StudyDescription> = {},
-): Promise<DrawnChart> {
+/** Writes the results of a study with one chart. */
+function write(chart: Omit<ChartSpec, 'id'>, runs?: RunRecord[], change: Partial<StudyDescription> = {}): void {
   writeGallery(folder, { ...galleryStudy, ...change, charts: [{ id: 'chart', ...chart }] }, runs)
+}
+
+/** Draws one chart of the given runs as SVG and data. */
+async function draw(...results: Parameters<typeof write>): Promise<DrawnChart> {
+  write(...results)
   return drawn()
 }
 
@@ -43,55 +44,55 @@ describe('a results folder that is broken', () => {
     ['summary.csv', byLoad],
     ['runs.csv', ecdf],
   ])('by a %s that ends in the middle of a line is refused with the line', async (name, chart) => {
-    await draw(chart)
+    write(chart)
     edit(name, (text) => text.slice(0, -10))
     await expect(drawn()).rejects.toThrow(new RegExp(`${name}, line \\d+: the file is truncated here`))
   })
 
   it('by a manifest that is missing is refused', async () => {
-    await draw(byLoad)
+    write(byLoad)
     rmSync(join(folder, 'manifest.json'))
     await expect(drawn()).rejects.toThrow('manifest.json (is ')
   })
 
   it('by a file that is missing is refused only by the charts that need it', async () => {
-    await draw(byLoad)
+    write(byLoad)
     rmSync(join(folder, 'runs.csv'))
     expect((await drawn()).warnings).toEqual([])
-    await draw(ecdf)
+    write(ecdf)
     rmSync(join(folder, 'runs.csv'))
     await expect(drawn()).rejects.toThrow('a chart of kind ecdf is drawn from runs.csv, which is missing')
   })
 
   it('by rows of two versions of the code is refused', async () => {
-    await draw(ecdf)
+    write(ecdf)
     edit('runs.csv', (text) => `${text}${(text.split('\n')[1] ?? '').replace('s2l0.5r0', 'other')}\n`)
     await expect(drawn()).rejects.toThrow('the rows come from two code versions')
-    await draw(byLoad)
+    write(byLoad)
     edit('summary.csv', (text) => text + text.slice(text.indexOf('\n') + 1))
     await expect(drawn()).rejects.toThrow('summary.csv has two rows for meanWait at point s2l0.5. Rows of two versions')
   })
 
   it('by a file that has only its header is refused', async () => {
-    await draw(ecdf)
+    write(ecdf)
     edit('runs.csv', (text) => text.slice(0, text.indexOf('\n') + 1))
     await expect(drawn()).rejects.toThrow('Chart "chart": runs.csv has no run for it.')
   })
 
   it('by no more than the byte order mark of a spreadsheet is read', async () => {
-    await draw(ecdf)
+    write(ecdf)
     edit('runs.csv', (text) => `\uFEFF${text.replaceAll('\n', '\r\n')}`)
     expect((await drawn()).warnings).toEqual([])
   })
 
   it('by rows of another study is refused', async () => {
-    await draw(ecdf)
+    write(ecdf)
     edit('runs.csv', (text) => text.replace(/queueing\/mmc/, 'queueing/mm1'))
     await expect(drawn()).rejects.toThrow('line 2: a run of study "queueing/mm1"')
   })
 
   it('by a number that is none is refused with file, line and column', async () => {
-    await draw(ecdf)
+    write(ecdf)
     edit('runs.csv', (text) => text.replace(/(exponential\(1s\)),[\d.]+,/, '$1,NaN?,'))
     await expect(drawn()).rejects.toThrow(/runs\.csv, line \d+: .* is "NaN\?"; expected a number or nothing/)
   })

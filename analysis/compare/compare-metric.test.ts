@@ -16,13 +16,11 @@ function sketchOf(values: readonly number[]): string {
     counts.set(bucket, (counts.get(bucket) ?? 0) + 1)
   }
   let before = 0
-  const tokens = [...counts]
-    .toSorted(([a], [b]) => a - b)
-    .map(([bucket, count]) => {
-      const token = `${(bucket - before).toString(36)}:${count.toString(36)}`
-      before = bucket
-      return token
-    })
+  const tokens = [...new Int32Array(counts.keys()).sort()].map((bucket) => {
+    const token = `${(bucket - before).toString(36)}:${counts.get(bucket)!.toString(36)}`
+    before = bucket
+    return token
+  })
   return `0;${tokens.join(' ')}`
 }
 
@@ -40,7 +38,7 @@ function exponentialRuns(seed: number, by = 1, count = 10): RunRecord[] {
   const next = uniforms(seed)
   return Array.from({ length: count }, (_, replication) => {
     const values = Array.from({ length: 500 }, () => -by * Math.log(next()))
-    const own = values.toSorted((a, b) => a - b)[494] ?? NaN
+    const own = new Float64Array(values).sort()[494] ?? NaN
     return sampleRun(1, 0.9, replication, { responses: { p99: own }, sketches: { p99: sketchOf(values) } })
   })
 }

@@ -4,7 +4,7 @@ import { drawChart, drawFigure } from '../../analysis/chart/draw-chart.ts'
 import { drawnCsv } from '../../analysis/chart/drawn-csv.ts'
 import { renderPng } from '../../analysis/chart/files/png.ts'
 import { readChart } from '../../analysis/chart/read-chart.ts'
-import { distributionsText, parseDistributions } from '../../analysis/csv/distributions.ts'
+import { type DistributionRow, distributionsText, parseDistributions } from '../../analysis/csv/distributions.ts'
 import { runRow } from '../../analysis/csv/run-row.ts'
 import { sweep } from '../api/index.ts'
 import { distributionsOf } from '../run/sweep/findings.ts'
@@ -28,14 +28,18 @@ const { runs, summary } = await sweep(content, { jobs: 1 })
 const studyWith = async (more: object) =>
   (await parseStudy({ name: 'shop', file: 'shop.yaml' }, JSON.stringify({ ...content, ...more }))).description
 
+/** By the x of a chart, which names their metric. */
+const distributionRows: Record<string, readonly DistributionRow[]> = {}
+
 async function shown(keys: object) {
   const description = await studyWith({ charts: [{ id: 'c', ...keys }] })
   const chart = description.charts[0]!
   // Through the file, as the command line has them.
-  const text = distributionsText(description, distributionsOf({ description, runs }))
+  const text = () => distributionsText(description, distributionsOf({ description, runs }))
   const sources = {
     runs: () => runs.map((run) => runRow(description, run)),
-    distributions: () => parseDistributions(text, 'distributions.csv', { study: description }),
+    distributions: () =>
+      (distributionRows[String(chart.x)] ??= parseDistributions(text(), 'distributions.csv', { study: description })),
   }
   const data = readChart(description, chart, summary, sources)
   return { chart, data, points: data.panels[0]!.points, drawn: () => drawChart(description, chart, summary, sources) }

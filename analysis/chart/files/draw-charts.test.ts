@@ -53,6 +53,8 @@ function runsOf(servers: string | number, load: number): RunRecord[] {
 let folder = ''
 let drawn: DrawnChart[] = []
 const file = (name: string): Buffer => readFileSync(join(folder, 'charts', name))
+/** Texts are compared much faster than buffers. */
+const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex')
 
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'meanwhile-charts-'))
@@ -80,9 +82,9 @@ describe('drawCharts', () => {
 
   it('gives the same bytes each time', async () => {
     const names = ['line.svg', 'line.png', 'line.pdf', 'line.vl.json', 'line.csv', 'line.txt']
-    const before = names.map(file)
+    const before = names.map(file).map(hex)
     await drawCharts(folder, { ids: ['line'] })
-    expect(names.map(file)).toEqual(before)
+    expect(names.map(file).map(hex)).toEqual(before)
   })
 
   it.each([
@@ -121,8 +123,8 @@ describe('drawCharts', () => {
     expect(png.toString('latin1', 37, 41)).toBe('pHYs')
     expect(png.readUInt32BE(41)).toBe(11811)
     const svg = file('line.svg').toString()
-    expect(Buffer.from(await renderPng(svg))).toEqual(png)
-    expect(Buffer.from(await renderPng(svg.replaceAll(/<text.*?<\/text>/g, '')))).not.toEqual(png)
+    expect(hex(await renderPng(svg))).toEqual(hex(png))
+    expect(hex(await renderPng(svg.replaceAll(/<text.*?<\/text>/g, '')))).not.toEqual(hex(png))
   })
 
   it('names the closed form in the legend, where there is one', () => {

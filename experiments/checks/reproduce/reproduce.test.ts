@@ -32,9 +32,12 @@ beforeAll(async () => {
 })
 beforeEach(() => {
   results = mkdtempSync(join(root, 'copy-'))
-  cpSync(made, results, { recursive: true })
+  // Only the formats that are there are drawn again, and these two are slow.
+  cpSync(made, results, { recursive: true, filter: (path) => !/\.(?:pdf|png)$/.test(path) })
 })
 afterAll(() => rmSync(root, { recursive: true }))
+
+const copyAllFormats = (): void => cpSync(made, results, { recursive: true })
 
 const again = async (): Promise<Reproduction> =>
   (await reproduce(results, { sample: { share: 1 }, salt: '', executor: serialExecutor() }))!
@@ -69,6 +72,7 @@ it('counts only the failures that are new, with and without rows', async () => {
 
 describe('reproducing', () => {
   it('finds all rows, estimates and charts equal where nothing was changed', async () => {
+    copyAllFormats()
     const { reproduced, rerun, equal, sameCode, summary, charts } = await again()
     expect({ reproduced, rerun, equal, sameCode }).toEqual({ reproduced: true, rerun: 8, equal: 8, sameCode: true })
     expect(summary).toMatchObject({ equal: 4, different: [] })
@@ -134,6 +138,7 @@ describe('reproducing', () => {
   })
 
   it('draws the charts again that lie beside a study and its tables', async () => {
+    copyAllFormats()
     rmSync(join(results, 'manifest.json'))
     writeFileSync(join(results, 'study.yaml'), text)
     expect(await again()).toMatchObject({ reproduced: true, charts: [{ different: [] }] })

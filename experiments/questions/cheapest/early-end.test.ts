@@ -25,6 +25,9 @@ const surge = {
   until: 'clients.meanLatency <= 100ms',
 }
 
+/** Runs that cannot be cut short are made once for all tests. */
+const wholeRuns = new Map<string, RunRecord>()
+
 async function setUp(changes: Partial<typeof surge> = {}) {
   const { clients, web, others, faults, until } = { ...surge, ...changes }
   const parts = [`clients: { part: open-clients, ${clients} }`, `web: { part: station, ${web} }`, ...others]
@@ -41,8 +44,11 @@ async function setUp(changes: Partial<typeof surge> = {}) {
   const executor: Executor = {
     async *execute(specs) {
       for (const spec of specs) {
-        made.push(runSpec(study.model, spec))
-        yield made.at(-1)!
+        const key = JSON.stringify([parts, faults, spec])
+        const record = wholeRuns.get(key) ?? runSpec(study.model, spec)
+        if (spec.queueBounds === undefined) wholeRuns.set(key, record)
+        made.push(record)
+        yield record
       }
     },
   }
