@@ -1,4 +1,5 @@
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import Module from 'node:module'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { setImmediate } from 'node:timers'
@@ -56,6 +57,10 @@ export interface CodeRun extends RunResult {
   readonly log: readonly string[]
 }
 
+/** The switch that Vitest uses. Node 20 has only the second. */
+const setSourceMaps: (isOn: boolean) => void =
+  Reflect.get(Module, 'setSourceMapsSupport') ?? process.setSourceMapsEnabled
+
 /** Runs some code as the box `app`. */
 export async function runCode(code: string | CodeBundle, around: Around = {}): Promise<CodeRun> {
   const { box, parts: { app, ...parts } = {}, others = [], faults, horizon = 10, seed = '1', isTraced = true } = around
@@ -71,6 +76,9 @@ export async function runCode(code: string | CodeBundle, around: Around = {}): P
   // After an `await` this is a promise job, inside which the promises of simulated code cannot be drained.
   const result = await new Promise<RunResult>((resolve, reject) =>
     setImmediate(() => {
+      // Vitest turns source maps on, with which every stack that a trace takes is slow.
+      const { sourceMapsEnabled } = process
+      setSourceMaps(false)
       try {
         resolve(
           simulate(
@@ -88,6 +96,8 @@ export async function runCode(code: string | CodeBundle, around: Around = {}): P
         )
       } catch (error) {
         reject(error)
+      } finally {
+        setSourceMaps(sourceMapsEnabled)
       }
     }),
   )
