@@ -1,8 +1,8 @@
 import { execFile } from 'node:child_process'
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join, resolve } from 'node:path'
-import { afterAll, describe, expect, it } from 'vitest'
+import { basename, join, resolve } from 'node:path'
+import { afterAll, describe, expect, it, vi } from 'vitest'
 
 const root = resolve(import.meta.dirname, '..')
 const program = join(root, 'build/cli/conformance.js')
@@ -18,13 +18,26 @@ function folderOf(name: string, files: Record<string, string>): string {
   return folder
 }
 
-function run(folder: string): Promise<{ code: number; lines: string[] }> {
+function runProcess(folder: string): Promise<{ code: number; lines: string[] }> {
   const env = { ...process.env, MEANWHILE_CONFORMANCE: folder }
   return new Promise((done) => {
     execFile(process.execPath, [program], { env }, (error, stdout) => {
       done({ code: error === null ? 0 : Number(error.code), lines: stdout.trim().split('\n') })
     })
   })
+}
+
+/** The same in this process, which has the engine loaded. The query has Node evaluate the program anew for each folder. */
+async function run(folder: string): ReturnType<typeof runProcess> {
+  using log = vi.spyOn(console, 'log').mockReturnValue()
+  vi.stubEnv('MEANWHILE_CONFORMANCE', folder)
+  try {
+    await import(`./conformance.ts?${basename(folder)}`)
+    return { code: Number(process.exitCode ?? 0), lines: log.mock.calls.join('\n').split('\n') }
+  } finally {
+    vi.unstubAllEnvs()
+    process.exitCode = 0
+  }
 }
 
 const good = readFileSync(join(own, 'packets/02-burst20-q5.json'), 'utf8')
@@ -72,7 +85,7 @@ describe('npm run conformance', () => {
   it("runs the project's own cases otherwise", async () => {
     const copy = folderOf('copy', {})
     cpSync(join(own, 'packets'), join(copy, 'packets'), { recursive: true })
-    const [byDefault, byFolder] = [await run(''), await run(copy)]
+    const [byDefault, byFolder] = [await runProcess(''), await run(copy)]
     expect(byDefault.code).toBe(0)
     expect(byDefault.lines.filter((line) => line.includes(' packets/'))).toEqual(byFolder.lines.slice(0, -1))
     expect(byDefault.lines.at(-1)).toMatch(/^\d+ passed, 0 failed$/)

@@ -128,7 +128,8 @@ claims: [{ claim: The shop is quick., expect: clients.meanLatency < 1s }]
     expect(await runHere('reproduce', 'shop.zip', '--jobs', '1')).toContain('3 of 3 rows, 1 of 1 estimates')
   })
 
-  it('finds code repeatable', async () => expect(await runHere('repeatable', 'code.yaml')).toMatch(/^Repeatable/))
+  it('finds code repeatable', async () =>
+    expect(await runHere('repeatable', 'code.yaml', '--horizon', '1s')).toMatch(/^Repeatable/))
 
   it('measures code, and says first that files are real', async () => {
     const ended = await end('measure', 'code.yaml', '--calls', '20')

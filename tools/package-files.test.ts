@@ -24,8 +24,9 @@ it('ships declarations that compile without @types/node', () => {
     path!.replace('*', 'queueing/mmc'),
   )
   const options = ['--ignoreConfig', '--noEmit', '--strict', '--module', 'nodenext', '--types', '']
+  const cheaply = ['--skipDefaultLibCheck', '--singleThreaded']
   const tsc = join(packageRoot, 'node_modules/typescript/bin/tsc')
-  const { status, stdout } = spawnSync(process.execPath, [tsc, ...options, ...entries], {
+  const { status, stdout } = spawnSync(process.execPath, [tsc, ...cheaply, ...options, ...entries], {
     cwd: packageRoot,
     encoding: 'utf8',
   })

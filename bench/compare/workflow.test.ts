@@ -14,7 +14,8 @@ const { run } = workflow.jobs.compare.steps.find(({ name }) => name === 'Compare
 function step(code: number, table = ''): { status: number | null; comment: string } {
   using scratch = scratchFolder('workflow')
   writeFileSync(join(scratch.path, 'given'), table)
-  const { status } = spawnSync('bash', ['-ec', `npm() { cat given; return ${code}; }\n${run}`], {
+  // Bash reads ~/.bashrc if its input is a socket, as it is here.
+  const { status } = spawnSync('bash', ['--norc', '-ec', `npm() { cat given; return ${code}; }\n${run}`], {
     cwd: scratch.path,
     env: { PATH: process.env['PATH'], GITHUB_STEP_SUMMARY: 'summary.md' },
   })

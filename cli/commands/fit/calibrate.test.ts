@@ -21,8 +21,18 @@ describe('meanwhile calibrate', () => {
     writeFileSync(study, `system: { ${parts.join(', ')} }\n`)
     // A service that pauses now and then: its tail grows with the load, and its median does not.
     writeFileSync(table, 'rate,p50 (ms),p99 (ms)\n20,18.2,75\n80,19.2,245\n')
-    const options = ['--unknown', 'web.work', '--requests', '2000', '--jobs', '1', '--results', join(folder, 'chart')]
-    const ended = await runHere('calibrate', study, '--measured', table, ...options, '--json', '--out', out)
+    const options = ['--unknown', 'web.work', '--requests', '2000', '--jobs', '1', '--results', join(folder, 'runs')]
+    const ended = await runHere(
+      'calibrate',
+      study,
+      '--measured',
+      table,
+      ...options,
+      '--no-chart',
+      '--json',
+      '--out',
+      out,
+    )
     expect(ended).toMatchObject({ code: 2, err: expect.stringContaining('The model does not fit') })
     expect(JSON.parse(ended.out)).toMatchObject({ calibrated: { range: ['20/s', '80/s'], fit: 'does not fit' } })
     expect(readFileSync(out, 'utf8')).toContain('fit: does not fit')

@@ -50,10 +50,11 @@ describe('a plan', () => {
     expect(code).toBe(0)
   })
 
-  it('counts what is saved, and times nothing when nothing is left', () => {
-    copy.write('saved.yaml', single)
-    copy.run('sweep', 'saved.yaml', '--executor', 'serial')
-    const { out } = copy.run('sweep', 'saved.yaml', '--plan')
+  it('counts what is saved, and times nothing when nothing is left', async () => {
+    const saved = write('saved.yaml', queue.replace('1 }', '1, warmUp: 0s, horizon: 10s }'))
+    const words = [saved, '--out', join(copy.folder, 'saved')]
+    await runHere('sweep', ...words, '--executor', 'serial')
+    const { out } = await runHere('sweep', ...words, '--plan')
     expect(out).toContain('1 design point x 1 replication = 1; 1 saved, 0 to do')
     expect(out).not.toContain('Pilot')
   })
