@@ -8,7 +8,20 @@ const DRAWS = 200_000
 
 function sample(law: Law, count = DRAWS): Float64Array {
   const stream = new RandomStream('laws', law.toString())
-  return new Float64Array(count).map(() => law.sample(stream))
+  const xs = new Float64Array(count)
+  for (let i = 0; i < count; i++) xs[i] = law.sample(stream)
+  return xs
+}
+
+/** The mean of a sample, and its variance about the exact mean. */
+function moments(xs: Float64Array, exactMean: number): { mean: number; variance: number } {
+  let sum = 0
+  let squares = 0
+  for (let i = 0; i < xs.length; i++) {
+    sum += xs[i]!
+    squares += (xs[i]! - exactMean) * (xs[i]! - exactMean)
+  }
+  return { mean: sum / xs.length, variance: squares / xs.length }
 }
 
 /** Fourth central moment over the squared variance, from the raw moments m1..m4. */
@@ -86,8 +99,7 @@ describe('the moments of samples', () => {
     [laws.deterministic(0.1), 1],
   ])('of %s agree with its exact mean and variance', (law, kurtosisOfLaw) => {
     const xs = sample(law)
-    const mean = xs.reduce((sum, x) => sum + x, 0) / DRAWS
-    const variance = xs.reduce((sum, x) => sum + (x - law.mean) ** 2, 0) / DRAWS
+    const { mean, variance } = moments(xs, law.mean)
     const rounding = 1e-10 * (1 + law.mean * law.mean)
     expect(Math.abs(mean - law.mean)).toBeLessThanOrEqual(6 * Math.sqrt(law.variance / DRAWS) + rounding)
     const bound = 6 * law.variance * Math.sqrt((kurtosisOfLaw - 1) / DRAWS)

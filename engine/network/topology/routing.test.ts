@@ -38,17 +38,20 @@ function allPairs(topology: Topology, byHops: boolean, isUp = (_: number): boole
 function expectShortest(routing: Routing, byHops = false): void {
   const { topology } = routing
   const best = allPairs(topology, byHops, (link) => routing.isUp(link))
+  const wrong: string[] = []
   for (let a = 0; a < topology.hosts; a++) {
     for (let b = 0; b < topology.hosts; b++) {
       if (best[a]![b] === Infinity) {
-        expect(routing.nextLink(a, b)).toBe(-1)
+        if (routing.nextLink(a, b) !== -1) wrong.push(`${a} to ${b}: expected no way`)
         continue
       }
       const path = routing.path(a, b)
       const latency = byHops ? 0 : Math.round(latencyOf(topology, path) * 1000) * 1000
-      expect(latency + path.length).toBe(best[a]![b])
+      const cost = latency + path.length
+      if (cost !== best[a]![b]) wrong.push(`${a} to ${b}: ${cost}, expected ${best[a]![b]}`)
     }
   }
+  expect(wrong).toEqual([])
 }
 
 /** A graph with few different latencies, some of them zero, so that many ways are equal. */

@@ -99,7 +99,7 @@ describe.each([...loaded])('the model %s', (name, { model, claims }) => {
       withoutValue(run).filter((metric) => !claimed.has(metric) && !isOfNetwork(model, metric))
     let idle = idleIn(defaultRun(model))
     // A model that ends by itself may need the whole run to get there.
-    for (const share of [0.2, 1]) if (idle.length > 0) idle = idleIn(defaultRun(model, { share }))
+    for (const share of [0.2, 0.6, 1]) if (idle.length > 0) idle = idleIn(defaultRun(model, { share }))
     expect(idle, 'No value in the default run, and no claim: choose other defaults or add a claim').toEqual([])
   })
 
@@ -115,7 +115,7 @@ describe.each([...loaded])('the model %s', (name, { model, claims }) => {
       return one !== other
     }
     // What happens seldom takes a longer run.
-    const found = differs(0.02) || (random && differs(0.2))
+    const found = (random ? [0.01, 0.02, 0.2] : [0.02]).some(differs)
     // Where they are not the same: draw from sim.stream(name), and let the defaults be random.
     expect({ drawsFromStreams: random, differs: found }).toEqual({ drawsFromStreams: random, differs: random })
   })

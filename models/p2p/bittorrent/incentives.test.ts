@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { getOrInsert } from '../../contract/values/maps.ts'
 import { type PlainValue, resolveParameters } from '../../definition.ts'
 import { simulate } from '../../simulate.ts'
 import model from './model.ts'
@@ -11,9 +12,14 @@ const run = (parameters: Record<string, PlainValue>, horizon = Infinity, replica
   >
 
 const crowd = { leechers: 60, fileSize: '10MB', pieces: 100, seedUpload: '600kbps', freeRiderShare: 0.3 }
+const made = new Map<string, Record<string, number>[]>()
 /** Mean over three runs. */
-const mean = (metric: string, parameters: Record<string, PlainValue>) =>
-  [0, 1, 2].reduce((sum, replication) => sum + run({ ...crowd, ...parameters }, Infinity, replication)[metric]!, 0) / 3
+const mean = (metric: string, parameters: Record<string, PlainValue>) => {
+  const runs = getOrInsert(made, JSON.stringify(parameters), () =>
+    [0, 1, 2].map((replication) => run({ ...crowd, ...parameters }, Infinity, replication)),
+  )
+  return runs.reduce((sum, responses) => sum + responses[metric]!, 0) / 3
+}
 
 describe('free riders', () => {
   it('upload nothing, and leave as soon as they have the file', () => {

@@ -15,18 +15,19 @@ function grown(dimensions: number, zones: number): Partition {
 const zonesOf = (partition: Partition): number[] =>
   Array.from({ length: partition.zones }, (_, zone) => zone).filter((zone) => partition.has(zone))
 
-function boxOf({ boxes, dimensions }: Partition, zone: number): [low: number, high: number][] {
+type Box = [low: number, high: number][]
+
+function boxOf({ boxes, dimensions }: Partition, zone: number): Box {
   const from = zone * dimensions * 2
   return Array.from({ length: dimensions }, (_, i) => [boxes[from + 2 * i]!, boxes[from + 2 * i + 1]!])
 }
 
 /** By the definition: overlapping in all dimensions but one, abutting in that one, round the torus. */
-function areNeighbours(partition: Partition, a: number, b: number): boolean {
-  const [boxA, boxB] = [boxOf(partition, a), boxOf(partition, b)]
+function areNeighbours(boxA: Box, boxB: Box): boolean {
   const overlap = (i: number): boolean => boxA[i]![0] < boxB[i]![1] && boxB[i]![0] < boxA[i]![1]
   const abut = (i: number): boolean => boxA[i]![1] % 1 === boxB[i]![0] || boxB[i]![1] % 1 === boxA[i]![0]
   const all = boxA.map((_, i) => i)
-  return a !== b && all.some((j) => abut(j) && !overlap(j) && all.every((i) => i === j || overlap(i)))
+  return boxA !== boxB && all.some((j) => abut(j) && !overlap(j) && all.every((i) => i === j || overlap(i)))
 }
 
 function expectSound(partition: Partition): void {
@@ -34,12 +35,13 @@ function expectSound(partition: Partition): void {
   const zones = zonesOf(partition)
   expect(zones).toHaveLength(partition.live)
   expect(zones.reduce((sum, zone) => sum + boxOf(partition, zone).reduce((v, [l, h]) => v * (h - l), 1), 0)).toBe(1)
-  for (const zone of zones) {
+  const boxes = zones.map((zone) => boxOf(partition, zone))
+  for (const [i, zone] of zones.entries()) {
     const volume = boxOf(partition, zone).reduce((product, [low, high]) => product * (high - low), 1)
     expect(2 ** -partition.depthOf(zone)).toBe(volume)
     expect(partition.zoneOf(Float64Array.from(boxOf(partition, zone), ([low, high]) => (low + high) / 2))).toBe(zone)
     partition.neighbours(zone, found)
-    expect(found.toSorted((a, b) => a - b)).toEqual(zones.filter((other) => areNeighbours(partition, zone, other)))
+    expect(found.toSorted((a, b) => a - b)).toEqual(zones.filter((_, j) => areNeighbours(boxes[i]!, boxes[j]!)))
   }
 }
 

@@ -1,3 +1,4 @@
+import { deepStrictEqual } from 'node:assert'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { Simulation } from '../../../engine/index.ts'
@@ -93,7 +94,7 @@ it('makes the same run whether calls are parked in a long queue or made as objec
   const same = (setting: Setting): void => {
     const [parking, plain] = [overloaded(setting, false), overloaded(setting, true)]
     expect([parking.parked > 100, plain.parked]).toEqual([true, 0])
-    expect(parking.run).toEqual(plain.run)
+    deepStrictEqual(parking.run, plain.run)
   }
   fc.assert(fc.property(settings, same), { seed: 1, numRuns: 25 })
 })
@@ -131,7 +132,7 @@ function flooded(room: number, plainly: boolean): { parked: number; run: unknown
 it.each([Infinity, 80])('makes the same run whether requests are parked or stay objects, with room for %d', (room) => {
   const [parking, plain] = [flooded(room, false), flooded(room, true)]
   expect([parking.parked > 100, plain.parked]).toEqual([true, 0])
-  expect(parking.run).toEqual(plain.run)
+  deepStrictEqual(parking.run, plain.run)
 })
 
 it('works as long as its law says, though it looks at what it has drawn only when the work begins', () => {
