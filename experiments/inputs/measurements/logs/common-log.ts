@@ -41,14 +41,16 @@ function entryOf(written: string): Entry | undefined {
   const all: string[] = bare.match(numbers) ?? []
   const label = named.exec(bare)
   const end = all.find((text) => /^\d{10}\.\d{3}$/.test(text))
-  const others: number[] = []
+  const rest: string[] = []
   const decimals: number[] = []
   let withUnit: string | undefined
   for (const text of label === null ? all : [label[2]!]) {
     if (text.endsWith('s')) withUnit = text
     else if (/^\d{1,6}\.\d{3}$/.test(text)) decimals.push(Number(text))
-    else if (text !== end) others.push(Number(text))
+    else if (text !== end) rest.push(text)
   }
+  // Beside `%D`, a number with a point is a version or a ratio.
+  const others = (rest.length > 1 ? rest.filter((text) => !text.includes('.')) : rest).map(Number)
   const { 0: first = NaN, 1: second = NaN } = others
   const time = (end && secondsSince1970(Number(end))) || found![1]
   return {

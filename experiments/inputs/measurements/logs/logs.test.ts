@@ -38,6 +38,11 @@ describe('an access log', () => {
     expect(apache.notes.join()).toContain('%D')
   })
 
+  it('has %D beside a number with a point, with a note', () => {
+    const log = read(combined('250000 1.3'), combined('125000 1.2'))
+    expect([latencies(log).toSorted(), log.notes.join()]).toEqual([[0.125, 0.25], expect.stringContaining('%D')])
+  })
+
   it('has exact arrivals with $msec', () => {
     const { start, isCoarse } = read(combined(`0.250 ${nine}.750`))
     expect([start, isCoarse]).toEqual([nine + 0.5, false])
