@@ -43,9 +43,13 @@ function rank(entries: readonly Entry[], words: readonly string[]): { entry: Ent
   const whole = scorerFor(words.join(' '))
   const each = words.filter((word) => joined(word) !== '' && !filler.has(joined(word))).map(scorerFor)
   const scoreOf = (entry: Entry): number => {
-    const scores = each.map((scorer) => scorer(entry))
-    // Words that stand apart count for half as much as the phrase.
-    const apart = scores.includes(0) ? 0 : scores.reduce((sum, score) => sum + score / scores.length / 2, 0)
+    let apart = 0
+    for (const scorer of each) {
+      const score = scorer(entry)
+      if (score === 0) return whole(entry)
+      // Words that stand apart count for half as much as the phrase.
+      apart += score / each.length / 2
+    }
     return Math.max(whole(entry), apart)
   }
   return entries

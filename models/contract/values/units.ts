@@ -99,11 +99,13 @@ const timeWords: Readonly<Record<string, string>> = {
   week: 'week wk',
 }
 
+const timeByWord = new Map(
+  Object.entries(timeWords).flatMap(([symbol, words]) => words.split(' ').map((word) => [word, time[symbol]])),
+)
+
 function timeOf(unit: string): Reading {
   if (unit === 'm') return (digits) => `${digits}min or ${digits}ms`
-  const word = unit.toLowerCase().replace(/s$/, '')
-  const symbol = Object.keys(timeWords).find((each) => timeWords[each]!.split(' ').includes(word))
-  return symbol === undefined ? undefined : time[symbol]
+  return timeByWord.get(unit.toLowerCase().replace(/s$/, ''))
 }
 
 /** 3 for k, 6 for M and so on, in either case; 0 without a prefix. */
