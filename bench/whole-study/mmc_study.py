@@ -2,7 +2,7 @@
 
 usage: mmc_study.py FOLDER"""
 import csv, os, random, sys
-from multiprocessing import Pool
+from multiprocessing import get_context
 import matplotlib
 matplotlib.use("Agg")
 import matplotlib.pyplot as plt
@@ -42,7 +42,8 @@ def mean_wait(run):
 if __name__ == "__main__":
     folder = sys.argv[1]
     runs = [(float(rate), i) for rate in RATES for i in range(REPLICATIONS)]
-    with Pool() as pool:
+    # From Python 3.14 on, the default is a fork server, whose processor time the shell does not see.
+    with get_context("fork").Pool() as pool:
         found = np.array(pool.map(mean_wait, runs, chunksize=1)).reshape(len(RATES), REPLICATIONS)
     means = found.mean(axis=1)
     half = T_95 * found.std(axis=1, ddof=1) / np.sqrt(REPLICATIONS)
