@@ -29,6 +29,8 @@ interface Entry extends Fields {
   readonly decimal: number
   /** The only other number, or Apache's `%D` behind its `%T`. Other pairs are bytes in and out. */
   readonly other: number
+  /** The same among the numbers without a point. */
+  readonly whole: number
 }
 
 function entryOf(written: string): Entry | undefined {
@@ -41,17 +43,18 @@ function entryOf(written: string): Entry | undefined {
   const all: string[] = bare.match(numbers) ?? []
   const label = named.exec(bare)
   const end = all.find((text) => /^\d{10}\.\d{3}$/.test(text))
-  const rest: string[] = []
+  const others: number[] = []
+  const wholes: number[] = []
   const decimals: number[] = []
   let withUnit: string | undefined
   for (const text of label === null ? all : [label[2]!]) {
     if (text.endsWith('s')) withUnit = text
     else if (/^\d{1,6}\.\d{3}$/.test(text)) decimals.push(Number(text))
-    else if (text !== end) rest.push(text)
+    else if (text !== end) {
+      others.push(Number(text))
+      if (!text.includes('.')) wholes.push(Number(text))
+    }
   }
-  // Beside `%D`, a number with a point is a version or a ratio.
-  const others = (rest.length > 1 ? rest.filter((text) => !text.includes('.')) : rest).map(Number)
-  const { 0: first = NaN, 1: second = NaN } = others
   const time = (end && secondsSince1970(Number(end))) || found![1]
   return {
     time,
@@ -62,32 +65,41 @@ function entryOf(written: string): Entry | undefined {
     isNginx: decimals.length > 1 || (decimals.length > 0 && (label?.[1] ?? end) !== undefined),
     withUnit,
     decimal: decimals.length > 0 ? largest(decimals) : NaN,
-    other: others.length === 1 ? first : others.length === 2 && first === Math.floor(second / 1e6) ? second : NaN,
+    other: timeAmong(others),
+    whole: timeAmong(wholes),
   }
 }
+
+const timeAmong = ({ 0: first = NaN, 1: second = NaN, length }: readonly number[]): number =>
+  length === 1 ? first : length === 2 && first === Math.floor(second / 1e6) ? second : NaN
 
 export const commonLog: Recogniser = (lines, { unit }) => {
   const entries = lines.flatMap((written) => (written.startsWith('{') ? [] : (entryOf(written) ?? [])))
   if (!entries.some(({ name }) => name)) return undefined
   const header = /[["]/.test(lines[0]!) ? {} : { header: lines[0]!.replace(/^#+ */, '').split(/(?<! ) +(?![ (])/) }
-  const others = entries.filter((one) => one.other >= 0 && !one.withUnit && !(one.decimal >= 0)).map((one) => one.other)
-  // A port is the same in many lines.
-  const varies = unit !== undefined || new Set(others).size > Math.min(2, others.length - 1)
-  const hasOther = varies && others.length > entries.length / 2 && !entries.some(({ decimal }) => decimal > 0)
-  return { ...(hasOther ? withOtherNumber(others.every(Number.isInteger)) : withDecimals()), ...header }
+  // A stated unit may be that of the number with a point.
+  for (const key of unit === undefined ? (['other', 'whole'] as const) : (['other'] as const)) {
+    const found = entries.filter((one) => one[key] >= 0 && !one.withUnit && !(one.decimal >= 0)).map((one) => one[key])
+    // A port is the same in many lines.
+    const varies = unit !== undefined || new Set(found).size > Math.min(2, found.length - 1)
+    if (varies && found.length > entries.length / 2 && !entries.some(({ decimal }) => decimal > 0))
+      return { ...withOtherNumber(key, found.every(Number.isInteger)), ...header }
+  }
+  return { ...withDecimals(), ...header }
 }
 
 const field = 'the extra number in each line'
 
 /** A whole number is likely `%D`: microseconds in Apache and from Tomcat 10 on, and milliseconds before. */
-function withOtherNumber(isWhole: boolean): LogFormat {
+function withOtherNumber(key: 'other' | 'whole', isWhole: boolean): LogFormat {
+  const doubt = key === 'whole' ? '; the number with a point is ignored, and --pattern can choose either' : ''
   return {
     name: 'access log',
     logged: isWhole ? 'start' : 'end',
-    unclear: isWhole ? { field: `${field} (%D)`, guess: 'us', longest: 300 } : { field },
+    unclear: isWhole ? { field: `${field} (%D${doubt})`, guess: 'us', longest: 300 } : { field },
     fieldsOf(written) {
       const line = entryOf(written)
-      if (line !== undefined) line.latency = line.withUnit ?? line.other
+      if (line !== undefined) line.latency = line.withUnit ?? line[key]
       return line
     },
   }

@@ -40,7 +40,19 @@ describe('an access log', () => {
 
   it('has %D beside a number with a point, with a note', () => {
     const log = read(combined('250000 1.3'), combined('125000 1.2'))
-    expect([latencies(log).toSorted(), log.notes.join()]).toEqual([[0.125, 0.25], expect.stringContaining('%D')])
+    expect([latencies(log).toSorted(), log.notes.join()]).toEqual([
+      [0.125, 0.25],
+      expect.stringContaining('with a point is ignored'),
+    ])
+  })
+
+  it.each([
+    [{}, '443'],
+    [{ unit: 'ms' }, '443'],
+    [{ unit: 'ms' }, '552'],
+  ])('takes no port or size beside a time with a point: %j, %s', (options, number) => {
+    const text = inMemory(`${combined('12.1 443')}\n${combined(`14.5 ${number}`)}`)
+    expect(latencies(findLog('log', text, options)!.read())).toEqual([NaN, NaN])
   })
 
   it('has exact arrivals with $msec', () => {
