@@ -36,7 +36,7 @@ export class Ring<M extends { readonly name: string }> {
     this.owners = all.map(({ member }) => member)
     const starts = (this.starts = new Int32Array(all.length + 1))
     for (const { place } of all) starts[Math.floor(place * all.length) + 1]!++
-    for (let arc = 1; arc < all.length; arc++) starts[arc]! += starts[arc - 1]!
+    for (let arc = 1; arc <= all.length; arc++) starts[arc]! += starts[arc - 1]!
   }
 
   /** The member that owns a key. @param key only its integer part counts */
