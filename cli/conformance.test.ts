@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process'
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { basename, join, resolve } from 'node:path'
+import { join, resolve } from 'node:path'
 import { afterAll, describe, expect, it, vi } from 'vitest'
 
 const root = resolve(import.meta.dirname, '..')
@@ -27,12 +27,12 @@ function runProcess(folder: string): Promise<{ code: number; lines: string[] }> 
   })
 }
 
-/** The same in this process, which has the engine loaded. The query has Node evaluate the program anew for each folder. */
+/** The same in this process, which has the engine loaded. The query has Node evaluate the program anew. */
 async function run(folder: string): ReturnType<typeof runProcess> {
   using log = vi.spyOn(console, 'log').mockReturnValue()
   vi.stubEnv('MEANWHILE_CONFORMANCE', folder)
   try {
-    await import(`./conformance.ts?${basename(folder)}`)
+    await import(`./conformance.ts?${crypto.randomUUID()}`)
     return { code: Number(process.exitCode ?? 0), lines: log.mock.calls.join('\n').split('\n') }
   } finally {
     vi.unstubAllEnvs()

@@ -7,7 +7,7 @@ import { packageVersion } from '../models/catalogue/package-root.ts'
 import { loadStudy } from '../experiments/study/files/load-study.ts'
 import { makeProgram } from './program.ts'
 import { type Ended, installedCopy, type InstalledCopy } from './testing/installed-copy.ts'
-import { runHere as runInThisProcess } from './testing/run-here.ts'
+import { runHere } from './testing/run-here.ts'
 
 it('finds a case of every command among the tests that are not long', () => {
   const tests = readdirSync(import.meta.dirname, { recursive: true, encoding: 'utf8' })
@@ -15,7 +15,9 @@ it('finds a case of every command among the tests that are not long', () => {
     .map((file) => readFileSync(join(import.meta.dirname, file), 'utf8'))
     .join('\n')
   const names = makeProgram().commands.map((command) => command.name())
-  const untested = names.filter((name) => !new RegExp(`\\b(run|runHere|end)\\(\\s*'${name}'`).test(tests))
+  const untested = names.filter(
+    (name) => !new RegExp(`\\b(run|runHere|runCheaply|tryCheaply)\\(\\s*'${name}'`).test(tests),
+  )
   expect(untested, "Call each as run('name', ...) or runHere('name', ...) in a test under cli/").toEqual([])
 })
 
@@ -37,8 +39,8 @@ claims: [{ claim: The shop is quick., expect: clients.meanLatency < 1s }]
   }
   const run = (...words: string[]): string => outputOf(copy.run(...words))
   /** For a command that does not depend on the files of the copy. It gets a process of its own only with CI=true. */
-  const end = process.env['CI'] === undefined ? runInThisProcess : async (...words: string[]) => copy.run(...words)
-  const runHere = async (...words: string[]): Promise<string> => outputOf(await end(...words))
+  const tryCheaply = process.env['CI'] === undefined ? runHere : async (...words: string[]) => copy.run(...words)
+  const runCheaply = async (...words: string[]): Promise<string> => outputOf(await tryCheaply(...words))
   const before = process.cwd()
   const read = (path: string): string => readFileSync(join(copy.folder, path), 'utf8')
 
@@ -48,7 +50,7 @@ claims: [{ claim: The shop is quick., expect: clients.meanLatency < 1s }]
     copy.write('shop.yaml', study)
     copy.write('code.yaml', study.replace(/web: \{.*/, 'web: { code: ./web.js }').replace('60s', '6s'))
     copy.write('web.js', `export default () => new Response('hello')`)
-    await runHere('sweep', 'shop.yaml', '--jobs', '1')
+    await runCheaply('sweep', 'shop.yaml', '--jobs', '1')
   })
   afterAll(() => {
     process.chdir(before)
@@ -57,27 +59,27 @@ claims: [{ claim: The shop is quick., expect: clients.meanLatency < 1s }]
 
   it('lists the models', () => expect(run('list')).toContain('queueing/mmc'))
 
-  it('runs a study once', async () => expect(await runHere('run', 'shop.yaml')).toContain('clients.meanLatency'))
+  it('runs a study once', async () => expect(await runCheaply('run', 'shop.yaml')).toContain('clients.meanLatency'))
 
   it('explains a run', async () =>
-    expect(await runHere('explain', 'shop.yaml', '--set', 'clients.rate=150/s')).toContain('web'))
+    expect(await runCheaply('explain', 'shop.yaml', '--set', 'clients.rate=150/s')).toContain('web'))
 
   // By Erlang C, the mean latency at 50/s is 20 ms with one server and 10.7 ms with two.
   const until = ['--until', 'clients.meanLatency <= 15ms', '--jobs', '1']
 
   it('finds the fewest servers', async () =>
-    expect(await runHere('limit', 'shop.yaml', '--vary', 'web.servers', '--smallest', ...until)).toMatch(
+    expect(await runCheaply('limit', 'shop.yaml', '--vary', 'web.servers', '--smallest', ...until)).toMatch(
       /^Smallest .*: 2$/m,
     ))
 
   it('plans capacity', async () =>
-    expect(await runHere('plan', 'shop.yaml', ...until)).toContain('Enough: web.servers=2 (now 1).'))
+    expect(await runCheaply('plan', 'shop.yaml', ...until)).toContain('Enough: web.servers=2 (now 1).'))
 
   it('imports a sample of its own traces, and replaces no study', async () => {
-    await runHere('run', 'shop.yaml', 'web.work=1ms', '--otlp', 'spans.jsonl', '--otlp-sample', '50%')
-    const { rate, unmeasured } = JSON.parse(await runHere('import', 'spans.jsonl', '--no-chart', '--json'))
+    await runCheaply('run', 'shop.yaml', 'web.work=1ms', '--otlp', 'spans.jsonl', '--otlp-sample', '50%')
+    const { rate, unmeasured } = JSON.parse(await runCheaply('import', 'spans.jsonl', '--no-chart', '--json'))
     expect([rate, Object.keys(unmeasured)]).toEqual([expect.closeTo(50, -1), ['web']])
-    expect((await runInThisProcess('import', 'spans.jsonl')).err).toContain('imported.yaml already exists')
+    expect((await runHere('import', 'spans.jsonl')).err).toContain('imported.yaml already exists')
   })
 
   it('rejects a false claim', () => {
@@ -85,24 +87,24 @@ claims: [{ claim: The shop is quick., expect: clients.meanLatency < 1s }]
     expect([code, out]).toEqual([3, expect.stringMatching(/disagrees.*The value is never 5/)])
   })
 
-  it('checks the claims of a study', async () => expect(await runHere('check', 'shop.yaml')).toContain('PASS'))
+  it('checks the claims of a study', async () => expect(await runCheaply('check', 'shop.yaml')).toContain('PASS'))
 
   it('compares results', async () =>
-    expect(await runHere('compare', 'results/shop', 'results/shop')).toMatch(/identical/i))
+    expect(await runCheaply('compare', 'results/shop', 'results/shop')).toMatch(/identical/i))
 
   it('says that saved runs are current', async () =>
-    expect(await runHere('why', 'shop.yaml')).toContain('5 of 5 runs are saved'))
+    expect(await runCheaply('why', 'shop.yaml')).toContain('5 of 5 runs are saved'))
 
   it('repeats a saved run', async () => {
     const row = read('results/shop/runs.csv').split('\n')[1]!
-    expect(await runHere('rerun', row.slice(0, row.indexOf(',')))).toContain(row)
+    expect(await runCheaply('rerun', row.slice(0, row.indexOf(',')))).toContain(row)
   })
 
   it('answers a query', async () =>
-    expect(await runHere('sql', 'select count(*) n from runs', 'shop.yaml', '--csv')).toBe('n\n5\n'))
+    expect(await runCheaply('sql', 'select count(*) n from runs', 'shop.yaml', '--csv')).toBe('n\n5\n'))
 
   it('exports results', async () => {
-    await runHere('export', 'results/shop', '--long')
+    await runCheaply('export', 'results/shop', '--long')
     expect(read('results/shop/long.csv')).toContain('clients.meanLatency')
   })
 
@@ -111,11 +113,11 @@ claims: [{ claim: The shop is quick., expect: clients.meanLatency < 1s }]
     { tags: 'long' },
     async (command, ...more) => {
       const [ofStudy, ofFolder] = [
-        await runHere(command, 'shop.yaml', ...more),
-        await runHere(command, 'results/shop', ...more),
+        await runCheaply(command, 'shop.yaml', ...more),
+        await runCheaply(command, 'results/shop', ...more),
       ]
       expect(ofStudy).toBe(ofFolder)
-      expect((await runInThisProcess(command, 'code.yaml', ...more)).err).toContain(
+      expect((await runHere(command, 'code.yaml', ...more)).err).toContain(
         'Produce them with: meanwhile sweep code.yaml',
       )
     },
@@ -125,14 +127,14 @@ claims: [{ claim: The shop is quick., expect: clients.meanLatency < 1s }]
     // A pack holds the files of the package, which take seconds to compress.
     copy.write('../package.json', JSON.stringify({ ...JSON.parse(read('../package.json')), files: [] }))
     run('pack', 'shop.yaml', '--study', 'shop.yaml', '-o', 'shop.zip')
-    expect(await runHere('reproduce', 'shop.zip', '--jobs', '1')).toContain('3 of 3 rows, 1 of 1 estimates')
+    expect(await runCheaply('reproduce', 'shop.zip', '--jobs', '1')).toContain('3 of 3 rows, 1 of 1 estimates')
   })
 
   it('finds code repeatable', async () =>
-    expect(await runHere('repeatable', 'code.yaml', '--horizon', '1s')).toMatch(/^Repeatable/))
+    expect(await runCheaply('repeatable', 'code.yaml', '--horizon', '1s')).toMatch(/^Repeatable/))
 
   it('measures code, and says first that files are real', async () => {
-    const ended = await end('measure', 'code.yaml', '--calls', '20')
+    const ended = await tryCheaply('measure', 'code.yaml', '--calls', '20')
     expect(outputOf(ended)).toMatch(/^web: 20 requests/)
     expect(ended.err).toMatch(/^Running the code for real.* Files are real/)
   })
@@ -140,7 +142,7 @@ claims: [{ claim: The shop is quick., expect: clients.meanLatency < 1s }]
   it('does the runs of a Slurm task', async () => {
     const { specs } = planOf(await loadStudy(join(copy.folder, 'shop.yaml')))
     writeOrder(join(copy.folder, 'order.json'), { specs, code: {}, version: packageVersion(), limits: {} })
-    const { code, err } = await end('worker', '--order', 'order.json', '--shard', '1/1', '--jobs', '1')
+    const { code, err } = await tryCheaply('worker', '--order', 'order.json', '--shard', '1/1', '--jobs', '1')
     expect([code, err]).toEqual([0, '5 runs done.\n'])
   })
 

@@ -94,8 +94,8 @@ describe('commands on a page', () => {
     return problems
   }
 
-  /** The options of a script are checked by starting it. */
-  const startsScript = (command: string): boolean => /\bnpm run .* --[a-z]/.test(command)
+  /** The options of a script, but for the main benchmark, are checked by starting it. */
+  const startsScript = (command: string): boolean => /\bnpm run (?!bench -- --).* --[a-z]/.test(command)
 
   it('exist, with their options, also where they are not run', async () =>
     expect(await problemsOf((command) => !startsScript(command))).toEqual([]))

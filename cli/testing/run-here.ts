@@ -15,7 +15,8 @@ function withoutThreads(): MockInstance {
     if (signal !== undefined || !('specs' in (question as object))) return ask.call(this, question, signal)
     // The memory of this thread is that of all tests.
     const batch = { ...structuredClone(question as Batch), memory: Infinity }
-    return (last = last.then(async () => structuredClone(await runBatch(batch))))
+    const answer = async () => structuredClone(await runBatch(batch))
+    return (last = last.then(answer, answer))
   })
 }
 
