@@ -49,7 +49,7 @@ function afterAsking(told: Float64Array, p: number): Float64Array {
     let logarithm = rest * math.log1p(-p)
     for (let more = 0; more <= rest; more++) {
       // What is less likely than 1e-17 makes no difference.
-      if (logarithm > -40) chances[before + more]! += told[before]! * Math.exp(logarithm)
+      if (logarithm > -40) chances[before + more]! += told[before]! * math.exp(logarithm)
       logarithm += logarithms[rest - more]! - logarithms[more + 1]! + odds
     }
   }
