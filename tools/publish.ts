@@ -26,7 +26,8 @@ async function main(given: readonly string[]): Promise<void> {
     const study = await loadWholeStudy(name)
     // Kept, so that a stopped command goes on where it was, and the next one does only what other code would do otherwise.
     const out = join(packageRoot, 'results', 'publish', ...study.name.split('/'))
-    const { complete, failures } = await runSweep(study, out, { jobs: threadsOfMachine() })
+    const command = `npm run results:publish -- ${name}`
+    const { complete, failures } = await runSweep(study, out, { jobs: threadsOfMachine(), command })
     if (!complete) return void (process.exitCode = exitCodes.interrupted)
     if (failures.length > 0) {
       warn(`${name}: ${failures.length} runs failed, so that it is not published.`)

@@ -33,9 +33,10 @@ const listedFailures = 5
 export async function runSweep(
   study: AllocatedStudy | VariantStudy<AllocatedStudy>,
   out: string,
-  options: ExecutorChoice & Pick<VariantOptions, 'again'>,
+  options: ExecutorChoice & Partial<Pick<VariantOptions, 'again' | 'command'>>,
   given?: Executor,
 ): Promise<SweepResult> {
+  const { command = givenCommand() } = options
   if ('variants' in study) {
     const { sweepVariants } = await import('../../../experiments/run/sweep/sweep-variants.ts')
     const begun = new Set<string>()
@@ -44,7 +45,7 @@ export async function runSweep(
       begun.add(variant.name)
       return runSweep(variant.study, where.out, { ...options, ...where, fresh })
     }
-    return sweepVariants(study, { ...options, out, command: givenCommand(), sweepOne })
+    return sweepVariants(study, { ...options, out, command, sweepOne })
   }
   const { fresh, shard, reuse, sameCode } = options
   const chosen = {
@@ -53,7 +54,7 @@ export async function runSweep(
     shard,
     reuse,
     sameCode,
-    command: givenCommand(),
+    command,
     notice: (text: string) => note(ofVariant(study, text)),
   }
   const executor = attended(
