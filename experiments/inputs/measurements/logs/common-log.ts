@@ -31,6 +31,8 @@ interface Entry extends Fields {
   readonly other: number
   /** The same among the numbers without a point. */
   readonly whole: number
+  /** Whether it has more than one other number. */
+  readonly hasSeveral: boolean
 }
 
 function entryOf(written: string): Entry | undefined {
@@ -67,6 +69,7 @@ function entryOf(written: string): Entry | undefined {
     decimal: decimals.length > 0 ? largest(decimals) : NaN,
     other: timeAmong(others),
     whole: timeAmong(wholes),
+    hasSeveral: others.length > 1,
   }
 }
 
@@ -77,26 +80,40 @@ export const commonLog: Recogniser = (lines, { unit }) => {
   const entries = lines.flatMap((written) => (written.startsWith('{') ? [] : (entryOf(written) ?? [])))
   if (!entries.some(({ name }) => name)) return undefined
   const header = /[["]/.test(lines[0]!) ? {} : { header: lines[0]!.replace(/^#+ */, '').split(/(?<! ) +(?![ (])/) }
-  // A stated unit may be that of the number with a point.
-  for (const key of unit === undefined ? (['other', 'whole'] as const) : (['other'] as const)) {
-    const found = entries.filter((one) => one[key] >= 0 && !one.withUnit && !(one.decimal >= 0)).map((one) => one[key])
-    // A port is the same in many lines.
-    const varies = unit !== undefined || new Set(found).size > Math.min(2, found.length - 1)
-    if (varies && found.length > entries.length / 2 && !entries.some(({ decimal }) => decimal > 0))
-      return { ...withOtherNumber(key, found.every(Number.isInteger)), ...header }
+  const isUsual = ({ length }: readonly unknown[]): boolean => length > entries.length / 2
+  const valuesOf = (key: 'other' | 'whole', among: readonly Entry[]): number[] =>
+    among.map((one) => one[key]).filter((value) => value >= 0)
+  const unclear = entries.filter((one) => !one.withUnit && !one.isNginx)
+  if (entries.some(({ decimal }) => decimal > 0)) {
+    const wholes = valuesOf('whole', unclear)
+    const hasRival = isUsual(wholes) && varies(wholes)
+    return { ...withDecimals(), ...header, ...(hasRival && choice('the one with three decimals')) }
   }
-  return { ...withDecimals(), ...header }
+  const plain = unclear.filter(({ decimal }) => !(decimal >= 0))
+  const [others, wholes] = [valuesOf('other', plain), valuesOf('whole', plain)]
+  if (isUsual(others) && (unit !== undefined || varies(others)))
+    return { ...withOtherNumber('other', others.every(Number.isInteger)), ...header }
+  // Another unit is as likely that of the number with a point.
+  if (isUsual(wholes) && varies(wholes) && /^[uµ]s$/.test(unit ?? 'us'))
+    return { ...withOtherNumber('whole', true), ...header, ...choice('the whole number') }
+  return { ...withDecimals(), ...header, ...(isUsual(plain.filter((one) => one.hasSeveral)) && choice('none')) }
 }
+
+/** A port is the same in many lines. */
+const varies = (values: readonly number[]): boolean => new Set(values).size > Math.min(2, values.length - 1)
+
+const choice = (chosen: string): { note: string } => ({
+  note: `its lines have several extra numbers, and ${chosen} is read as the request time. To choose, use --pattern (in a study: "pattern" under "logs").`,
+})
 
 const field = 'the extra number in each line'
 
 /** A whole number is likely `%D`: microseconds in Apache and from Tomcat 10 on, and milliseconds before. */
 function withOtherNumber(key: 'other' | 'whole', isWhole: boolean): LogFormat {
-  const doubt = key === 'whole' ? '; the number with a point is ignored, and --pattern can choose either' : ''
   return {
     name: 'access log',
     logged: isWhole ? 'start' : 'end',
-    unclear: isWhole ? { field: `${field} (%D${doubt})`, guess: 'us', longest: 300 } : { field },
+    unclear: isWhole ? { field: `${field} (%D)`, guess: 'us', longest: 300 } : { field },
     fieldsOf(written) {
       const line = entryOf(written)
       if (line !== undefined) line.latency = line.withUnit ?? line[key]

@@ -50,6 +50,8 @@ export interface LogFormat extends Meaning {
   readonly header?: readonly string[]
   /** The keys of its JSON that are no field of a request. They can be read as columns of a table. */
   readonly otherKeys?: readonly string[]
+  /** What the user is told, whether or not a unit is stated. */
+  readonly note?: string
   /** Where a record is not a line. */
   readonly split?: Splitter
   /** Gives `other` for a record of something else, and undefined for one that cannot be read. */

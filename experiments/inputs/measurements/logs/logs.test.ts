@@ -38,12 +38,17 @@ describe('an access log', () => {
     expect(apache.notes.join()).toContain('%D')
   })
 
-  it('has %D beside a number with a point, with a note', () => {
-    const log = read(combined('250000 1.3'), combined('125000 1.2'))
-    expect([latencies(log).toSorted(), log.notes.join()]).toEqual([
-      [0.125, 0.25],
-      expect.stringContaining('with a point is ignored'),
-    ])
+  it.each([
+    ['# 1.3', undefined, 'the whole number', [0.125, 0.25]],
+    ['# 1.3', 'us', 'the whole number', [0.125, 0.25]],
+    ['# 0.500', undefined, 'the one with three decimals', [0.5, 0.5]],
+    ['# 0.500', 'us', 'the one with three decimals', [5e-7, 5e-7]],
+    ['# 443', undefined, 'none', [NaN, NaN]],
+  ])('says which number of "%s" it reads, with the unit %s', (end, unit, chosen, expected) => {
+    const lines = ['250000', '125000'].map((time) => combined(end.replace('#', time)))
+    const log = findLog('log', inMemory(lines.join('\n')), { unit })!.read()
+    expect(latencies(log).toSorted()).toEqual(expected)
+    expect(log.notes.join()).toContain(`and ${chosen} is read as the request time`)
   })
 
   it.each([

@@ -116,6 +116,7 @@ function read(log: LogBuilder, text: LogText, format: LogFormat, isWrapped: bool
     })
   })
   const meaning = { ...format, ...format.finish?.(log) }
+  if (format.note !== undefined) log.notes.push(`${log.path}: ${format.note}`)
   const isUnclear = meaning.unit === undefined && withoutUnit > withUnit
   if (unit !== undefined && (meaning.unit ?? unit) !== unit)
     log.notes.push(`${log.path}: the format fixes the unit of its request times, so the stated one is not used.`)
