@@ -231,7 +231,9 @@ function readOnly(place: Place, parameter: (at: Place) => PlainValue): PartOf['o
     if (at.key === 'like') throw at.keyError('all copies have the same preset; move "like" out of "only"')
     if (at.key === 'sizeBins') throw at.keyError('all copies have the same bins; move "sizeBins" out of "only"')
     if (policyFileOf(at.value) !== undefined)
-      throw at.error(`all copies have the same policy file; move "${at.key}" out of "only"`)
+      throw at.error(
+        `all copies have the same policy file; move "${at.key}" out of "only", which can give the other copies a built-in policy`,
+      )
     return parameter(at)
   }
   return readMap(place, expected, (copy) => {
