@@ -150,8 +150,9 @@ const points = new WeakMap<object, Values>()
 export function resolveAgain(model: Model, given: Readonly<Record<string, unknown>>): Resolution {
   const { values, resolved: built } = fromLatest(model, given) ?? anew(model, given)
   // V8 keeps an object that has grown key by key as a hash table, which is slow to read in every event. Its copy has
-  // plain fields. The parts of a system copy their own parameters.
-  const resolved = model.system === undefined ? { ...built } : built
+  // plain fields. A spread would change their hidden class after some runs, and V8 would compile the model again.
+  // The parts of a system copy their own parameters.
+  const resolved = model.system === undefined ? Object.fromEntries(Object.entries(built)) : built
   points.set(resolved, values)
   return { values, resolved }
 }
