@@ -232,7 +232,7 @@ function readOnly(place: Place, parameter: (at: Place) => PlainValue): PartOf['o
     if (at.key === 'sizeBins') throw at.keyError('all copies have the same bins; move "sizeBins" out of "only"')
     if (policyFileOf(at.value) !== undefined)
       throw at.error(
-        `all copies have the same policy file; move "${at.key}" out of "only", which can give the other copies a built-in policy`,
+        `all copies have the same policy file; move "${at.key}" out of "only", and use "only" to give the other copies a built-in policy`,
       )
     return parameter(at)
   }

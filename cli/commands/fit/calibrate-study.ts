@@ -162,7 +162,8 @@ function requireRequestTimes({ requests, format, notes }: Measurements, [file]: 
   const nginx = `For nginx, put this into its http block:
   log_format timed '$remote_addr - $remote_user [$time_local] "$request" $status $body_bytes_sent "$http_referer" "$http_user_agent" rt=$request_time';
   access_log /var/log/nginx/access.log timed;
-For Apache, add %D to the end of its LogFormat.`
+For Apache, add %D to the end of its LogFormat.
+If the time is already one of several numbers in a line, choose it with --pattern.`
   const advice = /log/i.test(format) ? ` Log them, reload the server, and collect a busy period. ${nginx}` : ''
   throw new Error(`${file} has no request times, which a calibration needs.${advice}`)
 }

@@ -4,6 +4,7 @@
  * @module
  */
 import { largest } from '../../../../analysis/extremes.ts'
+import { median } from '../../../../analysis/statistics/sample-quantile.ts'
 import { secondsSince1970 } from '../../../../models/contract/data/time-scale.ts'
 import { type Fields, type LogFormat, pathOf, type Recogniser } from './log-format.ts'
 
@@ -31,8 +32,8 @@ interface Entry extends Fields {
   readonly other: number
   /** The same among the numbers without a point. */
   readonly whole: number
-  /** Whether it has more than one other number. */
-  readonly hasSeveral: boolean
+  /** Whether it has any number without a point. */
+  readonly hasWhole: boolean
 }
 
 function entryOf(written: string): Entry | undefined {
@@ -69,7 +70,7 @@ function entryOf(written: string): Entry | undefined {
     decimal: decimals.length > 0 ? largest(decimals) : NaN,
     other: timeAmong(others),
     whole: timeAmong(wholes),
-    hasSeveral: others.length > 1,
+    hasWhole: wholes.length > 0,
   }
 }
 
@@ -80,23 +81,28 @@ export const commonLog: Recogniser = (lines, { unit }) => {
   const entries = lines.flatMap((written) => (written.startsWith('{') ? [] : (entryOf(written) ?? [])))
   if (!entries.some(({ name }) => name)) return undefined
   const header = /[["]/.test(lines[0]!) ? {} : { header: lines[0]!.replace(/^#+ */, '').split(/(?<! ) +(?![ (])/) }
+  return { ...formatOf(entries, unit), ...header }
+}
+
+/** Chooses the number that is the request time, and says so where another could be. */
+function formatOf(entries: readonly Entry[], unit: string | undefined): LogFormat {
   const isUsual = ({ length }: readonly unknown[]): boolean => length > entries.length / 2
   const valuesOf = (key: 'other' | 'whole', among: readonly Entry[]): number[] =>
     among.map((one) => one[key]).filter((value) => value >= 0)
-  const unclear = entries.filter((one) => !one.withUnit && !one.isNginx)
-  if (entries.some(({ decimal }) => decimal > 0)) {
-    const wholes = valuesOf('whole', unclear)
-    const hasRival = isUsual(wholes) && varies(wholes)
-    return { ...withDecimals(), ...header, ...(hasRival && choice('the one with three decimals')) }
-  }
-  const plain = unclear.filter(({ decimal }) => !(decimal >= 0))
+  const isMicroseconds = unit === 'us' || unit === 'µs'
+  const bare = entries.filter((one) => !one.withUnit)
+  const plain = entries.some(({ decimal }) => decimal > 0) ? [] : bare.filter(({ decimal }) => !(decimal >= 0))
   const [others, wholes] = [valuesOf('other', plain), valuesOf('whole', plain)]
   if (isUsual(others) && (unit !== undefined || varies(others)))
-    return { ...withOtherNumber('other', others.every(Number.isInteger)), ...header }
-  // Another unit is as likely that of the number with a point.
-  if (isUsual(wholes) && varies(wholes) && /^[uµ]s$/.test(unit ?? 'us'))
-    return { ...withOtherNumber('whole', true), ...header, ...choice('the whole number') }
-  return { ...withDecimals(), ...header, ...(isUsual(plain.filter((one) => one.hasSeveral)) && choice('none')) }
+    return withOtherNumber('other', others.every(Number.isInteger))
+  // Another unit is as likely that of the number with a point, and a small number is as likely a size.
+  if (isUsual(wholes) && varies(wholes) && (unit === undefined ? median(wholes) >= 2000 : isMicroseconds))
+    return { ...withOtherNumber('whole', true), ...choice('the whole number') }
+  const isClear = unit === 's' || entries.some(({ isNginx }) => isNginx)
+  const timed = isClear ? [] : bare.filter(({ decimal }) => decimal >= 0)
+  const rivals = valuesOf('whole', timed)
+  const hasRival = isMicroseconds ? isUsual(timed.filter((one) => one.hasWhole)) : isUsual(rivals) && varies(rivals)
+  return { ...withDecimals(), ...(hasRival && choice('the one with three decimals')) }
 }
 
 /** A port is the same in many lines. */

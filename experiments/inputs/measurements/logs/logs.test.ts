@@ -43,7 +43,8 @@ describe('an access log', () => {
     ['# 1.3', 'us', 'the whole number', [0.125, 0.25]],
     ['# 0.500', undefined, 'the one with three decimals', [0.5, 0.5]],
     ['# 0.500', 'us', 'the one with three decimals', [5e-7, 5e-7]],
-    ['# 443', undefined, 'none', [NaN, NaN]],
+    ['401 # 0.500', 'us', 'the one with three decimals', [5e-7, 5e-7]],
+    ['# 0.000', undefined, 'the one with three decimals', [0, 0]],
   ])('says which number of "%s" it reads, with the unit %s', (end, unit, chosen, expected) => {
     const lines = ['250000', '125000'].map((time) => combined(end.replace('#', time)))
     const log = findLog('log', inMemory(lines.join('\n')), { unit })!.read()
@@ -53,11 +54,21 @@ describe('an access log', () => {
 
   it.each([
     [{}, '443'],
+    [{}, '552'],
     [{ unit: 'ms' }, '443'],
     [{ unit: 'ms' }, '552'],
   ])('takes no port or size beside a time with a point: %j, %s', (options, number) => {
     const text = inMemory(`${combined('12.1 443')}\n${combined(`14.5 ${number}`)}`)
     expect(latencies(findLog('log', text, options)!.read())).toEqual([NaN, NaN])
+  })
+
+  it.each([
+    ['# 5009', undefined],
+    ['# 0.250', 's'],
+    ['# 0.250 0.240', undefined],
+  ])('has no doubt about "%s", with the unit %s', (end, unit) => {
+    const lines = ['401', '552'].map((size) => combined(end.replace('#', size)))
+    expect(findLog('log', inMemory(lines.join('\n')), { unit })!.read().notes).toEqual([])
   })
 
   it('has exact arrivals with $msec', () => {
