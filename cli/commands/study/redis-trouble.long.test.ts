@@ -63,6 +63,8 @@ describe.skipIf(redisProblem !== undefined)(`a Redis in trouble${skipped}`, () =
   })
 
   it('ends neither sweep nor worker when it is away for a while and comes back empty', async () => {
+    // With results of an earlier sweep, a saved run would not show that the worker has connected.
+    redis.ask('flushall')
     const worker = fleet.start(redis.env, 'worker', '--jobs', '1')
     const sweep = fleet.start(redis.env, 'sweep', 'fleet.yaml', '--out', 'again', '--executor', 'bullmq')
     await until(() => fleet.runsIn('again', 'journal.ndjson') > 0)
