@@ -1,7 +1,9 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { connect } from '../../../experiments/run/executor/bullmq/connection.ts'
+import { fetchFiles, SharedFiles } from '../../../experiments/run/executor/bullmq/protocol.ts'
 import { makeFleet, until, type Fleet } from '../../testing/fleet.ts'
 import { runHere } from '../../testing/run-here.ts'
 import { redisProblem, startRedis, type RedisServer } from '../../testing/servers.ts'
@@ -74,6 +76,16 @@ describe.skipIf(redisProblem !== undefined)(`a Redis in trouble${skipped}`, () =
     expect(fleet.tables('again')).toEqual(fleet.tables('alone'))
     worker.child.kill('SIGTERM')
     expect(await worker.ended).toBe(0)
+  })
+
+  it('gets a file again that it has lost', async () => {
+    const client = await connect(redis.url, () => {})
+    const [shared, files] = [new SharedFiles(client), { 'times.csv@1': '1ms' }]
+    onTestFinished(() => shared.release().then(() => client.disconnect()))
+    await shared.send(files)
+    redis.ask('flushall')
+    await shared.send(files)
+    expect(await fetchFiles(client, Object.keys(files))).toEqual(files)
   })
 
   it('keeps neither sweep nor worker from leaving while it is away, and nothing is lost', async () => {

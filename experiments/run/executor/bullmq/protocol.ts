@@ -69,7 +69,7 @@ export class SharedFiles {
   async send(files: Readonly<Record<string, string>>): Promise<void> {
     for (const [value, text] of Object.entries(files)) {
       const key = fileKey(value)
-      if (this.#keys.has(key)) continue
+      // Asked each time, since Redis may have restarted.
       if ((await this.#redis.expire(key, resultLife.unclaimed)) === 0)
         await this.#redis.set(key, text, 'EX', resultLife.unclaimed)
       this.#keys.add(key)
