@@ -98,10 +98,10 @@ function formatOf(entries: readonly Entry[], unit: string | undefined): LogForma
   // Another unit is as likely that of the number with a point, and a small number is as likely a size.
   if (isUsual(wholes) && varies(wholes) && (unit === undefined ? median(wholes) >= 2000 : isMicroseconds))
     return { ...withOtherNumber('whole', true), ...choice('the whole number') }
-  const isClear = unit === 's' || entries.some(({ isNginx }) => isNginx)
-  const timed = isClear ? [] : bare.filter(({ decimal }) => decimal >= 0)
+  const isClear = unit === undefined ? entries.some(({ isNginx }) => isNginx) : unit === 's'
+  const timed = isClear ? [] : bare.filter(({ decimal, isNginx }) => decimal >= 0 && !isNginx)
   const rivals = valuesOf('whole', timed)
-  const hasRival = isMicroseconds ? isUsual(timed.filter((one) => one.hasWhole)) : isUsual(rivals) && varies(rivals)
+  const hasRival = unit === undefined ? isUsual(rivals) && varies(rivals) : isUsual(timed.filter((one) => one.hasWhole))
   return { ...withDecimals(), ...(hasRival && choice('the one with three decimals')) }
 }
 

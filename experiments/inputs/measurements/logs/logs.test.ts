@@ -44,6 +44,7 @@ describe('an access log', () => {
     ['# 0.500', undefined, 'the one with three decimals', [0.5, 0.5]],
     ['# 0.500', 'us', 'the one with three decimals', [5e-7, 5e-7]],
     ['401 # 0.500', 'us', 'the one with three decimals', [5e-7, 5e-7]],
+    ['401 # 0.500', 'ms', 'the one with three decimals', [5e-4, 5e-4]],
     ['# 0.000', undefined, 'the one with three decimals', [0, 0]],
   ])('says which number of "%s" it reads, with the unit %s', (end, unit, chosen, expected) => {
     const lines = ['250000', '125000'].map((time) => combined(end.replace('#', time)))
@@ -69,6 +70,12 @@ describe('an access log', () => {
   ])('has no doubt about "%s", with the unit %s', (end, unit) => {
     const lines = ['401', '552'].map((size) => combined(end.replace('#', size)))
     expect(findLog('log', inMemory(lines.join('\n')), { unit })!.read().notes).toEqual([])
+  })
+
+  it('says which number it reads, although one line looks like those of nginx', () => {
+    const lines = ['250000 0.500', '125000 0.500', '125000 0.500 0.100'].map((end) => combined(end))
+    const { notes } = findLog('log', inMemory(lines.join('\n')), { unit: 'us' })!.read()
+    expect(notes.join()).toContain('several extra numbers')
   })
 
   it('has exact arrivals with $msec', () => {
