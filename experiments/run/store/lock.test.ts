@@ -26,6 +26,7 @@ async function zombie(): Promise<{ pid: number; forget: () => void }> {
 describe('the lock of a results folder', () => {
   it('is refused, after a moment, while a living process holds it, and free when given back', () => {
     const release = lockFolder(folder)
+    // The wait of 2000 ms passes in three attempts.
     let now = performance.now()
     const clock = vi.spyOn(performance, 'now').mockImplementation(() => (now += 700))
     onTestFinished(() => clock.mockRestore())

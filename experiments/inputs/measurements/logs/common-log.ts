@@ -84,6 +84,9 @@ export const commonLog: Recogniser = (lines, { unit }) => {
   return { ...formatOf(entries, unit), ...header }
 }
 
+/** A whole number with a smaller median is as likely a size in bytes, or milliseconds. */
+const leastMicroseconds = 2000
+
 /** Chooses the number that is the request time, and says so where another could be. */
 function formatOf(entries: readonly Entry[], unit: string | undefined): LogFormat {
   const isUsual = ({ length }: readonly unknown[]): boolean => length > entries.length / 2
@@ -95,8 +98,8 @@ function formatOf(entries: readonly Entry[], unit: string | undefined): LogForma
   const [others, wholes] = [valuesOf('other', plain), valuesOf('whole', plain)]
   if (isUsual(others) && (unit !== undefined || varies(others)))
     return withOtherNumber('other', others.every(Number.isInteger))
-  // Another unit is as likely that of the number with a point, and a small number is as likely a size.
-  if (isUsual(wholes) && varies(wholes) && (unit === undefined ? median(wholes) >= 2000 : isMicroseconds))
+  // Another unit is as likely that of the number with a point.
+  if (isUsual(wholes) && varies(wholes) && (unit === undefined ? median(wholes) >= leastMicroseconds : isMicroseconds))
     return { ...withOtherNumber('whole', true), ...choice('the whole number') }
   const isClear = unit === undefined ? entries.some(({ isNginx }) => isNginx) : unit === 's'
   const timed = isClear ? [] : bare.filter(({ decimal, isNginx }) => decimal >= 0 && !isNginx)

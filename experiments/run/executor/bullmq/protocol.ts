@@ -55,7 +55,7 @@ const fileKey = (value: string): string => `meanwhile:file:${value}`
 /** Milliseconds between renewals of the expiry of files: another sweep that shares them shortens it when it ends. */
 const renewal = 20_000
 
-/** The files that the runs of a sweep need: each is sent to Redis once, and not with every job. */
+/** The files that the runs of a sweep need: each is sent only if Redis lacks it, and not with every job. */
 export class SharedFiles {
   readonly #redis: Redis
   readonly #keys = new Set<string>()
