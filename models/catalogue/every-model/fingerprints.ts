@@ -1,96 +1,129 @@
 /**
- * The stored runs of `fingerprints.txt`. A line has the model, the setting, the fingerprint of the events and a hash of
- * the responses. Every model has one for its defaults. `npm run fingerprints` renews the file.
+ * The stored runs of `fingerprints.txt`. A line has the model, a label, the fingerprint of the events and a hash of the
+ * responses. `npm run fingerprints` renews the file.
+ *
+ * Most runs are derived from what a model declares: its defaults, each preset, each built-in policy and a user's for each
+ * decision, and each level of its network, in calm and under faults. So a new one lacks its line, and the test fails.
  */
 import type { Setting } from '../../claim.ts'
-import { shortHash } from '../../contract/values/hash.ts'
+import { ParameterError, resolveParameters } from '../../contract/model/resolve.ts'
+import type { NetworkKey } from '../../contract/network/keys.ts'
 import { isOfNetwork } from '../../contract/network/stated.ts'
+import { shortHash } from '../../contract/values/hash.ts'
+import { caught } from '../../contract/values/value-problem.ts'
 import type { Model } from '../../definition.ts'
-import type { Run, RunResult } from '../../simulate.ts'
+import { partKinds } from '../../parts/index.ts'
+import { type Run, type RunObserver, simulate } from '../../simulate.ts'
+import { modelOfSystem } from '../../systems/system.ts'
+import { PassedPolicies } from '../../with-policies.ts'
+import { forChoices, mainModels, onNetwork, type Settings } from './stored-settings.ts'
+import { storedFaults, storedNetwork, usersPolicies } from './stored-settings.ts'
 
-export function fingerprintLine(model: Model, label: string, { fingerprint, responses }: RunResult): string {
+type Window = Pick<Run, 'warmUp' | 'horizon'>
+
+/** A short run of a model. */
+export interface StoredRun extends Window {
+  readonly model: Model
+  readonly label: string
+  /** A value may be a policy. */
+  readonly parameters: Readonly<Record<string, unknown>>
+}
+
+/** Makes a run. @returns its fingerprint and a hash of its responses */
+export function hashesOf({ model, parameters: given, warmUp, horizon }: StoredRun, observer?: RunObserver): string {
+  const policies = new PassedPolicies()
+  const parameters = policies.named(given) as Setting
+  const run = { parameters, seed: 'contract', replication: 0, warmUp, horizon }
+  const { fingerprint, responses } = simulate(policies.addTo(model, parameters), run, observer)
   const own = Object.entries(responses).filter(([name, value]) => value !== null || !isOfNetwork(model, name))
-  return `${model.name.padEnd(36)} ${label.padEnd(20)} ${fingerprint} ${shortHash(String(own), 16)}`
+  return `${fingerprint} ${shortHash(String(own), 16)}`
 }
 
-/** Short runs of one model. */
-interface Settings {
-  /** s */
-  readonly horizon: number
-  readonly shared: Setting
-  readonly byLabel: Readonly<Record<string, Setting>>
+/** The start of the default run. Every share of a run without a horizon is the whole run. */
+export function startOfRun({ run: { warmUp = 0, horizon } }: Model, share: number): Window {
+  return { warmUp: warmUp * share, horizon: warmUp * share + (horizon - warmUp) * share }
 }
 
-/** The main models also store runs with the mechanisms and random streams that their defaults leave out. */
-const mainModels: Readonly<Record<string, Settings>> = {
-  'threads/thread-pool': {
-    horizon: 2,
-    shared: { cores: 2 },
-    byLabel: {
-      'time-slices': { quantum: '1ms', contextSwitch: '50us', crowding: '5us', stages: 2 },
-      'open-load': { load: 'open', arrivalRate: 600, queueLimit: 4, creation: '1ms', keepAlive: '5ms' },
-    },
-  },
-  'servers/organisation': {
-    horizon: 3,
-    shared: { missRatio: 0.5, spawn: 'exponential(1ms)' },
-    byLabel: {
-      iterative: { organisation: 'iterative', arrivalRate: 200, backlog: 4, synRetries: 2, synTimeout: '100ms' },
-      'thread-per-request': { organisation: 'thread-per-request', requestsPerConnection: 3 },
-      'super-server': { organisation: 'super-server', ports: 3 },
-      ports: { organisation: 'iterative', ports: 3, listener: 'dedicated' },
-      'event-driven': { organisation: 'event-driven', clients: 5 },
-      helpers: { organisation: 'event-driven-helpers' },
-      staged: { organisation: 'staged' },
-    },
-  },
-  'rpc/retries': {
-    horizon: 3,
-    shared: { delaySpread: 'exponential(2ms)' },
-    byLabel: {
-      'at-most-once': { semantics: 'at-most-once', load: 'serial', jitter: 'decorrelated' },
-      'exactly-once': { semantics: 'exactly-once', ackLoss: 0.3 },
-      'server-acknowledges': { semantics: 'at-most-once', acknowledging: 'server', executionTime: 'exponential(60ms)' },
-      hedging: { hedgeAfter: '20ms', executionTime: 'exponential(20ms)' },
-      outage: { outageStart: 1, outageLength: 1, breakerFailures: 20, retryBudget: 0.1, deadline: '400ms' },
-      layers: { layers: 2 },
-      errors: { like: 'grpc', errorShare: 0.2, maxTokens: 10 },
-    },
-  },
-  'p2p/chord': {
-    horizon: 200,
-    shared: { nodes: 40, keys: 400, lookups: 200, successors: 4, latencyScope: 'message' },
-    byLabel: {
-      failures: { virtualNodes: 2, failedFraction: 0.2, routing: 'fingers-and-successors' },
-      'churn-rate': { churnRate: 0.1, lookupRate: 1, style: 'recursive' },
-      sessions: {
-        protocol: 'running',
-        lifetime: 'exponential(100s)',
-        downtime: 'exponential(50s)',
-        lookupInterval: 40,
-      },
-      joins: { protocol: 'running', churn: false, joinPhase: 100, join: 'aggressive', lookupInterval: 40 },
-    },
-  },
-  'p2p/bittorrent': {
-    horizon: 400,
-    shared: { leechers: 16, fileSize: '4MB', pieces: 40 },
-    byLabel: {
-      classes: { fastShare: 0.3, slowShare: 0.3, freeRiderShare: 0.2, trackerList: 6, minNeighbours: 4 },
-      arrivals: { arrivals: 'poisson', afterDownload: 'linger', meanLinger: 20, abortRate: 0.02 },
-      blocks: { transferUnit: 'block', blocksPerPiece: 4, roundTrip: '50ms', bandwidth: 'max-min' },
-      pairwise: { pieceSelection: 'random', leecherChoking: 'pairwise', seedChoking: 'round-robin', smartSeed: true },
-      'client-server': { distribution: 'client-server', joinWindow: 10 },
-    },
-  },
+/** All stored runs of a model. */
+export function storedRuns(model: Model): StoredRun[] {
+  const defaults = { model, label: 'defaults', parameters: {}, ...startOfRun(model, 0.05) }
+  return [defaults, ...mechanismRuns(model), ...choiceRuns(model).flat(), ...networkRuns(model)]
 }
 
-/** The stored runs of a model beside that of its defaults. */
-export function otherRuns(model: string): [label: string, run: Run][] {
-  if (mainModels[model] === undefined) return []
-  const { horizon, shared, byLabel } = mainModels[model]
-  return Object.entries(byLabel).map(([label, own]) => [
+/** The runs of a main model with the mechanisms that its defaults leave out. */
+export function mechanismRuns(model: Model): StoredRun[] {
+  const settings = mainModels[model.name]
+  return settings === undefined ? [] : runsOf(model, settings)
+}
+
+/** For each parameter that takes a preset or a policy, a run with each of them. */
+export function choiceRuns(bundled: Model): StoredRun[][] {
+  const { horizon, shared, byLabel, parts } = forChoices[bundled.name] ?? usualSettings(bundled)
+  const { name, title } = bundled
+  const model = parts === undefined ? bundled : modelOfSystem({ name, title, parts, faults: [] }, partKinds)
+  return Object.entries(model.parameters).flatMap(([key, { choices, decision }]) => {
+    if (!isOwn(model, key) || (decision === undefined && !/(^|\.)(like|preset)$/.test(key))) return []
+    const runWith = (choice: string, value: unknown): StoredRun => {
+      const parameters = { ...shared, ...byLabel[key], [key]: value }
+      return { model, label: `${key}=${choice}`, parameters, warmUp: 0, horizon }
+    }
+    const builtIn = choices.map((choice) => runWith(choice, choice))
+    return [decision === undefined ? builtIn : [...builtIn, runWith('own', usersPolicy(decision.name))]]
+  })
+}
+
+/** The choices of a kind of part are stored once: in the model of that kind, for the first such part. */
+function isOwn({ name, system }: Model, parameter: string): boolean {
+  if (system === undefined) return true
+  const first = Object.keys(system.parts).find((part) => name === `parts/${system.parts[part]!.part}`)
+  return parameter.split('.')[0] === first
+}
+
+function usersPolicy(decision: string): unknown {
+  const policy = usersPolicies.find((one) => one.decision === decision)
+  if (policy === undefined) throw new Error(`Add a policy for the decision ${decision} to stored-settings.ts.`)
+  return policy
+}
+
+/** Runs at each level that a model takes: in calm, and under faults of every kind unless it refuses them. */
+export function networkRuns(model: Model): StoredRun[] {
+  const { network } = model
+  if (network === undefined) return []
+  const accepted = (setting: Setting): Setting =>
+    Object.fromEntries(Object.entries(setting).filter(([key]) => !network.refuses?.[key.split('.')[1] as NetworkKey]))
+  const levels = model.parameters['network.level']!.choices.filter((level) => level !== 'auto' && takes(model, level))
+  return runsOf(model, onNetwork[model.name] ?? usualSettings(model)).flatMap((run) => {
+    const faults = accepted({
+      'network.loss': 0.02,
+      'network.faults': `[${Object.values(storedFaults(run.horizon / 5)).join(', ')}]`,
+    })
+    return levels.flatMap((level) => {
+      // Transfers cannot share an access link at the level of latency.
+      const isUnlimited = level === 'latency' && network.transfers
+      const access = isUnlimited && { 'network.upload': 'unlimited', 'network.download': 'unlimited' }
+      const parameters = { ...accepted({ ...storedNetwork, ...access }), 'network.level': level, ...run.parameters }
+      const calm = { ...run, label: `${level}/${run.label}`, parameters }
+      if (Object.keys(faults).length === 0) return [calm]
+      return [calm, { ...calm, label: `${calm.label}/faults`, parameters: { ...parameters, ...faults } }]
+    })
+  })
+}
+
+function takes(model: Model, level: string): boolean {
+  const given = { 'network.latency': 0.01, 'network.level': level }
+  return !(caught(ParameterError, () => resolveParameters(model, given)) instanceof ParameterError)
+}
+
+const runsOf = (model: Model, { horizon, shared, byLabel }: Settings): StoredRun[] =>
+  Object.entries(byLabel).map(([label, own]) => ({
+    model,
     label,
-    { parameters: { ...shared, ...own }, seed: 'contract', replication: 0, warmUp: 0, horizon },
-  ])
+    parameters: { ...shared, ...own },
+    warmUp: 0,
+    horizon,
+  }))
+
+/** For a model without an entry in `stored-settings.ts`. One that ends by itself gets at most 100 s. */
+function usualSettings(model: Model): Settings {
+  return { horizon: Math.min(startOfRun(model, 0.02).horizon, 100), shared: {}, byLabel: { defaults: {} } }
 }

@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { join, sep } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import type { Simulation } from '../../../engine/index.ts'
 import type { Model, Parameter, PlainValue } from '../../definition.ts'
 import { type RunResult, simulate } from '../../simulate.ts'
 import { idleParameters } from '../../contract/parameters/dependencies.ts'
@@ -9,8 +8,8 @@ import { isOrder } from '../../check-claim.ts'
 import { isOfNetwork } from '../../contract/network/stated.ts'
 import { modelFolder } from '../registry.ts'
 import { ParameterError, resolveParameters } from '../../contract/model/resolve.ts'
-import { fingerprintLine, otherRuns } from './fingerprints.ts'
-import { loaded, wanted } from './loaded.ts'
+import { startOfRun } from './fingerprints.ts'
+import { loaded } from './loaded.ts'
 
 const made = new Map<string, RunResult>()
 
@@ -28,11 +27,7 @@ function defaultRun(
   model: Model,
   { share = 0.05, replication = 0, eventList = 'ladder' as 'ladder' | 'heap', given = {} } = {},
 ): RunResult {
-  const { warmUp: fullWarmUp = 0, horizon: fullHorizon } = model.run
-  const warmUp = fullWarmUp * share
-  const horizon = warmUp + (fullHorizon - fullWarmUp) * share
-  const options = { parameters: given, seed: 'contract', replication, warmUp, horizon, eventList }
-  // Every share of a run without a horizon is the whole run.
+  const options = { parameters: given, seed: 'contract', replication, ...startOfRun(model, share), eventList }
   const key = JSON.stringify([model.name, options])
   if (!made.has(key)) made.set(key, simulate(model, options))
   return made.get(key)!
@@ -124,44 +119,3 @@ describe.each([...loaded])('the model %s', (name, { model, claims }) => {
     expect(JSON.stringify(defaultRun(model, { eventList: 'heap' }))).toBe(JSON.stringify(defaultRun(model)))
   })
 })
-
-const fingerprintsFile = join(import.meta.dirname, 'fingerprints.txt')
-const storedLines = () => readFileSync(fingerprintsFile, 'utf8').trimEnd().split(/\r?\n/)
-
-it('every model runs as its stored fingerprints say', async () => {
-  const lines = [...loaded].flatMap(([name, { model }]) => [
-    fingerprintLine(model, 'defaults', defaultRun(model)),
-    ...otherRuns(name).map(([label, run]) => fingerprintLine(model, label, simulate(model, run))),
-  ])
-  const untested = wanted === undefined ? [] : storedLines().filter((line) => !line.startsWith(`${wanted} `))
-  await expect(`${[...lines, ...untested].sort().join('\n')}\n`).toMatchFileSnapshot(
-    fingerprintsFile,
-    'if a model is new, or its results are meant to change: npm run fingerprints',
-  )
-}, 300_000)
-
-it.each([...loaded].filter(([name]) => otherRuns(name).length > 0))(
-  'every random stream of %s affects a stored run',
-  (name, { model }) => {
-    const [created, effective] = [new Set(), new Set()]
-    for (const [label, run] of otherRuns(name)) {
-      const streams = new Set<string>()
-      const lineWith = (renamed?: string) => {
-        const begins = (sim: Simulation) => {
-          const original = sim.stream.bind(sim)
-          sim.stream = (stream) => {
-            streams.add(stream)
-            return original(stream === renamed ? 'renamed' : stream)
-          }
-        }
-        return fingerprintLine(model, label, simulate(model, run, { begins }))
-      }
-      const usual = lineWith()
-      for (const stream of streams) {
-        created.add(stream)
-        if (!effective.has(stream) && lineWith(stream) !== usual) effective.add(stream)
-      }
-    }
-    expect(effective, 'Add a setting that uses the stream to fingerprints.ts').toEqual(created)
-  },
-)

@@ -1,0 +1,107 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import type { Simulation } from '../../../engine/index.ts'
+import { ofSites } from '../../contract/network/faults.ts'
+import { levels as networkLevels } from '../../contract/network/levels.ts'
+import { presetsOf } from '../../systems/parts/presets.ts'
+import { partKinds } from '../../parts/index.ts'
+import * as policies from '../../policies.ts'
+import { choiceRuns, hashesOf, mechanismRuns, networkRuns, type StoredRun, storedRuns } from './fingerprints.ts'
+import { loaded, wanted } from './loaded.ts'
+import { alike, storedFaults } from './stored-settings.ts'
+
+const file = join(import.meta.dirname, 'fingerprints.txt')
+const models = [...loaded].map(([name, { model }]) => [name, model] as const)
+
+const nameOf = ({ model, label }: StoredRun) => `${model.name} ${label}`
+
+const made = new Map<string, string>()
+
+function hashes(run: StoredRun): string {
+  if (!made.has(nameOf(run))) made.set(nameOf(run), hashesOf(run))
+  return made.get(nameOf(run))!
+}
+
+/** The runs that are the same as an earlier one, and so guard nothing more. */
+const repeats = (runs: StoredRun[]) => runs.filter((run, i) => runs.map(hashes).indexOf(hashes(run)) < i).map(nameOf)
+
+it('every model runs as its stored fingerprints say', async () => {
+  const lines = models.flatMap(([name, model]) =>
+    storedRuns(model).map((run) => `${name.padEnd(36)} ${run.label.padEnd(20)} ${hashes(run)}`),
+  )
+  const stored = readFileSync(file, 'utf8').trimEnd().split(/\r?\n/)
+  const untested = wanted === undefined ? [] : stored.filter((line) => !line.startsWith(`${wanted} `))
+  await expect(`${[...lines, ...untested].sort().join('\n')}\n`).toMatchFileSnapshot(
+    file,
+    'if a model, preset, policy or level is new, or results are meant to change: npm run fingerprints',
+  )
+}, 300_000)
+
+it('each preset, policy, level and set of faults changes its stored run', () => {
+  const found = models.flatMap(([, model]) => [...choiceRuns(model), networkRuns(model)].flatMap(repeats))
+  const known = Object.keys(alike).filter((run) => loaded.has(run.split(' ')[0]!))
+  expect(found.sort(), 'Add a setting to stored-settings.ts under which it matters').toEqual(known.sort())
+})
+
+it('every model that takes a network has stored runs on one, and every kind of fault is among them', () => {
+  const lacking = models.filter(([, model]) => model.network !== undefined && networkRuns(model).length === 0)
+  expect(lacking.map(([name]) => name)).toEqual([])
+  expect(Object.keys(storedFaults(1))).toEqual(Object.keys(ofSites.fields))
+})
+
+if (wanted === undefined)
+  it('every decision and every preset of a part has a stored run', () => {
+    const groups = models.flatMap(([, model]) => choiceRuns(model))
+    const keyOf = ([run]: StoredRun[]) => run!.label.split('=')[0]!
+    const decided = groups.map((runs) => runs[0]!.model.parameters[keyOf(runs)]!.decision)
+    const decisions = Object.values(policies).filter((exported) => 'builtIn' in exported)
+    expect(decisions.length).toBeGreaterThanOrEqual(8)
+    expect(decisions.filter((decision) => !decided.includes(decision as never))).toEqual([])
+
+    const preset = groups.filter((runs) => keyOf(runs).endsWith('.like')).map(([run]) => run!.model.name)
+    const kinds = [...partKinds].filter(([, { parameters }]) => Object.keys(presetsOf(parameters)).length > 0)
+    expect(kinds.filter(([kind]) => !preset.includes(`parts/${kind}`)).map(([kind]) => kind)).toEqual([])
+  })
+
+/** The random streams that some runs create, and that can be exchanged for another without changing any of them. */
+function idleStreams(runs: StoredRun[], isAsked = (_stream: string) => true): string[] {
+  const [created, effective] = [new Set<string>(), new Set<string>()]
+  for (const run of runs) {
+    const streams = new Set<string>()
+    const hashesWith = (renamed?: string) => {
+      const begins = (sim: Simulation) => {
+        const original = sim.stream.bind(sim)
+        sim.stream = (stream) => {
+          if (isAsked(stream)) streams.add(stream)
+          return original(stream === renamed ? 'renamed' : stream)
+        }
+      }
+      return hashesOf(run, { begins })
+    }
+    const usual = hashesWith()
+    for (const stream of streams) {
+      created.add(stream)
+      if (!effective.has(stream) && hashesWith(stream) !== usual) effective.add(stream)
+    }
+  }
+  expect(created.size).toBeGreaterThan(0)
+  return [...created].filter((stream) => !effective.has(stream))
+}
+
+describe('every random stream', { tags: 'long' }, () => {
+  const advice = 'Add a setting that uses the stream to stored-settings.ts'
+
+  it.each(models.filter(([, model]) => mechanismRuns(model).length > 0))('of %s affects a stored run', (_, model) => {
+    expect(idleStreams(mechanismRuns(model)), advice).toEqual([])
+  })
+
+  const levels = wanted === undefined ? Object.keys(networkLevels) : []
+  it.each(levels)('of the network affects a stored run at the level %s', (level) => {
+    const runs = models.flatMap(([, model]) => networkRuns(model)).filter(({ label }) => label.startsWith(level))
+    expect(
+      idleStreams(runs, (stream) => stream.startsWith('network.')),
+      advice,
+    ).toEqual([])
+  })
+})
