@@ -77,7 +77,7 @@ it('draws the chart of docs/systems/llm.md from its ten lines', async () => {
   const folder = join(project, 'first')
   mkdirSync(join(folder, 'node_modules'), { recursive: true })
   // The version of the checkout, so that a release of the SDK cannot change the chart.
-  symlinkSync(join(root, 'node_modules/openai'), join(folder, 'node_modules/openai'))
+  symlinkSync(join(root, 'node_modules/openai'), join(folder, 'node_modules/openai'), 'junction')
   const study = /^```yaml\n([^]*?)^```/m.exec(readFileSync(join(root, 'docs/systems/llm.md'), 'utf8'))![1]!
   expect(study.trimEnd().split('\n')).toHaveLength(10)
   writeFileSync(join(folder, 'agents.yaml'), study)

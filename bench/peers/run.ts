@@ -60,7 +60,7 @@ ratio within a round. A peer that is not there is named and skipped. Ends with 1
 /** Commands of Meanwhile and of the peers that are there, by name. */
 function buildAll(out: string, wanted: readonly Peer[]): Map<string, readonly string[]> {
   const commands = new Map([['Meanwhile', meanwhileCommand]])
-  symlinkSync(join(packageRoot, 'node_modules'), join(out, 'node_modules'))
+  symlinkSync(join(packageRoot, 'node_modules'), join(out, 'node_modules'), 'junction')
   writeFileSync(join(out, 'package.json'), '{ "type": "module" }\n')
   commands.set(UNOBSERVED, [...node, withoutObservers(buildRoot, out)])
   for (const peer of wanted) {

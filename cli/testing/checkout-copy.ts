@@ -46,6 +46,6 @@ export function checkoutCopy(): string {
   }
   const options = { recursive: true, preserveTimestamps: true, filter: (path: string) => !isOtherModel(path) }
   for (const part of parts) cpSync(join(packageRoot, part), join(root, part), options)
-  symlinkSync(join(packageRoot, 'node_modules'), join(root, 'node_modules'))
+  symlinkSync(join(packageRoot, 'node_modules'), join(root, 'node_modules'), 'junction')
   return root
 }

@@ -74,7 +74,7 @@ export function installedCopy(compiled = distRoot): InstalledCopy {
   linkCompiled(compiled, join(root, 'dist'))
   cpSync(join(packageRoot, 'package.json'), join(root, 'package.json'))
   cpSync(join(packageRoot, 'experiments', 'studies'), join(root, 'experiments', 'studies'), { recursive: true })
-  symlinkSync(join(packageRoot, 'node_modules'), join(root, 'node_modules'))
+  symlinkSync(join(packageRoot, 'node_modules'), join(root, 'node_modules'), 'junction')
   const write = (path: string, text: string): string => {
     mkdirSync(dirname(path), { recursive: true })
     // To write through a link would change the package under test.

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { expect, it } from 'vitest'
 import { runHere as run } from '../../testing/run-here.ts'
 
-it('completes commands, options, models and studies in bash', async () => {
+it.skipIf(process.platform === 'win32')('completes commands, options, models and studies in bash', async () => {
   const { out } = await run('completion', 'bash')
   const completed = (...words: string[]): string[] => {
     const typed = `COMP_WORDS=(meanwhile ${words.join(' ')}); COMP_CWORD=${words.length}; _meanwhile`

@@ -3,7 +3,17 @@
  * are those of the repository that holds the study ("." is its working tree). Each runs its own version of the study,
  * and its results are saved for the next time.
  */
-import { existsSync, mkdirSync, readdirSync, readFileSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs'
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  readdirSync,
+  realpathSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
 import { basename, dirname, join, relative, resolve } from 'node:path'
 import { parseDocument } from 'yaml'
 import { runOptions, type Settings, settingWords } from '../../../analysis/command-line.ts'
@@ -193,8 +203,14 @@ function adjusted(file: string, overrides: Settings, folder: string): string {
   // The study names its code and data by paths from its own folder.
   const from = dirname(file)
   mkdirSync(folder)
-  for (const name of readdirSync(from)) if (name !== basename(file)) symlinkSync(join(from, name), join(folder, name))
+  for (const name of readdirSync(from)) if (name !== basename(file)) link(join(from, name), join(folder, name))
   const copy = join(folder, basename(file))
   writeFileSync(copy, document.toString())
   return copy
+}
+
+/** Windows lets only privileged users link to a file, so there a file is copied. A junction to a folder needs no privilege. */
+function link(target: string, path: string): void {
+  if (process.platform === 'win32' && statSync(target, { throwIfNoEntry: false })?.isFile()) copyFileSync(target, path)
+  else symlinkSync(target, path, 'junction')
 }

@@ -31,7 +31,7 @@ beforeAll(() => {
     '{ "compilerOptions": { "module": "nodenext", "target": "es2022", "rootDir": ".", "types": [] }, "include": ["engine"] }',
   )
   write('experiments/studies/a.yaml', 'model: a\n')
-  symlinkSync(join(packageRoot, 'node_modules'), join(repository, 'node_modules'))
+  symlinkSync(join(packageRoot, 'node_modules'), join(repository, 'node_modules'), 'junction')
   git('init', '-q', '-b', 'main')
   for (const [tag, text] of [
     ['one', 'export const version: number = 1\n'],

@@ -95,7 +95,7 @@ export function copyWorkingTree(root: string, folder: string): string | undefine
   const typeError = compileTree(root, join(folder, 'dist'))
   cpSync(join(root, 'package.json'), join(folder, 'package.json'))
   cpSync(join(root, 'experiments', 'studies'), join(folder, 'experiments', 'studies'), { recursive: true })
-  symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'))
+  symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'), 'junction')
   return typeError
 }
 
