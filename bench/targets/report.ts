@@ -10,6 +10,7 @@ export function verdictOf({ target: { bar }, figures, skipped, failed }: Outcome
   if (skipped !== undefined) return `skipped: ${skipped}`
   if (failed !== undefined) return 'failed'
   if (figures.length === 0) return 'not measured'
+  if (bar === undefined) return 'measured'
   const figure = median(figures)
   return ('atLeast' in bar ? figure >= bar.atLeast : figure <= bar.atMost) ? 'met' : 'missed'
 }
@@ -25,6 +26,11 @@ const digits = (figure: number): string => (figure >= 100 ? figure.toFixed(0) : 
 /** The head of the table of targets. */
 const head: readonly string[] = ['workload', 'measured', 'unit', 'range', 'bar', 'verdict']
 
+function barOf({ bar, kind }: Target): string {
+  if (bar === undefined) return 'none'
+  return `${kind}: ${'atLeast' in bar ? `at least ${bar.atLeast}` : `at most ${bar.atMost}`}`
+}
+
 /** A row of the table of targets. */
 function cellsOf(outcome: Outcome): string[] {
   const { target, figures } = outcome
@@ -33,7 +39,7 @@ function cellsOf(outcome: Outcome): string[] {
     figures.length === 0 ? '' : digits(median(figures)),
     target.unit,
     figures.length < 2 ? '' : `${digits(smallest(figures))} to ${digits(largest(figures))}`,
-    `${target.kind}: ${'atLeast' in target.bar ? `at least ${target.bar.atLeast}` : `at most ${target.bar.atMost}`}`,
+    barOf(target),
     verdictOf(outcome),
   ]
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { measureTargets } from './measure.ts'
-import { passes, verdictOf, withHeadlines, withTable } from './report.ts'
+import { passes, report, verdictOf, withHeadlines, withTable } from './report.ts'
 import { type Bar, inTurn, NotInstalled, type Target } from './target.ts'
 
 function target(name: string, figures: readonly number[], bar: Bar = { atLeast: 2 }): Target {
@@ -37,6 +37,13 @@ it('shows a goal as missed and passes, unless it could not be measured', () => {
   const outcomes = measureTargets([target('a', [1]), target('b', [NaN])].map((one) => ({ ...one, kind: 'goal' })))
   expect(outcomes.map(verdictOf)).toEqual(['missed', 'failed'])
   expect(outcomes.map((outcome) => passes([outcome]))).toEqual([true, false])
+})
+
+it('shows a figure without a bar, and passes', () => {
+  const { bar: _bar, kind: _kind, ...shown } = target('a', [1])
+  const outcomes = measureTargets([shown])
+  expect(report(outcomes)).toMatch(/^a +1.00 +times SimPy +none +measured$/m)
+  expect(passes(outcomes)).toBe(true)
 })
 
 it('lets each side begin in every other round', () => {

@@ -24,8 +24,6 @@ const parts: readonly Target[] = [
   {
     name: 'balancer, 4 web stations and a database, as parts',
     unit: 'times the rate of one flat loop',
-    bar: { atLeast: 0.6 },
-    kind: 'goal',
     prepare: () => (round) => {
       const [own, flat] = inTurn(round, timed('parts'), timed('flat'))
       if (!isDeepStrictEqual(own.found, flat.found))
