@@ -1,12 +1,22 @@
+/**
+ * Which tests run. CONTRIBUTING.md has the rules.
+ * - `npm test` (mode `quick`): the short tests of `quick`.
+ * - `npx vitest run PATH`: the short tests under any path.
+ * - `npm run test:all` (mode `all`): also the long ones, which are `*.long.test.ts` and the cases tagged `long`.
+ * `*.browser.test.ts` needs the built explorer and Chromium: `npm run test:web` runs it.
+ */
 import { defineConfig } from 'vitest/config'
 
-const isCI = process.env['CI'] !== undefined
+const everywhere = ['{engine,models,runtime,analysis,experiments,cli,bench,tools,examples,web,.ci}/**/*.test.ts']
 
-/**
- * The suffix of a file chooses its tier. `*.long.test.ts` runs only with CI=true, which keeps `npm test`
- * short. `*.browser.test.ts` needs the built explorer and Chromium: `npm run test:web` runs it.
- */
-const exclude = ['**/*.browser.test.ts', ...(isCI ? [] : ['**/*.long.test.ts'])]
+/** The kernel, the main models, the stored runs, a case of each main command, and the rules of the project. */
+const quick = [
+  'engine/**/*.test.ts',
+  'models/{threads/thread-pool,servers/organisation,rpc/retries,p2p/chord,p2p/bittorrent}/**/*.test.ts',
+  'models/catalogue/every-model/fingerprints.test.ts',
+  'cli/every-command.test.ts',
+  '.ci/*.test.ts',
+]
 
 /**
  * Saves a sixth of the processor time of short tests. V8 spends less on optimising code that is soon done with, and collects garbage less often, and
@@ -26,7 +36,7 @@ const forShortTests = [
 /** Node parses extra certificates at each start, and no short test needs them. */
 const forShortProcesses = { NODE_EXTRA_CA_CERTS: '' }
 
-const shared = {
+const optionsOf = (withLong: boolean) => ({
   // One less than there are cores, the default, would leave half of a machine of two idle.
   maxWorkers: '100%',
   // Files share a process: what one of them changes there, it puts back. Loading all again for each took longer than the tests.
@@ -37,25 +47,29 @@ const shared = {
     '--import',
     new URL('.ci/compile-on-import.js', import.meta.url).href,
     '--disable-warning=DEP0205',
-    ...(isCI ? [] : forShortTests),
+    ...(withLong ? [] : forShortTests),
   ],
   // Every run of a model ends by checking its invariants: see models/contract/model/audit.ts.
-  env: { MEANWHILE_AUDIT: '1', ...(!isCI && forShortProcesses) },
-  tags: [{ name: 'long', description: 'An end-to-end case of the long tier, in a file of quick tests.', skip: !isCI }],
+  env: { MEANWHILE_AUDIT: '1', ...(withLong ? { MEANWHILE_LONG_TESTS: '1' } : forShortProcesses) },
+  tags: [{ name: 'long', description: 'A long case in a file of short tests.', skip: !withLong }],
   testTimeout: 60_000,
   hookTimeout: 60_000,
-}
-
-const include = ['{engine,models,runtime,analysis,experiments,cli,bench,tools,examples,web,.ci}/**/*.test.ts']
+})
 
 /** Its commands use all cores, so it runs after the other files. */
 const examples = 'examples/examples.long.test.ts'
 
-export default defineConfig({
-  test: {
-    projects: [
-      { test: { ...shared, name: 'tests', include, exclude: [...exclude, examples] } },
-      { test: { ...shared, name: 'examples', include: [examples], exclude, sequence: { groupOrder: 1 } } },
-    ],
-  },
+export default defineConfig(({ mode }) => {
+  const withLong = mode === 'all'
+  const include = mode === 'quick' ? quick : everywhere
+  const exclude = ['**/*.browser.test.ts', ...(withLong ? [] : ['**/*.long.test.ts'])]
+  const shared = optionsOf(withLong)
+  return {
+    test: {
+      projects: [
+        { test: { ...shared, name: 'tests', include, exclude: [...exclude, examples] } },
+        { test: { ...shared, name: 'examples', include: [examples], exclude, sequence: { groupOrder: 1 } } },
+      ],
+    },
+  }
 })

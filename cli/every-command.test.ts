@@ -5,9 +5,17 @@ import { planOf } from '../experiments/study/design/plan.ts'
 import { writeOrder } from '../experiments/run/executor/slurm/task-files.ts'
 import { packageVersion } from '../models/catalogue/package-root.ts'
 import { loadStudy } from '../experiments/study/files/load-study.ts'
-import { makeProgram } from './program.ts'
+import { common, makeProgram } from './program.ts'
 import { type Ended, installedCopy, type InstalledCopy } from './testing/installed-copy.ts'
 import { runHere } from './testing/run-here.ts'
+
+/** The commands that the source of some tests does not call. */
+const untestedIn = (tests: string, names: string[]): string[] =>
+  names.filter((name) => !new RegExp(`\\b(run|runHere|runCheaply|tryCheaply)\\(\\s*'${name}'`).test(tests))
+
+it('has a case of every main command in this file, which npm test runs', () => {
+  expect(untestedIn(readFileSync(import.meta.filename, 'utf8'), Object.keys(common))).toEqual([])
+})
 
 it('finds a case of every command among the tests that are not long', () => {
   const tests = readdirSync(import.meta.dirname, { recursive: true, encoding: 'utf8' })
@@ -15,10 +23,10 @@ it('finds a case of every command among the tests that are not long', () => {
     .map((file) => readFileSync(join(import.meta.dirname, file), 'utf8'))
     .join('\n')
   const names = makeProgram().commands.map((command) => command.name())
-  const untested = names.filter(
-    (name) => !new RegExp(`\\b(run|runHere|runCheaply|tryCheaply)\\(\\s*'${name}'`).test(tests),
-  )
-  expect(untested, "Call each as run('name', ...) or runHere('name', ...) in a test under cli/").toEqual([])
+  expect(
+    untestedIn(tests, names),
+    "Call each as run('name', ...) or runHere('name', ...) in a test under cli/",
+  ).toEqual([])
 })
 
 describe('in a small case, meanwhile', () => {
@@ -38,8 +46,9 @@ claims: [{ claim: The shop is quick., expect: clients.meanLatency < 1s }]
     return out
   }
   const run = (...words: string[]): string => outputOf(copy.run(...words))
-  /** For a command that does not depend on the files of the copy. It gets a process of its own only with CI=true. */
-  const tryCheaply = process.env['CI'] === undefined ? runHere : async (...words: string[]) => copy.run(...words)
+  /** For a command that does not depend on the files of the copy. It gets a process of its own only in `npm run test:all`. */
+  const tryCheaply =
+    process.env['MEANWHILE_LONG_TESTS'] === undefined ? runHere : async (...words: string[]) => copy.run(...words)
   const runCheaply = async (...words: string[]): Promise<string> => outputOf(await tryCheaply(...words))
   const before = process.cwd()
   const read = (path: string): string => readFileSync(join(copy.folder, path), 'utf8')
@@ -59,6 +68,8 @@ claims: [{ claim: The shop is quick., expect: clients.meanLatency < 1s }]
 
   it('lists the models', () => expect(run('list')).toContain('queueing/mmc'))
 
+  it('describes a model', async () => expect(await runCheaply('describe', 'queueing/mmc')).toContain('arrivalRate'))
+
   it('runs a study once', async () => expect(await runCheaply('run', 'shop.yaml')).toContain('clients.meanLatency'))
 
   it('explains a run', async () =>
@@ -74,6 +85,24 @@ claims: [{ claim: The shop is quick., expect: clients.meanLatency < 1s }]
 
   it('plans capacity', async () =>
     expect(await runCheaply('plan', 'shop.yaml', ...until)).toContain('Enough: web.servers=2 (now 1).'))
+
+  it('calibrates a service time', async () => {
+    // M/M/1 with a service time of 8 ms: the mean latency is 1 / (125/s - rate).
+    copy.write('test.csv', 'rate,mean (ms)\n25,10\n45,12.5\n75,20\n')
+    const options = ['--unknown', 'web.work', '--requests', '4000', '--results', 'fitted', '--json', '--jobs', '1']
+    const { estimates } = JSON.parse(await runCheaply('calibrate', 'shop.yaml', '--measured', 'test.csv', ...options))
+    // To half a millisecond, which excludes the 10 ms that the search starts from.
+    expect(estimates[0].value).toBeCloseTo(0.008, 3)
+  })
+
+  it('draws a chart from saved results', async () => {
+    const chart = '{ id: latency, kind: line, x: web.servers, y: clients.meanLatency }'
+    copy.write('sizes.yaml', `${study}vary: { web.servers: [2, 3] }\ncharts: [${chart}]`)
+    await runCheaply('sweep', 'sizes.yaml', '--jobs', '1')
+    rmSync('results/sizes/charts', { recursive: true })
+    await runCheaply('chart', 'sizes.yaml', '--format', 'svg')
+    expect(read('results/sizes/charts/latency.svg')).toContain('<svg')
+  })
 
   it('imports a sample of its own traces, and replaces no study', async () => {
     await runCheaply('run', 'shop.yaml', 'web.work=1ms', '--otlp', 'spans.jsonl', '--otlp-sample', '50%')

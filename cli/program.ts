@@ -72,7 +72,7 @@ const groups = {
 }
 
 /** Those that most people need, which `--help` lists, each with what it does in a line. */
-const common: Readonly<Record<string, string>> = {
+export const common: Readonly<Record<string, string>> = {
   list: 'list the models and the bundled studies',
   describe: 'show the parameters and metrics of a model or part',
   run: 'simulate one setting, and print its metrics',

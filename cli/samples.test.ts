@@ -34,7 +34,7 @@ const samplesIn = (...languages: string[]): [place: string, sample: Sample][] =>
 const programs = samplesIn('ts', 'js').filter(([, { notRun }]) => notRun === undefined)
 
 /** What programs and commands do takes as long as all other tests together. */
-const doesAll = process.env['CI'] !== undefined
+const doesAll = process.env['MEANWHILE_LONG_TESTS'] !== undefined
 
 let copy: InstalledCopy
 let compiled: string

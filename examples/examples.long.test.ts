@@ -6,7 +6,7 @@ import { promisify } from 'node:util'
 import { afterAll, expect, it } from 'vitest'
 import { packageRoot } from '../models/catalogue/package-root.ts'
 
-// After an intended change: CI=true npx vitest run examples --update
+// After an intended change: npm run test:all -- examples --update
 
 const examples = join(packageRoot, 'examples')
 const read = (path: string): string => readFileSync(join(examples, path), 'utf8')

@@ -32,6 +32,5 @@ jobs:
       - uses: actions/setup-node@v4
         with: { node-version: 20 }
       - run: npm ci
-      # Without CI, which GitHub sets, this is the quick tier: the long one needs the services of Linux.
-      - run: env -u CI npm test
-        shell: bash
+      # The short tests of all folders. The long ones need the services of Linux.
+      - run: npx vitest run

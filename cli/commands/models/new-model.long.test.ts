@@ -6,7 +6,7 @@ import { checkoutCopy } from '../../testing/checkout-copy.ts'
 import { follow } from '../../testing/samples/follow.ts'
 import { pageOfNewModel, readPage, samplesOf } from '../../testing/samples/pages.ts'
 
-const inCi = process.env['CI'] !== undefined
+const withLongTests = process.env['MEANWHILE_LONG_TESTS'] !== undefined
 let root: string
 
 beforeAll(() => {
@@ -29,7 +29,7 @@ describe('a new model', () => {
   })
 
   // Validates it and has it tested as well.
-  it.runIf(inCi)(
+  it.runIf(withLongTests)(
     'becomes what docs/engine/adding-a-model.md makes of it, from top to bottom',
     async () => {
       const samples = samplesOf(pageOfNewModel, readPage(pageOfNewModel))

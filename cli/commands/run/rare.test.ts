@@ -37,18 +37,21 @@ describe('meanwhile rare', () => {
   })
 
   // Starts three worker threads and draws a chart.
-  it.runIf(process.env['CI'] !== undefined)('has a row for each design point, equal for any workers', async () => {
-    const question = ['--level', 'web.inside', '--to', '5', '--before', 'web.inside == 0']
-    const ask = async (jobs: string) => {
-      const size = ['--effort', '20', '--replications', '3', '--jobs', jobs]
-      const ended = await runHere('rare', study, ...question, ...size, '--out', join(folder, jobs))
-      const read = (file: string): string => readFileSync(join(folder, jobs, 'rare', file), 'utf8')
-      return { ...ended, files: ['rare.csv', 'levels.csv', 'probability.svg'].map(read) }
-    }
-    const [one, two] = [await ask('1'), await ask('2')]
-    expect(two.files).toEqual(one.files)
-    expect(one.files[0]!.trim().split('\n')).toHaveLength(4)
-    expect(one.code).toBe(2)
-    expect(one.err).toContain('At web.room=3: web.inside cannot reach 5: web has room for 3 jobs.')
-  })
+  it.runIf(process.env['MEANWHILE_LONG_TESTS'] !== undefined)(
+    'has a row for each design point, equal for any workers',
+    async () => {
+      const question = ['--level', 'web.inside', '--to', '5', '--before', 'web.inside == 0']
+      const ask = async (jobs: string) => {
+        const size = ['--effort', '20', '--replications', '3', '--jobs', jobs]
+        const ended = await runHere('rare', study, ...question, ...size, '--out', join(folder, jobs))
+        const read = (file: string): string => readFileSync(join(folder, jobs, 'rare', file), 'utf8')
+        return { ...ended, files: ['rare.csv', 'levels.csv', 'probability.svg'].map(read) }
+      }
+      const [one, two] = [await ask('1'), await ask('2')]
+      expect(two.files).toEqual(one.files)
+      expect(one.files[0]!.trim().split('\n')).toHaveLength(4)
+      expect(one.code).toBe(2)
+      expect(one.err).toContain('At web.room=3: web.inside cannot reach 5: web has room for 3 jobs.')
+    },
+  )
 })

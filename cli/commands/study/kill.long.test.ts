@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { makeFleet, until, type Fleet } from '../../testing/fleet.ts'
 import { redisProblem, startRedis, type RedisServer } from '../../testing/servers.ts'
 
-// MEANWHILE_KILLS=50 CI=true npx vitest run cli/commands/study/kill kills at fifty instants; here a few stand for them.
+// MEANWHILE_KILLS=50 npm run test:all -- cli/commands/study/kill kills at fifty instants; here a few stand for them.
 const kills = Number(process.env['MEANWHILE_KILLS'] ?? 3)
 const skipped = redisProblem === undefined ? '' : ` (skipped: ${redisProblem})`
 

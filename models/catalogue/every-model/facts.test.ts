@@ -8,7 +8,7 @@ import { loaded } from './loaded.ts'
 const noted = notedFacts()
 
 // After a change of a model nothing is noted until the next build, and commands ask the models themselves. CI builds first.
-it.skipIf(noted.size === 0 && process.env['CI'] === undefined)(
+it.skipIf(noted.size === 0 && process.env['MEANWHILE_LONG_TESTS'] === undefined)(
   'is described by the build as it declares itself',
   () => {
     const models = [...loaded].map(
