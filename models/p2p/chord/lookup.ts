@@ -1,69 +1,22 @@
 import type { Simulation, Tally } from '../../../engine/index.ts'
-import { LookupUnderWay, Lookups } from '../../shared/overlay/lookup.ts'
+import { Lookups, type LookupUnderWay } from '../../shared/overlay/lookup.ts'
 import { Outcomes } from '../../shared/overlay/outcomes.ts'
 import type { Latency } from '../../shared/overlay/underlay.ts'
 import { type Overlay, closestBefore, distanceToKey, firstBehind, ownsAsFarAsItKnows } from './overlay.ts'
 import type { Chord } from './parameters.ts'
+import { PrefetchedLookup, Prefetcher } from './prefetch.ts'
 
 /** How lookups travel. */
 export type Travel = Pick<Chord, 'lookups' | 'style' | 'routing' | 'destination' | 'timeout' | 'atDead'> &
   Partial<Pick<Chord, 'walkBack'>>
 
-/** Most lookups whose tables are prefetched together. */
-const mostDue = 256
-
-/** Lookups whose events come next. In a large ring their tables miss the cache, and the misses of many can overlap. */
-class Due {
-  readonly lookups: ChordLookup[] = []
-  count = 0
-  /** Result of the prefetch, stored so that the compiler does not eliminate the reads. */
-  read = 0.5
-
-  add(lookup: ChordLookup): void {
-    if (lookup.isDue || this.count === mostDue) return
-    lookup.isDue = true
-    this.lookups[this.count++] = lookup
-  }
-
-  /** Reads what the collected lookups will need into the processor's cache, and empties the list. */
-  fetch(overlay: Overlay): void {
-    const { lookups, count } = this
-    let read = 0
-    // The key and the `avoid` list are separate heap objects, so prefetch them too.
-    for (let i = 0; i < count; i++) {
-      const lookup = lookups[i]!
-      read += lookup.key + lookup.avoid.length
-      lookup.isDue = false
-    }
-    this.read = read + overlay.fetch(lookups, count)
-    this.count = 0
-  }
-}
-
-export class ChordLookup extends LookupUnderWay {
-  /** Whether it is in the list of `Due`, so that it is added only once. */
-  isDue = false
-  private readonly due: Due
-
-  constructor(lookups: ChordLookups, due: Due) {
-    super(lookups)
-    this.due = due
-  }
-
-  /** Prefetch hook: the kernel reads this shortly before the event, maybe more than once. */
-  get processBody(): object {
-    this.due.add(this)
-    return this
-  }
-}
-
 /** Chord's routing: each hop goes to the closest known node before the key, until one knows the key's owner. */
-export class ChordLookups extends Lookups<ChordLookup, Overlay, Travel> {
+export class ChordLookups extends Lookups<LookupUnderWay, Overlay, Travel> {
   readonly latency: Tally
   /** Lookups for keys of which no copy was left. */
   lost = 0
   private readonly isLost: (key: number) => boolean
-  private readonly due = new Due()
+  private readonly prefetcher = new Prefetcher()
   private readonly shortcuts: boolean
 
   /** @param isLost whether no copy of a key is left */
@@ -75,13 +28,13 @@ export class ChordLookups extends Lookups<ChordLookup, Overlay, Travel> {
     sim.onWarmUpEnd(() => (this.lost = 0))
   }
 
-  protected make(): ChordLookup {
-    return new ChordLookup(this, this.due)
+  protected make(): LookupUnderWay {
+    return new PrefetchedLookup(this, this.prefetcher)
   }
 
   /** The lookup has arrived somewhere: it is forwarded, or it ends. */
-  advance(lookup: ChordLookup): void {
-    if (this.due.count > 0) this.due.fetch(this.network)
+  advance(lookup: LookupUnderWay): void {
+    if (this.prefetcher.hasBatch) this.prefetcher.prefetch(this.network)
     if (lookup.over) return this.finish(lookup)
     const { network: overlay, p } = this
     const { at, key, avoid } = lookup
@@ -100,7 +53,7 @@ export class ChordLookups extends Lookups<ChordLookup, Overlay, Travel> {
   }
 
   /** The next hop left before the request arrived: the sender times out and tries another. */
-  private stepBack(lookup: ChordLookup): void {
+  private stepBack(lookup: LookupUnderWay): void {
     const { at, before, origin, avoid } = lookup
     const back = this.network.isDead(before) ? origin : before
     avoid.push(at)
@@ -111,7 +64,7 @@ export class ChordLookups extends Lookups<ChordLookup, Overlay, Travel> {
   }
 
   /** The current node knows the answer; the owner may still have to be contacted, and the origin informed. */
-  private conclude(lookup: ChordLookup, found: number, known: number): void {
+  private conclude(lookup: LookupUnderWay, found: number, known: number): void {
     let delay = this.waited(lookup, known)
     let owner = found
     // A recently joined node may lie in between: the owner learns of it, as its predecessor, before others do.
@@ -131,7 +84,7 @@ export class ChordLookups extends Lookups<ChordLookup, Overlay, Travel> {
     this.end(lookup, delay + this.reply(lookup))
   }
 
-  protected override finish(lookup: ChordLookup): void {
+  protected override finish(lookup: LookupUnderWay): void {
     if (this.isLost(lookup.key)) this.lost++
     if (lookup.answered) this.latency.record(this.sim.now - lookup.startedAt)
     super.finish(lookup)

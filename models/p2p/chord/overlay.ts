@@ -27,8 +27,8 @@ export interface Overlay {
   predecessor(node: number): number
   /** True where the successor list goes round the whole ring. */
   readonly complete: boolean
-  /** Prefetches what `closestBefore` will read for the first `count` requests; the result is meaningless. */
-  fetch(requests: readonly Request[], count: number): number
+  /** Only for speed: reads the tables of the first `count` requests ahead (prefetch.ts). */
+  prefetch(requests: readonly Request[], count: number): number
   /** Not visible to the nodes: they find out by time-outs. */
   isDead(node: number): boolean
   /** Not visible to the nodes: whether this node is the right answer now. */

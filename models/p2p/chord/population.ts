@@ -3,6 +3,7 @@ import { failedNodes, failures } from '../../shared/overlay/membership.ts'
 import type { Chord } from './parameters.ts'
 import { evenIds, randomId, randomIds, Ring } from './ring.ts'
 import type { Overlay } from './overlay.ts'
+import { prefetchStatic } from './prefetch.ts'
 
 /** The ring on which the keys were stored, and what remains of it after the failures. */
 export interface Population {
@@ -80,11 +81,7 @@ export function atRest({ routed: ring, dead }: Pick<Population, 'routed' | 'dead
     gap: (node) => ring.distance(node, ring.successor(node)),
     finger: (node, exponent) => ring.finger(node, exponent),
     successor: (node, step) => ring.successor(node, step),
-    fetch(requests, count) {
-      let read = 0
-      for (let i = 0; i < count; i++) read += ring.fetch(requests[i]!.at, requests[i]!.key) + dead[requests[i]!.at]!
-      return read
-    },
+    prefetch: (requests, count) => prefetchStatic(ring, dead, requests, count),
     // Not needed: successors are up to date, so no unknown node lies between a key and its owner.
     predecessor: () => -1,
     isDead: (node) => dead[node] !== 0,

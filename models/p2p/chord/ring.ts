@@ -1,4 +1,4 @@
-import { bitsOf, clockwise, idBits, idSpace } from '../../shared/overlay/identifiers.ts'
+import { bitsOf, idBits, idSpace } from '../../shared/overlay/identifiers.ts'
 
 export { clockwise, idBits, idSpace, randomId, randomIds } from '../../shared/overlay/identifiers.ts'
 
@@ -73,14 +73,6 @@ export class Ring {
       )
         fingers[position * levels + level] = choose(position, span, fingers[position * levels + level]!)
     }
-  }
-
-  /** Prefetches the closest finger of a position before an id; the result is meaningless. */
-  fetch(position: number, id: number): number {
-    const { ids, fingers, levels } = this
-    const distance = clockwise(ids[position]!, id)
-    const level = distance > 1 ? idBits - 1 - exponentBelow(distance) : levels
-    return level < levels ? ids[fingers[position * levels + level]!]! : 0
   }
 
   /** The position `step` places further round the ring. */

@@ -5,6 +5,7 @@ import { RunningNetwork } from '../../shared/overlay/running.ts'
 import type { MessageSizes } from '../../shared/overlay/traffic.ts'
 import { closestBefore, distanceToKey, firstBehind, type Overlay, ownsAsFarAsItKnows, type Request } from './overlay.ts'
 import type { Chord } from './parameters.ts'
+import { prefetchRunning } from './prefetch.ts'
 import { clockwise, exponentBelow, idBits, idSpace, randomId, type Ring } from './ring.ts'
 
 type Maintenance = Pick<Chord, 'successors' | 'stabilisePeriod' | 'fingerRounds' | 'fingersPerRound'> & MessageSizes
@@ -35,8 +36,6 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
   protected readonly periods: RandomStream
   /** Dead nodes that the lookup of `find` has met. */
   private readonly avoid: number[] = []
-  /** What one pass of `fetch` hands to the next. */
-  private ahead = new Int32Array(0)
 
   /**
    * Starts from a static ring.
@@ -89,21 +88,8 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
     return this.lists[this.roster.slotOf(node) * this.listed + step - 1]!
   }
 
-  /** One short loop for each read that depends on the one before, so that the reads of all requests overlap. */
-  fetch(requests: readonly Request[], count: number): number {
-    if (this.ahead.length < 2 * count) this.ahead = new Int32Array(2 * count)
-    const { roster, ahead, levels, fingers } = this
-    let read = 0
-    for (let i = 0; i < count; i++) ahead[i] = Math.max(0, roster.slotOf(requests[i]!.at))
-    for (let i = 0; i < count; i++) {
-      const { at, key } = requests[i]!
-      // The leading zeros of the distance; `| 0` takes it modulo the circle.
-      const level = Math.clz32(((key - roster.idOf(at)) / 0x100000) | 0)
-      ahead[count + i] = ahead[i]! * levels + Math.min(level, levels - 1)
-    }
-    for (let i = 0; i < count; i++) ahead[i] = fingers[ahead[count + i]!]!
-    for (let i = 0; i < count; i++) read += roster.slotOf(ahead[i]!)
-    return read
+  prefetch(requests: readonly Request[], count: number): number {
+    return prefetchRunning(this.roster, this.fingers, this.levels, requests, count)
   }
 
   predecessor(node: number): number {

@@ -1,27 +1,28 @@
 import { idBits, idSpace } from '../../shared/overlay/identifiers.ts'
+import type { LookupUnderWay } from '../../shared/overlay/lookup.ts'
 import { type LookupPath, spectatorOf } from '../../contract/model/spectator.ts'
-import { type ChordLookup, ChordLookups } from './lookup.ts'
+import { ChordLookups } from './lookup.ts'
 import { exponentBelow } from './ring.ts'
 
 /** The lookups of an observed run. Each that is answered after a hop or more reports its path. */
 export class ShownLookups extends ChordLookups {
-  private readonly paths = new Map<ChordLookup, LookupPath>()
+  private readonly paths = new Map<LookupUnderWay, LookupPath>()
   private readonly place = (node: number) => [this.network.idOf(node) / idSpace, 0] as const
 
-  protected override contact(lookup: ChordLookup, next: number): number {
+  protected override contact(lookup: LookupUnderWay, next: number): number {
     const path = this.paths.get(lookup) ?? this.newPath(lookup)
     this.paths.set(lookup, { ...path, hops: [...path.hops, [this.place(lookup.at), this.place(next)]] })
     return super.contact(lookup, next)
   }
 
-  protected override finish(lookup: ChordLookup): void {
+  protected override finish(lookup: LookupUnderWay): void {
     const path = this.paths.get(lookup)
     if (path && lookup.answered) spectatorOf(this.sim)!.lookup!(path)
     this.paths.delete(lookup)
     super.finish(lookup)
   }
 
-  private newPath({ origin, key }: ChordLookup): LookupPath {
+  private newPath({ origin, key }: LookupUnderWay): LookupPath {
     const { network, place } = this
     const fingers = new Set([network.successor(origin, 1)])
     for (let exponent = exponentBelow(network.gap(origin)) + 1; exponent < idBits; exponent++)
