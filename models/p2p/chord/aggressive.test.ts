@@ -18,7 +18,7 @@ function wrongTables(running: AggressiveRunning): number[] {
   const { roster } = running
   return Array.from(roster.present()).filter((node) => {
     const after = (span: number): number => roster.atOrAfter((running.idOf(node) + span) % idSpace)
-    for (let exponent = idBits - 1; exponent > exponentBelow(running.gap(node)); exponent--) {
+    for (let exponent = idBits - 1; exponent > exponentBelow(running.successorDistance(node)); exponent--) {
       const finger = running.finger(node, exponent)
       if (finger !== undefined && finger !== after(2 ** exponent)) return true
     }

@@ -2,9 +2,10 @@ import type { Simulation, Tally } from '../../../engine/index.ts'
 import { Lookups, type LookupUnderWay } from '../../shared/overlay/lookup.ts'
 import { Outcomes } from '../../shared/overlay/outcomes.ts'
 import type { Latency } from '../../shared/overlay/underlay.ts'
-import { type Overlay, closestBefore, distanceToKey, firstBehind, ownsAsFarAsItKnows } from './overlay.ts'
+import type { Overlay } from './overlay.ts'
 import type { Chord } from './parameters.ts'
 import { PrefetchedLookup, Prefetcher } from './prefetch.ts'
+import { closestPrecedingNode, distanceToKey, ownerInList, ownsAsFarAsItKnows } from './routing.ts'
 
 /** How lookups travel. */
 export type Travel = Pick<Chord, 'lookups' | 'style' | 'routing' | 'destination' | 'timeout' | 'atDead'> &
@@ -42,13 +43,13 @@ export class ChordLookups extends Lookups<LookupUnderWay, Overlay, Travel> {
     const distance = distanceToKey(overlay, at, key)
     const known = avoid.length
     for (;;) {
-      const next = closestBefore(overlay, at, distance, avoid, this.shortcuts)
+      const next = closestPrecedingNode(overlay, at, distance, avoid, this.shortcuts)
       if (next < 0) break
       if (!overlay.isDead(next)) return this.forward(lookup, next, known)
       avoid.push(next)
       if (p.atDead === 'give up') return this.end(lookup, this.waited(lookup, known))
     }
-    const owner = firstBehind(overlay, at, distance, p.destination === 'owner' ? avoid : undefined)
+    const owner = ownerInList(overlay, at, distance, p.destination === 'owner' ? avoid : undefined)
     this.conclude(lookup, owner, known)
   }
 

@@ -1,8 +1,9 @@
 /** Chord's lookup in messages, on a static or a running ring. */
 import type { Messenger, Purpose } from '../../shared/overlay/messages.ts'
 import { iterative, type OnFound, recursive, type Route, type Step, type Visit } from '../../shared/overlay/routed.ts'
-import { closestBefore, distanceToKey, firstBehind, type Overlay, ownsAsFarAsItKnows } from './overlay.ts'
+import type { Overlay } from './overlay.ts'
 import type { Chord } from './parameters.ts'
+import { closestPrecedingNode, distanceToKey, ownerInList, ownsAsFarAsItKnows } from './routing.ts'
 
 /** Looks a key up. @param first the node to ask first, if the origin is still joining */
 export type Find = (origin: number, key: number, done: OnFound, purpose?: Purpose, first?: number) => void
@@ -60,13 +61,13 @@ class Lookup implements Route {
       return walks ? { kind: 'owner', node: before } : this.answer(at)
     }
     const distance = distanceToKey(overlay, at, key)
-    const next = closestBefore(overlay, at, distance, avoid, p.routing === 'fingers-and-successors')
+    const next = closestPrecedingNode(overlay, at, distance, avoid, p.routing === 'fingers-and-successors')
     if (next >= 0) return { kind: 'next', node: next }
     // A node that has lost its successors does not know the owner, unless it is alone.
     if (overlay.successor(at, 1) === at && overlay.predecessor(at) !== at) return this.answer(-1)
     // A joining node needs a successor that is known to be alive.
     const toOwner = purpose === 'lookup' ? p.destination === 'owner' : this.first !== origin
-    if (!toOwner && purpose === 'lookup') return this.answer(firstBehind(overlay, at, distance))
+    if (!toOwner && purpose === 'lookup') return this.answer(ownerInList(overlay, at, distance))
     const owner = firstUntried(overlay, at, distance, avoid)
     if (!toOwner) return this.answer(owner)
     return owner === origin && p.walkBack !== 'always' ? this.answer(owner) : { kind: 'owner', node: owner }

@@ -78,7 +78,7 @@ export function atRest({ routed: ring, dead }: Pick<Population, 'routed' | 'dead
     complete: listed === ring.size - 1,
     idOf: (node) => ring.ids[node]!,
     distance: (from, to) => ring.distance(from, to),
-    gap: (node) => ring.distance(node, ring.successor(node)),
+    successorDistance: (node) => ring.distance(node, ring.successor(node)),
     finger: (node, exponent) => ring.finger(node, exponent),
     successor: (node, step) => ring.successor(node, step),
     prefetch: (requests, count) => prefetchStatic(ring, dead, requests, count),

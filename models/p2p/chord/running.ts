@@ -3,10 +3,11 @@ import { withRoomFor } from '../../shared/overlay/growing.ts'
 import type { EntryCount } from '../../shared/overlay/roster.ts'
 import { RunningNetwork } from '../../shared/overlay/running.ts'
 import type { MessageSizes } from '../../shared/overlay/traffic.ts'
-import { closestBefore, distanceToKey, firstBehind, type Overlay, ownsAsFarAsItKnows, type Request } from './overlay.ts'
+import type { Overlay, Request } from './overlay.ts'
 import type { Chord } from './parameters.ts'
 import { prefetchRunning } from './prefetch.ts'
 import { clockwise, exponentBelow, idBits, idSpace, randomId, type Ring } from './ring.ts'
+import { closestPrecedingNode, distanceToKey, ownerInList, ownsAsFarAsItKnows } from './routing.ts'
 
 type Maintenance = Pick<Chord, 'successors' | 'stabilisePeriod' | 'fingerRounds' | 'fingersPerRound'> & MessageSizes
 
@@ -74,7 +75,7 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
     return clockwise(this.roster.idOf(from), this.roster.idOf(to)) || idSpace
   }
 
-  gap(node: number): number {
+  successorDistance(node: number): number {
     return this.roster.doubles[gapAt(node)]!
   }
 
@@ -229,7 +230,7 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
 
   /** Number of fingers that reach beyond the successor, the widest first; they alone are refreshed. */
   protected reaching(node: number): number {
-    return this.levelsBeyond(this.gap(node))
+    return this.levelsBeyond(this.successorDistance(node))
   }
 
   protected levelsBeyond(distance: number): number {
@@ -253,8 +254,8 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
     let node = from
     for (;;) {
       const distance = distanceToKey(this, node, key)
-      const next = closestBefore(this, node, distance, avoid, true)
-      if (next < 0) return this.walkBack(firstBehind(this, node, distance), key)
+      const next = closestPrecedingNode(this, node, distance, avoid, true)
+      if (next < 0) return this.walkBack(ownerInList(this, node, distance), key)
       if (this.isDead(next)) {
         avoid.push(next)
         traffic.maintain(1, 1)

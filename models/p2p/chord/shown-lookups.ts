@@ -25,7 +25,7 @@ export class ShownLookups extends ChordLookups {
   private newPath({ origin, key }: LookupUnderWay): LookupPath {
     const { network, place } = this
     const fingers = new Set([network.successor(origin, 1)])
-    for (let exponent = exponentBelow(network.gap(origin)) + 1; exponent < idBits; exponent++)
+    for (let exponent = exponentBelow(network.successorDistance(origin)) + 1; exponent < idBits; exponent++)
       fingers.add(network.finger(origin, exponent) ?? -1)
     const entries = [...fingers].filter((node) => node >= 0 && node !== origin && !network.isDead(node)).map(place)
     return { origin: place(origin), key: [key / idSpace, 0], hops: [], table: { name: 'live fingers', entries } }

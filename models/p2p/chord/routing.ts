@@ -1,0 +1,101 @@
+/**
+ * Chord's routing rule. A node that is asked for a key passes the lookup to the closest preceding node: the entry of
+ * its tables that is nearest to the key and still strictly before it, clockwise. If there is none, the node is the
+ * predecessor of the key, and its first live successor owns the key.
+ *
+ *     n.find_successor(key):
+ *       if key is in (n, n.successor]: return n.successor
+ *       return n.closest_preceding_node(key).find_successor(key)
+ *
+ *     n.closest_preceding_node(key):
+ *       for each finger, from the longest to the shortest:
+ *         if the finger is in (n, key): return it
+ *
+ * The code compares clockwise distances from n: an entry is in (n, key) if its distance is less than that of the key.
+ * Entries that have timed out are skipped. The callers repeat the rule hop by hop, as `advance` in lookup.ts does.
+ * @source Stoica et al., Chord, IEEE/ACM Transactions on Networking 11(1), 2003
+ */
+import { none, type Overlay } from './overlay.ts'
+import { clockwise, exponentBelow, idSpace } from './ring.ts'
+
+/**
+ * The next hop of a lookup; `none` if the node knows of no other before the key.
+ * @param distance from the node to the key
+ * @param avoid the nodes that have timed out
+ * @param shortcuts whether the successor list competes with the fingers; otherwise it serves only where no finger does
+ */
+export function closestPrecedingNode(
+  overlay: Overlay,
+  node: number,
+  distance: number,
+  avoid: readonly number[],
+  shortcuts: boolean,
+): number {
+  // The key is in (node, successor].
+  if (distance <= overlay.successorDistance(node)) return none
+  const finger = closestPrecedingFinger(overlay, node, distance, avoid)
+  return finger !== none && !shortcuts ? finger : closestPrecedingInList(overlay, node, distance, avoid, finger)
+}
+
+/** The longest finger before the key. The search starts at the longest span, 2^exponent, that ends before the key. */
+function closestPrecedingFinger(overlay: Overlay, node: number, distance: number, avoid: readonly number[]): number {
+  const successorExponent = exponentBelow(overlay.successorDistance(node))
+  for (let exponent = exponentBelow(distance); exponent > successorExponent; exponent--) {
+    const finger = overlay.finger(node, exponent)
+    // The table keeps no finger this short, so the successor list has to serve.
+    if (finger === undefined) return none
+    if (finger !== none && overlay.distance(node, finger) < distance && !isAmong(avoid, finger)) return finger
+  }
+  // All shorter fingers point to the successor.
+  const successor = overlay.successor(node, 1)
+  return isAmong(avoid, successor) ? none : successor
+}
+
+/** The last entry of the successor list before the key, or `finger` if that is closer to the key. */
+function closestPrecedingInList(
+  overlay: Overlay,
+  node: number,
+  distance: number,
+  avoid: readonly number[],
+  finger: number,
+): number {
+  for (let step = overlay.listed; step > 0; step--) {
+    const entry = overlay.successor(node, step)
+    if (entry === none || overlay.distance(node, entry) >= distance || isAmong(avoid, entry)) continue
+    return finger !== none && overlay.distance(node, finger) > overlay.distance(node, entry) ? finger : entry
+  }
+  return finger
+}
+
+/**
+ * The owner of a key as far as its predecessor knows: the first live entry of the successor list at or after the key;
+ * `none` if all are dead.
+ * @param distance from the node to the key
+ * @param contacted gains the dead entries that were tried first
+ */
+export function ownerInList(overlay: Overlay, node: number, distance: number, contacted?: number[]): number {
+  for (let step = 1; step <= overlay.listed; step++) {
+    const entry = overlay.successor(node, step)
+    if (entry === none || overlay.distance(node, entry) < distance) continue
+    if (!overlay.isDead(entry)) return entry
+    if (contacted !== undefined && !contacted.includes(entry)) contacted.push(entry)
+  }
+  // A list that covers the whole ring shows that no other node is alive.
+  return overlay.complete ? node : none
+}
+
+/** True when the key lies between the live predecessor that a node knows of and the node, or when it knows of none. */
+export function ownsAsFarAsItKnows(overlay: Overlay, node: number, key: number): boolean {
+  const before = overlay.predecessor(node)
+  return before === none || distanceToKey(overlay, before, key) <= overlay.distance(before, node)
+}
+
+/** Distance from a node to a key. Its own id is a full circle away, so that lookup is routed like any other. */
+export function distanceToKey(overlay: Overlay, node: number, key: number): number {
+  return clockwise(overlay.idOf(node), key) || idSpace
+}
+
+/** Skips the call of `includes` in the common case that a lookup has met no dead node. */
+function isAmong(avoid: readonly number[], node: number): boolean {
+  return avoid.length > 0 && avoid.includes(node)
+}
