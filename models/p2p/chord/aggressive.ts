@@ -1,3 +1,4 @@
+import { none } from './overlay.ts'
 import { clockwise, idBits, idSpace } from './ring.ts'
 import { Running, spanOf } from './running.ts'
 
@@ -9,36 +10,36 @@ import { Running, spanOf } from './running.ts'
 export class AggressiveRunning extends Running {
   override join(): number {
     const node = super.join()
-    if (node >= 0) this.announce(node)
+    if (node !== none) this.announce(node)
     return node
   }
 
   /** A new node tells its predecessor, corrects the fingers that it has copied, and enters itself in those of others. */
   private announce(node: number): void {
     const before = this.predecessor(node)
-    if (before >= 0) {
+    if (before !== none) {
       this.traffic.maintain(1, 1)
       this.stabilise(before)
     }
     const start = this.roster.slotOf(node) * this.levels
     for (let level = 0, last = this.reaching(node); level < last; level++) {
       const finger = this.findNear(node, level, (this.idOf(node) + spanOf(level)) % idSpace)
-      if (finger >= 0) this.fingers[start + level] = finger
+      if (finger !== none) this.fingers[start + level] = finger
     }
-    if (before >= 0) this.updateOthers(node, before)
+    if (before !== none) this.updateOthers(node, before)
   }
 
   /** Points to a new node the fingers that start between its predecessor and itself, the widest first. */
   private updateOthers(node: number, before: number): void {
     // Narrower fingers do not reach beyond the predecessor from any other node.
     const second = this.predecessor(before)
-    const last = this.reaching(second < 0 ? before : second)
+    const last = this.reaching(second === none ? before : second)
     let first = node
     for (let level = 0; level < last; level++) {
       const span = spanOf(level)
       // The node found for twice the span has a finger halfway.
       first = this.findNear(first, level, clockwise(span, this.idOf(before) + 1))
-      if (first < 0) return
+      if (first === none) return
       for (let other = first, left = Infinity; !this.isDead(other); other = this.successor(other, 1)) {
         const distance = this.distance(other, node)
         if (distance < span || distance >= left || distance >= span + this.distance(before, node)) break

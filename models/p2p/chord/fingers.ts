@@ -3,14 +3,18 @@ import type { Simulation } from '../../../engine/index.ts'
 import { startPolicy } from '../../definition.ts'
 import type { Latency } from '../../shared/overlay/underlay.ts'
 import { type FingerCandidate, fingerChoice } from '../../shared/policies/finger-choice.ts'
+import { none } from './overlay.ts'
 import type { Chord } from './parameters.ts'
 import { clockwise, idSpace, type Ring } from './ring.ts'
 import type { Running } from './running.ts'
 
-/** The nodes of a ring, as far as a node that chooses can find them. */
+/** Stands for a dead entry of a successor list. Unlike `none`, it does not end the search for candidates. */
+const deadEntry = -2
+
+/** The ring as it is seen by a node that chooses a finger. */
 interface Candidates {
   idOf(node: number): number
-  /** The node that is so many places after another; -1 if that is not known, and -2 if it is dead. */
+  /** The node `step` places after another; `none` if it is not known, and `deadEntry` if it is dead. */
   successor(node: number, step: number): number
   /** The one-way latency, s. It is asked for at most once for each candidate. */
   readonly probe: Latency
@@ -57,8 +61,8 @@ export function fingerChooser(
     const candidates: Candidate[] = []
     for (let step = 0, reached = span - 1; step < p.fingerCandidates; step++) {
       const next = step === 0 ? first : ring.successor(first, step)
-      if (next === -2) continue
-      if (next < 0) break
+      if (next === deadEntry) continue
+      if (next === none) break
       const id = ring.idOf(next)
       const distance = clockwise(own, id)
       if (distance <= reached || distance >= 2 * span) break
@@ -82,8 +86,8 @@ export function chooseWhileRunning(ring: Running, latency: Latency, choose: Choo
   const candidates: Candidates = {
     idOf: (node) => ring.idOf(node),
     successor(node, step) {
-      const entry = step <= ring.listed ? ring.successor(node, step) : -1
-      return entry >= 0 && ring.isDead(entry) ? -2 : entry
+      const entry = step <= ring.listed ? ring.successor(node, step) : none
+      return entry !== none && ring.isDead(entry) ? deadEntry : entry
     },
     probe(from, to) {
       // The probe and its reply, and the entry of the list that has named the node.

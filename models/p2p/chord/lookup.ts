@@ -2,7 +2,7 @@ import type { Simulation, Tally } from '../../../engine/index.ts'
 import { Lookups, type LookupUnderWay } from '../../shared/overlay/lookup.ts'
 import { Outcomes } from '../../shared/overlay/outcomes.ts'
 import type { Latency } from '../../shared/overlay/underlay.ts'
-import type { Overlay } from './overlay.ts'
+import { none, type Overlay } from './overlay.ts'
 import type { Chord } from './parameters.ts'
 import { PrefetchedLookup, Prefetcher } from './prefetch.ts'
 import { closestPrecedingNode, distanceToKey, ownerInList, ownsAsFarAsItKnows } from './routing.ts'
@@ -44,7 +44,7 @@ export class ChordLookups extends Lookups<LookupUnderWay, Overlay, Travel> {
     const known = avoid.length
     for (;;) {
       const next = closestPrecedingNode(overlay, at, distance, avoid, this.shortcuts)
-      if (next < 0) break
+      if (next === none) break
       if (!overlay.isDead(next)) return this.forward(lookup, next, known)
       avoid.push(next)
       if (p.atDead === 'give up') return this.end(lookup, this.waited(lookup, known))
@@ -69,13 +69,13 @@ export class ChordLookups extends Lookups<LookupUnderWay, Overlay, Travel> {
     let delay = this.waited(lookup, known)
     let owner = found
     // A recently joined node may lie in between: the owner learns of it, as its predecessor, before others do.
-    while (owner >= 0 && this.p.walkBack !== 'never' && !ownsAsFarAsItKnows(this.network, owner, lookup.key)) {
+    while (owner !== none && this.p.walkBack !== 'never' && !ownsAsFarAsItKnows(this.network, owner, lookup.key)) {
       delay += this.contact(lookup, owner)
       lookup.at = owner
       lookup.hops++
       owner = this.network.predecessor(owner)
     }
-    lookup.answered = owner >= 0
+    lookup.answered = owner !== none
     lookup.right = lookup.answered && this.network.isOwner(owner, lookup.key)
     if (lookup.answered && this.p.destination === 'owner' && owner !== lookup.origin) {
       delay += this.contact(lookup, owner)

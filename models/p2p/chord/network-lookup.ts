@@ -1,7 +1,7 @@
 /** Chord's lookup in messages, on a static or a running ring. */
 import type { Messenger, Purpose } from '../../shared/overlay/messages.ts'
 import { iterative, type OnFound, recursive, type Route, type Step, type Visit } from '../../shared/overlay/routed.ts'
-import type { Overlay } from './overlay.ts'
+import { none, type Overlay } from './overlay.ts'
 import type { Chord } from './parameters.ts'
 import { closestPrecedingNode, distanceToKey, ownerInList, ownsAsFarAsItKnows } from './routing.ts'
 
@@ -54,7 +54,7 @@ class Lookup implements Route {
 
   step({ at, isOwner }: Visit, avoid: readonly number[]): Step {
     const { overlay, p, key, origin, purpose } = this
-    if (p.atDead === 'give up' && purpose === 'lookup' && avoid.length > 0) return this.answer(-1)
+    if (p.atDead === 'give up' && purpose === 'lookup' && avoid.length > 0) return this.answer(none)
     if (isOwner) {
       const before = overlay.predecessor(at)
       const walks = p.walkBack === 'always' && !ownsAsFarAsItKnows(overlay, at, key) && !avoid.includes(before)
@@ -62,9 +62,9 @@ class Lookup implements Route {
     }
     const distance = distanceToKey(overlay, at, key)
     const next = closestPrecedingNode(overlay, at, distance, avoid, p.routing === 'fingers-and-successors')
-    if (next >= 0) return { kind: 'next', node: next }
+    if (next !== none) return { kind: 'next', node: next }
     // A node that has lost its successors does not know the owner, unless it is alone.
-    if (overlay.successor(at, 1) === at && overlay.predecessor(at) !== at) return this.answer(-1)
+    if (overlay.successor(at, 1) === at && overlay.predecessor(at) !== at) return this.answer(none)
     // A joining node needs a successor that is known to be alive.
     const toOwner = purpose === 'lookup' ? p.destination === 'owner' : this.first !== origin
     if (!toOwner && purpose === 'lookup') return this.answer(ownerInList(overlay, at, distance))
@@ -74,15 +74,15 @@ class Lookup implements Route {
   }
 
   private answer(node: number): Step {
-    return { kind: 'answer', node, right: node >= 0 && this.overlay.isOwner(node, this.key) }
+    return { kind: 'answer', node, right: node !== none && this.overlay.isOwner(node, this.key) }
   }
 }
 
-/** The first entry of a successor list at or after the key that has not timed out; -1 if there is none. */
+/** The first entry of a successor list at or after the key that has not timed out; otherwise `none`. */
 function firstUntried(overlay: Overlay, node: number, distance: number, avoid: readonly number[]): number {
   for (let step = 1; step <= overlay.listed; step++) {
     const entry = overlay.successor(node, step)
-    if (entry >= 0 && overlay.distance(node, entry) >= distance && !avoid.includes(entry)) return entry
+    if (entry !== none && overlay.distance(node, entry) >= distance && !avoid.includes(entry)) return entry
   }
-  return overlay.complete ? node : -1
+  return overlay.complete ? node : none
 }

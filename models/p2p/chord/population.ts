@@ -2,7 +2,7 @@ import type { RandomStream, Simulation } from '../../../engine/index.ts'
 import { failedNodes, failures } from '../../shared/overlay/membership.ts'
 import type { Chord } from './parameters.ts'
 import { evenIds, randomId, randomIds, Ring } from './ring.ts'
-import type { Overlay } from './overlay.ts'
+import { none, type Overlay } from './overlay.ts'
 import { prefetchStatic } from './prefetch.ts'
 
 /** The ring on which the keys were stored, and what remains of it after the failures. */
@@ -83,7 +83,7 @@ export function atRest({ routed: ring, dead }: Pick<Population, 'routed' | 'dead
     successor: (node, step) => ring.successor(node, step),
     prefetch: (requests, count) => prefetchStatic(ring, dead, requests, count),
     // Not needed: successors are up to date, so no unknown node lies between a key and its owner.
-    predecessor: () => -1,
+    predecessor: () => none,
     isDead: (node) => dead[node] !== 0,
     // The first live entry of a correct list is the owner.
     isOwner: () => true,

@@ -3,7 +3,7 @@ import { withRoomFor } from '../../shared/overlay/growing.ts'
 import type { EntryCount } from '../../shared/overlay/roster.ts'
 import { RunningNetwork } from '../../shared/overlay/running.ts'
 import type { MessageSizes } from '../../shared/overlay/traffic.ts'
-import type { Overlay, Request } from './overlay.ts'
+import { none, type Overlay, type Request } from './overlay.ts'
 import type { Chord } from './parameters.ts'
 import { prefetchRunning } from './prefetch.ts'
 import { clockwise, exponentBelow, idBits, idSpace, randomId, type Ring } from './ring.ts'
@@ -47,7 +47,7 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
     this.periods = sim.stream('stabilisation')
     this.listed = p.successors
     this.levels = ring.levels
-    this.lists = new Int32Array(expected * this.listed).fill(-1)
+    this.lists = new Int32Array(expected * this.listed).fill(none)
     this.fingers = new Int32Array(expected * this.levels)
     // Positions, numbers and slots are the same at the start.
     for (let node = 0; node < ring.size; node++) {
@@ -95,7 +95,7 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
 
   predecessor(node: number): number {
     const known = this.roster.words[predecessorAt(node)]!
-    return known >= 0 && this.isDead(known) ? -1 : known
+    return known !== none && this.isDead(known) ? none : known
   }
 
   isDead(node: number): boolean {
@@ -118,8 +118,8 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
   join(): number {
     const id = randomId(this.newcomers)
     const successor = this.find(this.roster.anyone(this.newcomers), id)
-    const node = successor < 0 ? -1 : this.enter(id)
-    if (node < 0) return -1
+    const node = successor === none ? none : this.enter(id)
+    if (node === none) return none
     const slot = this.roster.slotOf(node)
     this.lists = withRoomFor(this.lists, (slot + 1) * this.listed)
     this.fingers = withRoomFor(this.fingers, (slot + 1) * this.levels)
@@ -157,14 +157,14 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
   protected stabilise(node: number): void {
     const { traffic } = this
     let successor = this.firstLiveSuccessor(node)
-    if (successor < 0) successor = this.nearestLiveFinger(node)
-    if (successor < 0) successor = this.roster.anyone(this.newcomers)
+    if (successor === none) successor = this.nearestLiveFinger(node)
+    if (successor === none) successor = this.roster.anyone(this.newcomers)
     // Asks for the predecessor and the list.
     traffic.maintain(2, 1 + this.listed)
     // One step a round, as in the papers, does not keep up with joins in quick succession.
     for (;;) {
       const between = this.predecessor(successor)
-      if (between < 0 || this.distance(node, between) >= this.distance(node, successor)) break
+      if (between === none || this.distance(node, between) >= this.distance(node, successor)) break
       this.stepOver(node, successor, between)
       successor = between
       traffic.maintain(2, 1 + this.listed)
@@ -172,7 +172,7 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
     // Notify.
     traffic.maintain(1, 1)
     const known = this.predecessor(successor)
-    if (known < 0 || this.distance(known, node) < this.distance(known, successor))
+    if (known === none || this.distance(known, node) < this.distance(known, successor))
       this.roster.words[predecessorAt(successor)] = node
     this.copyList(node, successor)
   }
@@ -188,11 +188,11 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
   private firstLiveSuccessor(node: number): number {
     for (let step = 1; step <= this.listed; step++) {
       const entry = this.successor(node, step)
-      if (entry < 0) continue
+      if (entry === none) continue
       if (!this.isDead(entry)) return entry
       this.traffic.maintain(1, 0)
     }
-    return -1
+    return none
   }
 
   /** Fallback when all successors have left: the walk back from a finger is long but reaches the next node. */
@@ -200,11 +200,11 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
     const start = this.roster.slotOf(node) * this.levels
     for (let level = this.levels - 1; level >= 0; level--) {
       const finger = this.fingers[start + level]!
-      if (finger < 0 || finger === node) continue
+      if (finger === none || finger === node) continue
       if (!this.isDead(finger)) return finger
       this.traffic.maintain(1, 0)
     }
-    return -1
+    return none
   }
 
   private copyList(node: number, successor: number): void {
@@ -241,13 +241,13 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
   private fixFinger(node: number, level: number): number {
     const start = this.idOf(node) + spanOf(level)
     const finger = this.find(node, start < idSpace ? start : start - idSpace)
-    if (finger >= 0)
+    if (finger !== none)
       this.fingers[this.roster.slotOf(node) * this.levels + level] =
         this.chooseFinger?.(node, spanOf(level), finger) ?? finger
     return level + 1 < this.reaching(node) ? level + 1 : 0
   }
 
-  /** The owner of a key as an iterative lookup from the given node finds it, without delay; -1 if it gets stuck. */
+  /** The owner of a key as an iterative lookup from the given node finds it, without delay; `none` if it gets stuck. */
   protected find(from: number, key: number): number {
     const { avoid, traffic } = this
     if (avoid.length > 0) avoid.length = 0
@@ -255,7 +255,7 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
     for (;;) {
       const distance = distanceToKey(this, node, key)
       const next = closestPrecedingNode(this, node, distance, avoid, true)
-      if (next < 0) return this.walkBack(ownerInList(this, node, distance), key)
+      if (next === none) return this.walkBack(ownerInList(this, node, distance), key)
       if (this.isDead(next)) {
         avoid.push(next)
         traffic.maintain(1, 1)
@@ -266,10 +266,10 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
     }
   }
 
-  /** Follows predecessors from a node at or after a key to its owner; -1 from -1. */
+  /** Follows predecessors from a node at or after a key to its owner. It passes `none` through. */
   protected walkBack(from: number, key: number): number {
     let owner = from
-    while (owner >= 0 && !ownsAsFarAsItKnows(this, owner, key)) {
+    while (owner !== none && !ownsAsFarAsItKnows(this, owner, key)) {
       this.traffic.maintain(2, 2)
       owner = this.predecessor(owner)
     }

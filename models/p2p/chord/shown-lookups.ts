@@ -2,6 +2,7 @@ import { idBits, idSpace } from '../../shared/overlay/identifiers.ts'
 import type { LookupUnderWay } from '../../shared/overlay/lookup.ts'
 import { type LookupPath, spectatorOf } from '../../contract/model/spectator.ts'
 import { ChordLookups } from './lookup.ts'
+import { none } from './overlay.ts'
 import { exponentBelow } from './ring.ts'
 
 /** The lookups of an observed run. Each that is answered after a hop or more reports its path. */
@@ -26,8 +27,8 @@ export class ShownLookups extends ChordLookups {
     const { network, place } = this
     const fingers = new Set([network.successor(origin, 1)])
     for (let exponent = exponentBelow(network.successorDistance(origin)) + 1; exponent < idBits; exponent++)
-      fingers.add(network.finger(origin, exponent) ?? -1)
-    const entries = [...fingers].filter((node) => node >= 0 && node !== origin && !network.isDead(node)).map(place)
+      fingers.add(network.finger(origin, exponent) ?? none)
+    const entries = [...fingers].filter((node) => node !== none && node !== origin && !network.isDead(node)).map(place)
     return { origin: place(origin), key: [key / idSpace, 0], hops: [], table: { name: 'live fingers', entries } }
   }
 }
