@@ -1,6 +1,6 @@
 import { none } from './overlay.ts'
-import { clockwise, idBits, idSpace } from './ring.ts'
-import { Running, spanOf } from './running.ts'
+import { clockwise, exponentOf, idSpace, spanOf } from './ring.ts'
+import { Running } from './running.ts'
 
 /**
  * A ring whose tables each join corrects at once. The paper searches for each finger from the new node, in O(log^2 n)
@@ -21,19 +21,19 @@ export class AggressiveRunning extends Running {
       this.traffic.maintain(1, 1)
       this.stabilise(before)
     }
-    const start = this.roster.slotOf(node) * this.levels
-    for (let level = 0, last = this.reaching(node); level < last; level++) {
+    const start = this.fingerRow(node)
+    for (let level = 0, last = this.fingersInUse(node); level < last; level++) {
       const finger = this.findNear(node, level, (this.idOf(node) + spanOf(level)) % idSpace)
       if (finger !== none) this.fingers[start + level] = finger
     }
     if (before !== none) this.updateOthers(node, before)
   }
 
-  /** Points to a new node the fingers that start between its predecessor and itself, the widest first. */
+  /** Updates the fingers of other nodes that start between a new node's predecessor and itself, the widest first. */
   private updateOthers(node: number, before: number): void {
     // Narrower fingers do not reach beyond the predecessor from any other node.
     const second = this.predecessor(before)
-    const last = this.reaching(second === none ? before : second)
+    const last = this.fingersInUse(second === none ? before : second)
     let first = node
     for (let level = 0; level < last; level++) {
       const span = spanOf(level)
@@ -44,7 +44,7 @@ export class AggressiveRunning extends Running {
         const distance = this.distance(other, node)
         if (distance < span || distance >= left || distance >= span + this.distance(before, node)) break
         left = distance
-        this.fingers[this.roster.slotOf(other) * this.levels + level] = node
+        this.fingers[this.fingerRow(other) + level] = node
         this.traffic.maintain(2, 2)
       }
     }
@@ -52,7 +52,7 @@ export class AggressiveRunning extends Running {
 
   /** Like `find`, for a key that is close to a finger of the node: asks that finger first. */
   private findNear(node: number, level: number, key: number): number {
-    const near = level < this.reaching(node) ? this.finger(node, idBits - 1 - level)! : this.successor(node, 1)
+    const near = level < this.fingersInUse(node) ? this.finger(node, exponentOf(level))! : this.successor(node, 1)
     const isDead = this.isDead(near)
     this.traffic.maintain(isDead ? 1 : 2, isDead ? 1 : 2)
     if (isDead) return this.find(node, key)

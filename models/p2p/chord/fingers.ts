@@ -20,7 +20,10 @@ interface Candidates {
   readonly probe: Latency
 }
 
-/** Gives the finger of a node for the interval from `span` to twice `span` ahead. @param first the first node from `span` on */
+/**
+ * Chooses the finger of a node for the interval from `span` to twice `span` ahead of it.
+ * @param first the first node at or after the start of the interval
+ */
 export type ChooseFinger = (ring: Candidates, node: number, span: number, first: number) => number
 
 class Candidate implements FingerCandidate {
@@ -75,7 +78,7 @@ export function fingerChooser(
   }
 }
 
-/** Chooses all fingers of a ring, at no cost. */
+/** Chooses all fingers of a static ring. This takes no time and no messages. */
 export function chooseAtRest(ring: Ring, probe: Latency, choose: ChooseFinger): void {
   const candidates = { idOf: (node: number) => ring.ids[node]!, successor: ring.successor.bind(ring), probe }
   ring.replaceFingers((node, span, first) => choose(candidates, node, span, first))

@@ -11,7 +11,7 @@ import { closestPrecedingNode, distanceToKey, ownerInList, ownsAsFarAsItKnows } 
 export type Travel = Pick<Chord, 'lookups' | 'style' | 'routing' | 'destination' | 'timeout' | 'atDead'> &
   Partial<Pick<Chord, 'walkBack'>>
 
-/** Chord's routing: each hop goes to the closest known node before the key, until one knows the key's owner. */
+/** Lookups without a network. Each hop is one event, which applies the rule of routing.ts at the node reached. */
 export class ChordLookups extends Lookups<LookupUnderWay, Overlay, Travel> {
   readonly latency: Tally
   /** Lookups for keys of which no copy was left. */
@@ -33,7 +33,7 @@ export class ChordLookups extends Lookups<LookupUnderWay, Overlay, Travel> {
     return new PrefetchedLookup(this, this.prefetcher)
   }
 
-  /** The lookup has arrived somewhere: it is forwarded, or it ends. */
+  /** The lookup has arrived at a node, which forwards it to the closest preceding live node, or names the owner. */
   advance(lookup: LookupUnderWay): void {
     if (this.prefetcher.hasBatch) this.prefetcher.prefetch(this.network)
     if (lookup.over) return this.finish(lookup)
@@ -41,6 +41,7 @@ export class ChordLookups extends Lookups<LookupUnderWay, Overlay, Travel> {
     const { at, key, avoid } = lookup
     if (overlay.isDead(at)) return this.stepBack(lookup)
     const distance = distanceToKey(overlay, at, key)
+    // The dead nodes met at earlier hops. Each that is added here costs a time-out.
     const known = avoid.length
     for (;;) {
       const next = closestPrecedingNode(overlay, at, distance, avoid, this.shortcuts)

@@ -39,7 +39,7 @@ export default defineModel({
     ...messageDefaults,
   },
   network: {
-    // At a rate of churn the number of nodes wanders.
+    // With a churnRate the number of nodes is a random walk, so there are spare hosts.
     roles: { nodes: (p) => (p.churnRate > 0 ? 2 * p.nodes : p.nodes) },
     optional: true,
     replaces: { latency: 'latency', latencyScope: 'jitter' },
@@ -207,17 +207,17 @@ export default defineModel({
   },
   build(sim, p, network) {
     const sessions = p.protocol === 'running'
-    const moving = sessions || p.churnRate > 0
+    const maintained = sessions || p.churnRate > 0
     const population = populate(sim, p)
     const loads = storeKeys(population, p.nodes, p.keys, sim.stream('stored keys')).sort()
     const start =
       sessions && presentAtStart(p) < p.nodes
         ? new Ring(randomIds(presentAtStart(p), sim.stream('ids')), p.nodes)
         : population.routed
-    if (!moving) showRingAtRest(sim, population.routed.ids, population.dead)
+    if (!maintained) showRingAtRest(sim, population.routed.ids, population.dead)
     const { lookups, running } = network
-      ? inMessages(network, p, population, start, moving)
-      : computed(sim, p, population, start, moving)
+      ? onNetwork(network, p, population, start, maintained)
+      : withoutNetwork(sim, p, population, start, maintained)
     const { outcomes } = lookups
     const responses = observe(sim, outcomes, running)
 
@@ -246,7 +246,7 @@ export default defineModel({
         p90Latency: outcomes.latencies,
         p99Latency: outcomes.latencies.quantile(0.99),
         unansweredShare: outcomes.perLookup(ended - answered),
-        lostShare: moving ? undefined : outcomes.perLookup(lookups.lost),
+        lostShare: maintained ? undefined : outcomes.perLookup(lookups.lost),
         misledShare: running && running.misled / running.inspected,
         keysMean: loads.reduce((sum, load) => sum + load, 0) / p.nodes,
         keysP1: perHost(quantileOfSorted(loads, 0.01)),
@@ -260,20 +260,20 @@ export default defineModel({
 })
 
 /** The lookups of a run, and the ring if it is maintained. */
-interface Form {
+interface Setup {
   readonly lookups: Pick<ChordLookups, 'start' | 'outcomes' | 'lost'> & { readonly latency?: Tally }
   readonly running: Running | undefined
 }
 
-/** Without a network, the time of each hop is looked up, and maintenance takes none. */
-function computed(sim: Simulation, p: Chord, population: Population, start: Ring, moving: boolean): Form {
+/** Without a network, each hop takes the latency between its hosts, and maintenance takes no time. */
+function withoutNetwork(sim: Simulation, p: Chord, population: Population, start: Ring, maintained: boolean): Setup {
   const between = latencyModel(sim, p.latency, p.latencyScope)
-  const latency: Latency = moving
+  const latency: Latency = maintained
     ? between
     : (from, to) => between(population.routedHostOf(from), population.routedHostOf(to))
   const choose = fingerChooser(sim, p)
   if (choose !== undefined) chooseAtRest(start, latency, choose)
-  const running = moving ? new (p.join === 'lazy' ? Running : AggressiveRunning)(sim, start, p.nodes, p) : undefined
+  const running = maintained ? new (p.join === 'lazy' ? Running : AggressiveRunning)(sim, start, p.nodes, p) : undefined
   if (choose !== undefined && running !== undefined) chooseWhileRunning(running, latency, choose)
   const lookups = new (spectatorOf(sim)?.lookup ? ShownLookups : ChordLookups)(
     sim,
@@ -285,15 +285,16 @@ function computed(sim: Simulation, p: Chord, population: Population, start: Ring
   return { lookups, running }
 }
 
-function inMessages(network: ModelNetwork, p: Chord, population: Population, start: Ring, moving: boolean): Form {
+/** On a network, lookups and maintenance send every message. */
+function onNetwork(network: ModelNetwork, p: Chord, population: Population, start: Ring, maintained: boolean): Setup {
   const { sim } = network
   const outcomes = new Outcomes(sim)
   const messenger = new Messenger(network, outcomes, p)
-  messenger.settle(start.size, moving ? undefined : population.routedHostOf)
+  messenger.settle(start.size, maintained ? undefined : population.routedHostOf)
   messenger.nodes = { isAlive: (node) => population.dead[node] === 0, traffic: undefined }
   const choose = fingerChooser(sim, p)
   if (choose !== undefined) chooseAtRest(start, (from, to) => messenger.latency(from, to), choose)
-  const running = moving ? new Protocol(messenger, start, p, choose) : undefined
+  const running = maintained ? new Protocol(messenger, start, p, choose) : undefined
   // A lookup may take a live node for dead, so that even on a static ring its answer can be wrong.
   const isOwner = (node: number, key: number): boolean => {
     let owner = start.ownerOf(key)

@@ -24,7 +24,7 @@ export function finder(
     travel(messenger, new Lookup(overlay, p, miss, origin, first, purpose, key), done)
 }
 
-/** An object, not closures: among many nodes, each of those would cost a cache miss in every step. */
+/** One lookup. It is an object because, in a large ring, each closure would cost a cache miss at every step. */
 class Lookup implements Route {
   readonly miss: Route['miss']
   readonly origin: number

@@ -5,6 +5,11 @@ export { clockwise, idBits, idSpace, randomId, randomIds } from '../../shared/ov
 /** Finger levels kept beyond log2 of the node count. Shorter fingers would nearly always point to the successor. */
 const spareBits = 8
 
+/** Finger tables are indexed by level, the longest finger first: that of level i spans 2^(51 - i). */
+export const levelOf = (exponent: number): number => idBits - 1 - exponent
+export const exponentOf = (level: number): number => idBits - 1 - level
+export const spanOf = (level: number): number => idSpace / 2 / (1 << level)
+
 /** `count` ids in ascending order, as far apart as they can be. */
 export function evenIds(count: number): Float64Array {
   return Float64Array.from({ length: count }, (_, i) => Math.floor((i / count) * idSpace))
@@ -28,7 +33,7 @@ export class Ring {
 
   /**
    * @param ids distinct, ascending, at least one
-   * @param expected number of nodes that the fingers are to reach far enough for
+   * @param expected number of nodes that the ring may grow to, which decides how many fingers are kept
    */
   constructor(ids: Float64Array, expected = ids.length) {
     this.size = ids.length
@@ -54,9 +59,9 @@ export class Ring {
     return distance <= 0 ? distance + idSpace : distance
   }
 
-  /** The finger of a position that spans 2^exponent; undefined where only the successor can be meant. */
+  /** The finger of a position that spans 2^exponent; undefined if the table keeps no finger that short. */
   finger(position: number, exponent: number): number | undefined {
-    const level = idBits - 1 - exponent
+    const level = levelOf(exponent)
     return level < this.levels ? this.fingers[position * this.levels + level] : undefined
   }
 
@@ -89,18 +94,19 @@ export class Ring {
     }
   }
 
-  /** The finger of a level moves forward with the position: one sweep for all, without searching. */
+  /** Fills each level in one sweep: as the position moves forward, so does its finger, and no search is needed. */
   private fillFingers(): void {
     const { ids, size, levels, fingers } = this
     for (let level = 0, span = idSpace / 2; level < levels; level++, span /= 2) {
       let target = 0
-      let turns = 0
+      // It is added to the id of the target once that has wrapped round the circle.
+      let wrap = 0
       for (let position = 0; position < size; position++) {
         const wanted = ids[position]! + span
-        while (ids[target]! + turns < wanted) {
+        while (ids[target]! + wrap < wanted) {
           if (++target === size) {
             target = 0
-            turns += idSpace
+            wrap += idSpace
           }
         }
         fingers[position * levels + level] = target

@@ -6,23 +6,24 @@ import type { MessageSizes } from '../../shared/overlay/traffic.ts'
 import { none, type Overlay, type Request } from './overlay.ts'
 import type { Chord } from './parameters.ts'
 import { prefetchRunning } from './prefetch.ts'
-import { clockwise, exponentBelow, idBits, idSpace, randomId, type Ring } from './ring.ts'
+import { clockwise, exponentBelow, exponentOf, idSpace, levelOf, randomId, type Ring, spanOf } from './ring.ts'
 import { closestPrecedingNode, distanceToKey, ownerInList, ownsAsFarAsItKnows } from './routing.ts'
 
 type Maintenance = Pick<Chord, 'successors' | 'stabilisePeriod' | 'fingerRounds' | 'fingersPerRound'> & MessageSizes
 
-/** Distance that the finger of a level spans; level 0 is half of the circle. */
-export const spanOf = (level: number): number => idSpace / 2 / (1 << level)
-
 /**
- * What a search reads at every node is in its record of the roster, beside the id: one cache miss instead of four.
- * These are the places of its predecessor and its successor (words), and of the distance to the successor (a double).
+ * A node's predecessor, its successor and the distance to that successor are in its record of the roster, beside its
+ * id, so that a hop costs one cache miss instead of four. A record is 8 `words` or 4 `doubles`, and its second half is
+ * free for these three. The functions give their indices.
  */
 const predecessorAt = (node: number): number => 8 * node + 4
 const successorAt = (node: number): number => 8 * node + 5
-const gapAt = (node: number): number => 4 * node + 3
+const successorDistanceAt = (node: number): number => 4 * node + 3
 
-/** Each node stabilises, notifies its successor and refreshes fingers on its own timer. Tables are rows by slot. */
+/**
+ * A ring under churn: each node stabilises, notifies its successor and refreshes fingers on its own timer.
+ * Maintenance takes no time here, and `traffic.maintain(messages, entries)` counts what it would send.
+ */
 export class Running extends RunningNetwork<Maintenance> implements Overlay {
   readonly listed: number
   readonly complete = false
@@ -31,6 +32,7 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
   misled = 0
   /** Gives the finger of a node from the first one of its interval, if a policy chooses. */
   chooseFinger: ((node: number, span: number, first: number) => number) | undefined = undefined
+  /** Successor lists and finger tables, with one row for each slot of the roster: see `listRow` and `fingerRow`. */
   protected lists: Int32Array
   protected fingers: Int32Array
   protected readonly levels: number
@@ -49,18 +51,18 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
     this.levels = ring.levels
     this.lists = new Int32Array(expected * this.listed).fill(none)
     this.fingers = new Int32Array(expected * this.levels)
-    // Positions, numbers and slots are the same at the start.
+    // At the start, the position of a node in the ring is also its number and its slot.
     for (let node = 0; node < ring.size; node++) {
       this.enter(ring.ids[node]!)
       this.roster.words[predecessorAt(node)] = (node + ring.size - 1) % ring.size
       this.roster.words[successorAt(node)] = ring.successor(node)
-      this.roster.doubles[gapAt(node)] = ring.distance(node, ring.successor(node))
+      this.roster.doubles[successorDistanceAt(node)] = ring.distance(node, ring.successor(node))
       // A ring of one is its own successor.
       for (let step = 1; step <= Math.max(1, Math.min(this.listed, ring.size - 1)); step++) {
         this.lists[node * this.listed + step - 1] = ring.successor(node, step)
       }
       for (let level = 0; level < this.levels; level++) {
-        this.fingers[node * this.levels + level] = ring.finger(node, idBits - 1 - level)!
+        this.fingers[node * this.levels + level] = ring.finger(node, exponentOf(level))!
       }
       this.keep(node)
     }
@@ -76,17 +78,17 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
   }
 
   successorDistance(node: number): number {
-    return this.roster.doubles[gapAt(node)]!
+    return this.roster.doubles[successorDistanceAt(node)]!
   }
 
   finger(node: number, exponent: number): number | undefined {
-    const level = idBits - 1 - exponent
-    return level < this.levels ? this.fingers[this.roster.slotOf(node) * this.levels + level] : undefined
+    const level = levelOf(exponent)
+    return level < this.levels ? this.fingers[this.fingerRow(node) + level] : undefined
   }
 
   successor(node: number, step: number): number {
     if (step === 1) return this.roster.words[successorAt(node)]!
-    return this.lists[this.roster.slotOf(node) * this.listed + step - 1]!
+    return this.lists[this.listRow(node) + step - 1]!
   }
 
   prefetch(requests: readonly Request[], count: number): number {
@@ -108,7 +110,7 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
 
   /** Reports the fingers of a node that reach beyond its successor, and checks that successor. */
   inspect(node: number, count: EntryCount): void {
-    this.roster.inspect(this.fingers, this.roster.slotOf(node) * this.levels, this.reaching(node), count)
+    this.roster.inspect(this.fingers, this.fingerRow(node), this.fingersInUse(node), count)
     this.inspected++
     const id = this.idOf(node)
     if (this.successor(node, 1) !== this.roster.atOrAfter(id + 1 < idSpace ? id + 1 : 0)) this.misled++
@@ -126,14 +128,14 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
     // Without its predecessor it would claim all keys up to its own, and further newcomers with them.
     this.roster.words[predecessorAt(node)] = this.predecessor(successor)
     this.copyList(node, successor)
-    const source = this.roster.slotOf(successor) * this.levels
-    this.fingers.copyWithin(slot * this.levels, source, source + this.levels)
+    const source = this.fingerRow(successor)
+    this.fingers.copyWithin(this.fingerRow(node), source, source + this.levels)
     // Levels that the successor does not keep, because they would point to its own successor.
     const beyond = this.successor(successor, 1)
-    for (let level = this.reaching(successor); level < this.reaching(node); level++) {
-      this.fingers[slot * this.levels + level] = beyond
+    for (let level = this.fingersInUse(successor); level < this.fingersInUse(node); level++) {
+      this.fingers[this.fingerRow(node) + level] = beyond
     }
-    this.traffic.maintain(2, 1 + this.reaching(node))
+    this.traffic.maintain(2, 1 + this.fingersInUse(node))
     // At once, so that the successor knows of the new node: until then lookups for its keys would be answered wrongly.
     this.stabilise(node)
     this.keep(node)
@@ -149,7 +151,7 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
       this.stabilise(node)
       if (++rounds < fingerRounds) return
       rounds = 0
-      for (let i = Math.min(fingersPerRound, this.reaching(node)); i > 0; i--) level = this.fixFinger(node, level)
+      for (let i = Math.min(fingersPerRound, this.fingersInUse(node)); i > 0; i--) level = this.fixFinger(node, level)
     })
   }
 
@@ -165,7 +167,7 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
     for (;;) {
       const between = this.predecessor(successor)
       if (between === none || this.distance(node, between) >= this.distance(node, successor)) break
-      this.stepOver(node, successor, between)
+      this.fillFingersBetween(node, successor, between)
       successor = between
       traffic.maintain(2, 1 + this.listed)
     }
@@ -178,8 +180,8 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
   }
 
   /** The successor changes to a nearer node: fingers that fall between the two now point to the old successor. */
-  protected stepOver(node: number, old: number, next: number): void {
-    const start = this.roster.slotOf(node) * this.levels
+  protected fillFingersBetween(node: number, old: number, next: number): void {
+    const start = this.fingerRow(node)
     const last = this.levelsBeyond(this.distance(node, next))
     for (let level = this.levelsBeyond(this.distance(node, old)); level < last; level++)
       this.fingers[start + level] = old
@@ -197,7 +199,7 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
 
   /** Fallback when all successors have left: the walk back from a finger is long but reaches the next node. */
   private nearestLiveFinger(node: number): number {
-    const start = this.roster.slotOf(node) * this.levels
+    const start = this.fingerRow(node)
     for (let level = this.levels - 1; level >= 0; level--) {
       const finger = this.fingers[start + level]!
       if (finger === none || finger === node) continue
@@ -208,8 +210,8 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
   }
 
   private copyList(node: number, successor: number): void {
-    const start = this.roster.slotOf(node) * this.listed
-    const source = this.roster.slotOf(successor) * this.listed
+    const start = this.listRow(node)
+    const source = this.listRow(successor)
     this.lists.copyWithin(start + 1, source, source + this.listed - 1)
     this.lists[start] = successor
     this.setSuccessor(node, successor)
@@ -217,7 +219,7 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
 
   protected setSuccessor(node: number, successor: number): void {
     this.roster.words[successorAt(node)] = successor
-    this.roster.doubles[gapAt(node)] = this.distance(node, successor)
+    this.roster.doubles[successorDistanceAt(node)] = this.distance(node, successor)
   }
 
   protected knownPredecessor(node: number): number {
@@ -228,23 +230,33 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
     this.roster.words[predecessorAt(node)] = predecessor
   }
 
-  /** Number of fingers that reach beyond the successor, the widest first; they alone are refreshed. */
-  protected reaching(node: number): number {
+  /** Index in `lists` of the first successor of a live node. */
+  protected listRow(node: number): number {
+    return this.roster.slotOf(node) * this.listed
+  }
+
+  /** Index in `fingers` of the longest finger of a live node. */
+  protected fingerRow(node: number): number {
+    return this.roster.slotOf(node) * this.levels
+  }
+
+  /** Number of fingers in use: those that reach beyond the successor. Only they are refreshed. */
+  protected fingersInUse(node: number): number {
     return this.levelsBeyond(this.successorDistance(node))
   }
 
+  /** Number of fingers whose span is longer than a distance; at least 1. */
   protected levelsBeyond(distance: number): number {
-    return Math.max(1, Math.min(this.levels, idBits - 1 - exponentBelow(Math.min(distance + 1, idSpace))))
+    return Math.max(1, Math.min(this.levels, levelOf(exponentBelow(Math.min(distance + 1, idSpace)))))
   }
 
-  /** Looks a finger up, and says which is next: round-robin over those that reach beyond the successor, the widest first. */
+  /** Refreshes a finger by a lookup. Returns the level to refresh next, in round-robin order over those in use. */
   private fixFinger(node: number, level: number): number {
     const start = this.idOf(node) + spanOf(level)
     const finger = this.find(node, start < idSpace ? start : start - idSpace)
     if (finger !== none)
-      this.fingers[this.roster.slotOf(node) * this.levels + level] =
-        this.chooseFinger?.(node, spanOf(level), finger) ?? finger
-    return level + 1 < this.reaching(node) ? level + 1 : 0
+      this.fingers[this.fingerRow(node) + level] = this.chooseFinger?.(node, spanOf(level), finger) ?? finger
+    return level + 1 < this.fingersInUse(node) ? level + 1 : 0
   }
 
   /** The owner of a key as an iterative lookup from the given node finds it, without delay; `none` if it gets stuck. */
