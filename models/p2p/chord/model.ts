@@ -1,3 +1,25 @@
+/**
+ * Chord, a distributed hash table. Nodes and keys have ids on one circle, the ring, and a key belongs to its successor:
+ * the first node at or after it. A node knows its predecessor, a list of its next successors, and its fingers: finger i
+ * is the successor of its own id plus 2^i.
+ * Routing: a node passes a lookup to the closest preceding node, the entry of its tables that is nearest to the key and
+ * still before it. With correct fingers a lookup takes O(log N) hops. A node that knows of none before the key names
+ * its first live successor as the owner. The rule is `closestPrecedingNode` in routing.ts.
+ * Stabilisation: in each round a node asks its successor for its predecessor, and adopts that node if it lies between
+ * the two. It then notifies its successor, copies its successor list, and refreshes fingers by looking them up.
+ *
+ * The files, in reading order:
+ * - routing.ts has the routing rule, and overlay.ts the interface of the tables that it reads.
+ * - ring.ts is a static ring with correct tables. population.ts puts it on hosts, stores keys and lets hosts fail.
+ * - lookup.ts takes a lookup from hop to hop, with latencies and time-outs.
+ * - running.ts has joins and stabilisation under churn, which take no time. aggressive.ts is a variant of the join.
+ * - On a network, network-lookup.ts and protocol.ts do the work of lookup.ts and running.ts in messages.
+ * - fingers.ts lets a policy choose fingers, and this file declares the metrics and wires a run.
+ * prefetch.ts serves only speed, and shown-lookups.ts only the explorer. theory.ts and hop-theory.ts have the formulas.
+ * Invariant: the rule only names a node that is strictly closer to the key, however stale the tables are.
+ * It leaves out the stored values, and so their transfer when nodes join and leave.
+ * @module
+ */
 import { arrivals, type Law, type Simulation, type Tally } from '../../../engine/index.ts'
 import { hasNetwork } from '../../contract/network/stated.ts'
 import { defineModel, type ModelNetwork } from '../../definition.ts'
