@@ -112,30 +112,34 @@ describe('a resource', () => {
     expect(resource.rejected.count).toBe(1)
   })
 
-  it('takes a request back when its process is interrupted in the queue, on grant, or while holding', () => {
-    for (const at of [1, 5, 6]) {
-      const own = new Simulation({ seed: 's' })
-      const resource = new Resource(own, { name: 'r', capacity: 1 })
-      const hold = function* (time: number): ProcessBody {
-        using _lease = yield* resource.acquire()
-        yield* own.delay(time)
-      }
-      own.spawn(hold(5))
-      const victim = own.spawn(
-        (function* (): ProcessBody {
-          try {
-            yield* own.spawn(hold(0)) // keeps its place in the queue
-            yield* hold(100)
-          } catch {
-            // interrupted
-          }
-        })(),
-      )
-      own.schedule(at, () => victim.interrupt())
-      own.run()
-      expect(resource.inUse).toBe(0)
-      expect(resource.queueLength).toBe(0)
+  it.each([
+    ['in the queue', 1, ['5 next in']],
+    ['on grant', 5, ['5 next in']],
+    ['while holding', 6, ['5 victim in', '6 next in']],
+  ])('takes a request back when its process is interrupted %s', (_, at, expected) => {
+    const resource = new Resource(sim, { name: 'r', capacity: 1 })
+    function* hold(time: number): ProcessBody {
+      using _lease = yield* resource.acquire()
+      yield* sim.delay(time)
     }
+    sim.spawn(hold(5))
+    const victim = sim.spawn(
+      (function* (): ProcessBody {
+        try {
+          using _lease = yield* resource.acquire()
+          note('victim in')
+          yield* sim.delay(100)
+        } catch {
+          // interrupted
+        }
+      })(),
+    )
+    user(resource, 'next')
+    // Scheduled during the run: at 5 it then comes after the release, and before the victim resumes.
+    sim.schedule(0.5, () => sim.schedule(at - 0.5, () => victim.interrupt()))
+    sim.run()
+    expect(log).toEqual(expected)
+    expect([resource.inUse, resource.queueLength]).toEqual([0, 0])
   })
 
   it('observes itself', () => {

@@ -65,10 +65,10 @@ describe('the numbers of pairs', () => {
     expect(Math.abs(sum / n)).toBeLessThan(4.5 / 12 / Math.sqrt(n))
   })
 
-  it('never are 0 or 1', () => {
-    const pairs = new PairDraws(stream('ends'))
-    const draws = Array.from({ length: 99_999 }, (_, i) => pairs.uniform01(0, i + 1))
-    expect(draws.filter((u) => !(u > 0 && u < 1))).toEqual([])
+  it('are above 0 even where all bits of the hash are 0', () => {
+    // Two rounds of Murmur3 with the word 0 turn this seed into 0. No sample would meet a chance of 2^-53.
+    const seed = { integer: () => 0x62b101ac } as unknown as RandomStream
+    expect(new PairDraws(seed).uniform01(0, 0)).toBe(2 ** -54)
   })
 })
 

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { System } from '../../contract/model/description.ts'
 import { readOptions } from '../../systems/parts/options.ts'
+import { maxUtilisation } from '../../systems/capacity/overload.ts'
 import { describeOverload } from '../../systems/capacity/tell-overload.ts'
 import { resolveParameters } from '../../contract/model/resolve.ts'
 import type { Model } from '../../definition.ts'
@@ -47,10 +48,17 @@ describe('the capacity of an LLM server', () => {
   })
 
   it('is raised by a larger batch, unless the time for the tokens themselves is too long', () => {
+    // A request prefills 500 tokens in one step, and decodes in 19 more with a mean context of 510 tokens.
+    const tokenTime = 500 * 0.1e-3 + 19 * (1e-3 + 510 * 1e-6)
+    // Little's law: a full batch stays for 20 steps of 100 ms, and for the tokens of all its requests.
+    const capacity = (batch: number): number => batch / (20 * 0.1 + batch * tokenTime)
+    const copiesFor = (rate: number): number => Math.ceil(rate / (maxUtilisation * capacity(8)))
+    const enough = [16, 32, 64].find((batch) => 5 <= maxUtilisation * capacity(batch))
     expect(warnings(modelOf({ rate: 5 }, { maxSequences: 8 }))).toEqual([
-      'llm is overloaded: 5/s arrive, and it handles 3.04/s (copies: 1, maxSequences: 8). llm.maxSequences=32 or llm.copies=2 behind a balancer would be enough.',
+      `llm is overloaded: 5/s arrive, and it handles ${capacity(8).toPrecision(3)}/s (copies: 1, maxSequences: 8). llm.maxSequences=${enough} or llm.copies=${copiesFor(5)} behind a balancer would be enough.`,
     ])
-    expect(warnings(modelOf({ rate: 15 }, { maxSequences: 8 }))[0]).toMatch(/\)\. llm.copies=6 behind a balancer would/)
+    // No batch handles more than 1 / tokenTime, which is 12.7/s.
+    expect(warnings(modelOf({ rate: 15 }, { maxSequences: 8 }))[0]).toContain(`). llm.copies=${copiesFor(15)} behind a`)
   })
 
   it('is limited by the memory for the history of a conversation, though that needs no prefill', () => {
