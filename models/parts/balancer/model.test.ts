@@ -1,8 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { Simulation } from '../../../engine/index.ts'
 import { answer } from '../../systems/calls/service.ts'
-import { Balancer, copies, Job, type Service, Station } from '../index.ts'
+import { Balancer, copies, Job, type Service, Station, system } from '../index.ts'
 import { callsAt, type Sent } from '../testing/calls-at.ts'
+import { resolveParameters } from '../../contract/model/resolve.ts'
+import { type Run, simulate } from '../../simulate.ts'
+import { ownParameters } from './parameters.ts'
 
 /** Stations that no job leaves in time. */
 const stations = (sim: Simulation, count: number): ReturnType<typeof copies<Station>> =>
@@ -135,5 +138,32 @@ describe('a balancer', () => {
     balancer.avoid(one, false)
     send()
     expect([one.inside, two.inside]).toEqual([6, 6])
+  })
+})
+
+describe.each(ownParameters.policy.choices!)('a balancer with the policy %s', (policy) => {
+  const model = system({
+    name: 'test/policies',
+    title: 'A balancer that is not the only caller of its servers',
+    parts: {
+      clients: { part: 'open-clients', rate: 300, keys: 50, calls: 'balancer' },
+      others: { part: 'open-clients', rate: 50, calls: 'random' },
+      random: { part: 'balancer', policy: 'random', calls: 'web' },
+      balancer: { part: 'balancer', policy, calls: 'web' },
+      web: { part: 'station', copies: 6, servers: 1, work: 'exponential(10ms)' },
+    },
+  })
+  const latency = (parameters: Run['parameters']) =>
+    simulate(model, { parameters, seed: '1', replication: 0, warmUp: 0, horizon: 0.3 }).responses['clients.meanLatency']
+
+  it('is told that a setting has no effect only if it has none', () => {
+    const changes = { load: 'own-calls', smooth: true, distinctSamples: false, decay: '1ms', points: 3 }
+    const before = latency({})
+    expect(before).toBeGreaterThan(0)
+    for (const [name, value] of Object.entries(changes)) {
+      const changed = { [`balancer.${name}`]: value }
+      const ineffective = model.idle!(resolveParameters(model, changed).values).map((one) => one.name)
+      if (ineffective.includes(`balancer.${name}`)) expect(latency(changed), name).toBe(before)
+    }
   })
 })

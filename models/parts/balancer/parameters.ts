@@ -3,7 +3,9 @@ import type { Dependencies } from '../../contract/parameters/dependencies.ts'
 import type { Resolved } from '../../contract/model/declaration.ts'
 import { amount, boolean, choice, count, duration, policy, share } from '../../definition.ts'
 import { envoyProblem, failureKinds } from '../../shared/retry/failures.ts'
-import { balancing } from '../../shared/policies/balancing.ts'
+import { balancing, policiesReading, reads } from '../../shared/policies/balancing.ts'
+
+const byLatency = policiesReading('latency')
 
 const choosing = {
   policy: policy(balancing, {
@@ -28,7 +30,7 @@ export const later = {
       ['all-jobs', 'own-calls'],
       "Load that a policy compares: all jobs inside a service, or only this balancer's own calls in progress.",
     ),
-    defaultBy: [{ name: 'policy', values: { 'peak-ewma': 'own-calls' } }],
+    defaultBy: [{ name: 'policy', values: Object.fromEntries(byLatency.map((name) => [name, 'own-calls'])) }],
   },
   smooth: boolean(
     'Whether equal weights also get the smooth weighted round-robin of nginx, in which a retry does not use up a turn.',
@@ -115,11 +117,11 @@ const ejects = [{ maxFails: { not: 'unlimited' } }, { deviations: { not: 'unlimi
 const sweeps = ejects.map((setting) => ({ ...setting, detection: 'consecutive' }))
 
 export const dependsOn: Dependencies<typeof ownParameters> = {
-  points: { policy: 'hash' },
-  load: { policy: ['least-loaded', 'best-of-2', 'best-of-3', 'best-of-5', 'peak-ewma'] },
-  smooth: { policy: ['round-robin', 'weighted'] },
-  distinctSamples: { policy: ['best-of-2', 'best-of-3', 'best-of-5'] },
-  decay: { policy: 'peak-ewma' },
+  points: { policy: policiesReading('points') },
+  load: { policy: policiesReading('load') },
+  smooth: { policy: policiesReading('smooth') },
+  distinctSamples: { policy: policiesReading('distinctSamples') },
+  decay: { policy: policiesReading('decay') },
   slowStart: { policy: { not: 'hash' } },
   slowStartFloor: { slowStart: { not: 0 } },
   wait: { maxConnections: { not: 'unlimited' } },
@@ -134,7 +136,7 @@ export const dependsOn: Dependencies<typeof ownParameters> = {
     ...ejects,
     { maxConnections: { not: 'unlimited' } },
     { load: 'own-calls' },
-    { policy: 'peak-ewma' },
+    { policy: byLatency },
   ],
   ejectionTime: ejects,
   maxEjectionTime: sweeps,
@@ -149,7 +151,7 @@ export const followsCalls = (p: Settings): boolean =>
   p.attempts > 1 ||
   p.unavailable !== 'pass' ||
   p.load === 'own-calls' ||
-  p.policy === 'peak-ewma' ||
+  reads(p.policy, 'latency') ||
   Math.min(p.timeout, p.connectTimeout, p.maxConnections, p.maxFails, p.deviations) < Infinity
 
 /** @param services that are named one by one; a single name may stand for any number of copies */

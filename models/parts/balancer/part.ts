@@ -12,6 +12,7 @@ import { presets } from './presets.ts'
 import { Proxy } from './proxy.ts'
 import { Rotation } from './rotation.ts'
 import { metrics, observe, type Seen } from './seen.ts'
+import { isStatic, reads } from '../../shared/policies/balancing.ts'
 
 const parameters = withPresets(ownParameters, presets)
 
@@ -102,7 +103,7 @@ function flow(p: Settings): Flow {
     ...(maxConnections < Infinity && wait < Infinity && { passes: 0, isLimited: true }),
   }
   // Under other policies, or if services can be full, the split of the calls depends on their state.
-  if (!['random', 'round-robin', 'weighted'].includes(policy as string) || maxConnections < Infinity) return limits
+  if (!isStatic(policy) || reads(policy, 'key') || maxConnections < Infinity) return limits
   return {
     ...limits,
     chooses(services) {
@@ -124,7 +125,7 @@ export default definePart({
   eachFor: { weights: 'calls' },
   looksAt: ({ policy, retriesWrites, attempts }) => ({
     ...(typeof policy !== 'string' && { key: true, priority: true, size: true, write: true }),
-    ...(policy === 'hash' && { key: 'sends them all to the same service' }),
+    ...(reads(policy, 'key') && { key: 'sends them all to the same service' }),
     ...(!retriesWrites && attempts > 1 && { write: true }),
   }),
   always: ({ maxConnections, wait }, _, { failsClosed, changesCopies }) =>

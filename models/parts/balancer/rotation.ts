@@ -3,7 +3,7 @@ import type { Among } from '../../systems/parts/among.ts'
 import type { Job, Tried } from '../../systems/calls/job.ts'
 import type { Service } from '../../systems/calls/service.ts'
 import { startPolicy } from '../../definition.ts'
-import { balancing } from '../../shared/policies/balancing.ts'
+import { balancing, reads } from '../../shared/policies/balancing.ts'
 import { followsCalls, type Settings } from './parameters.ts'
 import { type Policy, Server, throughViews } from './server.ts'
 
@@ -125,7 +125,7 @@ export class Rotation {
 
   private syncServers(members: readonly Service[]): void {
     const { weights, backups, load, policy } = this.p
-    const showsWork = policy === 'least-work-left' || typeof policy !== 'string'
+    const showsWork = reads(policy, 'work') || typeof policy !== 'string'
     const before = new Map(this.all.map((server) => [server.service, server]))
     this.members = members
     this.all = members.map((service, i) => {

@@ -15,6 +15,7 @@ import { Remote } from '../remote/part.ts'
 import { ownParameters as retrying } from '../retry/parameters.ts'
 import { Retry } from '../retry/part.ts'
 import { balancing, clientParameters, type ClientSettings } from './parameters.ts'
+import { isStatic } from '../../shared/policies/balancing.ts'
 
 /** The copies of a service that callers must not use; a new list after each change. */
 export const readinessOf = (sim: Simulation, name: string): { notReady: readonly Service[] } =>
@@ -102,9 +103,6 @@ function pathTo(
   return new Path(copy, (job) => network.call(job))
 }
 
-/** The policies that do not compare loads, so that a balancer need not follow its calls. */
-const blindPolicies: readonly unknown[] = ['random', 'round-robin', 'weighted', 'hash']
-
 /** How one copy calls others: through a retry, a pool, the network and a balancer for each part, as far as the settings need them. */
 export class Client {
   readonly pools = new Map<string, Bulkhead>()
@@ -152,7 +150,8 @@ export class Client {
   }
 
   private balancer(copies: Copies, p: ClientSettings): Service {
-    const load = blindPolicies.includes(p.policy) ? 'all-jobs' : 'own-calls'
+    // Under a policy that compares no loads, the balancer need not follow its calls.
+    const load = isStatic(p.policy) ? 'all-jobs' : 'own-calls'
     const options = { ...ownOptions(balancing, p), name: `${this.service}.client.balancer`, load }
     const balancer = new Balancer(this.sim, options, new ReadyCopies(this.sim, copies, this.placement))
     this.stateful.push(balancer)

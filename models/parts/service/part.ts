@@ -33,6 +33,7 @@ import {
   prefixed,
 } from './parameters.ts'
 import { traitsOfDiscipline } from '../station/parameters.ts'
+import { reads } from '../../shared/policies/balancing.ts'
 
 const metrics = {
   calls: stationMetrics.calls,
@@ -141,7 +142,7 @@ function declare(given: PartOf): Partial<PartKind> {
     looksAt: (p) => ({
       ...traitsOfDiscipline(p['discipline']),
       ...(typeof p['client.policy'] !== 'string' && { key: true, priority: true, size: true, write: true }),
-      ...(p['client.policy'] === 'hash' && { key: 'sends them all to the same copy' }),
+      ...(reads(p['client.policy'], 'key') && { key: 'sends them all to the same copy' }),
       ...(p['client.retriesWrites'] === false && { write: true }),
     }),
     make: (sim, options) => new ServiceCopy(sim, options, countsTries) as never,

@@ -6,6 +6,7 @@ import { constant, sum } from '../times/time.ts'
 import { zipfHits } from '../../shared/formulas/caching.ts'
 import { memoized } from '../../shared/formulas/memoized.ts'
 import type { Given, Pool, Role } from './role.ts'
+import { isStatic, reads, spreadOf } from '../../shared/policies/balancing.ts'
 
 const hitsOf = memoized((keys: number, exponent: number, size: number, isLru: number) =>
   zipfHits(keys, exponent, size, isLru === 1 ? 'lru' : 'fifo'),
@@ -101,13 +102,9 @@ function balancer({ part, own, p }: Given): Role | string {
   const guard = { timeout, attempts, onFailure: attempts > 1 || ejects, trips: ejects }
   if (services === 1) return { guard }
   const isEven = (weights as number[]).every((weight) => weight === weights[0])
-  const isBlind = ['random', 'round-robin', 'weighted'].includes(policy)
-  // The number of copies of which the least loaded is taken: 1 is a random choice, Infinity compares all.
-  const spread =
-    policy === 'random' ? 1 : isBlind ? 'round-robin' : Number(/^best-of-(\d+)$/.exec(policy)?.[1] ?? Infinity)
-  if (!isBlind && spread === Infinity && policy !== 'least-loaded')
-    return `the formulas do not cover the policy ${policy}`
-  if (policy.startsWith('best-of') && !own['distinctSamples']) return 'it may sample a copy twice'
+  const [isBlind, spread] = [isStatic(policy), spreadOf(policy)]
+  if (spread === undefined) return `the formulas do not cover the policy ${policy}`
+  if (reads(policy, 'distinctSamples') && !own['distinctSamples']) return 'it may sample a copy twice'
   if (part.calls.length > 1)
     return isBlind
       ? { guard, choice: { shares: part.to.map(({ calls }) => calls), spread } }
