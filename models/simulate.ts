@@ -8,7 +8,7 @@ import { brokenLaws, shortRun, isScripted } from './contract/model/laws.ts'
 import { remarksOn, type Remark } from './contract/metrics/remarks.ts'
 import { describeParameters, resolveAgain } from './contract/model/resolve.ts'
 import { checkResponses, type Given } from './contract/model/responses.ts'
-import { checkRun, type Run, type RunOfStudy } from './contract/model/run.ts'
+import { checkRun, type Run, type RunOfStudy, seedOptions } from './contract/model/run.ts'
 import { type Drowning, GrowingQueues } from './contract/metrics/growing-queues.ts'
 import { auditParts, closeAccounts, closeRun, remarksOfParts } from './contract/metrics/run-end.ts'
 import { fewerLooks, isNone, looksOf } from './contract/model/looks.ts'
@@ -117,18 +117,11 @@ export function* simulateInStretches(
   run: RunOfStudy,
   { trace, begins, look, isPaused }: RunObserver,
 ): Generator<void, RunResult, void> {
-  const { seed, replication, twinOf, warmUp, horizon, eventList = 'ladder', fingerprint = true } = run
+  const { warmUp, horizon, eventList = 'ladder', fingerprint = true } = run
   const { values, resolved } = resolveAgain(model, run.parameters)
   checkRun(model, run)
   const { laws = {} } = model
-  const sim = new Simulation({
-    // No parameter is part of it, so all design points share their random numbers. A change here changes every result.
-    seed: `${seed}/${twinOf ?? replication}`,
-    antithetic: twinOf !== undefined,
-    eventList,
-    fingerprint,
-    ...(trace && { trace }),
-  })
+  const sim = new Simulation({ ...seedOptions(run), eventList, fingerprint, ...(trace && { trace }) })
   const queues = new GrowingQueues(sim)
   sim.lookOn(() => {
     queues.look()

@@ -9,6 +9,7 @@ import type { RunSpec } from '../../study/design/plan.ts'
 import { percent } from '../../../analysis/methods/words.ts'
 import type { PlainValue } from '../../../models/contract/parameters/parameter.ts'
 import { firstOf, type Observed, type TimelineEntry } from './timeline.ts'
+import { seedOptions } from '../../../models/contract/model/run.ts'
 
 /** A stretch of time, s; `until` is Infinity where it lasts to the end of the run. */
 export interface Window {
@@ -42,9 +43,8 @@ const maxWindows = 60
  * @param rollouts those of its record
  */
 export function disturbancesOf(model: Model, spec: RunSpec, rollouts?: Observed['rollouts']): Disturbance[] {
-  const { parameters, seed, replication, twinOf, horizon } = spec
-  const newRun = (): Simulation =>
-    new Simulation({ seed: `${seed}/${twinOf ?? replication}`, antithetic: twinOf !== undefined })
+  const { parameters, horizon } = spec
+  const newRun = (): Simulation => new Simulation(seedOptions(spec))
   const intensity = Number(parameters['intensity'] ?? 1)
   const faults = intensity === 0 ? [] : faultsAt(model, parameters)
   const labels = streamLabels(faults)

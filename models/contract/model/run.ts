@@ -37,6 +37,14 @@ export interface RunOfStudy extends Run {
   readonly notesCourses?: boolean
 }
 
+/**
+ * The options of a simulation that give it the random numbers of a run. No parameter is part of them, so all design points
+ * share their random numbers. A change here changes every result.
+ */
+export function seedOptions({ seed, replication, twinOf }: Pick<Run, 'seed' | 'replication' | 'twinOf'>) {
+  return { seed: `${seed}/${twinOf ?? replication}`, antithetic: twinOf !== undefined }
+}
+
 /** @throws {RangeError} when warm-up, horizon, seed, replication or intervals of a run are unsound */
 export function checkRun({ name }: Model, { seed, replication, twinOf = 0, warmUp, horizon, intervals }: Run): void {
   const wrongWindow = windowProblem(warmUp, horizon)
