@@ -87,7 +87,7 @@ export class RunFailed extends Error {
 function reasonOf(cause: unknown): string {
   if (cause instanceof RangeError && /call stack/i.test(cause.message))
     return 'its functions call each other too deeply. Does one call itself without end, or do calls go through thousands of parts?'
-  // Which process has asked a policy is of no use to its author.
+  // The kernel wraps a policy's error with the name of the calling process, which would not help the policy's author.
   if (cause instanceof Error && cause.cause instanceof PolicyError) return cause.cause.message
   return cause instanceof Error ? cause.message : String(cause)
 }
