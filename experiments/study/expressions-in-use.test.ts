@@ -4,13 +4,12 @@ import type { PlainValue } from '../../analysis/record.ts'
 import { sampleRun, sampleStudy } from '../../analysis/testing/sample-study.ts'
 import { parseExpression } from './expression/expression.ts'
 import { readClaim } from './read-claim.ts'
+import type { ParameterValues } from '../../models/contract/parameters/parameter.ts'
 
 // Expressions of bundled studies and of the docs, so that none of them comes to mean something else.
 
-type Values = Readonly<Record<string, PlainValue>>
-
 describe('an expression in use', () => {
-  it.each<[text: string, names: Values, value: PlainValue]>([
+  it.each<[text: string, names: ParameterValues, value: PlainValue]>([
     // where
     ['packets * (2us + rules * 10ns) <= 0.96', { packets: 79_999, rules: 1000 }, true],
     ['packets * (2us + rules * 10ns) <= 0.96', { packets: 80_001, rules: 1000 }, false],
@@ -41,7 +40,7 @@ describe('an expression in use', () => {
 })
 
 /** The sides of a claim at each of its places, where each point has these levels and these means of the metric `m`. */
-function sides(text: string, points: readonly (readonly [levels: Values, mean: number])[]): number[] {
+function sides(text: string, points: readonly (readonly [levels: ParameterValues, mean: number])[]): number[] {
   const runs = points.flatMap(([parameters, m], point) =>
     [0, 1, 2].map((replication) => sampleRun(1, 1, replication, { point: `${point}`, parameters, responses: { m } })),
   )
@@ -60,7 +59,7 @@ describe('a claim in use', () => {
   const threads = [1, 8, 64].map((level, i) => [{ threads: level }, 10 * (i + 1)] as const)
   const retry = [0.5, 1].map((level) => [{ 'retry.budget': level, 'clients.rate': 40 }, 2] as const)
   const two = (name: string, ...levels: PlainValue[]) => levels.map((level, i) => [{ [name]: level }, i + 1] as const)
-  it.each<[text: string, points: readonly (readonly [Values, number])[], ...means: number[]]>([
+  it.each<[text: string, points: readonly (readonly [ParameterValues, number])[], ...means: number[]]>([
     ['m[threads == 8] > m[threads == 1]', threads, 20, 10],
     ['m[threads == 64] >= 0.5 * m[threads == 8]', threads, 30, 10],
     ['125 * m[threads == 1] > 25 * m[threads == 8] > m[threads == 64]', threads, 1250, 500, 500, 30],

@@ -1,5 +1,5 @@
 import type { RunWindow, StudyDescription } from '../../analysis/record.ts'
-import type { Model, PlainValue } from '../../models/definition.ts'
+import type { Model } from '../../models/definition.ts'
 import { declaredAdded } from '../../models/contract/model/added.ts'
 import { defaultWindows } from '../../models/contract/model/default-window.ts'
 import { noSuchMetric } from '../../models/contract/metrics/percentile-hints.ts'
@@ -10,6 +10,7 @@ import { pointId } from './design/run-id.ts'
 import { derivedOf, type FoundModel, type PlannedStudy, plannedStudy, withRatioParts } from './planned.ts'
 import { defaultConfidence, defaultSeed, parseTime, seedText } from './run-settings.ts'
 import { explaining } from './study-error.ts'
+import type { ParameterValues } from '../../models/contract/parameters/parameter.ts'
 
 /** What may differ from the defaults of the model. */
 export interface SingleRunOptions {
@@ -26,15 +27,13 @@ export interface SingleRunOptions {
   readonly measure?: readonly string[] | undefined
 }
 
-type Values = Readonly<Record<string, PlainValue>>
-
 /** What a study file contributes to a single setting: see `setting.ts`. Absent where a model is run without a study. */
 interface Written {
   readonly description: StudyDescription
   /** The warm-up and the horizon, as far as the study gives them. */
   readonly stated: Partial<RunWindow>
   /** Every parameter after the options and then `changes` are applied, including what the study derives from them. */
-  valuesAt(changes: Values): Values
+  valuesAt(changes: ParameterValues): ParameterValues
 }
 
 /** One setting of a model (a value for every parameter) as a study with one design point, ready to be run. */
@@ -46,7 +45,7 @@ export interface SingleRunStudy extends PlannedStudy {
   /** The metrics that were asked for; absent where none were. */
   readonly measure?: readonly string[]
   /** Every parameter. */
-  readonly values: Values
+  readonly values: ParameterValues
   /** Whether the warm-up or the horizon was given. If not, both follow the slowest time in the model. */
   readonly statesWindow: boolean
   /** Those of the two that were given. */
@@ -61,7 +60,7 @@ export interface SingleRunStudy extends PlannedStudy {
    * The same with other values of some parameters. What is derived from them follows, and so does a default run length.
    * @throws when the model or the study does not allow them
    */
-  at(changes: Values): SingleRunStudy
+  at(changes: ParameterValues): SingleRunStudy
 }
 
 /**
@@ -93,7 +92,7 @@ export function studyOfRun(found: FoundModel, options: SingleRunOptions, written
   const first = written?.valuesAt({}) ?? resolveParameters(model, options.parameters).values
   refuseReplaced(model, options.parameters, first)
   const set = Object.fromEntries(Object.keys(options.parameters).map((name) => [name, first[name]!]))
-  const at = (changes: Values, known?: Values): SingleRunStudy => {
+  const at = (changes: ParameterValues, known?: ParameterValues): SingleRunStudy => {
     const values = known ?? written?.valuesAt(changes) ?? resolveParameters(model, { ...set, ...changes }).values
     const [usual]: readonly RunWindow[] = statesWindow ? [] : defaultWindows(model, [values])
     const study = plannedStudy(found, {

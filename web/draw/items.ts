@@ -1,6 +1,4 @@
-import type { PlainValue } from '../../models/contract/parameters/parameter.ts'
-
-type Values = Readonly<Record<string, PlainValue>>
+import type { ParameterValues } from '../../models/contract/parameters/parameter.ts'
 
 /** Where a new part goes while no part is chosen. */
 export type Placement =
@@ -26,11 +24,11 @@ export interface Item {
   readonly name: string
   readonly kind: string
   readonly place: Placement
-  readonly values?: Values
+  readonly values?: ParameterValues
   /** Whether pressing it again adds a copy. */
   readonly isCopied?: boolean
   /** A station that comes with it, and that it calls. */
-  readonly brings?: { readonly name: string; readonly values: Values }
+  readonly brings?: { readonly name: string; readonly values: ParameterValues }
   /** The preset of a product. */
   readonly like?: string
 }
@@ -51,7 +49,14 @@ const web = { servers: 4, work: 'exponential(40ms)' }
 const store = { servers: 8, work: 'exponential(20ms)' }
 const node = { servers: 2, work: 'exponential(10ms)' }
 
-const item = (label: string, name: string, kind: string, place: Placement, values: Values = {}, more = {}): Item => ({
+const item = (
+  label: string,
+  name: string,
+  kind: string,
+  place: Placement,
+  values: ParameterValues = {},
+  more = {},
+): Item => ({
   label,
   name,
   kind,
@@ -90,14 +95,14 @@ export const usualItems: readonly Item[] = [
 ]
 
 /** @param values what the defaults of the product leave open, or is too small in them */
-const product = (label: string, like: string, of: Item, values: Values = {}): Item => ({
+const product = (label: string, like: string, of: Item, values: ParameterValues = {}): Item => ({
   ...of,
   label,
   like,
   values,
   isCopied: false,
 })
-const bringing = (name: string, values: Values) => ({ brings: { name, values } })
+const bringing = (name: string, values: ParameterValues) => ({ brings: { name, values } })
 
 export const agents = item('Agents', 'agents', 'agents', 'llm', { agents: 10, turns: 10 })
 export const llmUsers = item('Users', 'users', 'open-clients', 'llm', {

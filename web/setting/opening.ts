@@ -1,12 +1,11 @@
 import { openingValues } from '../../experiments/study/opening.ts'
 import { withoutUnused } from '../../experiments/study/read-free-factors.ts'
 import { metricNamed } from '../../models/contract/metrics/percentiles.ts'
-import type { Model, PlainValue } from '../../models/definition.ts'
+import type { Model } from '../../models/definition.ts'
 import type { Content } from '../catalogue.ts'
 import { studyOf } from '../runs/library.ts'
 import { asWritten, oneSetting } from './contents.ts'
-
-type Values = Readonly<Record<string, PlainValue>>
+import type { ParameterValues } from '../../models/contract/parameters/parameter.ts'
 
 /** The content with the values at which its page opens under `fix`. What is there already stays, and so does a study with a mistake. */
 export async function openingOf(content: Content): Promise<Content> {
@@ -20,7 +19,7 @@ export async function openingOf(content: Content): Promise<Content> {
  * The values that a study derives from a setting, for the parameters that are not set under `fix`.
  * @throws {StudyError} if one cannot be computed, or the setting cannot be run
  */
-export async function derivedOf(content: Content, free?: Model['free']): Promise<Values> {
+export async function derivedOf(content: Content, free?: Model['free']): Promise<ParameterValues> {
   const one = withoutUnused(oneSetting(content), free)
   if (one['derive'] === undefined) return {}
   const { model, points } = await studyOf(one)
@@ -29,7 +28,7 @@ export async function derivedOf(content: Content, free?: Model['free']): Promise
 }
 
 /** Values as a person would write them in a study file. */
-function written({ parameters }: Model, values: Values): Values {
+function written({ parameters }: Model, values: ParameterValues): ParameterValues {
   const entries = Object.entries(values).map(([name, value]) => {
     const text = parameters[name]!.format(value)
     return [name, text === String(value) ? value : text]

@@ -3,8 +3,7 @@ import { byFactors, keepsLevel, yNames } from '../../analysis/chart/check-chart.
 import type { PlainValue } from '../../analysis/record.ts'
 import type { Study } from '../../experiments/study/study.ts'
 import type { Swept } from './published.ts'
-
-type Values = Readonly<Record<string, PlainValue>>
+import type { ParameterValues } from '../../models/contract/parameters/parameter.ts'
 
 /** A parameter that a chart holds at another value than the present setting. */
 export interface Difference {
@@ -19,7 +18,7 @@ export interface Difference {
  */
 export interface Standing {
   /** Value of every parameter in the present setting. */
-  readonly values: Values
+  readonly values: ParameterValues
   readonly differences: readonly Difference[]
   /** Whether the runs of the chart have another warm-up or horizon than those of the setting. */
   readonly hasOtherWindow: boolean
@@ -34,7 +33,7 @@ export interface Standing {
 const windowOf = ({ content: { run } }: Study): string => JSON.stringify([run?.warmUp, run?.horizon])
 
 /** The parameters that have more than one value in some design points. */
-const varyingIn = (points: readonly Values[]): string[] =>
+const varyingIn = (points: readonly ParameterValues[]): string[] =>
   Object.keys(points[0] ?? {}).filter((name) => points.some((point) => point[name] !== points[0]![name]))
 
 /** @param present the study of one setting */
@@ -45,7 +44,7 @@ export function standingOf({ study, findings }: Swept, chart: ChartSpec, present
   const points = study.points.filter((point) => factors.every((name) => keepsLevel(chart, name, point[name]!)))
   const axes = [chart.x, ...(chart.kind === 'heatmap' ? yNames(chart) : [])].filter((name) => factors.includes(name))
   const groupings = [...byFactors(chart), chart.facet].filter((name) => name !== undefined)
-  const differencesIn = (some: readonly Values[]): Difference[] => {
+  const differencesIn = (some: readonly ParameterValues[]): Difference[] => {
     const free = [...varyingIn(some), ...axes, ...groupings]
     return names
       .filter((name) => !free.includes(name) && Object.hasOwn(some[0] ?? {}, name) && some[0]![name] !== values[name])

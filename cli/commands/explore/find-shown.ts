@@ -27,6 +27,7 @@ import { studyFileIn } from '../study/own-folder.ts'
 import { studiesIn, type VariantStudy } from '../../../experiments/study/variants/read-variants.ts'
 import { variantKeys } from '../../../experiments/study/variants/overlay.ts'
 import { usesOwnPolicy } from '../../../models/contract/policy/policy.ts'
+import type { ParameterValues } from '../../../models/contract/parameters/parameter.ts'
 
 /** What the explorer is to show. */
 export interface Shown {
@@ -178,8 +179,6 @@ interface ShownRun {
   readonly replication: number
 }
 
-type Values = Readonly<Record<string, PlainValue>>
-
 /** The first replication of `meanwhile run` with the same words. @throws when that command would */
 async function runOfOptions(given: string, options: SettingOptions): Promise<ShownRun> {
   const { model, values, description, from } = await settingOf(given, options)
@@ -236,7 +235,7 @@ const windowOf = ({ warmUp, horizon }: { readonly warmUp: number; readonly horiz
   horizon: formatQuantity(horizon, 's'),
 })
 
-function refusePolicy(values: Values): void {
+function refusePolicy(values: ParameterValues): void {
   if (usesOwnPolicy(values))
     throw new Error(
       'The explorer loads no policy files. Sweep the study, and open its report; or leave your policy out.',
@@ -244,7 +243,7 @@ function refusePolicy(values: Values): void {
 }
 
 /** The factors, the lesson and the claims of a system's study are left out: they speak of other settings. */
-function contentOf(model: Model, study: Study | undefined, values: Values, run: object): object {
+function contentOf(model: Model, study: Study | undefined, values: ParameterValues, run: object): object {
   refusePolicy(values)
   const fix = Object.fromEntries(
     Object.entries(values).flatMap(([name, value]) => {

@@ -35,8 +35,9 @@ import { type Problem, type RunOptions, Runs, settingAt, type Simulated, Simulat
 import { minBy, roughFits, walkIntegers } from './search.ts'
 import { pick, subjectOf, type SubjectOptions } from './subject.ts'
 import { latencyRange, type Load, loadsOf, showsCapacity, thinkOf } from './targets.ts'
-import { moved, readUnknowns, type ParameterValues, valuesOfPoint } from './unknowns.ts'
+import { moved, readUnknowns, valuesOfPoint } from './unknowns.ts'
 import { judgeFit } from './verdict.ts'
+import type { ParameterValues } from '../../../models/contract/parameters/parameter.ts'
 
 export interface CalibrationOptions extends SubjectOptions, RunOptions {
   readonly unknowns: readonly string[]

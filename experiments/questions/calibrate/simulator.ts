@@ -16,7 +16,8 @@ import { lookForOtherCode } from '../../run/sweep/runs-of-other-code.ts'
 import type { Matrix, Vector } from './matrix.ts'
 import type { Subject } from './subject.ts'
 import type { Load, Target } from './targets.ts'
-import { type Unknown, type ParameterValues, valuesOfPoint } from './unknowns.ts'
+import { type Unknown, valuesOfPoint } from './unknowns.ts'
+import type { ParameterValues } from '../../../models/contract/parameters/parameter.ts'
 
 /** What a calibration fits. A point of its search has one value for each of `unknowns`, in that order. */
 export interface Problem {

@@ -1,11 +1,8 @@
 import { type Law, math, parseLaw } from '../../../engine/index.ts'
-import type { Parameter, PlainValue } from '../../../models/contract/parameters/parameter.ts'
+import type { Parameter, ParameterValues } from '../../../models/contract/parameters/parameter.ts'
 import { didYouMean, namesLike } from '../../../models/contract/values/suggest.ts'
 import type { Model } from '../../../models/definition.ts'
 import type { Vector } from './matrix.ts'
-
-/** Every parameter of a model. */
-export type ParameterValues = Readonly<Record<string, PlainValue>>
 
 /** A positive number that is searched for. */
 export interface Unknown {

@@ -7,7 +7,7 @@ import { isChanging } from '../../../models/contract/arrivals/population.ts'
 import type { Model } from '../../../models/definition.ts'
 import type { RunSpec } from '../../study/design/plan.ts'
 import { percent } from '../../../analysis/methods/words.ts'
-import type { PlainValue } from '../../../models/contract/parameters/parameter.ts'
+import type { ParameterValues } from '../../../models/contract/parameters/parameter.ts'
 import { firstOf, type Observed, type TimelineEntry } from './timeline.ts'
 import { seedOptions } from '../../../models/contract/model/run.ts'
 
@@ -149,9 +149,6 @@ function changesOf({ changes, period }: Schedule, horizon: number, turns?: Rando
   }
   return found
 }
-
-/** Every parameter of a model. */
-type ParameterValues = Readonly<Record<string, PlainValue>>
 
 /** The faults of a system at one design point. */
 function faultsAt(model: Model, values: ParameterValues): readonly PartFault[] {

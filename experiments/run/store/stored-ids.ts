@@ -8,14 +8,16 @@ import { presetsOf } from '../../../models/systems/parts/presets.ts'
 import { pointId } from '../../study/design/run-id.ts'
 import type { Study } from '../../study/study.ts'
 import { firstRecords, savedRecords } from './journal.ts'
-
-type Values = Readonly<Record<string, PlainValue>>
+import type { ParameterValues } from '../../../models/contract/parameters/parameter.ts'
 
 /**
  * The parameters that the model of some results has gained since, each with the value that those results count as
  * having. At that value a parameter is left out of run ids, so the saved ids stay valid.
  */
-export function addedSince(model: Model, { parameters, metrics, added }: StudyDescription): Values | undefined {
+export function addedSince(
+  model: Model,
+  { parameters, metrics, added }: StudyDescription,
+): ParameterValues | undefined {
   const known = [...parameters, ...metrics].map(({ name }) => name)
   return orNothing({ ...missingParameters(model, known), ...added })
 }
@@ -55,11 +57,11 @@ export function withSavedPresets<S extends Study>(study: S, out: string, notice?
   const likes = Object.keys(model.parameters).filter((name) => name.endsWith('.like'))
   if (likes.length === 0) return study
   // A study may vary its presets, and a journal keeps the runs from before a correction.
-  const latest = new Map<string, Values>()
+  const latest = new Map<string, ParameterValues>()
   for (const { model: name, parameters } of savedRecords(out))
     if (name === model.name) for (const like of likes) latest.set(`${like}=${parameters[like]}`, parameters)
   const changed = new Set<string>()
-  const restored = (point: Values): Values => {
+  const restored = (point: ParameterValues): ParameterValues => {
     const before = likes.flatMap((like) => {
       const saved = latest.get(`${like}=${point[like]}`)
       if (saved === undefined) return []
@@ -106,7 +108,7 @@ export function withTableIds<S extends Study>(study: S, columns: readonly string
 }
 
 /** The study with its ids made for other `added` parameters; `windows` is keyed by point id, so it is re-keyed. */
-function named<S extends Study>(study: S, added: Values | undefined): S {
+function named<S extends Study>(study: S, added: ParameterValues | undefined): S {
   const { added: before, windows, ...description } = study.description
   if (JSON.stringify(before) === JSON.stringify(added)) return study
   const moved = study.points.flatMap((point) => {
@@ -119,7 +121,8 @@ function named<S extends Study>(study: S, added: Values | undefined): S {
   }
 }
 
-const orNothing = (values: Values): Values | undefined => (Object.keys(values).length === 0 ? undefined : values)
+const orNothing = (values: ParameterValues): ParameterValues | undefined =>
+  Object.keys(values).length === 0 ? undefined : values
 
 /** The manifest of a results folder; undefined where there is none of this model that can be read. */
 function manifestOf(folder: string, model: string): Manifest | undefined {

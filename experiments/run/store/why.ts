@@ -1,5 +1,5 @@
 import { groupBy } from '../../../analysis/group-by.ts'
-import type { PlainValue } from '../../../models/contract/parameters/parameter.ts'
+import type { ParameterValues } from '../../../models/contract/parameters/parameter.ts'
 import { type RunCode, runCode } from './code-hash.ts'
 import type { RunSpec } from '../../study/design/plan.ts'
 import type { IdRule } from './id-rule.ts'
@@ -78,8 +78,6 @@ interface Described {
   readonly value?: number
 }
 
-type Values = Readonly<Record<string, PlainValue>>
-
 /** Says why a run is missing. The saved runs are arranged so that the nearest to it is found quickly. */
 function describer(saved: readonly SavedRun[]): (spec: RunSpec) => Described {
   const hasFailed = ({ record }: SavedRun): boolean => record.stop === 'error'
@@ -127,8 +125,8 @@ function nearestRun(spec: RunSpec, candidates: readonly SavedRun[], change: type
 }
 
 /** How a design point differs from the saved one that is most like it. */
-function nearestPoint(wanted: Values, points: readonly Values[]): string {
-  let best: { point: Values; names: string[] } | undefined
+function nearestPoint(wanted: ParameterValues, points: readonly ParameterValues[]): string {
+  let best: { point: ParameterValues; names: string[] } | undefined
   for (const point of points) {
     const names = Object.keys({ ...wanted, ...point }).filter((name) => point[name] !== wanted[name])
     if (best === undefined || names.length < best.names.length) best = { point, names }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { average } from '../../../analysis/statistics/moments.ts'
 import { resolveParameters } from '../../../models/contract/model/resolve.ts'
-import type { PlainValue } from '../../../models/contract/parameters/parameter.ts'
+import type { ParameterValues } from '../../../models/contract/parameters/parameter.ts'
 import { system } from '../../../models/parts/index.ts'
 import { simulate } from '../../../models/simulate.ts'
 import { pointFilter } from '../conditions.ts'
@@ -12,8 +12,6 @@ import type { Study } from '../study.ts'
 import { bundledStudies } from './bundled.ts'
 import { loadStudy } from './load-study.ts'
 
-type Values = Readonly<Record<string, PlainValue>>
-
 /** The first replication of one setting. */
 interface Run {
   (metric: string): number
@@ -21,12 +19,12 @@ interface Run {
   over(metric: string, step: number): number[]
   /** Over all replications, where these differ much. */
   mean(metric: string): number
-  with(values: Values): Run
+  with(values: ParameterValues): Run
   /** The value of a parameter, also from a preset. */
   given(parameter: string): number
 }
 
-function runOf(study: Study, given: Values): Run {
+function runOf(study: Study, given: ParameterValues): Run {
   const { content, description, model, source } = study
   const values = Object.fromEntries(
     Object.entries(given).map(([name, one]) => [name, model.parameters[name]!.parse(one)]),
@@ -45,7 +43,7 @@ function runOf(study: Study, given: Values): Run {
     },
     mean: (metric: string) => average(Array.from({ length: description.replications }, (_, i) => valueOf(metric, i))),
     given: (name: string) => Number(resolveParameters(runnable, parameters).resolved[name]),
-    with: (others: Values) => runOf(study, { ...given, ...others }),
+    with: (others: ParameterValues) => runOf(study, { ...given, ...others }),
   })
 }
 

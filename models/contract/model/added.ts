@@ -1,10 +1,11 @@
 import type { Model } from './declaration.ts'
-import type { PlainValue } from '../parameters/parameter.ts'
-
-type Values = Readonly<Record<string, PlainValue>>
+import type { ParameterValues, PlainValue } from '../parameters/parameter.ts'
 
 /** The parameters that a model says it has gained, each with its value before; undefined when there are none. */
-export function declaredAdded({ added = {}, parameters }: Pick<Model, 'added' | 'parameters'>): Values | undefined {
+export function declaredAdded({
+  added = {},
+  parameters,
+}: Pick<Model, 'added' | 'parameters'>): ParameterValues | undefined {
   const names = Object.keys(added)
   return names.length === 0
     ? undefined
@@ -17,7 +18,7 @@ export function declaredAdded({ added = {}, parameters }: Pick<Model, 'added' | 
  * system.
  * @param known names of the parameters and metrics in the results
  */
-export function missingParameters(model: Model, known: Iterable<string>): Values {
+export function missingParameters(model: Model, known: Iterable<string>): ParameterValues {
   const names = new Set(known)
   const parts = new Set([...names].map(partOf))
   const declared = declaredAdded(model)

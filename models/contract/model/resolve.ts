@@ -1,7 +1,7 @@
 import { defaultOf } from '../parameters/defaults.ts'
 import { hasNetwork, isOfNetwork, replacedBy } from '../network/stated.ts'
 import type { Metrics } from '../metrics/metric.ts'
-import type { Parameter, Parameters, PlainValue } from '../parameters/parameter.ts'
+import type { Parameter, ParameterValues, Parameters, PlainValue } from '../parameters/parameter.ts'
 import { whatItHas } from '../values/suggest.ts'
 import { caught, placeText, show, ValueProblem } from '../values/value-problem.ts'
 import { type Idle, idleParameters, surplusEntries } from '../parameters/dependencies.ts'
@@ -122,10 +122,8 @@ export function describeParameters(
 // The replications of a design point follow each other, and a system has dozens of parameters for each part. Reading and checking
 // these, and solving the traffic equations, would take much of the time of a short run.
 
-type Values = Readonly<Record<string, PlainValue>>
-
 interface Resolution {
-  readonly values: Values
+  readonly values: ParameterValues
   readonly resolved: ReturnType<typeof resolveParameters>['resolved']
 }
 
@@ -139,9 +137,9 @@ interface Checked {
 }
 
 /** The design point at which each model was last resolved. */
-const latest = new WeakMap<Model, { readonly values: Values; readonly checked: readonly Checked[] }>()
+const latest = new WeakMap<Model, { readonly values: ParameterValues; readonly checked: readonly Checked[] }>()
 /** The design point that some parameters, plain or resolved, stand for. */
-const points = new WeakMap<object, Values>()
+const points = new WeakMap<object, ParameterValues>()
 
 /**
  * Like `resolveParameters`, but does not read and check again the canonical values of the model's last design point.
@@ -182,7 +180,7 @@ function fromLatest(model: Model, given: Readonly<Record<string, unknown>>): Res
  * It recognises the parameters that `resolveAgain` has returned; with any others it computes anew.
  */
 export function oncePerPoint<P extends object, T>(compute: (p: P) => T): (p: P) => T {
-  let last: { readonly point: Values; readonly result: T } | undefined
+  let last: { readonly point: ParameterValues; readonly result: T } | undefined
   return (p) => {
     const point = points.get(p)
     if (point === undefined) return compute(p)

@@ -18,6 +18,9 @@ import { caught, checkWordLengths, expecting, readOrRefuse, ValueProblem } from 
 /** A parameter value as it stands in files and on the command line. A distribution, or a list of faults, is its text. */
 export type PlainValue = number | string | boolean
 
+/** Values of parameters, by name. */
+export type ParameterValues = Readonly<Record<string, PlainValue>>
+
 /** A declared input of a model: how it is written, checked, explained, and turned into what `build` receives. */
 export interface Parameter<T = unknown> {
   readonly kind: 'real' | 'integer' | 'boolean' | 'choice' | 'law' | 'faults' | 'file' | 'weights' | 'text'

@@ -4,8 +4,9 @@ import { answer } from '../../systems/calls/service.ts'
 import { Balancer, copies, Job, type Service, Station, system } from '../index.ts'
 import { callsAt, type Sent } from '../testing/calls-at.ts'
 import { resolveParameters } from '../../contract/model/resolve.ts'
-import { type Run, simulate } from '../../simulate.ts'
+import { simulate } from '../../simulate.ts'
 import { ownParameters } from './parameters.ts'
+import type { ParameterValues } from '../../contract/parameters/parameter.ts'
 
 /** Stations that no job leaves in time. */
 const stations = (sim: Simulation, count: number): ReturnType<typeof copies<Station>> =>
@@ -153,7 +154,7 @@ describe.each(ownParameters.policy.choices!)('a balancer with the policy %s', (p
       web: { part: 'station', copies: 6, servers: 1, work: 'exponential(10ms)' },
     },
   })
-  const latency = (parameters: Run['parameters']) =>
+  const latency = (parameters: ParameterValues) =>
     simulate(model, { parameters, seed: '1', replication: 0, warmUp: 0, horizon: 0.3 }).responses['clients.meanLatency']
 
   it('is told that a setting has no effect only if it has none', () => {
