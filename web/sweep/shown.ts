@@ -23,9 +23,54 @@ export interface Shown {
   readonly under: Standing | undefined
 }
 
-/** Keys that only the chart for papers follows. */
-const paperKeys =
-  'order names baseline frontier stack xLimits yLimits xTicks yTicks annotations published vegaLite'.split(' ')
+/**
+ * What the page does with each key of a chart, so that a new key does not compile until it is listed.
+ * `followed`: the page's own drawing follows it. `paper`: the chart is shown as it is drawn for papers.
+ * `ignored`: the page's own drawing has its own look, labels and units.
+ */
+const keyUse: Record<keyof ChartSpec, 'followed' | 'paper' | 'ignored'> = {
+  id: 'followed',
+  title: 'followed',
+  kind: 'followed',
+  x: 'followed',
+  y: 'followed',
+  z: 'followed',
+  of: 'followed',
+  by: 'followed',
+  facet: 'followed',
+  where: 'followed',
+  xScale: 'followed',
+  yScale: 'followed',
+  zScale: 'followed',
+  band: 'followed',
+  overlay: 'followed',
+  bins: 'followed',
+  order: 'paper',
+  names: 'paper',
+  baseline: 'paper',
+  frontier: 'paper',
+  stack: 'paper',
+  xLimits: 'paper',
+  yLimits: 'paper',
+  xTicks: 'paper',
+  yTicks: 'paper',
+  annotations: 'paper',
+  published: 'paper',
+  vegaLite: 'paper',
+  xUnit: 'ignored',
+  yUnit: 'ignored',
+  xLabel: 'ignored',
+  yLabel: 'ignored',
+  labels: 'ignored',
+  size: 'ignored',
+  width: 'ignored',
+  height: 'ignored',
+  columns: 'ignored',
+  font: 'ignored',
+  fontSize: 'ignored',
+  theme: 'ignored',
+  caption: 'ignored',
+}
 
 /** Whether the page shows a chart as it is drawn for papers, because its own drawing would leave something out. */
 export function isOnPaper({ findings }: Swept, chart: ChartSpec): boolean {
@@ -37,7 +82,7 @@ export function isOnPaper({ findings }: Swept, chart: ChartSpec): boolean {
     chart.kind === 'table' ||
     chart.of === 'observations' ||
     byFactors(chart).length > 1 ||
-    paperKeys.some((key) => key in chart)
+    Object.entries(keyUse).some(([key, use]) => use === 'paper' && key in chart)
   )
 }
 
