@@ -10,6 +10,7 @@ import { groupBy } from '../analysis/group-by.ts'
 import { system } from '../models/parts/index.ts'
 import { simulate } from '../models/simulate.ts'
 import { countOf, matching, runProgram } from './program.ts'
+import { fixedPercent } from '../analysis/methods/words.ts'
 
 const usage = `npm run bench -- boutique FOLDER [--minutes 400] [--filter DESIGN]
 Compares examples/boutique.yaml with a recording, as docs/accuracy.md describes.
@@ -72,7 +73,6 @@ const designs: { name: string; edit(text: string): string }[] = [
 
 const rowsOf = (file: string) => parse(readFileSync(file), { columns: true }) as Record<string, string>[]
 const ms = (seconds: number): number => Number((1000 * seconds).toPrecision(3))
-const percent = (fraction: number): string => `${(100 * fraction).toFixed(0)} %`
 const range = (values: number[]): number[] => [0.025, 0.975].map((p) => sampleQuantile(values, p))
 
 /** Prints the CPU time of a call and the limit of each pod. The column `CpuUsage(m)` is in % of a core. */
@@ -121,13 +121,15 @@ function compare(latencies: number[][], minutes: Sketch[][], p: number): void {
   const error = (values: number[]): number => median(values.map((value, i) => Math.abs(predicted[i]! / value - 1)))
   const own = single[0]!.map((_, minute) => error(single.slice(0, -1).map((all) => all[minute]!)))
   console.log(
-    `  p${100 * p}: median error ${percent(error(recorded))}; without setCurrency ${percent(error(recorded.slice(0, -1)))},`,
-    `and against its own minutes ${percent(median(own))} (${range(own).map(percent).join(' to ')})`,
+    `  p${100 * p}: median error ${fixedPercent(error(recorded), 0)}; without setCurrency ${fixedPercent(error(recorded.slice(0, -1)), 0)},`,
+    `and against its own minutes ${fixedPercent(median(own), 0)} (${range(own)
+      .map((one) => fixedPercent(one, 0))
+      .join(' to ')})`,
   )
   for (const [i, name] of endpoints.entries())
     console.log(
       `    ${name} (${latencies[i]!.length}): recorded ${ms(recorded[i]!)} ms, predicted ${ms(predicted[i]!)}`,
-      `(${range(single[i]!).map(ms).join(' to ')}), error ${percent(predicted[i]! / recorded[i]! - 1)}`,
+      `(${range(single[i]!).map(ms).join(' to ')}), error ${fixedPercent(predicted[i]! / recorded[i]! - 1, 0)}`,
     )
 }
 

@@ -9,6 +9,7 @@ import { parseStudy } from '../experiments/study/files/load-study.ts'
 import type { Study } from '../experiments/study/study.ts'
 import { requireCoverage } from './program.ts'
 import { cpuClock } from './usage.ts'
+import { fixedPercent } from '../analysis/methods/words.ts'
 
 /**
  * `npm run bench -- calibrate [REPETITIONS] [FIRST]`: how closely `meanwhile calibrate` finds three known values, and how often its
@@ -77,14 +78,15 @@ for (let repetition = first; repetition < first + repetitions; repetition++) {
   console.error(`${repetition + 1}: ${line}; ${found.runs} runs`)
 }
 
-const share = (fraction: number): string => `${(100 * fraction).toFixed(1)} %`
 console.log('| unknown | mean error | within 5 % | interval holds the truth |\n|---|---|---|---|')
 for (const [i, name] of Object.keys(truth).entries()) {
   const { errors, held } = results[i]!
   requireCoverage(name, held, repetitions)
   const near = errors.filter((error) => error <= 0.05).length
-  console.log(`| ${name} | ${share(average(errors))} | ${share(near / repetitions)} | ${share(held / repetitions)} |`)
+  console.log(
+    `| ${name} | ${fixedPercent(average(errors))} | ${fixedPercent(near / repetitions)} | ${fixedPercent(held / repetitions)} |`,
+  )
 }
 console.log(
-  `\n${repetitions} repetitions in ${clock().toFixed(0)} s of processor time. Error at loads left out: ${share(average(leftOut))}. Warnings of a misfit: ${warned}.`,
+  `\n${repetitions} repetitions in ${clock().toFixed(0)} s of processor time. Error at loads left out: ${fixedPercent(average(leftOut))}. Warnings of a misfit: ${warned}.`,
 )

@@ -3,6 +3,7 @@ import type { Side } from '../analysis/compare/match-points.ts'
 import { serialExecutor } from '../experiments/run/executor/serial.ts'
 import { parseStudy } from '../experiments/study/files/load-study.ts'
 import { runStudy } from '../experiments/run/sweep/run-study.ts'
+import { fixedPercent } from '../analysis/methods/words.ts'
 
 /**
  * `npm run bench -- false-alarms [COMPARISONS]`: how often `meanwhile compare` says CHANGED where nothing has. Each
@@ -35,5 +36,5 @@ const rate = (counts.get('CHANGED') ?? 0) / comparisons
 console.log(
   `${comparisons} comparisons of one thing with itself: ${[...counts].map(([verdict, n]) => `${n} ${verdict}`).join(', ')}.`,
 )
-console.log(`False alarms: ${(100 * rate).toFixed(1)} % (at most ${(100 * highest).toFixed(0)} %).`)
+console.log(`False alarms: ${fixedPercent(rate)} (at most ${fixedPercent(highest, 0)}).`)
 if (rate > highest) process.exitCode = 1

@@ -3,6 +3,7 @@ import { recordingOf } from '../analysis/fit/recorded.ts'
 import { type Ends, makeSample, type Sample } from '../analysis/fit/sample.ts'
 import { incompleteGamma } from '../analysis/statistics/special-functions.ts'
 import { parseLaw, Simulation } from '../engine/index.ts'
+import { fixedPercent } from '../analysis/methods/words.ts'
 
 /**
  * `npm run bench -- fit [SAMPLES]`: in how many samples of 1000 values `meanwhile fit` finds the law that they were drawn
@@ -91,14 +92,10 @@ for (const [text, ends] of cases) {
   const total = totals.get(law.name) ?? { found: 0, all: 0 }
   totals.set(law.name, { found: total.found + found, all: total.all + samples })
   const instead = [...others].sort(([, a], [, b]) => b - a).map(([name, count]) => `${name} ${count}`)
-  console.log(`${text.padEnd(34)} ${percent(found / samples)}  ${instead.join(', ')}`)
+  console.log(`${text.padEnd(34)} ${fixedPercent(found / samples).padStart(7)}  ${instead.join(', ')}`)
 }
 console.log()
 for (const [name, { found, all }] of totals) {
-  console.log(`${name.padEnd(34)} ${percent(found / all)}`)
+  console.log(`${name.padEnd(34)} ${fixedPercent(found / all).padStart(7)}`)
   if (found / all < least) process.exitCode = 1
-}
-
-function percent(share: number): string {
-  return `${(100 * share).toFixed(1).padStart(5)} %`
 }

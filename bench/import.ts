@@ -13,6 +13,7 @@ import {
 import { distRoot } from '../models/catalogue/package-root.ts'
 import { importCluster } from './import-capacity.ts'
 import { countOf, runProgram } from './program.ts'
+import { roundedPercent } from '../models/contract/values/percent.ts'
 
 const usage = `npm run bench -- import [--systems 50] [--clusters 100] [--seed 201] [--requests 10000] [--spans 1e6]
 Imports random systems from their own traces, then random clusters from that seed on, whose capacity is known. Then it times the
@@ -46,7 +47,7 @@ async function capacities(clusters: number, first: number): Promise<void> {
   const [ratios, missed] = [[] as number[], [] as number[]]
   for (let seed = first; seed < first + clusters; seed++) {
     const { limit, ratio, isTooHigh, doubts, result } = await importCluster(seed, requestsOfCluster)
-    const errors = (['p50', 'p99'] as const).map((p) => `${p} ${Math.round(100 * result.comparisons[0]![p].error)} %`)
+    const errors = (['p50', 'p99'] as const).map((p) => `${p} ${roundedPercent(result.comparisons[0]![p].error)}`)
     const verdict = doubts.length > 0 ? `undecided: ${doubts[0]}` : isTooHigh ? 'TOO HIGH' : 'right'
     if (verdict !== 'right' || ratio < 0.8)
       console.log(`${seed}: ${ratio.toFixed(2)} times the capacity of ${limit}, ${errors.join(', ')}; ${verdict}`)

@@ -8,6 +8,7 @@ import { isRare } from '../models/check-claim.ts'
 import { listModels, loadClaims, loadModel } from '../models/catalogue/registry.ts'
 import type { Model } from '../models/definition.ts'
 import { requireCoverage } from './program.ts'
+import { fixedPercent } from '../analysis/methods/words.ts'
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -44,7 +45,7 @@ function measure(model: Model, { rare, parameters, expected }: Claim & { readonl
     `${((100 * (seeds.length - below - above)) / seeds.length).toFixed(1)} %`,
     `${below}, ${above}`,
     `${mean.toFixed(3)} ± ${(1.96 * Math.sqrt(variance / seeds.length)).toFixed(3)}`,
-    `${(100 * Math.sqrt(variance)).toFixed(0)} %`,
+    fixedPercent(Math.sqrt(variance), 0),
     String(estimates.filter(({ warnings }) => warnings.length > 0).length),
     events.toExponential(1),
     (events / plainEvents).toExponential(0),

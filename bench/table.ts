@@ -1,4 +1,5 @@
 import type { Result } from './measure.ts'
+import { fixedPercent } from '../analysis/methods/words.ts'
 
 /** Width of the column of names in the table that `npm run bench` prints. */
 const NAME = 32
@@ -24,7 +25,7 @@ export function row(result: Result, baseline?: Result): string {
   const columns = [
     name.padEnd(NAME),
     `${(rate / 1e6).toPrecision(3)} M ${unit}/s`.padStart(24),
-    `${(100 * spread).toFixed(0)} %`.padStart(8),
+    fixedPercent(spread, 0).padStart(8),
     `${peakMB.toFixed(0)} MB`.padStart(9),
     `${(heldBytes / 1e6).toFixed(2)} MB`.padStart(11),
     (bytesEach === undefined || heldBytes < 2e6 ? '' : `${bytesEach.toFixed(0)} B`).padStart(9),

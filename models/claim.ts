@@ -2,6 +2,7 @@ import type { PlainValue } from './contract/parameters/parameter.ts'
 import { inBaseUnits, type RunLength, type WrittenRunLength } from './contract/run-length/run-length.ts'
 
 export type { RunLength } from './contract/run-length/run-length.ts'
+export { percent } from './contract/values/percent.ts'
 
 /** How far a published figure may be off because it was read from a plot or printed with few digits. */
 export interface Tolerance {
@@ -133,11 +134,6 @@ export function pairs(table: Readonly<Record<number, number>>): [key: number, va
 /** The rows of a table whose columns are of different kinds: `rows(['LRPC', 157], ['Taos RPC', 464])`. */
 export function rows<const Rows extends readonly (readonly unknown[])[]>(...table: Rows): Rows {
   return table
-}
-
-/** A fraction as a percentage with at most `digits` significant digits: `33.8 %`. */
-export function percent(share: number, digits = 3): string {
-  return `${Number((100 * share).toPrecision(digits))} %`
 }
 
 /** A claim that shares nothing with others. */

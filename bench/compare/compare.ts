@@ -11,6 +11,7 @@ import { resolveRevision } from '../../experiments/checks/revision/checkout.ts'
 import { decide, type Decision, unmeasured, type Verdict } from './decide.ts'
 import { cpuTime, instructions, type Pair, sharedCore, SideError, type Subject } from './pair.ts'
 import { copyTrees, keptBase } from './trees.ts'
+import { fixedPercent } from '../../analysis/methods/words.ts'
 
 export interface Settings {
   /** The largest change that counts as equal, as a fraction > 0. */
@@ -98,7 +99,9 @@ export async function compareWith(
   }
 
   const cost = countsInstructions ? 'Instructions' : 'CPU time'
-  console.log(`${cost} of the working tree against ${revision} (${commit.slice(0, 12)}), margin ${percent(margin)}.\n`)
+  console.log(
+    `${cost} of the working tree against ${revision} (${commit.slice(0, 12)}), margin ${fixedPercent(margin)}.\n`,
+  )
   if (core === undefined && !countsInstructions) console.error('Without taskset, a verdict takes more pairs.\n')
   const comparisons: Comparison[] = []
   for (const [i, subject] of subjects.entries()) {
@@ -126,8 +129,7 @@ function showProgress(text: string): void {
   if (process.stderr.isTTY) process.stderr.write(`\r\u001B[K${text.slice(0, process.stderr.columns - 1)}`)
 }
 
-const percent = (fraction: number): string => `${(100 * fraction).toFixed(1)} %`
-const signed = (fraction: number): string => `${fraction < 0 ? '' : '+'}${percent(fraction)}`
+const signed = (fraction: number): string => `${fraction < 0 ? '' : '+'}${fixedPercent(fraction)}`
 
 function figures({ change, low, high, pairs, seconds }: Comparison): string {
   const interval = Number.isFinite(high) ? `[${signed(low)}, ${signed(high)}]` : '[unbounded]'

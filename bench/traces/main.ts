@@ -18,6 +18,7 @@ import { hash } from '../measured/services/common.ts'
 import { countOf, matching, runProgram } from '../program.ts'
 import { cpuClock } from '../usage.ts'
 import { type Scenario, scenarios, services, type Setup } from './shop.ts'
+import { fixedPercent } from '../../analysis/methods/words.ts'
 
 const usage = `npm run bench -- traces [--filter TEXT] [--keep FOLDER] [--seconds 30]
 
@@ -75,7 +76,7 @@ function predict(cwd: string): [bottleneck: string, capacity: number] {
   return first === undefined ? ['(none)', NaN] : [`${first.part}.${first.parameter}`, found.rate * first.fullAt]
 }
 
-const percent = (share: number): string => (Number.isNaN(share) ? '-' : `${(100 * share).toFixed(1)} %`)
+const percent = (share: number): string => (Number.isNaN(share) ? '-' : fixedPercent(share))
 const perSecond = (rate: number): string => (Number.isNaN(rate) ? '-' : `${rate.toFixed(1)}/s`)
 const printRow = (...cells: string[]): void =>
   console.log(cells.map((cell, i) => (i < 3 ? cell.padEnd(22) : cell.padStart(10))).join(''))

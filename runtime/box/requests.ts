@@ -1,6 +1,7 @@
 import { define, type Parameter } from '../../models/contract/parameters/parameter.ts'
 import { ValueProblem } from '../../models/contract/values/value-problem.ts'
 import type { HttpRequest } from '../network/message.ts'
+import { percentText } from '../../models/contract/values/percent.ts'
 
 /** The HTTP requests of clients as a study writes them, with placeholders. */
 export interface RequestForm {
@@ -65,9 +66,7 @@ function formsOf(input: unknown, expects: string): RequestForm[] {
 }
 
 function canonical(forms: readonly RequestForm[]): string {
-  const texts = forms.map(({ share, text }) =>
-    share >= 0 ? `${Number((100 * share).toPrecision(12))}% ${text}` : text,
-  )
+  const texts = forms.map(({ share, text }) => (share >= 0 ? `${percentText(share)} ${text}` : text))
   return texts.length === 1 ? texts[0]! : JSON.stringify(texts)
 }
 

@@ -13,6 +13,7 @@ import { figure, quantity } from '../words/amounts.ts'
 import { withSmall } from '../words/labels.ts'
 import type { Setting } from '../setting/setting.ts'
 import { clientsOf } from './load.ts'
+import { percentText } from '../../models/contract/values/percent.ts'
 
 const relations = { '>=': 'at least', '<=': 'at most', '>': 'above', '<': 'below' } as const
 
@@ -63,7 +64,7 @@ export function readBound(model: Model, metric: string, text: string): number | 
 
 /** A bound as it is typed. */
 export function boundAsText(model: Model, { metric, bound }: Condition): string {
-  if (isShare(model, metric)) return `${Number((100 * bound).toPrecision(12))}%`
+  if (isShare(model, metric)) return percentText(bound)
   return unitOf(model, metric) === 's' ? formatQuantity(bound, 's') : String(bound)
 }
 

@@ -2,6 +2,7 @@ import type { Parameter, PlainValue } from '../../models/contract/parameters/par
 import { exactPerCent } from './amounts.ts'
 import { type Label, withAbout, withSmall } from './labels.ts'
 import { choiceInWords } from './of-names.ts'
+import { percentText } from '../../models/contract/values/percent.ts'
 
 /** Values that mean nothing without the name of their parameter. */
 const vague =
@@ -17,10 +18,7 @@ export function typedOf(parameter: Parameter, value: PlainValue): string {
   // A constant number of tokens or turns needs no name of a distribution.
   const constant = /^deterministic\((\d+)\)$/.exec(parameter.format(value))?.[1]
   if (constant !== undefined && parsed(parameter, constant) === value) return constant
-  const share =
-    takesShare(parameter) && typeof value === 'number' && value <= 1
-      ? `${Number((100 * value).toPrecision(12))}%`
-      : undefined
+  const share = takesShare(parameter) && typeof value === 'number' && value <= 1 ? percentText(value) : undefined
   return share !== undefined && parsed(parameter, share) === value ? share : parameter.format(value)
 }
 

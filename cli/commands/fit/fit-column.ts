@@ -15,12 +15,13 @@ import { rowTimes } from '../../../models/contract/data/even-rows.ts'
 import { isThing } from '../../../models/contract/values/units.ts'
 import { arrivalPattern } from '../../../models/definition.ts'
 import type { Doubt } from '../../../analysis/fit/warnings.ts'
-import { percent } from '../../../analysis/methods/words.ts'
+import { fixedPercent, percent } from '../../../analysis/methods/words.ts'
 import { sampleQuantile } from '../../../analysis/statistics/sample-quantile.ts'
 import { right, table } from '../../terminal/table.ts'
 import { smallest } from '../../../analysis/extremes.ts'
 import { fromFile, lawLine, lawText, recordedArrivals, studyLine } from './study-line.ts'
 import { type ColumnOptions, recordedColumn, type RecordedColumn } from './recorded-column.ts'
+import { roundedPercent } from '../../../models/contract/values/percent.ts'
 
 export interface FitCommandOptions extends ColumnOptions {
   readonly chart?: string
@@ -236,9 +237,9 @@ const figure = (value: number): string => String(Number(value.toPrecision(3)))
 /** A sentence on how well the best distribution fits. */
 function verdictText({ verdict, chance, candidates, doubts }: Fit): string {
   const [best] = candidates
-  const apart = `${(100 * best!.kolmogorovSmirnov).toFixed(1)} %`
+  const apart = fixedPercent(best!.kolmogorovSmirnov)
   if (verdict === 'fits') {
-    return `Good fit: ${Math.round(100 * chance)} % of samples drawn from this distribution deviate from it more than the data do.`
+    return `Good fit: ${roundedPercent(chance)} of samples drawn from this distribution deviate from it more than the data do.`
   }
   if (verdict === 'close')
     return `Close fit: the data follow a different distribution, but the CDFs differ by at most ${apart}.`

@@ -22,6 +22,7 @@ import { parseQuantity, roundedQuantity } from '../../../models/contract/values/
 import { caught, ValueProblem } from '../../../models/contract/values/value-problem.ts'
 import { right, table } from '../../terminal/table.ts'
 import { exitCodes, note, print } from '../../terminal/terminal.ts'
+import { roundedPercent } from '../../../models/contract/values/percent.ts'
 
 export interface ImportOptions {
   readonly cpu?: readonly string[]
@@ -124,7 +125,7 @@ const rounded = (value: number): string => String(Number(value.toPrecision(3)))
 const cellsOf = ({ recorded, simulated, error, fit }: PercentileError): string[] => [
   rounded(1000 * recorded),
   rounded(1000 * simulated),
-  `${Number.isFinite(error) ? `${error >= 0.005 ? '+' : ''}${Math.round(100 * error)} %` : '-'} ${marks[fit]}`,
+  `${Number.isFinite(error) ? `${error >= 0.005 ? '+' : ''}${roundedPercent(error)}` : '-'} ${marks[fit]}`,
 ]
 
 function reportText(result: Omit<ImportResult, 'text'>): string {

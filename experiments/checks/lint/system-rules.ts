@@ -9,6 +9,7 @@ import type { PlainValue } from '../../../models/contract/parameters/parameter.t
 import type { SingleRunStudy } from '../../study/single-run.ts'
 import type { Study } from '../../study/study.ts'
 import { pointText, resolvedPoint, type LintRule } from './rule.ts'
+import { percent } from '../../../analysis/methods/words.ts'
 
 type Found = Overload & { readonly point: Readonly<Record<string, PlainValue>> }
 
@@ -71,7 +72,7 @@ export const cpuUnit: LintRule = {
       if (isLarge(name) && usage > 0 && usage < suspectCpu.usage)
         report(
           pathOfParameter(study, name),
-          `${name} is ${size} cores, of which the load uses ${Number((100 * usage).toPrecision(2))} %. For millicores, write ${size}m.`,
+          `${name} is ${size} cores, of which the load uses ${percent(usage, 2)}. For millicores, write ${size}m.`,
         )
     }
   },

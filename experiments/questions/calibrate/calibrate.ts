@@ -38,6 +38,7 @@ import { latencyRange, type Load, loadsOf, showsCapacity, thinkOf } from './targ
 import { moved, readUnknowns, valuesOfPoint } from './unknowns.ts'
 import { judgeFit } from './verdict.ts'
 import type { ParameterValues } from '../../../models/contract/parameters/parameter.ts'
+import { percentText } from '../../../models/contract/values/percent.ts'
 
 export interface CalibrationOptions extends SubjectOptions, RunOptions {
   readonly unknowns: readonly string[]
@@ -271,8 +272,6 @@ async function predictLeftOut(
 
 const fitLabels = { holds: 'fits', fails: 'does not fit', undecided: 'undecided' } as const
 
-const percentage = (share: number, digits: number): string => `${Number((100 * share).toPrecision(digits))}%`
-
 /**
  * The key `calibrated` for the given study. If its clients are not of the measured kind, the loads are converted by Little's law.
  * @param setting every parameter of the calibrated model, at the highest load
@@ -303,10 +302,10 @@ function calibratedKey(
     ...(isClosed && Object.hasOwn(values, `${subject.prefix}think`) && { think: roundedQuantity(think, 's') }),
     ...(latency.length > 0 && { latency }),
     fit: fitLabels[verdict],
-    ...(Number.isFinite(error) && { error: percentage(error!, 2) }),
+    ...(Number.isFinite(error) && { error: percentText(error!, 2) }),
     showsCapacity: showsCapacity(loads),
     ...(utilisation.length > 0 && {
-      utilisation: Object.fromEntries(utilisation.map(([part, share]) => [part, percentage(share, 3)])),
+      utilisation: Object.fromEntries(utilisation.map(([part, share]) => [part, percentText(share, 3)])),
     }),
   }
 }

@@ -24,9 +24,10 @@ import { hasFailed } from './call-trees.ts'
 import { draftOf, type EndpointDraft, type Evidence, type ServiceDraft } from './draft.ts'
 import { endpointOf, nameOf } from './endpoints.ts'
 import { compare, type Comparison, overallFit, tolerances } from './errors.ts'
-import { percentText, studyText } from './study-text.ts'
+import { studyText } from './study-text.ts'
 import { p99Of } from './times.ts'
 import { fitTimes, run } from './fit-times.ts'
+import { percentText } from '../../../models/contract/values/percent.ts'
 
 export interface ImportResult {
   readonly text: string
@@ -97,14 +98,14 @@ export async function importTraces(
   const failed = requests.filter(hasFailed).length / requests.length
   if (failed > 0)
     notes.push(
-      `Failures: ${percentText(failed)} of the requests failed. They count with their calls and times, and succeed in the study.`,
+      `Failures: ${percentText(failed, 4)} of the requests failed. They count with their calls and times, and succeed in the study.`,
     )
   const failing = 1 - (responses['users.success'] ?? 0)
   // Failures are few, so only twice as many and half a per cent more count as a difference.
   const failsMore = failing > 2 * failed + 0.005
   const fit = failsMore ? 'does not fit' : overallFit(comparisons)
   const cause = failsMore
-    ? `The model fails ${percentText(failing)} of the requests, and the traces ${percentText(failed)}. Check the stated time-outs.`
+    ? `The model fails ${percentText(failing, 4)} of the requests, and the traces ${percentText(failed, 4)}. Check the stated time-outs.`
     : draft.correlation === undefined
       ? undefined
       : `The times of different services rise together (correlation ${draft.correlation.toFixed(2)}), as in a warm-up or on a shared machine. The study draws them independently.`
@@ -144,7 +145,7 @@ export async function importTraces(
     ...(uneven.length > 0 && { uneven: Object.fromEntries(uneven.map(({ part, sizes }) => [part, sizes.copies[0]])) }),
     ...(others.length > 0 && { otherLimits: Object.fromEntries(others) }),
     ...(cores.length > 0 && { throttled: Object.fromEntries(cores) }),
-    ...(failed >= 0.001 && { failed: percentText(failed) }),
+    ...(failed >= 0.001 && { failed: percentText(failed, 4) }),
   })
   const names = endpoints.flatMap(({ endpoint }) => [
     [endpoint.part, endpoint.service] as const,

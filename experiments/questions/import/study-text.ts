@@ -12,11 +12,11 @@ import type { Draft, EndpointDraft, ServiceDraft } from './draft.ts'
 import { endpointOf, isTraining, nameOf, uniqueName } from './endpoints.ts'
 import { sourced } from './sizes.ts'
 import { lawText, meanOf, timeText } from './times.ts'
+import { percentText } from '../../../models/contract/values/percent.ts'
 
 const header = `# Each number is measured (from traces or CPU usage), stated (by manifests or options) or assumed.
 # Calls, shares, counts and times are measured. A time includes the network between caller and callee.`
 
-export const percentText = (share: number): string => `${Number((100 * share).toPrecision(4))}%`
 const quoted = (text: string): string => visible(JSON.stringify(text)).replaceAll(/[\p{Zl}\p{Zp}\p{Cn}\uFEFF]/gu, ' ')
 const under = (line: string, lines: readonly string[]): string[] => [line, ...lines.map((one) => `  ${one}`)]
 
@@ -26,7 +26,7 @@ function flow(value: unknown): string {
   if (typeof value !== 'object') return /^\w[\w.%/ -]*$/.test(String(value)) ? String(value) : JSON.stringify(value)
   if (Object.keys(value!).length === 0) return '{}'
   return `{ ${Object.entries(value!)
-    .map(([key, one]) => `${key}: ${key === 'share' && typeof one === 'number' ? percentText(one) : flow(one)}`)
+    .map(([key, one]) => `${key}: ${key === 'share' && typeof one === 'number' ? percentText(one, 4) : flow(one)}`)
     .join(', ')} }`
 }
 
@@ -66,7 +66,9 @@ export function studyText({ clients, services }: Draft, imported?: Imported): st
       `rate: ${roundedQuantity(rate, '1/s')} # ${source}`,
       ...under(
         'calls: # measured',
-        mix.map(([endpoint, { length }]) => `${routed()(nameOf(endpoint))}: ${percentText(length / requests.length)}`),
+        mix.map(
+          ([endpoint, { length }]) => `${routed()(nameOf(endpoint))}: ${percentText(length / requests.length, 4)}`,
+        ),
       ),
     ])
   })
@@ -80,7 +82,7 @@ export function studyText({ clients, services }: Draft, imported?: Imported): st
     })
     if (autoscaler !== undefined) {
       const { min, max, target, keys } = autoscaler
-      const given = { scales: part, follows: 'cpu', target: percentText(target), min, max, ...keys }
+      const given = { scales: part, follows: 'cpu', target: percentText(target, 4), min, max, ...keys }
       add(`scale ${part}`, { part: 'autoscaler', like: 'kubernetes', ...given }, 'stated; its start-up time is assumed')
     }
     return under(`${part}:${service.service === part ? '' : ` # ${quoted(service.service)}`}`, [

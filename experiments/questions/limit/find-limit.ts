@@ -25,6 +25,7 @@ import { unlimitedServices } from '../cheapest/services.ts'
 import { loadFactor } from './load-factor.ts'
 import type { Objective } from '../cheapest/objective.ts'
 import { leftOut } from '../../../analysis/judge.ts'
+import { roundedPercent } from '../../../models/contract/values/percent.ts'
 
 export interface LimitQuestion extends CriterionOptions {
   /**
@@ -313,7 +314,7 @@ function bottleneckTexts(model: Model, test: SequentialTest, objective: Objectiv
   return Object.keys(model.system?.parts ?? {}).flatMap((part) => {
     const refused = responses[`${part}.refused`] ?? 0
     return refused > minRejectedShare && objective.dependsOn(part)
-      ? [`${part} rejects ${Math.round(100 * refused)} % of its calls.`]
+      ? [`${part} rejects ${roundedPercent(refused)} of its calls.`]
       : []
   })
 }

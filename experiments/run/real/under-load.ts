@@ -4,6 +4,7 @@ import { fewestValues } from '../../../analysis/fit/fit-laws.ts'
 import { groupBy } from '../../../analysis/group-by.ts'
 import { average } from '../../../analysis/statistics/moments.ts'
 import type { LoadedCalls, MeasuredCall, MeasuredWork } from './measure.ts'
+import { roundedPercent } from '../../../models/contract/values/percent.ts'
 
 /** The load at which a box was measured. */
 export interface UnderLoad {
@@ -65,7 +66,7 @@ function changeUnderLoad(single: readonly MeasuredCall[], loaded: LoadedCalls | 
   const failed = meanOf(single, (call) => Number(call.failed))
   const failedLoaded = meanOf(loaded.calls, (call) => Number(call.failed))
   if (failedLoaded > failed + moreFailures + 3 * errorOfDifference(failed * (1 - failed)))
-    return `${Math.round(100 * failedLoaded)} % of its requests failed under load, against ${Math.round(100 * failed)} %: try a lower --utilisation`
+    return `${roundedPercent(failedLoaded)} of its requests failed under load, against ${roundedPercent(failed)}: try a lower --utilisation`
   const expected = predictor(single)
   const variance = meanOf(single, (call) => (call.work - expected(call)) ** 2)
   const [work, workAlone] = [meanOf(loaded.calls, (call) => call.work), meanOf(loaded.calls, expected)]

@@ -5,6 +5,7 @@
 import { formatValue } from '../../../analysis/format.ts'
 import { groupBy } from '../../../analysis/group-by.ts'
 import type { Formulas, FormulaValue, PartNote } from '../../../models/solver/answer.ts'
+import { roundedPercent } from '../../../models/contract/values/percent.ts'
 
 /** Significant digits of a value, so that rounding adds little to its error. */
 export const digitsOf = ({ value, low, high }: FormulaValue): number => (high - low < 0.02 * value ? 4 : 3)
@@ -50,7 +51,7 @@ export function answerText(formulas: Formulas | undefined, metric: string, unit:
 export function overloadText({ overloaded }: Formulas): string | undefined {
   const [worst] = overloaded.toSorted((a, b) => b.load - a.load)
   if (worst === undefined) return undefined
-  const load = Number.isFinite(worst.load) ? ` (${Math.round(100 * worst.load)} % of its capacity)` : ''
+  const load = Number.isFinite(worst.load) ? ` (${roundedPercent(worst.load)} of its capacity)` : ''
   return `${worst.part} is overloaded${load}`
 }
 

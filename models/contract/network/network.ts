@@ -25,6 +25,7 @@ import { onHosts } from './faults.ts'
 import { levelOf, linksBetween, type NetworkSettings, type NetworkUse } from './keys.ts'
 import { Layout } from './layout.ts'
 import { type Level, levels, type OnDropped, segmentBytes } from './levels.ts'
+import { roundedPercent } from '../values/percent.ts'
 
 /** What every model on a network reports. */
 export const networkMetrics = {
@@ -198,7 +199,7 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
     const { settings: s, sim } = this
     const remarks: Remark[] = []
     const busy = this.countsLinks ? this.utilisations().find(([, utilisation]) => utilisation > 0.1) : undefined
-    const offered = busy && `The link from ${busy[0]} is offered ${Math.round(100 * busy[1])} % of its bandwidth, which`
+    const offered = busy && `The link from ${busy[0]} is offered ${roundedPercent(busy[1])} of its bandwidth, which`
     const text = offered ? `${offered} the level "latency" ignores.` : this.mistimed
     if (text) remarks.push({ kind: 'law', subject: 'network.level', text: `${text} Set network.level to flows.` })
     const links = s.sites.links ?? []

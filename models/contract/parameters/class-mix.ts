@@ -1,6 +1,7 @@
 import { define, type Parameter } from './parameter.ts'
 import { parseQuantity } from '../values/quantity.ts'
 import { caught, ValueProblem } from '../values/value-problem.ts'
+import { percentText } from '../values/percent.ts'
 
 /** A class of requests, and its fraction of the requests of some clients. */
 export interface ClassShare {
@@ -29,7 +30,7 @@ function readMix(input: unknown): ClassShare[] {
   if (twice !== undefined) refuse(`has ${twice.name} twice`)
   const total = mix.reduce((sum, { share }) => sum + share, 0)
   // Thirds are written 33.3%.
-  if (Math.abs(total - 1) > 0.002) refuse(`adds up to ${percent(total)}, not 100%`)
+  if (Math.abs(total - 1) > 0.002) refuse(`adds up to ${percentText(total)}, not 100%`)
   return mix
 }
 
@@ -39,11 +40,9 @@ function entriesOf(input: unknown): string[][] {
   return Object.entries(input).map(([name, share]) => [name, String(share)])
 }
 
-const percent = (share: number): string => `${Number((100 * share).toPrecision(12))}%`
-
 function mixText(mix: readonly ClassShare[]): string {
   if (mix.length <= 1) return mix[0]?.name ?? NONE
-  return mix.map(({ name, share }) => `${name} ${percent(share)}`).join(', ')
+  return mix.map(({ name, share }) => `${name} ${percentText(share)}`).join(', ')
 }
 
 /** The classes of the requests of some clients: none, one, or a mix. */

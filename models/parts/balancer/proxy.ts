@@ -14,6 +14,7 @@ import type { Settings } from './parameters.ts'
 import type { Server } from './server.ts'
 import type { Rotation } from './rotation.ts'
 import type { Seen } from './seen.ts'
+import { roundedPercent } from '../../contract/values/percent.ts'
 
 /**
  * Forwards jobs for a balancer that tracks its calls: it counts connections, times out, fails over, and passes the
@@ -90,7 +91,7 @@ export class Proxy implements CallContext {
   private remarks(name: string): Remark[] {
     const servers = this.detector?.unable ?? 0
     if (servers < 2) return []
-    const text = `${name} ejects no failing server, because maxEjected, ${Math.round(100 * this.p.maxEjected)} %, of ${servers} servers is less than one. Raise it, or set alwaysEjectsOne.`
+    const text = `${name} ejects no failing server, because maxEjected, ${roundedPercent(this.p.maxEjected)}, of ${servers} servers is less than one. Raise it, or set alwaysEjectsOne.`
     return [{ kind: 'ineffective', subject: name, text }]
   }
 

@@ -4,6 +4,7 @@ import { added, check, parameters, settingsOf } from './parameters.ts'
 import { requestMetrics } from './request-seen.ts'
 import { metrics } from './seen.ts'
 import { LlmServer } from './server.ts'
+import { roundedPercent } from '../../contract/values/percent.ts'
 
 export { LlmServer }
 
@@ -27,7 +28,7 @@ export default definePart({
     if (!(of('tooLong') > of('failed') / 2)) return undefined
     const p = settingsOf(given)
     const limit = p.maxContext <= p.cacheTokens ? 'maxContext' : 'cacheTokens'
-    return `${name} fails ${Math.round(100 * of('tooLong'))} % of its requests, because prompt and answer do not fit into ${p[limit]} tokens. Raise ${name}.${limit}, or shorten the requests.`
+    return `${name} fails ${roundedPercent(of('tooLong'))} of its requests, because prompt and answer do not fit into ${p[limit]} tokens. Raise ${name}.${limit}, or shorten the requests.`
   },
   places: 'copies',
   flow: (p, asked) => flow(settingsOf(p), asked),

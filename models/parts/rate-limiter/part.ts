@@ -3,6 +3,7 @@ import { ofRate, RateLimiter } from './limiter.ts'
 import { check, dependsOn, parameters, type Settings } from './parameters.ts'
 import { metrics } from './seen.ts'
 import { quotaParameters } from './quota.ts'
+import { roundedPercent } from '../../contract/values/percent.ts'
 
 type Measured = (metric: keyof typeof metrics) => number
 
@@ -17,19 +18,17 @@ const limits = [
 /** Use of a quota below which it rejects calls because of peaks, and not because it is too small on average. */
 const full = 0.8
 
-const perCent = (share: number): string => `${Math.round(100 * share)} %`
-
 /** Which limit of a quota has rejected most calls in a run, and what would help; undefined under other policies. */
 function tellQuota(name: string, p: Settings, of: Measured): string | undefined {
   if (p.policy !== 'quota') return undefined
   const [, limit] = limits.reduce((most, one) => (of(one[0]) > of(most[0]) ? one : most))
   // A limit that only classes have has no single value.
   const setting = `${name}.${limit}${p[limit] < Infinity ? `=${p[limit]}` : ''}`
-  const rejects = `${name} rejects ${perCent(of('refused'))} of its calls`
+  const rejects = `${name} rejects ${roundedPercent(of('refused'))} of its calls`
   if (of('tooLarge') > of('refused') / 2)
-    return `${rejects}: ${perCent(of('tooLarge'))} are larger than ${setting} and can never pass. Shorten the requests, or raise the limit.`
+    return `${rejects}: ${roundedPercent(of('tooLarge'))} are larger than ${setting} and can never pass. Shorten the requests, or raise the limit.`
   if (of('quotaUsed') < full)
-    return `${rejects} at ${setting}, during peaks: on average it uses ${perCent(of('quotaUsed'))} of its quota. Raise that limit, or spread the calls out.`
+    return `${rejects} at ${setting}, during peaks: on average it uses ${roundedPercent(of('quotaUsed'))} of its quota. Raise that limit, or spread the calls out.`
   return `${rejects} at ${setting}. Raise that limit, or send less.`
 }
 

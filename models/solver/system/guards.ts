@@ -6,6 +6,7 @@ import { hasShape, type Time } from '../times/time.ts'
 import { isGuarded } from './exactness.ts'
 import { behind, type Network, rateOf, type Visit } from './network.ts'
 import { timeOfAll } from './responses.ts'
+import { percent } from '../../contract/values/percent.ts'
 
 /** How often a time-out, a retry, a breaker or a limiter would act, and whether that is seldom enough to be left out. */
 export interface Check {
@@ -82,7 +83,7 @@ export function checkGuard(visit: Visit, network: Network): Check | undefined {
     causes[bucket ? 3 : longestWait < Infinity ? 1 : timeout < Infinity ? 0 : 2],
   )
   if (probability > (canStorm || trips ? verySeldom : seldom)) {
-    const share = `${bucket === undefined ? 'about' : 'up to'} ${Number((100 * Math.min(1, probability)).toPrecision(2))} %`
+    const share = `${bucket === undefined ? 'about' : 'up to'} ${percent(Math.min(1, probability), 2)}`
     const risk =
       probability > seldom
         ? 'and what it does then is not covered'

@@ -2,6 +2,7 @@ import { roundedQuantity } from '../../contract/values/quantity.ts'
 import type { SufficientSize } from './measured-size.ts'
 import type { Overload, Values } from '../../contract/model/load.ts'
 import { usesOwnPolicy } from '../../contract/policy/policy.ts'
+import { percent } from '../../contract/values/percent.ts'
 
 /**
  * Describes an overloaded part and the size that would be enough, in the same words for every command.
@@ -32,7 +33,7 @@ export function describeOverload(
 
 /** Why one copy is full before the others. */
 export const describeHotCopy = ({ cause, share }: NonNullable<Overload['hot']>): string =>
-  `${{ key: 'A hot key', zone: 'Local routing', weight: 'A balancer' }[cause]} sends ${Number((100 * share).toPrecision(2))} % of the calls to one copy.`
+  `${{ key: 'A hot key', zone: 'Local routing', weight: 'A balancer' }[cause]} sends ${percent(share, 2)} of the calls to one copy.`
 
 /** Settings that give some parts enough capacity, as they would be typed. */
 export function describeSufficientSizes(parts: readonly SufficientSize[], p: Values): string {

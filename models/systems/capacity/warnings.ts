@@ -7,6 +7,7 @@ import { roundedQuantity } from '../../contract/values/quantity.ts'
 import { imbalanceOf, overloadedBy, type RunFindings } from './bottleneck.ts'
 import { type SufficientSize, sufficientSizeFromRun, burstsAt } from './measured-size.ts'
 import { describeSufficientSizes } from './tell-overload.ts'
+import { roundedPercent } from '../../contract/values/percent.ts'
 
 const mergeCensored = (a: Censored, b: Censored): Censored => ({
   statistic: a.statistic,
@@ -108,7 +109,7 @@ export function rejectionWarnings(findings: RunFindings): Remark[] {
     if (causes.some((part) => predicted.has(part) || !((responses[`${part}.utilisation`] ?? 0) >= fullUtilisation)))
       return []
     const enough = causes.flatMap((part) => sufficientSizeFromRun(part, findings, 1 - refused))
-    const text = `${overloadedBy(name, causes)}: it rejects ${Math.round(100 * refused)} % of ${Number(arrivalRate.toPrecision(3))}/s. ${describeSufficientSizes(enough, p)}`
+    const text = `${overloadedBy(name, causes)}: it rejects ${roundedPercent(refused)} of ${Number(arrivalRate.toPrecision(3))}/s. ${describeSufficientSizes(enough, p)}`
     return [{ kind: 'overloaded', subject: name, text, causes }]
   })
 }

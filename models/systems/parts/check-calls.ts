@@ -5,6 +5,7 @@ import type { ClassShare } from '../../contract/parameters/class-mix.ts'
 import { getOrInsert } from '../../contract/values/maps.ts'
 import { didYouMean } from '../../contract/values/suggest.ts'
 import { isService, type SystemPart } from './system-parts.ts'
+import { percent } from '../../contract/values/percent.ts'
 
 /** The most services in a system, endpoints in a part, groups within each other, calls in a chain, and mean repeats of a step. */
 export const limits = { services: 1000, endpoints: 500, nesting: 10, depth: 200, repeats: 10_000 }
@@ -118,7 +119,7 @@ function choiceProblem(step: StepOf): string | undefined {
   if (!('calls' in step)) return `"exclusive" applies to a group of calls; write ${example}`
   const all = steps.reduce((sum, one) => sum + ((typeof one === 'string' ? undefined : one.share) ?? 1), 0)
   if (all <= 1 + 1e-9) return steps.map(choiceProblem).find(Boolean)
-  return `the shares of an exclusive group add up to ${Number((100 * all).toPrecision(6))} %; expected at most 100 %, as in ${example}`
+  return `the shares of an exclusive group add up to ${percent(all, 6)}; expected at most 100 %, as in ${example}`
 }
 
 function endpointMistake({ part, endpoint, calls, namedAt: at }: Operation): Mistake | undefined {

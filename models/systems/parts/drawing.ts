@@ -10,6 +10,7 @@ import {
 } from '../../contract/model/description.ts'
 import { callsOf } from '../../contract/model/flat-calls.ts'
 import { formatQuantity } from '../../contract/values/quantity.ts'
+import { percent } from '../../contract/values/percent.ts'
 
 /**
  * Draws a system as text: each part below those that call it, with its settings.
@@ -109,7 +110,7 @@ function wordsOf({
 }: Exclude<StepOf, string>): string {
   const words = [
     ...(typeof times === 'string' || times > 1 ? [`${times} times${parallel === true ? ' in parallel' : ''}`] : []),
-    ...(share < 1 ? [`${Number((100 * share).toPrecision(6))} %`] : []),
+    ...(share < 1 ? [percent(share, 6)] : []),
     ...(async === true ? ['async'] : []),
     ...(optional ? ['optional'] : []),
     ...(timeout === undefined

@@ -6,6 +6,7 @@ import { largest } from '../../../../analysis/extremes.ts'
 import { cellsOf, numberOf, objectOf, separatorOf, timeReader } from './lines.ts'
 import { followsPlan, type LogFormat, type Recogniser } from './log-format.ts'
 import type { LogBuilder } from './request-log.ts'
+import { roundedPercent } from '../../../../models/contract/values/percent.ts'
 
 /** A value of a metric, with its tags. */
 interface Point {
@@ -100,7 +101,7 @@ function addBlocked({ path, count, latencies, notes }: LogBuilder, blocked: read
   // Each request has one point of each metric, but for the last of a file that is cut.
   const arePaired = Math.abs(blocked.length - count) <= 1
   if (arePaired) for (let i = 0; i < count; i++) latencies[i]! += blocked[i] ?? 0
-  const wait = `requests waited for a connection (http_req_blocked) for ${Math.round(100 * share)} % of their time`
+  const wait = `requests waited for a connection (http_req_blocked) for ${roundedPercent(share)} of their time`
   notes.push(`${path}: ${wait}; this is ${arePaired ? 'added to' : 'missing from'} http_req_duration.`)
 }
 

@@ -4,6 +4,7 @@ import { requireConfidence } from '../../../../analysis/statistics/require.ts'
 import { studentQuantile } from '../../../../analysis/statistics/student-t.ts'
 import { math } from '../../../../engine/index.ts'
 import { type Repetition, shownLevel, type SplittingPlan, type Stage } from './question.ts'
+import { roundedPercent } from '../../../../models/contract/values/percent.ts'
 
 /**
  * A probability estimated by multilevel splitting: that a path (a simulated trajectory) reaches the target level. A
@@ -133,7 +134,7 @@ function diagnose(
   }
   const rejected = average(repetitions.map((one) => one.rejected))
   if (rejected > MOST_REJECTED && stages.some(({ biases }) => biases !== undefined)) {
-    const share = `${Math.round(100 * rejected)} %`
+    const share = roundedPercent(rejected)
     warnings.push(
       `Importance sampling could not be applied to ${share} of the paths, so the estimate may be too low. Compare it with --no-biasing.`,
     )
