@@ -161,10 +161,11 @@ describe.each(ownParameters.policy.choices!)('a balancer with the policy %s', (p
     const changes = { load: 'own-calls', smooth: true, distinctSamples: false, decay: '1ms', points: 3 }
     const before = latency({})
     expect(before).toBeGreaterThan(0)
-    for (const [name, value] of Object.entries(changes)) {
+    const misjudged = Object.entries(changes).filter(([name, value]) => {
       const changed = { [`balancer.${name}`]: value }
-      const ineffective = model.idle!(resolveParameters(model, changed).values).map((one) => one.name)
-      if (ineffective.includes(`balancer.${name}`)) expect(latency(changed), name).toBe(before)
-    }
+      const ineffective = model.idle!(resolveParameters(model, changed).values)
+      return ineffective.some((one) => one.name in changed) && latency(changed) !== before
+    })
+    expect(misjudged).toEqual([])
   })
 })
