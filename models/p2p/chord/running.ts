@@ -6,7 +6,7 @@ import type { MessageSizes } from '../../shared/overlay/traffic.ts'
 import { none, type Overlay, type Request } from './overlay.ts'
 import type { Chord } from './parameters.ts'
 import { prefetchRunning } from './prefetch.ts'
-import { clockwise, exponentBelow, exponentOf, idSpace, levelOf, randomId, type Ring, spanOf } from './ring.ts'
+import { clockwise, exponentBelow, exponentOf, idBits, idSpace, levelOf, randomId, type Ring, spanOf } from './ring.ts'
 import { closestPrecedingNode, distanceToKey, ownerInList, ownsAsFarAsItKnows } from './routing.ts'
 
 type Maintenance = Pick<Chord, 'successors' | 'stabilisePeriod' | 'fingerRounds' | 'fingersPerRound'> & MessageSizes
@@ -81,14 +81,15 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
     return this.roster.doubles[successorDistanceAt(node)]!
   }
 
+  /** This and `successor` run at every hop, so they spell out `levelOf`, `fingerRow` and `listRow`. */
   finger(node: number, exponent: number): number | undefined {
-    const level = levelOf(exponent)
-    return level < this.levels ? this.fingers[this.fingerRow(node) + level] : undefined
+    const level = idBits - 1 - exponent
+    return level < this.levels ? this.fingers[this.roster.slotOf(node) * this.levels + level] : undefined
   }
 
   successor(node: number, step: number): number {
     if (step === 1) return this.roster.words[successorAt(node)]!
-    return this.lists[this.listRow(node) + step - 1]!
+    return this.lists[this.roster.slotOf(node) * this.listed + step - 1]!
   }
 
   prefetch(requests: readonly Request[], count: number): number {
