@@ -77,7 +77,8 @@ export function namesNear(given: string, names: readonly string[]): string {
 
 /**
  * Number of insertions, deletions, replacements and swaps of neighbours that turn one text into the other
- * (optimal string alignment: no letter is edited twice).
+ * (optimal string alignment: no letter is edited twice). `engine/options.ts` has a copy: importing that one through the
+ * index of the engine would make every command load the whole engine, even `--help`.
  * @source Damerau, "A technique for computer detection and correction of spelling errors", CACM 7(3), 1964.
  */
 export function editDistance(a: string, b: string): number {
