@@ -152,9 +152,10 @@ describe('the dependency rule', () => {
     }
   })
 
-  it('lets others import the engine through its index only', () => {
+  it('lets others import the engine through its index only, except for the edit distance', () => {
     const outside = production.filter(({ path }) => !path.startsWith('engine/'))
-    expect(offenders(outside, (target) => !target.startsWith('engine/') || target === 'engine/index.ts')).toEqual([])
+    const entries = ['engine/index.ts', 'engine/edit-distance.ts']
+    expect(offenders(outside, (target) => !target.startsWith('engine/') || entries.includes(target))).toEqual([])
   })
 
   it('lets a model import the engine, the contract of models and its own or a shared folder', () => {

@@ -1,3 +1,4 @@
+import { editDistance } from './edit-distance.ts'
 import { SimulationError, shown } from './errors.ts'
 
 /** All keys of a type, those of each member of a union included. */
@@ -61,24 +62,4 @@ export function nearest(word: string, candidates: readonly string[]): string | u
     }
   }
   return best
-}
-
-/** Optimal string alignment distance: a swap of two neighbours counts as one edit. */
-function editDistance(a: string, b: string): number {
-  let beforePrevious: number[] = []
-  let previous = Array.from({ length: b.length + 1 }, (_, j) => j)
-  for (let i = 1; i <= a.length; i++) {
-    const current = [i]
-    for (let j = 1; j <= b.length; j++) {
-      const replaced = (previous[j - 1] as number) + (a[i - 1] === b[j - 1] ? 0 : 1)
-      let least = Math.min(replaced, (previous[j] as number) + 1, (current[j - 1] as number) + 1)
-      if (i > 1 && j > 1 && a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1]) {
-        least = Math.min(least, (beforePrevious[j - 2] as number) + 1)
-      }
-      current.push(least)
-    }
-    beforePrevious = previous
-    previous = current
-  }
-  return previous[b.length] as number
 }

@@ -82,8 +82,6 @@ models/p2p/bittorrent/block-orders.ts:
   "return complete ? piece : -1  ->  return complete ? piece : -(1 + 1)": Any number below 0 stands for no piece.
 models/p2p/can/router.ts:
   "const gap = below < above ? below : above  ->  const gap = below <= above ? below : above": Where both gaps are equal, either is the smaller.
-models/p2p/chord/ring.ts:
-  "return level < levels ? ids[fingers[position * levels + level]!]! : 0  ->  return level <= levels ? ids[fingers[position * levels + level]!]! : 0": What is read there is not used.
 models/p2p/client-server-distribution/model.ts:
   "else arrivals(sim, { rate: p.arrivalRate, stream: sim.stream('arrivals'), nextFirst: true }, arrive)  ->  else arrivals(sim, { rate: p.arrivalRate, stream: sim.stream('arrivals'), nextFirst: false }, arrive)": "Gaps have a stream of their own: the next one is the same whether it is drawn before or after a client is let in."
 models/p2p/kademlia/buckets.ts:

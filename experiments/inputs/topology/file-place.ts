@@ -7,7 +7,7 @@ import { type TableForm, type TableRow, tableRows } from '../../../analysis/csv/
 import { wholeText } from '../../../analysis/text-of-file.ts'
 import { columnName, findColumn } from '../../../models/contract/data/column-name.ts'
 import { parseQuantity } from '../../../models/contract/values/quantity.ts'
-import { editDistance } from '../../../models/contract/values/suggest.ts'
+import { editDistance } from '../../../engine/edit-distance.ts'
 import { ValueProblem } from '../../../models/contract/values/value-problem.ts'
 
 /** An invalid file of hosts, links or latencies; the message begins with file, line and column. */

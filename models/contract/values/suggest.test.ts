@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { didYouMean, editDistance, suggest } from './suggest.ts'
+import { editDistance } from '../../../engine/edit-distance.ts'
+import { didYouMean, suggest } from './suggest.ts'
 
 describe('editDistance', () => {
   it.each([
