@@ -192,6 +192,24 @@ describe('advice', () => {
     expect(told(6, {}, { faults: '[{ kind: crash, part: api.1, at: 0s }]' })).toEqual(['9'])
   })
 
+  it.each(['random', 'round-robin', 'weighted'])(
+    'under local routing counts what %s sends to a busy zone',
+    (policy) => {
+      const { warnings } = analysed(
+        {
+          users: clients(8, 'web'),
+          web: service({ zone: 'c', calls: 'api' }),
+          others: clients(9, 'lb'),
+          lb: { part: 'balancer', policy, calls: 'api' },
+          api: service({ copies: 3, threads: 1, work: '100ms' }),
+        },
+        { zones: { names: ['a', 'b', 'c'], routing: 'local' } },
+      )
+      // The copy in zone c gets 8/s + 9/s / 3, and handles 10/s.
+      expect(warnings).toEqual([expect.stringMatching(/^api is overloaded/)])
+    },
+  )
+
   it('does not blame an idle part for the full pool of its caller', () => {
     const pooled = analysed({
       users: clients(15, 'api'),

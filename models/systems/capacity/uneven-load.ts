@@ -106,7 +106,7 @@ export function spreadOverCopies(
 }
 
 /** A caller without a policy takes the copies in turn. */
-const blindPolicies: readonly unknown[] = [undefined, 'random', 'round-robin']
+const blindPolicies: readonly unknown[] = [undefined, 'random', 'round-robin', 'weighted']
 
 /** A setting of a balancer, or of the client of a service. */
 const settingOf = ({ name, kind }: FlowNode, key: string, p: Values): unknown =>
