@@ -106,7 +106,7 @@ export default defineModel({
         const ask = (): void => pool.submit(request)
         const request = new Request(() => void sim.schedule(p.think.sample(thinking), ask))
         // A client begins by thinking, as if a request had just ended.
-        request.over()
+        request.onEnd()
       }
     }
     const { cores, seen } = pool
