@@ -1,11 +1,11 @@
-import { arrivals, ProcessorSharing } from '../../../engine/index.ts'
+import { ProcessorSharing } from '../../../engine/index.ts'
 import { openLoopHosts } from '../../contract/network/keys.ts'
 import { defineModel } from '../../definition.ts'
 import { jainIndex } from '../../shared/formulas/fairness.ts'
 import { closedForms } from '../../shared/formulas/closed-forms.ts'
-import { showConnections } from './lanes.ts'
+import { Clients } from './clients.ts'
 import { dependsOn, parameters, withoutLimits } from './parameters.ts'
-import { makeServer, type Request } from './server.ts'
+import { makeServer } from './server.ts'
 import { slow, steadyState } from './theory.ts'
 
 const reliable = 'its connections are reliable, and their retransmissions are not simulated. rpc/retries has them'
@@ -85,78 +85,12 @@ export default defineModel({
   build(sim, p, network) {
     const cores = new ProcessorSharing(sim, { name: 'cores', cores: p.cores })
     const server = makeServer(sim, withoutLimits(p), cores)
-    const open = showConnections(sim, p)
-    const port = sim.stream('port')
-    const cpu = sim.stream('cpu')
-    const blocking = sim.stream('blocking')
-    const spawn = sim.stream('spawn')
-    const misses = sim.stream('misses')
-    const thinking = sim.stream('think')
-    const answers = new Float64Array(Math.max(1, p.clients))
-    sim.onWarmUpEnd(() => answers.fill(0))
-
-    // Demands are drawn on arrival, so that all architectures see the same requests.
-    const request = (): Request => ({
-      cpu: p.cpu.sample(cpu),
-      blocking: p.missRatio === 1 || misses.bernoulli(p.missRatio) ? p.blocking.sample(blocking) : 0,
-    })
-    const origin = network?.host('server') ?? 0
-    let connections = 0
-    const broken = (): never => {
-      throw new Error(
-        'The network has dropped a message for good: its queues overflow. Raise network.queue, or use flows.',
-      )
-    }
-    /** The kernel receives a request, whether or not its connection has been accepted. */
-    const ask = (host: number, arrived: () => void): void =>
-      network ? network.send(host, origin, p.requestSize, arrived, broken) : arrived()
-    const connect = (client: number, requests: number, over: () => void): void => {
-      const since = sim.now
-      const first = request()
-      let left = requests
-      const report = open?.()
-      const host = network?.host('clients', p.clients === 0 ? connections++ : client) ?? 0
-      const begin = (close: () => void, creation: number): void => {
-        const received = (askedAt: number): void => {
-          server.received(askedAt)
-          answers[client]!++
-          report?.(left > 1 ? '' : 'closed')
-          if (--left === 0) return over()
-          const next = request()
-          sim.schedule(p.think.sample(thinking), () => {
-            const now = sim.now
-            ask(host, () => server.answer(next, () => reply(now), report))
-          })
-        }
-        const reply = (askedAt: number): void => {
-          const isLast = left === 1
-          const sent = (): void => {
-            server.seen.concurrency.add(-1)
-            if (isLast) close()
-          }
-          if (network) return network.send(origin, host, p.replySize, () => received(askedAt), broken, sent)
-          received(askedAt)
-          sent()
-        }
-        server.answer({ cpu: creation + first.cpu, blocking: first.blocking }, () => reply(since), report)
-      }
-      const [at, creation] = [port.integer(0, p.ports - 1), p.spawn.sample(spawn)]
-      ask(host, () => server.connect(at, creation, begin, over, report))
-    }
-    const think = (client: number): void => {
-      const over = (): void => think(client)
-      sim.schedule(p.think.sample(thinking), () => connect(client, p.requestsPerConnection, over))
-    }
-
-    if (p.clients === 0) {
-      arrivals(sim, { rate: p.arrivalRate, stream: sim.stream('interarrival') }, () => connect(0, 1, () => {}))
-    }
-    for (let client = 0; client < p.clients; client++) think(client)
+    const { replies } = new Clients(sim, p, server, network)
     return () => ({
       ...server.seen,
       rejection: server.refused.count / server.arrivals.count,
       synDrops: server.dropped.count / server.arrivals.count,
-      fairness: p.clients === 0 ? undefined : jainIndex(answers),
+      fairness: p.clients === 0 ? undefined : jainIndex(replies),
       coreUtilisation: cores.busy.mean / p.cores,
     })
   },
