@@ -1,3 +1,20 @@
+/**
+ * Remote procedure calls over links that lose messages. The client sends a request and starts a timer. After a time-out
+ * or an error it backs off and sends the request again, until a reply arrives or its attempts, deadline or retry budget
+ * run out. It cannot tell a lost request from a lost or late reply, so a retry may execute the call a second time.
+ * Under at-most-once and exactly-once semantics the server therefore keeps a table of calls, and answers a duplicate
+ * with the stored reply.
+ *
+ * This file has the metrics, generates the calls and connects the client to the server. Read on in this order:
+ * - `call.ts` has the state of one call, which all other files share.
+ * - `client.ts` has the algorithm: `sendRequest` makes an attempt, and `retry` decides if and when another follows.
+ * - `server.ts` executes requests, and `receiveRequest` filters the duplicates.
+ * - `wires.ts` carries the messages, `ledger.ts` records finished calls, and `diagram.ts` shows them in the explorer.
+ * - `parameters.ts` and `presets.ts` have the parameters and the preset for gRPC.
+ * - `formulas.ts` chooses the closed forms that apply, from `theory.ts` and `schedule.ts`. `storm.ts` has the fixed
+ *   points of a retry storm. `validation.ts` and `storm-claims.ts` have the claims.
+ * @module
+ */
 import { arrivals, type Simulation } from '../../../engine/index.ts'
 import { defineModel, type ModelNetwork } from '../../definition.ts'
 import { goneAfter } from '../../contract/run-length/slow-times.ts'

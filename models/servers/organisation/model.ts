@@ -1,3 +1,18 @@
+/**
+ * The same requests, served by seven server architectures. A connection waits in the listen backlog until the server
+ * accepts it. Each of its requests then computes on the shared cores, may block on I/O, and gets a reply.
+ * An iterative server accepts one connection at a time, a pool one for each of its threads, and thread-per-request and
+ * the super-server create a thread or a process for each. Event-driven and staged servers give a connection no thread:
+ * its requests queue for an event loop or a stage, and blocking stalls the loop unless other threads take it over.
+ *
+ * This file has the metrics and connects the clients to the server. Read on in this order:
+ * - `server.ts` has the architectures. `workers` says how many connections each accepts at once, `accept` what that
+ *   costs, and `answer` which thread computes and which blocks.
+ * - `clients.ts` opens connections, and carries requests and replies over the network, if there is one.
+ * - `parameters.ts` has the parameters and the preset for Linux. `lanes.ts` shows connections in the explorer.
+ * - `theory.ts` has the closed forms, and `validation.ts` the claims that the simulation is checked against.
+ * @module
+ */
 import { ProcessorSharing } from '../../../engine/index.ts'
 import { openLoopHosts } from '../../contract/network/keys.ts'
 import { defineModel } from '../../definition.ts'

@@ -1,3 +1,16 @@
+/**
+ * A pool of worker threads on several cores. A request takes an idle thread or a new one. If it gets none, it waits in
+ * a queue, and if that is full, it is rejected, displaces the oldest request, or runs on its caller's thread.
+ * A thread keeps its request through all stages, each a CPU burst and then a blocking time, but holds a core only
+ * during the bursts. So more threads hide more blocking, until the cores are saturated.
+ *
+ * This file has the metrics and the clients. Read on in this order:
+ * - `pool.ts` has the algorithm. `Pool.submit` serves or queues a request, and calls the rules of growth and overflow.
+ * - `models/shared/cores/cores.ts` schedules the bursts: the run queue, time slices and context switches.
+ * - `parameters.ts` has the parameters and the preset for Java.
+ * - `theory.ts` has the closed forms, and `validation.ts` the claims that the simulation is checked against.
+ * @module
+ */
 import { arrivals } from '../../../engine/index.ts'
 import { onRunEnd } from '../../contract/metrics/run-end.ts'
 import { defineModel } from '../../definition.ts'
