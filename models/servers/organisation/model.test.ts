@@ -236,3 +236,9 @@ describe('the theory of server organisation', () => {
     expect(theory(parameters).meanResponse).toBeUndefined()
   })
 })
+
+it('has no values per connection if only SYNs from the warm-up are dropped', () => {
+  // One client keeps the only thread for good, and the other repeats its SYN after 3 and 9 s.
+  const held = { organisation: 'iterative', clients: 2, requestsPerConnection: 'unlimited', backlog: 0, synRetries: 5 }
+  expect(run(held, 10, 1)).toMatchObject({ synDrops: null, rejection: null })
+})

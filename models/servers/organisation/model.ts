@@ -101,10 +101,13 @@ export default defineModel({
     const cores = new ProcessorSharing(sim, { name: 'cores', cores: p.cores })
     const server = makeServer(sim, withoutLimits(p), cores)
     const { replies } = new Clients(sim, p, server, network)
+    // A connection from the warm-up may still repeat its SYN in a window in which no new one arrives.
+    const perConnection = (count: number): number | undefined =>
+      server.arrivals.count === 0 ? undefined : count / server.arrivals.count
     return () => ({
       ...server.seen,
-      rejection: server.refused.count / server.arrivals.count,
-      synDrops: server.dropped.count / server.arrivals.count,
+      rejection: perConnection(server.refused.count),
+      synDrops: perConnection(server.dropped.count),
       fairness: p.clients === 0 ? undefined : jainIndex(replies),
       coreUtilisation: cores.busy.mean / p.cores,
     })
