@@ -1,6 +1,7 @@
 import type { RandomStream, Simulation } from '../../../engine/index.ts'
 import type { ModelNetwork } from '../../definition.ts'
 import { enlarge } from '../../shared/overlay/growing.ts'
+import { twin } from './connections.ts'
 import type { Orders } from './orders.ts'
 import type { Picker } from './picker.ts'
 import type { Rules } from './parameters.ts'
@@ -11,7 +12,7 @@ import { lowestBit, type Pieces } from './pieces.ts'
 /**
  * Block transfers: a peer has up to `pipeline` outstanding requests per uploader and finishes started pieces first. In
  * the end-game, when all that it lacks is requested, it duplicates requests and cancels them on arrival. An interrupted
- * block is lost. A `half` is one direction of a connection; `half ^ 1` is the other.
+ * block is lost.
  * @param stream chooses the blocks to request again
  * @param wasted called with the number of wasted bits
  */
@@ -50,7 +51,7 @@ export function blockOrders(
   }
 
   function arrived(half: number): number {
-    const receiver = connections.end[half]!
+    const receiver = connections.receiverOf(half)
     const block = queue[half * rules.pipeline]!
     const piece = transfers.piece[half]!
     remove(half, 0)
@@ -80,8 +81,8 @@ export function blockOrders(
 
   /** Cancels all requests of a half except the oldest `kept`; returns whether the receiver must request one again. */
   function giveUp(half: number, kept: number): boolean {
-    const sender = connections.end[half ^ 1]!
-    const receiver = connections.end[half]!
+    const sender = connections.senderOf(half)
+    const receiver = connections.receiverOf(half)
     let lost = false
     while (open[half]! > kept) {
       const block = queue[half * rules.pipeline + --open[half]!]!
@@ -94,8 +95,8 @@ export function blockOrders(
   /** Fills the pipeline of a half, with blocks of the piece that was sent last as long as there are any. */
   function ask(half: number, last: number): void {
     const { pipeline, endGame } = rules
-    const sender = connections.end[half ^ 1]!
-    const receiver = connections.end[half]!
+    const sender = connections.senderOf(half)
+    const receiver = connections.receiverOf(half)
     const from = peers.host[sender]!
     const to = peers.host[receiver]!
     const roundTrip = network ? network.latency(to, from) + network.latency(from, to) : rules.roundTrip
@@ -138,15 +139,15 @@ export function blockOrders(
 
   /** Cancels the duplicate requests for a block that has arrived. */
   function cancel(receiver: number, block: number): void {
-    const { lists, degree, end } = connections
+    const { lists, degree } = connections
     const list = lists[receiver]!
     for (let i = degree[receiver]! - 1; i >= 0; i--) {
-      const half = list[i]! ^ 1
+      const half = twin(list[i]!)
       const at = open[half] === 0 ? -1 : placeOf(half, block)
       if (at < 0) continue
       if (at === 0) breakOff(half, false)
       remove(half, at)
-      picker.countSent(end[half ^ 1]!, pieceOf(block), -1)
+      picker.countSent(connections.senderOf(half), pieceOf(block), -1)
       if (open[half] === 0) done.push(half)
       else if (at === 0) sendNext(half)
     }

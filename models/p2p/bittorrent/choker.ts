@@ -1,6 +1,7 @@
 import type { RandomStream, Simulation } from '../../../engine/index.ts'
 import { enlarge } from '../../shared/overlay/growing.ts'
 import type { ChokingPolicy, Neighbour } from '../../shared/policies/choking.ts'
+import { twin } from './connections.ts'
 import { type OwnChokers, ownChokers, uploader } from './own-policies.ts'
 import { Role } from './peers.ts'
 import type { Pieces } from './pieces.ts'
@@ -184,7 +185,6 @@ export class Choker extends Slots {
   /** The first candidates. */
   private show(count: number, peer: number): Neighbour[] {
     const { candidates, transfers, slot, markBefore, unchokedAt } = this
-    const { end } = this.connections
     const { serial } = this.peers
     const { held } = this.pieces
     const { recentlyUsed } = transfers
@@ -195,9 +195,9 @@ export class Choker extends Slots {
     const shown = new Array<Neighbour>(count)
     for (let i = 0; i < count; i++) {
       const half = candidates[i]!
-      const other = end[half]!
+      const other = this.connections.receiverOf(half)
       const sent = transfers.sentSoFar(half)
-      const received = transfers.sentSoFar(half ^ 1)
+      const received = transfers.sentSoFar(twin(half))
       const counted = isContinuous ? (back === 1 ? received : sent) : this.counted(half, back)
       shown[i] = {
         id: serial[other]!,
@@ -237,17 +237,17 @@ export class Choker extends Slots {
   /** Whether the pairwise credit allows one more piece or block over a half. */
   affords(half: number): boolean {
     const { creditBits, pieceBits } = this.rules
-    const allows = this.own?.(this.connections.end[half ^ 1]!)?.allows
+    const allows = this.own?.(this.connections.senderOf(half))?.allows
     if (allows !== undefined)
-      return allows((this.transfers.sentSoFar(half) - this.transfers.sentSoFar(half ^ 1)) / pieceBits)
-    if (creditBits === Infinity || this.peers.role[this.connections.end[half ^ 1]!] !== Role.leecher) return true
-    return this.transfers.sentSoFar(half) - this.transfers.sentSoFar(half ^ 1) <= creditBits - NO_CREDIT
+      return allows((this.transfers.sentSoFar(half) - this.transfers.sentSoFar(twin(half))) / pieceBits)
+    if (creditBits === Infinity || this.peers.role[this.connections.senderOf(half)] !== Role.leecher) return true
+    return this.transfers.sentSoFar(half) - this.transfers.sentSoFar(twin(half)) <= creditBits - NO_CREDIT
   }
 
   /** Whether the far peer of a half has sent the near one, a leecher, nothing for too long. */
   private isSnubbed(half: number): boolean {
     const { piece, lastAt } = this.transfers
-    return piece[half ^ 1]! < 0 && this.sim.now - lastAt[half ^ 1]! >= this.rules.snubAfter
+    return piece[twin(half)]! < 0 && this.sim.now - lastAt[twin(half)]! >= this.rules.snubAfter
   }
 
   private takesTurns(peer: number): boolean {
@@ -397,7 +397,7 @@ export class Choker extends Slots {
   /** Basis of a neighbour's score: bits received from it (`back` = 1) or, for a seed, sent to it. */
   private counted(half: number, back: number): number {
     if (this.rules.rateCount === 'continuous') return this.transfers.sentSoFar(half ^ back)
-    return back === 1 ? this.transfers.delivered[half ^ 1]! : this.transfers.begun[half]!
+    return back === 1 ? this.transfers.delivered[twin(half)]! : this.transfers.begun[half]!
   }
 
   private draw(count: number): number {

@@ -1,15 +1,20 @@
 import { enlarge } from '../../shared/overlay/growing.ts'
 import type { Peers } from './peers.ts'
 
+/** The other direction of the same connection. The two have the ids 2j and 2j + 1, which differ in the lowest bit. */
+export function twin(half: number): number {
+  return half ^ 1
+}
+
 /**
- * The neighbour graph. A connection is two directed halves, ids 2j and 2j + 1: half e leads from `end[e ^ 1]` to
- * `end[e]` and carries what is uploaded in that direction. Every attribute of a half is a column; ids are reused.
+ * The neighbour graph. A `half` is one direction of a connection: it carries what its sender uploads to its receiver.
+ * Every attribute of a half is a column, a typed array indexed by its id. Ids are reused.
  */
 export class Connections {
   /** Halves allocated. */
   capacity = 1024
   /** The peer a half leads to. */
-  end = new Int32Array(1024)
+  private end = new Int32Array(1024)
   /** Halves that lead away from a peer; the first `degree[peer]` entries are in use. */
   readonly lists: Int32Array[] = []
   /** The peers they lead to, in the same order, so that iterating over neighbours reads contiguous memory. */
@@ -36,20 +41,28 @@ export class Connections {
     resize(this.capacity)
   }
 
+  senderOf(half: number): number {
+    return this.end[twin(half)]!
+  }
+
+  receiverOf(half: number): number {
+    return this.end[half]!
+  }
+
   /** The half that leads from a to b; its twin leads back. */
   connect(a: number, b: number): number {
     const half = this.free.pop() ?? this.allocate()
     this.append(a, half, b)
-    this.append(b, half ^ 1, a)
+    this.append(b, twin(half), a)
     this.end[half] = b
-    this.end[half ^ 1] = a
+    this.end[twin(half)] = a
     return half
   }
 
   disconnect(half: number): void {
-    this.drop(this.end[half ^ 1]!, half)
-    this.drop(this.end[half]!, half ^ 1)
-    this.free.push(half & ~1)
+    this.drop(this.senderOf(half), half)
+    this.drop(this.receiverOf(half), twin(half))
+    this.free.push(Math.min(half, twin(half)))
   }
 
   private append(peer: number, half: number, neighbour: number): void {

@@ -19,10 +19,10 @@ const eventOf = (half: number): number => fields * half + 5
  * Rates computed locally from the two ends of a transfer. An uplink is split equally among its transfers. A downlink is
  * either split equally too (a transfer gets the smaller share) or shared max-min fairly among the uplink offers.
  * Capacity that one end cannot use is not reassigned.
- * Rates change only when a transfer starts or ends without a successor on the same half (one direction of a
- * connection; `half ^ 1` is the other). `flush` applies the changes at the end of an event, at a cost independent of
- * swarm size. Each transfer has one pending event, which stays in place when the transfer slows down and reschedules
- * itself when it fires early.
+ * Rates change only when a transfer starts or ends without a successor on the same half.
+ * `flush` applies the changes at the end of an event, at a cost independent of swarm size.
+ * Each transfer has one pending event, which stays in place when the transfer slows down and reschedules itself when it
+ * fires early.
  */
 export class LastMileTransfers extends Transfers {
   protected readonly equal: boolean
@@ -47,10 +47,10 @@ export class LastMileTransfers extends Transfers {
 
   override flush(): void {
     const { senders, receivers } = this
-    const { end } = this.connections
     for (const sender of senders) {
       this.changedSender[sender] = 0
-      for (let half = this.firstOut[sender]!; half >= 0; half = this.nextOut[half]!) this.changeReceiver(end[half]!)
+      for (let half = this.firstOut[sender]!; half >= 0; half = this.nextOut[half]!)
+        this.changeReceiver(this.connections.receiverOf(half))
     }
     clear(senders)
     for (const receiver of receivers) {
@@ -77,12 +77,11 @@ export class LastMileTransfers extends Transfers {
   /** Shares a downlink among the transfers into it. */
   protected share(receiver: number): void {
     const { uploads, nextIn } = this
-    const { end } = this.connections
     const { up } = this.peers
     const capacity = this.peers.down[receiver]!
     const level = this.equal ? capacity / this.downloads[receiver]! : this.waterLevel(receiver, capacity)
     for (let half = this.firstIn[receiver]!; half >= 0; half = nextIn[half]!) {
-      const sender = end[half ^ 1]!
+      const sender = this.connections.senderOf(half)
       this.setRate(half, Math.min(up[sender]! / uploads[sender]!, level))
     }
   }
@@ -92,10 +91,9 @@ export class LastMileTransfers extends Transfers {
     const count = this.downloads[receiver]!
     if (count > this.offers.length) this.offers = new Float64Array(2 * count)
     const { offers, uploads, nextIn } = this
-    const { end } = this.connections
     let filled = 0
     for (let half = this.firstIn[receiver]!; half >= 0; half = nextIn[half]!) {
-      const sender = end[half ^ 1]!
+      const sender = this.connections.senderOf(half)
       const offer = this.peers.up[sender]! / uploads[sender]!
       let at = filled++
       while (at > 0 && offers[at - 1]! > offer) {
@@ -118,7 +116,7 @@ export class LastMileTransfers extends Transfers {
     this.state[rateOf(half)] = 0
     this.state[eventOf(half)] = -1
     this.state[settledAt(half)] = this.sim.now
-    this.change(this.connections.end[half ^ 1]!, this.connections.end[half]!)
+    this.change(this.connections.senderOf(half), this.connections.receiverOf(half))
   }
 
   protected override renew(half: number, bits: number): void {
@@ -130,7 +128,7 @@ export class LastMileTransfers extends Transfers {
   protected override end(half: number): number {
     this.settle(half)
     if (this.state[eventOf(half)]! >= 0) this.sim.cancel(this.state[eventOf(half)]!)
-    this.change(this.connections.end[half ^ 1]!, this.connections.end[half]!)
+    this.change(this.connections.senderOf(half), this.connections.receiverOf(half))
     return this.state[remainingOf(half)]!
   }
 

@@ -51,11 +51,12 @@ export class MaxMinTransfers extends Transfers {
   override flush(): void {}
 
   protected override begin(half: number, bits: number): void {
-    const { end } = this.connections
-    const up = this.link(2 * end[half ^ 1]!, this.peers.up[end[half ^ 1]!]!)
-    const down = this.link(2 * end[half]! + 1, this.peers.down[end[half]!]!)
+    const sender = this.connections.senderOf(half)
+    const receiver = this.connections.receiverOf(half)
+    const up = this.link(2 * sender, this.peers.up[sender]!)
+    const down = this.link(2 * receiver + 1, this.peers.down[receiver]!)
     const { host } = this.peers
-    const between = this.network?.layout.route(host[end[half ^ 1]!]!, host[end[half]!]!).limited
+    const between = this.network?.layout.route(host[sender]!, host[receiver]!).limited
     const constraints = between === undefined ? [up, down] : [up, down, ...between]
     this.uncounted[half] = bits
     this.over[half] = 0

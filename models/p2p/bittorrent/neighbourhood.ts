@@ -2,14 +2,14 @@ import type { RandomStream } from '../../../engine/index.ts'
 import type { ModelNetwork } from '../../definition.ts'
 import { enlarge } from '../../shared/overlay/growing.ts'
 import type { Choker } from './choker.ts'
+import { twin } from './connections.ts'
 import { Role } from './peers.ts'
 import type { Rules } from './parameters.ts'
 import { Slot } from './slots.ts'
 import type { Tables } from './tables.ts'
 
 /**
- * Neighbour management: tracker requests, and opening and closing connections. A `half` is one direction of a
- * connection, from the near peer to the far one; `half ^ 1` is the other.
+ * Neighbour management: tracker requests, and opening and closing connections.
  * @param couldServe called for a peer with a free slot that has a new neighbour
  */
 export function makeNeighbourhood(
@@ -51,9 +51,9 @@ export function makeNeighbourhood(
 
   function connect(a: number, b: number): void {
     const half = connections.connect(a, b)
-    for (const direction of [half, half ^ 1]) {
-      const near = connections.end[direction ^ 1]!
-      pieces.countNews(near, connections.end[direction]!, 1)
+    for (const direction of [half, twin(half)]) {
+      const near = connections.senderOf(direction)
+      pieces.countNews(near, connections.receiverOf(direction), 1)
       transfers.reset(direction)
       choker.reset(direction)
       // A server always has a free slot, so the new client looks for its servers instead: see `Swarm.join`.
@@ -63,8 +63,8 @@ export function makeNeighbourhood(
 
   /** Ends a connection on which nothing is being sent. */
   function disconnect(half: number): void {
-    const near = connections.end[half ^ 1]!
-    const far = connections.end[half]!
+    const near = connections.senderOf(half)
+    const far = connections.receiverOf(half)
     pieces.countNews(near, far, -1)
     pieces.countNews(far, near, -1)
     connections.disconnect(half)
@@ -83,7 +83,7 @@ export function makeNeighbourhood(
     const list = connections.lists[peer]!
     const near = connections.neighbours[peer]!
     for (let i = connections.degree[peer]! - 1; i >= 0; i--)
-      if (choker.isInterested(list[i]! ^ 1, near[i]!, peer)) return false
+      if (choker.isInterested(twin(list[i]!), near[i]!, peer)) return false
     return true
   }
 

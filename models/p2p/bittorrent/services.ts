@@ -1,6 +1,7 @@
 import type { Simulation } from '../../../engine/index.ts'
 import { clear } from '../../shared/overlay/growing.ts'
 import type { Choker } from './choker.ts'
+import { twin } from './connections.ts'
 import type { Orders } from './orders.ts'
 import { Slot } from './slots.ts'
 import type { Tables } from './tables.ts'
@@ -38,22 +39,21 @@ export function makeServices(sim: Simulation, tables: Tables & { readonly choker
   /** Chokes a neighbour after the data in flight or, if `closed` is false, undoes that. */
   function close(half: number, closed: boolean): void {
     choker.closing[half] = closed ? 1 : 0
-    if (closed && orders.refuse(half)) waiting.push(connections.end[half]!)
+    if (closed && orders.refuse(half)) waiting.push(connections.receiverOf(half))
   }
 
   /** What was in flight has arrived, and nothing follows: the slot is free. */
   function end(half: number): void {
-    const { end } = connections
-    if (orders.stop(half, true)) waiting.push(end[half]!)
+    if (orders.stop(half, true)) waiting.push(connections.receiverOf(half))
     choker.vacate(half)
-    idle.push(end[half ^ 1]!)
+    idle.push(connections.senderOf(half))
   }
 
   /** Ends an upload before what is in flight has arrived. */
   function interrupt(half: number): void {
     orders.stop(half, false)
     choker.vacate(half)
-    waiting.push(connections.end[half]!)
+    waiting.push(connections.receiverOf(half))
   }
 
   /**
@@ -74,9 +74,9 @@ export function makeServices(sim: Simulation, tables: Tables & { readonly choker
     if (!orders.pauses) return
     const list = connections.lists[peer]!
     for (let i = connections.degree[peer]! - 1; i >= 0; i--) {
-      const half = list[i]! ^ 1
+      const half = twin(list[i]!)
       if (choker.slot[half] === Slot.none) continue
-      idle.push(connections.end[half ^ 1]!)
+      idle.push(connections.senderOf(half))
       interrupt(half)
     }
   }
@@ -96,7 +96,7 @@ export function makeServices(sim: Simulation, tables: Tables & { readonly choker
     const list = lists[peer]!
     const near = neighbours[peer]!
     for (let i = degree[peer]! - 1; i >= 0; i--) {
-      const half = list[i]! ^ 1
+      const half = twin(list[i]!)
       const server = near[i]!
       const slot = choker.freeSlot(server)
       if (slot === Slot.none || choker.slot[half] !== Slot.none) continue

@@ -73,9 +73,9 @@ export class SharedLinkTransfers extends LastMileTransfers {
   }
 
   protected override begin(half: number, bits: number): void {
-    const { end } = this.connections
-    const { host } = this.peers
-    const { limited } = this.network.layout.route(host[end[half ^ 1]!]!, host[end[half]!]!)
+    const from = this.peers.host[this.connections.senderOf(half)]!
+    const to = this.peers.host[this.connections.receiverOf(half)]!
+    const { limited } = this.network.layout.route(from, to)
     this.routes[half] = limited.map((link) => this.links[link]!)
     for (const link of this.routes[half]) link.halves.add(half)
     this.caps[half] = this.capOf(half)
@@ -104,7 +104,7 @@ export class SharedLinkTransfers extends LastMileTransfers {
   }
 
   private offer(half: number): number {
-    return Math.min(this.upLevels[this.connections.end[half ^ 1]!]!, this.caps[half]!)
+    return Math.min(this.upLevels[this.connections.senderOf(half)]!, this.caps[half]!)
   }
 
   private shareUplink(sender: number): void {
@@ -115,15 +115,16 @@ export class SharedLinkTransfers extends LastMileTransfers {
   }
 
   private shareLink(link: SharedLink): void {
-    const { demands, upLevels, downLevels } = this
-    const { end } = this.connections
+    const { connections, demands, upLevels, downLevels } = this
     link.isChanged = false
     if (!isOff(link)) return
     const before = link.level
     link.level = Infinity
     clear(demands)
     for (const half of link.halves)
-      demands.push(Math.min(upLevels[end[half ^ 1]!]!, downLevels[end[half]!]!, this.capOf(half)))
+      demands.push(
+        Math.min(upLevels[connections.senderOf(half)]!, downLevels[connections.receiverOf(half)]!, this.capOf(half)),
+      )
     if (demands.reduce((sum, demand) => sum + demand, 0) > link.bandwidth)
       link.level = fairLevel(demands, link.bandwidth)
     if (link.level === before) return
@@ -131,7 +132,7 @@ export class SharedLinkTransfers extends LastMileTransfers {
       const cap = this.capOf(half)
       if (cap === this.caps[half]) continue
       this.caps[half] = cap
-      this.change(end[half ^ 1]!, end[half]!)
+      this.change(connections.senderOf(half), connections.receiverOf(half))
     }
   }
 

@@ -28,7 +28,7 @@ export class Slots {
 
   /** The half takes a slot of its sender. */
   occupy(half: number, slot: Slot, now: number): void {
-    const peer = this.connections.end[half ^ 1]!
+    const peer = this.connections.senderOf(half)
     this.slot[half] = slot
     this.unchokedAt[half] = now
     if (slot === Slot.regular) this.peers.regularUsed[peer]!++
@@ -44,7 +44,7 @@ export class Slots {
   }
 
   vacate(half: number): void {
-    const peer = this.connections.end[half ^ 1]!
+    const peer = this.connections.senderOf(half)
     if (this.slot[half] === Slot.regular) this.peers.regularUsed[peer]!--
     else this.peers.optimisticUsed[peer]!--
     this.slot[half] = Slot.none

@@ -105,14 +105,14 @@ export class Swarm {
 
   /** A leecher that has the whole file stays to serve others. */
   becomeSeed(peer: number): void {
-    const { end, lists, degree } = this.connections
+    const { lists, degree } = this.connections
     this.peers.role[peer] = Role.seed
     giveSlots(this.peers, this.rules, peer)
     this.choker.becomeSeed(peer)
     // Two seeds have nothing to exchange, so the connection is freed for others.
     const list = lists[peer]!
     for (let i = degree[peer]! - 1; i >= 0; i--) {
-      if (this.pieces.isComplete(end[list[i]!]!)) this.neighbourhood.disconnect(list[i]!)
+      if (this.pieces.isComplete(this.connections.receiverOf(list[i]!))) this.neighbourhood.disconnect(list[i]!)
     }
   }
 
@@ -146,7 +146,7 @@ export class Swarm {
     services.interruptPaused(peer, 0)
     while (transfers.firstIn[peer]! >= 0) {
       const half = transfers.firstIn[peer]!
-      const sender = connections.end[half ^ 1]!
+      const sender = connections.senderOf(half)
       services.mayServe(sender)
       services.interrupt(half)
       if (peers.role[sender] === Role.leaving && transfers.uploads[sender] === 0) this.leave(sender)
@@ -169,10 +169,10 @@ export class Swarm {
     for (let peer = 0; peer < this.peers.capacity; peer++) this.transfers.settleUploads(peer)
   }
 
-  /** A piece or block has arrived over a `half`: one direction of a connection; `half ^ 1` is the other. */
+  /** A piece or block has arrived over a half. */
   private arrived(half: number): void {
     const { pieces, choker, orders } = this
-    const receiver = this.connections.end[half]!
+    const receiver = this.connections.receiverOf(half)
     const piece = orders.arrived(half)
     if (piece >= 0) {
       pieces.gain(receiver, piece)
@@ -181,7 +181,7 @@ export class Swarm {
     }
     if (choker.closing[half] === 1 || !choker.affords(half) || !orders.proceed(half)) this.endService(half)
     for (const other of orders.done) {
-      if (choker.closing[other] === 1 || !pieces.couldServe(this.connections.end[other ^ 1]!, receiver))
+      if (choker.closing[other] === 1 || !pieces.couldServe(this.connections.senderOf(other), receiver))
         this.endService(other)
       else orders.begin(other)
     }
@@ -197,7 +197,7 @@ export class Swarm {
   }
 
   private endService(half: number): void {
-    const sender = this.connections.end[half ^ 1]!
+    const sender = this.connections.senderOf(half)
     this.services.end(half)
     if (this.peers.role[sender] !== Role.leaving) return
     // One of the last uploads of a peer that is leaving has ended.
@@ -292,8 +292,8 @@ export function pieceOrders(
 ): Orders {
   /** Starts the next piece; false if there is none. @param follows whether another one has just arrived */
   function ask(half: number, follows: boolean): boolean {
-    const sender = connections.end[half ^ 1]!
-    const receiver = connections.end[half]!
+    const sender = connections.senderOf(half)
+    const receiver = connections.receiverOf(half)
     const piece = picker.pick(sender, receiver)
     if (piece < 0) return false
     picker.countSent(sender, piece, 1)
@@ -314,8 +314,8 @@ export function pieceOrders(
       const piece = transfers.piece[half]!
       const missing = transfers.stop(half)
       if (arrived) return false
-      pieces.interrupt(connections.end[half]!, piece, missing)
-      picker.countSent(connections.end[half ^ 1]!, piece, -1)
+      pieces.interrupt(connections.receiverOf(half), piece, missing)
+      picker.countSent(connections.senderOf(half), piece, -1)
       return true
     },
   }

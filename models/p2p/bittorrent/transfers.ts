@@ -1,5 +1,5 @@
 import type { Simulation } from '../../../engine/index.ts'
-import type { Connections } from './connections.ts'
+import { type Connections, twin } from './connections.ts'
 import { enlarge } from '../../shared/overlay/growing.ts'
 import type { Peers } from './peers.ts'
 
@@ -95,13 +95,12 @@ export abstract class Transfers {
 
   /** Starts a transfer on an idle half. */
   start(half: number, piece: number, bits: number): void {
-    const { end } = this.connections
-    const sender = end[half ^ 1]!
-    const receiver = end[half]!
+    const sender = this.connections.senderOf(half)
+    const receiver = this.connections.receiverOf(half)
     this.piece[half] = piece
     this.begun[half]! += bits
     this.recentlyUsed[half] = 1
-    this.recentlyUsed[half ^ 1] = 1
+    this.recentlyUsed[twin(half)] = 1
     const out = this.firstOut[sender]!
     this.firstOut[sender] = half
     this.nextOut[half] = out
@@ -126,9 +125,8 @@ export abstract class Transfers {
 
   /** Ends a transfer; returns the bits that had not been sent. */
   stop(half: number): number {
-    const { end } = this.connections
-    const sender = end[half ^ 1]!
-    const receiver = end[half]!
+    const sender = this.connections.senderOf(half)
+    const receiver = this.connections.receiverOf(half)
     const left = this.end(half)
     this.delivered[half] = this.sent[half]!
     this.lastAt[half] = this.sim.now
@@ -162,9 +160,9 @@ export abstract class Transfers {
 
   /** Adds bits that have moved on a half to the totals and reports them. Subclasses call it as they settle. */
   protected count(half: number, bits: number): void {
-    const sender = this.connections.end[half ^ 1]!
+    const sender = this.connections.senderOf(half)
     this.sent[half]! += bits
     this.peers.served[sender]! += bits
-    this.callbacks.moved(sender, bits, this.connections.end[half]!)
+    this.callbacks.moved(sender, bits, this.connections.receiverOf(half))
   }
 }
