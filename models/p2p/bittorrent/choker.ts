@@ -1,3 +1,19 @@
+/**
+ * Whom a peer uploads to. It *unchokes* the neighbours that get one of its upload slots, and *chokes* all others.
+ * Every `chokeInterval` it gives out its slots anew (`round`), among the neighbours that are *interested* in it,
+ * which means that they lack one of its pieces:
+ * 1. Tit-for-tat: the `regularSlots` go to those that have sent it most in the last two intervals. A seed receives
+ *    nothing, so it prefers those to which it has sent most. A neighbour that *snubs* a leecher, by sending it
+ *    nothing for `snubAfter`, gets no regular slot.
+ * 2. Optimistic unchoke: the remaining slots go to random others, so that newcomers get a first piece and faster
+ *    partners are found. Their holders keep them until the next rotation, every `optimisticRounds` rounds.
+ * A round-robin seed instead replaces, in each round, the neighbour that it has served longest by a random other one.
+ * A slot that falls free between two rounds is filled at once (`successor`).
+ *
+ * The rule comes first, then the measurement of rates, a user's policy, and what serves only speed.
+ * `titForTat` in shared/policies/choking.ts is the same rule on plain objects.
+ * @source Cohen, Incentives build robustness in BitTorrent, P2PEcon 2003, section 3
+ */
 import type { RandomStream, Simulation } from '../../../engine/index.ts'
 import { enlarge } from '../../shared/overlay/growing.ts'
 import type { ChokingPolicy, Neighbour } from '../../shared/policies/choking.ts'
@@ -11,19 +27,14 @@ import type { Tables } from './tables.ts'
 import type { Transfers } from './transfers.ts'
 
 /** The score of a neighbour that gets no regular slot. */
-const SNUBBED = -Infinity
+const SNUBBING = -Infinity
 
 /** Rounding tolerance: less credit than this counts as none, bit. */
 const NO_CREDIT = 1
 
-/**
- * Decides whom a peer uploads to. A leecher gives its regular slots to the neighbours it receives most from, measured
- * over the last two choke intervals, and each optimistic slot to a random other one. Only interested neighbours are
- * considered, and snubbing ones (long silent) only for optimistic slots. To choke a neighbour is to stop uploading to
- * it. A `half` is one direction of a connection, from the near peer to the far one; `half ^ 1` is the other.
- */
+/** The choker of all peers. A `half` here leads from the peer that decides to one of its neighbours. */
 export class Choker extends Slots {
-  /** Bits counted on a half by the last choke round and by the one before. */
+  /** By half: the value of `counted` at the last choke round and at the one before, bit. */
   private lastMark = new Float64Array(0)
   private markBefore = new Float64Array(0)
   /** The last result of `Pieces.shared` for a half. */
@@ -38,13 +49,7 @@ export class Choker extends Slots {
   chosen = new Int32Array(16)
   chosenSlots = new Uint8Array(16)
   private chosenCount = 0
-  /** Candidates for a slot and their scores: the first `found` entries. */
-  private candidates = new Int32Array(16)
-  private scores = new Float64Array(16)
-  private found = 0
-  /** Places of the candidates among which the best is, in no order: the first `listed` entries. */
-  private shortlist = new Int32Array(16)
-  private listed = 0
+  private readonly candidates = new Candidates()
 
   /** @param stream breaks ties and chooses whom to serve optimistically */
   constructor(sim: Simulation, swarm: Tables, rules: Rules, stream: RandomStream) {
@@ -61,7 +66,167 @@ export class Choker extends Slots {
     })
   }
 
-  /** A half that has just been connected: it has no history. */
+  /**
+   * A choke round of `peer`.
+   * @returns how many halves to serve from now on: the first entries of `chosen`, with their slots in `chosenSlots`;
+   * those being served and not among them are choked
+   */
+  round(peer: number): number {
+    const own = this.own?.(peer)
+    if (own !== undefined) return this.ownRound(own, peer)
+    const { peers, candidates } = this
+    const regularSlots = peers.regularSlots[peer]!
+    const allSlots = regularSlots + peers.optimisticSlots[peer]!
+    const isRotation = peers.rounds[peer]!++ % this.rules.optimisticRounds === 0
+    let regularGiven = regularSlots
+    this.chosenCount = 0
+    this.gather(peer, true)
+    if (this.takesTurns(peer)) this.takeTurns(allSlots)
+    else {
+      regularGiven = this.chooseFastest(peer, regularSlots)
+      if (!isRotation) this.keepOptimistic(allSlots)
+    }
+    while (this.chosenCount < allSlots && candidates.count > 0) this.choose(this.draw(candidates.count))
+    for (let i = 0; i < this.chosenCount; i++) this.chosenSlots[i] = i < regularGiven ? Slot.regular : Slot.optimistic
+    this.mark(peer)
+    return this.chosenCount
+  }
+
+  /** Chooses the candidates with the highest scores; a tie goes to one that is unchoked already. @returns how many */
+  private chooseFastest(peer: number, limit: number): number {
+    this.score(peer)
+    while (this.chosenCount < limit) {
+      const best = this.candidates.nextBest(this.slot)
+      if (best < 0) break
+      this.choose(best)
+    }
+    return this.chosenCount
+  }
+
+  private score(peer: number): void {
+    const { candidates } = this
+    const { halves, count } = candidates
+    const isLeecher = this.peers.role[peer] === Role.leecher
+    const mindsSnubs = isLeecher && this.rules.snubAfter < Infinity
+    for (let i = 0; i < count; i++) {
+      const half = halves[i]!
+      candidates.setScore(i, mindsSnubs && this.isSnubbing(half) ? SNUBBING : this.recentBits(half, isLeecher))
+    }
+  }
+
+  /** Keeps the holders of optimistic slots. */
+  private keepOptimistic(limit: number): void {
+    const { halves, count } = this.candidates
+    for (let i = count - 1; i >= 0 && this.chosenCount < limit; i--) {
+      if (this.slot[halves[i]!] === Slot.optimistic) this.choose(i)
+    }
+  }
+
+  private takesTurns(peer: number): boolean {
+    return this.rules.seedChoking === 'round-robin' && this.peers.role[peer] !== Role.leecher
+  }
+
+  /** Keeps all unchoked neighbours, except the one served longest if all slots are taken and another is waiting. */
+  private takeTurns(limit: number): void {
+    const { candidates, slot, unchokedAt, chosen } = this
+    for (let i = candidates.count - 1; i >= 0; i--) if (slot[candidates.halves[i]!] !== Slot.none) this.choose(i)
+    if (this.chosenCount < limit || candidates.count === 0) return
+    let longest = 0
+    for (let i = 1; i < this.chosenCount; i++) if (unchokedAt[chosen[i]!]! < unchokedAt[chosen[longest]!]!) longest = i
+    chosen[longest] = chosen[--this.chosenCount]!
+  }
+
+  /** The half that gets a slot freed between rounds; -1 if none would use it. */
+  successor(peer: number, slot: Slot): number {
+    const own = this.own?.(peer)
+    if (own !== undefined) return this.ownSuccessor(own, peer, slot)
+    this.gather(peer, false)
+    const { halves, count } = this.candidates
+    if (count === 0) return -1
+    if (slot === Slot.optimistic) return halves[this.draw(count)]!
+    if (this.takesTurns(peer)) return this.longestWaiting()
+    this.score(peer)
+    const best = this.candidates.nextBest(this.slot)
+    // If all candidates snub, a random one gets the regular slot, so that the uplink does not stay idle.
+    return halves[best < 0 ? this.draw(count) : best]!
+  }
+
+  private longestWaiting(): number {
+    const { halves, count } = this.candidates
+    let first = halves[0]!
+    for (let i = 1; i < count; i++) if (this.unchokedAt[halves[i]!]! < this.unchokedAt[first]!) first = halves[i]!
+    return first
+  }
+
+  /** A candidate is interested. If it is choked, it must also have a piece to request now, and credit for that. */
+  private isCandidate(half: number, sender: number, receiver: number, withUnchoked: boolean): boolean {
+    if (!this.isInterested(half, sender, receiver)) return false
+    return this.slot[half] === Slot.none ? this.pieces.couldServe(sender, receiver) && this.affords(half) : withUnchoked
+  }
+
+  /** Whether the pairwise credit allows one more piece or block over a half. */
+  affords(half: number): boolean {
+    const { creditBits, pieceBits } = this.rules
+    const allows = this.own?.(this.connections.senderOf(half))?.allows
+    if (allows !== undefined)
+      return allows((this.transfers.sentSoFar(half) - this.transfers.sentSoFar(twin(half))) / pieceBits)
+    if (creditBits === Infinity || this.peers.role[this.connections.senderOf(half)] !== Role.leecher) return true
+    return this.transfers.sentSoFar(half) - this.transfers.sentSoFar(twin(half)) <= creditBits - NO_CREDIT
+  }
+
+  /** Whether the neighbour has sent the peer nothing for `snubAfter`. */
+  private isSnubbing(half: number): boolean {
+    const { piece, lastAt } = this.transfers
+    return piece[twin(half)]! < 0 && this.sim.now - lastAt[twin(half)]! >= this.rules.snubAfter
+  }
+
+  /** Moves the candidate at a place to `chosen`. */
+  private choose(place: number): void {
+    this.chosen[this.chosenCount++] = this.candidates.halves[place]!
+    this.candidates.remove(place)
+  }
+
+  /** Whether a half is among the first `count` that the last round has chosen. */
+  isChosen(half: number, count: number): boolean {
+    for (let i = 0; i < count; i++) if (this.chosen[i] === half) return true
+    return false
+  }
+
+  private draw(count: number): number {
+    return count === 1 ? 0 : this.stream.integer(0, count - 1)
+  }
+
+  // The measurement of rates.
+
+  /** The score of a neighbour: how much `counted` has grown since the round before the last. */
+  private recentBits(half: number, isLeecher: boolean): number {
+    return this.transfers.recentlyUsed[half] === 0 ? 0 : this.counted(half, isLeecher) - this.markBefore[half]!
+  }
+
+  /** All bits that a leecher has received from a neighbour, or that a seed has sent to it. */
+  private counted(half: number, isLeecher: boolean): number {
+    if (this.rules.rateCount === 'continuous') return this.transfers.sentSoFar(isLeecher ? twin(half) : half)
+    return isLeecher ? this.transfers.delivered[twin(half)]! : this.transfers.begun[half]!
+  }
+
+  /** Records the bit counts at this round, so that scores cover only the last two intervals. */
+  private mark(peer: number): void {
+    const { lastMark, markBefore } = this
+    const { recentlyUsed, piece } = this.transfers
+    const list = this.connections.lists[peer]!
+    const isLeecher = this.peers.role[peer] === Role.leecher
+    for (let i = this.connections.degree[peer]! - 1; i >= 0; i--) {
+      const half = list[i]!
+      if (recentlyUsed[half] === 0) continue
+      const before = lastMark[half]!
+      const now = this.counted(half, isLeecher)
+      markBefore[half] = before
+      lastMark[half] = now
+      if (now === before && piece[isLeecher ? twin(half) : half]! < 0) recentlyUsed[half] = 0
+    }
+  }
+
+  /** Clears the history of a half that has just been connected. */
   reset(half: number): void {
     this.slot[half] = Slot.none
     this.closing[half] = 0
@@ -79,54 +244,9 @@ export class Choker extends Slots {
     this.mark(peer)
   }
 
-  /** The half that gets a slot freed between rounds; -1 if none would use it. */
-  successor(peer: number, slot: Slot): number {
-    const own = this.own?.(peer)
-    if (own !== undefined) return this.ownSuccessor(own, peer, slot)
-    this.gather(peer, false)
-    if (this.found === 0) return -1
-    if (slot === Slot.optimistic) return this.candidates[this.draw(this.found)]!
-    if (this.takesTurns(peer)) return this.longestWaiting()
-    this.score(peer)
-    const best = this.nextBest()
-    // If all candidates snub, a random one gets the regular slot, so that the uplink does not stay idle.
-    return this.candidates[best < 0 ? this.draw(this.found) : best]!
-  }
+  // A user's policy in the place of the rule.
 
-  /**
-   * A choke round of `peer`.
-   * @returns how many halves to serve from now on: the first entries of `chosen`, with their slots in `chosenSlots`;
-   * those being served and not among them are choked
-   */
-  round(peer: number): number {
-    const own = this.own?.(peer)
-    if (own !== undefined) return this.ownRound(own, peer)
-    const { peers } = this
-    const regular = peers.regularSlots[peer]!
-    const all = regular + peers.optimisticSlots[peer]!
-    const round = peers.rounds[peer]!++
-    let deserved = 0
-    this.chosenCount = 0
-    this.gather(peer, true)
-    if (this.takesTurns(peer)) {
-      this.takeTurns(all)
-      deserved = regular
-    } else {
-      this.score(peer)
-      for (; deserved < regular; deserved++) {
-        const best = this.nextBest()
-        if (best < 0) break
-        this.take(best)
-      }
-      if (round % this.rules.optimisticRounds !== 0) this.keepOptimistic(all)
-    }
-    while (this.chosenCount < all && this.found > 0) this.take(this.draw(this.found))
-    for (let i = 0; i < this.chosenCount; i++) this.chosenSlots[i] = i < deserved ? Slot.regular : Slot.optimistic
-    this.mark(peer)
-    return this.chosenCount
-  }
-
-  /** A peer has as many slots as its policy has filled. If that took all neighbours, it has at least the usual number. */
+  /** The peer gets a slot for each neighbour chosen. If the policy chose all, the peer has at least the usual number. */
   private ownRound(own: ChokingPolicy, peer: number): number {
     const { peers, rules } = this
     const usual = peers.up[peer]! > 0 ? rules.regularSlots + rules.optimisticSlots : 0
@@ -135,7 +255,7 @@ export class Choker extends Slots {
     const offered = this.offer(peer, true)
     const chosen = usual === 0 ? [] : own.choose(offered, uploader(peers, this.pieces, peer))
     for (let i = 0; i < chosen.length; i++) {
-      this.chosen[i] = this.candidates[offered.indexOf(chosen[i]!)]!
+      this.chosen[i] = this.candidates.halves[offered.indexOf(chosen[i]!)]!
       this.chosenSlots[i] = i < rules.regularSlots ? Slot.regular : Slot.optimistic
     }
     this.giveSlots(peer, chosen.length < offered.length ? chosen.length : Math.max(chosen.length, usual))
@@ -151,7 +271,7 @@ export class Choker extends Slots {
 
   private ownSuccessor(own: ChokingPolicy, peer: number, slot: Slot): number {
     const offered = this.offer(peer, own.next === undefined)
-    const halfOf = (one: Neighbour): number => this.candidates[offered.indexOf(one)]!
+    const halfOf = (one: Neighbour): number => this.candidates.halves[offered.indexOf(one)]!
     if (offered.every(({ isUnchoked }) => isUnchoked)) return -1
     const shown = uploader(this.peers, this.pieces, peer)
     if (own.next !== undefined) {
@@ -165,40 +285,40 @@ export class Choker extends Slots {
 
   /**
    * Whether a peer with a free slot gives it to a neighbour that has just become interested. The built-in policies
-   * always do; a user's is offered that one alone, or else all.
+   * always do; a user's policy is offered that neighbour alone if it has `next`, and otherwise all neighbours.
    */
   wants(half: number, peer: number, slot: Slot): boolean {
     const own = this.own?.(peer)
     if (own === undefined) return true
     if (own.next === undefined) return this.ownSuccessor(own, peer, slot) === half
-    this.candidates[0] = half
+    this.candidates.halves[0] = half
     const shown = uploader(this.peers, this.pieces, peer)
     return own.next(this.show(1, peer), shown, slot === Slot.optimistic) !== undefined
   }
 
-  /** Gathers the candidates, as a policy is shown them. */
-  private offer(peer: number, served: boolean): Neighbour[] {
-    this.gather(peer, served)
-    return this.show(this.found, peer)
+  /** Gathers the candidates, and describes them for a policy. */
+  private offer(peer: number, withUnchoked: boolean): Neighbour[] {
+    this.gather(peer, withUnchoked)
+    return this.show(this.candidates.count, peer)
   }
 
-  /** The first candidates. */
+  /** Describes the first `count` candidates for a policy. */
   private show(count: number, peer: number): Neighbour[] {
     const { candidates, transfers, slot, markBefore, unchokedAt } = this
     const { serial } = this.peers
     const { held } = this.pieces
     const { recentlyUsed } = transfers
-    const back = this.peers.role[peer] === Role.leecher ? 1 : 0
-    const snubs = back === 1 && this.rules.snubAfter < Infinity
+    const isLeecher = this.peers.role[peer] === Role.leecher
+    const mindsSnubs = isLeecher && this.rules.snubAfter < Infinity
     const isContinuous = this.rules.rateCount === 'continuous'
     // oxlint-disable-next-line unicorn/no-new-array -- a list that grows is copied twice on the way
     const shown = new Array<Neighbour>(count)
     for (let i = 0; i < count; i++) {
-      const half = candidates[i]!
+      const half = candidates.halves[i]!
       const other = this.connections.receiverOf(half)
       const sent = transfers.sentSoFar(half)
       const received = transfers.sentSoFar(twin(half))
-      const counted = isContinuous ? (back === 1 ? received : sent) : this.counted(half, back)
+      const counted = isContinuous ? (isLeecher ? received : sent) : this.counted(half, isLeecher)
       shown[i] = {
         id: serial[other]!,
         recent: recentlyUsed[half] === 0 ? 0 : counted - markBefore[half]!,
@@ -208,24 +328,20 @@ export class Choker extends Slots {
         isUnchoked: slot[half] !== Slot.none,
         isOptimistic: slot[half] === Slot.optimistic,
         unchokedAt: unchokedAt[half]!,
-        isSnubbing: snubs && this.isSnubbed(half),
+        isSnubbing: mindsSnubs && this.isSnubbing(half),
       }
     }
     return shown
   }
 
-  /** A leecher has the whole file. */
+  /** Tells a user's policy that its leecher has the whole file. */
   completed(peer: number): void {
     this.own?.(peer)?.ended?.(uploader(this.peers, this.pieces, peer))
   }
 
-  /** Whether a half is among the first `count` that the last round has chosen. */
-  isChosen(half: number, count: number): boolean {
-    for (let i = 0; i < count; i++) if (this.chosen[i] === half) return true
-    return false
-  }
+  // Fast ways to find the candidates.
 
-  /** Whether the far peer of a half, `receiver`, lacks a piece of the near one. */
+  /** Whether the receiver of a half lacks a piece that its sender has. */
   isInterested(half: number, sender: number, receiver: number): boolean {
     const { pieces, shared } = this
     const held = pieces.held[sender]!
@@ -234,44 +350,24 @@ export class Choker extends Slots {
     return shared[half]! < held
   }
 
-  /** Whether the pairwise credit allows one more piece or block over a half. */
-  affords(half: number): boolean {
-    const { creditBits, pieceBits } = this.rules
-    const allows = this.own?.(this.connections.senderOf(half))?.allows
-    if (allows !== undefined)
-      return allows((this.transfers.sentSoFar(half) - this.transfers.sentSoFar(twin(half))) / pieceBits)
-    if (creditBits === Infinity || this.peers.role[this.connections.senderOf(half)] !== Role.leecher) return true
-    return this.transfers.sentSoFar(half) - this.transfers.sentSoFar(twin(half)) <= creditBits - NO_CREDIT
-  }
-
-  /** Whether the far peer of a half has sent the near one, a leecher, nothing for too long. */
-  private isSnubbed(half: number): boolean {
-    const { piece, lastAt } = this.transfers
-    return piece[twin(half)]! < 0 && this.sim.now - lastAt[twin(half)]! >= this.rules.snubAfter
-  }
-
-  private takesTurns(peer: number): boolean {
-    return this.rules.seedChoking === 'round-robin' && this.peers.role[peer] !== Role.leecher
-  }
-
   /**
-   * Collects the candidates for a slot, from a random start for fairness.
-   * @param served whether unchoked neighbours count too
+   * Collects the neighbours for which `isCandidate` holds, from a random start so that ties favour nobody.
+   * @param withUnchoked whether unchoked neighbours count too
    */
-  private gather(peer: number, served: boolean): void {
-    const { pieces, slot } = this
+  private gather(peer: number, withUnchoked: boolean): void {
+    const { pieces, slot, candidates } = this
     const { neighbours, lists, degree } = this.connections
     const list = lists[peer]!
     const near = neighbours[peer]!
     const count = degree[peer]!
-    this.found = this.listed = 0
+    candidates.clear()
     const slots = this.peers.regularSlots[peer]! + this.peers.optimisticSlots[peer]!
     if (count === 0 || slots === 0 || pieces.held[peer] === 0) return
-    if (count > this.candidates.length) this.makeRoom(2 * count)
-    const { candidates } = this
+    if (count > candidates.halves.length) this.makeRoom(2 * count)
+    const { halves } = candidates
     const hasNoCap = this.rules.creditBits === Infinity && this.own?.(peer)?.allows === undefined
     const { have, taken, words } = pieces
-    // The latest pieces are rare, so their words of the bitfields usually show one to send, without a search.
+    // Most neighbours lack the peer's two latest pieces, so the words that hold those usually spare a full search.
     const one = pieces.latestWord(peer, 0)
     const other = pieces.latestWord(peer, 1)
     const heldInOne = have[peer * words + one]!
@@ -283,124 +379,75 @@ export class Choker extends Slots {
       const neighbour = near[at]!
       if (++at === count) at = 0
       const row = neighbour * words
-      const hasNews = ((heldInOne & ~taken[row + one]!) | (heldInOther & ~taken[row + other]!)) !== 0
+      const canRequest = ((heldInOne & ~taken[row + one]!) | (heldInOther & ~taken[row + other]!)) !== 0
       const isCandidate =
-        hasNews && hasNoCap ? served || slot[half] === Slot.none : this.isCandidate(half, peer, neighbour, served)
-      if (isCandidate) candidates[found++] = half
+        canRequest && hasNoCap
+          ? withUnchoked || slot[half] === Slot.none
+          : this.isCandidate(half, peer, neighbour, withUnchoked)
+      if (isCandidate) halves[found++] = half
     }
-    this.found = found
-  }
-
-  private isCandidate(half: number, sender: number, receiver: number, served: boolean): boolean {
-    if (!this.isInterested(half, sender, receiver)) return false
-    return this.slot[half] === Slot.none ? this.pieces.couldServe(sender, receiver) && this.affords(half) : served
-  }
-
-  /** Scores the candidates by the bits received from them (seeds: sent) since the choke round before the last. */
-  private score(peer: number): void {
-    const { candidates, scores, shortlist, found, markBefore } = this
-    const { recentlyUsed } = this.transfers
-    const back = this.peers.role[peer] === Role.leecher ? 1 : 0
-    const snubs = back === 1 && this.rules.snubAfter < Infinity
-    let listed = 0
-    for (let i = 0; i < found; i++) {
-      const half = candidates[i]!
-      if (snubs && this.isSnubbed(half)) scores[i] = SNUBBED
-      else if (recentlyUsed[half] === 0) scores[i] = 0
-      else {
-        scores[i] = this.counted(half, back) - markBefore[half]!
-        if (scores[i]! > 0) shortlist[listed++] = i
-      }
-    }
-    this.listed = listed
-  }
-
-  /** Takes the best candidate off the shortlist. @returns its place; -1 if none is left, or all snub */
-  private nextBest(): number {
-    const { shortlist } = this
-    // Few have a positive score. The others are looked at only when those are used up.
-    if (this.listed === 0) for (; this.listed < this.found; this.listed++) shortlist[this.listed] = this.listed
-    if (this.listed === 0) return -1
-    let best = 0
-    for (let i = 1; i < this.listed; i++) if (this.beats(shortlist[i]!, shortlist[best]!)) best = i
-    const place = shortlist[best]!
-    shortlist[best] = shortlist[--this.listed]!
-    return this.scores[place] === SNUBBED ? -1 : place
-  }
-
-  /** Compares the candidates at two places: the higher score wins, then one that is served already, then the first. */
-  private beats(one: number, other: number): boolean {
-    const { candidates, scores, slot } = this
-    if (scores[one] !== scores[other]) return scores[one]! > scores[other]!
-    const isServed = slot[candidates[one]!] !== Slot.none
-    return isServed === (slot[candidates[other]!] !== Slot.none) ? one < other : isServed
-  }
-
-  private longestWaiting(): number {
-    const { candidates, unchokedAt } = this
-    let first = candidates[0]!
-    for (let i = 1; i < this.found; i++) if (unchokedAt[candidates[i]!]! < unchokedAt[first]!) first = candidates[i]!
-    return first
-  }
-
-  /** Keeps the holders of optimistic slots. */
-  private keepOptimistic(limit: number): void {
-    for (let i = this.found - 1; i >= 0 && this.chosenCount < limit; i--) {
-      if (this.slot[this.candidates[i]!] === Slot.optimistic) this.take(i)
-    }
-  }
-
-  /** Keeps all unchoked neighbours, except the one served longest if all slots are taken and another is waiting. */
-  private takeTurns(limit: number): void {
-    const { candidates, slot, unchokedAt, chosen } = this
-    for (let i = this.found - 1; i >= 0; i--) if (slot[candidates[i]!] !== Slot.none) this.take(i)
-    if (this.chosenCount < limit || this.found === 0) return
-    let longest = 0
-    for (let i = 1; i < this.chosenCount; i++) if (unchokedAt[chosen[i]!]! < unchokedAt[chosen[longest]!]!) longest = i
-    chosen[longest] = chosen[--this.chosenCount]!
-  }
-
-  private take(at: number): void {
-    const { candidates, scores, shortlist } = this
-    this.chosen[this.chosenCount++] = candidates[at]!
-    const last = --this.found
-    candidates[at] = candidates[last]!
-    scores[at] = scores[last]!
-    for (let i = 0; i < this.listed; i++) if (shortlist[i] === last) shortlist[i] = at
+    candidates.count = found
   }
 
   private makeRoom(length: number): void {
-    this.candidates = new Int32Array(length)
-    this.scores = new Float64Array(length)
-    this.shortlist = new Int32Array(length)
+    this.candidates.makeRoom(length)
     this.chosen = new Int32Array(length)
     this.chosenSlots = new Uint8Array(length)
   }
+}
 
-  /** Records the bit counts at this round, so that scores cover only the last two intervals. */
-  private mark(peer: number): void {
-    const { lastMark, markBefore } = this
-    const { recentlyUsed, piece } = this.transfers
-    const list = this.connections.lists[peer]!
-    const counted = this.peers.role[peer] === Role.leecher ? 1 : 0
-    for (let i = this.connections.degree[peer]! - 1; i >= 0; i--) {
-      const half = list[i]!
-      if (recentlyUsed[half] === 0) continue
-      const before = lastMark[half]!
-      const now = this.counted(half, counted)
-      markBefore[half] = before
-      lastMark[half] = now
-      if (now === before && piece[half ^ counted]! < 0) recentlyUsed[half] = 0
-    }
+/** The halves that compete for the slots of one peer. The arrays are reused, and only as much is ranked as is needed. */
+class Candidates {
+  /** The first `count` entries are in use. An index into them is a *place*. */
+  halves = new Int32Array(16)
+  count = 0
+  private scores = new Float64Array(16)
+  /** The best candidate is at one of the first `listed` of these places, which are in no order. */
+  private shortlist = new Int32Array(16)
+  private listed = 0
+
+  clear(): void {
+    this.count = this.listed = 0
   }
 
-  /** Basis of a neighbour's score: bits received from it (`back` = 1) or, for a seed, sent to it. */
-  private counted(half: number, back: number): number {
-    if (this.rules.rateCount === 'continuous') return this.transfers.sentSoFar(half ^ back)
-    return back === 1 ? this.transfers.delivered[twin(half)]! : this.transfers.begun[half]!
+  makeRoom(length: number): void {
+    this.halves = new Int32Array(length)
+    this.scores = new Float64Array(length)
+    this.shortlist = new Int32Array(length)
   }
 
-  private draw(count: number): number {
-    return count === 1 ? 0 : this.stream.integer(0, count - 1)
+  setScore(place: number, score: number): void {
+    this.scores[place] = score
+    if (score > 0) this.shortlist[this.listed++] = place
+  }
+
+  /** Takes the best candidate off the shortlist. @returns its place; -1 if none is left, or all snub */
+  nextBest(slot: Uint8Array): number {
+    const { shortlist } = this
+    // Few have a positive score. The others are looked at only when those are used up.
+    if (this.listed === 0) for (; this.listed < this.count; this.listed++) shortlist[this.listed] = this.listed
+    if (this.listed === 0) return -1
+    let best = 0
+    for (let i = 1; i < this.listed; i++) if (this.beats(shortlist[i]!, shortlist[best]!, slot)) best = i
+    const place = shortlist[best]!
+    shortlist[best] = shortlist[--this.listed]!
+    return this.scores[place] === SNUBBING ? -1 : place
+  }
+
+  /** Compares the candidates at two places: the higher score wins, then one that is unchoked already, then the first. */
+  private beats(one: number, other: number, slot: Uint8Array): boolean {
+    const { halves, scores } = this
+    if (scores[one] !== scores[other]) return scores[one]! > scores[other]!
+    const isUnchoked = slot[halves[one]!] !== Slot.none
+    return isUnchoked === (slot[halves[other]!] !== Slot.none) ? one < other : isUnchoked
+  }
+
+  /** Removes a candidate, and puts the last one in its place. */
+  remove(place: number): void {
+    const { halves, scores, shortlist } = this
+    const last = --this.count
+    halves[place] = halves[last]!
+    scores[place] = scores[last]!
+    for (let i = 0; i < this.listed; i++) if (shortlist[i] === last) shortlist[i] = place
   }
 }
