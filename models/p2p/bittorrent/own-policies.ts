@@ -9,6 +9,7 @@ import { choking, type ChokingPeer, type ChokingPolicy } from '../../shared/poli
 import { type PickingPeer, pieceSelection } from '../../shared/policies/piece-selection.ts'
 import type { Rules } from './parameters.ts'
 import { type Peers, Role } from './peers.ts'
+import { PieceState } from './pieces.ts'
 import type { Tables } from './tables.ts'
 
 /**
@@ -54,7 +55,7 @@ class Downloader implements PickingPeer {
   }
 
   has(piece: number): boolean {
-    return this.#pieces.state(this.#peer, this.#checked(piece)) === 0
+    return this.#pieces.state(this.#peer, this.#checked(piece)) === PieceState.held
   }
 
   availability(piece: number): number {

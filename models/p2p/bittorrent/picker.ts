@@ -1,5 +1,5 @@
 import type { RandomStream } from '../../../engine/index.ts'
-import { lowestBit, type Pieces } from './pieces.ts'
+import { bitOf, lowestBit, type Pieces, wordOf } from './pieces.ts'
 import type { OwnPicker } from './own-policies.ts'
 import type { Rules } from './parameters.ts'
 
@@ -78,7 +78,7 @@ export class Picker {
     const { wanted, ties } = this
     const found = this.listLeast(this.timesSent, sender)
     wanted.fill(0)
-    for (let i = 0; i < found; i++) wanted[ties[i]! >>> 5]! |= 1 << (ties[i]! & 31)
+    for (let i = 0; i < found; i++) wanted[wordOf(ties[i]!)]! |= bitOf(ties[i]!)
   }
 
   private ask(own: OwnPicker, receiver: number): number {

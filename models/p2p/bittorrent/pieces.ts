@@ -1,5 +1,25 @@
+/**
+ * Which pieces each peer has, has requested, and sees at its neighbours. Each table is one flat array with a row per peer.
+ * A row of counts has an entry per piece, at `peer * count + piece`. A row of a bitfield has `words` words of 32 bits,
+ * from `peer * words`, and piece 32 i + b is bit b of word i. So `a & ~b` is the pieces of word a that b lacks, and
+ * a loop visits the pieces of a word by taking its `lowestBit` and then clearing that bit, with `rest &= rest - 1`.
+ */
 import { enlarge } from '../../shared/overlay/growing.ts'
 import type { Peers } from './peers.ts'
+
+/** What a peer has of a piece: all of it, some of it received or requested, or neither. */
+export const PieceState = { held: 0, begun: 1, missing: 2 } as const
+export type PieceState = (typeof PieceState)[keyof typeof PieceState]
+
+/** Which word of a row holds the bit of a piece. */
+export function wordOf(piece: number): number {
+  return piece >>> 5
+}
+
+/** The mask of a piece within its word. */
+export function bitOf(piece: number): number {
+  return 1 << (piece & 31)
+}
 
 /** The position of the lowest bit that is set in a word, 0 to 31. */
 export const lowestBit = (word: number): number => 31 - Math.clz32(word ^ (word - 1))
@@ -18,7 +38,7 @@ export class Pieces {
   begun = new Int32Array(0)
   /** Bits, or blocks, missing of a begun piece, `peer * count + piece`. */
   readonly missing = new Map<number, number>()
-  /** Number of pieces held, and of pieces all of which is in flight or requested, by peer. */
+  /** By peer: the number of pieces that it holds, and of those that are fully requested but have not arrived. */
   held = new Int32Array(0)
   private inFlight = new Int32Array(0)
   /** The pieces that a peer gained last, as a ring: its nth is at `peer * words + n % words`, from n = 0. */
@@ -50,8 +70,8 @@ export class Pieces {
   /** Gives a new peer all pieces but one. */
   fillBut(peer: number, piece: number): void {
     this.reset(peer, true)
-    this.have[peer * this.words + (piece >>> 5)]! &= ~(1 << (piece & 31))
-    this.taken[peer * this.words + (piece >>> 5)]! &= ~(1 << (piece & 31))
+    this.have[peer * this.words + wordOf(piece)]! &= ~bitOf(piece)
+    this.taken[peer * this.words + wordOf(piece)]! &= ~bitOf(piece)
     this.held[peer]!--
   }
 
@@ -68,36 +88,15 @@ export class Pieces {
     this.inFlight[peer] = 0
   }
 
-  /** 0: the peer holds the piece; 1: it has requested or received some of it; 2: neither. */
-  state(peer: number, piece: number): number {
-    const word = peer * this.words + (piece >>> 5)
-    const bit = 1 << (piece & 31)
-    return (this.have[word]! & bit) !== 0 ? 0 : ((this.taken[word]! | this.begun[word]!) & bit) !== 0 ? 1 : 2
-  }
-
-  /** The word of a row that has the piece which a peer gained last, or `back` pieces earlier; any word if unknown. */
-  latestWord(peer: number, back: number): number {
-    return this.latest[peer * this.words + (Math.max(0, this.held[peer]! - 1 - back) % this.words)]! >>> 5
+  state(peer: number, piece: number): PieceState {
+    const word = peer * this.words + wordOf(piece)
+    const bit = bitOf(piece)
+    if ((this.have[word]! & bit) !== 0) return PieceState.held
+    return ((this.taken[word]! | this.begun[word]!) & bit) !== 0 ? PieceState.begun : PieceState.missing
   }
 
   isComplete(peer: number): boolean {
     return this.held[peer] === this.count
-  }
-
-  /**
-   * How many pieces of `sender`, in the order of their arrival, `receiver` is known to hold: all, unless it lacks one.
-   * @param known the last result for these two peers, or 0. Only the pieces after it need a look.
-   */
-  shared(sender: number, receiver: number, known: number): number {
-    const { words, have, latest } = this
-    const held = this.held[sender]!
-    // Also for the pieces that a peer joined with, which are not in the ring.
-    if (held - known >= words) return this.hasOtherThan(sender, receiver, have) ? known : held
-    for (let n = known; n < held; n++) {
-      const piece = latest[sender * words + (n % words)]!
-      if ((have[receiver * words + (piece >>> 5)]! & (1 << (piece & 31))) === 0) return n
-    }
-    return held
   }
 
   /** Whether `receiver` lacks a piece of `sender` that is not in flight; in the end-game, any piece of `sender`. */
@@ -117,7 +116,7 @@ export class Pieces {
 
   /** Whether a peer has begun a piece and not yet requested all of it. */
   isBegun(peer: number, piece: number): boolean {
-    return (this.begun[peer * this.words + (piece >>> 5)]! & (1 << (piece & 31))) !== 0
+    return (this.begun[peer * this.words + wordOf(piece)]! & bitOf(piece)) !== 0
   }
 
   /**
@@ -139,28 +138,28 @@ export class Pieces {
 
   /** A part of the piece is requested, and a part is not. */
   begin(peer: number, piece: number): void {
-    this.begun[peer * this.words + (piece >>> 5)]! |= 1 << (piece & 31)
+    this.begun[peer * this.words + wordOf(piece)]! |= bitOf(piece)
   }
 
   /** What was left of a piece has been requested. */
   askedWhole(peer: number, piece: number): void {
-    const word = peer * this.words + (piece >>> 5)
-    this.begun[word]! &= ~(1 << (piece & 31))
-    this.taken[word]! |= 1 << (piece & 31)
+    const word = peer * this.words + wordOf(piece)
+    this.begun[word]! &= ~bitOf(piece)
+    this.taken[word]! |= bitOf(piece)
     this.inFlight[peer]!++
   }
 
   /** Part of a fully requested piece has been cancelled. */
   askedInPart(peer: number, piece: number): void {
-    const word = peer * this.words + (piece >>> 5)
-    this.taken[word]! &= ~(1 << (piece & 31))
-    this.begun[word]! |= 1 << (piece & 31)
+    const word = peer * this.words + wordOf(piece)
+    this.taken[word]! &= ~bitOf(piece)
+    this.begun[word]! |= bitOf(piece)
     this.inFlight[peer]!--
   }
 
   /** Clears the begun mark of a piece of which nothing is received or requested. */
   forget(peer: number, piece: number): void {
-    this.begun[peer * this.words + (piece >>> 5)]! &= ~(1 << (piece & 31))
+    this.begun[peer * this.words + wordOf(piece)]! &= ~bitOf(piece)
   }
 
   /** Whether all that a peer lacks has been requested. */
@@ -171,7 +170,7 @@ export class Pieces {
   /** The piece has arrived. */
   gain(peer: number, piece: number): void {
     this.inFlight[peer]!--
-    this.have[peer * this.words + (piece >>> 5)]! |= 1 << (piece & 31)
+    this.have[peer * this.words + wordOf(piece)]! |= bitOf(piece)
     this.missing.delete(peer * this.count + piece)
     this.latest[peer * this.words + (this.held[peer]!++ % this.words)] = piece
   }
@@ -185,5 +184,28 @@ export class Pieces {
         availability[base + i * 32 + lowestBit(rest)]! += change
       }
     }
+  }
+
+  // Short cuts for the choker, which look at a peer's latest pieces and not at its whole row.
+
+  /** The word of a row that has the piece which a peer gained last, or `back` pieces earlier; any word if unknown. */
+  latestWord(peer: number, back: number): number {
+    return wordOf(this.latest[peer * this.words + (Math.max(0, this.held[peer]! - 1 - back) % this.words)]!)
+  }
+
+  /**
+   * How many pieces of `sender`, in the order of their arrival, `receiver` is known to hold: all, unless it lacks one.
+   * @param known the last result for these two peers, or 0. Only the pieces after it need a look.
+   */
+  shared(sender: number, receiver: number, known: number): number {
+    const { words, have, latest } = this
+    const held = this.held[sender]!
+    // The ring is too short to reach back so far, and never holds the pieces that a peer joined with.
+    if (held - known >= words) return this.hasOtherThan(sender, receiver, have) ? known : held
+    for (let n = known; n < held; n++) {
+      const piece = latest[sender * words + (n % words)]!
+      if ((have[receiver * words + wordOf(piece)]! & bitOf(piece)) === 0) return n
+    }
+    return held
   }
 }

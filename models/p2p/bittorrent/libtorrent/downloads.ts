@@ -1,5 +1,6 @@
 import { Blocks } from '../block-orders.ts'
 import { ownPicker } from '../own-policies.ts'
+import { bitOf, PieceState, wordOf } from '../pieces.ts'
 import type { Observer } from '../swarm.ts'
 import { makePicker } from './picker.ts'
 import { type Context, type Link, remove, type Session } from './session.ts'
@@ -38,9 +39,9 @@ export function makeDownloads(context: Context, wire: Wire, observer: Observer) 
   /** Only the piece that makes a neighbour interesting starts a pick. @source incoming_have */
   function onHave(link: Link, piece: number): void {
     const { peer } = link.session
-    link.offered[piece >>> 5]! |= 1 << (piece & 31)
+    link.offered[wordOf(piece)]! |= bitOf(piece)
     pieces.availability[peer * pieces.count + piece]!++
-    if (pieces.state(peer, piece) === 0 || link.lacking++ > 0) return
+    if (pieces.state(peer, piece) === PieceState.held || link.lacking++ > 0) return
     wire.send(link, 'interested')
     request(link)
   }

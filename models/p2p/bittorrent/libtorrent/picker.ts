@@ -1,6 +1,6 @@
 import type { Blocks } from '../block-orders.ts'
 import type { OwnPicker } from '../own-policies.ts'
-import { lowestBit } from '../pieces.ts'
+import { lowestBit, PieceState } from '../pieces.ts'
 import type { Context, Link } from './session.ts'
 
 /** A link reserves as many whole pieces as it receives in so many seconds (whole_pieces_threshold), up to so many bytes. */
@@ -102,7 +102,7 @@ export function makePicker({ pieces, rules, stream }: Context, blocks: Blocks, o
     return found
   }
 
-  const isUntouched = (peer: number, piece: number): boolean => pieces.state(peer, piece) === 2
+  const isUntouched = (peer: number, piece: number): boolean => pieces.state(peer, piece) === PieceState.missing
   const anyOf = (all: readonly number[]): number => all[stream.integer(0, all.length - 1)]!
 
   return reserve

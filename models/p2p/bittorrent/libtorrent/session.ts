@@ -1,5 +1,6 @@
 import type { RandomStream, Simulation } from '../../../../engine/index.ts'
 import type { Rules } from '../parameters.ts'
+import { bitOf, wordOf } from '../pieces.ts'
 import { Slot } from '../slots.ts'
 import type { Tables } from '../tables.ts'
 
@@ -123,7 +124,7 @@ export class Link {
   }
 
   offers(piece: number): boolean {
-    return (this.offered[piece >>> 5]! & (1 << (piece & 31))) !== 0
+    return (this.offered[wordOf(piece)]! & bitOf(piece)) !== 0
   }
 }
 
