@@ -1,9 +1,16 @@
+/**
+ * Which piece a peer requests from a neighbour (`pick`). It chooses among the pieces that the neighbour has, and that
+ * it neither holds nor has fully requested:
+ * 1. Strict priority: a piece that it has begun comes first.
+ * 2. Random first: while it holds fewer than `randomFirst` pieces, it takes any, to have something to upload soon.
+ * 3. Rarest first: after that it takes a piece that the fewest of its neighbours have; ties are broken at random.
+ * The methods from `first` on only scan bitfields, whose layout pieces.ts explains.
+ */
 import type { RandomStream } from '../../../engine/index.ts'
 import { bitOf, lowestBit, type Pieces, wordOf } from './pieces.ts'
 import type { OwnPicker } from './own-policies.ts'
 import type { Rules } from './parameters.ts'
 
-/** Chooses the piece that is requested next. */
 export class Picker {
   private readonly pieces: Pieces
   private readonly rules: Rules
@@ -11,6 +18,7 @@ export class Picker {
   private readonly own: OwnPicker | undefined
   /** The pieces to choose from, as a bitfield. */
   private readonly wanted: Int32Array
+  /** The pieces that `listAll` or `listLeast` has found, among which one is drawn. */
   private readonly ties: Int32Array
   /** Requests by `origin * pieces + piece`, so that a smart initial seed sends its least-sent piece; else empty. */
   private readonly timesSent: Int32Array
@@ -37,9 +45,9 @@ export class Picker {
     for (let i = 0; i < words; i++) wanted[i] = have[sender * words + i]! & ~taken[receiver * words + i]!
     if (this.isSmart(sender)) this.keepLeastSent(sender)
     if (policy === 'in-order') return this.first()
-    if (this.own !== undefined) return this.ask(this.own, receiver)
+    if (this.own !== undefined) return this.askPolicy(this.own, receiver)
     const rarest = policy === 'rarest' && held[receiver]! >= randomFirst
-    return this.choose(rarest ? this.listLeast(availability, receiver) : this.listAll())
+    return this.drawTie(rarest ? this.listLeast(availability, receiver) : this.listAll())
   }
 
   /** Counts a request to `sender` for a piece or one of its blocks (1), or its cancellation (-1). */
@@ -81,7 +89,7 @@ export class Picker {
     for (let i = 0; i < found; i++) wanted[wordOf(ties[i]!)]! |= bitOf(ties[i]!)
   }
 
-  private ask(own: OwnPicker, receiver: number): number {
+  private askPolicy(own: OwnPicker, receiver: number): number {
     const { ties } = this
     const candidates: number[] = []
     for (let i = 0, found = this.listAll(); i < found; i++) candidates.push(ties[i]!)
@@ -104,7 +112,7 @@ export class Picker {
     return found
   }
 
-  /** Like `listAll`, for those with the lowest count in the row of a peer. */
+  /** Puts the wanted pieces with the lowest count in a peer's row into `ties`. @returns their number */
   private listLeast(counts: Uint8Array | Uint16Array | Int32Array, peer: number): number {
     const { wanted, ties } = this
     const row = peer * this.pieces.count
@@ -126,7 +134,7 @@ export class Picker {
     return found
   }
 
-  private choose(found: number): number {
+  private drawTie(found: number): number {
     return found === 0 ? -1 : this.ties[found === 1 ? 0 : this.stream.integer(0, found - 1)]!
   }
 }

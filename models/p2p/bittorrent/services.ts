@@ -13,10 +13,12 @@ export function makeServices(sim: Simulation, tables: Tables & { readonly choker
   const idle: number[] = []
   const waiting: number[] = []
 
+  /** Notes that a peer may have a free slot. `fill` then looks for a neighbour to unchoke. */
   function mayServe(peer: number): void {
     idle.push(peer)
   }
 
+  /** Notes that a peer has something new to request. `fill` then looks for neighbours with a free slot. */
   function mayBeServed(peer: number): void {
     waiting.push(peer)
   }

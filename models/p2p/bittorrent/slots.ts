@@ -55,7 +55,7 @@ export class Slots {
   freeSlot(peer: number): Slot {
     const { regularSlots, optimisticSlots, regularUsed, optimisticUsed } = this.peers
     const regular = regularSlots[peer]!
-    // A transfer that is being closed may hold the place of one that has moved to the other kind.
+    // The total decides: a choked upload keeps its slot until it ends, so one kind may be over its limit meanwhile.
     if (regularUsed[peer]! + optimisticUsed[peer]! >= regular + optimisticSlots[peer]!) return Slot.none
     return regularUsed[peer]! < regular ? Slot.regular : Slot.optimistic
   }

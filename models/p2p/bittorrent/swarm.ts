@@ -37,7 +37,11 @@ export type AnySwarm = Pick<
 /** Slots of a server, which has no choke rounds: more than there can be clients. */
 const UNLIMITED = 1_000_000_000
 
-/** Joins, departures and uploads. Each event ends with `settleUp`, which fills freed slots and updates the rates. */
+/**
+ * The events of a Mainline swarm. A peer joins (`join`), holds a choke round at intervals (`chokeRound`), receives pieces
+ * (`arrived`), and then seeds (`becomeSeed`) or goes (`depart`, `leave`).
+ * Each event ends with `settleUp`, which fills the slots that it has freed and updates the rates.
+ */
 export class Swarm {
   readonly peers = new Peers()
   readonly connections = new Connections(this.peers)
@@ -54,6 +58,7 @@ export class Swarm {
   private readonly neighbourhood: Neighbourhood
   private readonly phase: RandomStream
   private readonly network: ModelNetwork | undefined
+  /** By peer: the callback of its choke round, which is made only once. */
   private readonly roundActions: (() => void)[] = []
 
   constructor(sim: Simulation, rules: Rules, observer: Observer, network?: ModelNetwork) {
@@ -180,6 +185,7 @@ export class Swarm {
       this.ownPicker?.ended(piece, receiver)
     }
     if (choker.closing[half] === 1 || !choker.affords(half) || !orders.proceed(half)) this.endService(half)
+    // In the end-game, this block may have cancelled all requests to other uploaders.
     for (const other of orders.done) {
       if (choker.closing[other] === 1 || !pieces.couldServe(this.connections.senderOf(other), receiver))
         this.endService(other)
@@ -210,6 +216,7 @@ export class Swarm {
     this.peers.roundEvent[peer] = this.sim.schedule(delay, action)
   }
 
+  /** Carries out what the choker decides: chokes the uploads that it has not chosen, and unchokes the chosen ones. */
   private chokeRound(peer: number): void {
     const { transfers, choker, services } = this
     const { chokeAt } = this.rules
@@ -227,6 +234,7 @@ export class Swarm {
       half = following
     }
     services.interruptPaused(peer, count)
+    // A choked upload may keep its slot until its piece has arrived. `Choker.successor` then decides who gets it.
     for (let i = 0; i < count; i++) {
       const half = chosen[i]!
       const slot = chosenSlots[i] as Slot
