@@ -1,3 +1,29 @@
+/**
+ * BitTorrent: peers download a file in pieces, and upload to each other the pieces that they already have.
+ * - Tracker: a new peer gets a list of random peers, and connects to them. They are its neighbours.
+ * - Interest: a peer is interested in a neighbour that has a piece which it lacks.
+ * - Choking: a peer uploads to only a few interested neighbours, and chokes the rest. In each choke round it unchokes
+ *   those that have lately sent it most (tit-for-tat). A seed, which has the whole file, prefers the fastest receivers.
+ * - Optimistic unchoke: it also uploads to a random neighbour, and draws another every few rounds.
+ * - Rarest first: an unchoked peer requests the piece that the fewest of its neighbours have.
+ *
+ * This file declares the model and wires a run; parameters.ts has its settings. Read the others in this order:
+ * 1. choker.ts: whom to upload to. The choker's rule is `Choker.round`. slots.ts counts the upload slots.
+ * 2. picker.ts: which piece to request, in `Picker.pick`.
+ * 3. neighbourhood.ts: the tracker, and when connections open and close.
+ * 4. swarm.ts: the events that apply these rules. services.ts starts and ends uploads, and orders.ts describes their
+ *    requests: for whole pieces (`pieceOrders` in swarm.ts), or for blocks with an end-game (block-orders.ts).
+ * 5. peers.ts, connections.ts, pieces.ts and transfers.ts: the state (tables.ts), in typed arrays indexed by peer or by
+ *    `half`, which is one direction of a connection.
+ * 6. last-mile.ts, shared-links.ts and max-min-transfers.ts: three ways to share bandwidth among the transfers.
+ * 7. population.ts makes peers arrive and leave, ledger.ts computes the metrics, own-policies.ts runs a user's choker or
+ *    picker, and theory.ts has the formulas that validation.ts checks.
+ * 8. libtorrent/swarm.ts: a second client on the same tables, with its own choker and picker, which presets.ts selects.
+ *
+ * The first client is Cohen's original, Mainline. Its transfers are rates, and its peers know their neighbours' pieces at
+ * once. Only libtorrent/ simulates messages. Both leave out TCP.
+ * @module
+ */
 import type { Remark } from '../../contract/metrics/remarks.ts'
 import { onRunEnd } from '../../contract/metrics/run-end.ts'
 import { defineModel, type Metrics, type ModelNetwork } from '../../definition.ts'
@@ -161,6 +187,7 @@ export default defineModel({
     population.start()
     spectatorOf(sim)?.matrix?.({
       names: ['peer', 'piece'],
+      // In the order of `PieceState`.
       states: ['held', 'begun', 'missing'],
       size: () => [swarm.peers.next, swarm.pieces.count],
       state: (peer, piece) => (swarm.peers.present[peer] === 1 ? swarm.pieces.state(peer, piece) : -1),
