@@ -246,7 +246,7 @@ export class Choker extends Slots {
 
   // A user's policy in the place of the rule.
 
-  /** The peer gets a slot for each neighbour chosen. If the policy chose all, the peer has at least the usual number. */
+  /** The peer gets a slot for each neighbour chosen. If all were chosen, it has at least the usual number. */
   private ownRound(own: ChokingPolicy, peer: number): number {
     const { peers, rules } = this
     const usual = peers.up[peer]! > 0 ? rules.regularSlots + rules.optimisticSlots : 0
@@ -396,7 +396,7 @@ export class Choker extends Slots {
   }
 }
 
-/** The halves that compete for the slots of one peer. The arrays are reused, and only as much is ranked as is needed. */
+/** The halves that compete for the slots of one peer. The arrays are reused, and the ranking is a partial sort. */
 class Candidates {
   /** The first `count` entries are in use. An index into them is a *place*. */
   halves = new Int32Array(16)
@@ -434,7 +434,7 @@ class Candidates {
     return this.scores[place] === SNUBBING ? -1 : place
   }
 
-  /** Compares the candidates at two places: the higher score wins, then one that is unchoked already, then the first. */
+  /** Of the candidates at two places, the higher score wins, then one that is unchoked already, then the first. */
   private beats(one: number, other: number, slot: Uint8Array): boolean {
     const { halves, scores } = this
     if (scores[one] !== scores[other]) return scores[one]! > scores[other]!

@@ -16,12 +16,12 @@
  * 5. peers.ts, connections.ts, pieces.ts and transfers.ts: the state (tables.ts), in typed arrays indexed by peer or by
  *    `half`, which is one direction of a connection.
  * 6. last-mile.ts, shared-links.ts and max-min-transfers.ts: three ways to share bandwidth among the transfers.
- * 7. population.ts makes peers arrive and leave, ledger.ts computes the metrics, own-policies.ts runs a user's choker or
- *    picker, and theory.ts has the formulas that validation.ts checks.
+ * 7. population.ts makes peers arrive and leave, ledger.ts computes the metrics, own-policies.ts runs a user's choker
+ *    or picker, and theory.ts has the formulas that validation.ts checks.
  * 8. libtorrent/swarm.ts: a second client on the same tables, with its own choker and picker, which presets.ts selects.
  *
- * The first client is Cohen's original, Mainline. Its transfers are rates, and its peers know their neighbours' pieces at
- * once. Only libtorrent/ simulates messages. Both leave out TCP.
+ * The first client is Cohen's original, Mainline. Its transfers are rates, and its peers know their neighbours' pieces
+ * at once. Only libtorrent/ simulates messages. Both leave out TCP.
  * @module
  */
 import type { Remark } from '../../contract/metrics/remarks.ts'

@@ -19,7 +19,7 @@ export function makeNeighbourhood(
   couldServe: (peer: number) => void,
 ) {
   const { peers, connections, pieces, transfers, choker } = tables
-  /** By peer: the last tracker request made by one of its neighbours. It tells at once whether the two are connected. */
+  /** By peer: the last tracker request made by a neighbour, so that the asker can skip the peers that it knows. */
   let knownAt = new Float64Array(0)
   let requests = 0
   peers.follow((capacity) => (knownAt = enlarge(knownAt, capacity)))

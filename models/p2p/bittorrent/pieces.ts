@@ -1,5 +1,5 @@
 /**
- * Which pieces each peer has, has requested, and sees at its neighbours. Each table is one flat array with a row per peer.
+ * Which pieces each peer has, has requested, and sees at its neighbours. Each table is one array with a row per peer.
  * A row of counts has an entry per piece, at `peer * count + piece`. A row of a bitfield has `words` words of 32 bits,
  * from `peer * words`, and piece 32 i + b is bit b of word i. So `a & ~b` is the pieces of word a that b lacks, and
  * a loop visits the pieces of a word by taking its `lowestBit` and then clearing that bit, with `rest &= rest - 1`.

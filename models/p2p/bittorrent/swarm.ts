@@ -38,8 +38,8 @@ export type AnySwarm = Pick<
 const UNLIMITED = 1_000_000_000
 
 /**
- * The events of a Mainline swarm. A peer joins (`join`), holds a choke round at intervals (`chokeRound`), receives pieces
- * (`arrived`), and then seeds (`becomeSeed`) or goes (`depart`, `leave`).
+ * The events of a Mainline swarm. A peer joins (`join`), holds a choke round at intervals (`chokeRound`), receives
+ * pieces (`arrived`), and then seeds (`becomeSeed`) or goes (`depart`, `leave`).
  * Each event ends with `settleUp`, which fills the slots that it has freed and updates the rates.
  */
 export class Swarm {
