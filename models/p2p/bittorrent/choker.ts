@@ -103,15 +103,24 @@ export class Choker extends Slots {
     return this.chosenCount
   }
 
+  /** Scores each candidate by how much `counted` has grown since the round before the last. */
   private score(peer: number): void {
-    const { candidates } = this
-    const { halves, count } = candidates
+    const { candidates, markBefore } = this
+    const { halves, scores, shortlist, count } = candidates
+    const { recentlyUsed } = this.transfers
     const isLeecher = this.peers.role[peer] === Role.leecher
     const mindsSnubs = isLeecher && this.rules.snubAfter < Infinity
+    let listed = 0
     for (let i = 0; i < count; i++) {
       const half = halves[i]!
-      candidates.setScore(i, mindsSnubs && this.isSnubbing(half) ? SNUBBING : this.recentBits(half, isLeecher))
+      if (mindsSnubs && this.isSnubbing(half)) scores[i] = SNUBBING
+      else if (recentlyUsed[half] === 0) scores[i] = 0
+      else {
+        scores[i] = this.counted(half, isLeecher) - markBefore[half]!
+        if (scores[i]! > 0) shortlist[listed++] = i
+      }
     }
+    candidates.listed = listed
   }
 
   /** Keeps the holders of optimistic slots. */
@@ -197,11 +206,6 @@ export class Choker extends Slots {
   }
 
   // The measurement of rates.
-
-  /** The score of a neighbour: how much `counted` has grown since the round before the last. */
-  private recentBits(half: number, isLeecher: boolean): number {
-    return this.transfers.recentlyUsed[half] === 0 ? 0 : this.counted(half, isLeecher) - this.markBefore[half]!
-  }
 
   /** All bits that a leecher has received from a neighbour, or that a seed has sent to it. */
   private counted(half: number, isLeecher: boolean): number {
@@ -401,10 +405,10 @@ class Candidates {
   /** The first `count` entries are in use. An index into them is a *place*. */
   halves = new Int32Array(16)
   count = 0
-  private scores = new Float64Array(16)
+  scores = new Float64Array(16)
   /** The best candidate is at one of the first `listed` of these places, which are in no order. */
-  private shortlist = new Int32Array(16)
-  private listed = 0
+  shortlist = new Int32Array(16)
+  listed = 0
 
   clear(): void {
     this.count = this.listed = 0
@@ -414,11 +418,6 @@ class Candidates {
     this.halves = new Int32Array(length)
     this.scores = new Float64Array(length)
     this.shortlist = new Int32Array(length)
-  }
-
-  setScore(place: number, score: number): void {
-    this.scores[place] = score
-    if (score > 0) this.shortlist[this.listed++] = place
   }
 
   /** Takes the best candidate off the shortlist. @returns its place; -1 if none is left, or all snub */

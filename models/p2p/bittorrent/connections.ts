@@ -42,7 +42,8 @@ export class Connections {
   }
 
   senderOf(half: number): number {
-    return this.end[twin(half)]!
+    // `twin`, written out: each nested call makes V8 inline less of what every transfer runs through.
+    return this.end[half ^ 1]!
   }
 
   receiverOf(half: number): number {

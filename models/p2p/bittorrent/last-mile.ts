@@ -4,16 +4,19 @@ import { clear, enlarge } from '../../shared/overlay/growing.ts'
 import type { Peers } from './peers.ts'
 import { type TransferCallbacks, Transfers } from './transfers.ts'
 
-/** The numbers of a half lie side by side, so that one cache miss fetches them. These functions give their places. */
+/**
+ * The six numbers of a half lie side by side, so that one cache miss fetches them. The functions below give their
+ * places. They write the stride as a literal, because the bundle turns `fields` into a variable that V8 must load.
+ */
 const fields = 6
 /** The bits left at the time `settledAt`, and the rate since then, bit/s. */
-const remainingOf = (half: number): number => fields * half
-const rateOf = (half: number): number => fields * half + 1
-const settledAt = (half: number): number => fields * half + 2
+const remainingOf = (half: number): number => 6 * half
+const rateOf = (half: number): number => 6 * half + 1
+const settledAt = (half: number): number => 6 * half + 2
 /** When the piece will be complete; when its pending event fires, maybe earlier; and that event, -1 for none. */
-const dueAt = (half: number): number => fields * half + 3
-const eventAt = (half: number): number => fields * half + 4
-const eventOf = (half: number): number => fields * half + 5
+const dueAt = (half: number): number => 6 * half + 3
+const eventAt = (half: number): number => 6 * half + 4
+const eventOf = (half: number): number => 6 * half + 5
 
 /**
  * Rates computed locally from the two ends of a transfer. An uplink is split equally among its transfers. A downlink is
