@@ -24,7 +24,7 @@ export class Ring {
   /** Id of each position, ascending. */
   readonly ids: Float64Array
   /** Fingers of position p: fingers[p * levels + i] is the first position at least 2^(51 - i) after p. */
-  private readonly fingers: Uint32Array
+  readonly fingers: Uint32Array
   /** Fingers of each position. */
   readonly levels: number
   /** First position whose id lies in or after each of equally wide slices of the id space: finds owners in O(1). */

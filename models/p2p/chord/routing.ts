@@ -15,7 +15,7 @@
  * Entries that have timed out are skipped. The callers repeat the rule hop by hop, as `advance` in lookup.ts does.
  * @source Stoica et al., Chord, IEEE/ACM Transactions on Networking 11(1), 2003
  */
-import { none, type Overlay } from './overlay.ts'
+import { none as noNode, type Overlay } from './overlay.ts'
 import { clockwise, exponentBelow, idSpace } from './ring.ts'
 
 /**
@@ -99,3 +99,7 @@ export function distanceToKey(overlay: Overlay, node: number, key: number): numb
 function isAmong(avoid: readonly number[], node: number): boolean {
   return avoid.length > 0 && avoid.includes(node)
 }
+
+// Only for speed. V8 checks at each use that an import or a `const` is initialised, and so inlines less of the rule.
+// oxlint-disable-next-line no-var
+var none = noNode

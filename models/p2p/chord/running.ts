@@ -6,7 +6,7 @@ import type { MessageSizes } from '../../shared/overlay/traffic.ts'
 import { none, type Overlay, type Request } from './overlay.ts'
 import type { Chord } from './parameters.ts'
 import { prefetchRunning } from './prefetch.ts'
-import { clockwise, exponentBelow, exponentOf, idBits, idSpace, levelOf, randomId, type Ring, spanOf } from './ring.ts'
+import { clockwise, exponentBelow, idBits, idSpace, levelOf, randomId, type Ring, spanOf } from './ring.ts'
 import { closestPrecedingNode, distanceToKey, ownerInList, ownsAsFarAsItKnows } from './routing.ts'
 
 type Maintenance = Pick<Chord, 'successors' | 'stabilisePeriod' | 'fingerRounds' | 'fingersPerRound'> & MessageSizes
@@ -16,9 +16,17 @@ type Maintenance = Pick<Chord, 'successors' | 'stabilisePeriod' | 'fingerRounds'
  * id, so that a hop costs one cache miss instead of four. A record is 8 `words` or 4 `doubles`, and its second half is
  * free for these three. The functions give their indices.
  */
-const predecessorAt = (node: number): number => 8 * node + 4
-const successorAt = (node: number): number => 8 * node + 5
-const successorDistanceAt = (node: number): number => 4 * node + 3
+function predecessorAt(node: number): number {
+  return 8 * node + 4
+}
+
+function successorAt(node: number): number {
+  return 8 * node + 5
+}
+
+function successorDistanceAt(node: number): number {
+  return 4 * node + 3
+}
 
 /**
  * A ring under churn: each node stabilises, notifies its successor and refreshes fingers on its own timer.
@@ -52,6 +60,7 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
     this.lists = new Int32Array(expected * this.listed).fill(none)
     this.fingers = new Int32Array(expected * this.levels)
     // At the start, the position of a node in the ring is also its number and its slot.
+    this.fingers.set(ring.fingers)
     for (let node = 0; node < ring.size; node++) {
       this.enter(ring.ids[node]!)
       this.roster.words[predecessorAt(node)] = (node + ring.size - 1) % ring.size
@@ -60,9 +69,6 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
       // A ring of one is its own successor.
       for (let step = 1; step <= Math.max(1, Math.min(this.listed, ring.size - 1)); step++) {
         this.lists[node * this.listed + step - 1] = ring.successor(node, step)
-      }
-      for (let level = 0; level < this.levels; level++) {
-        this.fingers[node * this.levels + level] = ring.finger(node, exponentOf(level))!
       }
       this.keep(node)
     }
