@@ -129,6 +129,7 @@ export class Crowds {
     for (let e = active[at]!; e >= 0; e = next[e]!) this.leave(useBy[e]!)
     this.shares.markUsers(at)
     this.remove(this.crowds.get(at)!)
+    this.sides.releaseVacated(at)
   }
 
   private remove(crowd: Crowd): void {

@@ -127,6 +127,40 @@ describe('sharing', () => {
   })
 })
 
+describe('a link whose last user leaves in the instant in which its crowd is dissolved', () => {
+  /** 20 flows share a server, each over an access link of its own. The first is cancelled at 1 s. */
+  function crowded(atOnce: (flow: (links: number[], amount: number) => void, sim: Simulation) => void): number[] {
+    const sim = new Simulation({ seed: 'quick' })
+    const fluid = new Fluid(sim, { solver: new MaxMin() })
+    for (let link = 0; link <= 20; link++) fluid.addConstraint(link === 0 ? 20 : 40)
+    const ends: number[] = []
+    const ids = Array.from({ length: 20 }, (_, i) => fluid.start({ constraints: [0, i + 1], amount: 1e6 }, () => {}))
+    sim.schedule(1, () => {
+      fluid.cancel(ids[0]!)
+      atOnce((constraints, amount) => fluid.start({ constraints, amount }, () => ends.push(sim.now)), sim)
+    })
+    sim.run(1000)
+    return ends
+  }
+
+  it('can be used by the flow that dissolves it', () => {
+    expect(crowded((flow) => flow([1], 40))).toEqual([2])
+  })
+
+  it('is shared rightly with a later crowd', () => {
+    const ends = crowded((flow, sim) => {
+      flow([2], 1)
+      sim.schedule(1, () => flow([1], 4000))
+      sim.schedule(2, () => flow([0, 1], 1e6))
+      // Changes at the server, after which its flows try to form a crowd again.
+      for (let i = 0; i < 20; i++) sim.schedule(3 + i, () => flow([0], 1e-9))
+      for (let i = 0; i < 20; i++) sim.schedule(29, () => flow([0], 1e6))
+    })
+    // It has the link's 40 per second from 2 s, less what the server's flow gets: 1 from 3 s, and 0.5 from 30 s.
+    expect(ends.at(-1)).toBeCloseTo(30 + (4000 - 40 - 27 * 39) / 39.5, 6)
+  })
+})
+
 describe('thousands that share one thing', () => {
   it.each<[string, (sim: Simulation, start: (begin: (amount: number) => void) => void) => void]>([
     [

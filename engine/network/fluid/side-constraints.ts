@@ -148,6 +148,12 @@ export class SideConstraints {
     }
   }
 
+  /** The same for what members have left since the last solution, which `release` cannot reach through them. */
+  releaseVacated(at: number): void {
+    const { dirty, dirtyCount } = this.shares
+    for (let i = 0; i < dirtyCount; i++) if (this.crowdAt[dirty[i]!] === at) this.releaseOne(dirty[i]!)
+  }
+
   /** A constraint without users belongs to no crowd. */
   releaseOne(c: number): void {
     this.crowdAt[c] = NONE
