@@ -23,7 +23,7 @@ export const kernel: readonly Target[] = [
  * A workload of the bench `peers` against one peer, as a target with the bar that it has there.
  * @throws Error when the workload has no bar for this peer
  */
-function againstPeer(name: string, peerName: string, kind: Target['kind']): Target {
+function againstPeer(name: string, peerName: string, kind: NonNullable<Target['kind']>): Target {
   const work = works.find((one) => one.name === name)
   const bar = work?.bars.find(({ peer }) => peer === peerName)
   if (work === undefined || bar === undefined)
@@ -103,7 +103,7 @@ export const waits: readonly Target[] = [
   wait('8 processes and two locks', 'lock', 1.4, 'goal'),
 ]
 
-function wait(name: string, model: keyof Models, atMost: number, kind: Target['kind']): Target {
+function wait(name: string, model: keyof Models, atMost: number, kind: NonNullable<Target['kind']>): Target {
   return {
     name,
     unit: 'times the time of a minimal kernel',

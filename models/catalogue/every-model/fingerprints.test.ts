@@ -28,7 +28,7 @@ const repeats = (runs: StoredRun[]) => runs.filter((run, i) => runs.map(hashes).
 
 it('every model runs as its stored fingerprints say', async () => {
   const lines = models.flatMap(([name, model]) =>
-    storedRuns(model).map((run) => `${name.padEnd(36)} ${run.label.padEnd(20)} ${hashes(run)}`),
+    storedRuns(model, partKinds).map((run) => `${name.padEnd(36)} ${run.label.padEnd(20)} ${hashes(run)}`),
   )
   const stored = readFileSync(file, 'utf8').trimEnd().split(/\r?\n/)
   const untested = wanted === undefined ? [] : stored.filter((line) => !line.startsWith(`${wanted} `))
@@ -39,7 +39,7 @@ it('every model runs as its stored fingerprints say', async () => {
 }, 300_000)
 
 it('each preset, policy, level and set of faults changes its stored run', () => {
-  const found = models.flatMap(([, model]) => [...choiceRuns(model), networkRuns(model)].flatMap(repeats))
+  const found = models.flatMap(([, model]) => [...choiceRuns(model, partKinds), networkRuns(model)].flatMap(repeats))
   const known = Object.keys(alike).filter((run) => loaded.has(run.split(' ')[0]!))
   expect(found.sort(), 'Add a setting to stored-settings.ts under which it matters').toEqual(known.sort())
 })
@@ -52,7 +52,7 @@ it('every model that takes a network has stored runs on one, and every kind of f
 
 if (wanted === undefined)
   it('every decision and every preset of a part has a stored run', () => {
-    const groups = models.flatMap(([, model]) => choiceRuns(model))
+    const groups = models.flatMap(([, model]) => choiceRuns(model, partKinds))
     const keyOf = ([run]: StoredRun[]) => run!.label.split('=')[0]!
     const decided = groups.map((runs) => runs[0]!.model.parameters[keyOf(runs)]!.decision)
     const decisions = Object.values(policies).filter((exported) => 'builtIn' in exported)
@@ -90,10 +90,8 @@ function idleStreams(runs: StoredRun[], isAsked = (_stream: string) => true): st
 }
 
 describe('every random stream', { tags: 'long' }, () => {
-  const advice = 'Add a setting that uses the stream to stored-settings.ts'
-
   it.each(models.filter(([, model]) => mechanismRuns(model).length > 0))('of %s affects a stored run', (_, model) => {
-    expect(idleStreams(mechanismRuns(model)), advice).toEqual([])
+    expect(idleStreams(mechanismRuns(model)), 'Add a setting that uses the stream to stored-settings.ts').toEqual([])
   })
 
   const levels = wanted === undefined ? Object.keys(networkLevels) : []
@@ -101,7 +99,7 @@ describe('every random stream', { tags: 'long' }, () => {
     const runs = models.flatMap(([, model]) => networkRuns(model)).filter(({ label }) => label.startsWith(level))
     expect(
       idleStreams(runs, (stream) => stream.startsWith('network.')),
-      advice,
+      'Add a setting that uses the stream to stored-settings.ts',
     ).toEqual([])
   })
 })

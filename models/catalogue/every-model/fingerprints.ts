@@ -1,9 +1,12 @@
 /**
- * The stored runs of `fingerprints.txt`. A line has the model, a label, the fingerprint of the events and a hash of the
- * responses. `npm run fingerprints` renews the file.
+ * The tests that every model must pass, and their stored runs. `loaded.ts` loads the models.
+ * A line of `fingerprints.txt` has a model, the label of a run, the fingerprint of its events and a hash of its responses.
+ * `npm run fingerprints` renews the file.
  *
  * Most runs are derived from what a model declares: its defaults, each preset, each built-in policy and a user's for each
  * decision, and each level of its network, in calm and under faults. So a new one lacks its line, and the test fails.
+ * `stored-settings.ts` has the settings under which they matter.
+ * @module
  */
 import type { Setting } from '../../claim.ts'
 import { ParameterError, resolveParameters } from '../../contract/model/resolve.ts'
@@ -12,14 +15,15 @@ import { isOfNetwork } from '../../contract/network/stated.ts'
 import { shortHash } from '../../contract/values/hash.ts'
 import { caught } from '../../contract/values/value-problem.ts'
 import type { Model } from '../../definition.ts'
-import { partKinds } from '../../parts/index.ts'
 import { type Run, type RunObserver, simulate } from '../../simulate.ts'
+import type { PartKind } from '../../systems/parts/part.ts'
 import { modelOfSystem } from '../../systems/system.ts'
 import { PassedPolicies } from '../../with-policies.ts'
 import { forChoices, mainModels, onNetwork, type Settings } from './stored-settings.ts'
 import { storedFaults, storedNetwork, usersPolicies } from './stored-settings.ts'
 
 type Window = Pick<Run, 'warmUp' | 'horizon'>
+type PartKinds = ReadonlyMap<string, PartKind>
 
 /** A short run of a model. */
 export interface StoredRun extends Window {
@@ -45,9 +49,9 @@ export function startOfRun({ run: { warmUp = 0, horizon } }: Model, share: numbe
 }
 
 /** All stored runs of a model. */
-export function storedRuns(model: Model): StoredRun[] {
+export function storedRuns(model: Model, partKinds: PartKinds): StoredRun[] {
   const defaults = { model, label: 'defaults', parameters: {}, ...startOfRun(model, 0.05) }
-  return [defaults, ...mechanismRuns(model), ...choiceRuns(model).flat(), ...networkRuns(model)]
+  return [defaults, ...mechanismRuns(model), ...choiceRuns(model, partKinds).flat(), ...networkRuns(model)]
 }
 
 /** The runs of a main model with the mechanisms that its defaults leave out. */
@@ -57,7 +61,7 @@ export function mechanismRuns(model: Model): StoredRun[] {
 }
 
 /** For each parameter that takes a preset or a policy, a run with each of them. */
-export function choiceRuns(bundled: Model): StoredRun[][] {
+export function choiceRuns(bundled: Model, partKinds: PartKinds): StoredRun[][] {
   const { horizon, shared, byLabel, parts } = forChoices[bundled.name] ?? usualSettings(bundled)
   const { name, title } = bundled
   const model = parts === undefined ? bundled : modelOfSystem({ name, title, parts, faults: [] }, partKinds)

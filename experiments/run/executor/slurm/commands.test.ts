@@ -23,9 +23,9 @@ function standIn(name: string, script: string): void {
 }
 
 /** The stand-ins are shell scripts, and Slurm does not run on Windows. */
-const onUnix = it.skipIf(process.platform === 'win32')
+const onWindows = process.platform === 'win32'
 
-onUnix.each([
+it.skipIf(onWindows).each([
   ['MaxArraySize            = 501', 500],
   ['MaxArraySize            = 501\nSchedulerParameters     = bf_continue,max_array_tasks=40,defer', 40],
   ['MaxArraySize            = 21\nSchedulerParameters     = max_array_tasks=40', 20],
@@ -39,7 +39,7 @@ it('knows no limit on a machine without scontrol', async () => {
   expect(await largestArray()).toBe(Infinity)
 })
 
-onUnix('cancels a job whatever the user has set for looks at the queue', async () => {
+it.skipIf(onWindows)('cancels a job whatever the user has set for looks at the queue', async () => {
   standIn('scancel', `/usr/bin/env > '${join(folder, 'seen')}'`)
   vi.stubEnv('SCANCEL_STATE', 'PENDING')
   vi.stubEnv('SCANCEL_INTERACTIVE', '1')
