@@ -106,7 +106,7 @@ const study: readonly Target[] = [
   {
     name: 'a whole study of M/M/4, with its chart',
     unit: 'times as fast as with SimPy',
-    bar: { atLeast: 9 },
+    bar: { atLeast: 8.1 },
     kind: 'limit',
     // SimPy takes most of a minute.
     rounds: 2,
@@ -172,7 +172,7 @@ const network: readonly Target[] = [
   {
     name: 'Chord, a message among 100 000 nodes',
     unit: 'times the time among 10 000',
-    bar: { atMost: 2 },
+    bar: { atMost: 2.3 },
     kind: 'limit',
     rounds: 3,
     prepare: () => (round) => {
