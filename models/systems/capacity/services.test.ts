@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { balancing, isStatic, reads } from '../../shared/policies/balancing.ts'
 import type { System } from '../../contract/model/description.ts'
 import { idleSettings, resolveParameters } from '../../contract/model/resolve.ts'
 import { system } from '../../parts/index.ts'
@@ -192,15 +193,17 @@ describe('advice', () => {
     expect(told(6, {}, { faults: '[{ kind: crash, part: api.1, at: 0s }]' })).toEqual(['9'])
   })
 
-  it.each(['random', 'round-robin', 'weighted'])(
-    'under local routing counts what %s sends to a busy zone',
-    (policy) => {
+  const blind = Object.keys(balancing.builtIn).filter((policy) => isStatic(policy) && !reads(policy, 'key'))
+
+  it.each([...blind.map((policy) => ({ policy })), { policy: 'weighted', weights: '2:2:2' }])(
+    'under local routing counts what a balancer with %j sends to a busy zone',
+    (keys) => {
       const { warnings } = analysed(
         {
           users: clients(8, 'web'),
           web: service({ zone: 'c', calls: 'api' }),
           others: clients(9, 'lb'),
-          lb: { part: 'balancer', policy, calls: 'api' },
+          lb: { part: 'balancer', ...keys, calls: 'api' },
           api: service({ copies: 3, threads: 1, work: '100ms' }),
         },
         { zones: { names: ['a', 'b', 'c'], routing: 'local' } },

@@ -54,7 +54,8 @@ export function spreadOverCopies(
       const caller = graph.get(name)!
       const policy = settingOf(caller, 'policy', p)
       const weights = (settingOf(caller, 'weights', p) ?? []) as readonly number[]
-      const isSkewed = policy === 'hash' || weights.length > 1 || Number(settingOf(caller, 'backups', p)) > 0
+      const isUneven = weights.some((weight) => weight !== weights[0])
+      const isSkewed = policy === 'hash' || isUneven || Number(settingOf(caller, 'backups', p)) > 0
       const isLocal = isService(caller.kind) && caller.zones.length > 0
       const all = partRates.get(name)!
       for (const [zone, there] of isLocal ? (ratesByZone.get(name) ?? []) : [['', all] as const]) {
@@ -105,7 +106,7 @@ export function spreadOverCopies(
   })
 }
 
-/** A caller without a policy takes the copies in turn. */
+/** A caller without a policy takes the copies in turn. A test holds this list to the traits of the policies. */
 const blindPolicies: readonly unknown[] = [undefined, 'random', 'round-robin', 'weighted']
 
 /** A setting of a balancer, or of the client of a service. */
