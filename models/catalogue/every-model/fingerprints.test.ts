@@ -28,7 +28,9 @@ const repeats = (runs: StoredRun[]) => runs.filter((run, i) => runs.map(hashes).
 
 it('every model runs as its stored fingerprints say', async () => {
   const lines = models.flatMap(([name, model]) =>
-    storedRuns(model, partKinds).map((run) => `${name.padEnd(36)} ${run.label.padEnd(20)} ${hashes(run)}`),
+    storedRuns(model, partKinds).map((run) =>
+      `${name.padEnd(36)} ${run.label.padEnd(20)} ${hashes(run)} ${run.presetHash ?? ''}`.trimEnd(),
+    ),
   )
   const stored = readFileSync(file, 'utf8').trimEnd().split(/\r?\n/)
   const untested = wanted === undefined ? [] : stored.filter((line) => !line.startsWith(`${wanted} `))
@@ -48,6 +50,12 @@ it('every model that takes a network has stored runs on one, and every kind of f
   const lacking = models.filter(([, model]) => model.network !== undefined && networkRuns(model).length === 0)
   expect(lacking.map(([name]) => name)).toEqual([])
   expect(Object.keys(storedFaults(1))).toEqual(Object.keys(ofSites.fields))
+})
+
+const levels = wanted === undefined ? Object.keys(networkLevels) : []
+
+it.each(levels)('the level %s of the network has a stored run', (level) => {
+  expect(models.flatMap(([, model]) => networkRuns(model)).map(({ label }) => label.split('/')[0])).toContain(level)
 })
 
 if (wanted === undefined)
@@ -94,7 +102,6 @@ describe('every random stream', { tags: 'long' }, () => {
     expect(idleStreams(mechanismRuns(model)), 'Add a setting that uses the stream to stored-settings.ts').toEqual([])
   })
 
-  const levels = wanted === undefined ? Object.keys(networkLevels) : []
   it.each(levels)('of the network affects a stored run at the level %s', (level) => {
     const runs = models.flatMap(([, model]) => networkRuns(model)).filter(({ label }) => label.startsWith(level))
     expect(

@@ -1,6 +1,7 @@
 /**
  * The tests that every model must pass, and their stored runs. `loaded.ts` loads the models.
  * A line of `fingerprints.txt` has a model, the label of a run, the fingerprint of its events and a hash of its responses.
+ * That of a preset ends with a hash of the values that it sets, since one short run cannot reach them all.
  * `npm run fingerprints` renews the file.
  *
  * Most runs are derived from what a model declares: its defaults, each preset, each built-in policy and a user's for each
@@ -17,6 +18,7 @@ import { caught } from '../../contract/values/value-problem.ts'
 import type { Model } from '../../definition.ts'
 import { type Run, type RunObserver, simulate } from '../../simulate.ts'
 import type { PartKind } from '../../systems/parts/part.ts'
+import { presetsOf } from '../../systems/parts/presets.ts'
 import { modelOfSystem } from '../../systems/system.ts'
 import { PassedPolicies } from '../../with-policies.ts'
 import { forChoices, mainModels, onNetwork, type Settings } from './stored-settings.ts'
@@ -31,6 +33,8 @@ export interface StoredRun extends Window {
   readonly label: string
   /** A value may be a policy. */
   readonly parameters: Readonly<Record<string, unknown>>
+  /** Of a run with a preset: a hash of the values that this sets. */
+  readonly presetHash?: string
 }
 
 /** Makes a run. @returns its fingerprint and a hash of its responses */
@@ -65,11 +69,21 @@ export function choiceRuns(bundled: Model, partKinds: PartKinds): StoredRun[][] 
   const { horizon, shared, byLabel, parts } = forChoices[bundled.name] ?? usualSettings(bundled)
   const { name, title } = bundled
   const model = parts === undefined ? bundled : modelOfSystem({ name, title, parts, faults: [] }, partKinds)
-  return Object.entries(model.parameters).flatMap(([key, { choices, decision }]) => {
+  return Object.entries(model.parameters).flatMap(([key, parameter]) => {
+    const { choices, decision } = parameter
     if (!isOwn(model, key) || (decision === undefined && !/(^|\.)(like|preset)$/.test(key))) return []
     const runWith = (choice: string, value: unknown): StoredRun => {
       const parameters = { ...shared, ...byLabel[key], [key]: value }
-      return { model, label: `${key}=${choice}`, parameters, warmUp: 0, horizon }
+      const sets = Object.entries(presetsOf({ like: parameter })[choice]?.sets ?? {})
+      const presetHash = shortHash(JSON.stringify(sets.map(([set, row]) => [set, row?.value])), 8)
+      return {
+        model,
+        label: `${key}=${choice}`,
+        parameters,
+        warmUp: 0,
+        horizon,
+        ...(sets.length > 0 && { presetHash }),
+      }
     }
     const builtIn = choices.map((choice) => runWith(choice, choice))
     return [decision === undefined ? builtIn : [...builtIn, runWith('own', usersPolicy(decision.name))]]

@@ -22,6 +22,8 @@ export const mainModels: Readonly<Record<string, Settings>> = {
     byLabel: {
       'time-slices': { quantum: '1ms', contextSwitch: '50us', crowding: '5us', stages: 2 },
       'open-load': { load: 'open', arrivalRate: 600, queueLimit: 4, creation: '1ms', keepAlive: '5ms' },
+      'caller-runs': { threads: 3, queueLimit: 2, whenFull: 'caller-runs', discipline: 'lifo' },
+      'drop-oldest': { threads: 3, queueLimit: 2, whenFull: 'drop-oldest', growth: 'queue-first', coreThreads: 1 },
     },
   },
   'servers/organisation': {
@@ -186,7 +188,21 @@ export const forChoices: Readonly<Record<string, Settings>> = {
   'parts/balancer': {
     horizon: 4,
     shared: { 'web.copies': 8, 'web.work': 'exponential(40ms)', 'clients.keys': 'zipf(100, 0.8)' },
-    byLabel: { 'balancer.like': { faults: '[{kind: crash, part: web.1, at: 1s, for: 1s}]' } },
+    byLabel: {
+      'balancer.like': {
+        faults: '[{kind: crash, part: web.1, at: 1s, for: 1s}, {kind: fail, part: web.2, share: 90%, with: 503}]',
+      },
+    },
+  },
+  'parts/bulkhead': {
+    horizon: 40,
+    shared: {},
+    byLabel: {},
+    parts: {
+      clients: { part: 'open-clients', rate: 40, calls: 'pool' },
+      pool: { part: 'bulkhead', calls: 'backend' },
+      backend: { part: 'station', servers: 2000, work: 'exponential(60s)' },
+    },
   },
   'parts/cache': {
     horizon: 4,

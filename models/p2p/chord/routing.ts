@@ -15,6 +15,7 @@
  * Entries that have timed out are skipped. The callers repeat the rule hop by hop, as `advance` in lookup.ts does.
  * @source Stoica et al., Chord, IEEE/ACM Transactions on Networking 11(1), 2003
  */
+// The last line of this file calls it `none` again.
 import { none as noNode, type Overlay } from './overlay.ts'
 import { clockwise, exponentBelow, idSpace } from './ring.ts'
 
