@@ -43,7 +43,10 @@ it('every model runs as its stored fingerprints say', async () => {
 it('each preset, policy, level and set of faults changes its stored run', () => {
   const found = models.flatMap(([, model]) => [...choiceRuns(model, partKinds), networkRuns(model)].flatMap(repeats))
   const known = Object.keys(alike).filter((run) => loaded.has(run.split(' ')[0]!))
-  expect(found.sort(), 'Add a setting to stored-settings.ts under which it matters').toEqual(known.sort())
+  expect(
+    found.sort(),
+    'In stored-settings.ts, add a setting under which it matters to forChoices or onNetwork, or the reason to alike',
+  ).toEqual(known.sort())
 })
 
 it('every model that takes a network has stored runs on one, and every kind of fault is among them', () => {
@@ -97,8 +100,10 @@ function idleStreams(runs: StoredRun[], isAsked = (_stream: string) => true): st
   return [...created].filter((stream) => !effective.has(stream))
 }
 
-describe('every random stream', { tags: 'long' }, () => {
-  it.each(models.filter(([, model]) => mechanismRuns(model).length > 0))('of %s affects a stored run', (_, model) => {
+const withMechanisms = models.filter(([, model]) => mechanismRuns(model).length > 0)
+
+describe.runIf(withMechanisms.length > 0)('every random stream', { tags: 'long' }, () => {
+  it.each(withMechanisms)('of %s affects a stored run', (_, model) => {
     expect(idleStreams(mechanismRuns(model)), 'Add a setting that uses the stream to stored-settings.ts').toEqual([])
   })
 

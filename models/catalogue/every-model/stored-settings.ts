@@ -75,6 +75,7 @@ export const mainModels: Readonly<Record<string, Settings>> = {
       arrivals: { arrivals: 'poisson', afterDownload: 'linger', meanLinger: 20, abortRate: 0.02 },
       blocks: { transferUnit: 'block', blocksPerPiece: 4, roundTrip: '50ms', bandwidth: 'max-min' },
       pairwise: { pieceSelection: 'random', leecherChoking: 'pairwise', seedChoking: 'round-robin', smartSeed: true },
+      snubbing: { snubAfter: '5s', chokeInterval: '2s', slowShare: 0.5, freeRiderShare: 0.2 },
       'client-server': { distribution: 'client-server', joinWindow: 10 },
     },
   },
@@ -97,7 +98,7 @@ const withoutSites = { 'network.topology': 'none', 'network.linkLatency': 'none'
 export const storedFaults = (period: number): Readonly<Record<string, string>> => {
   const when = `every: exponential(${period}s), for: ${period / 4}s`
   return {
-    partition: `{kind: partition, groups: [site1, rest], ${when}}`,
+    partition: `{kind: partition, groups: [site1, rest], ${when}}, {kind: partition, groups: [site2, rest], oneWay: true, ${when}}`,
     link: `{kind: link, between: [site2, site3], ${when}}`,
     delay: `{kind: delay, sites: [site3], by: exponential(20ms), ${when}}`,
     loss: `{kind: loss, from: site4, probability: 50%, ${when}}`,
@@ -137,7 +138,7 @@ export const onNetwork: Readonly<Record<string, Settings>> = {
     shared: { nodes: 16, keys: 100, lookups: 60, successors: 3 },
     byLabel: {
       failures: { failedFraction: 0.2, lookupRate: 1, style: 'recursive', fingerChoice: 'nearest' },
-      sessions: shortSessions,
+      sessions: { ...shortSessions, routing: 'fingers-and-successors' },
       'churn-rate': { churnRate: 0.1, lookupRate: 1, departure: 'graceful', join: 'announced', refresh: 'one entry' },
     },
   },
@@ -176,7 +177,7 @@ export const forChoices: Readonly<Record<string, Settings>> = {
   'p2p/chord': { horizon: 10, shared: { nodes: 40, keys: 400, lookups: 200, successors: 4 }, byLabel: {} },
   'p2p/bittorrent': {
     horizon: 200,
-    shared: { leechers: 10, fileSize: '2MB', pieces: 16, freeRiderShare: 0.2, pairwiseCredit: 1 },
+    shared: { leechers: 10, fileSize: '2MB', pieces: 16, freeRiderShare: 0.2, pairwiseCredit: 1, chokeInterval: '2s' },
     byLabel: {},
   },
   'network/fair-sharing': {
@@ -310,7 +311,9 @@ export const usersPolicies: readonly Policy<any, any>[] = [
     candidates.reduce((best, piece) => (peer.availability(piece) <= peer.availability(best) ? piece : best)),
   ),
   definePolicy(choking, (neighbours) =>
-    neighbours.toSorted((a, b) => b.received - b.sent - (a.received - a.sent) || a.held - b.held).slice(0, 3),
+    neighbours
+      .toSorted((a, b) => b.recent - a.recent || b.received - b.sent - (a.received - a.sent) || a.held - b.held)
+      .slice(0, 3),
   ),
   definePolicy(fingerChoice, (candidates) => candidates.reduce((a, b) => (b.latency > a.latency ? b : a))),
 ]
