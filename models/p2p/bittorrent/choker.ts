@@ -4,9 +4,11 @@
  * which means that they lack one of its pieces:
  * 1. Tit-for-tat: the `regularSlots` go to those that have sent it most in the last two intervals. A seed receives
  *    nothing, so it prefers those to which it has sent most. A neighbour that *snubs* a leecher, by sending it
- *    nothing for `snubAfter`, gets no regular slot.
+ *    nothing for `snubAfter` (by default never), gets no regular slot.
  * 2. Optimistic unchoke: the remaining slots go to random others, so that newcomers get a first piece and faster
  *    partners are found. Their holders keep them until the next rotation, every `optimisticRounds` rounds.
+ * Ties go to a neighbour that is unchoked already, and then to a random one. A choked neighbour competes only if it could
+ * request a piece now (`isCandidate`).
  * A round-robin seed instead replaces, in each round, the neighbour that it has served longest by a random other one.
  * A slot that falls free between two rounds is filled at once (`successor`).
  *

@@ -12,6 +12,7 @@
  *         if the finger is in (n, key): return it
  *
  * The code compares clockwise distances from n: an entry is in (n, key) if its distance is less than that of the key.
+ * The successor list serves where no finger does, or competes with the fingers under `routing: fingers-and-successors`.
  * Entries that have timed out are skipped. The callers repeat the rule hop by hop, as `advance` in lookup.ts does.
  * @source Stoica et al., Chord, IEEE/ACM Transactions on Networking 11(1), 2003
  */

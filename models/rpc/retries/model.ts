@@ -1,7 +1,8 @@
 /**
  * Remote procedure calls over links that lose messages. The client sends a request and starts a timer. After a time-out
  * or an error it backs off and sends the request again, until a reply arrives or its attempts, deadline or retry budget
- * run out. It cannot tell a lost request from a lost or late reply, so a retry may execute the call a second time.
+ * run out, or a throttle or circuit breaker stops it. With `layers`, each of several nested callers retries in this way.
+ * A client cannot tell a lost request from a lost or late reply, so a retry may execute the call a second time.
  * Under at-most-once and exactly-once semantics the server therefore keeps a table of calls, and answers a duplicate
  * with the stored reply.
  *

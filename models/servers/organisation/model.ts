@@ -7,7 +7,7 @@
  *
  * This file has the metrics and connects the clients to the server. Read on in this order:
  * - `server.ts` has the architectures. `workers` says how many connections each accepts at once, `accept` what that
- *   costs, and `answer` which thread computes and which blocks.
+ *   costs, and `stages` with `answer` which thread computes and which blocks.
  * - `clients.ts` opens connections, and carries requests and replies over the network, if there is one.
  * - `parameters.ts` has the parameters and the preset for Linux. `lanes.ts` shows connections in the explorer.
  * - `theory.ts` has the closed forms, and `validation.ts` the claims that the simulation is checked against.
