@@ -17,6 +17,7 @@ export const benches: Readonly<Record<string, string>> = {
   llm: 'the presets of llm-server against measurements of vLLM',
   'llm-server': 'the speed of a simulated LLM server',
   measured: 'four real services against their calibrated models',
+  networks: 'the three levels of a network against each other, under random faults',
   overlays: 'the overlays at a million nodes',
   parts: 'a system of parts against the same one written by hand',
   peers: 'speed against the other simulators that are installed',

@@ -95,13 +95,14 @@ function ownPolicies(manifests: readonly Manifest[]): string[] {
 }
 
 /** The values of the keys of `network` that go without saying. */
-const unsaid = new Set(['none', 'unlimited', 'auto', '0', 'deterministic(0)'])
+const unsaid = new Set(['none', 'unlimited', 'auto', 'single', '0', 'deterministic(0)'])
 
 function networks(manifests: readonly Manifest[]): string[] {
   const stated = manifests.map(({ study, design: { fixed = {} } }) =>
     study.parameters.flatMap(({ name, unit }) => {
       const value = String(fixed[name] ?? 'none').replace(/@[0-9a-f]{16}$/, '')
-      const isIdle = name === 'network.queue' && fixed['network.level'] !== 'packets'
+      const hasPackets = fixed['network.level'] === 'packets' || Number(fixed['network.packetLoss']) > 0
+      const isIdle = name === 'network.queue' && !hasPackets
       if (!name.startsWith('network.') || unsaid.has(value) || isIdle) return []
       const isQuantity = typeof fixed[name] === 'number' && unit !== '1'
       return `${name.slice('network.'.length)} ${value}${isQuantity ? ` ${unit}` : ''}`

@@ -13,7 +13,7 @@ import { measuredOfSweep } from '../../../experiments/run/sweep/measured-of-swee
 import { resolveParameters } from '../../../models/contract/model/resolve.ts'
 import { levelOf, settingsOf } from '../../../models/contract/network/keys.ts'
 import { hasNetwork, isOfNetwork } from '../../../models/contract/network/stated.ts'
-import { segmentBytes } from '../../../models/contract/network/levels.ts'
+import { segmentBytes } from '../../../models/contract/network/transfers.ts'
 import { defaultOf } from '../../../models/contract/parameters/defaults.ts'
 import { findingLines } from '../../terminal/findings.ts'
 import { levelCell, right, table } from '../../terminal/table.ts'
@@ -204,7 +204,8 @@ async function networkLines({ model, points }: Study, pilot: readonly RunSpec[])
   const { names, links = [] } = settings.sites
   const sizes = [many(settings.hosts, 'host'), many(names.length, 'site'), many(links.length, 'link')]
   const first = `Network: ${sizes.join(', ')}; level ${levelOf(model.network, settings)}`
-  const cheap = spec && { ...spec, parameters: { ...spec.parameters, 'network.level': 'auto' } }
+  const withoutPackets = { 'network.level': 'auto', 'network.packetLoss': 0 }
+  const cheap = spec && { ...spec, parameters: { ...spec.parameters, ...withoutPackets } }
   const [record] = cheap === undefined ? [] : (await runPilot([cheap], pilotLimit)).records
   const rate = record?.responses['network.bytesSent']
   if (record === undefined || typeof rate !== 'number') return [first]

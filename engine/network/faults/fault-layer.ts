@@ -67,7 +67,10 @@ export class FaultLayer implements Carrier {
   readonly bytes = { sent: 0, delivered: 0, dropped: 0, inFlight: 0 }
   private readonly carrier: Carrier
   private readonly links: Links
-  private readonly traffic: TrafficFaults
+  /** @internal */
+  readonly traffic: TrafficFaults
+  /** @internal The messages that the carrier sends over a transport of its own. It applies partitions and delays below that. */
+  isTransfer: ((bytes: number) => boolean) | undefined = undefined
   /** @internal Free list of objects for reuse. */
   readonly idle: Message[] = []
 
@@ -97,7 +100,8 @@ export class FaultLayer implements Carrier {
     this.bytes.sent += bytes
     this.bytes.inFlight += bytes
     if (!sends) return this.drop(bytes, 'host down', onDropped)
-    if (traffic.any && traffic.separates(from, to)) return this.drop(bytes, 'partitioned', onDropped)
+    const isTransfer = this.isTransfer?.(bytes) === true
+    if (traffic.any && !isTransfer && traffic.separates(from, to)) return this.drop(bytes, 'partitioned', onDropped)
     const message = this.idle.pop() ?? new Message(this)
     message.from = from
     message.to = to
@@ -106,7 +110,8 @@ export class FaultLayer implements Carrier {
     message.onDelivered = onDelivered
     message.onDropped = onDropped
     message.lost = traffic.any && traffic.drawLoss(from, to)
-    message.extra = traffic.any ? traffic.drawDelay(from, to) : 0
+    message.isTransfer = isTransfer
+    message.extra = traffic.any && !isTransfer ? traffic.drawDelay(from, to) : 0
     this.carrier.send(from, to, bytes, message, message.dropped)
   }
 
@@ -176,11 +181,11 @@ export class FaultLayer implements Carrier {
   }
 
   /** @internal Why a message that has crossed the network is dropped; undefined if it is delivered. */
-  verdict({ from, to, lost, life }: Message): DropReason | undefined {
+  verdict({ from, to, lost, life, isTransfer }: Message): DropReason | undefined {
     if (lost) return 'lost'
     const { machines, traffic } = this
     if (!machines.isUp(to) || (from === to && machines.life(from) !== life)) return 'host down'
-    return traffic.any && traffic.separates(from, to) ? 'partitioned' : undefined
+    return traffic.any && !isTransfer && traffic.separates(from, to) ? 'partitioned' : undefined
   }
 
   /** @internal The message has arrived. */
@@ -214,6 +219,7 @@ class Message implements Arrival {
   /** The sender's incarnation number (`Machines.life`) when it was sent. */
   life = 0
   lost = false
+  isTransfer = false
   /** Delay to be added after the network, seconds. */
   extra = 0
   onDelivered: Action = nothing

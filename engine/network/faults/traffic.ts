@@ -42,6 +42,8 @@ export class TrafficFaults {
   private readonly delayStream: RandomStream
   /** Whether there are any: while there are none, nobody needs to ask about a message. */
   any = false
+  /** Called after one has begun or ended. */
+  onChange = (): void => {}
   private readonly partitions: Pairs[] = []
   private readonly losses: { readonly pairs: Pairs; readonly probability: number }[] = []
   private readonly delays: { readonly pairs: Pairs; readonly by: Duration }[] = []
@@ -103,9 +105,11 @@ export class TrafficFaults {
   private add<T>(list: T[], entry: T): () => void {
     list.push(entry)
     this.any = true
+    this.onChange()
     return () => {
       if (list.includes(entry)) list.splice(list.indexOf(entry), 1)
       this.any = this.partitions.length + this.losses.length + this.delays.length > 0
+      this.onChange()
     }
   }
 }

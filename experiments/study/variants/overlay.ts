@@ -140,7 +140,7 @@ function laidOver(shared: Keys, own: Keys): Keys {
   if (source !== undefined && isMap(below['network']))
     below['network'] = without(
       below['network'],
-      source === 'topology' ? sources : [...sources, 'linkLatency', 'linkBandwidth'],
+      source === 'topology' ? sources : [...sources, 'linkLatency', 'linkBandwidth', 'routes'],
     )
   return merged(below, own, []) as Keys
 }

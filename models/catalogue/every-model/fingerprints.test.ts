@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import type { Simulation } from '../../../engine/index.ts'
 import { ofSites } from '../../contract/network/faults.ts'
-import { levels as networkLevels } from '../../contract/network/levels.ts'
+import { networkKeys } from '../../contract/network/keys.ts'
 import { presetsOf } from '../../systems/parts/presets.ts'
 import { partKinds } from '../../parts/index.ts'
 import * as policies from '../../policies.ts'
@@ -55,7 +55,7 @@ it('every model that takes a network has stored runs on one, and every kind of f
   expect(Object.keys(storedFaults(1))).toEqual(Object.keys(ofSites.fields))
 })
 
-const levels = wanted === undefined ? Object.keys(networkLevels) : []
+const levels = wanted === undefined ? networkKeys.level.choices.filter((level) => level !== 'auto') : []
 
 it.each(levels)('the level %s of the network has a stored run', (level) => {
   expect(models.flatMap(([, model]) => networkRuns(model)).map(({ label }) => label.split('/')[0])).toContain(level)

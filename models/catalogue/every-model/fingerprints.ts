@@ -103,7 +103,7 @@ function usersPolicy(decision: string): unknown {
   return policy
 }
 
-/** Runs at each level that a model takes: in calm, and under faults of every kind unless it refuses them. */
+/** Runs at each level that a model takes: in calm, under faults of every kind, and with lost packets, unless it refuses them. */
 export function networkRuns(model: Model): StoredRun[] {
   const { network } = model
   if (network === undefined) return []
@@ -121,8 +121,16 @@ export function networkRuns(model: Model): StoredRun[] {
       const access = isUnlimited && { 'network.upload': 'unlimited', 'network.download': 'unlimited' }
       const parameters = { ...accepted({ ...storedNetwork, ...access }), 'network.level': level, ...run.parameters }
       const calm = { ...run, label: `${level}/${run.label}`, parameters }
-      if (Object.keys(faults).length === 0) return [calm]
-      return [calm, { ...calm, label: `${calm.label}/faults`, parameters: { ...parameters, ...faults } }]
+      const lossy = accepted(level === 'packets' ? { 'network.packetLoss': 0.05 } : {})
+      const disturbed = Object.entries({ faults, lossy }).filter(([, keys]) => Object.keys(keys).length > 0)
+      return [
+        calm,
+        ...disturbed.map(([how, keys]) => ({
+          ...calm,
+          label: `${calm.label}/${how}`,
+          parameters: { ...parameters, ...keys },
+        })),
+      ]
     })
   })
 }

@@ -105,6 +105,7 @@ export const storedFaults = (period: number): Readonly<Record<string, string>> =
   }
 }
 
+const opposite = { 'network.clients.place': 'site1', 'network.server.place': 'site4' }
 const shortSessions = {
   protocol: 'running',
   lifetime: 'exponential(60s)',
@@ -131,6 +132,7 @@ export const onNetwork: Readonly<Record<string, Settings>> = {
     byLabel: {
       'at-least-once': {},
       'long-replies': { semantics: 'exactly-once', replySize: '4kB', hedgeAfter: '40ms' },
+      'equal-cost': { replySize: '4kB', 'network.topology': 'ring(6)', 'network.routes': 'equal-cost', ...opposite },
     },
   },
   'p2p/chord': {

@@ -28,7 +28,10 @@ export function withNetwork(model: Model): Model {
     parameters,
     metrics: { ...model.metrics, ...networkMetrics },
     added: { ...model.added, ...Object.fromEntries(Object.entries(gained).map(([name, one]) => [name, one.default])) },
-    dependsOn: { ...model.dependsOn, 'network.queue': { 'network.level': 'packets' } },
+    dependsOn: {
+      ...model.dependsOn,
+      'network.queue': [{ 'network.level': 'packets' }, { 'network.packetLoss': { not: 0 } }],
+    },
     ...(theory && { theory: Object.fromEntries(formulas) }),
     ...(always && { always: (p) => (hasNetwork(p) ? {} : always(p)) }),
     laws: { ...laws, scripted: (p, warmUp) => isDisturbed(p, warmUp) || laws?.scripted?.(p, warmUp) },

@@ -3,8 +3,10 @@ import { defineModel, simulate } from '../../run-model.ts'
 import { fileValue } from '../data/input-texts.ts'
 
 /** Sends messages `[time, from, to, bytes]` between three hosts, and gives the time or the fate of each. */
-function carry(network: Record<string, string | number>, messages: number[][], use = {}) {
+function carry(network: Record<string, string | number>, messages: number[][], use = {}, horizon = 100) {
   const fates: (number | string)[] = []
+  /** How long each held its sender. */
+  const sent: number[] = []
   const model = defineModel({
     name: 'test/network',
     title: 'Messages',
@@ -12,7 +14,7 @@ function carry(network: Record<string, string | number>, messages: number[][], u
     parameters: {},
     network: { roles: { hosts: 3 }, ...use },
     metrics: { none: { unit: '1', doc: 'Nothing.' } },
-    run: { horizon: 100, replications: 2 },
+    run: { horizon, replications: 2 },
     build(sim, _p, carrier) {
       for (const [i, [time = 0, from = 0, to = 0, bytes = 0]] of messages.entries())
         sim.schedule(time, () =>
@@ -22,14 +24,15 @@ function carry(network: Record<string, string | number>, messages: number[][], u
             bytes,
             () => (fates[i] = Number((sim.now - time).toFixed(9))),
             (reason) => (fates[i] = reason),
+            () => (sent[i] = Number((sim.now - time).toFixed(9))),
           ),
         )
-      sim.schedule(100, () => {})
+      sim.schedule(horizon, () => {})
       return () => ({ none: undefined })
     },
   })
   const parameters = Object.fromEntries(Object.entries(network).map(([key, value]) => [`network.${key}`, value]))
-  return { fates, ...simulate(model, { parameters, horizon: 100 }) }
+  return { fates, sent, ...simulate(model, { parameters, horizon }) }
 }
 
 const ring = { topology: 'ring(3)', linkLatency: 1, place: 'in-turn' }
@@ -86,6 +89,115 @@ describe.each(['latency', 'flows', 'packets'])('at the level %s', (level) => {
       [35, 2, 0],
     ]
     expect(carry({ ...ring, level, faults }, messages).fates).toEqual(['partitioned', 1, 1, 3])
+  })
+
+  it.each([1000, 10_000])('frees the sender of %i bytes when they have left, and not when they arrive', (bytes) => {
+    const { sent, fates } = carry({ latency: 5, upload: '80kbps', level }, [[0, 0, 1, bytes]])
+    const headers = level === 'packets' ? 40 * Math.ceil(bytes / 1460) : 0
+    expect(sent[0]).toBeCloseTo((bytes + headers) / 10_000, 9)
+    expect(fates[0]).toBeCloseTo(sent[0]! + 5, 9)
+  })
+
+  it.each(['partition, groups', 'link, between'])('holds up a transfer that begins during a %s', (kind) => {
+    const faults = `[{kind: ${kind}: [left, right], at: 1, for: 6}]`
+    // Before a round trip is known, TCP tries again after 1, 3 and 7 s.
+    const { fates, sent } = carry({ ...dumbbell, linkBandwidth: 'unlimited', level, faults }, [[2, 0, 1, 2000]])
+    expect(fates[0]).toBeCloseTo(7.01 + (level === 'packets' ? 0.02 : 0), 9)
+    expect(sent[0]).toBeGreaterThanOrEqual(7)
+  })
+
+  it('gives a transfer up at the tenth time-out in a row', () => {
+    const faults = '[{kind: partition, groups: [left, right]}]'
+    const fateBy = (horizon: number) => carry({ ...dumbbell, level, faults }, [[1, 0, 1, 2000]], {}, horizon).fates
+    // 1 + 2 + 4 + 8 + 16 + 32 s, and four times 60 s.
+    expect([fateBy(303.9), fateBy(304.1)]).toEqual([[], ['lost']])
+  })
+
+  it('stalls a long transfer if only its acknowledgements are cut off', () => {
+    const faults = '[{kind: partition, groups: [right, left], oneWay: true, at: 1, for: 20}]'
+    const { fates } = carry({ ...dumbbell, upload: '8Mbps', level, faults }, [
+      [0, 0, 1, 2e6],
+      [10, 0, 1, 2000],
+    ])
+    expect(fates[0]).toBeGreaterThan(21)
+    expect(fates[1]).toBeLessThan(0.02)
+  })
+})
+
+describe.each(['flows', 'packets'])('at the level %s, transfers', (level) => {
+  const square = { topology: 'ring(4)', linkLatency: '1ms', linkBandwidth: '8Mbps', place: '[site1, site3]', level }
+  /** Headers add 2.7 %, and TCP needs a few round trips to reach the rate of a link. */
+  const expectAbout = (fate: unknown, time: number) => {
+    expect(fate).toBeGreaterThanOrEqual(time)
+    expect(fate).toBeLessThan(time * (level === 'flows' ? 1.01 : 1.1))
+  }
+
+  it('go round a failed link, and come back when it is repaired', () => {
+    const faults = '[{kind: link, between: [site1, site2], at: 2, for: 3}]'
+    const { fates, responses } = carry({ ...square, place: '[site1, site2]', faults }, [[0, 0, 1, 10e6]])
+    expectAbout(fates[0], 10)
+    // It was busy for 3 of 100 s.
+    expect(responses['network.utilisation[site1 to site4]']).toBeCloseTo(0.03, 2)
+  })
+
+  const many = Array.from({ length: 100 }, (_, i) => [0.9 * i, 0, 1, 200_000])
+
+  it('are spread over equal routes, unless one has failed', () => {
+    const used = (more = {}) => {
+      const { responses } = carry({ ...square, routes: 'equal-cost', ...more }, many)
+      const [one, other] = ['site2', 'site4'].map((via) => responses[`network.utilisation[${via} to site3]`]!)
+      return one! / (one! + other!)
+    }
+    // Three standard deviations of the share of 100 fair draws.
+    expect(Math.abs(used() - 0.5)).toBeLessThan(0.15)
+    expect(used({ faults: '[{kind: link, between: [site4, site3]}]' })).toBe(1)
+  })
+
+  it('get a warning if they fill one of two equal routes', () => {
+    const subjects = (more: object, bytes: number) =>
+      carry({ ...square, ...more }, [[0, 0, 1, bytes]], {}, 2).remarks?.map(({ subject }) => subject)
+    expect(subjects({}, 3e6)).toEqual(['network.routes'])
+    expect([
+      subjects({}, 1e5),
+      subjects({ routes: 'equal-cost' }, 3e6),
+      subjects({ topology: 'ring(5)' }, 3e6),
+    ]).toEqual([undefined, undefined, undefined])
+  })
+})
+
+describe('lost packets', () => {
+  const far = { ...dumbbell, linkLatency: '25ms', linkBandwidth: '100Mbps' }
+
+  it('slow a transfer down to about the rate of the square-root law, and it arrives', () => {
+    const { fates, responses } = carry({ ...far, packetLoss: 0.01 }, [[0, 0, 1, 20e6]])
+    // Mathis et al. (1997): sqrt(3 / 2p) segments in a round trip. It is a rough law, and this is one transfer.
+    const expected = 20e6 / ((1460 / 0.05) * Math.sqrt(1.5 / 0.01))
+    expect(Math.abs(Number(fates[0]) / expected - 1)).toBeLessThan(0.25)
+    // Four standard errors of 13 700 segments.
+    for (const metric of ['network.packetDrops', 'network.retransmissions'])
+      expect(Math.abs(responses[metric]! - 0.01)).toBeLessThan(0.0035)
+    expect(responses['network.drops']).toBe(0)
+  })
+
+  it('take a datagram with them', () => {
+    const messages = Array.from({ length: 1000 }, (_, i) => [i / 20, 0, 1, 100])
+    const { fates, responses } = carry({ ...far, packetLoss: 0.2 }, messages)
+    const lost = fates.filter((fate) => fate === 'lost').length / 1000
+    // Four standard errors.
+    expect(Math.abs(lost - 0.2)).toBeLessThan(0.05)
+    expect(responses).toMatchObject({ 'network.drops': lost, 'network.packetDrops': lost })
+  })
+
+  it('are counted at a full queue', () => {
+    // Of 10 datagrams at once, one is sent and 5 wait.
+    const messages = Array.from({ length: 10 }, () => [0, 0, 1, 1000])
+    expect(carry({ ...dumbbell, level: 'packets', queue: 5 }, messages).responses['network.packetDrops']).toBe(0.4)
+  })
+
+  it('are proposed where loss takes whole transfers from TCP', () => {
+    const subjects = (bytes: number) =>
+      carry({ ...far, level: 'packets', loss: 0.01 }, [[0, 0, 1, bytes]]).remarks?.map(({ subject }) => subject)
+    expect([subjects(2000), subjects(1000)]).toEqual([['network.loss'], undefined])
   })
 })
 
@@ -154,6 +266,8 @@ it('warns of a fault at a site without hosts', () => {
 it.each([
   [{ loss: 0.1 }, 'network.loss needs a network'],
   [{ ...ring, latency: 1 }, 'network.latency and network.topology exclude each other'],
+  [{ ...ring, packetLoss: 0.1, level: 'flows' }, 'network.packetLoss needs the level packets'],
+  [{ latency: 1, routes: 'equal-cost' }, 'network.routes has no effect'],
   [{ topology: 'ring(3)' }, 'no latency for the link between site1 and site2'],
   [{ latency: 1, linkBandwidth: 1 }, 'network.linkBandwidth has no effect'],
   [{ ...ring, place: 'site4' }, 'names the site "site4", which the network does not have'],

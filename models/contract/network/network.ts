@@ -1,11 +1,12 @@
 /**
  * The network that a study gives its model. `keys.ts` declares its parameters and checks them, with `sites.ts` for
- * matrices and topologies and `faults.ts` for faults. `layout.ts` places the hosts and finds routes, and `levels.ts`
- * carries the messages. This file joins them under the engine's fault layer, and counts the traffic.
+ * matrices and topologies and `faults.ts` for faults. `layout.ts` places the hosts and finds routes, and `routes.ts`
+ * spreads traffic over equal ones. `levels.ts` and `packets.ts` carry the messages, and `transfers.ts` takes long ones
+ * through faults. This file joins them under the engine's fault layer, and counts the traffic.
  * `model/with-network.ts` adds all this to a model. Files are parsed in `experiments/inputs/topology/`.
  *
- * Every host has an access link to one site. A message takes the route of least latency. Nothing is retransmitted,
- * except within a transfer or a long message at the level of packets.
+ * Every host has an access link to one site. A message takes the route of least latency. A fault drops a datagram,
+ * and only holds up a transfer. The three levels mean the same: see bench/networks/.
  * @module
  */
 import {
@@ -24,8 +25,18 @@ import { onRunEnd } from '../metrics/run-end.ts'
 import { onHosts } from './faults.ts'
 import { levelOf, linksBetween, type NetworkSettings, type NetworkUse } from './keys.ts'
 import { Layout } from './layout.ts'
-import { type Level, levels, type OnDropped, segmentBytes } from './levels.ts'
+import { flows, latency, type Level, type LevelContext } from './levels.ts'
+import { Packets } from './packets.ts'
+import { EqualCostRoutes, equalLinks } from './routes.ts'
+import { isTransfer, type OnDropped, segmentBytes } from './transfers.ts'
 import { roundedPercent } from '../values/percent.ts'
+
+const levels = { latency, flows, packets: (context: LevelContext): Level => new Packets(context) }
+
+/** A link is worth another route from this utilisation on. */
+const busy = 0.8
+/** Most sites whose pairs are searched for a second route. */
+const mostSearched = 100
 
 /** What every model on a network reports. */
 export const networkMetrics = {
@@ -45,6 +56,18 @@ export const networkMetrics = {
     by: 'link',
     doc: `Utilisation of each link between sites that has a bandwidth, if there are at most ${mostLevels / 2}.`,
   },
+  'network.packetDrops': {
+    unit: '1',
+    kind: 'share',
+    best: 'smallest',
+    doc: 'At the level of packets: fraction of packets that are dropped, by full queues, faults or packetLoss.',
+  },
+  'network.retransmissions': {
+    unit: '1',
+    kind: 'share',
+    best: 'smallest',
+    doc: 'At the level of packets: fraction of the segments of TCP that are retransmissions.',
+  },
 } as const satisfies Metrics
 
 /** The network of a model: a `Carrier` between the hosts of its roles. */
@@ -56,7 +79,9 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
   readonly layout: Layout
   /** @internal Its keys. */
   readonly settings: NetworkSettings
+  private readonly use: NetworkUse
   private readonly level: Level
+  private readonly equalCost: EqualCostRoutes | undefined
   /** Present if messages can be dropped or held up. */
   private readonly faults: FaultLayer | undefined
   private readonly sent: Counter
@@ -68,6 +93,8 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
   private readonly isByLatency: boolean
   /** Why long messages take a wrong time, if they do. */
   private mistimed = ''
+  /** Whether TCP has been asked to send a transfer. */
+  private usesTcp = false
   private since: number
   /** Of the message that is passing the fault layer. */
   private onSent: (() => void) | undefined = undefined
@@ -78,9 +105,13 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
     this.sim = sim
     this.hosts = s.hosts
     this.settings = s
-    this.layout = new Layout(sim, s)
-    this.level = levels[level](sim, s, this.layout, use)
+    this.use = use
+    const layout = (this.layout = new Layout(sim, s))
+    const equalCost = (this.equalCost = s.routes === 'equal-cost' ? new EqualCostRoutes(sim, layout) : undefined)
     this.faults = s.loss > 0 || s.faults.length > 0 || level === 'packets' ? this.faultLayer() : undefined
+    const faults = s.faults.some(({ kind }) => kind !== 'loss') ? this.faults!.traffic : undefined
+    this.level = levels[level]({ sim, settings: s, layout, faults, equalCost })
+    if (faults !== undefined) faults.onChange = () => this.level.faultsChange()
     this.sent = sim.counter('network.bytesSent')
     this.betweenSites = sim.counter('network.bytesBetweenSites')
     this.offered = new Float64Array(this.layout.topology.links)
@@ -116,7 +147,8 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
   }
 
   /**
-   * Sends a message. One to its own sender arrives at once, in an event of its own.
+   * Sends a message. One to its own sender arrives at once, in an event of its own. One of more than 1460 bytes is a
+   * transfer, and so is every message of a model with `transfers`: it waits while a fault cuts its path.
    * @param onDelivered runs when its last byte reaches `to`
    * @param onDropped runs if it never will
    * @param onSent runs when the sender is rid of it, unless it is dropped before
@@ -142,7 +174,9 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
     this.sent.increment(bytes)
     if (this.settings.latency !== undefined || layout.siteOf[from] === layout.siteOf[to]) return
     this.betweenSites.increment(bytes)
-    if (onLinks) for (const link of layout.route(from, to).limited) this.offered[link]! += bytes
+    if (!onLinks) return
+    const { limited } = this.equalCost?.route(from, to, this.equalCost.newFlow()) ?? layout.route(from, to)
+    for (const link of limited) this.offered[link]! += bytes
   }
 
   /** @internal Forgets the traffic so far. */
@@ -163,12 +197,15 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
   responses(): Record<keyof typeof networkMetrics, number | Counter | [string, number][] | undefined> {
     const { faults, sent } = this
     const links = this.utilisations()
+    const packets = this.level.packetCounts?.()
     return {
       'network.bytesSent': sent,
       'network.bytesBetweenSites': this.settings.latency === undefined ? this.betweenSites : undefined,
       'network.drops': faults === undefined ? 0 : faults.dropped.count / faults.sent.count,
       'network.maxUtilisation': links.length === 0 ? undefined : links.reduce((a, [, b]) => Math.max(a, b), 0),
       'network.utilisation': links.length > mostLevels ? undefined : links,
+      'network.packetDrops': packets?.drops,
+      'network.retransmissions': packets?.retransmissions,
     }
   }
 
@@ -198,8 +235,9 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
   private remarks(): Remark[] {
     const { settings: s, sim } = this
     const remarks: Remark[] = []
-    const busy = this.countsLinks ? this.utilisations().find(([, utilisation]) => utilisation > 0.1) : undefined
-    const offered = busy && `The link from ${busy[0]} is offered ${roundedPercent(busy[1])} of its bandwidth, which`
+    const ignored = this.countsLinks ? this.utilisations().find(([, utilisation]) => utilisation > 0.1) : undefined
+    const offered =
+      ignored && `The link from ${ignored[0]} is offered ${roundedPercent(ignored[1])} of its bandwidth, which`
     const text = offered ? `${offered} the level "latency" ignores.` : this.mistimed
     if (text) remarks.push({ kind: 'law', subject: 'network.level', text: `${text} Set network.level to flows.` })
     const links = s.sites.links ?? []
@@ -212,7 +250,30 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
       const text = `faults[${i}] has no effect: it begins at ${at} s, after the run has ended.`
       if (at > sim.now) remarks.push({ kind: 'ineffective', subject: `faults[${i}]`, text })
     }
-    return remarks
+    if (this.usesTcp && s.loss > 0) {
+      const text =
+        'network.loss drops whole transfers, and TCP does not notice it. To lose packets, use network.packetLoss.'
+      remarks.push({ kind: 'ineffective', subject: 'network.loss', text })
+    }
+    return [...remarks, ...this.unusedRoute()]
+  }
+
+  /** Remarks on two sites whose one route has a busy link, although another is as short. */
+  private unusedRoute(): Remark[] {
+    const { layout, level, settings: s } = this
+    if (this.equalCost !== undefined || this.use.refuses?.routes !== undefined) return []
+    const isBusy = (link: number): boolean => (level.utilisation?.(link) ?? 0) > busy
+    if (!this.limitedLinks().some(isBusy)) return []
+    const sites = [...new Set(layout.siteOf)].slice(0, mostSearched)
+    for (const [from, to] of sites.flatMap((a) => sites.map((b) => [a, b] as const))) {
+      const path = layout.routing.nextLink(from, to) < 0 ? [] : [...layout.routing.path(from, to)]
+      if (!path.some(isBusy) || !path.some((link) => equalLinks(layout, layout.topology.from[link]!, to).length > 1))
+        continue
+      const [a, b] = [from, to].map((site) => s.sites.names[site]!)
+      const text = `All traffic from ${a} to ${b} takes one busy route, although another is as short. To share them, set network.routes to equal-cost.`
+      return [{ kind: 'ineffective', subject: 'network.routes', text }]
+    }
+    return []
   }
 
   /** Notes if the level `latency` gets the time of a long message wrong by more than a tenth. */
@@ -230,22 +291,26 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
   }
 
   private faultLayer(): FaultLayer {
-    const { sim, hosts, layout, level, settings: s } = this
+    const { sim, hosts, layout, use, settings: s } = this
     const below: Carrier = {
       sim,
       hosts,
       send: (from, to, bytes, onDelivered, onDropped) => {
-        if (layout.route(from, to).latency === Infinity) onDropped?.('no route')
-        else level.send(from, to, bytes, onDelivered, onDropped, this.onSent)
+        if (isTransfer(use, bytes)) {
+          this.usesTcp = this.level instanceof Packets
+          this.level.transfer(from, to, bytes, onDelivered, onDropped, this.onSent)
+        } else if (layout.route(from, to).latency === Infinity) onDropped?.('no route')
+        else this.level.send(from, to, bytes, onDelivered, onDropped, this.onSent)
       },
     }
     const setUp = (both: number, up: boolean): void => {
       const ways = [2 * both, 2 * both + 1].filter((link) => layout.topology.has(link))
       // Whoever is told of a drop may send again at once, and must find the new routes.
       for (const link of ways) layout.setUp(link, up)
-      for (const link of ways) level.setUp?.(link, up)
+      this.level.setUp(ways, up)
     }
     const layer = new FaultLayer(below, { name: 'network', links: { links: layout.topology.links / 2, setUp } })
+    layer.isTransfer = (bytes) => isTransfer(use, bytes)
     if (s.loss > 0) layer.lose(s.loss)
     const hostsAt = (names: readonly string[]): number[] => {
       const sites = new Set(names.map((name) => s.sites.names.indexOf(name)))

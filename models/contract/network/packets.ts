@@ -1,0 +1,246 @@
+/**
+ * The level `packets`. Packets go from queue to queue, and each transfer has a TCP connection of its own. Faults, jitter and
+ * `packetLoss` act on the packets of both directions, so TCP feels them.
+ */
+import {
+  type Action,
+  type Carrier,
+  ConnectionBroken,
+  type Link,
+  PacketNetwork,
+  PacketTcp,
+  type ProcessBody,
+  type Simulation,
+} from '../../../engine/index.ts'
+import { jitterOf, type Level, type LevelContext } from './levels.ts'
+import { siteBuilder } from './sites.ts'
+import { type OnDropped, segmentBytes, tcpOptions } from './transfers.ts'
+
+/** The headers of TCP and IP, bytes. */
+const headerBytes = 40
+
+/** The way of a datagram, or of the packets of a transfer in one direction. */
+interface Way {
+  readonly from: number
+  readonly to: number
+  /** See `EqualCostRoutes`. */
+  readonly flow: number
+  /** The latency beside that of its links, with jitter, s. */
+  readonly added: number
+  /** What faults add to that, s, as it was drawn after their change number `drawnAt`. */
+  delay: number
+  drawnAt: number
+  /** When its latest packet arrives, s. No packet overtakes another. */
+  lastArrival: number
+}
+
+export class Packets implements Level {
+  private readonly sim: Simulation
+  private readonly context: LevelContext
+  private readonly network: PacketNetwork
+  /** The id in `network` of host 0; the ids before it are those of routers. */
+  private readonly first: number
+  private readonly jitter: () => number
+  private readonly isLost: () => boolean
+  private readonly counts = { packets: 0, drops: 0, segments: 0, retransmissions: 0 }
+  private faultChanges = 0
+
+  constructor(context: LevelContext) {
+    const { sim, settings: s, layout } = context
+    this.sim = sim
+    this.context = context
+    const builder = siteBuilder(
+      layout.topology.links > 0 ? s.sites : { names: [''] },
+      s.linkLatency ?? 0,
+      s.linkBandwidth,
+    )
+    const first = (this.first = builder.addHosts(s.hosts))
+    for (let host = 0; host < s.hosts; host++) {
+      const [up, down] = [layout.upload, layout.download].map((rates) => ({ latency: 0, bandwidth: rates[host]! }))
+      builder.connect(first + host, this.routerOf(host), up!, down!)
+    }
+    const nextLink = (at: number, to: number): number => {
+      if (at >= first) return this.uplink(at - first)
+      const router = this.routerOf(to - first)
+      return at === router ? this.downlink(to - first) : layout.routing.nextLink(at, router)
+    }
+    this.network = new PacketNetwork(sim, builder.build(), {
+      name: 'network.',
+      routing: { nextLink },
+      headerBytes,
+      link: { queueLimit: s.queue },
+    })
+    this.jitter = jitterOf(sim, s)
+    const losses = s.packetLoss > 0 ? sim.stream('network.packetLoss') : undefined
+    this.isLost = () => losses?.bernoulli(s.packetLoss) === true
+    sim.onWarmUpEnd(() => Object.assign(this.counts, { packets: 0, drops: 0, segments: 0, retransmissions: 0 }))
+  }
+
+  send(from: number, to: number, bytes: number, onDelivered: Action, onDropped?: OnDropped, onSent?: () => void): void {
+    const way = this.way(from, to)
+    let isDropped = false
+    this.transmit(way, bytes, way.added, onDelivered, (reason) => {
+      isDropped = true
+      this.counts.drops++
+      onDropped?.(reason)
+    })
+    if (onSent !== undefined && !isDropped) this.sim.scheduleAt(this.passedAt(way, bytes, this.sim.now), onSent)
+  }
+
+  transfer(
+    from: number,
+    to: number,
+    bytes: number,
+    onDelivered: Action,
+    onDropped?: OnDropped,
+    onSent?: () => void,
+  ): void {
+    const { sim, counts } = this
+    const [began, data, acks] = [sim.now, this.way(from, to), this.way(to, from)]
+    let unsent = Math.max(1, Math.ceil(bytes / segmentBytes))
+    let retransmissions = 0
+    let isSent = onSent === undefined
+    const sent = (): void => {
+      if (!isSent) onSent!()
+      isSent = true
+    }
+    const countSegment = (): void => {
+      counts.segments++
+      counts.retransmissions += tcp.retransmissions - retransmissions
+      if (tcp.retransmissions === retransmissions && --unsent === 0 && !isSent)
+        sim.scheduleAt(this.passedAt(data, bytes, began), () => this.isCut(data) || sent())
+      retransmissions = tcp.retransmissions
+    }
+    // The other levels have no handshake either, so that of this connection takes no time.
+    let isOpen = false
+    const path: Carrier = {
+      sim,
+      hosts: this.context.settings.hosts,
+      send: (sender, _receiver, size, then) => {
+        if (!isOpen) return void sim.schedule(0, then)
+        this.transmitUnderFaults(sender === from ? data : acks, size, then)
+        if (sender === from && (size > 0 || bytes === 0)) countSegment()
+      },
+    }
+    const tcp = new PacketTcp(path, { server: from, client: to, congestion: 'cubic', ...tcpOptions })
+    function* transfer(): ProcessBody {
+      try {
+        yield* tcp.connect()
+        yield* tcp.fetch(bytes, 0, (offer) => {
+          isOpen = true
+          offer(bytes, true)
+        })
+      } catch (error) {
+        if (error instanceof ConnectionBroken) return onDropped?.('lost')
+        throw error
+      }
+      tcp.close()
+      sim.schedule(0, onDelivered)
+      sent()
+    }
+    sim.spawn(transfer(), 'network.transfer')
+  }
+
+  faultsChange(): void {
+    this.faultChanges++
+  }
+
+  setUp(links: readonly number[], up: boolean): void {
+    for (const link of links) this.network.links[link]!.setUp(up)
+  }
+
+  utilisation(link: number): number {
+    return this.network.links[link]!.utilisation
+  }
+
+  packetCounts(): { drops: number; retransmissions: number } {
+    const { packets, drops, segments, retransmissions } = this.counts
+    // A packet from the warm-up may be dropped after it.
+    return { drops: Math.min(1, drops / packets), retransmissions: retransmissions / segments }
+  }
+
+  private way(from: number, to: number): Way {
+    const { layout, equalCost } = this.context
+    const added = layout.besideLinks(from, to) + this.jitter()
+    return { from, to, flow: equalCost?.newFlow() ?? 0, added, delay: 0, drawnAt: -1, lastArrival: 0 }
+  }
+
+  private isCut({ from, to }: Way): boolean {
+    const { faults, layout } = this.context
+    return faults !== undefined && (faults.separates(from, to) || layout.route(from, to).latency === Infinity)
+  }
+
+  private readonly countDrop = (): void => void this.counts.drops++
+
+  /** Sends a packet of a transfer. For a datagram, the fault layer above does the same. */
+  private transmitUnderFaults(way: Way, bytes: number, then: Action): void {
+    const { sim, context } = this
+    const { faults } = context
+    if (faults === undefined) return this.transmit(way, bytes, way.added, then, this.countDrop)
+    if (faults.separates(way.from, way.to)) {
+      this.counts.packets++
+      return this.countDrop()
+    }
+    if (way.drawnAt !== this.faultChanges) way.delay = faults.drawDelay(way.from, way.to)
+    way.drawnAt = this.faultChanges
+    const added = way.added + way.delay
+    const arrive = (): void => (faults.separates(way.from, way.to) ? this.countDrop() : void sim.schedule(0, then))
+    const through = (): void => {
+      way.lastArrival = Math.max(way.lastArrival, sim.now + added)
+      sim.scheduleAt(way.lastArrival, arrive)
+    }
+    this.transmit(way, bytes, 0, through, this.countDrop)
+  }
+
+  /** Sends one packet. One that is lost uses the links all the same. @param added to the latency of its links, s */
+  private transmit(way: Way, bytes: number, added: number, then: Action, onDropped: OnDropped): void {
+    const { sim, first } = this
+    this.counts.packets++
+    const through = this.isLost() ? () => onDropped('lost') : added === 0 ? then : () => sim.schedule(added, then)
+    if (this.context.equalCost === undefined)
+      this.network.send(first + way.from, first + way.to, bytes, through, onDropped)
+    else this.forward(way, this.uplink(way.from), bytes + headerBytes, through, onDropped)
+  }
+
+  /** Takes a packet from link to link. The routing of `network` cannot, since it does not see the flow. */
+  private forward(way: Way, id: number, bytes: number, then: Action, onDropped: OnDropped): void {
+    if (id < 0) return onDropped('no route')
+    const link = this.network.links[id]!
+    const router = this.routerOf(way.to)
+    const relay = (): void => {
+      const next =
+        link.end === router ? this.downlink(way.to) : this.context.equalCost!.nextLink(link.end, router, way.flow)
+      this.forward(way, next, bytes, then, onDropped)
+    }
+    link.send(bytes, id === this.downlink(way.to) ? then : relay, onDropped)
+  }
+
+  /**
+   * When a message whose last packet has just been sent will have passed its slowest link, s. That is not before any
+   * link on its route has sent its present queue, or could have sent the whole message.
+   */
+  private passedAt({ from, to, flow }: Way, bytes: number, began: number): number {
+    const { layout, equalCost } = this.context
+    const { limited } = equalCost?.route(from, to, flow) ?? layout.route(from, to)
+    const onWire = bytes + headerBytes * Math.max(1, Math.ceil(bytes / segmentBytes))
+    const freeAt = (link: Link): number =>
+      Math.max(link.medium.idleFrom(this.sim.now), began + link.transmissionTime(onWire))
+    const links = [this.uplink(from), ...limited, this.downlink(to)]
+    return links.reduce((latest, id) => Math.max(latest, freeAt(this.network.links[id]!)), 0)
+  }
+
+  /** Without a topology, all access links meet at one router. */
+  private routerOf(host: number): number {
+    const { topology, siteOf } = this.context.layout
+    return topology.links > 0 ? siteOf[host]! : 0
+  }
+
+  /** The ids of access links follow those of the topology, two for each host. */
+  private uplink(host: number): number {
+    return this.context.layout.topology.links + 2 * host
+  }
+
+  private downlink(host: number): number {
+    return this.uplink(host) + 1
+  }
+}
