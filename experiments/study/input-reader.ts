@@ -1,6 +1,7 @@
 import type { TableRow } from '../../analysis/csv/table.ts'
 import { findColumn, isUnit, shownNames } from '../../models/contract/data/column-name.ts'
-import { type Column, type FileReader, tellOfFile } from '../../models/contract/data/input-texts.ts'
+import { type Column, type FileReader, type InputFile, tellOfFile } from '../../models/contract/data/input-texts.ts'
+import { caught } from '../../models/contract/values/value-problem.ts'
 
 import { beginningOf, inMemory, type LogText } from '../inputs/measurements/logs/lines.ts'
 import { logColumn, logColumnNames, logFieldOf, selectionOf } from '../inputs/measurements/logs/log-column.ts'
@@ -27,7 +28,7 @@ export interface TextReader {
 export function inputReader(text: TextReader, logs: LogOptions = {}, find: typeof findLog = findLog): FileReader {
   return {
     text,
-    sites: (given, kind) => readSiteFile(given, kind, text),
+    sites: (given, kind) => sitesOnce(given, kind, text),
     column(path, called, base, areArrivals = false, unit) {
       const whole = text.parts === undefined ? text(path) : undefined
       const parts = whole === undefined ? text.parts?.(path) : [inMemory(whole)]
@@ -58,6 +59,18 @@ export function inputReader(text: TextReader, logs: LogOptions = {}, find: typeo
       return column
     },
   }
+}
+
+/** What each study has read of its networks: it names the same file at every design point, and in every variant. */
+const siteFiles = new WeakMap<TextReader, Map<string, InputFile | RangeError | undefined>>()
+
+function sitesOnce(given: string, kind: 'matrix' | 'topology', text: TextReader): InputFile | undefined {
+  const files = siteFiles.get(text) ?? siteFiles.set(text, new Map()).get(text)!
+  const key = `${kind} ${given}`
+  const file = files.get(key) ?? caught(RangeError, () => readSiteFile(given, kind, text))
+  files.set(key, file)
+  if (file instanceof Error) throw file
+  return file
 }
 
 /** Equal for files that can be joined. */

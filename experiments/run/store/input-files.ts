@@ -1,10 +1,13 @@
-import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs'
-import { join } from 'node:path'
+import { existsSync, linkSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { basename, dirname, join } from 'node:path'
 import { writeWholeFile } from '../../../analysis/atomic-file.ts'
 import type { Manifest } from '../../../analysis/manifest.ts'
 import type { RunRecord } from '../../../analysis/record.ts'
+import { variantsFolder } from '../../../analysis/variants.ts'
 import { contentsOf, piecesOf, takeFiles } from '../../../models/contract/data/input-texts.ts'
 import { filesOfRun, modelOfProgram } from '../../../models/contract/parameters/programs.ts'
+import { shortHash } from '../../../models/contract/values/hash.ts'
+import { caught } from '../../../models/contract/values/value-problem.ts'
 import { loadModel } from '../../../models/catalogue/registry.ts'
 import type { Model } from '../../../models/definition.ts'
 import type { DesignPoint } from '../../study/design/plan.ts'
@@ -19,9 +22,29 @@ export const inputsFolder = 'inputs'
 export function saveInputs(results: string, model: Model, points: readonly Pick<DesignPoint, 'parameters'>[]): void {
   const files = contentsOf(points.map(({ parameters }) => filesOfRun(parameters, model.program)))
   const folder = join(results, inputsFolder)
-  for (const [value, content] of Object.entries(files)) writeWholeFile(join(folder, value), piecesOf(content))
+  for (const [value, content] of Object.entries(files))
+    if (!isIntact(join(folder, value)) && !linkToOtherVariant(results, value))
+      writeWholeFile(join(folder, value), piecesOf(content))
   for (const value of existsSync(folder) ? readdirSync(folder) : [])
     if (modelOfProgram(value) === model.name && !Object.hasOwn(files, value)) rmSync(join(folder, value))
+}
+
+/** Whether a saved file has the content whose hash is in its name. */
+function isIntact(path: string): boolean {
+  return existsSync(path) && path.endsWith(`@${shortHash(readFileSync(path), 16)}`)
+}
+
+/**
+ * Shares a file with another variant of the study by a hard link: it is stored once, and each folder stays complete.
+ * @returns false if no variant has it, or the file system cannot link
+ */
+function linkToOtherVariant(results: string, value: string): boolean {
+  const parent = dirname(results)
+  const variants = basename(parent) === variantsFolder && existsSync(parent) ? readdirSync(parent) : []
+  const saved = variants.map((name) => join(parent, name, inputsFolder, value)).find(isIntact)
+  if (saved === undefined) return false
+  mkdirSync(join(results, inputsFolder), { recursive: true })
+  return caught(Error, () => linkSync(saved, join(results, inputsFolder, value))) === undefined
 }
 
 /** Loads the model of some results (their saved program, else by name) with their policies, and registers their input files. */

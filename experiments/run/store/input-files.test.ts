@@ -1,0 +1,25 @@
+import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, expect, it } from 'vitest'
+import { loadModel } from '../../../models/catalogue/registry.ts'
+import { fileValue } from '../../../models/contract/data/input-texts.ts'
+import { saveInputs } from './input-files.ts'
+
+const folder = mkdtempSync(join(tmpdir(), 'meanwhile-inputs-'))
+afterAll(() => rmSync(folder, { recursive: true }))
+
+it('stores a file once for all variants, and replaces one that was changed', async () => {
+  const [model, value] = [await loadModel('p2p/chord'), fileValue({ name: 'sites.csv', text: 'content' })]
+  const save = (variant: string): string => {
+    saveInputs(join(folder, 'variants', variant), model, [{ parameters: { 'network.matrix': value } }])
+    return join(folder, 'variants', variant, 'inputs', value)
+  }
+  expect(statSync(save('a')).ino).toBe(statSync(save('b')).ino)
+  writeFileSync(save('a'), 'changed')
+  expect(['c', 'a', 'b'].map((variant) => readFileSync(save(variant), 'utf8'))).toEqual([
+    'content',
+    'content',
+    'content',
+  ])
+})
