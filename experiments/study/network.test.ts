@@ -60,6 +60,14 @@ variants: { a: { model: p2p/chord }, b: { model: p2p/kademlia, network: { latenc
   })
 })
 
+it('reads a file once for all variants and design points', async () => {
+  let reads = 0
+  const readText = (): string => (reads++, matrix)
+  const text = 'model: p2p/chord\nnetwork: { matrix: m }\nvary: { nodes: [8, 9] }\nvariants: { a: {}, b: {} }'
+  await readVariants('s', source(text), { ...library({}), readText })
+  expect(reads).toBe(1)
+})
+
 it.each([
   ['network: { latency: 1ms, los: 1% }', /s.yaml:3:26: unknown key "los" in network. Did you mean "loss"/],
   ['network: { latency: soon }', /s.yaml:3:21: network.latency is "soon"/],
@@ -106,12 +114,8 @@ describe('a matrix', () => {
   })
 
   it('is refused with a gap, or without a unit', async () => {
-    await expect(sitesIn('matrix', ',a,b\na,0,\nb,1ms,0')).rejects.toThrow('row "a", column "b": the entry is missing')
+    await expect(sitesIn('matrix', ',a,b\na,0,\nb,,0')).rejects.toThrow('no latency in either direction for 1 pair')
     await expect(sitesIn('matrix', ',a,b\na,0,10\nb,20,0')).rejects.toThrow('column "b": 10 has no unit')
-  })
-
-  it('is told from a list of edges', async () => {
-    await expect(sitesIn('matrix', 'from,to,latency\na,b,1ms')).rejects.toThrow('name it under "topology"')
   })
 
   it('warns of zeros, which may be gaps', async () => {

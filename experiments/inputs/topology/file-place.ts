@@ -57,8 +57,11 @@ export function readQuantity(text: string, base: 's' | 'bit/s', bareUnit: string
       `${where}: ${trimmed} has no unit. Give one in its heading, such as (${unit}), or after the path: "FILE ${unit}".`,
     )
   }
-  // Large matrices are mostly this, and text in base units converts exactly.
+  // Large matrices are mostly this, and text converts exactly in base units, or with a shifted exponent.
   if (bare && bareUnit === base && Number.isFinite(Number(trimmed))) return Number(trimmed)
+  const exponent = base !== 's' ? '' : bareUnit === 'ms' ? 'e-3' : bareUnit === 'us' ? 'e-6' : ''
+  const shifted = bare && exponent !== '' ? Number(trimmed + exponent) : NaN
+  if (Number.isFinite(shifted)) return shifted
   try {
     return parseQuantity(bare ? trimmed + bareUnit : trimmed, base)
   } catch (problem) {

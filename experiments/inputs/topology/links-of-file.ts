@@ -27,6 +27,12 @@ export interface FileHost {
   readonly lacks?: readonly string[]
 }
 
+/** The hosts and edges of a file, with its loops and parallel edges. */
+export interface FileGraph {
+  readonly hosts: readonly FileHost[]
+  readonly edges: readonly FileEdge[]
+}
+
 /**
  * The topology of hosts and edges read from a file. An undirected edge is a link each way; a directed edge and the
  * first one that leads back become one connection; a directed edge that none leads back from is a one-way link. An edge

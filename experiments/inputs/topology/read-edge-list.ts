@@ -2,7 +2,7 @@ import { checkOptions, type LinkRule, type OptionNames, type Topology } from '..
 import type { TableRow } from '../../../analysis/csv/table.ts'
 import { edgeTable, type EdgeColumns } from './edge-table.ts'
 import { checkReader, readQuantity, NeedsOption, TopologyFileError, type FileUnits } from './file-place.ts'
-import { topologyOfFile, type FileEdge } from './links-of-file.ts'
+import { topologyOfFile, type FileEdge, type FileGraph } from './links-of-file.ts'
 
 /** Options of `readEdgeList`. */
 export interface EdgeListOptions {
@@ -47,6 +47,12 @@ const known: OptionNames<EdgeListOptions> = {
 export function readEdgeList(content: string | Uint8Array, options: EdgeListOptions): Topology {
   checkReader('readEdgeList', options, known)
   checkOptions('readEdgeList, columns', options.columns ?? {}, { from: true, to: true, latency: true, bandwidth: true })
+  const { hosts, edges } = graphOfList(content, options)
+  return topologyOfFile(hosts, edges, options.defaults ?? {})
+}
+
+/** The hosts and edges of an edge list. */
+export function graphOfList(content: string | Uint8Array, options: EdgeListOptions): FileGraph {
   const { file, defaults = {}, directed = false } = options
   const { rows, columns, width } = edgeTable(content, options)
   const cell = (row: TableRow, what: keyof typeof columns): string | undefined => {
@@ -81,7 +87,7 @@ export function readEdgeList(content: string | Uint8Array, options: EdgeListOpti
   const hosts = options.hosts ?? hostsOf(edges)
   const named = Array.from(hosts, (name) => ({ name }))
   if (named.length === 0) throw new TopologyFileError(`${file}: there is no edge, expected at least one.`)
-  return topologyOfFile(named, edges, defaults)
+  return { hosts: named, edges }
 }
 
 /** The names in edges, in order of appearance. */

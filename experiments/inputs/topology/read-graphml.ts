@@ -10,7 +10,7 @@ import {
   unitInName,
 } from './file-place.ts'
 import { describeItem, type GraphmlDocument, type GraphmlItem, parseGraphml } from './graphml-document.ts'
-import { type FileEdge, type FileHost, topologyOfFile } from './links-of-file.ts'
+import { type FileEdge, type FileGraph, type FileHost, topologyOfFile } from './links-of-file.ts'
 
 /** Options of `readGraphml`. */
 export interface GraphmlOptions {
@@ -40,8 +40,13 @@ const knownAttributes = { latency: true, bandwidth: true, x: true, y: true, name
 export function readGraphml(content: string | Uint8Array, options: GraphmlOptions): Topology {
   checkReader('readGraphml', options, known)
   checkOptions('readGraphml, attributes', options.attributes ?? {}, knownAttributes)
+  const { hosts, edges } = graphOfDocument(parseGraphml(readText(content, options.file), options.file), options)
+  return topologyOfFile(hosts, edges, options.defaults ?? {})
+}
+
+/** The hosts and edges of a graph, which may have been written as GraphML, GML or node-link JSON. */
+export function graphOfDocument(document: GraphmlDocument, options: GraphmlOptions): FileGraph {
   const { file, defaults = {}, units = {} } = options
-  const document = parseGraphml(readText(content, file), file)
   refuseDuplicates(document.items)
   const names = namesIn(document, file, options.attributes)
 
@@ -95,7 +100,7 @@ export function readGraphml(content: string | Uint8Array, options: GraphmlOption
   if (nodes.length === 0) throw new TopologyFileError(`${file}: the graph has no node, expected at least one.`)
   const called = hostNames(nodes)
   const hosts = nodes.map((node, index) => ({ ...node, name: called[index]! }))
-  return topologyOfFile(hosts, edges, defaults)
+  return { hosts, edges }
 }
 
 /** Ids of edges may be there twice: NetworkX counts those between two nodes from 0, and nothing asks for them. */

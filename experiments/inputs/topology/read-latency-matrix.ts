@@ -41,8 +41,15 @@ export interface LatencyMatrix {
  */
 export function readLatencyMatrix(content: string | Uint8Array, options: LatencyMatrixOptions): LatencyMatrix {
   checkReader('readLatencyMatrix', options, known)
+  return squareMatrix(readText(content, options.file), options, false)
+}
+
+/** Whether a cell marks a measurement that is missing: it is empty, negative, or a word such as NA. */
+export const isGap = (cell: string): boolean => /^(?:-*|-\d*\.?\d+|\?|#?n\/?a|nan|null|none)$/i.test(cell)
+
+/** @param allowsGaps whether entries may be missing; they become NaN */
+export function squareMatrix(text: string, options: LatencyMatrixOptions, allowsGaps: boolean): LatencyMatrix {
   const { file, units, unit = units?.latency } = options
-  const text = readText(content, file)
   const [header, ...lines] = withNames(readRows(text, file, { spaces: true }), file)
   if (header === undefined || header.cells.length < 2)
     throw new TopologyFileError(`${file}: expected a header with the names of the columns, then a line for each row.`)
@@ -66,13 +73,16 @@ export function readLatencyMatrix(content: string | Uint8Array, options: Latency
           'Expected the names of the columns again in the first cells of the rows.',
       )
     if (rows[index] !== undefined) throw new TopologyFileError(`${where}: the row appears twice.`)
-    if (entries.length > names.length)
+    // Only a lower triangle may have short rows: in any other, the entries could belong to other columns.
+    const isShort = entries.length < names.length && entries.length !== index && entries.length !== index + 1
+    if (entries.length > names.length || (allowsGaps && isShort))
       throw new TopologyFileError(
         `${where}: ${entries.length} entries, expected one for each of ${names.length} columns.`,
       )
     rows[index] = Float64Array.from(names, (column, j) => {
       const entry = entries[j] ?? ''
       const place = `${where}, column "${column}"`
+      if (allowsGaps && isGap(entry)) return NaN
       if (entry !== '') {
         const value = readQuantity(entry, 's', bareUnit, place)
         if (value >= 0) return value
@@ -88,18 +98,40 @@ export function readLatencyMatrix(content: string | Uint8Array, options: Latency
   return { names, rows }
 }
 
-/** A matrix without names is one of numbers alone, its first row too. */
+/** Whether a cell is an entry of a matrix, and not a name. */
+export const isEntry = (cell: string): boolean => isGap(cell) || isValue(cell)
+
+/** Whether the first row names the columns of a square of entries, whose rows have no names. */
+export function hasNamesOnTop([first, ...rows]: readonly TableRow[]): boolean {
+  if (first?.cells.length !== rows.length || first.cells.includes('')) return false
+  // Numbers are taken for names only above an empty diagonal.
+  if (first.cells.every(isValue)) return rows.every(({ cells }, i) => isGap(cells[i] ?? '') || Number(cells[i]) === 0)
+  return rows.every(({ cells }) => cells.length <= rows.length && cells.slice(0, 2).every(isEntry))
+}
+
+/** Gives a matrix its corner cell and the names of its rows and columns, where it lacks them. */
 function withNames(table: TableRow[], file: string): TableRow[] {
-  const [first] = table
-  if (first === undefined || first.cells.length < 2 || !first.cells.every(isValue)) return table
-  const names = first.cells.map((_, index) => String(index))
-  if (table.length !== names.length)
+  const [first, ...others] = table
+  if (first === undefined || first.cells.length < 2) return table
+  const isOnTop = hasNamesOnTop(table)
+  // A corner such as "-" may stand before columns that are named by numbers.
+  const hasCorner = !isValue(first.cells[0]!) && others.every(({ cells }) => first.cells.includes(cells[0]!, 1))
+  const isUnnamed = first.cells[0] !== '' && !hasCorner && first.cells.every(isEntry)
+  if (!isOnTop && !isUnnamed) {
+    // R writes no corner cell.
+    const { length } = first.cells
+    const lacksCorner = others.length === length && others.every(({ cells }) => cells.length === length + 1)
+    return lacksCorner ? [{ ...first, cells: ['', ...first.cells] }, ...others] : table
+  }
+  const names = isOnTop ? first.cells : first.cells.map((_, index) => String(index))
+  const rows = isOnTop ? others : table
+  if (rows.length !== names.length)
     throw new TopologyFileError(
       `${file}: ${table.length} rows of numbers and ${names.length} columns, expected a square matrix, or row and column names.`,
     )
   return [
     { cells: ['', ...names], line: first.line },
-    ...table.map(({ cells, line }, index) => ({ cells: [names[index]!, ...cells], line })),
+    ...rows.map(({ cells, line }, index) => ({ cells: [names[index]!, ...cells], line })),
   ]
 }
 

@@ -38,7 +38,7 @@ export class Layout {
   private readonly routes = new Map<number, Route>()
 
   constructor(sim: Simulation, s: NetworkSettings) {
-    const { names, latencies, ends = [...names.keys()] } = s.sites
+    const { names, latencies, within, ends = [...names.keys()] } = s.sites
     const siteOf = new Int32Array(s.hosts)
     this.siteOf = siteOf
     this.upload = new Float64Array(s.hosts)
@@ -60,10 +60,14 @@ export class Layout {
     this.routing = new ShortestPaths(this.topology, { ties: 'spread' })
     const access = 2 * s.accessLatency
     this.hasLatency =
-      access + (s.latency?.mean ?? 0) > 0 || latencies !== undefined || this.topology.latency.some((time) => time > 0)
+      access + (s.latency?.mean ?? 0) > 0 ||
+      (latencies ?? within) !== undefined ||
+      this.topology.latency.some((time) => time > 0)
     this.besideLinks = latencies
       ? (from, to) => access + latencies[siteOf[from]!]![siteOf[to]!]!
-      : drawnByPair(s.latency, access, s.hosts, sim.stream('network.latency'))
+      : within
+        ? (from, to) => access + (siteOf[from] === siteOf[to] ? within[siteOf[from]!]! : 0)
+        : drawnByPair(s.latency, access, s.hosts, sim.stream('network.latency'))
   }
 
   /** The one-way latency between two hosts now, s; Infinity if there is no way. */

@@ -3,7 +3,7 @@
  * with its runs as JSON in base units. So the same data give the same runs, however they were saved.
  */
 import { Simulation, type Topology, topologies, TopologyBuilder } from '../../../engine/index.ts'
-import { fileValue, readSites, textOfValue, valueForm } from '../data/input-texts.ts'
+import { fileValue, type InputFile, readSites, textOfValue, valueForm } from '../data/input-texts.ts'
 import { define, type Parameter, type PlainValue } from '../parameters/parameter.ts'
 import { didYouMean } from '../values/suggest.ts'
 import { readOrRefuse, ValueProblem } from '../values/value-problem.ts'
@@ -23,6 +23,8 @@ export interface Sites {
   /** `latencies[i][j]` is the one-way latency from site i to site j, s. */
   readonly latencies?: readonly (readonly number[])[]
   readonly links?: readonly SiteLink[]
+  /** Beside `links`: the one-way latency between two hosts of each site, s. Default: 0. */
+  readonly within?: readonly number[]
   /** The sites that get hosts unless others are named: not the routers. Default: all. */
   readonly ends?: readonly number[]
 }
@@ -148,6 +150,9 @@ function sitesOf(value: string): Sites {
   return sites
 }
 
+/** The value of each file that was read: a study names it many times, and it is hashed once. */
+const values = new WeakMap<InputFile, string>()
+
 const inline = /^([^{]+) (\{"names":.*\})$/
 
 /** A value of `sitesParameter` that carries its file, for a page, which cannot read one. */
@@ -161,7 +166,7 @@ export function sitesParameter(kind: 'matrix' | 'topology', doc: string): Parame
   const expects =
     kind === 'matrix'
       ? 'the path of a CSV file that exists, or none'
-      : `the path of an edge list or a GraphML file that exists, one of ${forms.join(', ')}, or none`
+      : `the path of an edge list or a GraphML, GML or JSON file that exists, one of ${forms.join(', ')}, or none`
   const parse = (input: unknown): PlainValue => {
     if (typeof input !== 'string' || input.trim() === '') throw new ValueProblem(input, expects)
     const [, name, text] = inline.exec(input) ?? []
@@ -169,8 +174,8 @@ export function sitesParameter(kind: 'matrix' | 'topology', doc: string): Parame
     if (input === 'none' || valueForm.test(input)) return input
     const generator = kind === 'topology' ? generatorIn(input.trim()) : undefined
     if (generator !== undefined) return formOf(...generator)
-    const file = readOrRefuse(input, `a ${kind} as in docs/studies/own-network.md`, () => readSites(input, kind))
-    if (file !== undefined) return fileValue(file)
+    const file = readOrRefuse(input, `a ${kind} as in docs/studies/network-files.md`, () => readSites(input, kind))
+    if (file !== undefined) return values.get(file) ?? values.set(file, fileValue(file)).get(file)!
     const meant = kind === 'topology' ? didYouMean(input.split('(')[0]!, Object.keys(generators)) : ''
     throw new ValueProblem(input, meant === '' ? expects : `${expects}.${meant.slice(0, -1)}`)
   }

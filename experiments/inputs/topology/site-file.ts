@@ -1,0 +1,90 @@
+/** A file of sites with the words after its path, and what the readers of matrices and of topologies both make of them. */
+import { list } from '../../../analysis/methods/words.ts'
+import { excerpt, tellOfFile } from '../../../models/contract/data/input-texts.ts'
+import { parseQuantity } from '../../../models/contract/values/quantity.ts'
+import { caught, ValueProblem } from '../../../models/contract/values/value-problem.ts'
+import { type FileUnits, TopologyFileError, unitInName } from './file-place.ts'
+
+/** Light in glass fibre, s/km. @source ITU-T G.114 (2003), table A.1 */
+export const secondsPerKm = 5e-6
+
+/** The words that may follow the path of each kind of file, beside units and the name of a column. */
+export const keywords = {
+  matrix: ['round-trip', 'one-way', 'km', 'drop-gaps', 'fill-gaps'],
+  topology: ['round-trip', 'one-way', 'km', 'largest-component'],
+} as const
+
+export type Keyword = (typeof keywords)[keyof typeof keywords][number]
+
+export interface SiteFile {
+  /** Its path. */
+  readonly file: string
+  /** Its path with the words after it, for messages that propose one more. */
+  readonly given: string
+  readonly text: string
+  readonly units: FileUnits
+  readonly words: ReadonlySet<Keyword>
+  /** The column or attribute of the latencies, if the user has chosen one. */
+  readonly column: string | undefined
+}
+
+export type Pattern = Pick<RegExp, 'test'>
+
+/** Also within a name such as avgRtt. */
+export const roundTrip: Pattern = {
+  test: (text: string): boolean =>
+    /(?<![a-z])(?:rtts?|pings?|round[ _-]?trips?)(?![a-z])/i.test(text.replace(/(?<=[a-z])(?=R|Ping)/g, ' ')),
+}
+
+/** The factor that turns the numbers of a file into one-way latencies. @param heading what it calls them */
+export function latencyFactor({ file, given, words }: SiteFile, heading: string): number {
+  if (words.has('km')) return secondsPerKm
+  if (words.has('round-trip') || words.has('one-way')) return words.has('round-trip') ? 0.5 : 1
+  const isOneWay = /one[ _-]?way|rtt ?\/ ?2/i.test(heading)
+  if (!isOneWay && roundTrip.test(heading)) {
+    tellOfFile(`${file} has round trips by its heading, so half of each is taken for one way.`)
+    return 0.5
+  }
+  if (roundTrip.test(isOneWay ? heading : file))
+    tellOfFile(
+      `${file} is read as one-way latencies. Write "${given} round-trip" to halve them, or "${given} one-way".`,
+    )
+  return 1
+}
+
+/** Warns if a unit after the path overrides another in a heading. */
+export function checkUnit(file: string, heading: string, base: 's' | 'bit/s', given: string | undefined): void {
+  const own = caught(TopologyFileError, () => unitInName(heading, base, [], file, { required: true }))
+  if (given === undefined || typeof own !== 'string' || own === '') return
+  const sizeOf = (unit: string): unknown => caught(ValueProblem, () => parseQuantity(`1 ${unit}`, base))
+  if (own !== given && sizeOf(own) !== sizeOf(given))
+    tellOfFile(`${file} is read in ${given}, as written after its path, although its heading says "${heading}".`)
+}
+
+/** Some names from a file, as a message shows them. */
+export function someNames(names: readonly string[]): string {
+  const shown = names.slice(0, 12).map((name) => `"${excerpt(name)}"`)
+  return list(names.length > shown.length ? [...shown, `${names.length - shown.length} more`] : shown)
+}
+
+/** @param what is limited, in the plural @throws TopologyFileError if there are too many */
+export function checkLimit(file: string, count: number, limit: number, what: string): void {
+  if (count > limit)
+    throw new TopologyFileError(`${file} is too large: it has more than ${limit} ${what}, which is the limit.`)
+}
+
+/** Counts the matches of a global pattern, but stops once there are more than `most`. */
+export function countOf(text: string, pattern: RegExp, most: number): number {
+  let count = 0
+  for (const matches = text.matchAll(pattern); count <= most && !matches.next().done;) count++
+  return count
+}
+
+/** Counts the lines that are neither empty nor comments, but stops once there are more than `most`. */
+export const countRows = (text: string, most: number): number => countOf(text, /^(?![ \t]*#)[ \t,;]*[^\s,;]/gm, most)
+
+/** Where the line ends that has some position of a text, with its line break. */
+export const endOfLine = (text: string, position: number): number => text.indexOf('\n', position) + 1 || text.length
+
+/** The first lines of a text, by which its layout is recognised. */
+export const headOf = (text: string): string => text.slice(0, endOfLine(text, 200_000))

@@ -1,0 +1,170 @@
+/** Makes the edges of a file into the links of a topology, and warns where they may have been meant otherwise. */
+import { many } from '../../../analysis/methods/words.ts'
+import { latencyOf, ShortestPaths, type Topology } from '../../../engine/index.ts'
+import { tellOfFile } from '../../../models/contract/data/input-texts.ts'
+import {
+  largest,
+  linksOf,
+  siteBuilder,
+  type SiteLink,
+  type Sites,
+  unstated,
+} from '../../../models/contract/network/sites.ts'
+import { TopologyFileError } from './file-place.ts'
+import { type FileGraph, topologyOfFile } from './links-of-file.ts'
+import { checkLimit, secondsPerKm, type SiteFile, someNames } from './site-file.ts'
+
+/** @param advice how else the links could get their latencies */
+export function sitesOfLinks(
+  { hosts, edges, advice }: FileGraph & { readonly advice?: string },
+  source: SiteFile,
+): Sites {
+  const { file, given, words } = source
+  checkLimit(file, hosts.length, largest.sites, 'sites')
+  const offEarth = hosts.find(({ x = 0, y = 0 }) => Math.abs(x) > 360 || Math.abs(y) > 90)
+  const byLength = (from: number, _to: number, km: number): number => {
+    if (hosts[from]!.isOnEarth !== true || Number.isNaN(km)) return unstated
+    if (offEarth !== undefined)
+      throw new Error(
+        `the link has no latency, and the coordinates are not degrees: "${offEarth.name}" has the longitude ${offEarth.x} and the latitude ${offEarth.y}.${advice || ' Give each link a latency, or remove the coordinates.'}`,
+      )
+    tellOfFile(`${file}: links without a latency take 5 ms for each 1000 km between their ends.`)
+    return secondsPerKm * km
+  }
+  const topology = topologyOfFile(hosts, edges, { latency: byLength, bandwidth: unstated })
+  checkLimit(file, topology.links / 2, largest.links, 'links')
+  const names = hosts.map(({ name }) => name)
+  const within = latenciesWithin({ hosts, edges }, file)
+  const sites = { names, links: merged(linksOf(topology), names, file), ...(within.some(Boolean) && { within }) }
+  const kept = largestComponent(sites)
+  if (kept.length === names.length) return warnOfShortcuts(sites, file)
+  const isKept = new Set(kept)
+  const lost = names.filter((_, site) => !isKept.has(site))
+  if (!words.has('largest-component')) {
+    const [from, to] = cutOff(topology)
+    throw new TopologyFileError(
+      `${file} is in pieces: no route leads from "${names[from]}" to "${names[to]}". Join them, or write "${given} largest-component" to keep the largest piece, with ${kept.length} of the ${names.length} sites.`,
+    )
+  }
+  tellOfFile(`${file}: the largest piece has ${kept.length} of the ${names.length} sites, without ${someNames(lost)}.`)
+  return warnOfShortcuts(only(sites, kept), file)
+}
+
+/** The latency within each site: that of its loop, an edge from the site to itself. */
+function latenciesWithin({ hosts, edges }: FileGraph, file: string): number[] {
+  const loops = new Map<string, number>()
+  for (const { from, to, latency, bandwidth, where } of edges) {
+    if (from !== to) continue
+    if (bandwidth !== undefined)
+      tellOfFile(
+        `${file}: the bandwidth of an edge from a site to itself is not read. Use network.upload and network.download.`,
+      )
+    if (latency === undefined) continue
+    if (latency < 0) throw new TopologyFileError(`${where}: a latency of ${latency} s, expected a number >= 0.`)
+    const before = loops.get(from) ?? latency
+    if (before !== latency)
+      tellOfFile(`${file} has several latencies within one site, and the least is taken. ${asMatrix}`)
+    loops.set(from, Math.min(before, latency))
+  }
+  return hosts.map(({ name, id = name }) => loops.get(id) ?? 0)
+}
+
+const asMatrix = 'If the file lists measurements between sites, name it under "matrix".'
+
+/** Parallel links of equal latency become one with their total bandwidth: a route takes only one link. */
+function merged(links: readonly SiteLink[], names: readonly string[], file: string): SiteLink[] {
+  const byEnds = new Map<string, SiteLink>()
+  const pairs = new Set<string>()
+  const [unequal, blank]: [SiteLink[], SiteLink[]] = [[], []]
+  for (const link of links) {
+    const [from, to, ...ways] = link[0] > link[1] && link[3] ? ([link[1], link[0], link[3], link[2]] as const) : link
+    const key = String([from, to, ...ways.map((way) => way![0])])
+    const before = byEnds.get(key)?.slice(2) as typeof ways | undefined
+    if (before === undefined && pairs.has(`${from} ${to}`)) unequal.push(link)
+    if (before !== undefined && [...before, ...ways].some((way) => way![1] === null)) blank.push(link)
+    pairs.add(`${from} ${to}`)
+    const sums = ways.map((way, i) => {
+      const known = [way![1], before?.[i]![1]].filter((bandwidth) => typeof bandwidth === 'number')
+      return [way![0], known.length === 0 ? null : known.reduce((a, b) => a + b)] as const
+    })
+    byEnds.set(key, [from, to, ...sums] as unknown as SiteLink)
+  }
+  const some = (found: readonly SiteLink[]): string =>
+    `${file} has ${many(found.length, 'parallel link')}, such as between ${names[found[0]![0]]} and ${names[found[0]![1]]},`
+  if (unequal.length > 0)
+    tellOfFile(`${some(unequal)} of another latency. Routes take only the fastest link. ${asMatrix}`)
+  if (blank.length > 0)
+    tellOfFile(
+      `${some(blank)} without a bandwidth. Such a link is left out; give it a bandwidth to add it to the others.`,
+    )
+  return [...byEnds.values()]
+}
+
+/** Links between most pairs of sites may be measurements, which routes should not improve on. */
+function warnOfShortcuts(sites: Sites, file: string): Sites {
+  const { names, links = [] } = sites
+  const isDense = 4 * links.length > names.length * (names.length - 1)
+  if (!isDense || links.some(([, , [latency, bandwidth]]) => latency === null || bandwidth !== null)) return sites
+  const topology = siteBuilder(sites, 0, Infinity).build()
+  const routing = new ShortestPaths(topology)
+  const slow = links.find(([from, to, [latency]]) => {
+    const path = routing.path(from, to)
+    return path.length > 1 && latencyOf(topology, path) < 0.99 * latency!
+  })
+  if (slow !== undefined)
+    tellOfFile(
+      `${file}: the route from ${names[slow[0]]} to ${names[slow[1]]} is faster through other sites than over their own link. ${asMatrix}`,
+    )
+  return sites
+}
+
+/** The largest set of sites that can all reach each other, in ascending order. */
+function largestComponent({ names, links = [] }: Sites): number[] {
+  const [forward, backward] = [names.map((): number[] => []), names.map((): number[] => [])]
+  for (const [a, b, , back] of links)
+    for (const [from, to] of back
+      ? ([
+          [a, b],
+          [b, a],
+        ] as const)
+      : ([[a, b]] as const)) {
+      forward[from]!.push(to)
+      backward[to]!.push(from)
+    }
+  const left = new Set(names.keys())
+  const reached = (start: number, next: readonly number[][], among: ReadonlySet<number>): Set<number> => {
+    const found = new Set([start])
+    for (const site of found) for (const other of next[site]!) if (among.has(other)) found.add(other)
+    return found
+  }
+  let best = new Set<number>()
+  for (const site of left) {
+    const component = reached(site, backward, reached(site, forward, left))
+    for (const member of component) left.delete(member)
+    if (component.size > best.size) best = component
+  }
+  return [...best].sort((a, b) => a - b)
+}
+
+/** A topology with only some of its sites. */
+function only({ names, links = [], within = [] }: Sites, kept: readonly number[]): Sites {
+  const numbers = new Map(kept.map((site, i) => [site, i]))
+  return {
+    names: kept.map((site) => names[site]!),
+    links: links
+      .filter(([from, to]) => numbers.has(from) && numbers.has(to))
+      .map(([from, to, ...ways]): SiteLink => [numbers.get(from)!, numbers.get(to)!, ...ways]),
+    ...(kept.some((site) => within[site]) && { within: kept.map((site) => within[site]!) }),
+  }
+}
+
+/** Two sites with no route from the first to the second, in a topology that is in pieces. */
+function cutOff(topology: Topology): [number, number] {
+  const routing = new ShortestPaths(topology, { by: 'hops' })
+  const others = Array.from({ length: topology.hosts - 1 }, (_, i) => i + 1)
+  const pairs = others.flatMap((site): [number, number][] => [
+    [site, 0],
+    [0, site],
+  ])
+  return pairs.find(([from, to]) => routing.nextLink(from, to) < 0)!
+}
