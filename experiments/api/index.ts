@@ -28,6 +28,7 @@ import {
   type StudyObject,
   studyOfSetting,
 } from './experiment.ts'
+import { withFileWarnings } from './file-warnings.ts'
 import type { MeasuredReader, Results } from './results.ts'
 import type { VariantStudy } from '../study/variants/read-variants.ts'
 
@@ -69,11 +70,11 @@ export async function sweep<P extends Parameters, M extends Metrics>(
     throw new RangeError(
       `jobs = ${jobs}: a policy that is passed as a function runs in this thread; give the path of its file.`,
     )
-  const study = typeof given === 'string' ? await loadWholeStudy(given) : await readObject(given)
+  const study = await withFileWarnings(() => (typeof given === 'string' ? loadWholeStudy(given) : readObject(given)))
   const executorOf = async ({ model }: Study): Promise<Executor> =>
     jobs === 1 ? inThisThread((spec) => recordOf(async () => model, spec)) : threads(jobs)
   if ('variants' in study) return await experimentOfVariants(study, executorOf, options)
-  const measured = await measuredReader(study)
+  const measured = await withFileWarnings(() => measuredReader(study))
   return await experiment(study, await executorOf(study), options, measured)
 }
 

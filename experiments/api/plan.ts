@@ -5,6 +5,7 @@ import { answerOf, plan as makePlan } from '../questions/plan/plan.ts'
 import type { PlanAnswer, Sizes } from '../questions/plan/plan-answer.ts'
 import { readLasting, readLoad } from '../questions/plan/load.ts'
 import { scenarioOf } from '../questions/plan/scenario.ts'
+import { withFileWarnings } from './file-warnings.ts'
 
 /** Options of `plan`: see docs/systems/planning.md. */
 export interface PlanQuestion {
@@ -56,11 +57,13 @@ const names: OptionNames<PlanQuestion> = {
 export async function plan(study: string, options: PlanQuestion): Promise<PlanAnswer> {
   checkOptions('plan', options, names)
   const { load, for: lasts, jobs = 1, ...others } = options
-  const scenario = await scenarioOf(study, {
-    ...others,
-    load: load === undefined ? undefined : readLoad(load),
-    lasts: lasts === undefined ? undefined : readLasting(lasts),
-  })
+  const scenario = await withFileWarnings(() =>
+    scenarioOf(study, {
+      ...others,
+      load: load === undefined ? undefined : readLoad(load),
+      lasts: lasts === undefined ? undefined : readLasting(lasts),
+    }),
+  )
   const { threadExecutor } = await import('../run/executor/threads.ts')
   const executor = threadExecutor({ jobs, ...limitsOf({}, scenario.setting.rules.limits), keep: true })
   try {

@@ -2,6 +2,7 @@ import type { Settings } from '../../analysis/command-line.ts'
 import { checkOptions, type OptionNames } from '../../engine/index.ts'
 import type { RareAnswer } from '../questions/rare/run/answer.ts'
 import type { RareChoices } from '../questions/rare/run/request.ts'
+import { withFileWarnings } from './file-warnings.ts'
 
 /** Options of `rare`: see docs/systems/rare-events.md. */
 export interface RareOptions extends RareChoices {
@@ -52,7 +53,7 @@ export async function rare(subject: string, options: RareOptions): Promise<RareA
     import('../questions/rare/run/subject.ts'),
     import('../questions/rare/run/workers.ts'),
   ])
-  const study = await loadSubject(subject, set)
+  const study = await withFileWarnings(() => loadSubject(subject, set))
   const answers = await ask(study, requestOf(study, options), { performer: workers(jobs), signal })
   signal?.throwIfAborted()
   if (answers.every(({ problem }) => problem !== undefined)) throw new Error(answers[0]!.problem)
