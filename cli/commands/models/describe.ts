@@ -2,7 +2,7 @@
  * Commands about models: `list` and `describe` show them, `validate` checks their claims, and `new` and `init` write a
  * model or a whole project from the templates in `skeleton.ts`. `new` also copies a bundled model (`copy-model.ts`), and
  * writes a policy (`policy-skeleton.ts`).
- * `describe` loads `describe-formulas.ts` and `describe-code.ts` only when it needs them.
+ * `describe` loads `describe-formulas.ts`, `describe-network.ts` and `describe-code.ts` only when it needs them.
  * @module
  */
 import { commandLine } from '../../../analysis/command-line.ts'
@@ -23,7 +23,7 @@ export function addDescribe(program: Command): void {
     .description('show the parameters and metrics of a model or part, and the answer by formula of a system')
     .option(
       '--set <name=value...>',
-      'for a system: parameter values for its answer, also of those that its study varies',
+      'parameter values for the answer of a system, also of those that its study varies, or the network of a model',
       [],
     )
     .option(
@@ -37,6 +37,7 @@ export function addDescribe(program: Command): void {
       ['meanwhile describe code', 'keys and metrics of a box that runs your own code'],
       ['meanwhile describe my-system.yaml', 'how the parts of a system call each other, and its answer by formula'],
       ['meanwhile describe my-system.yaml --set web.servers=8', 'the answer with another value'],
+      ['meanwhile describe p2p/chord --set network.topology=transit-stub', 'sites, links and latencies of a network'],
     ])
     .action(describe)
 }
@@ -53,7 +54,8 @@ async function describe(given: string, options: { set: string[]; all?: boolean }
       `--set changes the answer by formula of a system, and ${given} has none. To simulate a model with other values, use meanwhile run.`,
     )
   }
-  if (facts !== undefined && facts.system === undefined) {
+  const setsNetwork = Object.keys(set).some((name) => name.startsWith('network.'))
+  if (facts !== undefined && facts.system === undefined && !setsNetwork) {
     refuseSet()
     return printModel({ given, all, name: given }, facts)
   }
@@ -62,11 +64,12 @@ async function describe(given: string, options: { set: string[]; all?: boolean }
   const { UnknownModelError } = await import('../../../models/catalogue/registry.ts')
   const { factsOf } = await import('../../../models/catalogue/facts.ts')
   const { describing } = await import('../../../experiments/study/files/library.ts')
-  const study = await studyWithSystem(given, set, describing)
+  const study = await studyWithSystem(given, set, describing, true)
   if (study !== undefined) {
     const { withFormulas, withSet } = await import('./describe-formulas.ts')
     const { variant: _, ...values } = set
     const asked = withSet(study, study.source.variant === undefined ? set : values)
+    if (study.content.system === undefined) return (await import('./describe-network.ts')).describeNetworks(asked)
     const { studyDoubts } = await import('../../../experiments/study/doubts.ts')
     studyDoubts(asked).forEach(warn)
     const described = withFormulas(factsOf(study.model, [], study.description), asked)
@@ -84,6 +87,8 @@ async function describe(given: string, options: { set: string[]; all?: boolean }
     refuseSet()
     return given === 'code' ? (await import('./describe-code.ts')).describeCode() : describePart(given, all, error)
   }
+  if (setsNetwork && known.model.network !== undefined)
+    return (await import('./describe-network.ts')).describeNetworks(await singleRun(given, { parameters: set }))
   const own = facts ?? factsOf(known.model, await known.claims())
   const { hasFormulas } = await import('../../../experiments/study/design/has-formulas.ts')
   if (!hasFormulas(known.model)) {
