@@ -238,6 +238,10 @@ describe('a matrix', () => {
     )
   })
 
+  it('takes "min" for minutes if no column has that name', () => {
+    expect(read('matrix', ',Earth,Mars\nEarth,0,12\nMars,12,0\n', 'min').latencies![0]).toEqual([0, 720])
+  })
+
   it('warns of latencies that are too long for their unit to be right', () => {
     expect(read('matrix', 'a b 20000\n', 'ms').warnings).toMatch(/such as 20 s. Check their unit/)
   })

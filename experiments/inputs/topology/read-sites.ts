@@ -42,7 +42,7 @@ export function readSiteFile(
   const file = path.join(' ')
   const sites = caught(TopologyFileError, () => {
     const plain = readText(text, file).replace(/\r\n?/g, '\n')
-    return sitesIn({ file, given: given.trim(), text: plain, ...wordsOf(after, kind) }, kind)
+    return sitesIn({ file, given: given.trim(), text: plain, ...wordsOf(after, kind, plain) }, kind)
   })
   if (sites instanceof TopologyFileError)
     throw new RangeError((sites instanceof NeedsOption ? sites.problem : sites.message).replace(/[^"]{400,}/g, excerpt))
@@ -53,17 +53,18 @@ export function readSiteFile(
   return { name: file.replace(/^.*[/\\]/, ''), text: JSON.stringify({ ...sites, names }) }
 }
 
-function wordsOf(after: readonly string[], kind: Kind): Pick<SiteFile, 'units' | 'words' | 'column'> {
+function wordsOf(after: readonly string[], kind: Kind, text: string): Pick<SiteFile, 'units' | 'words' | 'column'> {
   const units: FileUnits = { required: true }
   const words = new Set<Keyword>()
   const column: string[] = []
+  // "min" means minutes, unless the file has a column or an attribute of that name, as beside avg and max.
+  const isMinAColumn = /(?:^|[,;\t"]|[a-z] +)min(?:[,;\t" ]|$)/im.test(headOf(text))
   for (const word of after) {
     const keyword = keywords[kind].find((one) => one === word)
     if (keyword !== undefined) words.add(keyword)
     else if (Object.values<readonly string[]>(keywords).flat().includes(word))
       throw new TopologyFileError(`"${word}" does not apply to a ${kind}, which takes ${list(keywords[kind])}.`)
-    // Beside avg and max, "min" is a column.
-    else if (isUnit(word, 's') && word !== 'min') units.latency ??= word
+    else if (isUnit(word, 's') && !(word === 'min' && isMinAColumn)) units.latency ??= word
     else if (isUnit(word, 'bit/s')) units.bandwidth ??= word
     else if (word !== '') column.push(word)
   }

@@ -181,7 +181,7 @@ function linksProblem(use: NetworkUse, s: NetworkSettings, set: readonly string[
       return `${name} has no effect: ${links === undefined ? 'it needs network.topology' : 'the topology has a value for every link'}.`
   const open = s.linkLatency === undefined ? lacking(0) : undefined
   if (open !== undefined)
-    return `network.topology has no latency for the link between ${names[open[0]]} and ${names[open[1]]}: give network.linkLatency.`
+    return `network.topology has no latency for the link between ${names[open[0]]} and ${names[open[1]]}: give network.linkLatency, or name the column of a file's latencies after its path.`
   if (s.routes === 'equal-cost' && links === undefined)
     return 'network.routes has no effect: it needs network.topology.'
   if (s.packetLoss > 0 && levelOf(use, s) !== 'packets')

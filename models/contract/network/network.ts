@@ -106,11 +106,11 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
     this.hosts = s.hosts
     this.settings = s
     this.use = use
-    const layout = (this.layout = new Layout(sim, s))
-    const equalCost = (this.equalCost = s.routes === 'equal-cost' ? new EqualCostRoutes(sim, layout) : undefined)
+    this.layout = new Layout(sim, s)
+    this.equalCost = s.routes === 'equal-cost' ? new EqualCostRoutes(sim, this.layout) : undefined
     this.faults = s.loss > 0 || s.faults.length > 0 || level === 'packets' ? this.faultLayer() : undefined
     const faults = s.faults.some(({ kind }) => kind !== 'loss') ? this.faults!.traffic : undefined
-    this.level = levels[level]({ sim, settings: s, layout, faults, equalCost })
+    this.level = levels[level]({ sim, settings: s, layout: this.layout, faults, equalCost: this.equalCost })
     if (faults !== undefined) faults.onChange = () => this.level.faultsChange()
     this.sent = sim.counter('network.bytesSent')
     this.betweenSites = sim.counter('network.bytesBetweenSites')

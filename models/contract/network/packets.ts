@@ -54,7 +54,8 @@ export class Packets implements Level {
       s.linkLatency ?? 0,
       s.linkBandwidth,
     )
-    const first = (this.first = builder.addHosts(s.hosts))
+    const first = builder.addHosts(s.hosts)
+    this.first = first
     for (let host = 0; host < s.hosts; host++) {
       const [up, down] = [layout.upload, layout.download].map((rates) => ({ latency: 0, bandwidth: rates[host]! }))
       builder.connect(first + host, this.routerOf(host), up!, down!)
