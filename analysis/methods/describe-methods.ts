@@ -101,8 +101,7 @@ function networks(manifests: readonly Manifest[]): string[] {
   const stated = manifests.map(({ study, design: { fixed = {} } }) =>
     study.parameters.flatMap(({ name, unit }) => {
       const value = String(fixed[name] ?? 'none').replace(/@[0-9a-f]{16}$/, '')
-      const hasPackets = fixed['network.level'] === 'packets' || Number(fixed['network.packetLoss']) > 0
-      const isIdle = name === 'network.queue' && !hasPackets
+      const isIdle = name === 'network.queue' && fixed['network.level'] !== 'packets'
       if (!name.startsWith('network.') || unsaid.has(value) || isIdle) return []
       const isQuantity = typeof fixed[name] === 'number' && unit !== '1'
       return `${name.slice('network.'.length)} ${value}${isQuantity ? ` ${unit}` : ''}`

@@ -85,10 +85,10 @@ const differ = (a: Fate | undefined, b: Fate | undefined, margin: number): boole
 /** A further site sends to the others. Its distance is stated as a link, an access link, a constant jitter or a delay fault. */
 function oneLatency(random: RandomStream): string[] {
   const links = randomLinks(random)
-  const [sender, distance] = [sitesOf(links), random.uniform(0.005, 0.1)]
+  const [sender, distance] = [sitesOf(links), random.uniform(0.005, random.bernoulli(0.2) ? 0.8 : 0.1)]
   const joined = (latency: number): SiteLink[] => [...links, [0, sender, [latency, 1e15], [latency, 1e15]]]
   const messages = range(4).map((i) => ({
-    at: 10 * i + random.uniform01(),
+    at: 100 * i + random.uniform01(),
     from: sender,
     to: random.integer(0, sender - 1),
     bytes: random.bernoulli(0.3) ? random.integer(0, 1460) : random.integer(1461, 300_000),

@@ -54,6 +54,8 @@ export class PacketTcp {
   /** Segment after the last one of the present object. */
   private endOfObject = 0
   private done: Once<void> | undefined = undefined
+  /** When the segment that arrived last was sent, s. */
+  private echo = NaN
   private over = false
 
   constructor(carrier: Carrier, options: PacketTcpOptions) {
@@ -119,10 +121,10 @@ export class PacketTcp {
   }
 
   /** @internal A packet has arrived. @param number the step for ASK and ANSWER, otherwise a segment number */
-  arrived(kind: number, number: number, first = 0, last = -1): void {
+  arrived(kind: number, number: number, first = 0, last = -1, stamp = NaN): void {
     if (this.over) return
-    if (kind === SEGMENT) return this.gotSegment(number)
-    if (kind === ACK) return this.sender.acknowledged(number, first, last)
+    if (kind === SEGMENT) return this.gotSegment(number, stamp)
+    if (kind === ACK) return this.sender.acknowledged(number, first, last, stamp)
     if (kind === ANSWER) return this.gotAnswer(number)
     if (number <= this.setUpSteps) return this.send(ANSWER, number)
     // A repeated request. If `serve` may delay the object, confirm the request, so that the client stops repeating it.
@@ -195,7 +197,8 @@ export class PacketTcp {
     else if (step === this.setUpSteps) this.finish()
   }
 
-  private gotSegment(segment: number): void {
+  private gotSegment(segment: number, stamp: number): void {
+    this.echo = stamp
     // Some segment of the object has come, so the request has.
     if (segment >= this.endOfObject - segmentsOf(this.objectBytes, this.settings.mss)) this.stopAsking()
     const { next } = this.receiver
@@ -232,6 +235,7 @@ export class PacketTcp {
     packet.number = number
     packet.first = this.receiver.first
     packet.last = this.receiver.last
+    packet.stamp = kind === ACK ? this.echo : this.sim.now
     const { client, server, mss, headerBytes } = this.settings
     let bytes = headerBytes
     if (kind === ASK && number > this.setUpSteps) bytes += this.requestBytes
@@ -252,6 +256,8 @@ class TcpPacket implements Arrival {
   /** The segments that an acknowledgement selects. */
   first = 0
   last = -1
+  /** When it was sent, s; an acknowledgement echoes that of its segment. */
+  stamp = NaN
   private readonly connection: PacketTcp
   readonly dropped = (): void => void this.connection.idle.push(this)
 
@@ -260,8 +266,8 @@ class TcpPacket implements Arrival {
   }
 
   arrive(): void {
-    const { connection, kind, number, first, last } = this
+    const { connection, kind, number, first, last, stamp } = this
     connection.idle.push(this)
-    connection.arrived(kind, number, first, last)
+    connection.arrived(kind, number, first, last, stamp)
   }
 }

@@ -19,7 +19,7 @@ interface Flight {
 /**
  * The sending end of today's TCP, in segments: CUBIC with selective acknowledgements. A segment is lost once one that
  * was sent later has arrived (RACK), a probe finds losses at the tail, and recovery lowers the rate gradually (PRR).
- * @source RFC 2018 (1996); RFC 8985 (2021), sections 6 and 7; RFC 6937 (2013), as in tcp_cwnd_reduction of Linux
+ * @source RFC 2018 (1996); RFC 7323 (2014), section 4; RFC 8985 (2021), sections 6 and 7; RFC 6937 (2013), as in tcp_cwnd_reduction of Linux
  */
 export class SackSender {
   /** Window, segments; the sender uses its whole part. */
@@ -71,8 +71,11 @@ export class SackSender {
     if (this.timer === undefined) this.setTimer(Infinity)
   }
 
-  /** The receiver has all segments below `number`, and those from `first` to `last`. */
-  acknowledged(number: number, first = 0, last = -1): void {
+  /**
+   * The receiver has all segments below `number`, and those from `first` to `last`.
+   * @param echo when the segment that caused this acknowledgement was sent, s, as the timestamp option tells
+   */
+  acknowledged(number: number, first = 0, last = -1, echo = NaN): void {
     const advances = number > this.oldest
     let delivered = 0
     for (; this.oldest < number; this.oldest++)
@@ -82,6 +85,8 @@ export class SackSender {
       delivered += this.deliver(segment)
     }
     if (delivered === 0 && !advances) return
+    // A round trip beyond the time-out makes every segment a repeat, and Karn's rule would never measure it.
+    if (this.sim.now - echo > this.timeout()) this.measured(this.sim.now - echo)
     if (advances) [this.attempts, this.hasProbed] = [0, false]
     if (this.recovery !== undefined && this.oldest >= this.recoverUntil) {
       this.recovery = undefined
@@ -193,6 +198,13 @@ export class SackSender {
     this.transmit(segment)
   }
 
+  /** The time-out before any back-off, s. As in Linux, the minimum bounds the margin, and not the sum. */
+  private timeout(): number {
+    const { trip } = this
+    const { minTimeout } = this.options
+    return trip.smoothed + Math.max(4 * trip.deviation, minTimeout) || Math.max(FIRST_TIMEOUT, minTimeout)
+  }
+
   /** One timer serves reordering, the probe and the time-out. */
   private setTimer(overdueIn: number): void {
     const { sim, trip, flying } = this
@@ -200,8 +212,7 @@ export class SackSender {
     if (this.timer !== undefined) sim.cancel(this.timer)
     this.timer = undefined
     if (this.oldest === this.next) return
-    // As in Linux, the minimum bounds the margin, and not the sum.
-    let timeout = trip.smoothed + Math.max(4 * trip.deviation, minTimeout) || Math.max(FIRST_TIMEOUT, minTimeout)
+    let timeout = this.timeout()
     for (let i = 0; i < this.attempts && timeout < MAX_TIMEOUT; i++) timeout = Math.min(2 * timeout, MAX_TIMEOUT)
     const probeIn = 2 * trip.smoothed + (flying.size === 1 ? minTimeout : 0)
     if (overdueIn < Infinity) this.timer = sim.timeOut(overdueIn, () => this.proceed(0, false))

@@ -30,7 +30,7 @@ export function withNetwork(model: Model): Model {
     added: { ...model.added, ...Object.fromEntries(Object.entries(gained).map(([name, one]) => [name, one.default])) },
     dependsOn: {
       ...model.dependsOn,
-      'network.queue': [{ 'network.level': 'packets' }, { 'network.packetLoss': { not: 0 } }],
+      'network.queue': { 'network.level': 'packets' },
     },
     ...(theory && { theory: Object.fromEntries(formulas) }),
     ...(always && { always: (p) => (hasNetwork(p) ? {} : always(p)) }),

@@ -65,7 +65,11 @@ const keys = {
   queue: count(100, 'packets', 'Capacity of the drop-tail queue of each link, at the level of packets.'),
   place: placement('Sites of the hosts.'),
   faults: faultsIn(ofSites, { default: 'none', doc: 'Partitions, failed links, and slow or lossy sites.' }),
-  packetLoss: share(0, 'Probability that a packet is lost. TCP sends it again, and slows down.', { below: 1 }),
+  packetLoss: share(
+    0,
+    'Probability that a packet is lost, at the level of packets. TCP sends it again, and slows down.',
+    { below: 1 },
+  ),
   routes: choice(
     ['single', 'equal-cost'],
     'Whether all traffic between two sites takes one route, or each message and transfer one of the equally short ones.',
@@ -127,7 +131,6 @@ export function settingsOf(use: NetworkUse, p: Values): NetworkSettings {
 /** The level of detail that is used. */
 export function levelOf({ transfers }: NetworkUse, s: NetworkSettings): 'latency' | 'flows' | 'packets' {
   if (s.level !== 'auto') return s.level
-  if (s.packetLoss > 0) return 'packets'
   const isLimited = (s.sites.links ?? []).some(([, , ...ways]) =>
     ways.some((way) => (way![1] ?? s.linkBandwidth) < Infinity),
   )
@@ -169,7 +172,7 @@ function hostsProblem(use: NetworkUse, s: NetworkSettings, source: string): stri
   const wrong = s.roles.find((role) => !(Number.isInteger(role.count) && role.count >= 0))
   if (wrong !== undefined) return `${source}: the role ${wrong.name} has ${wrong.count} hosts; expected a whole number.`
   if (levelOf(use, s) === 'packets' && s.hosts > largest.hostsOfPackets)
-    return `network.level is packets, with ${s.hosts} hosts; the limit is ${largest.hostsOfPackets}. Use flows${s.packetLoss > 0 ? ', without packetLoss' : ''}.`
+    return `network.level is packets, with ${s.hosts} hosts; the limit is ${largest.hostsOfPackets}. Use flows.`
   return s.hosts > largest.hosts ? `${source}: there are ${s.hosts} hosts; the limit is ${largest.hosts}.` : undefined
 }
 
@@ -184,8 +187,9 @@ function linksProblem(use: NetworkUse, s: NetworkSettings, set: readonly string[
     return `network.topology has no latency for the link between ${names[open[0]]} and ${names[open[1]]}: give network.linkLatency, or name the column of a file's latencies after its path.`
   if (s.routes === 'equal-cost' && links === undefined)
     return 'network.routes has no effect: it needs network.topology.'
-  if (s.packetLoss > 0 && levelOf(use, s) !== 'packets')
-    return `network.packetLoss needs the level packets, and network.level is ${s.level}. Remove that, or use network.loss for whole messages.`
+  // If auto chose packets, a sweep from no loss would mistake the change of level for the effect of loss.
+  if (s.packetLoss > 0 && s.level !== 'packets')
+    return `network.packetLoss needs the level packets, and network.level is ${s.level}. Set it to packets, or use network.loss for whole messages.`
   if (s.level === 'latency' && use.transfers && hasAccessLinks(s))
     return 'network.level is latency, at which transfers do not share an access link: expected flows or packets.'
   return undefined

@@ -38,6 +38,8 @@ export interface Level {
   setUp(links: readonly number[], up: boolean): void
   /** Of a link of the topology. Absent if the level does not simulate them. */
   utilisation?(link: number): number
+  /** Whether a fault has met a transfer that the level could not stop or move. */
+  isMistimed?(): boolean
   /** The fractions of packets that were dropped, and of segments that were sent again. */
   packetCounts?(): { readonly drops: number; readonly retransmissions: number }
 }
@@ -70,22 +72,42 @@ export function latency(context: LevelContext): Level {
     carrier.send(from, to, bytes, onDelivered)
     if (onSent !== undefined) sim.schedule(carrier.uploadBacklog(from), onSent)
   }
+  let isMistimed = false
   // The carrier cannot stop a message. So what it reports is put off by the time for which the transfer has stalled.
-  return withTransfers(context, send, (from, to, bytes, onThrough, onSent) => {
+  const level = withTransfers(context, send, (from, to, bytes, onThrough, onSent) => {
     const clock = new StallClock(sim)
-    let isSent = false
+    /** That of its route when it was given to the carrier, s. */
+    let routeLatency: number | undefined
+    let travel: ((latency: number) => void) | undefined
+    const leave = (): ((latency: number) => void) => {
+      if (travel === undefined && onSent !== undefined) sim.schedule(0, onSent)
+      return (travel ??= onThrough())
+    }
     return {
-      stall: () => clock.stop(),
+      stall() {
+        if (routeLatency === undefined) return
+        isMistimed = true
+        clock.stop()
+      },
       proceed() {
-        clock.start()
-        if (isSent) return
-        isSent = true
-        clock.reset()
-        const arrived = clock.deferring(() => onThrough(0))
-        send(from, to, bytes, arrived, undefined, onSent && clock.deferring(onSent))
+        if (routeLatency !== undefined) {
+          isMistimed ||= layout.latency(from, to) !== routeLatency
+          return clock.start()
+        }
+        routeLatency = layout.latency(from, to)
+        carrier.send(
+          from,
+          to,
+          bytes,
+          clock.deferring(() => leave()(0)),
+        )
+        const backlog = carrier.uploadBacklog(from)
+        if (backlog === 0) leave()
+        else sim.schedule(backlog, clock.deferring(leave))
       },
     }
   })
+  return { ...level, isMistimed: () => isMistimed }
 }
 
 /** Puts off actions by the time for which it has been stopped. */
@@ -108,10 +130,6 @@ class StallClock {
     this.stalled += this.sim.now - (this.since ?? this.sim.now)
     this.since = undefined
     for (const attempt of this.waiting.splice(0)) attempt()
-  }
-
-  reset(): void {
-    this.stalled = 0
   }
 
   /** What to call when an action would be due without any stall. */
@@ -158,7 +176,7 @@ export function flows(context: LevelContext): Level {
     let left = bytes
     let current: { readonly id: ActivityId; readonly links: readonly number[] } | undefined
     const sent = (): void => {
-      onThrough(layout.latency(from, to) + added)
+      onThrough()(layout.latency(from, to) + added)
       if (onSent !== undefined) sim.schedule(0, onSent)
     }
     const stall = (): void => {

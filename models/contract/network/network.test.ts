@@ -106,6 +106,16 @@ describe.each(['latency', 'flows', 'packets'])('at the level %s', (level) => {
     expect(sent[0]).toBeGreaterThanOrEqual(7)
   })
 
+  it.each([
+    ['{kind: delay, by: 2, at: 0, for: 10.5}', 3],
+    ['{kind: delay, by: 2, at: 10.5}', 1],
+    ['{kind: link, between: [left, right], at: 10.5}', 1],
+    ['{kind: partition, groups: [left, right], at: 10.2, for: 0.5}', 1],
+  ])('treats a transfer that has left by the faults of that moment: %s', (fault, time) => {
+    const network = { ...dumbbell, linkLatency: 1, linkBandwidth: 'unlimited', level, faults: `[${fault}]` }
+    expect(carry(network, [[10, 0, 1, 5000]]).fates).toEqual([time])
+  })
+
   it('gives a transfer up at the tenth time-out in a row', () => {
     const faults = '[{kind: partition, groups: [left, right]}]'
     const fateBy = (horizon: number) => carry({ ...dumbbell, level, faults }, [[1, 0, 1, 2000]], {}, horizon).fates
@@ -165,8 +175,25 @@ describe.each(['flows', 'packets'])('at the level %s, transfers', (level) => {
   })
 })
 
+it.each([{ linkLatency: 0.6 }, { faults: '[{kind: delay, by: 0.6, at: 0.5}]' }])(
+  'lets TCP learn a round trip that is longer than its time-out: %j',
+  (far) => {
+    const { fates } = carry({ ...dumbbell, ...far, level: 'packets' }, [[0, 0, 1, 1e6]], {}, 1000)
+    // Even a window that grows from 1 by one segment in each round trip sends the 685 segments in 37 of them.
+    expect(fates[0]).toBeLessThan(38 * 1.22)
+  },
+)
+
+it('warns if a fault strikes a transfer in its uplink at the level latency', () => {
+  const subjects = (at: number) =>
+    carry({ ...ring, upload: '8Mbps', faults: `[{kind: partition, groups: [site1, rest], at: ${at}, for: 1}]` }, [
+      [0, 0, 1, 2e6],
+    ]).remarks?.map(({ subject }) => subject)
+  expect([subjects(1), subjects(2.5)]).toEqual([['network.level'], undefined])
+})
+
 describe('lost packets', () => {
-  const far = { ...dumbbell, linkLatency: '25ms', linkBandwidth: '100Mbps' }
+  const far = { ...dumbbell, linkLatency: '25ms', linkBandwidth: '100Mbps', level: 'packets' }
 
   it('slow a transfer down to about the rate of the square-root law, and it arrives', () => {
     const { fates, responses } = carry({ ...far, packetLoss: 0.01 }, [[0, 0, 1, 20e6]])
@@ -196,7 +223,7 @@ describe('lost packets', () => {
 
   it('are proposed where loss takes whole transfers from TCP', () => {
     const subjects = (bytes: number) =>
-      carry({ ...far, level: 'packets', loss: 0.01 }, [[0, 0, 1, bytes]]).remarks?.map(({ subject }) => subject)
+      carry({ ...far, loss: 0.01 }, [[0, 0, 1, bytes]]).remarks?.map(({ subject }) => subject)
     expect([subjects(2000), subjects(1000)]).toEqual([['network.loss'], undefined])
   })
 })
@@ -266,7 +293,7 @@ it('warns of a fault at a site without hosts', () => {
 it.each([
   [{ loss: 0.1 }, 'network.loss needs a network'],
   [{ ...ring, latency: 1 }, 'network.latency and network.topology exclude each other'],
-  [{ ...ring, packetLoss: 0.1, level: 'flows' }, 'network.packetLoss needs the level packets'],
+  [{ ...ring, packetLoss: 0.1 }, 'network.packetLoss needs the level packets'],
   [{ latency: 1, routes: 'equal-cost' }, 'network.routes has no effect'],
   [{ topology: 'ring(3)' }, 'no latency for the link between site1 and site2'],
   [{ latency: 1, linkBandwidth: 1 }, 'network.linkBandwidth has no effect'],

@@ -235,10 +235,13 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
   private remarks(): Remark[] {
     const { settings: s, sim } = this
     const remarks: Remark[] = []
+    const stalled = this.level.isMistimed?.()
+      ? 'At the level "latency" a transfer keeps its route and its place at the uplink when a fault strikes it.'
+      : ''
     const ignored = this.countsLinks ? this.utilisations().find(([, utilisation]) => utilisation > 0.1) : undefined
     const offered =
       ignored && `The link from ${ignored[0]} is offered ${roundedPercent(ignored[1])} of its bandwidth, which`
-    const text = offered ? `${offered} the level "latency" ignores.` : this.mistimed
+    const text = offered ? `${offered} the level "latency" ignores.` : this.mistimed || stalled
     if (text) remarks.push({ kind: 'law', subject: 'network.level', text: `${text} Set network.level to flows.` })
     const links = s.sites.links ?? []
     const open = links.filter(([, , [, bandwidth]]) => bandwidth === null).length

@@ -42,13 +42,14 @@ export interface Transmission {
 
 /**
  * How a level transmits.
- * @param onThrough runs when the last byte has passed the links, with the latency that it still has to travel, s
+ * @param onThrough is called when the last byte has passed the slowest link. It gives what to call then or later, with
+ * the latency that is still ahead, s
  */
 export type Transmit = (
   from: number,
   to: number,
   bytes: number,
-  onThrough: (latency: number) => void,
+  onThrough: () => (latency: number) => void,
   onSent: (() => void) | undefined,
 ) => Transmission
 
@@ -93,15 +94,17 @@ export class Transfers {
       transmission.stall()
       backOff(check)
     }
-    const travel = (latency: number): void => {
-      checks.delete(check)
-      sim.schedule(latency + faults.drawDelay(from, to), () => {
-        // If the last bytes run into a partition, they are sent again.
-        if (faults.separates(from, to)) backOff(() => travel(layout.latency(from, to)))
-        else sim.schedule(0, onDelivered)
-      })
+    const arrive = (): void => {
+      // If the last bytes run into a partition, they are sent again.
+      if (faults.separates(from, to)) backOff(() => onThrough()(layout.latency(from, to)))
+      else sim.schedule(0, onDelivered)
     }
-    const transmission = this.transmit(from, to, bytes, travel, onSent)
+    const onThrough = (): ((latency: number) => void) => {
+      checks.delete(check)
+      const delay = faults.drawDelay(from, to)
+      return (latency) => sim.schedule(latency + delay, arrive)
+    }
+    const transmission = this.transmit(from, to, bytes, onThrough, onSent)
     check()
   }
 
