@@ -166,7 +166,10 @@ function cuts(random: RandomStream): string[] {
     const breaches = {
       'a message has no fate, or two': fates.some((own) => own.length !== 1),
       'a message crosses the cut': fates.flat().some(isDuring),
-      'a transfer is dropped': messages.some((one, i) => one.bytes > 1460 && typeof fates[i]![0] !== 'number'),
+      'a transfer that began outside the cut is dropped': messages.some(
+        ({ at, bytes: size }, i) =>
+          size > 1460 && (at < begin || at > begin + length) && typeof fates[i]![0] !== 'number',
+      ),
       [`the transfer ends at ${fates[0]![0]}, before ${earliest}`]: Number(fates[0]![0]) < earliest,
     }
     return Object.keys(breaches).flatMap((text) => (breaches[text] ? `at ${level}, ${text}` : []))

@@ -69,7 +69,7 @@ export class FaultLayer implements Carrier {
   private readonly links: Links
   /** @internal */
   readonly traffic: TrafficFaults
-  /** @internal The messages that the carrier sends over a transport of its own. It applies partitions and delays below that. */
+  /** @internal The messages that the carrier sends over a transport of its own. Once they are under way, it applies partitions and delays itself. */
   isTransfer: ((bytes: number) => boolean) | undefined = undefined
   /** @internal Free list of objects for reuse. */
   readonly idle: Message[] = []
@@ -100,8 +100,8 @@ export class FaultLayer implements Carrier {
     this.bytes.sent += bytes
     this.bytes.inFlight += bytes
     if (!sends) return this.drop(bytes, 'host down', onDropped)
+    if (traffic.any && traffic.separates(from, to)) return this.drop(bytes, 'partitioned', onDropped)
     const isTransfer = this.isTransfer?.(bytes) === true
-    if (traffic.any && !isTransfer && traffic.separates(from, to)) return this.drop(bytes, 'partitioned', onDropped)
     const message = this.idle.pop() ?? new Message(this)
     message.from = from
     message.to = to

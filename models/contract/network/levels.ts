@@ -26,9 +26,9 @@ type Send = (
   onSent?: () => void,
 ) => void
 
-/** Carries messages between two different hosts. */
+/** Carries messages between two different hosts that have a route. */
 export interface Level {
-  /** Sends a datagram between hosts that have a route. */
+  /** Sends a datagram. */
   readonly send: Send
   /** Sends a transfer, to which it applies partitions and delays itself. */
   readonly transfer: Send

@@ -98,12 +98,17 @@ describe.each(['latency', 'flows', 'packets'])('at the level %s', (level) => {
     expect(fates[0]).toBeCloseTo(sent[0]! + 5, 9)
   })
 
-  it.each(['partition, groups', 'link, between'])('holds up a transfer that begins during a %s', (kind) => {
-    const faults = `[{kind: ${kind}: [left, right], at: 1, for: 6}]`
-    // Before a round trip is known, TCP tries again after 1, 3 and 7 s.
-    const { fates, sent } = carry({ ...dumbbell, linkBandwidth: 'unlimited', level, faults }, [[2, 0, 1, 2000]])
-    expect(fates[0]).toBeCloseTo(7.01 + (level === 'packets' ? 0.02 : 0), 9)
-    expect(sent[0]).toBeGreaterThanOrEqual(7)
+  it.each([
+    ['partition, groups', 'partitioned'],
+    ['link, between', 'no route'],
+  ])('holds up a transfer under way during a %s, and begins none', (kind, reason) => {
+    const faults = `[{kind: ${kind}: [left, right], at: 1.001, for: 6}]`
+    const { fates } = carry({ ...dumbbell, upload: '8Mbps', level, faults }, [
+      [1, 0, 1, 2000],
+      [2, 0, 1, 2000],
+    ])
+    // Before a round trip is known, TCP tries again after 1, 3 and 7 s. It then needs at most two round trips.
+    expect(fates).toEqual([expect.closeTo(7.02, 1), reason])
   })
 
   it.each([
@@ -117,7 +122,7 @@ describe.each(['latency', 'flows', 'packets'])('at the level %s', (level) => {
   })
 
   it('gives a transfer up at the tenth time-out in a row', () => {
-    const faults = '[{kind: partition, groups: [left, right]}]'
+    const faults = '[{kind: partition, groups: [left, right], at: 1.001}]'
     const fateBy = (horizon: number) => carry({ ...dumbbell, level, faults }, [[1, 0, 1, 2000]], {}, horizon).fates
     // 1 + 2 + 4 + 8 + 16 + 32 s, and four times 60 s.
     expect([fateBy(303.9), fateBy(304.1)]).toEqual([[], ['lost']])

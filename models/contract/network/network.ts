@@ -6,7 +6,7 @@
  * `model/with-network.ts` adds all this to a model. Files are parsed in `experiments/inputs/topology/`.
  *
  * Every host has an access link to one site. A message takes the route of least latency. A fault drops a datagram,
- * and only holds up a transfer. The three levels mean the same: see bench/networks/.
+ * and only holds up a transfer that is under way. The three levels mean the same: see bench/networks/.
  * @module
  */
 import {
@@ -148,7 +148,7 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
 
   /**
    * Sends a message. One to its own sender arrives at once, in an event of its own. One of more than 1460 bytes is a
-   * transfer, and so is every message of a model with `transfers`: it waits while a fault cuts its path.
+   * transfer, and so is every message of a model with `transfers`: once under way, it waits while a fault cuts its path.
    * @param onDelivered runs when its last byte reaches `to`
    * @param onDropped runs if it never will
    * @param onSent runs when the sender is rid of it, unless it is dropped before
@@ -299,11 +299,11 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
       sim,
       hosts,
       send: (from, to, bytes, onDelivered, onDropped) => {
-        if (isTransfer(use, bytes)) {
+        if (layout.route(from, to).latency === Infinity) onDropped?.('no route')
+        else if (isTransfer(use, bytes)) {
           this.usesTcp = this.level instanceof Packets
           this.level.transfer(from, to, bytes, onDelivered, onDropped, this.onSent)
-        } else if (layout.route(from, to).latency === Infinity) onDropped?.('no route')
-        else this.level.send(from, to, bytes, onDelivered, onDropped, this.onSent)
+        } else this.level.send(from, to, bytes, onDelivered, onDropped, this.onSent)
       },
     }
     const setUp = (both: number, up: boolean): void => {
