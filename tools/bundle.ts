@@ -58,7 +58,13 @@ const groups: Readonly<Record<string, readonly string[]>> = {
   models: ['models/definition.js', 'models/simulate.js'],
   workers: ['experiments/run/executor/execute-run.js'],
   runs: ['experiments/study/files/named-model.js', 'cli/commands/run/remarks.js', 'cli/commands/run/watched-run.js'],
-  systems: ['models/systems/system.js', 'models/parts/station/part.js', 'models/parts/open-clients/part.js'],
+  systems: [
+    'models/systems/system.js',
+    'models/parts/station/part.js',
+    'models/parts/open-clients/part.js',
+    // The solver imports this too. In its group, it would make each run with a balancer load the reader of studies.
+    'models/shared/policies/balancing.js',
+  ],
   studies: [
     'experiments/study/files/load-study.js',
     'experiments/study/doubts.js',
