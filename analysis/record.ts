@@ -52,6 +52,8 @@ export interface RunRemark {
   readonly text: string
   /** Present where it is about a part of a system that is overloaded: those that are full by themselves, for which it waits or refuses jobs. */
   readonly causes?: readonly string[]
+  /** Of an overloaded link: the traffic that it is offered, over its bandwidth. */
+  readonly load?: number
   /** Of a backlog: the sources of requests that do not wait for it. Of a short run: the parts that nothing slow is linked with. */
   readonly spares?: readonly string[]
   /** Of a short run that has settled: so many replications make up for its length. */

@@ -21,6 +21,7 @@ import { openResults, warnIfEdited } from './open-results.ts'
 import { withRatioTerms } from '../../../experiments/study/derived-metrics.ts'
 import { variantAt } from '../../../analysis/variants.ts'
 import { groupBy } from '../../../analysis/group-by.ts'
+import { overloadedLinks } from '../../../analysis/overloaded-links.ts'
 import { keysOf } from '../../../analysis/levels.ts'
 
 /** Options as commander gives them. */
@@ -38,14 +39,17 @@ export async function checkAndReport(target: string, options: CheckOptions): Pro
   const file = join(results.folder, 'summary.csv')
   const summary = existsSync(file) ? readSummary(file, { study }) : undefined
   const isShort = summary?.some(({ flags }) => flags.includes('SHORT')) === true
-  const formulas = join(results.folder, 'formulas.csv')
-  const checked = checkClaims(
-    study,
-    isShort
+  const hasLinks = study.metrics.some(({ name }) => name === 'network.maxUtilisation')
+  const remarked =
+    isShort || hasLinks
       ? [...groupBy(runs, ({ parameters }) => variantAt(study, parameters)?.folder ?? '')].flatMap(([below, own]) =>
           withRemarks(own, join(results.folder, below)),
         )
-      : runs,
+      : runs
+  const formulas = join(results.folder, 'formulas.csv')
+  const checked = checkClaims(
+    study,
+    remarked,
     claims,
     where,
     readClaim,
@@ -54,6 +58,7 @@ export async function checkAndReport(target: string, options: CheckOptions): Pro
   )
   print(options.json === true ? toJson(checked) : `${claimTable(checked, claims, study)}\n\n${countLine(checked)}`)
   study.doubts?.forEach(warn)
+  for (const { text } of overloadedLinks(study.factors, remarked)) warn(text)
   const verdicts = checked.map(({ verdict }) => verdict)
   if (verdicts.includes('FAIL')) process.exitCode = exitCodes.disagrees
   else if (verdicts.includes('UNDECIDED') || isEdited) process.exitCode = exitCodes.incomplete

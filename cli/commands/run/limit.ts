@@ -70,7 +70,12 @@ async function limit(name: string, options: LimitOptions): Promise<void> {
   if (options.json === true) print(JSON.stringify(asJson(study, question, found), undefined, 2))
   else
     print(
-      [unsupported.length > 0 && `Undecided. ${unsupported.join('\n')}`, bound, limitText(study, question, found)]
+      [
+        unsupported.length > 0 && `Undecided. ${unsupported.join('\n')}`,
+        bound,
+        limitText(study, question, found),
+        found.links?.join('\n'),
+      ]
         .filter(Boolean)
         .join('\n\n'),
     )

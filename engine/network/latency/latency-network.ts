@@ -43,7 +43,7 @@ const known: OptionNames<LatencyNetworkOptions> = {
  * queues for the receiver's downlink (store and forward, FCFS). It never drops a message. One event per message; two if
  * download bandwidth is limited.
  *
- * A host costs 16 bytes if bandwidths are limited and nothing otherwise, so a million hosts are cheap.
+ * A host costs 32 bytes if bandwidths are limited and nothing otherwise, so a million hosts are cheap.
  */
 export class LatencyNetwork implements Carrier {
   readonly sim: Simulation
@@ -85,6 +85,8 @@ export class LatencyNetwork implements Carrier {
     sim.onWarmUpEnd(() => {
       this.sentBefore = { ...this.sent }
       this.deliveredBefore = { ...this.delivered }
+      this.upload?.restart(sim.now)
+      this.download?.restart(sim.now)
     })
   }
 
@@ -111,6 +113,11 @@ export class LatencyNetwork implements Carrier {
   downloadBacklog(host: number): number {
     this.requireHost(host)
     return this.download?.backlog(host, this.sim.now) ?? 0
+  }
+
+  /** @internal Fraction of the time since the start or the end of warm-up in which an access link has transmitted. */
+  accessUtilisation(host: number, direction: 'upload' | 'download'): number {
+    return this[direction]?.utilisation(host, this.sim.now) ?? 0
   }
 
   /**
@@ -227,12 +234,16 @@ class AccessLinks {
   private readonly bandwidthOf: Float64Array | undefined
   /** When each link will have served all it has taken on, seconds. */
   private readonly freeAt: Float64Array
+  /** The transmission time that each link has had to serve since `since`, its backlog included, seconds. */
+  private readonly work: Float64Array
+  private since = 0
 
   /** @param name `upload` or `download`, for messages */
   constructor(name: string, hosts: number, bandwidth: AccessBandwidth) {
     const check = (where: string, value: unknown): void =>
       requireNumber(Number(value) > 0, 'LatencyNetwork', where, value, 'a number of bits per second > 0')
     this.freeAt = new Float64Array(hosts).fill(-Infinity)
+    this.work = new Float64Array(hosts)
     this.bandwidth = 0
     if (typeof bandwidth !== 'object') {
       check(name, bandwidth)
@@ -254,11 +265,22 @@ class AccessLinks {
     const start = free > now ? free : now
     const end = start + (bytes * 8) / (this.bandwidthOf === undefined ? this.bandwidth : this.bandwidthOf[host]!)
     this.freeAt[host] = end
+    this.work[host]! += end - start
     return end - now
   }
 
   /** How long a message taken on now would wait before it is served, seconds. */
   backlog(host: number, now: number): number {
     return Math.max(0, this.freeAt[host]! - now)
+  }
+
+  utilisation(host: number, now: number): number {
+    return Math.max(0, this.work[host]! - this.backlog(host, now)) / (now - this.since)
+  }
+
+  /** Forgets the work that has been done so far. */
+  restart(now: number): void {
+    this.since = now
+    for (let host = 0; host < this.work.length; host++) this.work[host] = this.backlog(host, now)
   }
 }

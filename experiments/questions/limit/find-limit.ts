@@ -22,6 +22,7 @@ import type { Overload } from '../../../models/contract/model/load.ts'
 import { describeOverload } from '../../../models/systems/capacity/tell-overload.ts'
 import { resolveParameters } from '../../../models/contract/model/resolve.ts'
 import { unlimitedServices } from '../cheapest/services.ts'
+import { limitingLinks } from './limiting-links.ts'
 import { loadFactor } from './load-factor.ts'
 import type { Objective } from '../cheapest/objective.ts'
 import { leftOut } from '../../../analysis/judge.ts'
@@ -63,6 +64,8 @@ export interface Limit {
   readonly reason?: string
   /** Present if no value meets the objective: the known bottlenecks, one sentence each. */
   readonly limitedBy?: readonly string[]
+  /** Present if links of a network are busy or overloaded where the objective fails: what is known of each. */
+  readonly links?: readonly string[]
   /** The values that count, from the side that holds to the side that fails. */
   readonly probes: readonly Probe[]
 }
@@ -113,6 +116,8 @@ export async function findLimit(study: SingleRunStudy, question: LimitQuestion, 
       .slice(0, 1)
       .map(({ subject }) => `At that value ${subject} does not keep up, which the objective does not ask for.`),
   ]
+  const varied = { name: question.vary, unit: study.model.parameters[question.vary]?.unit ?? '' }
+  const links = good === undefined ? [] : limitingLinks(probes, varied)
   return {
     verdict: isDecided ? 'found' : hasNoLimit ? 'none' : 'undecided',
     mean,
@@ -128,6 +133,7 @@ export async function findLimit(study: SingleRunStudy, question: LimitQuestion, 
     doubts,
     ...(why && { reason: why[0] }),
     ...(hasNoLimit && good === undefined && { limitedBy: bottleneckTexts(study.model, probes[0]!.test, objective) }),
+    ...(links.length > 0 && { links }),
     probes,
   }
 }

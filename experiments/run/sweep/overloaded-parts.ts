@@ -1,7 +1,7 @@
 import { groupBy } from '../../../analysis/group-by.ts'
 import type { RunRecord, RunRemark } from '../../../analysis/record.ts'
 
-/** An overloaded part of a system. */
+/** An overloaded part of a system, or the `network` of a model. */
 export interface OverloadedPart {
   readonly part: string
   /** The bottlenecks: the part itself, or others for which it waits. */

@@ -45,6 +45,7 @@ import type { Shard } from '../store/shard.ts'
 import { withSavedPresets, withStoredIds } from '../store/stored-ids.ts'
 import { distributionsOf, type Findings } from './findings.ts'
 import { measuredOfSweep } from './measured-of-sweep.ts'
+import { overloadedLinks } from '../../../analysis/overloaded-links.ts'
 import { type OverloadedPart, overloadedParts } from './overloaded-parts.ts'
 import { runStudy, type StudyOptions, type StudyRuns } from './run-study.ts'
 import { lookForOtherCode } from './runs-of-other-code.ts'
@@ -154,7 +155,14 @@ export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promi
       ...(await writeResults(findings, texts, formulas, codeHash, options)),
     ]
     const extras = { findings, keptPrevious, hasFormulas: formulas.length > 0, hint: controlHint(study, findings) }
-    const overloaded = study.model.system === undefined ? [] : overloadedParts(findings.runs)
+    const overloaded =
+      study.model.system === undefined
+        ? overloadedLinks(settled.factors, findings.runs).map(({ link, ...seen }) => ({
+            part: 'network',
+            causes: [link],
+            ...seen,
+          }))
+        : overloadedParts(findings.runs)
     return { out, description: settled, ...counts, complete: true, summary, overloaded, warnings, ...extras }
   } finally {
     clearTimeout(loading)

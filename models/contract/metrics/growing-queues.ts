@@ -30,6 +30,13 @@ const afterEmpty = { counts: 0, earlier: 0, isGrowing: false }
 /** A queue that keeps growing. */
 export type Drowning = Pick<Queue, 'where' | 'since' | 'waiting'>
 
+const watched = new WeakMap<Simulation, { readonly count: number; readonly growing: () => readonly Drowning[] }>()
+
+/** Adds the queues of a run that have no statistic of their length: the links of its network. */
+export function watchQueues(sim: Simulation, count: number, growing: () => readonly Drowning[]): void {
+  watched.set(sim, { count, growing })
+}
+
 /**
  * Finds queues that keep growing. They are measured at fixed event counts, so that what is found depends on the run alone, not on how fast
  * the machine is.
@@ -41,6 +48,8 @@ export class GrowingQueues {
   /** Statistics of the run that have been looked through for queues. */
   #known = 0
   #looksLeft = 0
+  /** Those of `watchQueues` that were growing at the last count. */
+  #others: readonly Drowning[] = []
 
   constructor(sim: Simulation) {
     this.#sim = sim
@@ -51,12 +60,14 @@ export class GrowingQueues {
     if (this.#looksLeft-- > 0) return
     this.#findNew()
     this.#count()
-    this.#looksLeft = looksPerCount * Math.ceil(this.#levels.length / 1000)
+    const others = watched.get(this.#sim)
+    this.#others = others?.growing() ?? []
+    this.#looksLeft = looksPerCount * Math.ceil((this.#levels.length + (others?.count ?? 0)) / 1000)
   }
 
   /** The longest of the queues that go on growing; undefined where there is none. */
   get longest(): Drowning | undefined {
-    let found: Drowning | undefined
+    let found = this.#others.find(({ waiting }) => waiting >= minRunawayLength)
     for (const queue of this.#queues.values())
       if (queue.isGrowing && queue.waiting >= minRunawayLength && queue.waiting > (found?.waiting ?? 0)) found = queue
     return found

@@ -37,6 +37,8 @@ export interface Remark {
   readonly text: string
   /** For an overloaded part of a system: the bottlenecks that make it queue or reject jobs. */
   readonly causes?: readonly string[]
+  /** Of an overloaded link: the traffic that it is offered, over its bandwidth. */
+  readonly load?: number
   /** Of a backlog: the sources of requests that do not wait for it. Of a short run: the parts that nothing slow is linked with. */
   readonly spares?: readonly string[]
   /** Set by `shortRun` if the run is too short but unbiased: the number of replications that compensates for that. */

@@ -137,7 +137,8 @@ export function levelOf({ transfers }: NetworkUse, s: NetworkSettings): 'latency
   return isLimited || (transfers && hasAccessLinks(s)) ? 'flows' : 'latency'
 }
 
-const hasAccessLinks = ({ roles }: NetworkSettings): boolean =>
+/** Whether any access link has a bandwidth. */
+export const hasAccessLinks = ({ roles }: NetworkSettings): boolean =>
   roles.some(({ upload, download }) => Math.min(upload, download) < Infinity)
 
 /**

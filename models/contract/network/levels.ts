@@ -26,6 +26,9 @@ type Send = (
   onSent?: () => void,
 ) => void
 
+/** Of an access link. */
+export type Direction = 'upload' | 'download'
+
 /** Carries messages between two different hosts that have a route. */
 export interface Level {
   /** Sends a datagram. */
@@ -38,6 +41,8 @@ export interface Level {
   setUp(links: readonly number[], up: boolean): void
   /** Of a link of the topology. Absent if the level does not simulate them. */
   utilisation?(link: number): number
+  /** Of an access link that has a bandwidth. */
+  accessUtilisation(host: number, direction: Direction): number
   /** Whether a fault has met a transfer that the level could not stop or move. */
   isMistimed?(): boolean
   /** The fractions of packets that were dropped, and of segments that were sent again. */
@@ -50,7 +55,11 @@ export function jitterOf(sim: Simulation, { jitter }: NetworkSettings): () => nu
 }
 
 /** Where no fault can touch a transfer, it travels as a datagram does. */
-function withTransfers({ sim, layout, faults }: LevelContext, send: Send, transmit: Transmit): Level {
+function withTransfers(
+  { sim, layout, faults }: LevelContext,
+  send: Send,
+  transmit: Transmit,
+): Omit<Level, 'accessUtilisation'> {
   const transfers = faults && new Transfers(sim, layout, faults, transmit)
   const checkPaths = (): void => transfers?.checkPaths()
   return { send, transfer: transfers?.send.bind(transfers) ?? send, faultsChange: checkPaths, setUp: checkPaths }
@@ -107,7 +116,7 @@ export function latency(context: LevelContext): Level {
       },
     }
   })
-  return { ...level, isMistimed: () => isMistimed }
+  return { ...level, isMistimed: () => isMistimed, accessUtilisation: carrier.accessUtilisation.bind(carrier) }
 }
 
 /** Puts off actions by the time for which it has been stopped. */
@@ -203,5 +212,9 @@ export function flows(context: LevelContext): Level {
       if (up) level.setUp(links, up)
     },
     utilisation: (link) => fluid.utilisation(link),
+    accessUtilisation(host, direction) {
+      const link = access[2 * host + (direction === 'upload' ? 0 : 1)]!
+      return link < 0 ? 0 : fluid.utilisation(link)
+    },
   }
 }

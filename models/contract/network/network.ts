@@ -2,7 +2,7 @@
  * The network that a study gives its model. `keys.ts` declares its parameters and checks them, with `sites.ts` for
  * matrices and topologies and `faults.ts` for faults. `layout.ts` places the hosts and finds routes, and `routes.ts`
  * spreads traffic over equal ones. `levels.ts` and `packets.ts` carry the messages, and `transfers.ts` takes long ones
- * through faults. This file joins them under the engine's fault layer, and counts the traffic.
+ * through faults. `links.ts` finds overloaded links. This file joins them under the engine's fault layer, and counts the traffic.
  * `model/with-network.ts` adds all this to a model. Files are parsed in `experiments/inputs/topology/`.
  *
  * Every host has an access link to one site. A message takes the route of least latency. A fault drops a datagram,
@@ -23,9 +23,10 @@ import type { Metrics } from '../metrics/metric.ts'
 import type { Remark } from '../metrics/remarks.ts'
 import { onRunEnd } from '../metrics/run-end.ts'
 import { onHosts } from './faults.ts'
-import { levelOf, linksBetween, type NetworkSettings, type NetworkUse } from './keys.ts'
+import { hasAccessLinks, levelOf, linksBetween, type NetworkSettings, type NetworkUse } from './keys.ts'
 import { Layout } from './layout.ts'
 import { flows, latency, type Level, type LevelContext } from './levels.ts'
+import { Links } from './links.ts'
 import { Packets } from './packets.ts'
 import { EqualCostRoutes, equalLinks } from './routes.ts'
 import { isTransfer, type OnDropped, segmentBytes } from './transfers.ts'
@@ -56,6 +57,26 @@ export const networkMetrics = {
     by: 'link',
     doc: `Utilisation of each link between sites that has a bandwidth, if there are at most ${mostLevels / 2}.`,
   },
+  'network.uplinkUtilisation': {
+    unit: '1',
+    kind: 'utilisation',
+    best: 'none',
+    by: 'role',
+    doc: 'Mean utilisation of the uplinks of the hosts of each role, if they have a bandwidth.',
+  },
+  'network.downlinkUtilisation': {
+    unit: '1',
+    kind: 'utilisation',
+    best: 'none',
+    by: 'role',
+    doc: 'Mean utilisation of the downlinks of the hosts of each role, if they have a bandwidth.',
+  },
+  'network.maxAccessUtilisation': {
+    unit: '1',
+    kind: 'utilisation',
+    best: 'none',
+    doc: 'Utilisation of the busiest uplink or downlink of any host.',
+  },
   'network.packetDrops': {
     unit: '1',
     kind: 'share',
@@ -82,6 +103,8 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
   private readonly use: NetworkUse
   private readonly level: Level
   private readonly equalCost: EqualCostRoutes | undefined
+  /** Present if any link has a bandwidth. */
+  private readonly links: Links | undefined
   /** Present if messages can be dropped or held up. */
   private readonly faults: FaultLayer | undefined
   private readonly sent: Counter
@@ -110,7 +133,11 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
     this.equalCost = s.routes === 'equal-cost' ? new EqualCostRoutes(sim, this.layout) : undefined
     this.faults = s.loss > 0 || s.faults.length > 0 || level === 'packets' ? this.faultLayer() : undefined
     const faults = s.faults.some(({ kind }) => kind !== 'loss') ? this.faults!.traffic : undefined
-    this.level = levels[level]({ sim, settings: s, layout: this.layout, faults, equalCost: this.equalCost })
+    const context = { sim, settings: s, layout: this.layout, faults, equalCost: this.equalCost }
+    this.level = levels[level](context)
+    const isDropping = (): boolean => !this.usesTcp && (this.level.packetCounts?.().drops ?? 0) > 0
+    const isLimited = hasAccessLinks(s) || this.limitedLinks().length > 0
+    this.links = isLimited ? new Links(context, this.level, isDropping) : undefined
     if (faults !== undefined) faults.onChange = () => this.level.faultsChange()
     this.sent = sim.counter('network.bytesSent')
     this.betweenSites = sim.counter('network.bytesBetweenSites')
@@ -163,7 +190,10 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
     }
     this.count(from, to, bytes, this.countsLinks)
     if (bytes > segmentBytes && this.isByLatency && this.mistimed === '') this.checkTime(from, to, bytes)
-    if (this.faults === undefined) return this.level.send(from, to, bytes, onDelivered, onDropped, onSent)
+    if (this.faults === undefined) {
+      this.links?.offer(from, to, bytes)
+      return this.level.send(from, to, bytes, onDelivered, onDropped, onSent)
+    }
     this.onSent = onSent
     this.faults.send(from, to, bytes, onDelivered, onDropped)
   }
@@ -198,12 +228,17 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
     const { faults, sent } = this
     const links = this.utilisations()
     const packets = this.level.packetCounts?.()
+    const [up = [], down = []] = (['upload', 'download'] as const).map((way) => this.links?.accessUtilisations(way))
+    const mosts = [...up, ...down].map(({ most }) => most)
     return {
       'network.bytesSent': sent,
       'network.bytesBetweenSites': this.settings.latency === undefined ? this.betweenSites : undefined,
       'network.drops': faults === undefined ? 0 : faults.dropped.count / faults.sent.count,
       'network.maxUtilisation': links.length === 0 ? undefined : links.reduce((a, [, b]) => Math.max(a, b), 0),
       'network.utilisation': links.length > mostLevels ? undefined : links,
+      'network.uplinkUtilisation': up.map(({ role, mean }) => [role, mean]),
+      'network.downlinkUtilisation': down.map(({ role, mean }) => [role, mean]),
+      'network.maxAccessUtilisation': mosts.length === 0 ? undefined : Math.max(...mosts),
       'network.packetDrops': packets?.drops,
       'network.retransmissions': packets?.retransmissions,
     }
@@ -234,7 +269,7 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
 
   private remarks(): Remark[] {
     const { settings: s, sim } = this
-    const remarks: Remark[] = []
+    const remarks = this.links?.remarks() ?? []
     const stalled = this.level.isMistimed?.()
       ? 'At the level "latency" a transfer keeps its route and its place at the uplink when a fault strikes it.'
       : ''
@@ -299,8 +334,9 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
       sim,
       hosts,
       send: (from, to, bytes, onDelivered, onDropped) => {
-        if (layout.route(from, to).latency === Infinity) onDropped?.('no route')
-        else if (isTransfer(use, bytes)) {
+        if (layout.route(from, to).latency === Infinity) return onDropped?.('no route')
+        this.links?.offer(from, to, bytes)
+        if (isTransfer(use, bytes)) {
           this.usesTcp = this.level instanceof Packets
           this.level.transfer(from, to, bytes, onDelivered, onDropped, this.onSent)
         } else this.level.send(from, to, bytes, onDelivered, onDropped, this.onSent)

@@ -12,12 +12,9 @@ import {
   type ProcessBody,
   type Simulation,
 } from '../../../engine/index.ts'
-import { jitterOf, type Level, type LevelContext } from './levels.ts'
+import { type Direction, jitterOf, type Level, type LevelContext } from './levels.ts'
 import { siteBuilder } from './sites.ts'
-import { type OnDropped, segmentBytes, tcpOptions } from './transfers.ts'
-
-/** The headers of TCP and IP, bytes. */
-const headerBytes = 40
+import { headerBytes, type OnDropped, onWire, segmentBytes, tcpOptions } from './transfers.ts'
 
 /** The way of a datagram, or of the packets of a transfer in one direction. */
 interface Way {
@@ -154,6 +151,10 @@ export class Packets implements Level {
     return this.network.links[link]!.utilisation
   }
 
+  accessUtilisation(host: number, direction: Direction): number {
+    return this.utilisation(direction === 'upload' ? this.uplink(host) : this.downlink(host))
+  }
+
   packetCounts(): { drops: number; retransmissions: number } {
     const { packets, drops, segments, retransmissions } = this.counts
     // A packet from the warm-up may be dropped after it.
@@ -223,9 +224,8 @@ export class Packets implements Level {
   private passedAt({ from, to, flow }: Way, bytes: number, began: number): number {
     const { layout, equalCost } = this.context
     const { limited } = equalCost?.route(from, to, flow) ?? layout.route(from, to)
-    const onWire = bytes + headerBytes * Math.max(1, Math.ceil(bytes / segmentBytes))
     const freeAt = (link: Link): number =>
-      Math.max(link.medium.idleFrom(this.sim.now), began + link.transmissionTime(onWire))
+      Math.max(link.medium.idleFrom(this.sim.now), began + link.transmissionTime(onWire(bytes)))
     const links = [this.uplink(from), ...limited, this.downlink(to)]
     return links.reduce((latest, id) => Math.max(latest, freeAt(this.network.links[id]!)), 0)
   }

@@ -24,6 +24,11 @@ export class EqualCostRoutes {
     return this.flows++ >>> 0
   }
 
+  /** The number that the next flow will get. */
+  get nextFlow(): number {
+    return this.flows >>> 0
+  }
+
   /** The link that a flow takes from one site towards another; -1 if there is none. */
   nextLink(at: number, to: number, flow: number): number {
     const { routing, topology } = this.layout

@@ -12,6 +12,12 @@ export type OnDropped = (reason: DropReason) => void
 /** Payload of a packet on Ethernet, bytes. */
 export const segmentBytes = 1460
 
+/** The headers of TCP and IP, bytes. */
+export const headerBytes = 40
+
+/** The size of a message with the headers of its packets, bytes. */
+export const onWire = (bytes: number): number => bytes + headerBytes * Math.max(1, Math.ceil(bytes / segmentBytes))
+
 /** Whether a message is a transfer, which is retransmitted. Any other is a datagram. */
 export const isTransfer = ({ transfers }: NetworkUse, bytes: number): boolean =>
   transfers === true || bytes > segmentBytes

@@ -1,0 +1,29 @@
+/** The links of a network that set a limit. */
+import { overloadedLinks } from '../../../analysis/overloaded-links.ts'
+import { roundedPercent } from '../../../models/contract/values/percent.ts'
+import type { Probe } from '../cheapest/boundary.ts'
+
+/** A link that is less busy is not named. */
+const busy = 0.5
+
+/**
+ * The busiest link at the first value that fails, and the overloaded links at the first value that has any.
+ * @param probes from the side that holds to the side that fails
+ */
+export function limitingLinks(probes: readonly Probe[], vary: { name: string; unit: string }): string[] {
+  const failing = probes.filter(({ test }) => test.fails).map(({ test }) => test.runs)
+  const overloads = failing.map((runs) => overloadedLinks([vary], runs).map(({ text }) => text))
+  if (failing.length === 0 || overloads[0]!.length > 0) return overloads[0] ?? []
+  const runs = failing[0]!
+  const [busiest] = Object.keys(runs[0]?.responses ?? {})
+    .flatMap((metric) => {
+      const [, direction, name] = /^network\.(?:(\w+link)U|u)tilisation\[(.*)\]$/.exec(metric) ?? []
+      const utilisation = runs.reduce((sum, { responses }) => sum + (responses[metric] ?? 0), 0) / runs.length
+      const link = direction === undefined ? `the link from ${name}` : `the ${direction} of ${name}`
+      return name !== undefined && utilisation > busy ? { link, utilisation } : []
+    })
+    .sort((a, b) => b.utilisation - a.utilisation)
+  const where =
+    busiest && `Where the objective begins to fail, ${busiest.link} is ${roundedPercent(busiest.utilisation)} busy.`
+  return [...(where ? [where] : []), ...(overloads.find((texts) => texts.length > 0) ?? [])]
+}

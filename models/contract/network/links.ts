@@ -1,0 +1,125 @@
+/** Links as queues: how busy the access links are, and which links are overloaded. `overload.ts` has the test for that. */
+import { watchQueues } from '../metrics/growing-queues.ts'
+import type { Remark } from '../metrics/remarks.ts'
+import { roundedPercent } from '../values/percent.ts'
+import { roundedQuantity } from '../values/quantity.ts'
+import type { Direction, Level, LevelContext } from './levels.ts'
+import { OfferedLoads, type OverloadedLink } from './overload.ts'
+import { onWire } from './transfers.ts'
+
+/** The utilisation for which a bandwidth is proposed. */
+const target = 0.8
+/** Most links that a run names. */
+const mostNamed = 3
+
+/** A link in the words of a study. */
+interface NamedLink {
+  /** Such as `the uplink of leader`. */
+  readonly name: string
+  /** bit/s */
+  readonly bandwidth: number
+  /** The parameter that sets the bandwidth; absent if the topology does. */
+  readonly key?: string
+}
+
+/** The links of the topology keep their ids. The uplink and the downlink of each host follow. */
+export class Links {
+  private readonly context: LevelContext
+  private readonly level: Level
+  private readonly loads: OfferedLoads
+  private readonly firstAccess: number
+  private readonly hasHeaders: boolean
+  private readonly hasSharedLinks: boolean
+  /** Whether links drop what they cannot carry. Otherwise it waits, and is missing from the times. */
+  private readonly isDropping: () => boolean
+
+  constructor(context: LevelContext, level: Level, isDropping: () => boolean) {
+    this.isDropping = isDropping
+    this.context = context
+    this.level = level
+    this.firstAccess = context.layout.topology.links
+    const count = this.firstAccess + 2 * context.settings.hosts
+    this.loads = new OfferedLoads(context.sim, count)
+    watchQueues(context.sim, count, () =>
+      isDropping() ? [] : this.overloaded().map((link) => ({ ...link, where: link.name })),
+    )
+    this.hasHeaders = level.packetCounts !== undefined
+    this.hasSharedLinks = level.utilisation !== undefined && this.firstAccess > 0
+  }
+
+  /** Counts a message just before the level is given it. */
+  offer(from: number, to: number, bytes: number): void {
+    const { loads, firstAccess } = this
+    const { layout, equalCost } = this.context
+    const bits = 8 * (this.hasHeaders ? onWire(bytes) : bytes)
+    loads.offer(firstAccess + 2 * from, bits / layout.upload[from]!)
+    loads.offer(firstAccess + 2 * to + 1, bits / layout.download[to]!)
+    if (!this.hasSharedLinks) return
+    const { limited } = equalCost?.route(from, to, equalCost.nextFlow) ?? layout.route(from, to)
+    for (const link of limited) loads.offer(link, bits / layout.topology.bandwidth[link]!)
+  }
+
+  /** For each role whose access links have a bandwidth: their mean utilisation, and that of the busiest. */
+  accessUtilisations(direction: Direction): { role: string; mean: number; most: number }[] {
+    let first = 0
+    return this.context.settings.roles.flatMap(({ name: role, count, [direction]: bandwidth }) => {
+      const hosts = { from: first, to: (first += count) }
+      if (count === 0 || bandwidth === Infinity) return []
+      let [sum, most] = [0, 0]
+      for (let host = hosts.from; host < hosts.to; host++) {
+        const utilisation = this.level.accessUtilisation(host, direction)
+        sum += utilisation
+        most = Math.max(most, utilisation)
+      }
+      return { role, mean: sum / count, most }
+    })
+  }
+
+  remarks(): Remark[] {
+    return this.overloaded().map((link) => remarkOn(link, this.isDropping()))
+  }
+
+  /** The links with the highest loads; of the access links of a role, one in each direction. */
+  private overloaded(): (OverloadedLink & NamedLink)[] {
+    const found = new Map<string, OverloadedLink & NamedLink>()
+    for (const one of this.loads.overloaded()) {
+      if (found.size === mostNamed) break
+      const named = one.link < this.firstAccess ? this.betweenSites(one.link) : this.access(one.link - this.firstAccess)
+      if (!found.has(named.name) && this.hasKeptItsTraffic(one)) found.set(named.name, { ...one, ...named })
+    }
+    return [...found.values()]
+  }
+
+  /** When routes change, transfers leave a link that was offered them. It is then busy for less time than its backlog lasts. */
+  private hasKeptItsTraffic({ link, busyShare }: OverloadedLink): boolean {
+    const canMove = link < this.firstAccess && this.context.settings.faults.some(({ kind }) => kind === 'link')
+    return !canMove || this.level.utilisation!(link) > 0.75 * busyShare
+  }
+
+  private betweenSites(link: number): NamedLink {
+    const { from, to, bandwidth } = this.context.layout.topology
+    const { names, links } = this.context.settings.sites
+    const [, , ...ways] = links![link >> 1]!
+    const name = `the link from ${names[from[link]!]} to ${names[to[link]!]}`
+    const isStated = ways[link % 2]![1] !== null
+    return { name, bandwidth: bandwidth[link]!, ...(!isStated && { key: 'network.linkBandwidth' }) }
+  }
+
+  private access(i: number): NamedLink {
+    const { roles } = this.context.settings
+    let end = 0
+    const role = roles.find(({ count }) => (end += count) > i >> 1)!
+    const [direction, link] = i % 2 === 0 ? (['upload', 'uplink'] as const) : (['download', 'downlink'] as const)
+    const name = `the ${role.count === 1 ? '' : 'busiest '}${link} of ${role.name}`
+    return { name, bandwidth: role[direction], key: `network.${roles.length === 1 ? '' : `${role.name}.`}${direction}` }
+  }
+}
+
+function remarkOn({ load, since, name, bandwidth, key }: OverloadedLink & NamedLink, isDropping: boolean): Remark {
+  const rate = (share: number, digits: number): string => roundedQuantity(share * bandwidth, 'bit/s', digits)
+  const offered = `since t=${roundedQuantity(since, 's')} it is offered ${rate(load, 3)}, ${roundedPercent(load)} of its ${rate(1, 6)}`
+  const enough = `${key === undefined ? 'A bandwidth of ' : `${key}=`}${rate(load / target, 2)}`
+  const effect = isDropping ? 'It drops the excess.' : 'Times leave out the messages that still wait.'
+  const text = `T${name.slice(1)} is overloaded: ${offered}. ${effect} ${enough} would carry this load at about ${roundedPercent(target)} utilisation.`
+  return { kind: isDropping ? 'overloaded' : 'censored', subject: name, text, causes: [name], load }
+}
