@@ -48,7 +48,7 @@ export function tableRows(written: string, fail: Fail, { comments, spaces, exact
   refuseTitle(rows, fail)
   const whole = withoutEmptyColumns(rows)
   if (separator === ';') refuseGroups(whole, fail)
-  return separator === ',' || separator === NOTHING ? whole : withDecimalPoints(whole, fail)
+  return separator === ',' || separator === NOTHING || !text.includes(',') ? whole : withDecimalPoints(whole, fail)
 }
 
 function separatorOf(line: string, spaces = false): string {

@@ -57,17 +57,26 @@ export function readQuantity(text: string, base: 's' | 'bit/s', bareUnit: string
       `${where}: ${trimmed} has no unit. Give one in its heading, such as (${unit}), or after the path: "FILE ${unit}".`,
     )
   }
-  // Large matrices are mostly this, and text converts exactly in base units, or with a shifted exponent.
-  if (bare && bareUnit === base && Number.isFinite(Number(trimmed))) return Number(trimmed)
-  const exponent = base !== 's' ? '' : bareUnit === 'ms' ? 'e-3' : bareUnit === 'us' ? 'e-6' : ''
-  const shifted = bare && exponent !== '' ? Number(trimmed + exponent) : NaN
-  if (Number.isFinite(shifted)) return shifted
+  const number = bareUnit === base ? plainValue(trimmed, 's') : base === 's' ? plainValue(trimmed, bareUnit) : undefined
+  if (number !== undefined) return number
   try {
     return parseQuantity(bare ? trimmed + bareUnit : trimmed, base)
   } catch (problem) {
     if (!(problem instanceof ValueProblem)) throw problem
     throw new TopologyFileError(`${where}: ${problem.message}.`, { cause: problem })
   }
+}
+
+/**
+ * A bare number in s, ms or us as seconds, which is what large files mostly hold; undefined for anything else. Text
+ * converts exactly with a shifted exponent, and a whole number by a division.
+ */
+export function plainValue(text: string, unit: string): number | undefined {
+  const [divisor, exponent] = unit === 'us' ? [1e6, 'e-6'] : unit === 'ms' ? [1e3, 'e-3'] : [1, '']
+  if (divisor === 1 && unit !== 's') return undefined
+  if (/^\d{1,15}$/.test(text)) return Number(text) / divisor
+  const value = /^[\d.]+(?:e[+-]?\d+)?$/i.test(text) ? Number(text + exponent) : NaN
+  return Number.isFinite(value) ? value : undefined
 }
 
 /**

@@ -5,6 +5,7 @@ import { didYouMean } from '../../../models/contract/values/suggest.ts'
 import { isValue, namesInComment } from '../table/study-table.ts'
 import {
   checkReader,
+  plainValue,
   readQuantity,
   readRows,
   readText,
@@ -81,6 +82,8 @@ export function squareMatrix(text: string, options: LatencyMatrixOptions, allows
       )
     rows[index] = Float64Array.from(names, (column, j) => {
       const entry = entries[j] ?? ''
+      const plain = plainValue(entry, bareUnit)
+      if (plain !== undefined) return plain
       const place = `${where}, column "${column}"`
       if (allowsGaps && isGap(entry)) return NaN
       if (entry !== '') {

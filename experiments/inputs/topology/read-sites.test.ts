@@ -264,6 +264,21 @@ describe('a matrix', () => {
     expect(read('matrix', `${text}x y 1\n`, 'ms fill-gaps drop-gaps').names).toEqual(['a', 'b', 'c', 'd'])
   })
 
+  it('fills gaps through one other site if there are more than 1000 sites, unless they are too many', () => {
+    const matrix = (count: number, entry: (i: number, j: number) => number): string =>
+      Array.from({ length: count }, (_, i) => Array.from({ length: count }, (_, j) => entry(i, j)).join(' ')).join('\n')
+    const special: Record<string, number> = { '0,1': -1, '1,0': -1, '0,7': 2, '7,1': 3, '1,8': 4 }
+    const { latencies, warnings } = read(
+      'matrix',
+      matrix(1001, (i, j) => special[String([i, j])] ?? 9),
+      's fill-gaps',
+    )
+    expect([latencies![0]![1], latencies![1]![0]]).toEqual([5, 13])
+    expect(warnings).toContain('1 of them take the fastest way through one other site')
+    const chain = Array.from({ length: 1300 }, (_, i) => `${i} ${i + 1} 1\n`).join('')
+    expect(() => inMs(chain, 'ms fill-gaps')).toThrow('too many to fill among 1301 sites. Write "f ms drop-gaps"')
+  })
+
   it('takes zeros for gaps only if the user has chosen what to do with gaps', () => {
     const text = '0 4 0\n4 0 3\n0 3 0\n'
     expect([inMs(text)[0], inMs(text, 'ms fill-gaps')[0]]).toEqual([
@@ -281,6 +296,9 @@ describe('a matrix', () => {
     expect(() => inMs(rows.with(20_000, 's1;"s2"x;1').join('\n'))).toThrow('line 20001: this is not valid CSV')
     const plain = rows.map((row) => row.replace(',', '.').replaceAll(';', ' '))
     expect(read('matrix', plain.join('\n'), 'ms')).toEqual(read('matrix', rows.join('\n'), 'ms'))
+    const quoted = plain.map((row, i) => (i === 0 ? row : `"${row.replaceAll(' ', '","')}"`)).with(19_000, '# pause')
+    expect(inMs([...quoted, plain[19_000]!.replaceAll(' ', ',')].join('\r\n'))).toEqual(inMs(plain.join('\n')))
+    expect(() => inMs(quoted.with(20_000, 's1,s2,far').join('\n'))).toThrow('line 20001, column "delay"')
     expect(() => inMs(plain.with(20_000, 's1 s2 far').join('\n'))).toThrow('line 20001, column "delay"')
   })
 })
@@ -300,6 +318,22 @@ it.each<[Kind, string, string, string]>([
   ['topology', '{ "nodes": [ }', '', 'f is not valid JSON'],
 ])('a %s refuses %j %s', (kind, text, words, message) => {
   expect(() => read(kind, text, words)).toThrow(message)
+})
+
+it.each<[Kind, string, (i: number) => string, string]>([
+  ['matrix', '', (i) => `a s${i} 1ms\n`, 'more than 3000 sites'],
+  ['matrix', 'a b 1ms\n', () => '\n'.repeat(1000), 'more than 10000000 lines'],
+  ['matrix', '', () => `${'1 '.repeat(99)}\n`, 'more than 3000 sites'],
+  ['topology', '', () => 'a b 1\n', 'can have 100000 links'],
+  ['topology', '<graphml>', (i) => `<node id="${i}"/>`, 'more than 5000 sites'],
+  ['topology', '{"links":[', () => '{"target":1},', 'more than 100000 links'],
+])('a %s without an end is refused before it is read whole: %j %#', (kind, start, line, message) => {
+  function* chunks(): Generator<string> {
+    yield start
+    for (let i = 0; ; i += 100) yield Array.from({ length: 100 }, (_, k) => line(i + k)).join('')
+  }
+  const textOf = Object.assign(() => expect.fail('read whole'), { parts: () => [{ chunks }] })
+  expect(() => readSiteFile('f', kind, textOf)).toThrow(message)
 })
 
 it('a table that is too large is refused', () => {

@@ -10,11 +10,12 @@ import { isUnit } from '../../../models/contract/data/column-name.ts'
 import { excerpt, type InputFile, tellOfFile } from '../../../models/contract/data/input-texts.ts'
 import { largest, type Sites } from '../../../models/contract/network/sites.ts'
 import { caught } from '../../../models/contract/values/value-problem.ts'
-import { type FileUnits, NeedsOption, readText, TopologyFileError } from './file-place.ts'
+import { type FileUnits, NeedsOption, TopologyFileError } from './file-place.ts'
+import { checkLimit, countOf, type FileText, openText, rewritten, rowStart, type TextFinder } from './file-text.ts'
 import { parseGml, parseNodeLink } from './graph-formats.ts'
 import { type GraphmlDocument, parseGraphml } from './graphml-document.ts'
 import { edgesOfGraph, edgesOfList } from './site-edges.ts'
-import { checkLimit, countOf, countRows, headOf, type Keyword, keywords, type SiteFile } from './site-file.ts'
+import { type Keyword, keywords, type SiteFile } from './site-file.ts'
 import { sitesOfLinks } from './site-links.ts'
 import { matrixOfGraph, matrixOfTable } from './site-matrix.ts'
 
@@ -26,24 +27,19 @@ type Kind = keyof typeof keywords
  * @returns undefined when there is no such file
  * @throws RangeError that says what is wrong, and where
  */
-export function readSiteFile(
-  given: string,
-  kind: Kind,
-  textOf: (path: string) => string | undefined,
-): InputFile | undefined {
+export function readSiteFile(given: string, kind: Kind, textOf: TextFinder): InputFile | undefined {
   const path = given.trim().split(' ')
   const after: string[] = []
-  let text = textOf(path.join(' '))
+  let text = openText(path.join(' '), textOf)
   while (text === undefined && path.length > 1) {
     after.unshift(path.pop()!)
-    text = textOf(path.join(' '))
+    text = openText(path.join(' '), textOf)
   }
   if (text === undefined) return undefined
   const file = path.join(' ')
-  const sites = caught(TopologyFileError, () => {
-    const plain = readText(text, file).replace(/\r\n?/g, '\n')
-    return sitesIn({ file, given: given.trim(), text: plain, ...wordsOf(after, kind, plain) }, kind)
-  })
+  const sites = caught(TopologyFileError, () =>
+    sitesIn({ file, given: given.trim(), ...text, ...wordsOf(after, kind, text.head) }, kind),
+  )
   if (sites instanceof TopologyFileError)
     throw new RangeError((sites instanceof NeedsOption ? sites.problem : sites.message).replace(/[^"]{400,}/g, excerpt))
   const typical = median(sites.latencies?.[0]?.slice(1) ?? sites.links!.map(([, , [latency]]) => latency ?? 0))
@@ -53,12 +49,12 @@ export function readSiteFile(
   return { name: file.replace(/^.*[/\\]/, ''), text: JSON.stringify({ ...sites, names }) }
 }
 
-function wordsOf(after: readonly string[], kind: Kind, text: string): Pick<SiteFile, 'units' | 'words' | 'column'> {
+function wordsOf(after: readonly string[], kind: Kind, head: string): Pick<SiteFile, 'units' | 'words' | 'column'> {
   const units: FileUnits = { required: true }
   const words = new Set<Keyword>()
   const column: string[] = []
   // "min" means minutes, unless the file has a column or an attribute of that name, as beside avg and max.
-  const isMinAColumn = /(?:^|[,;\t"]|[a-z] +)min(?:[,;\t" ]|$)/im.test(headOf(text))
+  const isMinAColumn = /(?:^|[,;\t"]|[a-z] +)min(?:[,;\t" ]|$)/im.test(head)
   for (const word of after) {
     const keyword = keywords[kind].find((one) => one === word)
     if (keyword !== undefined) words.add(keyword)
@@ -84,15 +80,15 @@ function sitesIn(source: SiteFile, kind: Kind): Sites {
   const document = graphIn(source)
   if (document !== undefined)
     return (kind === 'matrix' ? matrixOfGraph : sitesOfLinks)(edgesOfGraph(document, source), source)
-  const table = { ...source, text: asTable(source, kind) }
-  if (kind === 'topology' && countRows(table.text, mostEdges + 1) > mostEdges + 1)
+  const table = { ...source, ...asTable(source, kind) }
+  if (kind === 'topology' && countOf(table, rowStart, mostEdges + 1) > mostEdges + 1)
     throw new TopologyFileError(
       `${source.file} is too large: a topology can have ${largest.links} links. If it lists measurements between sites, name it under "matrix".`,
     )
   const sites = caught(TopologyFileError, () =>
     kind === 'matrix' ? matrixOfTable(table) : sitesOfLinks(edgesOfList(table), table),
   )
-  if (sites instanceof TopologyFileError) throw looksLikeTable(table.text) ? sites : unknownFormat(source.file)
+  if (sites instanceof TopologyFileError) throw looksLikeTable(table.head) ? sites : unknownFormat(source.file)
   return sites
 }
 
@@ -103,8 +99,9 @@ function unknownFormat(file: string): TopologyFileError {
 }
 
 /** The graph in GraphML, GML or node-link JSON; undefined for a text that may be a table. */
-function graphIn({ file, text }: SiteFile): GraphmlDocument | undefined {
-  const head = headOf(text).slice(0, 200_000).trimStart()
+function graphIn(text: SiteFile): GraphmlDocument | undefined {
+  const { file, whole } = text
+  const head = text.head.slice(0, 200_000).trimStart()
   const checkSize = (nodes: RegExp, edges: RegExp): void => {
     checkLimit(file, countOf(text, nodes, largest.sites), largest.sites, 'sites')
     if (countOf(text, edges, mostEdges) > mostEdges) checkLimit(file, Infinity, largest.links, 'links')
@@ -118,22 +115,22 @@ function graphIn({ file, text }: SiteFile): GraphmlDocument | undefined {
   if (head.startsWith('<')) {
     if (!/graphml|edgedefault/.test(head)) throw unknownFormat(file)
     checkSize(/<node\s/g, /<edge\s/g)
-    return parseGraphml(text, file)
+    return parseGraphml(whole(), file)
   }
   if (/^[ \t]*graph\s*\[/m.test(head)) {
     checkSize(/\bnode\s*\[/g, /\bedge\s*\[/g)
-    return parseGml(text, file)
+    return parseGml(whole(), file)
   }
   if (!/^(?:\{\s*["}]|\[\s*[[{])/.test(head)) return undefined
   if (countOf(text, /"target"\s*:/g, mostEdges) > mostEdges) checkLimit(file, Infinity, largest.links, 'links')
-  const document = parseNodeLink(text, file)
+  const document = parseNodeLink(whole(), file)
   if (document === undefined) throw unknownFormat(file)
   return document
 }
 
 /** Rewrites the layouts of King and Rocketfuel as lists with spaces between their cells. Other texts stay as they are. */
-function asTable({ file, given, text, words }: SiteFile, kind: Kind): string {
-  const head = headOf(text)
+function asTable(text: SiteFile, kind: Kind): FileText {
+  const { file, given, head, words } = text
   // King, as p2psim has it: "topology E2EGraph 3", a line "node 1" for each site, and "1,2 20000" for each pair.
   if (/^topology E2EGraph\b/m.test(head)) {
     if (kind === 'topology')
@@ -142,35 +139,30 @@ function asTable({ file, given, text, words }: SiteFile, kind: Kind): string {
       tellOfFile(
         `${file} is read as one-way latencies. Write "${given} round-trip" to halve them, or "${given} one-way".`,
       )
-    const rewritten = (line: string, key: string, site: string): string =>
+    const asRow = (line: string, key: string, site: string): string =>
       key === 'topology' ? 'from to latency' : key === 'node' ? `${site} ${site} NA` : `# ${line}`
-    return text.replace(/^([a-z_]+)[ \t]*(\S*).*/gm, rewritten).replace(/[,\t]/g, ' ')
+    return rewritten(text, (lines) => lines.replace(/^([a-z_]+)[ \t]*(\S*).*/gm, asRow).replace(/[,\t]/g, ' '))
   }
   // Rocketfuel's maps of routers: "7 @Place + bb (2) -> <8> <9> {-3} =name r0". A loop keeps a router without links.
   if (/^\d+ +@\S+.* -> /m.test(head)) {
     tellOfFile(
       `${file}: only the links between its own routers are read, and not their places, names or external links.`,
     )
-    return text.replace(/^(-?)(\d+) .*/gm, (line, external: string, router: string) =>
-      external
-        ? ''
-        : [router, ...(line.match(/(?<=<)\d+(?=>)/g) ?? [])].map((other) => `${router} ${other}`).join('\n'),
-    )
+    const asRows = (line: string, external: string, router: string): string =>
+      external ? '' : [router, ...(line.match(/(?<=<)\d+(?=>)/g) ?? [])].map((other) => `${router} ${other}`).join('\n')
+    return rewritten(text, (lines) => lines.replace(/^(-?)(\d+) .*/gm, asRows))
   }
   // Rocketfuel's latencies have commas within names: "Bath,+UK12 York,+UK7 4".
   const link = /^([^\s"]*[^\s",;])[ \t]+([^\s"]*[^\s",;])[ \t]+([\d.]+)[ \t]*$/gm
-  if (!/,\+/.test(head) || countOf(head, link, Infinity) < countRows(head, Infinity)) return text
+  if (!/,\+/.test(head) || head.replace(link, '').search(rowStart) >= 0) return text
   if (/weights[^/\\]*$/.test(file))
     tellOfFile(`${file} has routing weights by its name. Rocketfuel's latencies are in latencies.intra.`)
-  return text.replace(link, '"$1" "$2" $3')
+  return rewritten(text, (lines) => lines.replace(link, '"$1" "$2" $3'))
 }
 
 /** Whether a text begins as a table does, has a row of numbers, or most of its first lines have equally many cells and a number. */
-function looksLikeTable(text: string): boolean {
-  const lines =
-    headOf(text)
-      .match(/^[ \t]*[^\s#].*/gm)
-      ?.slice(0, 20) ?? []
+function looksLikeTable(head: string): boolean {
+  const lines = head.match(/^[ \t]*[^\s#].*/gm)?.slice(0, 20) ?? []
   if (lines.length === 0 || /^(?:[,;\t]|\W*(?:from|source|src)\W)/i.test(lines[0]!)) return true
   if (lines.slice(1).some((line) => /^[^\s,;]+(?:[\s,;]+[\d.]+){2}/.test(line))) return true
   return [',', ';', '\t', / +/].some((separator) => {

@@ -113,9 +113,9 @@ const longEnds = [
 ]
 
 /** @param readsBandwidth false for a matrix, which has none */
-export function columnsOfList(source: SiteFile, readsBandwidth: boolean): ListColumns {
-  const { file, text, units, column } = source
-  const [cells, isHeader] = firstCells(source)
+export function columnsOfList(source: SiteFile, text: string, readsBandwidth: boolean): ListColumns {
+  const { file, units, column } = source
+  const [cells, isHeader] = firstCells(source, text)
   const names = isHeader ? cells : cells.map((_, i) => String(i + 1))
   const exact = ends.map((end) => firstOf(names, end))
   const long = longEnds.map((end) => firstOf(names, end))
@@ -147,7 +147,7 @@ export function columnsOfList(source: SiteFile, readsBandwidth: boolean): ListCo
 }
 
 /** The names of the columns of a list, from its first row, the comment above it or its dictionaries; else its first edge. */
-function firstCells({ text, file, column }: SiteFile): [cells: readonly string[], isHeader: boolean] {
+function firstCells({ file, column }: SiteFile, text: string): [cells: readonly string[], isHeader: boolean] {
   const [first, second] = dictionaryEdges(text, file) ?? readRows(text, file, { spaces: true })
   if (first === undefined) return [[], false]
   const areWords =
@@ -168,8 +168,9 @@ function firstCells({ text, file, column }: SiteFile): [cells: readonly string[]
 
 /** The sites and edges of an edge list, with one-way latencies. */
 export function edgesOfList(source: SiteFile): FileGraph {
-  const { file, text, units } = source
-  const { columns, factor } = columnsOfList(source, true)
+  const { file, units } = source
+  const text = source.whole()
+  const { columns, factor } = columnsOfList(source, text, true)
   const { hosts, edges } = graphOfList(text, { file, units, defaults, columns, parallel: true })
   // A list that has every edge in both directions gives each its own row.
   const links = edges.filter(({ from, to }) => from !== to)

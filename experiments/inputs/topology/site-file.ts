@@ -4,6 +4,7 @@ import { excerpt, tellOfFile } from '../../../models/contract/data/input-texts.t
 import { parseQuantity } from '../../../models/contract/values/quantity.ts'
 import { caught, ValueProblem } from '../../../models/contract/values/value-problem.ts'
 import { type FileUnits, TopologyFileError, unitInName } from './file-place.ts'
+import type { FileText } from './file-text.ts'
 
 /** Light in glass fibre, s/km. @source ITU-T G.114 (2003), table A.1 */
 export const secondsPerKm = 5e-6
@@ -16,12 +17,11 @@ export const keywords = {
 
 export type Keyword = (typeof keywords)[keyof typeof keywords][number]
 
-export interface SiteFile {
+export interface SiteFile extends FileText {
   /** Its path. */
   readonly file: string
   /** Its path with the words after it, for messages that propose one more. */
   readonly given: string
-  readonly text: string
   readonly units: FileUnits
   readonly words: ReadonlySet<Keyword>
   /** The column or attribute of the latencies, if the user has chosen one. */
@@ -66,25 +66,3 @@ export function someNames(names: readonly string[]): string {
   const shown = names.slice(0, 12).map((name) => `"${excerpt(name)}"`)
   return list(names.length > shown.length ? [...shown, `${names.length - shown.length} more`] : shown)
 }
-
-/** @param what is limited, in the plural @throws TopologyFileError if there are too many */
-export function checkLimit(file: string, count: number, limit: number, what: string): void {
-  if (count > limit)
-    throw new TopologyFileError(`${file} is too large: it has more than ${limit} ${what}, which is the limit.`)
-}
-
-/** Counts the matches of a global pattern, but stops once there are more than `most`. */
-export function countOf(text: string, pattern: RegExp, most: number): number {
-  let count = 0
-  for (const matches = text.matchAll(pattern); count <= most && !matches.next().done;) count++
-  return count
-}
-
-/** Counts the lines that are neither empty nor comments, but stops once there are more than `most`. */
-export const countRows = (text: string, most: number): number => countOf(text, /^(?![ \t]*#)[ \t,;]*[^\s,;]/gm, most)
-
-/** Where the line ends that has some position of a text, with its line break. */
-export const endOfLine = (text: string, position: number): number => text.indexOf('\n', position) + 1 || text.length
-
-/** The first lines of a text, by which its layout is recognised. */
-export const headOf = (text: string): string => text.slice(0, endOfLine(text, 200_000))

@@ -11,8 +11,9 @@ import {
   unstated,
 } from '../../../models/contract/network/sites.ts'
 import { TopologyFileError } from './file-place.ts'
+import { checkLimit } from './file-text.ts'
 import { type FileGraph, topologyOfFile } from './links-of-file.ts'
-import { checkLimit, secondsPerKm, type SiteFile, someNames } from './site-file.ts'
+import { secondsPerKm, type SiteFile, someNames } from './site-file.ts'
 
 /** @param advice how else the links could get their latencies */
 export function sitesOfLinks(

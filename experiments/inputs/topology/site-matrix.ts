@@ -6,46 +6,45 @@ import { tellOfFile } from '../../../models/contract/data/input-texts.ts'
 import { largest, type Sites } from '../../../models/contract/network/sites.ts'
 import { caught } from '../../../models/contract/values/value-problem.ts'
 import { dictionaryEdges, edgeTable, ends } from './edge-table.ts'
-import { readQuantity, readRows, TopologyFileError } from './file-place.ts'
+import { plainValue, readQuantity, readRows, TopologyFileError } from './file-place.ts'
+import { checkLimit, countOf, rowStart } from './file-text.ts'
 import type { FileGraph } from './links-of-file.ts'
 import { hasNamesOnTop, isEntry, isGap, type LatencyMatrix, squareMatrix } from './read-latency-matrix.ts'
 import { columnsOfList, defaults, howToChoose, isLatency } from './site-edges.ts'
-import {
-  checkLimit,
-  checkUnit,
-  countRows,
-  endOfLine,
-  headOf,
-  latencyFactor,
-  type SiteFile,
-  someNames,
-} from './site-file.ts'
+import { checkUnit, latencyFactor, type SiteFile, someNames } from './site-file.ts'
 
-/** One measurement, one way, s; NaN if it has failed. */
-type Pair = readonly [from: string, to: string, latency: number]
+/** Takes one measurement, one way, s; NaN if it has failed. */
+type AddPair = (from: string, to: string, latency: number) => void
 
-/** The rows of a list of pairs; enough for both directions of the largest matrix. */
+/** The lines of a list of pairs; enough for both directions of the largest matrix. */
 const mostPairs = 10_000_000
+/** Shortest paths take a time that grows with the cube of the number of sites: seconds for so many. */
+const mostSitesOfPaths = 1000
 
 export function matrixOfTable(source: SiteFile): Sites {
-  const { file, text, units } = source
-  const head = headOf(text)
+  const { file, head, units } = source
   const first = dictionaryEdges(head, file) ?? readRows(head, file, { spaces: true })
-  if (isList(first, source)) return withoutGaps(matrixOfPairs(pairsOfList(source), file), source)
+  if (isList(first, source))
+    return withoutGaps(
+      matrixOfPairs(file, (add) => readPairs(source, add)),
+      source,
+    )
   const { cells = [] } = first[0] ?? {}
   checkLimit(
     file,
-    Math.max(cells.length, countRows(text, largest.sitesOfMatrix + 1)) - 1,
+    Math.max(cells.length, countOf(source, rowStart, largest.sitesOfMatrix + 1)) - 1,
     largest.sitesOfMatrix,
     'sites',
   )
   if (source.column !== undefined)
     throw new TopologyFileError(`${file} is a square matrix, which has no column "${source.column}" to choose.`)
+  const text = source.whole()
   const { names, rows } = squareMatrix(text, { file, units }, true)
   const [corner = ''] = cells
   checkUnit(file, corner, 's', units.latency)
   const factor = latencyFactor(source, [corner, ...(text.match(/^#.*/gm) ?? [])].join(' '))
-  return withoutGaps({ names, rows: rows.map((row) => row.map((value) => factor * value)) }, source)
+  for (const row of rows) for (let j = 0; j < row.length; j++) row[j]! *= factor
+  return withoutGaps({ names, rows }, source)
 }
 
 /** Whether the first rows of a table are those of a list of pairs, and not of a square matrix. */
@@ -71,12 +70,10 @@ function isList(table: readonly TableRow[], { file, given, column }: SiteFile): 
   return rows.length > 3
 }
 
-/** The measurements in a list. It is parsed in pieces, since millions of rows would not fit in memory as a table. */
-function* pairsOfList(source: SiteFile): Generator<Pair> {
-  const { file, text, units, column } = source
-  checkLimit(file, countRows(text, mostPairs), mostPairs, 'rows')
-  const head = headOf(text)
-  const { columns, unread, factor } = columnsOfList({ ...source, text: head }, false)
+/** Reads the measurements in a list. It is parsed in pieces, since millions of rows would not fit in memory as a table. */
+function readPairs(source: SiteFile, add: AddPair): void {
+  const { file, head, units, column } = source
+  const { columns, unread, factor } = columnsOfList(source, head, false)
   const rivals = column === undefined && typeof columns.latency === 'string' ? unread.filter(isLatency) : []
   if (columns.latency === undefined || rivals.length > 0) {
     const names = columns.latency === undefined ? unread : [String(columns.latency), ...rivals]
@@ -88,45 +85,53 @@ function* pairsOfList(source: SiteFile): Generator<Pair> {
   const first = edgeTable(head, options)
   const firstLine = first.rows[0]?.line
   if (firstLine === undefined) throw new TopologyFileError(`${file}: there is no pair, expected at least one.`)
-  // Each later piece begins with the header and the first row, so that it is parsed as the first piece is.
+  // Other rows than plain ones are put below the header and the first row, so that they are parsed as those were.
   const lead = `${head.split('\n', firstLine).join('\n')}\n`
-  for (let start = 0, linesBefore = 0; start < text.length;) {
-    const piece = text.slice(start, endOfLine(text, start + head.length - 1))
-    const offset = start === 0 ? 0 : linesBefore - firstLine
-    const lines = piece.split('\n')
-    const plain = start > 0 && first.width === 3 ? plainRows(lines, firstLine) : undefined
-    const table =
-      start === 0
-        ? first
-        : plain
-          ? { ...first, rows: [first.rows[0]!, ...plain] }
-          : caught(TopologyFileError, () => edgeTable(lead + piece, options))
-    if (table instanceof TopologyFileError)
-      throw new TopologyFileError(table.message.replace(/(?<=, line )\d+/, (line) => String(Number(line) + offset)))
-    const { from, to, latency } = table.columns
-    for (const { cells, line } of table.rows.slice(start === 0 ? 0 : 1)) {
-      const where = `${file}, line ${line + offset}`
-      if (cells.length > table.width || !cells[from.index] || !cells[to.index])
-        throw new TopologyFileError(`${where}: expected two sites and a latency, in a row of ${table.width} cells.`)
-      const cell = cells[latency.index] ?? ''
-      const value = isGap(cell) ? NaN : readQuantity(cell, 's', latency.unit, `${where}, column "${latency.called}"`)
-      yield [cells[from.index]!, cells[to.index]!, factor * value]
+  const { from, to, latency } = first.columns
+  const addRow = (cells: readonly string[], line: number): void => {
+    if (cells.length > first.width || !cells[from.index] || !cells[to.index])
+      throw new TopologyFileError(
+        `${file}, line ${line}: expected two sites and a latency, in a row of ${first.width} cells.`,
+      )
+    const cell = cells[latency.index] ?? ''
+    const value =
+      plainValue(cell, latency.unit) ??
+      (isGap(cell) ? NaN : readQuantity(cell, 's', latency.unit, `${file}, line ${line}, column "${latency.called}"`))
+    add(cells[from.index]!, cells[to.index]!, factor * value)
+  }
+  const plainRow = plainRowOf(lead, first.width)
+  let line = 0
+  for (const piece of source.pieces()) {
+    // Reading the file whole names the byte that is not UTF-8.
+    if (piece.includes('\ufffd')) source.whole()
+    let rest = piece
+    if (line === 0) {
+      for (const row of first.rows) addRow(row.cells, row.line)
+      // By now most lists have shown if they have too many sites.
+      checkLimit(file, countOf(source, /\n/g, mostPairs), mostPairs, 'lines')
+    } else {
+      let end = 0
+      for (let match; (match = plainRow.exec(piece)); end = plainRow.lastIndex)
+        addRow(match.slice(1).map(unquoted), ++line)
+      rest = piece.slice(end)
+      const offset = line - firstLine
+      const table = caught(TopologyFileError, () => edgeTable(lead + rest, options))
+      if (table instanceof TopologyFileError)
+        throw new TopologyFileError(table.message.replace(/(?<=, line )\d+/, (own) => String(Number(own) + offset)))
+      for (const row of table.rows.slice(1)) addRow(row.cells, row.line + offset)
     }
-    start += piece.length
-    linesBefore += lines.length - 1
+    line += rest.split('\n').length - 1
   }
 }
 
-/** Large data sets have three plain cells in each line, which need no parser of tables; undefined for other lines. */
-function plainRows(lines: readonly string[], linesBefore: number): TableRow[] | undefined {
-  const rows: TableRow[] = []
-  for (const [i, line] of lines.entries()) {
-    const match = /^([\w.-]+)([ ,\t])([\w.-]+)\2([\w.-]+)$/.exec(line)
-    if (match !== null) rows.push({ cells: [match[1]!, match[3]!, match[4]!], line: linesBefore + i + 1 })
-    else if (line !== '') return undefined
-  }
-  return rows
+/** Large data sets have rows of plain cells, which need no parser of tables. @param lead a table up to its first row */
+function plainRowOf(lead: string, width: number): RegExp {
+  const [separator] = /\t(?=.*\n$)/.exec(lead) ?? /,(?=.*\n$)/.exec(lead) ?? [' ']
+  const cell = separator === ' ' ? '[\\w.:+-]+' : '[\\w.:+-]+(?: [\\w.:+-]+)*'
+  return new RegExp(`${Array(width).fill(`(${cell}|"${cell}")`).join(separator)}\n`, 'y')
 }
+
+const unquoted = (cell: string): string => (cell[0] === '"' ? cell.slice(1, -1) : cell)
 
 /** Takes each edge of a graph for a measurement. */
 export function matrixOfGraph({ hosts, edges }: FileGraph, source: SiteFile): Sites {
@@ -137,43 +142,40 @@ export function matrixOfGraph({ hosts, edges }: FileGraph, source: SiteFile): Si
   if (edges.some(({ bandwidth }) => bandwidth !== undefined))
     tellOfFile(`${source.file}: its bandwidths are not read, because a matrix has none.`)
   const names = new Map(hosts.map(({ name, id = name }) => [id, name]))
-  const pairs = edges.flatMap(({ from, to, latency = NaN, directed, where }): Pair[] => {
-    const [a, b] = [names.get(from), names.get(to)]
-    if (a === undefined || b === undefined)
-      throw new TopologyFileError(`${where}: there is no node "${a === undefined ? from : to}".`)
-    return directed || a === b
-      ? [[a, b, latency]]
-      : [
-          [a, b, latency],
-          [b, a, latency],
-        ]
+  const matrix = matrixOfPairs(source.file, (add) => {
+    for (const { name } of hosts) add(name, name, NaN)
+    for (const { from, to, latency = NaN, directed, where } of edges) {
+      const [a, b] = [names.get(from), names.get(to)]
+      if (a === undefined || b === undefined)
+        throw new TopologyFileError(`${where}: there is no node "${a === undefined ? from : to}".`)
+      add(a, b, latency)
+      if (!directed && a !== b) add(b, a, latency)
+    }
   })
-  return withoutGaps(
-    matrixOfPairs([...hosts.map(({ name }): Pair => [name, name, NaN]), ...pairs], source.file),
-    source,
-  )
+  return withoutGaps(matrix, source)
 }
 
 /** The sites in order of appearance, with the median of the measurements of each pair and direction. */
-function matrixOfPairs(pairs: Iterable<Pair>, file: string): LatencyMatrix {
+function matrixOfPairs(file: string, read: (add: AddPair) => void): LatencyMatrix {
   const most = largest.sitesOfMatrix
   const sites = new Map<string, number>()
   const rows: Float64Array[] = []
-  const siteOf = (name: string): number => {
-    if (!sites.has(name)) sites.set(name, rows.push(new Float64Array(most).fill(NaN)) - 1)
-    checkLimit(file, sites.size, most, 'sites')
-    return sites.get(name)!
+  const added = (name: string): number => {
+    checkLimit(file, sites.size + 1, most, 'sites')
+    sites.set(name, rows.length)
+    return rows.push(new Float64Array(most).fill(NaN)) - 1
   }
   const repeated = new Map<number, number[]>()
   let failed = 0
-  for (const [from, to, latency] of pairs) {
-    const [i, j] = [siteOf(from), siteOf(to)]
+  read((from, to, latency) => {
+    const i = sites.get(from) ?? added(from)
+    const j = sites.get(to) ?? added(to)
     const before = rows[i]![j]!
     if (!(latency >= 0)) failed += Number(i !== j)
     else if (Number.isNaN(before)) rows[i]![j] = latency
     else if (repeated.has(i * most + j)) repeated.get(i * most + j)!.push(latency)
     else repeated.set(i * most + j, [before, latency])
-  }
+  })
   for (const [at, values] of repeated) rows[Math.floor(at / most)]![at % most] = median(values)
   if (repeated.size > 0)
     tellOfFile(
@@ -204,13 +206,14 @@ function withoutGaps(matrix: LatencyMatrix, { file, given, words }: SiteFile): S
     tellOfFile(
       `${file} has a latency of 0 for ${ofZeros}. ${hasChosen ? 'They are taken for gaps' : `If they are gaps, write ${choice}`}.`,
     )
-  if (hasChosen) for (const row of rows) row.set(row.map((value, j) => (value === 0 && row !== rows[j] ? NaN : value)))
+  if (hasChosen && zeros > 0)
+    for (const row of rows) row.set(row.map((value, j) => (value === 0 && row !== rows[j] ? NaN : value)))
   const [halves, ofHalves] = pairsWhere(matrix, (i, j) => isMissing(i, j) && !isMissing(j, i))
   // A triangle, or a list with each pair once, needs no warning.
   if (halves > 0 && pairsWhere(matrix, (i, j) => !isMissing(i, j))[0] > halves)
     tellOfFile(`${file} has no latency for ${ofHalves}, so that of the other direction is taken.`)
   for (const [i, row] of rows.entries())
-    row.set(row.map((value, j) => (i === j ? value || 0 : value >= 0 ? value : rows[j]![i]!)))
+    for (let j = 0; j < row.length; j++) if (Number.isNaN(row[j])) row[j] = i === j ? 0 : rows[j]![i]!
   const gapsNow = (): [number, string] => pairsWhere(matrix, (i, j) => i < j && isMissing(i, j))
   const [gaps, ofGaps] = gapsNow()
   if (gaps > 0 && !hasChosen)
@@ -218,13 +221,19 @@ function withoutGaps(matrix: LatencyMatrix, { file, given, words }: SiteFile): S
       `${file} has no latency in either direction for ${ofGaps}. Write ${choice}. If it lists links, name it under "topology".`,
     )
   if (gaps > 0 && words.has('fill-gaps')) {
-    fillGaps(rows)
+    const isSmall = names.length <= mostSitesOfPaths
+    if (!isSmall && gaps * names.length > mostSitesOfPaths ** 3)
+      throw new TopologyFileError(
+        `${file} has no latency for ${ofGaps}, which are too many to fill among ${names.length} sites. Write "${given.replace(/ (?:fill|drop)-gaps/g, '')} drop-gaps" to leave sites out, or use at most ${mostSitesOfPaths} sites.`,
+      )
+    const [fill, through] = isSmall ? [fillByPaths, 'other sites'] : [fillByOneSite, 'one other site']
+    fill(rows)
     const [left, ofLeft] = gapsNow()
     if (left > 0 && !words.has('drop-gaps'))
       throw new TopologyFileError(
-        `${file} has no way through other sites for ${ofLeft}. Write "${given} drop-gaps" to leave sites out.`,
+        `${file} has no way through ${through} for ${ofLeft}. Write "${given} drop-gaps" to leave sites out.`,
       )
-    tellOfFile(`${file} has no latency for ${ofGaps}; ${gaps - left} of them take the fastest way through other sites.`)
+    tellOfFile(`${file} has no latency for ${ofGaps}; ${gaps - left} of them take the fastest way through ${through}.`)
   }
   const kept = completeSites(rows)
   if (kept.length < names.length) {
@@ -240,7 +249,7 @@ function withoutGaps(matrix: LatencyMatrix, { file, given, words }: SiteFile): S
  * Gives each gap the latency of the shortest path over measured pairs. Measurements stay as they are.
  * @source Floyd, Algorithm 97: Shortest path, Communications of the ACM 5 (1962)
  */
-function fillGaps(rows: readonly Float64Array[]): void {
+function fillByPaths(rows: readonly Float64Array[]): void {
   const shortest = rows.map((row) => row.map((value) => (value >= 0 ? value : Infinity)))
   for (const [k, onward] of shortest.entries())
     for (const row of shortest) {
@@ -250,6 +259,28 @@ function fillGaps(rows: readonly Float64Array[]): void {
     }
   for (const [i, row] of rows.entries())
     row.set(row.map((value, j) => (value >= 0 || shortest[i]![j] === Infinity ? value : shortest[i]![j]!)))
+}
+
+/** Gives each gap the latency of the fastest way through one other site, which takes a step for each gap and site. */
+function fillByOneSite(rows: readonly Float64Array[]): void {
+  const measured = rows.map((row) => row.slice())
+  const column = new Float64Array(rows.length)
+  for (let j = 0, isSymmetric = true; j < rows.length; j++) {
+    for (let k = 0; k < rows.length; k++) column[k] = measured[k]![j]!
+    isSymmetric &&= column.every((value, k) => Object.is(value, measured[j]![k]))
+    for (let i = 0; i < rows.length; i++)
+      if (Number.isNaN(column[i])) rows[i]![j] = isSymmetric && i < j ? rows[j]![i]! : leastSum(measured[i]!, column)
+  }
+}
+
+/** NaN if each sum has a gap. */
+function leastSum(a: Float64Array, b: Float64Array): number {
+  let least = Infinity
+  for (let k = 0, { length } = a; k < length; k++) {
+    const sum = a[k]! + b[k]!
+    if (sum < least) least = sum
+  }
+  return least < Infinity ? least : NaN
 }
 
 /** The sites that remain when the one with the most gaps is left out, again and again, until there is no gap. */
