@@ -52,7 +52,7 @@ export function readQuantity(text: string, base: 's' | 'bit/s', bareUnit: string
   const trimmed = text.trim()
   const bare = /^[+-]?[\d.]+(e[+-]?\d+)?$/i.test(trimmed)
   if (bare && bareUnit === '' && Number(trimmed) !== 0) {
-    const unit = base === 's' ? 'ms' : 'Mbps'
+    const unit = base === 's' ? (Number(trimmed) < 2000 ? 'ms' : 'us') : Number(trimmed) <= 800_000 ? 'Mbps' : 'bps'
     throw new TopologyFileError(
       `${where}: ${trimmed} has no unit. Give one in its heading, such as (${unit}), or after the path: "FILE ${unit}".`,
     )

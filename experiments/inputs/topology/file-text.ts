@@ -55,8 +55,10 @@ function* inLines(chunks: Iterable<string>): Generator<string> {
 }
 
 /** The text with each of its lines rewritten. */
-export function rewritten({ head, pieces, whole }: FileText, rewrite: (lines: string) => string): FileText {
+export function rewritten<T extends FileText>(text: T, rewrite: (lines: string) => string): T {
+  const { head, pieces, whole } = text
   return {
+    ...text,
     head: rewrite(head),
     *pieces() {
       for (const piece of pieces()) yield rewrite(piece)

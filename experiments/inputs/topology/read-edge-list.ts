@@ -90,12 +90,15 @@ export function graphOfList(content: string | Uint8Array, options: EdgeListOptio
   return { hosts: named, edges }
 }
 
+/** The same for names that are probably spellings of one. */
+export const plainName = (name: string): string => name.normalize('NFKC').toLowerCase().replace(/\.$/, '')
+
 /** The names in edges, in order of appearance. */
 function hostsOf(edges: readonly FileEdge[]): Iterable<string> {
   const hosts = new Map<string, { name: string; where: string }>()
   for (const { from, to, where } of edges) {
     for (const name of [from, to]) {
-      const plain = name.normalize('NFKC').toLowerCase().replace(/\.$/, '')
+      const plain = plainName(name)
       const before = hosts.get(plain)
       if (before === undefined) hosts.set(plain, { name, where })
       else if (before.name !== name)

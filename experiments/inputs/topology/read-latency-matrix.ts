@@ -42,19 +42,29 @@ export interface LatencyMatrix {
  */
 export function readLatencyMatrix(content: string | Uint8Array, options: LatencyMatrixOptions): LatencyMatrix {
   checkReader('readLatencyMatrix', options, known)
-  return squareMatrix(readText(content, options.file), options, false)
+  return squareMatrix(readText(content, options.file), options)
 }
 
 /** Whether a cell marks a measurement that is missing: it is empty, negative, or a word such as NA. */
 export const isGap = (cell: string): boolean => /^(?:-*|-\d*\.?\d+|\?|#?n\/?a|nan|null|none)$/i.test(cell)
 
-/** @param allowsGaps whether entries may be missing; they become NaN */
-export function squareMatrix(text: string, options: LatencyMatrixOptions, allowsGaps: boolean): LatencyMatrix {
+/** How a study reads a matrix, whose entries may be missing; they become NaN. */
+interface Gaps {
+  /** Whether a site may lack its row or its column. If not, how to allow that. */
+  readonly ofSites: true | string
+}
+
+export function squareMatrix(text: string, options: LatencyMatrixOptions, gaps?: Gaps): LatencyMatrix {
   const { file, units, unit = units?.latency } = options
-  const [header, ...lines] = withNames(readRows(text, file, { spaces: true }), file)
+  const [header, ...lines] = withNames(withoutRowNumbers(readRows(text, file, { spaces: true })), file)
   if (header === undefined || header.cells.length < 2)
     throw new TopologyFileError(`${file}: expected a header with the names of the columns, then a line for each row.`)
+  const allowsGaps = gaps !== undefined
+  const advice = typeof gaps?.ofSites === 'string' ? gaps.ofSites : ''
   const names = header.cells.slice(1)
+  const width = names.length
+  if (gaps?.ofSites === true)
+    names.push(...new Set(lines.map(({ cells }) => cells[0]!).filter((name) => name && !names.includes(name))))
   const bareUnit =
     unit ?? unitAbove(text, header) ?? unitInName(header.cells[0]!, 's', [], `${file}, line ${header.line}`, units)
   const columns = new Map<string, number>()
@@ -71,15 +81,13 @@ export function squareMatrix(text: string, options: LatencyMatrixOptions, allows
     if (index === undefined)
       throw new TopologyFileError(
         `${where}: there is no column of that name.${didYouMean(name, names)} ` +
-          'Expected the names of the columns again in the first cells of the rows.',
+          `Expected the names of the columns again in the first cells of the rows.${advice}`,
       )
     if (rows[index] !== undefined) throw new TopologyFileError(`${where}: the row appears twice.`)
     // Only a lower triangle may have short rows: in any other, the entries could belong to other columns.
-    const isShort = entries.length < names.length && entries.length !== index && entries.length !== index + 1
-    if (entries.length > names.length || (allowsGaps && isShort))
-      throw new TopologyFileError(
-        `${where}: ${entries.length} entries, expected one for each of ${names.length} columns.`,
-      )
+    const isShort = entries.length < width && entries.length !== index && entries.length !== index + 1
+    if (entries.length > width || (allowsGaps && isShort))
+      throw new TopologyFileError(`${where}: ${entries.length} entries, expected one for each of ${width} columns.`)
     rows[index] = Float64Array.from(names, (column, j) => {
       const entry = entries[j] ?? ''
       const plain = plainValue(entry, bareUnit)
@@ -96,9 +104,9 @@ export function squareMatrix(text: string, options: LatencyMatrixOptions, allows
     })
   }
   const absent = names.find((_, index) => rows[index] === undefined)
-  if (absent !== undefined)
-    throw new TopologyFileError(`${file}: row "${absent}" is missing, expected a row for each column.`)
-  return { names, rows }
+  if (absent !== undefined && gaps?.ofSites !== true)
+    throw new TopologyFileError(`${file}: row "${absent}" is missing, expected a row for each column.${advice}`)
+  return { names, rows: names.map((_, index) => rows[index] ?? new Float64Array(names.length).fill(NaN)) }
 }
 
 /** Whether a cell is an entry of a matrix, and not a name. */
@@ -110,6 +118,17 @@ export function hasNamesOnTop([first, ...rows]: readonly TableRow[]): boolean {
   // Numbers are taken for names only above an empty diagonal.
   if (first.cells.every(isValue)) return rows.every(({ cells }, i) => isGap(cells[i] ?? '') || Number(cells[i]) === 0)
   return rows.every(({ cells }) => cells.length <= rows.length && cells.slice(0, 2).every(isEntry))
+}
+
+/** pandas and R number the rows of a matrix, before their names. */
+export function withoutRowNumbers(table: TableRow[]): TableRow[] {
+  const [header = [], ...rows] = table.map(({ cells }) => cells)
+  const areNumbered = rows.every(
+    ([number = '', name = '']) => /^\d+$/.test(number) && !isEntry(name) && header.includes(name, 2),
+  )
+  return header[0] === '' && rows.length > 0 && areNumbered
+    ? table.map(({ cells, line }) => ({ cells: cells.slice(1), line }))
+    : table
 }
 
 /** Gives a matrix its corner cell and the names of its rows and columns, where it lacks them. */

@@ -213,6 +213,11 @@ describe('a matrix', () => {
       'topology E2EGraph 3\nfailure_model None\n\nnode 1\nnode 2\nnode 3\n1,2 10000\n1,3 140000\n2,3 12000\n',
       'us round-trip',
     ],
+    ['King without its first line', 'King data\nnode 1\nnode 2\nnode 3\n1,2 5000\n1,3 70000\n2,3 6000\n', 'us one-way'],
+    ['pairs in numbered rows', ',u,v,delay\n0,a,b,5\n1,b,c,6\n2,a,c,70\n', 'ms'],
+    ['a table in numbered rows', ',from,a,b,c\n0,a,0,5,70\n1,b,5,0,6\n2,c,70,6,0\n', 'ms'],
+    ['a table in which a site has no row', ',a,b,c\na,,5,70\nb,5,,6\n', 'ms drop-gaps'],
+    ['a table in which a site has no column', ',a,b\na,,5\nb,5,\nc,70,6\n', 'ms fill-gaps'],
     ['names only on top', 'a,b,c\n0,5,70\n5,0,6\n70,6,0\n', 'ms'],
     ['numbers on top', '0,1,2\n0,5,70\n5,0,6\n70,6,0\n', 'ms'],
     ['a table without a corner', '"a" "b" "c"\n"a" NA 5 70\n"b" 5 NA 6\n"c" 70 6 NA\n', 'ms'],
@@ -236,6 +241,10 @@ describe('a matrix', () => {
     expect(read('matrix', text, 'ms').warnings).toMatch(
       /1 pair of sites, and their median.*\n.*1 row without a latency/,
     )
+  })
+
+  it('warns of one site in two spellings', () => {
+    expect(read('matrix', 'Ayr Ely 3\nAYR Ely 4\n', 'ms fill-gaps').warnings).toMatch('"Ayr" and "AYR" are two sites')
   })
 
   it('takes "min" for minutes if no column has that name', () => {
@@ -265,14 +274,10 @@ describe('a matrix', () => {
   })
 
   it('fills gaps through one other site if there are more than 1000 sites, unless they are too many', () => {
-    const matrix = (count: number, entry: (i: number, j: number) => number): string =>
-      Array.from({ length: count }, (_, i) => Array.from({ length: count }, (_, j) => entry(i, j)).join(' ')).join('\n')
-    const special: Record<string, number> = { '0,1': -1, '1,0': -1, '0,7': 2, '7,1': 3, '1,8': 4 }
-    const { latencies, warnings } = read(
-      'matrix',
-      matrix(1001, (i, j) => special[String([i, j])] ?? 9),
-      's fill-gaps',
-    )
+    const rows = Array.from({ length: 1001 }, () => Array<number>(1001).fill(9))
+    rows[0]![1] = rows[1]![0] = -1
+    ;[rows[0]![7], rows[7]![1], rows[1]![8]] = [2, 3, 4]
+    const { latencies, warnings } = read('matrix', rows.join('\n'), 's fill-gaps')
     expect([latencies![0]![1], latencies![1]![0]]).toEqual([5, 13])
     expect(warnings).toContain('1 of them take the fastest way through one other site')
     const chain = Array.from({ length: 1300 }, (_, i) => `${i} ${i + 1} 1\n`).join('')
@@ -310,11 +315,16 @@ it.each<[Kind, string, string, string]>([
   ['matrix', ',a,b\na,0,1\nb,1,0\n', 'ms roundtrip', 'no column "roundtrip" to choose'],
   ['matrix', 'ms a b c\na 0 5 70\nb 0 6\nc 0\n', 'ms', '1 entries, expected one for each of 3 columns'],
   ['matrix', 'x,a,b\na,far,1\nb,1,0\n', 'ms', 'row "a", column "a": "far"'],
+  ['matrix', ',a,b\na,0,1\nb,1,0\nc,2,3\n', 'ms', 'one direction only, write "f ms drop-gaps"'],
+  ['matrix', 'a b 20000\n', 'round-trip', 'after the path: "f round-trip us"'],
+  ['topology', 'a b 1 2500000000\n', 'ms', 'after the path: "f ms bps"'],
   ['matrix', '0 1 2 3\n1 0 2 3\n', 'ms', 'expected a square matrix'],
   ['matrix', '0 1\n1 0\n', 'ms largest-component', 'does not apply to a matrix'],
   ['topology', 'topology E2EGraph 2\nnode 1\nnode 2\n1,2 9\n', 'ms', 'name it under "matrix"'],
   ['topology', 'graph [\nnode [ id 1\n', '', 'line 2: this is not valid GML'],
   ['topology', 'graph [\nnode [ id 1 label "a ]\n]', '', 'line 2: this is not valid GML'],
+  ['topology', '// mine\n{ "nodes": [] }', '', 'f is not valid JSON'],
+  ['matrix', ',a,b\n\u001b[1ma,0,1\n', 'ms', 'row "\ufffd[1ma"'],
   ['topology', '{ "nodes": [ }', '', 'f is not valid JSON'],
 ])('a %s refuses %j %s', (kind, text, words, message) => {
   expect(() => read(kind, text, words)).toThrow(message)
@@ -347,6 +357,10 @@ it('a table that is too large is refused', () => {
 it.each([
   'digraph secret {\n  a -> b;\n}\n',
   '*Vertices 2\n1 "secret"\n2 "b"\n*Edges\n1 2 5\n',
+  'Topology: ( 2 Nodes, 1 Edges )\nModel (1 - secret):  2 10 1\n\nNodes: ( 2 )\n0\t4\t7\t1\n1\t5\t3\t1\n',
+  '2 1\n0\t40\t70\n1\t50\t30\n0\t1\t41\n',
+  'topology Euclidean\n\n1 4,7\n2 5,3\n',
+  'a,secret 1 0\nb,a 2 0\nb,c 3 0\n',
   '{ "secret": 1 }',
   '[{ "secret": 1 }]',
   '<gexf><graph><secret/></graph></gexf>',

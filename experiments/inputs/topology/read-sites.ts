@@ -11,7 +11,7 @@ import { excerpt, type InputFile, tellOfFile } from '../../../models/contract/da
 import { largest, type Sites } from '../../../models/contract/network/sites.ts'
 import { caught } from '../../../models/contract/values/value-problem.ts'
 import { type FileUnits, NeedsOption, TopologyFileError } from './file-place.ts'
-import { checkLimit, countOf, type FileText, openText, rewritten, rowStart, type TextFinder } from './file-text.ts'
+import { checkLimit, countOf, openText, rewritten, rowStart, type TextFinder } from './file-text.ts'
 import { parseGml, parseNodeLink } from './graph-formats.ts'
 import { type GraphmlDocument, parseGraphml } from './graphml-document.ts'
 import { edgesOfGraph, edgesOfList } from './site-edges.ts'
@@ -40,8 +40,12 @@ export function readSiteFile(given: string, kind: Kind, textOf: TextFinder): Inp
   const sites = caught(TopologyFileError, () =>
     sitesIn({ file, given: given.trim(), ...text, ...wordsOf(after, kind, text.head) }, kind),
   )
-  if (sites instanceof TopologyFileError)
-    throw new RangeError((sites instanceof NeedsOption ? sites.problem : sites.message).replace(/[^"]{400,}/g, excerpt))
+  if (sites instanceof TopologyFileError) {
+    const message = sites instanceof NeedsOption ? sites.problem : sites.message
+    throw new RangeError(
+      message.replace(/[^"]{400,}|\p{Cc}/gu, excerpt).replace('path: "FILE', () => `path: "${given.trim()}`),
+    )
+  }
   const typical = median(sites.latencies?.[0]?.slice(1) ?? sites.links!.map(([, , [latency]]) => latency ?? 0))
   if (typical > 5)
     tellOfFile(`${file} is read with latencies such as ${formatValue(typical, 's')}. Check their unit; King's is us.`)
@@ -80,7 +84,7 @@ function sitesIn(source: SiteFile, kind: Kind): Sites {
   const document = graphIn(source)
   if (document !== undefined)
     return (kind === 'matrix' ? matrixOfGraph : sitesOfLinks)(edgesOfGraph(document, source), source)
-  const table = { ...source, ...asTable(source, kind) }
+  const table = asTable(source, kind)
   if (kind === 'topology' && countOf(table, rowStart, mostEdges + 1) > mostEdges + 1)
     throw new TopologyFileError(
       `${source.file} is too large: a topology can have ${largest.links} links. If it lists measurements between sites, name it under "matrix".`,
@@ -98,6 +102,14 @@ function unknownFormat(file: string): TopologyFileError {
   )
 }
 
+/** Graphviz, Pajek, BRITE, SNDlib, Inet, p2psim's coordinates, and "a,b 1 0", which could all pass for tables. */
+const otherFormats = [
+  /^[ \t]*(?:(?:strict )?(?:di)?graph(?: +[^\s[]+| +"[^"\n]*")?\s*\{|\*vertices\b)/im,
+  /^(?:Topology: \(|\?SNDlib|\d+ \d+\n0\t\d+\t\d+\n)/,
+  /^topology (?!E2EGraph)\w+(?: \d+)?\n(?:failure_model.*\n)?\n/m,
+  /^(?:#.*\n)*(?:[^\s,]+,[^\s,]*[a-z][^\s,]*(?: [\d.]+){2,}\n){3}/i,
+]
+
 /** The graph in GraphML, GML or node-link JSON; undefined for a text that may be a table. */
 function graphIn(text: SiteFile): GraphmlDocument | undefined {
   const { file, whole } = text
@@ -106,12 +118,7 @@ function graphIn(text: SiteFile): GraphmlDocument | undefined {
     checkLimit(file, countOf(text, nodes, largest.sites), largest.sites, 'sites')
     if (countOf(text, edges, mostEdges) > mostEdges) checkLimit(file, Infinity, largest.links, 'links')
   }
-  // Graphviz, Pajek and binary files.
-  if (
-    /^[ \t]*(?:(?:strict )?(?:di)?graph(?: +[^\s[]+| +"[^"\n]*")?\s*\{|\*vertices\b)/im.test(head) ||
-    head.includes('\0')
-  )
-    throw unknownFormat(file)
+  if (head.includes('\0') || otherFormats.some((format) => format.test(head))) throw unknownFormat(file)
   if (head.startsWith('<')) {
     if (!/graphml|edgedefault/.test(head)) throw unknownFormat(file)
     checkSize(/<node\s/g, /<edge\s/g)
@@ -121,7 +128,7 @@ function graphIn(text: SiteFile): GraphmlDocument | undefined {
     checkSize(/\bnode\s*\[/g, /\bedge\s*\[/g)
     return parseGml(whole(), file)
   }
-  if (!/^(?:\{\s*["}]|\[\s*[[{])/.test(head)) return undefined
+  if (!/^(?:\/\/.*\s*)*(?:\{\s*["}/]|\[\s*[[{])/.test(head)) return undefined
   if (countOf(text, /"target"\s*:/g, mostEdges) > mostEdges) checkLimit(file, Infinity, largest.links, 'links')
   const document = parseNodeLink(whole(), file)
   if (document === undefined) throw unknownFormat(file)
@@ -129,19 +136,20 @@ function graphIn(text: SiteFile): GraphmlDocument | undefined {
 }
 
 /** Rewrites the layouts of King and Rocketfuel as lists with spaces between their cells. Other texts stay as they are. */
-function asTable(text: SiteFile, kind: Kind): FileText {
+function asTable(text: SiteFile, kind: Kind): SiteFile {
   const { file, given, head, words } = text
   // King, as p2psim has it: "topology E2EGraph 3", a line "node 1" for each site, and "1,2 20000" for each pair.
-  if (/^topology E2EGraph\b/m.test(head)) {
+  // PeerSim needs no first line.
+  if (/^topology E2EGraph\b|^node \d+.*\n+\d+,\d+[ \t]/m.test(head)) {
     if (kind === 'topology')
       throw new TopologyFileError(`${file} lists measurements between sites; name it under "matrix".`)
     if (!words.has('round-trip') && !words.has('one-way'))
       tellOfFile(
         `${file} is read as one-way latencies. Write "${given} round-trip" to halve them, or "${given} one-way".`,
       )
-    const asRow = (line: string, key: string, site: string): string =>
-      key === 'topology' ? 'from to latency' : key === 'node' ? `${site} ${site} NA` : `# ${line}`
-    return rewritten(text, (lines) => lines.replace(/^([a-z_]+)[ \t]*(\S*).*/gm, asRow).replace(/[,\t]/g, ' '))
+    const asRow = (_: string, key: string, site: string): string => (key === 'node' ? `${site} ${site} NA` : '')
+    const asList = (lines: string): string => lines.replace(/^([a-z_]+)[ \t]*(\S*).*/gim, asRow).replace(/[,\t]/g, ' ')
+    return { ...rewritten(text, asList), column: text.column ?? '3' }
   }
   // Rocketfuel's maps of routers: "7 @Place + bb (2) -> <8> <9> {-3} =name r0". A loop keeps a router without links.
   if (/^\d+ +@\S+.* -> /m.test(head)) {

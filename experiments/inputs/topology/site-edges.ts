@@ -42,7 +42,7 @@ function latencyAmong(names: readonly string[], { file, column }: SiteFile): str
 export function howToChoose({ file, given }: SiteFile, names: readonly string[]): string {
   const length = firstOf(names, /^(?:dist|length)/i)
   if (length !== undefined) return ` If "${length}" is the length of a link in km, write "${file} ${length} km".`
-  const name = firstOf(names, /(?<![a-z])(?:avg|mean|median)/i, /latency|delay|rtt|weight/i)
+  const name = firstOf(names, /(?<![a-z])(?:avg|mean|median)/i, /latency|delay|rtt|weight/i, /^PR$/)
   return name === undefined ? '' : ` To take the latencies from "${name}", write "${given} ${name}".`
 }
 
@@ -68,7 +68,11 @@ export function edgesOfGraph(document: GraphmlDocument, source: SiteFile): FileG
   const hasBothWays = items.some(
     ({ attributes: { source: from, target } }) => from !== target && ways.has(JSON.stringify([target, from])),
   )
-  if (document.directed && !hasBothWays)
+  if (
+    document.directed &&
+    !hasBothWays &&
+    items.some(({ attributes }) => attributes['source'] !== attributes['target'])
+  )
     tellOfFile(`${file} is directed, but has no edge in both directions, so each is taken for a link each way.`)
   const { hosts, edges } = graphOfDocument(
     { ...document, directed: document.directed && hasBothWays },
@@ -124,9 +128,11 @@ export function columnsOfList(source: SiteFile, text: string, readsBandwidth: bo
   const latency = isHeader || column !== undefined ? latencyAmong(names, source) : names[2]
   const usual = isHeader ? firstOf(names, ...bandwidthNames) : latency === '3' ? names[3] : undefined
   const bandwidth = readsBandwidth ? usual : undefined
+  // pandas and R number the rows in a first column without a name.
+  const start = names[0] === '' && names[1] !== '' && names.indexOf(latency!) > 2 && !(from ?? to) ? 1 : 0
   const places = Object.entries({
-    from: from === undefined ? 0 : names.indexOf(from),
-    to: to === undefined ? 1 : names.indexOf(to),
+    from: from === undefined ? start : names.indexOf(from),
+    to: to === undefined ? start + 1 : names.indexOf(to),
     ...(latency && { latency: names.indexOf(latency) }),
     ...(bandwidth && { bandwidth: names.indexOf(bandwidth) }),
   })

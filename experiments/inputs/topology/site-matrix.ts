@@ -9,7 +9,15 @@ import { dictionaryEdges, edgeTable, ends } from './edge-table.ts'
 import { plainValue, readQuantity, readRows, TopologyFileError } from './file-place.ts'
 import { checkLimit, countOf, rowStart } from './file-text.ts'
 import type { FileGraph } from './links-of-file.ts'
-import { hasNamesOnTop, isEntry, isGap, type LatencyMatrix, squareMatrix } from './read-latency-matrix.ts'
+import { plainName } from './read-edge-list.ts'
+import {
+  hasNamesOnTop,
+  isEntry,
+  isGap,
+  type LatencyMatrix,
+  squareMatrix,
+  withoutRowNumbers,
+} from './read-latency-matrix.ts'
 import { columnsOfList, defaults, howToChoose, isLatency } from './site-edges.ts'
 import { checkUnit, latencyFactor, type SiteFile, someNames } from './site-file.ts'
 
@@ -21,9 +29,11 @@ const mostPairs = 10_000_000
 /** Shortest paths take a time that grows with the cube of the number of sites: seconds for so many. */
 const mostSitesOfPaths = 1000
 
+const choosesGaps = (words: SiteFile['words']): boolean => words.has('drop-gaps') || words.has('fill-gaps')
+
 export function matrixOfTable(source: SiteFile): Sites {
-  const { file, head, units } = source
-  const first = dictionaryEdges(head, file) ?? readRows(head, file, { spaces: true })
+  const { file, given, head, units, words } = source
+  const first = dictionaryEdges(head, file) ?? withoutRowNumbers(readRows(head, file, { spaces: true }))
   if (isList(first, source))
     return withoutGaps(
       matrixOfPairs(file, (add) => readPairs(source, add)),
@@ -39,7 +49,9 @@ export function matrixOfTable(source: SiteFile): Sites {
   if (source.column !== undefined)
     throw new TopologyFileError(`${file} is a square matrix, which has no column "${source.column}" to choose.`)
   const text = source.whole()
-  const { names, rows } = squareMatrix(text, { file, units }, true)
+  const advice = ` If that site was measured in one direction only, write "${given} drop-gaps" or "${given} fill-gaps".`
+  const { names, rows } = squareMatrix(text, { file, units }, { ofSites: choosesGaps(words) || advice })
+  checkLimit(file, names.length, largest.sitesOfMatrix, 'sites')
   const [corner = ''] = cells
   checkUnit(file, corner, 's', units.latency)
   const factor = latencyFactor(source, [corner, ...(text.match(/^#.*/gm) ?? [])].join(' '))
@@ -198,7 +210,7 @@ function pairsWhere({ names }: LatencyMatrix, isMet: (i: number, j: number) => b
 function withoutGaps(matrix: LatencyMatrix, { file, given, words }: SiteFile): Sites {
   const { names, rows } = matrix
   const isMissing = (i: number, j: number): boolean => Number.isNaN(rows[i]![j])
-  const hasChosen = words.has('drop-gaps') || words.has('fill-gaps')
+  const hasChosen = choosesGaps(words)
   const choice = `"${given} drop-gaps" to leave sites out, or "${given} fill-gaps" to take the fastest way through other sites`
   // Measured data sets write 0 where a measurement has failed.
   const [zeros, ofZeros] = pairsWhere(matrix, (i, j) => rows[i]![j] === 0)
@@ -214,6 +226,12 @@ function withoutGaps(matrix: LatencyMatrix, { file, given, words }: SiteFile): S
     tellOfFile(`${file} has no latency for ${ofHalves}, so that of the other direction is taken.`)
   for (const [i, row] of rows.entries())
     for (let j = 0; j < row.length; j++) if (Number.isNaN(row[j])) row[j] = i === j ? 0 : rows[j]![i]!
+  const spellings = new Map(names.map((name) => [plainName(name), name]))
+  const twin = names.find((name) => spellings.get(plainName(name)) !== name)
+  if (twin !== undefined)
+    tellOfFile(
+      `${file}: ${someNames([twin, spellings.get(plainName(twin))!])} are two sites. If they are one, spell it consistently.`,
+    )
   const gapsNow = (): [number, string] => pairsWhere(matrix, (i, j) => i < j && isMissing(i, j))
   const [gaps, ofGaps] = gapsNow()
   if (gaps > 0 && !hasChosen)
