@@ -29,7 +29,7 @@ export function openText(file: string, textOf: TextFinder): FileText | undefined
     let length = 0
     for (const piece of inLines(parts?.length === 1 ? parts[0]!.chunks() : [text!])) {
       checkLimit(file, (length += piece.length) / 1e6, longestText / 1e6, 'MB')
-      yield plain(piece.normalize('NFC').replaceAll('\u00a0', ' '))
+      yield /[^\t\n -~]/.test(piece) ? plain(piece.normalize('NFC').replaceAll('\u00a0', ' ')) : piece
     }
   }
   const [head = ''] = pieces()

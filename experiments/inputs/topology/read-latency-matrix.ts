@@ -64,7 +64,7 @@ export function squareMatrix(text: string, options: LatencyMatrixOptions, gaps?:
   const names = header.cells.slice(1)
   const width = names.length
   if (gaps?.ofSites === true)
-    names.push(...new Set(lines.map(({ cells }) => cells[0]!).filter((name) => name && !names.includes(name))))
+    for (const [name] of lines.map(({ cells }) => cells)) if (name && !names.includes(name)) names.push(name)
   const bareUnit =
     unit ?? unitAbove(text, header) ?? unitInName(header.cells[0]!, 's', [], `${file}, line ${header.line}`, units)
   const columns = new Map<string, number>()
@@ -88,11 +88,11 @@ export function squareMatrix(text: string, options: LatencyMatrixOptions, gaps?:
     const isShort = entries.length < width && entries.length !== index && entries.length !== index + 1
     if (entries.length > width || (allowsGaps && isShort))
       throw new TopologyFileError(`${where}: ${entries.length} entries, expected one for each of ${width} columns.`)
-    rows[index] = Float64Array.from(names, (column, j) => {
+    rows[index] = new Float64Array(names.length).map((_, j) => {
       const entry = entries[j] ?? ''
       const plain = plainValue(entry, bareUnit)
       if (plain !== undefined) return plain
-      const place = `${where}, column "${column}"`
+      const place = `${where}, column "${names[j]}"`
       if (allowsGaps && isGap(entry)) return NaN
       if (entry !== '') {
         const value = readQuantity(entry, 's', bareUnit, place)

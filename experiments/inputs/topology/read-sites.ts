@@ -1,7 +1,8 @@
 /**
  * Reads the file under `network.matrix` or `network.topology` of a study. Unlike the readers, it guesses no unit.
- * This file takes the words after the path and recognises the format. `site-edges.ts` finds the edges of a graph or
- * a list, `site-links.ts` makes a topology of them, and `site-matrix.ts` makes a matrix.
+ * This file takes the words after the path and recognises the format. `file-text.ts` gives the text in pieces,
+ * `site-edges.ts` finds the edges of a graph or a list, `site-links.ts` makes a topology of them, and `site-matrix.ts`
+ * makes a matrix.
  */
 import { formatValue } from '../../../analysis/format.ts'
 import { list } from '../../../analysis/methods/words.ts'

@@ -94,16 +94,18 @@ function readPairs(source: SiteFile, add: AddPair): void {
     )
   }
   const options = { file, units, columns, defaults: { bandwidth: defaults.bandwidth } }
+  // Reading the file whole names the byte that is not UTF-8.
+  const checkBytes = (piece: string): unknown => piece.includes('\ufffd') && source.whole()
+  checkBytes(head)
   const first = edgeTable(head, options)
   const firstLine = first.rows[0]?.line
   if (firstLine === undefined) throw new TopologyFileError(`${file}: there is no pair, expected at least one.`)
   // Other rows than plain ones are put below the header and the first row, so that they are parsed as those were.
   const lead = `${head.split('\n', firstLine).join('\n')}\n`
-  const { from, to, latency } = first.columns
-  const addRow = (cells: readonly string[], line: number): void => {
-    if (cells.length > first.width || !cells[from.index] || !cells[to.index])
+  const addRow = (cells: readonly string[], line: number, { columns: { from, to, latency }, width } = first): void => {
+    if (cells.length > width || !cells[from.index] || !cells[to.index])
       throw new TopologyFileError(
-        `${file}, line ${line}: expected two sites and a latency, in a row of ${first.width} cells.`,
+        `${file}, line ${line}: expected two sites and a latency, in a row of ${width} cells.`,
       )
     const cell = cells[latency.index] ?? ''
     const value =
@@ -114,23 +116,23 @@ function readPairs(source: SiteFile, add: AddPair): void {
   const plainRow = plainRowOf(lead, first.width)
   let line = 0
   for (const piece of source.pieces()) {
-    // Reading the file whole names the byte that is not UTF-8.
-    if (piece.includes('\ufffd')) source.whole()
+    checkBytes(piece)
     let rest = piece
     if (line === 0) {
       for (const row of first.rows) addRow(row.cells, row.line)
       // By now most lists have shown if they have too many sites.
       checkLimit(file, countOf(source, /\n/g, mostPairs), mostPairs, 'lines')
     } else {
+      const hasQuotes = piece.includes('"')
       let end = 0
       for (let match; (match = plainRow.exec(piece)); end = plainRow.lastIndex)
-        addRow(match.slice(1).map(unquoted), ++line)
+        addRow(hasQuotes ? match.slice(1).map(unquoted) : match.slice(1), ++line)
       rest = piece.slice(end)
       const offset = line - firstLine
       const table = caught(TopologyFileError, () => edgeTable(lead + rest, options))
       if (table instanceof TopologyFileError)
         throw new TopologyFileError(table.message.replace(/(?<=, line )\d+/, (own) => String(Number(own) + offset)))
-      for (const row of table.rows.slice(1)) addRow(row.cells, row.line + offset)
+      for (const row of table.rows.slice(1)) addRow(row.cells, row.line + offset, table)
     }
     line += rest.split('\n').length - 1
   }
@@ -178,9 +180,10 @@ function matrixOfPairs(file: string, read: (add: AddPair) => void): LatencyMatri
     return rows.push(new Float64Array(most).fill(NaN)) - 1
   }
   const repeated = new Map<number, number[]>()
-  let failed = 0
+  let [failed, i] = [0, 0]
+  let lastFrom: string | undefined
   read((from, to, latency) => {
-    const i = sites.get(from) ?? added(from)
+    if (from !== lastFrom) i = sites.get((lastFrom = from)) ?? added(from)
     const j = sites.get(to) ?? added(to)
     const before = rows[i]![j]!
     if (!(latency >= 0)) failed += Number(i !== j)
