@@ -156,11 +156,12 @@ function cuts(random: RandomStream): string[] {
     bytes: random.integer(0, 3000),
   }))
   const messages = [{ at: 0, from: 0, to: other(), bytes }, ...inward]
-  // What is on the far side of a link when it fails still arrives, within 0.1 s. So does what waits at the uplink when
+  // What is on the far side of a link when it fails still arrives, within 0.1 s. So does what waits at an access link when
   // the cut ends: at most the 100 packets of its queue.
   const [inFlight, queued] = [isPartition ? 0 : 0.1, (100 * 1500 * 8) / 1e6]
+  const slow = random.pick(['upload', 'download'])
   return levels.flatMap((level) => {
-    const fates = carry(links, { level, faults, upload: '1Mbps' }, messages)
+    const fates = carry(links, { level, faults, [slow]: '1Mbps' }, messages)
     const earliest = (8 * bytes) / 1e6 + length - (level === 'packets' ? Math.min(queued, length) : 0)
     const isDuring = (fate: Fate): boolean => Number(fate) > begin + inFlight && Number(fate) < begin + length
     const breaches = {

@@ -14,7 +14,7 @@ function study(text: string, network: object = {}): Parameters<typeof sweep>[0] 
   return { model: 'rpc/retries', network: { topology, ...network }, fix: { executionTime: 0 }, run }
 }
 
-it('a program is warned once of what a file holds in vain', async () => {
+it('a program is warned once of the columns that are not read', async () => {
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => {})
   await sweep(study('from,to,latency,loss\na,b,1ms,1%\n'))
   expect(warn.mock.calls).toEqual([[expect.stringMatching(/^Warning: .*and not "loss"/)]])

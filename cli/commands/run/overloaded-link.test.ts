@@ -15,7 +15,7 @@ function study(name: string, more = ''): string {
     `title: Replies on a slow uplink
 model: servers/organisation
 network: { latency: 1ms, upload: { server: 4Mbps } }
-fix: { organisation: event-driven, cpu: 0.1ms, blocking: 0s, replySize: 10kB }
+fix: { organisation: pool, cpu: 0.1ms, blocking: 0s, replySize: 10kB }
 vary: { arrivalRate: [25, 75] }
 run: { warmUp: 2s, horizon: 22s, replications: 5 }
 claims: [{ claim: It answers., expect: meanResponse < 100s }]

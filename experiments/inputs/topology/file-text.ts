@@ -46,8 +46,16 @@ function* inLines(chunks: Iterable<string>): Generator<string> {
       lineEnd.lastIndex = Math.max(0, usualPiece - begun.length)
       const end = lineEnd.test(chunk) ? lineEnd.lastIndex : begun.length > longestPiece ? 0 : undefined
       if (end === undefined) break
-      yield begun + chunk.slice(0, end)
-      ;[begun, chunk] = ['', chunk.slice(end)]
+      ;[begun, chunk] = [begun + chunk.slice(0, end), chunk.slice(end)]
+      // A quoted cell may have a line break.
+      if (
+        begun.length <= longestPiece &&
+        /"[^"]{0,2000}$/.test(begun.slice(-2001)) &&
+        begun.split('"').length % 2 === 0
+      )
+        continue
+      yield begun
+      begun = ''
     }
     begun += chunk
   }

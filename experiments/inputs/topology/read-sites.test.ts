@@ -243,6 +243,16 @@ describe('a matrix', () => {
     )
   })
 
+  it('takes numbered sites with a fourth column for a list, and inf for a gap', () => {
+    const rows = Array.from({ length: 12 }, (_, i) => `${i % 2} ${1 - (i % 2)} ${i < 2 ? 'inf' : 7} 0`)
+    expect(inMs(rows.join('\n'))[0]).toEqual([0, 7])
+  })
+
+  it('reads a long list whose cells have line breaks', () => {
+    const rows = Array<string>(30_000).fill('a,b,7,"one\ntwo"')
+    expect(inMs(['from,to,latency,note', ...rows].join('\n'))[0]).toEqual([0, 7])
+  })
+
   it('warns of one site in two spellings', () => {
     expect(read('matrix', 'Ayr Ely 3\nAYR Ely 4\n', 'ms fill-gaps').warnings).toMatch('"Ayr" and "AYR" are two sites')
   })

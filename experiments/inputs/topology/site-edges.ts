@@ -139,7 +139,7 @@ export function columnsOfList(source: SiteFile, text: string, readsBandwidth: bo
   // Both ends may have one name, such as "node".
   const areNumbered = !isHeader || names[0] === names[1]
   const columns = Object.fromEntries(places.map(([what, i]) => [what, areNumbered ? i + 1 : names[i]]))
-  const unread = names.filter((_, i) => places.every(([, place]) => place !== i))
+  const unread = names.filter((_, i) => i >= start && places.every(([, place]) => place !== i))
   if (unread.length > 0) {
     const read = readsBandwidth ? 'from, to, latency and bandwidth' : 'from, to and latency'
     const advice = column === undefined ? howToChoose(source, unread) : ''

@@ -74,7 +74,9 @@ function isList(table: readonly TableRow[], { file, given, column }: SiteFile): 
   // What is left has numbers for sites. Three rows of three numbers can be either.
   const rows = first.every(isEntry) && !hasNamesOnTop(table) ? table : table.slice(1)
   const sites = rows.flatMap(({ cells }) => cells.slice(0, 2))
-  if (first.length > 3 || !sites.every((site) => /^\d+$/.test(site))) return false
+  // A list may have a few more columns, and then has far more rows.
+  const isWide = first.length > 8 || (first.length > 3 && rows.length <= 2 * first.length)
+  if (isWide || !sites.every((site) => /^\d+$/.test(site))) return false
   if (rows.length === 3 && new Set(sites).size === 3 && rows.some(({ cells }, i) => Number(cells[i]) > 0))
     tellOfFile(
       `${file} is read as a matrix of three sites. If it is a list of pairs, write "${given} 3", which names the column of the latencies.`,

@@ -4,7 +4,7 @@ import { roundedPercent } from '../../../models/contract/values/percent.ts'
 import type { Probe } from '../cheapest/boundary.ts'
 
 /** A link that is less busy is not named. */
-const busy = 0.5
+const busy = 0.8
 
 /**
  * The busiest link at the first value that fails, and the overloaded links at the first value that has any.
@@ -20,9 +20,13 @@ export function limitingLinks(probes: readonly Probe[], vary: { name: string; un
       const [, direction, name] = /^network\.(?:(\w+link)U|u)tilisation\[(.*)\]$/.exec(metric) ?? []
       const utilisation = runs.reduce((sum, { responses }) => sum + (responses[metric] ?? 0), 0) / runs.length
       const link = direction === undefined ? `the link from ${name}` : `the ${direction} of ${name}`
-      return name !== undefined && utilisation > busy ? { link, utilisation } : []
+      // One host of a role may be far busier than their mean.
+      if (metric === 'network.maxAccessUtilisation')
+        return { link: 'the busiest access link', utilisation, rank: utilisation - 0.05 }
+      return name === undefined ? [] : { link, utilisation, rank: utilisation }
     })
-    .sort((a, b) => b.utilisation - a.utilisation)
+    .filter(({ utilisation }) => utilisation > busy)
+    .sort((a, b) => b.rank - a.rank)
   const where =
     busiest && `Where the objective begins to fail, ${busiest.link} is ${roundedPercent(busiest.utilisation)} busy.`
   return [...(where ? [where] : []), ...(overloads.find((texts) => texts.length > 0) ?? [])]

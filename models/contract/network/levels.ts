@@ -43,6 +43,8 @@ export interface Level {
   utilisation?(link: number): number
   /** Of an access link that has a bandwidth. */
   accessUtilisation(host: number, direction: Direction): number
+  /** The packets that wait at a link, and those that its queue has dropped. Access links follow those of the topology. */
+  queueOf?(link: number): { readonly length: number; readonly drops: number }
   /** Whether a fault has met a transfer that the level could not stop or move. */
   isMistimed?(): boolean
   /** The fractions of packets that were dropped, and of segments that were sent again. */
@@ -88,9 +90,16 @@ export function latency(context: LevelContext): Level {
     /** That of its route when it was given to the carrier, s. */
     let routeLatency: number | undefined
     let travel: ((latency: number) => void) | undefined
-    const leave = (): ((latency: number) => void) => {
-      if (travel === undefined && onSent !== undefined) sim.schedule(0, onSent)
-      return (travel ??= onThrough())
+    let isSent = onSent === undefined
+    /** Behind the uplink, a fault can still strike it if it has to pass a downlink. */
+    const leave = (): void => {
+      if (!isSent) sim.schedule(0, onSent!)
+      isSent = true
+      if (layout.download[to] === Infinity) travel ??= onThrough()
+    }
+    const arrive = (): void => {
+      leave()
+      ;(travel ?? onThrough())(0)
     }
     return {
       stall() {
@@ -104,12 +113,7 @@ export function latency(context: LevelContext): Level {
           return clock.start()
         }
         routeLatency = layout.latency(from, to)
-        carrier.send(
-          from,
-          to,
-          bytes,
-          clock.deferring(() => leave()(0)),
-        )
+        carrier.send(from, to, bytes, clock.deferring(arrive))
         const backlog = carrier.uploadBacklog(from)
         if (backlog === 0) leave()
         else sim.schedule(backlog, clock.deferring(leave))

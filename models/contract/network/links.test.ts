@@ -30,7 +30,8 @@ function run(network: object, traffic: Traffic, more: object = {}, observer: obj
     { parameters, seed: '1', replication: 0, warmUp: 0, horizon: 100, ...more },
     observer,
   )
-  return { responses, overloads: remarks.filter(({ load }) => load !== undefined) }
+  const named = (state: string) => remarks.filter(({ text }) => text.includes(` is ${state}: `))
+  return { responses, overloads: named('overloaded'), saturated: named('saturated') }
 }
 
 /** Messages at equal intervals. */
@@ -67,7 +68,7 @@ describe.each(['latency', 'flows', 'packets'])('access links at the level %s', (
     const { responses, overloads } = run(access, steady(20, bytes))
     expect(overloads).toMatchObject([{ kind: level === 'packets' ? 'overloaded' : 'censored' }])
     expect(overloads[0]!.text).toMatch(
-      /^The busiest uplink of clients is overloaded: since t=0 it is offered 160kbps, 160 % of its 100kbps\. .* network\.clients\.upload=200kbps would/,
+      /^The busiest uplink of clients is overloaded: since t=0 it is offered 160kbps, 160 % of its 100kbps\. .* network\.clients\.upload=200kbps would keep/,
     )
     // The downlink carries only what the uplink lets through.
     expect(responses['network.downlinkUtilisation[server]']).toBeCloseTo(0.5, 2)
@@ -101,12 +102,16 @@ describe.each(['flows', 'packets'])('a link between sites at the level %s', (lev
     expect(overloadsOf(steady(20, 14_600, { until: 20 }))).toEqual([])
   })
 
-  it('is not overloaded by closed-loop clients, which fill it', () => {
-    const { responses, overloads } = run(network, (_sim, send) => {
+  it('is overloaded in a run that ends once it has worked its backlog off', () => {
+    expect(overloadsOf(steady(13, 14_600, { until: 62 }))).toMatchObject([{ kind: 'censored' }])
+  })
+
+  it('is saturated by closed-loop clients, and not overloaded', () => {
+    const { saturated, overloads } = run(network, (_sim, send) => {
       const again = (): void => send(14_600, 0, again)
       for (let i = 0; i < 100; i++) again()
     })
-    expect(responses['network.maxUtilisation']).toBeGreaterThan(0.99)
+    expect(saturated).toMatchObject([{ kind: 'overloaded', subject: 'the link from left to right' }])
     expect(overloads).toEqual([])
   })
 
@@ -138,7 +143,7 @@ it('does not name a detour that transfers have left after a repair', () => {
       steady(10, 14_600),
     ).overloads.map(({ text }) => text)
   expect(under('at: 40s, for: 45s')).toEqual([])
-  expect(under('at: 40s')).toEqual([expect.stringMatching(/^The link from left to detour .* A bandwidth of 1.5Mbps/)])
+  expect(under('at: 40s')).toEqual([expect.stringMatching(/^The link from left to detour .* a bandwidth of 1.5Mbps/)])
 })
 
 it('tells the observer of a run of a link whose queue keeps growing', () => {
@@ -146,6 +151,12 @@ it('tells the observer of a run of a link whose queue keeps growing', () => {
   const look = (_sim: Simulation, drowning?: { where: string }) => void seen.add(drowning?.where)
   run(dumbbell, steady(300, 1000, { until: 30 }), {}, { look })
   expect(seen).toContain('the link from left to right')
+})
+
+it('takes the excess for dropped only if the queue of the link is short', () => {
+  const kindWith = (queue: number) =>
+    run({ ...dumbbell, level: 'packets', packetLoss: 0.01, queue }, steady(200, 1000, { from: 80 })).overloads[0]!.kind
+  expect([kindWith(100), kindWith(1e6)]).toEqual(['overloaded', 'censored'])
 })
 
 it('offers equal routes what each of them carries', () => {

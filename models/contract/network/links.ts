@@ -9,6 +9,8 @@ import { onWire } from './transfers.ts'
 
 /** The utilisation for which a bandwidth is proposed. */
 const target = 0.8
+/** From these on a link is saturated. A few long transfers fill it on purpose. */
+const saturated = { utilisation: 0.98, messages: 100 }
 /** Most links that a run names. */
 const mostNamed = 3
 
@@ -30,33 +32,30 @@ export class Links {
   private readonly firstAccess: number
   private readonly hasHeaders: boolean
   private readonly hasSharedLinks: boolean
-  /** Whether links drop what they cannot carry. Otherwise it waits, and is missing from the times. */
-  private readonly isDropping: () => boolean
 
-  constructor(context: LevelContext, level: Level, isDropping: () => boolean) {
-    this.isDropping = isDropping
+  constructor(context: LevelContext, level: Level) {
     this.context = context
     this.level = level
     this.firstAccess = context.layout.topology.links
     const count = this.firstAccess + 2 * context.settings.hosts
     this.loads = new OfferedLoads(context.sim, count)
     watchQueues(context.sim, count, () =>
-      isDropping() ? [] : this.overloaded().map((link) => ({ ...link, where: link.name })),
+      this.overloaded().flatMap((link) => (this.isDropping(link) ? [] : { ...link, where: link.name })),
     )
     this.hasHeaders = level.packetCounts !== undefined
     this.hasSharedLinks = level.utilisation !== undefined && this.firstAccess > 0
   }
 
   /** Counts a message just before the level is given it. */
-  offer(from: number, to: number, bytes: number): void {
+  offer(from: number, to: number, bytes: number, isTransfer: boolean): void {
     const { loads, firstAccess } = this
     const { layout, equalCost } = this.context
     const bits = 8 * (this.hasHeaders ? onWire(bytes) : bytes)
-    loads.offer(firstAccess + 2 * from, bits / layout.upload[from]!)
-    loads.offer(firstAccess + 2 * to + 1, bits / layout.download[to]!)
+    loads.offer(firstAccess + 2 * from, bits / layout.upload[from]!, isTransfer)
+    loads.offer(firstAccess + 2 * to + 1, bits / layout.download[to]!, isTransfer)
     if (!this.hasSharedLinks) return
     const { limited } = equalCost?.route(from, to, equalCost.nextFlow) ?? layout.route(from, to)
-    for (const link of limited) loads.offer(link, bits / layout.topology.bandwidth[link]!)
+    for (const link of limited) loads.offer(link, bits / layout.topology.bandwidth[link]!, isTransfer)
   }
 
   /** For each role whose access links have a bandwidth: their mean utilisation, and that of the busiest. */
@@ -75,8 +74,16 @@ export class Links {
     })
   }
 
+  /** Names the overloaded links. If there is none, it names the busiest one if that is always busy. */
   remarks(): Remark[] {
-    return this.overloaded().map((link) => remarkOn(link, this.isDropping()))
+    const overloaded = this.overloaded().map((link) => overloadRemark(link, this.isDropping(link)))
+    if (overloaded.length > 0) return overloaded
+    const candidates = this.loads.offeredAtLeast(saturated.messages, saturated.utilisation)
+    const [busiest] = candidates
+      .map((link) => ({ link, load: this.utilisation(link) }))
+      .filter(({ load }) => load >= saturated.utilisation)
+      .sort((a, b) => b.load - a.load)
+    return busiest === undefined ? [] : [saturationRemark(this.named(busiest.link), busiest.load)]
   }
 
   /** The links with the highest loads; of the access links of a role, one in each direction. */
@@ -84,10 +91,27 @@ export class Links {
     const found = new Map<string, OverloadedLink & NamedLink>()
     for (const one of this.loads.overloaded()) {
       if (found.size === mostNamed) break
-      const named = one.link < this.firstAccess ? this.betweenSites(one.link) : this.access(one.link - this.firstAccess)
+      const named = this.named(one.link)
       if (!found.has(named.name) && this.hasKeptItsTraffic(one)) found.set(named.name, { ...one, ...named })
     }
     return [...found.values()]
+  }
+
+  /** Only packets are dropped, and the sender of a transfer sends them again. */
+  private isDropping({ link, waiting, isOfTransfers }: OverloadedLink): boolean {
+    const queue = this.level.queueOf?.(link)
+    return queue !== undefined && !isOfTransfers && (waiting === 0 ? queue.drops > 0 : 2 * queue.length < waiting)
+  }
+
+  private utilisation(link: number): number {
+    const i = link - this.firstAccess
+    return i < 0
+      ? this.level.utilisation!(link)
+      : this.level.accessUtilisation(i >> 1, i % 2 === 0 ? 'upload' : 'download')
+  }
+
+  private named(link: number): NamedLink {
+    return link < this.firstAccess ? this.betweenSites(link) : this.access(link - this.firstAccess)
   }
 
   /** When routes change, transfers leave a link that was offered them. It is then busy for less time than its backlog lasts. */
@@ -115,11 +139,20 @@ export class Links {
   }
 }
 
-function remarkOn({ load, since, name, bandwidth, key }: OverloadedLink & NamedLink, isDropping: boolean): Remark {
+function overloadRemark(link: OverloadedLink & NamedLink, isDropping: boolean): Remark {
+  const { load, since, waiting, name, bandwidth, key } = link
   const rate = (share: number, digits: number): string => roundedQuantity(share * bandwidth, 'bit/s', digits)
-  const offered = `since t=${roundedQuantity(since, 's')} it is offered ${rate(load, 3)}, ${roundedPercent(load)} of its ${rate(1, 6)}`
-  const enough = `${key === undefined ? 'A bandwidth of ' : `${key}=`}${rate(load / target, 2)}`
-  const effect = isDropping ? 'It drops the excess.' : 'Times leave out the messages that still wait.'
-  const text = `T${name.slice(1)} is overloaded: ${offered}. ${effect} ${enough} would carry this load at about ${roundedPercent(target)} utilisation.`
+  const when = `since t=${roundedQuantity(since, 's')} it ${waiting > 0 ? 'is' : 'was'}`
+  const offered = `${when} offered ${rate(load, 3)}, ${roundedPercent(load)} of its ${rate(1, 6)}`
+  const enough = `${key === undefined ? 'a bandwidth of ' : `${key}=`}${rate(load / target, 2)}`
+  const effect = isDropping ? 'The excess is dropped.' : 'Times grow with the length of the run.'
+  const text = `T${name.slice(1)} is overloaded: ${offered}. ${effect} If the load stays the same, ${enough} would keep it about ${roundedPercent(target)} busy.`
   return { kind: isDropping ? 'overloaded' : 'censored', subject: name, text, causes: [name], load }
+}
+
+/** Senders that wait for a link offer it no more than it carries, so their demand is not known. */
+function saturationRemark({ name, bandwidth, key = 'its bandwidth' }: NamedLink, load: number): Remark {
+  const busy = `its ${roundedQuantity(bandwidth, 'bit/s', 6)} are ${roundedPercent(load)} busy`
+  const text = `T${name.slice(1)} is saturated: ${busy}, so it limits the throughput. To find what is enough, raise ${key}.`
+  return { kind: 'overloaded', subject: name, text, causes: [name], load }
 }

@@ -119,6 +119,8 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
   /** Whether TCP has been asked to send a transfer. */
   private usesTcp = false
   private since: number
+  /** The host whose messages have been offered to the links by `expect`. */
+  private expected = -1
   /** Of the message that is passing the fault layer. */
   private onSent: (() => void) | undefined = undefined
 
@@ -135,9 +137,8 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
     const faults = s.faults.some(({ kind }) => kind !== 'loss') ? this.faults!.traffic : undefined
     const context = { sim, settings: s, layout: this.layout, faults, equalCost: this.equalCost }
     this.level = levels[level](context)
-    const isDropping = (): boolean => !this.usesTcp && (this.level.packetCounts?.().drops ?? 0) > 0
     const isLimited = hasAccessLinks(s) || this.limitedLinks().length > 0
-    this.links = isLimited ? new Links(context, this.level, isDropping) : undefined
+    this.links = isLimited ? new Links(context, this.level) : undefined
     if (faults !== undefined) faults.onChange = () => this.level.faultsChange()
     this.sent = sim.counter('network.bytesSent')
     this.betweenSites = sim.counter('network.bytesBetweenSites')
@@ -191,11 +192,24 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
     this.count(from, to, bytes, this.countsLinks)
     if (bytes > segmentBytes && this.isByLatency && this.mistimed === '') this.checkTime(from, to, bytes)
     if (this.faults === undefined) {
-      this.links?.offer(from, to, bytes)
+      this.offer(from, to, bytes)
       return this.level.send(from, to, bytes, onDelivered, onDropped, onSent)
     }
     this.onSent = onSent
     this.faults.send(from, to, bytes, onDelivered, onDropped)
+  }
+
+  /**
+   * @internal Offers the links a message that is due, but waits in the model until they have room. All messages of its
+   * sender must be offered so.
+   */
+  expect(from: number, to: number, bytes: number): void {
+    this.expected = from
+    this.links?.offer(from, to, bytes, isTransfer(this.use, bytes))
+  }
+
+  private offer(from: number, to: number, bytes: number): void {
+    if (from !== this.expected) this.links?.offer(from, to, bytes, isTransfer(this.use, bytes))
   }
 
   /** @internal Counts bytes. A model that shares the links itself calls this in place of `send`. */
@@ -335,7 +349,7 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
       hosts,
       send: (from, to, bytes, onDelivered, onDropped) => {
         if (layout.route(from, to).latency === Infinity) return onDropped?.('no route')
-        this.links?.offer(from, to, bytes)
+        this.offer(from, to, bytes)
         if (isTransfer(use, bytes)) {
           this.usesTcp = this.level instanceof Packets
           this.level.transfer(from, to, bytes, onDelivered, onDropped, this.onSent)

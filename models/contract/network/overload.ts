@@ -2,8 +2,9 @@
  * Finds overloaded links. Each link with a bandwidth has a virtual FIFO queue, which a message joins when it is sent. So it
  * is the same at every level, and a link behind another bottleneck is found too, as by the traffic equations of a system.
  *
- * A link is overloaded if its backlog has grown by more than chance explains, has lasted for a tenth of the measured time,
- * and has not come from one burst. Closed-loop senders and long background transfers fill a link without overloading it.
+ * A link is overloaded if its backlog has grown by more than chance explains, over at least a tenth of the measured time,
+ * and has not come from one burst. A run of a fixed number of requests works its backlog off before it ends. There the
+ * backlog counts at its peak, if the link was busy for most of the run.
  * @source Lindley, The theory of queues with a single server (1952), for the backlog
  */
 import { math, type Simulation } from '../../../engine/index.ts'
@@ -15,36 +16,54 @@ export interface OverloadedLink {
   readonly load: number
   /** When that was, s. */
   readonly since: number
-  /** The share of the measured time that has passed since then. */
+  /** The share of the measured time in which its backlog grew. */
   readonly busyShare: number
-  /** About how many of the messages since then it has not carried. */
+  /** About how many of the messages since then it has not carried; 0 if its backlog is past its peak. */
   readonly waiting: number
+  /** Whether most of that traffic is in transfers, which are not dropped. */
+  readonly isOfTransfers: boolean
 }
 
-/** The virtual queue of one link. Work is measured in seconds of transmission. */
-class VirtualQueue {
-  readonly link: number
-  /** When it will be empty. */
-  freeAt = 0
-  /** The beginning of its busy period, or of the measured time. */
+/** What has arrived at a link in a busy period, or since the warm-up. Work is measured in seconds of transmission. */
+class BusyPeriod {
   since = 0
-  /** What has arrived since then, and the sum of its work weighted by the time since then. */
+  /** When the link will be idle. */
+  end = 0
   messages = 0
   work = 0
+  workOfTransfers = 0
+  /** The sum of the work, weighted by the time since the beginning. */
   moment = 0
-  /** Of the measured time: the backlog at its beginning, and the variance of the work if arrivals are random. */
+  /** The time of the largest backlog, that backlog, and the work and its moment until then. */
+  peakAt = 0
+  peak = 0
+  peakWork = 0
+  peakMoment = 0
+
+  begin(now: number): void {
+    this.since = now
+    this.end = Math.max(this.end, now)
+    this.messages = this.work = this.workOfTransfers = this.moment = this.peak = 0
+  }
+}
+
+class VirtualQueue {
+  readonly link: number
+  current = new BusyPeriod()
+  /** The longest period that has ended. */
+  longest = new BusyPeriod()
+  /** Of the measured time: the backlog at its beginning, all work, and the variance of that if arrivals are random. */
   firstBacklog = 0
+  work = 0
   variance = 0
+  messages = 0
 
   constructor(link: number) {
     this.link = link
   }
-
-  beginPeriod(now: number): void {
-    this.since = now
-    this.messages = this.work = this.moment = 0
-  }
 }
+
+const lengthOf = ({ since, end }: BusyPeriod): number => end - since
 
 export class OfferedLoads {
   private readonly sim: Simulation
@@ -60,45 +79,83 @@ export class OfferedLoads {
     sim.onWarmUpEnd(() => {
       this.measuredSince = sim.now
       for (const queue of this.used) {
-        queue.beginPeriod(sim.now)
-        queue.firstBacklog = Math.max(0, queue.freeAt - sim.now)
-        queue.variance = 0
+        queue.current.begin(sim.now)
+        queue.longest = new BusyPeriod()
+        queue.firstBacklog = lengthOf(queue.current)
+        queue.work = queue.variance = queue.messages = 0
       }
     })
   }
 
   /** @param work the time that the link needs for a message, s */
-  offer(link: number, work: number): void {
+  offer(link: number, work: number, isTransfer: boolean): void {
     if (work === 0) return
     let queue = this.queues[link]
     if (queue === undefined) this.used.push((queue = this.queues[link] = new VirtualQueue(link)))
     const { now } = this.sim
-    if (queue.freeAt <= now) queue.beginPeriod((queue.freeAt = now))
-    queue.freeAt += work
+    if (queue.current.end <= now) {
+      if (lengthOf(queue.current) > lengthOf(queue.longest))
+        [queue.current, queue.longest] = [queue.longest, queue.current]
+      queue.current.begin(now)
+    }
+    const period = queue.current
+    period.end += work
+    period.messages++
+    period.work += work
+    if (isTransfer) period.workOfTransfers += work
+    period.moment += work * (now - period.since)
+    if (period.end - now > period.peak) {
+      period.peak = period.end - now
+      period.peakAt = now
+      period.peakWork = period.work
+      period.peakMoment = period.moment
+    }
     queue.messages++
     queue.work += work
-    queue.moment += work * (now - queue.since)
     queue.variance += work * work
   }
 
-  /** The links that are overloaded now, the highest load first. */
+  /** The links that are overloaded now, or were until shortly before, the highest load first. */
   overloaded(): OverloadedLink[] {
     const { now } = this.sim
     const measured = now - this.measuredSince
-    const busy = this.used.filter(({ freeAt, since }) => freeAt > now && now - since > measured / 10)
+    const isLasting = ({ since, end }: BusyPeriod): boolean => end > now && now - since > measured / 10
+    const fillsRun = ({ since, end }: BusyPeriod): boolean => since < now - 0.75 * measured && end > now - measured / 10
+    const busy = this.used.filter(
+      ({ current, longest }) => isLasting(current) || fillsRun(current) || fillsRun(longest),
+    )
     // Two standard deviations for one link. The largest of n normal deviates grows as the root of 2 ln n.
     const deviations = Math.sqrt(4 + 2 * math.ln(Math.max(1, busy.length)))
-    return busy
-      .flatMap(({ link, freeAt, since, messages, work, moment, firstBacklog, variance }) => {
-        const length = now - since
-        const load = work / length
+    const found = busy.flatMap(({ link, current, longest, firstBacklog, variance }) => {
+      /** Judges a period as it was at a time. */
+      const judged = (
+        period: BusyPeriod,
+        at: number,
+        backlog: number,
+        work: number,
+        moment: number,
+      ): OverloadedLink[] => {
+        const { since, messages } = period
+        const load = work / (at - since)
         // This equals the load if the work came evenly, and is 0 if it all came at the beginning.
-        const lateLoad = (2 * moment) / (length * length)
-        const isGrowing = freeAt - now - firstBacklog > deviations * Math.sqrt(variance) && lateLoad > (1 + load) / 2
-        return isGrowing
-          ? { link, load, since, busyShare: length / measured, waiting: Math.round(messages * (1 - 1 / load)) }
-          : []
-      })
-      .sort((a, b) => b.load - a.load)
+        const lateLoad = (2 * moment) / ((at - since) * (at - since))
+        const busyShare = (at - since) / measured
+        const isGrowing = backlog - firstBacklog > deviations * Math.sqrt(variance) && lateLoad > (1 + load) / 2
+        const waiting = at < now ? 0 : Math.round(messages * (1 - 1 / load))
+        const isOfTransfers = 2 * period.workOfTransfers > period.work
+        return isGrowing && busyShare > 0.1 ? [{ link, load, since, busyShare, waiting, isOfTransfers }] : []
+      }
+      const atPeak = [current, longest]
+        .filter(fillsRun)
+        .flatMap((one) => judged(one, one.peakAt, one.peak, one.peakWork, one.peakMoment))
+      return [...judged(current, now, current.end - now, current.work, current.moment), ...atPeak].slice(0, 1)
+    })
+    return found.sort((a, b) => b.load - a.load)
+  }
+
+  /** The links that were offered at least so many messages, and work for this share of the measured time. */
+  offeredAtLeast(messages: number, share: number): number[] {
+    const least = share * (this.sim.now - this.measuredSince)
+    return this.used.filter((queue) => queue.messages >= messages && queue.work >= least).map(({ link }) => link)
   }
 }

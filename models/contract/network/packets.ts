@@ -155,6 +155,11 @@ export class Packets implements Level {
     return this.utilisation(direction === 'upload' ? this.uplink(host) : this.downlink(host))
   }
 
+  queueOf(id: number): { length: number; drops: number } {
+    const link = this.network.links[id]!
+    return { length: link.queueLength, drops: link.dropped.count }
+  }
+
   packetCounts(): { drops: number; retransmissions: number } {
     const { packets, drops, segments, retransmissions } = this.counts
     // A packet from the warm-up may be dropped after it.

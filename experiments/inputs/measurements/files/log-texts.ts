@@ -7,6 +7,7 @@ import { closeSync, openSync, readSync, statSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { StringDecoder } from 'node:string_decoder'
 import { Gunzip } from 'fflate'
+import { tellOfFile } from '../../../../models/contract/data/input-texts.ts'
 import { utf16Of } from '../../../../analysis/text-of-file.ts'
 import { beginningOf, type LogText } from '../logs/lines.ts'
 import { MeasurementError } from '../measured-load.ts'
@@ -95,6 +96,8 @@ function* gunzipped(chunks: Iterable<Buffer>, path: string): Iterable<Uint8Array
   }
   // A load tester that is stopped leaves its output without an end. One with an end has a size near the true one.
   const hasEnd = Math.abs(end.readUInt32LE(4) - (size % 2 ** 32)) < chunkBytes && end.readUInt32LE(4) > 0
+  if (!hasEnd && size > 0)
+    tellOfFile(`${path} is gzip without an end, so it may be cut short. It is read as far as it goes.`)
   if (hasEnd && end.readUInt32LE(0) !== sum) throw damaged('incorrect data check')
 }
 
