@@ -35,7 +35,7 @@ export function iterativeLookups(
     for (let i = 0; i < known; i++) list.add(tables.found[i]!, tables.ids[tables.found[i]!]!, hops)
   }
 
-  /** Queries the closest unqueried nodes, up to `parallel` at a time, or ends the lookup. */
+  /** Queries the closest unqueried nodes, as many at a time as `width` allows, or ends the lookup. */
   function proceed(lookup: Lookup): void {
     const found = list.result(p)
     if (found >= 0) {
@@ -44,7 +44,7 @@ export function iterativeLookups(
       const latency = sim.now - startedAt
       return done({ end: list.nodes[found]!, hops: list.hops[found]!, latency, messages, timeouts }, 0)
     }
-    for (; lookup.waiting < p.parallel; lookup.waiting++) {
+    for (const width = list.width(p); lookup.waiting < width; lookup.waiting++) {
       const place = list.next(p.bucketSize)
       if (place < 0) break
       list.states[place] = ASKED

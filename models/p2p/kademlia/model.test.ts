@@ -39,6 +39,16 @@ describe('Kademlia', () => {
     expect(found['wrongShare']).toBe(0)
   })
 
+  it.each<Record<string, PlainValue>>([
+    { latency: 'constant(50ms)' },
+    { latency: 'constant(50ms)', protocol: 'running', churn: false },
+    { 'network.latency': '50ms' },
+  ])('asks all k at once after a round without progress: %j', (form) => {
+    // A separate program with the strict rounds of the paper gives 288 ms. The margin is four standard errors.
+    const { meanLatency } = responses({ ...form, until: 'all k', lookups: 400 })
+    expect(Math.abs(meanLatency! - 0.288)).toBeLessThan(0.008)
+  })
+
   it('pays for speed with messages when it asks several at a time', () => {
     const [one, three] = [1, 3].map((parallel) => responses({ nodes: 2000, bucketSize: 8, parallel }))
     expect(three!['meanLatency']!).toBeLessThan(one!['meanLatency']!)

@@ -13,7 +13,12 @@ export const parameters = {
     ['iterative', 'recursive'],
     'Lookup style: the origin queries each hop (iterative), or each hop forwards and the last one replies (recursive).',
   ),
-  parallel: count(3, 'requests', 'Maximum number of concurrent requests of an iterative lookup, alpha.', { max: 64 }),
+  parallel: count(
+    3,
+    'requests',
+    'Number of concurrent requests of an iterative lookup while it finds closer nodes, alpha.',
+    { max: 64 },
+  ),
   until: choice(
     ['closest', 'all k'],
     'When an iterative lookup ends: once the closest known live node has replied, or all k closest (as before a store).',

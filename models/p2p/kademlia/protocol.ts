@@ -58,7 +58,7 @@ export function lookUp(
   })
 }
 
-/** The origin asks ever closer nodes, `parallel` at a time. */
+/** The origin asks ever closer nodes, `parallel` at a time. A lookup for a user ends by asking all of the k closest. */
 function search(
   messenger: Messenger,
   contacts: Contacts,
@@ -78,7 +78,8 @@ function search(
       const node = list.nodes[place]
       return done(node === undefined ? node : { node, hops: list.hops[place]!, right: contacts.isClosest(node, key) })
     }
-    for (let next; waiting < p.parallel && (next = list.next(p.bucketSize)) >= 0; waiting++) {
+    const width = purpose === 'lookup' ? list.width(p) : p.parallel
+    for (let next; waiting < width && (next = list.next(p.bucketSize)) >= 0; waiting++) {
       list.states[next] = ASKED
       ask(list.nodes[next]!, list.hops[next]!)
     }

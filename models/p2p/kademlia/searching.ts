@@ -6,7 +6,7 @@ import { ANSWERED, ASKED, DEAD, Shortlist } from './shortlist.ts'
 /** The state of one iterative lookup; pooled. */
 class Search extends LookupUnderWay {
   readonly list: Shortlist
-  /** Its requests in flight, at most `parallel`. */
+  /** Its requests in flight. */
   waiting = 0
   /** Incremented when a lookup ends, so that late replies are recognised. */
   serial = 0
@@ -55,10 +55,9 @@ export class Searches extends Lookups<Search, Running, Kademlia> {
     this.proceed(search)
   }
 
-  /** Queries the closest unqueried nodes, up to `parallel` at a time, or ends the lookup. */
+  /** Queries the closest unqueried nodes, as many at a time as `width` allows, or ends the lookup. */
   private proceed(search: Search): void {
     const { list } = search
-    const { parallel, bucketSize } = this.p
     const found = list.result(this.p)
     if (found >= 0) {
       search.hops = list.hops[found]!
@@ -67,8 +66,9 @@ export class Searches extends Lookups<Search, Running, Kademlia> {
       search.serial++
       return this.finish(search)
     }
-    while (search.waiting < parallel) {
-      const place = list.next(bucketSize)
+    const width = list.width(this.p)
+    while (search.waiting < width) {
+      const place = list.next(this.p.bucketSize)
       if (place < 0) break
       this.ask(search, place)
     }

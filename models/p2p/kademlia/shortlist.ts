@@ -80,6 +80,17 @@ export class Shortlist {
     return -1
   }
 
+  /**
+   * How many requests may be in flight: `parallel`, or k once the closest live contact has replied and so has named
+   * no closer one.
+   * @source Maymounkov and Mazières, Kademlia, IPTPS 2002, section 2.3: a round that returns no closer node
+   */
+  width({ parallel, bucketSize }: Pick<Kademlia, 'parallel' | 'bucketSize'>): number {
+    let place = 0
+    while (place < this.size && (this.states[place] === DEAD || this.hops[place] === 0)) place++
+    return this.states[place] === ANSWERED ? Math.max(parallel, bucketSize) : parallel
+  }
+
   /** Index of the node that the lookup has found; -1 while it must continue. */
   result({ until, bucketSize }: Pick<Kademlia, 'until' | 'bucketSize'>): number {
     const place = this.closest()

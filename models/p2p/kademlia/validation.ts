@@ -5,6 +5,10 @@ import { meanHops } from './hop-theory.ts'
 const exact = 'Exact mean on full buckets (hop-theory.ts)'
 const recursive = { style: 'recursive', lookups: 4000 } as const
 const oneByOne = { style: 'iterative', parallel: 1, latency: 'constant(50ms)', lookups: 4000 } as const
+const forms = [
+  ['At rest', { latency: 'constant(50ms)' }],
+  ['In messages', { 'network.latency': '50ms' }],
+] as const
 
 const hops = (nodes: number, bucketSize: number): Claim =>
   claim(
@@ -125,6 +129,12 @@ export default [
     .with({ ...recursive, nodes: 4096, bucketSize: 8, latency: 'constant(50ms)' })
     .precision(0.02)
     .gives({ meanLatency: 0.05 * (meanHops(4096, 8) + 1 - 1 / 4096) }),
+  ...forms.map(([where, form]) =>
+    claim(`${where}, a lookup of all k among 20 nodes takes two round trips: 3 requests, and then the other 16.`)
+      .from('Maymounkov and Mazières (2002), section 2.3: after a round without a closer node, all k closest are asked')
+      .with({ ...form, nodes: 20, until: 'all k', lookups: 100 })
+      .gives({ meanLatency: 0.2, messages: 2 * 19 }),
+  ),
   ...protocol,
   claim('In messages, an iterative lookup with one request at a time takes one round trip per hop.')
     .from(`${exact}, times 100 ms`)
