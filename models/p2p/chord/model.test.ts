@@ -13,6 +13,19 @@ const run = (parameters: Record<string, PlainValue>, replication = 0) =>
   }).responses
 
 describe('a Chord ring', () => {
+  it('warns that it has fewer time-outs than table III only in the setting of that table', () => {
+    const ring = { nodes: 20, keys: 0, lookups: 5, churnRate: 0.01, 'network.latency': '1ms' }
+    const warns = (refresh: object) =>
+      simulate(model, {
+        parameters: { ...ring, ...refresh },
+        seed: 'behaviour',
+        replication: 0,
+        warmUp: 0,
+        horizon: 10,
+      }).remarks?.some(({ subject }) => subject === 'refresh') === true
+    expect([warns({ refresh: 'one entry' }), warns({})]).toEqual([true, false])
+  })
+
   it('answers every lookup at once when it has a single node', () => {
     expect(run({ nodes: 1, keys: 100 })).toMatchObject({
       meanHops: 0,
