@@ -9,11 +9,10 @@ const ALPHA = (3 * (1 - BETA)) / (1 + BETA)
 /**
  * The window of CUBIC in congestion avoidance, in segments. It follows a cubic function of the time since the last
  * loss, whose plateau is the window at that loss, or the window that Reno would have if that is larger.
- * @source RFC 9438 (2023), sections 4.2 to 4.8
+ * @source RFC 9438 (2023), sections 4.2 to 4.8. As in `bictcp_update` of Linux, and unlike in section 4.3, the increase
+ * of Reno's window stays at ALPHA beyond the window at the last loss.
  */
 export class Cubic {
-  /** The window before the last reduction, and the plateau. */
-  private prior = 0
   private plateau = 0
   /** When congestion avoidance began, NaN if it has not, and how long after that the plateau is reached; s. */
   private epoch = NaN
@@ -24,7 +23,6 @@ export class Cubic {
   reduce(window: number, isTimeout: boolean): number {
     // Fast convergence: a flow whose share is falling leaves room for new ones.
     this.plateau = isTimeout ? 0 : window < this.plateau ? (window * (1 + BETA)) / 2 : window
-    this.prior = window
     this.epoch = NaN
     return Math.max(Math.floor(window * BETA), 2)
   }
@@ -37,7 +35,7 @@ export class Cubic {
       this.plateau = Math.max(this.plateau, window)
       this.toPlateau = math.pow((this.plateau - window) / C, 1 / 3)
     }
-    this.reno += ((this.reno < this.prior ? ALPHA : 1) * segments) / window
+    this.reno += (ALPHA * segments) / window
     if (this.at(now) < this.reno) return Math.max(window, this.reno)
     const target = Math.min(Math.max(this.at(now + roundTrip), window), 1.5 * window)
     return Math.min(window + (segments * (target - window)) / window, target)

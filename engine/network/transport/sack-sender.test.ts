@@ -94,3 +94,10 @@ it('CUBIC falls to 70 %, is back at its old window after cbrt(0.3 W / 0.4) secon
   expect(at[91]).toBeCloseTo(1000, 0)
   expect(at[182]! / 1300).toBeCloseTo(1, 1)
 })
+
+it('CUBIC grows a small window by 9 / 17 segments a round trip, also beyond its old size, as Linux does', () => {
+  const cubic = new Cubic()
+  let window = cubic.reduce(10, false)
+  for (let round = 0; round < 34; round++) window = cubic.grow(window, window, round / 1000, 0.001)
+  expect(window).toBeCloseTo(7 + 18, 9)
+})
