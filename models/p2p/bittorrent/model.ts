@@ -181,7 +181,7 @@ export default defineModel({
       network,
     )
     if (network) onRunEnd(sim, { remarks: () => ignoredLatency(p, network) })
-    onRunEnd(sim, { remarks: () => knownMisses(p) })
+    onRunEnd(sim, { remarks: () => [...knownMisses(p), ...lostIncentives(p)] })
     const ledger = openLedger(sim, swarm.peers, rules.fileBits)
     const population = makePopulation(sim, p, swarm, ledger)
     sim.onWarmUpEnd(() => {
@@ -244,6 +244,15 @@ function knownMisses(p: BitTorrent): Remark[] {
       `The blocks of libtorrent have 16 KiB: set blocksPerPiece to ${blocks}.`,
   }
   return Object.entries(texts).flatMap(([subject, text]) => (text ? [{ kind: 'ineffective', subject, text }] : []))
+}
+
+/** A warning if peers with unequal uplinks follow the rules under which uploading may not pay. */
+function lostIncentives(p: BitTorrent): Remark[] {
+  const finishesPieces = p.client === 'mainline' && p.transferUnit === 'block' && p.strictPriority
+  if (!finishesPieces || p.distribution !== 'swarm' || p.freeRiderShare + p.slowShare + p.fastShare === 0) return []
+  const text =
+    'With blocks and strictPriority, all peers of a small swarm can end up waiting for the seed, so a faster uplink gains almost nothing. To compare classes of peers, also try strictPriority=false, transferUnit=piece or like=libtorrent.'
+  return [{ kind: 'ineffective', subject: 'strictPriority', text }]
 }
 
 /** A warning if all that a network adds is a latency, which whole pieces do not feel. */
