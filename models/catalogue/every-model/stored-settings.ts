@@ -37,6 +37,7 @@ export const mainModels: Readonly<Record<string, Settings>> = {
       'event-driven': { organisation: 'event-driven', clients: 5 },
       helpers: { organisation: 'event-driven-helpers' },
       staged: { organisation: 'staged' },
+      'giving-up': { like: 'linux', clients: 20, poolSize: 1, backlog: 2, synTimeout: '300ms', connectTimeout: '1s' },
     },
   },
   'rpc/retries': {
@@ -50,6 +51,7 @@ export const mainModels: Readonly<Record<string, Settings>> = {
       outage: { outageStart: 1, outageLength: 1, breakerFailures: 20, retryBudget: 0.1, deadline: '400ms' },
       layers: { layers: 2 },
       errors: { like: 'grpc', errorShare: 0.2, maxTokens: 10 },
+      deadline: { like: 'grpc', load: 'serial', errorShare: 0.7, deadline: '250ms' },
     },
   },
   'p2p/chord': {

@@ -122,11 +122,20 @@ export function makeClient(sim: Simulation, p: Settings, to: ClientConnections) 
     if (level > 0) resetLowerLayers(call, level, p.timeout)
     else call.timeout = Math.min(longestTimeout, call.timeout * p.timeoutFactor)
     const pause = backoff.next(level > 0 ? call.above![level - 1]! : call, why)
-    if (pause === undefined) budget.refund()
-    if (pause === undefined || sim.now + pause >= call.expiresAt) return finish(call)
+    if (pause === undefined) {
+      budget.refund()
+      return finish(call)
+    }
+    if (sim.now + pause >= call.expiresAt) return p.waitsForDeadline ? waitForDeadline(call) : finish(call)
     call.backedOff += pause
     if (pause === 0) sendRequest(call)
     else call.timer = sim.schedule(pause, () => sendRequest(call))
+  }
+
+  /** The deadline ends the back-off, and with it the call. */
+  function waitForDeadline(call: Call): void {
+    call.backedOff += call.deadlineAt - sim.now
+    call.timer = sim.timeOutAt(call.deadlineAt, () => finish(call))
   }
 
   function finish(call: Call): void {

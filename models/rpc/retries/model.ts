@@ -33,7 +33,14 @@ export default defineModel({
   title: 'Remote procedure calls with retransmission',
   source: 'Birrell and Nelson, "Implementing remote procedure calls", ACM TOCS 2(1), 1984',
   parameters,
-  added: { like: 'none', errorShare: 0, maxTokens: 'unlimited', tokenRatio: 0.1, attemptCap: 'unlimited' },
+  added: {
+    like: 'none',
+    errorShare: 0,
+    maxTokens: 'unlimited',
+    tokenRatio: 0.1,
+    attemptCap: 'unlimited',
+    waitsForDeadline: false,
+  },
   network: {
     roles: {
       clients: (p) => (p.load === 'serial' ? p.clients : openLoopHosts),

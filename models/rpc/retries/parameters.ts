@@ -119,6 +119,9 @@ const ownParameters = {
   ),
   ...throttleParameters('retries'),
   attemptCap,
+  waitsForDeadline: boolean(
+    'Whether a call whose back-off would outlast its deadline fails at the deadline instead of at once.',
+  ),
 }
 
 export const parameters = withPresets(ownParameters, presets)
@@ -203,6 +206,7 @@ export const dependsOn = {
   retention: { semantics: ['at-most-once', 'exactly-once'] },
   lowWaterMark: { semantics: ['at-most-once', 'exactly-once'] },
   propagateDeadline: { deadline: { not: 'unlimited' } },
+  waitsForDeadline: { deadline: { not: 'unlimited' } },
   budgetReserve: { retryBudget: { not: 'unlimited' } },
   breakerPause: { breakerFailures: { not: 0 } },
   hedgeCancel: { hedgeAfter: { not: 'unlimited' } },

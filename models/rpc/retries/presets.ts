@@ -11,6 +11,7 @@ export const presets = {
     sets: {
       ...grpc.sets,
       timeout: { value: 'unlimited', doc: 'An attempt has no time-out: only an error reply causes a retry.' },
+      waitsForDeadline: { value: true, doc: 'A back-off starts whatever time is left, and the deadline ends it.' },
       requestLoss: reliable,
       replyLoss: reliable,
     },

@@ -14,16 +14,24 @@
  * @module
  */
 import { ProcessorSharing } from '../../../engine/index.ts'
+import type { Remark } from '../../contract/metrics/remarks.ts'
+import { onRunEnd } from '../../contract/metrics/run-end.ts'
 import { openLoopHosts } from '../../contract/network/keys.ts'
 import { defineModel } from '../../definition.ts'
 import { jainIndex } from '../../shared/formulas/fairness.ts'
 import { closedForms } from '../../shared/formulas/closed-forms.ts'
 import { Clients } from './clients.ts'
-import { dependsOn, parameters, withoutLimits } from './parameters.ts'
+import { dependsOn, parameters, repeatsSyn, withoutLimits } from './parameters.ts'
 import { makeServer } from './server.ts'
 import { slow, steadyState } from './theory.ts'
 
 const reliable = 'its connections are reliable, and their retransmissions are not simulated. rpc/retries has them'
+
+const handshakesRace: Remark = {
+  kind: 'ineffective',
+  subject: 'like',
+  text: 'The backlog overflows for so long that clients give up. In Linux, overlapping handshakes then leave some connections stalled, which the model omits. With all clients on one host, the real mean response was up to 1.4 times as long, the p99 up to 6 times, and the rejections up to 1.4 times as many: see docs/accuracy.md.',
+}
 
 export default defineModel({
   name: 'servers/organisation',
@@ -40,6 +48,9 @@ export default defineModel({
     extraBacklog: 0,
     backlogCap: 'unlimited',
     synLinear: 0,
+    lastSynWaits: false,
+    connectTimeout: 'unlimited',
+    timerTick: 0,
   },
   network: {
     roles: { clients: (p) => p.clients || openLoopHosts, server: 1 },
@@ -101,6 +112,8 @@ export default defineModel({
     const cores = new ProcessorSharing(sim, { name: 'cores', cores: p.cores })
     const server = makeServer(sim, withoutLimits(p), cores)
     const { replies } = new Clients(sim, p, server, network)
+    if (p.like === 'linux' && repeatsSyn(p))
+      onRunEnd(sim, { remarks: () => (server.refused.count > 0 ? [handshakesRace] : []) })
     // A connection from the warm-up may still repeat its SYN in a window in which no new one arrives.
     const perConnection = (count: number): number | undefined =>
       server.arrivals.count === 0 ? undefined : count / server.arrivals.count

@@ -1,4 +1,4 @@
-import { bytes, choice, count, duration, rate, type Resolved, share, times } from '../../definition.ts'
+import { boolean, bytes, choice, count, duration, rate, type Resolved, share, times } from '../../definition.ts'
 import { sizingParameters } from '../../shared/policies/sizing.ts'
 import { withPresets } from '../../systems/parts/presets.ts'
 
@@ -90,6 +90,16 @@ const ownParameters = {
   synLinear: count(0, 'tries', 'Number of SYN retransmissions after which the time-out does not double yet.', {
     max: 20,
   }),
+  lastSynWaits: boolean(
+    'Whether a client whose last SYN is dropped waits for its time-out before it gives up, instead of being refused at once.',
+  ),
+  connectTimeout: duration('unlimited', 'Time after which a client gives up if all its SYNs so far were dropped.', {
+    above: 0,
+  }),
+  timerTick: duration(
+    0,
+    "Tick of the kernel's timer wheel, which delays a SYN's time-out by up to an eighth; 0: exact timers.",
+  ),
 }
 
 export const parameters = withPresets(ownParameters, {
@@ -107,14 +117,24 @@ export const parameters = withPresets(ownParameters, {
         value: 10,
         doc: 'tcp_syn_retries is 6, to which the linear ones add. The last is sent after 67 s.',
       },
+      lastSynWaits: {
+        value: true,
+        doc: 'A full queue sends no answer, so connect fails only when the last SYN times out, after about 135 s.',
+      },
+      timerTick: {
+        value: '4ms',
+        doc: 'CONFIG_HZ is 250, so the timer wheel rounds a time-out of 1 s up to a multiple of 32 ms, and one of 64 s to one of 2 s.',
+        source: 'https://github.com/torvalds/linux/blob/master/kernel/time/timer.c',
+      },
     },
     options: {
       'somaxconn 128': 'backlogCap: 128',
-      'a connect time-out below 1 s': 'synRetries: 0',
+      'a connect time-out of the client': 'connectTimeout: 3s',
+      CONFIG_HZ_1000: 'timerTick: 1ms',
       'before Linux 6.5': 'synLinear: 0, synRetries: 6',
     },
     omits:
-      'The handshake takes no time, so the queue cannot fill up between a SYN and the final acknowledgement. SYN cookies.',
+      'The handshake takes no time, so the queue cannot fill up between a SYN and the final acknowledgement. SYN cookies, and the limit of 120 s on a time-out.',
   },
 })
 
@@ -126,6 +146,11 @@ export function withoutLimits<P extends Organisation>(p: P): P {
   return { ...p, backlog: Math.min(limit(p.backlog), p.backlogCap) + p.extraBacklog, threadLimit: limit(p.threadLimit) }
 }
 
+/** Whether a client sends a dropped SYN again before it gives up. */
+export const repeatsSyn = (p: Organisation): boolean => p.synRetries > 0 && p.connectTimeout > p.synTimeout
+
+const waitsForSyn = [{ synRetries: { not: 0 } }, { lastSynWaits: true }]
+
 /** Parameters that take effect only with certain values of others. */
 export const dependsOn = {
   arrivalRate: { clients: 0 },
@@ -136,7 +161,9 @@ export const dependsOn = {
   stageThreads: { organisation: 'staged' },
   stageThreshold: { organisation: 'staged' },
   stageInterval: { organisation: 'staged' },
-  synTimeout: { synRetries: { not: 0 } },
+  synTimeout: waitsForSyn,
+  connectTimeout: waitsForSyn,
+  timerTick: waitsForSyn,
   synLinear: { synRetries: { not: 0 } },
   think: { clients: { not: 0 } },
   requestsPerConnection: { clients: { not: 0 } },

@@ -1,14 +1,14 @@
 import type { Law } from '../../../engine/index.ts'
 import { isConstant, isExponential } from '../../contract/values/durations.ts'
-import { queueing, type SlowTime } from '../../contract/run-length/slow-times.ts'
+import { keptFor, queueing, type SlowTime } from '../../contract/run-length/slow-times.ts'
 import type { LongRun } from '../../shared/formulas/closed-forms.ts'
 import { queueEquilibrium } from '../../shared/formulas/birth-death.ts'
 import { erlangWait, sharingResponse } from '../../contract/formulas/erlang.ts'
 import { pollaczekKhinchine } from '../../shared/formulas/pollaczek-khinchine.ts'
 import { terminalThroughput } from '../../shared/formulas/terminals.ts'
 import { equilibrium } from '../../shared/formulas/markov-chain.ts'
-import { type Organisation, withoutLimits } from './parameters.ts'
-import { hasOneDaemon, residents, workers } from './server.ts'
+import { type Organisation, repeatsSyn, withoutLimits } from './parameters.ts'
+import { hasOneDaemon, residents, synWait, workers } from './server.ts'
 
 type SteadyState = LongRun<
   'throughput' | 'meanResponse' | 'meanWait' | 'rejection' | 'coreUtilisation' | 'concurrency' | 'processes'
@@ -18,7 +18,7 @@ type SteadyState = LongRun<
 export function steadyState(given: Organisation): SteadyState {
   const p = { ...withoutLimits(given), blocking: thinned(given.blocking, given.missRatio) }
   // Closed-loop clients and retries are not a Poisson stream.
-  if (p.clients > 0 || (p.synRetries > 0 && p.backlog < Infinity)) return {}
+  if (p.clients > 0 || (repeatsSyn(p) && p.backlog < Infinity)) return {}
   const known = organised(p, given.blocking)
   const { throughput, meanResponse = NaN, meanWait = NaN } = known
   if (throughput === undefined) return known
@@ -180,8 +180,22 @@ function chain({ arrivalRate, backlog }: Organisation, threads: number, answers:
   return { throughput, rejection, meanResponse, meanWait }
 }
 
+/** What takes long to settle. */
+export const slow = (p: Organisation): readonly SlowTime[] => [...queues(p), ...givingUp(withoutLimits(p))]
+
+/** The clients that overflow the backlog at the start give up together, and closed-loop ones do so again and again. */
+function givingUp(p: Organisation): readonly SlowTime[] {
+  const threadsNeeded = p.arrivalRate * (cpuDemand(p) + p.missRatio * p.blocking.mean)
+  const isOverloaded = threadsNeeded >= workers(p) * p.ports || p.arrivalRate * cpuDemand(p) >= p.cores
+  const overflows = p.clients > 0 ? p.clients > workers(p) + p.backlog : isOverloaded
+  if (!p.lastSynWaits || !overflows || workers(p) + p.backlog === Infinity) return []
+  let time = 0
+  for (let tries = 0; tries <= p.synRetries; tries++) time += synWait(p, tries, time)
+  return [keptFor('the time until a client gives up', Math.min(time, p.connectTimeout))]
+}
+
 /** The queues for the cores and for a pool's threads under open load. */
-export function slow(p: Organisation): readonly SlowTime[] {
+function queues(p: Organisation): readonly SlowTime[] {
   if (p.clients > 0) return []
   const service = { mean: cpuDemand(p), variance: cpuDemand(p) * cpuDemand(p) }
   const cores = queueing('the queue for the cores', { rate: p.arrivalRate, service, servers: p.cores })

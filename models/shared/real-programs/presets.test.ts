@@ -20,17 +20,47 @@ it.each(Object.entries(realPrograms))('every setting of %s has been measured', (
 describe('a server like Linux', () => {
   const run = runOf('servers/organisation', { like: 'linux', organisation: 'iterative', cpu: 0, think: 0 })
   const once = { requestsPerConnection: 1, think: 'deterministic(1ms)', blocking: 'deterministic(1000s)' }
+  const crowded = { ...once, clients: 3, backlog: 0 }
 
   it('queues one connection more than its backlog', async () => {
-    const { rejection } = await run({ ...once, clients: 4, backlog: 1, synRetries: 1 }, 1.0015)
-    expect(rejection).toBe(1 / 4)
+    const { synDrops } = await run({ ...once, clients: 4, backlog: 1 }, 0.5)
+    expect(synDrops).toBe(1 / 4)
   })
 
   it('repeats a SYN after 1, 2, 3, 4, 5, 7, 11, 19, 35 and 67 s', async () => {
     for (const [i, time] of [1, 2, 3, 4, 5, 7, 11, 19, 35, 67].entries()) {
-      const drops = async (horizon: number) => 3 * (await run({ ...once, clients: 3, backlog: 0 }, horizon)).synDrops
+      const drops = async (horizon: number) => 3 * (await run({ ...crowded, timerTick: 0 }, horizon)).synDrops
       expect([await drops(time), await drops(time + 0.0015)]).toEqual([i + 1, i + 2])
     }
+  })
+
+  it.each<[Given, number]>([
+    [{ timerTick: 0 }, 131.001],
+    // The timer wheel ends the time-outs at 1.024 to 5.12, 7.136, 11.264, 19.456, 35.584, 69.632 and 135.168 s.
+    [{}, 135.168],
+    [{ synRetries: 0 }, 1.024],
+    [{ connectTimeout: 0.7 }, 0.701],
+    [{ connectTimeout: 2.5 }, 2.501],
+  ])('with %j lets a client give up after %f s', async (given, time) => {
+    const hasGivenUp = async (horizon: number) => (await run({ ...crowded, ...given }, horizon)).rejection > 0
+    expect([await hasGivenUp(time - 1e-4), await hasGivenUp(time + 1e-4)]).toEqual([false, true])
+  })
+
+  it('has no connect time-out once a connection is in the backlog', async () => {
+    expect((await run({ ...crowded, clients: 2, connectTimeout: 1 }, 10)).rejection).toBe(0)
+  })
+
+  it('warns of the handshake once clients have repeated their SYNs in vain, and of a run that ends before', async () => {
+    const model = await loadModel('servers/organisation')
+    const subjects = (given: Given, horizon: number) =>
+      simulate(model, {
+        parameters: { like: 'linux', poolSize: 1, ...crowded, ...given },
+        warmUp: 0,
+        horizon,
+      }).remarks?.map(({ subject }) => subject)
+    expect(subjects({}, 140)).toContain('like')
+    expect(subjects({}, 100)).toContain('run length')
+    expect(subjects({ connectTimeout: 0.7 }, 140) ?? []).not.toContain('like')
   })
 })
 
@@ -67,6 +97,41 @@ describe('gRPC', () => {
     const { transmissions, executions, retryWait } = await run({ errorShare: 1, attempts: 8 }, 20)
     expect([transmissions, executions]).toEqual([5, 0])
     expect(retryWait).toBeCloseTo(1.5, 1)
+  })
+
+  // Attempts at 0 and 1 s; the next back-off, of 2 s, would outlast the deadline.
+  const late = { backoffBase: '1s', backoffCap: '10s', jitter: 'none', deadline: '2.2s' }
+
+  it.each<[Given, number]>([
+    [{}, 2.2],
+    [{ waitsForDeadline: false }, 1],
+  ])('with %j holds a closed-loop client whose back-off outlasts the deadline for %f s', async (given, time) => {
+    const client = {
+      load: 'serial',
+      clients: 1,
+      thinkTime: 'deterministic(1s)',
+      latency: 0,
+      bandwidth: 0,
+      errorShare: 1,
+    }
+    const { requestRate, retryWait } = await run({ ...late, ...client, ...given }, 10 * (1 + time) + 0.5)
+    expect(requestRate * (10 * (1 + time) + 0.5)).toBeCloseTo(20, 9)
+    expect(retryWait).toBeCloseTo(time, 9)
+  })
+
+  it('waits for the deadline in the part retry too', () => {
+    const model = system({
+      name: 'test/deadline',
+      title: 'Deadline',
+      parts: {
+        clients: { part: 'closed-clients', number: 1, think: 'deterministic(1s)', calls: 'retry' },
+        retry: { part: 'retry', like: 'grpc', ...late, calls: 'web' },
+        web: { part: 'station', work: 0 },
+      },
+      faults: '[{kind: fail, part: web, share: 100%, with: 503, at: 0}]',
+      run: { warmUp: 0, horizon: 32.5, replications: 3 },
+    })
+    expect(32.5 * simulate(model, { warmUp: 0, horizon: 32.5 }).responses['web.calls']!).toBeCloseTo(20, 9)
   })
 
   it('runs on a network, and needs a deadline if that loses messages', async () => {
@@ -117,6 +182,11 @@ describe('a swarm like libtorrent', () => {
     const { completed, makespan, lowerBound } = await run(given, 5000)
     expect(completed).toBe(12)
     expect(makespan).toBeGreaterThan(lowerBound)
+  })
+
+  it('lets a peer have 200 neighbours, as num_want and connections_limit do', async () => {
+    const { resolved } = resolveParameters(await loadModel('p2p/bittorrent'), { like: 'libtorrent' })
+    expect(resolved).toMatchObject({ trackerList: 200, maxNeighbours: 200 })
   })
 
   it('goes on under arrivals and aborts', async () => {
