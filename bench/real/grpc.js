@@ -13,7 +13,11 @@ const method = { path: '/bench.Bench/Call', requestDeserialize: same, responseSe
 /** A run of `rpc/retries` or of `parts/hedge` in the terms of gRPC. */
 function settingOf(run) {
   if (run.faults === undefined) {
-    const backoff = { initialBackoff: '0.1s', maxBackoff: '1s', backoffMultiplier: 2 }
+    const backoff = {
+      initialBackoff: `${run.backoffBase ?? 0.1}s`,
+      maxBackoff: `${run.backoffCap ?? 1}s`,
+      backoffMultiplier: 2,
+    }
     const retryPolicy = { maxAttempts: run.attempts ?? 4, ...backoff, retryableStatusCodes: ['UNAVAILABLE'] }
     return { rate: run.callRate, errors: run.errorShare, servers: 1, work: () => 100, policy: { retryPolicy } }
   }
@@ -64,8 +68,13 @@ async function load(run) {
       })
     })
   const start = performance.now()
-  const asked = []
-  for (let at = exponential(1 / rate); at < run.horizon; at += exponential(1 / rate)) {
+  const now = () => (performance.now() - start) / 1000
+  async function closedLoop() {
+    const think = () => sleep(exponential(1000 * Number(/[\d.]+/.exec(run.thinkTime))))
+    for (await think(); now() < run.horizon; await think()) await ask(now() < run.warmUp ? 0 : 1)
+  }
+  const asked = Array.from({ length: run.clients ?? 0 }, closedLoop)
+  for (let at = exponential(1 / rate); !run.clients && at < run.horizon; at += exponential(1 / rate)) {
     await sleep(Math.max(0, start + 1000 * at - performance.now()))
     asked.push(ask(at < run.warmUp ? 0 : 1))
   }
@@ -75,7 +84,7 @@ async function load(run) {
   const [transmissions, success] = [seen.attempts / seen.calls, seen.successes / seen.calls]
   const metrics = run.faults
     ? { 'web.calls': transmissions * rate, 'clients.success': success }
-    : { transmissions, success }
+    : { transmissions, success, ...(run.clients && { goodput: seen.successes / (run.horizon - run.warmUp) }) }
   console.log(JSON.stringify({ id: run.id, ...metrics }))
 }
 

@@ -1,7 +1,8 @@
 /**
  * `npm run bench -- real`: runs libtorrent, the sockets and TCP of Linux, Java's executor and gRPC beside their
  * models, in the settings of `models/shared/real-programs/`. programs.ts runs the programs, compare.ts the models,
- * and report.ts makes the tables and the figure. It ends with 1 if a held-out value misses its aim.
+ * and report.ts makes the tables and the figure. It ends with 1 if a held-out value misses its aim,
+ * except in a setting that shows a known limit.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -48,7 +49,7 @@ async function main(chosen: readonly ProgramName[]): Promise<void> {
   for (const name of all) for (const one of await compare(name, measured[name])) comparisons.push(one)
   const tables = { 'real-summary': summaryTable(comparisons, measured), 'real-values': fullTable(comparisons) }
   console.log(`${tables['real-values']}\n\n${tables['real-summary']}`)
-  if (comparisons.some(({ setting, isMet }) => setting.heldOut && !isMet)) process.exitCode = 1
+  if (comparisons.some(({ setting, isMet }) => setting.heldOut && !setting.showsLimit && !isMet)) process.exitCode = 1
   if (!options.publish) return
   const change = (path: string, edit: (text: string) => string): void =>
     writeFileSync(join(packageRoot, path), edit(readFileSync(join(packageRoot, path), 'utf8')))

@@ -2,7 +2,7 @@
  * Runs the real programs. Each has a driver in this folder. It reads a JSON list of runs from its standard input, each
  * with an `id`, a `seed`, `warmUp` and `horizon` in seconds, and the parameters of the model. It does them all at
  * once, and prints a line of JSON with its `version`, and one with the `id` and the metrics of each run.
- * A driver with an event loop also prints the mean `lateness` of its timers, s.
+ * A driver may also print the mean `lateness` of its timers, s.
  * Every driver gets a network namespace of its own, which reaches nothing.
  */
 import { spawnSync } from 'node:child_process'

@@ -14,7 +14,7 @@ const precision = 0.1
 export function claimsOfProgram(name: ProgramName): Claim[] {
   const { product, common, limits, run, settings } = realPrograms[name]
   const { version, values } = measured[name]
-  const claimed = settings.filter((setting) => setting.model === undefined)
+  const claimed = settings.filter((setting) => setting.model === undefined && !setting.showsLimit)
   return claimed.map(({ name: setting, parameters }) => {
     const judged = Object.entries(values[setting]!).filter(([metric]) => metric in limits)
     const tolerances = judged.map(([metric, [mean, halfWidth]]): [string, MetricTolerance] => {

@@ -14,6 +14,8 @@ export interface RealSetting {
   readonly parameters: Setting
   /** Default: the model of the program. */
   readonly model?: string
+  /** Whether it shows a known limit of the model, which a run warns of. It is then reported, but is not a claim. */
+  readonly showsLimit?: boolean
 }
 
 export interface RealProgram {
@@ -100,7 +102,17 @@ const daemon = (poolSize: number, backlog: number, arrivalRate: number, blocking
   arrivalRate,
   blocking,
 })
-const once = { synRetries: 0 }
+const once = { connectTimeout: 0.7 }
+const closedLoop = (poolSize: number, backlog: number, clients: number, think: number, blocking: string): Setting => ({
+  poolSize,
+  backlog,
+  clients,
+  think: `exponential(${think})`,
+  blocking,
+})
+/** Whether so many clients repeat their SYNs that the handshakes often overlap, which the model leaves out. */
+const collides = ({ clients = 0, connectTimeout }: Setting): boolean =>
+  Number(clients) > 20 && connectTimeout !== once.connectTimeout
 
 const sockets: RealProgram = {
   product: 'Linux sockets',
@@ -114,14 +126,24 @@ const sockets: RealProgram = {
       '2 threads, backlog 3, one SYN': { ...daemon(2, 3, 10, 'exponential(0.2)'), ...once },
       '1 thread, backlog 2': daemon(1, 2, 4, 'deterministic(0.2)'),
       '2 threads, backlog 1': daemon(2, 1, 8, 'deterministic(0.2)'),
+      '30 clients, one SYN': { ...closedLoop(2, 4, 30, 0.1, 'exponential(0.2)'), ...once },
+      '20 clients': closedLoop(1, 2, 20, 0.01, 'exponential(0.2)'),
+      '30 clients, constant service': closedLoop(1, 2, 30, 0.1, 'deterministic(0.2)'),
+      'overload, constant service': daemon(1, 2, 6, 'deterministic(0.2)'),
     },
     {
       '3 threads, backlog 2, one SYN': { ...daemon(3, 2, 19, 'exponential(0.15)'), ...once },
       '1 thread, backlog 5, one SYN': { ...daemon(1, 5, 11, 'deterministic(0.1)'), ...once },
       '4 threads, backlog 4': daemon(4, 4, 11, 'exponential(0.3)'),
       '1 thread, backlog 3': daemon(1, 3, 7.5, 'exponential(0.1)'),
+      '25 clients, time-out of 2.5 s': { ...closedLoop(1, 3, 25, 0.3, 'exponential(0.15)'), connectTimeout: 2.5 },
+      '40 clients, constant service, time-out of 10 s': {
+        ...closedLoop(2, 2, 40, 0.2, 'deterministic(0.5)'),
+        connectTimeout: 10,
+      },
+      '40 clients': closedLoop(2, 3, 40, 0.05, 'exponential(0.5)'),
     },
-  ),
+  ).map((setting) => ({ ...setting, showsLimit: collides(setting.parameters) })),
 }
 
 const pool = (coreThreads: number, threads: number, arrivalRate: number, work: number): Setting => ({
@@ -158,13 +180,18 @@ const java: RealProgram = {
   ),
 }
 
-const failing = (errorShare: number): Setting => ({
+const failing = (errorShare: number, load: Setting = { callRate: 5 }): Setting => ({
   like: 'grpc',
-  callRate: 5,
+  ...load,
   latency: 0,
   servers: 0,
   executionTime: 'deterministic(0.1)',
   errorShare,
+})
+const serial = (clients: number, think: number): Setting => ({
+  load: 'serial',
+  clients,
+  thinkTime: `exponential(${think})`,
 })
 const hedged = (servers: number, errorShare: number, more: number): Setting => ({
   'clients.rate': 5,
@@ -183,19 +210,28 @@ const grpc: RealProgram = {
   model: 'rpc/retries',
   common: {},
   run: { warmUp: 20, horizon: 420, replications: 6 },
-  limits: { transmissions: 0.03, success: 0.03, 'web.calls': 0.03, 'clients.success': 0.03 },
+  limits: { transmissions: 0.03, success: 0.03, goodput: 0.05, 'web.calls': 0.03, 'clients.success': 0.03 },
   settings: halves(
     {
       '30 % errors': failing(0.3),
       '15 % errors, throttle': { ...failing(0.15), maxTokens: 10, tokenRatio: 0.1 },
       '90 % errors, 8 attempts': { ...failing(0.9), attempts: 8 },
       'hedging, 2 servers': hedged(2, 0.5, 3),
+      '4 clients, 70 % errors, deadline': {
+        ...failing(0.7, serial(4, 0.1)),
+        attempts: 5,
+        backoffBase: 1,
+        backoffCap: 10,
+        deadline: 2.2,
+      },
     },
     {
       '60 % errors, deadline': { ...failing(0.6), attempts: 5, deadline: 0.65 },
       '20 % errors, throttle': { ...failing(0.2), attempts: 3, maxTokens: 20, tokenRatio: 0.25 },
       '75 % errors, 7 attempts': { ...failing(0.75), attempts: 7 },
       'hedging, 3 servers': hedged(3, 0.6, 6),
+      '5 clients, 50 % errors, deadline': { ...failing(0.5, serial(5, 0.2)), backoffBase: 0.4, deadline: 0.9 },
+      '3 clients, 60 % errors': { ...failing(0.6, serial(3, 0.3)), attempts: 3 },
     },
   ).map((setting) => ('faults' in setting.parameters ? { ...setting, model: 'parts/hedge' } : setting)),
 }
@@ -220,6 +256,7 @@ const tcp: RealProgram = {
       '500 kB, 1 % loss': { ...path(2e6, 0.2, 500e3, 30), loss: 0.01 },
       '500 kB, 3 % loss': { ...path(2e6, 0.2, 500e3, 20), loss: 0.03 },
       'two flows of 1 MB': { ...path(2e6, 0.1, 1e6, 4), queue: 20, flows: 2 },
+      '6 MB, 1 % loss': { ...path(10e6, 0.1, 6e6, 14), loss: 0.01 },
     },
     {
       '300 kB, no loss': path(4e6, 0.06, 300e3, 4),
@@ -227,6 +264,7 @@ const tcp: RealProgram = {
       '400 kB, 2 % loss': { ...path(5e6, 0.05, 400e3, 40), loss: 0.02 },
       '200 kB, 3 % loss': { ...path(1e6, 0.12, 200e3, 40), loss: 0.03 },
       'two flows of 2 MB': { ...path(3e6, 0.06, 2e6, 4), queue: 30, flows: 2 },
+      '3 MB, 2 % loss': { ...path(8e6, 0.06, 3e6, 30), loss: 0.02 },
     },
   ),
 }
