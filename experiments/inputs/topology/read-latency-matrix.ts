@@ -46,7 +46,8 @@ export function readLatencyMatrix(content: string | Uint8Array, options: Latency
 }
 
 /** Whether a cell marks a measurement that is missing: it is empty, negative, or a word such as NA. */
-export const isGap = (cell: string): boolean => /^(?:-*|-\d*\.?\d+|\?|#?n\/?a|nan|null|none|inf(?:inity)?)$/i.test(cell)
+export const isGap = (cell: string): boolean =>
+  /^(?:-*|-\d*\.?\d+|\?|#?n\/?a|nan|null|none|inf(?:inity)?|time-?out)$/i.test(cell)
 
 /** How a study reads a matrix, whose entries may be missing; they become NaN. */
 interface Gaps {

@@ -326,6 +326,7 @@ it.each<[Kind, string, string, string]>([
   ['matrix', 'ms a b c\na 0 5 70\nb 0 6\nc 0\n', 'ms', '1 entries, expected one for each of 3 columns'],
   ['matrix', 'x,a,b\na,far,1\nb,1,0\n', 'ms', 'row "a", column "a": "far"'],
   ['matrix', ',a,b\na,0,1\nb,1,0\nc,2,3\n', 'ms', 'one direction only, write "f ms drop-gaps"'],
+  ['matrix', 'from,to,latency,unit\na,b,5,ms\nb,a,1,s\n', 'ms', 'several units in its column "unit"'],
   ['matrix', 'a b 20000\n', 'round-trip', 'after the path: "f round-trip us"'],
   ['topology', 'a b 1 2500000000\n', 'ms', 'after the path: "f ms bps"'],
   ['matrix', '0 1 2 3\n1 0 2 3\n', 'ms', 'expected a square matrix'],

@@ -40,9 +40,11 @@ export const roundTrip: Pattern = {
 export function latencyFactor({ file, given, words }: SiteFile, heading: string): number {
   if (words.has('km')) return secondsPerKm
   if (words.has('round-trip') || words.has('one-way')) return words.has('round-trip') ? 0.5 : 1
-  const isOneWay = /one[ _-]?way|rtt ?\/ ?2/i.test(heading)
+  const isOneWay = /one[ _-]?way|rtt ?\/ ?2|half|halved|\bnot? (?:the )?(?:rtt|round|ping)/i.test(heading)
   if (!isOneWay && roundTrip.test(heading)) {
-    tellOfFile(`${file} has round trips by its heading, so half of each is taken for one way.`)
+    tellOfFile(
+      `${file} has round trips by its heading or a comment, so half of each is taken for one way. If they are one-way latencies, write "${given} one-way".`,
+    )
     return 0.5
   }
   if (roundTrip.test(isOneWay ? heading : file))

@@ -43,8 +43,9 @@ export function sitesOfLinks(
   const lost = names.filter((_, site) => !isKept.has(site))
   if (!words.has('largest-component')) {
     const [from, to] = cutOff(topology)
+    const ifMatrix = edges.length < names.length ? ' If it is a square table, name it under "matrix".' : ''
     throw new TopologyFileError(
-      `${file} is in pieces: no route leads from "${names[from]}" to "${names[to]}". Join them, or write "${given} largest-component" to keep the largest piece, with ${kept.length} of the ${names.length} sites.`,
+      `${file} is in pieces: no route leads from "${names[from]}" to "${names[to]}". Join them, or write "${given} largest-component" to keep the largest piece, with ${kept.length} of the ${names.length} sites.${ifMatrix}`,
     )
   }
   tellOfFile(`${file}: the largest piece has ${kept.length} of the ${names.length} sites, without ${someNames(lost)}.`)

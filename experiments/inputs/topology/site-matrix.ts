@@ -53,7 +53,7 @@ export function matrixOfTable(source: SiteFile): Sites {
   const { names, rows } = squareMatrix(text, { file, units }, { ofSites: choosesGaps(words) || advice })
   checkLimit(file, names.length, largest.sitesOfMatrix, 'sites')
   const [corner = ''] = cells
-  checkUnit(file, corner, 's', units.latency)
+  if (!names.includes(corner)) checkUnit(file, corner, 's', units.latency)
   const factor = latencyFactor(source, [corner, ...(text.match(/^#.*/gm) ?? [])].join(' '))
   for (const row of rows) for (let j = 0; j < row.length; j++) row[j]! *= factor
   return withoutGaps({ names, rows }, source)
@@ -95,6 +95,16 @@ function readPairs(source: SiteFile, add: AddPair): void {
       `${file} does not say which column has the latencies${names.length > 0 ? `: name one of ${someNames(names)} after its path` : ''}.${howToChoose(source, names)}`,
     )
   }
+  const ofUnits = unread.find((name) => /^units?$/i.test(name))
+  if (
+    ofUnits !== undefined &&
+    new Set(
+      readRows(head, file, { spaces: true }).map(({ cells }) => cells.find((cell) => /^[mnuµ]?s$/.test(cell)) ?? ''),
+    ).size > 2
+  )
+    throw new TopologyFileError(
+      `${file} has several units in its column "${ofUnits}", which is not read. Write each behind its number, as in 50ms.`,
+    )
   const options = { file, units, columns, defaults: { bandwidth: defaults.bandwidth } }
   // Reading the file whole names the byte that is not UTF-8.
   const checkBytes = (piece: string): unknown => piece.includes('\ufffd') && source.whole()

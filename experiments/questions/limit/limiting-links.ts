@@ -12,8 +12,11 @@ const busy = 0.8
  */
 export function limitingLinks(probes: readonly Probe[], vary: { name: string; unit: string }): string[] {
   const failing = probes.filter(({ test }) => test.fails).map(({ test }) => test.runs)
-  const overloads = failing.map((runs) => overloadedLinks([vary], runs).map(({ text }) => text))
-  if (failing.length === 0 || overloads[0]!.length > 0) return overloads[0] ?? []
+  // A link that drops its excess may be overloaded although the objective holds.
+  const overloads = probes.map(({ test }) => overloadedLinks([vary], test.runs).map(({ text }) => text))
+  const first = overloads.findIndex((texts) => texts.length > 0)
+  if (failing.length === 0 || (first >= 0 && first <= probes.findIndex(({ test }) => test.fails)))
+    return overloads[first] ?? []
   const runs = failing[0]!
   const [busiest] = Object.keys(runs[0]?.responses ?? {})
     .flatMap((metric) => {
@@ -29,5 +32,5 @@ export function limitingLinks(probes: readonly Probe[], vary: { name: string; un
     .sort((a, b) => b.rank - a.rank)
   const where =
     busiest && `Where the objective begins to fail, ${busiest.link} is ${roundedPercent(busiest.utilisation)} busy.`
-  return [...(where ? [where] : []), ...(overloads.find((texts) => texts.length > 0) ?? [])]
+  return [...(where ? [where] : []), ...(overloads[first] ?? [])]
 }

@@ -263,7 +263,11 @@ function outdatedWarnings(out: string): string[] {
 function partWarnings(runs: readonly RunRecord[]): Set<string> {
   const textsOf = (wanted: string): string[] =>
     runs.flatMap(({ remarks = [] }) => remarks.flatMap(({ kind, text }) => (kind === wanted ? text : [])))
-  return new Set([...textsOf('ineffective'), ...textsOf('hanging').slice(0, 1)])
+  // The flags that these cause do not say what to do.
+  const ofNetwork = ['network.level', 'network.faults'].flatMap(
+    (key) => runs.flatMap(({ remarks = [] }) => remarks).findLast(({ subject }) => subject === key)?.text ?? [],
+  )
+  return new Set([...textsOf('ineffective'), ...textsOf('hanging').slice(0, 1), ...ofNetwork])
 }
 
 /** One warning for all real runs in which the parts fell behind. */

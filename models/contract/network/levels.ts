@@ -45,6 +45,8 @@ export interface Level {
   accessUtilisation(host: number, direction: Direction): number
   /** The packets that wait at a link, and those that its queue has dropped. Access links follow those of the topology. */
   queueOf?(link: number): { readonly length: number; readonly drops: number }
+  /** The number of transfers that are waiting for a cut to end. */
+  stalled(): number
   /** Whether a fault has met a transfer that the level could not stop or move. */
   isMistimed?(): boolean
   /** The fractions of packets that were dropped, and of segments that were sent again. */
@@ -64,7 +66,13 @@ function withTransfers(
 ): Omit<Level, 'accessUtilisation'> {
   const transfers = faults && new Transfers(sim, layout, faults, transmit)
   const checkPaths = (): void => transfers?.checkPaths()
-  return { send, transfer: transfers?.send.bind(transfers) ?? send, faultsChange: checkPaths, setUp: checkPaths }
+  return {
+    send,
+    transfer: transfers?.send.bind(transfers) ?? send,
+    faultsChange: checkPaths,
+    setUp: checkPaths,
+    stalled: () => transfers?.stalled ?? 0,
+  }
 }
 
 /** Messages queue for the access links, and for nothing else. */

@@ -31,7 +31,7 @@ function run(network: object, traffic: Traffic, more: object = {}, observer: obj
     observer,
   )
   const named = (state: string) => remarks.filter(({ text }) => text.includes(` is ${state}: `))
-  return { responses, overloads: named('overloaded'), saturated: named('saturated') }
+  return { responses, remarks, overloads: named('overloaded'), saturated: named('saturated') }
 }
 
 /** Messages at equal intervals. */
@@ -98,8 +98,10 @@ describe.each(['flows', 'packets'])('a link between sites at the level %s', (lev
     expect(overloadsOf(steady(20, 14_600, { from: 80 }))[0]!.text).toContain('since t=80s')
   })
 
-  it('is not overloaded after it has worked a peak off', () => {
-    expect(overloadsOf(steady(20, 14_600, { until: 20 }))).toEqual([])
+  it('is named after it has worked a peak off, and no time is censored', () => {
+    expect(overloadsOf(steady(20, 14_600, { until: 20 }))).toMatchObject([
+      { kind: 'overloaded', text: expect.stringMatching(/from t=0 to \S+ it was/) },
+    ])
   })
 
   it('is overloaded in a run that ends once it has worked its backlog off', () => {
@@ -119,12 +121,18 @@ describe.each(['flows', 'packets'])('a link between sites at the level %s', (lev
     expect(overloadsOf(steady(10, 1e8, { until: 5 }))).toEqual([])
   })
 
+  it('censors times if transfers are still stalled at the end', () => {
+    const faults = '[{ kind: partition, groups: [right, left], oneWay: true, at: 80s }]'
+    const { remarks } = run({ ...network, faults }, steady(1, 50_000))
+    expect(remarks).toMatchObject([{ kind: 'censored', text: expect.stringContaining('holds up 20 transfers') }])
+  })
+
   it('is not offered what is sent into a partition', () => {
     expect(overloadsOf(steady(10, 14_600), { faults: '[{ kind: partition, groups: [left, right] }]' })).toEqual([])
   })
 })
 
-it('does not name a detour that transfers have left after a repair', () => {
+it('takes the overload of a detour for over once transfers have left it', () => {
   const topology = fileValue({
     name: 'detour',
     text: JSON.stringify({
@@ -142,7 +150,7 @@ it('does not name a detour that transfers have left after a repair', () => {
       { topology, 'clients.place': a, 'server.place': b, faults: `[{ kind: link, between: [left, right], ${times} }]` },
       steady(10, 14_600),
     ).overloads.map(({ text }) => text)
-  expect(under('at: 40s, for: 45s')).toEqual([])
+  expect(under('at: 40s, for: 45s')).toEqual([expect.stringContaining('worked off')])
   expect(under('at: 40s')).toEqual([expect.stringMatching(/^The link from left to detour .* a bandwidth of 1.5Mbps/)])
 })
 
@@ -157,6 +165,15 @@ it('takes the excess for dropped only if the queue of the link is short', () => 
   const kindWith = (queue: number) =>
     run({ ...dumbbell, level: 'packets', packetLoss: 0.01, queue }, steady(200, 1000, { from: 80 })).overloads[0]!.kind
   expect([kindWith(100), kindWith(1e6)]).toEqual(['overloaded', 'censored'])
+})
+
+it('counts the packets that a transfer sends again', () => {
+  const { overloads } = run({ ...dumbbell, level: 'packets', packetLoss: 0.2 }, steady(10, 14_600, { from: 80 }))
+  expect(overloads[0]!.load).toBeCloseTo(1.2 / 0.8, 9)
+})
+
+it('censors times at the level latency if a link that it ignores is overloaded', () => {
+  expect(run({ ...dumbbell, level: 'latency' }, steady(10, 14_600)).overloads).toMatchObject([{ kind: 'censored' }])
 })
 
 it('offers equal routes what each of them carries', () => {

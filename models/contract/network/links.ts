@@ -14,6 +14,14 @@ const saturated = { utilisation: 0.98, messages: 100 }
 /** Most links that a run names. */
 const mostNamed = 3
 
+/** What becomes of the traffic that a link cannot carry, and whether the times of the run are too low for that. */
+const effects = {
+  lasting: ['Times grow with the length of the run.', 'censored'],
+  ignored: ['Times leave out the wait for it.', 'censored'],
+  dropped: ['The excess is dropped.', 'overloaded'],
+  over: ['Its backlog was worked off later.', 'overloaded'],
+} as const
+
 /** A link in the words of a study. */
 interface NamedLink {
   /** Such as `the uplink of leader`. */
@@ -31,7 +39,6 @@ export class Links {
   private readonly loads: OfferedLoads
   private readonly firstAccess: number
   private readonly hasHeaders: boolean
-  private readonly hasSharedLinks: boolean
 
   constructor(context: LevelContext, level: Level) {
     this.context = context
@@ -40,20 +47,22 @@ export class Links {
     const count = this.firstAccess + 2 * context.settings.hosts
     this.loads = new OfferedLoads(context.sim, count)
     watchQueues(context.sim, count, () =>
-      this.overloaded().flatMap((link) => (this.isDropping(link) ? [] : { ...link, where: link.name })),
+      this.overloaded().flatMap((link) =>
+        this.isDropping(link) || this.isIgnored(link.link) ? [] : { ...link, where: link.name },
+      ),
     )
     this.hasHeaders = level.packetCounts !== undefined
-    this.hasSharedLinks = level.utilisation !== undefined && this.firstAccess > 0
   }
 
   /** Counts a message just before the level is given it. */
   offer(from: number, to: number, bytes: number, isTransfer: boolean): void {
     const { loads, firstAccess } = this
-    const { layout, equalCost } = this.context
-    const bits = 8 * (this.hasHeaders ? onWire(bytes) : bytes)
+    const { layout, equalCost, settings } = this.context
+    // A packet that is lost has used the links, and a transfer sends it again.
+    const bits = (8 * (this.hasHeaders ? onWire(bytes) : bytes)) / (isTransfer ? 1 - settings.packetLoss : 1)
     loads.offer(firstAccess + 2 * from, bits / layout.upload[from]!, isTransfer)
     loads.offer(firstAccess + 2 * to + 1, bits / layout.download[to]!, isTransfer)
-    if (!this.hasSharedLinks) return
+    if (firstAccess === 0) return
     const { limited } = equalCost?.route(from, to, equalCost.nextFlow) ?? layout.route(from, to)
     for (const link of limited) loads.offer(link, bits / layout.topology.bandwidth[link]!, isTransfer)
   }
@@ -76,10 +85,11 @@ export class Links {
 
   /** Names the overloaded links. If there is none, it names the busiest one if that is always busy. */
   remarks(): Remark[] {
-    const overloaded = this.overloaded().map((link) => overloadRemark(link, this.isDropping(link)))
+    const overloaded = this.overloaded().map((link) => overloadRemark(link, this.effectOf(link)))
     if (overloaded.length > 0) return overloaded
     const candidates = this.loads.offeredAtLeast(saturated.messages, saturated.utilisation)
     const [busiest] = candidates
+      .filter((link) => !this.isIgnored(link))
       .map((link) => ({ link, load: this.utilisation(link) }))
       .filter(({ load }) => load >= saturated.utilisation)
       .sort((a, b) => b.load - a.load)
@@ -92,9 +102,21 @@ export class Links {
     for (const one of this.loads.overloaded()) {
       if (found.size === mostNamed) break
       const named = this.named(one.link)
-      if (!found.has(named.name) && this.hasKeptItsTraffic(one)) found.set(named.name, { ...one, ...named })
+      if (found.has(named.name) || !this.hasKeptItsTraffic(one.link, one.growthShare)) continue
+      const isLasting = one.isLasting && this.hasKeptItsTraffic(one.link, one.busyShare)
+      found.set(named.name, { ...one, ...named, isLasting })
     }
     return [...found.values()]
+  }
+
+  private effectOf(link: OverloadedLink): keyof typeof effects {
+    return this.isIgnored(link.link)
+      ? 'ignored'
+      : this.isDropping(link)
+        ? 'dropped'
+        : link.isLasting
+          ? 'lasting'
+          : 'over'
   }
 
   /** Only packets are dropped, and the sender of a transfer sends them again. */
@@ -115,9 +137,17 @@ export class Links {
   }
 
   /** When routes change, transfers leave a link that was offered them. It is then busy for less time than its backlog lasts. */
-  private hasKeptItsTraffic({ link, busyShare }: OverloadedLink): boolean {
-    const canMove = link < this.firstAccess && this.context.settings.faults.some(({ kind }) => kind === 'link')
-    return !canMove || this.level.utilisation!(link) > 0.75 * busyShare
+  private hasKeptItsTraffic(link: number, share: number): boolean {
+    const canMove =
+      !this.isIgnored(link) &&
+      link < this.firstAccess &&
+      this.context.settings.faults.some(({ kind }) => kind === 'link')
+    return !canMove || this.utilisation(link) > 0.75 * share
+  }
+
+  /** The level `latency` does not simulate the links between sites. */
+  private isIgnored(link: number): boolean {
+    return link < this.firstAccess && this.level.utilisation === undefined
   }
 
   private betweenSites(link: number): NamedLink {
@@ -139,15 +169,16 @@ export class Links {
   }
 }
 
-function overloadRemark(link: OverloadedLink & NamedLink, isDropping: boolean): Remark {
-  const { load, since, waiting, name, bandwidth, key } = link
+function overloadRemark(link: OverloadedLink & NamedLink, effect: keyof typeof effects): Remark {
+  const [consequence, kind] = effects[effect]
+  const { load, since, until, waiting, name, bandwidth, key } = link
   const rate = (share: number, digits: number): string => roundedQuantity(share * bandwidth, 'bit/s', digits)
-  const when = `since t=${roundedQuantity(since, 's')} it ${waiting > 0 ? 'is' : 'was'}`
+  const [from, to] = [since, until].map((time) => roundedQuantity(time, 's'))
+  const when = waiting > 0 ? `since t=${from} it is` : `from t=${from} to ${to} it was`
   const offered = `${when} offered ${rate(load, 3)}, ${roundedPercent(load)} of its ${rate(1, 6)}`
   const enough = `${key === undefined ? 'a bandwidth of ' : `${key}=`}${rate(load / target, 2)}`
-  const effect = isDropping ? 'The excess is dropped.' : 'Times grow with the length of the run.'
-  const text = `T${name.slice(1)} is overloaded: ${offered}. ${effect} If the load stays the same, ${enough} would keep it about ${roundedPercent(target)} busy.`
-  return { kind: isDropping ? 'overloaded' : 'censored', subject: name, text, causes: [name], load }
+  const text = `T${name.slice(1)} is overloaded: ${offered}. ${consequence} If the load stays the same, ${enough} would keep it about ${roundedPercent(target)} busy.`
+  return { kind, subject: name, text, causes: [name], load }
 }
 
 /** Senders that wait for a link offer it no more than it carries, so their demand is not known. */

@@ -20,7 +20,7 @@ import {
   SimulationError,
 } from '../../../engine/index.ts'
 import type { Metrics } from '../metrics/metric.ts'
-import type { Remark } from '../metrics/remarks.ts'
+import { censoredFraction, type Remark } from '../metrics/remarks.ts'
 import { onRunEnd } from '../metrics/run-end.ts'
 import { onHosts } from './faults.ts'
 import { hasAccessLinks, levelOf, linksBetween, type NetworkSettings, type NetworkUse } from './keys.ts'
@@ -284,6 +284,11 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
   private remarks(): Remark[] {
     const { settings: s, sim } = this
     const remarks = this.links?.remarks() ?? []
+    const waiting = this.level.stalled()
+    if (waiting > censoredFraction * (this.faults?.sent.count ?? 0)) {
+      const text = `A fault still holds up ${waiting === 1 ? 'a transfer' : `${waiting} transfers`} at the end of the run, which times and network.drops leave out. Run for longer, or let the fault end earlier.`
+      remarks.push({ kind: 'censored', subject: 'network.faults', text })
+    }
     const stalled = this.level.isMistimed?.()
       ? 'At the level "latency" a transfer keeps its route and its place at the uplink when a fault strikes it.'
       : ''

@@ -3,8 +3,7 @@
  * is the same at every level, and a link behind another bottleneck is found too, as by the traffic equations of a system.
  *
  * A link is overloaded if its backlog has grown by more than chance explains, over at least a tenth of the measured time,
- * and has not come from one burst. A run of a fixed number of requests works its backlog off before it ends. There the
- * backlog counts at its peak, if the link was busy for most of the run.
+ * and has not come from one burst. A backlog that has fallen again counts as it was at its peak.
  * @source Lindley, The theory of queues with a single server (1952), for the backlog
  */
 import { math, type Simulation } from '../../../engine/index.ts'
@@ -14,10 +13,14 @@ export interface OverloadedLink {
   readonly link: number
   /** Offered traffic over its bandwidth, since it was last idle or the warm-up ended. */
   readonly load: number
-  /** When that was, s. */
+  /** When that was, and until when its backlog grew, s. */
   readonly since: number
-  /** The share of the measured time in which its backlog grew. */
+  readonly until: number
+  /** The shares of the measured time in which that backlog grew, and in which it lasted. */
+  readonly growthShare: number
   readonly busyShare: number
+  /** Whether it is still there, or has filled the run, as in one that ends after a number of requests. */
+  readonly isLasting: boolean
   /** About how many of the messages since then it has not carried; 0 if its backlog is past its peak. */
   readonly waiting: number
   /** Whether most of that traffic is in transfers, which are not dropped. */
@@ -115,42 +118,51 @@ export class OfferedLoads {
     queue.variance += work * work
   }
 
-  /** The links that are overloaded now, or were until shortly before, the highest load first. */
+  /** The overloads that last until now, and then those that are past their peak; the highest load first. */
   overloaded(): OverloadedLink[] {
     const { now } = this.sim
     const measured = now - this.measuredSince
-    const isLasting = ({ since, end }: BusyPeriod): boolean => end > now && now - since > measured / 10
-    const fillsRun = ({ since, end }: BusyPeriod): boolean => since < now - 0.75 * measured && end > now - measured / 10
-    const busy = this.used.filter(
-      ({ current, longest }) => isLasting(current) || fillsRun(current) || fillsRun(longest),
-    )
+    const isLong = ({ since, end }: BusyPeriod): boolean => Math.min(end, now) - since > measured / 10
+    const busy = this.used.filter(({ current, longest }) => isLong(current) || isLong(longest))
     // Two standard deviations for one link. The largest of n normal deviates grows as the root of 2 ln n.
     const deviations = Math.sqrt(4 + 2 * math.ln(Math.max(1, busy.length)))
     const found = busy.flatMap(({ link, current, longest, firstBacklog, variance }) => {
       /** Judges a period as it was at a time. */
       const judged = (
         period: BusyPeriod,
-        at: number,
+        until: number,
         backlog: number,
         work: number,
         moment: number,
       ): OverloadedLink[] => {
-        const { since, messages } = period
-        const load = work / (at - since)
+        const { since, end, messages } = period
+        const length = until - since
+        const load = work / length
         // This equals the load if the work came evenly, and is 0 if it all came at the beginning.
-        const lateLoad = (2 * moment) / ((at - since) * (at - since))
-        const busyShare = (at - since) / measured
-        const isGrowing = backlog - firstBacklog > deviations * Math.sqrt(variance) && lateLoad > (1 + load) / 2
-        const waiting = at < now ? 0 : Math.round(messages * (1 - 1 / load))
-        const isOfTransfers = 2 * period.workOfTransfers > period.work
-        return isGrowing && busyShare > 0.1 ? [{ link, load, since, busyShare, waiting, isOfTransfers }] : []
+        const lateLoad = (2 * moment) / (length * length)
+        const growth = backlog - (since > this.measuredSince ? 0 : firstBacklog)
+        if (!(length > measured / 10 && growth > deviations * Math.sqrt(variance) && lateLoad > (1 + load) / 2))
+          return []
+        return [
+          {
+            link,
+            load,
+            since,
+            until,
+            growthShare: length / measured,
+            busyShare: (Math.min(end, now) - since) / measured,
+            isLasting: end > now || (since < now - 0.75 * measured && end > now - measured / 10),
+            waiting: until < now ? 0 : Math.round(messages * (1 - 1 / load)),
+            isOfTransfers: 2 * period.workOfTransfers > period.work,
+          },
+        ]
       }
-      const atPeak = [current, longest]
-        .filter(fillsRun)
-        .flatMap((one) => judged(one, one.peakAt, one.peak, one.peakWork, one.peakMoment))
-      return [...judged(current, now, current.end - now, current.work, current.moment), ...atPeak].slice(0, 1)
+      const atPeak = [current, longest].flatMap((one) =>
+        judged(one, one.peakAt, one.peak, one.peakWork, one.peakMoment),
+      )
+      return [...judged(current, now, current.end - now, current.work, current.moment), ...atPeak]
     })
-    return found.sort((a, b) => b.load - a.load)
+    return found.sort((a, b) => Number(b.until === now) - Number(a.until === now) || b.load - a.load)
   }
 
   /** The links that were offered at least so many messages, and work for this share of the measured time. */

@@ -41,6 +41,8 @@ export class Packets implements Level {
   private readonly isLost: () => boolean
   private readonly counts = { packets: 0, drops: 0, segments: 0, retransmissions: 0 }
   private faultChanges = 0
+  /** Both ways of each transfer under way, if faults can cut them. */
+  private readonly open = new Set<readonly Way[]>()
 
   constructor(context: LevelContext) {
     const { sim, settings: s, layout } = context
@@ -121,6 +123,8 @@ export class Packets implements Level {
       },
     }
     const tcp = new PacketTcp(path, { server: from, client: to, congestion: 'cubic', ...tcpOptions })
+    const [{ open }, ways] = [this, [data, acks]]
+    if (this.context.faults !== undefined) open.add(ways)
     function* transfer(): ProcessBody {
       try {
         yield* tcp.connect()
@@ -131,6 +135,8 @@ export class Packets implements Level {
       } catch (error) {
         if (error instanceof ConnectionBroken) return onDropped?.('lost')
         throw error
+      } finally {
+        open.delete(ways)
       }
       tcp.close()
       sim.schedule(0, onDelivered)
@@ -153,6 +159,10 @@ export class Packets implements Level {
 
   accessUtilisation(host: number, direction: Direction): number {
     return this.utilisation(direction === 'upload' ? this.uplink(host) : this.downlink(host))
+  }
+
+  stalled(): number {
+    return [...this.open].filter((ways) => ways.some((way) => this.isCut(way))).length
   }
 
   queueOf(id: number): { length: number; drops: number } {

@@ -60,6 +60,8 @@ export type Transmit = (
 ) => Transmission
 
 export class Transfers {
+  /** The number of those that are waiting for a time-out. */
+  stalled = 0
   private readonly sim: Simulation
   private readonly layout: Layout
   private readonly faults: PathFaults
@@ -119,7 +121,9 @@ export class Transfers {
   }
 
   private retry(timeout: number, attempt: number, isCut: () => boolean, then: () => void, onDropped?: OnDropped): void {
+    this.stalled++
     this.sim.schedule(timeout, () => {
+      this.stalled--
       if (attempt === tcpOptions.maxAttempts) onDropped?.('lost')
       else if (isCut()) this.retry(Math.min(2 * timeout, maxTimeout), attempt + 1, isCut, then, onDropped)
       else then()
