@@ -5,6 +5,7 @@ import { percent } from './methods/words.ts'
 
 /** What each flag says of a value. `WIDE` is not among them: the interval shows it. */
 const meanings = {
+  MISTAKE: 'from a model, part or policy that has a mistake',
   UNSTABLE: 'no estimate, because the system has no steady state',
   OVERLOADED: 'growing without bound, because more work arrives than can be done',
   'MORE-THAN': 'because a run ended before the system had recovered',

@@ -76,6 +76,8 @@ interface Doubt extends Range {
 export function judge(condition: Condition, evidence: readonly Evidence[]): Judgement {
   const failed = evidence.map(({ flags }) => numberIn(flags, 'FAILED')).find((count) => count !== undefined)
   if (failed !== undefined) return { verdict: 'undecided', reason: `${failed} runs failed` }
+  if (evidence.some(({ flags }) => numberIn(flags, 'MISTAKE') !== undefined))
+    return { verdict: 'undecided', reason: 'the model has a mistake; mend the line that the warning names' }
   const estimates = Object.fromEntries(evidence.map(({ metric, estimate }) => [metric, estimate]))
   const doubts = evidence.map(doubtsOf)
   const holdsIn = (ranges: readonly Range[]): boolean | undefined =>

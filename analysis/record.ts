@@ -30,7 +30,8 @@ export interface RunRemark {
    * `short`: the run is too short against the time in which the system forgets what was before; `unseeded`: the model asks for
    * numbers that no seed governs; `code`: requests fail in the user's code as if by a mistake; `late`: in a real run the parts fell behind the wall clock;
    * `unrecovered`: the run ended before a part had recovered, so that the metric that is its subject is only a lower bound;
-   * `ineffective`: a part could never do what it is set to do; `hanging`: requests have got no answer, and count as failed.
+   * `ineffective`: a part could never do what it is set to do; `hanging`: requests have got no answer, and count as failed;
+   * `mistake`: a line of the user's model, part or policy cannot do what it seems to, such as a wait without `yield*`.
    */
   readonly kind:
     | 'leak'
@@ -46,6 +47,7 @@ export interface RunRemark {
     | 'late'
     | 'ineffective'
     | 'hanging'
+    | 'mistake'
   /** Name of the resource, of the statistic or of the law. */
   readonly subject: string
   /** One sentence with figures. */

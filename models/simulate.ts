@@ -1,4 +1,5 @@
 import { Simulation, Stalled, type StopReason, type Trace } from '../engine/index.ts'
+import { beginChecks, mistakes } from './contract/model/mistakes.ts'
 import type { Model } from './definition.ts'
 import { defaultOf } from './contract/parameters/defaults.ts'
 import type { PlainValue } from './contract/parameters/parameter.ts'
@@ -128,6 +129,7 @@ export function* simulateInStretches(
     look?.(sim, queues.longest)
   })
   begins?.(sim)
+  beginChecks(resolved)
   let read: (() => Given) | undefined
   const runUntil = function* (end: number): Generator<void, StopReason, void> {
     for (;;) {
@@ -152,7 +154,7 @@ export function* simulateInStretches(
       const observed = yield* observeSeries(model, sim, read, { ...run, intervals }, runUntil)
       audit(sim)
       // Without responses only the parts and the load can be remarked on.
-      const remarks = [...remarksOfParts(sim), ...brokenLaws(laws, resolved, {}, horizon - warmUp)]
+      const remarks = [...mistakes(), ...remarksOfParts(sim), ...brokenLaws(laws, resolved, {}, horizon - warmUp)]
       return remarks.length === 0 ? observed : { ...observed, remarks }
     }
     const scripted = run.notesCourses !== true || horizon === Infinity || isScripted(laws, resolved, warmUp)
@@ -167,6 +169,7 @@ export function* simulateInStretches(
     sim.addResponses(responses)
     const shown = { p: resolved, responses, measured: sim.now - warmUp }
     const remarks = [
+      ...mistakes(),
       ...remarksOn(sim, model.ofWaits && ((censored) => model.ofWaits!({ ...shown, censored })), accounts).map(
         (remark) => queues.date(remark),
       ),
@@ -196,9 +199,10 @@ export function* simulateInStretches(
       throw error
     }
     const place = placeOfRun(model, values, run, sim.now)
-    if (!(error instanceof Stalled)) throw new RunFailed(place, error)
-    error.message = `${place}: ${error.message}`
-    throw error
+    const failure = error instanceof Stalled ? error : new RunFailed(place, error)
+    if (failure === error) failure.message = `${place}: ${failure.message}`
+    for (const { text } of mistakes().slice(0, 3)) failure.message += `\nA likely cause: ${text}`
+    throw failure
   } finally {
     closeRun(sim)
   }

@@ -21,6 +21,7 @@ import {
   gatedMetrics,
   gateVerdict,
   hiddenFailures,
+  mistakeIn,
   withDirections,
   type OneSided,
   type OneSidedVerdict,
@@ -134,6 +135,7 @@ export function compareRuns(a: Side, b: Side, asked: CompareOptions = {}): Compa
       ...judged,
       ...ofGate,
       ...(passes && hiddenFailures(metric, metrics, point, [a, b])),
+      ...((passes || judged.verdict === 'EQUIVALENT') && mistakeIn(b, point.b)),
     }
   })
   const unjudged = findingsOf(oneSided ? all.filter((metric) => !metrics.includes(metric)) : [])

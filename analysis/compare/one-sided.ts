@@ -100,6 +100,15 @@ export function hiddenFailures(
   return { verdict: 'INCONCLUSIVE', reason: `${percent(after, 3)} of the requests fail in B; judge ${share} too` }
 }
 
+/** Why no metric passes at a point: a mistake was found in the model of B. Undefined if none was. */
+export function mistakeIn(
+  { summary }: Side,
+  [run]: readonly RunRecord[],
+): { verdict: 'INCONCLUSIVE'; reason: string } | undefined {
+  const isFound = summary?.get(run!.point)?.some(({ flags }) => doubtsIn(flags).includes('MISTAKE')) === true
+  return isFound ? { verdict: 'INCONCLUSIVE', reason: 'MISTAKE in B' } : undefined
+}
+
 const failed = (runs: readonly RunRecord[]): number => runs.filter(({ stop }) => stop === 'error').length
 
 /** The flags of a design point, or of one of its metrics, under which numbers look better than the system is. */

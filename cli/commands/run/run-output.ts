@@ -71,7 +71,7 @@ export function asCsv({ description, runs }: Findings): string {
 }
 
 /** Flags that say why a metric has no number, or one that is not to be trusted; the others are obvious from the table. */
-const reasons = /^(UNSTABLE|INFINITE|CENSORED|SHORT|FEWTAIL|FEW-EVENTS|LAW)/
+const reasons = /^(MISTAKE|UNSTABLE|INFINITE|CENSORED|SHORT|FEWTAIL|FEW-EVENTS|LAW)/
 
 /** A table of estimates, with the closed form beside them where there is one, and the command that gives it again. */
 export function asTable(study: SingleRunStudy, findings: Findings): string {

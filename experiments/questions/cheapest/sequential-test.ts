@@ -390,6 +390,7 @@ export class SequentialTest {
     const { simultaneous: _, ...description } = study.description
     const counts = (run: RunRecord, remark: RunRemark): boolean =>
       remark.kind === 'unrecovered' ||
+      remark.kind === 'mistake' ||
       (remark.kind === 'censored' &&
         (isOfSource(remark, run) || objective.backlogOf({ ...run, remarks: [remark] }) !== undefined))
     const own = runs.map((run) => ({

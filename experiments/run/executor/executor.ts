@@ -92,10 +92,17 @@ export function limitsOf(
 /** What remarks on the user's code have in common if they differ only in numbers. */
 export const codeRemarkKey = (text: string): string => text.replaceAll(/\d[\d.]*/g, '#')
 
-/** The warnings of boxes of code in some runs, such as of what is not simulated; each once, as in its first run. */
+/** The mistakes in the user's model, parts and policies that some runs have found. */
+export const mistakesIn = (records: readonly RunRecord[]): string[] => [
+  ...new Set(
+    records.flatMap(({ remarks = [] }) => remarks.flatMap(({ kind, text }) => (kind === 'mistake' ? text : []))),
+  ),
+]
+
+/** The mistakes found in some runs, and the warnings of boxes of code, such as of what is not simulated; each once. */
 export function codeWarnings(records: readonly RunRecord[]): string[] {
   const texts = records.flatMap(({ remarks = [] }) =>
     remarks.flatMap(({ kind, text }) => (kind === 'code' ? text : [])),
   )
-  return Array.from(groupBy(texts, codeRemarkKey).values(), ([first]) => first!)
+  return [...mistakesIn(records), ...Array.from(groupBy(texts, codeRemarkKey).values(), ([first]) => first!)]
 }

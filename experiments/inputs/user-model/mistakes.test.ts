@@ -1,0 +1,91 @@
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterAll, expect, it } from 'vitest'
+import { scratchFolder } from '../../../analysis/scratch-folder.ts'
+import { simulate } from '../../../models/simulate.ts'
+import { registerModel } from './register-model.ts'
+
+const folder = scratchFolder('mistakes')
+afterAll(() => folder[Symbol.dispose]())
+
+/** Runs a model whose process has `body` in line 12, and is started by `start` in line 15. */
+async function run(body: string, start = 'arrivals(sim, { times: [1, 2] }, () => sim.spawn(job()))') {
+  writeFileSync(
+    join(folder.path, 'model.ts'),
+    `import { arrivals, Resource, Store } from 'meanwhile'
+import { defineModel, duration } from 'meanwhile/models'
+class Own { run() { return this.hook ? 1 : 0 } }
+export default defineModel({
+  name: 'my/model', title: 'A model', source: 'This test', run: { horizon: 10, replications: 3 },
+  parameters: { work: duration('1s', 'Work.') }, metrics: { time: { unit: 's', doc: 'Time.' } },
+  build(sim, p) {
+    const [server, store, time] = [new Resource(sim, { name: 'server', capacity: 1 }), new Store(sim, { name: 'store' }), sim.tally('time')]
+    function* step() { yield* sim.delay(1) }
+    function* job() {
+      const start = sim.now
+      ${body}
+      time.record(sim.now - start)
+    }
+    ${start}
+    sim.schedule(10, () => {})
+    return () => ({ time })
+  },
+})
+`,
+  )
+  const { model } = await registerModel('./model.ts', folder.path)
+  const { remarks = [] } = simulate(model, { parameters: {}, seed: '1', replication: 0, warmUp: 0, horizon: 10 })
+  return remarks.flatMap(({ kind, text }) => (kind === 'mistake' ? text : []))
+}
+
+it.each([
+  ['sim.delay(1)', 'this wait is made and never run. Write yield*'],
+  ['server.serve(1)', 'this wait is made and never run'],
+  ['server.acquire()', 'this wait is made and never run'],
+  ['store.put(1)', 'this wait is made and never run'],
+  ['sim.within(1, store.get())', 'this wait is made and never run'],
+  ['sim.anyOf(sim.delay(1), store.get())', 'this wait is made and never run'],
+  ['step()', 'this generator is made and never run'],
+  ['for (const _ of [1]) [1, 2].forEach(() => step())', 'this generator is made and never run'],
+  [
+    'if (server.queued > 1) return',
+    'this Resource has no field "queued", so its value is undefined. Did you mean "queueLength"',
+  ],
+  ['if (server.isFull) return', 'this Resource has no field "isFull"'],
+  ['if (p.wrok) return', 'the model has no parameter "wrok", so its value is undefined. Did you mean "work"?'],
+  ['const seen = new Map(); if (seen.length > 1) return', 'this Map has no field "length"'],
+  ['const one = { size: 1 }; if (one.sise > 1) return', 'this object has no field "sise"'],
+])('names the line of %s', async (body, text) => {
+  expect(await run(body)).toEqual([expect.stringContaining(`model.ts:12: ${text}`)])
+})
+
+it.each([
+  ['arrivals(sim, { times: [1] }, () => job())', 'this generator is made and never run. Start it with sim.spawn'],
+  ['arrivals(sim, { times: [1] }, job)', 'this callback is a generator function'],
+  ['sim.schedule(1, () => server.serve(1))', 'this wait is made and never run'],
+  ['sim.schedule(1, async () => { await sim.delay(1) })', 'await does not wait in simulated time'],
+])('names the line of %s', async (start, text) => {
+  expect(await run('', start)).toEqual([expect.stringContaining(`model.ts:15: ${text}`)])
+})
+
+it('fails a run with an asynchronous process, and names its line', async () => {
+  await expect(run('', 'sim.spawn((async () => {})())')).rejects.toThrow('model.ts:15: a process cannot be async')
+})
+
+it('adds a mistake to the error that it causes', async () => {
+  await expect(run('yield* sim.delay(p.wrok)')).rejects.toThrow(/A likely cause: model\.ts:12: .*"wrok"/)
+})
+
+it.each([
+  'yield* server.serve(p.work)',
+  'sim.spawn(step())',
+  'yield* sim.allOf(...[1, 2].map(() => sim.delay(1)))',
+  'const waiting = [step()]; waiting.shift()',
+  'const every = (_, make) => sim.spawn(make()); every(1, step)',
+  'const options = {}; const a = options.size, b = p.other ?? 1; if (options.verbose || p.more === undefined) void [a, b]',
+  'const one = {}; if (one.last < 1) return; one.last = 2',
+  'new Own().run()',
+  'try { throw new RangeError("x") } catch (error) { if (error.code) return }',
+])('finds nothing in %s', async (body) => {
+  expect(await run(body)).toEqual([])
+})
