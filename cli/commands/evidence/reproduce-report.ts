@@ -7,6 +7,7 @@ import { threadExecutor } from '../../../experiments/run/executor/threads.ts'
 import { NotSimulated, reproduce, type Reproduction } from '../../../experiments/checks/reproduce/reproduce.ts'
 import { parseSample, sampleOf, type SampleSize } from '../../../experiments/study/design/sample.ts'
 import type { ThreadOptions } from '../../options/options.ts'
+import { studyBehind, warnIfEdited } from '../results/open-results.ts'
 import { attended } from '../../terminal/attended.ts'
 import { interruptible } from '../../terminal/interrupt.ts'
 import { table } from '../../terminal/table.ts'
@@ -56,6 +57,8 @@ async function reproduceAll(
       const result = await reproduce(folder, { sample, salt, executor, signal })
       if (result === undefined) return undefined
       done.push(result)
+      const study = await studyBehind(folder, { folder, manifest: result.manifest })
+      if (study !== undefined) await warnIfEdited(study, folder)
     } catch (error) {
       // One that cannot be judged must not hide the verdicts on the others.
       if (folders.length === 1) throw error

@@ -10,7 +10,7 @@ import type { Results } from '../../../analysis/manifest.ts'
 import { parseQuantity } from '../../../models/contract/values/quantity.ts'
 import type { Command } from '../../options/command.ts'
 import { note, print, warn } from '../../terminal/terminal.ts'
-import { openResults, warnIfEdited } from './open-results.ts'
+import { openResults, studyBehind, warnIfEdited } from './open-results.ts'
 
 /** What a user calls the formats. */
 const formats: Readonly<Record<string, ChartFormat>> = {
@@ -82,15 +82,6 @@ async function measuredPoints(results: Results, files: string[], logs: LogOption
   const { points, notes } = overlayOf(targetOfResults(results), files, logs)
   for (const text of notes) note(text)
   return points
-}
-
-/** The study of some results: the one that was given, or the user's file that was swept into the folder, if it is still there. */
-async function studyBehind(given: string, { folder, manifest }: Results): Promise<string | undefined> {
-  if (given !== folder) return given
-  const file = (await import('../study/own-folder.ts')).studyFileIn(manifest.command)
-  if (file === undefined || !existsSync(file)) return undefined
-  const { findStudy } = await import('../../../experiments/study/files/bundled.ts')
-  return findStudy(file).name === manifest.study.name ? file : undefined
 }
 
 /**

@@ -10,6 +10,7 @@ import { formatCompared, formatPoint, unitIn } from '../../../analysis/format.ts
 import { toJson } from '../../../analysis/json.ts'
 import { hasManifest, type Results } from '../../../analysis/manifest.ts'
 import type { RunRecord, StudyDescription } from '../../../analysis/record.ts'
+import { mistakesIn } from '../../../experiments/run/executor/executor.ts'
 import { Journal } from '../../../experiments/run/store/journal.ts'
 import { savedTables } from '../../../experiments/run/store/tables-of-study.ts'
 import { findStudy } from '../../../experiments/study/files/bundled.ts'
@@ -17,7 +18,7 @@ import { readClaimsFile } from '../../../experiments/study/files/claims-file.ts'
 import { readClaim } from '../../../experiments/study/read-claim.ts'
 import { right, table } from '../../terminal/table.ts'
 import { exitCodes, print, warn } from '../../terminal/terminal.ts'
-import { openResults, warnIfEdited } from './open-results.ts'
+import { openResults, studyBehind, warnIfEdited } from './open-results.ts'
 import { withRatioTerms } from '../../../experiments/study/derived-metrics.ts'
 import { variantAt } from '../../../analysis/variants.ts'
 import { groupBy } from '../../../analysis/group-by.ts'
@@ -38,10 +39,10 @@ export async function checkAndReport(target: string, options: CheckOptions): Pro
   const runs = withRatioTerms(study, readSomeRecords(join(results.folder, 'runs.csv'), study))
   const file = join(results.folder, 'summary.csv')
   const summary = existsSync(file) ? readSummary(file, { study }) : undefined
-  const isShort = summary?.some(({ flags }) => flags.includes('SHORT')) === true
+  const isFlagged = summary?.some(({ flags }) => flags.some((flag) => /^(SHORT|MISTAKE)/.test(flag))) === true
   const hasLinks = study.metrics.some(({ name }) => name === 'network.maxUtilisation')
   const remarked =
-    isShort || hasLinks
+    isFlagged || hasLinks
       ? [...groupBy(runs, ({ parameters }) => variantAt(study, parameters)?.folder ?? '')].flatMap(([below, own]) =>
           withRemarks(own, join(results.folder, below)),
         )
@@ -58,6 +59,7 @@ export async function checkAndReport(target: string, options: CheckOptions): Pro
   )
   print(options.json === true ? toJson(checked) : `${claimTable(checked, claims, study)}\n\n${countLine(checked)}`)
   study.doubts?.forEach(warn)
+  mistakesIn(remarked).forEach(warn)
   for (const { text } of overloadedLinks(study.factors, remarked)) warn(text)
   const verdicts = checked.map(({ verdict }) => verdict)
   if (verdicts.includes('FAIL')) process.exitCode = exitCodes.disagrees
@@ -96,7 +98,10 @@ async function whatToCheck(
     )
   }
   if (claims.length === 0) throw new Error(`${where}: the list of claims is empty.`)
-  return { results, claims, where, isEdited: study !== undefined && (await warnIfEdited(target, folder)) }
+  const behind = study === undefined ? await studyBehind(folder, results) : target
+  const isEdited = behind !== undefined && (await warnIfEdited(behind, folder))
+  // A folder that is named may be kept on purpose, so it gets only the warning.
+  return { results, claims, where, isEdited: isEdited && study !== undefined }
 }
 
 function claimsOfResults({ manifest }: Results, where: string): StudyClaim[] | undefined {

@@ -54,6 +54,18 @@ export async function warnIfEdited(given: string, folder: string): Promise<boole
   return true
 }
 
+/** The study of some results: the one that was given, or the user's file that was swept into the folder, if it is still there. */
+export async function studyBehind(
+  given: string,
+  { folder, manifest }: Pick<Results, 'folder' | 'manifest'>,
+): Promise<string | undefined> {
+  if (given !== folder) return given
+  const file = (await import('../study/own-folder.ts')).studyFileIn(manifest.command)
+  if (file === undefined || !existsSync(file)) return undefined
+  const { findStudy } = await import('../../../experiments/study/files/bundled.ts')
+  return findStudy(file).name === manifest.study.name ? file : undefined
+}
+
 /** Opens a results folder, that of a study, or tables saved from the explorer. Warns of deleted rows before anything is concluded from the rest. */
 export async function openResults(given: string): Promise<Results> {
   const folder = await resultsFolder(given)

@@ -3,7 +3,7 @@ import { dirname, join, relative } from 'node:path'
 import { ownCopy } from '../../../models/catalogue/import-program.ts'
 import type { System } from '../../../models/contract/model/description.ts'
 import type { PartKind } from '../../../models/systems/parts/part.ts'
-import { programValue } from '../../../models/contract/parameters/programs.ts'
+import { programValue, systemEntry } from '../../../models/contract/parameters/programs.ts'
 import type { CodeBox } from '../../../runtime/box/code-part.ts'
 import { compileModule, type FilesRead } from './compile.ts'
 import { importModule } from './register-model.ts'
@@ -51,5 +51,5 @@ export async function programOfSystem(
     'meanwhile',
     parts.map((file, i) => `import own${i} from ${JSON.stringify(file)}`),
   )
-  return programValue(system.name, await compileModule(join(dirname(parts[0]!), 'system.js'), { text: whole }))
+  return programValue(system.name, await compileModule(join(dirname(parts[0]!), systemEntry), { text: whole }))
 }

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { Modules, syntaxHash } from '../../../models/catalogue/modules.ts'
 import { ownCopy } from '../../../models/catalogue/import-program.ts'
 import { textOfValue } from '../../../models/contract/data/input-texts.ts'
+import { systemEntry } from '../../../models/contract/parameters/programs.ts'
 import { shortHash } from '../../../models/contract/values/hash.ts'
 import type { RunSpec } from '../../study/design/plan.ts'
 import { compiledRoot } from '../../../models/catalogue/package-root.ts'
@@ -63,7 +64,19 @@ function codeOfProgram(program: string): RunCode {
     ...(sources === undefined ? [] : withCode),
   ])
   const all = { 'the model': syntaxHash(program), ...sources, ...parts }
-  return { hash: shortHash(JSON.stringify(all), 16), parts: all }
+  // The modules only tell which file has changed. Their comments must not count.
+  return { hash: shortHash(JSON.stringify(all), 16), parts: { ...modulesOf(program), ...all } }
+}
+
+/** Hashes of the user's files in a compiled program, by `./path`. The bundler writes the path of each in a comment before it. */
+function modulesOf(program: string): Record<string, string> {
+  const [, ...pieces] = program.replace(/^\/\/# sourceMappingURL=.*/m, '').split(/^\/\/ (\S.*\.\w+)$/m)
+  const hashes: Record<string, string> = {}
+  for (let i = 0; i < pieces.length; i += 2) {
+    const path = `./${pieces[i]}`
+    if (!path.endsWith(`/${systemEntry}`)) hashes[path] = shortHash(`${hashes[path]}${pieces[i + 1]}`, 16)
+  }
+  return hashes
 }
 
 /** Hashes of the user's files that the boxes of code in a program are made of, by `./path`; undefined if it has no such box. */

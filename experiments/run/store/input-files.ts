@@ -47,6 +47,14 @@ function linkToOtherVariant(results: string, value: string): boolean {
   return caught(Error, () => linkSync(saved, join(results, inputsFolder, value))) === undefined
 }
 
+/** The program of a model from outside, as some results keep it. Its text is then at hand. */
+export function savedProgram(results: string, model: string): string | undefined {
+  const folder = join(results, inputsFolder)
+  const value = (existsSync(folder) ? readdirSync(folder) : []).findLast((one) => modelOfProgram(one) === model)
+  if (value !== undefined) takeFiles({ [value]: readFileSync(join(folder, value), 'utf8') })
+  return value
+}
+
 /** Loads the model of some results (their saved program, else by name) with their policies, and registers their input files. */
 export async function modelOfResults(results: string, of: Manifest | RunRecord): Promise<Model> {
   const { model: name, free } = 'design' in of ? of.study : of
@@ -54,7 +62,7 @@ export async function modelOfResults(results: string, of: Manifest | RunRecord):
   const folder = join(results, inputsFolder)
   const values = existsSync(folder) ? readdirSync(folder) : []
   takeFiles(Object.fromEntries(values.map((value) => [value, readFileSync(join(folder, value), 'utf8')])))
-  const program = values.findLast((value) => modelOfProgram(value) === name)
+  const program = savedProgram(results, name)
   const model = program === undefined ? (await registerModel(name)).model : await loadModel(name, program)
   return withFreeFactors(await withPoliciesOfRuns(model, runs), free)
 }

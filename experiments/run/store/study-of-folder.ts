@@ -1,10 +1,11 @@
 import { join } from 'node:path'
 import { editedFiles } from './why.ts'
-import { resultsFolders, savedRuns } from './saved-runs.ts'
+import { savedProgram } from './input-files.ts'
+import { resultsFolders } from './saved-runs.ts'
 import { runCode } from './code-hash.ts'
 import { withStoredIds } from './stored-ids.ts'
 import { pointsOf } from '../../study/design/plan.ts'
-import { hasCode } from '../../../models/contract/model/description.ts'
+import { contentsOf, filesOf, valueForm } from '../../../models/contract/data/input-texts.ts'
 import { readSummary } from '../../../analysis/csv/files/read-tables.ts'
 import type { Settings } from '../../../analysis/command-line.ts'
 import { hasManifest, type Manifest, readManifest } from '../../../analysis/manifest.ts'
@@ -44,7 +45,8 @@ function settingsOf(folder: string): Settings | undefined {
 }
 
 /**
- * What differs between a study and the one that made the results in a folder: keys, parameters or files of code.
+ * What differs between a study and the one that made the results in a folder: keys, parameters, or the files of its
+ * model, parts, policies, code and data. Every command that reads results of a study asks this.
  * @param isExact whether the tables must have the very metrics of the study. Otherwise they may have more, and lack
  *   those that a chart names: a chart adds them to its study, and reports itself that they are missing.
  */
@@ -54,7 +56,8 @@ export function changesSince(
   isExact = false,
   charts = asked.description.charts,
 ): string[] {
-  const { study: stored, design } = readManifest(folder)
+  const manifest = readManifest(folder)
+  const { study: stored, design } = manifest
   const saved = { ...stored, metrics: withoutLevels(stored.metrics) }
   const foldersOf = ({ variants = [] }: StudyDescription): string => variants.map((one) => one.folder).join()
   if (foldersOf(asked.description) !== foldersOf(saved)) return ['variants']
@@ -78,24 +81,39 @@ export function changesSince(
   // A warm-up that was found from the data is known only afterwards.
   if (study.warmUpRule === undefined && description.warmUp !== study.warmUp) changed.push('warmUp')
   if (changed.length === 0) changed = changedValues(asked, folder, design.fixed)
-  if (changed.length === 0) changed = changedCode(asked, folder)
-  return changed
+  if (wiringOf(description) !== wiringOf(study) && study.parts !== undefined) changed.push('parts or calls')
+  // A file may have another hash although nothing has changed, if an earlier release has read it.
+  const files = [...changedCode(asked, folder), ...(changed.length === 0 ? [] : changedInputs(asked, manifest))]
+  return files.length === 0 ? changed : files.map((file) => contents + file)
 }
 
 /** What a study says of a metric. What its model declares may grow from one release to the next. */
 const definitionOf = ({ name, derived }: MetricDescription): unknown[] => [name, derived?.expression, derived?.overRuns]
 
+const wiringOf = ({ parts = [] }: Pick<StudyDescription, 'parts'>): string =>
+  JSON.stringify(parts.map(({ name, kind, calls }) => [name, kind, calls]).sort(([a], [b]) => (a! < b! ? -1 : 1)))
+
 const has = (metrics: readonly Quantity[], name: string): boolean => metrics.some((one) => one.name === name)
 
-/** Files of a system's code that are no longer those that the results were made with. */
-function changedCode({ model }: Study, folder: string): string[] {
-  if (!hasCode(model.system)) return []
-  const { hash } = readManifest(folder).code
-  for (const { code } of savedRuns(folder))
-    if (code !== undefined && code.hash === hash)
-      return editedFiles(runCode({ model: model.name, program: model.program }), code)
-  return []
+/** The files of the user's model, parts or code that are no longer those that the results were made with. */
+function changedCode({ model: { name, program } }: Study, folder: string): string[] {
+  const saved = program === undefined ? undefined : savedProgram(folder, name)
+  if (saved === undefined || saved === program) return []
+  return editedFiles(runCode({ model: name, program }), runCode({ model: name, program: saved }))
 }
+
+/** The files of data and of policies that some results were made with in another version. */
+function changedInputs(study: Study, manifest: Manifest): string[] {
+  const recorded = JSON.stringify(manifest)
+  const values = Object.keys(contentsOf(pointsOf(study).map(({ parameters }) => filesOf(parameters))))
+  const names = values.filter((value) => !recorded.includes(value)).map((value) => valueForm.exec(value)![1]!)
+  return [...new Set(names)].filter((name) => recorded.includes(`${name}@`))
+}
+
+const contents = 'contents of '
+
+/** Whether one of `changesSince` is the edit of a file other than the study. */
+export const isOfFile = (change: string): boolean => change.startsWith(contents)
 
 /** Parameters whose values are no longer those of the results, though the factors and their levels are. */
 function changedValues(asked: Study, folder: string, fixed: Manifest['design']['fixed'] = {}): string[] {

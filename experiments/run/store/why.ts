@@ -46,26 +46,29 @@ export function explainPlan(specs: readonly RunSpec[], folder: string, ids?: IdR
 
 const isOfUser = (name: string): boolean => name.startsWith('./')
 
-/** The files of the boxes of code that differ between two versions, by their paths from the study. */
-export const editedFiles = (now: RunCode, before: RunCode): string[] =>
-  Object.keys({ ...before.parts, ...now.parts }).filter(
+/** The user's files that differ between two versions: those of a model, of parts and of boxes of code. */
+export function editedFiles(now: RunCode, before: RunCode): string[] {
+  // Release 1.0.0 recorded the files of boxes only.
+  if (now.parts['the model'] === before.parts['the model'] || !Object.keys(before.parts).some(isOfUser)) return []
+  return Object.keys({ ...before.parts, ...now.parts }).filter(
     (name) => isOfUser(name) && before.parts[name] !== now.parts[name],
   )
+}
 
 /** What of two versions of the code differs, in words. */
 export function codeChange(now: RunCode, before: RunCode | undefined): string {
   if (before === undefined) return 'the code has changed (in which files is not recorded)'
   const names = [...new Set([...Object.keys(now.parts), ...Object.keys(before.parts)])].sort()
   const ofUser = names.filter(isOfUser)
-  const isEdited = editedFiles(now, before).length > 0
+  const edited = editedFiles(now, before)
   const changed = names.flatMap((name) => {
     const [a, b] = [before.parts[name], now.parts[name]]
-    if (a === b) return []
+    if (a === b || (isOfUser(name) && !edited.includes(name))) return []
     if (a === undefined) return [`${name} is new`]
     if (b === undefined) return [`${name} was removed`]
     // The model of a system with code holds the user's files, the packages that they import, and the system.
-    if (name === 'the model' && ofUser.length > 0)
-      return isEdited ? [] : ['the system, or a package that its code imports']
+    if (name === 'the model' && Object.keys(before.parts).some(isOfUser))
+      return edited.length > 0 ? [] : ['the system, or a package that its code imports']
     return [name.endsWith('.js') || ofUser.includes(name) ? name : `${name} ${a} is now ${b}`]
   })
   const more = changed.length > listed ? ` and ${changed.length - listed} more` : ''

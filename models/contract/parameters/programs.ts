@@ -7,6 +7,9 @@ import type { PlainValue } from './parameter.ts'
 const ending = '.model.mjs'
 const form = /^([^.@]+)\.([^.@]+)\.model\.mjs@/
 
+/** The name under which a system is compiled with the user's parts. It is no file. */
+export const systemEntry = 'system.js'
+
 /** The model whose program a value stands for; undefined for other files. */
 export function modelOfProgram(value: string): string | undefined {
   const [, area, name] = form.exec(value) ?? []

@@ -50,7 +50,10 @@ export function withSpending(
     return withEach(whole, ({ study }) => withBudget(study, budget, studiesIn(whole).length))
   const file = allocation.endsWith('.json') ? allocation : join(allocation, allocationFile)
   const counts = readAllocation(file)
-  return withEach(whole, (variant) => {
+  const saved = hasManifest(dirname(file)) ? readManifest(dirname(file)).study.variants : undefined
+  return withEach(whole, (asked) => {
+    // The folder of a variant depends on the name of its study, which is another in a pack.
+    const variant = { ...asked, folder: saved?.find(({ name }) => name === asked.name)?.folder ?? asked.folder }
     // The file is keyed by the point ids of the results beside it, so the study must make its ids the same way.
     const folder = join(dirname(file), variant.folder)
     const study = withSavedWindows(withStoredIds(variant.study, undefined, [folder]), folder)
