@@ -5,7 +5,7 @@
  * Nothing is estimated again. Variants may compute a metric of one name in different ways, so whatever reads single runs
  * takes its definition from `metricsAt`. The joined description has only what is shown.
  */
-import { plainValue } from './csv/csv-lines.ts'
+import { exactValue, plainValue } from './csv/csv-lines.ts'
 import { smallest } from './extremes.ts'
 import { groupBy } from './group-by.ts'
 import { directionOf } from './metric-kind.ts'
@@ -18,11 +18,13 @@ type Levels = Readonly<Record<string, PlainValue>>
 export const variantsFolder = 'variants'
 
 /** The level of a variant, as it reads back from a table. */
-export const levelOf = ({ name }: Pick<Variant, 'name'>): PlainValue => plainValue(name)
+export const levelOf = ({ name }: Pick<Variant, 'name'>): PlainValue => exactValue(name)
 
 /** Undefined in a study without variants. */
 export const variantAt = ({ variants }: Pick<StudyDescription, 'variants'>, levels: Levels): Variant | undefined =>
-  variants?.find((variant) => levelOf(variant) === levels['variant'])
+  variants?.find((variant) => levelOf(variant) === levels['variant']) ??
+  // Release 1.0.0 stored the name 2.10 as the number 2.1.
+  variants?.find(({ name }) => plainValue(name) === levels['variant'])
 
 /** The metric of the model for which a study's own one is only another name. */
 const renamedBy = ({ derived }: MetricDescription): string | undefined =>

@@ -1,5 +1,6 @@
 import { AnalysisError } from '../errors.ts'
 import type { Factor, PlainValue } from '../record.ts'
+import { unescaped } from './csv-text.ts'
 import { type TableRow, tableRows } from './table.ts'
 
 /**
@@ -23,7 +24,7 @@ export function csvLines(text: string, file: string): TableRow[] {
     )
   const other = rows.find((row) => row.cells.length !== width)
   if (other !== undefined) throw fail(other.line, `${other.cells.length} cells; expected the ${width} of the header`)
-  return rows
+  return text.includes("'") ? rows.map((row) => ({ ...row, cells: row.cells.map(unescaped) })) : rows
 }
 
 /** NaN for an empty cell; nothing for a cell that is no number. */
@@ -48,6 +49,9 @@ export function plainValue(cell: string): PlainValue {
   return value !== undefined && (String(value) === cell || inOtherDigits.test(cell)) ? value : cell
 }
 
+/** As `plainValue`, but a name such as `2.10` stays text, since the number would be written otherwise. */
+export const exactValue = (text: string): PlainValue => (String(plainValue(text)) === text ? plainValue(text) : text)
+
 /** Levels that a message lists. */
 const listed = 6
 
@@ -59,7 +63,7 @@ export type LevelReader = (cell: string, where: string) => PlainValue
  * @returns what throws an AnalysisError for a cell that is none of them: its run would be left out of its design point
  */
 export function levelReader({ name, levels }: Factor): LevelReader {
-  const known = new Map(levels.map((level) => [String(level), plainValue(String(level))]))
+  const known = new Map(levels.map((level) => [String(level), exactValue(String(level))]))
   return (cell, where) => {
     let level = known.get(cell)
     if (level === undefined) {

@@ -17,8 +17,19 @@ import type { PlainValue } from '../record.ts'
 export type Cell = PlainValue | null
 
 /**
+ * Text that a spreadsheet would run, after any apostrophes. Behind a sign that takes a call, a link to another program or
+ * arithmetic: `+batching` is harmless.
+ * @source OWASP, CSV Injection
+ */
+const formula = /^'*(?:[=@].|[-+](?:.*(?:\w\(|[|!])|[\d\s.()]+[-+*/^&]))/s
+
+/** The text of a cell without the apostrophe that `csvText` puts before a formula. */
+export const unescaped = (cell: string): string => (cell[0] === "'" && formula.test(cell) ? cell.slice(1) : cell)
+
+/**
  * CSV text (RFC 4180, UTF-8, `\n`). Numbers have the shortest digits that read back to the same bits; a missing value
  * is an empty cell, never 0; infinities are `Infinity` and `-Infinity`, which R, pandas and DuckDB read as numbers.
+ * Text that looks like a formula gets an apostrophe before it.
  * @param header Column names.
  * @param rows Cells in the order of the header.
  * @throws AnalysisError when two columns have one name, because readers would silently mix them up.
@@ -35,6 +46,7 @@ export function csvText(header: readonly string[], rows: readonly (readonly Cell
   return stringify([header, ...rows], {
     record_delimiter: 'unix',
     cast: {
+      string: (value) => (formula.test(value) ? `'${value}` : value),
       boolean: (value) => (value ? 'true' : 'false'),
       number: (value) => (Number.isNaN(value) ? '' : String(value)),
     },

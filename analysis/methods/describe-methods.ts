@@ -11,7 +11,7 @@ import { type Manifest, type Results, resultsOf } from '../manifest.ts'
 import type { StudyDescription, Variant } from '../record.ts'
 import type { SummaryMethod, SummaryRow } from '../summary.ts'
 import { largest, smallest } from '../extremes.ts'
-import { levelOf } from '../variants.ts'
+import { variantAt } from '../variants.ts'
 import { numberIn } from '../doubts.ts'
 import { cut, latexText, list, many, percent, quoted, otherWindows } from './words.ts'
 
@@ -55,7 +55,7 @@ export function methodsText(
 
 function ofVariant(variant: Variant, whole: Manifest, summary: readonly SummaryRow[]): string[] {
   const { name, study } = variant
-  const rows = summary.filter(({ factors }) => factors['variant'] === levelOf(variant))
+  const rows = summary.filter(({ factors }) => variantAt(whole.study, factors) === variant)
   const counts = rows
     .filter(({ metric, method }) => metric === rows[0]!.metric && method !== 'theory')
     .map((row) => ['FAILED', 'MISSING'].reduce((sum, flag) => sum + (numberIn(row.flags, flag) ?? 0), row.replications))
@@ -139,8 +139,8 @@ function design({ study, design: { points } }: Manifest, subject = 'The study'):
 }
 
 function replications({ study, design: { runs } }: Manifest, summary: readonly SummaryRow[]): string[] {
-  const simulated = summary.filter((row) => row.method !== 'theory' && Number.isFinite(row.replications))
-  const counts = simulated.map((row) => row.replications)
+  // A metric without a value in any run has no estimate.
+  const counts = summary.filter((row) => row.method !== 'theory' && row.replications > 0).map((row) => row.replications)
   const fewest = smallest(counts)
   const most = largest(counts)
   const sentences: string[] = []
@@ -254,6 +254,7 @@ const flagWords: Readonly<Record<string, string>> = {
   'FEW-EVENTS': 'are based on too few events',
   'AT-MOST': 'are 0 because no run saw any event',
   'AT-LEAST': 'are 1 because no run saw a counterexample',
+  MISTAKE: 'come from a model, part or policy in which a mistake was found',
   LAW: 'come from runs that violate a law that the model declares',
   'TARGET-MISSED': 'have a wider interval than requested',
   'MIXED-CODE': 'mix runs from different code versions',

@@ -190,7 +190,7 @@ export class Results<Metric extends string = string> extends Shown {
   /**
    * The estimate of a metric.
    * @param at levels that identify the design point, such as `{ servers: 4 }`; and that of its key, if it has one
-   * @throws unless exactly one design point has these levels
+   * @throws unless exactly one design point has these levels, or if all its runs have failed
    */
   estimate(metric: Metric, at: SummaryRow['factors'] = {}): SummaryRow {
     const members = membersNamed(this.description, [metric, ...Object.keys(at)]).filter(
@@ -221,9 +221,14 @@ export class Results<Metric extends string = string> extends Shown {
         method !== 'theory' &&
         Object.entries(at).every(([factor, level]) => factors[factor] === level),
     )
-    if (rows.length === 1) return rows[0]!
     const asked = `${metric}${Object.keys(at).length > 0 ? ` at ${JSON.stringify(at)}` : ''}`
-    throw new Error(`There are ${rows.length} estimates of ${asked}; expected the levels of one design point.`)
+    if (rows.length !== 1)
+      throw new Error(`There are ${rows.length} estimates of ${asked}; expected the levels of one design point.`)
+    const runs = this.runs.filter(({ point }) => point === rows[0]!.point)
+    if (runs.length === 0 || runs.some(({ stop }) => stop !== 'error')) return rows[0]!
+    throw new Error(
+      `There is no estimate of ${asked}, because all ${runs.length} runs failed. The first: ${runs[0]!.error}`,
+    )
   }
 
   /** A table as CSV text, identical to the file of the same name that `meanwhile sweep` writes. */

@@ -1,4 +1,5 @@
 import type { Model, PlainValue } from '../../models/definition.ts'
+import { tellOfFile } from '../../models/contract/data/input-texts.ts'
 import { withDefaults } from '../../models/contract/parameters/defaults.ts'
 import { didYouMean } from '../../models/contract/values/suggest.ts'
 import { show } from '../../models/contract/values/value-problem.ts'
@@ -33,6 +34,7 @@ export function pointFilter(study: Place, content: StudyContent, model: Model, f
   const steps = Object.keys(derive).map((name) => {
     const place = study.at('derive', name)
     checkName(place, model)
+    if (!parameters.includes(name)) warnIfUnused(place, parameters)
     for (const [key, map] of Object.entries({ fix: fixed, vary }))
       if (Object.hasOwn(map, name))
         throw place.keyError(`"${name}" is derived here and also given under "${key}"; remove one of the two`)
@@ -78,6 +80,19 @@ function checkName(place: Place, model: Model): void {
   const meant = didYouMean(name, Object.keys(model.parameters))
   throw place.keyError(
     `derive: model "${model.name}" has no parameter "${name}".${meant} Your own variable names cannot contain a dot`,
+  )
+}
+
+/** A variable that nothing in the study names is most likely a misspelt parameter. */
+function warnIfUnused(place: Place, parameters: readonly string[]): void {
+  const { key, source } = place
+  const text = JSON.stringify(source.content, (_, value: unknown) =>
+    typeof value === 'function' ? String(value) : value,
+  )
+  if (text.split(RegExp(`\\b${key}\\b`)).length > 2) return
+  const remedy = didYouMean(key, parameters) || ' Use it in an expression, or remove it.'
+  tellOfFile(
+    place.keyError(`derive: "${key}" has no effect: it is no parameter, and no expression uses it.${remedy}`).message,
   )
 }
 

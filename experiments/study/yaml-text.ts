@@ -1,4 +1,5 @@
 import {
+  isMap,
   isScalar,
   type LineCounter,
   parseDocument,
@@ -42,10 +43,14 @@ export function readYaml(written: string, lineCounter: LineCounter, { fail, warn
   if (problem !== undefined) {
     const fence = /^```/m.exec(text)
     if (fence !== null) throw fail('a ``` line is a Markdown code fence, not part of the study; remove it', fence.index)
+    const surplus = problem.code === 'BLOCK_AS_IMPLICIT_KEY' ? surplusIndent(text, problem.pos[0]) : undefined
+    if (surplus !== undefined)
+      throw fail('this line is indented more than the one above, which already has a value; align the two', surplus)
     throw fail(explain(problem, lineOf(text, problem.pos[0])), problem.pos[0])
   }
   visit(document, {
     Pair(_, pair) {
+      keepNames(pair)
       checkPair(pair, fail)
       warnOfCutText(pair, warn)
     },
@@ -68,6 +73,13 @@ function partsAreLost(document: Document): boolean {
     },
   })
   return isLost
+}
+
+/** The names of variants are text as they are written: YAML would read 2.10 as the number 2.1. */
+function keepNames({ key, value }: Pair): void {
+  if (!isScalar(key) || key.value !== 'variants' || !isMap(value)) return
+  for (const { key: name } of value.items)
+    if (isScalar(name) && typeof name.value === 'number') name.value = name.source ?? name.value
 }
 
 function checkPair({ key, value }: Pair, fail: Fail): void {
@@ -115,6 +127,14 @@ const straightQuotes = 'YAML does not treat curly quotes as quotes; write straig
 
 function lineOf(text: string, offset: number): string {
   return text.slice(text.lastIndexOf('\n', offset - 1) + 1).split('\n', 1)[0]!
+}
+
+/** The offset of the next key, if YAML has taken it for a part of the value at `offset` because it is indented more. */
+function surplusIndent(text: string, offset: number): number | undefined {
+  const start = text.lastIndexOf('\n', offset - 1) + 1
+  const [, before, own = '', next = ''] =
+    /^(((?: |- )*)[^\n:]+: +(?:[^\n:]|:\S)+\n(?:\s*?\n)*( +))[\w.]+:\s/.exec(text.slice(start)) ?? []
+  return before !== undefined && next.length > own.length ? start + before.length : undefined
 }
 
 /** What was meant by a key that has no value, not even a colon, between the commas of a map. */

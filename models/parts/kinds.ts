@@ -26,6 +26,9 @@ const modules: Readonly<Record<string, () => Promise<{ default: unknown }>>> = {
   station: () => import('./station/part.ts'),
 }
 
+/** Whether a kind of part comes with Meanwhile. */
+export const isBuiltIn = (kind: string): boolean => Object.hasOwn(modules, kind)
+
 /**
  * Loads built-in kinds of parts: a system uses few of them, and each parses its defaults and presets when it is loaded.
  * @param names of the kinds that are needed, of which those that are not built in are ignored; default: all

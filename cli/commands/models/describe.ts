@@ -5,6 +5,7 @@
  * `describe` loads `describe-formulas.ts`, `describe-network.ts` and `describe-code.ts` only when it needs them.
  * @module
  */
+import { dirname, resolve } from 'node:path'
 import { commandLine } from '../../../analysis/command-line.ts'
 import type { KnownModel } from '../../../experiments/inputs/user-model/register-model.ts'
 import type { StudyClaim } from '../../../analysis/claims/claim.ts'
@@ -69,7 +70,12 @@ async function describe(given: string, options: { set: string[]; all?: boolean }
     const { withFormulas, withSet } = await import('./describe-formulas.ts')
     const { variant: _, ...values } = set
     const asked = withSet(study, study.source.variant === undefined ? set : values)
-    if (study.content.system === undefined) return (await import('./describe-network.ts')).describeNetworks(asked)
+    const { hasNetwork } = await import('../../../models/contract/network/stated.ts')
+    if (asked.points.some(hasNetwork)) return (await import('./describe-network.ts')).describeNetworks(asked)
+    if (study.content.system === undefined) {
+      const name = String(study.content.model)
+      return describe(name.startsWith('.') ? resolve(dirname(given), name) : name, options)
+    }
     const { studyDoubts } = await import('../../../experiments/study/doubts.ts')
     studyDoubts(asked).forEach(warn)
     const described = withFormulas(factsOf(study.model, [], study.description), asked)

@@ -5,6 +5,8 @@ import type { SingleRunStudy } from '../../../experiments/study/single-run.ts'
 import { loadLengthInRun } from '../../../experiments/checks/lint/load-length.ts'
 import { overloadsInRun } from '../../../experiments/checks/lint/system-rules.ts'
 import { ineffectiveInRun } from '../../../experiments/checks/lint/idle-rules.ts'
+import { noUnitInRun } from '../../../experiments/checks/lint/no-unit.ts'
+import type { NamedSetting } from '../../../experiments/study/files/named-model.ts'
 import { hasServices } from '../../../models/contract/model/has-services.ts'
 import { warn } from '../../terminal/terminal.ts'
 
@@ -21,9 +23,9 @@ export function warnOfOverloads(study: SingleRunStudy): void {
   if (rest.length > 0) warn(`There are ${rest.length} more overloads; the command explain lists them all.`)
 }
 
-/** Warns of settings that have no effect, and of a load profile that does not match the run length. */
-export function warnOfIneffective(study: SingleRunStudy): void {
-  for (const text of [...ineffectiveInRun(study), ...loadLengthInRun(study)]) warn(text)
+/** Warns of settings that have no effect, of times that lack their unit, and of a load profile that does not match the run length. */
+export function warnOfIneffective(study: NamedSetting): void {
+  for (const text of [...ineffectiveInRun(study), ...loadLengthInRun(study), ...noUnitInRun(study.from)]) warn(text)
 }
 
 /** One line per remark, worded as in its first run; numbered subjects and parts with one bottleneck share a line. */
@@ -31,6 +33,7 @@ export function remarkLines(records: readonly RunRecord[]): string[] {
   const all = records.flatMap((record) => (record.remarks ?? []).map((remark) => ({ ...remark, record })))
   const alike = groupBy(all, ({ kind, subject, causes, text }) => {
     if (kind === 'code') return codeRemarkKey(text)
+    if (kind === 'mistake') return text
     if (kind === 'unrecovered') return kind
     return causes === undefined ? `${kind} ${subject.replaceAll(/\d+/g, '#')}` : `overloaded ${causes.join(' ')}`
   })

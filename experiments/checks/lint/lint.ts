@@ -31,6 +31,7 @@ import { ineffectiveRules } from './idle-rules.ts'
 import type { OverloadedPart } from '../../run/sweep/overloaded-parts.ts'
 import type { LintRule, LintSubject, Severity, StudyResults } from './rule.ts'
 import { runRules, unusedControl } from './run-rules.ts'
+import { noUnit } from './no-unit.ts'
 import { cpuUnit, overloadedPart } from './system-rules.ts'
 import type { VariantStudy } from '../../study/variants/read-variants.ts'
 import { groupBy } from '../../../analysis/group-by.ts'
@@ -45,6 +46,7 @@ export const lintRules: readonly LintRule[] = [
   loadLength,
   overloadedPart,
   cpuUnit,
+  noUnit,
   ...ineffectiveRules,
   failureKind,
   missedTheoryRule,
@@ -122,6 +124,7 @@ export function lintSummary(
   const rules = [
     overloadedPart,
     cpuUnit,
+    noUnit,
     loadLength,
     ...ineffectiveRules,
     failureKind,

@@ -1,3 +1,5 @@
+import { isCodeKind } from '../../../models/contract/model/description.ts'
+import { isBuiltIn } from '../../../models/parts/kinds.ts'
 import { relative } from 'node:path'
 import { setImmediate as inNextTask } from 'node:timers'
 import { setImmediate } from 'node:timers/promises'
@@ -121,7 +123,13 @@ function following(model: Model, spec: RunSpec, eventList?: EventListKind, watch
     looker = hasServiceKeys(model) ? lookAtCriticalPath(sim, spec.warmUp, model.system!) : lookAtTime(sim, spec.warmUp)
   }
   const record = runSpec(model, spec, eventList, { ...watch, begins })
-  return { ...record, timeSpent: { parts: looker!.table(), basis: looker!.basis } }
+  // A part of the user does not say how much of its time is waiting, unless it is made of built-in ones.
+  const parts = looker!.table().map((row) => {
+    const kind = model.system?.parts[row.part]?.part
+    const isUnknown = row.wait === 0 && kind !== undefined && !isBuiltIn(kind) && !isCodeKind(kind)
+    return isUnknown ? { ...row, wait: NaN, work: NaN } : row
+  })
+  return { ...record, timeSpent: { parts, basis: looker!.basis } }
 }
 
 /** The message for what a run has thrown; for a built-in error, with its place in the model's code if that is known. */

@@ -75,7 +75,7 @@ export function watched(
 
 /** Which queue is growing and since when, and the sizes needed. @param overloads saturated parts, and the next ones */
 function overloadText({ where, since, waiting }: Drowning, overloads: readonly Overload[]): string {
-  const queue = `the queue at ${where} has been growing since t=${moment(since)}, to ${waiting} now`
+  const queue = `the queue${where && ` at ${where}`} has been growing since t=${moment(since)}, to ${waiting} now`
   const full = overloads.flatMap(({ part, isHidden, isClosed }) => (isHidden || isClosed ? [] : part))
   if (full.length === 0) return `${queue[0]!.toUpperCase()}${queue.slice(1)}.`
   const enough = overloads.map(({ places, enough: count }) => `${places}=${count}`)

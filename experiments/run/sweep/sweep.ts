@@ -45,6 +45,7 @@ import type { Shard } from '../store/shard.ts'
 import { withSavedPresets, withStoredIds } from '../store/stored-ids.ts'
 import { distributionsOf, type Findings } from './findings.ts'
 import { measuredOfSweep } from './measured-of-sweep.ts'
+import { many } from '../../../analysis/methods/words.ts'
 import { overloadedLinks } from '../../../analysis/overloaded-links.ts'
 import { type OverloadedPart, overloadedParts } from './overloaded-parts.ts'
 import { runStudy, type StudyOptions, type StudyRuns } from './run-study.ts'
@@ -152,7 +153,7 @@ export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promi
       ...dropped,
       ...untestedWarnings({ ...study, description: settled }, findings.runs),
       ...[unseededIn, codeWarnings, lateWarnings, partWarnings].flatMap((warningsOf) => [...warningsOf(findings.runs)]),
-      ...(await writeResults(findings, texts, formulas, codeHash, options)),
+      ...(await writeResults(findings, texts, formulas, codeHash, options).catch(afterFailures(runs.failures))),
     ]
     const extras = { findings, keptPrevious, hasFormulas: formulas.length > 0, hint: controlHint(study, findings) }
     const overloaded =
@@ -348,3 +349,12 @@ export async function mergeParts(
 ): Promise<SweepResult> {
   return await sweep(study, { ...options, executor: noExecutor, merging: true })
 }
+
+/** A chart may fail for lack of data. The error of the runs is then the cause, and comes first. */
+const afterFailures =
+  (failures: readonly { readonly error?: string }[]) =>
+  (error: Error): never => {
+    if (failures.length > 0)
+      error.message = `${many(failures.length, 'run')} failed. The first: ${failures[0]!.error}\n${error.message}`
+    throw error
+  }

@@ -1,6 +1,5 @@
 import { withFiles } from '../../../models/contract/data/input-texts.ts'
 import { isBundled } from '../../../models/catalogue/registry.ts'
-import { hasNetwork } from '../../../models/contract/network/stated.ts'
 import type { Model } from '../../../models/definition.ts'
 import { registerModel, projectModels } from '../../inputs/user-model/register-model.ts'
 import { inputReader } from '../input-reader.ts'
@@ -23,16 +22,16 @@ export async function namedModel(given: string): Promise<Model> {
  * The study that is meant where a model is asked for, by its path or bundled name; undefined when a model is.
  * @param set may choose a variant; no other value is applied
  * @param libraryIn where a study in a folder finds what it names
- * @param orNetwork whether a study of a model on a network will do too
+ * @param orModel whether a study of a model will do too
  * @throws when it has no system
  */
 export async function studyWithSystem(
   given: string,
   set: Settings = {},
   libraryIn = onDisk,
-  orNetwork = false,
+  orModel = false,
 ): Promise<Study | undefined> {
-  return isStudy(given) ? await loadSystem(given, set, libraryIn, orNetwork) : undefined
+  return isStudy(given) ? await loadSystem(given, set, libraryIn, orModel) : undefined
 }
 
 /** Whether a study is meant: many a bundled one has the name of its model. */
@@ -41,11 +40,11 @@ function isStudy(given: string): boolean {
   return !isBundled(given) && !projectModels().has(given) && bundledStudies().some(({ name }) => name === given)
 }
 
-async function loadSystem(file: string, set: Settings, libraryIn: typeof onDisk, orNetwork: boolean): Promise<Study> {
+async function loadSystem(file: string, set: Settings, libraryIn: typeof onDisk, orModel: boolean): Promise<Study> {
   // Imported on demand: the study reader takes as long to load as everything else.
   const { loadChosen } = await import('./load-study.ts')
   const [study] = await loadChosen(file, set, undefined, libraryIn)
-  if (study.content.system !== undefined || (orNetwork && study.points.some(hasNetwork))) return study
+  if (study.content.system !== undefined || orModel) return study
   throw new Error(`${file} is a study of ${study.model.name} and has no system of its own: name the model.`)
 }
 

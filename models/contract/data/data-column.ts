@@ -134,7 +134,22 @@ export function numbersOf(
       throw new RangeError(`${path}:${line}: ${(problem as Error).message}`, { cause: problem })
     }
   })
+  if (base !== 's') requireDistinct(cells, numbers, path)
   return { numbers, missing: column.cells.length - cells.length }
+}
+
+/** @throws RangeError if two ids are so long that they round to one number */
+function requireDistinct(cells: Column['cells'], numbers: readonly number[], path: string): void {
+  const seen = new Map<number, string>()
+  for (let i = 0; i < numbers.length; i++) {
+    const { text, line } = cells[i]!
+    if (Math.abs(numbers[i]!) <= Number.MAX_SAFE_INTEGER || !/^-?\d+$/.test(text)) continue
+    const other = getOrInsert(seen, numbers[i]!, () => text)
+    if (BigInt(other) !== BigInt(text))
+      throw new RangeError(
+        `${path}:${line}: ${text} and ${other} are too long to be told apart; whole numbers are exact up to 2^53, which has 16 digits. Number the ids from 1`,
+      )
+  }
 }
 
 /**

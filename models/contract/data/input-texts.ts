@@ -59,7 +59,8 @@ export type FileContent = string | Float64Array
 
 /** Contents by the value that stands for them. What is known here can only be right: the value has the hash of the text. */
 const texts = new Map<string, FileContent>()
-let read: FileReader = { text: () => undefined, column: () => undefined }
+const noFiles: FileReader = { text: () => undefined, column: () => undefined }
+let read = noFiles
 
 /** Name, `@`, and 16 digits of a hash of the content. */
 export const valueForm = /^(.+)@[0-9a-f]{16}$/
@@ -160,6 +161,9 @@ export function filesOf(parameters: Readonly<Record<string, unknown>>): Readonly
 export function readText(path: string): string | undefined {
   return read.text(path)
 }
+
+/** Whether parameters can name files now. Only studies read them. */
+export const canReadFiles = (): boolean => read !== noFiles
 
 /** The sites in a file that is being read; undefined when there is no such file. */
 export function readSites(given: string, kind: 'matrix' | 'topology'): InputFile | undefined {

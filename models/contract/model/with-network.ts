@@ -38,12 +38,17 @@ export function withNetwork(model: Model): Model {
     check: (p) => networkProblem(use, parameters, p) ?? check?.(p),
     build(sim, p) {
       const isStated = hasNetwork(p)
-      const network = isStated || !use.optional ? new ModelNetwork(sim, use, settingsOf(use, p)) : undefined
+      const network =
+        isStated || !use.optional ? new ModelNetwork(sim, use, settingsOf(use, p), intensityOf(p)) : undefined
       const read = (model.build as Build)(sim, p, network)
       return () => ({ ...read(), ...(isStated ? network!.responses() : none) }) as never
     },
   }
 }
+
+/** A model that has faults of its own and their `intensity` applies that to the faults of its network too. */
+const intensityOf = ({ faults, intensity }: Values): number =>
+  Array.isArray(faults) && typeof intensity === 'number' ? intensity : 1
 
 /** Whether a fault of the network begins or ends at a set time after the warm-up. */
 function isDisturbed(p: Values, warmUp: number): boolean {

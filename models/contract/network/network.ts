@@ -125,7 +125,7 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
   private onSent: (() => void) | undefined = undefined
 
   /** @internal `defineModel` makes it. */
-  constructor(sim: Simulation, use: NetworkUse, s: NetworkSettings) {
+  constructor(sim: Simulation, use: NetworkUse, s: NetworkSettings, intensity = 1) {
     const level = levelOf(use, s)
     this.sim = sim
     this.hosts = s.hosts
@@ -133,7 +133,7 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
     this.use = use
     this.layout = new Layout(sim, s)
     this.equalCost = s.routes === 'equal-cost' ? new EqualCostRoutes(sim, this.layout) : undefined
-    this.faults = s.loss > 0 || s.faults.length > 0 || level === 'packets' ? this.faultLayer() : undefined
+    this.faults = s.loss > 0 || s.faults.length > 0 || level === 'packets' ? this.faultLayer(intensity) : undefined
     const faults = s.faults.some(({ kind }) => kind !== 'loss') ? this.faults!.traffic : undefined
     const context = { sim, settings: s, layout: this.layout, faults, equalCost: this.equalCost }
     this.level = levels[level](context)
@@ -347,7 +347,7 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
     this.mistimed = `At the level "latency" a long message ${why}.`
   }
 
-  private faultLayer(): FaultLayer {
+  private faultLayer(intensity: number): FaultLayer {
     const { sim, hosts, layout, use, settings: s } = this
     const below: Carrier = {
       sim,
@@ -375,7 +375,10 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
       return [...layout.siteOf.keys()].filter((host) => sites.has(layout.siteOf[host]!))
     }
     const faults = s.faults.map((fault) => onHosts(fault, hostsAt, (ends) => linksBetween(s.sites, ends)))
-    layer.install(faults.flatMap((fault, i) => this.withHosts(fault, i)))
+    layer.install(
+      faults.flatMap((fault, i) => this.withHosts(fault, i)),
+      { intensity },
+    )
     return layer
   }
 

@@ -3,7 +3,7 @@
  * with its runs as JSON in base units. So the same data give the same runs, however they were saved.
  */
 import { Simulation, type Topology, topologies, TopologyBuilder } from '../../../engine/index.ts'
-import { fileValue, type InputFile, readSites, textOfValue, valueForm } from '../data/input-texts.ts'
+import { canReadFiles, fileValue, type InputFile, readSites, textOfValue, valueForm } from '../data/input-texts.ts'
 import { define, type Parameter, type PlainValue } from '../parameters/parameter.ts'
 import { didYouMean } from '../values/suggest.ts'
 import { readOrRefuse, ValueProblem } from '../values/value-problem.ts'
@@ -176,6 +176,8 @@ export function sitesParameter(kind: 'matrix' | 'topology', doc: string): Parame
     if (generator !== undefined) return formOf(...generator)
     const file = readOrRefuse(input, `a ${kind} as in docs/studies/network-files.md`, () => readSites(input, kind))
     if (file !== undefined) return values.get(file) ?? values.set(file, fileValue(file)).get(file)!
+    if (!canReadFiles() && /\.\w+(?:\s|$)/.test(input))
+      throw new ValueProblem(input, 'no path here, since only studies read files. Use sweep() of meanwhile/experiments')
     const meant = kind === 'topology' ? didYouMean(input.split('(')[0]!, Object.keys(generators)) : ''
     throw new ValueProblem(input, meant === '' ? expects : `${expects}.${meant.slice(0, -1)}`)
   }

@@ -74,7 +74,7 @@ export class Scheduler implements QueueDiscipline<RuledVisit>, Order {
     for (const visit of this.working) {
       const rank = this.rankOf(visit)
       // Of equal ones, the last to start. A job whose work ends in this instant is left alone.
-      if (rank > next.rank && rank >= highest && visit.remaining > 0) [victim, highest] = [visit, rank]
+      if (rank > next.rank && rank >= highest && !visit.isDone) [victim, highest] = [visit, rank]
     }
     victim?.preempt()
   }
@@ -115,6 +115,11 @@ export class SlicedVisit extends RuledVisit {
   /** Its work that is left now, s, while it has a server. */
   get remaining(): number {
     return Math.max(0, this.left - Math.max(0, this.station.clock.now - this.from) / this.slowdown)
+  }
+
+  /** Whether its work is done, but for the rounding of its slices and of the clock. */
+  get isDone(): boolean {
+    return this.remaining <= 1e-9 * this.work + 1e-15 * this.station.clock.now
   }
 
   override attach(waiter: Waiter): void {

@@ -8,6 +8,7 @@ import {
   type Simulation,
   type TimeWeighted,
 } from '../../../engine/index.ts'
+import { onRunEnd } from '../../contract/metrics/run-end.ts'
 import { isPlain, type Parking, type TimedCaller } from '../../systems/calls/attempt.ts'
 import type { Options } from '../../systems/parts/called-part.ts'
 import { calledBy } from '../../systems/calls/calls.ts'
@@ -27,7 +28,7 @@ import {
 import { Backlog, takeAhead, textOf } from './backlog.ts'
 import { Blocked } from './blocked.ts'
 import { type ClassSeen, StationSeen } from './seen.ts'
-import { check, isScheduled, parameters, roomOf, type Settings, shares } from './parameters.ts'
+import { check, isScheduled, isSliced, mostServers, parameters, roomOf, type Settings, shares } from './parameters.ts'
 import { RuledVisit } from './ruled-visit.ts'
 import { Rules } from './rules.ts'
 import { Scheduler, SlicedVisit } from './scheduler.ts'
@@ -116,6 +117,11 @@ export class Station extends Occupied implements Service {
       this.inversion = this.draw === ownDraw && !sim.isSplit ? inversionOf(work) : undefined
     }
     if (this.seen.showsWork) this.showWork()
+    if (isSliced(p) && this.room <= mostServers(p) && servers < Infinity) {
+      const subject = `${poolOf(name)}.${p.preempts ? 'preempts' : 'quantum'}`
+      const text = `${subject} has no effect: only a waiting job can take the server of another, and ${poolOf(name)} has no room for one. Raise its queueLimit or room.`
+      onRunEnd(sim, { remarks: () => [{ kind: 'ineffective', subject, text }] })
+    }
   }
 
   /** Counts a job that a fault kept from it. */

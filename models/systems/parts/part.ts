@@ -16,6 +16,8 @@ import type { Metrics, Signs } from '../../contract/metrics/metric.ts'
 import type { AddedParameters, IfKeyed, Observed, Resolved, Responses } from '../../contract/model/declaration.ts'
 import type { Parameters } from '../../contract/parameters/parameter.ts'
 import type { SlowTime } from '../../contract/run-length/slow-times.ts'
+import { tellOfFile } from '../../contract/data/input-texts.ts'
+import { show } from '../../contract/values/value-problem.ts'
 import type { Calls } from '../calls/calls.ts'
 import type { Copies } from '../calls/copies.ts'
 import type { PartOf } from '../../contract/model/description.ts'
@@ -26,6 +28,8 @@ import type { Service } from '../calls/service.ts'
 
 /** What a part calls: nothing, optional or required services, or a choice among several. */
 export type Wiring = 'nobody' | 'optional' | 'required' | 'choice'
+
+const wirings: readonly Wiring[] = ['nobody', 'optional', 'required', 'choice']
 
 /** The calls of a part and of its endpoints. */
 export interface WiredCalls {
@@ -174,5 +178,10 @@ export interface PartKind<P extends Parameters = Parameters, M extends Metrics =
 
 /** Declares a kind of part. */
 export function definePart<const P extends Parameters, const M extends Metrics>(kind: PartKind<P, M>): PartKind<P, M> {
+  // A warning, since releases took any value.
+  if (!wirings.includes(kind.calls))
+    tellOfFile(
+      `The part "${kind.name}" has calls: ${show(kind.calls)}; expected one of ${wirings.join(', ')}. Whom it calls is stated in the study.`,
+    )
   return kind
 }

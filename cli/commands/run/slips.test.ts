@@ -1,0 +1,70 @@
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterAll, expect, it } from 'vitest'
+import { scratchFolder } from '../../../analysis/scratch-folder.ts'
+import { runHere } from '../../testing/run-here.ts'
+
+const folder = scratchFolder('slips')
+afterAll(() => folder[Symbol.dispose]())
+
+function write(name: string, text: string): string {
+  writeFileSync(join(folder.path, name), text)
+  return join(folder.path, name)
+}
+
+const study = (text: string) =>
+  write('study.yaml', `title: A slip\n${text}\nrun: { warmUp: 0s, horizon: 5s, replications: 3 }\n`)
+const system = (clients: string, server: string) =>
+  `system:\n  clients: { part: open-clients, ${clients}, calls: server }\n  server: { ${server} }`
+
+write('keys.csv', 'key\n1541815603606036480\n1541815603606036530\n')
+write('ties.csv', 'time (ms),work (ms)\n0,700\n700,1000\n')
+write(
+  'desk.ts',
+  `import { definePart } from 'meanwhile/parts'
+export default definePart({
+  name: 'desk', title: 'A desk', parameters: {}, metrics: {}, calls: 'nobody',
+  make: (sim, { name }) => ({ name, seen: {}, inside: 0, *call() { yield* sim.delay(0.01); return undefined } }),
+})
+`,
+)
+
+it.each([
+  [
+    'model: queueing/mmc\nderive: { arrivalRte: 0.5 * servers }',
+    /"arrivalRte" has no effect.*Did you mean "arrivalRate"/,
+  ],
+  [
+    'model: queueing/mmc\nfix:\n  serviceRate: 1/s\n   servers: 3',
+    /:5:4: this line is indented more than the one above/,
+  ],
+  ['model: rpc/retries\nnetwork: { latency: 20 }', /network.latency has no unit, so it is 20 s. If you meant 20ms/],
+  [system('rate: 80/s', 'part: station, work: exponential(10)'), /server.work has no unit, so it is 10 s/],
+  [system('rate: 8/s', 'part: station, discipline: srpt, queueLimit: 0'), /server.preempts has no effect/],
+  [system('rate: 8/s, keys: trace(keys.csv)', 'part: station'), /keys.csv:3: .* are too long to be told apart/],
+])('says what is wrong with %s', async (text, message) => {
+  expect((await runHere('run', study(text))).err).toMatch(message)
+})
+
+it.each([
+  'model: queueing/mmc\nderive: { load: 0.5, arrivalRate: load * servers }',
+  system('rate: 0.5/s', 'part: station, work: exponential(1)'),
+])('finds no slip in %s', async (text) => {
+  expect((await runHere('run', study(text))).err).not.toMatch(/no effect|no unit/)
+})
+
+it('does not preempt a job whose work is done but for rounding', async () => {
+  const server = 'part: station, work: trace(ties.csv work), discipline: least-attained, quantum: 100ms'
+  const { out } = await runHere('run', study(system('rate: trace(ties.csv time)', server)))
+  expect(out).toMatch(/^clients\.meanLatency +850 ms/m)
+})
+
+it("does not take the time in a user's part for work", { tags: 'long' }, async () => {
+  expect((await runHere('run', study(system('rate: 8/s', 'part: ./desk.ts')))).out).toMatch(
+    /^server +1 +- +- +100\.0 %/m,
+  )
+})
+
+it('describes the model of a study', async () => {
+  expect((await runHere('describe', study('model: queueing/mmc'))).out).toMatch(/^queueing\/mmc: /)
+})
