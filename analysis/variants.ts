@@ -147,7 +147,10 @@ export const joinedPoint = ({ folder }: Pick<Variant, 'folder'>, point: string):
 
 /** The levels of all factors of a study, from the values of one of its variants. */
 export function joinedLevels({ factors }: StudyDescription, variant: Variant, values: Levels): Levels {
-  const own = new Map(variant.study.factors.map(({ name }) => [name, values[name]!])).set('variant', levelOf(variant))
+  const known = factors.find(({ name }) => name === 'variant')?.levels ?? []
+  // Results of release 1.0.0 keep the level that they have.
+  const level = known.includes(levelOf(variant)) ? levelOf(variant) : plainValue(variant.name)
+  const own = new Map(variant.study.factors.map(({ name }) => [name, values[name]!])).set('variant', level)
   return Object.fromEntries(factors.map(({ name }) => [name, own.get(name) ?? '']))
 }
 

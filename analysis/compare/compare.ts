@@ -21,7 +21,7 @@ import {
   gatedMetrics,
   gateVerdict,
   hiddenFailures,
-  mistakeIn,
+  hasMistake,
   withDirections,
   type OneSided,
   type OneSidedVerdict,
@@ -135,7 +135,10 @@ export function compareRuns(a: Side, b: Side, asked: CompareOptions = {}): Compa
       ...judged,
       ...ofGate,
       ...(passes && hiddenFailures(metric, metrics, point, [a, b])),
-      ...((passes || judged.verdict === 'EQUIVALENT') && mistakeIn(b, point.b)),
+      ...(hasMistake(b, point.b) && {
+        reason: 'MISTAKE in B',
+        ...((passes || judged.verdict === 'EQUIVALENT') && { verdict: 'INCONCLUSIVE' as const }),
+      }),
     }
   })
   const unjudged = findingsOf(oneSided ? all.filter((metric) => !metrics.includes(metric)) : [])

@@ -100,14 +100,9 @@ export function hiddenFailures(
   return { verdict: 'INCONCLUSIVE', reason: `${percent(after, 3)} of the requests fail in B; judge ${share} too` }
 }
 
-/** Why no metric passes at a point: a mistake was found in the model of B. Undefined if none was. */
-export function mistakeIn(
-  { summary }: Side,
-  [run]: readonly RunRecord[],
-): { verdict: 'INCONCLUSIVE'; reason: string } | undefined {
-  const isFound = summary?.get(run!.point)?.some(({ flags }) => doubtsIn(flags).includes('MISTAKE')) === true
-  return isFound ? { verdict: 'INCONCLUSIVE', reason: 'MISTAKE in B' } : undefined
-}
+/** Whether the runs of a design point have found a mistake in the user's model. */
+export const hasMistake = ({ summary }: Side, [run]: readonly RunRecord[]): boolean =>
+  summary?.get(run!.point)?.some(({ flags }) => doubtsIn(flags).includes('MISTAKE')) === true
 
 const failed = (runs: readonly RunRecord[]): number => runs.filter(({ stop }) => stop === 'error').length
 

@@ -50,7 +50,7 @@ export function readYaml(written: string, lineCounter: LineCounter, { fail, warn
   }
   visit(document, {
     Pair(_, pair) {
-      keepNames(pair)
+      warnOfNumbers(pair, warn)
       checkPair(pair, fail)
       warnOfCutText(pair, warn)
     },
@@ -75,11 +75,12 @@ function partsAreLost(document: Document): boolean {
   return isLost
 }
 
-/** The names of variants are text as they are written: YAML would read 2.10 as the number 2.1. */
-function keepNames({ key, value }: Pair): void {
+/** To YAML the name 2.10 of a variant is the number 2.1. */
+function warnOfNumbers({ key, value }: Pair, warn: Reader['warn']): void {
   if (!isScalar(key) || key.value !== 'variants' || !isMap(value)) return
   for (const { key: name } of value.items)
-    if (isScalar(name) && typeof name.value === 'number') name.value = name.source ?? name.value
+    if (isScalar(name) && typeof name.value === 'number' && name.source !== String(name.value))
+      warn(`YAML reads the name ${name.source} as ${name.value}: put quotes around it.`, name.range![0])
 }
 
 function checkPair({ key, value }: Pair, fail: Fail): void {

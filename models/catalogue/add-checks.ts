@@ -2,15 +2,15 @@
  * Puts the checks of `contract/model/mistakes.ts` into the user's own files in a compiled program. It adds no line, and
  * the program that is stored and hashed stays without them.
  */
-import type { SourceMap } from 'node:module'
 import { type AnyNode, type CallExpression, type MemberExpression, parse } from 'acorn'
 import { full, fullAncestor } from 'acorn-walk'
+import { caught } from '../contract/values/value-problem.ts'
 import { type CheckedPlace, Checks } from '../contract/model/mistakes.ts'
 
 /** Functions that call a callback and ignore its result, unless the program has one of its own by that name. */
 const ignoreResults = new Set(['arrivals', 'schedule', 'scheduleAt', 'after', 'every', 'send', 'forEach'])
-/** What these give has been stored, and may be dropped on purpose. */
-const remove = new Set(['pop', 'shift'])
+/** What these give has been stored or begun before, and may be dropped on purpose. */
+const givesOld = new Set(['pop', 'shift', 'begin', 'enter', '__using'])
 const arithmetic = new Set(['+', '-', '*', '/', '%', '**', '<', '<=', '>', '>=', '+=', '-=', '*=', '/='])
 
 /** A text that is put in at an offset, which is at this line (from 1) and column (from 0). */
@@ -22,56 +22,95 @@ interface Insertion {
 }
 
 export interface CheckedProgram {
-  /** It needs a variable of the given name, with `checks` as its value. */
+  /** It needs a global variable of the given name, with `checks` as its value. */
   readonly text: string
   readonly checks: Checks
   /** The column of a position in the text without the checks. */
   columnWithout(line: number, column: number): number
 }
 
-export function withChecks(program: string, map: SourceMap, variable: string): CheckedProgram {
-  const tree = parse(program, { ecmaVersion: 'latest', sourceType: 'module', locations: true })
-  const { assigned, declared, classes } = namesIn(tree)
+/** @param placeAt the file and line of the user at a line (from 1) and column (from 0) of the program */
+export function withChecks(
+  program: string,
+  variable: string,
+  placeAt: (line: number, column: number) => string,
+): CheckedProgram {
+  const parsed = (text: string): AnyNode =>
+    parse(text, { ecmaVersion: 'latest', sourceType: 'module', locations: true })
+  const ofOwnFiles = caught(SyntaxError, () => parsed(ownFiles(program)))
+  // A text in the program can look like the comment before a file.
+  const tree = ofOwnFiles instanceof Error ? parsed(program) : ofOwnFiles
+  const { assigned, declared } = namesIn(tree)
+  // A field that has no value is read a second time, which a getter or a proxy could notice.
+  const getters = new Set(program.match(/(?<=\bget )[\w$]+(?=\()/g))
+  const hasHiddenGetters = /\bProxy\b|Object\.definePropert(?:y|ies)\(/.test(program)
+  const isPlainPath = (node: AnyNode): boolean =>
+    node.type === 'MemberExpression'
+      ? !node.optional && !getters.has(nameOf(node)) && isPlainPath(node.object) && isPlainPath(node.property)
+      : ['Identifier', 'ThisExpression', 'Literal'].includes(node.type)
   const places: CheckedPlace[] = []
   const insertions: Insertion[] = []
   /** @param around gives the texts before and behind the node */
   const check = (node: AnyNode, own: Omit<CheckedPlace, 'place'>, around = seeing): void => {
     const { start, end } = node.loc!
-    const entry = map.findEntry(start.line - 1, start.column)
-    const isMapped = 'originalSource' in entry && entry.generatedLine === start.line - 1
-    if (!isMapped || entry.originalSource.includes('node_modules/')) return
-    const index = places.push({ ...own, place: `${entry.originalSource}:${entry.originalLine + 1}` }) - 1
+    const index = places.push({ ...own, place: () => placeAt(start.line, start.column) }) - 1
     const [before, behind] = around(`${variable}.see`, index)
     // Inner nodes come first.
     insertions.unshift({ at: node.start, ...start, text: before })
     insertions.push({ at: node.end, ...end, text: behind })
   }
+  const checkCalls = (value: AnyNode | null | undefined, kind: CheckedPlace['kind']): void => {
+    for (const call of callsGiving(value)) check(call, { kind })
+  }
   fullAncestor(tree, (node, _, ancestors) => {
-    const parent = ancestors.at(-2)!
-    if (node.type === 'ExpressionStatement' && node.expression.type === 'CallExpression') {
-      if (!remove.has(nameOf(node.expression))) check(node.expression, { kind: 'statement' })
-    } else if (node.type === 'AwaitExpression') check(node.argument, { kind: 'await' })
+    const scope = ancestors.findLast((one) => 'params' in one)
+    const isInProcess = scope !== undefined && 'generator' in scope && scope.generator
+    if (node.type === 'ExpressionStatement') checkCalls(node.expression, 'statement')
+    else if (node.type === 'ReturnStatement' && isInProcess) checkCalls(node.argument, 'statement')
+    else if (node.type === 'AwaitExpression') check(node.argument, { kind: 'await' })
+    else if (node.type === 'VariableDeclarator' && node.id.type === 'Identifier') {
+      if (isInProcess && node.init?.type === 'CallExpression' && !isPassedOn(node.id.name, scope))
+        checkCalls(node.init, 'statement')
+    } else if (
+      node.type === 'VariableDeclarator' &&
+      node.id.type === 'ObjectPattern' &&
+      node.init?.type === 'Identifier'
+    ) {
+      const owner = node.init.name
+      for (const one of node.id.properties)
+        if (
+          one.type === 'Property' &&
+          !one.computed &&
+          one.key.type === 'Identifier' &&
+          one.value.type === 'Identifier'
+        )
+          check(node.init, { kind: 'field', name: one.key.name, isAssigned: true }, (see, index) => [
+            `${see}(`,
+            `, ${index}, ${owner})`,
+          ])
+    } else if (node.type === 'CallExpression' && nameOf(node) === '__using') checkCalls(node.arguments[1], 'statement')
     else if (node.type === 'CallExpression' && !declared.has(nameOf(node))) {
-      if (nameOf(node) === 'spawn' && node.arguments[0]?.type === 'CallExpression')
-        check(node.arguments[0], { kind: 'spawn' })
+      if (nameOf(node) === 'spawn') checkCalls(node.arguments[0], 'spawn')
       for (const given of ignoreResults.has(nameOf(node)) ? node.arguments : []) {
         if (given.type === 'Identifier' || (given.type === 'FunctionExpression' && given.generator))
           check(given, { kind: 'callback' })
-        else if (given.type === 'ArrowFunctionExpression' && given.body.type === 'CallExpression')
-          if (!remove.has(nameOf(given.body))) check(given.body, { kind: 'result' })
+        else if (given.type === 'ArrowFunctionExpression') checkCalls(given.body, 'result')
       }
-    } else if (node.type === 'MemberExpression' && isPath(node) && !assigned.has(nameOf(node))) {
-      const kind = useOf(node, parent)
+    } else if (node.type === 'MemberExpression' && !hasHiddenGetters && isPlainPath(node)) {
+      const [kind, name] = [useOf(node, ancestors.at(-2)!), nameOf(node)]
       const [field, owner] = [node, node.object].map(({ start, end }) => program.slice(start, end))
       if (kind !== undefined && !field!.includes('\n'))
-        check(node, { kind, name: nameOf(node) }, (see, index) => ['(', ` ?? ${see}(${field}, ${index}, ${owner}))`])
+        check(node, { kind, name, isAssigned: assigned.has(name) }, (see, index) => [
+          '(',
+          ` ?? ${see}(${field}, ${index}, ${owner}))`,
+        ])
     }
   })
   insertions.sort((a, b) => a.at - b.at)
   const pieces = insertions.map(({ at, text }, i) => program.slice(insertions[i - 1]?.at ?? 0, at) + text)
   return {
     text: pieces.join('') + program.slice(insertions.at(-1)?.at ?? 0),
-    checks: new Checks(places, classes),
+    checks: new Checks(places, (type) => RegExp(`\\b(?:class|function|var) ${type}\\d*\\b`).test(program)),
     columnWithout: (line, column) =>
       insertions.reduce(
         (left, one) => (one.line === line && one.column < left ? Math.max(one.column, left - one.text.length) : left),
@@ -89,11 +128,54 @@ function nameOf(node: CallExpression | MemberExpression): string {
   return last.type === 'Identifier' ? last.name : ''
 }
 
-/** Whether it is like `a.b.c` or `a[i].c`, and so can be evaluated twice. */
-function isPath(node: AnyNode): boolean {
-  if (node.type !== 'MemberExpression') return ['Identifier', 'ThisExpression', 'Literal'].includes(node.type)
-  return !node.optional && isPath(node.object) && isPath(node.property)
+/**
+ * The program with spaces in place of the bundler's helpers, packages and data, which may be megabytes. The bundler writes
+ * the path of each file in a comment before it.
+ */
+function ownFiles(program: string): string {
+  const [helpers = '', ...files] = program.split(/^(?=\/\/ \S.*\.\w+$)/m)
+  const blank = (text: string): string => text.replaceAll(/.+/g, (line) => ' '.repeat(line.length))
+  // The first line of a policy opens the function that holds it.
+  const start = helpers.startsWith('//')
+    ? helpers
+    : helpers.replace(/(?<=^export default .*\n|^(?!export default ))[^]*/, blank)
+  const isOwn = (file: string): boolean => !/^.*(?:node_modules\/|\.(?:json|csv|txt)\n)/.test(file)
+  return [start, ...files]
+    .map((file) => (isOwn(file) ? file : blank(file)))
+    .join('')
+    .replace(/^export \{[^}]*\};$/m, blank)
 }
+
+/** The calls whose result may be the value of an expression. */
+function callsGiving(value: AnyNode | null | undefined): AnyNode[] {
+  switch (value?.type) {
+    case 'CallExpression':
+      return givesOld.has(nameOf(value)) || value.callee.type === 'Super' ? [] : [value]
+    case 'ChainExpression':
+      return callsGiving(value.expression).length > 0 ? [value] : []
+    case 'LogicalExpression':
+      return callsGiving(value.right)
+    case 'ConditionalExpression':
+      return [...callsGiving(value.consequent), ...callsGiving(value.alternate)]
+    default:
+      return []
+  }
+}
+
+/** Whether a function may wait for a variable, or give it to something that does. Reading its fields or testing it does neither. */
+function isPassedOn(name: string, scope: AnyNode): boolean {
+  let isFound = false
+  fullAncestor(scope, (node, _, ancestors) => {
+    if (node.type !== 'Identifier' || node.name !== name) return
+    const parent = ancestors.at(-2)!
+    const isDeclared = parent.type === 'VariableDeclarator' && parent.id === node
+    const isRead = parent.type === 'MemberExpression' && nameOf(parent) !== 'next' && !parent.computed
+    isFound ||= !(isDeclared || isRead || testing.has(parent.type))
+  })
+  return isFound
+}
+
+const testing = new Set(['BinaryExpression', 'UnaryExpression', 'IfStatement', 'WhileStatement'])
 
 /** Undefined where a field is not read, where the program allows for its absence, or where that would throw anyway. */
 function useOf(field: MemberExpression, parent: AnyNode): 'operand' | 'field' | undefined {
@@ -131,16 +213,14 @@ const reading = new Set([
   'Property',
 ])
 
-/** The fields that the program assigns to, and the functions, methods and classes that it declares. */
-function namesIn(tree: AnyNode): Record<'assigned' | 'declared' | 'classes', Set<string>> {
-  const names = { assigned: new Set<string>(), declared: new Set<string>(), classes: new Set<string>() }
+/** The fields that the program assigns to, and the functions and methods that it declares. */
+function namesIn(tree: AnyNode): Record<'assigned' | 'declared', Set<string>> {
+  const names = { assigned: new Set<string>(), declared: new Set<string>() }
   const add = (set: Set<string>, id: AnyNode | null | undefined): void =>
     void (id?.type === 'Identifier' && set.add(id.name))
   full(tree, (node) => {
     if (node.type === 'AssignmentExpression' && node.left.type === 'MemberExpression')
       names.assigned.add(nameOf(node.left))
-    if (node.type === 'ClassDeclaration' || node.type === 'ClassExpression') add(names.classes, node.id)
-    if (node.type === 'VariableDeclarator' && node.init?.type === 'ClassExpression') add(names.classes, node.id)
     if (node.type === 'FunctionDeclaration' || node.type === 'VariableDeclarator') add(names.declared, node.id)
     if (node.type === 'MethodDefinition' || (node.type === 'Property' && 'params' in node.value))
       add(names.declared, node.key)

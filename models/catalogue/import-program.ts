@@ -10,27 +10,37 @@ import { compiledRoot, packageRoot } from './package-root.ts'
 /** What a program imports `meanwhile/models` as: a name for the copy that runs it, whichever that is. */
 export const ownCopy = 'meanwhile:'
 
-/** Programs with a source map, by the hash under which stacks show them. */
-const mapped = new Map<string, { readonly map: SourceMap; readonly columnWithout: CheckedProgram['columnWithout'] }>()
+const sourceMap = /^\/\/# sourceMappingURL=data:[^,]*;base64,(\S+)/m
+
+/** Programs that were imported, by the hash under which stacks show them. */
+const programs = new Map<
+  string,
+  { readonly text: string; map?: SourceMap } & Partial<Pick<CheckedProgram, 'columnWithout'>>
+>()
 const imported = new Map<string, Promise<Readonly<Record<string, unknown>>>>()
 
 /**
  * Imports the text of a module. What it imports of Meanwhile is this copy: two copies of the engine would refuse the objects of
- * each other. The user's files in it get the checks of `add-checks.ts`.
+ * each other.
+ * @param isSimulated whether runs execute it. The user's files in it then get the checks of `add-checks.ts`
  */
-export function importProgram(text: string): Promise<Readonly<Record<string, unknown>>> {
+export function importProgram(text: string, isSimulated = true): Promise<Readonly<Record<string, unknown>>> {
   const name = shortHash(text, 16)
   return getOrInsert(imported, name, async () => {
     const { exports } = JSON.parse(readFileSync(join(packageRoot, 'package.json'), 'utf8')) as {
       exports: Record<string, { default: string }>
     }
-    const own = (await checked(text, name)).replaceAll(/"meanwhile:([^"]*)"/g, (_, path: string) => {
-      // The one pattern among the exports is that of the bundled models.
-      const file = join(compiledRoot, exports[`.${path}`]?.default.replace('./dist/', '') ?? `${path}/model.js`)
-      if (!existsSync(file) && exports[`.${path}`] === undefined)
-        throw new Error(`There is no "meanwhile${path}" to import.`)
-      return JSON.stringify(pathToFileURL(file).href)
-    })
+    programs.set(name, { text })
+    const own = (isSimulated ? await checked(text, name) : text).replaceAll(
+      /"meanwhile:([^"]*)"/g,
+      (_, path: string) => {
+        // The one pattern among the exports is that of the bundled models.
+        const file = join(compiledRoot, exports[`.${path}`]?.default.replace('./dist/', '') ?? `${path}/model.js`)
+        if (!existsSync(file) && exports[`.${path}`] === undefined)
+          throw new Error(`There is no "meanwhile${path}" to import.`)
+        return JSON.stringify(pathToFileURL(file).href)
+      },
+    )
     const source = `${own}\n//# sourceURL=${ownCopy}${name}\n`
     return await import(/* @vite-ignore */ `data:text/javascript;base64,${Buffer.from(source).toString('base64')}`)
   })
@@ -38,26 +48,32 @@ export function importProgram(text: string): Promise<Readonly<Record<string, unk
 
 /** A program with checks. One without a source map has no file of the user. */
 async function checked(program: string, name: string): Promise<string> {
-  const encoded = /^\/\/# sourceMappingURL=data:[^,]*;base64,(\S+)/m.exec(program)?.[1]
-  if (encoded === undefined) return program
-  const map = new SourceMap(JSON.parse(Buffer.from(encoded, 'base64').toString('utf8')))
-  const { text, checks, columnWithout } = (await import('./add-checks.ts')).withChecks(
-    program,
-    map,
-    '__meanwhileChecks',
-  )
-  mapped.set(name, { map, columnWithout })
-  // A module that is imported from a text can be given a value only through a global. Imports are hoisted.
-  Object.defineProperty(globalThis, Symbol.for(name), { value: checks, configurable: true })
-  return `${text}\nimport __meanwhileChecks from "data:text/javascript,export default globalThis[Symbol.for('${name}')]"`
+  if (!sourceMap.test(program)) return program
+  // A global, since a module that is imported from a text can be given a value in no other way.
+  const variable = `__meanwhile${name}`
+  const placeAt = (line: number, column: number): string =>
+    placeOf(name, line, column)?.replace(/:\d+$/, '') ?? 'the model'
+  const { text, checks, columnWithout } = (await import('./add-checks.ts')).withChecks(program, variable, placeAt)
+  programs.set(name, { text: program, columnWithout })
+  Object.defineProperty(globalThis, variable, { value: checks, configurable: true })
+  return text
 }
 
 /** The line of the author's own file, such as `model.ts:12:3`, that a line of a stack names; undefined for other lines. */
 export function placeInProgram(line: string): string | undefined {
   const [, name = '', row, column] = /meanwhile:([^():]+):(\d+):(\d+)/.exec(line) ?? []
-  const program = mapped.get(name)
-  const entry = program?.map.findEntry(Number(row) - 1, program.columnWithout(Number(row), Number(column) - 1))
-  return entry !== undefined && 'originalSource' in entry
+  const at = Number(column) - 1
+  return placeOf(name, Number(row), programs.get(name)?.columnWithout?.(Number(row), at) ?? at)
+}
+
+/** @param line from 1 @param column from 0, without the checks */
+function placeOf(name: string, line: number, column: number): string | undefined {
+  const program = programs.get(name)
+  const encoded = program && sourceMap.exec(program.text)?.[1]
+  if (program === undefined || encoded === undefined) return undefined
+  program.map ??= new SourceMap(JSON.parse(Buffer.from(encoded, 'base64').toString('utf8')))
+  const entry = program.map.findEntry(line - 1, column)
+  return 'originalSource' in entry
     ? `${entry.originalSource}:${entry.originalLine + 1}:${entry.originalColumn + 1}`
     : undefined
 }

@@ -1,5 +1,6 @@
 import { existsSync, statSync } from 'node:fs'
 import { toJson } from '../../../analysis/json.ts'
+import { hasManifest, readManifest } from '../../../analysis/manifest.ts'
 import { openPack, type OpenPack, packFolderIn } from '../../../analysis/pack/open-pack.ts'
 import { resultsFolders } from '../../../analysis/query/results-folders.ts'
 import { savedTables } from '../../../experiments/run/store/tables-of-study.ts'
@@ -35,6 +36,11 @@ export async function reproduceAndReport(target: string, options: ReproduceComma
   const outcomes = await interruptible((signal) => reproduceAll(folders, { ...options, sample }, signal))
   if (outcomes === undefined) stop('Stopped. Nothing was changed.')
   else report(outcomes, pack, options)
+  // A pack has its own sources.
+  for (const folder of pack === undefined && outcomes !== undefined ? folders.filter(hasManifest) : []) {
+    const study = await studyBehind(folder, { folder, manifest: readManifest(folder) })
+    if (study !== undefined) await warnIfEdited(study, folder)
+  }
 }
 
 interface Outcomes {
@@ -57,8 +63,6 @@ async function reproduceAll(
       const result = await reproduce(folder, { sample, salt, executor, signal })
       if (result === undefined) return undefined
       done.push(result)
-      const study = await studyBehind(folder, { folder, manifest: result.manifest })
-      if (study !== undefined) await warnIfEdited(study, folder)
     } catch (error) {
       // One that cannot be judged must not hide the verdicts on the others.
       if (folders.length === 1) throw error

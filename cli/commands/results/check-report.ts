@@ -1,5 +1,5 @@
 import { existsSync, readFileSync, statSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 import { commandLine } from '../../../analysis/command-line.ts'
 import { checkClaims, type CheckedClaim, type CheckedPlace } from '../../../analysis/claims/check-claims.ts'
 import { readClaims, type StudyClaim } from '../../../analysis/claims/claim.ts'
@@ -100,8 +100,9 @@ async function whatToCheck(
   if (claims.length === 0) throw new Error(`${where}: the list of claims is empty.`)
   const behind = study === undefined ? await studyBehind(folder, results) : target
   const isEdited = behind !== undefined && (await warnIfEdited(behind, folder))
-  // A folder that is named may be kept on purpose, so it gets only the warning.
-  return { results, claims, where, isEdited: isEdited && study !== undefined }
+  // A folder other than the study's own may be kept on purpose, so it gets only the warning.
+  const isOwn = study !== undefined || resolve(folder) === resolve('results', results.manifest.study.name)
+  return { results, claims, where, isEdited: isEdited && isOwn }
 }
 
 function claimsOfResults({ manifest }: Results, where: string): StudyClaim[] | undefined {

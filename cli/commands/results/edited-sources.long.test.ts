@@ -100,7 +100,7 @@ it('lets no verdict pass on a model with a mistake', async () => {
 it('repeats all variants of an allocation under another name of the study, as in a pack', async () => {
   const text = `title: Two
 variants:
-  2.10: { system: { clients: { part: open-clients, rate: 5/s, calls: server }, server: { part: station } } }
+  '2.10': { system: { clients: { part: open-clients, rate: 5/s, calls: server }, server: { part: station } } }
   '=1+1': { model: queueing/mmc }
 run: { warmUp: 1s, horizon: 3s, replications: 3 }
 `

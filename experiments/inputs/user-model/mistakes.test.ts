@@ -12,7 +12,7 @@ afterAll(() => folder[Symbol.dispose]())
 async function run(body: string, start = 'arrivals(sim, { times: [1, 2] }, () => sim.spawn(job()))') {
   writeFileSync(
     join(folder.path, 'model.ts'),
-    `import { arrivals, Resource, Store } from 'meanwhile'
+    `import { arrivals, ProcessorSharing, Resource, Store } from 'meanwhile'
 import { defineModel, duration } from 'meanwhile/models'
 class Own { run() { return this.hook ? 1 : 0 } }
 export default defineModel({
@@ -45,6 +45,11 @@ it.each([
   ['store.put(1)', 'this wait is made and never run'],
   ['sim.within(1, store.get())', 'this wait is made and never run'],
   ['sim.anyOf(sim.delay(1), store.get())', 'this wait is made and never run'],
+  ['using lease = server.acquire()', 'this wait is made and never run'],
+  ['const item = store.get(); if (item > 1) return', 'this wait is made and never run'],
+  ['start > 0 && server?.serve(1)', 'this wait is made and never run'],
+  ['if (start > 0) return step()', 'this generator is made and never run'],
+  ['const { wrok } = p', 'the model has no parameter "wrok"'],
   ['step()', 'this generator is made and never run'],
   ['for (const _ of [1]) [1, 2].forEach(() => step())', 'this generator is made and never run'],
   [
@@ -85,6 +90,15 @@ it.each([
   'const options = {}; const a = options.size, b = p.other ?? 1; if (options.verbose || p.more === undefined) void [a, b]',
   'const one = {}; if (one.last < 1) return; one.last = 2',
   'new Own().run()',
+  'server.request((lease) => lease.release())',
+  'const begun = sim.begin(server.serve(1), undefined); if (begun.done) return',
+  'new ProcessorSharing(sim, { name: `cpu ${start}`, cores: 1 }).start(1, () => {})',
+  'using lease = yield* server.acquire(); const same = (() => lease)(); if (same.units > 1) return',
+  'const wait = server.serve(1); yield* wait',
+  'using lease = yield* server.acquire()',
+  'function Job() {}; const one = new Job(); if (one.urgent || one.deadline < 1) return',
+  'const left = [undefined, 1], one = { get next() { return left.shift() } }; if (one.next) throw new Error("read twice")',
+  'new Function("return " + ((x) => { Math.abs(x.a) }))()({})',
   'try { throw new RangeError("x") } catch (error) { if (error.code) return }',
 ])('finds nothing in %s', async (body) => {
   expect(await run(body)).toEqual([])

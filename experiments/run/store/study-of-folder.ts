@@ -83,8 +83,9 @@ export function changesSince(
   if (changed.length === 0) changed = changedValues(asked, folder, design.fixed)
   if (wiringOf(description) !== wiringOf(study) && study.parts !== undefined) changed.push('parts or calls')
   // A file may have another hash although nothing has changed, if an earlier release has read it.
-  const files = [...changedCode(asked, folder), ...(changed.length === 0 ? [] : changedInputs(asked, manifest))]
-  return files.length === 0 ? changed : files.map((file) => contents + file)
+  const inputs = changed.length === 0 ? [] : changedInputs(asked, manifest)
+  // Another file is another value of the parameter that names it.
+  return [...(inputs.length === 0 ? changed : []), ...[...inputs, ...changedCode(asked, folder)].map(contentsOfFile)]
 }
 
 /** What a study says of a metric. What its model declares may grow from one release to the next. */
@@ -110,10 +111,14 @@ function changedInputs(study: Study, manifest: Manifest): string[] {
   return [...new Set(names)].filter((name) => recorded.includes(`${name}@`))
 }
 
-const contents = 'contents of '
+const contentsOfFile = (file: string): string => `contents of ${file}`
 
-/** Whether one of `changesSince` is the edit of a file other than the study. */
-export const isOfFile = (change: string): boolean => change.startsWith(contents)
+/** Those of `changesSince` that are edits of policies and data and, if asked for, of the model, parts and code. */
+export function editsSince(asked: Study, folder: string, withCode: boolean): string[] {
+  const files = [...changedInputs(asked, readManifest(folder)), ...(withCode ? changedCode(asked, folder) : [])]
+  const changed = changesSince(asked, folder)
+  return files.map(contentsOfFile).filter((change) => changed.includes(change))
+}
 
 /** Parameters whose values are no longer those of the results, though the factors and their levels are. */
 function changedValues(asked: Study, folder: string, fixed: Manifest['design']['fixed'] = {}): string[] {

@@ -93,7 +93,8 @@ export async function readModule(file: string, text: string, read?: FilesRead): 
 }
 
 async function importModule(file: string, read: FilesRead): Promise<{ default?: unknown }> {
-  if (/\.m?ts$/.test(file)) return await importProgram(await compileModule(resolve(file), { inPlace: true, read }))
+  if (/\.m?ts$/.test(file))
+    return await importProgram(await compileModule(resolve(file), { inPlace: true, read }), false)
   // A changed file is imported again, not taken from the module cache.
   return (await import(/* @vite-ignore */ `${pathToFileURL(resolve(file)).href}?${statSync(file).mtimeMs}`)) as object
 }

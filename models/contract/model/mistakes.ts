@@ -9,7 +9,7 @@ import { didYouMean } from '../values/suggest.ts'
 /** A place in a program that is checked. */
 export interface CheckedPlace {
   /** Such as `model.ts:12`. */
-  readonly place: string
+  readonly place: () => string
   /**
    * `statement`, `result`: a value that is thrown away, by a statement or by the caller of a callback; `callback`: a
    * function whose result is; `await`, `spawn`: what is given to these; `operand`: a field in arithmetic; `field`: any other.
@@ -17,6 +17,8 @@ export interface CheckedPlace {
   readonly kind: 'statement' | 'result' | 'callback' | 'await' | 'spawn' | 'operand' | 'field'
   /** Of the field. */
   readonly name?: string
+  /** Whether the program may add that field to an object. */
+  readonly isAssigned?: boolean
 }
 
 /** Examinations of a place in each run. */
@@ -39,12 +41,12 @@ export const mistakes = (): Remark[] => [...found.values()]
 export class Checks {
   readonly left: Uint8Array
   private readonly places: readonly CheckedPlace[]
-  /** The names of the classes that the program declares. */
-  private readonly classes: ReadonlySet<string>
+  /** Whether the program has a class of some name. */
+  private readonly declares: (type: string) => boolean
 
-  constructor(places: readonly CheckedPlace[], classes: ReadonlySet<string>) {
+  constructor(places: readonly CheckedPlace[], declares: (type: string) => boolean) {
     this.places = places
-    this.classes = classes
+    this.declares = declares
     this.left = new Uint8Array(places.length)
     all.push(this)
   }
@@ -57,28 +59,45 @@ export class Checks {
 
   private examine(value: unknown, index: number, owner: unknown): void {
     this.left[index]!--
-    const { place, kind, name } = this.places[index]!
-    const problem = name === undefined ? problemOf(kind, value) : this.missingField(owner, name, kind === 'operand')
+    const checked = this.places[index]!
+    const { kind, name } = checked
+    const problem = name === undefined ? problemOf(kind, value) : this.missingField(owner, name, checked)
     if (problem === undefined) return
+    const place = checked.place()
     // The engine would fail a moment later, without the line.
     if (kind === 'spawn') throw new TypeError(`${place}: ${problem}`)
     found.set(`${place} ${problem}`, { kind: 'mistake', subject: place, text: `${place}: ${problem}` })
   }
 
-  /** The parameters and the objects of Meanwhile have all their fields. Any other object may lack one, except in arithmetic. */
-  private missingField(owner: unknown, name: string, isOperand: boolean): string | undefined {
+  /**
+   * The parameters and the objects of the engine have all their fields. Any other object may lack one on purpose, so there
+   * it counts only in arithmetic, and if a field has a similar name.
+   */
+  private missingField(owner: unknown, name: string, { kind, isAssigned }: CheckedPlace): string | undefined {
     if (typeof owner !== 'object' || owner === null || name in owner) return undefined
-    const type = (Object.getPrototypeOf(owner) as object | null)?.constructor?.name ?? 'Object'
-    const isOfMeanwhile = !(type in globalThis || this.classes.has(type) || owner instanceof Error)
-    if (!isOperand && !isOfMeanwhile && owner !== parameters) return undefined
-    const what =
-      owner === parameters ? 'the model has no parameter' : `this ${type === 'Object' ? 'object' : type} has no field`
+    if (owner === parameters)
+      return `the model has no parameter "${name}", so its value is undefined.${didYouMean(name, Object.keys(owner))}`
+    const type = (Object.getPrototypeOf(owner) as object | null)?.constructor?.name ?? ''
+    const isOfEngine = engineClasses.has(type) && !this.declares(type)
+    if (isAssigned === true || (!isOfEngine && kind !== 'operand')) return undefined
     const names = fieldsOf(owner)
-    const alike = names.filter((one) => one.slice(0, 4) === name.slice(0, 4))
+    const alike = names.filter((one) => (isOfEngine && one.slice(0, 4) === name.slice(0, 4)) || sizes[name] === one)
     const hint = alike.length > 0 ? ` Did you mean "${alike.slice(0, 3).join('" or "')}"?` : didYouMean(name, names)
-    return `${what} "${name}", so its value is undefined.${hint || ' To see the fields, check the types: npx tsc --noEmit.'}`
+    if (!isOfEngine && hint === '') return undefined
+    const what = type === 'Object' || type === '' ? 'object' : type
+    return `this ${what} has no field "${name}", so its value is undefined.${hint || ' To see its fields, check the types: npx tsc --noEmit.'}`
   }
 }
+
+/** The classes of the engine with which most models are written. */
+const engineClasses = new Set(
+  'Simulation Resource Store Container ProcessorSharing Process RandomStream Tally Counter TimeWeighted ModelNetwork'.split(
+    ' ',
+  ),
+)
+
+/** Arrays have the one, and maps and sets the other. */
+const sizes: Readonly<Record<string, string>> = { length: 'size', size: 'length' }
 
 const asGenerator = 'Declare the process with function*, and wait with yield*.'
 
@@ -102,9 +121,15 @@ const isUnusedWait = (value: unknown): boolean =>
   typeof value === 'object' &&
   value !== null &&
   Symbol.iterator in value &&
+  !actsAtOnce(value) &&
   ('begun' in value
     ? value.begun === false
     : Object.hasOwn(value, Symbol.iterator) && Reflect.ownKeys(value).length === 1)
+
+/** A request with a callback or a listener, and a frame on a shared medium, need no process that waits for them. */
+const actsAtOnce = (wait: object): boolean =>
+  wait.constructor?.name === 'Frame' ||
+  Object.entries(wait).some(([name, value]) => /^(?:onGranted|onDone|listener)$/.test(name) && value !== undefined)
 
 /** Its own fields and those of its classes, without methods. */
 function fieldsOf(owner: object): string[] {

@@ -183,7 +183,7 @@ function overloadRemark(link: OverloadedLink & NamedLink, effect: keyof typeof e
 
 /** Senders that wait for a link offer it no more than it carries, so their demand is not known. */
 function saturationRemark({ name, bandwidth, key = 'its bandwidth' }: NamedLink, load: number): Remark {
-  const busy = `its ${roundedQuantity(bandwidth, 'bit/s', 6)} are ${roundedPercent(load)} busy`
+  const busy = `it is ${roundedPercent(load)} busy at ${roundedQuantity(bandwidth, 'bit/s', 6)}`
   const text = `T${name.slice(1)} is saturated: ${busy}, so it limits the throughput. To find what is enough, raise ${key}.`
   return { kind: 'overloaded', subject: name, text, causes: [name], load }
 }

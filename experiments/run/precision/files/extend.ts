@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import { readRecords } from '../../../../analysis/csv/files/read-tables.ts'
 import { readManifest } from '../../../../analysis/manifest.ts'
 import { list } from '../../../../analysis/methods/words.ts'
-import { changesSince, isOfFile } from '../../store/study-of-folder.ts'
+import { editsSince } from '../../store/study-of-folder.ts'
 import { planSettings } from '../../../study/design/plan.ts'
 import { runCode } from '../../store/code-hash.ts'
 import { idRuleOf } from '../../store/id-rule.ts'
@@ -25,7 +25,7 @@ export function extendedStudy(asked: Study, out: string, more: number, sameCode 
   const study = withSavedWindows(withStoredIds(asked, out), out)
   const manifest = readManifest(out)
   // With `sameCode` the sweep finds out whether an edit of the model matters. Policies and data are part of a run's id.
-  const edited = changesSince(asked, out).filter((change) => isOfFile(change) && !(sameCode && change.includes(' ./')))
+  const edited = editsSince(asked, out, !sameCode)
   if (edited.length > 0)
     throw new Error(`The results in "${out}" were made with other ${list(edited)}. Run "meanwhile sweep" first.`)
   const file = join(out, 'runs.csv')
