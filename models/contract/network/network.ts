@@ -30,6 +30,7 @@ import { Links } from './links.ts'
 import { Packets } from './packets.ts'
 import { EqualCostRoutes, equalLinks } from './routes.ts'
 import { isTransfer, type OnDropped, segmentBytes } from './transfers.ts'
+import { largest } from '../values/extremes.ts'
 import { roundedPercent } from '../values/percent.ts'
 
 const levels = { latency, flows, packets: (context: LevelContext): Level => new Packets(context) }
@@ -252,7 +253,7 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
       'network.utilisation': links.length > mostLevels ? undefined : links,
       'network.uplinkUtilisation': up.map(({ role, mean }) => [role, mean]),
       'network.downlinkUtilisation': down.map(({ role, mean }) => [role, mean]),
-      'network.maxAccessUtilisation': mosts.length === 0 ? undefined : Math.max(...mosts),
+      'network.maxAccessUtilisation': mosts.length === 0 ? undefined : largest(mosts),
       'network.packetDrops': packets?.drops,
       'network.retransmissions': packets?.retransmissions,
     }
