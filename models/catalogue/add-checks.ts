@@ -133,15 +133,12 @@ function nameOf(node: CallExpression | MemberExpression): string {
  * the path of each file in a comment before it.
  */
 function ownFiles(program: string): string {
-  const [helpers = '', ...files] = program.split(/^(?=\/\/ \S.*\.\w+$)/m)
   const blank = (text: string): string => text.replaceAll(/.+/g, (line) => ' '.repeat(line.length))
+  const isOwn = (file: string): boolean => /^\/\/ (?!.*(?:node_modules\/|\.(?:json|csv|txt)\n))/.test(file)
   // The first line of a policy opens the function that holds it.
-  const start = helpers.startsWith('//')
-    ? helpers
-    : helpers.replace(/(?<=^export default .*\n|^(?!export default ))[^]*/, blank)
-  const isOwn = (file: string): boolean => !/^.*(?:node_modules\/|\.(?:json|csv|txt)\n)/.test(file)
-  return [start, ...files]
-    .map((file) => (isOwn(file) ? file : blank(file)))
+  const [opening = ''] = /^export default .*\n/.exec(program) ?? []
+  const files = program.slice(opening.length).split(/^(?=\/\/ \S.*\.\w+$)/m)
+  return [opening, ...files.map((file) => (isOwn(file) ? file : blank(file)))]
     .join('')
     .replace(/^export \{[^}]*\};$/m, blank)
 }
