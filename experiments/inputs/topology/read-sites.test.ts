@@ -171,7 +171,7 @@ it('GML may have comments, entities and lists that are not read', () => {
 })
 
 it('one network gives the same bytes as an edge list, GraphML, GML and JSON', () => {
-  for (let seed = 0; seed < 100; seed++) {
+  for (let seed = 0; seed < 500; seed++) {
     const stream = new Simulation({ seed: `network ${seed}` }).stream('file')
     const [count, directed] = [stream.integer(2, 12), seed % 2 === 0]
     // A tree, in which the sites appear in order, and then any links: loops and parallel ones too.
