@@ -17,8 +17,8 @@ import type { PlainValue } from '../record.ts'
 export type Cell = PlainValue | null
 
 /**
- * Text that a spreadsheet would run, after any apostrophes. Behind a sign that takes a call, a link to another program or
- * arithmetic: `+batching` is harmless.
+ * Text that a spreadsheet would run as a formula, after any apostrophes. Text that begins with + or - counts only if it has a
+ * function call, a link to another program or arithmetic, so `+batching` does not.
  * @source OWASP, CSV Injection
  */
 const formula = /^'*(?:[=@].|[-+](?:.*(?:\w\(|[|!])|[\d\s.()]+[-+*/^&]))/s

@@ -12,7 +12,8 @@ export interface CheckedPlace {
   readonly place: () => string
   /**
    * `statement`, `result`: a value that is thrown away, by a statement or by the caller of a callback; `callback`: a
-   * function whose result is; `await`, `spawn`: what is given to these; `operand`: a field in arithmetic; `field`: any other.
+   * function whose result is ignored; `await`, `spawn`: the argument of these; `operand`: a field in arithmetic or a
+   * comparison; `field`: any other field.
    */
   readonly kind: 'statement' | 'result' | 'callback' | 'await' | 'spawn' | 'operand' | 'field'
   /** Of the field. */
@@ -96,7 +97,7 @@ const engineClasses = new Set(
   ),
 )
 
-/** Arrays have the one, and maps and sets the other. */
+/** Arrays have a `length` and maps and sets a `size`, which are easily confused. */
 const sizes: Readonly<Record<string, string>> = { length: 'size', size: 'length' }
 
 const asGenerator = 'Declare the process with function*, and wait with yield*.'
