@@ -4,7 +4,7 @@
  * unit of the statistics, because compiled code and memory layout differ between processes.
  * @module
  */
-import { setTimeout } from 'node:timers/promises'
+import { setImmediate, setTimeout } from 'node:timers/promises'
 import { scratchFolder } from '../../analysis/scratch-folder.ts'
 import { exitCodes } from '../../cli/terminal/terminal.ts'
 import { resolveRevision } from '../../experiments/checks/revision/checkout.ts'
@@ -56,6 +56,8 @@ export async function compareWith(
   } catch (error) {
     // Ctrl-C ends the compiler too, and reaches the handler above only through the event loop.
     await setTimeout(10)
+    // On a busy machine that timer is due before the loop has polled for signals. An immediate comes after the poll.
+    await setImmediate()
     throw error
   }
   const trees = await copyTrees(root, base, scratch.path)
