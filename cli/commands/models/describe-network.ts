@@ -10,8 +10,8 @@ import { hasNetwork, sources } from '../../../models/contract/network/stated.ts'
 import { wrapped } from '../../terminal/table.ts'
 import { print } from '../../terminal/terminal.ts'
 
-/** Routes are searched to at most so many sites of a topology. */
-const mostDestinations = 1000
+/** Of a topology with more pairs of sites, only the routes to a sample of them are searched. */
+const mostPairs = 2_000_000
 
 /** Describes each different network among the design points of a study. */
 export function describeNetworks({ model, points }: Pick<PlannedStudy, 'model' | 'points'>): void {
@@ -35,7 +35,7 @@ function linesOf(sites: Sites, linkLatency: number): string[] {
   const { names, links, latencies, ends = [...names.keys()], within = latencies?.map((row, i) => row[i]!) } = sites
   const ways = links?.flatMap(([, , ...both]) => both) ?? []
   const bandwidths = ways.flatMap((way) => way![1] ?? [])
-  const step = latencies === undefined ? Math.ceil(ends.length / mostDestinations) : 1
+  const step = latencies === undefined ? Math.ceil(ends.length ** 2 / mostPairs) : 1
   const destinations = ends.filter((_, i) => i % step === 0)
   const latencyTo =
     latencies === undefined ? routesOf(sites, linkLatency) : (to: number) => (from: number) => latencies[from]![to]!

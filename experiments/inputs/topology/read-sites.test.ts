@@ -157,7 +157,7 @@ describe.each(writers)('a graph in %s', (_, write) => {
   })
 
   it('is refused with too many links before it is parsed', () => {
-    const text = write(places, ab({})).replace(/<edge .*|edge \[.*|\{"source"[^}]*\}/, (edge) => edge.repeat(210_000))
+    const text = write(places, ab({})).replace(/<edge .*|edge \[.*|\{"source"[^}]*\}/, (edge) => edge.repeat(220_000))
     expect(() => read('topology', text.slice(0, -1))).toThrow('more than 100000 links')
   })
 })
@@ -346,7 +346,7 @@ it.each<[Kind, string, (i: number) => string, string]>([
   ['matrix', 'a b 1ms\n', () => '\n'.repeat(1000), 'more than 10000000 lines'],
   ['matrix', '', () => `${'1 '.repeat(99)}\n`, 'more than 3000 sites'],
   ['topology', '', () => 'a b 1\n', 'can have 100000 links'],
-  ['topology', '<graphml>', (i) => `<node id="${i}"/>`, 'more than 5000 sites'],
+  ['topology', '<graphml>', (i) => `<node id="${i}"/>`, 'more than 16000 sites'],
   ['topology', '{"links":[', () => '{"target":1},', 'more than 100000 links'],
 ])('a %s without an end is refused before it is read whole: %j %#', (kind, start, line, message) => {
   function* chunks(): Generator<string> {

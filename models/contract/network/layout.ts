@@ -9,7 +9,7 @@ import {
   type Topology,
 } from '../../../engine/index.ts'
 import type { NetworkSettings } from './keys.ts'
-import { siteBuilder } from './sites.ts'
+import { largest, siteBuilder } from './sites.ts'
 
 /** The way between two sites. */
 export interface Route {
@@ -57,7 +57,7 @@ export class Layout {
       first += count
     }
     this.topology = siteBuilder(s.sites, s.linkLatency ?? 0, s.linkBandwidth).build()
-    this.routing = new ShortestPaths(this.topology, { ties: 'spread' })
+    this.routing = new ShortestPaths(this.topology, { ties: 'spread', cacheBytes: 4 * largest.sites ** 2 })
     const access = 2 * s.accessLatency
     this.hasLatency =
       access + (s.latency?.mean ?? 0) > 0 ||

@@ -307,7 +307,7 @@ it.each([
     { ...ring, topology: 'line(3)', faults: '[{kind: link, between: [site1, site3]}]' },
     'no link joins site1 and site3',
   ],
-  [{ ...ring, topology: 'mesh(1000)' }, 'at most 5000 sites and routers, and 100000 links'],
+  [{ ...ring, topology: 'mesh(1000)' }, 'at most 16000 sites and routers, and 100000 links'],
   [{ ...ring, topology: 'ring(2)' }, 'at least 3 sites'],
   [{ ...ring, topology: 'fat-tree(3)' }, 'an even number of ports'],
   [{ ...ring, topology: 'dumbell' }, 'Did you mean "dumbbell"'],

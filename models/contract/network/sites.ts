@@ -8,8 +8,8 @@ import { define, type Parameter, type PlainValue } from '../parameters/parameter
 import { didYouMean } from '../values/suggest.ts'
 import { readOrRefuse, ValueProblem } from '../values/value-problem.ts'
 
-/** The largest networks that a study may name. */
-export const largest = { sites: 5000, sitesOfMatrix: 3000, links: 100_000, hosts: 1_000_000, hostsOfPackets: 20_000 }
+/** The largest networks that a study may name. The routes between so many sites take 1 GB. */
+export const largest = { sites: 16_000, sitesOfMatrix: 3000, links: 100_000, hosts: 1_000_000, hostsOfPackets: 20_000 }
 
 /** One direction of a link, in s and bit/s; null where the topology does not say. */
 export type LinkValues = readonly [latency: number | null, bandwidth: number | null]
