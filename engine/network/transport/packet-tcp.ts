@@ -125,8 +125,10 @@ export class PacketTcp {
     if (this.over) return
     if (kind === SEGMENT) return this.gotSegment(number, stamp)
     if (kind === ACK) return this.sender.acknowledged(number, first, last, stamp)
+    if (kind === ANSWER && number <= this.setUpSteps && this.sender instanceof TcpSender)
+      this.sender.shookHands(this.sim.now - stamp)
     if (kind === ANSWER) return this.gotAnswer(number)
-    if (number <= this.setUpSteps) return this.send(ANSWER, number)
+    if (number <= this.setUpSteps) return this.send(ANSWER, number, stamp)
     // A repeated request. If `serve` may delay the object, confirm the request, so that the client stops repeating it.
     if (number <= this.stepSeen) return this.serve && this.send(ANSWER, number)
     this.stepSeen = number
@@ -229,13 +231,13 @@ export class PacketTcp {
     done!.succeed()
   }
 
-  private send(kind: number, number: number): void {
+  private send(kind: number, number: number, stamp = kind === ACK ? this.echo : this.sim.now): void {
     const packet = this.idle.pop() ?? new TcpPacket(this)
     packet.kind = kind
     packet.number = number
     packet.first = this.receiver.first
     packet.last = this.receiver.last
-    packet.stamp = kind === ACK ? this.echo : this.sim.now
+    packet.stamp = stamp
     const { client, server, mss, headerBytes } = this.settings
     let bytes = headerBytes
     if (kind === ASK && number > this.setUpSteps) bytes += this.requestBytes
@@ -256,7 +258,7 @@ class TcpPacket implements Arrival {
   /** The segments that an acknowledgement selects. */
   first = 0
   last = -1
-  /** When it was sent, s; an acknowledgement echoes that of its segment. */
+  /** When it was sent, s; an acknowledgement, or an answer of the handshake, echoes that of its cause. */
   stamp = NaN
   private readonly connection: PacketTcp
   readonly dropped = (): void => void this.connection.idle.push(this)

@@ -59,6 +59,11 @@ export class TcpSender implements Arrival {
     this.timeout = new RetransmissionTimeout(sim, options.minTimeout)
   }
 
+  /** The handshake has taken one round trip of this length, s. */
+  shookHands(roundTrip: number): void {
+    this.timeout.outlast(roundTrip)
+  }
+
   /** Has so many more segments sent. */
   offer(segments: number): void {
     this.end += segments
@@ -234,6 +239,11 @@ class RetransmissionTimeout {
     this.sim = sim
     this.least = least
     this.value = least
+  }
+
+  /** A first time-out that a round trip would exceed is set as after a first sample. */
+  outlast(roundTrip: number): void {
+    if (roundTrip >= this.value) this.value = 3 * roundTrip
   }
 
   /** A segment is sent for the first time. */

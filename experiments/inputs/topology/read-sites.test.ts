@@ -327,6 +327,8 @@ it.each<[Kind, string, string, string]>([
   ['matrix', 'x,a,b\na,far,1\nb,1,0\n', 'ms', 'row "a", column "a": "far"'],
   ['matrix', ',a,b\na,0,1\nb,1,0\nc,2,3\n', 'ms', 'one direction only, write "f ms drop-gaps"'],
   ['matrix', 'from,to,latency,unit\na,b,5,ms\nb,a,1,s\n', 'ms', 'several units in its column "unit"'],
+  ['topology', 'from,to,latency,unit\na,b,5,msec\nb,c,1,sec\n', 'ms', 'several units in its column "unit"'],
+  ['matrix', 'from,to,latency,unit\na,b,5,s\nb,a,1,s\n', 'ms', 'Write "f s"'],
   ['matrix', 'a b 20000\n', 'round-trip', 'after the path: "f round-trip us"'],
   ['topology', 'a b 1 2500000000\n', 'ms', 'after the path: "f ms bps"'],
   ['matrix', '0 1 2 3\n1 0 2 3\n', 'ms', 'expected a square matrix'],
@@ -355,6 +357,16 @@ it.each<[Kind, string, (i: number) => string, string]>([
   }
   const textOf = Object.assign(() => expect.fail('read whole'), { parts: () => [{ chunks }] })
   expect(() => readSiteFile('f', kind, textOf)).toThrow(message)
+})
+
+it.each([
+  ['a site that is named like a unit', 'from,to,latency,unit\nus,eu,50,ms\neu,us,50,ms\n', 'ms'],
+  ['a column that is named like a gap', 'city1,city2,timeout,avg\na,b,1000,50\nb,a,1000,50\n', 'ms avg'],
+  ['round trips of half a year', '# RTT in ms, first half of 2020\n,a,b\na,0,100\nb,100,0\n', 'ms'],
+  ['round trips with a remark on gaps', '# ping times; -1 means no ping reply\n,a,b\na,0,100\nb,100,0\n', 'ms'],
+  ['half of each round trip', '# half of the RTT\n,a,b\na,0,50\nb,50,0\n', 'ms'],
+])('reads a matrix with %s', (_, text, words) => {
+  expect(read('matrix', text, words).latencies![0]![1]).toBe(0.05)
 })
 
 it('a table that is too large is refused', () => {

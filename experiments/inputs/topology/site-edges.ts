@@ -4,13 +4,13 @@ import { tellOfFile } from '../../../models/contract/data/input-texts.ts'
 import { unstated } from '../../../models/contract/network/sites.ts'
 import { isValue, namesInComment } from '../table/study-table.ts'
 import { dictionaryEdges, type EdgeColumns, ends, others } from './edge-table.ts'
-import { readRows, TopologyFileError } from './file-place.ts'
+import { readRows, TopologyFileError, unitInName } from './file-place.ts'
 import type { GraphmlDocument } from './graphml-document.ts'
 import type { FileEdge, FileGraph } from './links-of-file.ts'
 import { graphOfList } from './read-edge-list.ts'
 import { graphOfDocument } from './read-graphml.ts'
 import { isGap } from './read-latency-matrix.ts'
-import { checkUnit, latencyFactor, type Pattern, roundTrip, type SiteFile, someNames } from './site-file.ts'
+import { checkUnit, latencyFactor, type Pattern, roundTrip, type SiteFile, sizeOfUnit, someNames } from './site-file.ts'
 
 /** A value that an edge lacks is left undefined. */
 export const defaults = { latency: unstated, bandwidth: unstated }
@@ -140,6 +140,8 @@ export function columnsOfList(source: SiteFile, text: string, readsBandwidth: bo
   const areNumbered = !isHeader || names[0] === names[1]
   const columns = Object.fromEntries(places.map(([what, i]) => [what, areNumbered ? i + 1 : names[i]]))
   const unread = names.filter((_, i) => i >= start && places.every(([, place]) => place !== i))
+  const ofUnits = unread.find((name) => /^units?$/i.test(name))
+  if (ofUnits !== undefined && latency !== undefined) checkUnits(source, text, names.indexOf(ofUnits), latency)
   if (unread.length > 0) {
     const read = readsBandwidth ? 'from, to, latency and bandwidth' : 'from, to and latency'
     const advice = column === undefined ? howToChoose(source, unread) : ''
@@ -152,12 +154,29 @@ export function columnsOfList(source: SiteFile, text: string, readsBandwidth: bo
   return { columns, unread, factor: latencyFactor(source, heading) }
 }
 
+/** Refuses a list whose column of units, which is not read, contradicts the unit in which its latencies are. */
+function checkUnits(source: SiteFile, text: string, index: number, latency: string): void {
+  const { file, given, units } = source
+  const found = new Set(readRows(text, file, { spaces: true }).map(({ cells }) => cells[index] ?? ''))
+  const named = [...found].filter((unit) => !/^(?:units?)?$/i.test(unit))
+  if (named.length > 1)
+    throw new TopologyFileError(
+      `${file} has several units in its column "unit", which is not read: ${someNames(named)}. Write each behind its number, as in 50ms.`,
+    )
+  const size = sizeOfUnit(named[0] ?? '', 's')
+  if (size !== undefined && size !== sizeOfUnit(units.latency ?? unitInName(latency, 's', [], file, units), 's'))
+    throw new TopologyFileError(
+      `${file} has the unit ${named[0]} in its column "unit", which is not read. Write "${given.replace(` ${units.latency}`, '')} ${named[0]}".`,
+    )
+}
+
 /** The names of the columns of a list, from its first row, the comment above it or its dictionaries; else its first edge. */
 function firstCells({ file, column }: SiteFile, text: string): [cells: readonly string[], isHeader: boolean] {
   const [first, second] = dictionaryEdges(text, file) ?? readRows(text, file, { spaces: true })
   if (first === undefined) return [[], false]
-  const areWords =
-    first.cells.every((cell) => !isGap(cell) && !/^[\d.]/.test(cell)) && second?.cells.slice(2).some(isValue)
+  const isWord = (cell: string): boolean =>
+    /^time-?out$/i.test(cell) ? first.cells.length > 3 : !isGap(cell) && !/^[\d.]/.test(cell)
+  const areWords = first.cells.every(isWord) && second?.cells.slice(2).some(isValue)
   const hasEnds = ends.every((end) => first.cells.some((cell) => end.test(cell)))
   if (first.cells.some(isQuantity) || hasEnds || (areWords && first.cells.length > 2)) return [first.cells, true]
   const above = namesInComment(text, first)?.cells ?? []

@@ -40,7 +40,9 @@ export const roundTrip: Pattern = {
 export function latencyFactor({ file, given, words }: SiteFile, heading: string): number {
   if (words.has('km')) return secondsPerKm
   if (words.has('round-trip') || words.has('one-way')) return words.has('round-trip') ? 0.5 : 1
-  const isOneWay = /one[ _-]?way|rtt ?\/ ?2|half|halved|\bnot? (?:the )?(?:rtt|round|ping)/i.test(heading)
+  const isOneWay = /one[ _-]?way|rtt ?\/ ?2|halved|(?:half(?: of)?|\bnot)[ _-]?(?:the |an? )?(?:rtt|round|ping)/i.test(
+    heading,
+  )
   if (!isOneWay && roundTrip.test(heading)) {
     tellOfFile(
       `${file} has round trips by its heading or a comment, so half of each is taken for one way. If they are one-way latencies, write "${given} one-way".`,
@@ -58,9 +60,14 @@ export function latencyFactor({ file, given, words }: SiteFile, heading: string)
 export function checkUnit(file: string, heading: string, base: 's' | 'bit/s', given: string | undefined): void {
   const own = caught(TopologyFileError, () => unitInName(heading, base, [], file, { required: true }))
   if (given === undefined || typeof own !== 'string' || own === '') return
-  const sizeOf = (unit: string): unknown => caught(ValueProblem, () => parseQuantity(`1 ${unit}`, base))
-  if (own !== given && sizeOf(own) !== sizeOf(given))
+  if (own !== given && sizeOfUnit(own, base) !== sizeOfUnit(given, base))
     tellOfFile(`${file} is read in ${given}, as written after its path, although its heading says "${heading}".`)
+}
+
+/** In the base unit; undefined if it is no such unit. */
+export function sizeOfUnit(unit: string, base: 's' | 'bit/s'): number | undefined {
+  const size = unit === '' ? undefined : caught(ValueProblem, () => parseQuantity(`1 ${unit}`, base))
+  return typeof size === 'number' ? size : undefined
 }
 
 /** Some names from a file, as a message shows them. */

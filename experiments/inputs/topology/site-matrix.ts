@@ -71,17 +71,18 @@ function isList(table: readonly TableRow[], { file, given, column }: SiteFile): 
     (cells) => !cells.slice(0, 2).some(isEntry) && cells.slice(2).some(isEntry),
   )
   if (column !== undefined || hasHeader || namesTwoSites) return true
-  // What is left has numbers for sites. Three rows of three numbers can be either.
+  // What is left has numbers for sites. A small square of numbers can be either.
   const rows = first.every(isEntry) && !hasNamesOnTop(table) ? table : table.slice(1)
   const sites = rows.flatMap(({ cells }) => cells.slice(0, 2))
   // A list may have a few more columns, and then has far more rows.
-  const isWide = first.length > 8 || (first.length > 3 && rows.length <= 2 * first.length)
-  if (isWide || !sites.every((site) => /^\d+$/.test(site))) return false
-  if (rows.length === 3 && new Set(sites).size === 3 && rows.some(({ cells }, i) => Number(cells[i]) > 0))
+  const isWide = first.length > 8 || (first.length > 3 && rows.length <= first.length + 1)
+  if (!sites.every((site) => /^\d+$/.test(site))) return false
+  const isAmbiguous = first.length <= 8 && rows.length === first.length && new Set(sites).size <= rows.length + 1
+  if (isAmbiguous && rows.some(({ cells }, i) => Number(cells[i]) > 0))
     tellOfFile(
-      `${file} is read as a matrix of three sites. If it is a list of pairs, write "${given} 3", which names the column of the latencies.`,
+      `${file} is read as a matrix of ${rows.length} sites. If it is a list of pairs, write "${given} 3", which names the column of the latencies.`,
     )
-  return rows.length > 3
+  return !isWide && rows.length > 3
 }
 
 /** Reads the measurements in a list. It is parsed in pieces, since millions of rows would not fit in memory as a table. */
@@ -95,16 +96,6 @@ function readPairs(source: SiteFile, add: AddPair): void {
       `${file} does not say which column has the latencies${names.length > 0 ? `: name one of ${someNames(names)} after its path` : ''}.${howToChoose(source, names)}`,
     )
   }
-  const ofUnits = unread.find((name) => /^units?$/i.test(name))
-  if (
-    ofUnits !== undefined &&
-    new Set(
-      readRows(head, file, { spaces: true }).map(({ cells }) => cells.find((cell) => /^[mnuµ]?s$/.test(cell)) ?? ''),
-    ).size > 2
-  )
-    throw new TopologyFileError(
-      `${file} has several units in its column "${ofUnits}", which is not read. Write each behind its number, as in 50ms.`,
-    )
   const options = { file, units, columns, defaults: { bandwidth: defaults.bandwidth } }
   // Reading the file whole names the byte that is not UTF-8.
   const checkBytes = (piece: string): unknown => piece.includes('\ufffd') && source.whole()

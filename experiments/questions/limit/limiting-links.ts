@@ -3,6 +3,9 @@ import { overloadedLinks } from '../../../analysis/overloaded-links.ts'
 import { roundedPercent } from '../../../models/contract/values/percent.ts'
 import type { Probe } from '../cheapest/boundary.ts'
 
+/** The busiest host is named in place of its role only if its utilisation is higher by this much. */
+const leadOfOneHost = 0.05
+
 /** A link that is less busy is not named. */
 const busy = 0.8
 
@@ -25,7 +28,7 @@ export function limitingLinks(probes: readonly Probe[], vary: { name: string; un
       const link = direction === undefined ? `the link from ${name}` : `the ${direction} of ${name}`
       // One host of a role may be far busier than their mean.
       if (metric === 'network.maxAccessUtilisation')
-        return { link: 'the busiest access link', utilisation, rank: utilisation - 0.05 }
+        return { link: 'the busiest access link', utilisation, rank: utilisation - leadOfOneHost }
       return name === undefined ? [] : { link, utilisation, rank: utilisation }
     })
     .filter(({ utilisation }) => utilisation > busy)

@@ -21,7 +21,8 @@ export interface Route {
 }
 
 const noRoute: Route = { latency: Infinity, limited: [], links: [] }
-const mostRoutes = 200_000
+/** The routes that are kept, and their links in all. */
+const mostKept = { routes: 200_000, links: 5_000_000 }
 
 export class Layout {
   /** By host. */
@@ -36,6 +37,7 @@ export class Layout {
   /** Whether any message takes time to travel. */
   readonly hasLatency: boolean
   private readonly routes = new Map<number, Route>()
+  private keptLinks = 0
 
   constructor(sim: Simulation, s: NetworkSettings) {
     const { names, latencies, within, ends = [...names.keys()] } = s.sites
@@ -57,7 +59,7 @@ export class Layout {
       first += count
     }
     this.topology = siteBuilder(s.sites, s.linkLatency ?? 0, s.linkBandwidth).build()
-    this.routing = new ShortestPaths(this.topology, { ties: 'spread', cacheBytes: 4 * largest.sites ** 2 })
+    this.routing = new ShortestPaths(this.topology, { ties: 'spread', cacheBytes: 4 * largest.sites * largest.sites })
     const access = 2 * s.accessLatency
     this.hasLatency =
       access + (s.latency?.mean ?? 0) > 0 ||
@@ -85,7 +87,8 @@ export class Layout {
     const links = a !== b && routing.nextLink(a, b) < 0 ? undefined : routing.path(a, b)
     const limited = [...(links ?? [])].filter((link) => topology.bandwidth[link]! < Infinity)
     route = links === undefined ? noRoute : { latency: latencyOf(topology, links), limited, links }
-    if (routes.size === mostRoutes) routes.clear()
+    if (routes.size === mostKept.routes || this.keptLinks > mostKept.links) this.forgetRoutes()
+    this.keptLinks += route.links.length
     routes.set(a * topology.hosts + b, route)
     return route
   }
@@ -93,7 +96,12 @@ export class Layout {
   /** Routes change at once: there is no routing protocol. */
   setUp(link: number, up: boolean): void {
     this.routing.setUp(link, up)
+    this.forgetRoutes()
+  }
+
+  private forgetRoutes(): void {
     this.routes.clear()
+    this.keptLinks = 0
   }
 }
 

@@ -92,6 +92,8 @@ export function latency(context: LevelContext): Level {
     if (onSent !== undefined) sim.schedule(carrier.uploadBacklog(from), onSent)
   }
   let isMistimed = false
+  /** By host: when its downlink would have passed the transfers that have left for it, if they took no latency, s. */
+  const downlinkFreeAt = new Map<number, number>()
   // The carrier cannot stop a message. So what it reports is put off by the time for which the transfer has stalled.
   const level = withTransfers(context, send, (from, to, bytes, onThrough, onSent) => {
     const clock = new StallClock(sim)
@@ -99,15 +101,22 @@ export function latency(context: LevelContext): Level {
     let routeLatency: number | undefined
     let travel: ((latency: number) => void) | undefined
     let isSent = onSent === undefined
-    /** Behind the uplink, a fault can still strike it if it has to pass a downlink. */
-    const leave = (): void => {
+    const release = (): void => {
       if (!isSent) sim.schedule(0, onSent!)
       isSent = true
-      if (layout.download[to] === Infinity) travel ??= onThrough()
+    }
+    const pass = (): ((latency: number) => void) => (travel ??= onThrough())
+    /** Behind the uplink, a fault can still strike it for as long as the downlink holds it up. */
+    const leave = (): void => {
+      release()
+      if (layout.download[to] === Infinity) return void pass()
+      const freeAt = Math.max(sim.now, downlinkFreeAt.get(to) ?? 0) + (8 * bytes) / layout.download[to]!
+      downlinkFreeAt.set(to, freeAt)
+      sim.scheduleAt(freeAt, clock.deferring(pass))
     }
     const arrive = (): void => {
-      leave()
-      ;(travel ?? onThrough())(0)
+      release()
+      pass()(0)
     }
     return {
       stall() {

@@ -172,6 +172,14 @@ it('counts the packets that a transfer sends again', () => {
   expect(overloads[0]!.load).toBeCloseTo(1.2 / 0.8, 9)
 })
 
+it('names a link that acknowledgements overload', () => {
+  // 10 transfers a second of 10 segments each are answered by 100 packets of 40 bytes: 32 kbit/s.
+  const { overloads } = run({ latency: '1ms', level: 'packets', 'server.upload': '25kbps' }, steady(10, 14_600))
+  expect(overloads).toMatchObject([{ subject: 'the uplink of server', load: expect.closeTo(32 / 25, 2) }])
+  const { responses } = run({ latency: '1ms', level: 'packets', 'server.upload': '64kbps' }, steady(10, 14_600))
+  expect(responses['network.maxAccessUtilisation']).toBeCloseTo(0.5, 2)
+})
+
 it('censors times at the level latency if a link that it ignores is overloaded', () => {
   expect(run({ ...dumbbell, level: 'latency' }, steady(10, 14_600)).overloads).toMatchObject([{ kind: 'censored' }])
 })

@@ -56,14 +56,22 @@ export class Links {
 
   /** Counts a message just before the level is given it. */
   offer(from: number, to: number, bytes: number, isTransfer: boolean): void {
-    const { loads, firstAccess } = this
-    const { layout, equalCost, settings } = this.context
+    const { equalCost, settings } = this.context
+    const size = this.hasHeaders ? onWire(bytes) : bytes
+    const flow = equalCost?.nextFlow ?? 0
     // A packet that is lost has used the links, and a transfer sends it again.
-    const bits = (8 * (this.hasHeaders ? onWire(bytes) : bytes)) / (isTransfer ? 1 - settings.packetLoss : 1)
+    this.offerOnRoute(from, to, (8 * size) / (isTransfer ? 1 - settings.packetLoss : 1), isTransfer, flow)
+    // Each segment is acknowledged by a packet that is as large as its headers.
+    if (isTransfer && this.hasHeaders) this.offerOnRoute(to, from, 8 * (size - bytes), true, (flow + 1) >>> 0)
+  }
+
+  private offerOnRoute(from: number, to: number, bits: number, isTransfer: boolean, flow: number): void {
+    const { loads, firstAccess } = this
+    const { layout, equalCost } = this.context
     loads.offer(firstAccess + 2 * from, bits / layout.upload[from]!, isTransfer)
     loads.offer(firstAccess + 2 * to + 1, bits / layout.download[to]!, isTransfer)
     if (firstAccess === 0) return
-    const { limited } = equalCost?.route(from, to, equalCost.nextFlow) ?? layout.route(from, to)
+    const { limited } = equalCost?.route(from, to, flow) ?? layout.route(from, to)
     for (const link of limited) loads.offer(link, bits / layout.topology.bandwidth[link]!, isTransfer)
   }
 

@@ -119,6 +119,7 @@ describe.each(['latency', 'flows', 'packets'])('at the level %s', (level) => {
   ])('treats a transfer that has left by the faults of that moment: %s', (fault, time) => {
     const network = { ...dumbbell, linkLatency: 1, linkBandwidth: 'unlimited', level, faults: `[${fault}]` }
     expect(carry(network, [[10, 0, 1, 5000]]).fates).toEqual([time])
+    expect(carry({ ...network, download: '100Gbps' }, [[10, 0, 1, 5000]]).fates).toEqual([expect.closeTo(time, 4)])
   })
 
   it('gives a transfer up at the tenth time-out in a row', () => {

@@ -120,8 +120,8 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
   /** Whether TCP has been asked to send a transfer. */
   private usesTcp = false
   private since: number
-  /** The host whose messages have been offered to the links by `expect`. */
-  private expected = -1
+  /** The hosts whose messages are offered to the links by `offerEarly`, and so not when they are sent. */
+  private readonly earlySenders = new Set<number>()
   /** Of the message that is passing the fault layer. */
   private onSent: (() => void) | undefined = undefined
 
@@ -204,13 +204,14 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
    * @internal Offers the links a message that is due, but waits in the model until they have room. All messages of its
    * sender must be offered so.
    */
-  expect(from: number, to: number, bytes: number): void {
-    this.expected = from
+  offerEarly(from: number, to: number, bytes: number): void {
+    this.earlySenders.add(from)
     this.links?.offer(from, to, bytes, isTransfer(this.use, bytes))
   }
 
   private offer(from: number, to: number, bytes: number): void {
-    if (from !== this.expected) this.links?.offer(from, to, bytes, isTransfer(this.use, bytes))
+    if (this.links !== undefined && !this.earlySenders.has(from))
+      this.links.offer(from, to, bytes, isTransfer(this.use, bytes))
   }
 
   /** @internal Counts bytes. A model that shares the links itself calls this in place of `send`. */
@@ -290,13 +291,13 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
       const text = `A fault still holds up ${waiting === 1 ? 'a transfer' : `${waiting} transfers`} at the end of the run, which times and network.drops leave out. Run for longer, or let the fault end earlier.`
       remarks.push({ kind: 'censored', subject: 'network.faults', text })
     }
-    const stalled = this.level.isMistimed?.()
+    const underFaults = this.level.isMistimed?.()
       ? 'At the level "latency" a transfer keeps its route and its place at the uplink when a fault strikes it.'
       : ''
     const ignored = this.countsLinks ? this.utilisations().find(([, utilisation]) => utilisation > 0.1) : undefined
     const offered =
       ignored && `The link from ${ignored[0]} is offered ${roundedPercent(ignored[1])} of its bandwidth, which`
-    const text = offered ? `${offered} the level "latency" ignores.` : this.mistimed || stalled
+    const text = offered ? `${offered} the level "latency" ignores.` : this.mistimed || underFaults
     if (text) remarks.push({ kind: 'law', subject: 'network.level', text: `${text} Set network.level to flows.` })
     const links = s.sites.links ?? []
     const open = links.filter(([, , [, bandwidth]]) => bandwidth === null).length

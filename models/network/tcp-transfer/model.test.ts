@@ -144,6 +144,15 @@ describe('the slow-start formula', () => {
   })
 })
 
+it.each(['tahoe', 'reno', 'newreno', 'cubic'])(
+  '%s takes as many round trips on a path that is slower than its first time-out',
+  (congestion) => {
+    const path = { congestion, detail: 'packets', objectBytes: 1e6, transfers: 1 }
+    const [near, far] = [0.9, 1.1].map((rtt) => run({ ...path, rtt }))
+    expect(far!['latency']! / near!['latency']!).toBeLessThan(1.1 / 0.9 + 0.05)
+  },
+)
+
 describe('the constant for independent losses', () => {
   it('is what the squares of the window come to', () => {
     // W'^2 = W^2 / 4 + 2 S with S of mean 1: the mean of W from the sum of exponentials of means 4^-k.

@@ -23,7 +23,8 @@ describe('a Chord ring', () => {
         warmUp: 0,
         horizon: 10,
       }).remarks?.some(({ subject }) => subject === 'refresh') === true
-    expect([warns({ refresh: 'one entry' }), warns({})]).toEqual([true, false])
+    const setting = { refresh: 'one entry', join: 'announced', departure: 'graceful' }
+    expect([warns(setting), warns({ refresh: 'one entry' }), warns({})]).toEqual([true, false, false])
   })
 
   it('answers every lookup at once when it has a single node', () => {
