@@ -17,7 +17,7 @@ const remark = (kind: RunRemark['kind']): Partial<RunRecord> => ({ remarks: [{ k
 describe('the estimate of a quantile', () => {
   /** 1000 observations in the bucket of 1, 20 in that of 2. */
   const sketch = `0;2t1c:${(1000).toString(36)} 3k:k`
-  const sketched = runs(...[1, 2, 3].map(() => ({ responses: { meanWait: 7 }, sketches: { meanWait: sketch } })))
+  const sketched = runs(...[1, 2, 3].map(() => ({ responses: { meanWait: 7.5 }, sketches: { meanWait: sketch } })))
 
   it('pools the observations of all runs, whatever the quantiles of the runs are', () => {
     const [row] = summarise(study({ quantile: 0.99 }), sketched)
@@ -25,6 +25,31 @@ describe('the estimate of a quantile', () => {
     expect(row?.estimate).toBeCloseTo(2, 1)
     // Nothing varies, but the bucket from 2 ends at 2 + 1/64.
     expect([row?.low, row?.high]).toEqual([2, 2.015625])
+  })
+
+  it('is whole for whole numbers, and its interval has the next one only if that may be the quantile', () => {
+    /** Runs of 1000 observations, of which so many are 2 and the others 1. */
+    const p90 = (...twos: number[]) => {
+      const counted = twos.map((count) => ({
+        responses: { meanWait: count > 100 ? 2 : 1 },
+        sketches: { meanWait: `0;2t1c:${(1000 - count).toString(36)} 3k:${count.toString(36)}` },
+      }))
+      const { estimate, low, high } = summarise(study({ quantile: 0.9 }), runs(...counted))[0]!
+      return [low, estimate, high]
+    }
+    expect(p90(200, 210, 220)).toEqual([2, 2, 2])
+    expect(p90(90, 110, 130)).toEqual([1, 2, 2])
+    expect(p90(70, 90, 110)).toEqual([1, 1, 2])
+  })
+
+  it('is not above a higher one in the same bucket', () => {
+    // The bucket of 2.5 has 21 of 10 000 observations. Beyond p99.16 that is so many that its middle is taken.
+    const text = `0;2t1c:${(9900).toString(36)} 4g:${(21).toString(36)} 3k:${(79).toString(36)}`
+    const quantiles = [0.9915, 0.9917]
+    const metrics = quantiles.map((quantile, i) => ({ ...wait, name: `p${i}`, of: 'meanWait', quantile }))
+    const same = runs(...[1, 2, 3].map(() => ({ responses: {}, sketches: { meanWait: text } })))
+    const estimates = summarise({ ...one, metrics }, same).map(({ estimate }) => estimate)
+    expect(estimates).toEqual(estimates.toSorted((a, b) => a - b))
   })
 
   it('has an interval that ends at 0 only where no observation is below', () => {

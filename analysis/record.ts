@@ -118,7 +118,7 @@ export interface RunRecord {
   readonly remarks?: readonly RunRemark[]
   /** How often the run could forget what was before, at least 1: independent observations in it. Absent where no metric asks for it. */
   readonly looks?: number
-  /** The same for each share that rests on fewer jobs, such as that of a rare class; absent where none does. */
+  /** The independent trials of each share that has another number of them, such as that of a rare class; absent where none has. */
   readonly looksBy?: Readonly<Record<string, number>>
   /** Observations of the metrics that are pooled over the runs, by metric, as `parseSketch` reads them; no column of `runs.csv`. */
   readonly sketches?: Readonly<Record<string, string>>

@@ -8,6 +8,7 @@
  */
 import type { RunRecord } from './record.ts'
 import { average, moments } from './statistics/moments.ts'
+import { normalQuantile } from './statistics/normal-quantile.ts'
 import { studentTail } from './statistics/student-t.ts'
 
 /** Where a metric that has not settled is heading; `UNKNOWN` if it changes too slowly for the runs to tell. */
@@ -54,11 +55,28 @@ export function driftOf(metric: string, runs: readonly RunRecord[], isShare: boo
   )
   const least = scale * (goesOn ? leastDrift.goingOn : leastDrift.over)
   const size = { ...drift, mean: Math.abs(drift.mean) }
-  // Relative drifts vary less than absolute ones, whose size depends on the luck of a run.
-  const relative = contrast(courses, ([a, , c, d]) => (sign * (c + d - 2 * a)) / (c + d + 2 * a) || 0)
-  const isShown = isAbove(size, level) || (isAbove(size, 0.05) && isAbove(relative, level))
+  // Relative drifts vary less than absolute ones, whose size depends on the luck of a run. Only those between two
+  // quarters have the mean 0 without a drift: a half has a rare event more often than a quarter.
+  const change = (from: number, to: number): number => (to - from) / (to + from) || 0
+  const relative = contrast(courses, ([a, , c, d]) => sign * (change(a, c) + change(a, d)))
+  const isLarge = isAbove(size, level) || (isAbove(size, 0.05) && isAbove(relative, level))
+  const isShown = isLarge && !mayBeRareEvents(courses, sign, isShare, level)
   if (size.mean > least && isShown && (warmUp > 0 || goesOn)) return sign > 0 ? 'RISING' : 'FALLING'
   return isSlow && size.mean + 2 * (size.error || 0) > leastDrift.over * scale ? 'UNKNOWN' : undefined
+}
+
+/**
+ * Whether a drift towards more of a rare event may be luck. The few events of all runs can miss the first quarter, and the
+ * t test then finds too little variance. So if some late quarters have none, the drift must also stand out among the
+ * permutations of the quarters of each run.
+ * @source Good, Permutation, Parametric and Bootstrap Tests of Hypotheses (2005), with the normal approximation
+ */
+function mayBeRareEvents(courses: readonly Course[], sign: number, isShare: boolean, level: number): boolean {
+  const none = sign > 0 ? 0 : isShare ? 1 : NaN
+  if (!courses.some(([, , c, d]) => c === none || d === none)) return false
+  const variance = average(courses.map(([a, , c, d]) => moments([a, c, d]).variance))
+  const drift = sign * average(courses.map(([a, , c, d]) => (c + d) / 2 - a))
+  return drift < normalQuantile(1 - level) * Math.sqrt((variance * 1.5) / courses.length)
 }
 
 /** Whether the last quarter is clearly below an earlier one. A level second half at a tenth of the first quarter, in every run, needs no test. */

@@ -1,5 +1,5 @@
 import { designOrder } from './design-order.ts'
-import { estimateMetric, type SummaryMethod } from './estimate.ts'
+import { estimateMetric, sketchesOf, type SummaryMethod } from './estimate.ts'
 import { boundIn, fewEventsOf } from './few-events.ts'
 import { groupBy } from './group-by.ts'
 import type { MetricDescription, PlainValue, RunRecord, RunRemark, StudyDescription, TheoryValue } from './record.ts'
@@ -89,22 +89,40 @@ export function summarise(
   return [...points].flatMap(([point, runs]) => {
     const reduction = reductionAt(study, (metric) => closedForms.get(`${point} ${metric}`))
     const rows = new Map<string, SummaryRow>()
-    return study.metrics.flatMap((metric) => {
-      const value = closedForms.get(`${point} ${metric.name}`)
+    const add = (metric: MetricDescription): void => {
+      const closedForm = closedForms.get(`${point} ${metric.name}`)
       const sources = metric.derived?.uses.flatMap((name) => rows.get(name) ?? [])
-      const simulated = metric.derived?.isMultiple
-        ? multipleOf(sources![0]!, metric, runs)
-        : estimate(study, metric, runs, {
-            closedForm: value,
-            notes: notesAt.get(point) ?? [],
-            confidence,
-            reduction,
-            sources,
-          })
-      rows.set(metric.name, simulated)
+      const known = { closedForm, notes: notesAt.get(point) ?? [], confidence, reduction, sources }
+      const isMultiple = metric.derived?.isMultiple
+      rows.set(metric.name, isMultiple ? multipleOf(sources![0]!, metric, runs) : estimate(study, metric, runs, known))
+    }
+    for (const metric of study.metrics) if (metric.derived === undefined) add(metric)
+    orderPercentiles(rows, study.metrics, runs)
+    for (const metric of study.metrics) if (metric.derived !== undefined) add(metric)
+    return study.metrics.flatMap(({ name }) => {
+      const [simulated, value] = [rows.get(name)!, closedForms.get(`${point} ${name}`)]
       return value !== undefined && Number.isFinite(value) ? [simulated, theoryRow(simulated, value)] : [simulated]
     })
   })
+}
+
+/** Two percentiles in one bucket of a sketch can come out in the wrong order. The lower one then takes the value of the higher. */
+function orderPercentiles(
+  rows: Map<string, SummaryRow>,
+  metrics: readonly MetricDescription[],
+  runs: readonly RunRecord[],
+): void {
+  const pooled = metrics.filter(({ name }) => rows.get(name)?.method === 'pooled+jackknife-t')
+  const observed = ({ name, pooledWith = name, of = pooledWith }: MetricDescription): string =>
+    sketchesOf(of, runs).join('|')
+  for (const percentiles of groupBy(pooled, observed).values()) {
+    let above = Infinity
+    for (const { name } of percentiles.toSorted((a, b) => b.quantile! - a.quantile!)) {
+      const row = rows.get(name)!
+      if (row.estimate > above) rows.set(name, { ...row, estimate: above, low: Math.min(row.low, above) })
+      else if (row.estimate < above) above = row.estimate
+    }
+  }
 }
 
 /** What is known of a metric at a design point beside its runs. */

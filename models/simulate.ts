@@ -12,9 +12,8 @@ import { checkResponses, type Given } from './contract/model/responses.ts'
 import { checkRun, type Run, type RunOfStudy, seedOptions } from './contract/model/run.ts'
 import { type Drowning, GrowingQueues } from './contract/metrics/growing-queues.ts'
 import { auditParts, closeAccounts, closeRun, remarksOfParts } from './contract/metrics/run-end.ts'
-import { fewerLooks, isNone, looksOf } from './contract/model/looks.ts'
+import { looksIn } from './contract/model/looks.ts'
 import { type Course, Courses } from './contract/metrics/courses.ts'
-import { declaredName } from './contract/metrics/levels.ts'
 import { usesOwnPolicy } from './contract/policy/policy.ts'
 import { PolicyError } from './contract/policy/start.ts'
 
@@ -47,9 +46,9 @@ export interface RunResult {
   readonly fingerprint: string
   /** Warnings about the responses; absent if there are none. */
   readonly remarks?: readonly Remark[]
-  /** Independent observations in the run: see `looksOf`. Present where a share is 0 or 1. */
+  /** Independent observations in the run, by its time scales. Present where a share is 0 or 1. */
   readonly looks?: number
-  /** The same for each share that rests on fewer jobs; absent if none does. */
+  /** The independent trials of each such share that has another number of them; absent if none has. */
   readonly looksBy?: Readonly<Record<string, number>>
   /** Observations of each metric that has a `quantile`, as `sketchText` writes them; absent when none has. */
   readonly sketches?: Readonly<Record<string, string>>
@@ -177,18 +176,13 @@ export function* simulateInStretches(
       ...brokenLaws(laws, resolved, responses, sim.now - warmUp),
       ...shortRun(laws, resolved, { warmUp, horizon: sim.now }, model.system?.parts),
     ]
-    const unseen = Object.keys(responses).filter((name) => isNone(model.metrics[declaredName(name)]!, responses[name]!))
-    const looks =
-      unseen.length === 0 ? undefined : looksOf(model, resolved, { warmUp, horizon }, model.timeless?.(values))
-    const looksBy = looks === undefined || model.system === undefined ? {} : fewerLooks(sim, unseen, looks)
     return {
       responses,
       events: sim.executed,
       stop,
       fingerprint: sim.fingerprint,
       ...(remarks.length > 0 && { remarks }),
-      ...(looks !== undefined && { looks }),
-      ...(Object.keys(looksBy).length > 0 && { looksBy }),
+      ...looksIn(model, { sim, values, p: resolved, responses, warmUp, horizon }),
       ...(Object.keys(sketches).length > 0 && { sketches }),
       ...(courses && { courses, ...(scripted === false && { isSteady: true }) }),
     }

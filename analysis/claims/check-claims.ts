@@ -325,7 +325,13 @@ function checkPlace(
     return { ...means, verdict: 'UNDECIDED', reason: `${unstable} has no steady state; ${ifUnstable}` }
   const growing = known.find(({ evidence: { unit, flags } }) => unit === 's' && flags.includes('RISING'))?.evidence
     .metric
-  const longer = `needs longer runs, such as ${longerRun(known, meant)}${growing === undefined ? '' : ', or a lower load if it is overloaded'}`
+  const link = meant
+    .flatMap(({ runs }) => [...runs.values()].flatMap(({ remarks = [] }) => remarks))
+    .find(({ kind, load }) => kind === 'censored' && load !== undefined)?.subject
+  const longer =
+    link === undefined
+      ? `needs longer runs, such as ${longerRun(known, meant)}${growing === undefined ? '' : ', or a lower load if it is overloaded'}`
+      : `needs a lower load or more bandwidth, since ${link} is overloaded`
   if (plain.verdict === 'UNDECIDED' && growing !== undefined)
     return { ...means, verdict: 'UNDECIDED', reason: `${growing} still rises after the warm-up; ${longer}` }
   const absent = terms.find(({ metric }, i) => meant[i]!.rows.some((row) => row.metric === metric && isUnobserved(row)))
@@ -456,6 +462,8 @@ function knownOf(
       constant,
     }
   }
+  const isCount =
+    given?.method === 'pooled+jackknife-t' && high - low <= 1 && [low, high, ...values].every(Number.isInteger)
   const byFormula = exact.find((one) => one.metric === metric)?.value
   return {
     evidence: {
@@ -470,5 +478,7 @@ function knownOf(
     },
     shift: estimate - mean,
     shown,
+    // A percentile of counts jumps between a few values, which a t-test of those of the runs cannot allow for.
+    ...(isCount && { constant: estimate, shown: { low: estimate, high: estimate } }),
   }
 }

@@ -1,6 +1,7 @@
 import { meanInterval } from './mean-interval.ts'
 import { average, moments } from './moments.ts'
 import { fewestForQuantile } from './sample-quantile.ts'
+import { ratioOfTotals } from './ratio-of-totals.ts'
 
 /** The number of the bucket of exact zeros: above those of numbers below 0, which count down from -1. */
 const zeroBucket = -0.5
@@ -141,7 +142,42 @@ export function quantileOfRun(sketch: Sketch, p: number, known: number): number 
   const pool = new Pool([sketch])
   if (Math.abs(known - pool.middle(p)) <= pool.halfBucket(p)) return known
   const { value, inBucket } = pool.interpolated(p)
-  return isDiscrete(inBucket, p, sketch.count) ? pool.middle(p) : value
+  const found = isDiscrete(inBucket, p, sketch.count) ? pool.middle(p) : value
+  return areWhole([sketch], [known]) ? Math.floor(Math.min(found, pool.middle(p))) : found
+}
+
+/** Whether observations are integers. Each bucket then begins at one. @param quantiles some of theirs, known more closely */
+export function areWhole(sketches: readonly Sketch[], quantiles: readonly number[]): boolean {
+  const beginsAtInteger = ([bucket]: readonly number[]): boolean =>
+    bucket! >= zeroBucket && endsOf(bucket!)[0] % 1 === 0
+  return quantiles.every(Number.isInteger) && sketches.every(({ buckets }) => buckets.every(beginsAtInteger))
+}
+
+/** Up to here, each integer has a bucket of its own. */
+export const exactIntegers = 256
+
+/**
+ * The quantile of small integers. Its interval has every value at which the fraction of the observations up to it may
+ * reach p for the first time. The jackknife would find no spread, even where the next value is as likely.
+ * @source Francisco and Fuller, Quantile estimation with a complex survey design, Ann. Statist. 19 (1991): test inversion
+ */
+export function wholeQuantile(
+  sketches: readonly Sketch[],
+  p: number,
+  confidence: number,
+): { estimate: number; low: number; high: number } {
+  const runs = sketches.filter(({ count }) => count > 0)
+  const totals = runs.map(({ count }) => count)
+  const estimate = Math.floor(new Pool(runs).middle(p))
+  const counts = runs.map((run) => new Map(run.buckets))
+  const upTo = runs.map(() => 0)
+  const steps = joined(runs).buckets.map(([bucket]) => {
+    for (const [run, own] of counts.entries()) upTo[run]! += own.get(bucket) ?? 0
+    return { value: endsOf(bucket)[0], ...ratioOfTotals(upTo, totals, confidence) }
+  })
+  const first = (side: 1 | -1): number =>
+    steps.find(({ mean, halfWidth }) => mean + side * halfWidth >= p)?.value ?? NaN
+  return { estimate, low: Math.min(estimate, first(1)), high: Math.max(estimate, first(-1)) }
 }
 
 /** Share of the rarer side of a quantile that its bucket may hold before the observations count as discrete. */

@@ -20,6 +20,8 @@ export interface CoverageCase {
   readonly truth: number
   /** Coverage that is required, from and to; absent where the row only shows what a wrong method does. */
   readonly bar?: readonly [from: number, to: number]
+  /** Whether the intervals miss a limit on their width. */
+  readonly isTooWide?: boolean
   /** Coverage that was published or computed elsewhere for this case. */
   readonly reference?: number
   readonly intervals: readonly Interval[]

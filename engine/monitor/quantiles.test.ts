@@ -131,3 +131,11 @@ describe('quantiles', () => {
     expect(quantiles.count).toBe(0)
   })
 })
+
+it('gives integers as the quantiles of integers, until a fraction is recorded', () => {
+  const hops = new Quantiles('hops')
+  for (const value of [1, 2, 600, 5001, 9000]) hops.record(value)
+  expect([0.4, 0.6, 0.8].map((p) => hops.quantile(p))).toEqual([2, 600, 5004])
+  hops.record(0.5)
+  expect(hops.quantile(0.5)).toBe(2 + 1 / 512)
+})

@@ -24,7 +24,7 @@ export interface Bucket {
  * Quantiles of observations without storing them: values are counted in buckets of equal width inside each octave
  * [2^k, 2^(k+1)), as an HDR histogram does, but directly on the bits of the double, so that there is no unit to choose,
  * no range to overflow, and the same result on every machine. A quantile is off by at most 10^-significantDigits,
- * relative to the observation of that rank; zeros and the extremes are exact. Numbers below 0, such as the lateness of
+ * relative to the observation of that rank; zeros and the extremes are exact, and a quantile of integers is an integer. Numbers below 0, such as the lateness of
  * an early job, are counted by magnitude in separate buckets. `reset()`, which the end of the warm-up
  * calls, discards all observations.
  *
@@ -49,6 +49,8 @@ export class Quantiles {
   private negative: Quantiles | undefined = undefined
   private lowest = Infinity
   private highest = -Infinity
+  /** Whether all observations >= 0 are integers. */
+  private isWhole = true
 
   /** @param options.significantDigits 1..5, default 3. @throws RangeError for any other. */
   constructor(name: string, options: { readonly significantDigits?: number } = {}) {
@@ -78,6 +80,7 @@ export class Quantiles {
     }
     this.total++
     this.sum += x
+    if (this.isWhole && !Number.isInteger(x)) this.isWhole = false
     buffer[0] = x
     const bucket = (words[HIGH] as number) >> this.shift
     let index = bucket - this.base
@@ -142,7 +145,7 @@ export class Quantiles {
     let index = -1
     while (seen < rank) seen += this.counts[++index] as number
     const middle = (this.lowOf(index) + this.lowOf(index + 1)) / 2
-    return Math.min(this.highest, Math.max(this.lowest, middle))
+    return Math.min(this.highest, Math.max(this.lowest, this.isWhole ? Math.floor(middle) : middle))
   }
 
   /** Number of observations. */
@@ -197,6 +200,7 @@ export class Quantiles {
       const offset = other.base - this.base
       other.counts.forEach((count, i) => (this.counts[offset + i] = (this.counts[offset + i] as number) + count))
     }
+    this.isWhole &&= other.isWhole
     this.zeros += other.zeros
     this.total += other.total
     this.lowest = Math.min(this.lowest, other.lowest)
@@ -210,6 +214,7 @@ export class Quantiles {
     this.zeros = 0
     this.total = 0
     this.sum = 0
+    this.isWhole = true
     this.lowest = Infinity
     this.highest = -Infinity
   }

@@ -22,7 +22,14 @@ import { burstWarnings, rejectionWarnings, backlogWarnings } from './capacity/wa
 import { idleInSystem } from './parts/idle-in-system.ts'
 import type { Values } from '../contract/model/load.ts'
 import { overloads } from './capacity/overload.ts'
-import { jobTimes, slowTimes, steadyRate, timelessParameters, hasScript } from './capacity/time-scales.ts'
+import {
+  jobsFailAlone,
+  jobTimes,
+  slowTimes,
+  steadyRate,
+  timelessParameters,
+  hasScript,
+} from './capacity/time-scales.ts'
 import type { PartKind } from './parts/part.ts'
 import { addedTo, presetProblem } from './parts/presets.ts'
 import { isPulled } from './parts/pulled-queues.ts'
@@ -83,6 +90,7 @@ export function modelOfSystem(system: System, kinds: ReadonlyMap<string, PartKin
       scripted: (p, warmUp) => hasScript(parts, p, warmUp) || (hasCode(system) ? undefined : false),
       slow: oncePerPoint((p: Values) => (ends(p) ? [] : slowTimes(parts, p))),
       jobTimes: oncePerPoint((p: Values) => (ends(p) ? [] : jobTimes(flowGraph(parts, p), p))),
+      independent: oncePerPoint((p: Values) => !hasCode(system) && jobsFailAlone(parts, p)),
       steadyRate: oncePerPoint((p: Values) => steadyRate(flowGraph(parts, p), p)),
     },
     overloads: (p, horizon) => overloads(flowGraph(parts, p), p, horizon),

@@ -111,7 +111,7 @@ export interface Model<P extends Parameters = Parameters, M extends Metrics = Me
   overloads?(p: Resolved<P>, horizon?: number): readonly Overload[]
   /** Settings of a system that have no effect: see `idleSettings`. @param values canonical, of all parameters */
   idle?(values: Readonly<Record<string, PlainValue>>): readonly Idle[]
-  /** Names of the parameters of a system that say nothing of its time scales: see `looksOf`. @param values canonical, of all parameters */
+  /** Names of the parameters of a system that say nothing of its time scales: see `looks.ts`. @param values canonical, of all parameters */
   timeless?(values: Readonly<Record<string, PlainValue>>): readonly string[]
   /** Warnings about waits still in progress at the end of a run, for a model that knows more than the name of each queue. */
   ofWaits?(shown: Shown): readonly Remark[]

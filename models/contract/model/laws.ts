@@ -33,6 +33,11 @@ export interface Laws<P, Name extends string> extends Pace<P> {
    * expected to settle. Where this is undefined, their course has to tell.
    */
   scripted?(p: P, warmUp: number): boolean | undefined
+  /**
+   * Whether the trials of a share, such as calls that may fail, are independent of each other at these parameters. If the
+   * event never occurs, its bound then rests on their number alone. It is not used under faults of a network, or if a link is busy.
+   */
+  independent?(p: P, share: string): boolean
   /** Little's law: number = rate x time, all of the same customers. */
   readonly little?: readonly {
     /** Time-average number of customers at some place. */

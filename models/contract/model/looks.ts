@@ -1,55 +1,81 @@
-import { Counter, type Simulation, Tally } from '../../../engine/index.ts'
-import { largest } from '../values/extremes.ts'
+/**
+ * How many independent trials a run has had of an event that it never saw. `analysis/few-events.ts` makes a confidence
+ * bound of their sum. They are the fewest of three numbers:
+ * - the trials that were counted;
+ * - the length of the run over its slowest time scale, unless the model says that its trials are independent;
+ * - the hosts, if their latencies or sites are drawn once for the whole run.
+ */
+import { Counter, Quantiles, type Simulation, Tally } from '../../../engine/index.ts'
+import { largest, smallest } from '../values/extremes.ts'
 import type { Metric } from '../metrics/metric.ts'
-import type { Model } from './declaration.ts'
+import { declaredName } from '../metrics/levels.ts'
+import { type NetworkSettings, settingsOf } from '../network/keys.ts'
+import { hasNetwork } from '../network/stated.ts'
+import type { Model, Resolved } from './declaration.ts'
+import type { Parameters, PlainValue } from '../parameters/parameter.ts'
 import { relaxationTime } from '../run-length/open-queue.ts'
 import type { Window } from '../run-length/sufficient-window.ts'
 
+/** Below this utilisation, messages meet too seldom on a link for their fates to depend on each other. */
+const idleLink = 0.1
+
+/** A run that has ended. */
+interface Ended extends Window {
+  readonly sim: Simulation
+  /** The canonical parameters, and the resolved ones. */
+  readonly values: Readonly<Record<string, PlainValue>>
+  readonly p: Resolved<Parameters>
+  readonly responses: Readonly<Record<string, number | null>>
+}
+
+/** The "looks" of a run, its independent trials, and those of each share that has another number. Nothing if no share is 0 or 1. */
+export function looksIn(model: Model, run: Ended): { looks?: number; looksBy?: Record<string, number> } {
+  const { sim, p, responses } = run
+  const metricOf = (name: string): Metric => model.metrics[declaredName(name)]!
+  const unseen = Object.keys(responses).filter((name) => isNone(metricOf(name), responses[name]!))
+  if (unseen.length === 0) return {}
+  const looks = timeScalesIn(model, run)
+  const network = model.network !== undefined && hasNetwork(p) ? settingsOf(model.network, p) : undefined
+  const isBusy = ['network.maxUtilisation', 'network.maxAccessUtilisation'].some((name) => responses[name]! >= idleLink)
+  const couples = network !== undefined && (network.faults.length > 0 || isBusy)
+  const countOf = model.system === undefined ? countsOfModel(sim, responses) : countsOfParts(sim)
+  const drawn = network === undefined ? Infinity : drawsOf(network)
+  const looksOfShare = (name: string): number => {
+    const counted = countOf(name)
+    const isIndependent =
+      counted < Infinity &&
+      !couples &&
+      metricOf(name).kind !== 'utilisation' &&
+      model.laws?.independent?.(p, declaredName(name)) === true
+    return Math.max(1, Math.min(counted, drawn, isIndependent ? Infinity : looks))
+  }
+  const others = unseen.map((name) => [name, looksOfShare(name)] as const).filter(([, own]) => own !== looks)
+  return { looks, ...(others.length > 0 && { looksBy: Object.fromEntries(others) }) }
+}
+
 /** Whether a fraction is exactly 0 or 1: the run saw no event of one kind, so it shows no variance. */
-export function isNone({ unit, quantile, proportion }: Metric, value: number | null): boolean {
+function isNone({ unit, quantile, proportion }: Metric, value: number | null): boolean {
   return unit === '1' && quantile === undefined && proportion !== true && (value === 0 || value === 1)
 }
 
 /**
- * The "looks" of a run: its effective number of independent observations, at least 1, which is its length over its
- * slowest time scale. The slowest time is that of the model's `slow` times and queues, or else the longest among its
- * parameters, and in any case that between two arrivals.
- * @param timeless names of parameters that do not count
+ * The length of a run over its slowest time scale, at least 1. The slowest time is that of the model's `slow` times and
+ * queues, or else the longest among its parameters, and in any case its `jobTimes` and that between two arrivals.
  */
-export function looksOf(
-  { laws, parameters }: Model,
-  p: Readonly<Record<string, unknown>>,
-  { warmUp, horizon }: Window,
-  timeless: readonly string[] = [],
-): number {
+function timeScalesIn({ laws, parameters, timeless }: Model, { p, values, warmUp, horizon }: Ended): number {
   // One that ends by itself is a single observation.
-  if (horizon === Infinity || laws?.ends?.(p as never) === true) return 1
-  const slow = laws?.slow?.(p as never).map(({ lasts }) => lasts)
-  const [names, ignored] = [Object.keys(parameters), new Set(timeless)]
+  if (horizon === Infinity || laws?.ends?.(p) === true) return 1
+  const slow = laws?.slow?.(p).map(({ lasts }) => lasts)
+  const [names, ignored] = [Object.keys(parameters), new Set(timeless?.(values))]
   const inUnit = (unit: string): number[] =>
     names.filter((name) => parameters[name]!.unit === unit && !ignored.has(name)).map((name) => meanOf(p[name]))
   const times = [
     ...(slow === undefined || slow.length === 0 ? inUnit('s') : slow),
-    relaxationTime(laws?.queues?.(p as never) ?? []) ?? 0,
+    ...(laws?.jobTimes?.(p) ?? []).map(({ lasts }) => lasts),
+    relaxationTime(laws?.queues?.(p) ?? []) ?? 0,
     ...inUnit('1/s').map((rate) => 1 / rate),
   ].filter((time) => time > 0 && time < Infinity)
   return times.length === 0 ? 1 : Math.max(1, (horizon - warmUp) / largest(times))
-}
-
-/**
- * The shares of a system that rest on fewer jobs than the run has independent observations, each with that number: those of a rare
- * class, or of a part that is seldom called. The jobs of `clients.pay.success` are the most that a statistic `clients.pay.*` has counted.
- */
-export function fewerLooks({ monitors }: Simulation, shares: readonly string[], looks: number): Record<string, number> {
-  const ownerOf = (name: string): string => name.slice(0, name.lastIndexOf('.'))
-  const jobs = new Map<string, number>()
-  for (const monitor of monitors) {
-    if (!(monitor instanceof Counter || monitor instanceof Tally)) continue
-    const owner = ownerOf(monitor.name)
-    jobs.set(owner, Math.max(jobs.get(owner) ?? 1, monitor.count))
-  }
-  const counted = shares.map((name) => [name, jobs.get(ownerOf(name)) ?? Infinity] as const)
-  return Object.fromEntries(counted.filter(([, count]) => count < looks))
 }
 
 /** Of a number, a distribution or an arrival pattern; NaN of anything else. */
@@ -57,4 +83,46 @@ function meanOf(value: unknown): number {
   if (typeof value === 'number') return value
   const { mean, rate } = (value ?? {}) as { mean?: unknown; rate?: unknown }
   return Number(mean ?? rate ?? NaN)
+}
+
+/** The trials that were counted of a share; Infinity if that is not known. */
+type CountOf = (share: string) => number
+
+/**
+ * A share that is the mean of a tally has as many trials as that. Of any other, the denominator is not known, and so the
+ * smallest of the model's counts is taken. The statistics of resources and of the network have a dot in their names.
+ */
+function countsOfModel({ monitors }: Simulation, responses: Ended['responses']): CountOf {
+  const all = monitors.filter(
+    (one): one is Tally | Counter | Quantiles =>
+      (one instanceof Tally || one instanceof Counter || one instanceof Quantiles) && one.count >= 1,
+  )
+  const own = all.filter(({ name }) => !name.includes('.'))
+  return (share) => {
+    const tallies = own.filter((one) => one instanceof Tally && one.mean === responses[share])
+    const named = tallies.filter(({ name }) => name === share)
+    const likeliest = [named, tallies, own].find((some) => some.length > 0) ?? all
+    return smallest(likeliest.map(({ count }) => count))
+  }
+}
+
+/** The trials of `clients.pay.success` are the count of `clients.pay.ended` or `.calls`, or else the largest of any `clients.pay.*`. */
+function countsOfParts({ monitors }: Simulation): CountOf {
+  const ownerOf = (name: string): string => name.slice(0, name.lastIndexOf('.'))
+  const [most, ended] = [new Map<string, number>(), new Map<string, number>()]
+  for (const monitor of monitors) {
+    if (!(monitor instanceof Counter || monitor instanceof Tally)) continue
+    const owner = ownerOf(monitor.name)
+    most.set(owner, Math.max(most.get(owner) ?? 1, monitor.count))
+    if (/\.(?:ended|calls)$/.test(monitor.name)) ended.set(owner, Math.max(ended.get(owner) ?? 1, monitor.count))
+  }
+  return (share) => ended.get(ownerOf(share)) ?? most.get(ownerOf(share)) ?? Infinity
+}
+
+/** The independent draws that decide how far apart the hosts are for a whole run; Infinity if nothing is drawn. */
+function drawsOf({ latency, sites, roles }: NetworkSettings): number {
+  const used = roles.filter(({ count }) => count > 0)
+  if (latency !== undefined) return latency.variance === 0 ? Infinity : largest(used.map(({ count }) => count))
+  const placed = sites.names.length === 1 ? [] : used.filter(({ place }) => place === 'random')
+  return smallest(placed.map(({ count }) => count))
 }

@@ -33,7 +33,7 @@ export function withNetwork(model: Model): Model {
       'network.queue': { 'network.level': 'packets' },
     },
     ...(theory && { theory: Object.fromEntries(formulas) }),
-    ...(always && { always: (p) => (hasNetwork(p) ? {} : always(p)) }),
+    always: (p) => (hasNetwork(p) ? (canDrop(p) ? {} : { 'network.drops': 0 }) : (always?.(p) ?? {})),
     laws: { ...laws, scripted: (p, warmUp) => isDisturbed(p, warmUp) || laws?.scripted?.(p, warmUp) },
     check: (p) => networkProblem(use, parameters, p) ?? check?.(p),
     build(sim, p) {
@@ -45,6 +45,9 @@ export function withNetwork(model: Model): Model {
     },
   }
 }
+
+const canDrop = (p: Values): boolean =>
+  p['network.loss'] !== 0 || (p['network.faults'] as readonly unknown[]).length > 0 || p['network.level'] === 'packets'
 
 /** A model that has faults of its own and their `intensity` applies that to the faults of its network too. */
 const intensityOf = ({ faults, intensity }: Values): number =>

@@ -24,7 +24,13 @@ import { arrivals, type Law, type Simulation, type Tally } from '../../../engine
 import { hasNetwork } from '../../contract/network/stated.ts'
 import { defineModel, type ModelNetwork } from '../../definition.ts'
 import { observationsOf, quantileOfCounts, quantileOfSorted } from '../../shared/formulas/quantile.ts'
-import { anyoneAlive, failureProblem, livingNodes, presentAtStart } from '../../shared/overlay/membership.ts'
+import {
+  anyoneAlive,
+  failureProblem,
+  livingNodes,
+  lookupsFailAlone,
+  presentAtStart,
+} from '../../shared/overlay/membership.ts'
 import { Messenger } from '../../shared/overlay/messages.ts'
 import { observe, runningMetrics, stretch } from '../../shared/overlay/metrics.ts'
 import { Outcomes } from '../../shared/overlay/outcomes.ts'
@@ -198,6 +204,7 @@ export default defineModel({
     keysMax: theory.keysMax,
     keylessShare: theory.keylessShare,
   },
+  laws: { independent: (p, share) => p.churnRate === 0 && lookupsFailAlone(p, share) },
   seenByClients: ['meanLatency', 'p50Latency', 'p90Latency', 'p99Latency', 'failedShare', 'lostShare'],
   run: { horizon: Infinity, replications: 10 },
   check(p) {

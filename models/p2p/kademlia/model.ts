@@ -2,7 +2,13 @@ import type { Simulation } from '../../../engine/index.ts'
 import { hasNetwork } from '../../contract/network/stated.ts'
 import { defineModel, type ModelNetwork } from '../../definition.ts'
 import { randomId } from '../../shared/overlay/identifiers.ts'
-import { failures, livingNodes, noneIfAllLive, presentAtStart } from '../../shared/overlay/membership.ts'
+import {
+  failures,
+  livingNodes,
+  lookupsFailAlone,
+  noneIfAllLive,
+  presentAtStart,
+} from '../../shared/overlay/membership.ts'
 import { Messenger } from '../../shared/overlay/messages.ts'
 import { observe, runningMetrics, stretch } from '../../shared/overlay/metrics.ts'
 import { Outcomes } from '../../shared/overlay/outcomes.ts'
@@ -77,6 +83,7 @@ export default defineModel({
     lookupBandwidth: theory.lookupBandwidth,
     livingNodes,
   },
+  laws: { independent: lookupsFailAlone },
   run: { horizon: Infinity, replications: 10 },
   check: (p) =>
     protocolProblem(p) ??

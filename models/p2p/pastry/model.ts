@@ -1,6 +1,6 @@
 import type { Simulation } from '../../../engine/index.ts'
 import { defineModel } from '../../definition.ts'
-import { livingNodes, noneIfAllLive, presentAtStart } from '../../shared/overlay/membership.ts'
+import { livingNodes, lookupsFailAlone, noneIfAllLive, presentAtStart } from '../../shared/overlay/membership.ts'
 import { observe, runningMetrics, watchEntries } from '../../shared/overlay/metrics.ts'
 import { Outcomes } from '../../shared/overlay/outcomes.ts'
 import { protocolProblem, runAtRest, runProtocol } from '../../shared/overlay/runs.ts'
@@ -81,6 +81,7 @@ export default defineModel({
     deadLeafShare: theory.deadLeafShare,
     livingNodes,
   },
+  laws: { independent: lookupsFailAlone },
   run: { horizon: Infinity, replications: 10 },
   check(p) {
     if (p.leafSet % 2 !== 0) return `leafSet = ${p.leafSet}: expected an even number, half of it on either side.`

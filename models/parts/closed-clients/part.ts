@@ -59,6 +59,7 @@ export default definePart({
   looksAt: (p) => keyOfPrefix(p),
   signs: clientSigns,
   // Clients without think time are meant to saturate the system.
+  failsAlone: () => true,
   flow(p) {
     const { number, think } = p
     const changing = typeof number === 'number' ? {} : { numbers: number.clients }

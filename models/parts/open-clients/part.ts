@@ -63,6 +63,7 @@ export default definePart({
   byClass: byClassOfClients,
   looksAt: (p) => keyOfPrefix(p),
   signs: clientSigns,
+  failsAlone: () => true,
   flow: (p) => ({ begins: p.pace * p.rate.rate, pattern: p.rate.times(p.pace), ...tokensSent(p) }),
   calls: 'required',
   isCalled: false,

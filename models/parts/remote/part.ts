@@ -113,6 +113,7 @@ export default definePart({
     ...(bandwidth === Infinity && { utilisation: 0 }),
     ...(loss === 0 && !hasFaults && { lost: 0 }),
   }),
+  failsAlone: ({ bandwidth }) => bandwidth === Infinity,
   flow: ({ latency, loss }) => ({ work: 2 * latency.mean, passes: 1 - loss }),
   calls: 'required',
   suffers: ['loss'],

@@ -87,6 +87,9 @@ export default definePart({
   dependsOn,
   looksAt: ({ retriesWrites }) => (retriesWrites ? {} : { write: true }),
   always: ({ timeout, deadline }) => (timeout === Infinity && deadline === Infinity ? { timedOut: 0 } : {}),
+  failsAlone: (p, hasQueues) =>
+    [p.budget, p.concurrentRetries, p.quota, p.maxTokens].every((limit) => limit === Infinity) &&
+    (!hasQueues || Math.min(p.timeout, p.deadline) === Infinity),
   signs: { tries: { timesUsual: 1.3, says: 'retries increase' } },
   // Work that is cancelled is not done.
   flow: ({ timeout, cancels }) => ({ patience: timeout, isLimited: timeout < Infinity && cancels !== 'nothing' }),

@@ -78,6 +78,7 @@ const plain = definePart({
     whenFull: [{ queueLimit: { not: 'unlimited' } }, { room: { not: 'unlimited' } }],
   },
   looksAt,
+  failsAlone: (p) => roomOf(p) === Infinity && p.crowding === 0,
   signs: { utilisation: { above: 0.98, says: 'all servers are busy' } },
   places: 'servers',
   flow: (p) => flow(p),
@@ -103,6 +104,7 @@ export default {
       ...declareEndpoints(given, stated),
       dependsOn: { ...plain.dependsOn, ...cpuDependsOn },
       signs: cpuSigns,
+      failsAlone: () => false,
       check: (p, called) => extensionProblem(p as Settings) ?? check(p as Settings, called),
       flow(p) {
         const own = flow(p as Settings, serviceTimes(p))

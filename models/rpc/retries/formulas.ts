@@ -1,4 +1,5 @@
 import { type Law, math } from '../../../engine/index.ts'
+import { hasNetwork } from '../../contract/network/stated.ts'
 import { isConstant } from '../../contract/values/durations.ts'
 import { largest } from '../../contract/values/extremes.ts'
 import { recognisesDuplicates, type Settings } from './parameters.ts'
@@ -28,6 +29,14 @@ function isUndisturbed(p: Settings): boolean {
   if (scheduleOf(p) === undefined || !serversSuffice(p)) return false
   if (p.load === 'open' && largest(linkLoads(p)) > 0.5) return false
   return slowestAnswer(p) < p.timeout
+}
+
+/** Whether calls share nothing that could make one fail: no outage, no budget of retries, and no queue in which time can run out. */
+export function callsFailAlone(p: Settings): boolean {
+  const sharesBudget = p.retryBudget < Infinity || p.maxTokens < Infinity || p.breakerFailures > 0
+  if (p.outageLength > 0 || sharesBudget) return false
+  const hasQueue = p.servers > 0 || (p.bandwidth > 0 && !hasNetwork(p))
+  return !hasQueue || (!hasNetwork(p) && isUndisturbed(p))
 }
 
 /** Whether a call may be abandoned before its attempts are exhausted. */

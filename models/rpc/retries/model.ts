@@ -26,7 +26,7 @@ import { makeServer, makeTable } from './server.ts'
 import { openLedger } from './ledger.ts'
 import { dependsOn, limit, parameterProblem, parameters, recognisesDuplicates, type Settings } from './parameters.ts'
 import { onLinks, onNetwork } from './wires.ts'
-import { formulas } from './formulas.ts'
+import { callsFailAlone, formulas } from './formulas.ts'
 
 export default defineModel({
   name: 'rpc/retries',
@@ -167,7 +167,7 @@ export default defineModel({
     },
   },
   theory: formulas,
-  laws: { slow: (p) => [goneAfter('the retention time of records', p.retention)] },
+  laws: { slow: (p) => [goneAfter('the retention time of records', p.retention)], independent: callsFailAlone },
   seenByClients: ['success', 'goodput', 'meanLatency', 'p99Latency'],
   run: { warmUp: 20, horizon: 220, replications: 10 },
   check: parameterProblem,

@@ -49,6 +49,12 @@ export function noneIfAllLive(p: RunningParameters): 0 | undefined {
   return failedNodes(p) === 0 && !changing(p) ? 0 : undefined
 }
 
+/** See `Laws.independent`. Lookups share nothing but the tables, so they fail independently if those are complete and never change. */
+export function lookupsFailAlone(p: RunningParameters, share: string): boolean {
+  const isOfLookups = ['failedShare', 'wrongShare', 'unansweredShare', 'lostShare', 'network.drops'].includes(share)
+  return isOfLookups && p.protocol !== 'running' && failedNodes(p) === 0
+}
+
 /** 1 for each node that has failed, each equally likely. */
 export function failures(sim: Simulation, p: FailureParameters): Uint8Array {
   const failed = new Uint8Array(p.nodes)

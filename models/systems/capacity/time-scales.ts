@@ -216,6 +216,23 @@ export function hasScript(parts: readonly SystemPart[], p: Values, after: number
   return activeFaults(p).faults.some(isTimed) || parts.some((part) => part.kind.stops?.(ownValues(part, p)) === true)
 }
 
+/** Whether the jobs of a system fail independently: every part says so, and its faults only toss a coin for each job, all the time. */
+export function jobsFailAlone(parts: readonly SystemPart[], p: Values): boolean {
+  const isCoin = (fault: PartFault): boolean =>
+    (fault.kind === 'fail' || fault.kind === 'loss') &&
+    !fault.at &&
+    (fault.for ?? fault.every ?? fault.pick) === undefined
+  const hasQueues = [...flowGraph(parts, p).values()].some(({ flow }) => (flow.places ?? Infinity) < Infinity)
+  return (
+    activeFaults(p).faults.every(isCoin) &&
+    parts.every((part) =>
+      [{}, ...Object.values(valuesByClass(part, p))].every(
+        (ofClass) => part.kind.failsAlone?.({ ...ownValues(part, p), ...ofClass }, hasQueues) === true,
+      ),
+    )
+  )
+}
+
 /**
  * The parameters that set no time scale of a system: those without effect, such as the `keepAlive` of a pool that never
  * grows, and the rates of parts other than clients, which are limits.

@@ -128,6 +128,11 @@ export interface PartKind<P extends Parameters = Parameters, M extends Metrics =
    * @param around what other parts of the system may do to it
    */
   always?(p: Resolved<P>, hasFaults: boolean, around: Around): { readonly [K in keyof M]?: 0 | 1 }
+  /**
+   * Whether a job fails here, if at all, whatever becomes of the others: see `Laws.independent`. Default: not known.
+   * @param hasQueues whether a job may have to wait for others anywhere in the system
+   */
+  failsAlone?(p: Resolved<P>, hasQueues: boolean): boolean
   /** See `Model.signs`. */
   readonly signs?: Signs<keyof M & string>
   /**
