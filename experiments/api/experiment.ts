@@ -1,6 +1,7 @@
 import { checkOptions, type OptionNames } from '../../engine/index.ts'
 import type { RunRecord } from '../../analysis/record.ts'
 import type { Metrics } from '../../models/contract/metrics/metric.ts'
+import type { NetworkParameter, WithNetwork } from '../../models/contract/model/names.ts'
 import type { Parameters, PlainValue } from '../../models/contract/parameters/parameter.ts'
 import type { PassedPolicy } from '../../models/contract/policy/policy.ts'
 import type { Model } from '../../models/definition.ts'
@@ -32,9 +33,31 @@ export type StudyObject<P extends Parameters = Parameters, M extends Metrics = M
   'title'
 > & { readonly title?: string }
 
+/**
+ * What a study can vary: a parameter of its model, of a policy or of a network. One that has expressions or variants
+ * can vary other names too.
+ */
+type FactorName<Name extends string, Key> = Key extends 'derive' | 'where' | 'variants'
+  ? string
+  : Name | `${Name}.${string}` | NetworkParameter
+
+/**
+ * A study whose factors the compiler checks. It infers `Name`, the parameters of the model, and `Key`, the keys that the
+ * study has. `Name` is `string` where `P` is generic, whereas `keyof P` would refuse every factor there.
+ */
+export type CheckedStudy<
+  P extends Parameters,
+  M extends Metrics,
+  Name extends string,
+  Key extends keyof StudyObject,
+> = Omit<StudyObject<P, M>, 'vary'> & {
+  readonly model?: string | { readonly parameters: { readonly [K in Name]?: unknown } }
+  readonly vary?: NoInfer<{ readonly [K in FactorName<Name, Key>]?: unknown }> | undefined
+} & { readonly [K in Key]?: unknown }
+
 /** Options of `replicate`; the model supplies the defaults. */
 export interface ReplicateOptions<P extends Parameters = Parameters> extends Options {
-  readonly parameters?: { readonly [K in keyof P]?: PlainValue | PassedPolicy<P[K]> }
+  readonly parameters?: WithNetwork<{ readonly [K in keyof P]?: PlainValue | PassedPolicy<P[K]> }, PlainValue>
   readonly replications?: number
   readonly seed?: string
   /** Seconds, or text such as `2min`. */

@@ -5,7 +5,7 @@
 import { checkOptions } from '../../engine/index.ts'
 import type { Metrics } from '../../models/contract/metrics/metric.ts'
 import type { Parameters } from '../../models/contract/parameters/parameter.ts'
-import type { MetricName } from '../../models/contract/metrics/percentiles.ts'
+import type { MetricName } from '../../models/contract/model/names.ts'
 import type { Model } from '../../models/definition.ts'
 import { recordOf } from '../run/executor/execute-run.ts'
 import type { Executor } from '../run/executor/executor.ts'
@@ -16,6 +16,7 @@ import type { Study } from '../study/study.ts'
 import { holding, studyOfObject, withNamedPolicies } from '../study/study-object.ts'
 import { validate as validateNames, type ClaimResult } from '../checks/validate/validate.ts'
 import {
+  type CheckedStudy,
   checkSweep,
   experiment,
   experimentOfVariants,
@@ -60,10 +61,12 @@ export async function loadModel(nameOrPath: string): Promise<Model> {
  * results.estimate('meanWait', { servers: 4 }) // { estimate, low, high, ... }
  * @throws when the study cannot be used, or the signal stopped it
  */
-export async function sweep<P extends Parameters, M extends Metrics>(
-  given: string | StudyObject<P, M>,
-  options: Options = {},
-): Promise<Results<MetricName<M>>> {
+export async function sweep<
+  P extends Parameters,
+  M extends Metrics,
+  Name extends string = string,
+  Key extends keyof StudyObject = keyof StudyObject,
+>(given: string | CheckedStudy<P, M, Name, Key>, options: Options = {}): Promise<Results<MetricName<M>>> {
   const { jobs = 1 } = options
   checkSweep(options, typeof given === 'object' && modelsIn(given).length > 0)
   if (jobs > 1 && typeof given === 'object' && withNamedPolicies(given)[1].size > 0)

@@ -4,7 +4,7 @@
  */
 import type { Metrics } from '../../models/contract/metrics/metric.ts'
 import type { Parameters } from '../../models/contract/parameters/parameter.ts'
-import type { MetricName } from '../../models/contract/metrics/percentiles.ts'
+import type { MetricName } from '../../models/contract/model/names.ts'
 import type { Model } from '../../models/definition.ts'
 import { failedRun, runSpec } from '../run/executor/run-spec.ts'
 import { holding, studyOfObject } from '../study/study-object.ts'

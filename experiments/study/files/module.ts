@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url'
 import type { Metrics } from '../../../models/contract/metrics/metric.ts'
 import type { Model } from '../../../models/contract/model/declaration.ts'
 import type { Parameters } from '../../../models/contract/parameters/parameter.ts'
-import type { MetricName } from '../../../models/contract/metrics/percentiles.ts'
+import type { MetricName, WithNetwork } from '../../../models/contract/model/names.ts'
 import type { PassedPolicy } from '../../../models/contract/policy/policy.ts'
 import { withNamedPolicies } from '../study-object.ts'
 import { importProgram } from '../../../models/catalogue/import-program.ts'
@@ -43,6 +43,8 @@ export function defineStudy<P extends Parameters, M extends Metrics>(study: Stud
 /** The keys of a variant. Its `model` may be an object, and null removes a shared key. */
 type VariantOf = { readonly [K in (typeof variantKeys)[number]]?: unknown } | null
 
+type FixedValue = NonNullable<StudyInput['fix']>[string]
+
 /** The keys of a study. Given the model object instead of its name, editors complete parameters and metrics. */
 export type StudyOf<P extends Parameters, M extends Metrics> = Omit<
   StudyInput,
@@ -52,7 +54,7 @@ export type StudyOf<P extends Parameters, M extends Metrics> = Omit<
   readonly variants?: Readonly<Record<string, VariantOf>> | undefined
   /** Name, path of a file, or a model that lies in `models/` of the project; none where there is a `system`. */
   readonly model?: string | Model<P, M>
-  readonly fix?: { readonly [K in keyof P]?: NonNullable<StudyInput['fix']>[string] | PassedPolicy<P[K]> } | undefined
+  readonly fix?: WithNetwork<{ readonly [K in keyof P]?: FixedValue | PassedPolicy<P[K]> }, FixedValue> | undefined
   readonly measure?: readonly MetricName<M>[] | undefined
 }
 

@@ -9,9 +9,6 @@ export interface FurtherPercentile {
   readonly quantile: number
 }
 
-/** The name of a metric: a declared one, or another percentile in place of a declared one. */
-export type MetricName<M extends Metrics> = (keyof M & string) | `${string}${'p' | 'P'}${number}${string}`
-
 /** The number of a declared percentile: `99` of `clients.p99Latency` or `latencyP99`. The names of parts and classes do not count. */
 const declaredNumber = /(?<=(?:^|\.)p|[a-z]P)\d+(?:\.\d+)?(?=(?:[A-Z][a-zA-Z0-9]*)?$)/
 

@@ -6,6 +6,7 @@
  * - During it: `spectator.ts` has what a model shows to an observer, such as the explorer.
  * - After it: `responses.ts` checks what the model returned, `laws.ts` tests operational laws such as Little's, and
  *   `looks.ts` counts the independent observations.
+ * `names.ts` has the types of the names that a program uses for parameters and metrics.
  * `description.ts` (a system as data) and `load.ts` (flows and overloads) are here because `Model` refers to them. The
  * code that builds and analyses systems is in `models/systems/`.
  * @module
