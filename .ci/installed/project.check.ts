@@ -11,6 +11,7 @@ import {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { parse } from 'yaml'
 import { runCodeHash } from '../../experiments/run/store/code-hash.ts'
 import { does as doesIn, expectReadmeToWork, root } from './shell.ts'
 
@@ -19,16 +20,20 @@ import { does as doesIn, expectReadmeToWork, root } from './shell.ts'
 const place = mkdtempSync(join(tmpdir(), 'meanwhile-project-'))
 const project = join(place, 'project')
 const does = (command: string, cwd = project): string => doesIn(command, cwd)
+const packed = process.env['MEANWHILE_PACKED'] ?? place
+
+function startProject(folder: string): void {
+  const tarball = readdirSync(packed).find((name) => name.endsWith('.tgz'))!
+  mkdirSync(folder)
+  does('npm init -y', folder)
+  does(`npm install '${join(packed, tarball)}'`, folder)
+  does('npx meanwhile init --model shop/till', folder)
+}
 
 beforeAll(() => {
-  mkdirSync(project)
   // Packing builds the checkout anew, so CI does it before the tests that run beside these.
-  const packed = process.env['MEANWHILE_PACKED'] ?? place
   if (packed === place) does(`npm pack --pack-destination '${place}'`, root)
-  const tarball = readdirSync(packed).find((name) => name.endsWith('.tgz'))!
-  does('npm init -y')
-  does(`npm install '${join(packed, tarball)}'`)
-  does('npx meanwhile init --model shop/till')
+  startProject(project)
 })
 afterAll(() => rmSync(place, { recursive: true, force: true }))
 
@@ -93,6 +98,36 @@ it('runs, validates and tests its first model, and gets another', () => {
   does('npm test')
   does('npx meanwhile new model shop/door')
   expect(does('npx meanwhile list')).toMatch(/^shop\/door /m)
+})
+
+it('has a workflow that passes, and that fails for a misspelt name or a longer wait', () => {
+  const folder = join(place, 'checked')
+  startProject(folder)
+  const commit = 'git add -A && git -c user.name=Test -c user.email=test@example.org commit -qm change'
+  does(`npm install && git init -q && ${commit}`, folder)
+  const { jobs } = parse(readFileSync(join(folder, '.github/workflows/meanwhile.yml'), 'utf8')) as {
+    jobs: { check: { steps: { run?: string }[] } }
+  }
+  const commands = jobs.check.steps.flatMap(({ run }) => run ?? [])
+  const gate = commands.at(-1)!
+  const model = join(folder, 'models/shop/till/model.ts')
+  const original = readFileSync(model, 'utf8')
+  const commitModel = (from: string, to: string): void => {
+    writeFileSync(model, original.replace(from, to))
+    does(commit, folder)
+  }
+  commitModel('delay(p.serviceTime)', 'delay(0.9 * p.serviceTime)')
+  expect(commands.map((command) => does(command, folder)).at(-1)).toContain('NO-WORSE')
+  commitModel('delay(p.serviceTime)', 'delay(1.05 * p.serviceTime)')
+  expect(does(`(${gate}); echo "exit $?"`, folder)).toContain('exit 3')
+  commitModel('server.busy', 'server.bussy')
+  writeFileSync(
+    join(folder, 'program.ts'),
+    `import { simulate } from 'meanwhile/experiments'
+import model from './models/shop/till/model.ts'
+console.log(simulate(model).responses.meanWiat)`,
+  )
+  expect(does('! npm run types', folder)).toMatch(/model\.ts.*'bussy'[^]*program\.ts.*'meanWiat'/)
 })
 
 it('has docs and the schema of studies beside the code', () => {

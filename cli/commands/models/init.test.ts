@@ -15,7 +15,10 @@ afterAll(() => copy.remove())
 
 describe('a new project', () => {
   it('has a model that compiles, and keeps what is in its package.json', () => {
-    copy.write('shop/package.json', '{ "name": "shop", "scripts": { "test": "mine" }, "license": "MIT" }')
+    copy.write(
+      'shop/package.json',
+      JSON.stringify({ name: 'shop', scripts: { test: 'mine' }, license: 'MIT', devDependencies: { typescript: '5' } }),
+    )
     const { code, out, err } = copy.run('init', 'shop', '--model', 'shop/till')
     expect([code, err]).toEqual([0, ''])
     expect(out).toContain('shop/models/shop/till/model.ts\n')
@@ -23,7 +26,8 @@ describe('a new project', () => {
       name: 'shop',
       license: 'MIT',
       type: 'module',
-      scripts: { start: 'meanwhile sweep studies/shop-till.yaml', test: 'mine' },
+      scripts: { start: 'meanwhile sweep studies/shop-till.yaml', types: 'tsc --noEmit', test: 'mine' },
+      devDependencies: { typescript: '5', '@types/node': expect.stringMatching(/^\^\d/) },
     })
     // What an installation has there.
     const tsc = join(packageRoot, 'node_modules', 'typescript', 'bin', 'tsc')
@@ -45,6 +49,15 @@ describe('a new project', () => {
     const main = join(copy.folder, '..', 'dist', 'cli', 'main.js')
     spawnSync(process.execPath, [main, 'lint', 'studies/shop-till.yaml'], { cwd: file('shop') })
     expect(schema()).toContain('"scanTime"')
+  })
+
+  it('keeps the settings, the workflow and the scripts that are there', () => {
+    const own = ['own/tsconfig.json', 'own/.github/workflows/meanwhile.yml']
+    for (const path of own) copy.write(path, 'mine')
+    copy.write('own/package.json', '{ "scripts": { "types": "mine" } }')
+    expect(copy.run('init', 'own').code).toBe(0)
+    for (const path of own) expect(readFileSync(file(path), 'utf8')).toBe('mine')
+    expect(readFileSync(file('own/package.json'), 'utf8')).toContain('"types": "mine"')
   })
 
   it('is not written over one that is there', () => {

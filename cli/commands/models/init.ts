@@ -11,7 +11,9 @@ export function addInit(program: Command): void {
     .command('init')
     .argument('[folder]', 'project folder; created if it does not exist', '.')
     .option('--model <area/name>', "name of the project's first model", 'my/queue')
-    .description('create a project with a model, its validation claims, a study, a test and editor settings')
+    .description(
+      'create a project with a model, its validation claims, a study, a test, a CI workflow and editor settings',
+    )
     .examples([['meanwhile init shop --model shop/checkout', 'create a project in the folder shop']])
     .action(init)
 }
@@ -24,23 +26,43 @@ async function init(given: string, { model }: { model: string }): Promise<void> 
   if (folder === packageRoot) throw new Error("This is Meanwhile's own folder: choose another, such as ../my-project.")
   const file = join(folder, 'package.json')
   const before: Package = existsSync(file) ? readPackage(file) : { private: true }
-  const settings = Object.entries(projectSettings).flatMap(([path, text]) =>
+  const study = `studies/${model.replace('/', '-')}.yaml`
+  const settings = Object.entries(projectSettings(study)).flatMap(([path, text]) =>
     existsSync(join(folder, path)) ? [] : [{ path, text }],
   )
   const written = writeNew(folder, [...projectSkeleton(model), ...settings])
-  const study = `studies/${model.replace('/', '-')}.yaml`
-  const scripts = { start: `meanwhile sweep ${study}`, validate: `meanwhile validate ${model}`, test: 'node --test' }
+  const scripts = {
+    start: `meanwhile sweep ${study}`,
+    validate: `meanwhile validate ${model}`,
+    types: 'tsc --noEmit',
+    test: 'node --test',
+  }
   // What npm init writes in place of a test only says that there is none.
   const own = Object.entries(before.scripts ?? {}).filter(([, command]) => !command.includes('no test specified'))
   const isThere = canResolve(createRequire(file))
   const dependencies = isThere ? before.dependencies : { ...before.dependencies, meanwhile: `file:${packageRoot}` }
-  const after = { ...before, type: 'module', scripts: { ...scripts, ...Object.fromEntries(own) }, dependencies }
+  const tools = missingTools(before)
+  const devDependencies = { ...before.devDependencies, ...Object.fromEntries(tools) }
+  const after = {
+    ...before,
+    type: 'module',
+    scripts: { ...scripts, ...Object.fromEntries(own) },
+    dependencies,
+    devDependencies,
+  }
   writeFileSync(file, `${JSON.stringify(after, undefined, 2)}\n`)
   await writeSchema(folder)
   const changed = [file, join(folder, schemaFile)].map((path) => relative(process.cwd(), path))
   print([...changed, ...written].join('\n'))
-  const first = [...(given === '.' ? [] : [`cd ${given}`]), ...(isThere ? [] : ['npm install'])]
-  print(`\nNext: ${[...first, 'npm start', 'npm test'].join(' && ')}`)
+  const first = [...(given === '.' ? [] : [`cd ${given}`]), ...(isThere && tools.length === 0 ? [] : ['npm install'])]
+  print(`\nNext: ${[...first, 'npm start', 'npm run types', 'npm test'].join(' && ')}`)
+}
+
+/** The packages that the type check needs and the project lacks, in the versions that Meanwhile is checked with. */
+function missingTools({ dependencies, devDependencies }: Package): [name: string, version: string][] {
+  const ours = readPackage(join(packageRoot, 'package.json')).devDependencies!
+  const listed = { ...dependencies, ...devDependencies }
+  return ['@types/node', 'typescript'].filter((name) => !(name in listed)).map((name) => [name, `^${ours[name]}`])
 }
 
 /** @throws when it is not the text of a package */
@@ -56,6 +78,7 @@ interface Package {
   readonly private?: boolean
   readonly scripts?: Readonly<Record<string, string>>
   readonly dependencies?: Readonly<Record<string, string>>
+  readonly devDependencies?: Readonly<Record<string, string>>
 }
 
 function canResolve(require: NodeJS.Require): boolean {
@@ -67,19 +90,20 @@ function canResolve(require: NodeJS.Require): boolean {
   }
 }
 
-const projectSettings: Readonly<Record<string, string>> = {
+const projectSettings = (study: string): Readonly<Record<string, string>> => ({
   'tsconfig.json': `{
   "compilerOptions": {
     "target": "es2022",
     "lib": ["es2023", "esnext.disposable"],
     "module": "nodenext",
-    "types": [],
+    "types": ["node"],
     "strict": true,
+    "noPropertyAccessFromIndexSignature": true,
     "noEmit": true,
     "allowImportingTsExtensions": true,
     "skipLibCheck": true
   },
-  "include": ["models"]
+  "exclude": ["node_modules", "results"]
 }
 `,
   '.vscode/settings.json': `{
@@ -87,4 +111,34 @@ const projectSettings: Readonly<Record<string, string>> = {
 }
 `,
   '.gitignore': 'node_modules/\nresults/\n',
-}
+  '.github/workflows/meanwhile.yml': `name: Meanwhile
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+jobs:
+  check:
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v4
+        with: { fetch-depth: 2 }
+      - uses: actions/setup-node@v4
+        with: { node-version: 22 }
+      - run: npm ci
+      - run: npm run types
+      - run: npm test
+      # HEAD^ is the base of the pull request. A study that the pull request adds has no baseline.
+      - name: Check that the results are no worse
+        if: github.event_name == 'pull_request'
+        run: |
+          study=${study}
+          if git diff --quiet --diff-filter=A HEAD^ -- "$study"; then
+            npx meanwhile compare HEAD^ . --study "$study" --one-sided --within 5%
+          fi
+`,
+})
