@@ -128,7 +128,7 @@ export function* simulateInStretches(
     look?.(sim, queues.longest)
   })
   begins?.(sim)
-  beginChecks(resolved)
+  beginChecks(resolved, model.parameters)
   let read: (() => Given) | undefined
   const runUntil = function* (end: number): Generator<void, StopReason, void> {
     for (;;) {

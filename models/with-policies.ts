@@ -7,6 +7,7 @@
 import type { Counter, Quantiles, Simulation, Tally } from '../engine/index.ts'
 import { DefinitionError, defineModel } from './definition.ts'
 import type { Metric } from './contract/metrics/metric.ts'
+import { onRunEnd } from './contract/metrics/run-end.ts'
 import type { Model, Resolved } from './contract/model/declaration.ts'
 import { idleSettings } from './contract/model/resolve.ts'
 import { responsesOf } from './contract/model/responses.ts'
@@ -16,6 +17,7 @@ import { shortHash } from './contract/values/hash.ts'
 import { whatItHas } from './contract/values/suggest.ts'
 import { caught } from './contract/values/value-problem.ts'
 import { type Decision, isPolicy, type Policy, policyFileOf } from './contract/policy/policy.ts'
+import { unsharedState } from './contract/policy/shared-state.ts'
 import { asPolicy, type BoundPolicy, type PolicyCall, PolicyError } from './contract/policy/start.ts'
 
 /** A user's policy, ready to be used. */
@@ -97,6 +99,8 @@ export function withPolicies(model: Model, sources: PolicySources, ignored: read
       const monitors: Record<string, Monitor> = {}
       const started = inUse(p).map(([name, level]) => [name, bind(sim, name, level, p, monitors)])
       const read = model.build(sim, { ...p, ...Object.fromEntries(started) })
+      const programs = new Set([model.program ?? [], inUse(p).map(([, { source }]) => source.file)].flat())
+      if (programs.size > 1) onRunEnd(sim, { remarks: () => unsharedState([...programs]) })
       const none = Object.fromEntries(newMetrics.map((name) => [name, undefined]))
       return () => ({ ...read(), ...none, ...responsesOf(monitors, metrics) })
     },

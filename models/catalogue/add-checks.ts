@@ -2,10 +2,11 @@
  * Puts the checks of `contract/model/mistakes.ts` into the user's own files in a compiled program. It adds no line, and
  * the program that is stored and hashed stays without them.
  */
-import { type AnyNode, type CallExpression, type MemberExpression, parse } from 'acorn'
+import { type AnyNode, type MemberExpression, parse } from 'acorn'
 import { full, fullAncestor } from 'acorn-walk'
 import { caught } from '../contract/values/value-problem.ts'
 import { type CheckedPlace, Checks } from '../contract/model/mistakes.ts'
+import { evidentMistakes, nameOf } from './evident-mistakes.ts'
 
 /** Functions that call a callback and ignore its result, unless the program has one of its own by that name. */
 const ignoreResults = new Set(['arrivals', 'schedule', 'scheduleAt', 'after', 'every', 'send', 'forEach'])
@@ -19,6 +20,8 @@ interface Insertion {
   readonly line: number
   readonly column: number
   readonly text: string
+  /** Among those at one offset: an outer node opens first, and closes last. */
+  readonly order: number
 }
 
 export interface CheckedProgram {
@@ -40,10 +43,12 @@ export function withChecks(
   const ofOwnFiles = caught(SyntaxError, () => parsed(ownFiles(program)))
   // A text in the program can look like the comment before a file.
   const tree = ofOwnFiles instanceof Error ? parsed(program) : ofOwnFiles
-  const { assigned, declared } = namesIn(tree)
+  const { assigned, declared, timed } = namesIn(tree)
   // A field that has no value is read a second time, which a getter or a proxy could notice.
   const getters = new Set(program.match(/(?<=\bget )[\w$]+(?=\()/g))
-  const hasHiddenGetters = /\bProxy\b|Object\.definePropert(?:y|ies)\(/.test(program)
+  const hasTimeOuts = program.includes('.within(')
+  const hasProxies = /\bProxy\b/.test(program) && !/\b(?:class|var) Proxy\b/.test(program)
+  const hasHiddenGetters = hasProxies || /Object\.definePropert(?:y|ies)\(/.test(program)
   const isPlainPath = (node: AnyNode): boolean =>
     node.type === 'MemberExpression'
       ? !node.optional && !getters.has(nameOf(node)) && isPlainPath(node.object) && isPlainPath(node.property)
@@ -55,9 +60,8 @@ export function withChecks(
     const { start, end } = node.loc!
     const index = places.push({ ...own, place: () => placeAt(start.line, start.column) }) - 1
     const [before, behind] = around(`${variable}.see`, index)
-    // Inner nodes come first.
-    insertions.unshift({ at: node.start, ...start, text: before })
-    insertions.push({ at: node.end, ...end, text: behind })
+    insertions.unshift({ at: node.start, ...start, text: before, order: node.start - node.end })
+    insertions.push({ at: node.end, ...end, text: behind, order: node.end - node.start })
   }
   const checkCalls = (value: AnyNode | null | undefined, kind: CheckedPlace['kind']): void => {
     for (const call of callsGiving(value)) check(call, { kind })
@@ -65,8 +69,19 @@ export function withChecks(
   fullAncestor(tree, (node, _, ancestors) => {
     const scope = ancestors.findLast((one) => 'params' in one)
     const isInProcess = scope !== undefined && 'generator' in scope && scope.generator
-    if (node.type === 'ExpressionStatement') checkCalls(node.expression, 'statement')
+    const updated = updatedBy(node)
+    if (updated?.type === 'MemberExpression' && !hasHiddenGetters && isPlainPath(updated)) {
+      const field = program.slice(updated.start, updated.end).replaceAll(/\n\s*/g, '')
+      const text = `${field} has no value yet, so this gives NaN. Set it to 0 first.`
+      check(node, { kind: 'evident', text }, (see, index) => [`(${field} === void 0 && ${see}(0, ${index}), `, ')'])
+    } else if (node.type === 'ExpressionStatement') checkCalls(node.expression, 'statement')
     else if (node.type === 'ReturnStatement' && isInProcess) checkCalls(node.argument, 'statement')
+    else if (node.type === 'YieldExpression' && !node.delegate) checkCalls(node.argument, 'yield')
+    else if (node.type === 'Identifier' && hasTimeOuts && timed.has(node.name) && isTested(node, ancestors.at(-2)!))
+      check(node, { kind: 'within' }, (see, index) => [
+        `(typeof ${node.name} === 'symbol' ? ${see}(${node.name}, ${index}) : `,
+        ')',
+      ])
     else if (node.type === 'AwaitExpression') check(node.argument, { kind: 'await' })
     else if (node.type === 'VariableDeclarator' && node.id.type === 'Identifier') {
       if (isInProcess && node.init?.type === 'CallExpression' && !isPassedOn(node.id.name, scope))
@@ -99,14 +114,20 @@ export function withChecks(
     } else if (node.type === 'MemberExpression' && !hasHiddenGetters && isPlainPath(node)) {
       const [kind, name] = [useOf(node, ancestors.at(-2)!), nameOf(node)]
       const [field, owner] = [node, node.object].map(({ start, end }) => program.slice(start, end))
-      if (kind !== undefined && !field!.includes('\n'))
-        check(node, { kind, name, isAssigned: assigned.has(name) }, (see, index) => [
-          '(',
-          ` ?? ${see}(${field}, ${index}, ${owner}))`,
-        ])
+      if (kind === undefined || field!.includes('\n')) return
+      check(node, { kind, name, isAssigned: assigned.has(name) }, (see, index) => {
+        const seen = `${see}(${field}, ${index}, ${owner})`
+        return kind === 'operand' ? ['(typeof ', ` === 'number' ? ${field} : ${seen})`] : ['(', ` ?? ${seen})`]
+      })
+      for (const word of wordsBeside(node, ancestors.at(-2)!))
+        check(word, { kind: 'choice', name }, (see, index) => [`${see}(`, `, ${index}, ${owner})`])
     }
   })
-  insertions.sort((a, b) => a.at - b.at)
+  for (const { node, ...mistake } of evidentMistakes(tree, declared))
+    check(node, { kind: 'evident', ...mistake }, (see, index) =>
+      node.type === 'BlockStatement' ? [`{ ${see}(0, ${index}); `, '}'] : seeing(see, index),
+    )
+  insertions.sort((a, b) => a.at - b.at || a.order - b.order)
   const pieces = insertions.map(({ at, text }, i) => program.slice(insertions[i - 1]?.at ?? 0, at) + text)
   return {
     text: pieces.join('') + program.slice(insertions.at(-1)?.at ?? 0),
@@ -120,13 +141,6 @@ export function withChecks(
 }
 
 const seeing = (see: string, index: number): readonly [string, string] => [`${see}((`, `), ${index})`]
-
-/** The name of a field, or of the function or method that is called; empty if it is computed. */
-function nameOf(node: CallExpression | MemberExpression): string {
-  const named = node.type === 'CallExpression' ? node.callee : node
-  const last = named.type === 'MemberExpression' && !named.computed ? named.property : named
-  return last.type === 'Identifier' ? last.name : ''
-}
 
 /**
  * The program with spaces in place of the bundler's helpers, packages and data, which may be megabytes. The bundler writes
@@ -174,15 +188,50 @@ function isPassedOn(name: string, scope: AnyNode): boolean {
 
 const testing = new Set(['BinaryExpression', 'UnaryExpression', 'IfStatement', 'WhileStatement'])
 
+/** What `++`, `+=` or the like changes. */
+const updatedBy = (node: AnyNode): AnyNode | undefined =>
+  node.type === 'UpdateExpression'
+    ? node.argument
+    : node.type === 'AssignmentExpression' && arithmetic.has(node.operator)
+      ? node.left
+      : undefined
+
+/** Whether only the truth or the absence of a value is asked. */
+function isTested(value: AnyNode, parent: AnyNode): boolean {
+  if (parent.type === 'UnaryExpression') return parent.operator === '!'
+  if (parent.type === 'BinaryExpression') return parent.left === value && isAbsence(parent.right)
+  return 'test' in parent && parent.test === value
+}
+
+/** The bundler writes `undefined` as `void 0`. */
+const isAbsence = (node: AnyNode): boolean =>
+  node.type === 'UnaryExpression' || (node.type === 'Literal' && node.value === null)
+
+/** The texts with which a field is compared. */
+function wordsBeside(field: AnyNode, parent: AnyNode): AnyNode[] {
+  const isComparison = parent.type === 'BinaryExpression' && /^[=!]==?$/.test(parent.operator)
+  const others = isComparison
+    ? [parent.left, parent.right]
+    : parent.type === 'SwitchStatement' && parent.discriminant === field
+      ? parent.cases.flatMap(({ test }) => test ?? [])
+      : []
+  return others.filter((one) => one.type === 'Literal' && typeof one.value === 'string')
+}
+
+/** Whether an expression is evidently a text, to which anything may be added. */
+const isText = (node: AnyNode): boolean =>
+  node.type === 'TemplateLiteral' ||
+  (node.type === 'Literal' && typeof node.value === 'string') ||
+  (node.type === 'BinaryExpression' && (isText(node.left) || isText(node.right)))
+
 /** Undefined where a field is not read, where the program allows for its absence, or where that would throw anyway. */
 function useOf(field: MemberExpression, parent: AnyNode): 'operand' | 'field' | undefined {
   if (nameOf(field) === '') return undefined
   switch (parent.type) {
     case 'BinaryExpression': {
       const other = parent.left === field ? parent.right : parent.left
-      if (arithmetic.has(parent.operator)) return 'operand'
-      const isAbsence = other.type === 'UnaryExpression' || (other.type === 'Literal' && other.value === null)
-      return isAbsence ? undefined : 'field'
+      if (arithmetic.has(parent.operator) && !isText(other)) return 'operand'
+      return isAbsence(other) ? undefined : 'field'
     }
     case 'AssignmentExpression':
       return parent.right !== field ? undefined : arithmetic.has(parent.operator) ? 'operand' : 'field'
@@ -202,6 +251,7 @@ function useOf(field: MemberExpression, parent: AnyNode): 'operand' | 'field' | 
 
 const reading = new Set([
   'IfStatement',
+  'SwitchStatement',
   'WhileStatement',
   'ConditionalExpression',
   'ReturnStatement',
@@ -210,15 +260,16 @@ const reading = new Set([
   'Property',
 ])
 
-/** The fields that the program assigns to, and the functions and methods that it declares. */
-function namesIn(tree: AnyNode): Record<'assigned' | 'declared', Set<string>> {
-  const names = { assigned: new Set<string>(), declared: new Set<string>() }
+/** The fields that the program assigns to, the functions and methods that it declares, and its variables for the result of a wait. */
+function namesIn(tree: AnyNode): Record<'assigned' | 'declared' | 'timed', Set<string>> {
+  const names = { assigned: new Set<string>(), declared: new Set<string>(), timed: new Set<string>() }
   const add = (set: Set<string>, id: AnyNode | null | undefined): void =>
     void (id?.type === 'Identifier' && set.add(id.name))
   full(tree, (node) => {
     if (node.type === 'AssignmentExpression' && node.left.type === 'MemberExpression')
       names.assigned.add(nameOf(node.left))
     if (node.type === 'FunctionDeclaration' || node.type === 'VariableDeclarator') add(names.declared, node.id)
+    if (node.type === 'VariableDeclarator' && node.init?.type === 'YieldExpression') add(names.timed, node.id)
     if (node.type === 'MethodDefinition' || (node.type === 'Property' && 'params' in node.value))
       add(names.declared, node.key)
   })

@@ -56,3 +56,10 @@ it('is the same run whether it is described or written in code', () => {
   })
   expect(other.responses['tries']).toBeGreaterThan(1)
 })
+
+it('refuses a key of a part that is nearly one of its parameters', () => {
+  const parts = { clients: { part: 'open-clients', calls: 'web' }, web: { part: 'station', servrs: 3 } }
+  expect(() => system({ name: 'test/slip', title: 'A slip', parts })).toThrow(
+    'web has no "servrs". Did you mean "servers"?',
+  )
+})

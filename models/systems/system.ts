@@ -30,6 +30,7 @@ import {
   timelessParameters,
   hasScript,
 } from './capacity/time-scales.ts'
+import { refuseMisspelt } from './parts/options.ts'
 import type { PartKind } from './parts/part.ts'
 import { addedTo, presetProblem } from './parts/presets.ts'
 import { isPulled } from './parts/pulled-queues.ts'
@@ -37,6 +38,9 @@ import { metricsOf, ownValues, parametersOf, partsOf, type SystemPart, valuesByC
 import { callsMistake, classProblem } from './parts/check-calls.ts'
 import { spreadProblem, zoneParameters } from './parts/zones.ts'
 import { endsByItself, instancesOf, stopWhenDone, wire } from './wiring.ts'
+
+/** The keys of a part that are for the system, and not for the part itself. */
+const placingKeys = new Set(['part', 'copies', 'zone', 'zones'])
 
 /**
  * Makes a model of a system: its parameters are `web.servers`, `web.copies` and so on, its metrics `web.utilisation`. Where faults
@@ -47,6 +51,11 @@ import { endsByItself, instancesOf, stopWhenDone, wire } from './wiring.ts'
 export function modelOfSystem(system: System, kinds: ReadonlyMap<string, PartKind>): Model {
   const { name, title, faults, run } = system
   const parts = partsOf(system, kinds)
+  for (const { name: called, kind, given } of parts) {
+    const isOption = (key: string): boolean => !placingKeys.has(key) && typeof given[key] !== 'object'
+    const options = Object.keys(given).map((key) => [key, isOption(key) ? given[key] : undefined])
+    refuseMisspelt(called, kind.parameters, Object.fromEntries(options))
+  }
   const mistake = callsMistake(parts)
   if (mistake !== undefined) throw new RangeError(`${mistake.at.join('.')}: ${mistake.text}.`)
   registerParts(system, parts)

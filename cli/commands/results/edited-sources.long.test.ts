@@ -1,4 +1,5 @@
 import { readFileSync, writeFileSync } from 'node:fs'
+import fc from 'fast-check'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { scratchFolder } from '../../../analysis/scratch-folder.ts'
 import { runHere } from '../../testing/run-here.ts'
@@ -42,7 +43,8 @@ run: { warmUp: 1s, horizon: 6s, replications: 3 }
 measure: [clients.meanLatency]
 claims: [{ claim: It is short., expect: clients.meanLatency > 1us }]
 `,
-  'order.mjs': 'export default (job) => job.work\n',
+  'order.mjs': "import weight from './weight.json'\nexport default (job) => 20 * weight * job.work\n",
+  'weight.json': '20\n',
   'work.csv': 'work (ms)\n1\n2\n',
   'door.ts': `import { definePart } from 'meanwhile/parts'
 export default definePart({
@@ -58,22 +60,71 @@ async function swept(files: Record<string, string>): Promise<void> {
   expect(await run('check study.yaml')).toMatchObject({ code: 0, err: '' })
 }
 
-it.each([
-  ['delay.ts', '100', '50', ofModel],
-  ['base.ts', '1', '3', ofModel],
-  ['door.ts', '0.01', '0.02', ofSystem],
-  ['order.mjs', 'job.work', '-job.work', ofSystem],
-  ['work.csv', '2', '3', ofSystem],
-])('after an edit of %s, every command on the results names it', async (file, from, to, files) => {
-  await swept(files)
-  edit(file, from, to)
-  const named = expect.stringContaining(file)
-  expect(await run('check study.yaml')).toMatchObject({ code: 2, err: named })
-  expect(await run('extend study.yaml --by 1')).toMatchObject({ code: 1, err: named })
-  expect(await run('pack study.yaml')).toMatchObject({ code: 1, err: named })
-  expect(await run('chart study.yaml --format svg')).toMatchObject({ err: named })
-  expect(await run('why study.yaml')).toMatchObject({ out: named })
-})
+const ofNetwork = {
+  'study.yaml': `title: A ring
+model: p2p/chord
+network: { matrix: ./sites.csv }
+fix: { nodes: 8, keys: 0, lookups: 20 }
+run: { replications: 3 }
+measure: [meanLatency]
+claims: [{ claim: It takes time., expect: meanLatency > 1us }]
+`,
+  'sites.csv': 'from,to,latency (ms)\na,b,20\n',
+}
+
+const ofCode = {
+  'study.yaml': `title: Some code
+system:
+  clients: { part: open-clients, rate: 10/s, calls: app }
+  app: { code: ./app.mjs }
+run: { warmUp: 1s, horizon: 3s, replications: 3 }
+measure: [clients.meanLatency]
+claims: [{ claim: It takes time., expect: clients.meanLatency > 1us }]
+`,
+  'app.mjs':
+    "import { pause } from './pause.mjs'\nexport default () => new Promise((done) => setTimeout(done, 1 + pause))\n",
+  'pause.mjs': 'export const pause = 20\n',
+}
+
+/** Each kind of input: a study, and for some of its files a number that stands in it once. */
+const inputs = {
+  'a model and its import': [ofModel, { 'delay.ts': '100', 'base.ts': '1' }],
+  'a part, a policy, its import and data': [
+    ofSystem,
+    { 'door.ts': '0.01', 'order.mjs': '20', 'weight.json': '20', 'work.csv': '2' },
+  ],
+  'the file of a network': [ofNetwork, { 'sites.csv': '20' }],
+  'code and its import': [ofCode, { 'app.mjs': '1', 'pause.mjs': '20' }],
+} as const
+
+it.each(Object.entries(inputs))(
+  'after any edit of %s, no command passes on the old results in silence',
+  { timeout: 180_000 },
+  async (_, [files, numbers]) => {
+    await swept(files)
+    for (const [file, number] of Object.entries(numbers)) {
+      const property = fc.asyncProperty(fc.integer({ min: 1, max: 9 }), async (digit) => {
+        edit(file, number, `${number}${digit}`)
+        // A policy is named for what it imports.
+        const named = expect.stringContaining(file === 'weight.json' ? 'order.mjs' : file)
+        expect(await run('check study.yaml')).toMatchObject({ code: 2, err: named })
+        expect(await run('extend study.yaml --by 1')).toMatchObject({ code: 1, err: named })
+        expect(await run('pack study.yaml')).toMatchObject({ code: 1, err: named })
+        expect(await run('chart study.yaml --format svg')).toMatchObject({ err: named })
+        expect(await run('why study.yaml')).toMatchObject({ out: named })
+        expect(await run('reproduce study.yaml --jobs 1')).toMatchObject({ err: named })
+        writeFileSync(file, (files as Record<string, string>)[file]!)
+      })
+      await fc.assert(property, { seed: 98, numRuns: 2, endOnFailure: true })
+      expect(await run('check study.yaml')).toMatchObject({ code: 0 })
+    }
+    const before = readFileSync('results/study/runs.csv', 'utf8')
+    const [[file, number] = ['', '']] = Object.entries(numbers)
+    edit(file, number, `${number}5`)
+    expect(await run('sweep study.yaml')).toMatchObject({ code: 0 })
+    expect(readFileSync('results/study/runs.csv', 'utf8')).not.toBe(before)
+  },
+)
 
 it('takes a comment in a model for no change', async () => {
   await swept(ofModel)

@@ -25,7 +25,8 @@ export function warnOfOverloads(study: SingleRunStudy): void {
 
 /** Warns of settings that have no effect, of times that lack their unit, and of a load profile that does not match the run length. */
 export function warnOfIneffective(study: NamedSetting): void {
-  for (const text of [...ineffectiveInRun(study), ...loadLengthInRun(study), ...noUnitInRun(study.from)]) warn(text)
+  for (const text of [...ineffectiveInRun(study), ...loadLengthInRun(study), ...noUnitInRun(study, study.from)])
+    warn(text)
 }
 
 /** One line per remark, worded as in its first run; numbered subjects and parts with one bottleneck share a line. */

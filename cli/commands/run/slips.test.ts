@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
 import { scratchFolder } from '../../../analysis/scratch-folder.ts'
@@ -55,8 +55,41 @@ it.each([
 
 it('does not preempt a job whose work is done but for rounding', async () => {
   const server = 'part: station, work: trace(ties.csv work), discipline: least-attained, quantum: 100ms'
-  const { out } = await runHere('run', study(system('rate: trace(ties.csv time)', server)))
+  const { out, err } = await runHere('run', study(system('rate: trace(ties.csv time)', server)))
   expect(out).toMatch(/^clients\.meanLatency +850 ms/m)
+  expect(err).not.toContain('overloaded')
+})
+
+it.each([
+  ['latency=20', true],
+  ['latency=20s', false],
+  ['latency=0.02', false],
+])('says how it has read %s on the command line, if that is implausible', async (setting, warns) => {
+  const { err } = await runHere('run', 'rpc/retries', setting, '--horizon', '21s', '--replications', '1')
+  expect(err.includes('latency has no unit, so it is 20 s')).toBe(warns)
+})
+
+it.each([
+  ['box.calls++', true],
+  ['box.calls', false],
+])('warns of two policies that import one file only if it has state: %s', { tags: 'long' }, async (use, warns) => {
+  write('box.ts', 'export const box = { calls: 0 }\n')
+  const head =
+    "import { balancing, definePolicy, discipline } from 'meanwhile/policies'\nimport { box } from './box.ts'\n"
+  write('reader.ts', `${head}export default definePolicy(balancing, (servers) => servers[box.calls % 2])`)
+  write('writer.ts', `${head}export default definePolicy(discipline, () => ${use})`)
+  const pick = '\n  pick: { part: balancer, policy: ./reader.ts, calls: last }\n  last: { part: station, copies: 2 }'
+  const { err } = await runHere(
+    'run',
+    study(system('rate: 8/s', 'part: station, discipline: ./writer.ts, calls: pick') + pick),
+  )
+  expect(err.includes('each get their own copy of "box" of box.ts')).toBe(warns)
+})
+
+it('names a constant that a part returns in place of an outcome', { tags: 'long' }, async () => {
+  write('wrong.ts', readFileSync(join(folder.path, 'desk.ts'), 'utf8').replace('return undefined', 'return true'))
+  const { err } = await runHere('run', study(system('rate: 8/s', 'part: ./wrong.ts')))
+  expect(err).toContain('wrong.ts:4: a call of a part returns true')
 })
 
 it("does not take the time in a user's part for work", { tags: 'long' }, async () => {

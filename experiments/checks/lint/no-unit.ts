@@ -2,38 +2,53 @@ import { roundedQuantity } from '../../../models/contract/values/quantity.ts'
 import { resolveParameters } from '../../../models/contract/model/resolve.ts'
 import { meanTime } from '../../../models/contract/values/durations.ts'
 import { Place } from '../../study/place.ts'
+import type { PlannedStudy } from '../../study/planned.ts'
+import type { SingleRunStudy } from '../../study/single-run.ts'
 import type { Study } from '../../study/study.ts'
 import { pathOf } from './idle-rules.ts'
 import type { LintRule } from './rule.ts'
 
-/** A latency of a network from this value on, s, and a load this many times the capacity, suggest milliseconds. */
-const implausible = { latency: 1, load: 10 }
+/** These suggest milliseconds: a latency, s; a load over the capacity; a latency or service time of a model over its default. */
+const implausible = { latency: 1, load: 10, factor: 500 }
 
 const why = 'A time without a unit is in seconds, a thousand times as long as in milliseconds.'
 
-/** The times in a study that have no unit, and are implausible as seconds or overload their part. */
-function found(study: Study): { path: string[]; text: string }[] {
-  const { model, points, description } = study
+/** Where a study gives a parameter without a unit; undefined if it does not. */
+const barePathOf = (study: Study, name: string): string[] | undefined =>
+  [pathOf(study, name), name.split('.')].find((path) => path.length > 0 && isBare(new Place(study.source, path).value))
+
+/**
+ * The times that have no unit, and are implausible as seconds or overload their part.
+ * @param barePath where a parameter is given without a unit
+ */
+function found(
+  { model, points, description }: PlannedStudy,
+  barePath: (name: string) => string[] | undefined,
+): { path: string[]; text: string }[] {
   const suspects = Object.keys(model.parameters).flatMap((name) => {
-    if (model.parameters[name]!.unit !== 's') return []
-    const paths = [pathOf(study, name), name.split('.')].filter((path) => path.length > 0)
-    const path = paths.find((one) => isBare(new Place(study.source, one).value))
+    const path = model.parameters[name]!.unit === 's' ? barePath(name) : undefined
     return path === undefined ? [] : { name, path }
   })
   const resolved = suspects.length === 0 ? [] : points.map((point) => resolveParameters(model, point).resolved)
   return suspects.flatMap(({ name, path }) => {
     const [owner] = name.split('.')
-    const seconds = resolved
-      .filter((p) =>
-        owner === 'network' && model.system === undefined
-          ? meanTime((p[name] ?? 0) as number) >= implausible.latency
-          : name.endsWith('.work') &&
-            model
-              .overloads?.(p, description.horizon)
-              .some(({ part, comes, does }) => part === owner && comes > implausible.load * does),
-      )
-      .map((p) => meanTime(p[name] as number))[0]
-    if (seconds === undefined) return []
+    const parameter = model.parameters[name]!
+    const secondsOf = (value: unknown): number => (value ? meanTime(value as number) : NaN)
+    const usual = secondsOf(parameter.resolve(parameter.parse(parameter.default)))
+    const isImplausible = (p: (typeof resolved)[number]): boolean => {
+      const time = secondsOf(p[name])
+      if (model.system === undefined)
+        return (
+          time >= implausible.latency &&
+          (owner === 'network' ||
+            (time >= implausible.factor * usual && /latency|cpu|service|work|execution/i.test(name)))
+        )
+      if (name.endsWith('.latency')) return time >= implausible.latency
+      const overloads = name.endsWith('.work') ? model.overloads?.(p, description.horizon) : []
+      return overloads?.some(({ part, comes, does }) => part === owner && comes > implausible.load * does) === true
+    }
+    const seconds = secondsOf(resolved.find(isImplausible)?.[name])
+    if (!(seconds < Infinity)) return []
     const meant = roundedQuantity(seconds / 1000, 's')
     return {
       path,
@@ -53,10 +68,18 @@ export const noUnit: LintRule = {
   severity: 'warning',
   why,
   find({ study }, report) {
-    for (const { path, text } of found(study)) report(path, text)
+    for (const { path, text } of found(study, (name) => barePathOf(study, name))) report(path, text)
   },
 }
 
-/** The same for a single run of a study. */
-export const noUnitInRun = (study: Study | undefined): string[] =>
-  study === undefined || study.content.accept?.[noUnit.code] !== undefined ? [] : found(study).map(({ text }) => text)
+/** The same for a single setting, with what the command line gives. @param from its study, if it has one */
+export function noUnitInRun(setting: SingleRunStudy, from: Study | undefined): string[] {
+  if (setting.accepted?.includes(noUnit.code)) return []
+  const barePath = (name: string): string[] | undefined =>
+    Object.hasOwn(setting.given, name)
+      ? isBare(setting.given[name])
+        ? [name]
+        : undefined
+      : from && barePathOf(from, name)
+  return found(setting, barePath).map(({ text }) => text)
+}

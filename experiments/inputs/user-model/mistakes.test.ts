@@ -13,11 +13,11 @@ async function run(body: string, start = 'arrivals(sim, { times: [1, 2] }, () =>
   writeFileSync(
     join(folder.path, 'model.ts'),
     `import { arrivals, ProcessorSharing, Resource, Store } from 'meanwhile'
-import { defineModel, duration } from 'meanwhile/models'
+import { choice, defineModel, duration, times } from 'meanwhile/models'
 class Own { run() { return this.hook ? 1 : 0 } }
 export default defineModel({
   name: 'my/model', title: 'A model', source: 'This test', run: { horizon: 10, replications: 3 },
-  parameters: { work: duration('1s', 'Work.') }, metrics: { time: { unit: 's', doc: 'Time.' } },
+  parameters: { work: duration('1s', 'Work.'), think: times('1s', 'Think.'), mode: choice(['fast', 'slow'], 'Mode.') }, metrics: { time: { unit: 's', doc: 'Time.' } },
   build(sim, p) {
     const [server, store, time] = [new Resource(sim, { name: 'server', capacity: 1 }), new Store(sim, { name: 'store' }), sim.tally('time')]
     function* step() { yield* sim.delay(1) }
@@ -60,6 +60,19 @@ it.each([
   ['if (p.wrok) return', 'the model has no parameter "wrok", so its value is undefined. Did you mean "work"?'],
   ['const seen = new Map(); if (seen.length > 1) return', 'this Map has no field "length"'],
   ['const one = { size: 1 }; if (one.sise > 1) return', 'this object has no field "sise"'],
+  ['if (p.think > 1) return', '"think" is a distribution, and no number. Write think.sample(stream)'],
+  ['const own = new Own(); if (own.run > 1) return', '"run" is a function, and no number. Call it: run()'],
+  [
+    'const one = { jobs: [] }; if (one.jobs > 1) return',
+    '"jobs" is an object, and no number. Use one of its fields: length',
+  ],
+  ['if (p.mode === "fsat") return', 'mode is never "fsat". Did you mean "fast"?'],
+  ['switch (p.mode) { case "quick": return }', 'mode is never "quick"'],
+  ['const item = yield* sim.within(1, store.get()); if (!item) return', 'after a time-out, sim.within gives timedOut'],
+  ['clearTimeout(setTimeout(() => {}, 1))', 'setTimeout waits in real time'],
+  ['const counts = {}, key = "a"; counts[key]++', 'counts[key] has no value yet, so this gives NaN'],
+  ['const one = { a: 1 }; one.total += one.a', 'one.total has no value yet'],
+  ['const lost = sim.counter("lost"); if (lost.count > 1) return', 'nothing records "lost"'],
 ])('names the line of %s', async (body, text) => {
   expect(await run(body)).toEqual([expect.stringContaining(`model.ts:12: ${text}`)])
 })
@@ -90,6 +103,11 @@ it.each([
   'const options = {}; const a = options.size, b = p.other ?? 1; if (options.verbose || p.more === undefined) void [a, b]',
   'const one = {}; if (one.last < 1) return; one.last = 2',
   'new Own().run()',
+  'const one = { at: new Date(0), name: "a", law: p.think }; if (one.at > 1 || one.name < "" || "x" + one.law === "") return',
+  'if (p.mode === "slow") return',
+  'const got = yield* sim.within(1, store.get()); if (typeof got === "symbol") return; if (!got) return',
+  'const seen = { lost: sim.counter("a") }, late = sim.counter("b"), all = { late }; all.late.increment(); if (late.count > seen.lost.count) return',
+  'const one = { a: 1, b: 2 }; if ((one.a += one.b) !== 3 || one.b++ !== 2) throw new Error("changed")',
   'server.request((lease) => lease.release())',
   'const begun = sim.begin(server.serve(1), undefined); if (begun.done) return',
   'new ProcessorSharing(sim, { name: `cpu ${start}`, cores: 1 }).start(1, () => {})',
@@ -102,4 +120,27 @@ it.each([
   'try { throw new RangeError("x") } catch (error) { if (error.code) return }',
 ])('finds nothing in %s', async (body) => {
   expect(await run(body)).toEqual([])
+})
+
+it('names a statistic that is only returned as a metric', async () => {
+  const text = `import { defineModel } from 'meanwhile/models'
+export default defineModel({
+  name: 'my/idle', title: 'Idle', source: 'This test', run: { horizon: 1, replications: 3 },
+  parameters: {}, metrics: { done: { unit: '1/s', doc: 'Done.' } },
+  build(sim, { speed }) {
+    const done = sim.counter('done')
+    sim.schedule(1, () => speed)
+    return () => ({ done })
+  },
+})
+`
+  writeFileSync(join(folder.path, 'idle.ts'), text)
+  const { model } = await registerModel('./idle.ts', folder.path)
+  const { remarks } = simulate(model, { parameters: {}, seed: '1', replication: 0, warmUp: 0, horizon: 1 })
+  expect(remarks!.map(({ text }) => text)).toEqual([
+    expect.stringContaining('idle.ts:5: there is no parameter "speed"'),
+    expect.stringContaining(
+      'idle.ts:6: nothing records "done", so a metric of it is 0 or empty. Call done.increment()',
+    ),
+  ])
 })

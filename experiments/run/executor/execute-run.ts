@@ -136,10 +136,12 @@ function following(model: Model, spec: RunSpec, eventList?: EventListKind, watch
 export function describeFailure(error: unknown): string {
   if (!(error instanceof Error)) return `The model threw ${String(error)}, which is not an Error.`
   // Our own errors say where they happened; those of JavaScript (TypeError, ...) need their place in the code.
+  // The engine cannot know which line of a user has called it.
   let origin = error
   while (origin.cause instanceof Error) origin = origin.cause
   const builtIn = /^(Error|TypeError|RangeError|ReferenceError|SyntaxError)$/.test(origin.name)
-  const place = builtIn ? placeInModel(origin) : undefined
+  const ofUser = origin.name === 'SimulationError' ? origin.stack?.split('\n').map(placeInProgram) : undefined
+  const place = builtIn ? placeInModel(origin) : ofUser?.find(Boolean)
   return place === undefined ? error.message : `${error.message} (${place})`
 }
 

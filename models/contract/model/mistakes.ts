@@ -3,7 +3,9 @@
  * puts calls of `Checks` into the program when it is imported. Each place is examined only the first few times that a run
  * passes it, so the rest of the run pays one comparison. The checks change no result.
  */
+import { timedOut } from '../../../engine/index.ts'
 import type { Remark } from '../metrics/remarks.ts'
+import type { Parameters } from '../parameters/parameter.ts'
 import { didYouMean } from '../values/suggest.ts'
 
 /** A place in a program that is checked. */
@@ -12,14 +14,29 @@ export interface CheckedPlace {
   readonly place: () => string
   /**
    * `statement`, `result`: a value that is thrown away, by a statement or by the caller of a callback; `callback`: a
-   * function whose result is ignored; `await`, `spawn`: the argument of these; `operand`: a field in arithmetic or a
-   * comparison; `field`: any other field.
+   * function whose result is ignored; `await`, `yield`, `spawn`: the argument of these; `operand`: a field in arithmetic or
+   * a comparison; `field`: any other field; `choice`: a text that a field is compared with; `within`: a result of
+   * `sim.within` that is tested for truth; `evident`: a mistake whatever the value is.
    */
-  readonly kind: 'statement' | 'result' | 'callback' | 'await' | 'spawn' | 'operand' | 'field'
+  readonly kind:
+    | 'statement'
+    | 'result'
+    | 'callback'
+    | 'await'
+    | 'yield'
+    | 'spawn'
+    | 'operand'
+    | 'field'
+    | 'choice'
+    | 'within'
+    | 'evident'
   /** Of the field. */
   readonly name?: string
   /** Whether the program may add that field to an object. */
   readonly isAssigned?: boolean
+  /** Of an evident mistake: what it is, and whether the numbers may be right in spite of it. */
+  readonly text?: string
+  readonly mayBeRight?: true
 }
 
 /** Examinations of a place in each run. */
@@ -28,9 +45,11 @@ const examinations = 64
 const all: Checks[] = []
 const found = new Map<string, Remark>()
 let parameters: object | undefined
+let declared: Parameters = {}
 
 /** Forgets the mistakes of the run before. @param resolved the parameters of the run that begins */
-export function beginChecks(resolved: object): void {
+export function beginChecks(resolved: object, declarations: Parameters): void {
+  declared = declarations
   parameters = resolved
   found.clear()
   for (const { left } of all) left.fill(examinations)
@@ -61,13 +80,22 @@ export class Checks {
   private examine(value: unknown, index: number, owner: unknown): void {
     this.left[index]!--
     const checked = this.places[index]!
-    const { kind, name } = checked
-    const problem = name === undefined ? problemOf(kind, value) : this.missingField(owner, name, checked)
+    const { kind, name, text, mayBeRight } = checked
+    const problem =
+      name === undefined
+        ? (text ?? problemOf(kind, value))
+        : kind === 'choice'
+          ? unknownChoice(value as string, owner, name)
+          : ((kind === 'operand' ? noNumber(value, name) : undefined) ?? this.missingField(owner, name, checked))
     if (problem === undefined) return
     const place = checked.place()
     // The engine would fail a moment later, without the line.
     if (kind === 'spawn') throw new TypeError(`${place}: ${problem}`)
-    found.set(`${place} ${problem}`, { kind: 'mistake', subject: place, text: `${place}: ${problem}` })
+    found.set(`${place} ${problem}`, {
+      kind: mayBeRight ? 'ineffective' : 'mistake',
+      subject: place,
+      text: `${place}: ${problem}`,
+    })
   }
 
   /**
@@ -100,18 +128,41 @@ const engineClasses = new Set(
 /** Arrays have a `length` and maps and sets a `size`, which are easily confused. */
 const sizes: Readonly<Record<string, string>> = { length: 'size', size: 'length' }
 
+function unknownChoice(word: string, owner: unknown, name: string): string | undefined {
+  const { kind, choices, decision } = (owner === parameters && declared[name]) || {}
+  if (kind !== 'choice' || decision !== undefined || choices!.includes(word)) return undefined
+  return `${name} is never "${word}".${didYouMean(word, choices!)} Its choices are ${choices!.join(', ')}.`
+}
+
+/** What is wrong with a field in arithmetic that has a value. An object that converts itself, such as a date, is right there. */
+function noNumber(value: unknown, name: string): string | undefined {
+  if (typeof value === 'function') return `"${name}" is a function, and no number. Call it: ${name}().`
+  if (typeof value !== 'object' || value === null || value.valueOf !== Object.prototype.valueOf) return undefined
+  if ('sample' in value)
+    return `"${name}" is a distribution, and no number. Write ${name}.sample(stream) or ${name}.mean.`
+  if (Symbol.toPrimitive in value || (value.toString !== Object.prototype.toString && !Array.isArray(value)))
+    return undefined
+  const fields = fieldsOf(value).filter((field) => /^(?:length|size|count|mean|value|queueLength|inUse)$/.test(field))
+  return `"${name}" is an object, and no number. Use one of its fields${fields.length > 0 ? `: ${fields.join(', ')}` : ''}.`
+}
+
 const asGenerator = 'Declare the process with function*, and wait with yield*.'
 
 function problemOf(kind: CheckedPlace['kind'], value: unknown): string | undefined {
   const tag = (value as { [Symbol.toStringTag]?: string } | undefined)?.[Symbol.toStringTag]
   if (kind === 'spawn')
     return tag === 'Promise' || tag === 'AsyncGenerator' ? `a process cannot be async. ${asGenerator}` : undefined
+  if (kind === 'within')
+    return value === timedOut
+      ? 'after a time-out, sim.within gives timedOut, which counts as true. Test for it with === timedOut.'
+      : undefined
   if (kind === 'callback')
     return tag === 'GeneratorFunction'
       ? 'this callback is a generator function, and calling it runs nothing. Give () => sim.spawn(process()) instead.'
       : undefined
   const what = tag === 'Generator' ? 'generator' : isUnusedWait(value) ? 'wait' : undefined
   if (what === undefined) return undefined
+  if (kind === 'yield') return 'yield needs its star to wait for this. Write yield*.'
   if (kind === 'await') return `await does not wait in simulated time. ${asGenerator}`
   const remedy = kind === 'result' ? 'Start it' : 'Write yield* before it to wait for it, or start it'
   return `this ${what} is made and never run. ${remedy} with sim.spawn(...).`

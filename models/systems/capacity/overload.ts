@@ -24,6 +24,8 @@ interface OverloadPeriod extends Pick<Overload, 'from' | 'until'> {
 
 type SlotsAndRoom = Pick<Overload, 'enough' | 'room' | 'others'>
 
+/** The fewest arrivals in a period that can be called an overload. */
+const fewestJobs = 5
 /** Highest utilisation of a part that is large enough. */
 export const maxUtilisation = 0.9
 /** Highest fraction of rejected or timed-out jobs at a part that is large enough. */
@@ -248,6 +250,9 @@ function worstOverload(
     // An overload that lasts all the time counts however slowly its backlog grows.
     const isLasting = span.length === timeline.length && maxDuration === Infinity
     if (!isLasting && backlog <= demand.copies * demand.places) return []
+    // A handful of jobs, as in a short log, have no rate to speak of.
+    const jobs = span.reduce((sum, one) => sum + one.demand.wanted * (one.phase.until - one.phase.from), 0)
+    if (!isLasting && jobs < fewestJobs) return []
     const last = span.at(-1)!
     const ends = last !== timeline.at(-1) || (repeats && span.length < timeline.length)
     const worst = busiest(span)

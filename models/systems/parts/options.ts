@@ -46,7 +46,7 @@ export function ownOptions<P extends Parameters>(parameters: P, options: object,
 /**
  * A model may pass all its own parameters to a part, so an unknown name is refused only if it resembles a missing one.
  */
-function refuseMisspelt(part: string, parameters: Parameters, given: Readonly<Record<string, unknown>>): void {
+export function refuseMisspelt(part: string, parameters: Parameters, given: Readonly<Record<string, unknown>>): void {
   for (const option of Object.keys(given)) {
     if (Object.hasOwn(parameters, option) || connectionKeys.includes(option) || given[option] === undefined) continue
     const names = Object.keys(parameters)
