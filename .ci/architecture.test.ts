@@ -183,7 +183,7 @@ describe('the dependency rule', () => {
   it('lets no import run upwards in models/: see its README', () => {
     const layers = [
       /^models\/contract\//,
-      /^models\/(claim|check-claim|verdict|definition|with-policies|simulate)\.ts$/,
+      /^models\/(claim|check-claim|verdict|definition|with-policies|simulate|parameter-types)\.ts$/,
       /^models\/systems\//,
       /^models\/shared\//,
       /^models\/solver\//,

@@ -7,7 +7,8 @@ import { refuseReplaced, resolveParameters } from './contract/model/resolve.ts'
 import { inBaseUnits, type WrittenRunLength } from './contract/run-length/run-length.ts'
 import { windowOfReplication } from './contract/run-length/sufficient-window.ts'
 import { simulate as simulateRun, type Run, type RunResult } from './simulate.ts'
-import type { PassedPolicy } from './contract/policy/policy.ts'
+import type { IfStrict } from './contract/model/names.ts'
+import type { ValueFor, WithAdded } from './parameter-types.ts'
 import { PassedPolicies } from './with-policies.ts'
 
 export * from './definition.ts'
@@ -21,15 +22,19 @@ export { type Nodes, spectatorOf, type Workers } from './contract/model/spectato
 export type { LookupPath, ModelObserver, SequenceDiagram, StateMatrix } from './contract/model/spectator.ts'
 export { RunFailed, type RunResult } from './simulate.ts'
 
+/** Values by the name of their parameter; undefined stands for the default. */
+type RunValues<P> = { readonly [K in keyof P]?: ValueFor<P[K], PlainValue> | undefined }
+
 /** Options of one run; what is left out comes from the model. */
 export interface RunOptions<P extends Parameters = Parameters>
   extends
     Partial<Omit<Run, 'parameters' | 'warmUp' | 'horizon'>>,
     Partial<Pick<WrittenRunLength, 'warmUp' | 'horizon'>> {
   /** Those that differ from the defaults; text with units is accepted, such as `10ms`, and so is a policy. */
-  readonly parameters?: { readonly [K in keyof P]?: PlainValue | PassedPolicy<P[K]> | undefined } & {
-    readonly [key: `network.${string}`]: PlainValue | undefined
-  }
+  readonly parameters?: IfStrict<
+    WithAdded<RunValues<P>, P, PlainValue | undefined>,
+    RunValues<P> & { readonly [key: `network.${string}`]: PlainValue | undefined }
+  >
 }
 
 const runOptions: OptionNames<RunOptions> = {

@@ -21,6 +21,12 @@ async function listModules(): Promise<void> {
   writeFileSync(join(distRoot, 'modules.json'), JSON.stringify(modules))
 }
 
+/** The text of `meanwhile/strict`, which turns on the strict types: see `IfStrict`. */
+function strictTypes(models: readonly string[]): string {
+  const rows = models.map((name) => `  '${name}': typeof import('./models/${name}/model.js').default\n`)
+  return `interface MeanwhileModels {\n${rows.join('')}}\n`
+}
+
 for (const folder of orphansIn(join(buildRoot, 'models'), join(packageRoot, 'models')))
   rmSync(folder, { recursive: true })
 mkdirSync(distRoot, { recursive: true })
@@ -28,6 +34,8 @@ mkdirSync(distRoot, { recursive: true })
 for (const name of readdirSync(distRoot)) if (name !== 'web') rmSync(join(distRoot, name), { recursive: true })
 const [bundled] = await Promise.all([bundle(), listModules()])
 copyPackageFiles(bundled)
-writeFileSync(sourcesFile, JSON.stringify(modelSources((await listModels()).map(({ name }) => name))))
+const names = (await listModels()).map(({ name }) => name)
+writeFileSync(sourcesFile, JSON.stringify(modelSources(names)))
+writeFileSync(join(distRoot, 'strict.d.ts'), strictTypes(names))
 // Last, because commands take the time of its file for the end of the build.
 await noteFacts()

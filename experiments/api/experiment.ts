@@ -1,13 +1,20 @@
 import { checkOptions, type OptionNames } from '../../engine/index.ts'
 import type { RunRecord } from '../../analysis/record.ts'
 import type { Metrics } from '../../models/contract/metrics/metric.ts'
-import type { NetworkParameter, WithNetwork } from '../../models/contract/model/names.ts'
+import type {
+  AddedMetric,
+  IfStrict,
+  KeyName,
+  MetricName,
+  NetworkParameter,
+  PolicyName,
+} from '../../models/contract/model/names.ts'
 import type { Parameters, PlainValue } from '../../models/contract/parameters/parameter.ts'
-import type { PassedPolicy } from '../../models/contract/policy/policy.ts'
+import type { ValueFor, WithAdded } from '../../models/parameter-types.ts'
 import type { Model } from '../../models/definition.ts'
 import type { RunSpec } from '../study/design/plan.ts'
 import type { Executor } from '../run/executor/executor.ts'
-import type { StudyOf } from '../study/files/module.ts'
+import type { FreeFactorName, StudyKey, StudyOf } from '../study/files/module.ts'
 import type { StudyInput } from '../study/schema.ts'
 import type { Study, StudyLibrary } from '../study/study.ts'
 import { runStudy } from '../run/sweep/run-study.ts'
@@ -28,36 +35,28 @@ export interface Options {
 }
 
 /** A study as `defineStudy` takes it, but the title is optional and the model may be any model object. */
-export type StudyObject<P extends Parameters = Parameters, M extends Metrics = Metrics> = Omit<
-  StudyOf<P, M>,
-  'title'
-> & { readonly title?: string }
+export type StudyObject<
+  P extends Parameters = Parameters,
+  M extends Metrics = Metrics,
+  Name extends string = string,
+  Key = StudyKey,
+> = Omit<StudyOf<P, M, Name, Key>, 'title'> & { readonly title?: string }
 
-/**
- * What a study can vary: a parameter of its model, of a policy or of a network. One that has expressions or variants
- * can vary other names too.
- */
-type FactorName<Name extends string, Key> = Key extends 'derive' | 'where' | 'variants'
-  ? string
-  : Name | `${Name}.${string}` | NetworkParameter
+/** A metric that the model does not declare. A study with `metrics` or `variants` can have any. */
+type FurtherMetric<P, Key> = AddedMetric<P> | (Key extends 'metrics' | 'variants' ? string : never)
 
-/**
- * A study whose factors the compiler checks. It infers `Name`, the parameters of the model, and `Key`, the keys that the
- * study has. `Name` is `string` where `P` is generic, whereas `keyof P` would refuse every factor there.
- */
-export type CheckedStudy<
-  P extends Parameters,
-  M extends Metrics,
-  Name extends string,
-  Key extends keyof StudyObject,
-> = Omit<StudyObject<P, M>, 'vary'> & {
-  readonly model?: string | { readonly parameters: { readonly [K in Name]?: unknown } }
-  readonly vary?: NoInfer<{ readonly [K in FactorName<Name, Key>]?: unknown }> | undefined
-} & { readonly [K in Key]?: unknown }
+/** A factor that results can have, or the key of one of their metrics. */
+type FactorName<P, M, Key> = (keyof P & string) | NetworkParameter | PolicyName<P> | KeyName<M> | FreeFactorName<Key>
+
+/** The results of a study that has the keys `Key`. */
+export type ResultsOf<P, M, Key = never> = IfStrict<
+  Results<MetricName<M> | FurtherMetric<P, Key>, FactorName<P, M, Key>>,
+  Results<MetricName<M>, string, FurtherMetric<P, Key>>
+>
 
 /** Options of `replicate`; the model supplies the defaults. */
 export interface ReplicateOptions<P extends Parameters = Parameters> extends Options {
-  readonly parameters?: WithNetwork<{ readonly [K in keyof P]?: PlainValue | PassedPolicy<P[K]> }, PlainValue>
+  readonly parameters?: WithAdded<{ readonly [K in keyof P]?: ValueFor<P[K], PlainValue> }, P, PlainValue>
   readonly replications?: number
   readonly seed?: string
   /** Seconds, or text such as `2min`. */

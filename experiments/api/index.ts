@@ -5,18 +5,18 @@
 import { checkOptions } from '../../engine/index.ts'
 import type { Metrics } from '../../models/contract/metrics/metric.ts'
 import type { Parameters } from '../../models/contract/parameters/parameter.ts'
-import type { MetricName } from '../../models/contract/model/names.ts'
+import type { OfBundled } from '../../models/contract/model/names.ts'
 import type { Model } from '../../models/definition.ts'
 import { recordOf } from '../run/executor/execute-run.ts'
 import type { Executor } from '../run/executor/executor.ts'
 import { loadWholeStudy } from '../study/files/load-study.ts'
 import { onDisk } from '../study/files/library.ts'
+import type { StudyKey, WithKeys } from '../study/files/module.ts'
 import { namedModel } from '../study/files/named-model.ts'
 import type { Study } from '../study/study.ts'
 import { holding, studyOfObject, withNamedPolicies } from '../study/study-object.ts'
 import { validate as validateNames, type ClaimResult } from '../checks/validate/validate.ts'
 import {
-  type CheckedStudy,
   checkSweep,
   experiment,
   experimentOfVariants,
@@ -25,12 +25,13 @@ import {
   inThisThread,
   type Options,
   type ReplicateOptions,
+  type ResultsOf,
   stopped,
   type StudyObject,
   studyOfSetting,
 } from './experiment.ts'
 import { withFileWarnings } from './file-warnings.ts'
-import type { MeasuredReader, Results } from './results.ts'
+import type { MeasuredReader } from './results.ts'
 import type { VariantStudy } from '../study/variants/read-variants.ts'
 
 export type { RunRecord, StudyDescription } from '../../analysis/record.ts'
@@ -65,8 +66,11 @@ export async function sweep<
   P extends Parameters,
   M extends Metrics,
   Name extends string = string,
-  Key extends keyof StudyObject = keyof StudyObject,
->(given: string | CheckedStudy<P, M, Name, Key>, options: Options = {}): Promise<Results<MetricName<M>>> {
+  Key extends StudyKey = StudyKey,
+>(
+  given: string | (StudyObject<P, M, Name, Key> & WithKeys<Key>),
+  options: Options = {},
+): Promise<ResultsOf<OfBundled<Name, 'parameters', P>, OfBundled<Name, 'metrics', M>, Key>> {
   const { jobs = 1 } = options
   checkSweep(options, typeof given === 'object' && modelsIn(given).length > 0)
   if (jobs > 1 && typeof given === 'object' && withNamedPolicies(given)[1].size > 0)
@@ -88,10 +92,10 @@ export async function sweep<
  * results.estimate('meanWait').high
  * @throws when a setting cannot be used, or the signal stopped it
  */
-export async function replicate<P extends Parameters, M extends Metrics>(
-  model: string | Model<P, M>,
-  options: ReplicateOptions<P> = {},
-): Promise<Results<MetricName<M>>> {
+export async function replicate<P extends Parameters, M extends Metrics, Name extends string = string>(
+  model: Name | Model<P, M>,
+  options: ReplicateOptions<OfBundled<Name, 'parameters', P>> = {},
+): Promise<ResultsOf<OfBundled<Name, 'parameters', P>, OfBundled<Name, 'metrics', M>>> {
   return await sweep(...studyOfSetting(model, options))
 }
 

@@ -14,6 +14,7 @@ import type { PlainValue, RunRecord, StudyDescription } from '../../analysis/rec
 import type { SummaryRow } from '../../analysis/summary.ts'
 import { checkOptions, type OptionNames } from '../../engine/index.ts'
 import { howToMeasure } from '../../models/contract/metrics/percentile-hints.ts'
+import type { IfStrict } from '../../models/contract/model/names.ts'
 import { didYouMean } from '../../models/contract/values/suggest.ts'
 import { ValueProblem } from '../../models/contract/values/value-problem.ts'
 import type { MeasuredInput } from '../study/measured-schema.ts'
@@ -161,8 +162,15 @@ export class Table extends Shown {
   }
 }
 
-/** The results of a sweep: runs, estimates with confidence intervals, and charts. */
-export class Results<Metric extends string = string> extends Shown {
+/**
+ * The results of a sweep: runs, estimates with confidence intervals, and charts. `Further` has more names of metrics.
+ * Only methods take them, so that one variable can hold results that differ in these names.
+ */
+export class Results<
+  Metric extends string = string,
+  Factor extends string = string,
+  Further extends string = never,
+> extends Shown {
   readonly description: StudyDescription
   /** All runs, ordered by design point, then by replication. */
   readonly runs: readonly RunRecord[]
@@ -192,7 +200,10 @@ export class Results<Metric extends string = string> extends Shown {
    * @param at levels that identify the design point, such as `{ servers: 4 }`; and that of its key, if it has one
    * @throws unless exactly one design point has these levels, or if all its runs have failed
    */
-  estimate(metric: Metric, at: SummaryRow['factors'] = {}): SummaryRow {
+  estimate(
+    metric: Metric | Further,
+    at: IfStrict<{ readonly [K in Factor]?: PlainValue }, SummaryRow['factors']> = {},
+  ): SummaryRow {
     const members = membersNamed(this.description, [metric, ...Object.keys(at)]).filter(
       ({ level }) => level !== undefined,
     )
@@ -251,7 +262,12 @@ export class Results<Metric extends string = string> extends Shown {
    * @throws when there is no such chart, or it cannot be drawn
    */
   async chart(
-    chart?: string | (Omit<ChartSpec, 'id'> & { readonly id?: string }),
+    chart?:
+      | string
+      | (Omit<ChartSpec, 'id' | 'y'> & {
+          readonly id?: string
+          readonly y?: Metric | Factor | readonly (Metric | Factor)[] | undefined
+        }),
     options: ChartOptions = {},
   ): Promise<Chart> {
     checkOptions('chart', options, { measured: true })

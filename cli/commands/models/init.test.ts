@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { packageRoot } from '../../../models/catalogue/package-root.ts'
@@ -14,7 +14,7 @@ beforeAll(() => {
 afterAll(() => copy.remove())
 
 describe('a new project', () => {
-  it('has a model that compiles, and keeps what is in its package.json', () => {
+  it('has a model that compiles under the strict types, and keeps what is in its package.json', () => {
     copy.write(
       'shop/package.json',
       JSON.stringify({ name: 'shop', scripts: { test: 'mine' }, license: 'MIT', devDependencies: { typescript: '5' } }),
@@ -30,15 +30,17 @@ describe('a new project', () => {
       devDependencies: { typescript: '5', '@types/node': expect.stringMatching(/^\^\d/) },
     })
     // What an installation has there.
+    mkdirSync(file('shop/node_modules'))
+    symlinkSync(file('..'), file('shop/node_modules/meanwhile'), 'junction')
+    copy.write(
+      'shop/program.ts',
+      `import { sweep } from 'meanwhile/experiments'
+import model from './models/shop/till/model.ts'
+// @ts-expect-error
+await sweep({ model, vary: { serviceTme: [1, 2] } })`,
+    )
     const tsc = join(packageRoot, 'node_modules', 'typescript', 'bin', 'tsc')
-    const paths = {
-      meanwhile: ['../../dist/engine/index.d.ts'],
-      'meanwhile/models': ['../../dist/models/run-model.d.ts'],
-    }
-    const extended = { extends: './tsconfig.json', compilerOptions: { paths } }
-    writeFileSync(file('shop/tsconfig.test.json'), JSON.stringify(extended))
-    const types = spawnSync(process.execPath, [tsc, '-p', file('shop/tsconfig.test.json')], { encoding: 'utf8' })
-    expect(types.stdout).toBe('')
+    expect(spawnSync(process.execPath, [tsc, '-p', file('shop')], { encoding: 'utf8' }).stdout).toBe('')
   })
 
   it('has editors complete its models as they are now', () => {

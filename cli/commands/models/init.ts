@@ -96,7 +96,7 @@ const projectSettings = (study: string): Readonly<Record<string, string>> => ({
     "target": "es2022",
     "lib": ["es2023", "esnext.disposable"],
     "module": "nodenext",
-    "types": ["node"],
+    "types": ["node", "meanwhile/strict"],
     "strict": true,
     "noPropertyAccessFromIndexSignature": true,
     "noEmit": true,

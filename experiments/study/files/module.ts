@@ -3,9 +3,9 @@ import { extname, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Metrics } from '../../../models/contract/metrics/metric.ts'
 import type { Model } from '../../../models/contract/model/declaration.ts'
-import type { Parameters } from '../../../models/contract/parameters/parameter.ts'
-import type { MetricName, WithNetwork } from '../../../models/contract/model/names.ts'
-import type { PassedPolicy } from '../../../models/contract/policy/policy.ts'
+import type { Parameter, Parameters, PlainValue } from '../../../models/contract/parameters/parameter.ts'
+import type { AddedMetric, IfStrict, MetricName, OfBundled } from '../../../models/contract/model/names.ts'
+import type { ValueFor, WithAdded } from '../../../models/parameter-types.ts'
 import { withNamedPolicies } from '../study-object.ts'
 import { importProgram } from '../../../models/catalogue/import-program.ts'
 import { compileModule, type FilesRead, ModuleFileError } from '../../inputs/user-model/compile.ts'
@@ -31,7 +31,12 @@ const extensions = ['.ts', '.mts', '.js', '.mjs']
  *   derive: { arrivalRate: ({ servers }) => 0.8 * Number(servers) },
  * })
  */
-export function defineStudy<P extends Parameters, M extends Metrics>(study: StudyOf<P, M>): StudyInput {
+export function defineStudy<
+  P extends Parameters,
+  M extends Metrics,
+  Name extends string = string,
+  Key extends StudyKey = StudyKey,
+>(study: StudyOf<P, M, Name, Key> & WithKeys<Key>): StudyInput {
   const named = <T extends { readonly model?: unknown }>(keys: T): T =>
     typeof keys.model === 'object' ? { ...keys, model: (keys.model as Model).name } : keys
   const variants =
@@ -43,20 +48,49 @@ export function defineStudy<P extends Parameters, M extends Metrics>(study: Stud
 /** The keys of a variant. Its `model` may be an object, and null removes a shared key. */
 type VariantOf = { readonly [K in (typeof variantKeys)[number]]?: unknown } | null
 
+/** A key of a study, such as `vary`. */
+export type StudyKey = keyof StudyInput
+
+/** Lets the compiler infer which keys a study has. */
+export type WithKeys<Key extends StudyKey> = { readonly [K in Key]?: unknown }
+
+/** Any name if the study has a key that can use factors that are not parameters of its model, and none otherwise. */
+export type FreeFactorName<Key> = Key extends 'derive' | 'where' | 'metrics' | 'variants' ? string : never
+
+/** A value under `fix`: a plain one, or a list such as faults. */
 type FixedValue = NonNullable<StudyInput['fix']>[string]
 
-/** The keys of a study. Given the model object instead of its name, editors complete parameters and metrics. */
-export type StudyOf<P extends Parameters, M extends Metrics> = Omit<
+/** The levels of a factor: a list, or a range. They are not checked if the type of the parameter is unknown. */
+type Levels<P> = Parameter extends P
+  ? unknown
+  :
+      | readonly ValueFor<P, PlainValue | object>[]
+      | string
+      | { readonly range: string; readonly step?: string | number }
+      | { readonly log: string; readonly factor?: number; readonly points?: number }
+
+/** The keys of a study that name the parameters `P`, or the free factors `Free`. */
+type ParameterKeys<P, Free extends string> = {
+  readonly fix?: WithAdded<{ readonly [K in keyof P]?: ValueFor<P[K], FixedValue> }, P, FixedValue, Free> | undefined
+  vary?:
+    | IfStrict<WithAdded<{ readonly [K in keyof P]?: Levels<P[K]> }, P, unknown, Free>, StudyInput['vary']>
+    | undefined
+}
+
+/**
+ * The keys of a study. Given the model object instead of its name, editors complete parameters and metrics.
+ * `Name` is the name of its model, and `Key` the keys that it has.
+ */
+export type StudyOf<P extends Parameters, M extends Metrics, Name extends string = string, Key = StudyKey> = Omit<
   StudyInput,
-  'model' | 'fix' | 'measure' | 'variants'
+  'model' | 'fix' | 'vary' | 'measure' | 'variants'
 > & {
   /** Designs to compare, by name: the keys in which each differs. */
   readonly variants?: Readonly<Record<string, VariantOf>> | undefined
   /** Name, path of a file, or a model that lies in `models/` of the project; none where there is a `system`. */
-  readonly model?: string | Model<P, M>
-  readonly fix?: WithNetwork<{ readonly [K in keyof P]?: FixedValue | PassedPolicy<P[K]> }, FixedValue> | undefined
-  readonly measure?: readonly MetricName<M>[] | undefined
-}
+  readonly model?: Name | Model<P, M>
+  readonly measure?: readonly (MetricName<M> | AddedMetric<P>)[] | undefined
+} & ParameterKeys<OfBundled<Name, 'parameters', P>, FreeFactorName<Key>>
 
 /** Whether a file is a module and not YAML. */
 export function isModule(file: string): boolean {

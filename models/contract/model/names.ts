@@ -1,19 +1,39 @@
 /**
- * The names that a program may use for a model, as types. A model's type does not say whether it takes a network, so
- * those of a network are accepted for every model, and checked when it runs.
+ * The names that a program may use for a model, as types. A model's type does not say whether it takes a network, or
+ * which policies it is given, so their names are accepted for every model, and checked when it runs.
  */
-import type { Metrics } from '../metrics/metric.ts'
 import type { keysOfRoles, NetworkKey } from '../network/keys.ts'
 import type { networkMetrics } from '../network/network.ts'
+
+declare global {
+  /** The types of the bundled models by name. It is empty unless the compilation includes `meanwhile/strict`. */
+  interface MeanwhileModels {}
+}
+
+/** Chooses a type by whether the compilation includes `meanwhile/strict`. `Loose` must accept every released program. */
+export type IfStrict<Strict, Loose> = keyof MeanwhileModels extends never ? Loose : Strict
+
+/** The parameters or metrics of the bundled model with this name, or `Otherwise` if the compiler knows no such model. */
+export type OfBundled<Name, Key extends 'parameters' | 'metrics', Otherwise> = IfStrict<
+  Name extends keyof MeanwhileModels ? MeanwhileModels[Name][Key] : Otherwise,
+  Otherwise
+>
 
 /** A parameter of a network, or of one of its roles: `network.loss`, `network.server.upload`. */
 export type NetworkParameter = `network.${NetworkKey}` | `network.${string}.${(typeof keysOfRoles)[number]}`
 
-/** Some values by name, with those of a network or without. An interface has no index signature, so it needs the first form. */
-export type WithNetwork<Own, Value> = Own | (Own & { readonly [K in NetworkParameter]?: Value })
+/** A parameter or metric of a policy, which is named after one of the parameters `P`: `pieceSelection.window`. */
+export type PolicyName<P> = `${keyof P & string}.${string}`
 
-/** The name of a metric: a declared one, one of a network, or another percentile in place of a declared one. */
-export type MetricName<M extends Metrics> =
-  | (keyof M & string)
-  | keyof typeof networkMetrics
-  | `${string}${'p' | 'P'}${number}${string}`
+/** The name of a metric: a declared one, or another percentile in place of a declared one. */
+export type MetricName<M> = (keyof M & string) | `${string}${'p' | 'P'}${number}${string}`
+
+/** A metric of a network or of a policy, or one level of a metric, such as `slowdown[10]`. */
+export type AddedMetric<P> =
+  | IfStrict<keyof typeof networkMetrics | PolicyName<P>, `${string}.${string}`>
+  | `${string}[${string}]`
+
+/** The key of a metric that has a value for each level, such as `size`. */
+export type KeyName<M> =
+  | Extract<M[keyof M] | (typeof networkMetrics)[keyof typeof networkMetrics], { readonly by: string }>['by']
+  | 'class'
