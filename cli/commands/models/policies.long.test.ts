@@ -130,7 +130,7 @@ it.each([
 })
 
 it(
-  'each model that --from offers has the same bits as its copy, which passes the type checker',
+  'each model that --from offers has the same bits as its copy, which passes the type checker and the checks for mistakes',
   { timeout: 400_000 },
   () => {
     const names = Object.keys((JSON.parse(readFileSync(sourcesFile, 'utf8')) as ModelSources).models)
@@ -155,12 +155,14 @@ it(
     expect(node(join(packageRoot, 'node_modules/typescript/bin/tsc')).stdout).toBe('')
     copy.write(
       'copies/compare.js',
-      `import { simulate } from 'meanwhile/models'
+      `import { loadModel } from 'meanwhile/experiments'
+    import { simulate } from 'meanwhile/models'
     for (const name of ${JSON.stringify(names)}) {
-      const models = [(await import(\`meanwhile/models/\${name}\`)).default, (await import(\`./models/my-\${name}/model.js\`)).default]
+      const models = [(await import(\`meanwhile/models/\${name}\`)).default, await loadModel(\`./models/my-\${name}/model.ts\`)]
       await import(\`./models/my-\${name}/validation.js\`)
       const [a, b] = models.map((model) => simulate(model, { warmUp: 0, horizon: model.run.horizon / 20 }))
       if (JSON.stringify([a.fingerprint, a.responses]) !== JSON.stringify([b.fingerprint, b.responses])) console.log(name)
+      for (const { text } of b.remarks ?? []) if (/^\\S+\\.ts:\\d+: /.test(text)) console.log(name, text)
     }`,
     )
     expect(node('compare.js')).toMatchObject({ stdout: '', stderr: '', status: 0 })
