@@ -17,7 +17,7 @@ const remark = (kind: RunRemark['kind']): Partial<RunRecord> => ({ remarks: [{ k
 describe('the estimate of a quantile', () => {
   /** 1000 observations in the bucket of 1, 20 in that of 2. */
   const sketch = `0;2t1c:${(1000).toString(36)} 3k:k`
-  const sketched = runs(...[1, 2, 3].map(() => ({ responses: { meanWait: 7.5 }, sketches: { meanWait: sketch } })))
+  const sketched = runs(...[1, 2, 3].map(() => ({ responses: { meanWait: 7 }, sketches: { meanWait: sketch } })))
 
   it('pools the observations of all runs, whatever the quantiles of the runs are', () => {
     const [row] = summarise(study({ quantile: 0.99 }), sketched)
@@ -32,7 +32,7 @@ describe('the estimate of a quantile', () => {
     const p90 = (...twos: number[]) => {
       const counted = twos.map((count) => ({
         responses: { meanWait: count > 100 ? 2 : 1 },
-        sketches: { meanWait: `0;2t1c:${(1000 - count).toString(36)} 3k:${count.toString(36)}` },
+        sketches: { meanWait: `0;2t1c:${(1000 - count).toString(36)} 3k:${count.toString(36)};whole` },
       }))
       const { estimate, low, high } = summarise(study({ quantile: 0.9 }), runs(...counted))[0]!
       return [low, estimate, high]

@@ -8,14 +8,7 @@ import { fewestForInterval, meanInterval, type MeanInterval } from './statistics
 import { proportionInterval } from './statistics/proportion.ts'
 import { ratioOfTotals } from './statistics/ratio-of-totals.ts'
 import { quantileRanks, sortedQuantile } from './statistics/sample-quantile.ts'
-import {
-  areWhole,
-  exactIntegers,
-  hasNegative,
-  parseSketch,
-  pooledQuantile,
-  wholeQuantile,
-} from './statistics/sketch.ts'
+import { exactIntegers, hasNegative, parseSketch, pooledQuantile, wholeQuantile } from './statistics/sketch.ts'
 import { largest, smallest } from './extremes.ts'
 
 /**
@@ -172,7 +165,7 @@ function ofReplications(
 ): Estimate {
   const sketches = quantile === undefined ? [] : sketchesOf(observed, runs)
   if (quantile !== undefined && sketches.length > 0)
-    return pooled(sketches, quantile, confidence, valuesOf(name, single))
+    return pooled(sketches, quantile, confidence, valuesOf(name, single), pooledWith !== name)
   const values = valuesOf(name, runs)
   const infinite = values.length - values.filter(Number.isFinite).length
   const base = { count: values.length, infinite }
@@ -211,12 +204,13 @@ export function sketchesOf(metric: string, runs: readonly RunRecord[]): string[]
   return runs.flatMap(({ sketches = {} }) => (Object.hasOwn(sketches, metric) ? sketches[metric]! : []))
 }
 
-/** @param values the quantiles of the single runs */
+/** @param values the quantiles of the single runs @param areExact whether the model has computed those without a histogram */
 function pooled(
   sketches: readonly string[],
   quantile: number,
   confidence: number,
   values: readonly number[],
+  areExact: boolean,
 ): Estimate {
   const parsed = sketches.map((text) => parseSketch(text))
   const { count, estimate: found, halfWidth, effective, needed } = pooledQuantile(parsed, quantile, confidence)
@@ -224,8 +218,8 @@ function pooled(
   // estimate is clamped to their range, if that moves it by at most 1 %.
   const between = Math.min(largest(values), Math.max(smallest(values), found))
   // A quantile of counts, such as hops, is a count.
-  const isWhole = areWhole(parsed, values)
-  const nearest = isWhole ? Math.round(between) : between
+  const isWhole = parsed.every((sketch) => sketch.isWhole)
+  const nearest = isWhole || (areExact && values.every(Number.isInteger)) ? Math.round(between) : between
   const estimate = Math.abs(nearest - found) <= 0.01 * Math.abs(found) ? nearest : found
   const base = around({ count, mean: estimate, halfWidth }, 'pooled+jackknife-t', { count, infinite: 0 })
   const short = effective < needed ? [`FEWTAIL=${Math.floor(effective)}`] : []

@@ -33,3 +33,7 @@ it('finds a rare event that becomes four times as frequent', () => {
   const byQuarter = [1, 2, 3, 4].map((factor) => poisson(0.35 * factor))
   expect(found(60, (i) => byQuarter[i]!.sample(stream) / 1000)).toBeGreaterThan(0.95)
 })
+
+it('finds an event that begins in the last quarter of every run', () => {
+  expect(found(10, (i) => (i === 3 ? stream.uniform(0.1, 0.3) : 0))).toBe(1)
+})

@@ -67,13 +67,13 @@ export function driftOf(metric: string, runs: readonly RunRecord[], isShare: boo
 
 /**
  * Whether a drift towards more of a rare event may be luck. The few events of all runs can miss the first quarter, and the
- * t test then finds too little variance. So if some late quarters have none, the drift must also stand out among the
+ * t test then finds too little variance. So if the last quarter of some run has none, the drift must also stand out among the
  * permutations of the quarters of each run.
  * @source Good, Permutation, Parametric and Bootstrap Tests of Hypotheses (2005), with the normal approximation
  */
 function mayBeRareEvents(courses: readonly Course[], sign: number, isShare: boolean, level: number): boolean {
   const none = sign > 0 ? 0 : isShare ? 1 : NaN
-  if (!courses.some(([, , c, d]) => c === none || d === none)) return false
+  if (!courses.some(([, , , last]) => last === none)) return false
   const variance = average(courses.map(([a, , c, d]) => moments([a, c, d]).variance))
   const drift = sign * average(courses.map(([a, , c, d]) => (c + d) / 2 - a))
   return drift < normalQuantile(1 - level) * Math.sqrt((variance * 1.5) / courses.length)

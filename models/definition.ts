@@ -101,10 +101,18 @@ export function defineModel<
   if (wrongRun !== undefined) problems.push(`run: ${wrongRun}`)
   if (problems.length > 0) throw new DefinitionError(model.name, problems)
   Reflect.set(model, 'run', inBaseUnits(declared.run))
+  const example = `return () => ({ ${Object.keys(model.metrics).slice(0, 2).join(', ')} })`
   // Whoever calls `build` gets responses, whatever they are read from.
   Reflect.set(model, 'build', (sim: Simulation, p: Resolved<Parameters>) => {
     const read = build.call(model, sim, p)
-    return () => responsesOf(read() as Record<string, Observed>, model.metrics)
+    if (typeof read !== 'function')
+      throw new Error(`build must end with a function that gives the metrics: ${example}.`)
+    return () => {
+      const observed = read() as Record<string, Observed> | undefined
+      if (observed === undefined)
+        throw new Error(`the function that build returns gives nothing. Put its object in parentheses: ${example}.`)
+      return responsesOf(observed, model.metrics)
+    }
   })
   return model as unknown as Model<P, M>
 }

@@ -1,5 +1,5 @@
 import { Simulation, Stalled, type StopReason, type Trace } from '../engine/index.ts'
-import { beginChecks, mistakes } from './contract/model/mistakes.ts'
+import { beginChecks, likelyCauses, mistakes, negativeTimes } from './contract/model/mistakes.ts'
 import type { Model } from './definition.ts'
 import { defaultOf } from './contract/parameters/defaults.ts'
 import type { PlainValue } from './contract/parameters/parameter.ts'
@@ -169,6 +169,7 @@ export function* simulateInStretches(
     const shown = { p: resolved, responses, measured: sim.now - warmUp }
     const remarks = [
       ...mistakes(),
+      ...negativeTimes(model, responses),
       ...remarksOn(sim, model.ofWaits && ((censored) => model.ofWaits!({ ...shown, censored })), accounts).map(
         (remark) => queues.date(remark),
       ),
@@ -182,7 +183,7 @@ export function* simulateInStretches(
       stop,
       fingerprint: sim.fingerprint,
       ...(remarks.length > 0 && { remarks }),
-      ...looksIn(model, { sim, values, p: resolved, responses, warmUp, horizon }),
+      ...looksIn(model, { sim, values, p: resolved, given, responses, warmUp, horizon }),
       ...(Object.keys(sketches).length > 0 && { sketches }),
       ...(courses && { courses, ...(scripted === false && { isSteady: true }) }),
     }
@@ -195,7 +196,7 @@ export function* simulateInStretches(
     const place = placeOfRun(model, values, run, sim.now)
     const failure = error instanceof Stalled ? error : new RunFailed(place, error)
     if (failure === error) failure.message = `${place}: ${failure.message}`
-    for (const { text } of mistakes().slice(0, 3)) failure.message += `\nA likely cause: ${text}`
+    for (const text of likelyCauses().slice(0, 3)) failure.message += `\nA likely cause: ${text}`
     throw failure
   } finally {
     closeRun(sim)

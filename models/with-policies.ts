@@ -225,6 +225,8 @@ function bind(
     recorders.set(key, (value) => ('record' in monitor ? monitor.record(value) : monitor.increment(value)))
   }
   const record = (metric: string, value: number): void => {
+    if (typeof metric !== 'string')
+      throw new TypeError("record needs the name of a metric first: write record('name', value)")
     const recorder = recorders.get(metric)
     if (recorder === undefined)
       throw new RangeError(`it declares no metric "${metric}".${whatItHas(metric, [...recorders.keys()])}`)

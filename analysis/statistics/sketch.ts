@@ -30,18 +30,20 @@ export interface Sketch {
   readonly count: number
   /** Counts by bucket number, ascending. */
   readonly buckets: readonly (readonly [bucket: number, count: number])[]
+  /** Present if all are known to be integers >= 0. */
+  readonly isWhole?: true
 }
 
 /**
  * Reads the text of a sketch, or of several with `|` between them, which are one of all their observations: `zeros;first;...` with the number of exact zeros, and for each bucket that is not empty, in
  * ascending order, its distance from the one before (left out when it is 1; from bucket 0 for the first) with a colon,
  * and its count. All numbers have base 36. Bucket i begins at the double whose high word is i * 2^13; bucket -1 - i has what is
- * in it with the other sign.
+ * in it with the other sign. `;whole` at the end says that all are integers.
  * @throws RangeError when it is not the text of a sketch.
  */
 export function parseSketch(text: string): Sketch {
   if (text.includes('|')) return joined(text.split('|').map((each) => parseSketch(each)))
-  const [zeroText, rest] = text.split(';')
+  const [zeroText, rest, mark] = text.split(';')
   const zeros = parseInt(zeroText ?? '', 36)
   const buckets: [number, number][] = []
   let bucket = 0
@@ -61,7 +63,7 @@ export function parseSketch(text: string): Sketch {
   if (rest === undefined || Number.isNaN(count) || Number.isNaN(bucket)) {
     throw new RangeError(`"${text.slice(0, 40)}" is not a sketch of observations.`)
   }
-  return { count, buckets }
+  return { count, buckets, ...(mark === 'whole' && { isWhole: true }) }
 }
 
 /** Whether a sketch has observations below 0. */
@@ -75,7 +77,8 @@ function joined(sketches: readonly Sketch[]): Sketch {
     for (const [bucket, count] of buckets) counts.set(bucket, (counts.get(bucket) ?? 0) + count)
   }
   const total = sketches.reduce((sum, { count }) => sum + count, 0)
-  return { count: total, buckets: [...counts].toSorted(([a], [b]) => a - b) }
+  const isWhole = sketches.every((one) => one.isWhole)
+  return { count: total, buckets: [...counts].toSorted(([a], [b]) => a - b), ...(isWhole && { isWhole }) }
 }
 
 /** A quantile over the observations of all runs. */
@@ -143,14 +146,7 @@ export function quantileOfRun(sketch: Sketch, p: number, known: number): number 
   if (Math.abs(known - pool.middle(p)) <= pool.halfBucket(p)) return known
   const { value, inBucket } = pool.interpolated(p)
   const found = isDiscrete(inBucket, p, sketch.count) ? pool.middle(p) : value
-  return areWhole([sketch], [known]) ? Math.floor(Math.min(found, pool.middle(p))) : found
-}
-
-/** Whether observations are integers. Each bucket then begins at one. @param quantiles some of theirs, known more closely */
-export function areWhole(sketches: readonly Sketch[], quantiles: readonly number[]): boolean {
-  const beginsAtInteger = ([bucket]: readonly number[]): boolean =>
-    bucket! >= zeroBucket && endsOf(bucket!)[0] % 1 === 0
-  return quantiles.every(Number.isInteger) && sketches.every(({ buckets }) => buckets.every(beginsAtInteger))
+  return sketch.isWhole === true ? Math.floor(Math.min(found, pool.middle(p))) : found
 }
 
 /** Up to here, each integer has a bucket of its own. */

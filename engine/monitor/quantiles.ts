@@ -148,6 +148,11 @@ export class Quantiles {
     return Math.min(this.highest, Math.max(this.lowest, this.isWhole ? Math.floor(middle) : middle))
   }
 
+  /** @internal Whether all observations are integers >= 0. */
+  get areCounts(): boolean {
+    return this.isWhole && this.count === this.total
+  }
+
   /** Number of observations. */
   get count(): number {
     return this.total + (this.negative?.total ?? 0)

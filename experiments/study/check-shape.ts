@@ -1,7 +1,7 @@
 import type * as z from 'zod'
 import { didYouMean } from '../../models/contract/values/suggest.ts'
 import { show } from '../../models/contract/values/value-problem.ts'
-import { choices, isMap, type Place } from './place.ts'
+import { choices, isMap, type Place, whereItBelongs } from './place.ts'
 import { designKinds, keysAt, type StudyContent, studySchema } from './schema.ts'
 import { inFileOrder, type StudyError, together } from './study-error.ts'
 import type { StudyPath } from './text.ts'
@@ -76,8 +76,15 @@ function explainIssue(checked: Place, issue: z.core.$ZodIssue): StudyError {
   const { path, name, value: given } = place
   if (issue.code === 'unrecognized_keys') {
     const [key = ''] = issue.keys
+    const isOfStudy = path.length === 1 && keysAt([]).includes(key)
+    const hint =
+      path.length === 0
+        ? whereItBelongs(place.at(key), keysAt([]))
+        : isOfStudy
+          ? ' It belongs at the top level of the study.'
+          : ''
     const within = path.length === 0 ? 'a study' : path[0] === 'charts' && path.length === 2 ? 'a chart' : `"${name}"`
-    return place.at(key).keyError(`unknown key "${key}" in ${within}.${choices(key, keysAt(path), 'Keys:')}`)
+    return place.at(key).keyError(`unknown key "${key}" in ${within}.${hint}${choices(key, keysAt(path), 'Keys:')}`)
   }
   if (issue.code === 'invalid_union') {
     if (issue.discriminator !== undefined && issue.path.at(-1) === issue.discriminator) {

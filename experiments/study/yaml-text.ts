@@ -8,6 +8,7 @@ import {
   type Pair,
   type Scalar,
   type YAMLError,
+  type YAMLSeq,
 } from 'yaml'
 
 /** Makes errors and remarks of what is wrong at a place of the text. */
@@ -54,6 +55,7 @@ export function readYaml(written: string, lineCounter: LineCounter, { fail, warn
       checkPair(pair, fail)
       warnOfCutText(pair, warn)
     },
+    Seq: (_, list) => warnOfDecimalCommas(list, text, warn),
     Scalar: (_, node) => settle(node, text, fail),
     Alias: (_, node) => {
       if (node.resolve(document) === undefined)
@@ -81,6 +83,18 @@ function warnOfNumbers({ key, value }: Pair, warn: Reader['warn']): void {
   for (const { key: name } of value.items)
     if (isScalar(name) && typeof name.value === 'number' && name.source !== String(name.value))
       warn(`YAML reads the name ${name.source} as ${name.value}: put quotes around it.`, name.range![0])
+}
+
+/** To YAML, `[0,6/s, 1,5/s]` has four items. Only a list that has spaces after its other commas is suspected. */
+function warnOfDecimalCommas({ flow, range }: YAMLSeq, text: string, warn: Reader['warn']): void {
+  const written = flow === true ? text.slice(range![0], range![1]) : ''
+  const found =
+    /^\[[^[{'"(]*$/.test(written) && written.includes(', ') ? /(?<=\[|\s)(\d+),(\d+)(?![\d.]|,\d)/.exec(written) : null
+  if (found !== null)
+    warn(
+      `YAML reads ${found[0]} as two items. For a decimal, write ${found[1]}.${found[2]}; otherwise put a space after the comma.`,
+      range![0] + found.index,
+    )
 }
 
 function checkPair({ key, value }: Pair, fail: Fail): void {

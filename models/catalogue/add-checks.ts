@@ -2,7 +2,14 @@
  * Puts the checks of `contract/model/mistakes.ts` into the user's own files in a compiled program. It adds no line, and
  * the program that is stored and hashed stays without them.
  */
-import { type AnyNode, type MemberExpression, parse } from 'acorn'
+import {
+  type AnyNode,
+  type CallExpression,
+  type Identifier,
+  type MemberExpression,
+  type ObjectPattern,
+  parse,
+} from 'acorn'
 import { full, fullAncestor } from 'acorn-walk'
 import { caught } from '../contract/values/value-problem.ts'
 import { type CheckedPlace, Checks } from '../contract/model/mistakes.ts'
@@ -66,64 +73,80 @@ export function withChecks(
   const checkCalls = (value: AnyNode | null | undefined, kind: CheckedPlace['kind']): void => {
     for (const call of callsGiving(value)) check(call, { kind })
   }
-  fullAncestor(tree, (node, _, ancestors) => {
-    const scope = ancestors.findLast((one) => 'params' in one)
-    const isInProcess = scope !== undefined && 'generator' in scope && scope.generator
-    const updated = updatedBy(node)
-    if (updated?.type === 'MemberExpression' && !hasHiddenGetters && isPlainPath(updated)) {
-      const field = program.slice(updated.start, updated.end).replaceAll(/\n\s*/g, '')
-      const text = `${field} has no value yet, so this gives NaN. Set it to 0 first.`
-      check(node, { kind: 'evident', text }, (see, index) => [`(${field} === void 0 && ${see}(0, ${index}), `, ')'])
-    } else if (node.type === 'ExpressionStatement') checkCalls(node.expression, 'statement')
-    else if (node.type === 'ReturnStatement' && isInProcess) checkCalls(node.argument, 'statement')
-    else if (node.type === 'YieldExpression' && !node.delegate) checkCalls(node.argument, 'yield')
-    else if (node.type === 'Identifier' && hasTimeOuts && timed.has(node.name) && isTested(node, ancestors.at(-2)!))
-      check(node, { kind: 'within' }, (see, index) => [
-        `(typeof ${node.name} === 'symbol' ? ${see}(${node.name}, ${index}) : `,
-        ')',
-      ])
-    else if (node.type === 'AwaitExpression') check(node.argument, { kind: 'await' })
-    else if (node.type === 'VariableDeclarator' && node.id.type === 'Identifier') {
-      if (isInProcess && node.init?.type === 'CallExpression' && !isPassedOn(node.id.name, scope))
-        checkCalls(node.init, 'statement')
-    } else if (
-      node.type === 'VariableDeclarator' &&
-      node.id.type === 'ObjectPattern' &&
-      node.init?.type === 'Identifier'
-    ) {
-      const owner = node.init.name
-      for (const one of node.id.properties)
-        if (
-          one.type === 'Property' &&
-          !one.computed &&
-          one.key.type === 'Identifier' &&
-          one.value.type === 'Identifier'
-        )
-          check(node.init, { kind: 'field', name: one.key.name, isAssigned: true }, (see, index) => [
-            `${see}(`,
-            `, ${index}, ${owner})`,
-          ])
-    } else if (node.type === 'CallExpression' && nameOf(node) === '__using') checkCalls(node.arguments[1], 'statement')
-    else if (node.type === 'CallExpression' && !declared.has(nameOf(node))) {
-      if (nameOf(node) === 'spawn') checkCalls(node.arguments[0], 'spawn')
-      for (const given of ignoreResults.has(nameOf(node)) ? node.arguments : []) {
-        if (given.type === 'Identifier' || (given.type === 'FunctionExpression' && given.generator))
-          check(given, { kind: 'callback' })
-        else if (given.type === 'ArrowFunctionExpression') checkCalls(given.body, 'result')
-      }
-    } else if (node.type === 'MemberExpression' && !hasHiddenGetters && isPlainPath(node)) {
-      const [kind, name] = [useOf(node, ancestors.at(-2)!), nameOf(node)]
-      const [field, owner] = [node, node.object].map(({ start, end }) => program.slice(start, end))
-      if (kind === undefined || field!.includes('\n')) return
-      check(node, { kind, name, isAssigned: assigned.has(name) }, (see, index) => {
-        const seen = `${see}(${field}, ${index}, ${owner})`
-        return kind === 'operand' ? ['(typeof ', ` === 'number' ? ${field} : ${seen})`] : ['(', ` ?? ${seen})`]
-      })
-      for (const word of wordsBeside(node, ancestors.at(-2)!))
-        check(word, { kind: 'choice', name }, (see, index) => [`${see}(`, `, ${index}, ${owner})`])
+  const textOf = ({ start, end }: AnyNode): string => program.slice(start, end)
+
+  function checkUpdate(node: AnyNode, updated: MemberExpression): void {
+    const [field, owner] = [updated, updated.object].map((one) => textOf(one).replaceAll(/\n\s*/g, ''))
+    const text = `${field} has no value yet, so this gives NaN. Set it to 0 first.`
+    const isMissing = `${field} === void 0 && !ArrayBuffer.isView(${owner})`
+    check(node, { kind: 'evident', text }, (see, index) => [`(${isMissing} && ${see}(0, ${index}), `, ')'])
+  }
+
+  /** Time-outs may be rare, so they have a place of their own, after that of the other results. */
+  function checkTestOfWait(node: Identifier): void {
+    check(node, { kind: 'outcome' })
+    check(node, { kind: 'within' }, (see, index) => [
+      `(typeof ${node.name} === 'symbol' ? ${see}(${node.name}, ${index}) : `,
+      ')',
+    ])
+  }
+
+  function checkPattern({ properties }: ObjectPattern, owner: Identifier): void {
+    for (const one of properties)
+      if (one.type === 'Property' && !one.computed && one.key.type === 'Identifier' && one.value.type === 'Identifier')
+        check(owner, { kind: 'field', name: one.key.name, isAssigned: true }, (see, index) => [
+          `${see}(`,
+          `, ${index}, ${owner.name})`,
+        ])
+  }
+
+  function checkArguments(call: CallExpression): void {
+    const name = nameOf(call)
+    if (name === '__using') return checkCalls(call.arguments[1], 'statement')
+    if (declared.has(name)) return
+    if (name === 'spawn') checkCalls(call.arguments[0], 'spawn')
+    for (const given of ignoreResults.has(name) ? call.arguments : []) {
+      if (given.type === 'Identifier' || (given.type === 'FunctionExpression' && given.generator))
+        check(given, { kind: 'callback' })
+      else if (given.type === 'ArrowFunctionExpression') checkCalls(given.body, 'result')
     }
+  }
+
+  function checkField(node: MemberExpression, parent: AnyNode): void {
+    const [kind, name, field, owner] = [useOf(node, parent), nameOf(node), textOf(node), textOf(node.object)]
+    if (kind === undefined || field.includes('\n')) return
+    check(node, { kind, name, isAssigned: assigned.has(name) }, (see, index) => {
+      const seen = `${see}(${field}, ${index}, ${owner})`
+      return kind === 'field' ? ['(', ` ?? ${seen})`] : ['(typeof ', ` === 'number' ? ${field} : ${seen})`]
+    })
+    for (const word of wordsBeside(node, parent))
+      check(word, { kind: 'choice', name }, (see, index) => [`${see}(`, `, ${index}, ${owner})`])
+  }
+
+  const isReadable = (node: AnyNode | undefined): node is MemberExpression =>
+    node?.type === 'MemberExpression' && !hasHiddenGetters && isPlainPath(node)
+
+  fullAncestor(tree, (node, _, ancestors) => {
+    const [parent, scope] = [ancestors.at(-2)!, ancestors.findLast((one) => 'params' in one)]
+    const process = scope !== undefined && 'generator' in scope && scope.generator ? scope : undefined
+    const updated = updatedBy(node)
+    // `++counts[key] || 1` allows for the NaN.
+    if (isReadable(updated) && parent.type !== 'LogicalExpression') checkUpdate(node, updated)
+    if (isReadable(node as AnyNode | undefined)) checkField(node as MemberExpression, parent)
+    if (node.type === 'ExpressionStatement') checkCalls(node.expression, 'statement')
+    if (node.type === 'ReturnStatement' && process) checkCalls(node.argument, 'statement')
+    if (node.type === 'YieldExpression' && !node.delegate) checkCalls(node.argument, 'yield')
+    if (node.type === 'AwaitExpression') check(node.argument, { kind: 'await' })
+    if (node.type === 'CallExpression') checkArguments(node)
+    if (node.type === 'Identifier' && hasTimeOuts && timed.has(node.name) && isTested(node, parent))
+      if (process && !textOf(process).includes('timedOut')) checkTestOfWait(node)
+    if (node.type !== 'VariableDeclarator') return
+    const { id, init } = node
+    if (id.type === 'ObjectPattern' && init?.type === 'Identifier') checkPattern(id, init)
+    if (id.type === 'Identifier' && process && init?.type === 'CallExpression' && !isPassedOn(id.name, process))
+      checkCalls(init, 'statement')
   })
-  for (const { node, ...mistake } of evidentMistakes(tree, declared))
+  for (const { node, ...mistake } of evidentMistakes(tree))
     check(node, { kind: 'evident', ...mistake }, (see, index) =>
       node.type === 'BlockStatement' ? [`{ ${see}(0, ${index}); `, '}'] : seeing(see, index),
     )
@@ -196,16 +219,9 @@ const updatedBy = (node: AnyNode): AnyNode | undefined =>
       ? node.left
       : undefined
 
-/** Whether only the truth or the absence of a value is asked. */
-function isTested(value: AnyNode, parent: AnyNode): boolean {
-  if (parent.type === 'UnaryExpression') return parent.operator === '!'
-  if (parent.type === 'BinaryExpression') return parent.left === value && isAbsence(parent.right)
-  return 'test' in parent && parent.test === value
-}
-
-/** The bundler writes `undefined` as `void 0`. */
-const isAbsence = (node: AnyNode): boolean =>
-  node.type === 'UnaryExpression' || (node.type === 'Literal' && node.value === null)
+/** Whether only the truth of a value is asked. */
+const isTested = (value: AnyNode, parent: AnyNode): boolean =>
+  parent.type === 'UnaryExpression' ? parent.operator === '!' : 'test' in parent && parent.test === value
 
 /** The texts with which a field is compared. */
 function wordsBeside(field: AnyNode, parent: AnyNode): AnyNode[] {
@@ -225,16 +241,19 @@ const isText = (node: AnyNode): boolean =>
   (node.type === 'BinaryExpression' && (isText(node.left) || isText(node.right)))
 
 /** Undefined where a field is not read, where the program allows for its absence, or where that would throw anyway. */
-function useOf(field: MemberExpression, parent: AnyNode): 'operand' | 'field' | undefined {
+function useOf(field: MemberExpression, parent: AnyNode): 'operand' | 'term' | 'field' | undefined {
   if (nameOf(field) === '') return undefined
   switch (parent.type) {
     case 'BinaryExpression': {
       const other = parent.left === field ? parent.right : parent.left
-      if (arithmetic.has(parent.operator) && !isText(other)) return 'operand'
-      return isAbsence(other) ? undefined : 'field'
+      if (arithmetic.has(parent.operator) && !isText(other)) return parent.operator === '+' ? 'term' : 'operand'
+      // The bundler writes `undefined` as `void 0`.
+      const isAbsence = other.type === 'UnaryExpression' || (other.type === 'Literal' && other.value === null)
+      return isAbsence ? undefined : 'field'
     }
     case 'AssignmentExpression':
-      return parent.right !== field ? undefined : arithmetic.has(parent.operator) ? 'operand' : 'field'
+      if (parent.right !== field) return undefined
+      return parent.operator === '+=' ? 'term' : arithmetic.has(parent.operator) ? 'operand' : 'field'
     case 'UnaryExpression':
       return parent.operator === '!' ? 'field' : parent.operator === '-' ? 'operand' : undefined
     case 'LogicalExpression':

@@ -1,6 +1,8 @@
 /** Mistakes that show in the text of a program. `add-checks.ts` reports each when a run reaches its place. */
-import type { AnyNode, ObjectExpression } from 'acorn'
+import type { AnyNode, CallExpression, ObjectExpression } from 'acorn'
 import { full, fullAncestor } from 'acorn-walk'
+import type { OptionNames } from '../../engine/index.ts'
+import type { Connections } from '../systems/parts/part.ts'
 import { didYouMean } from '../contract/values/suggest.ts'
 
 export interface EvidentMistake {
@@ -23,7 +25,15 @@ const recordedBy = new Map([
 const readings = /^(?:mean|count|rate|sum|min|max|variance|value|integral|quantile)$/
 
 /** What `make` of a part gets beside its parameters. */
-const connections = ['name', 'calls', 'together', 'others', 'queues', 'classes', 'byClass', 'connect', 'placement']
+const connections: OptionNames<Connections> = {
+  name: true,
+  calls: true,
+  together: true,
+  others: true,
+  queues: true,
+  classes: true,
+  byClass: true,
+}
 
 /** The name of a field, of a key, or of the function or method that is called; empty if it is computed. */
 export function nameOf(node: AnyNode): string {
@@ -33,23 +43,26 @@ export function nameOf(node: AnyNode): string {
   return last.type === 'Identifier' ? last.name : last.type === 'Literal' ? String(last.value) : ''
 }
 
-/** @param declared the names that the program declares */
-export function evidentMistakes(tree: AnyNode, declared: ReadonlySet<string>): EvidentMistake[] {
-  const found: EvidentMistake[] = []
-  fullAncestor(tree, (node, _, ancestors) => {
-    const mistakes =
-      node.type === 'VariableDeclarator'
-        ? unrecorded(node.id, node.init, ancestors.findLast((one) => 'params' in one) ?? tree)
-        : node.type === 'CallExpression'
-          ? realTimers(node, node.callee, declared)
-          : node.type === 'ObjectExpression'
-            ? [...unknownOptions(node), ...unrecordedByPolicy(node, tree), ...wrongOutcomes(node.properties)]
-            : node.type === 'ClassBody'
-              ? wrongOutcomes(node.body)
-              : []
-    for (const mistake of mistakes) found.push(mistake)
+export function evidentMistakes(tree: AnyNode): EvidentMistake[] {
+  const found: EvidentMistake[][] = []
+  const literals = new Set<unknown>()
+  const declared = new Set<string>()
+  let hasPart = false
+  full(tree, (node, _, type) => {
+    if (node.type === 'Identifier' && type === 'VariablePattern') declared.add(node.name)
+    if (node.type === 'Literal') literals.add(node.value)
+    hasPart ||= node.type === 'CallExpression' && nameOf(node).startsWith('definePart')
   })
-  return found
+  fullAncestor(tree, (node, _, ancestors) => {
+    if (node.type === 'VariableDeclarator')
+      found.push(unrecorded(node.id, node.init, ancestors.findLast((one) => 'params' in one) ?? tree))
+    if (node.type === 'CallExpression') found.push(realTimers(node, node.callee, declared), oneForAll(node))
+    if (node.type === 'ClassBody' && hasPart) found.push(wrongOutcomes(node.body))
+    if (node.type !== 'ObjectExpression') return
+    found.push(unknownOptions(node), unrecordedByPolicy(node, tree), unconvertedTimes(node, literals))
+    if (hasPart) found.push(wrongOutcomes(node.properties))
+  })
+  return found.flat()
 }
 
 /** A statistic in a variable that is only ever read, or returned as a metric. */
@@ -87,6 +100,38 @@ function realTimers(node: AnyNode, callee: AnyNode, declared: ReadonlySet<string
   return /^set(?:Timeout|Interval|Immediate)$/.test(name) && !declared.has(name) ? [{ node, text }] : []
 }
 
+/** `fill` with an object. */
+function oneForAll(call: CallExpression): EvidentMistake[] {
+  const isObject = /^(?:New|Array|Object)Expression$/.test(call.arguments[0]?.type ?? '')
+  const text =
+    'fill puts one and the same object into every place. For one each, write Array.from({ length }, () => ...).'
+  return nameOf(call) === 'fill' && isObject ? [{ node: call, text, mayBeRight: true }] : []
+}
+
+/** The numbers of which a program needs one to convert seconds into a unit. */
+const conversions = new Map([
+  ['ms', [1e3, 1e-3]],
+  ['us', [1e3, 1e6, 1e-6]],
+  ['min', [60]],
+  ['h', [60, 3600]],
+])
+
+/** The metrics in another unit of time than seconds, if none of the literals of the program converts to it. */
+function unconvertedTimes(declaration: ObjectExpression, literals: ReadonlySet<unknown>): EvidentMistake[] {
+  const [metrics, build] = [
+    valueAt(declaration, 'metrics'),
+    valueAt(declaration, 'build') ?? valueAt(declaration, 'start'),
+  ]
+  if (metrics?.type !== 'ObjectExpression' || build === undefined || !('params' in build)) return []
+  return metrics.properties.flatMap((metric) => {
+    const unit = metric.type === 'Property' && metric.value.type === 'ObjectExpression' && valueAt(metric.value, 'unit')
+    const name = unit ? nameOf(unit) : ''
+    if (conversions.get(name)?.some((factor) => literals.has(factor)) !== false) return []
+    const text = `${nameOf(metric)} has the unit "${name}", but simulated times are in seconds, and a unit converts nothing. Write unit: 's'; tables then choose how to show it.`
+    return [{ node: build.body, text, mayBeRight: true as const }]
+  })
+}
+
 const valueAt = ({ properties }: ObjectExpression, key: string): AnyNode | undefined =>
   properties.filter((one) => one.type === 'Property').find((one) => nameOf(one) === key)?.value
 
@@ -102,9 +147,11 @@ function unknownOptions(declaration: ObjectExpression): EvidentMistake[] {
   const make = valueAt(declaration, 'make') ?? valueAt(declaration, 'build')
   if (parameters === undefined || make === undefined || !('params' in make)) return []
   const [, pattern] = make.params
-  const known = [...parameters, ...connections, 'faults', 'intensity']
-  const names = pattern?.type === 'ObjectPattern' ? pattern.properties.map(nameOf) : []
-  return names
+  const known = [...parameters, ...Object.keys(connections), 'connect', 'placement']
+  const properties = pattern?.type === 'ObjectPattern' ? pattern.properties : []
+  return properties
+    .filter((one) => one.type === 'Property' && one.value.type !== 'AssignmentPattern')
+    .map(nameOf)
     .filter((name) => /^\w+$/.test(name) && !known.includes(name))
     .map((name) => ({
       node: make.body,
@@ -134,9 +181,11 @@ function unrecordedByPolicy(declaration: ObjectExpression, tree: AnyNode): Evide
 /** The constants that the method `call` of a part returns. */
 function wrongOutcomes(members: readonly AnyNode[]): EvidentMistake[] {
   const call = members.find((one) => nameOf(one) === 'call')
-  if (call === undefined || !members.some((one) => nameOf(one) === 'seen')) return []
+  const method = call !== undefined && 'value' in call ? (call.value as AnyNode | null) : null
+  const isProcess = method?.type === 'FunctionExpression' && method.generator
+  if (!isProcess || !members.some((one) => nameOf(one) === 'seen')) return []
   const found: EvidentMistake[] = []
-  fullAncestor(call, (node, _, ancestors) => {
+  fullAncestor(method, (node, _, ancestors) => {
     const isOwn = ancestors.filter((one) => 'params' in one).length === 1
     if (isOwn && node.type === 'ReturnStatement' && node.argument?.type === 'Literal')
       found.push({

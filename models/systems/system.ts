@@ -8,6 +8,9 @@
  */
 import { defineModel, type Model } from '../definition.ts'
 import type { Metric, Sign } from '../contract/metrics/metric.ts'
+import type { Remark } from '../contract/metrics/remarks.ts'
+import { onRunEnd } from '../contract/metrics/run-end.ts'
+import { caught } from '../contract/values/value-problem.ts'
 import type { Observed } from '../contract/model/declaration.ts'
 import type { Parameter, PlainValue } from '../contract/parameters/parameter.ts'
 import { type RunLength, steadyRun, untilDone } from '../contract/run-length/run-length.ts'
@@ -51,11 +54,7 @@ const placingKeys = new Set(['part', 'copies', 'zone', 'zones'])
 export function modelOfSystem(system: System, kinds: ReadonlyMap<string, PartKind>): Model {
   const { name, title, faults, run } = system
   const parts = partsOf(system, kinds)
-  for (const { name: called, kind, given } of parts) {
-    const isOption = (key: string): boolean => !placingKeys.has(key) && typeof given[key] !== 'object'
-    const options = Object.keys(given).map((key) => [key, isOption(key) ? given[key] : undefined])
-    refuseMisspelt(called, kind.parameters, Object.fromEntries(options))
-  }
+  const misspelt = parts.flatMap(misspeltKey)
   const mistake = callsMistake(parts)
   if (mistake !== undefined) throw new RangeError(`${mistake.at.join('.')}: ${mistake.text}.`)
   registerParts(system, parts)
@@ -113,6 +112,7 @@ export function modelOfSystem(system: System, kinds: ReadonlyMap<string, PartKin
       return remarks.filter(({ causes }) => causes?.every((part) => isSaturatedOnPurpose(part, findings)) !== true)
     },
     build(sim, p) {
+      if (misspelt.length > 0) onRunEnd(sim, { remarks: () => misspelt })
       const made = wire(sim, parts, p)
       if (ends(p)) stopWhenDone(sim, parts, made)
       for (const [called, part] of made) reportCpuBacklog(sim, called, () => instancesOf(part))
@@ -129,6 +129,14 @@ export function modelOfSystem(system: System, kinds: ReadonlyMap<string, PartKin
       }
     },
   })
+}
+
+/** A warning of a key that is nearly a parameter. Studies refuse every unknown key, but released programs may have some. */
+function misspeltKey({ name, kind, given }: SystemPart): Remark[] {
+  const isOption = (key: string): boolean => !placingKeys.has(key) && typeof given[key] !== 'object'
+  const options = Object.keys(given).map((key) => [key, isOption(key) ? given[key] : undefined])
+  const problem = caught(RangeError, () => refuseMisspelt(name, kind.parameters, Object.fromEntries(options)))
+  return problem instanceof RangeError ? [{ kind: 'ineffective', subject: name, text: problem.message }] : []
 }
 
 /** The metrics of the sources of requests, and what becomes of the jobs that they leave in message queues. */

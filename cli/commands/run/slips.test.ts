@@ -38,6 +38,10 @@ it.each([
     'model: queueing/mmc\nfix:\n  serviceRate: 1/s\n   servers: 3',
     /:5:4: this line is indented more than the one above/,
   ],
+  ['model: queueing/mmc\nreplications: 3', /unknown key "replications" in a study. It belongs under "run"/],
+  ['model: queueing/mmc\nservers: [1, 2]', /A parameter belongs under "vary"/],
+  ['model: queueing/mmc\nvary: { servers: [2 3] }', /has two numbers: put a comma/],
+  ['model: queueing/mmc\nvary: { serviceRate: [2,5, 3] }', /YAML reads 2,5 as two items. For a decimal, write 2.5/],
   ['model: rpc/retries\nnetwork: { latency: 20 }', /network.latency has no unit, so it is 20 s. If you meant 20ms/],
   [system('rate: 80/s', 'part: station, work: exponential(10)'), /server.work has no unit, so it is 10 s/],
   [system('rate: 8/s', 'part: station, discipline: srpt, queueLimit: 0'), /server.preempts has no effect/],
@@ -100,4 +104,33 @@ it("does not take the time in a user's part for work", { tags: 'long' }, async (
 
 it('describes the model of a study', async () => {
   expect((await runHere('describe', study('model: queueing/mmc'))).out).toMatch(/^queueing\/mmc: /)
+})
+
+it('says how it has read the limit of a claim that is far above every time', async () => {
+  const claim = 'claims: [{ claim: Short., expect: clients.meanLatency < 500 }]'
+  const { err } = await runHere(
+    'sweep',
+    study(`${system('rate: 8/s', 'part: station')}\n${claim}`),
+    '--out',
+    join(folder.path, 'out'),
+  )
+  expect(err).toContain('The limit of clients.meanLatency has no unit, so it is 500 s')
+})
+
+it.each([
+  ['sim.now()', '', 'If sim.now is a field, write it without ()'],
+  ['sim.delay(sim.stream("a"))', '', /sim.delay, duration = .*\(slip.ts:5:/],
+  ['return () => { time: 1 }', '', 'Put its object in parentheses: return () => ({ time })'],
+  ['return { time: 1 }', '', 'build must end with a function'],
+  ['new Resource()', ', Resource', "it imports Resource from the wrong module. Import it from 'meanwhile'"],
+  ['sim.tally("a"', '', 'Look for a missing bracket'],
+])('says what to do about %s in a model', { tags: 'long' }, async (body, imported, message) => {
+  const text = `import { defineModel${imported} } from 'meanwhile/models'
+export default defineModel({
+  name: 'my/slip', title: 'A slip', source: 'This test', run: { horizon: 1, replications: 3 }, parameters: {},
+  metrics: { time: { unit: 's', doc: 'Time.' } },
+  build(sim) { ${body} },
+})
+`
+  expect((await runHere('run', write('slip.ts', text))).err).toMatch(message)
 })

@@ -8,8 +8,11 @@ import type { Study } from '../../study/study.ts'
 import { pathOf } from './idle-rules.ts'
 import type { LintRule } from './rule.ts'
 
-/** These suggest milliseconds: a latency, s; a load over the capacity; a latency or service time of a model over its default. */
-const implausible = { latency: 1, load: 10, factor: 500 }
+/**
+ * These suggest milliseconds: a latency, s; a load over the capacity; a latency or service time of a model over its
+ * default; the limit of a claim over every estimate.
+ */
+const implausible = { latency: 1, load: 10, factor: 500, limit: 50 }
 
 const why = 'A time without a unit is in seconds, a thousand times as long as in milliseconds.'
 
@@ -67,7 +70,20 @@ export const noUnit: LintRule = {
   code: 'no-unit',
   severity: 'warning',
   why,
-  find({ study }, report) {
+  find({ study, results }, report) {
+    for (const [i, { expect }] of (study.content.claims ?? []).entries())
+      for (const [, name, number] of String(expect).matchAll(/([\w.]+)(?:\[[^\]]*\])? *[<>]=? *(\d+)(?= *$| +and )/g)) {
+        const times = results?.summary.filter(({ metric, unit }) => metric === name && unit === 's') ?? []
+        if (
+          times.length > 0 &&
+          Number(number) > 1 &&
+          times.every(({ estimate }) => estimate * implausible.limit < Number(number))
+        )
+          report(
+            ['claims', i],
+            `The limit of ${name} has no unit, so it is ${number} s. If you meant ${number}ms, write the unit.`,
+          )
+      }
     for (const { path, text } of found(study, (name) => barePathOf(study, name))) report(path, text)
   },
 }

@@ -98,5 +98,7 @@ export async function compileModule(
 function describe({ text, location }: Message, folder: string): string {
   if (location === null) return text
   const { file, line, column, lineText } = location
-  return withSourceExcerpt(relative(process.cwd(), `${folder}/${file}`), line, column + 1, text, lineText)
+  const isSyntax = /^(?:Unexpected|Expected .* but found)/.test(text)
+  const advice = isSyntax ? '. Look for a missing bracket, comma or quote, here or in the lines above' : ''
+  return withSourceExcerpt(relative(process.cwd(), `${folder}/${file}`), line, column + 1, text + advice, lineText)
 }

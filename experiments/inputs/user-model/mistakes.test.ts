@@ -9,7 +9,11 @@ const folder = scratchFolder('mistakes')
 afterAll(() => folder[Symbol.dispose]())
 
 /** Runs a model whose process has `body` in line 12, and is started by `start` in line 15. */
-async function run(body: string, start = 'arrivals(sim, { times: [1, 2] }, () => sim.spawn(job()))') {
+async function run(
+  body: string,
+  start = 'arrivals(sim, { times: [1, 2] }, () => sim.spawn(job()))',
+  { unit = 's', wanted = 'mistake' } = {},
+) {
   writeFileSync(
     join(folder.path, 'model.ts'),
     `import { arrivals, ProcessorSharing, Resource, Store } from 'meanwhile'
@@ -17,7 +21,7 @@ import { choice, defineModel, duration, times } from 'meanwhile/models'
 class Own { run() { return this.hook ? 1 : 0 } }
 export default defineModel({
   name: 'my/model', title: 'A model', source: 'This test', run: { horizon: 10, replications: 3 },
-  parameters: { work: duration('1s', 'Work.'), think: times('1s', 'Think.'), mode: choice(['fast', 'slow'], 'Mode.') }, metrics: { time: { unit: 's', doc: 'Time.' } },
+  parameters: { work: duration('1s', 'Work.'), think: times('1s', 'Think.'), mode: choice(['fast', 'slow'], 'Mode.') }, metrics: { time: { unit: '${unit}', doc: 'Time.' } },
   build(sim, p) {
     const [server, store, time] = [new Resource(sim, { name: 'server', capacity: 1 }), new Store(sim, { name: 'store' }), sim.tally('time')]
     function* step() { yield* sim.delay(1) }
@@ -35,7 +39,7 @@ export default defineModel({
   )
   const { model } = await registerModel('./model.ts', folder.path)
   const { remarks = [] } = simulate(model, { parameters: {}, seed: '1', replication: 0, warmUp: 0, horizon: 10 })
-  return remarks.flatMap(({ kind, text }) => (kind === 'mistake' ? text : []))
+  return remarks.flatMap(({ kind, text }) => (kind === wanted ? text : []))
 }
 
 it.each([
@@ -68,7 +72,10 @@ it.each([
   ],
   ['if (p.mode === "fsat") return', 'mode is never "fsat". Did you mean "fast"?'],
   ['switch (p.mode) { case "quick": return }', 'mode is never "quick"'],
-  ['const item = yield* sim.within(1, store.get()); if (!item) return', 'after a time-out, sim.within gives timedOut'],
+  [
+    'if (start < 2) yield* store.put(1); const item = yield* sim.within(1, store.get()); if (!item) return',
+    'after a time-out, sim.within gives timedOut',
+  ],
   ['clearTimeout(setTimeout(() => {}, 1))', 'setTimeout waits in real time'],
   ['const counts = {}, key = "a"; counts[key]++', 'counts[key] has no value yet, so this gives NaN'],
   ['const one = { a: 1 }; one.total += one.a', 'one.total has no value yet'],
@@ -103,6 +110,12 @@ it.each([
   'const options = {}; const a = options.size, b = p.other ?? 1; if (options.verbose || p.more === undefined) void [a, b]',
   'const one = {}; if (one.last < 1) return; one.last = 2',
   'new Own().run()',
+  'const isLate = yield* sim.within(0.5, step()); if (isLate) return',
+  'class Filter { seen = new Set(); call() { return true } }; new Filter().call()',
+  'const counts = {}; counts.a = ++counts.a || 1; const bins = new Uint32Array(2); bins[5]++',
+  'const one = { path: [1] }; let key = "a"; key += one.path',
+  'const { setTimeout } = Object.fromEntries([["setTimeout", () => {}]]); setTimeout()',
+  'function* all() { yield step() }; for (const one of all()) yield* one',
   'const one = { at: new Date(0), name: "a", law: p.think }; if (one.at > 1 || one.name < "" || "x" + one.law === "") return',
   'if (p.mode === "slow") return',
   'const got = yield* sim.within(1, store.get()); if (typeof got === "symbol") return; if (!got) return',
@@ -143,4 +156,17 @@ export default defineModel({
       'idle.ts:6: nothing records "done", so a metric of it is 0 or empty. Call done.increment()',
     ),
   ])
+})
+
+it('names the line of a yield without its star', async () => {
+  await expect(run('yield sim.delay(1)')).rejects.toThrow('A likely cause: model.ts:12: yield needs its star')
+})
+
+it.each([
+  ['Array(2).fill([])', 's', 'model.ts:12: fill puts one and the same object into every place'],
+  ['time.record(-9)', 's', 'time is a negative time'],
+  ['', 'ms', 'model.ts:7: time has the unit "ms", but simulated times are in seconds'],
+])('warns, without a flag, of %s with the unit %s', async (body, unit, text) => {
+  expect(await run(body, undefined, { unit })).toEqual([])
+  expect(await run(body, undefined, { unit, wanted: 'ineffective' })).toEqual([expect.stringContaining(text)])
 })

@@ -53,7 +53,7 @@ describe('a model of the user', () => {
   it('that does not compile is told of with its line', async () => {
     write('broken.ts', 'export default defineModel({\n  name: oh no\n})\n')
     await expect(registerModel('./broken.ts', folder)).rejects.toThrow(
-      /broken\.ts:2:12: Expected "}" but found "no"\n  2 \|   name: oh no\n {17}\^$/,
+      /broken\.ts:2:12: Expected "}" but found "no"\. Look for .*\n  2 \|   name: oh no\n {17}\^$/,
     )
   })
 

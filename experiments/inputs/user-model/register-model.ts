@@ -10,10 +10,11 @@ import { existsSync, readdirSync, statSync } from 'node:fs'
 import { dirname, join, relative, resolve } from 'node:path'
 import type { Claims } from '../../../models/claim.ts'
 import type { Model } from '../../../models/definition.ts'
-import { importProgram } from '../../../models/catalogue/import-program.ts'
+import { importProgram, ownCopy } from '../../../models/catalogue/import-program.ts'
 import { programValue } from '../../../models/contract/parameters/programs.ts'
 import { isBundled, loadClaims, loadModel, unknownModel } from '../../../models/catalogue/registry.ts'
 import { packageRoot } from '../../../models/catalogue/package-root.ts'
+import { didYouMean } from '../../../models/contract/values/suggest.ts'
 import { compileModule, type FilesRead } from './compile.ts'
 
 const extensions = ['.ts', '.mts', '.js', '.mjs']
@@ -108,12 +109,25 @@ export async function importModule(shown: string, text: string): Promise<Readonl
   try {
     return await importProgram(text)
   } catch (error) {
+    const [, name] = /does not provide an export named '(\w+)'/.exec((error as Error).message) ?? []
+    if (name !== undefined) throw new Error(`${shown} cannot be loaded: ${await wrongImport(name)}`, { cause: error })
     const readsFiles = /\bimport\.meta\b|\b__(dir|file)name\b/.test(text)
     const hint = readsFiles
       ? '. Models are bundled and cannot read files from disk: import data (.json, .csv, .txt) instead'
       : ''
     throw new Error(`${shown} cannot be loaded: ${(error as Error).message}${hint}`, { cause: error })
   }
+}
+
+/** What to do about a name that is imported from an entry of the package which lacks it. */
+async function wrongImport(name: string): Promise<string> {
+  const names: string[] = []
+  for (const entry of ['', '/models', '/policies', '/parts']) {
+    const own = Object.keys(await importProgram(`export * from "${ownCopy}${entry}"`, false))
+    if (own.includes(name)) return `it imports ${name} from the wrong module. Import it from 'meanwhile${entry}'`
+    for (const one of own) names.push(one)
+  }
+  return `Meanwhile has no "${name}" for models, parts and policies.${didYouMean(name, names) || ' See docs/api for its names.'}`
 }
 
 /** The nearest folder with a package.json or a folder `models`, itself included. */

@@ -142,13 +142,28 @@ export function describeFailure(error: unknown): string {
   const builtIn = /^(Error|TypeError|RangeError|ReferenceError|SyntaxError)$/.test(origin.name)
   const ofUser = origin.name === 'SimulationError' ? origin.stack?.split('\n').map(placeInProgram) : undefined
   const place = builtIn ? placeInModel(origin) : ofUser?.find(Boolean)
-  return place === undefined ? error.message : `${error.message} (${place})`
+  if (place === undefined) return error.message
+  const isOfUser = origin.stack!.split('\n').some((line) => placeInProgram(line) !== undefined)
+  const needsAdvice =
+    isOfUser && /^(?:Type|Reference)Error$/.test(origin.name) && !error.message.includes('A likely cause')
+  return `${error.message} (${place})${needsAdvice ? adviceOn(origin.message) : ''}`
+}
+
+/** What to do about an error of JavaScript in a user's file. */
+function adviceOn(message: string): string {
+  const [, name, problem] = /^(\S+) is not (a function|defined)/.exec(message) ?? []
+  if (problem === 'a function') return `\nIf ${name} is a field, write it without (). Otherwise check its spelling.`
+  if (problem === 'defined') return `\nCheck the spelling of ${name}, or declare or import it.`
+  return /\bundefined\b/.test(message)
+    ? '\nA value there is undefined. Look for a missing argument, a misspelt name or an index beyond a list; npx tsc --noEmit finds most of these.'
+    : ''
 }
 
 function placeInModel({ stack = '' }: Error): string | undefined {
-  for (const line of stack.split('\n')) {
-    const ofProgram = placeInProgram(line)
-    if (ofProgram !== undefined) return ofProgram
+  const lines = stack.split('\n')
+  const ofProgram = lines.map(placeInProgram).find(Boolean)
+  if (ofProgram !== undefined) return ofProgram
+  for (const line of lines) {
     const [, url, file, place] = /(file:\/\/)?(\/[^()]*\/models\/[^/]+\/[^()]*?):(\d+:\d+)\)?$/.exec(line) ?? []
     if (file !== undefined)
       return `${relative(packageRoot, url === undefined ? file : fileURLToPath(`file://${file}`))}:${place}`

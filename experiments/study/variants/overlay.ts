@@ -1,7 +1,7 @@
 /** One variant as an ordinary study: its keys laid over the shared ones. Errors point at the line that a value comes from. */
 import type { Settings } from '../../../analysis/command-line.ts'
 import { levelOf } from '../../../analysis/variants.ts'
-import { choices, isMap, Place } from '../place.ts'
+import { choices, isMap, Place, whereItBelongs } from '../place.ts'
 import { inFileOrder, readEach, StudyError } from '../study-error.ts'
 import type { StudyPath, StudySource } from '../text.ts'
 import { shortHash } from '../../../models/contract/values/hash.ts'
@@ -73,7 +73,11 @@ export function variantNames(source: StudySource): string[] {
     if (own.value !== null && !isMap(own.value)) throw own.wrong('expected a map, such as { model: p2p/chord }')
     const unknown = Object.keys(own.value ?? {}).find((key) => !variantKeys.some((one) => one === key))
     if (unknown !== undefined)
-      throw own.at(unknown).keyError(`unknown key "${unknown}" in a variant.${choices(unknown, variantKeys, 'Keys:')}`)
+      throw own
+        .at(unknown)
+        .keyError(
+          `unknown key "${unknown}" in a variant.${whereItBelongs(own.at(unknown), variantKeys)}${choices(unknown, variantKeys, 'Keys:')}`,
+        )
     const shared = alwaysShared.find((key) => own.at('run', key).value !== undefined)
     if (shared === undefined) return name
     throw own.at('run', shared).keyError(`all variants share "${shared}"; move it to the "run" of the study`)

@@ -80,7 +80,7 @@ describe('a metric with a quantile', () => {
 
   it('has the quantile of the run as its response, and a sketch to be pooled', () => {
     const { responses, sketches } = simulate(declared(0.9, 'quantiles'), run)
-    expect({ responses, sketches }).toEqual({ responses: { wait: 1 }, sketches: { wait: '0;2t1c:1' } })
+    expect({ responses, sketches }).toEqual({ responses: { wait: 1 }, sketches: { wait: '0;2t1c:1;whole' } })
   })
 
   it('must return its observations, and no other metric may', () => {

@@ -13,7 +13,7 @@ describe('the text of a sketch', () => {
   it('counts zeros, then buckets by their distance in base 36', () => {
     // 1 is in bucket 1023 * 128 = 130944, which is 2t1c in base 36; 1.5 is 64 buckets on, and the next 1/128 after it.
     expect(sketchText(observed([0, 0, 1, 1, 1, 1.5, 1.51]))).toBe('2;2t1c:3 1s:1 1')
-    expect(sketchText(observed([]))).toBe('0;')
+    expect(sketchText(observed([]))).toBe('0;;whole')
     expect(sketchText(observed([-1, 0, 1]))).toBe('1;-2t1d:1 5m2p:1')
   })
 

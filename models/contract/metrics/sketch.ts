@@ -14,7 +14,7 @@ const leastDigits = 3
 
 /**
  * The observations of a run as text that can be pooled with that of other runs: `zeros;first:count count gap:count ...`,
- * counts by bucket of 1/128 of an octave in base 36. A number below 0 is in bucket -1 - b, b that of its size. `parseSketch` of
+ * counts by bucket of 1/128 of an octave in base 36. A number below 0 is in bucket -1 - b, b that of its size. `;whole` follows if all are integers >= 0. `parseSketch` of
  * analysis reads it.
  * @throws RangeError when the observations were recorded with fewer than 3 significant digits.
  */
@@ -39,5 +39,5 @@ export function sketchText(quantiles: Quantiles): string {
     last = bucket
     tokens.push(gap === 1 ? count.toString(36) : `${gap.toString(36)}:${count.toString(36)}`)
   }
-  return `${zeros.toString(36)};${tokens.join(' ')}`
+  return `${zeros.toString(36)};${tokens.join(' ')}${quantiles.areCounts ? ';whole' : ''}`
 }

@@ -36,8 +36,11 @@ export interface Laws<P, Name extends string> extends Pace<P> {
   /**
    * Whether the trials of a share, such as calls that may fail, are independent of each other at these parameters. If the
    * event never occurs, its bound then rests on their number alone. It is not used under faults of a network, or if a link is busy.
+   * A trial must also have had time to fail: if a failure takes longer than the warm-up, the first trials that end are all successes.
    */
-  independent?(p: P, share: string): boolean
+  independent?(p: P, share: string, run: Window): boolean
+  /** For a share that `build` returns as a plain number: the name of the statistic that counts its trials. */
+  readonly trials?: { readonly [K in Name]?: string }
   /** Little's law: number = rate x time, all of the same customers. */
   readonly little?: readonly {
     /** Time-average number of customers at some place. */

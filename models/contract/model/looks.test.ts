@@ -45,6 +45,12 @@ it('counts the calls of a serial client that seldom calls', () => {
   expect(trialsOf(retries, 'success', serial, 3500).trials).toBe(11)
 })
 
+it('counts independent calls only if they have had the time to fail', () => {
+  const calls = { servers: 0, bandwidth: 0, attempts: 2, requestLoss: 1e-9, replyLoss: 0 }
+  expect(trialsOf(retries, 'success', { ...calls, timeout: 0.1 }, 40).trials).toBeGreaterThan(3000)
+  expect(trialsOf(retries, 'success', { ...calls, timeout: 30 }, 40).trials).toBeLessThan(5)
+})
+
 it.each([
   ['every lookup on a static ring', {}, 200],
   ['the same behind idle access links', { 'network.upload': '10Mbps' }, 200],
@@ -78,15 +84,15 @@ it("takes the count of a user's tally, and the smallest count for a share that i
     title: 'Reads and a few writes',
     source: 'This test',
     parameters: {},
-    metrics: { failedReads: { unit: '1', doc: 'Share.' }, savedWrites: { unit: '1', doc: 'Share.' } },
+    metrics: { failedReads: { unit: '1', doc: 'Share.' }, lostWrites: { unit: '1', doc: 'Share.' } },
     laws: { independent: () => true },
     run: { horizon: 100, replications: 3 },
     build(sim) {
-      const [failedReads, writes, saved] = [sim.tally('reads'), sim.counter('writes'), sim.counter('saved')]
+      const [failedReads, writes, lost] = [sim.tally('reads'), sim.counter('db.writes'), sim.counter('lost')]
       arrivals(sim, { rate: 100, stream: sim.stream('reads'), limit: 500 }, () => failedReads.record(0))
-      for (const counter of [writes, saved]) counter.increment(7)
-      return () => ({ failedReads, savedWrites: saved.count / writes.count })
+      writes.increment(7)
+      return () => ({ failedReads, lostWrites: lost.count / writes.count })
     },
   })
-  expect(['failedReads', 'savedWrites'].map((share) => trialsOf(model, share, {}, 100).trials)).toEqual([500, 7])
+  expect(['failedReads', 'lostWrites'].map((share) => trialsOf(model, share, {}, 100).trials)).toEqual([500, 7])
 })

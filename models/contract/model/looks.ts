@@ -13,6 +13,7 @@ import { type NetworkSettings, settingsOf } from '../network/keys.ts'
 import { hasNetwork } from '../network/stated.ts'
 import type { Model, Resolved } from './declaration.ts'
 import type { Parameters, PlainValue } from '../parameters/parameter.ts'
+import { type Given, tallyOf } from './responses.ts'
 import { relaxationTime } from '../run-length/open-queue.ts'
 import type { Window } from '../run-length/sufficient-window.ts'
 
@@ -25,6 +26,7 @@ interface Ended extends Window {
   /** The canonical parameters, and the resolved ones. */
   readonly values: Readonly<Record<string, PlainValue>>
   readonly p: Resolved<Parameters>
+  readonly given: Given
   readonly responses: Readonly<Record<string, number | null>>
 }
 
@@ -38,15 +40,14 @@ export function looksIn(model: Model, run: Ended): { looks?: number; looksBy?: R
   const network = model.network !== undefined && hasNetwork(p) ? settingsOf(model.network, p) : undefined
   const isBusy = ['network.maxUtilisation', 'network.maxAccessUtilisation'].some((name) => responses[name]! >= idleLink)
   const couples = network !== undefined && (network.faults.length > 0 || isBusy)
-  const countOf = model.system === undefined ? countsOfModel(sim, responses) : countsOfParts(sim)
+  const countOf = model.system === undefined ? countsOfModel(model, run) : countsOfParts(sim)
   const drawn = network === undefined ? Infinity : drawsOf(network)
   const looksOfShare = (name: string): number => {
+    // A utilisation is a share of time.
+    if (metricOf(name).kind === 'utilisation') return looks
     const counted = countOf(name)
     const isIndependent =
-      counted < Infinity &&
-      !couples &&
-      metricOf(name).kind !== 'utilisation' &&
-      model.laws?.independent?.(p, declaredName(name)) === true
+      counted < Infinity && !couples && model.laws?.independent?.(p, declaredName(name), run) === true
     return Math.max(1, Math.min(counted, drawn, isIndependent ? Infinity : looks))
   }
   const others = unseen.map((name) => [name, looksOfShare(name)] as const).filter(([, own]) => own !== looks)
@@ -89,20 +90,23 @@ function meanOf(value: unknown): number {
 type CountOf = (share: string) => number
 
 /**
- * A share that is the mean of a tally has as many trials as that. Of any other, the denominator is not known, and so the
- * smallest of the model's counts is taken. The statistics of resources and of the network have a dot in their names.
+ * A share has the trials of its tally, or of the statistic that `laws.trials` names. Of any other, the denominator is not
+ * known, and so the smallest of the model's counts is taken.
  */
-function countsOfModel({ monitors }: Simulation, responses: Ended['responses']): CountOf {
-  const all = monitors.filter(
+function countsOfModel({ laws }: Model, { sim, given, responses }: Ended): CountOf {
+  const counts = sim.monitors.filter(
     (one): one is Tally | Counter | Quantiles =>
-      (one instanceof Tally || one instanceof Counter || one instanceof Quantiles) && one.count >= 1,
+      (one instanceof Tally || one instanceof Counter || one instanceof Quantiles) &&
+      one.count >= 1 &&
+      !/^(?:network|faults)\./.test(one.name),
   )
-  const own = all.filter(({ name }) => !name.includes('.'))
   return (share) => {
-    const tallies = own.filter((one) => one instanceof Tally && one.mean === responses[share])
-    const named = tallies.filter(({ name }) => name === share)
-    const likeliest = [named, tallies, own].find((some) => some.length > 0) ?? all
-    return smallest(likeliest.map(({ count }) => count))
+    const stated = laws?.trials?.[share]
+    if (stated !== undefined) return counts.find(({ name }) => name === stated)?.count ?? 1
+    const own =
+      tallyOf(given, share) ??
+      counts.find((one) => one instanceof Tally && one.name === share && one.mean === responses[share])
+    return own?.count ?? smallest(counts.map(({ count }) => count))
   }
 }
 

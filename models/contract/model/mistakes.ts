@@ -6,6 +6,7 @@
 import { timedOut } from '../../../engine/index.ts'
 import type { Remark } from '../metrics/remarks.ts'
 import type { Parameters } from '../parameters/parameter.ts'
+import type { Model } from './declaration.ts'
 import { didYouMean } from '../values/suggest.ts'
 
 /** A place in a program that is checked. */
@@ -15,7 +16,7 @@ export interface CheckedPlace {
   /**
    * `statement`, `result`: a value that is thrown away, by a statement or by the caller of a callback; `callback`: a
    * function whose result is ignored; `await`, `yield`, `spawn`: the argument of these; `operand`: a field in arithmetic or
-   * a comparison; `field`: any other field; `choice`: a text that a field is compared with; `within`: a result of
+   * a comparison; `term`: one in a sum, which may be a text; `field`: any other field; `choice`: a text that a field is compared with; `outcome`, `within`: a result of
    * `sim.within` that is tested for truth; `evident`: a mistake whatever the value is.
    */
   readonly kind:
@@ -26,8 +27,10 @@ export interface CheckedPlace {
     | 'yield'
     | 'spawn'
     | 'operand'
+    | 'term'
     | 'field'
     | 'choice'
+    | 'outcome'
     | 'within'
     | 'evident'
   /** Of the field. */
@@ -44,6 +47,8 @@ const examinations = 64
 
 const all: Checks[] = []
 const found = new Map<string, Remark>()
+/** What is a mistake only if the run fails: a plain generator may yield waits. */
+const suspected = new Set<string>()
 let parameters: object | undefined
 let declared: Parameters = {}
 
@@ -52,15 +57,42 @@ export function beginChecks(resolved: object, declarations: Parameters): void {
   declared = declarations
   parameters = resolved
   found.clear()
-  for (const { left } of all) left.fill(examinations)
+  suspected.clear()
+  for (const { left, trueOutcomes } of all) {
+    left.fill(examinations)
+    trueOutcomes.clear()
+  }
 }
 
 /** The mistakes of this run so far. */
 export const mistakes = (): Remark[] => [...found.values()]
 
+/** Names of times that may well be negative. */
+const signed = /late(?!ncy)|early|slack|offset|skew|drift|error|diff|gain|sav|margin|left/i
+
+/** A warning for each time of a user's model that is below 0, as when the two ends of a difference are swapped. */
+export function negativeTimes(
+  { program, metrics }: Pick<Model, 'program' | 'metrics'>,
+  responses: Readonly<Record<string, number | null>>,
+): Remark[] {
+  const names = program === undefined ? [] : Object.keys(metrics)
+  return names
+    .filter((name) => metrics[name]!.unit === 's' && responses[name]! < 0 && !signed.test(name))
+    .map((name) => ({
+      kind: 'ineffective',
+      subject: name,
+      text: `${name} is a negative time. A duration is its end less its start, as in sim.now - start.`,
+    }))
+}
+
+/** What may have made this run fail. */
+export const likelyCauses = (): string[] => [...suspected, ...mistakes().map(({ text }) => text)]
+
 export class Checks {
   readonly left: Uint8Array
   private readonly places: readonly CheckedPlace[]
+  /** The places at which a wait has given a true value in this run. */
+  readonly trueOutcomes = new Set<number>()
   /** Whether the program has a class of some name. */
   private readonly declares: (type: string) => boolean
 
@@ -81,16 +113,20 @@ export class Checks {
     this.left[index]!--
     const checked = this.places[index]!
     const { kind, name, text, mayBeRight } = checked
+    if (kind === 'outcome' && value) this.trueOutcomes.add(index)
+    // Truth tells a time-out from a wait that gives nothing.
+    if (kind === 'outcome' || (kind === 'within' && !this.trueOutcomes.has(index - 1))) return
     const problem =
       name === undefined
         ? (text ?? problemOf(kind, value))
         : kind === 'choice'
           ? unknownChoice(value as string, owner, name)
-          : ((kind === 'operand' ? noNumber(value, name) : undefined) ?? this.missingField(owner, name, checked))
+          : (noNumber(value, name, kind) ?? this.missingField(owner, name, checked))
     if (problem === undefined) return
     const place = checked.place()
     // The engine would fail a moment later, without the line.
     if (kind === 'spawn') throw new TypeError(`${place}: ${problem}`)
+    if (kind === 'yield') return void suspected.add(`${place}: ${problem}`)
     found.set(`${place} ${problem}`, {
       kind: mayBeRight ? 'ineffective' : 'mistake',
       subject: place,
@@ -108,7 +144,7 @@ export class Checks {
       return `the model has no parameter "${name}", so its value is undefined.${didYouMean(name, Object.keys(owner))}`
     const type = (Object.getPrototypeOf(owner) as object | null)?.constructor?.name ?? ''
     const isOfEngine = engineClasses.has(type) && !this.declares(type)
-    if (isAssigned === true || (!isOfEngine && kind !== 'operand')) return undefined
+    if (isAssigned === true || (!isOfEngine && kind === 'field')) return undefined
     const names = fieldsOf(owner)
     const alike = names.filter((one) => (isOfEngine && one.slice(0, 4) === name.slice(0, 4)) || sizes[name] === one)
     const hint = alike.length > 0 ? ` Did you mean "${alike.slice(0, 3).join('" or "')}"?` : didYouMean(name, names)
@@ -135,7 +171,8 @@ function unknownChoice(word: string, owner: unknown, name: string): string | und
 }
 
 /** What is wrong with a field in arithmetic that has a value. An object that converts itself, such as a date, is right there. */
-function noNumber(value: unknown, name: string): string | undefined {
+function noNumber(value: unknown, name: string, kind: CheckedPlace['kind']): string | undefined {
+  if (kind === 'field' || (kind === 'term' && Array.isArray(value))) return undefined
   if (typeof value === 'function') return `"${name}" is a function, and no number. Call it: ${name}().`
   if (typeof value !== 'object' || value === null || value.valueOf !== Object.prototype.valueOf) return undefined
   if ('sample' in value)

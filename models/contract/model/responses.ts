@@ -1,4 +1,4 @@
-import { Quantiles } from '../../../engine/index.ts'
+import { Quantiles, Tally } from '../../../engine/index.ts'
 import type { Metrics } from '../metrics/metric.ts'
 import type { Model, Observed, Responses } from './declaration.ts'
 import type { FurtherPercentile } from '../metrics/percentiles.ts'
@@ -57,23 +57,31 @@ function valueOf(name: string, quantile: number | undefined, given: Given[string
   }
   if (quantile === undefined || given === undefined) return given
   throw new Error(
-    `response "${name}" is ${given}; expected the Quantiles of its observations, because the metric declares a quantile.`,
+    `response "${name}" is ${given}; expected the Quantiles of its observations, because the metric declares a quantile. Record them with sim.quantiles(name).`,
   )
 }
 
+const talliesBehind = new WeakMap<Given, ReadonlyMap<string, Tally>>()
+
+/** The tally that `build` has returned for a share, if it has. */
+export const tallyOf = (given: Given, share: string): Tally | undefined => talliesBehind.get(given)?.get(share)
+
 /** The responses that some statistics stand for. What is none of them is left for `checkResponses` to refuse. */
 export function responsesOf(observed: Readonly<Record<string, Observed>>, metrics: Metrics): Given {
-  const read = (one: Observed): Given[string] => {
+  const tallies = new Map<string, Tally>()
+  const read = (name: string, one: Observed): Given[string] => {
+    if (one instanceof Tally && (one.mean === 0 || one.mean === 1)) tallies.set(name, one)
     if (typeof one !== 'object' || one === null || one instanceof Quantiles) return one
     return 'mean' in one ? one.mean : 'rate' in one ? one.rate : one
   }
   const given: Record<string, Given[string]> = {}
   for (const name of Object.keys(observed)) {
     const key = metrics[name]?.by
-    given[name] = key === undefined ? read(observed[name]) : undefined
+    given[name] = key === undefined ? read(name, observed[name]) : undefined
     if (key !== undefined)
-      for (const [one, value] of levelEntries<Observed>(name, key, observed[name])) given[one] = read(value)
+      for (const [one, value] of levelEntries<Observed>(name, key, observed[name])) given[one] = read(one, value)
   }
+  if (tallies.size > 0) talliesBehind.set(given, tallies)
   return given
 }
 

@@ -37,7 +37,9 @@ export function unsharedState(programs: readonly string[]): Remark[] {
       .filter((_, i) => variables[i]!.has(variable))
       .map((one) => one.slice(0, one.lastIndexOf('@')))
     const text = `${names.join(' and ')} each get their own copy of ${variable}, so one does not see what another changes. Read what you need from the job or the servers instead.`
-    return names.length > 1 ? [{ kind: 'ineffective', subject: variable, text }] : []
+    // Policies in different folders may have one name.
+    const isImported = names.some((name) => !variable.endsWith(` of ${name}`))
+    return names.length > 1 && isImported ? [{ kind: 'ineffective', subject: variable, text }] : []
   })
   known.set(key, remarks)
   return remarks

@@ -155,7 +155,8 @@ function guarded(
       throw new PolicyError(`${who} is asynchronous; expected an answer at once. Remove async and await`)
     }
     if (answer?.accepts(result, a, b, c) !== false) return result
-    throw new PolicyError(`${who} returned ${shown(result)}; expected ${answer.expects}`)
+    const advice = Number.isNaN(result) ? '. Look for a misspelt field, or a function such as now without its ()' : ''
+    throw new PolicyError(`${who} returned ${shown(result)}; expected ${answer.expects}${advice}`)
   }
 }
 

@@ -144,6 +144,7 @@ function otherDimension(unit: string): string | undefined {
 }
 
 function unknownUnit(unit: string, base: string): string {
+  if (/^\d/.test(unit)) return 'has two numbers: put a comma between the items of a list, and no space within a number'
   const units = Object.keys(dimensions[base]?.symbols ?? {})
   const meant = units.find((candidate) => candidate.toLowerCase() === unit.toLowerCase())
   return `has the unknown unit "${unit}"${meant === undefined ? '' : ` (did you mean "${meant}"?)`}`

@@ -204,7 +204,7 @@ export default defineModel({
     keysMax: theory.keysMax,
     keylessShare: theory.keylessShare,
   },
-  laws: { independent: (p, share) => p.churnRate === 0 && lookupsFailAlone(p, share) },
+  laws: { independent: (p, share, run) => p.churnRate === 0 && lookupsFailAlone(p, share, run) },
   seenByClients: ['meanLatency', 'p50Latency', 'p90Latency', 'p99Latency', 'failedShare', 'lostShare'],
   run: { horizon: Infinity, replications: 10 },
   check(p) {

@@ -58,8 +58,8 @@ export default definePart({
   byClass: byClassOfClients,
   looksAt: (p) => keyOfPrefix(p),
   signs: clientSigns,
-  // Clients without think time are meant to saturate the system.
   failsAlone: () => true,
+  // Clients without think time are meant to saturate the system.
   flow(p) {
     const { number, think } = p
     const changing = typeof number === 'number' ? {} : { numbers: number.clients }

@@ -31,8 +31,18 @@ function isUndisturbed(p: Settings): boolean {
   return slowestAnswer(p) < p.timeout
 }
 
-/** Whether calls share nothing that could make one fail: no outage, no budget of retries, and no queue in which time can run out. */
-export function callsFailAlone(p: Settings): boolean {
+/**
+ * Whether calls share nothing that could make one fail: no outage, no budget of retries, and no queue in which time can
+ * run out. Those that fail must also end in nearly all of the measured time.
+ */
+export function callsFailAlone(
+  p: Settings,
+  _share: string,
+  { warmUp, horizon }: Record<'warmUp' | 'horizon', number>,
+): boolean {
+  const { timeouts = [Infinity], longestPauses = [] } = scheduleOf({ ...p, requestLoss: 0.5 }) ?? {}
+  const untilFailure = Math.min(p.deadline, timesOf(timeouts, longestPauses).at(-1)! + timeouts.at(-1)!)
+  if (!(untilFailure <= warmUp + 0.02 * (horizon - warmUp) && untilFailure < Infinity)) return false
   const sharesBudget = p.retryBudget < Infinity || p.maxTokens < Infinity || p.breakerFailures > 0
   if (p.outageLength > 0 || sharesBudget) return false
   const hasQueue = p.servers > 0 || (p.bandwidth > 0 && !hasNetwork(p))

@@ -103,7 +103,7 @@ export default defineModel({
     ['throughput', 'meanResponse', 'meanWait', 'rejection', 'coreUtilisation', 'concurrency', 'processes'],
     steadyState,
   ),
-  laws: { slow },
+  laws: { slow, trials: { rejection: 'arrivals' } },
   seenByClients: ['throughput', 'meanResponse', 'p99Response', 'rejection'],
   run: { warmUp: 20, horizon: 220, replications: 10 },
   check: ({ cpu, blocking }) =>

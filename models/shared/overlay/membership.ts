@@ -50,9 +50,10 @@ export function noneIfAllLive(p: RunningParameters): 0 | undefined {
 }
 
 /** See `Laws.independent`. Lookups share nothing but the tables, so they fail independently if those are complete and never change. */
-export function lookupsFailAlone(p: RunningParameters, share: string): boolean {
+export function lookupsFailAlone(p: RunningParameters, share: string, { horizon }: { horizon: number }): boolean {
   const isOfLookups = ['failedShare', 'wrongShare', 'unansweredShare', 'lostShare', 'network.drops'].includes(share)
-  return isOfLookups && p.protocol !== 'running' && failedNodes(p) === 0
+  // A horizon would cut off the lookups that wait for a time-out.
+  return isOfLookups && horizon === Infinity && p.protocol !== 'running' && failedNodes(p) === 0
 }
 
 /** 1 for each node that has failed, each equally likely. */

@@ -93,6 +93,7 @@ export default defineModel({
   laws: {
     load: (p) => offeredLoad(p) ?? 0,
     queues: openQueues,
+    trials: { rejection: 'arrivals', switchOverhead: 'arrivals' },
     // Rejected requests spend no time in the system, unless they are the oldest.
     little: [
       {
