@@ -52,6 +52,7 @@ export default defineModel({
     auditResponse: { unit: 's', doc: 'Mean response time of an audit (a scan of all accounts), restarts included.' },
   },
   theory: formulas,
+  laws: { trials: { surviving: 'gained', overwritten: 'gained', wrongTotals: 'wrong totals' } },
   run: { warmUp: 100, horizon: 10_100, replications: 10 },
   check: parameterProblem,
   build(sim, p) {

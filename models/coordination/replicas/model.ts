@@ -44,7 +44,10 @@ export default defineModel({
     },
   },
   theory: formulas,
-  laws: { slow: (p) => [failures('failures of replicas', { up: p.meanUp, down: p.meanDown, of: p.replicas })] },
+  laws: {
+    slow: (p) => [failures('failures of replicas', { up: p.meanUp, down: p.meanDown, of: p.replicas })],
+    trials: { staleReads: 'store.stale' },
+  },
   run: { warmUp: 0, horizon: 5000, replications: 10 },
   check: parameterProblem,
   build(sim, p) {

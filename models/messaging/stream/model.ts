@@ -48,6 +48,7 @@ export default defineModel({
     lastSent: { unit: 's', doc: 'Time at which the last packet left the sender.' },
   },
   theory: formulas,
+  laws: { trials: { dropped: 'made' } },
   run: { warmUp: 60, horizon: 660, replications: 10 },
   check: parameterProblem,
   build(sim, p) {

@@ -54,6 +54,7 @@ export default defineModel({
     },
   },
   theory: formulas,
+  laws: { trials: { givenUp: 'medium.sent' } },
   run: { warmUp: 0.5, horizon: 4.5, replications: 10 },
   check: parameterProblem,
   build(sim, p) {

@@ -45,6 +45,7 @@ export default defineModel({
     },
   },
   theory: formulas,
+  laws: { trials: { switchOverhead: 'steps' } },
   run: { warmUp: 2, horizon: 42, replications: 10 },
   check: (p) => {
     const creates = p.workload === 'fork-join' && costsOf(p).creation > 0
