@@ -231,12 +231,14 @@ function* levelProblems(where: string, metric: Metric, metrics: Metrics): Genera
     yield `${where}: all metrics by ${by} need the same byUnit.`
 }
 
-function* columnProblems(name: string, where: string, doc: string): Generator<string> {
+function* columnProblems(name: string, where: string, doc: unknown): Generator<string> {
   // An environment variable of the user's code keeps its own name.
   if (!/^[a-z][a-zA-Z0-9]*(\.[a-z][a-zA-Z0-9]*)*(\.env\.[A-Za-z_]\w*)?$/.test(name))
     yield `${where}: expected a camelCase name of letters and digits, or several with dots between them: web.copies. Start it with a lower-case letter.`
   if (reservedColumns.has(name)) yield `${where}: the result files have a column of this name; choose another.`
-  if (doc.trim() === '') yield `${where}: doc is empty; say in one sentence what it is.`
+  if (typeof doc !== 'string')
+    yield `${where}: doc is missing. A metric needs { unit, doc }; count and amount take a default, a unit and a doc, and the others a default and a doc.`
+  else if (doc.trim() === '') yield `${where}: doc is empty; say in one sentence what it is.`
 }
 
 function* unitProblems(where: string, unit: string): Generator<string> {

@@ -112,9 +112,12 @@ export function withChecks(
     }
   }
 
-  function checkField(node: MemberExpression, parent: AnyNode): void {
+  function checkField(node: MemberExpression, ancestors: readonly AnyNode[]): void {
+    const parent = ancestors.at(-2)!
     const [kind, name, field, owner] = [useOf(node, parent), nameOf(node), textOf(node), textOf(node.object)]
     if (kind === undefined || field.includes('\n')) return
+    const unit = unitExpected(node, ancestors)
+    if (unit !== undefined) check(node, { kind: unit, name }, (see, index) => [`(${see}(0, ${index}, ${owner}), `, ')'])
     check(node, { kind, name, isAssigned: assigned.has(name) }, (see, index) => {
       const seen = `${see}(${field}, ${index}, ${owner})`
       return kind === 'field' ? ['(', ` ?? ${seen})`] : ['(typeof ', ` === 'number' ? ${field} : ${seen})`]
@@ -132,7 +135,7 @@ export function withChecks(
     const updated = updatedBy(node)
     // `++counts[key] || 1` allows for the NaN.
     if (isReadable(updated) && parent.type !== 'LogicalExpression') checkUpdate(node, updated)
-    if (isReadable(node as AnyNode | undefined)) checkField(node as MemberExpression, parent)
+    if (isReadable(node as AnyNode | undefined)) checkField(node as MemberExpression, ancestors)
     if (node.type === 'ExpressionStatement') checkCalls(node.expression, 'statement')
     if (node.type === 'ReturnStatement' && process) checkCalls(node.argument, 'statement')
     if (node.type === 'YieldExpression' && !node.delegate) checkCalls(node.argument, 'yield')
@@ -233,6 +236,24 @@ function wordsBeside(field: AnyNode, parent: AnyNode): AnyNode[] {
       : []
   return others.filter((one) => one.type === 'Literal' && typeof one.value === 'string')
 }
+
+/** Whether a field must be a rate or a time: as the `rate` of arrivals, as the time of a wait or a draw, or as 1 over these. */
+function unitExpected(field: MemberExpression, ancestors: readonly AnyNode[]): 'rate' | 'time' | undefined {
+  const parent = ancestors.at(-2)!
+  const isInverted =
+    parent.type === 'BinaryExpression' &&
+    parent.operator === '/' &&
+    parent.left.type === 'Literal' &&
+    parent.left.value === 1
+  const [value, user] = isInverted ? [parent, ancestors.at(-3)!] : [field, parent]
+  const isRate = user.type === 'Property' && user.value === value && nameOf(user) === 'rate'
+  const isTime = user.type === 'CallExpression' && user.arguments[0] === value && takeTimes.has(nameOf(user))
+  // Only parameters have a known unit.
+  if (!(isRate || isTime) || field.object.type !== 'Identifier') return undefined
+  return isRate === isInverted ? 'time' : 'rate'
+}
+
+const takeTimes = new Set(['delay', 'schedule', 'within', 'exponential'])
 
 /** Whether an expression is evidently a text, to which anything may be added. */
 const isText = (node: AnyNode): boolean =>

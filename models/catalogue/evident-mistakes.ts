@@ -1,5 +1,5 @@
 /** Mistakes that show in the text of a program. `add-checks.ts` reports each when a run reaches its place. */
-import type { AnyNode, CallExpression, ObjectExpression } from 'acorn'
+import type { AnyNode, CallExpression, NewExpression, ObjectExpression } from 'acorn'
 import { full, fullAncestor } from 'acorn-walk'
 import type { OptionNames } from '../../engine/index.ts'
 import type { Connections } from '../systems/parts/part.ts'
@@ -57,9 +57,16 @@ export function evidentMistakes(tree: AnyNode): EvidentMistake[] {
     if (node.type === 'VariableDeclarator')
       found.push(unrecorded(node.id, node.init, ancestors.findLast((one) => 'params' in one) ?? tree))
     if (node.type === 'CallExpression') found.push(realTimers(node, node.callee, declared), oneForAll(node))
+    if (node.type === 'CallExpression' || node.type === 'NewExpression') found.push(withoutSimulation(node, declared))
     if (node.type === 'ClassBody' && hasPart) found.push(wrongOutcomes(node.body))
     if (node.type !== 'ObjectExpression') return
-    found.push(unknownOptions(node), unrecordedByPolicy(node, tree), unconvertedTimes(node, literals))
+    found.push(
+      unknownOptions(node),
+      unrecordedByPolicy(node, tree),
+      unconvertedTimes(node, literals),
+      startOfRun(node),
+      contextInPieces(node),
+    )
     if (hasPart) found.push(wrongOutcomes(node.properties))
   })
   return found.flat()
@@ -98,6 +105,48 @@ function realTimers(node: AnyNode, callee: AnyNode, declared: ReadonlySet<string
   const name = callee.type === 'Identifier' ? callee.name : ''
   const text = `${name} waits in real time, so it never runs within a simulation. Use sim.schedule(seconds, action).`
   return /^set(?:Timeout|Interval|Immediate)$/.test(name) && !declared.has(name) ? [{ node, text }] : []
+}
+
+/** Options in the place of the simulation. */
+function withoutSimulation(
+  { callee, arguments: [first] }: CallExpression | NewExpression,
+  declared: ReadonlySet<string>,
+): EvidentMistake[] {
+  const name = callee.type === 'Identifier' && !declared.has(callee.name) ? callee.name : ''
+  const needsOne = /^(?:Resource|Store|Container|ProcessorSharing|arrivals)$/.test(name)
+  const text = `${name} takes the simulation first. Write ${name}(sim, { ... }).`
+  return needsOne && first?.type === 'ObjectExpression' ? [{ node: first, text }] : []
+}
+
+/** A policy's `start` with several parameters. */
+function contextInPieces(declaration: ObjectExpression): EvidentMistake[] {
+  const start = valueAt(declaration, 'start')
+  const names = start !== undefined && 'params' in start ? start.params.map(nameOf) : []
+  const text = `start is given one object. Put braces around its fields: ({ ${names.join(', ')} }).`
+  const isOfContext =
+    names.length > 1 && names.every((name) => /^(?:p|now|record|random|after|every|settings)$/.test(name))
+  return isOfContext ? [{ node: (start as { body: AnyNode }).body, text }] : []
+}
+
+/** A duration from a time that `build` has noted once, when the run began. */
+function startOfRun(declaration: ObjectExpression): EvidentMistake[] {
+  const build = valueAt(declaration, 'build')
+  const statements =
+    build !== undefined && 'params' in build && build.body.type === 'BlockStatement' ? build.body.body : []
+  const isNow = (node: AnyNode | null | undefined): boolean =>
+    node?.type === 'MemberExpression' && nameOf(node) === 'now'
+  const starts = statements
+    .flatMap((one) => (one.type === 'VariableDeclaration' && one.kind === 'const' ? one.declarations : []))
+    .flatMap(({ id, init }) => (isNow(init) ? nameOf(id) : []))
+  const found: EvidentMistake[] = []
+  if (starts.length > 0)
+    full(build!, (node) => {
+      const [value] = node.type === 'CallExpression' && nameOf(node) === 'record' ? node.arguments : []
+      if (value?.type !== 'BinaryExpression' || !isNow(value.left) || !starts.includes(nameOf(value.right))) return
+      const text = `${nameOf(value.right)} is noted once, when the run begins, so this is the clock itself. For the time of a job, note it inside the job.`
+      found.push({ node: value, text, mayBeRight: true })
+    })
+  return found
 }
 
 /** `fill` with an object. */

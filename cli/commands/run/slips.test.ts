@@ -122,7 +122,10 @@ it.each([
   ['sim.delay(sim.stream("a"))', '', /sim.delay, duration = .*\(slip.ts:5:/],
   ['return () => { time: 1 }', '', 'Put its object in parentheses: return () => ({ time })'],
   ['return { time: 1 }', '', 'build must end with a function'],
-  ['new Resource()', ', Resource', "it imports Resource from the wrong module. Import it from 'meanwhile'"],
+  ['new Resource()', ', Resource', "Import Resource from 'meanwhile'"],
+  ['yield* sim.delay(1)', '', 'Only a function* can wait'],
+  ['sim.delay(times("1s", "A.").resolve("exponential(1)"))', ', times', 'Draw one from it with .sample(stream)'],
+  ['} }); rate(1, "A."); ({ a() {', '', /rate is not defined \(slip.ts:5:\d+\)\nImport rate from 'meanwhile\/models'/],
   ['sim.tally("a"', '', 'Look for a missing bracket'],
 ])('says what to do about %s in a model', { tags: 'long' }, async (body, imported, message) => {
   const text = `import { defineModel${imported} } from 'meanwhile/models'

@@ -158,12 +158,23 @@ export default defineModel({
   ])
 })
 
+it('names a resource that is not given the simulation', async () => {
+  await expect(run("new Resource({ name: 'a' })")).rejects.toThrow('model.ts:12: Resource takes the simulation first')
+})
+
+it('warns of a duration since the start of the run', async () => {
+  const start = 'const began = sim.now; sim.schedule(1, () => time.record(sim.now - began)); sim.spawn(job())'
+  expect(await run('', start, { wanted: 'ineffective' })).toEqual([expect.stringContaining('began is noted once')])
+})
+
 it('names the line of a yield without its star', async () => {
   await expect(run('yield sim.delay(1)')).rejects.toThrow('A likely cause: model.ts:12: yield needs its star')
 })
 
 it.each([
   ['Array(2).fill([])', 's', 'model.ts:12: fill puts one and the same object into every place'],
+  ['yield* sim.delay(1 / p.work)', 's', 'model.ts:12: work is a time, and is used here as a rate'],
+  ['void { rate: p.work }.rate', 's', 'model.ts:12: work is a time, and is used here as a rate'],
   ['time.record(-9)', 's', 'time is a negative time'],
   ['', 'ms', 'model.ts:7: time has the unit "ms", but simulated times are in seconds'],
 ])('warns, without a flag, of %s with the unit %s', async (body, unit, text) => {

@@ -15,6 +15,7 @@ import { programValue } from '../../../models/contract/parameters/programs.ts'
 import { isBundled, loadClaims, loadModel, unknownModel } from '../../../models/catalogue/registry.ts'
 import { packageRoot } from '../../../models/catalogue/package-root.ts'
 import { didYouMean } from '../../../models/contract/values/suggest.ts'
+import { adviceOn, placeOfError } from '../../../models/catalogue/errors-of-programs.ts'
 import { compileModule, type FilesRead } from './compile.ts'
 
 const extensions = ['.ts', '.mts', '.js', '.mjs']
@@ -110,24 +111,35 @@ export async function importModule(shown: string, text: string): Promise<Readonl
     return await importProgram(text)
   } catch (error) {
     const [, name] = /does not provide an export named '(\w+)'/.exec((error as Error).message) ?? []
-    if (name !== undefined) throw new Error(`${shown} cannot be loaded: ${await wrongImport(name)}`, { cause: error })
+    if (name !== undefined) {
+      const advice = await whereToImport(name)
+      throw new Error(`${shown} cannot be loaded: the module that it imports ${name} from has no such name.${advice}`, {
+        cause: error,
+      })
+    }
+    const [, unknown] = /^(\w+) is not defined/.exec((error as Error).message) ?? []
+    const place = error instanceof TypeError || error instanceof ReferenceError ? placeOfError(error) : undefined
+    const advice = (unknown && (await whereToImport(unknown))) || adviceOn(error as Error)
     const readsFiles = /\bimport\.meta\b|\b__(dir|file)name\b/.test(text)
     const hint = readsFiles
       ? '. Models are bundled and cannot read files from disk: import data (.json, .csv, .txt) instead'
       : ''
-    throw new Error(`${shown} cannot be loaded: ${(error as Error).message}${hint}`, { cause: error })
+    throw new Error(
+      `${shown} cannot be loaded: ${(error as Error).message}${hint || (place === undefined ? '' : ` (${place})${advice}`)}`,
+      { cause: error },
+    )
   }
 }
 
-/** What to do about a name that is imported from an entry of the package which lacks it. */
-async function wrongImport(name: string): Promise<string> {
+/** A line that says which entry of the package has a name, or a similar one; empty if none has. */
+async function whereToImport(name: string): Promise<string> {
   const names: string[] = []
   for (const entry of ['', '/models', '/policies', '/parts']) {
     const own = Object.keys(await importProgram(`export * from "${ownCopy}${entry}"`, false))
-    if (own.includes(name)) return `it imports ${name} from the wrong module. Import it from 'meanwhile${entry}'`
+    if (own.includes(name)) return `\nImport ${name} from 'meanwhile${entry}'.`
     for (const one of own) names.push(one)
   }
-  return `Meanwhile has no "${name}" for models, parts and policies.${didYouMean(name, names) || ' See docs/api for its names.'}`
+  return didYouMean(name, names)
 }
 
 /** The nearest folder with a package.json or a folder `models`, itself included. */

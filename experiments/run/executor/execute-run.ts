@@ -8,7 +8,7 @@ import type { RunRecord } from '../../../analysis/record.ts'
 import type { EventListKind, Simulation } from '../../../engine/index.ts'
 import type { Model } from '../../../models/definition.ts'
 import { takeFiles, textOfValue } from '../../../models/contract/data/input-texts.ts'
-import { placeInProgram } from '../../../models/catalogue/import-program.ts'
+import { adviceOn, placeOfError } from '../../../models/catalogue/errors-of-programs.ts'
 import { loadModel } from '../../../models/catalogue/registry.ts'
 import { packageRoot } from '../../../models/catalogue/package-root.ts'
 import { isOfPolicy } from '../../../models/contract/policy/policy.ts'
@@ -140,30 +140,18 @@ export function describeFailure(error: unknown): string {
   let origin = error
   while (origin.cause instanceof Error) origin = origin.cause
   const builtIn = /^(Error|TypeError|RangeError|ReferenceError|SyntaxError)$/.test(origin.name)
-  const ofUser = origin.name === 'SimulationError' ? origin.stack?.split('\n').map(placeInProgram) : undefined
-  const place = builtIn ? placeInModel(origin) : ofUser?.find(Boolean)
+  const place = builtIn
+    ? (placeOfError(origin) ?? placeInModel(origin))
+    : origin.name === 'SimulationError'
+      ? placeOfError(origin)
+      : undefined
   if (place === undefined) return error.message
-  const isOfUser = origin.stack!.split('\n').some((line) => placeInProgram(line) !== undefined)
-  const needsAdvice =
-    isOfUser && /^(?:Type|Reference)Error$/.test(origin.name) && !error.message.includes('A likely cause')
-  return `${error.message} (${place})${needsAdvice ? adviceOn(origin.message) : ''}`
-}
-
-/** What to do about an error of JavaScript in a user's file. */
-function adviceOn(message: string): string {
-  const [, name, problem] = /^(\S+) is not (a function|defined)/.exec(message) ?? []
-  if (problem === 'a function') return `\nIf ${name} is a field, write it without (). Otherwise check its spelling.`
-  if (problem === 'defined') return `\nCheck the spelling of ${name}, or declare or import it.`
-  return /\bundefined\b/.test(message)
-    ? '\nA value there is undefined. Look for a missing argument, a misspelt name or an index beyond a list; npx tsc --noEmit finds most of these.'
-    : ''
+  const [message, ...causes] = error.message.split(/(?=\nA likely cause)/)
+  return `${message} (${place})${causes.join('') || (placeOfError(origin) === undefined ? '' : adviceOn(origin))}`
 }
 
 function placeInModel({ stack = '' }: Error): string | undefined {
-  const lines = stack.split('\n')
-  const ofProgram = lines.map(placeInProgram).find(Boolean)
-  if (ofProgram !== undefined) return ofProgram
-  for (const line of lines) {
+  for (const line of stack.split('\n')) {
     const [, url, file, place] = /(file:\/\/)?(\/[^()]*\/models\/[^/]+\/[^()]*?):(\d+:\d+)\)?$/.exec(line) ?? []
     if (file !== undefined)
       return `${relative(packageRoot, url === undefined ? file : fileURLToPath(`file://${file}`))}:${place}`

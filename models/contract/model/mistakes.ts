@@ -17,7 +17,7 @@ export interface CheckedPlace {
    * `statement`, `result`: a value that is thrown away, by a statement or by the caller of a callback; `callback`: a
    * function whose result is ignored; `await`, `yield`, `spawn`: the argument of these; `operand`: a field in arithmetic or
    * a comparison; `term`: one in a sum, which may be a text; `field`: any other field; `choice`: a text that a field is compared with; `outcome`, `within`: a result of
-   * `sim.within` that is tested for truth; `evident`: a mistake whatever the value is.
+   * `sim.within` that is tested for truth; `rate`, `time`: a field that must have that unit; `evident`: a mistake whatever the value is.
    */
   readonly kind:
     | 'statement'
@@ -32,6 +32,8 @@ export interface CheckedPlace {
     | 'choice'
     | 'outcome'
     | 'within'
+    | 'rate'
+    | 'time'
     | 'evident'
   /** Of the field. */
   readonly name?: string
@@ -117,21 +119,24 @@ export class Checks {
     // Truth tells a time-out from a wait that gives nothing.
     if (kind === 'outcome' || (kind === 'within' && !this.trueOutcomes.has(index - 1))) return
     const problem =
-      name === undefined
-        ? (text ?? problemOf(kind, value))
-        : kind === 'choice'
-          ? unknownChoice(value as string, owner, name)
-          : (noNumber(value, name, kind) ?? this.missingField(owner, name, checked))
+      name === undefined ? (text ?? problemOf(kind, value)) : this.problemOfField(value, owner, name, checked)
     if (problem === undefined) return
     const place = checked.place()
     // The engine would fail a moment later, without the line.
     if (kind === 'spawn') throw new TypeError(`${place}: ${problem}`)
     if (kind === 'yield') return void suspected.add(`${place}: ${problem}`)
     found.set(`${place} ${problem}`, {
-      kind: mayBeRight ? 'ineffective' : 'mistake',
+      kind: mayBeRight || kind === 'rate' || kind === 'time' ? 'ineffective' : 'mistake',
       subject: place,
       text: `${place}: ${problem}`,
     })
+  }
+
+  private problemOfField(value: unknown, owner: unknown, name: string, checked: CheckedPlace): string | undefined {
+    const { kind } = checked
+    if (kind === 'choice') return unknownChoice(value as string, owner, name)
+    if (kind === 'rate' || kind === 'time') return wrongUnit(kind, owner, name)
+    return noNumber(value, name, kind) ?? this.missingField(owner, name, checked)
   }
 
   /**
@@ -168,6 +173,12 @@ function unknownChoice(word: string, owner: unknown, name: string): string | und
   const { kind, choices, decision } = (owner === parameters && declared[name]) || {}
   if (kind !== 'choice' || decision !== undefined || choices!.includes(word)) return undefined
   return `${name} is never "${word}".${didYouMean(word, choices!)} Its choices are ${choices!.join(', ')}.`
+}
+
+function wrongUnit(expected: 'rate' | 'time', owner: unknown, name: string): string | undefined {
+  const [unit, what] = expected === 'rate' ? ['s', 'time'] : ['1/s', 'rate']
+  if (owner !== parameters || declared[name]?.unit !== unit) return undefined
+  return `${name} is a ${what}, and is used here as a ${expected}. A rate is 1 over a time: add or remove "1 /".`
 }
 
 /** What is wrong with a field in arithmetic that has a value. An object that converts itself, such as a date, is right there. */

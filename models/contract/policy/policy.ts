@@ -135,7 +135,9 @@ export function definePolicy<H extends Hooks, S, const P extends Parameters = {}
   written: NoInfer<H['choose']> | PolicyDeclaration<NoInfer<H>, NoInfer<S>, P, M>,
 ): Policy<H, S> {
   if (decision?.hooks === undefined)
-    throw new TypeError('definePolicy takes the decision first, such as pieceSelection of "meanwhile/policies"')
+    throw new TypeError(
+      'definePolicy takes the decision first, such as pieceSelection. Import it from "meanwhile/policies", and write it without quotes',
+    )
   const empty = { decision: decision.name, parameters: {}, metrics: {} }
   if (typeof written === 'function' && decision.form !== undefined)
     return { ...empty, isShort: true, start: () => ({ choose: written }) as H }

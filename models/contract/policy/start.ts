@@ -145,8 +145,13 @@ function guarded(
     try {
       result = (hook as Hook)(Array.isArray(a) ? a.slice() : a, b, c, d)
     } catch (cause) {
+      const given = [a, b, c, d].filter((one) => one !== undefined).length
+      const surplus =
+        cause instanceof TypeError && answer && hook.length > given
+          ? `. It has ${hook.length} parameters, but is given ${given}, and must return ${answer.expects}`
+          : ''
       throw new PolicyError(
-        `${who} threw: ${cause instanceof Error ? cause.message.replace(/\.$/, '') : shown(cause)}`,
+        `${who} threw: ${cause instanceof Error ? cause.message.replace(/\.$/, '') : shown(cause)}${surplus}`,
         { cause },
       )
     }
