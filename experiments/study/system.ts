@@ -1,3 +1,4 @@
+import { didYouMean } from '../../models/contract/values/suggest.ts'
 import { defaultOf } from '../../models/contract/parameters/defaults.ts'
 import type { PlainValue } from '../../models/contract/parameters/parameter.ts'
 import type { PartKind, Reference } from '../../models/systems/parts/part.ts'
@@ -208,7 +209,17 @@ function checkCircles(place: Place, parts: System['parts'], kinds: Kinds): void 
 
 function kindOf(place: Place, part: unknown, kinds: Kinds): PartKind {
   const names = [...kinds.keys()].filter((name) => !isCodeKind(name))
-  if (part === undefined) throw place.keyError(`"part" is missing; expected one of ${names.join(', ')}`)
+  if (part === undefined) {
+    // A variant may change a part without stating its kind.
+    const others = Object.keys(new Place(place.source, place.path.slice(0, -1)).value as object)
+    const meant = didYouMean(
+      place.key,
+      others.filter((other) => other !== place.key),
+    )
+    const hint =
+      meant === '' || place.source.variant === undefined ? '' : `. The study has no part "${place.key}".${meant}`
+    throw place.keyError(`"part" is missing; expected one of ${names.join(', ')}${hint}`)
+  }
   const name = String(part)
   if (kinds.has(name)) return kinds.get(name)!
   throw place.at('part').error(`there is no part "${name}".${choices(name, names, 'Parts:')}`)

@@ -112,6 +112,16 @@ export function withChecks(
     }
   }
 
+  /** Says why a call is about to fail. */
+  function checkMethod(call: CallExpression, method: MemberExpression): void {
+    const [field, owner] = [textOf(method), textOf(method.object)]
+    if (call.optional || method.computed || field.includes('\n')) return
+    check(call, { kind: 'method', name: nameOf(method) }, (see, index) => [
+      `(typeof ${field} !== 'function' && ${see}(${field}, ${index}, ${owner}), `,
+      ')',
+    ])
+  }
+
   function checkField(node: MemberExpression, ancestors: readonly AnyNode[]): void {
     const parent = ancestors.at(-2)!
     const [kind, name, field, owner] = [useOf(node, parent), nameOf(node), textOf(node), textOf(node.object)]
@@ -140,6 +150,7 @@ export function withChecks(
     if (node.type === 'ReturnStatement' && process) checkCalls(node.argument, 'statement')
     if (node.type === 'YieldExpression' && !node.delegate) checkCalls(node.argument, 'yield')
     if (node.type === 'AwaitExpression') check(node.argument, { kind: 'await' })
+    if (node.type === 'CallExpression' && isReadable(node.callee)) checkMethod(node, node.callee)
     if (node.type === 'CallExpression') checkArguments(node)
     if (node.type === 'Identifier' && hasTimeOuts && timed.has(node.name) && isTested(node, parent))
       if (process && !textOf(process).includes('timedOut')) checkTestOfWait(node)

@@ -1,4 +1,5 @@
 /** Where in a user's files an error arose, and what to do about it. */
+import { laws } from '../../engine/index.ts'
 import { placeInProgram } from './import-program.ts'
 
 /** The innermost line of the user in its stack, such as `model.ts:12:3`. */
@@ -6,13 +7,20 @@ export const placeOfError = ({ stack = '' }: Error): string | undefined =>
   stack.split('\n').map(placeInProgram).find(Boolean)
 
 /** A line to add to its message; empty if there is no advice. */
-export function adviceOn({ name: type, message }: Error): string {
+export function adviceOn({ name: type, message, stack = '' }: Error): string {
   if (/ = [a-z-]+\(.*\): expected a (?:finite )?number/i.test(message))
     return '\nA distribution is no number. Draw one from it with .sample(stream).'
   if (type !== 'TypeError' && type !== 'ReferenceError') return ''
   const [, name, problem] = /^(\S+) is not (a function|defined)/.exec(message) ?? []
+  // The innermost frame is ours if the user's line has only passed something on.
+  const frame = stack.split('\n').find((line) => /^\s+at .*:\d+:\d+/.test(line)) ?? ''
+  if (placeInProgram(frame) === undefined)
+    return '\nThe call in that line has a wrong or missing argument. Compare it with the API reference, or run npx tsc --noEmit.'
   if (problem === 'a function') return `\nIf ${name} is a field, write it without (). Otherwise check its spelling.`
-  if (problem === 'defined') return `\nCheck the spelling of ${name}, or declare or import it.`
+  if (problem === 'defined')
+    return Object.hasOwn(laws, name!)
+      ? `\nAs the value of a parameter, a distribution is a text in quotes: '${name}(...)'. Elsewhere write laws.${name}, with laws from 'meanwhile'.`
+      : `\nIf ${name} is a parameter, write p.${name}. Otherwise check its spelling, or declare or import it.`
   return /\bundefined\b/.test(message)
     ? '\nA value there is undefined. Look for a missing argument, a misspelt name or an index beyond a list; npx tsc --noEmit finds most of these.'
     : ''

@@ -47,17 +47,38 @@ export function evidentMistakes(tree: AnyNode): EvidentMistake[] {
   const found: EvidentMistake[][] = []
   const literals = new Set<unknown>()
   const declared = new Set<string>()
+  const [functions, twice] = [new Set<string>(), new Set<string>()]
   let hasPart = false
   full(tree, (node, _, type) => {
-    if (node.type === 'Identifier' && type === 'VariablePattern') declared.add(node.name)
+    if (node.type === 'Identifier' && type === 'VariablePattern')
+      (declared.has(node.name) ? twice : declared).add(node.name)
+    if (node.type === 'FunctionDeclaration' && node.id) functions.add(node.id.name)
+    if (node.type === 'VariableDeclarator' && node.init && 'params' in node.init) functions.add(nameOf(node.id))
     if (node.type === 'Literal') literals.add(node.value)
     hasPart ||= node.type === 'CallExpression' && nameOf(node).startsWith('definePart')
   })
+  // A name that is declared twice may be something else in another scope.
+  for (const name of twice) functions.delete(name)
   fullAncestor(tree, (node, _, ancestors) => {
-    if (node.type === 'VariableDeclarator')
-      found.push(unrecorded(node.id, node.init, ancestors.findLast((one) => 'params' in one) ?? tree))
+    const scope = ancestors.findLast((one) => 'params' in one) ?? tree
+    if (node.type === 'VariableDeclarator') found.push(unrecorded(node.id, node.init, scope))
     if (node.type === 'CallExpression') found.push(realTimers(node, node.callee, declared), oneForAll(node))
     if (node.type === 'CallExpression' || node.type === 'NewExpression') found.push(withoutSimulation(node, declared))
+    if (node.type === 'CallExpression') found.push(wrongArgument(node, scope))
+    if (
+      node.type === 'MemberExpression' &&
+      node.computed &&
+      functions.has(nameOf(node.object)) &&
+      node.object.type === 'Identifier'
+    )
+      found.push([
+        {
+          node: node.property,
+          text: `${node.object.name} is a function. Call it with ( ), and not with [ ].`,
+          mayBeRight: true,
+        },
+      ])
+    if (node.type === 'ExpressionStatement') found.push(withoutEffect(node.expression))
     if (node.type === 'ClassBody' && hasPart) found.push(wrongOutcomes(node.body))
     if (node.type !== 'ObjectExpression') return
     found.push(
@@ -65,6 +86,8 @@ export function evidentMistakes(tree: AnyNode): EvidentMistake[] {
       unrecordedByPolicy(node, tree),
       unconvertedTimes(node, literals),
       startOfRun(node),
+      swappedParameters(node),
+      nameForStream(node),
       contextInPieces(node),
     )
     if (hasPart) found.push(wrongOutcomes(node.properties))
@@ -107,6 +130,48 @@ function realTimers(node: AnyNode, callee: AnyNode, declared: ReadonlySet<string
   return /^set(?:Timeout|Interval|Immediate)$/.test(name) && !declared.has(name) ? [{ node, text }] : []
 }
 
+/** A statement that computes a value and drops it, as where `return` is missing or `==` stands for `=`. */
+function withoutEffect(node: AnyNode): EvidentMistake[] {
+  const isPure = (one: AnyNode): boolean =>
+    one.type === 'MemberExpression'
+      ? isPure(one.object) && isPure(one.property)
+      : /^(?:Identifier|Literal|ThisExpression)$/.test(one.type)
+  const isDropped = node.type === 'BinaryExpression' || (node.type !== 'Literal' && isPure(node))
+  const text = 'this value is computed and dropped. Write return before it, or = to assign, or () to call.'
+  return isDropped ? [{ node, text, mayBeRight: true }] : []
+}
+
+/** The usual slips in the first argument of a call. */
+function wrongArgument(call: CallExpression, scope: AnyNode): EvidentMistake[] {
+  const [name, [node]] = [nameOf(call), call.arguments]
+  if (node === undefined) return []
+  if (name === 'from' && keysOf(node)?.includes('length') === false)
+    return [{ node, text: 'without "length", Array.from makes an empty list. Write { length: n }.' }]
+  if (name === 'record' && isNow(node) && notedTimes(scope).length > 0)
+    return [{ node, text: 'this records the clock. For a duration, record sim.now - start.', mayBeRight: true }]
+  const isScaled =
+    node.type === 'BinaryExpression' &&
+    node.operator === '*' &&
+    [node.left, node.right].some((one) => nameOf(one) === '1000')
+  const text =
+    'waits are in seconds, and so are parameters with a unit of time. Remove the factor 1000 if it makes milliseconds.'
+  return isScaled && /^(?:delay|serve|schedule|within)$/.test(name) ? [{ node, text, mayBeRight: true }] : []
+}
+
+function swappedParameters(declaration: ObjectExpression): EvidentMistake[] {
+  const build = valueAt(declaration, 'build') ?? valueAt(declaration, 'make')
+  const isSwapped = build !== undefined && 'params' in build && build.params.map(nameOf).indexOf('sim') > 0
+  return isSwapped
+    ? [{ node: build.body, text: 'the simulation comes first, and the parameters second. Write (sim, p).' }]
+    : []
+}
+
+function nameForStream(options: ObjectExpression): EvidentMistake[] {
+  const node = valueAt(options, 'stream')
+  const isName = node?.type === 'Literal' && typeof node.value === 'string' && valueAt(options, 'rate') !== undefined
+  return isName ? [{ node, text: `a name is no stream. Write sim.stream(${node.raw}).` }] : []
+}
+
 /** Options in the place of the simulation. */
 function withoutSimulation(
   { callee, arguments: [first] }: CallExpression | NewExpression,
@@ -128,16 +193,21 @@ function contextInPieces(declaration: ObjectExpression): EvidentMistake[] {
   return isOfContext ? [{ node: (start as { body: AnyNode }).body, text }] : []
 }
 
+const isNow = (node: AnyNode | null | undefined): boolean => node?.type === 'MemberExpression' && nameOf(node) === 'now'
+
+/** The constants in which a function notes `sim.now`, outside its blocks. */
+function notedTimes(scope: AnyNode | undefined): string[] {
+  const statements =
+    scope !== undefined && 'params' in scope && scope.body.type === 'BlockStatement' ? scope.body.body : []
+  return statements
+    .flatMap((one) => (one.type === 'VariableDeclaration' && one.kind === 'const' ? one.declarations : []))
+    .flatMap(({ id, init }) => (isNow(init) ? nameOf(id) : []))
+}
+
 /** A duration from a time that `build` has noted once, when the run began. */
 function startOfRun(declaration: ObjectExpression): EvidentMistake[] {
   const build = valueAt(declaration, 'build')
-  const statements =
-    build !== undefined && 'params' in build && build.body.type === 'BlockStatement' ? build.body.body : []
-  const isNow = (node: AnyNode | null | undefined): boolean =>
-    node?.type === 'MemberExpression' && nameOf(node) === 'now'
-  const starts = statements
-    .flatMap((one) => (one.type === 'VariableDeclaration' && one.kind === 'const' ? one.declarations : []))
-    .flatMap(({ id, init }) => (isNow(init) ? nameOf(id) : []))
+  const starts = notedTimes(build)
   const found: EvidentMistake[] = []
   if (starts.length > 0)
     full(build!, (node) => {

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { shortHash } from '../contract/values/hash.ts'
 import { getOrInsert } from '../contract/values/maps.ts'
+import { didYouMean } from '../contract/values/suggest.ts'
 import type { CheckedProgram } from './add-checks.ts'
 import { compiledRoot, packageRoot } from './package-root.ts'
 
@@ -37,7 +38,12 @@ export function importProgram(text: string, isSimulated = true): Promise<Readonl
         // The one pattern among the exports is that of the bundled models.
         const file = join(compiledRoot, exports[`.${path}`]?.default.replace('./dist/', '') ?? `${path}/model.js`)
         if (!existsSync(file) && exports[`.${path}`] === undefined)
-          throw new Error(`There is no "meanwhile${path}" to import.`)
+          throw new Error(
+            `There is no "meanwhile${path}" to import.${didYouMean(
+              `meanwhile${path}`,
+              Object.keys(exports).map((key) => `meanwhile${key.slice(1)}`),
+            )}`,
+          )
         return JSON.stringify(pathToFileURL(file).href)
       },
     )

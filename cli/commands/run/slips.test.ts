@@ -118,7 +118,7 @@ it('says how it has read the limit of a claim that is far above every time', asy
 })
 
 it.each([
-  ['sim.now()', '', 'If sim.now is a field, write it without ()'],
+  ['sim.now()', '', '"now" is a field, and no method'],
   ['sim.delay(sim.stream("a"))', '', /sim.delay, duration = .*\(slip.ts:5:/],
   ['return () => { time: 1 }', '', 'Put its object in parentheses: return () => ({ time })'],
   ['return { time: 1 }', '', 'build must end with a function'],

@@ -158,8 +158,17 @@ export default defineModel({
   ])
 })
 
-it('names a resource that is not given the simulation', async () => {
-  await expect(run("new Resource({ name: 'a' })")).rejects.toThrow('model.ts:12: Resource takes the simulation first')
+it.each([
+  ["new Resource({ name: 'a' })", 'Resource takes the simulation first'],
+  ['server.inUse()', '"inUse" is a field, and no method'],
+  [
+    'const done = sim.counter("done"); done.record(1)',
+    'this Counter has no method "record". Its methods are increment, reset',
+  ],
+  ['Array.from({ lenght: 2 })[0].size', 'without "length", Array.from makes an empty list'],
+  ['arrivals(sim, { rate: 1, stream: "a" }, () => {})', 'a name is no stream'],
+])('names the cause of the error of %s', async (body, text) => {
+  await expect(run(body)).rejects.toThrow(`A likely cause: model.ts:12: ${text}`)
 })
 
 it('warns of a duration since the start of the run', async () => {
@@ -175,6 +184,10 @@ it.each([
   ['Array(2).fill([])', 's', 'model.ts:12: fill puts one and the same object into every place'],
   ['yield* sim.delay(1 / p.work)', 's', 'model.ts:12: work is a time, and is used here as a rate'],
   ['void { rate: p.work }.rate', 's', 'model.ts:12: work is a time, and is used here as a rate'],
+  ['time.record(sim.now)', 's', 'model.ts:12: this records the clock'],
+  ['yield* sim.delay(p.work * 1000)', 's', 'model.ts:12: waits are in seconds'],
+  ['const at = (x) => x; if (at[1] > 0) return', 's', 'model.ts:12: at is a function'],
+  ['Array.of([1]).map((one) => { one[0] })', 's', 'model.ts:12: this value is computed and dropped'],
   ['time.record(-9)', 's', 'time is a negative time'],
   ['', 'ms', 'model.ts:7: time has the unit "ms", but simulated times are in seconds'],
 ])('warns, without a flag, of %s with the unit %s', async (body, unit, text) => {

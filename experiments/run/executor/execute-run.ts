@@ -153,7 +153,8 @@ export function describeFailure(error: unknown): string {
 function placeInModel({ stack = '' }: Error): string | undefined {
   for (const line of stack.split('\n')) {
     const [, url, file, place] = /(file:\/\/)?(\/[^()]*\/models\/[^/]+\/[^()]*?):(\d+:\d+)\)?$/.exec(line) ?? []
-    if (file !== undefined)
+    // A line of the contract tells the author of a model nothing.
+    if (file !== undefined && !file.includes('/models/contract/'))
       return `${relative(packageRoot, url === undefined ? file : fileURLToPath(`file://${file}`))}:${place}`
   }
   return undefined

@@ -17,7 +17,7 @@ export interface CheckedPlace {
    * `statement`, `result`: a value that is thrown away, by a statement or by the caller of a callback; `callback`: a
    * function whose result is ignored; `await`, `yield`, `spawn`: the argument of these; `operand`: a field in arithmetic or
    * a comparison; `term`: one in a sum, which may be a text; `field`: any other field; `choice`: a text that a field is compared with; `outcome`, `within`: a result of
-   * `sim.within` that is tested for truth; `rate`, `time`: a field that must have that unit; `evident`: a mistake whatever the value is.
+   * `sim.within` that is tested for truth; `rate`, `time`: a field that must have that unit; `method`: a field that is called; `evident`: a mistake whatever the value is.
    */
   readonly kind:
     | 'statement'
@@ -34,6 +34,7 @@ export interface CheckedPlace {
     | 'within'
     | 'rate'
     | 'time'
+    | 'method'
     | 'evident'
   /** Of the field. */
   readonly name?: string
@@ -124,7 +125,7 @@ export class Checks {
     const place = checked.place()
     // The engine would fail a moment later, without the line.
     if (kind === 'spawn') throw new TypeError(`${place}: ${problem}`)
-    if (kind === 'yield') return void suspected.add(`${place}: ${problem}`)
+    if (kind === 'yield' || kind === 'method') return void suspected.add(`${place}: ${problem}`)
     found.set(`${place} ${problem}`, {
       kind: mayBeRight || kind === 'rate' || kind === 'time' ? 'ineffective' : 'mistake',
       subject: place,
@@ -134,6 +135,7 @@ export class Checks {
 
   private problemOfField(value: unknown, owner: unknown, name: string, checked: CheckedPlace): string | undefined {
     const { kind } = checked
+    if (kind === 'method') return noMethod(value, owner, name)
     if (kind === 'choice') return unknownChoice(value as string, owner, name)
     if (kind === 'rate' || kind === 'time') return wrongUnit(kind, owner, name)
     return noNumber(value, name, kind) ?? this.missingField(owner, name, checked)
@@ -173,6 +175,16 @@ function unknownChoice(word: string, owner: unknown, name: string): string | und
   const { kind, choices, decision } = (owner === parameters && declared[name]) || {}
   if (kind !== 'choice' || decision !== undefined || choices!.includes(word)) return undefined
   return `${name} is never "${word}".${didYouMean(word, choices!)} Its choices are ${choices!.join(', ')}.`
+}
+
+function noMethod(value: unknown, owner: unknown, name: string): string {
+  if (value !== undefined) return `"${name}" is a field, and no method. Write it without ().`
+  if (typeof owner !== 'object')
+    return `this is a ${typeof owner}, which has no method "${name}". Check what it was set to.`
+  const methods = membersOf(owner!, 'value').filter((one) => typeof Reflect.get(owner!, one) === 'function')
+  const all = methods.length === 0 || methods.length > 12 ? '' : ` Its methods are ${methods.join(', ')}.`
+  const hint = didYouMean(name, [...methods, ...fieldsOf(owner!)]) + all || ' The API reference lists what it has.'
+  return `this ${owner!.constructor?.name ?? 'object'} has no method "${name}".${hint}`
 }
 
 function wrongUnit(expected: 'rate' | 'time', owner: unknown, name: string): string | undefined {
@@ -232,13 +244,17 @@ const actsAtOnce = (wait: object): boolean =>
   Object.entries(wait).some(([name, value]) => /^(?:onGranted|onDone|listener)$/.test(name) && value !== undefined)
 
 /** Its own fields and those of its classes, without methods. */
-function fieldsOf(owner: object): string[] {
-  const names = Array.isArray(owner) ? ['length'] : Object.keys(owner)
+const fieldsOf = (owner: object): string[] => [...(Array.isArray(owner) ? ['length'] : []), ...membersOf(owner, 'get')]
+
+/** The names of its own members, and of the getters or the values of its classes. */
+function membersOf(owner: object, inherited: 'get' | 'value'): string[] {
+  const names = Array.isArray(owner) ? [] : Object.keys(owner)
   for (
     let at: unknown = Object.getPrototypeOf(owner);
     at !== null && at !== Object.prototype;
     at = Object.getPrototypeOf(at)
   )
-    for (const [name, { get }] of Object.entries(Object.getOwnPropertyDescriptors(at))) if (get) names.push(name)
+    for (const [name, member] of Object.entries(Object.getOwnPropertyDescriptors(at)))
+      if (member[inherited] !== undefined && name !== 'constructor') names.push(name)
   return [...new Set(names)]
 }
