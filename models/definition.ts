@@ -10,7 +10,7 @@
  */
 import type { Simulation } from '../engine/index.ts'
 import { dependencyProblems } from './contract/parameters/dependencies.ts'
-import { unknownKeys } from './contract/model/known-keys.ts'
+import { keyProblems, ofModel, unknownKeys } from './contract/model/known-keys.ts'
 import { lawProblems } from './contract/model/laws.ts'
 import type { Metric, Metrics } from './contract/metrics/metric.ts'
 import { aroundPercentile } from './contract/metrics/percentiles.ts'
@@ -83,6 +83,11 @@ export function defineModel<
   Optional extends true = never,
 >(declared: ModelDeclaration<P, M, Role, Optional>): Model<P, M> {
   const plain = declared as unknown as Model
+  const missing = (['parameters', 'metrics', 'run'] as const).filter((key) => plain[key] === undefined)
+  if (missing.length > 0) {
+    const others = keyProblems('the model', plain, ofModel)
+    throw new DefinitionError(plain.name, [...missing.map((key) => `"${key}" is missing.`), ...others])
+  }
   const ofNetwork = [...networkDeclarationProblems(plain)]
   const model = ofNetwork.length > 0 ? plain : withNetwork(plain)
   const { build } = model

@@ -175,6 +175,8 @@ function explain({ code, message }: YAMLError, line: string): string {
       return 'this key is given twice in the same map; keep one of the two'
     case 'BLOCK_AS_IMPLICIT_KEY':
       return 'text that contains a colon and a space must be quoted'
+    case 'BLOCK_IN_FLOW':
+      return 'this is not valid YAML: put a comma between two entries, or quotes around a text that has a colon'
     case 'RESOURCE_EXHAUSTION':
       return 'lists or maps are nested too deeply here'
     case 'MULTIPLE_DOCS':

@@ -91,6 +91,13 @@ export function withChecks(
     ])
   }
 
+  function checkVariable(node: Identifier): void {
+    check(node, { kind: 'operand', name: node.name }, (see, index) => [
+      `(typeof ${node.name} === 'number' ? ${node.name} : ${see}(`,
+      `, ${index}))`,
+    ])
+  }
+
   function checkPattern({ properties }: ObjectPattern, owner: Identifier): void {
     for (const one of properties)
       if (one.type === 'Property' && !one.computed && one.key.type === 'Identifier' && one.value.type === 'Identifier')
@@ -152,6 +159,7 @@ export function withChecks(
     if (node.type === 'AwaitExpression') check(node.argument, { kind: 'await' })
     if (node.type === 'CallExpression' && isReadable(node.callee)) checkMethod(node, node.callee)
     if (node.type === 'CallExpression') checkArguments(node)
+    if (node.type === 'Identifier' && isCompared(parent, ancestors.at(-3))) checkVariable(node)
     if (node.type === 'Identifier' && hasTimeOuts && timed.has(node.name) && isTested(node, parent))
       if (process && !textOf(process).includes('timedOut')) checkTestOfWait(node)
     if (node.type !== 'VariableDeclarator') return
@@ -162,7 +170,7 @@ export function withChecks(
   })
   for (const { node, ...mistake } of evidentMistakes(tree))
     check(node, { kind: 'evident', ...mistake }, (see, index) =>
-      node.type === 'BlockStatement' ? [`{ ${see}(0, ${index}); `, '}'] : seeing(see, index),
+      node.type === 'BlockStatement' ? [`{ ${see}(0, ${index}); `, '}'] : [`(${see}(0, ${index}), `, ')'],
     )
   insertions.sort((a, b) => a.at - b.at || a.order - b.order)
   const pieces = insertions.map(({ at, text }, i) => program.slice(insertions[i - 1]?.at ?? 0, at) + text)
@@ -232,6 +240,10 @@ const updatedBy = (node: AnyNode): AnyNode | undefined =>
     : node.type === 'AssignmentExpression' && arithmetic.has(node.operator)
       ? node.left
       : undefined
+
+/** Whether an expression orders two values. The test of a loop is left alone, since it is hot and nearly always right. */
+const isCompared = (node: AnyNode, parent: AnyNode | undefined): boolean =>
+  node.type === 'BinaryExpression' && /^[<>]=?$/.test(node.operator) && parent?.type !== 'ForStatement'
 
 /** Whether only the truth of a value is asked. */
 const isTested = (value: AnyNode, parent: AnyNode): boolean =>

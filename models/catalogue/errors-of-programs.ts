@@ -10,6 +10,10 @@ export const placeOfError = ({ stack = '' }: Error): string | undefined =>
 export function adviceOn({ name: type, message, stack = '' }: Error): string {
   if (/ = [a-z-]+\(.*\): expected a (?:finite )?number/i.test(message))
     return '\nA distribution is no number. Draw one from it with .sample(stream).'
+  if (/acquire: [\d.e-]+ is not an options object/.test(message))
+    return '\nacquire takes no time. To hold a server for a time, write serve(time).'
+  if (/^yield\* .* is not iterable/.test(message))
+    return '\nWhat follows yield* there is no wait and no generator. Check what each of its calls returns.'
   if (type !== 'TypeError' && type !== 'ReferenceError') return ''
   const [, name, problem] = /^(\S+) is not (a function|defined)/.exec(message) ?? []
   // The innermost frame is ours if the user's line has only passed something on.
@@ -17,6 +21,8 @@ export function adviceOn({ name: type, message, stack = '' }: Error): string {
   if (placeInProgram(frame) === undefined)
     return '\nThe call in that line has a wrong or missing argument. Compare it with the API reference, or run npx tsc --noEmit.'
   if (problem === 'a function') return `\nIf ${name} is a field, write it without (). Otherwise check its spelling.`
+  if (problem === 'defined' && /^(?:p|now|record|random|after|every|settings)$/.test(name!))
+    return `\nA model gets p from build(sim, p). A policy gets ${name} from start: ({ ${name} }) => ...`
   if (problem === 'defined')
     return Object.hasOwn(laws, name!)
       ? `\nAs the value of a parameter, a distribution is a text in quotes: '${name}(...)'. Elsewhere write laws.${name}, with laws from 'meanwhile'.`

@@ -1,5 +1,5 @@
 /** Mistakes that show in the text of a program. `add-checks.ts` reports each when a run reaches its place. */
-import type { AnyNode, CallExpression, NewExpression, ObjectExpression } from 'acorn'
+import type { AnyNode, CallExpression, MemberExpression, NewExpression, ObjectExpression } from 'acorn'
 import { full, fullAncestor } from 'acorn-walk'
 import type { OptionNames } from '../../engine/index.ts'
 import type { Connections } from '../systems/parts/part.ts'
@@ -62,22 +62,10 @@ export function evidentMistakes(tree: AnyNode): EvidentMistake[] {
   fullAncestor(tree, (node, _, ancestors) => {
     const scope = ancestors.findLast((one) => 'params' in one) ?? tree
     if (node.type === 'VariableDeclarator') found.push(unrecorded(node.id, node.init, scope))
-    if (node.type === 'CallExpression') found.push(realTimers(node, node.callee, declared), oneForAll(node))
+    if (node.type === 'CallExpression')
+      found.push(realTimers(node, node.callee, declared), oneForAll(node), wrongArgument(node, scope))
     if (node.type === 'CallExpression' || node.type === 'NewExpression') found.push(withoutSimulation(node, declared))
-    if (node.type === 'CallExpression') found.push(wrongArgument(node, scope))
-    if (
-      node.type === 'MemberExpression' &&
-      node.computed &&
-      functions.has(nameOf(node.object)) &&
-      node.object.type === 'Identifier'
-    )
-      found.push([
-        {
-          node: node.property,
-          text: `${node.object.name} is a function. Call it with ( ), and not with [ ].`,
-          mayBeRight: true,
-        },
-      ])
+    if (node.type === 'MemberExpression' && node.computed) found.push(indexedFunction(node, functions))
     if (node.type === 'ExpressionStatement') found.push(withoutEffect(node.expression))
     if (node.type === 'ClassBody' && hasPart) found.push(wrongOutcomes(node.body))
     if (node.type !== 'ObjectExpression') return
@@ -88,6 +76,7 @@ export function evidentMistakes(tree: AnyNode): EvidentMistake[] {
       startOfRun(node),
       swappedParameters(node),
       nameForStream(node),
+      wrappedArgument(node),
       contextInPieces(node),
     )
     if (hasPart) found.push(wrongOutcomes(node.properties))
@@ -130,6 +119,11 @@ function realTimers(node: AnyNode, callee: AnyNode, declared: ReadonlySet<string
   return /^set(?:Timeout|Interval|Immediate)$/.test(name) && !declared.has(name) ? [{ node, text }] : []
 }
 
+function indexedFunction({ object, property }: MemberExpression, functions: ReadonlySet<string>): EvidentMistake[] {
+  const text = `${nameOf(object)} is a function. Call it with ( ), and not with [ ].`
+  return object.type === 'Identifier' && functions.has(object.name) ? [{ node: property, text, mayBeRight: true }] : []
+}
+
 /** A statement that computes a value and drops it, as where `return` is missing or `==` stands for `=`. */
 function withoutEffect(node: AnyNode): EvidentMistake[] {
   const isPure = (one: AnyNode): boolean =>
@@ -164,6 +158,18 @@ function swappedParameters(declaration: ObjectExpression): EvidentMistake[] {
   return isSwapped
     ? [{ node: build.body, text: 'the simulation comes first, and the parameters second. Write (sim, p).' }]
     : []
+}
+
+/** A hook of a policy that takes its argument for a field of an object. */
+function wrappedArgument(hooks: ObjectExpression): EvidentMistake[] {
+  const choose = valueAt(hooks, 'choose')
+  const [first] = choose !== undefined && 'params' in choose ? choose.params : []
+  const name =
+    first?.type === 'ObjectPattern'
+      ? first.properties.map(nameOf).find((key) => /^(?:job|servers)$/.test(key))
+      : undefined
+  const text = `choose is given the ${name} itself. Write (${name}) without braces.`
+  return name === undefined ? [] : [{ node: (choose as { body: AnyNode }).body, text, mayBeRight: true }]
 }
 
 function nameForStream(options: ObjectExpression): EvidentMistake[] {

@@ -38,6 +38,7 @@ it.each([
     'model: queueing/mmc\nfix:\n  serviceRate: 1/s\n   servers: 3',
     /:5:4: this line is indented more than the one above/,
   ],
+  ['model: queueing/mmc\nfix: { servers: 2 serviceRate: 1/s }', /put a comma between two entries/],
   ['model: queueing/mmc\nreplications: 3', /unknown key "replications" in a study. It belongs under "run"/],
   ['model: queueing/mmc\nservers: [1, 2]', /A parameter belongs under "vary"/],
   ['model: queueing/mmc\nvary: { servers: [2 3] }', /has two numbers: put a comma/],

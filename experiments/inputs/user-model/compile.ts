@@ -101,8 +101,10 @@ function describe({ text, location }: Message, folder: string): string {
   const isSyntax = /^(?:Unexpected|Expected .* but found)/.test(text)
   const advice = isSyntax
     ? '. Look for a missing bracket, comma or quote, here or in the lines above'
-    : text.startsWith('"yield" is a reserved word')
-      ? '. Only a function* can wait: give the function around it its star, or use for ... of in place of a callback'
-      : ''
+    : /^Syntax error "[a-z]"/.test(text)
+      ? ". A number with a unit is a text, such as '10ms'"
+      : text.startsWith('"yield" is a reserved word')
+        ? '. Only a function* can wait: give the function around it its star, or use for ... of in place of a callback'
+        : ''
   return withSourceExcerpt(relative(process.cwd(), `${folder}/${file}`), line, column + 1, text + advice, lineText)
 }

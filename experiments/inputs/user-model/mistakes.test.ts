@@ -64,6 +64,7 @@ it.each([
   ['if (p.wrok) return', 'the model has no parameter "wrok", so its value is undefined. Did you mean "work"?'],
   ['const seen = new Map(); if (seen.length > 1) return', 'this Map has no field "length"'],
   ['const one = { size: 1 }; if (one.sise > 1) return', 'this object has no field "sise"'],
+  ['if (server > 1) return', '"server" is an object, and no number. Use one of its fields'],
   ['if (p.think > 1) return', '"think" is a distribution, and no number. Write think.sample(stream)'],
   ['const own = new Own(); if (own.run > 1) return', '"run" is a function, and no number. Call it: run()'],
   [

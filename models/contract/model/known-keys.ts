@@ -5,7 +5,7 @@ import type { RunLength } from '../run-length/run-length.ts'
 import { whatItHas } from '../values/suggest.ts'
 
 // The keys that a model, a metric and a run length may have. The types keep these lists complete.
-const ofModel: OptionNames<Model> = {
+export const ofModel: OptionNames<Model> = {
   name: true,
   title: true,
   source: true,

@@ -195,7 +195,7 @@ function wrongUnit(expected: 'rate' | 'time', owner: unknown, name: string): str
 
 /** What is wrong with a field in arithmetic that has a value. An object that converts itself, such as a date, is right there. */
 function noNumber(value: unknown, name: string, kind: CheckedPlace['kind']): string | undefined {
-  if (kind === 'field' || (kind === 'term' && Array.isArray(value))) return undefined
+  if (kind === 'field' || isUnusedWait(value) || (kind === 'term' && Array.isArray(value))) return undefined
   if (typeof value === 'function') return `"${name}" is a function, and no number. Call it: ${name}().`
   if (typeof value !== 'object' || value === null || value.valueOf !== Object.prototype.valueOf) return undefined
   if ('sample' in value)

@@ -53,7 +53,9 @@ export function checkResponses(
 function valueOf(name: string, quantile: number | undefined, given: Given[string]): number | undefined {
   if (given instanceof Quantiles) {
     if (quantile !== undefined) return given.quantile(quantile)
-    throw new Error(`response "${name}" is a Quantiles, but the metric declares no quantile; expected a number.`)
+    throw new Error(
+      `response "${name}" is a Quantiles, but the metric declares no quantile; expected a number. Return a tally for it, or declare its quantile.`,
+    )
   }
   if (quantile === undefined || given === undefined) return given
   throw new Error(

@@ -65,6 +65,10 @@ export function amount(
   doc: string,
   options: Bounds & Shown = {},
 ): Parameter<number> {
+  if (typeof unit !== 'string')
+    throw new TypeError(
+      `amount(${value}, ${String(unit)}, ...): expected a default, a unit and a doc. Write a decimal with a point`,
+    )
   const { isShare, ...bounds } = options
   return {
     ...real({ default: value, unit, doc, ...within(bounds, { min: 0 }) }),
