@@ -68,8 +68,7 @@ export function driftOf(metric: string, runs: readonly RunRecord[], isShare: boo
 /**
  * Whether a drift towards more of a rare event may be luck. The few events of all runs can miss the first quarter, and the
  * t test then finds too little variance. So if the last quarter of some run has none, the drift must also stand out among the
- * permutations of the quarters of each run.
- * @source Good, Permutation, Parametric and Bootstrap Tests of Hypotheses (2005), with the normal approximation
+ * permutations of the quarters of each run. Over these, its variance is 1.5 times that of the three quarters.
  */
 function mayBeRareEvents(courses: readonly Course[], sign: number, isShare: boolean, level: number): boolean {
   const none = sign > 0 ? 0 : isShare ? 1 : NaN

@@ -155,7 +155,7 @@ export const exactIntegers = 256
 /**
  * The quantile of small integers. Its interval has every value at which the fraction of the observations up to it may
  * reach p for the first time. The jackknife would find no spread, even where the next value is as likely.
- * @source Francisco and Fuller, Quantile estimation with a complex survey design, Ann. Statist. 19 (1991): test inversion
+ * @source The method of Francisco and Fuller, as described for `svyquantile` in the R package survey
  */
 export function wholeQuantile(
   sketches: readonly Sketch[],
