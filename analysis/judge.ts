@@ -113,7 +113,9 @@ export function judge(condition: Condition, evidence: readonly Evidence[]): Judg
   if (holdsWith(['bound', 'noise']) !== undefined)
     return { verdict: 'undecided', reason: firstOf(true)!.reason, wants: 'longer runs' }
   const flagged = holdsWith([]) === undefined && !evidence.some(hasNoInterval) ? undefined : firstOf(false)
-  const reason = flagged?.reason ?? 'the threshold is within the confidence interval'
+  // More runs would remove a bound, and then meet the bias.
+  const bias = flagged?.kind === 'bound' && holdsWith(['bias']) === undefined ? firstOf(true) : undefined
+  const reason = `${flagged?.reason ?? 'the threshold is within the confidence interval'}${bias ? `; also, ${bias.reason}` : ''}`
   const open = { verdict: 'undecided', reason, ...(flagged?.kind === 'bound' && { isBounded: true as const }) } as const
   const replications = evidence.reduce((most, one) => Math.max(most, runsOf(one)), 1)
   // Finds how many replications would decide, in steps of 25 %.
