@@ -1,10 +1,13 @@
 /** Where in a user's files an error arose, and what to do about it. */
-import { laws } from '../../engine/index.ts'
 import { placeInProgram } from './import-program.ts'
 
 /** The innermost line of the user in its stack, such as `model.ts:12:3`. */
 export const placeOfError = ({ stack = '' }: Error): string | undefined =>
   stack.split('\n').map(placeInProgram).find(Boolean)
+
+/** The usual distributions. They are not taken from the engine, which every command would then have to load. */
+export const isLawName = (name: string): boolean =>
+  /^(?:deterministic|erlang|exponential|gamma|lognormal|normal|pareto|uniform|weibull|zipf)$/.test(name)
 
 /** A line to add to its message; empty if there is no advice. */
 export function adviceOn({ name: type, message, stack = '' }: Error): string {
@@ -24,7 +27,7 @@ export function adviceOn({ name: type, message, stack = '' }: Error): string {
   if (problem === 'defined' && /^(?:p|now|record|random|after|every|settings)$/.test(name!))
     return `\nA model gets p from build(sim, p). A policy gets ${name} from start: ({ ${name} }) => ...`
   if (problem === 'defined')
-    return Object.hasOwn(laws, name!)
+    return isLawName(name!)
       ? `\nAs the value of a parameter, a distribution is a text in quotes: '${name}(...)'. Elsewhere write laws.${name}, with laws from 'meanwhile'.`
       : `\nIf ${name} is a parameter, write p.${name}. Otherwise check its spelling, or declare or import it.`
   return /\bundefined\b/.test(message)

@@ -15,8 +15,7 @@ import { programValue } from '../../../models/contract/parameters/programs.ts'
 import { isBundled, loadClaims, loadModel, unknownModel } from '../../../models/catalogue/registry.ts'
 import { packageRoot } from '../../../models/catalogue/package-root.ts'
 import { didYouMean } from '../../../models/contract/values/suggest.ts'
-import { laws } from '../../../engine/index.ts'
-import { adviceOn, placeOfError } from '../../../models/catalogue/errors-of-programs.ts'
+import { adviceOn, isLawName, placeOfError } from '../../../models/catalogue/errors-of-programs.ts'
 import { compileModule, type FilesRead } from './compile.ts'
 
 const extensions = ['.ts', '.mts', '.js', '.mjs']
@@ -120,8 +119,7 @@ export async function importModule(shown: string, text: string): Promise<Readonl
     }
     const [, unknown] = /^(\w+) is not defined/.exec((error as Error).message) ?? []
     const place = error instanceof TypeError || error instanceof ReferenceError ? placeOfError(error) : undefined
-    const advice =
-      (unknown && !Object.hasOwn(laws, unknown) && (await whereToImport(unknown))) || adviceOn(error as Error)
+    const advice = (unknown && !isLawName(unknown) && (await whereToImport(unknown))) || adviceOn(error as Error)
     const readsFiles = /\bimport\.meta\b|\b__(dir|file)name\b/.test(text)
     const hint = readsFiles
       ? '. Models are bundled and cannot read files from disk: import data (.json, .csv, .txt) instead'
