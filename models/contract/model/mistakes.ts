@@ -14,10 +14,14 @@ export interface CheckedPlace {
   /** Such as `model.ts:12`. */
   readonly place: () => string
   /**
-   * `statement`, `result`: a value that is thrown away, by a statement or by the caller of a callback; `callback`: a
-   * function whose result is ignored; `await`, `yield`, `spawn`: the argument of these; `operand`: a field in arithmetic or
-   * a comparison; `term`: one in a sum, which may be a text; `field`: any other field; `choice`: a text that a field is compared with; `outcome`, `within`: a result of
-   * `sim.within` that is tested for truth; `rate`, `time`: a field that must have that unit; `method`: a field that is called; `evident`: a mistake whatever the value is.
+   * - `statement`, `result`: a value that is thrown away, by a statement or by the caller of a callback.
+   * - `callback`: a function whose result is ignored.
+   * - `await`, `yield`, `spawn`: the argument of these.
+   * - `operand`: a value in arithmetic or a comparison. `term`: one in a sum, which may be a text.
+   * - `rate`, `time`: a field that must have that unit. `method`: one that is called. `field`: any other.
+   * - `choice`: a text that a field is compared with.
+   * - `outcome`, `within`: a result of `sim.within` that is tested for truth.
+   * - `evident`: a mistake whatever the value is.
    */
   readonly kind:
     | 'statement'
