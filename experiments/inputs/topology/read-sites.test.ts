@@ -361,6 +361,8 @@ it.each<[Kind, string, (i: number) => string, string]>([
 
 it.each([
   ['a site that is named like a unit', 'from,to,latency,unit\nus,eu,50,ms\neu,us,50,ms\n', 'ms'],
+  ['a unit behind each latency too', 'from,to,latency,unit\na,b,50ms,ms\nb,a,0.05s,s\n', ''],
+  ['units that are no times', 'from,to,latency,unit\na,b,50,sales\nb,a,50,research\n', 'ms'],
   ['a column that is named like a gap', 'city1,city2,timeout,avg\na,b,1000,50\nb,a,1000,50\n', 'ms avg'],
   ['round trips of half a year', '# RTT in ms, first half of 2020\n,a,b\na,0,100\nb,100,0\n', 'ms'],
   ['round trips with a remark on gaps', '# ping times; -1 means no ping reply\n,a,b\na,0,100\nb,100,0\n', 'ms'],

@@ -141,7 +141,7 @@ export function columnsOfList(source: SiteFile, text: string, readsBandwidth: bo
   const columns = Object.fromEntries(places.map(([what, i]) => [what, areNumbered ? i + 1 : names[i]]))
   const unread = names.filter((_, i) => i >= start && places.every(([, place]) => place !== i))
   const ofUnits = unread.find((name) => /^units?$/i.test(name))
-  if (ofUnits !== undefined && latency !== undefined) checkUnits(source, text, names.indexOf(ofUnits), latency)
+  if (ofUnits !== undefined && latency !== undefined) checkUnits(source, text, names, ofUnits, latency)
   if (unread.length > 0) {
     const read = readsBandwidth ? 'from, to, latency and bandwidth' : 'from, to and latency'
     const advice = column === undefined ? howToChoose(source, unread) : ''
@@ -155,10 +155,13 @@ export function columnsOfList(source: SiteFile, text: string, readsBandwidth: bo
 }
 
 /** Refuses a list whose column of units, which is not read, contradicts the unit in which its latencies are. */
-function checkUnits(source: SiteFile, text: string, index: number, latency: string): void {
+function checkUnits(source: SiteFile, text: string, names: readonly string[], ofUnits: string, latency: string): void {
   const { file, given, units } = source
-  const found = new Set(readRows(text, file, { spaces: true }).map(({ cells }) => cells[index] ?? ''))
-  const named = [...found].filter((unit) => !/^(?:units?)?$/i.test(unit))
+  const cellOf = (cells: readonly string[], name: string): string => cells[names.indexOf(name)] ?? ''
+  // A latency may have its own unit, and the column may be about something else.
+  const bare = readRows(text, file, { spaces: true }).filter(({ cells }) => /\d$/.test(cellOf(cells, latency)))
+  const found = new Set(bare.map(({ cells }) => cellOf(cells, ofUnits)))
+  const named = [...found].filter((unit) => sizeOfUnit(unit, 's') !== undefined)
   if (named.length > 1)
     throw new TopologyFileError(
       `${file} has several units in its column "unit", which is not read: ${someNames(named)}. Write each behind its number, as in 50ms.`,
