@@ -43,6 +43,7 @@ export function nameOf(node: AnyNode): string {
   return last.type === 'Identifier' ? last.name : last.type === 'Literal' ? String(last.value) : ''
 }
 
+/** The mistakes in the user's files of a program, whether or not a run reaches them. */
 export function evidentMistakes(tree: AnyNode): EvidentMistake[] {
   const found: EvidentMistake[][] = []
   const literals = new Set<unknown>()

@@ -149,6 +149,7 @@ it.each(['tahoe', 'reno', 'newreno', 'cubic'])(
   (congestion) => {
     const path = { congestion, detail: 'packets', objectBytes: 1e6, transfers: 1 }
     const [near, far] = [0.9, 1.1].map((rtt) => run({ ...path, rtt }))
+    // The time is nearly all round trips. A false time-out made the ratio 5.7; 0.05 is less than half a round trip.
     expect(far!['latency']! / near!['latency']!).toBeLessThan(1.1 / 0.9 + 0.05)
   },
 )

@@ -40,8 +40,10 @@ export function callsFailAlone(
   _share: string,
   { warmUp, horizon }: Record<'warmUp' | 'horizon', number>,
 ): boolean {
+  // With heavy losses, the schedule keeps the late attempts too.
   const { timeouts = [Infinity], longestPauses = [] } = scheduleOf({ ...p, requestLoss: 0.5 }) ?? {}
   const untilFailure = Math.min(p.deadline, timesOf(timeouts, longestPauses).at(-1)! + timeouts.at(-1)!)
+  // Missing the failures of 2 % of the measured time makes the bound too tight by as much.
   if (!(untilFailure <= warmUp + 0.02 * (horizon - warmUp) && untilFailure < Infinity)) return false
   const sharesBudget = p.retryBudget < Infinity || p.maxTokens < Infinity || p.breakerFailures > 0
   if (p.outageLength > 0 || sharesBudget) return false
