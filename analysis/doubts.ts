@@ -1,5 +1,9 @@
 /** The flags that put an estimate in doubt, in the same words for tables, charts and captions. */
 import { smallest, largest } from './extremes.ts'
+import { groupBy } from './group-by.ts'
+import { shareFlag } from './metric-kind.ts'
+import type { StudyDescription } from './record.ts'
+import { metricsAt } from './variants.ts'
 import type { SummaryRow } from './summary.ts'
 import { percent } from './methods/words.ts'
 
@@ -61,14 +65,20 @@ export function doubtSentences(rows: readonly Flagged[], except: readonly Doubt[
         : meanings[doubt]
     return `${doubt}, ${concerned.length} of ${rows.length} values: ${bound}${meaning}.`
   })
-  const shares = rows.map(unansweredOf).filter((share) => share > 0)
-  if (shares.length === 0) return sentences
-  const most = `${shares.length > 1 ? 'up to ' : ''}${percent(largest(shares), 3)}`
+  const ofShares = (flag: string, shareOf: (row: Flagged) => number, meaning: string): string[] => {
+    const shares = rows.map(shareOf).filter((share) => share > 0)
+    return shares.length === 0
+      ? []
+      : [`${flag}, ${shares.length} of ${rows.length} values: ${meaning}, ${upTo(shares)} of all.`]
+  }
   return [
     ...sentences,
-    `UNANSWERED, ${shares.length} of ${rows.length} values: without the requests that failed, ${most} of all.`,
+    ...ofShares('UNANSWERED', unansweredOf, 'without the requests that failed'),
+    ...ofShares('WRONG', wrongOf, 'with the requests that got a wrong answer'),
   ]
 }
+
+const upTo = (shares: readonly number[]): string => `${shares.length > 1 ? 'up to ' : ''}${percent(largest(shares), 3)}`
 
 const leastRecovery = (rows: readonly Pick<SummaryRow, 'flags'>[]): number =>
   smallest(rows.flatMap(({ flags }) => flags.flatMap((flag) => /^MORE-THAN=(.*)/.exec(flag)?.[1] ?? []).map(Number)))
@@ -82,3 +92,26 @@ export function numberIn(flags: readonly string[], name: string): number | undef
 /** The share of the requests that a latency leaves out; 0 if it does not matter. */
 export const unansweredOf = ({ flags = [] }: Partial<Pick<SummaryRow, 'flags'>>): number =>
   numberIn(flags, 'UNANSWERED') ?? 0
+
+/** The share of the requests in a latency that got a wrong answer; 0 if it does not matter. */
+export const wrongOf = ({ flags = [] }: Partial<Pick<SummaryRow, 'flags'>>): number => numberIn(flags, 'WRONG') ?? 0
+
+/**
+ * The rows as they are shown. Where a model counts wrong answers among its failures, `summary.csv` has both under
+ * `UNANSWERED`. Here the wrong answers get their own flag, `WRONG`, if the rows have their share.
+ */
+export function withWrongAnswers<Row extends SummaryRow>(study: StudyDescription, rows: readonly Row[]): Row[] {
+  const atPoint = groupBy(rows, ({ point }) => point)
+  return rows.map((row) => {
+    const failed = wrongOf(row) > 0 ? 0 : unansweredOf(row)
+    const metric = failed === 0 ? undefined : metricsAt(study, row.factors).find(({ name }) => name === row.metric)
+    if (metric?.failure === undefined || metric.wrong === undefined) return row
+    const shareOf = (name: string): number | undefined =>
+      atPoint.get(row.point)!.find((one) => one.metric === name && one.method !== 'theory')?.estimate
+    const wrong = shareOf(metric.wrong) ?? 0
+    const flags = shareFlag('WRONG', wrong, metric)
+    if (flags.length === 0) return row
+    const unanswered = shareFlag('UNANSWERED', (shareOf(metric.failure) ?? failed) - wrong, metric)
+    return { ...row, flags: [...row.flags.filter((flag) => !flag.startsWith('UNANSWERED=')), ...unanswered, ...flags] }
+  })
+}

@@ -8,7 +8,7 @@ import { lawOf, shownUnit, unitsFor } from './chart/units.ts'
 import { boundIn } from './few-events.ts'
 import type { MetricDescription, PlainValue, Quantity } from './record.ts'
 import { isShare } from './metric-kind.ts'
-import { unansweredOf } from './doubts.ts'
+import { unansweredOf, wrongOf } from './doubts.ts'
 import { plannedName } from './levels.ts'
 
 /** The unit to format a metric with: `%` for a share. Other ratios, such as a slowdown, keep their `1`. */
@@ -94,11 +94,15 @@ export const inPoints = (text: string): string => singular(text.replaceAll(' %',
  * @param thresholds what the reader compares the estimate with
  */
 export function formatEstimate(estimate: Flagged, unit = '', thresholds: readonly number[] = []): string {
-  return withInterval(estimate, unit, thresholds) + failuresBeside(unansweredOf(estimate))
+  return withInterval(estimate, unit, thresholds) + failuresBeside(unansweredOf(estimate), wrongOf(estimate))
 }
 
-/** ` (37 % fail)`; empty for none. */
-export const failuresBeside = (share: number): string => (share > 0 ? ` (${formatValue(share, '%', 2)} fail)` : '')
+/** ` (37 % fail)`, ` (2 % fail, 9.6 % wrong)`; empty for none. */
+export function failuresBeside(fail: number, wrong = 0): string {
+  const shares = Object.entries({ fail, wrong }).filter(([, share]) => share > 0)
+  const texts = shares.map(([word, share]) => `${formatValue(share, '%', 2)} ${word}`)
+  return texts.length === 0 ? '' : ` (${texts.join(', ')})`
+}
 
 type Flagged = Record<'estimate' | 'low' | 'high', number> & { readonly flags?: readonly string[] }
 

@@ -64,7 +64,9 @@ export class SeenLevels {
 function atLevel(metric: MetricDescription, level: PlainValue): MetricDescription {
   const at = (name: string): string => `${name}[${level}]`
   const { ratio, derived } = metric
-  const names = (['name', 'of', 'pooledWith', 'success', 'failure'] as const).filter((key) => metric[key] !== undefined)
+  const names = (['name', 'of', 'pooledWith', 'success', 'failure', 'wrong'] as const).filter(
+    (key) => metric[key] !== undefined,
+  )
   return {
     ...metric,
     ...Object.fromEntries(names.map((key) => [key, at(metric[key]!)])),

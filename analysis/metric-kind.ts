@@ -39,3 +39,12 @@ export function unansweredIn({ success, failure }: Declared, runs: readonly RunR
 
 /** The share of failures beyond which a latency no longer stands for all requests: the tail of a percentile, or 1 % for a mean. */
 export const toleratedFailures = ({ quantile = 0.99 }: Declared): number => 1 - quantile
+
+/**
+ * The flag for a share of failed requests, if it matters to a latency. It does from 1 % on, or from half the tail of a
+ * percentile: that makes a p99 the p98.5 of all requests.
+ */
+export function shareFlag(name: string, share: number, metric: Declared): string[] {
+  const least = metric.quantile === undefined ? 0.01 : Math.min(0.01, toleratedFailures(metric) / 2)
+  return share > least ? [`${name}=${Number(share.toPrecision(3))}`] : []
+}

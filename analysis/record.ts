@@ -216,6 +216,8 @@ export interface MetricDescription extends Quantity {
   readonly success?: string
   /** In place of `success`: the metric with the share of those that fail. */
   readonly failure?: string
+  /** Of a time: the metric with the share of wrong answers, which the time includes. The metric of `failure` counts them too. */
+  readonly wrong?: string
   /** Its key, such as `size`. In results each level is a metric, `slowdown[10]`: see `levels.ts`. */
   readonly by?: string
   /** The unit of the levels of its key. */

@@ -6,7 +6,7 @@ import type { MetricDescription, PlainValue, RunRecord, RunRemark, StudyDescript
 import { confidenceOfEach, type Reduction, reductionAt } from './reduction.ts'
 import { isPrecise, relativeHalfWidth } from './statistics/mean-interval.ts'
 import { median } from './statistics/sample-quantile.ts'
-import { toleratedFailures, unansweredIn, mayBeShare, isTime } from './metric-kind.ts'
+import { shareFlag, unansweredIn, mayBeShare, isTime } from './metric-kind.ts'
 import { driftOf, type Drift } from './settling.ts'
 import { plannedName } from './levels.ts'
 
@@ -49,6 +49,7 @@ export interface SummaryRow {
    * - `INFINITE=n`: runs with an infinite response, which leaves no mean. Without n, the mean is infinite by theory.
    * - `CENSORED=n`: runs that left out many waits still going on at the end. It applies to times and clients' success.
    * - `UNANSWERED=x`: a latency leaves out the share x of the requests, which failed or hang.
+   * - `WRONG=x`: a latency includes the share x of the requests, which got a wrong answer.
    * - `MORE-THAN=x`: some runs did not recover, so the recovery time x is a lower bound.
    * - `UNFINISHED=n`: planned runs that are not there.
    * - `WIDE`: the half-width is above 10 % of the mean.
@@ -187,9 +188,10 @@ function estimate(
   count(flags, 'CENSORED', finished.filter((run) => used.some((one) => isCensored(run, one))).length)
   if (!Number.isNaN(estimate) && finished.some((run) => isUnrecovered(run, metric.name)))
     flags.push(`MORE-THAN=${Number(estimate.toPrecision(4))}`)
-  const inherited = sources?.flatMap((source) => source.flags).find((flag) => flag.startsWith('UNANSWERED='))
-  const unanswered = inherited ?? unansweredFlag(metric, finished)
-  if (unanswered !== undefined) flags.push(unanswered)
+  for (const [name, share] of Object.entries(failedShares(metric, finished))) {
+    const inherited = sources?.flatMap((source) => source.flags).find((flag) => flag.startsWith(`${name}=`))
+    for (const flag of inherited === undefined ? shareFlag(name, share, metric) : [inherited]) flags.push(flag)
+  }
   count(flags, 'MISTAKE', finished.filter((run) => hasRemark(run, 'mistake')).length)
   count(flags, 'LAW', finished.filter((run) => hasRemark(run, 'law')).length)
   count(flags, 'UNFINISHED', study.replications - runs.length)
@@ -244,12 +246,11 @@ function isCensored(run: RunRecord, judged: MetricDescription): boolean {
 export const driftIn = (metric: MetricDescription, runs: readonly RunRecord[]): Drift | undefined =>
   driftOf(metric.pooledWith ?? metric.of ?? metric.name, runs, mayBeShare(metric))
 
-/** Failures matter from 1 % on, or from half the tail of a percentile: that makes a p99 the p98.5 of all requests. */
-function unansweredFlag(metric: MetricDescription, runs: readonly RunRecord[]): string | undefined {
-  const share = unansweredIn(metric, runs)
-  const least = metric.quantile === undefined ? 0.01 : Math.min(0.01, toleratedFailures(metric) / 2)
-  return share > least ? `UNANSWERED=${Number(share.toPrecision(3))}` : undefined
-}
+/** The shares of requests that put a latency in doubt, by their flags. A `failure` counts the wrong answers already. */
+const failedShares = (metric: MetricDescription, runs: readonly RunRecord[]): Record<string, number> => ({
+  UNANSWERED: unansweredIn(metric, runs),
+  WRONG: metric.failure === undefined ? unansweredIn({ failure: metric.wrong }, runs) : 0,
+})
 
 /** Whether a metric is of a part that a remark does not concern. */
 export const spares = (remark: RunRemark, metric: string): boolean =>

@@ -248,7 +248,7 @@ function* estimateProblems(where: string, metric: Metric, metrics: Metrics): Gen
   const observed = pooledWith === undefined ? undefined : (metrics[pooledWith] ?? metric)
   if (observed && (quantile === undefined || observed.quantile === undefined || observed.pooledWith !== undefined))
     yield `${where}: pooledWith needs a quantile, and the name of a metric that has its own observations.`
-  for (const [key, name] of Object.entries({ success: metric.success, failure: metric.failure }))
+  for (const [key, name] of Object.entries({ success: metric.success, failure: metric.failure, wrong: metric.wrong }))
     if (name !== undefined && metrics[name]?.unit !== '1')
       yield `${where}: ${key} names "${name}", which is not a metric of the unit "1".`
   for (const name of ratio ?? [])
@@ -256,8 +256,8 @@ function* estimateProblems(where: string, metric: Metric, metrics: Metrics): Gen
 }
 
 function* levelProblems(where: string, metric: Metric, metrics: Metrics): Generator<string> {
-  const { by, byUnit, ratio = [], pooledWith, success, failure } = metric
-  for (const name of [...ratio, pooledWith, success, failure])
+  const { by, byUnit, ratio = [], pooledWith, success, failure, wrong } = metric
+  for (const name of [...ratio, pooledWith, success, failure, wrong])
     if (name !== undefined && metrics[name] && metrics[name].by !== by)
       yield `${where}: it refers to "${name}", so both need the same "by".`
   if (by === undefined) {

@@ -3,7 +3,7 @@ import { type Best, directionOf } from '../metric-kind.ts'
 import type { StudyDescription } from '../record.ts'
 import { type ChartPoint, type PlacedPoint, segmented } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
-import { isCutOff, unansweredOf } from '../doubts.ts'
+import { isCutOff, unansweredOf, wrongOf } from '../doubts.ts'
 import type { SummaryRow } from '../summary.ts'
 
 /** Which values of a metric are better: as the chart says under `frontier`, or else as declared. */
@@ -37,9 +37,10 @@ export function withFrontier(points: readonly PlacedPoint[], bestX: Best, bestY:
 
 /** Whether an estimate leaves out unfinished work, or failed requests that the chart does not show. */
 export function looksTooGood({ metrics }: StudyDescription, { x, y }: ChartSpec, row: SummaryRow): boolean {
-  const { failure, success = failure } = metrics.find(({ name }) => name === row.metric) ?? {}
+  const { failure, success = failure, wrong } = metrics.find(({ name }) => name === row.metric) ?? {}
   const shown = metrics
     .filter(({ name }) => [x, y].flat().includes(name))
     .flatMap(({ name, derived }) => [name, ...(derived?.uses ?? [])])
-  return isCutOff(row.flags) || (unansweredOf(row) > 0 && !shown.includes(success!))
+  const hidesWrong = wrongOf(row) > 0 && !shown.includes(wrong!) && !shown.includes(failure!)
+  return isCutOff(row.flags) || hidesWrong || (unansweredOf(row) > 0 && !shown.includes(success!))
 }

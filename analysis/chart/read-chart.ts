@@ -1,3 +1,4 @@
+import { withWrongAnswers } from '../doubts.ts'
 import { AnalysisError } from '../errors.ts'
 import type { MeasuredPoint } from '../csv/measured.ts'
 import { intervalsOf, type SeriesRow } from '../csv/series.ts'
@@ -74,7 +75,7 @@ export function chartRows(
   estimates: readonly SummaryRow[],
   tables: ChartSources,
 ): { study: StudyDescription; shown: StudyDescription; rows: ChartRow[]; sources: ChartSources } {
-  const [study, summary, sources] = byKey(described, chart, estimates, tables)
+  const [study, summary, sources] = byKey(described, chart, withWrongAnswers(described, estimates), tables)
   const points = summary.map(({ factors }) => factors)
   const problem = chartProblem(study, chart) ?? overlapProblem(study, chart, points)
   if (problem !== undefined) throw new AnalysisError(problem)

@@ -245,6 +245,7 @@ const flagWords: Readonly<Record<string, string>> = {
   'MORE-THAN': 'are only a lower bound, because a run ended before the system had recovered',
   OVERLOADED: 'grow without bound under overload',
   UNANSWERED: 'exclude a notable share of failed requests',
+  WRONG: 'include a notable share of wrong answers',
   UNFINISHED: 'lack planned runs',
   WIDE: 'have a half-width above 10 % of the estimate',
   UNSTABLE: 'have no value, because the system is unstable',
@@ -262,7 +263,7 @@ const flagWords: Readonly<Record<string, string>> = {
 
 /** `have no interval` of one: `has no interval`. */
 function singular(words: string): string {
-  return words.replace(/^(have|are|exclude|grow|lack|come|mix)\b/, (verb) =>
+  return words.replace(/^(have|are|exclude|include|grow|lack|come|mix)\b/, (verb) =>
     verb === 'have' ? 'has' : verb === 'are' ? 'is' : verb === 'mix' ? 'mixes' : `${verb}s`,
   )
 }

@@ -36,6 +36,8 @@ export interface Metric {
   readonly success?: string
   /** In place of `success`: the metric with the share of those that fail. */
   readonly failure?: string
+  /** Of a time: the metric with the share of wrong answers, which the time includes. The metric of `failure` counts them too. */
+  readonly wrong?: string
   /** The name of a key, such as `size`. `build` and `theory` then give a value for each of its levels, up to 200. */
   readonly by?: string
   /** The base unit of levels that are numbers, such as `s` or `B`. */

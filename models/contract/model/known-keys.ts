@@ -46,6 +46,7 @@ const ofMetric: OptionNames<Metric> = {
   best: true,
   success: true,
   failure: true,
+  wrong: true,
   by: true,
   byUnit: true,
   class: true,

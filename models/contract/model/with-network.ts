@@ -35,7 +35,7 @@ export function withNetwork(model: Model): Model {
   const parameters = { ...model.parameters, ...gained }
   const neutral = Object.entries(networkParameters({ ...use, defaults: {} })).map(([name, one]) => [name, one.default])
   const ofHosts = metricsOfHosts(model, use)
-  const ofOperations = operationMetrics(operations ?? {})
+  const ofOperations = operationMetrics(operations ?? {}, model.metrics)
   const none = Object.fromEntries(Object.keys({ ...ofHosts, ...networkMetrics }).map((name) => [name, undefined]))
   const formulas = Object.entries(theory ?? {}).map(([metric, formula]) => [
     metric,

@@ -39,14 +39,16 @@ export type ProtocolMetrics<O extends Operations, Role extends string> = {
   >
 }
 
-export function operationMetrics(operations: Operations): Metrics {
+/** @param own the metrics of the model. Its `wrongShare`, if it has one, is the share of operations with a wrong answer. */
+export function operationMetrics(operations: Operations, own: Metrics = {}): Metrics {
+  const wrong = own['wrongShare']?.unit === '1' && own['wrongShare'].by === undefined && { wrong: 'wrongShare' }
   const all = Object.entries(operations).flatMap(([name, doc]) =>
     Object.entries<Metric>(ofEach).map(([key, metric]): [string, Metric] => [
       `${name}.${key}`,
       {
         ...metric,
         doc: `${metric.doc.replace('#', `"${name}"`)}${key === 'meanLatency' ? ` ${doc.replace(/\.?$/, '.')}` : ''}`,
-        ...(metric.success && { success: `${name}.success` }),
+        ...(metric.success && { success: `${name}.success`, ...wrong }),
       },
     ]),
   )

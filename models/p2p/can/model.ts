@@ -20,7 +20,11 @@ export default defineModel({
   metrics: {
     meanHops: { unit: 'hops', best: 'smallest', doc: 'Mean number of overlay hops of a successful lookup.' },
     p99Hops: { unit: 'hops', best: 'smallest', doc: '99th percentile of the lookup path length.', quantile: 0.99 },
-    meanLatency: { unit: 's', doc: 'Mean one-way time from origin to key owner, including time-outs.' },
+    meanLatency: {
+      unit: 's',
+      failure: 'stuckShare',
+      doc: 'Mean one-way time from origin to key owner, including time-outs.',
+    },
     hopLatency: { unit: 's', doc: 'Mean network delay per overlay hop.' },
     directLatency: { unit: 's', best: 'none', doc: 'Mean direct network delay from the origin to the key owner.' },
     stretch: {

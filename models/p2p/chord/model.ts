@@ -32,7 +32,7 @@ import {
   presentAtStart,
 } from '../../shared/overlay/membership.ts'
 import { Messenger } from '../../shared/overlay/messages.ts'
-import { observe, runningMetrics, stretch } from '../../shared/overlay/metrics.ts'
+import { lookupLatency, observe, runningMetrics, stretch } from '../../shared/overlay/metrics.ts'
 import { Outcomes } from '../../shared/overlay/outcomes.ts'
 import { messageDefaults } from '../../shared/overlay/parameters.ts'
 import { recordedLookups } from '../../shared/overlay/routed.ts'
@@ -106,26 +106,22 @@ export default defineModel({
       doc: 'Fraction of answered lookups that took exactly countedHops hops.',
     },
     meanLatency: {
-      unit: 's',
-      failure: 'failedShare',
+      ...lookupLatency,
       doc: 'Mean lookup latency, from the start until the origin has the answer.',
     },
     p50Latency: {
-      unit: 's',
-      failure: 'failedShare',
+      ...lookupLatency,
       quantile: 0.5,
       pooledWith: 'p90Latency',
       doc: 'Median lookup latency.',
     },
     p90Latency: {
-      unit: 's',
-      failure: 'failedShare',
+      ...lookupLatency,
       doc: '90th percentile of the lookup latencies of all runs.',
       quantile: 0.9,
     },
     p99Latency: {
-      unit: 's',
-      failure: 'failedShare',
+      ...lookupLatency,
       quantile: 0.99,
       pooledWith: 'p90Latency',
       doc: '99th percentile of the lookup latency.',

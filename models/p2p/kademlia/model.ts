@@ -10,7 +10,7 @@ import {
   presentAtStart,
 } from '../../shared/overlay/membership.ts'
 import { Messenger } from '../../shared/overlay/messages.ts'
-import { observe, runningMetrics, stretch } from '../../shared/overlay/metrics.ts'
+import { lookupLatency, observe, runningMetrics, stretch } from '../../shared/overlay/metrics.ts'
 import { Outcomes } from '../../shared/overlay/outcomes.ts'
 import { messageDefaults } from '../../shared/overlay/parameters.ts'
 import { recordedLookups } from '../../shared/overlay/routed.ts'
@@ -47,12 +47,11 @@ export default defineModel({
     meanHops: { unit: 'hops', best: 'smallest', doc: 'Mean lookup path length, from the origin to the node found.' },
     p99Hops: { unit: 'hops', best: 'smallest', doc: '99th percentile of the lookup path length.', quantile: 0.99 },
     meanLatency: {
-      unit: 's',
-      failure: 'failedShare',
+      ...lookupLatency,
       doc: 'Mean lookup latency, from the start until the origin has the answer.',
     },
-    p50Latency: { unit: 's', failure: 'failedShare', doc: 'Median lookup latency.', quantile: 0.5 },
-    p99Latency: { unit: 's', failure: 'failedShare', doc: '99th percentile of the lookup latency.', quantile: 0.99 },
+    p50Latency: { ...lookupLatency, doc: 'Median lookup latency.', quantile: 0.5 },
+    p99Latency: { ...lookupLatency, doc: '99th percentile of the lookup latency.', quantile: 0.99 },
     messages: {
       unit: 'messages',
       best: 'smallest',

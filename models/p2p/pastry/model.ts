@@ -1,7 +1,7 @@
 import type { Simulation } from '../../../engine/index.ts'
 import { defineModel } from '../../definition.ts'
 import { livingNodes, lookupsFailAlone, noneIfAllLive, presentAtStart } from '../../shared/overlay/membership.ts'
-import { observe, runningMetrics, watchEntries } from '../../shared/overlay/metrics.ts'
+import { lookupLatency, observe, runningMetrics, watchEntries } from '../../shared/overlay/metrics.ts'
 import { Outcomes } from '../../shared/overlay/outcomes.ts'
 import { protocolProblem, runAtRest, runProtocol } from '../../shared/overlay/runs.ts'
 import { lastingUnderlay, underlay } from '../../shared/overlay/underlay.ts'
@@ -33,11 +33,11 @@ export default defineModel({
       doc: 'Fraction of lookups that took exactly countedHops hops.',
     },
     meanLatency: {
-      unit: 's',
+      ...lookupLatency,
       doc: 'Mean lookup latency, including time-outs: until the origin has the reply, or until delivery if style = one-way.',
     },
-    p50Latency: { unit: 's', doc: 'Median lookup latency.', quantile: 0.5 },
-    p99Latency: { unit: 's', doc: '99th percentile of the lookup latency.', quantile: 0.99 },
+    p50Latency: { ...lookupLatency, doc: 'Median lookup latency.', quantile: 0.5 },
+    p99Latency: { ...lookupLatency, doc: '99th percentile of the lookup latency.', quantile: 0.99 },
     directLatency: { unit: 's', best: 'none', doc: 'Mean direct network delay from the origin to the destination.' },
     stretch: {
       unit: '1',

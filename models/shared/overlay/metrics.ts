@@ -3,6 +3,9 @@ import type { Outcomes } from './outcomes.ts'
 import type { RunningNetwork } from './running.ts'
 import type { EntryCount, Roster } from './roster.ts'
 
+/** What the latency of lookups declares. It includes those with a wrong answer. */
+export const lookupLatency = { unit: 's', failure: 'failedShare', wrong: 'wrongShare' } as const
+
 /** Metrics shared by all overlays whose maintenance protocol can run. */
 export const runningMetrics = {
   failedShare: {

@@ -246,9 +246,12 @@ export function metricsOf({ name, kind, classes }: SystemPart): PartMetric[] {
 
 /** A latency refers to the success or failure of its own part, class or endpoint, if that is measured. */
 function withFullNames({ name, key, metric }: PartMetric, names: ReadonlySet<string>): Metric {
-  const { success, failure, ...plain } = metric
-  const full = name.slice(0, -key.length) + String(success ?? failure)
-  return names.has(full) ? { ...plain, [success === undefined ? 'failure' : 'success']: full } : plain
+  const { success, failure, wrong, ...plain } = metric
+  const shares = Object.entries({ success, failure, wrong }).map(([role, own]) => [
+    role,
+    name.slice(0, -key.length) + String(own),
+  ])
+  return { ...plain, ...Object.fromEntries(shares.filter(([, full]) => names.has(full!))) }
 }
 
 const ofClass = <T extends { doc: string }>(declared: T, name: string): T => ({
