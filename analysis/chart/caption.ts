@@ -7,8 +7,8 @@ import { asDrawn } from './as-drawn.ts'
 import type { ChartData, ChartRow } from './chart-data.ts'
 import type { ChartKind, ChartSpec } from './chart-spec.ts'
 import { byFactors, chartSource, hasLogY, isDistribution, yNames } from './check-chart.ts'
-import { doubtMarksIn } from './doubt-marks.ts'
-import { drawsTheoryAsLine, isFilled } from './layers.ts'
+import { markSentences } from './doubt-marks.ts'
+import { isFilled, theoryWords } from './layers.ts'
 import { cutsOf, isWithin, setLimits } from './limits.ts'
 import { inSentence, observedName, settingText, withCapital } from './text.ts'
 import { smallest } from '../extremes.ts'
@@ -33,7 +33,7 @@ export function chartCaption(study: StudyDescription, chart: ChartSpec, data: Ch
     ...theorySentence(chart, data),
     ...(data.measured === undefined ? [] : [data.measured.caption]),
   ]
-    .concat(runSentence(study, chart), qualitySentences(data))
+    .concat(runSentence(study, chart), qualitySentences(chart, data))
     .join(' ')
 }
 
@@ -287,9 +287,8 @@ function range(counts: readonly number[]): string {
 }
 
 function theorySentence(chart: ChartSpec, data: ChartData): string[] {
-  const hasTheory = data.panels.some((panel) => panel.theory.length > 0)
-  const lines = drawsTheoryAsLine(chart, data) ? 'Thin dashed lines' : 'Short horizontal lines'
-  return hasTheory ? [`${lines} show the closed-form result, where one exists.`] : []
+  const lines = theoryWords(chart, data)
+  return lines === undefined ? [] : [`${lines} show the closed-form result, where one exists.`]
 }
 
 /** The model, window and seed. Of variants, what they share is said once. */
@@ -325,7 +324,7 @@ function failedSentence(rows: readonly SummaryRow[]): string[] {
   return failed === 0 ? [] : [`Failed runs are excluded from ${failed} of ${rows.length} values (see manifest.json).`]
 }
 
-function qualitySentences(data: ChartData): string[] {
+function qualitySentences(chart: ChartSpec, data: ChartData): string[] {
   const rows = data.rows.filter((row) => row.method !== 'theory')
   const flagged = (flag: string): number => rows.filter((row) => row.flags.some((f) => f.startsWith(flag))).length
   const sentences: string[] = []
@@ -343,10 +342,7 @@ function qualitySentences(data: ChartData): string[] {
   if (arrows) sentences.push('An arrow marks a value that grows without bound.')
   const mixed = flagged('MIXED-CODE')
   if (mixed > 0) sentences.push(`${mixed} of ${rows.length} values mix runs from different code versions.`)
-  const [low, other] = data.colors === undefined ? ['A caret', 'A ring'] : ['">"', '"?"']
-  const marks = doubtMarksIn(data).map((mark) =>
-    mark === 'lower bound' ? `${low} marks a lower bound.` : `${other} marks an uncertain value.`,
-  )
+  const marks = markSentences(chart, data)
   return [...sentences, ...marks, ...doubtSentences(rows, data.observations === undefined ? ['UNSTABLE'] : ['FEWTAIL'])]
 }
 

@@ -5,13 +5,20 @@ import type { ChartSpec } from './chart-spec.ts'
 /** How an estimate that is in doubt is marked, in the words of the legend. */
 export type DoubtMark = 'lower bound' | 'uncertain'
 
+/** What puts a drawn value in doubt. */
+export interface Doubts {
+  readonly doubt?: DoubtMark
+  /** Present on a latency with many failed or wrong answers. */
+  readonly hasFailures?: true
+}
+
 /** A row of the summary, or its ratio to a baseline. */
 export interface ChartRow extends SummaryRow {
   readonly ratio?: { readonly of: SummaryRow; readonly base: SummaryRow | undefined; readonly isPaired: boolean }
 }
 
 /** One estimate as it is drawn, in the shown units. A gap between two points starts a new segment. */
-export interface ChartPoint {
+export interface ChartPoint extends Doubts {
   /** Number or, on an axis of words, the label. */
   readonly x: number | string
   /** Right end of a bin of a histogram, whose left end is x. */
@@ -29,7 +36,6 @@ export interface ChartPoint {
   readonly isOffFrontier?: boolean
   /** Present where its variant lacks the factor x, so that one estimate stands at every level. */
   readonly isRepeated?: true
-  readonly doubt?: DoubtMark
   readonly series: string
   readonly segment: number
   /** Whether its segment has no other point, so that no line or band shows it. */
@@ -43,7 +49,7 @@ export interface MeasuredMark extends ChartPoint {
 }
 
 /** A box: half of the runs lie between its quartiles, and the whiskers reach the last runs within 1.5 of its heights. */
-export interface ChartBox {
+export interface ChartBox extends Doubts {
   readonly x: string
   readonly series: string
   readonly lowWhisker: number
@@ -57,11 +63,10 @@ export interface ChartBox {
 }
 
 /** One cell of a heat map, in the shown unit. */
-export interface ChartCell {
+export interface ChartCell extends Doubts {
   readonly x: string
   readonly y: string
   readonly z: number
-  readonly doubt?: DoubtMark
 }
 
 /** One panel: a metric (or several of one unit) at one level of the facet. */
@@ -109,8 +114,8 @@ export interface ChartData {
   readonly seriesTitle: string
   /** The levels of `by` that each series stands for. */
   readonly seriesLevels?: readonly Readonly<Record<string, PlainValue>>[]
-  /** For each series, the number of its colour and marker, and that of its dashes. Default: its own number for both. */
-  readonly styles?: readonly (readonly [color: number, dash: number])[]
+  /** For each series, the numbers of its colour, its dashes and perhaps its marker. Default: its own number for all. */
+  readonly styles?: readonly (readonly [color: number, dash: number, marker?: number])[]
   /** Labels of an axis of words, in order; absent on a numeric axis. */
   readonly xLabels?: readonly string[]
   /** The levels that these labels stand for. */

@@ -100,6 +100,11 @@ const onPaper = {
   theme: oneOf(chartThemes)
     .optional()
     .describe('Colour theme: light (default, in colour) or print (black, greys and hatching).'),
+  doubts: oneOf(['marks', 'quiet', 'none'])
+    .optional()
+    .describe(
+      'How values in doubt are marked: marks (default), quiet (small and grey) or none. The caption states them.',
+    ),
   caption: text('a caption (text)')
     .optional()
     .describe('First sentence of the caption; replications, interval method and seed are appended.'),

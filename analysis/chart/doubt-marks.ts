@@ -1,10 +1,20 @@
-/** Marks on the estimates that are in doubt: a caret above one that is too low, and a ring around any other. */
-import { doubtsIn, isTooLow } from '../doubts.ts'
-import type { SummaryRow } from '../summary.ts'
-import type { ChartData, ChartPoint, DoubtMark } from './chart-data.ts'
+/**
+ * Marks on the estimates that are in doubt: a caret for a lower bound, a dagger for a latency with many failed or wrong
+ * answers, and a question mark for any other doubt. Each stands beside its point, where it covers least.
+ */
+import { doubtsIn, isTooLow, numberIn, unansweredOf } from '../doubts.ts'
+import { smallest } from '../extremes.ts'
+import { groupBy } from '../group-by.ts'
+import { asDrawn } from './as-drawn.ts'
+import type { ChartData, ChartPanel, ChartPoint, ChartRow, DoubtMark, Doubts } from './chart-data.ts'
+import type { ChartSpec } from './chart-spec.ts'
+import { isDistribution } from './check-chart.ts'
+import { dodge, Frame, Nearby, type Position, positionsIn, traceOf } from './in-view.ts'
+import { ofSeries, spreadAlong } from './markers.ts'
 import type { Offset } from './measured-layers.ts'
-import { type Figure, layer, type Spec } from './spec.ts'
-import { ink } from './theme.ts'
+import type { AxisRange } from './scales.ts'
+import { type Drawn, type Figure, layer, type Spec } from './spec.ts'
+import { darker, ink, markerRadius, seriesStyle } from './theme.ts'
 
 /**
  * The flags `AT-MOST=x` and `AT-LEAST=x` bound a fraction. A bound closer than this to the estimate gets no mark,
@@ -12,33 +22,207 @@ import { ink } from './theme.ts'
  */
 const visible = 0.01
 
-export function doubtMarkOf({ estimate, flags, unit }: SummaryRow): { readonly doubt?: DoubtMark } {
-  if (isTooLow({ flags, unit })) return { doubt: 'lower bound' }
+/** Above this share, more answers are failed or wrong than lie beyond a p99. Tables flag a mean from there on too. */
+const manyFailures = 0.01
+
+/** Each mark with its outline within a square from -1 to 1, its sign in a heat map, and its words. */
+export const doubtMarks = {
+  'lower bound': {
+    shape: 'M-.9,.5L0,-.5L.9,.5',
+    sign: '>',
+    name: 'A caret',
+    label: 'lower bound',
+    meaning: 'a lower bound',
+  },
+  failures: {
+    shape: 'M0,-1L0,1.1M-.55,-.4L.55,-.4',
+    sign: '†',
+    name: 'A dagger',
+    label: 'over 1 % failed or wrong',
+    meaning: 'over 1 % failed or wrong answers',
+  },
+  uncertain: {
+    shape: 'M-.5,-.5C-.5,-1.15,.5,-1.15,.5,-.5C.5,-.1,0,-.15,0,.35M0,.9L0,.95',
+    sign: '?',
+    name: 'A question mark',
+    label: 'uncertain',
+    meaning: 'an uncertain value',
+  },
+} as const
+
+export type MarkKind = keyof typeof doubtMarks
+
+/** Whether many answers are failed or wrong in one of the latencies among some rows, or in its baseline. */
+export function failuresIn(rows: readonly (ChartRow | undefined)[]): Pick<Doubts, 'hasFailures'> {
+  const flagged = rows.flatMap((row) => [row?.flags ?? [], row?.ratio?.base?.flags ?? []])
+  const isMany = flagged.some((flags) => unansweredOf({ flags }) + (numberIn(flags, 'WRONG') ?? 0) > manyFailures)
+  return isMany ? { hasFailures: true } : {}
+}
+
+export function doubtMarkOf(row: ChartRow): Doubts {
+  const { estimate, flags } = row
   const isHidden = (flag: string): boolean =>
     flag.startsWith('AT-') && Math.abs(Number(flag.split('=')[1]) - estimate) < visible
-  return doubtsIn(flags.filter((flag) => !isHidden(flag))).length > 0 ? { doubt: 'uncertain' } : {}
+  const isUncertain = doubtsIn(flags.filter((flag) => !isHidden(flag))).length > 0
+  const doubt: DoubtMark | undefined = isTooLow(row) ? 'lower bound' : isUncertain ? 'uncertain' : undefined
+  return { ...(doubt && { doubt }), ...failuresIn([row]) }
 }
 
-/** The marks that a chart has. */
-export function doubtMarksIn({ panels }: ChartData): DoubtMark[] {
-  const all = panels.flatMap(({ points, cells }) => [...points, ...cells])
-  return (['lower bound', 'uncertain'] as const).filter((mark) => all.some(({ doubt }) => doubt === mark))
+/** The marks that a chart draws on a point, a box or a cell. */
+export function marksOn({ doubts }: ChartSpec, { doubt, hasFailures }: Doubts): MarkKind[] {
+  return doubts === 'none' ? [] : [...(doubt ? [doubt] : []), ...(hasFailures ? (['failures'] as const) : [])]
 }
 
-export function doubtLook(mark: DoubtMark, labelSize: number): Spec {
-  const shape = mark === 'lower bound' ? 'M-0.8,0.45L0,-0.45L0.8,0.45' : 'circle'
-  return { shape, size: labelSize * labelSize, fill: 'transparent', stroke: ink, strokeWidth: 0.7 }
+/** The points of a panel that are in view, and the tops of its boxes. */
+function anchorsIn(drawn: Drawn, panel: ChartPanel): ChartPoint[] {
+  const frame = new Frame(drawn, panel)
+  const tops = panel.boxes.map(({ x, series, median: y, highWhisker: high, hasFailures }): ChartPoint => {
+    return {
+      x,
+      y,
+      low: y,
+      high,
+      series,
+      hasInterval: true,
+      segment: 0,
+      alone: true,
+      ...(hasFailures && { hasFailures }),
+    }
+  })
+  return [...panel.points, ...tops].filter((point) => frame.has(point))
 }
 
-export function doubtLayers({ data, grid }: Figure, points: readonly ChartPoint[], offset: Offset): Spec[] {
-  return doubtMarksIn(data).flatMap((mark) =>
-    data.series.flatMap((series, index) => {
-      const mine = points.filter((point) => point.doubt === mark && point.series === series)
-      const move = offset(index)
-      const { labelSize } = grid.look
-      const yOffset = mark === 'lower bound' ? -0.7 * labelSize : 0
-      const look = { ...doubtLook(mark, labelSize), opacity: 1, yOffset, ...move.mark }
-      return mine.length === 0 ? [] : [layer('point', look, mine, { ...move.encoding, color: { value: ink } })]
+/** The marks that are in view in a chart. */
+export function doubtMarksIn(declared: ChartSpec, values: ChartData): MarkKind[] {
+  const [chart, data] = asDrawn(declared, values)
+  const all = data.panels.flatMap((panel) => [...anchorsIn({ chart, data }, panel), ...panel.cells])
+  const found = new Set(all.flatMap((one) => marksOn(chart, one)))
+  return (Object.keys(doubtMarks) as MarkKind[]).filter((mark) => found.has(mark))
+}
+
+/** The sentences of a caption that explain the marks which a chart draws. */
+export function markSentences(chart: ChartSpec, data: ChartData): string[] {
+  return doubtMarksIn(chart, data).map((mark) => {
+    const { sign, name, meaning } = doubtMarks[mark]
+    return `${chart.kind === 'heatmap' ? `"${sign}"` : name} marks ${meaning}.`
+  })
+}
+
+/** Half the height of a mark, in points. */
+const radiusOf = ({ doubts }: ChartSpec, labelSize: number): number => (doubts === 'quiet' ? 0.21 : 0.3) * labelSize
+
+export function doubtLook(chart: ChartSpec, mark: MarkKind, labelSize: number, stroke = ink): Spec {
+  const radius = radiusOf(chart, labelSize)
+  const line = chart.doubts === 'quiet' ? { stroke: '#8A8A8A', strokeWidth: 0.5 } : { stroke, strokeWidth: 0.7 }
+  return { shape: doubtMarks[mark].shape, size: 4 * radius * radius, fill: 'transparent', strokeCap: 'round', ...line }
+}
+
+/** What it costs a mark to move one place on, to cover a line or a point, to be as near another point, or to leave its panel. */
+const costs = { step: 0.1, line: 1, rival: 3, outside: 30, point: 100 }
+
+/** Where a mark may stand, in steps to the right of its point and below it, the preferred place first. */
+const aroundPoint = [-1, 1, 0, -2]
+  .flatMap((down) => [0, 1, -1].map((right) => [right, down] as const))
+  .filter(([right, down]) => right !== 0 || down !== 0)
+
+/** A mark with its distance from its point, in points. */
+interface Placed {
+  readonly mark: MarkKind
+  readonly point: ChartPoint
+  readonly dx: number
+  readonly dy: number
+  /** Whether it stands for the points of several series in one place. */
+  isShared: boolean
+}
+
+const hasBars = ({ kind }: ChartSpec): boolean => kind === 'bar' || kind === 'box'
+
+/**
+ * The marks of a panel, in a shade of their curve's colour.
+ * @param panel With its intervals cut to the axis.
+ */
+export function doubtLayers(figure: Figure, panel: ChartPanel, range: AxisRange, offset: Offset): Spec[] {
+  const { chart, data, grid } = figure
+  const placed = placeMarks(figure, panel, range)
+  const alike = groupBy(placed, ({ mark, point, isShared }) => `${mark} ${isShared} ${point.series}`)
+  return Array.from(alike.values(), (same) => {
+    const { mark, point, isShared } = same[0]!
+    const index = data.series.indexOf(point.series)
+    const isBlack = hasBars(chart) || isShared || data.series.length < 2
+    const color = isBlack ? ink : darker(seriesStyle(data, index, grid.look.theme).color)
+    const look = doubtLook(chart, mark, grid.look.labelSize, color)
+    const values = same.map(({ point: { x, y, series }, dx, dy }) => {
+      const right = dx + (hasBars(chart) ? 0 : dodge(data, index))
+      return { x, y, series, dx: Number(right.toFixed(2)), dy: Number(dy.toFixed(2)) }
+    })
+    // The channel that puts bars side by side leaves no offset to the mark.
+    const { encoding } = offset(index)
+    const beside = { ...(!('xOffset' in encoding) && { xOffset: { expr: 'datum.dx' } }), yOffset: { expr: 'datum.dy' } }
+    return layer('point', { ...look, opacity: 1, ...beside }, values, { ...encoding, color: { value: look['stroke'] } })
+  })
+}
+
+/** Each mark takes the place that costs least. Points in one place share a mark, and a distribution has one halfway along. */
+function placeMarks(figure: Figure, panel: ChartPanel, range: AxisRange): Placed[] {
+  const { chart, data, grid } = figure
+  const [at, anchors] = [positionsIn(figure, range), anchorsIn(figure, panel)]
+  const marked = data.series.flatMap((series) => {
+    const mine = ofSeries(anchors, series).filter((point) => marksOn(chart, point).length > 0)
+    return isDistribution(chart) ? spreadAlong(mine, at, 0.5, 1) : mine
+  })
+  if (marked.length === 0) return []
+  const [radius, marker] = [radiusOf(chart, grid.look.labelSize), markerRadius(grid.look.labelSize)]
+  const step = radius + marker + 1.3
+  const obstacles = [
+    [
+      new Nearby<number>(step - 0.4),
+      [...(hasBars(chart) ? [] : anchors), ...(panel.measured ?? [])].map(at),
+      costs.point,
+    ],
+    [new Nearby<number>(1.4 * step), hasBars(chart) ? [] : anchors.map(at), costs.rival],
+    [new Nearby<number>(radius + 0.8), linesIn(figure, panel).flatMap((line) => traceOf(line, at)), costs.line],
+  ] as const
+  for (const [nearby, positions, cost] of obstacles) for (const position of positions) nearby.add(position, cost)
+  const costAt = ([x, y]: Position): number =>
+    obstacles
+      .flatMap(([nearby]) => nearby.near([x, y]))
+      .reduce((sum, cost) => sum + cost, x < radius || x > grid.width || y > grid.height - radius ? costs.outside : 0)
+  const placesOf = (point: ChartPoint): Position[] => {
+    const [x, y] = at(point)
+    // Above a segment of a stack stands the next one, so its marks stand beside it.
+    const middle = (y + Math.min(grid.height, at({ ...point, y: point.bottom ?? 0 })[1])) / 2
+    if (chart.stack === true)
+      return [0, -1, 1].map((k) => [x + (0.375 * grid.width) / data.xLabels!.length + radius + 0.5, middle + k * step])
+    const top = Math.max(0, at({ ...point, y: point.high })[1])
+    if (hasBars(chart)) return [0.7, 1.8, 2.9].map((k) => [x, top - k * step])
+    return aroundPoint.map(([right, down]) => {
+      const length = right !== 0 && down !== 0 ? 0.8 * step : step
+      return [x + right * length, y + down * length]
+    })
+  }
+  const byPoint = new Nearby<Placed>(hasBars(chart) ? 1e-3 : marker)
+  return marked.flatMap((point) =>
+    marksOn(chart, point).flatMap((mark) => {
+      const [x, y] = at(point)
+      const same = byPoint.near([x, y]).find((other) => other.mark === mark)
+      if (same !== undefined) {
+        same.isShared ||= same.point.series !== point.series
+        return []
+      }
+      const places = placesOf(point)
+      const totals = places.map((position, i) => costAt(position) + i * costs.step)
+      const best = places[totals.indexOf(smallest(totals))]!
+      const placed = { mark, point, dx: best[0] - x, dy: best[1] - y, isShared: false }
+      obstacles[0][0].add(best, costs.point)
+      byPoint.add([x, y], placed)
+      return placed
     }),
   )
+}
+
+/** The curves and error bars of a panel, each as the points that it joins. */
+function linesIn({ chart, data }: Drawn, { points, theory }: ChartPanel): (readonly ChartPoint[])[] {
+  if (hasBars(chart)) return []
+  const errorBars = points.map((point) => [point.low, point.high].map((y) => ({ ...point, y })))
+  return chart.kind === 'scatter' ? errorBars : [points, theory, ...(data.xLabels === undefined ? [] : errorBars)]
 }

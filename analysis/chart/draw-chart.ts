@@ -19,6 +19,7 @@ import type { ChartData } from './chart-data.ts'
 import type { ChartSpec, FigureSpec } from './chart-spec.ts'
 import { hasLogY, ignoredKeys } from './check-chart.ts'
 import { hasDirectLabels } from './direct-labels.ts'
+import { legendWarnings } from './legend-entries.ts'
 import { measuredStyle, mostSeries } from './theme.ts'
 import { readChart } from './read-chart.ts'
 import { renderFigure, renderSvg } from './render.ts'
@@ -71,7 +72,10 @@ export async function drawFigure(
     return { chart, data: readChart(study, chart, summary, sources) }
   })
   const labels = [...new Set(read.flatMap(({ data }) => data.measured?.labels ?? []))]
-  const parts = read.map(({ chart, data }) => ({ chart, data: withMarksOf(labels, data) }))
+  const parts = read.map(({ chart, data }) => ({
+    chart: { ...chart, doubts: figure.doubts ?? chart.doubts },
+    data: withMarksOf(labels, data),
+  }))
   const title = figure.title ?? study.title
   const captions = parts.map(
     ({ chart, data }, i) => `(${String.fromCodePoint(97 + i)}) ${chartCaption(study, chart, data)}`,
@@ -96,7 +100,7 @@ function withMarksOf(labels: readonly string[], data: ChartData): ChartData {
 /** Warnings of what would make the chart hard to read, or easy to misread. */
 function readabilityWarnings(chart: ChartSpec, data: ChartData): string[] {
   const ignored = new Map(ignoredKeys(chart))
-  const warnings = [...ignored.values()]
+  const warnings = [...ignored.values(), ...legendWarnings(chart, data)]
   if (data.series.length > mostSeries) {
     warnings.push(
       `${data.series.length} series are hard to tell apart; use facet, or keep at most ${mostSeries} with where.`,

@@ -1,7 +1,9 @@
 import { textWidth } from './font.ts'
-import type { ChartCell, ChartData, ChartPanel, ColorScale } from './chart-data.ts'
+import type { ChartCell, ChartPanel, ColorScale } from './chart-data.ts'
+import type { ChartSpec } from './chart-spec.ts'
+import { doubtMarks, marksOn } from './doubt-marks.ts'
 import { heatColors, ink, isDark, mixed } from './theme.ts'
-import { layer, type PanelGrid, type Spec } from './spec.ts'
+import { type Figure, layer, type Spec } from './spec.ts'
 import { place } from './scales.ts'
 import type { ChartTheme } from './paper-look.ts'
 
@@ -16,38 +18,49 @@ export function shortNumber(value: number): string {
   return text.length <= 6 ? text : value.toExponential(1).replace('e+', 'e')
 }
 
-/** @param hasRoom for its number; without, a cell in doubt has only its sign */
-function cellText({ z, doubt }: ChartCell, hasRoom = true): string {
-  if (!Number.isFinite(z)) return z === Infinity ? '↑' : '–'
-  return `${doubt === 'lower bound' ? '>' : ''}${hasRoom ? shortNumber(z) : ''}${doubt === 'uncertain' ? '?' : ''}`
+/** The signs of a cell in doubt. */
+const signsOf = (chart: ChartSpec, cell: ChartCell): string =>
+  marksOn(chart, cell)
+    .map((mark) => doubtMarks[mark].sign)
+    .join('')
+
+/** @param hasRoom for its number; without, a cell in doubt has only its signs */
+function cellText(chart: ChartSpec, cell: ChartCell, hasRoom = true): string {
+  if (!Number.isFinite(cell.z)) return cell.z === Infinity ? '↑' : '–'
+  const [signs, value] = [chart.doubts === 'quiet' ? '' : signsOf(chart, cell), hasRoom ? shortNumber(cell.z) : '']
+  return signs.startsWith('>') ? `>${value}${signs.slice(1)}` : value + signs
 }
 
 /**
  * Coloured cells with their values where those fit. A cell without a value is white with a dash; one whose value grows
- * without bound has an arrow.
+ * without bound has an arrow. Quiet signs of doubt stand in the corner.
  */
-export function heatLayers(data: ChartData, panel: ChartPanel, grid: PanelGrid): Spec[] {
+export function heatLayers({ chart, data, grid }: Figure, panel: ChartPanel): Spec[] {
   const scale = data.colors
   if (scale === undefined) return []
   const { theme, labelSize, font } = grid.look
   const cellWidth = grid.width / (data.xLabels?.length ?? 1)
   const cellHeight = grid.height / (data.yLabels?.length ?? 1)
   // In all panels or in none.
-  const texts = data.panels.flatMap((each) => each.cells.map((cell) => cellText(cell)))
+  const texts = data.panels.flatMap((each) => each.cells.map((cell) => cellText(chart, cell)))
   const fits = texts.every((text) => textWidth(text, labelSize, font) <= cellWidth - 2) && cellHeight > labelSize
   const cells = panel.cells.map((cell) => {
     const isNumber = Number.isFinite(cell.z)
     const fill = isNumber ? heatColor(scale, theme, cell.z) : '#FFFFFF'
-    const text = cellText(cell, fits)
+    const text = cellText(chart, cell, fits)
     return { ...cell, z: isNumber ? cell.z : null, fill, text, ink: isDark(fill) ? '#FFFFFF' : ink }
   })
   const written = cells.filter(({ text }) => text !== '')
   const asIs = (field: string): Spec => ({ field, type: 'nominal', scale: null, legend: null })
+  const quiet = cells.flatMap(({ x, y, ink }, i) => {
+    const text = chart.doubts === 'quiet' ? signsOf(chart, panel.cells[i]!) : ''
+    return text === '' ? [] : { x, y, ink, text }
+  })
+  const corner = { align: 'right', baseline: 'top', dx: cellWidth / 2 - 1, dy: 0.5 - cellHeight / 2, opacity: 0.6 }
+  const words = { text: { field: 'text', type: 'nominal' }, color: asIs('ink') }
   return [
     layer('rect', { stroke: 'white', strokeWidth: 0.5 }, cells, { color: asIs('fill') }),
-    layer('text', { fontSize: labelSize, baseline: 'middle' }, written, {
-      text: { field: 'text', type: 'nominal' },
-      color: asIs('ink'),
-    }),
+    layer('text', { fontSize: labelSize, baseline: 'middle' }, written, words),
+    ...(quiet.length === 0 ? [] : [layer('text', { fontSize: 0.7 * labelSize, ...corner }, quiet, words)]),
   ]
 }

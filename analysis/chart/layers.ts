@@ -1,3 +1,6 @@
+import { largest } from '../extremes.ts'
+import { groupBy } from '../group-by.ts'
+import { asDrawn } from './as-drawn.ts'
 import { xAxisRange } from './axes.ts'
 import { bandsOf, isWide, overAxis } from './bands.ts'
 import type { ChartData, ChartPanel, ChartPoint } from './chart-data.ts'
@@ -6,14 +9,23 @@ import { hasLogY, isDistribution } from './check-chart.ts'
 import { directLabelLayers, hasDirectLabels } from './direct-labels.ts'
 import { doubtLayers } from './doubt-marks.ts'
 import { heatLayers, shortNumber } from './heat-layers.ts'
+import { distance, dodge, Frame, positionsIn } from './in-view.ts'
 import { isWithin, within } from './limits.ts'
+import { bareLines, hasMarker, hasMarkers, markersOf, ofSeries } from './markers.ts'
 import { measuredLayers, type Offset } from './measured-layers.ts'
-import { fillColor, ink, seriesStyle, theoryColor, theoryDash, theoryWidth } from './theme.ts'
+import {
+  fillColor,
+  ink,
+  markerLook,
+  markerRadius,
+  mixed,
+  seriesStyle,
+  styleNumbers,
+  theoryColor,
+  theoryLook,
+} from './theme.ts'
 import type { AxisRange } from './scales.ts'
-import { type Figure, layer, type Spec } from './spec.ts'
-
-/** Kinds of chart that are drawn as lines without markers: their points are too many, or are only corners of steps. */
-export const bareLines: readonly string[] = ['ecdf', 'timeseries', 'histogram', 'cdf', 'ccdf']
+import { type Drawn, type Figure, layer, type Spec } from './spec.ts'
 
 /** Whether a chart has filled areas, told apart by hatching, in place of lines and markers. */
 export function isFilled(chart: ChartSpec, data: ChartData): boolean {
@@ -25,51 +37,83 @@ export function hasLine(chart: ChartSpec): boolean {
   return chart.kind === 'line' || bareLines.includes(chart.kind) || Boolean(chart.frontier)
 }
 
-/** Whether a point has a marker. The horizontal line of a variant without the factor x has none: nothing was run there. */
-export const hasMarker = (chart: ChartSpec, { isRepeated, alone }: ChartPoint): boolean =>
-  !isRepeated || alone || chart.kind !== 'line'
+/** What a chart can show of a series. */
+export type SeriesPart = 'fill' | 'line' | 'marker' | 'interval' | 'arrow'
+
+/** The series of which something is in view, in their order. */
+export function seriesInView(
+  drawn: Drawn,
+): { readonly series: string; readonly index: number; readonly parts: ReadonlySet<SeriesPart> }[] {
+  const { chart, data } = drawn
+  const frames = data.panels.map((panel) => new Frame(drawn, panel))
+  const all = data.series.map((series, index) => {
+    const parts = data.panels.flatMap((panel, i): (SeriesPart | false)[] => {
+      const [frame, points] = [frames[i]!, ofSeries(panel.points, series)]
+      const arrow = ofSeries(panel.arrows, series).some((point) => frame.has(point)) && 'arrow'
+      const hasBar = points.some(({ x, y, bottom = 0 }) => frame.meets(x, Math.min(bottom, y), Math.max(bottom, y)))
+      const hasBox = ofSeries(panel.boxes, series).some(({ x, lowWhisker, highWhisker }) =>
+        frame.meets(x, lowWhisker, highWhisker),
+      )
+      if (isFilled(chart, data)) return [(hasBar || hasBox) && 'fill', arrow]
+      const joined = chart.kind === 'histogram' ? outline(points) : points.filter((point) => !point.isOffFrontier)
+      return [
+        hasLine(chart) && frame.hasLine(joined) && 'line',
+        hasMarkers(drawn) && points.some((point) => frame.has(point) && hasMarker(chart, point)) && 'marker',
+        chart.band !== 'none' &&
+          points.some((point) => isWide(point) && frame.meets(point.x, point.low, point.high)) &&
+          'interval',
+        arrow,
+        arrow && data.series.length > 1 && 'marker',
+      ]
+    })
+    return { series, index, parts: new Set(parts.filter((part) => part !== false)) }
+  })
+  return all.filter(({ parts }) => parts.size > 0)
+}
 
 /** The colour channel of a panel, with a legend where the chart library is to make it. */
 export function seriesEncoding(figure: Figure): Spec {
   const { chart, data, grid } = figure
   if (chart.kind === 'heatmap') return {}
   const { theme } = grid.look
-  const range = data.series.map((_, index) =>
-    isFilled(chart, data)
-      ? fillColor(data.styles?.[index]?.[0] ?? index, theme)
-      : seriesStyle(data, index, theme).color,
-  )
+  const range = data.series.map((_, index) => {
+    if (!isFilled(chart, data)) return seriesStyle(data, index, theme).color
+    // Vega-Lite has no hatching, so on a screen the greys must differ.
+    const isRamp = grid.forScreen === true && theme === 'print' && data.series.length > 1
+    return isRamp
+      ? mixed(['#FFFFFF', '#555555'], index / (data.series.length - 1))
+      : fillColor(styleNumbers(data, index)[0], theme)
+  })
   return {
     color: {
       field: 'series',
       type: 'nominal',
       scale: { domain: data.series, range },
-      ...libraryLegend(figure),
+      ...libraryLegend(figure, 'color'),
     },
   }
 }
 
-function libraryLegend({ chart, data, grid }: Figure): Spec {
-  const lines =
-    bareLines.includes(chart.kind) && !isFilled(chart, data) ? { symbolType: 'stroke', symbolSize: 300 } : {}
+/** The legend of the library belongs to the colours, unless markers are open: only a legend of shapes can show that. */
+function libraryLegend(figure: Figure, channel: 'color' | 'shape' | 'dash'): Spec {
+  const { chart, data, grid } = figure
   const isShown =
     grid.forScreen === true && data.series.length > 1 && !hasDirectLabels(chart, data) && chart.labels !== 'none'
-  return {
-    legend: isShown
-      ? { title: data.seriesTitle === '' ? null : data.seriesTitle, orient: 'top', columns: 4, ...lines }
-      : null,
+  const isBare = bareLines.includes(chart.kind)
+  const open =
+    isBare || isFilled(chart, data) ? [] : data.series.filter((_, i) => seriesStyle(data, i, grid.look.theme).hollow)
+  if (!isShown || (open.length > 0 && channel === 'color')) return { legend: null }
+  if (channel !== (open.length > 0 ? 'shape' : 'color')) return { legend: { title: data.seriesTitle || null } }
+  const color = "scale('color', datum.value)"
+  const symbols = {
+    ...(isBare && { symbolType: 'stroke', symbolSize: 300 }),
+    ...(open.length > 0 && {
+      symbolStrokeColor: { expr: color },
+      symbolFillColor: { expr: `indexof(${JSON.stringify(open)}, datum.value) < 0 ? ${color} : 'white'` },
+    }),
   }
-}
-
-/**
- * How far a series stands beside its place on an axis of words, in points, so that no error bar hides another.
- * @param index Number of the series.
- */
-function dodge(data: ChartData, index: number): number {
-  const series = data.series.length
-  if (data.xLabels === undefined || series < 2) return 0
-  const step = Math.min(4, 18 / (series - 1))
-  return step * (index - (series - 1) / 2)
+  const values = seriesInView(figure).map(({ series }) => series)
+  return { legend: { title: data.seriesTitle || null, orient: 'top', columns: 4, values, ...symbols } }
 }
 
 function channelOf(figure: Figure, which: 'shape' | 'dash'): Spec {
@@ -78,7 +122,7 @@ function channelOf(figure: Figure, which: 'shape' | 'dash'): Spec {
   // A solid line must be a dash without gap: an empty list would be read as no value.
   const known = range.map((value) => (Array.isArray(value) && value.length === 0 ? [1, 0] : value))
   const scale = { domain: data.series, range: known }
-  const channel = { field: 'series', type: 'nominal', scale, ...libraryLegend(figure) }
+  const channel = { field: 'series', type: 'nominal', scale, ...libraryLegend(figure, which) }
   return { [which === 'dash' ? 'strokeDash' : 'shape']: channel }
 }
 
@@ -99,56 +143,45 @@ function dashOf(figure: Figure, index: number): { mark: Spec; encoding: Spec } {
  */
 export function layers(figure: Figure, panel: ChartPanel, range: AxisRange): Spec[] {
   const { chart, data, grid } = figure
-  if (chart.kind === 'heatmap') return heatLayers(data, panel, grid)
-  const marks = clipped(chart, panel.measured ?? [], range)
+  if (chart.kind === 'heatmap') return heatLayers(figure, panel)
+  const points = clipped(chart, panel.points, range)
+  const offset: Offset = (index) =>
+    isFilled(chart, data)
+      ? { mark: {}, encoding: chart.stack === true ? {} : sideBySide(data) }
+      : { mark: { xOffset: dodge(data, index) }, encoding: {} }
+  const measured = measuredLayers(figure, clipped(chart, panel.measured ?? [], range), offset)
+  const above = [...measured.above, ...doubtLayers(figure, { ...panel, points }, range, offset)]
   if (chart.kind === 'bar') {
-    const intervals = clipped(chart, panel.points, range).filter(isWide)
-    const offset: Offset = () => ({ mark: {}, encoding: chart.stack === true ? {} : sideBySide(data) })
-    const above = [...doubtLayers(figure, panel.points, offset), ...measuredLayers(figure, marks, offset)]
-    return [
-      ...barLayers(panel, intervals, offset(0).encoding),
-      ...beyondLayers(figure, panel, range),
-      ...above,
-      ...arrowLayers(data, panel),
-    ]
+    const bars = barLayers(panel, points.filter(isWide), offset(0).encoding)
+    return [...bars, ...beyondLayers(figure, panel, range), ...above, ...arrowLayers(figure, panel, offset)]
   }
-  if (chart.kind === 'box') return boxLayers(data, panel)
-  if (chart.kind === 'histogram' && data.series.length === 1)
-    return [
-      ...histogramLayers(chart, panel, range),
-      ...measuredLayers(figure, marks, () => ({ mark: {}, encoding: {} })),
+  if (chart.kind === 'box') return [...boxLayers(data, panel), ...above]
+  if (isFilled(chart, data)) return [...histogramLayers(chart, panel, range), ...measured.below, ...above]
+  const markers = markersOf(figure, { ...panel, points }, range, hasLine(chart))
+  const parts = data.series.flatMap((series, index) => {
+    const mine = ofSeries(points, series)
+    const [on, off] = [mine.filter((point) => !point.isOffFrontier), mine.filter((point) => point.isOffFrontier)]
+    const own = [
+      ...seriesLayers(figure, on, index, range),
+      ...theoryLayers(figure, panel, index, range),
+      ...markerLayers(figure, on, index, (point) => markers.get(point)),
     ]
-  const parts = data.series.map((series, index) => {
-    const isMine = (point: ChartPoint): boolean => point.series === series
-    const points = clipped(chart, panel.points.filter(isMine), range)
-    const [on, off] = [points.filter((point) => !point.isOffFrontier), points.filter((point) => point.isOffFrontier)]
-    const own = seriesLayers(figure, { ...panel, points: on, theory: panel.theory.filter(isMine) }, index, range)
     return off.length === 0
       ? own
-      : [...own, ...faint(seriesLayers(figure, { ...panel, points: off, theory: [] }, index, range))]
+      : [...own, ...faint([...seriesLayers(figure, off, index, range), ...markerLayers(figure, off, index, () => 0)])]
   })
   // Kind by kind, so that no band covers the line of another series.
-  const ofKind = (kind: string): Spec[] =>
-    parts
-      .flat()
-      .filter((entry) => entry.kind === kind)
-      .map(({ spec }) => spec)
-  const offset: Offset = (index) => ({ mark: { xOffset: dodge(data, index) }, encoding: {} })
-  // A published curve lies below the simulated one, which it would hide wherever they agree.
-  const [published, measured] = [marks.filter(({ alone }) => !alone), marks.filter(({ alone }) => alone)]
-  const drawn = [
-    ...ofKind('area'),
-    ...measuredLayers(figure, published, offset),
-    ...['faint', 'rule', 'line', 'theory', 'point'].flatMap(ofKind),
-  ]
-  const above = [...doubtLayers(figure, panel.points, offset), ...measuredLayers(figure, measured, offset)]
-  return [...drawn, ...above, ...arrowLayers(data, panel), ...directLabelLayers(figure, panel, range)]
+  const ofKind = (kind: string): Spec[] => parts.filter((entry) => entry.kind === kind).map(({ spec }) => spec)
+  const drawn = [...ofKind('area'), ...measured.below, ...['faint', 'rule', 'line', 'theory', 'point'].flatMap(ofKind)]
+  return [...drawn, ...above, ...arrowLayers(figure, panel, offset), ...directLabelLayers(figure, panel, range)]
 }
 
 interface SeriesLayer {
   readonly kind: string
   readonly spec: Spec
 }
+
+const hasValues = ({ spec }: SeriesLayer): boolean => (spec['data'] as { values: unknown[] }).values.length > 0
 
 /** The markers and error bars among some layers, made faint. */
 const faint = (all: readonly SeriesLayer[]): SeriesLayer[] =>
@@ -165,8 +198,9 @@ function horizontalBars({ chart, data }: Figure, points: readonly ChartPoint[]):
   return layer('rule', { strokeWidth: 0.8 }, bars, { x2: { field: 'x2' } })
 }
 
-function seriesLayers(figure: Figure, { points, theory }: ChartPanel, index: number, range: AxisRange): SeriesLayer[] {
-  const { chart, data, grid } = figure
+/** The line and the intervals of a series. */
+function seriesLayers(figure: Figure, points: readonly ChartPoint[], index: number, range: AxisRange): SeriesLayer[] {
+  const { chart, data } = figure
   const move = { xOffset: dodge(data, index) }
   const segments = { detail: { field: 'segment', type: 'nominal' } }
   const spans = { y: { field: 'low', type: 'quantitative' }, y2: { field: 'high' } }
@@ -188,34 +222,94 @@ function seriesLayers(figure: Figure, { points, theory }: ChartPanel, index: num
     const path = pathOf(chart, data, points, range)
     all.push({ kind: 'line', spec: layer('line', { ...move, ...course, ...dash.mark }, path, encoding) })
   }
-  const isInLine = ({ alone }: ChartPoint): boolean => drawsTheoryAsLine(chart, data) && !alone
-  const color = { color: { value: theoryColor } }
-  const curve = { ...color, detail: [{ field: 'segment' }, { field: 'series' }], order: null }
-  const look = { strokeWidth: theoryWidth, strokeDash: theoryDash, opacity: 1 }
-  all.push({ kind: 'theory', spec: layer('line', look, theory.filter(isInLine), curve) })
-  const level = { thickness: 0.8, size: 10, orient: 'horizontal', opacity: 1, ...move }
-  const others = theory.filter((point) => !isInLine(point))
-  all.push({ kind: 'theory', spec: layer('tick', level, others, color) })
-  // Points that are not seen: on a screen they are what the mouse finds on a line, on paper they only keep the axes.
-  const hovered = grid.forScreen === true ? points : []
-  const marked = points.filter((point) => hasMarker(chart, point))
-  const symbols = bareLines.includes(chart.kind)
-    ? layer('point', { filled: true, opacity: 0, size: 60 }, hovered, {})
-    : layer('point', { ...symbol(figure, index), ...move }, marked, channelOf(figure, 'shape'))
-  // The points stay even when there are none: a panel needs a layer to have axes.
-  return [
-    ...all.filter(({ spec }) => (spec['data'] as { values: unknown[] }).values.length > 0),
-    { kind: 'point', spec: symbols },
-  ]
+  return all.filter(hasValues)
 }
 
-function symbol({ data, grid: { look } }: Figure, index: number): Spec {
-  const isHollow = seriesStyle(data, index, look.theme).hollow
-  // Markers grow with the letters.
-  const size = 0.27 * look.labelSize * look.labelSize
-  return isHollow
-    ? { filled: false, fill: 'white', opacity: 1, size, strokeWidth: 0.9 }
-    : { filled: true, opacity: 1, size, stroke: 'white', strokeWidth: 0.3 }
+/** The closed form of a series: a dotted line, and a short level one where it has no neighbours. */
+function theoryLayers(figure: Figure, panel: ChartPanel, index: number, range: AxisRange): SeriesLayer[] {
+  const { chart, data, grid } = figure
+  const { theme, labelSize } = grid.look
+  const theory = ofSeries(panel.theory, data.series[index]!)
+  const inLine = theory.filter((point) => isInLine(chart, data, point))
+  const style = seriesStyle(data, index, theme)
+  const color = { color: { value: theoryColor(data, index, theme) } }
+  const curve = { detail: [{ field: 'segment' }, { field: 'series' }], order: null }
+  // On a black line only white dots show. They stand between the dark ones.
+  const between = { ...theoryLook, strokeWidth: 0.7, strokeDashOffset: 1 }
+  const level = { thickness: 0.8, size: 10, orient: 'horizontal', opacity: 1, xOffset: dodge(data, index) }
+  const isBlack = theme === 'print' || style.color === '#000000'
+  const small = {
+    shape: style.shape,
+    filled: !style.hollow,
+    size: 0.1 * labelSize * labelSize,
+    strokeWidth: 0.5,
+    opacity: 1,
+  }
+  const all = [
+    layer('line', between, isBlack ? inLine : [], { ...curve, color: { value: 'white' } }),
+    layer('line', theoryLook, inLine, { ...curve, ...color }),
+    layer(
+      'tick',
+      level,
+      theory.filter((point) => !isInLine(chart, data, point)),
+      color,
+    ),
+    layer('point', small, data.series.length > 1 ? furthestFromCurve(figure, panel, inLine, range) : [], color),
+  ]
+  return all.map((spec) => ({ kind: 'theory', spec })).filter(hasValues)
+}
+
+/** Where a closed form leaves its curve most, if it does. A small marker there says whose it is, in black and white too. */
+function furthestFromCurve(
+  figure: Figure,
+  panel: ChartPanel,
+  theory: readonly ChartPoint[],
+  range: AxisRange,
+): ChartPoint[] {
+  const [at, frame] = [positionsIn(figure, range), new Frame(figure, panel)]
+  const atLevels = theory.filter((point) => frame.has(point) && panel.points.some(({ x }) => x === point.x))
+  const gaps = atLevels.map((point) => {
+    const own = panel.points.find(({ x, series }) => x === point.x && series === point.series)
+    return own === undefined ? Infinity : distance(at(own), at(point))
+  })
+  const widest = largest(gaps)
+  return widest > 3 * markerRadius(figure.grid.look.labelSize) ? [atLevels[gaps.lastIndexOf(widest)]!] : []
+}
+
+/** @param inside For a point that has a marker, the number of those that are nested inside it. */
+function markerLayers(
+  figure: Figure,
+  points: readonly ChartPoint[],
+  index: number,
+  inside: (point: ChartPoint) => number | undefined,
+): SeriesLayer[] {
+  const { chart, data, grid } = figure
+  const move = { xOffset: dodge(data, index) }
+  // A legend of lines has no shapes.
+  const channels = bareLines.includes(chart.kind) ? {} : channelOf(figure, 'shape')
+  const all = [...groupBy(points, inside)].flatMap(([count, same]) => {
+    // On a screen, points without a marker are what the mouse finds on a line.
+    if (count === undefined)
+      return grid.forScreen === true ? layer('point', { filled: true, opacity: 0, size: 60, ...move }, same, {}) : []
+    return layer('point', { ...symbol(figure, index, count), ...move }, same, channels)
+  })
+  // A panel needs a layer to have axes, even when it has no points.
+  return (all.length > 0 ? all : [layer('point', { filled: true, opacity: 0 }, [], {})]).map((spec) => ({
+    kind: 'point',
+    spec,
+  }))
+}
+
+/** The marker of a series, but for what the colour channel paints. */
+function symbol({ data, grid: { look } }: Figure, index: number, inside = 0): Spec {
+  const style = seriesStyle(data, index, look.theme)
+  const { fill, stroke, ...rest } = markerLook(style, look.labelSize, inside)
+  return {
+    ...rest,
+    shape: style.shape,
+    opacity: 1,
+    ...(style.hollow ? { filled: false, fill } : { filled: true, stroke }),
+  }
 }
 
 /** The points that a line goes through: a distribution function and the outline of a histogram go on beyond their data. */
@@ -243,23 +337,50 @@ function outline(bins: readonly ChartPoint[]): ChartPoint[] {
 }
 
 /**
- * Whether closed forms are drawn as lines, as far as they have neighbours. Between words, or among a scatter, a line would claim
- * values that do not exist.
+ * Whether a value of a closed form is part of a line. Between words, or among a scatter, a line would claim values that
+ * do not exist.
  */
-export function drawsTheoryAsLine(chart: ChartSpec, data: ChartData): boolean {
-  const hasNeighbours = data.panels.some(({ theory }) => theory.some(({ alone }) => !alone))
-  return chart.kind === 'line' && data.xLabels === undefined && hasNeighbours
+const isInLine = (chart: ChartSpec, data: ChartData, { alone }: ChartPoint): boolean =>
+  chart.kind === 'line' && data.xLabels === undefined && !alone
+
+/** How the closed forms that are in view are drawn. */
+export function theoryIn(
+  declared: ChartSpec,
+  values: ChartData,
+): { readonly hasLines: boolean; readonly hasLevels: boolean } {
+  const [chart, data] = asDrawn(declared, values)
+  const frames = data.panels.map((panel) => [new Frame({ chart, data }, panel), panel.theory] as const)
+  return {
+    hasLines: frames.some(([frame, theory]) => frame.hasLine(theory.filter((point) => isInLine(chart, data, point)))),
+    hasLevels: frames.some(([frame, theory]) =>
+      theory.some((point) => !isInLine(chart, data, point) && frame.has(point)),
+    ),
+  }
 }
 
-/** An arrow out of the top of the panel wherever a value grows without bound. */
-function arrowLayers(data: ChartData, panel: ChartPanel): Spec[] {
+/** What a caption calls the closed forms that are in view, such as `Dotted lines`; undefined if there are none. */
+export function theoryWords(chart: ChartSpec, data: ChartData): string | undefined {
+  const { hasLines, hasLevels } = theoryIn(chart, data)
+  if (hasLines) return hasLevels ? 'Dotted and short horizontal lines' : 'Dotted lines'
+  return hasLevels ? 'Short horizontal lines' : undefined
+}
+
+/** An arrow out of the top of the panel wherever a value grows without bound: above its bar, or with its curve's marker. */
+function arrowLayers(figure: Figure, panel: ChartPanel, offset: Offset): Spec[] {
+  const { chart, data } = figure
   return data.series.flatMap((series, index) => {
-    const mine = panel.arrows.filter((arrow) => arrow.series === series)
+    const mine = ofSeries(panel.arrows, series)
     if (mine.length === 0) return []
-    const move = { xOffset: 5 * (index - (data.series.length - 1) / 2) }
+    const isBar = chart.kind === 'bar'
+    const move = isBar && chart.stack !== true ? {} : { xOffset: 5 * (index - (data.series.length - 1) / 2) }
+    const at = (value: number): Spec => ({
+      ...(isBar && { ...offset(index).encoding, color: { value: ink } }),
+      y: { value },
+    })
     return [
-      layer('rule', { strokeWidth: 1, ...move }, mine, { y: { value: 14 }, y2: { value: 4 } }),
-      layer('point', { shape: 'triangle-up', filled: true, opacity: 1, size: 22, ...move }, mine, { y: { value: 3 } }),
+      layer('rule', { strokeWidth: 1, ...move }, mine, { ...at(14), y2: { value: 4 } }),
+      layer('point', { shape: 'triangle-up', filled: true, opacity: 1, size: 22, ...move }, mine, at(3)),
+      ...(isBar || data.series.length < 2 ? [] : [layer('point', { ...symbol(figure, index), ...move }, mine, at(14))]),
     ]
   })
 }
@@ -321,8 +442,8 @@ function barLayers(panel: ChartPanel, intervals: readonly ChartPoint[], offset: 
     ...ends,
   ]
   if (panel.theory.length > 0) {
-    const look = { color: theoryColor, thickness: 1, orient: 'horizontal', opacity: 1 }
-    all.push(layer('tick', look, panel.theory, { ...offset, color: { value: theoryColor } }))
+    const look = { color: ink, thickness: 1, orient: 'horizontal', opacity: 1 }
+    all.push(layer('tick', look, panel.theory, { ...offset, color: { value: ink } }))
   }
   return all
 }

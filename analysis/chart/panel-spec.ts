@@ -7,6 +7,7 @@ import { xEncoding, yEncoding, yRanges } from './axes.ts'
 import type { ChartData, ChartPanel } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
 import { layers, seriesEncoding } from './layers.ts'
+import { keyInWords } from './legend-entries.ts'
 import { isWithin, setLimits } from './limits.ts'
 import type { Look } from './paper-look.ts'
 import type { AxisRange } from './scales.ts'
@@ -163,10 +164,13 @@ export function screenSpec(chart: ChartSpec, data: ChartData, caption: string, l
   const width = Math.round(look.width / columns - 6 * look.labelSize)
   const height = panelHeight(data, { width, height: 0, columns, look })
   const grid = { width, height: Math.round(height), columns, look, forScreen: true }
+  const text = keyInWords({ chart, data }, look)
+  const title = { text, orient: 'bottom', anchor: 'middle', fontSize: look.labelSize, fontWeight: 'normal', color: ink }
   return {
     $schema: 'https://vega.github.io/schema/vega-lite/v6.json',
     description: caption,
     padding: 4,
+    ...(text.length > 0 && { title }),
     ...panelsSpec(chart, data, grid),
   }
 }

@@ -8,6 +8,7 @@ import { largest, smallest } from '../extremes.ts'
 import { type ChartBox, type ChartData, type ChartPanel, type ChartPoint, Gaps, nothingDrawn } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
 import { chartSource, isSurvival, yMetrics } from './check-chart.ts'
+import { failuresIn } from './doubt-marks.ts'
 import { keptRows, StudyColumns } from './study-columns.ts'
 import { withUnit } from './text.ts'
 import { axisUnit, ownLabel, type ShownUnit } from './units.ts'
@@ -29,13 +30,13 @@ export function readDistribution(
   const kept = keptRows(study, chart, runs)
   if (kept.length === 0) throw new AnalysisError(`Chart "${chart.id}": runs.csv has no run for it.`)
   const columns = new StudyColumns(study, chart, kept)
-  return { ...(chart.kind === 'box' ? readBoxes(columns, kept) : readValues(columns, kept)), rows }
+  return { ...(chart.kind === 'box' ? readBoxes(columns, kept, rows) : readValues(columns, kept, rows)), rows }
 }
 
 type WithoutRows = Omit<ChartData, 'rows'>
 
 /** Distribution functions and histograms: the metric is on the x axis, which all panels share. */
-function readValues(columns: StudyColumns, runs: readonly RunRow[]): WithoutRows {
+function readValues(columns: StudyColumns, runs: readonly RunRow[], rows: readonly SummaryRow[]): WithoutRows {
   const { chart, study } = columns
   const metric = columns.metric(chart.x)
   const gaps = new Gaps(chart)
@@ -55,9 +56,16 @@ function readValues(columns: StudyColumns, runs: readonly RunRow[]): WithoutRows
     const points = selections.flatMap((selection) => {
       const values = here.filter((run) => columns.isInSeries(run, selection)).map(shown)
       counts.push(values.length)
-      if (chart.kind === 'histogram') return bins(values, edges, selection.label)
+      const failures = failuresIn(
+        rows.filter((row) => columns.isInPanel(row, facet) && columns.isInSeries(row, selection)),
+      )
+      if (chart.kind === 'histogram')
+        return bins(values, edges, selection.label).map((bin) => ({ ...bin, ...failures }))
       const rising = steps(values, selection.label, chart.band === 'none' ? NaN : study.confidence)
-      return rising.map((step) => scaled(isSurvival(chart) ? complement(step) : step, yUnit.factor))
+      return rising.map((step) => ({
+        ...scaled(isSurvival(chart) ? complement(step) : step, yUnit.factor),
+        ...failures,
+      }))
     })
     const frame = { yTitle: fractionTitle(chart, yUnit), unit: yUnit.factor === 1 ? '' : '%', factor: yUnit.factor }
     return { ...nothingDrawn, ...columns.panelTitle(facet), ...frame, group: 0, points }
@@ -108,7 +116,7 @@ function bins(values: readonly number[], edges: readonly number[], series: strin
   })
 }
 
-function readBoxes(columns: StudyColumns, runs: readonly RunRow[]): WithoutRows {
+function readBoxes(columns: StudyColumns, runs: readonly RunRow[], rows: readonly SummaryRow[]): WithoutRows {
   const { chart } = columns
   const gaps = new Gaps(chart)
   const finished = runs.filter((run) => run.stop !== 'error')
@@ -116,15 +124,19 @@ function readBoxes(columns: StudyColumns, runs: readonly RunRow[]): WithoutRows 
   const valuesOf = (names: readonly string[]): number[] =>
     finished.flatMap((run) => names.map((name) => run.responses[name] ?? NaN))
   const drawn = columns.panels(metrics, valuesOf, (series, unit, facet) => {
-    const here = finished.filter((run) => columns.isInPanel(run, facet))
     const boxes = series.flatMap((selection) =>
       columns.levels(chart.x).flatMap((level): ChartBox[] => {
-        const values = here
-          .filter((run) => columns.isInSeries(run, selection) && columns.isAt(run, chart.x, level))
+        const isMine = (row: RunRow | SummaryRow): boolean =>
+          columns.isInPanel(row, facet) && columns.isInSeries(row, selection) && columns.isAt(row, chart.x, level)
+        const failures = failuresIn(rows.filter((row) => row.metric === selection.metric && isMine(row)))
+        const values = finished
+          .filter(isMine)
           .map((run) => run.responses[selection.metric] ?? NaN)
           .filter((value) => gaps.canDraw(selection.metric, '', value))
         const box = boxOf(values.map((value) => value * unit.factor))
-        return box === undefined ? [] : [{ ...box, x: columns.label(chart.x, level), series: selection.label }]
+        return box === undefined
+          ? []
+          : [{ ...box, ...failures, x: columns.label(chart.x, level), series: selection.label }]
       }),
     )
     return { boxes }

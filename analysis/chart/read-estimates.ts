@@ -8,7 +8,7 @@ import type { SummaryRow } from '../summary.ts'
 import { type ChartData, type ChartPoint, Gaps, isUnbounded, type PlacedPoint, segmented } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
 import { yMetrics } from './check-chart.ts'
-import { doubtMarkOf } from './doubt-marks.ts'
+import { doubtMarkOf, failuresIn } from './doubt-marks.ts'
 import { observedIn } from './limits.ts'
 import { MeasuredMarks, rateTolerance } from './measured.ts'
 import { keptRows, levelText, type Selection, StudyColumns } from './study-columns.ts'
@@ -55,24 +55,20 @@ export function readEstimates(
   const ofSeries = <T extends Pick<TheoryRow, 'metric' | 'factors'>>(from: readonly T[], selection: Selection): T[] =>
     from.filter((row) => row.metric === selection.metric && columns.isInSeries(row, selection))
 
-  const simulated = (
-    at: number | string,
-    row: SummaryRow | undefined,
-    series: string,
-    { factor }: ShownUnit,
-  ): PlacedPoint | undefined => {
+  const simulated = ([at, row, xRow]: Placed, series: string, { factor }: ShownUnit): PlacedPoint | undefined => {
     if (row === undefined || isUnbounded(row) || !gaps.canDraw(row.metric, at, row.estimate)) return undefined
     const y = row.estimate * factor
     const hasInterval = Number.isFinite(row.low) && Number.isFinite(row.high)
     const [low, high] = hasInterval ? [row.low * factor, row.high * factor] : [y, y]
     const isRepeated = !x.isMetric && isAbsent(study, row.factors[chart.x])
-    return { x: at, y, low, high, hasInterval, series, ...doubtMarkOf(row), ...(isRepeated && { isRepeated }) }
+    const doubts = { ...doubtMarkOf(row), ...failuresIn([xRow]) }
+    return { x: at, y, low, high, hasInterval, series, ...doubts, ...(isRepeated && { isRepeated }) }
   }
 
   const curve = (places: readonly Placed[], { label, metric }: Selection, unit: ShownUnit): ChartPoint[] => {
-    if (!chart.frontier) return segmented(places.map(([at, row]) => simulated(at, row, label, unit)))
+    if (!chart.frontier) return segmented(places.map((placed) => simulated(placed, label, unit)))
     const points = places.flatMap(([at, row, xRow]): PlacedPoint | [] => {
-      const point = simulated(at, row, label, unit)
+      const point = simulated([at, row, xRow], label, unit)
       if (point === undefined) return []
       const { low, high } = xRow!
       return {

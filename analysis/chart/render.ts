@@ -5,7 +5,7 @@ import type { ChartSpec, FigureSpec } from './chart-spec.ts'
 import { fontFamily, fontNames, textWidth, typeset, withAccents } from './font.ts'
 import { columnCount, type Drawn, panelHeight, type Spec } from './spec.ts'
 import { isFilled } from './layers.ts'
-import { legend, shareLegend } from './legend.ts'
+import { legend, withLegends } from './legend.ts'
 import { type ChartFont, type ChartTheme, type Look, lookOf } from './paper-look.ts'
 import { panelsSpec } from './panel-spec.ts'
 import { inTwoLines } from './text.ts'
@@ -47,8 +47,8 @@ export async function renderSvg(
 }
 
 /**
- * Several charts as the panels (a), (b) of one figure, in its look. Series with equal labels look alike in all of them, and
- * have one legend. Charts with no series in common each have their own.
+ * Several charts as the panels (a), (b) of one figure, in its look. One legend for all stands above the figure.
+ * Otherwise each legend stands above its charts, and spans those that are neighbours in a row.
  */
 export async function renderFigure(
   figure: FigureSpec,
@@ -57,8 +57,8 @@ export async function renderFigure(
   description: string,
 ): Promise<string> {
   const look = lookOf(figure)
-  const hasOneLegend = shareLegend(parts)
-  const charts = hasOneLegend ? withSharedStyles(parts) : parts
+  const charts = withLegends(parts)
+  const hasOneLegend = charts.every((one) => one.legend === charts[0]!.legend)
   const fitting = Math.max(1, Math.floor(look.width / (14 * look.labelSize)))
   const { columns = Math.ceil(charts.length / Math.ceil(charts.length / fitting)) } = figure
   const rows = Math.ceil(charts.length / columns)
@@ -68,7 +68,13 @@ export async function renderFigure(
       inTwoLines(`(${String.fromCodePoint(97 + i)}) ${chart.title ?? ''}`.trim(), width, look.titleSize, look.font),
     )
     const below = largest(names.map(({ length }) => length)) * (look.titleSize + 1) + 3
-    const keys = charts.map((part) => (hasOneLegend ? undefined : legend([part], width, look)))
+    const continues = (i: number): boolean => i % columns > 0 && charts[i]?.legend === charts[i - 1]!.legend
+    const keys = charts.map((_, i) => {
+      if (hasOneLegend || continues(i)) return undefined
+      let count = 1
+      while (i + count < charts.length && continues(i + count)) count++
+      return legend(charts.slice(i, i + count), count * (width + chartGap) - chartGap, look)
+    })
     const above = largest(keys.map((key) => (key === undefined ? 0 : key.height + legendGap)))
     const each =
       height === undefined ? Math.min(0.75 * width, 150) : (height - (rows - 1) * chartGap) / rows - above - below
@@ -96,18 +102,6 @@ export async function renderFigure(
     return { body: bodies.join('\n'), width: total, height: rows * rowHeight - chartGap }
   }
   return await page(charts, look, draw, { title, description, hasLegend: hasOneLegend })
-}
-
-/** Numbers the series of several charts by their labels. A chart's only series comes last, if it has no name. */
-function withSharedStyles(parts: readonly Drawn[]): Drawn[] {
-  const keysOf = ({ data }: Drawn): string[] => data.series.map((label) => label && `${data.seriesTitle} ${label}`)
-  const ofParts = parts.map(keysOf)
-  if (new Set(ofParts.map((keys) => keys.join('\n'))).size === 1) return [...parts]
-  const all = [...new Set(ofParts.flat())].toSorted((a, b) => Number(a === '') - Number(b === ''))
-  return parts.map((part) => {
-    const styles = keysOf(part).map((key) => [all.indexOf(key), all.indexOf(key)] as const)
-    return { ...part, data: { ...part.data, styles } }
-  })
 }
 
 /** The SVG document: the legend of some charts above their panels. */
@@ -303,6 +297,13 @@ const lines = [
   'M2,0V4',
   'M0,2H4M2,0V4',
   'M0,4L4,0M0,0L4,4',
+  'M1.6,2H2.4',
+  'M0,1H4M0,3H4',
+  'M1,0V4M3,0V4',
+  'M0,3L2,1L4,3',
+  'M1,1H3V3H1Z',
+  'M0,2L2,0M0,4L4,0M2,4L4,2',
+  'M0,2L2,4M0,0L4,4M2,0L4,2',
 ]
 
 /**

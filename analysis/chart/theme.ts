@@ -25,43 +25,89 @@ const colors = ['#0072B2', '#D55E00', '#009E73', '#CC79A7', '#E69F00', '#56B4E9'
 /** Lines that a black-and-white printer keeps: never lighter than half of black. */
 const inks = ['#000000', '#6F6F6F', '#3C3C3C', '#808080', '#000001', '#6F6F70', '#3C3C3D']
 const shapes = ['circle', 'square', 'triangle-up', 'diamond', 'triangle-down', 'cross', 'triangle-left']
-const dashes = [[], [5, 2], [2, 1.2], [6, 1.5, 1.5, 1.5], [8, 2], [3, 3], [1, 2]]
+const dashes = [[], [5, 2], [2.4, 1.4], [6, 1.5, 1.5, 1.5], [10, 2], [3.5, 4], [4, 1.2, 1.2, 1.2, 1.2, 1.2]]
 
-/** Colour of closed forms. */
-export const theoryColor = '#222222'
-/** Dash of closed forms: finer than that of every series. */
-export const theoryDash = [2, 1.6]
-/** Width of the line of a closed form, thinner than that of every series so that the colour below it shows. */
-export const theoryWidth = 0.55
+/** The line of a closed form: round dots, which no series has. */
+export const theoryLook = { strokeWidth: 0.9, strokeDash: [0.05, 2], strokeCap: 'round' } as const
 
-/** @param series Its number, counted from 0; styles repeat after 7, with other pairings. */
-export function seriesStyle({ styles }: Pick<ChartData, 'styles'>, series: number, theme: ChartTheme): SeriesStyle {
-  const [index, dash] = styles?.[series] ?? [series, series]
+/** The numbers of the colour, the dashes and the marker of a series. Markers 7 to 13 are markers 0 to 6 with the other fill. */
+export function styleNumbers(
+  { styles = [] }: Pick<ChartData, 'styles'>,
+  series: number,
+): readonly [number, number, number] {
+  const fits = styles.every(([color, dash]) => color < colors.length && dash < dashes.length)
+  const [color, dash, marker] = styles[series] ?? [series, series]
+  if (marker !== undefined) return [color, dash, marker]
+  if (!fits) return [series, series, series]
+  // Two levels of a second factor are a filled and an open marker. More need a marker for each series.
+  const isPaired = styles.some(([a, b]) => a !== b) && styles.every(([, level]) => level < 2)
+  return [color, dash, isPaired ? color + shapes.length * dash : series]
+}
+
+/** @param series Its number, counted from 0; colours and dashes repeat after 7 with other pairings, markers after 14. */
+export function seriesStyle(data: Pick<ChartData, 'styles'>, series: number, theme: ChartTheme): SeriesStyle {
+  const [color, dash, marker] = styleNumbers(data, series)
   const range = theme === 'print' ? inks : colors
-  const turn = Math.floor(index / range.length)
+  const turn = Math.floor(color / range.length)
+  // Without colours, every second shape is open, unless the fill stands for a factor.
+  const isOpenShape = theme === 'print' && color === dash && dash === marker && (marker % shapes.length) % 2 === 1
   return {
-    color: range[index % range.length] ?? theoryColor,
-    shape: shapes[(index + turn) % shapes.length] ?? 'circle',
+    color: range[color % range.length] ?? ink,
+    shape: shapes[marker % shapes.length] ?? 'circle',
     dash: dashes[(dash + 2 * turn) % dashes.length] ?? [],
-    hollow: (theme === 'print' || styles?.some(([a, b]) => a !== b) === true) && dash % 2 === 1,
+    hollow: isOpenShape !== (Math.floor(marker / shapes.length) % 2 === 1),
   }
 }
 
-/** Outlines of the marks of measurements, within a square from -1 to 1; none of them is the marker of a series. */
+/** Half the width of a marker, in points. Markers grow with the letters. */
+export const markerRadius = (labelSize: number): number => 0.26 * labelSize
+
+/**
+ * The size and paint of the marker of a series.
+ * @param inside Number of markers that are nested inside it.
+ */
+export function markerLook({ color, shape, hollow }: SeriesStyle, labelSize: number, inside = 0): Spec {
+  // Pointed shapes need more width for the same weight.
+  const weight = shape === 'circle' || shape === 'square' ? 1 : 1.2
+  const width = 2 * markerRadius(labelSize) * weight * (1 + 0.7 * inside)
+  const size = Number((width * width).toFixed(2))
+  return hollow
+    ? { size, fill: 'white', stroke: color, strokeWidth: 0.9 }
+    : { size, fill: color, stroke: 'white', strokeWidth: 0.3 }
+}
+
+/** A shade of a colour that shows on a line of that colour. */
+export const darker = (color: string): string => mixed([color, '#000000'], 0.5)
+
+/** The closed form of a series has a shade of its colour, where there are several. */
+export function theoryColor(data: ChartData, series: number, theme: ChartTheme): string {
+  return data.series.length < 2 || theme === 'print' ? ink : darker(seriesStyle(data, series, theme).color)
+}
+
+/**
+ * Outlines of the marks of measurements, within about a square from -1 to 1. None of them is the marker of a series, and
+ * each is thin or open, so that a marker shows below it.
+ */
 const measuredStyles = [
   {
     plural: 'Crosses',
-    shape: 'M0,-.34L.66,-1L1,-.66L.34,0L1,.66L.66,1L0,.34L-.66,1L-1,.66L-.34,0L-1,-.66L-.66,-1Z',
+    shape:
+      'M0,-.22L.83,-1.05L1.05,-.83L.22,0L1.05,.83L.83,1.05L0,.22L-.83,1.05L-1.05,.83L-.22,0L-1.05,-.83L-.83,-1.05Z',
   },
   {
     plural: 'Stars',
-    shape: 'M0,-1.3L.3,-.4L1.24,-.4L.48,.16L.76,1.05L0,.5L-.76,1.05L-.48,.16L-1.24,-.4L-.3,-.4Z',
+    shape:
+      'M0,-1.5L.44,-.61L1.43,-.46L.71,.23L.88,1.21L0,.75L-.88,1.21L-.71,.23L-1.43,-.46L-.44,-.61Z' +
+      'M0,-.87L-.26,-.35L-.83,-.27L-.41,.13L-.51,.7L0,.44L.51,.7L.41,.13L.83,-.27L.26,-.35Z',
   },
   {
     plural: 'Rings',
     shape: 'M-1,0A1,1,0,0,1,1,0A1,1,0,0,1,-1,0ZM-.65,0A.65,.65,0,0,0,.65,0A.65,.65,0,0,0,-.65,0Z',
   },
-  { plural: 'Hourglasses', shape: 'M-.8,-1L.8,-1L.15,0L.8,1L-.8,1L-.15,0Z' },
+  {
+    plural: 'Hourglasses',
+    shape: 'M-1,-1.2L1,-1.2L.18,0L1,1.2L-1,1.2L-.18,0ZM-.48,-.92L0,-.22L.48,-.92ZM-.48,.92L.48,.92L0,.22Z',
+  },
 ] as const
 
 /** Labels of measurements that have marks of their own. */
@@ -72,13 +118,16 @@ export function measuredStyle(index: number): { readonly plural: string; readonl
   return measuredStyles[index % measuredStyles.length]!
 }
 
+/** More marks of measurements than this in one curve are small. */
+export const manyMeasured = 30
+
 /**
  * The mark of a measurement: larger than the marker of a series, with a white edge that sets it off against lines and bars.
  * @param count Marks in a row; many are smaller.
  */
 export function measuredLook(index: number, labelSize: number, count = 1): Readonly<Record<string, string | number>> {
-  const size = (count > 30 ? 0.2 : 0.7) * labelSize * labelSize
-  return { shape: measuredStyle(index).shape, size, stroke: 'white', strokeWidth: count > 30 ? 0.15 : 0.25 }
+  const size = (count > manyMeasured ? 0.2 : 0.7) * labelSize * labelSize
+  return { shape: measuredStyle(index).shape, size, stroke: 'white', strokeWidth: count > manyMeasured ? 0.15 : 0.25 }
 }
 
 /** Fills of the print theme. The near-whites differ on purpose: `hatched` finds the series of a fill by its colour. */
@@ -90,7 +139,10 @@ const tones = ['#B8B8B8', '#FFFFFF', '#DDDDDD', '#FEFEFE', '#CCCCCC', '#FDFDFD',
  */
 export function fillColor(index: number, theme: ChartTheme): string {
   const range = theme === 'print' ? tones : colors
-  return range[index % range.length] ?? theoryColor
+  const color = range[index % range.length] ?? ink
+  // The second seven have other patterns, on a shade of their own.
+  const isSecond = Math.floor(index / range.length) % 2 === 1
+  return isSecond ? mixed([color, '#000000'], theme === 'print' ? 0.03 : 0.3) : color
 }
 
 /** Colours of a heat map from its lowest to its highest value, growing darker so that they stay in order without colour. */

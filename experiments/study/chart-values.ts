@@ -65,6 +65,7 @@ const needs: Partial<
   Record<keyof ChartSpec, readonly [has: (chart: ChartSpec, study: StudyDescription) => boolean, what: string]>
 > = {
   of: [({ kind }) => ['cdf', 'ccdf', 'histogram'].includes(kind), 'the kind cdf, ccdf or histogram'],
+  doubts: [({ kind }) => kind !== 'timeseries', 'another kind than timeseries, which has no marks of doubt'],
   stack: [
     (chart, study) =>
       chart.kind === 'bar' && (chart.by !== undefined || (yNames(chart).length > 1 && hasNumbers(chart, study, 'y'))),

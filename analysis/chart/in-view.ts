@@ -1,0 +1,131 @@
+/** What the frame of a panel shows of its data, and where on paper. */
+import { xAxisRange } from './axes.ts'
+import type { ChartData, ChartPanel, ChartPoint } from './chart-data.ts'
+import { hasLogY } from './check-chart.ts'
+import { isWithin, setLimits } from './limits.ts'
+import { type AxisRange, place } from './scales.ts'
+import type { Drawn, Figure } from './spec.ts'
+
+/** In points, from the top left corner of a panel. */
+export type Position = readonly [x: number, y: number]
+
+type Value = Pick<ChartPoint, 'x' | 'y' | 'series'>
+
+/** What the limits of a chart leave of one panel. */
+export class Frame {
+  readonly #across: AxisRange
+  readonly #heights: AxisRange
+  readonly #isLog: readonly [x: boolean, y: boolean]
+
+  constructor({ chart, data }: Drawn, panel: ChartPanel) {
+    this.#across = xAxisRange(chart, data) ?? { low: -Infinity, high: Infinity }
+    this.#heights = setLimits(chart, 'y', panel.factor)
+    this.#isLog = [chart.xScale === 'log', hasLogY(chart)]
+  }
+
+  has({ x, y }: Pick<ChartPoint, 'x' | 'y'>): boolean {
+    return isWithin(this.#across, x) && isWithin(this.#heights, y)
+  }
+
+  /** Whether it shows some of an upright line, such as an error bar. */
+  meets(x: number | string, low: number, high: number): boolean {
+    return isWithin(this.#across, x) && high >= this.#heights.low && low <= this.#heights.high
+  }
+
+  /** Whether it shows some of the lines that join the points of each segment. */
+  hasLine(points: readonly ChartPoint[]): boolean {
+    return joins(points).some(([from, to]) => {
+      const [left, right] = sharesWithin(this.#across, this.#isLog[0], from.x, to.x)
+      const [bottom, top] = sharesWithin(this.#heights, this.#isLog[1], from.y, to.y)
+      return Math.max(0, left, bottom) < Math.min(1, right, top)
+    })
+  }
+}
+
+/** The pairs of points that a line joins. */
+const joins = (points: readonly ChartPoint[]): (readonly [ChartPoint, ChartPoint])[] =>
+  points.slice(1).flatMap((to, i) => {
+    const from = points[i]!
+    return from.segment === to.segment && from.series === to.series ? [[from, to] as const] : []
+  })
+
+/** From which to which share of its length a straight line lies within a range. */
+function sharesWithin(range: AxisRange, isLog: boolean, from: number | string, to: number | string): [number, number] {
+  if (typeof from === 'string' || typeof to === 'string' || from === to) return isWithin(range, from) ? [0, 1] : [1, 0]
+  const on = (value: number): number => (isLog ? Math.log(Math.max(value, Number.MIN_VALUE)) : value)
+  const share = (end: number): number => (on(end) - on(from)) / (on(to) - on(from))
+  return from < to ? [share(range.low), share(range.high)] : [share(range.high), share(range.low)]
+}
+
+/**
+ * How far a series stands beside its place on an axis of words, in points, so that no error bar hides another.
+ * @param index Number of the series.
+ */
+export function dodge(data: ChartData, index: number): number {
+  const series = data.series.length
+  if (data.xLabels === undefined || series < 2) return 0
+  const step = Math.min(4, 18 / (series - 1))
+  return step * (index - (series - 1) / 2)
+}
+
+/**
+ * Where values stand in a panel. Bars and boxes are taken to fill three quarters of the width of their category.
+ * @param range Of the y axis.
+ */
+export function positionsIn({ chart, data, grid }: Figure, range: AxisRange): (value: Value) => Position {
+  const across = xAxisRange(chart, data)
+  const { xLabels = [], series: all } = data
+  const step = grid.width / xLabels.length
+  const beside = (index: number): number => {
+    if (index < 0 || chart.stack === true) return 0
+    return ['bar', 'box'].includes(chart.kind) ? 0.75 * step * ((index + 0.5) / all.length - 0.5) : dodge(data, index)
+  }
+  return ({ x, y, series }) => [
+    across === undefined
+      ? step * (xLabels.indexOf(String(x)) + 0.5) + beside(all.indexOf(series))
+      : grid.width * place(across, chart.xScale === 'log', Number(x)),
+    // A log axis has no place for 0.
+    grid.height * (1 - place(range, hasLogY(chart), hasLogY(chart) ? Math.max(y, range.low / 1000) : y)),
+  ]
+}
+
+/** Positions along the lines through some points, about one point apart. */
+export function traceOf(points: readonly ChartPoint[], at: (value: Value) => Position): Position[] {
+  return joins(points).flatMap(([from, to]) => {
+    const [[x, y], [endX, endY]] = [at(from), at(to)]
+    // A line may end far outside its panel.
+    const length = Math.min(1000, Math.ceil(distance([x, y], [endX, endY])))
+    return Array.from({ length }, (_, i): Position => [x + ((endX - x) * i) / length, y + ((endY - y) * i) / length])
+  })
+}
+
+export function distance([x, y]: Position, [otherX, otherY]: Position): number {
+  return Math.sqrt((x - otherX) * (x - otherX) + (y - otherY) * (y - otherY))
+}
+
+/** Things by their positions, in a grid, so that those near a position are found quickly. */
+export class Nearby<T> {
+  readonly #reach: number
+  readonly #cells = new Map<number, (readonly [Position, T])[]>()
+
+  /** @param reach Up to which distance things are near, in points. */
+  constructor(reach: number) {
+    this.#reach = reach
+  }
+
+  add(position: Position, thing: T): void {
+    const cell = this.#cellOf(position)
+    if (!this.#cells.has(cell)) this.#cells.set(cell, [])
+    this.#cells.get(cell)!.push([position, thing])
+  }
+
+  near(position: Position): T[] {
+    const cell = this.#cellOf(position)
+    const around = [-1, 0, 1].flatMap((row) => [-1, 0, 1].flatMap((i) => this.#cells.get(cell + 1e4 * row + i) ?? []))
+    return around.filter(([other]) => distance(position, other) < this.#reach).map(([, thing]) => thing)
+  }
+
+  #cellOf([x, y]: Position): number {
+    return 1e4 * Math.floor(y / this.#reach) + Math.floor(x / this.#reach)
+  }
+}

@@ -1,0 +1,140 @@
+/** What a legend says of a chart: an entry for each thing that is in view, with a key that looks like it. */
+import { asDrawn } from './as-drawn.ts'
+import type { ChartData } from './chart-data.ts'
+import type { ChartSpec } from './chart-spec.ts'
+import { hasDirectLabels } from './direct-labels.ts'
+import { doubtLook, doubtMarks, doubtMarksIn } from './doubt-marks.ts'
+import { Frame } from './in-view.ts'
+import { seriesInView, theoryIn } from './layers.ts'
+import { type Look, lookOf } from './paper-look.ts'
+import type { Drawn, Spec } from './spec.ts'
+import {
+  fillColor,
+  ink,
+  markerLook,
+  measuredLook,
+  measuredStyle,
+  seriesStyle,
+  seriesWidth,
+  styleNumbers,
+  theoryLook,
+} from './theme.ts'
+
+/** The sample before a label, as properties of Vega marks. */
+export interface Key {
+  readonly line?: Spec
+  /** By how much the line is shorter at each end, in points. */
+  readonly inset?: number
+  readonly symbol?: Spec
+  readonly box?: Spec
+  /** A letter of a heat map. */
+  readonly sign?: string
+}
+
+export interface Entry {
+  readonly kind: 'series' | 'theory' | 'measured' | 'mark'
+  readonly label: string
+  readonly keys: readonly Key[]
+  /** What the keys are called where they cannot be drawn. */
+  readonly words?: string
+}
+
+const arrow = (labelSize: number): Key => ({
+  symbol: {
+    shape: 'M0,1L0,-.2M-.5,-.1L0,-1L.5,-.1Z',
+    size: labelSize * labelSize,
+    fill: ink,
+    stroke: ink,
+    strokeWidth: 0.7,
+  },
+})
+
+/** The entries of a chart. That of a series without a name has an empty label. */
+export function entriesOf(declared: Drawn, look: Look): Entry[] {
+  const [chart, data] = asDrawn(declared.chart, declared.data)
+  const isMap = chart.kind === 'heatmap'
+  const { hasLines, hasLevels } = theoryIn(declared.chart, declared.data)
+  const theory: Key[] = [
+    ...(hasLines ? [{ line: { stroke: ink, ...theoryLook } }] : []),
+    ...(hasLevels ? [{ line: { stroke: ink, strokeWidth: 0.8 }, inset: 3 }] : []),
+  ]
+  const marks = doubtMarksIn(declared.chart, declared.data).map((mark): Entry => {
+    const { label, sign } = doubtMarks[mark]
+    const key = isMap ? { sign } : { symbol: doubtLook(chart, mark, look.labelSize) }
+    return { kind: 'mark', label, keys: [key], words: !isMap && mark === 'lower bound' ? '^' : sign }
+  })
+  const hasArrows = isMap
+    ? data.panels.some(({ cells }) => cells.some(({ z }) => z === Infinity))
+    : seriesInView({ chart, data }).some(({ parts }) => parts.has('arrow'))
+  const all: Entry[] = [
+    ...seriesEntries({ chart, data }, look),
+    { kind: 'theory', label: 'theory', keys: theory, words: hasLines ? 'Dotted lines' : 'Short lines' },
+    ...measuredEntries({ chart, data }, look),
+    ...marks,
+    {
+      kind: 'mark',
+      label: 'unbounded',
+      keys: hasArrows ? [isMap ? { sign: '↑' } : arrow(look.labelSize)] : [],
+      words: '↑',
+    },
+  ]
+  return all.filter(({ keys }) => keys.length > 0)
+}
+
+function seriesEntries(drawn: Drawn, { theme, labelSize }: Look): Entry[] {
+  const { chart, data } = drawn
+  const [panel] = data.panels
+  const frame = hasDirectLabels(chart, data) ? new Frame(drawn, panel!) : undefined
+  // A line with a point in view has its name at its end.
+  const labelled = panel?.points.filter((point) => frame?.has(point)) ?? []
+  return seriesInView(drawn).flatMap(({ series, index, parts }): Entry | [] => {
+    if (labelled.some((point) => point.series === series)) return []
+    const style = seriesStyle(data, index, theme)
+    const key: Key = {
+      ...(parts.has('fill') && {
+        box: { fill: fillColor(styleNumbers(data, index)[0], theme), stroke: ink, strokeWidth: 0.4 },
+      }),
+      ...(parts.has('line') && { line: { stroke: style.color, strokeWidth: seriesWidth, strokeDash: style.dash } }),
+      ...(parts.has('marker') && { symbol: { shape: style.shape, ...markerLook(style, labelSize) } }),
+    }
+    const rest = parts.has('interval') ? { box: { fill: style.color, opacity: 0.2 } } : arrow(labelSize)
+    return { kind: 'series', label: series, keys: [Object.keys(key).length > 0 ? key : rest] }
+  })
+}
+
+/** One entry for each label of measurements and published curves; without a key if nothing of it is in view. */
+function measuredEntries(drawn: Drawn, { labelSize }: Look): Entry[] {
+  const { panels, measured } = drawn.data
+  return (measured?.labels ?? []).map((label, index) => {
+    const seen = panels.map(
+      (panel) => [new Frame(drawn, panel), (panel.measured ?? []).filter((one) => one.label === label)] as const,
+    )
+    const hasLine = seen.some(([frame, marks]) => frame.hasLine(marks.filter(({ alone }) => !alone)))
+    const hasMark = seen.some(([frame, marks]) => marks.some((mark) => frame.has(mark)))
+    const key = {
+      ...(hasLine && { line: { stroke: ink, strokeWidth: 0.5 } }),
+      ...(hasMark && { symbol: { fill: ink, ...measuredLook(index, labelSize) } }),
+    }
+    return { kind: 'measured', label, keys: hasLine || hasMark ? [key] : [], words: measuredStyle(index).plural }
+  })
+}
+
+/** Lines of text for the entries that the legend of the chart library lacks: all but the series. */
+export function keyInWords(drawn: Drawn, look: Look): string[] {
+  const entries = drawn.chart.labels === 'none' ? [] : entriesOf(drawn, look)
+  return entries.flatMap(({ words, label }) =>
+    words === undefined ? [] : `${words}${words.length > 1 ? ':' : ''} ${label}`,
+  )
+}
+
+/** A warning of the series, measurements and published curves of which nothing is in view. */
+export function legendWarnings(declared: ChartSpec, values: ChartData): string[] {
+  const [chart, data] = asDrawn(declared, values)
+  const seen = seriesInView({ chart, data }).map(({ series }) => series)
+  const unseen = [
+    ...data.series.filter((series) => series !== '' && !seen.includes(series)),
+    ...measuredEntries({ chart, data }, lookOf(chart)).flatMap(({ label, keys }) => (keys.length === 0 ? label : [])),
+  ]
+  const names = unseen.map((name) => `"${name}"`).join(', ')
+  return names === '' ? [] : [`the legend leaves out ${names}, of which no value lies within the axes.`]
+}
