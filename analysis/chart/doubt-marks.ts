@@ -9,7 +9,7 @@ import { asDrawn } from './as-drawn.ts'
 import type { ChartData, ChartPanel, ChartPoint, ChartRow, DoubtMark, Doubts } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
 import { isDistribution } from './check-chart.ts'
-import { dodge, Frame, Nearby, type Position, positionsIn, traceOf } from './in-view.ts'
+import { distance, dodge, Frame, Nearby, type Position, positionsIn, traceOf } from './in-view.ts'
 import { ofSeries, spreadAlong } from './markers.ts'
 import type { Offset } from './measured-layers.ts'
 import type { AxisRange } from './scales.ts'
@@ -117,8 +117,8 @@ export function doubtLook(chart: ChartSpec, mark: MarkKind, labelSize: number, s
   return { shape: doubtMarks[mark].shape, size: 4 * radius * radius, fill: 'transparent', strokeCap: 'round', ...line }
 }
 
-/** What it costs a mark to move one place on, to cover a line or a point, to be as near another point, or to leave its panel. */
-const costs = { step: 0.1, line: 1, rival: 3, outside: 30, point: 100 }
+/** What it costs a mark to cover a line, to be near another series, to move a step, and to cover a point or a text. */
+const costs = { line: 1, rival: 3, step: 8, point: 100, text: 1000 }
 
 /** Where a mark may stand, in steps to the right of its point and below it, the preferred place first. */
 const aroundPoint = [-1, 1, 0, -2]
@@ -173,20 +173,22 @@ function placeMarks(figure: Figure, panel: ChartPanel, range: AxisRange): Placed
   if (marked.length === 0) return []
   const [radius, marker] = [radiusOf(chart, grid.look.labelSize), markerRadius(grid.look.labelSize)]
   const step = radius + marker + 1.3
-  const obstacles = [
-    [
-      new Nearby<number>(step - 0.4),
-      [...(hasBars(chart) ? [] : anchors), ...(panel.measured ?? [])].map(at),
-      costs.point,
-    ],
-    [new Nearby<number>(1.4 * step), hasBars(chart) ? [] : anchors.map(at), costs.rival],
-    [new Nearby<number>(radius + 0.8), linesIn(figure, panel).flatMap((line) => traceOf(line, at)), costs.line],
-  ] as const
-  for (const [nearby, positions, cost] of obstacles) for (const position of positions) nearby.add(position, cost)
-  const costAt = ([x, y]: Position): number =>
-    obstacles
-      .flatMap(([nearby]) => nearby.near([x, y]))
-      .reduce((sum, cost) => sum + cost, x < radius || x > grid.width || y > grid.height - radius ? costs.outside : 0)
+  const [points, lines] = [new Nearby<number>(step - 0.4), new Nearby<number>(radius + 0.8)]
+  const rivals = new Nearby<ChartPoint>(1.4 * step)
+  for (const point of [...(hasBars(chart) ? [] : anchors), ...(panel.measured ?? [])]) {
+    points.add(at(point), costs.point)
+    rivals.add(at(point), point)
+  }
+  for (const position of linesIn(figure, panel).flatMap((line) => traceOf(line, at))) lines.add(position, costs.line)
+  const costAt = ([x, y]: Position, own: ChartPoint): number => {
+    // The labels of the axes and the title of the panel stand there.
+    const isOnText = x < 0 || y > grid.height - radius || (panel.title !== undefined && y < radius - 3)
+    const isUnclear = rivals
+      .near([x, y])
+      .some((other) => other.series !== own.series && distance(at(other), at(own)) > marker)
+    const covered = [...points.near([x, y]), ...lines.near([x, y])].reduce((sum, cost) => sum + cost, 0)
+    return covered + (isOnText ? costs.text : 0) + (isUnclear ? costs.rival : 0)
+  }
   const placesOf = (point: ChartPoint): Position[] => {
     const [x, y] = at(point)
     // Above a segment of a stack stands the next one, so its marks stand beside it.
@@ -196,7 +198,7 @@ function placeMarks(figure: Figure, panel: ChartPanel, range: AxisRange): Placed
     const top = Math.max(0, at({ ...point, y: point.high })[1])
     if (hasBars(chart)) return [0.7, 1.8, 2.9].map((k) => [x, top - k * step])
     return aroundPoint.map(([right, down]) => {
-      const length = right !== 0 && down !== 0 ? 0.8 * step : step
+      const length = right !== 0 && down !== 0 ? Math.SQRT1_2 * step : step
       return [x + right * length, y + down * length]
     })
   }
@@ -209,11 +211,14 @@ function placeMarks(figure: Figure, panel: ChartPanel, range: AxisRange): Placed
         same.isShared ||= same.point.series !== point.series
         return []
       }
-      const places = placesOf(point)
-      const totals = places.map((position, i) => costAt(position) + i * costs.step)
+      // A caret points up from its value.
+      const places = placesOf(point).filter((place) => mark !== 'lower bound' || hasBars(chart) || place[1] <= y)
+      const totals = places.map(
+        (position, i) => costAt(position, point) + (distance(position, [x, y]) / step) * costs.step + i / 100,
+      )
       const best = places[totals.indexOf(smallest(totals))]!
       const placed = { mark, point, dx: best[0] - x, dy: best[1] - y, isShared: false }
-      obstacles[0][0].add(best, costs.point)
+      points.add(best, costs.point)
       byPoint.add([x, y], placed)
       return placed
     }),

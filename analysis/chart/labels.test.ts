@@ -55,7 +55,7 @@ it('writes millions with a prefix, at even distances', async () => {
   expect(prefixedTexts(['1024', '1048576'])).toEqual(['1024', '1048576'])
 })
 
-it('draws a published curve below the simulated one', async () => {
+it('draws the line of a published curve below the simulated one, and its crosses above', async () => {
   const { svg } = await drawn({
     labels: 'none',
     published: [
@@ -68,5 +68,5 @@ it('draws a published curve below the simulated one', async () => {
       },
     ],
   })
-  expect(svg).toMatch(/stroke-width="0.25".*stroke-width="1.3"/s)
+  expect(svg).toMatch(/stroke-width="0.5".*stroke-width="1.3".*stroke-width="0.25"/s)
 })

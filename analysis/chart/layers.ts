@@ -94,26 +94,30 @@ export function seriesEncoding(figure: Figure): Spec {
   }
 }
 
-/** The legend of the library belongs to the colours, unless markers are open: only a legend of shapes can show that. */
+/** The library merges the legends of all channels. That of the colours says what it lists. */
 function libraryLegend(figure: Figure, channel: 'color' | 'shape' | 'dash'): Spec {
   const { chart, data, grid } = figure
   const isShown =
     grid.forScreen === true && data.series.length > 1 && !hasDirectLabels(chart, data) && chart.labels !== 'none'
-  const isBare = bareLines.includes(chart.kind)
-  const open =
-    isBare || isFilled(chart, data) ? [] : data.series.filter((_, i) => seriesStyle(data, i, grid.look.theme).hollow)
-  if (!isShown || (open.length > 0 && channel === 'color')) return { legend: null }
-  if (channel !== (open.length > 0 ? 'shape' : 'color')) return { legend: { title: data.seriesTitle || null } }
-  const color = "scale('color', datum.value)"
-  const symbols = {
-    ...(isBare && { symbolType: 'stroke', symbolSize: 300 }),
-    ...(open.length > 0 && {
-      symbolStrokeColor: { expr: color },
-      symbolFillColor: { expr: `indexof(${JSON.stringify(open)}, datum.value) < 0 ? ${color} : 'white'` },
-    }),
-  }
+  const title = data.seriesTitle === '' ? null : data.seriesTitle
+  if (!isShown || channel !== 'color') return { legend: isShown ? { title } : null }
+  const isLine = bareLines.includes(chart.kind) && !isFilled(chart, data)
   const values = seriesInView(figure).map(({ series }) => series)
-  return { legend: { title: data.seriesTitle || null, orient: 'top', columns: 4, values, ...symbols } }
+  return {
+    legend: { title, orient: 'top', columns: 4, values, ...(isLine && { symbolType: 'stroke', symbolSize: 300 }) },
+  }
+}
+
+/** An empty layer that tells the legend of the library which markers are open. */
+function openMarkers(figure: Figure): Spec[] {
+  const { chart, data, grid } = figure
+  const open = data.series.filter((_, i) => seriesStyle(data, i, grid.look.theme).hollow)
+  const { legend, ...color } = seriesEncoding(figure)['color'] as Spec
+  if (legend === null || open.length === 0 || bareLines.includes(chart.kind)) return []
+  const own = "scale('color', datum.value)"
+  const fill = `indexof(${JSON.stringify(open)}, datum.value) < 0 ? ${own} : 'white'`
+  const encoding = { symbols: { fill: { value: { expr: fill } }, stroke: { value: { expr: own } } } }
+  return [layer('point', { filled: true }, [], { color: { ...color, legend: { ...(legend as Spec), encoding } } })]
 }
 
 function channelOf(figure: Figure, which: 'shape' | 'dash'): Spec {
@@ -142,7 +146,7 @@ function dashOf(figure: Figure, index: number): { mark: Spec; encoding: Spec } {
  * @param range Of the y axis; intervals are clipped to it.
  */
 export function layers(figure: Figure, panel: ChartPanel, range: AxisRange): Spec[] {
-  const { chart, data, grid } = figure
+  const { chart, data } = figure
   if (chart.kind === 'heatmap') return heatLayers(figure, panel)
   const points = clipped(chart, panel.points, range)
   const offset: Offset = (index) =>
@@ -173,7 +177,13 @@ export function layers(figure: Figure, panel: ChartPanel, range: AxisRange): Spe
   // Kind by kind, so that no band covers the line of another series.
   const ofKind = (kind: string): Spec[] => parts.filter((entry) => entry.kind === kind).map(({ spec }) => spec)
   const drawn = [...ofKind('area'), ...measured.below, ...['faint', 'rule', 'line', 'theory', 'point'].flatMap(ofKind)]
-  return [...drawn, ...above, ...arrowLayers(figure, panel, offset), ...directLabelLayers(figure, panel, range)]
+  return [
+    ...openMarkers(figure),
+    ...drawn,
+    ...above,
+    ...arrowLayers(figure, panel, offset),
+    ...directLabelLayers(figure, panel, range),
+  ]
 }
 
 interface SeriesLayer {
@@ -228,7 +238,7 @@ function seriesLayers(figure: Figure, points: readonly ChartPoint[], index: numb
 /** The closed form of a series: a dotted line, and a short level one where it has no neighbours. */
 function theoryLayers(figure: Figure, panel: ChartPanel, index: number, range: AxisRange): SeriesLayer[] {
   const { chart, data, grid } = figure
-  const { theme, labelSize } = grid.look
+  const { theme } = grid.look
   const theory = ofSeries(panel.theory, data.series[index]!)
   const inLine = theory.filter((point) => isInLine(chart, data, point))
   const style = seriesStyle(data, index, theme)
@@ -238,13 +248,6 @@ function theoryLayers(figure: Figure, panel: ChartPanel, index: number, range: A
   const between = { ...theoryLook, strokeWidth: 0.7, strokeDashOffset: 1 }
   const level = { thickness: 0.8, size: 10, orient: 'horizontal', opacity: 1, xOffset: dodge(data, index) }
   const isBlack = theme === 'print' || style.color === '#000000'
-  const small = {
-    shape: style.shape,
-    filled: !style.hollow,
-    size: 0.1 * labelSize * labelSize,
-    strokeWidth: 0.5,
-    opacity: 1,
-  }
   const all = [
     layer('line', between, isBlack ? inLine : [], { ...curve, color: { value: 'white' } }),
     layer('line', theoryLook, inLine, { ...curve, ...color }),
@@ -254,12 +257,17 @@ function theoryLayers(figure: Figure, panel: ChartPanel, index: number, range: A
       theory.filter((point) => !isInLine(chart, data, point)),
       color,
     ),
-    layer('point', small, data.series.length > 1 ? furthestFromCurve(figure, panel, inLine, range) : [], color),
+    layer(
+      'point',
+      smallSymbol(figure, index),
+      data.series.length > 1 ? furthestFromCurve(figure, panel, inLine, range) : [],
+      color,
+    ),
   ]
   return all.map((spec) => ({ kind: 'theory', spec })).filter(hasValues)
 }
 
-/** Where a closed form leaves its curve most, if it does. A small marker there says whose it is, in black and white too. */
+/** Where a closed form leaves its curve most, if it does. */
 function furthestFromCurve(
   figure: Figure,
   panel: ChartPanel,
@@ -287,7 +295,7 @@ function markerLayers(
   const move = { xOffset: dodge(data, index) }
   // A legend of lines has no shapes.
   const channels = bareLines.includes(chart.kind) ? {} : channelOf(figure, 'shape')
-  const all = [...groupBy(points, inside)].flatMap(([count, same]) => {
+  const all = [...groupBy(points, inside)].flatMap(([count, same]): Spec | Spec[] => {
     // On a screen, points without a marker are what the mouse finds on a line.
     if (count === undefined)
       return grid.forScreen === true ? layer('point', { filled: true, opacity: 0, size: 60, ...move }, same, {}) : []
@@ -310,6 +318,12 @@ function symbol({ data, grid: { look } }: Figure, index: number, inside = 0): Sp
     opacity: 1,
     ...(style.hollow ? { filled: false, fill } : { filled: true, stroke }),
   }
+}
+
+/** A small copy of a marker, which says whose a closed form or an arrow is, in black and white too. */
+function smallSymbol({ data, grid: { look } }: Figure, index: number): Spec {
+  const { shape, hollow } = seriesStyle(data, index, look.theme)
+  return { shape, filled: !hollow, size: 0.1 * look.labelSize * look.labelSize, strokeWidth: 0.5, opacity: 1 }
 }
 
 /** The points that a line goes through: a distribution function and the outline of a histogram go on beyond their data. */
@@ -365,7 +379,7 @@ export function theoryWords(chart: ChartSpec, data: ChartData): string | undefin
   return hasLevels ? 'Short horizontal lines' : undefined
 }
 
-/** An arrow out of the top of the panel wherever a value grows without bound: above its bar, or with its curve's marker. */
+/** An arrow out of the top of the panel wherever a value grows without bound. */
 function arrowLayers(figure: Figure, panel: ChartPanel, offset: Offset): Spec[] {
   const { chart, data } = figure
   return data.series.flatMap((series, index) => {
@@ -380,7 +394,9 @@ function arrowLayers(figure: Figure, panel: ChartPanel, offset: Offset): Spec[] 
     return [
       layer('rule', { strokeWidth: 1, ...move }, mine, { ...at(14), y2: { value: 4 } }),
       layer('point', { shape: 'triangle-up', filled: true, opacity: 1, size: 22, ...move }, mine, at(3)),
-      ...(isBar || data.series.length < 2 ? [] : [layer('point', { ...symbol(figure, index), ...move }, mine, at(14))]),
+      ...(isBar || data.series.length < 2
+        ? []
+        : [layer('point', { ...smallSymbol(figure, index), ...move }, mine.slice(0, 1), at(15))]),
     ]
   })
 }

@@ -21,6 +21,6 @@ it('draws a closed form without neighbours as a level line, and says so', async 
   const { load } = closedForms[0]!.factors
   const atOne = closedForms.filter(({ factors }) => factors['load'] === load)
   expect(await drawn(atOne)).toEqual(['Short horizontal lines show the closed-form result', 'in the legend'])
-  expect(await drawn(closedForms)).toEqual(['Thin dashed lines show the closed-form result', 'in the legend'])
+  expect(await drawn(closedForms)).toEqual(['Dotted lines show the closed-form result', 'in the legend'])
   expect(await drawn([])).toEqual(['', ''])
 })

@@ -190,7 +190,7 @@ describe('the caption', () => {
   it('takes no censored share for a lower bound', () => {
     const flagged = rows([1, 2, 3, 4]).map((row) => ({ ...row, unit: '1', flags: ['CENSORED=3'] }))
     expect(chartCaption(sampleStudy, byServers, readChart(sampleStudy, byServers, flagged))).toMatch(
-      /root\. A ring marks an uncertain value\. CENSORED, 4 of 4 values: without the requests still in progress/,
+      /root\. A question mark marks an uncertain value\. CENSORED, 4 of 4 values: without the requests still in progress/,
     )
   })
 
@@ -209,7 +209,7 @@ describe('the caption', () => {
       'uncertain',
     ])
     expect(chartCaption(sampleStudy, byServers, data)).toMatch(
-      /A ring marks an uncertain value\. MORE-THAN, 1 of 4 values: more than 240 s, .* SHORT, 1 of 4 .* AT-LEAST, 2 of 4 /,
+      /A question mark marks an uncertain value\. MORE-THAN, 1 of 4 values: more than 240 s, .* SHORT, 1 of 4 .* AT-LEAST, 2 of 4 /,
     )
   })
 

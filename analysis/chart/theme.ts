@@ -142,7 +142,7 @@ export function fillColor(index: number, theme: ChartTheme): string {
   const color = range[index % range.length] ?? ink
   // The second seven have other patterns, on a shade of their own.
   const isSecond = Math.floor(index / range.length) % 2 === 1
-  return isSecond ? mixed([color, '#000000'], theme === 'print' ? 0.03 : 0.3) : color
+  return isSecond ? mixed([color, '#333333'], theme === 'print' ? 0.03 : 0.35) : color
 }
 
 /** Colours of a heat map from its lowest to its highest value, growing darker so that they stay in order without colour. */
