@@ -16,6 +16,7 @@ import { measuredLayers, type Offset } from './measured-layers.ts'
 import {
   fillColor,
   ink,
+  isNearBlack,
   markerLook,
   markerRadius,
   mixed,
@@ -114,9 +115,8 @@ function openMarkers(figure: Figure): Spec[] {
   const open = data.series.filter((_, i) => seriesStyle(data, i, grid.look.theme).hollow)
   const { legend, ...color } = seriesEncoding(figure)['color'] as Spec
   if (legend === null || open.length === 0 || bareLines.includes(chart.kind)) return []
-  const own = "scale('color', datum.value)"
-  const fill = `indexof(${JSON.stringify(open)}, datum.value) < 0 ? ${own} : 'white'`
-  const encoding = { symbols: { fill: { value: { expr: fill } }, stroke: { value: { expr: own } } } }
+  const fillOpacity = { value: { expr: `indexof(${JSON.stringify(open)}, datum.value) < 0 ? 1 : 0` } }
+  const encoding = { symbols: { fillOpacity, stroke: { value: { expr: "scale('color', datum.value)" } } } }
   return [layer('point', { filled: true }, [], { color: { ...color, legend: { ...(legend as Spec), encoding } } })]
 }
 
@@ -154,7 +154,8 @@ export function layers(figure: Figure, panel: ChartPanel, range: AxisRange): Spe
       ? { mark: {}, encoding: chart.stack === true ? {} : sideBySide(data) }
       : { mark: { xOffset: dodge(data, index) }, encoding: {} }
   const measured = measuredLayers(figure, clipped(chart, panel.measured ?? [], range), offset)
-  const above = [...measured.above, ...doubtLayers(figure, { ...panel, points }, range, offset)]
+  const doubts = doubtLayers(figure, { ...panel, points }, range, offset)
+  const above = [...doubts, ...measured.above]
   if (chart.kind === 'bar') {
     const bars = barLayers(panel, points.filter(isWide), offset(0).encoding)
     return [...bars, ...beyondLayers(figure, panel, range), ...above, ...arrowLayers(figure, panel, offset)]
@@ -176,14 +177,10 @@ export function layers(figure: Figure, panel: ChartPanel, range: AxisRange): Spe
   })
   // Kind by kind, so that no band covers the line of another series.
   const ofKind = (kind: string): Spec[] => parts.filter((entry) => entry.kind === kind).map(({ spec }) => spec)
-  const drawn = [...ofKind('area'), ...measured.below, ...['faint', 'rule', 'line', 'theory', 'point'].flatMap(ofKind)]
-  return [
-    ...openMarkers(figure),
-    ...drawn,
-    ...above,
-    ...arrowLayers(figure, panel, offset),
-    ...directLabelLayers(figure, panel, range),
-  ]
+  const lines = [...ofKind('area'), ...measured.below, ...['faint', 'rule', 'line', 'theory'].flatMap(ofKind)]
+  // A mark of doubt that finds no free place lies below the markers.
+  const marks = [...doubts, ...ofKind('point'), ...measured.above, ...arrowLayers(figure, panel, offset)]
+  return [...openMarkers(figure), ...lines, ...marks, ...directLabelLayers(figure, panel, range)]
 }
 
 interface SeriesLayer {
@@ -241,13 +238,12 @@ function theoryLayers(figure: Figure, panel: ChartPanel, index: number, range: A
   const { theme } = grid.look
   const theory = ofSeries(panel.theory, data.series[index]!)
   const inLine = theory.filter((point) => isInLine(chart, data, point))
-  const style = seriesStyle(data, index, theme)
   const color = { color: { value: theoryColor(data, index, theme) } }
   const curve = { detail: [{ field: 'segment' }, { field: 'series' }], order: null }
   // On a black line only white dots show. They stand between the dark ones.
   const between = { ...theoryLook, strokeWidth: 0.7, strokeDashOffset: 1 }
   const level = { thickness: 0.8, size: 10, orient: 'horizontal', opacity: 1, xOffset: dodge(data, index) }
-  const isBlack = theme === 'print' || style.color === '#000000'
+  const isBlack = isNearBlack(seriesStyle(data, index, theme).color)
   const all = [
     layer('line', between, isBlack ? inLine : [], { ...curve, color: { value: 'white' } }),
     layer('line', theoryLook, inLine, { ...curve, ...color }),
@@ -323,7 +319,7 @@ function symbol({ data, grid: { look } }: Figure, index: number, inside = 0): Sp
 /** A small copy of a marker, which says whose a closed form or an arrow is, in black and white too. */
 function smallSymbol({ data, grid: { look } }: Figure, index: number): Spec {
   const { shape, hollow } = seriesStyle(data, index, look.theme)
-  return { shape, filled: !hollow, size: 0.1 * look.labelSize * look.labelSize, strokeWidth: 0.5, opacity: 1 }
+  return { shape, filled: !hollow, size: 0.15 * look.labelSize * look.labelSize, strokeWidth: 0.5, opacity: 1 }
 }
 
 /** The points that a line goes through: a distribution function and the outline of a histogram go on beyond their data. */

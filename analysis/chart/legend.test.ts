@@ -1,3 +1,5 @@
+import { parse, View } from 'vega'
+import { compile } from 'vega-lite'
 import { describe, expect, it } from 'vitest'
 import type { RunRow } from '../csv/run-row.ts'
 import { summarise, type SummaryRow } from '../summary.ts'
@@ -8,7 +10,7 @@ import { markSentences } from './doubt-marks.ts'
 import { drawChart, drawFigure } from './draw-chart.ts'
 import { entriesOf } from './legend-entries.ts'
 import { chartThemes, lookOf } from './paper-look.ts'
-import { panelsSpec } from './panel-spec.ts'
+import { panelsSpec, screenSpec } from './panel-spec.ts'
 import { readChart } from './read-chart.ts'
 import type { Drawn } from './spec.ts'
 
@@ -34,6 +36,7 @@ function layersOf({ chart, data }: Drawn): Layer[] {
   const spec = panelsSpec(chart, data, { width: 200, height: 100, columns: 1, look: lookOf(chart) })
   return (spec['concat'] as { layer: Layer[] }[])[0]!.layer
 }
+const doubtLayer = (drawn: Drawn): Layer => layersOf(drawn).find(({ data }) => data.values[0]?.dy !== undefined)!
 const markers = (drawn: Drawn): { series: string; x: number; size: number }[] =>
   layersOf(drawn).flatMap(({ mark: { type, size }, data }) =>
     type === 'point' ? data.values.map(({ series, x }) => ({ series, x, size })) : [],
@@ -124,11 +127,11 @@ describe('marks of doubt', () => {
   it('keep clear of their point, and of a published cross just above it', () => {
     // The axis has 10 points for each second, so the cross stands where the mark would.
     const published = [{ label: 'Paper', points: [[2, 4.6] as const] }]
-    const all = layersOf(read(flagged('SHORT'), { published, yLimits: [0, 10] }))
-    const { dx = 0, dy = 0 } = all.at(-1)!.data.values[0]!
+    const drawn = read(flagged('SHORT'), { published, yLimits: [0, 10] })
+    const { dx = 0, dy = 0 } = doubtLayer(drawn).data.values[0]!
     expect(Math.hypot(dx, dy)).toBeGreaterThan(5)
     expect(Math.hypot(dx, dy + 6)).toBeGreaterThan(5)
-    expect(all.at(-2)!.data.values).toMatchObject([{ label: 'Paper' }])
+    expect(layersOf(drawn).at(-1)!.data.values).toMatchObject([{ label: 'Paper' }])
   })
 
   it.each([
@@ -153,12 +156,12 @@ describe('marks of doubt', () => {
       flags: row.point === 's1l0.9' ? ['UNANSWERED=0.2'] : [],
     }))
     const data = readChart(galleryStudy, chart, rows, { runs: () => runs as RunRow[] })
-    expect(layersOf({ chart, data }).at(-1)!.data.values).toMatchObject([{ series: '1', dy: expect.any(Number) }])
+    expect(doubtLayer({ chart, data }).data.values).toMatchObject([{ series: '1', dy: expect.any(Number) }])
     expect(markSentences(chart, data)).toEqual(['A dagger marks over 1 % failed or wrong answers.'])
   })
 
   it('are smaller when quiet, and absent with none, while the caption keeps the doubt', async () => {
-    const size = (doubts: ChartSpec['doubts']): number => layersOf(read(flagged('SHORT'), { doubts })).at(-1)!.mark.size
+    const size = (doubts: ChartSpec['doubts']): number => doubtLayer(read(flagged('SHORT'), { doubts })).mark.size
     expect(size('quiet')).toBeLessThan(size('marks') / 2)
     for (const keys of [{}, map]) {
       const [plain, none] = [await draw(flagged(), keys), await draw(flagged('SHORT'), { ...keys, doubts: 'none' })]
@@ -193,6 +196,15 @@ describe('a legend', () => {
       ['line', 'symbol'],
       ['line'],
     ])
+  })
+
+  it('of the interactive chart lists the series in view, shows which markers are open, and explains the marks', async () => {
+    const curves = sampleCurves([2, 2, 2], (a, b) => ({ estimate: a + b < 4 ? a + 2 * b : NaN, flags: ['SHORT'] }))
+    const { chart, data } = read(curves, { by: ['a', 'b'] })
+    const { spec } = compile(screenSpec(chart, data, '', lookOf(chart)) as unknown as Parameters<typeof compile>[0])
+    const svg = await new View(parse(spec), { renderer: 'none' }).toSVG()
+    expect(textsOf(svg).filter((text) => /,|\?/.test(text))).toEqual(['1, 1', '1, 2', '2, 1', 'a, b', '? uncertain'])
+    expect(svg.match(/role-legend-symbol[^>]*><path[^>]*fill-opacity="0"/g)).toHaveLength(1)
   })
 
   it('names the arrows', () => {

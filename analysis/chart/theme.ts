@@ -167,6 +167,9 @@ export function mixed(colors: readonly string[], share: number): string {
   return `#${[0, 1, 2].map((at) => mix(at).toString(16).padStart(2, '0')).join('')}`
 }
 
+/** Whether black does not show on a colour. */
+export const isNearBlack = (color: string): boolean => [1, 3, 5].every((at) => Number.parseInt(color.slice(at, at + 2), 16) < 80)
+
 /** Whether white letters are easier to read on a colour than black ones. */
 export function isDark(color: string): boolean {
   const [red = 0, green = 0, blue = 0] = [1, 3, 5].map((at) => Number.parseInt(color.slice(at, at + 2), 16))
