@@ -291,21 +291,18 @@ function markerLayers(
   const move = { xOffset: dodge(data, index) }
   // A legend of lines has no shapes.
   const channels = bareLines.includes(chart.kind) ? {} : channelOf(figure, 'shape')
-  const all = [...groupBy(points, inside)].flatMap(([count, same]): Spec | Spec[] => {
+  const all = [...groupBy(points, inside)].flatMap(([count, same]): Spec[] => {
+    if (count !== undefined) return [layer('point', { ...symbol(figure, index, count), ...move }, same, channels)]
     // On a screen, points without a marker are what the mouse finds on a line.
-    if (count === undefined)
-      return grid.forScreen === true ? layer('point', { filled: true, opacity: 0, size: 60, ...move }, same, {}) : []
-    return layer('point', { ...symbol(figure, index, count), ...move }, same, channels)
+    return grid.forScreen === true ? [layer('point', { filled: true, opacity: 0, size: 60, ...move }, same, {})] : []
   })
   // A panel needs a layer to have axes, even when it has no points.
-  return (all.length > 0 ? all : [layer('point', { filled: true, opacity: 0 }, [], {})]).map((spec) => ({
-    kind: 'point',
-    spec,
-  }))
+  if (all.length === 0) all.push(layer('point', { filled: true, opacity: 0 }, [], {}))
+  return all.map((spec) => ({ kind: 'point', spec }))
 }
 
 /** The marker of a series, but for what the colour channel paints. */
-function symbol({ data, grid: { look } }: Figure, index: number, inside = 0): Spec {
+function symbol({ data, grid: { look } }: Figure, index: number, inside: number): Spec {
   const style = seriesStyle(data, index, look.theme)
   const { fill, stroke, ...rest } = markerLook(style, look.labelSize, inside)
   return {

@@ -14,6 +14,7 @@ import {
   markerLook,
   measuredLook,
   measuredStyle,
+  mostMeasuredLabels,
   seriesStyle,
   seriesWidth,
   styleNumbers,
@@ -127,7 +128,7 @@ export function keyInWords(drawn: Drawn, look: Look): string[] {
   )
 }
 
-/** A warning of the series, measurements and published curves of which nothing is in view. */
+/** Warns of series, measurements and published curves of which nothing is in view, and of too many to tell apart. */
 export function legendWarnings(declared: ChartSpec, values: ChartData): string[] {
   const [chart, data] = asDrawn(declared, values)
   const seen = seriesInView({ chart, data }).map(({ series }) => series)
@@ -136,5 +137,13 @@ export function legendWarnings(declared: ChartSpec, values: ChartData): string[]
     ...measuredEntries({ chart, data }, lookOf(chart)).flatMap(({ label, keys }) => (keys.length === 0 ? label : [])),
   ]
   const names = unseen.map((name) => `"${name}"`).join(', ')
-  return names === '' ? [] : [`the legend leaves out ${names}, of which no value lies within the axes.`]
+  const labels = data.measured?.labels.length ?? 0
+  return [
+    ...(names === '' ? [] : [`the legend leaves out ${names}, of which no value lies within the axes.`]),
+    ...(labels > mostMeasuredLabels
+      ? [
+          `${labels} measured and published curves share ${mostMeasuredLabels} marks; keep at most ${mostMeasuredLabels}.`,
+        ]
+      : []),
+  ]
 }
