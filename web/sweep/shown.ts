@@ -63,6 +63,7 @@ const keyUse: Record<keyof ChartSpec, 'followed' | 'paper' | 'words' | 'ignored'
   annotations: 'paper',
   published: 'paper',
   vegaLite: 'paper',
+  doubts: 'paper',
   xUnit: 'words',
   yUnit: 'words',
   xLabel: 'words',
