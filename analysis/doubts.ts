@@ -1,9 +1,5 @@
 /** The flags that put an estimate in doubt, in the same words for tables, charts and captions. */
 import { smallest, largest } from './extremes.ts'
-import { groupBy } from './group-by.ts'
-import { shareFlag } from './metric-kind.ts'
-import type { StudyDescription } from './record.ts'
-import { metricsAt } from './variants.ts'
 import type { SummaryRow } from './summary.ts'
 import { percent } from './methods/words.ts'
 
@@ -78,6 +74,50 @@ export function doubtSentences(rows: readonly Flagged[], except: readonly Doubt[
   ]
 }
 
+/** The same for a caption, where the name of a flag would mean nothing. The verb has its s after one value. */
+const predicates: Readonly<Record<Doubt, string>> = {
+  MISTAKE: 'come(s) from a model, part or policy that has a mistake',
+  UNSTABLE: 'come(s) from a system without a steady state',
+  OVERLOADED: 'grow(s) without bound under overload',
+  'MORE-THAN': 'give(s) only a lower bound, because a run ended before the system had recovered',
+  CENSORED: 'leave(s) out requests that were still waiting when a run ended',
+  SHORT: 'come(s) from runs too short for the system to settle',
+  FEWTAIL: 'rest(s) on few observations in the tail',
+  'FEW-EVENTS': 'rest(s) on few events',
+  LAW: 'come(s) from runs that break an operational law',
+  BASELINE: 'rest(s) on a baseline that is itself in doubt',
+  'AT-LEAST': 'read(s) 100 % because no run saw an exception',
+  'AT-MOST': 'read(s) 0 because no run saw an event',
+}
+
+const tooLow = 'read(s) too low, because requests were still waiting when a run ended'
+
+/** The doubts among some estimates as the sentences of a caption: `2 of 12 values rest on few events, and 1 reads 0 …`. */
+export function doubtsInWords(rows: readonly Flagged[], except: readonly Doubt[] = []): string[] {
+  const [failed, wrong] = [unansweredOf, wrongOf].map((of) => rows.map(of).filter((share) => share > 0))
+  const counted: (readonly [count: number, predicate: string])[] = [
+    ...doubts
+      .filter((doubt) => !except.includes(doubt))
+      .map((doubt) => {
+        const concerned = rows.filter(({ flags }) => doubtsIn(flags).includes(doubt))
+        const isLow = doubt === 'CENSORED' && concerned.every(isTooLow)
+        return [concerned.length, isLow ? tooLow : predicates[doubt]] as const
+      }),
+    [failed!.length, `leave(s) out failed requests (${upTo(failed!)})`],
+    [wrong!.length, `include(s) wrong answers (${upTo(wrong!)})`],
+  ]
+  const clauses = counted
+    .filter(([count]) => count > 0)
+    .map(([count, predicate], i) => {
+      const subject = i === 0 ? `${count} of ${rows.length} values` : count
+      return `${subject} ${predicate.replace('(s)', count === 1 ? 's' : '')}`
+    })
+  return clauses.length === 0 ? [] : [`${clauses.join('; ')}.`]
+}
+
+/** What a doubt says of one value, as the footnote of a table. */
+export const doubtNote = (doubt: Doubt): string => `This value ${predicates[doubt].replace('(s)', 's')}.`
+
 const upTo = (shares: readonly number[]): string => `${shares.length > 1 ? 'up to ' : ''}${percent(largest(shares), 3)}`
 
 const leastRecovery = (rows: readonly Pick<SummaryRow, 'flags'>[]): number =>
@@ -95,23 +135,3 @@ export const unansweredOf = ({ flags = [] }: Partial<Pick<SummaryRow, 'flags'>>)
 
 /** The share of the requests in a latency that got a wrong answer; 0 if it does not matter. */
 export const wrongOf = ({ flags = [] }: Partial<Pick<SummaryRow, 'flags'>>): number => numberIn(flags, 'WRONG') ?? 0
-
-/**
- * The rows as they are shown. Where a model counts wrong answers among its failures, `summary.csv` has both under
- * `UNANSWERED`. Here the wrong answers get their own flag, `WRONG`, if the rows have their share.
- */
-export function withWrongAnswers<Row extends SummaryRow>(study: StudyDescription, rows: readonly Row[]): Row[] {
-  const atPoint = groupBy(rows, ({ point }) => point)
-  return rows.map((row) => {
-    const failed = wrongOf(row) > 0 ? 0 : unansweredOf(row)
-    const metric = failed === 0 ? undefined : metricsAt(study, row.factors).find(({ name }) => name === row.metric)
-    if (metric?.failure === undefined || metric.wrong === undefined) return row
-    const shareOf = (name: string): number | undefined =>
-      atPoint.get(row.point)!.find((one) => one.metric === name && one.method !== 'theory')?.estimate
-    const wrong = shareOf(metric.wrong) ?? 0
-    const flags = shareFlag('WRONG', wrong, metric)
-    if (flags.length === 0) return row
-    const unanswered = shareFlag('UNANSWERED', (shareOf(metric.failure) ?? failed) - wrong, metric)
-    return { ...row, flags: [...row.flags.filter((flag) => !flag.startsWith('UNANSWERED=')), ...unanswered, ...flags] }
-  })
-}

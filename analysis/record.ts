@@ -337,8 +337,18 @@ export interface StudyDescription {
   readonly doubtedPoints?: Readonly<Record<string, readonly string[]>>
   /** Doc sentence of each factor, by name. */
   readonly factorDocs: Readonly<Record<string, string>>
+  /** What its charts call things. Absent in older results, whose charts have the declared names in words. */
+  readonly wording?: Wording
   /** Present in a study with variants. Models, run lengths and rules are then those of each: see `variants.ts`. */
   readonly variants?: readonly Variant[]
+}
+
+/** The words and units of a study's charts, unless a chart names its own. */
+export interface Wording {
+  /** By factor or metric, such as `Success rate`; one that is absent is its declared name in words. */
+  readonly labels: Readonly<Record<string, string>>
+  /** By factor, the units in which its levels were typed; one that is absent has the unit that suits its values. */
+  readonly units: Readonly<Record<string, readonly string[]>>
 }
 
 /** One of the designs that a study compares. */

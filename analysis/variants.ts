@@ -9,7 +9,7 @@ import { exactValue, plainValue } from './csv/csv-lines.ts'
 import { smallest } from './extremes.ts'
 import { groupBy } from './group-by.ts'
 import { directionOf } from './metric-kind.ts'
-import type { Factor, MetricDescription, PlainValue, RunRecord, StudyDescription, Variant } from './record.ts'
+import type { Factor, MetricDescription, PlainValue, RunRecord, StudyDescription, Variant, Wording } from './record.ts'
 import type { SummaryRow } from './summary.ts'
 
 type Levels = Readonly<Record<string, PlainValue>>
@@ -122,8 +122,24 @@ export function joinedDescription({ charts, figures, claims }: Shared, variants:
       ['variant', 'The design.'],
       ...studies.flatMap((one) => Object.entries(one.factorDocs)),
     ]),
+    ...joinedWording(studies),
     variants,
   }
+}
+
+/** A label or unit holds where all variants that have its factor or metric agree. */
+function joinedWording(studies: readonly StudyDescription[]): Pick<StudyDescription, 'wording'> {
+  if (studies.some(({ wording }) => wording === undefined)) return {}
+  const agreed = <T>(of: (wording: Wording) => Readonly<Record<string, T>>): Record<string, T> => {
+    const given = studies.flatMap(({ factors, metrics, wording }) =>
+      [...factors, ...metrics].map(({ name }) => [name, of(wording!)[name]] as const),
+    )
+    const same = [...groupBy(given, ([name]) => name).values()].filter((all) =>
+      all.every(([, one]) => one !== undefined && String(one) === String(all[0]![1])),
+    )
+    return Object.fromEntries(same.map(([first]) => [first![0], first![1]!]))
+  }
+  return { wording: { labels: agreed(({ labels }) => labels), units: agreed(({ units }) => units) } }
 }
 
 function joinedFactor(all: readonly Factor[], variants: number): Factor {

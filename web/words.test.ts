@@ -5,10 +5,10 @@ import { listModels, loadModel } from '../models/catalogue/registry.ts'
 import type { Model } from '../models/definition.ts'
 import { partKinds, system } from '../models/parts/index.ts'
 import { choiceInWords, isShare, metricLabel, parameterLabel, partLabel, valueInWords } from './words.ts'
-import { metricsOfModels, parametersOfModels } from './words/of-models.ts'
-import { metricsOfParts, parametersOfParts } from './words/of-parts.ts'
+import { metricsOfModels, parametersOfModels } from '../experiments/study/labels/of-models.ts'
+import { metricsOfParts, parametersOfParts } from '../experiments/study/labels/of-parts.ts'
 import { entryOfKind } from './words/labels.ts'
-import { labelsIn } from './words/table.ts'
+import { labelsIn } from '../experiments/study/labels/table.ts'
 import { meantBy, takesShare, typedOf } from './words/values.ts'
 
 const of = (parts: System['parts']): Model => system({ name: 'system/test', title: 'Test', parts })

@@ -7,11 +7,11 @@ import type { Model } from '../models/definition.ts'
 import { perCent, quantity } from './words/amounts.ts'
 import { followersOf, twinsOf } from './words/followers.ts'
 import { type Label, labelOf, listed, withAbout, withSmall } from './words/labels.ts'
-import { nameInWords } from './words/of-names.ts'
+import { nameInWords } from '../experiments/study/labels/of-names.ts'
 import { phraseOf } from './words/values.ts'
 import { declaredName } from '../analysis/levels.ts'
 
-export { choiceInWords } from './words/of-names.ts'
+export { choiceInWords } from '../experiments/study/labels/of-names.ts'
 
 const textOf = ({ words, about }: Label): string => withAbout(words, about)
 

@@ -148,7 +148,7 @@ describe('one replication', () => {
   it('is drawn without an interval, and the caption says why', async () => {
     const runs = galleryRuns().filter(({ replication }) => replication === 0)
     const { text } = await draw(byLoad, runs, { replications: 1 })
-    expect(text).toContain('Markers are means of 1 independent replication; no confidence intervals are drawn.')
+    expect(text).toContain('Estimates from 1 replication. ')
     expect(text).toContain('No interval for 2 of')
   })
 })

@@ -1,96 +1,179 @@
-import type { PlainValue, StudyDescription } from '../record.ts'
-import { doubtSentences } from '../doubts.ts'
-import { intervalWords } from '../estimate.ts'
-import { list, percent, otherWindows } from '../methods/words.ts'
-import type { SummaryRow } from '../summary.ts'
-import { asDrawn } from './as-drawn.ts'
-import type { ChartData, ChartRow } from './chart-data.ts'
-import type { ChartKind, ChartSpec } from './chart-spec.ts'
-import { byFactors, chartSource, hasLogY, isDistribution, yNames } from './check-chart.ts'
-import { doubtMarksIn } from './doubt-marks.ts'
-import { drawsTheoryAsLine, isFilled } from './layers.ts'
-import { cutsOf, isWithin, setLimits } from './limits.ts'
-import { inSentence, observedName, settingText, withCapital } from './text.ts'
-import { smallest } from '../extremes.ts'
-import { groupBy } from '../group-by.ts'
-import { bestOf, looksTooGood } from './frontier.ts'
-import { isAbsent, repeatsOver, variantsIn } from './variants.ts'
-import { prefixedTexts } from './scales.ts'
-import { studyByKey } from './by-key.ts'
-
 /**
- * Caption of a chart: what it shows, then how each number was made, so that the figure can be judged and made again.
+ * Captions to print: what is shown, then the replications and intervals in one sentence, then only what a reader needs
+ * in order not to misread the figure. The model, run length, seed and the methods of the intervals are in `methods/`.
  */
+import type { PlainValue, StudyDescription } from '../record.ts'
+import { doubtsInWords } from '../doubts.ts'
+import { largest, smallest } from '../extremes.ts'
+import { list, percent } from '../methods/words.ts'
+import type { SummaryRow } from '../summary.ts'
+import { behind, inFull } from './amounts.ts'
+import { asDrawn } from './as-drawn.ts'
+import { studyByKey } from './by-key.ts'
+import type { ChartData, ChartRow } from './chart-data.ts'
+import type { ChartSpec } from './chart-spec.ts'
+import { chartSource, hasLogY, isDistribution, isScatter, lockstep, yNames } from './check-chart.ts'
+import { doubtMarksIn } from './doubt-marks.ts'
+import { bestOf, looksTooGood } from './frontier.ts'
+import { drawsTheoryAsLine } from './layers.ts'
+import { cutsOf, isWithin, setLimits } from './limits.ts'
+import { prefixedTexts } from './scales.ts'
+import { levelText } from './study-columns.ts'
+import { settingText, withCapital } from './text.ts'
+import { isAbsent, isMapped, repeatsOver, variantsIn } from './variants.ts'
+import { labelInSentence, observedLabel, own, typedUnits, withSmall } from './wording.ts'
+
+/** The caption of a chart. */
 export function chartCaption(study: StudyDescription, chart: ChartSpec, data: ChartData): string {
+  return chartSentences(study, chart, data).join(' ')
+}
+
+/** The caption of a figure of several charts. What holds for all of them is said once, at the end. */
+export function figureCaption(
+  study: StudyDescription,
+  opening: string,
+  parts: readonly { readonly chart: ChartSpec; readonly data: ChartData }[],
+): string {
+  const all = parts.map(({ chart, data }) => chartSentences(study, chart, data))
+  // A count of values is that of its own panel.
+  const shared = all[0]!.slice(1).filter((one) => !/ of \d+ values/.test(one) && all.every((its) => its.includes(one)))
+  const panels = all.map(
+    (sentences, i) => `(${String.fromCodePoint(97 + i)}) ${sentences.filter((one) => !shared.includes(one)).join(' ')}`,
+  )
+  const [first, ...others] = shared
+  const ofAll = first === undefined ? [] : [`All panels: ${withSmall(first)}`, ...others]
+  return [sentence(opening), ...panels, ...ofAll].join(' ')
+}
+
+function chartSentences(study: StudyDescription, chart: ChartSpec, data: ChartData): string[] {
+  const hasIntervals =
+    chart.band !== 'none' && data.panels.some(({ points }) => points.some(({ low, high }) => low < high))
   return [
     ...subjectSentences(study, chart),
-    replicationSentence(study, chart, data),
-    ...baselineSentence(study, chart, data),
+    ...baselineSentence(study, chart),
+    replicationSentence(study, chart, data, hasIntervals).replace(/\.$/, `${clipping(chart, data)}.`),
+    ...(chart.stack === true && hasIntervals ? ['An error bar is that of its own segment, not of the sum.'] : []),
     ...frontierSentences(study, chart, data),
     ...repeatSentences(study, chart, data.rows),
-    ...cutSentence(chart, data),
-    ...beyondSentence(chart, data),
     ...theorySentence(chart, data),
-    ...(data.measured === undefined ? [] : [data.measured.caption]),
+    ...(data.measured?.caption ? [data.measured.caption] : []),
+    ...beyondSentence(chart, data),
+    ...qualitySentences(data),
   ]
-    .concat(runSentence(study, chart), qualitySentences(data))
-    .join(' ')
 }
 
 /** The sentences of the caption of a table, its title first. */
 export function tableCaption(study: StudyDescription, chart: ChartSpec, rows: readonly ChartRow[]): string[] {
   return [
     ...subjectSentences(study, chart),
-    estimatesSentence(study, chart, rows, 'ranges'),
-    ...ratioSentence(
-      study,
-      chart,
-      rows,
-      rows.some(({ low, high }) => low < high),
-    ),
+    ...baselineSentence(study, chart),
+    estimatesSentence(study, chart, rows),
     ...repeatSentences(study, chart, rows),
-    runSentence(study, chart),
   ]
 }
 
-/** @param own what the map says of its marks */
+/** @param ofMarks what the map says of its marks */
 export function mapCaption(
   study: StudyDescription,
   chart: ChartSpec,
   rows: readonly ChartRow[],
-  own: readonly string[],
+  ofMarks: readonly string[],
 ): string {
   return [
     ...subjectSentences(study, chart),
-    ...own,
-    ...(rows.length === 0 ? [] : [estimatesSentence(study, chart, rows, '')]),
+    ...ofMarks,
+    ...(rows.length === 0 ? [] : [estimatesSentence(study, chart, rows)]),
     ...repeatSentences(study, chart, rows),
-    runSentence(study, chart),
     ...failedSentence(rows),
-    ...doubtSentences(rows),
+    ...doubtsInWords(rows),
   ].join(' ')
 }
 
 function subjectSentences(study: StudyDescription, chart: ChartSpec): string[] {
-  return [
-    sentence(chart.caption ?? chart.title ?? defaultTitle(chart)),
-    ...(study.doubts ?? []),
-    ...whereSentence(study, chart),
-  ]
+  const subject = sentence(chart.caption ?? chart.title ?? withCapital(shown(study, chart)))
+  return [subject, ...whereSentence(study, chart, subject), ...(study.doubts ?? [])]
+}
+
+/** A factor or metric as the chart calls it under `names`, or else by its label. */
+function nameIn(study: StudyDescription, { names }: ChartSpec, name: string): string {
+  const given = own(names, name)
+  return typeof given === 'string' ? given : labelInSentence(study, name)
+}
+
+/** What the axes show. The legend and the titles of the panels say the rest. */
+function shown(study: StudyDescription, chart: ChartSpec): string {
+  const { kind, x, z = '', names } = chart
+  if (kind === 'map') return 'map of the network'
+  const across = nameIn(study, chart, x)
+  const y = list(yNames(chart).map((name) => nameIn(study, chart, name)))
+  if (isDistribution(chart)) {
+    const observed = own(names, x) === undefined ? withSmall(observedLabel(study, x)) : across
+    const what = chartSource(chart) === 'runs.csv' ? `${across} over the runs` : observed
+    return `${kind === 'histogram' ? 'histogram' : kind === 'ecdf' ? 'CDF' : kind.toUpperCase()} of ${what}`
+  }
+  if (kind === 'heatmap') return `${nameIn(study, chart, z)} by ${across} and ${y}`
+  if (kind === 'timeseries') return `${y} over time`
+  return `${y} ${kind === 'line' || kind === 'scatter' ? 'against' : 'by'} ${across}`
+}
+
+function ownLevelName({ names }: ChartSpec, name: string, level: PlainValue): string | undefined {
+  const given = own(names, name)
+  return typeof given === 'object' ? own(given, String(level)) : undefined
+}
+
+/** A level with its unit, as it was typed; `3M/s` for a rate of 3000000. */
+function levelInWords(study: StudyDescription, chart: ChartSpec, name: string, level: PlainValue): string {
+  const factor = studyByKey(study, chart).factors.find((one) => one.name === name) ?? { name, unit: '' }
+  const [typed, other] = typedUnits(study, factor)
+  if (typed !== undefined && other === undefined) return levelText(level, typed) + behind(typed.unit)
+  const text = settingText(level, factor.unit).replace(/^deterministic\((.*)\)$/, (_, value: string) =>
+    settingText(Number(value), factor.unit),
+  )
+  const [short = text] = typeof level === 'number' ? prefixedTexts([text]) : []
+  const isPerSecond = factor.unit === '1/s' && typeof level === 'number'
+  return isPerSecond && !nameIn(study, chart, name).includes('per second') ? `${short}/s` : short
+}
+
+/** `nodes = 4096`. As in a legend, variants and levels with names of their own need no name of their factor. */
+function setting(study: StudyDescription, chart: ChartSpec, name: string, levels: readonly PlainValue[]): string {
+  const texts = levels.map((one) => ownLevelName(chart, name, one) ?? levelInWords(study, chart, name, one))
+  const areNamed = name === 'variant' || levels.every((one) => ownLevelName(chart, name, one) !== undefined)
+  return `${areNamed ? '' : `${nameIn(study, chart, name)} = `}${list(texts).replace(/ and (?!.* and )/, ' or ')}`
+}
+
+/** The levels that `where` keeps, unless an axis, the legend or the subject shows them. */
+function whereSentence(study: StudyDescription, chart: ChartSpec, subject: string): string[] {
+  const { factors } = studyByKey(study, chart)
+  const mapped = factors.filter(({ name }) => isMapped(chart, name)).map(({ name }) => lockstep(study, name))
+  const words = new Set(subject.toLowerCase().match(/[\p{L}\d%]+(?:[./-][\p{L}\d]+)*/gu))
+  const settings = Object.entries(chart.where ?? {}).flatMap(([name, given]) => {
+    const levels = [given].flat()
+    // A legend of one entry is not drawn.
+    if (levels.length > 1 && mapped.includes(lockstep(study, name))) return []
+    if (levels.length > 3 && isScatter(study, chart) && levels.every((one) => typeof one === 'number'))
+      return `${setting(study, chart, name, [smallest(levels)])} to ${levelInWords(study, chart, name, largest(levels))}`
+    const text = setting(study, chart, name, levels)
+    const isSaid = text
+      .toLowerCase()
+      .split(/ (?:= )?/)
+      .every((word) => words.has(word))
+    return isSaid ? [] : text
+  })
+  return settings.length === 0 ? [] : [`For ${list(settings)}.`]
+}
+
+function baselineSentence(study: StudyDescription, chart: ChartSpec): string[] {
+  const settings = Object.entries(chart.baseline ?? {}).map(([name, level]) => setting(study, chart, name, [level]))
+  return settings.length === 0 ? [] : [`Values are relative to ${list(settings)}.`]
 }
 
 function frontierSentences(study: StudyDescription, chart: ChartSpec, { rows }: ChartData): string[] {
   if (!chart.frontier) return []
-  const aims = [chart.x, ...yNames(chart)].map((name) => `${bestOf(study, chart, name)} ${nameIn(chart, name)}`)
+  const aims = [chart.x, ...yNames(chart)].map((name) => `${bestOf(study, chart, name)} ${nameIn(study, chart, name)}`)
   const biased = rows.some((row) => looksTooGood(study, chart, row))
     ? ', or biased by unfinished work or failed requests'
     : ''
   return [`Lines join the Pareto frontier of the estimates (${aims.join(', ')}); faint points are dominated${biased}.`]
-}
-
-function variantName({ names }: ChartSpec, variant: string): string {
-  const given = names?.['variant']
-  return typeof given === 'object' && Object.hasOwn(given, variant) ? given[variant]! : variant
 }
 
 function repeatSentences(study: StudyDescription, chart: ChartSpec, rows: readonly ChartRow[]): string[] {
@@ -100,84 +183,11 @@ function repeatSentences(study: StudyDescription, chart: ChartSpec, rows: readon
         (repeatsOver(chart, name) || chart.where?.[name] !== undefined) &&
         isAbsent(study, (row.ratio?.of ?? row).factors[name]),
     )
-    const variants = [...new Set(lacking.map(({ factors }) => variantName(chart, String(factors['variant']))))]
+    const variants = [...new Set(lacking.map(({ factors }) => setting(study, chart, 'variant', [factors['variant']!])))]
     return variants.length === 0
       ? []
-      : `For ${list(variants)}, the same runs stand for every value of ${nameIn(chart, name)}.`
+      : `For ${list(variants)}, the same runs stand for every value of ${nameIn(study, chart, name)}.`
   })
-}
-
-/** A factor or metric as the chart calls it under `names`, or else in words. */
-function nameIn({ names }: ChartSpec, name: string, declared = name): string {
-  return typeof names?.[name] === 'string' ? names[name] : inSentence(declared)
-}
-
-function defaultTitle(chart: ChartSpec): string {
-  const factors = byFactors(chart).map((name) => nameIn(chart, name))
-  const by = chart.by === undefined ? '' : `, by ${factors.join(' and ')}`
-  const facet = chart.facet === undefined ? '' : `, one panel for each value of ${nameIn(chart, chart.facet)}`
-  return `${withCapital(shown(chart))}${by}${facet}`
-}
-
-function shown(chart: ChartSpec): string {
-  if (chart.kind === 'map') return 'Map of the network'
-  const x = nameIn(chart, chart.x)
-  const y = yNames(chart)
-    .map((name) => nameIn(chart, name))
-    .join(', ')
-  if (chart.kind === 'ecdf') return `Empirical distribution of ${x} over the runs`
-  const what = chartSource(chart) === 'runs.csv' ? `${x} over the runs` : nameIn(chart, chart.x, observedName(chart.x))
-  if (isDistribution(chart)) return `${chart.kind === 'histogram' ? 'Histogram' : chart.kind.toUpperCase()} of ${what}`
-  if (chart.kind === 'heatmap') return `${nameIn(chart, chart.z ?? '')} against ${x} and ${y}`
-  return chart.kind === 'timeseries' ? `${y} over time` : `${y} against ${x}`
-}
-
-/** `3M/s` for a rate of 3000000. */
-function shortSetting(level: PlainValue, unit: string): string {
-  const text = settingText(level, unit)
-  const [short = text] = typeof level === 'number' ? prefixedTexts([text]) : []
-  return short !== text && unit === '1/s' ? `${short}/s` : short
-}
-
-function levelsInWords(study: StudyDescription, chart: ChartSpec, where: NonNullable<ChartSpec['where']>): string {
-  const parts = Object.entries(where).map(([name, level]) => {
-    const unit = studyByKey(study, chart).factors.find((factor) => factor.name === name)?.unit ?? ''
-    const named = new Map(typeof chart.names?.[name] === 'object' ? Object.entries(chart.names[name]) : [])
-    const levels = [level].flat().map((value) => named.get(String(value)) ?? shortSetting(value, unit))
-    // As in a legend, levels with names of their own need no name of their factor.
-    const areNamed = [level].flat().every((value) => named.has(String(value)))
-    return `${areNamed ? '' : `${nameIn(chart, name)} = `}${levels.join(' or ')}`
-  })
-  return parts.join(' and ')
-}
-
-function whereSentence(study: StudyDescription, chart: ChartSpec): string[] {
-  const { where = {} } = chart
-  return Object.keys(where).length === 0 ? [] : [`Only ${levelsInWords(study, chart, where)}.`]
-}
-
-function baselineSentence(study: StudyDescription, chart: ChartSpec, data: ChartData): string[] {
-  const { band, stack } = chart
-  const hasIntervals = band !== 'none' && data.panels.some(({ points }) => points.some(({ low, high }) => low < high))
-  if (stack === true && hasIntervals) return ['An error bar is that of its own segment, not of the sum.']
-  return ratioSentence(study, chart, data.rows, hasIntervals)
-}
-
-function ratioSentence(
-  study: StudyDescription,
-  chart: ChartSpec,
-  rows: readonly ChartRow[],
-  hasIntervals: boolean,
-): string[] {
-  const { baseline } = chart
-  if (baseline === undefined) return []
-  const has = (isPaired: boolean): boolean =>
-    rows.some(({ ratio, low, high }) => ratio?.isPaired === isPaired && low < high)
-  const ways = [has(true) && 'from paired replications (Fieller)', has(false) && 'as if it were independent (MOVER)']
-  const intervals = hasIntervals
-    ? `; the intervals include its uncertainty, ${ways.filter(Boolean).join(' or else ')}`
-    : ''
-  return [`Each value is divided by that at ${levelsInWords(study, chart, baseline)}${intervals}.`]
 }
 
 /** The number of estimates that the limits of the axes hide, and that of all. */
@@ -200,129 +210,63 @@ function beyondSentence(chart: ChartSpec, data: ChartData): string[] {
   ]
 }
 
-function observationsSentence(study: StudyDescription, chart: ChartSpec, data: ChartData): string {
-  const runs = range(data.rows.filter(({ method }) => method !== 'theory').map((row) => row.replications))
-  const hasBand = chart.band !== 'none' && data.panels.some(({ points }) => points.some(({ low, high }) => low < high))
-  const marks = isFilled(chart, data) ? 'error bars' : 'bands'
-  const bands = `; ${marks} are ${percent(study.confidence)} pointwise confidence intervals (logit, Student t over replications)`
-  const what = chart.kind === 'histogram' ? 'histogram' : 'curve'
-  return `Each ${what} pools ${range(data.observations!)} observations from ${runs} replication${runs === '1' ? '' : 's'}${hasBand ? bands : ''}.`
-}
-
-function replicationSentence(study: StudyDescription, chart: ChartSpec, data: ChartData): string {
-  if (data.observations !== undefined) return observationsSentence(study, chart, data)
-  if (data.runs !== undefined) return runsSentence(study, chart, data, data.runs)
-  const isBand = chart.kind === 'line' && data.xLabels === undefined && !chart.frontier
-  return estimatesSentence(study, chart, data.rows, isBand ? 'bands' : 'error bars')
-}
-
-const estimateMarks: Partial<Record<ChartKind, string>> = {
-  bar: 'Bars',
-  heatmap: 'Cells',
-  table: 'Cells',
-  map: 'Utilisations',
-}
-
-/** @param marks What shows the intervals. */
-function estimatesSentence(
-  study: StudyDescription,
-  chart: ChartSpec,
-  rows: readonly SummaryRow[],
-  marks: string,
-): string {
-  const simulated = rows.filter((row) => row.method !== 'theory' && Number.isFinite(row.estimate))
-  const n = range(simulated.map((row) => row.replications))
-  const what = estimateMarks[chart.kind] ?? 'Markers'
-  const kinds = variantsIn(study, chart).map(({ study: { pairs } }) =>
-    pairs === undefined ? `independent replication${n === '1' ? '' : 's'}` : 'replications in antithetic pairs',
-  )
-  const runs = [...new Set(kinds)].join(' or ')
-  const means = `${what} are ${estimateWords(simulated)} ${n} ${runs}`
-  const isWithout = chart.kind === 'heatmap' || chart.kind === 'map' || chart.band === 'none'
-  const hasIntervals = !isWithout && simulated.some((row) => Number.isFinite(row.low))
-  if (!hasIntervals) return `${means}; no confidence intervals are drawn.`
-  const together = study.simultaneous === true
-  const how = `${methodWords(simulated)}${together ? '; Bonferroni over the design points' : ''}`
-  const intervals = `${percent(study.confidence)} ${together ? 'simultaneous ' : ''}confidence intervals`
-  return `${means}; ${marks} are ${intervals} (${how}).`
-}
-
-/** Where the axis ends before an interval does: no wait is below 0, though the interval of its mean may reach there. */
-function cutSentence(chart: ChartSpec, data: ChartData): string[] {
-  const cuts = isDistribution(chart) ? [] : cutsOf(chart, data, hasLogY(chart))
-  return cuts.length === 0 ? [] : [`Intervals are clipped at ${cuts.join(' and ')}.`]
-}
-
-/** How the drawn estimates were made of the replications. */
-function estimateWords(rows: readonly SummaryRow[]): string {
-  const isMean = ({ method }: SummaryRow): boolean => method === 'replication-t' || method === 'antithetic-t'
-  return rows.every(isMean) ? 'means of' : 'estimates from'
-}
-
-function methodWords(rows: readonly SummaryRow[]): string {
-  return [...new Set(rows.map((row) => row.method))].map((method) => intervalWords[method]).join('; ')
-}
-
-function runsSentence(study: StudyDescription, chart: ChartSpec, data: ChartData, runs: readonly number[]): string {
-  const n = range(runs)
-  const of = `${n} independent run${n === '1' ? '' : 's'}`
-  const hasBand = chart.band !== 'none' && data.panels.some(({ points }) => points.some(({ low, high }) => low < high))
-  if (chart.kind === 'timeseries') {
-    const { intervals = [] } = data
-    const each = `, in half-open windows of ${intervals.join(' or ')}, plotted at their midpoints`
-    return `Lines are means of ${of}${intervals.length > 0 ? each : ''}${hasBand ? `; bands are ${percent(study.confidence)} pointwise confidence intervals (Student t over replications)` : ''}.`
-  }
-  if (chart.kind === 'box') {
-    return `Each box shows the median and quartiles of ${of}; whiskers extend to the furthest run within 1.5 IQR, and circles are outliers.`
-  }
-  if (chart.kind === 'histogram') return `Each histogram shows ${of}; bins include their left edge only.`
-  return `Each curve shows ${of}${hasBand ? `; bands are ${percent(study.confidence)} confidence bands (Dvoretzky-Kiefer-Wolfowitz)` : ''}.`
+/** `10 replications`, `5 to 8 runs in real time`. */
+function replications(study: StudyDescription, chart: ChartSpec, counts: readonly number[]): string {
+  const arePaired = variantsIn(study, chart).some((one) => one.study.pairs !== undefined)
+  const n = range(counts)
+  const how = study.real ? ' measured in real time' : arePaired ? ' in antithetic pairs' : ''
+  return `${n} replication${n === '1' ? '' : 's'}${how}`
 }
 
 /** A count, or from which to which. */
 function range(counts: readonly number[]): string {
-  const fewest = smallest(counts)
-  const most = counts.reduce((a, b) => Math.max(a, b), 0)
-  return fewest >= most ? `${most}` : `${fewest} to ${most}`
+  const [fewest, most] = [smallest(counts), Math.max(0, largest(counts))]
+  return fewest >= most ? inFull(most) : `${inFull(fewest)} to ${inFull(most)}`
+}
+
+function replicationSentence(study: StudyDescription, chart: ChartSpec, data: ChartData, hasBand: boolean): string {
+  const { kind } = chart
+  const { observations, runs, intervals = [], rows } = data
+  const withBand = (name: string): string => (hasBand ? `, with ${percent(study.confidence)} ${name}.` : '.')
+  const each = `Each ${kind === 'histogram' || kind === 'box' ? kind : 'curve'}`
+  if (observations !== undefined) {
+    const counts = rows.filter(({ method }) => method !== 'theory').map((row) => row.replications)
+    return `${each} pools ${range(observations)} observations from ${replications(study, chart, counts)}${withBand('pointwise confidence intervals')}`
+  }
+  if (runs === undefined) return estimatesSentence(study, chart, rows)
+  const of = replications(study, chart, runs)
+  const windows = intervals.length > 0 ? ` in windows of ${intervals.join(' or ')}` : ''
+  if (kind === 'timeseries') return `Means of ${of}${windows}${withBand('pointwise confidence intervals')}`
+  if (kind === 'box') return `${each} shows the quartiles of ${of}; whiskers reach the last within 1.5 IQR.`
+  return `${each} shows ${of}${withBand('confidence bands')}`
+}
+
+/** Where the axis ends before an interval does: no wait is below 0, though the interval of its mean may reach there. */
+function clipping(chart: ChartSpec, data: ChartData): string {
+  const cuts = isDistribution(chart) ? [] : cutsOf(chart, data, hasLogY(chart))
+  return cuts.length === 0 ? '' : ` clipped at ${list(cuts)}`
+}
+
+function estimatesSentence(study: StudyDescription, chart: ChartSpec, rows: readonly ChartRow[]): string {
+  const simulated = rows.filter((row) => row.method !== 'theory' && Number.isFinite(row.estimate))
+  const areMeans = simulated.every(({ method, ratio }) => !ratio && ['replication-t', 'antithetic-t'].includes(method))
+  const counts = simulated.map((row) => row.replications)
+  const estimates = `${areMeans && largest(counts) > 1 ? 'Means of' : 'Estimates from'} ${replications(study, chart, counts)}`
+  const isWithout = chart.kind === 'heatmap' || chart.kind === 'map' || chart.band === 'none'
+  if (isWithout || !simulated.some((row) => Number.isFinite(row.low))) return `${estimates}.`
+  const together = study.simultaneous === true ? 'simultaneous ' : ''
+  return `${estimates}, with ${percent(study.confidence)} ${together}confidence intervals.`
 }
 
 function theorySentence(chart: ChartSpec, data: ChartData): string[] {
   const hasTheory = data.panels.some((panel) => panel.theory.length > 0)
   const lines = drawsTheoryAsLine(chart, data) ? 'Thin dashed lines' : 'Short horizontal lines'
-  return hasTheory ? [`${lines} show the closed-form result, where one exists.`] : []
-}
-
-/** The model, window and seed. Of variants, what they share is said once. */
-function runSentence(study: StudyDescription, chart: ChartSpec): string {
-  const variants = variantsIn(study, chart)
-  const clause = (textOf: (one: StudyDescription) => string): string => {
-    const groups = [...groupBy(variants, (one) => textOf(one.study))]
-    const texts = groups.map(
-      ([text, same]) => `${text} (${same.map(({ name }) => variantName(chart, name)).join(', ')})`,
-    )
-    return groups.length === 1 ? groups[0]![0] : texts.join(', ')
-  }
-  const windows = clause((one) => windowClause(one, chart)).replaceAll(/(?<=is measured.*, )each run is measured /g, '')
-  return `Model ${clause(({ model }) => model)}; ${windows}; seed ${clause(({ seed }) => seed)}.`
-}
-
-function windowClause(study: StudyDescription, { kind, where = {} }: ChartSpec): string {
-  const { warmUpRule } = study
-  // A chart over time shows the warm-up too.
-  const isWhole = kind === 'timeseries'
-  if (warmUpRule?.rule === 'mser-5' && !isWhole) return 'the warm-up of each run is truncated by MSER-5'
-  const start = study.warmUp > 0 && !isWhole ? `from ${study.warmUp} s` : 'from the start'
-  const end = Number.isFinite(study.horizon)
-    ? `to ${study.horizon} s of ${study.real ? 'real' : 'simulated'} time`
-    : 'until it ends by itself'
-  if (study.windows !== undefined && !isWhole)
-    return `by default a run is measured ${start} ${end}${otherWindows(study.windows)}${Object.keys(where).length === 0 ? '' : ' (counting points that are not shown)'}`
-  return `each run is measured ${start} ${end}`
+  return hasTheory ? [`${lines} show theory.`] : []
 }
 
 function failedSentence(rows: readonly SummaryRow[]): string[] {
   const failed = rows.filter(({ flags }) => flags.some((flag) => flag.startsWith('FAILED='))).length
-  return failed === 0 ? [] : [`Failed runs are excluded from ${failed} of ${rows.length} values (see manifest.json).`]
+  return failed === 0 ? [] : [`Failed runs are excluded from ${failed} of ${rows.length} values.`]
 }
 
 function qualitySentences(data: ChartData): string[] {
@@ -347,7 +291,7 @@ function qualitySentences(data: ChartData): string[] {
   const marks = doubtMarksIn(data).map((mark) =>
     mark === 'lower bound' ? `${low} marks a lower bound.` : `${other} marks an uncertain value.`,
   )
-  return [...sentences, ...marks, ...doubtSentences(rows, data.observations === undefined ? ['UNSTABLE'] : ['FEWTAIL'])]
+  return [...sentences, ...marks, ...doubtsInWords(rows, data.observations === undefined ? ['UNSTABLE'] : ['FEWTAIL'])]
 }
 
 export function sentence(text: string): string {

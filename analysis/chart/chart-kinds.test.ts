@@ -173,9 +173,7 @@ describe('a time series', () => {
     const data = readChart(study, { id: 'chart', ...chart }, [], { series: () => samples })
     const busy = data.panels[0]!.points.filter(({ y }) => y > 0)
     expect(busy.map(({ x }) => x)).toEqual([45, 55])
-    expect(chartCaption(study, { id: 'chart', ...chart }, data)).toContain(
-      'in half-open windows of 10 s, plotted at their midpoints',
-    )
+    expect(chartCaption(study, { id: 'chart', ...chart }, data)).toContain('in windows of 10 s')
   })
 
   it('says which series there are when asked for another', () => {

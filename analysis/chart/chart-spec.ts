@@ -102,7 +102,7 @@ const onPaper = {
     .describe('Colour theme: light (default, in colour) or print (black, greys and hatching).'),
   caption: text('a caption (text)')
     .optional()
-    .describe('First sentence of the caption; replications, interval method and seed are appended.'),
+    .describe('First sentence of the caption; replications, intervals and doubts are appended.'),
 }
 const { id, title, ...look } = onPaper
 

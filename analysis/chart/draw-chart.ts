@@ -14,7 +14,7 @@
  */
 import type { StudyDescription } from '../record.ts'
 import type { SummaryRow } from '../summary.ts'
-import { chartCaption, hiddenIn, sentence } from './caption.ts'
+import { chartCaption, figureCaption, hiddenIn } from './caption.ts'
 import type { ChartData } from './chart-data.ts'
 import type { ChartSpec, FigureSpec } from './chart-spec.ts'
 import { hasLogY, ignoredKeys } from './check-chart.ts'
@@ -73,10 +73,7 @@ export async function drawFigure(
   const labels = [...new Set(read.flatMap(({ data }) => data.measured?.labels ?? []))]
   const parts = read.map(({ chart, data }) => ({ chart, data: withMarksOf(labels, data) }))
   const title = figure.title ?? study.title
-  const captions = parts.map(
-    ({ chart, data }, i) => `(${String.fromCodePoint(97 + i)}) ${chartCaption(study, chart, data)}`,
-  )
-  const caption = [sentence(figure.caption ?? title), ...captions].join(' ')
+  const caption = figureCaption(study, figure.caption ?? title, parts)
   return { title, caption, svg: await renderFigure(figure, parts, title, caption), warnings: [] }
 }
 

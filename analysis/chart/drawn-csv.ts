@@ -3,7 +3,7 @@ import type { ChartData, ChartPanel, ChartPoint } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
 
 /**
- * CSV of exactly what a chart draws, in the units of its axes: one row per point, step, bin, box, outlier or cell. `low` and
+ * CSV of exactly what a chart draws, from the data of its study `asDeclared`: one row per point, step, bin, box, outlier or cell. `low` and
  * `high` are the ends of the interval, also where the axis cuts it off, and empty where there is none. A value that is a gap has no row; one
  * that is drawn as an arrow has an empty y. Of a box, `y` is the median, and `low` and `high` are the whiskers.
  */

@@ -11,16 +11,13 @@ const closedForms = simulated
   .map((row): SummaryRow => ({ ...row, method: 'theory', low: NaN, high: NaN, flags: [] }))
 const drawn = async (theory: readonly SummaryRow[]): Promise<string[]> => {
   const { caption, svg } = await drawChart(galleryStudy, chart, [...simulated, ...theory])
-  return [
-    /[^.]* show the closed-form result/.exec(caption)?.[0].trim() ?? '',
-    svg.includes('>theory<') ? 'in the legend' : '',
-  ]
+  return [/[^.]* show theory/.exec(caption)?.[0].trim() ?? '', svg.includes('>theory<') ? 'in the legend' : '']
 }
 
 it('draws a closed form without neighbours as a level line, and says so', async () => {
   const { load } = closedForms[0]!.factors
   const atOne = closedForms.filter(({ factors }) => factors['load'] === load)
-  expect(await drawn(atOne)).toEqual(['Short horizontal lines show the closed-form result', 'in the legend'])
-  expect(await drawn(closedForms)).toEqual(['Thin dashed lines show the closed-form result', 'in the legend'])
+  expect(await drawn(atOne)).toEqual(['Short horizontal lines show theory', 'in the legend'])
+  expect(await drawn(closedForms)).toEqual(['Thin dashed lines show theory', 'in the legend'])
   expect(await drawn([])).toEqual(['', ''])
 })

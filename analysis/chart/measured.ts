@@ -7,9 +7,10 @@ import type { ChartSpec } from './chart-spec.ts'
 import { byFactors, keepsLevel, yNames } from './check-chart.ts'
 import { measuredStyle } from './theme.ts'
 import type { Selection, StudyColumns } from './study-columns.ts'
-import { inSentence, settingText } from './text.ts'
+import { settingText } from './text.ts'
 import type { ShownUnit } from './units.ts'
 import { isAbsent } from './variants.ts'
+import { labelInSentence } from './wording.ts'
 
 /** A rate that was counted is never exactly the one that was set: within this fraction of a level, it is at that level. */
 export const rateTolerance = 0.05
@@ -301,10 +302,12 @@ function distanceSentences(study: StudyDescription, { differences, closest }: Di
   const rest = others.length > 0 ? [`Not compared: ${list(others)}.`] : []
   if (known.length === 0) return rest
   const byMetric = [...groupBy(known, ({ metric }) => metric)]
-  const sizes = byMetric.map(([metric, its]) => sizeOf(its, byMetric.length > 1 ? ` in ${inSentence(metric)}` : ''))
+  const sizes = byMetric.map(([metric, its]) =>
+    sizeOf(its, byMetric.length > 1 ? ` in ${labelInSentence(study, metric)}` : ''),
+  )
   const levels = Object.entries(closest).map(([name, level]) => {
     const unit = study.factors.find((factor) => factor.name === name)?.unit ?? ''
-    return `${inSentence(name)} = ${settingText(level, unit)}`
+    return `${labelInSentence(study, name)} = ${settingText(level, unit)}`
   })
   const which = levels.length > 0 ? `The closest simulation, with ${list(levels)},` : 'The simulation'
   const how = known.some(({ isInterpolated }) => isInterpolated) ? ', interpolating between its points' : ''

@@ -35,7 +35,9 @@ export function withPublished(chart: ChartSpec, data: ChartData): ChartData {
   })
   const before = data.measured?.labels ?? []
   const labels = [...new Set([...before, ...published.map(({ label }) => label)])]
-  const sentences = labels.flatMap((label, i) =>
+  // A legend names them itself.
+  const unnamed = chart.labels === 'none' || chart.labels === 'direct' ? labels : []
+  const sentences = unnamed.flatMap((label, i) =>
     i < before.length ? [] : `${measuredStyle(i).plural} show ${label.replace(/\.$/, '')}.`,
   )
   return { ...data, panels, measured: { labels, caption: [data.measured?.caption ?? [], sentences].flat().join(' ') } }

@@ -161,36 +161,33 @@ describe('the caption', () => {
   const caption = (chart: ChartSpec): string =>
     chartCaption(sampleStudy, chart, readChart(sampleStudy, chart, rows([1, 2, 3, 4])))
 
-  it('says what is shown, from how many replications, with which interval, run length and seed', () => {
-    expect(caption(byServers)).toBe(
-      'Mean wait against load, by servers. Markers are means of 3 independent replications; bands are 95 % confidence ' +
-        'intervals (Student t over replications). Model queueing/mmc; each run is measured from 10 s until it ends by ' +
-        'itself; seed root.',
-    )
-  })
-
-  it('says when its windows include those of points that are not shown', () => {
-    const study = { ...sampleStudy, windows: { 's1l0.9': { warmUp: 20, horizon: 200 } } }
-    const of = (chart: ChartSpec): string => chartCaption(study, chart, readChart(study, chart, rows([1, 2, 3, 4])))
-    expect(of(byServers)).toContain('at one design point from 20 s to 200 s;')
-    expect(of({ ...byServers, where: { servers: 2 } })).toContain('200 s (counting points that are not shown);')
+  it('says what is shown, then the replications and intervals in one sentence', () => {
+    expect(caption(byServers)).toBe('Mean wait against load. Means of 3 replications, with 95 % confidence intervals.')
   })
 
   it('does not claim intervals that are not drawn', () => {
-    expect(caption({ ...byServers, band: 'none' })).toContain('no confidence intervals are drawn')
+    expect(caption({ ...byServers, band: 'none' })).toBe('Mean wait against load. Means of 3 replications.')
+  })
+
+  it('names the levels that it keeps, unless an axis, the legend or its first sentence does', () => {
+    expect(caption({ ...byServers, where: { servers: [1, 2], load: [0.5, 0.9] } })).toBe(caption(byServers))
+    const one = { ...byServers, by: undefined, where: { servers: 2 } }
+    expect(caption(one)).toMatch(/^Mean wait against load\. For servers = 2\. Means/)
+    expect(caption({ ...one, caption: 'Waits with 2 servers' })).toMatch(/^Waits with 2 servers\. Means/)
+    expect(caption({ ...one, caption: 'Waits with 2.5 servers' })).toContain('For servers = 2.')
   })
 
   it('says how many values leave out waits that went on at the end of a run', () => {
     const flagged = rows([1, 2, 3, 4]).map((row, i) => (i === 0 ? { ...row, flags: ['CENSORED=3'] } : row))
     expect(chartCaption(sampleStudy, byServers, readChart(sampleStudy, byServers, flagged))).toMatch(
-      / A caret marks a lower bound\. CENSORED, 1 of \d+ values: biased low by waits still in progress when a run ended\.$/,
+      / A caret marks a lower bound\. 1 of \d+ values reads too low, because requests were still waiting when a run ended\.$/,
     )
   })
 
   it('takes no censored share for a lower bound', () => {
     const flagged = rows([1, 2, 3, 4]).map((row) => ({ ...row, unit: '1', flags: ['CENSORED=3'] }))
     expect(chartCaption(sampleStudy, byServers, readChart(sampleStudy, byServers, flagged))).toMatch(
-      /root\. A ring marks an uncertain value\. CENSORED, 4 of 4 values: without the requests still in progress/,
+      /intervals\. A ring marks an uncertain value\. 4 of 4 values leave out requests that were still waiting/,
     )
   })
 
@@ -209,7 +206,7 @@ describe('the caption', () => {
       'uncertain',
     ])
     expect(chartCaption(sampleStudy, byServers, data)).toMatch(
-      /A ring marks an uncertain value\. MORE-THAN, 1 of 4 values: more than 240 s, .* SHORT, 1 of 4 .* AT-LEAST, 2 of 4 /,
+      /A ring marks an uncertain value\. 1 of 4 values gives only a lower bound, .*; 1 comes from runs too short .*; 2 read 100 %/,
     )
   })
 

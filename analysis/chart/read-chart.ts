@@ -1,4 +1,3 @@
-import { withWrongAnswers } from '../doubts.ts'
 import { AnalysisError } from '../errors.ts'
 import type { MeasuredPoint } from '../csv/measured.ts'
 import { intervalsOf, type SeriesRow } from '../csv/series.ts'
@@ -6,6 +5,7 @@ import type { RunRow } from '../csv/run-row.ts'
 import type { StudyDescription } from '../record.ts'
 import type { SummaryRow } from '../summary.ts'
 import { largest, smallest } from '../extremes.ts'
+import { formatLevel } from '../format.ts'
 import { groupBy } from '../group-by.ts'
 import { meanInterval } from '../statistics/mean-interval.ts'
 import {
@@ -36,6 +36,7 @@ import { observedIn } from './limits.ts'
 import { formulaWarnings, lettersOf } from './formula.ts'
 import { pairingOf } from './paired-runs.ts'
 import { overlapProblem, variantsIn } from './variants.ts'
+import { shownRows } from './wording.ts'
 import { byKey } from './by-key.ts'
 import type { ChartSources } from './chart-sources.ts'
 
@@ -75,7 +76,7 @@ export function chartRows(
   estimates: readonly SummaryRow[],
   tables: ChartSources,
 ): { study: StudyDescription; shown: StudyDescription; rows: ChartRow[]; sources: ChartSources } {
-  const [study, summary, sources] = byKey(described, chart, withWrongAnswers(described, estimates), tables)
+  const [study, summary, sources] = byKey(described, chart, shownRows(described, estimates), tables)
   const points = summary.map(({ factors }) => factors)
   const problem = chartProblem(study, chart) ?? overlapProblem(study, chart, points)
   if (problem !== undefined) throw new AnalysisError(problem)
@@ -307,7 +308,7 @@ function readTimeSeries(
     runs,
     intervals: [...new Set(rows.map(({ point }) => intervals.get(point)!))]
       .filter((length) => length > 0)
-      .map((length) => `${Number((length * time.factor).toPrecision(6))} ${time.unit}`),
+      .map((length) => formatLevel(Number(length.toPrecision(6)), 's')),
     offAxis,
     warnings: [...warnings, ...(thinned === 0 ? [] : [`${few}: ${thinned}.`])],
   }

@@ -182,7 +182,7 @@ function xAxis(columns: StudyColumns, rows: readonly SummaryRow[]): XAxis {
     const isText = kind === 'bar' || isNamed || (!areMeans && levels.some((level) => !Number.isFinite(level)))
     // A linear axis has ticks between the levels, which need a unit that all of them share.
     const { law: _, ...plain } =
-      isText || xScale === 'log'
+      isText || xScale === 'log' || columns.typedUnits(x).length === 1
         ? columns.levelUnit(x)
         : axisUnit(chart, 'x', columns.factorUnit(x), levels.map(numberOf))
     const isLawShown = law !== undefined && (isText || law !== 'deterministic')

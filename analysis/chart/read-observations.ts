@@ -10,8 +10,9 @@ import type { ChartSpec } from './chart-spec.ts'
 import { hasLogY, isSurvival } from './check-chart.ts'
 import { binEdges, fractionTitle } from './read-distribution.ts'
 import { keptRows, StudyColumns } from './study-columns.ts'
-import { inWords, observedName, withUnit } from './text.ts'
+import { withUnit } from './text.ts'
 import { axisUnit, ownLabel } from './units.ts'
+import { observedLabel } from './wording.ts'
 
 /** Bins of a histogram of observations, unless the chart asks for others. */
 const usualBins = 40
@@ -75,7 +76,7 @@ export function readObservations(
     kept.filter(({ from }) => from <= 0 && chart.xScale === 'log').map(({ batches }) => countOf(batches)),
   )
   const share = Number(((100 * offAxis) / countOf(observations)).toPrecision(2))
-  const name = columns.ownName(chart.x) ?? inWords(observedName(chart.x))
+  const name = columns.ownName(chart.x) ?? observedLabel(study, chart.x)
   return {
     panels,
     ...columns.seriesOf(selections),

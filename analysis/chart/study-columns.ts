@@ -4,10 +4,12 @@ import type { MetricDescription, PlainValue, Quantity, StudyDescription } from '
 import { type ChartData, type ChartPanel, nothingDrawn } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
 import { byFactors } from './check-chart.ts'
-import { inWords, labelsOf, settingText, sharedTitle, withUnit } from './text.ts'
+import { behind } from './amounts.ts'
+import { settingText, withUnit } from './text.ts'
 import { axisUnit, lawOf, lawUnit, levelUnit, ownLabel, type ShownUnit } from './units.ts'
 import { prefixedTexts } from './scales.ts'
 import { isAbsent, isVariant, keepsPoint, overlapText, repeatsOver } from './variants.ts'
+import { labelOf, labelWithUnit, own, seriesLabels, sharedLabel, typedUnits } from './wording.ts'
 
 /** Anything that belongs to a design point. */
 export interface AtFactors {
@@ -33,11 +35,6 @@ export function levelText(level: PlainValue, unit: ShownUnit): string {
   if (typeof level !== 'number' || !Number.isFinite(level)) return String(level).replace(hashOfFile, '$1')
   if (unit.text !== undefined) return unit.text(level)
   return String(Number((level * unit.factor).toPrecision(12)))
-}
-
-/** A declared name in words with its unit, and with the law whose means its levels are. */
-export function titleIn(name: string, { unit, law }: ShownUnit): string {
-  return withUnit(law === undefined ? inWords(name) : `${inWords(name)}, ${law}`, unit)
 }
 
 export function numbers(values: readonly unknown[]): number[] {
@@ -93,7 +90,25 @@ export class StudyColumns {
     const levels = this.#realLevels(name)
     if (name === this.chart.x && this.chart.xUnit !== undefined)
       return axisUnit(this.chart, 'x', this.factorUnit(name), [])
-    return lawUnit(this.factorUnit(name), levels) ?? levelUnit(this.factorUnit(name), numbers(levels))
+    const [largest, ...smaller] = this.typedUnits(name)
+    if (largest === undefined)
+      return lawUnit(this.factorUnit(name), levels) ?? levelUnit(this.factorUnit(name), numbers(levels))
+    const text = (level: number): string => {
+      const units = [largest, ...smaller].filter(({ factor }) => level * factor >= 1 - 1e-9)
+      const unit = units.find((one) => !levelText(level, one).includes('.')) ?? units[0] ?? smaller.at(-1)!
+      return level === 0 ? '0' : (levelText(level, unit) + behind(unit.unit)).replace(/^1 days$/, '1 day')
+    }
+    return smaller.length === 0 ? largest : { unit: '', factor: 1, text }
+  }
+
+  /** The units in which the levels of a factor were typed. None where the chart's own label or patch may count on another. */
+  typedUnits(name: string): ShownUnit[] {
+    const { x, y, xLabel, yLabel, xUnit, vegaLite } = this.chart
+    const units = typedUnits(this.study, { name, unit: this.factorUnit(name) })
+    const label = name === x ? xLabel : name === y ? yLabel : undefined
+    const isFixed = vegaLite !== undefined || (name === x && xUnit !== undefined)
+    // An own label gains the sign of per cent.
+    return isFixed || (label !== undefined && units[0]?.unit !== '%') ? [] : units
   }
 
   /** The levels of a factor as the labels of an axis of words. */
@@ -148,7 +163,10 @@ export class StudyColumns {
   /** The name of a factor or metric with its unit. */
   title(name: string, unit: ShownUnit): string {
     const given = this.ownName(name)
-    return given === undefined ? titleIn(name, unit) : withUnit(given, unit.unit)
+    if (given !== undefined) return withUnit(given, unit.unit)
+    // The levels are the means of this distribution.
+    const law = unit.law === undefined ? '' : `, ${unit.law}`
+    return labelWithUnit(this.study, labelOf(this.study, name) + law, unit.unit)
   }
 
   factorTitle(name: string): string {
@@ -161,9 +179,9 @@ export class StudyColumns {
     if (this.ownName(name, level) !== undefined || isVariant(this.study, name)) return this.label(name, level)
     const unit = this.levelUnit(name)
     const what = this.title(name, { ...unit, unit: '' })
-    const isPlain = withUnit(what, unit.unit) === what || !this.#hasCommonUnit(name)
+    const isPlain = this.title(name, unit) === what || !this.#hasCommonUnit(name)
     const after = isPlain ? '' : unit.unit === '1/s' ? '/s' : ` ${unit.unit}`
-    return `${what}${what.includes(':') ? ' = ' : ': '}${this.label(name, level)}${after}`
+    return `${what}${what.includes(':') ? ' = ' : ': '}${this.label(name, level)}${after}`.replace(/ 1 days$/, ' 1 day')
   }
 
   /** @throws AnalysisError when rows that would be drawn in one place are of several design points */
@@ -225,7 +243,7 @@ export class StudyColumns {
         .filter((selection) => this.#rows.some((row) => this.isInSeries(row, selection)))
     }
     if (metrics.length < 2) return [{ label: '', metric: first, at: {} }]
-    const labels = labelsOf(metrics).map((label, i) => this.ownName(metrics[i]!) ?? label)
+    const labels = seriesLabels(this.study, metrics).map((label, i) => this.ownName(metrics[i]!) ?? label)
     if (this.chart.names !== undefined) this.#checkDistinct(labels)
     return metrics.map((metric, i) => ({ label: labels[i]!, metric, at: {} }))
   }
@@ -258,7 +276,7 @@ export class StudyColumns {
       const unit = axisUnit(this.chart, 'y', together[0]?.unit ?? '', valuesOf(names))
       const series = this.selections(names)
       for (const selection of series) all.set(selection.label, selection)
-      const words = names.length === 1 ? this.title(names[0]!, unit) : sharedTitle(together, unit)
+      const words = names.length === 1 ? this.title(names[0]!, unit) : sharedLabel(this.study, together, unit)
       const yTitle = ownLabel(this.chart.yLabel, unit) ?? (this.chart.baseline ? `${words} (normalised)` : words)
       const isShare = areShares(names.map((name) => this.metric(name)))
       return this.facets().map((facet): ChartPanel => {
@@ -286,9 +304,6 @@ export class StudyColumns {
 }
 
 type SeriesData = Pick<ChartData, 'series' | 'seriesTitle' | 'seriesLevels' | 'styles'>
-
-const own = <T>(map: Readonly<Record<string, T>> | undefined, key: string): T | undefined =>
-  map !== undefined && Object.hasOwn(map, key) ? map[key] : undefined
 
 /** The rows whose levels `where` keeps. */
 export function keptRows<T extends AtFactors>(study: StudyDescription, chart: ChartSpec, rows: readonly T[]): T[] {

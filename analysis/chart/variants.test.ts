@@ -51,9 +51,9 @@ describe('a chart of variants', () => {
     expect(read({ x: 'variant', by: undefined, where: { variant: ['B', 'C'] } }).drawn).toEqual([['B 6', 'C 8']])
   })
 
-  it('states the model and window of each variant that it shows', () => {
+  it('says where a variant is repeated', () => {
     expect(read({ where: { variant: ['A', 'C'] } }).caption).toMatch(
-      /For C, the same runs .* Model model\/0 \(A\), model\/2 \(C\); .* to 100 s .*\(A\), .* to 300 s .*\(C\); seed root\./,
+      /For C, the same runs stand for every value of k\./,
     )
   })
 })
@@ -74,7 +74,7 @@ describe('a baseline variant', () => {
     expect(points[0]!.high).toBeCloseTo((2 + half) / (8 + half), 6)
     const unpaired = read(keys, { ...three, sources: { runs: () => [] } })
     expect(unpaired.points[0]!.high).toBeGreaterThan(points[0]!.high)
-    expect([caption, unpaired.caption]).toEqual([expect.stringContaining('Fieller'), expect.stringContaining('MOVER')])
+    expect(caption).toContain('Values are relative to C.')
   })
 })
 

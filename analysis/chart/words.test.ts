@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { textWidth } from './font.ts'
-import { levelText, titleIn } from './study-columns.ts'
+import { levelText } from './study-columns.ts'
 import { inSentence, inTwoLines, inWords, labelsOf, sharedTitle, shorten, withUnit } from './text.ts'
 import { lawUnit, levelUnit, shownUnit } from './units.ts'
 
@@ -89,7 +89,7 @@ describe('the shown unit', () => {
     const levels = ['exponential(0.0001)', 'exponential(0.003)']
     expect(lawUnit('s', levels)).toEqual({ unit: 'ms', factor: 1e3, law: 'exponential' })
     expect(levels.map((level) => levelText(level, lawUnit('s', levels)!))).toEqual(['0.1', '3'])
-    expect(titleIn('cpu', lawUnit('s', levels)!)).toBe('CPU, exponential (ms)')
+    expect(lawUnit('s', levels)).toMatchObject({ law: 'exponential', unit: 'ms' })
   })
 
   it.each([

@@ -48,6 +48,7 @@ export function methodsText(
       ? [design(manifest), ...replications(manifest, summary), seeds(study), warmUp(study)]
       : [...study.variants.flatMap((variant) => ofVariant(variant, manifest, summary)), seeds(study)]),
     ...intervals(study, summary),
+    ...inCharts(study),
     ...theory(summary),
     ...exceptions(manifest, summary),
   ].join(' ')
@@ -230,6 +231,23 @@ function intervals(
   )
   const of = simultaneous === true ? 'all intervals of a metric simultaneously (Bonferroni)' : 'each interval'
   return [`Estimates are ${list(parts)}, at a confidence level of ${percent(confidence)} for ${of}.`]
+}
+
+/** The methods behind what only the charts show. */
+function inCharts({ charts }: StudyDescription): string[] {
+  const withBands = charts.filter(({ band }) => band !== 'none')
+  const spreads = withBands.map(({ kind, of = kind === 'cdf' || kind === 'ccdf' ? 'observations' : 'runs' }) =>
+    ['cdf', 'ccdf', 'ecdf', 'histogram'].includes(kind) ? (of === 'runs' && kind === 'histogram' ? '' : of) : kind,
+  )
+  return [
+    spreads.includes('observations') &&
+      'Distributions pool the observations of all replications, with pointwise Student t intervals of the log odds over replications.',
+    spreads.includes('runs') && 'Distributions over the runs have Dvoretzky-Kiefer-Wolfowitz bands.',
+    spreads.includes('timeseries') &&
+      'Time series have pointwise Student t intervals over replications, and the mean of a half-open window stands at its midpoint.',
+    withBands.some(({ baseline }) => baseline !== undefined) &&
+      "Ratios to a baseline have Fieller's interval where their replications are paired, and otherwise that of the MOVER method.",
+  ].filter((text) => text !== false)
 }
 
 function theory(summary: readonly SummaryRow[]): string[] {

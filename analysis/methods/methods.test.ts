@@ -22,7 +22,7 @@ function text(change: Partial<StudyDescription> = {}, records: readonly RunRecor
 
 describe('the methods paragraph', () => {
   it('says model, versions, design, replications, seed, run length, warm-up and intervals', () => {
-    expect(text()).toBe(
+    expect(text({ charts: [] })).toBe(
       'We simulated the model queueing/mmc with Meanwhile 1.2.3, commit 0123456789ab with local changes on Node.js 20.1.0. ' +
         'The study has 4 design points, a full factorial design over servers (2 levels) and load (2 levels). ' +
         'Each design point was run in 6 independent replications, 24 runs in all. ' +
@@ -32,6 +32,15 @@ describe('the methods paragraph', () => {
         'Estimates are means over replications with Student t confidence intervals, at a confidence level of 95 % for each ' +
         'interval. Of the 8 estimates, 4 have a half-width above 10 % of the estimate.',
     )
+  })
+
+  it('has the methods of the charts, which their captions leave out', () => {
+    const methodsOf = (keys: object): string => text({ charts: [{ id: 'a', kind: 'line', x: 'load', ...keys }] })
+    expect(methodsOf({})).not.toMatch(/Fieller|log odds|Dvoretzky|midpoint/)
+    expect(methodsOf({ baseline: { servers: 1 } })).toMatch(/Fieller's interval .* MOVER/)
+    expect(methodsOf({ kind: 'ccdf' })).toContain('log odds')
+    expect(methodsOf({ kind: 'ccdf', of: 'runs' })).toContain('Dvoretzky-Kiefer-Wolfowitz')
+    expect(methodsOf({ kind: 'timeseries' })).toContain('half-open window stands at its midpoint')
   })
 
   it("names the user's policies, whether they are fixed or varied", () => {

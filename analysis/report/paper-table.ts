@@ -1,11 +1,11 @@
-import { readTable, type TableCell, type TableData } from '../chart/table/read-table.ts'
-import { headings, type TableTexts, tableTexts, withScriptTags } from '../chart/table/table-text.ts'
+import type { TableCell, TableData } from '../chart/table/read-table.ts'
+import { drawTable, headings, type TableTexts, withScriptTags } from '../chart/table/table-text.ts'
 import { Html, html } from './html.ts'
 
 /** A chart of the kind `table` in all its formats, and as HTML without its caption. */
-export function paperTable(...read: Parameters<typeof readTable>): TableTexts & { readonly markup: string } {
-  const table = readTable(...read)
-  return { ...tableTexts(table), markup: tableHtml(table).text }
+export function paperTable(...read: Parameters<typeof drawTable>): TableTexts & { readonly markup: string } {
+  const { table, ...texts } = drawTable(...read)
+  return { ...texts, markup: tableHtml(table).text }
 }
 
 export function tableHtml(table: TableData): Html {

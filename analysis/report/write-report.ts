@@ -11,6 +11,7 @@ import { writeWholeFile } from '../atomic-file.ts'
 import { chartCaption, sentence } from '../chart/caption.ts'
 import { chartSources } from '../chart/files/draw-charts.ts'
 import { drawFigure } from '../chart/draw-chart.ts'
+import { asDeclared } from '../chart/wording.ts'
 import { drawnCsv } from '../chart/drawn-csv.ts'
 import { lettersOf } from '../chart/formula.ts'
 import { drawMap } from '../chart/map/draw-map.ts'
@@ -126,7 +127,8 @@ async function pageCharts(
       for (const warning of data.warnings) warnings.push(warning)
       // The chart library would print a formula as typed.
       const hasFormula = labelsIn(chart, data).some((label) => lettersOf(label) !== label)
-      const entry = await pageChart(study, chart, data, hasFormula ? 0 : room)
+      const csv = drawnCsv(chart, readChart(asDeclared(study), chart, summary, sources))
+      const entry = await pageChart(study, chart, data, csv, hasFormula ? 0 : room)
       room -= entry.spec === undefined ? 0 : JSON.stringify(entry.spec).length
       if (entry.spec === undefined && !hasFormula)
         warnings.push(`Chart "${chart.id}": too much data for an interactive chart; it is shown as a static image.`)
@@ -144,6 +146,7 @@ async function pageChart(
   study: StudyDescription,
   chart: ChartSpec,
   data: ReturnType<typeof readChart>,
+  csv: string,
   room: number,
 ): Promise<PageChart> {
   const caption = chartCaption(study, chart, data)
@@ -161,6 +164,6 @@ async function pageChart(
       caption,
     ),
     ...(fits ? { spec } : {}),
-    data: csvTable(parse(drawnCsv(chart, data)), chartFiles(chart.id).data),
+    data: csvTable(parse(csv), chartFiles(chart.id).data),
   }
 }

@@ -88,7 +88,7 @@ describe('the distribution of observations', () => {
     expect(bulk.length).toBeGreaterThan(30)
     for (const { x, low, high } of bulk) expect(low < beyond(Number(x)) && beyond(Number(x)) < high).toBe(true)
     expect(points.slice(-2).map(({ y }) => Math.round(y * data.observations![0]!))).toEqual([1, 0])
-    expect(data.xTitle).toBe('Clients: latency (ms)')
+    expect(data.xTitle).toBe('Latency (ms)')
   })
 
   it('rises from 0 to 1 as a cdf, whichever percentile names it', async () => {
@@ -176,7 +176,7 @@ describe('a chart', () => {
   it('gives each level of a mix of distributions its unit', async () => {
     expect((await shown(line)).data).toMatchObject({
       series: ['exponential(10 ms)', '10 ms'],
-      seriesTitle: 'Web: work',
+      seriesTitle: 'Web service time',
     })
   })
 
@@ -244,12 +244,12 @@ describe('a chart', () => {
   it('has its own names in its caption', async () => {
     const names = { 'clients.meanLatency': 'Delay', 'web.work': { '10ms': 'M/D/1' } }
     const { caption } = await (await shown({ ...line, names, baseline: { 'web.work': '10ms' } })).drawn()
-    expect(caption).toMatch(/^Delay against rate of clients.* divided by that at M\/D\/1;/)
+    expect(caption).toMatch(/^Delay against requests per second\. Values are relative to M\/D\/1\./)
   })
 
   it('has one full stop after a published curve of et al.', async () => {
     const published = [{ label: 'Li et al.', points: [[20, '12ms']] }]
-    expect((await (await shown({ ...line, published })).drawn()).caption).toContain('show Li et al. Model')
+    expect((await (await shown({ ...line, published, labels: 'none' })).drawn()).caption).toMatch(/show Li et al\.$/)
   })
 
   it('shows a rate in the unit that it names', async () => {

@@ -43,6 +43,7 @@ import { checkReplaced, withNetworkFixed, withSiteFaultsApart } from './network.
 import { choices, Place } from './place.ts'
 import { type FoundModel, plannedStudy, type PlannedStudy, withRatioParts } from './planned.ts'
 import { type PolicyLibrary, withPoliciesOfStudy } from './policies.ts'
+import { wordingOf } from './labels/of-study.ts'
 import { makePoints, readFactors } from './points.ts'
 import { checkContradictions } from './presets.ts'
 import { ClaimProblem, readClaim } from './read-claim.ts'
@@ -236,7 +237,8 @@ async function studyOf(
       ...(own.figures !== undefined && { figures: own.figures }),
       ...(own.claims !== undefined && { claims: own.claims }),
     })
-    const description = withGated(study.description, root, content, model)
+    const wording = wordingOf(model, study.description, content.vary)
+    const description = { ...withGated(study.description, root, content, model), wording }
     checkShown(root, { description, model, points }, [study])
     if (source.variant !== undefined || !wantsDefaultCharts(source)) return { ...study, description, design, fixed }
     return { ...study, description: { ...description, charts: defaultCharts(description) }, design, fixed }

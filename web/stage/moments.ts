@@ -1,7 +1,7 @@
 import type { Symptom } from '../../experiments/questions/explain/timeline.ts'
 import type { Model } from '../../models/definition.ts'
 import { metricText, partLabel } from '../words.ts'
-import { nameInWords } from '../words/of-names.ts'
+import { nameInWords } from '../../experiments/study/labels/of-names.ts'
 import { timeText } from '../words/amounts.ts'
 import { disturbanceWords } from './disturbance-words.ts'
 import { type Outcome, troubleAtEnd } from './outcome.ts'

@@ -4,6 +4,7 @@ import { chartMetrics, keepsLevel, yNames } from '../../analysis/chart/check-cha
 import { readChart } from '../../analysis/chart/read-chart.ts'
 import { type AtFactors, keptRows, StudyColumns } from '../../analysis/chart/study-columns.ts'
 import { shownUnit } from '../../analysis/chart/units.ts'
+import { asDeclared } from '../../analysis/chart/wording.ts'
 import { runRow } from '../../analysis/csv/run-row.ts'
 import type { PlainValue, Quantity } from '../../analysis/record.ts'
 import type { Findings } from '../../experiments/run/sweep/findings.ts'
@@ -76,7 +77,7 @@ export function plotOf(findings: Findings, chart: ChartSpec): Plot {
   const { description, summary, theory, runs } = findings
   const axis = axisOf(findings, chart)
   const study = {
-    ...description,
+    ...asDeclared(description),
     factors: description.factors.map(unconverted),
     metrics: description.metrics.map(unconverted),
   }

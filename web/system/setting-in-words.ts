@@ -1,7 +1,7 @@
 import type { Law } from '../../engine/index.ts'
 import type { ArrivalPattern } from '../../models/contract/arrivals/arrival-kinds.ts'
 import { counted, duration, exactPerCent, figure, rate } from '../words/amounts.ts'
-import { choiceInWords } from '../words/of-names.ts'
+import { choiceInWords } from '../../experiments/study/labels/of-names.ts'
 
 /**
  * The parameters of one part, as its run receives them. boxes.ts adds `isPulled`: whether the autoscaled copies at or

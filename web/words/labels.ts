@@ -1,155 +1,19 @@
 /**
- * English labels for parameters and metrics, such as "Success rate" for `clients.success`. `../words.ts` has the
- * functions that most views call.
- * A label comes from a table (`of-parts.ts`, `of-models.ts`, in the format of `table.ts`), or else from the name itself
- * (`of-names.ts`). Equal labels within a model are told apart, in a system by the name of the part.
- * `values.ts` phrases the values of parameters. `amounts.ts` and `estimates.ts` format numbers, times and intervals.
+ * The labels of parameters and metrics on the page, which are those of `experiments/study/labels/`. `../words.ts` has the
+ * functions that most views call. `values.ts` phrases the values of parameters. `amounts.ts` and `estimates.ts` format
+ * numbers, times and intervals.
  * @module
  */
-import { ofPart, withCapital } from '../../analysis/chart/text.ts'
-import { isCodeKind } from '../../models/contract/model/description.ts'
+import { formatLevel } from '../../analysis/format.ts'
+import { declaredName, levelFrom } from '../../analysis/levels.ts'
+import { distinctLabels, type Label, type Sort } from '../../experiments/study/labels/labels.ts'
+import { nameInWords } from '../../experiments/study/labels/of-names.ts'
 import { metricNamed } from '../../models/contract/metrics/percentiles.ts'
 import type { Model } from '../../models/definition.ts'
 import { twinsOf } from './followers.ts'
-import { metricsOfModels, parametersOfModels } from './of-models.ts'
-import { labelOfName, nameInWords } from './of-names.ts'
-import { metricsOfParts, parametersOfParts } from './of-parts.ts'
-import { labelsIn } from './table.ts'
-import { declaredName, levelFrom } from '../../analysis/levels.ts'
-import { formatLevel } from '../../analysis/format.ts'
 
-/** How a parameter or metric is called. */
-export interface Label {
-  /** Its words without what tells it from others. */
-  readonly words: string
-  /** What follows them in brackets: its part where that is needed, and its class of requests. */
-  readonly about: readonly string[]
-  /** How a value is put in words, with # in its place. */
-  readonly pattern?: string | undefined
-  /** The part of a system that it belongs to. */
-  readonly part?: string
-}
-
-type Sort = 'parameters' | 'metrics'
-
-const ofParts = { parameters: parametersOfParts, metrics: metricsOfParts }
-const ofModels = { parameters: parametersOfModels, metrics: metricsOfModels }
-
-/** `Success rate (shoppers)`. */
-export const withAbout = (words: string, about: readonly string[]): string =>
-  about.length === 0 ? words : `${words} (${about.join(', ')})`
-
-/** `request coalescing` for `Request coalescing`; `CPU time` and `CoDel interval` stay. */
-export const withSmall = (words: string): string =>
-  words.replace(/^(?!Zipf)[A-Z](?![a-z]*[A-Z\d])/, (first) => first.toLowerCase())
-
-/** `a, b and c`. */
-export const listed = (words: readonly string[]): string => new Intl.ListFormat('en-GB').format(words)
-
-/** What the table has for a parameter or metric of a kind of part, as it is written there. */
-export function entryOfKind(sort: Sort, kind: string, key: string): string | undefined {
-  // The client of a service is made of these.
-  if (key.startsWith('client.'))
-    return ['retry', 'balancer', 'remote'].flatMap(
-      (one) => entryOfKind(sort, one, key.slice('client.'.length)) ?? [],
-    )[0]
-  const table = ofParts[sort]
-  return labelsIn(table, isCodeKind(kind) ? 'code' : kind).get(key) ?? labelsIn(table, 'any').get(key)
-}
-
-/** Names of parts whose copies people count by that name. */
-const countable = /\b(shard|worker|pod|node|replica|breaker|reader|instance|broker|backend|host|machine)s?$/
-
-/** `Shards`, `Web copies`. */
-const copiesOf = (part: string): string =>
-  withCapital(countable.test(part) ? part.replace(/s?$/, 's') : `${part} copies`)
-
-/** `Database utilisation`; a word that ends the one and begins the other stands once: `Queue length`. */
-function behindPart(name: string, words: string): string {
-  const part = name.replace(countable, '$1')
-  const [last, first] = [part.split(' ').at(-1)!, words.split(' ')[0]!]
-  const isSame = last.replace(/s$/, '') === first.replace(/s$/, '')
-  return withCapital(`${isSame ? part.slice(0, -last.length) : `${part} `}${words}`)
-}
-
-function ofSystem(model: Model, sort: Sort, name: string, unit: string): Label {
-  const [path, key] = ofPart(name)
-  const [called = '', ...classes] = path.split('.')
-  const given = model.system!.parts[called]
-  const ofService = classes.at(-1) === 'client' ? `client.${key}` : key
-  if (given === undefined && called === 'defaults') {
-    const [words = ''] = (entryOfKind(sort, 'service', ofService) ?? labelOfName(key, unit)).split('|')
-    return { words: withCapital(words.replace('~', '')), about: ['default of services', ...classes.slice(1)] }
-  }
-  if (given === undefined)
-    return { words: name === 'intensity' ? 'Fault intensity' : labelOfName(name, unit), about: [] }
-  const part = nameInWords(called)
-  if (classes[0] === 'env') return { words: key, about: [part] }
-  const about = classes.map(nameInWords)
-  // An autoscaler counts the copies of another part.
-  const copied = sort === 'parameters' ? called : given['scales']
-  if (key === 'copies' && typeof copied === 'string') return { words: copiesOf(nameInWords(copied)), about, part }
-  const entry = entryOfKind(sort, given.part, given.part === 'service' ? ofService : key)
-  if (entry === undefined) {
-    const words = labelOfName(key, unit)
-    // A further percentile is named as the one that the part declares.
-    return /^p\d/.test(key) ? { words, about, part } : { words: behindPart(part, withSmall(words)), about, part }
-  }
-  const [words = '', pattern] = entry.split('|')
-  if (!words.startsWith('~')) return { words, about, pattern, part }
-  const perCopy = key === 'servers' && given.copies !== undefined ? ' per copy' : ''
-  const isOnly = Object.keys(model.system!.parts).every(
-    (other) => other === called || !(`${other}.${key}` in model[sort]),
-  )
-  const named = behindPart(part, words.slice(1)) + perCopy
-  return { words: named, about, pattern: isOnly ? pattern && pattern + perCopy : undefined, part }
-}
-
-/** Nouns for the fields of a fault whose names are none. */
-const ofFaults: Readonly<Record<string, string>> = {
-  at: 'start',
-  for: 'duration',
-  every: 'interval',
-  by: 'amount',
-  pick: 'count',
-  with: 'status',
-  after: 'delay',
-  up: 'uptime',
-  down: 'downtime',
-}
-
-/** `Crash duration` for `faults.crash.for`; undefined unless the name is that of a field of a fault, a call or a list. */
-function ofField({ parameters }: Model, name: string): Label | undefined {
-  const within = parameters[name]?.field?.within
-  const [path, key] = ofPart(name)
-  if (within === 'fault')
-    return { words: withCapital(`${path.slice('faults.'.length)} ${ofFaults[key] ?? nameInWords(key)}`), about: [] }
-  if (within === 'entry')
-    return {
-      words: /^\d/.test(key) ? `Weight ${key}` : `Share of ${nameInWords(key)}`,
-      about: [path.replace(/\.class$/, '')],
-    }
-  const [caller, target] = within === 'part' ? path.split('.calls.') : []
-  return target === undefined ? undefined : { words: `Call ${key}`, about: [`${caller} to ${target}`] }
-}
-
-/** `Mean write latency` for `write.meanLatency`; undefined unless the metric is one that an operation of a protocol gives. */
-function ofOperation({ operations = {} }: Model, name: string): string | undefined {
-  const [operation, key] = ofPart(name)
-  if (!Object.hasOwn(operations, operation)) return undefined
-  const words = nameInWords(operation)
-  if (key.endsWith('Latency')) return labelOfName(key, 's').replace(/latency$/, `${words} latency`)
-  if (key === 'success') return withCapital(`${words} success rate`)
-  return key === 'messages' ? `Messages per ${words}` : undefined
-}
-
-function ofModel(model: Model, sort: Sort, name: string, unit: string): Label {
-  const table = ofModels[sort]
-  const inTable = labelsIn(table, model.name).get(name) ?? labelsIn(table, 'any').get(name)
-  const entry = inTable ?? (sort === 'metrics' ? ofOperation(model, name) : undefined) ?? labelOfName(name, unit)
-  const [words = '', pattern] = entry.split('|')
-  return { words, about: [], pattern }
-}
+export { entryOfKind, type Label, listed, withAbout } from '../../experiments/study/labels/labels.ts'
+export { withSmall } from '../../analysis/chart/wording.ts'
 
 const known = {
   parameters: new WeakMap<Model, Map<string, Label>>(),
@@ -169,29 +33,8 @@ export function labelOf(model: Model, sort: Sort, name: string): Label {
   }
   if (!known[sort].has(model)) known[sort].set(model, new Map())
   const labels = known[sort].get(model)!
+  const twins = (one: string): readonly string[] => (sort === 'parameters' ? twinsOf(model, one) : [])
   if (!labels.has(name))
-    for (const [one, label] of distinctLabels(model, sort, name)) if (!labels.has(one)) labels.set(one, label)
+    for (const [one, label] of distinctLabels(model, sort, [name], twins)) if (!labels.has(one)) labels.set(one, label)
   return labels.get(name)!
-}
-
-function distinctLabels(model: Model, sort: Sort, asked: string): [string, Label][] {
-  const declared = Object.keys(model[sort])
-  const percentile = /(?<=\.p)[\d.]+(?=[A-Z]\w*$)/
-  // A further percentile of one part has to be told from that of the others too.
-  const further = declared.flatMap((name) => name.replace(percentile, (own) => percentile.exec(asked)?.[0] ?? own))
-  const all = [...new Set([...declared, ...further, asked])].map((name) => {
-    const { unit = '' } = (sort === 'metrics' ? metricNamed(model.metrics, name) : model.parameters[name]) ?? {}
-    const label = ofField(model, name) ?? (model.system ? ofSystem : ofModel)(model, sort, name, unit)
-    return { name, label }
-  })
-  return all.map(({ name, label }) => {
-    const alike = all.filter((other) => other.label.words === label.words && other.name !== name)
-    const { part, about } = label
-    const twins = sort === 'parameters' ? twinsOf(model, name).map((one) => nameInWords(one.split('.')[0]!)) : []
-    if (part !== undefined && twins.length > 0) return [name, { ...label, about: [listed([part, ...twins]), ...about] }]
-    if (part !== undefined && alike.some((other) => other.label.part !== part))
-      return [name, { ...label, about: [part, ...about] }]
-    // A model of the user's own may have two names that the tables call alike.
-    return [name, !model.system && alike.length > 0 ? { words: withCapital(nameInWords(name)), about } : label]
-  })
 }

@@ -1,7 +1,7 @@
 import type { Parameter, PlainValue } from '../../models/contract/parameters/parameter.ts'
 import { exactPerCent } from './amounts.ts'
 import { type Label, withAbout, withSmall } from './labels.ts'
-import { choiceInWords } from './of-names.ts'
+import { choiceInWords } from '../../experiments/study/labels/of-names.ts'
 import { percentText } from '../../models/contract/values/percent.ts'
 
 /** Values that mean nothing without the name of their parameter. */

@@ -111,8 +111,8 @@ describe('drawCharts', () => {
   it('puts title and caption into the SVG, with no id that could differ from run to run', () => {
     const svg = file('line.svg').toString()
     expect(svg).toContain('<title>Wait &amp; load &lt;1&gt;</title>')
-    expect(svg).toContain(`<desc>Wait &amp; load &lt;1&gt;. Markers are means of 4 independent replications;`)
-    expect(file('line.txt').toString()).toContain('Wait & load <1>. Markers are means of 4 independent replications;')
+    expect(svg).toContain(`<desc>Wait &amp; load &lt;1&gt;. Means of 4 replications,`)
+    expect(file('line.txt').toString()).toContain('Wait & load <1>. Means of 4 replications,')
     expect(svg).not.toMatch(/ id="|clip-path|NaN|undefined/)
   })
 

@@ -31,8 +31,9 @@ import { drawnCsv } from '../drawn-csv.ts'
 import { drawMap } from '../map/draw-map.ts'
 import { networksFile, parseNetworks } from '../map/networks.ts'
 import { screenSpec } from '../panel-spec.ts'
-import { readTable } from '../table/read-table.ts'
-import { tableTexts } from '../table/table-text.ts'
+import { readChart } from '../read-chart.ts'
+import { drawTable } from '../table/table-text.ts'
+import { asDeclared } from '../wording.ts'
 import type { ChartSources } from '../chart-sources.ts'
 
 export { loadLibraries } from './load-libraries.ts'
@@ -167,7 +168,7 @@ async function contentsOf(
   // The values of a figure are in the files of its charts.
   if (!('kind' in chart)) return pictures(await drawFigure(study, chart, summary, sources))
   if (chart.kind === 'table') {
-    const { latex, markdown, csv, caption, warnings } = tableTexts(readTable(study, chart, summary, sources))
+    const { latex, markdown, csv, caption, warnings } = drawTable(study, chart, summary, sources)
     return { caption, warnings, tex: () => latex, md: () => markdown, data: () => csv }
   }
   if (chart.kind === 'map') {
@@ -178,7 +179,7 @@ async function contentsOf(
   return {
     ...pictures(drawing),
     spec: () => `${JSON.stringify(screenSpec(chart, drawing.data, drawing.caption, lookOf(chart)), null, 1)}\n`,
-    data: () => drawnCsv(chart, drawing.data),
+    data: () => drawnCsv(chart, readChart(asDeclared(study), chart, summary, sources)),
   }
 }
 

@@ -6,7 +6,7 @@
  * and CSV. All text is plain until then, so that no name can become markup. Closed forms and measurements are left out.
  * @module
  */
-import { doubtSentences, doubtsIn } from '../../doubts.ts'
+import { type Doubt, doubtNote, doubtsIn, unansweredOf } from '../../doubts.ts'
 import { AnalysisError } from '../../errors.ts'
 import { largest } from '../../extremes.ts'
 import { formatEstimate } from '../../format.ts'
@@ -111,7 +111,6 @@ export function readTable(
     row === undefined
       ? { value: '–', rest: '', marks: '', isBest: false }
       : { ...inUnit(row, unit), marks: notedFlags(row).map(markOf).sort().join(','), isBest: bold.has(row) }
-  const doubts = doubtSentences(rows)
   const [title, ...method] = tableCaption(study, chart, rows)
   if (bold.size > 0)
     method.push(
@@ -119,14 +118,14 @@ export function readTable(
     )
   if (rows.some(({ ratio, estimate, flags }) => ratio && Number.isNaN(estimate) && flags.length === 0))
     method.push('There is no ratio where the baseline has no value above 0.')
-  if (doubts.some((text) => text.startsWith('UNANSWERED'))) method.push('Times leave out the requests that fail.')
+  if (rows.some((row) => unansweredOf(row) > 0)) method.push('Times leave out the requests that fail.')
   return {
     id: chart.id,
     title: title!,
     method: method.join(' '),
     footnotes: flags.map((flag) => ({
       mark: markOf(flag),
-      text: remarks[flag] ?? doubts.find((text) => text.startsWith(flag))!,
+      text: remarks[flag] ?? doubtNote(flag as Doubt),
     })),
     xTitle: columns.factorTitle(chart.x),
     xLabels: columns.labels(chart.x),

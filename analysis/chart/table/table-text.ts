@@ -4,7 +4,8 @@ import { latexText } from '../../methods/words.ts'
 import { textWidth } from '../font.ts'
 import { accentMarks, formulaWarnings, spansOf, symbols } from '../formula.ts'
 import { paperSizes } from '../paper-look.ts'
-import type { TableCell, TableData } from './read-table.ts'
+import { asDeclared } from '../wording.ts'
+import { readTable, type TableCell, type TableData } from './read-table.ts'
 
 /** A table in all its formats. */
 export interface TableTexts {
@@ -17,6 +18,14 @@ export interface TableTexts {
 
 /** The most rows that fit a page, with a header and notes. */
 const rowsOfPage = 50
+
+/** A chart of the kind `table` in all its formats. */
+export function drawTable(
+  ...[study, ...rest]: Parameters<typeof readTable>
+): TableTexts & { readonly table: TableData } {
+  const table = readTable(study, ...rest)
+  return { ...tableTexts(table), csv: csvTable(readTable(asDeclared(study), ...rest)), table }
+}
 
 export function tableTexts(table: TableData): TableTexts {
   const { id, title, method, footnotes, xLabels } = table

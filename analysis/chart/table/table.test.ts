@@ -32,7 +32,7 @@ describe('a table', () => {
   it('shows flags and failures', () => {
     const { markdown } = tableTexts(read(flagged('A', 'SHORT', 'FAILED=1', 'UNANSWERED=0.37')))
     expect(markdown).toMatch(
-      /\| 2.00 ± 0.10 \(37 % fail\)<sup>a,b<\/sup>.*a<\/sup> SHORT.*b<\/sup> Without the runs that failed/s,
+      /\| 2.00 ± 0.10 \(37 % fail\)<sup>a,b<\/sup>.*a<\/sup> This value comes from runs too short.*b<\/sup> Without the runs that failed/s,
     )
   })
 

@@ -39,7 +39,9 @@ export async function adoptCharts(study: Study | VariantStudy, folder: string, i
   const before = readManifest(folder)
   const { charts, figures } = study.description
   const { figures: earlier, ...rest } = before.study
-  const description = { ...rest, charts, ...(figures && { figures }) }
+  const isSameStudy = changesSince(study, folder).length === 0
+  const wording = isSameStudy ? study.description.wording : rest.wording
+  const description = { ...rest, charts, ...(figures && { figures }), ...(wording && { wording }) }
   const hasLinks = description.metrics.some(({ name }) => declaredName(name) === mapMetric)
   const problem = charts
     .map((chart) =>
@@ -50,7 +52,6 @@ export async function adoptCharts(study: Study | VariantStudy, folder: string, i
     .find(Boolean)
   if (problem !== undefined) throw new AnalysisError(`${problem} Sweep the study again: its saved runs are reused.`)
   const manifest = { ...before, study: description, charts: charts.map(listedFiles) }
-  const isSameStudy = changesSince(study, folder).length === 0
   if (isSameStudy && !('variants' in study))
     saveMeasurements(into, description, (await measuredOfSweep(study, folder)).points)
   const readRuns = (): RunRecord[] =>
@@ -65,7 +66,8 @@ export async function adoptCharts(study: Study | VariantStudy, folder: string, i
       { description, runs: mapped },
       studiesIn(study).map((one) => one.study),
     )
-  if (areEqual([charts, figures ?? []], [rest.charts, earlier ?? []])) return areMapsNew ? maps : []
+  const isReworded = !areEqual([wording ?? {}], [rest.wording ?? {}])
+  if (!isReworded && areEqual([charts, figures ?? []], [rest.charts, earlier ?? []])) return areMapsNew ? maps : []
   if (isSameStudy) {
     const theory = 'variants' in study ? joinedTheory(study) : theoryRows(study.model, description, pointsOf(study))
     if (theory.length > 0) writeWholeFile(join(into, 'theory.csv'), theoryText(description, theory))
@@ -81,7 +83,7 @@ export async function adoptCharts(study: Study | VariantStudy, folder: string, i
   }
   writeManifest(into, manifest)
   const known = [...rest.charts, ...(earlier ?? [])]
-  const isNew = (one: object): boolean => !known.some((other) => areEqual(one, other))
+  const isNew = (one: object): boolean => isReworded || !known.some((other) => areEqual(one, other))
   const changed = charts.filter((one) => isNew(one) || (areMapsNew && one.kind === 'map')).map(({ id }) => id)
   const outdated = (figures ?? []).filter((one) => isNew(one) || one.charts.some((id) => changed.includes(id)))
   return [...changed, ...outdated.map(({ id }) => id)]

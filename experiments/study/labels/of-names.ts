@@ -1,4 +1,4 @@
-import { inSentence, withCapital } from '../../analysis/chart/text.ts'
+import { inSentence, withCapital } from '../../../analysis/chart/text.ts'
 
 /** Words of names that are written otherwise in a text. */
 const spellings = new Map(

@@ -1,0 +1,78 @@
+import { describe, expect, it } from 'vitest'
+import { drawChart } from '../../../analysis/chart/draw-chart.ts'
+import { drawnCsv } from '../../../analysis/chart/drawn-csv.ts'
+import { readChart } from '../../../analysis/chart/read-chart.ts'
+import { asDeclared } from '../../../analysis/chart/wording.ts'
+import { count, defineModel } from '../../../models/definition.ts'
+import { sweep } from '../../api/index.ts'
+import { distinctLabels } from './labels.ts'
+
+const system = {
+  clients: { part: 'open-clients', rate: 5, calls: 'retry' },
+  retry: { part: 'retry', timeout: '1s', calls: 'link' },
+  link: { part: 'remote', calls: 'db' },
+  db: { part: 'station', work: '10ms' },
+}
+
+async function swept(vary: object, chart: object) {
+  const charts = [{ id: 'c', kind: 'line', y: 'clients.p90Latency', ...chart }]
+  const run = { warmUp: 1, horizon: 5, replications: 3 }
+  const { description, summary } = await sweep({ title: 'T', system, vary, run, charts }, { jobs: 1 })
+  const spec = description.charts[0]!
+  const { data, caption } = await drawChart(description, spec, summary)
+  const csv = drawnCsv(spec, readChart(asDeclared(description), spec, summary))
+  return { ...data, xs: [...new Set(data.panels[0]!.points.map(({ x }) => x))], caption, csv }
+}
+
+describe('a chart without labels of its own', () => {
+  it('has plain words and per cent as typed, while its CSV keeps the declared names and the fractions', async () => {
+    const chart = await swept(
+      { 'link.loss': [0, '1%', '5%'], 'retry.attempts': [1, 3] },
+      { x: 'link.loss', by: 'retry.attempts' },
+    )
+    expect([chart.xTitle, chart.seriesTitle, chart.xs]).toEqual(['Message loss (%)', 'Attempts per request', [0, 1, 5]])
+    expect(chart.panels[0]!.yTitle).toMatch(/^p90 latency \(m?s\)$/)
+    expect(chart.caption).toMatch(/^p90 latency against message loss\. /)
+    expect(chart.csv).toMatch(/^,Clients: p90 latency \(m?s\),3,simulation,0\.05,/m)
+  })
+
+  it.each([
+    [['1min', '5min'], 'Time-out (min)', ['1', '5']],
+    [['500ms', '2000ms'], 'Time-out (ms)', ['500', '2000']],
+    ['1min..3min step 1min', 'Time-out (min)', ['1', '2', '3']],
+    [['100ms', '1s', '90s', '2min'], 'Time-out', ['100 ms', '1 s', '90 s', '2 min']],
+    [[0.1, 0.2], 'Time-out (ms)', ['100', '200']],
+  ])('shows the levels %j as they were typed', async (levels, title, series) => {
+    const vary = { 'clients.rate': [5], 'retry.timeout': levels }
+    expect(await swept(vary, { x: 'clients.rate', by: 'retry.timeout' })).toMatchObject({ seriesTitle: title, series })
+  })
+
+  it('keeps the unit that an own label may name', async () => {
+    const chart = await swept(
+      { 'retry.timeout': ['1min', '5min'] },
+      { x: 'retry.timeout', xLabel: 'Time-out in seconds' },
+    )
+    expect(chart.xs).toEqual([60, 300])
+  })
+
+  it('names several metrics by the words that they share', async () => {
+    const chart = await swept(
+      { 'clients.rate': [5, 6] },
+      { x: 'clients.rate', y: ['clients.meanLatency', 'clients.p99Latency'] },
+    )
+    expect([chart.panels[0]!.yTitle, chart.series]).toEqual(['Latency (ms)', ['Mean latency', 'p99 latency']])
+  })
+})
+
+it("does not give a name in a user's model the meaning that it has in the bundled ones", () => {
+  const model = defineModel({
+    name: 'my/smoothing',
+    title: 'Smoothing',
+    source: 'test',
+    parameters: { alpha: count(1, 'steps', 'Weight of the newest value.') },
+    metrics: { error: { unit: '1', doc: 'Mean error of the forecast.' } },
+    run: { horizon: 1, replications: 3 },
+    build: () => () => ({ error: 0 }),
+  })
+  expect(distinctLabels(model, 'parameters')[0]![1].words).toBe('Alpha')
+})

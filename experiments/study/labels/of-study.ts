@@ -1,0 +1,55 @@
+import { inWords } from '../../../analysis/chart/text.ts'
+import { axisUnits, shownUnit } from '../../../analysis/chart/units.ts'
+import type { Factor, StudyDescription, Wording } from '../../../analysis/record.ts'
+import { parseQuantity } from '../../../models/contract/values/quantity.ts'
+import type { Model } from '../../../models/definition.ts'
+import { rangeEnds } from '../factors.ts'
+import { distinctLabels, type Sort } from './labels.ts'
+
+/**
+ * What the charts of a study call its factors and metrics, and the units in which its levels were typed. It has only
+ * what differs from the declared name in words, and from the unit that suits the values.
+ * @param vary the levels as they were typed, by factor
+ */
+export function wordingOf(
+  model: Model,
+  { factors, metrics }: StudyDescription,
+  vary: Readonly<Record<string, unknown>> = {},
+): Wording {
+  const own = metrics.filter(({ derived }) => derived === undefined)
+  const labels = [...labelsOf(model, 'parameters', factors), ...labelsOf(model, 'metrics', own)]
+  const units = factors.map((factor) => [factor.name, typedUnits(factor, vary[factor.name])] as const)
+  return {
+    labels: Object.fromEntries(labels.filter(([name, label]) => label !== inWords(name))),
+    units: Object.fromEntries(units.filter(([, typed]) => typed.length > 0)),
+  }
+}
+
+/** On an axis a percentile is short, and brackets are kept for the unit. */
+function labelsOf(model: Model, sort: Sort, named: readonly { readonly name: string }[]): [string, string][] {
+  const names = new Set(named.map(({ name }) => name))
+  return distinctLabels(model, sort, [...names])
+    .filter(([name]) => names.has(name))
+    .map(([name, { words, about }]) => [
+      name,
+      [words.replace(/^([\d.]+)(?:st|nd|rd|th) percentile of (?:the )?/, 'p$1 '), ...about].join(', '),
+    ])
+}
+
+/** None if a level other than 0 has no unit of an axis, unless another is in per cent. */
+function typedUnits({ unit: base, levels }: Factor, written: unknown): string[] {
+  const numbers = levels.filter((level) => typeof level === 'number')
+  const known = numbers.length === levels.length ? axisUnits(base) : []
+  const texts = (rangeEnds(written) ?? [written].flat()).map(String).filter((text) => Number(text) !== 0)
+  const units = texts.map((text) => {
+    const typed = /^\s*[\d.]+\s*([^\d\s.]+)\s*$/.exec(text)?.[1]
+    if (typed === undefined || known.length === 0) return undefined
+    const isAlike = (factor: number): boolean => Math.abs(factor * parseQuantity(`1${typed}`, base) - 1) < 1e-9
+    const plainFirst = known.toSorted((a, b) => Number(b.unit === base) - Number(a.unit === base))
+    return (known.find(({ unit }) => unit === typed) ?? plainFirst.find(({ factor }) => isAlike(factor)))?.unit
+  })
+  if (units.includes('%')) return ['%']
+  const all = [...new Set(units)]
+  if (all.includes(undefined) || all.join() === shownUnit(base, numbers).unit) return []
+  return all as string[]
+}
