@@ -14,8 +14,8 @@ const system = {
   db: { part: 'station', work: '10ms' },
 }
 
-async function swept(vary: object, chart: object) {
-  const charts = [{ id: 'c', kind: 'line', y: 'clients.p90Latency', ...chart }]
+async function swept(vary: Record<string, unknown>, chart: object) {
+  const charts = [{ id: 'c', kind: 'line' as const, x: '', y: 'clients.p90Latency', ...chart }]
   const run = { warmUp: 1, horizon: 5, replications: 3 }
   const { description, summary } = await sweep({ title: 'T', system, vary, run, charts }, { jobs: 1 })
   const spec = description.charts[0]!
