@@ -107,7 +107,7 @@ const onPaper = {
     ),
   caption: text('a caption (text)')
     .optional()
-    .describe('First sentence of the caption; replications, interval method and seed are appended.'),
+    .describe('First sentence of the caption; replications, intervals and doubts are appended.'),
 }
 const { id, title, ...look } = onPaper
 
