@@ -2,7 +2,7 @@
  * Marks on the estimates that are in doubt: a caret for a lower bound, a dagger for a latency with many failed or wrong
  * answers, and a question mark for any other doubt. Each stands beside its point, where it covers least.
  */
-import { doubtsIn, isTooLow, numberIn, unansweredOf } from '../doubts.ts'
+import { doubtsIn, isTooLow, unansweredOf, wrongOf } from '../doubts.ts'
 import { smallest } from '../extremes.ts'
 import { groupBy } from '../group-by.ts'
 import { asDrawn } from './as-drawn.ts'
@@ -55,7 +55,7 @@ export type MarkKind = keyof typeof doubtMarks
 /** Whether many answers are failed or wrong in one of the latencies among some rows, or in its baseline. */
 export function failuresIn(rows: readonly (ChartRow | undefined)[]): Pick<Doubts, 'hasFailures'> {
   const flagged = rows.flatMap((row) => [row?.flags ?? [], row?.ratio?.base?.flags ?? []])
-  const isMany = flagged.some((flags) => unansweredOf({ flags }) + (numberIn(flags, 'WRONG') ?? 0) > manyFailures)
+  const isMany = flagged.some((flags) => unansweredOf({ flags }) + wrongOf({ flags }) > manyFailures)
   return isMany ? { hasFailures: true } : {}
 }
 

@@ -102,7 +102,13 @@ function merged(same: readonly Entry[]): Entry {
   const keys = same.flatMap((entry) => entry.keys)
   const isOfSeries = same[0]!.kind === 'series' || same[0]!.kind === 'measured'
   const alike = groupBy(keys, (key) => (isOfSeries ? String(key.box === undefined) : JSON.stringify(key)))
-  return { ...same[0]!, keys: Array.from(alike.values(), (parts): Key => Object.assign({}, ...parts.toReversed())) }
+  return {
+    ...same[0]!,
+    keys: Array.from(
+      alike.values(),
+      (parts): Key => Object.fromEntries(parts.toReversed().flatMap((part) => Object.entries(part))),
+    ),
+  }
 }
 
 /** The width of what stands before the label of an entry, in points. */
