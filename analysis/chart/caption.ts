@@ -286,7 +286,8 @@ function qualitySentences(chart: ChartSpec, data: ChartData): string[] {
   if (arrows) sentences.push('An arrow marks a value that grows without bound.')
   const mixed = flagged('MIXED-CODE')
   if (mixed > 0) sentences.push(`${mixed} of ${rows.length} values mix runs from different code versions.`)
-  const marks = markSentences(chart, data)
+  // A legend explains the marks itself.
+  const marks = chart.labels === 'none' ? markSentences(chart, data) : []
   return [...sentences, ...marks, ...doubtsInWords(rows, data.observations === undefined ? ['UNSTABLE'] : ['FEWTAIL'])]
 }
 

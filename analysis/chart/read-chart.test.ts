@@ -180,14 +180,14 @@ describe('the caption', () => {
   it('says how many values leave out waits that went on at the end of a run', () => {
     const flagged = rows([1, 2, 3, 4]).map((row, i) => (i === 0 ? { ...row, flags: ['CENSORED=3'] } : row))
     expect(chartCaption(sampleStudy, byServers, readChart(sampleStudy, byServers, flagged))).toMatch(
-      / A caret marks a lower bound\. 1 of \d+ values reads too low, because requests were still waiting when a run ended\.$/,
+      /intervals\. 1 of \d+ values reads too low, because requests were still waiting when a run ended\.$/,
     )
   })
 
   it('takes no censored share for a lower bound', () => {
     const flagged = rows([1, 2, 3, 4]).map((row) => ({ ...row, unit: '1', flags: ['CENSORED=3'] }))
     expect(chartCaption(sampleStudy, byServers, readChart(sampleStudy, byServers, flagged))).toMatch(
-      /intervals\. A question mark marks an uncertain value\. 4 of 4 values leave out requests that were still waiting/,
+      /intervals\. 4 of 4 values leave out requests that were still waiting/,
     )
   })
 
@@ -205,7 +205,7 @@ describe('the caption', () => {
       undefined,
       'uncertain',
     ])
-    expect(chartCaption(sampleStudy, byServers, data)).toMatch(
+    expect(chartCaption(sampleStudy, { ...byServers, labels: 'none' }, data)).toMatch(
       /A question mark marks an uncertain value\. 1 of 4 values gives only a lower bound, .*; 1 comes from runs too short .*; 2 read 100 %/,
     )
   })
