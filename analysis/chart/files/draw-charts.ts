@@ -1,7 +1,7 @@
 /**
  * The part of charts that needs Node: reads the tables of a results folder, and writes each chart in every format.
  * `pdf.ts` and `png.ts` convert the SVG, with the bundled font. `load-libraries.ts` preloads the libraries during a
- * sweep.
+ * sweep. `remembered-charts.ts` tells which charts are up to date.
  * @module
  */
 import { existsSync, readFileSync } from 'node:fs'
@@ -33,6 +33,9 @@ import { networksFile, parseNetworks } from '../map/networks.ts'
 import { screenSpec } from '../panel-spec.ts'
 import { readTable } from '../table/read-table.ts'
 import { tableTexts } from '../table/table-text.ts'
+import { readChart } from '../read-chart.ts'
+import { outdatedFiles } from '../../outdated-files.ts'
+import { ChartRecord } from './remembered-charts.ts'
 import type { ChartSources } from '../chart-sources.ts'
 
 export { loadLibraries } from './load-libraries.ts'
@@ -47,6 +50,8 @@ export interface DrawnChart extends ChartFiles {
   readonly files: readonly string[]
   readonly text: string
   readonly warnings: readonly string[]
+  /** @internal Present if its files were up to date, and so were left as they are. */
+  readonly isUnchanged?: true
 }
 
 /** How charts are to be drawn where that differs from what the study declares. */
@@ -63,6 +68,8 @@ export interface DrawOptions {
   readonly measured?: readonly MeasuredPoint[] | undefined
   /** For tables that others have made, in units of their own. */
   readonly readQuantity?: QuantityReader | undefined
+  /** @internal Identifies the code that draws. With it, charts whose files are up to date are not drawn again. */
+  readonly build?: string | undefined
 }
 
 /**
@@ -182,6 +189,20 @@ async function contentsOf(
   }
 }
 
+/** All that `contentsOf` draws a chart from. Reading it takes a fraction of the time of drawing it. */
+function inputsOf(
+  study: StudyDescription,
+  chart: Declared,
+  summary: readonly SummaryRow[],
+  sources: ChartSources,
+): unknown {
+  const { charts, figures: _, ...described } = study
+  const parts = 'kind' in chart ? [chart] : chart.charts.map((id) => charts.find((one) => one.id === id)!)
+  const read = (part: ChartSpec): unknown =>
+    (part.kind === 'table' ? readTable : part.kind === 'map' ? drawMap : readChart)(study, part, summary, sources)
+  return [described, chart, parts, parts.map(read)]
+}
+
 async function writeChart(
   resultsDir: string,
   study: StudyDescription,
@@ -190,10 +211,17 @@ async function writeChart(
   sources: ChartSources,
   options: DrawOptions,
 ): Promise<DrawnChart> {
-  const { formats = chartFormats, out = resultsDir } = options
+  const { formats = chartFormats, out = resultsDir, build } = options
   const { chart, folder } = asWanted(declared, options)
-  const { caption, warnings, ...contents } = await contentsOf(study, chart, summary, sources)
   const names = chartFiles(chart.id, folder)
+  const record =
+    build === undefined
+      ? undefined
+      : new ChartRecord(out, names.caption, [build, formats, inputsOf(study, chart, summary, sources)])
+  // A sweep warns of files that are older than the summary, until they are written again.
+  const last = record && !outdatedFiles(out).includes(names.caption) ? record.recall() : undefined
+  if (last !== undefined) return { ...names, ...last, isUnchanged: true }
+  const { caption, warnings, ...contents } = await contentsOf(study, chart, summary, sources)
   const files: string[] = []
   for (const format of chartFormats) {
     if (!formats.includes(format) || contents[format] === undefined) continue
@@ -202,5 +230,7 @@ async function writeChart(
   }
   writeWholeFile(join(out, names.caption), `${caption}\n`)
   files.push(names.caption)
-  return { ...names, files, text: caption, warnings }
+  const drawn = { files, text: caption, warnings }
+  record?.remember(drawn)
+  return { ...names, ...drawn }
 }

@@ -59,7 +59,7 @@ export function addChart(program: Command): void {
     )
     .option('--unit <unit>', 'for --measured: unit of the request times in a log, if its format does not fix it')
     .option('--out <folder>', 'write into <folder>/charts instead of the results folder', outputFolder)
-    .option('--watch', 'draw again whenever the study file changes')
+    .option('--watch', 'draw again whenever the study file, or a file of its measured or published points, changes')
     .examples([
       ['meanwhile chart results/queueing/mmc', 'SVG, PDF, PNG, Vega-Lite, CSV and caption of every chart'],
       ['meanwhile chart results/queueing/mmc wait --size ieee-column --format pdf', 'charts/ieee-column/wait.pdf'],
@@ -89,7 +89,11 @@ async function measuredPoints(results: Results, files: string[], logs: LogOption
  * that the folder still reproduces.
  * @param scratch if given, takes a copy of the tables, and the folder stays as it is
  */
-async function withPresentCharts(given: string, results: Results, scratch: string | undefined): Promise<Results> {
+async function withPresentCharts(
+  given: string,
+  results: Results,
+  scratch: string | undefined,
+): Promise<Results & { readonly changed?: readonly string[] }> {
   const { folder } = results
   const file = await studyBehind(given, results)
   if (file === undefined || !existsSync(join(folder, 'manifest.json'))) return results
@@ -111,8 +115,16 @@ async function withPresentCharts(given: string, results: Results, scratch: strin
   if (changed instanceof Error) return ofLastSweep(changed, `those of ${file} cannot be drawn`)
   if (changed.length > 0) note(`New or changed in ${file}: ${changed.join(', ')}.`)
   const { drawCharts } = await import('../../../analysis/chart/files/draw-charts.ts')
-  if (scratch === undefined) await drawCharts(folder, { ids: changed, readQuantity: parseQuantity })
-  return resultsOf(scratch ?? folder)
+  const { buildId } = await import('../../../experiments/run/store/code-hash.ts')
+  if (scratch === undefined) await drawCharts(folder, { ids: changed, readQuantity: parseQuantity, build: buildId() })
+  return { ...resultsOf(scratch ?? folder), changed }
+}
+
+/** Loads most of what a drawing needs. */
+async function loadAhead(): Promise<void> {
+  await import('../../../experiments/study/files/load-study.ts')
+  await import('../../../experiments/run/sweep/adopt-charts.ts')
+  await (await import('../../../analysis/chart/files/draw-charts.ts')).loadLibraries()
 }
 
 async function chart(given: string, ids: string[], options: ChartCommandOptions): Promise<void> {
@@ -125,11 +137,10 @@ async function chart(given: string, ids: string[], options: ChartCommandOptions)
     if (study === undefined)
       throw new Error(`--watch needs the study of ${given}: give its file in place of the folder.`)
     const { repeatOnChange } = await import('../study/watch.ts')
-    return await repeatOnChange(
-      study,
-      process.argv.slice(2).filter((word) => word !== '--watch'),
-    )
+    const words = process.argv.slice(2).filter((word) => word !== '--watch')
+    return await repeatOnChange(study, words, { files: options.measured, startsAhead: true })
   }
+  if (process.send !== undefined) await (await import('../study/watch.ts')).standBy(loadAhead)
   const { theme, size, format, out, pattern, unit } = options
   if ((pattern ?? unit) !== undefined && options.measured === undefined)
     throw new Error('--pattern and --unit describe a log: name one with --measured.')
@@ -139,10 +150,13 @@ async function chart(given: string, ids: string[], options: ChartCommandOptions)
     out === undefined ? undefined : (await import('../../../analysis/scratch-folder.ts')).scratchFolder('chart')
   const results = await withPresentCharts(given, await openResults(given), scratch?.path)
   const measured = options.measured && (await measuredPoints(results, options.measured, { pattern, unit }))
-  const drawn = await drawCharts(results, { ...chosen, measured, readQuantity: parseQuantity })
+  const { buildId } = await import('../../../experiments/run/store/code-hash.ts')
+  const drawn = await drawCharts(results, { ...chosen, measured, readQuantity: parseQuantity, build: buildId() })
   if (drawn.length === 0) warn('the study declares no charts.')
   for (const { files, warnings } of drawn) {
     print(files.map((file) => join(out ?? results.folder, file)).join('\n'))
     warnings.forEach(warn)
   }
+  const kept = drawn.filter(({ id, isUnchanged }) => isUnchanged && !results.changed?.includes(id))
+  if (kept.length > 0) note(`Up to date, and not drawn again: ${kept.map(({ id }) => id).join(', ')}.`)
 }

@@ -1,8 +1,9 @@
-import { spawn } from 'node:child_process'
+import { type ChildProcess, fork, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync, readFileSync, watch, type FSWatcher } from 'node:fs'
+import { existsSync, readFileSync, statSync, watch, type FSWatcher } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
+import { matchingPaths } from '../../../experiments/inputs/measurements/files/matching-paths.ts'
 import { projectOf } from '../../../experiments/inputs/user-model/register-model.ts'
 import { findStudy } from '../../../experiments/study/files/bundled.ts'
 import { exitCodes, note } from '../../terminal/terminal.ts'
@@ -12,12 +13,26 @@ const settling = 100
 
 type Watched = readonly [folder: string, matters: (name: string) => boolean]
 
+interface WatchOptions {
+  /** Measurements that the command line names. */
+  readonly files?: readonly string[] | undefined
+  /** Whether the command calls `standBy`. Its next process then starts before the change. */
+  readonly startsAhead?: boolean
+}
+
+/** Set in the environment of a process that is started ahead. */
+const aheadVariable = 'MEANWHILE_STARTED_AHEAD'
+
 /**
- * Reruns a command whenever the study, its code or a project model changes, until ^C. Each time a new process reloads everything;
- * saved runs are reused.
+ * Reruns a command whenever the study, its code, its measured or published points or a project model change, until ^C. Each
+ * time a new process reloads everything; saved runs are reused.
  * @param words the command line without `--watch`
  */
-export async function repeatOnChange(study: string, words: readonly string[]): Promise<void> {
+export async function repeatOnChange(
+  study: string,
+  words: readonly string[],
+  { files = [], startsAhead = false }: WatchOptions = {},
+): Promise<void> {
   const file = resolve(findStudy(study).file)
   const models = join(projectOf(dirname(file)), 'models')
   let left = false
@@ -26,42 +41,78 @@ export async function repeatOnChange(study: string, words: readonly string[]): P
     process.exitCode = exitCodes.interrupted
   })
   // At first, the policies that options name.
-  const read = new Set(words.flatMap((word) => /=(.*\.m?[jt]s)$/.exec(word)?.[1] ?? []).map((path) => resolve(path)))
+  const policies = words.flatMap((word) => /=(.*\.m?[jt]s)$/.exec(word)?.[1] ?? [])
+  const read = new Set(policies.map((path) => resolve(path)))
+  let ahead: ChildProcess | undefined
   for (;;) {
-    const ofCode = await placesOfCode(file, read)
+    const text = existsSync(file) ? readFileSync(file, 'utf8') : ''
+    // A box of code, or a module that is no model, such as a policy.
+    const hasCode =
+      policies.length > 0 ||
+      /\bcode["']?\s*:|^(?!\s*(?:model\b|#)).*\.m?[jt]s\b/m.test(text)
+    const hasPoints = /\b(?:measured|published)["']?\s*:/.test(text)
+    const ofStudy = hasCode || hasPoints || read.size > 0 ? await placesOfFiles(file, text, read) : []
     const change = nextChange([
-      ...ofCode,
+      ...ofStudy,
+      ...files.flatMap((path) => placesOfMeasured(resolve(path))),
       [dirname(file), (name) => name === basename(file)],
       ...(existsSync(models) ? [[models, (name: string) => /\.[cm]?[jt]s$/.test(name)] as const] : []),
     ])
-    await once(spawn(process.execPath, [process.argv[1]!, ...words], { stdio: 'inherit' }), 'close')
+    if (ahead?.connected === true) ahead.send('go', () => {})
+    else ahead = spawn(process.execPath, [process.argv[1]!, ...words], { stdio: 'inherit' })
+    await once(ahead, 'exit')
     if (left) return change.forget()
-    note(`Waiting for a change to ${study} or ${ofCode.length > 0 ? 'its code' : 'a model'}; ^C to quit.`)
+    const others = hasCode ? 'its code' : hasPoints || files.length > 0 ? 'its data' : 'a model'
+    note(`Waiting for a change to ${study} or ${others}; ^C to quit.`)
+    if (startsAhead) ahead = fork(process.argv[1]!, words, { env: { ...process.env, [aheadVariable]: '1' } })
     process.once('SIGINT', change.forget)
     await change.came
     process.off('SIGINT', change.forget)
-    if (left) return
+    if (left) return void ahead.kill()
     await setTimeout(settling)
   }
 }
 
+/** In a process that was started ahead, loads code and then waits for the change. It must not have read the user's files yet. */
+export async function standBy(load: () => Promise<void>): Promise<void> {
+  if (process.env[aheadVariable] === undefined) return
+  const leave = (): never => process.exit()
+  process.once('disconnect', leave)
+  await Promise.all([once(process, 'message'), load()])
+  process.off('disconnect', leave)
+  process.disconnect?.()
+}
+
 /**
- * The folders to watch for a study with the user's code, each with a test for the files that matter.
+ * The folders to watch for the code and the data that a study names, each with a test for the files that matter.
  * @param read collects the files read in all rounds so far, because code that does not compile reports none
  */
-async function placesOfCode(study: string, read: Set<string>): Promise<Watched[]> {
-  const text = existsSync(study) ? readFileSync(study, 'utf8') : ''
-  // A box of code, or a module that is no model, such as a policy.
-  if (read.size === 0 && !/\bcode["']?\s*:|^(?!\s*(?:model\b|#)).*\.m?[jt]s\b/m.test(text)) return []
+async function placesOfFiles(file: string, text: string, read: Set<string>): Promise<Watched[]> {
   const { loadWholeStudy } = await import('../../../experiments/study/files/load-study.ts')
-  // The command itself reports a mistake, which may be in any source file nearby.
-  const isBroken = await loadWholeStudy(study, {}, read).then(
-    () => false,
-    () => true,
-  )
-  const matters = (file: string): boolean => read.has(file) || (isBroken && /\.[cm]?[jt]sx?$/.test(file))
-  const folders = new Set([...read].map((file) => dirname(file)))
-  return [...folders].filter(existsSync).map((folder) => [folder, (name) => matters(join(folder, name))])
+  const study = await loadWholeStudy(file, {}, read).catch(() => undefined)
+  // The command itself reports a mistake, which may be in any source file nearby, or be a file that is missing.
+  const mayMend = (path: string): boolean => /\.[cm]?[jt]sx?$/.test(path) || text.includes(basename(path))
+  const matters = (path: string): boolean => read.has(path) || (study === undefined && mayMend(path))
+  const folders = new Set([...read].map((path) => dirname(path)))
+  const entries = study !== undefined && 'content' in study ? [study.content.measured ?? []].flat() : []
+  return [
+    ...[...folders].filter(existsSync).map((folder): Watched => [folder, (name) => matters(join(folder, name))]),
+    ...entries
+      .flatMap((entry) => (typeof entry === 'string' ? entry : entry.file))
+      .flatMap((path) => placesOfMeasured(resolve(dirname(file), path))),
+  ]
+}
+
+/** The same for an absolute path of measurements: a file, a pattern with `*`, or a results folder. */
+function placesOfMeasured(path: string): Watched[] {
+  const matching = (): string[] => matchingPaths(path, '.')
+  const before = matching()
+  const folders = before.filter((one) => statSync(one, { throwIfNoEntry: false })?.isDirectory())
+  const matters = (name: string): boolean => [...before, ...matching()].some((one) => basename(one) === name)
+  return [
+    ...(existsSync(dirname(path)) ? [[dirname(path), matters] as const] : []),
+    ...folders.map((folder): Watched => [folder, (name) => name === 'summary.csv']),
+  ]
 }
 
 /** The next change of a file in some folders, from now on. */

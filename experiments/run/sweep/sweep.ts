@@ -36,7 +36,7 @@ import { unseededIn } from '../executor/unseeded.ts'
 import { removeAllocation, writeAllocation } from '../precision/files/allocation.ts'
 import { bestFile } from '../precision/files/best-table.ts'
 import type { AllocatedStudy } from '../precision/sampler.ts'
-import { runCode } from '../store/code-hash.ts'
+import { buildId, runCode } from '../store/code-hash.ts'
 import { idRuleOf } from '../store/id-rule.ts'
 import { saveInputs } from '../store/input-files.ts'
 import { Journal } from '../store/journal.ts'
@@ -244,7 +244,7 @@ export async function writeResults(
   const doubts = outdatedWarnings(out)
   if (study.charts.length === 0) return doubts
   const { drawCharts } = await import('../../../analysis/chart/files/draw-charts.ts')
-  return [...doubts, ...(await drawCharts(out)).flatMap(({ warnings }) => warnings)]
+  return [...doubts, ...(await drawCharts(out, { build: buildId() })).flatMap(({ warnings }) => warnings)]
 }
 
 /** A warning if the tables are about to lose the replications that `extend` has added. */
