@@ -85,7 +85,8 @@ const onPaper = {
   id: z
     .string({ error: 'a name for the files of the chart' })
     .regex(/^[A-Za-z0-9][\w.-]*$/, { error: 'a file name of letters, digits, "-", "_" and "."' })
-    .describe('Base name of the files of the chart, without extension.'),
+    .default('')
+    .describe('Base name of the files, without extension (default: from what is shown, such as meanWait-vs-servers).'),
   title: text('a title (text)')
     .optional()
     .describe('Title, written into the SVG and the caption file. It is drawn only below a panel of a figure.'),

@@ -1,6 +1,7 @@
 import type * as z from 'zod'
 import { didYouMean } from '../../models/contract/values/suggest.ts'
 import { show } from '../../models/contract/values/value-problem.ts'
+import { withIds } from './defaults.ts'
 import { isMap, Place } from './place.ts'
 import { designKinds, keysAt, type StudyContent, studySchema } from './schema.ts'
 import { inFileOrder, type StudyError, together } from './study-error.ts'
@@ -24,7 +25,7 @@ export function checkShape(study: Place): StudyContent {
   for (const key of ['defaults', 'zones'] as const)
     if (system === undefined && result.data[key] !== undefined)
       throw study.at(key).keyError(`${key} apply to the parts of a system, and the study has no system; remove them`)
-  return result.data
+  return withIds(result.data)
 }
 
 /** A study without the keys whose shape is wrong, so that the rest can be checked too; undefined if that leaves no study. */
@@ -35,7 +36,7 @@ export function wellShaped({ value }: Place): StudyContent | undefined {
   if (wrong.includes('design')) wrong.push('vary', 'together')
   const rest = Object.entries(isMap(value) ? value : {}).filter(([key]) => !wrong.includes(key))
   const { data } = studySchema.safeParse({ title: 'Study', ...Object.fromEntries(rest) }, { jitless: true })
-  return (data?.model === undefined) === (data?.system === undefined) ? undefined : data
+  return (data?.model === undefined) === (data?.system === undefined) ? undefined : withIds(data!)
 }
 
 /**

@@ -2,15 +2,45 @@ import { chartProblem } from '../../analysis/chart/check-chart.ts'
 import type { ChartSpec, StudyDescription } from '../../analysis/record.ts'
 import { hasInlineCode } from './code-box.ts'
 import { changedSource, isMap } from './place.ts'
+import type { StudyContent } from './schema.ts'
 import type { StudySource } from './text.ts'
 
-/** A study of a system or on a network, or a variant, that has no title, with its name as one; any other as it is. */
+/** A study that has no title, with its name as one; any other as it is. */
 export function withTitle(source: StudySource, name: string): StudySource {
-  const { variant, content } = source
-  if (!isMap(content) || 'title' in content) return source
-  const keys = Object.keys({ ...content, ...(isMap(content['fix']) && content['fix']) })
-  if ((variant ?? content['system']) === undefined && !keys.some((key) => /^network\b/.test(key))) return source
-  return changedSource(source, { content: { title: name, ...content } })
+  const { content } = source
+  return !isMap(content) || 'title' in content ? source : changedSource(source, { content: { title: name, ...content } })
+}
+
+/** Letters of a default id, at most, before the number that tells it from an equal one. */
+const longestId = 80
+
+/** What a chart shows, whatever it looks like: `meanWait-vs-load-by-servers`, `cdf-latency-policy-random`. */
+function wordsOf({ kind, x, y, z, by, facet, where = {}, baseline }: ChartSpec): unknown[] {
+  const shown = kind === 'heatmap' ? [z, 'vs', x, y] : kind === 'timeseries' ? [y] : [y, y && 'vs', x]
+  return [kind === 'line' ? '' : kind, shown, baseline && 'normalised', (by ?? facet) && 'by', by, facet, Object.entries(where)]
+}
+
+/**
+ * Gives an id to each chart and figure that has none. It depends on the others only where it is taken: it then gets a number,
+ * in the order of the file.
+ */
+export function withIds(content: StudyContent): StudyContent {
+  const { charts, figures } = content
+  // Names of files that differ in case only are one file on macOS and Windows.
+  const taken = new Set([...(charts ?? []), ...(figures ?? [])].map(({ id }) => id.toLowerCase()))
+  const named = <T extends { readonly id: string }>(one: T, words: unknown[]): T => {
+    if (one.id !== '') return one
+    const base = (words.flat(3).join('-').match(/[A-Za-z0-9]+/g) ?? ['chart']).join('-').slice(0, longestId).replace(/-$/, '')
+    let id = base
+    for (let count = 2; taken.has(id.toLowerCase()); count++) id = `${base}-${count}`
+    taken.add(id.toLowerCase())
+    return { ...one, id }
+  }
+  return {
+    ...content,
+    ...(charts && { charts: charts.map((chart) => named(chart, wordsOf(chart as ChartSpec))) }),
+    ...(figures && { figures: figures.map((figure) => named(figure, ['figure', figure.charts])) }),
+  }
 }
 
 /**

@@ -244,7 +244,7 @@ export const studySchema = keys('a map of keys', {
     mapOf('a map from names to what differs', mapOf('a map of keys', z.unknown()).nullable()),
   ),
   title: text('a title (text)').describe(
-    'One-line title of the study, shown in lists and reports. With a system or a network it defaults to the name of the file.',
+    'One-line title of the study, shown in lists and reports. It defaults to the name of the file.',
   ),
   question: optional('The question that the study should answer.', text('a question (text)')),
   description: optional('Alternative to "question".', text('a description (text)')),
@@ -362,7 +362,7 @@ export function studyJsonSchema(
     },
     ...ofModels,
     required: [],
-    anyOf: [{ required: ['model', 'title'] }, { required: ['system'] }, { required: ['variants'] }],
+    anyOf: [{ required: ['model'] }, { required: ['system'] }, { required: ['variants'] }],
     title: 'Meanwhile study',
   }
 }
