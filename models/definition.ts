@@ -234,11 +234,13 @@ function* metricProblems({
 }
 
 function* estimateProblems(where: string, metric: Metric, metrics: Metrics): Generator<string> {
-  const { quantile, proportion, ratio, best, kind, unit, pooledWith } = metric
+  const { quantile, proportion, ratio, best, kind, unit, pooledWith, min = -Infinity, max = Infinity } = metric
   if ([quantile, proportion, ratio].filter((given) => given !== undefined).length > 1)
     yield `${where}: quantile, proportion and ratio exclude one another.`
   if (quantile !== undefined && !(quantile > 0 && quantile < 1))
     yield `${where}: quantile is ${quantile}; expected a number between 0 and 1, such as 0.99.`
+  if (typeof min !== 'number' || typeof max !== 'number' || !(min < max))
+    yield `${where}: min is ${show(min)} and max is ${show(max)}; expected numbers in its unit, with min below max.`
   if (best !== undefined && !['smallest', 'largest', 'none'].includes(best))
     yield `${where}: best is ${show(best)}; expected "smallest", "largest" or "none".`
   if (kind !== undefined && !['share', 'success', 'utilisation', 'number'].includes(kind))

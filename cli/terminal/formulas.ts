@@ -1,3 +1,4 @@
+import { usualMetrics } from '../../models/contract/metrics/metric.ts'
 import { chartMetrics } from '../../analysis/chart/check-chart.ts'
 import { displayUnit, formatValue, unitIn } from '../../analysis/format.ts'
 import {
@@ -81,7 +82,7 @@ function shownMetrics({ model, description }: PlannedStudy, all: readonly Formul
     // Those of each class of requests.
     ...Object.keys(model.metrics).filter((name) => name.endsWith('.meanLatency')),
   ]
-  const chosen = measured.length < Object.keys(model.metrics).length ? measured : []
+  const chosen = measured.length < usualMetrics(model.metrics).length ? measured : []
   const percentiles = measured.filter((name) => !Object.hasOwn(model.metrics, name))
   const wanted = new Set([...description.charts.flatMap(chartMetrics), ...chosen, ...percentiles, ...ofParts])
   return [...wanted].filter((name) => all.some(({ values, bounds }) => (values[name] ?? bounds[name]) !== undefined))

@@ -8,7 +8,9 @@ import type { StudySource } from './text.ts'
 /** A study that has no title, with its name as one; any other as it is. */
 export function withTitle(source: StudySource, name: string): StudySource {
   const { content } = source
-  return !isMap(content) || 'title' in content ? source : changedSource(source, { content: { title: name, ...content } })
+  return !isMap(content) || 'title' in content
+    ? source
+    : changedSource(source, { content: { title: name, ...content } })
 }
 
 /** Letters of a default id, at most, before the number that tells it from an equal one. */
@@ -17,7 +19,15 @@ const longestId = 80
 /** What a chart shows, whatever it looks like: `meanWait-vs-load-by-servers`, `cdf-latency-policy-random`. */
 function wordsOf({ kind, x, y, z, by, facet, where = {}, baseline }: ChartSpec): unknown[] {
   const shown = kind === 'heatmap' ? [z, 'vs', x, y] : kind === 'timeseries' ? [y] : [y, y && 'vs', x]
-  return [kind === 'line' ? '' : kind, shown, baseline && 'normalised', (by ?? facet) && 'by', by, facet, Object.entries(where)]
+  return [
+    kind === 'line' ? '' : kind,
+    shown,
+    baseline && 'normalised',
+    (by ?? facet) && 'by',
+    by,
+    facet,
+    Object.entries(where),
+  ]
 }
 
 /**
@@ -30,7 +40,15 @@ export function withIds(content: StudyContent): StudyContent {
   const taken = new Set([...(charts ?? []), ...(figures ?? [])].map(({ id }) => id.toLowerCase()))
   const named = <T extends { readonly id: string }>(one: T, words: unknown[]): T => {
     if (one.id !== '') return one
-    const base = (words.flat(3).join('-').match(/[A-Za-z0-9]+/g) ?? ['chart']).join('-').slice(0, longestId).replace(/-$/, '')
+    const base = (
+      words
+        .flat(3)
+        .join('-')
+        .match(/[A-Za-z0-9]+/g) ?? ['chart']
+    )
+      .join('-')
+      .slice(0, longestId)
+      .replace(/-$/, '')
     let id = base
     for (let count = 2; taken.has(id.toLowerCase()); count++) id = `${base}-${count}`
     taken.add(id.toLowerCase())

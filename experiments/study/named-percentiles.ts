@@ -1,5 +1,6 @@
 import { chartColumns, isDistribution } from '../../analysis/chart/check-chart.ts'
 import type { ChartSpec } from '../../analysis/record.ts'
+import { declaredName } from '../../models/contract/metrics/levels.ts'
 import { percentileAdvice } from '../../models/contract/metrics/percentile-hints.ts'
 import { percentilesAmong, metricNamed } from '../../models/contract/metrics/percentiles.ts'
 import type { Model } from '../../models/definition.ts'
@@ -15,7 +16,8 @@ type Mention = readonly [name: string, error: (message: string) => StudyError]
 
 /**
  * The percentiles that a study names beyond those that its model declares, such as `p99.9Latency`: under `measure`, as
- * a target of precision, in a chart or in a claim. With them come the declared ones whose observations a chart draws.
+ * a target of precision, in a chart or in a claim. With them come the declared ones whose observations a chart draws,
+ * and the metrics that are reported on request.
  * @throws {StudyError} for the first that is misspelt, or that the model cannot have
  */
 export function namedPercentiles(root: Place, content: StudyContent, model: Model): string[] {
@@ -35,7 +37,8 @@ export function namedPercentiles(root: Place, content: StudyContent, model: Mode
       ? []
       : (percentileOf(declared, name) ?? []),
   )
-  return [...percentilesAmong(model.metrics, names).map(({ name }) => name), ...observed]
+  const requested = names.filter((name) => model.metrics[declaredName(name)]?.onRequest === true).map(declaredName)
+  return [...percentilesAmong(model.metrics, names).map(({ name }) => name), ...observed, ...requested]
 }
 
 /** The names in the charts and claims that use the classes of a system as a key. */

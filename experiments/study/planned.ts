@@ -61,11 +61,12 @@ export const derivedOf = ({ metrics }: Pick<StudyDescription, 'metrics'>): Metri
   metrics.filter(({ derived }) => derived !== undefined)
 
 /**
- * Adds to the metrics of a study the percentiles among `names` that its model does not declare, such as `p99.9Wait`.
+ * Adds to the metrics of a study the percentiles among `names` that its model does not declare, such as `p99.9Wait`,
+ * or reports only on request.
  */
 export function measuringPercentiles<S extends PlannedStudy>(study: S, names: readonly string[]): S {
   const { model, description } = study
-  const further = names.filter((name) => !Object.hasOwn(model.metrics, name))
+  const further = names.filter((name) => !Object.hasOwn(model.metrics, name) || model.metrics[name]!.onRequest)
   const metrics = described(model, [...description.metrics.map(({ name }) => name), ...further], derivedOf(description))
   return { ...study, description: { ...description, metrics } }
 }

@@ -3,6 +3,7 @@ import type { Model } from '../../models/definition.ts'
 import { declaredAdded } from '../../models/contract/model/added.ts'
 import { defaultWindows } from '../../models/contract/model/default-window.ts'
 import { noSuchMetric } from '../../models/contract/metrics/percentile-hints.ts'
+import { usualMetrics } from '../../models/contract/metrics/metric.ts'
 import { metricNamed } from '../../models/contract/metrics/percentiles.ts'
 import { refuseReplaced, resolveParameters } from '../../models/contract/model/resolve.ts'
 import { windowProblem } from '../../models/contract/run-length/run-length.ts'
@@ -74,7 +75,7 @@ export function studyOfRun(found: FoundModel, options: SingleRunOptions, written
   const ofStudy = (written?.description.metrics ?? []).map(nameOf)
   // The name of a part or an endpoint stands for all its metrics.
   const asked = measure?.flatMap((name) => {
-    const below = Object.keys(model.metrics).filter((one) => one.startsWith(`${name}.`))
+    const below = usualMetrics(model.metrics).filter((one) => one.startsWith(`${name}.`))
     return below.length === 0 || name in model.metrics || ofStudy.includes(name) ? name : below
   })
   const unknown = asked?.find((name) => metricNamed(model.metrics, name) === undefined && !ofStudy.includes(name))
@@ -86,7 +87,7 @@ export function studyOfRun(found: FoundModel, options: SingleRunOptions, written
     ...(options.horizon !== undefined && { horizon: run.horizon }),
   }
   const statesWindow = (stated.warmUp ?? stated.horizon) !== undefined
-  const named = asked ?? [...Object.keys(model.metrics), ...ofStudy]
+  const named = asked ?? [...usualMetrics(model.metrics), ...ofStudy]
   const metrics = [...withRatioParts(model, named), ...(run.control ?? [])]
   const derived = derivedOf(written?.description ?? { metrics: [] }).filter(({ name }) => named.includes(name))
   // Files are read now, and known by their content from then on.

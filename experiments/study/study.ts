@@ -20,6 +20,7 @@ import type { System } from '../../models/contract/model/description.ts'
 import { faultsOf } from '../../models/systems/parts/faults-of-system.ts'
 import { partsOf } from '../../models/systems/parts/system-parts.ts'
 import type { PartKind } from '../../models/systems/parts/part.ts'
+import { usualMetrics } from '../../models/contract/metrics/metric.ts'
 import { inModelOrder, metricNamed } from '../../models/contract/metrics/percentiles.ts'
 import { didYouMean, namesLike } from '../../models/contract/values/suggest.ts'
 import { caught } from '../../models/contract/values/value-problem.ts'
@@ -390,7 +391,7 @@ function readMeasure(root: Place, content: StudyContent, model: Model): string[]
   const ofClasses =
     keyed.length === 0 ? [] : [...keyed, ...further].flatMap((name) => byClass(model, name).map(([, own]) => own))
   return inModelOrder(model.metrics, [
-    ...withRatioParts(model, measure ?? names),
+    ...withRatioParts(model, measure ?? usualMetrics(model.metrics)),
     ...controls,
     ...further,
     ...ofClasses,

@@ -1,3 +1,4 @@
+import { usualMetrics } from '../../models/contract/metrics/metric.ts'
 import { useRef } from 'preact/hooks'
 import { withoutUnused } from '../../experiments/study/read-free-factors.ts'
 import type { PlainValue } from '../../models/contract/parameters/parameter.ts'
@@ -37,11 +38,13 @@ function wholeOf(content: Content): Promise<Whole> {
 
 async function readWhole(content: Content): Promise<Whole> {
   const { description, model, points } = await studyOf(await withoutOtherPolicies(asWritten(content)))
-  const further = description.metrics.flatMap(({ name, of }) => (of === undefined ? [] : name))
+  const further = description.metrics.flatMap(({ name, of, onRequest }) =>
+    (of ?? onRequest) === undefined ? [] : name,
+  )
   const levelsOf = (name: string): PlainValue[] =>
     [...new Set(points.flatMap((point) => point[name] ?? []))].map((level) => pathOfLevel(content, model, name, level))
   return {
-    ...(further.length > 0 && { measure: [...Object.keys(model.metrics), ...further] }),
+    ...(further.length > 0 && { measure: [...usualMetrics(model.metrics), ...further] }),
     free: description.free,
     model,
     levels: Object.fromEntries(description.factors.map(({ name }) => [name, levelsOf(name)])),

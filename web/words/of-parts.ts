@@ -154,5 +154,6 @@ export const metricsOfParts: Table = {
   sessions: `sessions: Active sessions; meanSession: Mean session length`,
   service: `working: ~utilisation by own work`,
   station: `working: ~CPU utilisation; poolSize: ~pool size; meanSlowdown: ~mean slowdown; slowdown: ~slowdown
-    p99Slowdown: ~p99 slowdown; meanWaitBySize: ~mean wait by size; meanTimeBySize: ~mean time by size; p99TimeBySize: ~p99 time by size`,
+    p99Slowdown: ~p99 slowdown; p99OverallSlowdown: ~p99 slowdown of all jobs
+    meanWaitBySize: ~mean wait by size; meanTimeBySize: ~mean time by size; p99TimeBySize: ~p99 time by size`,
 }

@@ -47,9 +47,7 @@ export async function repeatOnChange(
   for (;;) {
     const text = existsSync(file) ? readFileSync(file, 'utf8') : ''
     // A box of code, or a module that is no model, such as a policy.
-    const hasCode =
-      policies.length > 0 ||
-      /\bcode["']?\s*:|^(?!\s*(?:model\b|#)).*\.m?[jt]s\b/m.test(text)
+    const hasCode = policies.length > 0 || /\bcode["']?\s*:|^(?!\s*(?:model\b|#)).*\.m?[jt]s\b/m.test(text)
     const hasPoints = /\b(?:measured|published)["']?\s*:/.test(text)
     const ofStudy = hasCode || hasPoints || read.size > 0 ? await placesOfFiles(file, text, read) : []
     const change = nextChange([

@@ -47,7 +47,9 @@ export function hashesOf(
   const run = { parameters, seed: 'contract', replication: 0, warmUp, horizon, ...(eventList && { eventList }) }
   const { fingerprint, responses } = simulate(policies.addTo(model, parameters), run, observer)
   const isOptional = (name: string): boolean => isOfNetwork(model, name) || model.metrics[name]?.by !== undefined
-  const own = Object.entries(responses).filter(([name, value]) => value !== null || !isOptional(name))
+  const own = Object.entries(responses).filter(
+    ([name, value]) => model.metrics[name]?.onRequest !== true && (value !== null || !isOptional(name)),
+  )
   return `${fingerprint} ${shortHash(String(own), 16)}`
 }
 

@@ -12,9 +12,19 @@ export default defineModel({
   metrics: {
     slowdown: {
       unit: '1',
+      min: 1,
       kind: 'number',
       best: 'smallest',
       doc: 'Mean time a subtask takes on a shared machine divided by its time alone.',
+    },
+    p99Slowdown: {
+      unit: '1',
+      min: 1,
+      kind: 'number',
+      best: 'smallest',
+      quantile: 0.99,
+      onRequest: true,
+      doc: '99th percentile of the slowdown of a subtask.',
     },
     share: {
       unit: '1',
@@ -24,6 +34,7 @@ export default defineModel({
     },
     slowest: {
       unit: '1',
+      min: 1,
       kind: 'number',
       best: 'smallest',
       doc: 'Mean slowdown of a parallel task, which is that of its slowest subtask.',
@@ -40,6 +51,7 @@ export default defineModel({
   run: { horizon: 300, replications: 10 },
   build(sim, p) {
     const slowdown = sim.tally('slow-down')
+    const p99Slowdown = sim.quantiles('slow-down')
     const share = sim.tally('share')
     const slowest = sim.tally('slowest')
     const wait = sim.tally('wait')
@@ -55,6 +67,7 @@ export default defineModel({
       const { waited, took } = run(work, p.scheduler === 'per-slice' ? others : others * p.processes, p, phases)
       wait.record(waited)
       slowdown.record(took / work)
+      p99Slowdown.record(took / work)
       share.record(work / took)
       return took
     }
@@ -71,7 +84,7 @@ export default defineModel({
     }
     sim.spawn(tasks())
 
-    return () => ({ slowdown, share, slowest, wait, crowded })
+    return () => ({ slowdown, p99Slowdown, share, slowest, wait, crowded })
   },
 })
 

@@ -26,6 +26,10 @@ export default [
     .with({ machines: 10 })
     .run({ horizon: 20_000, replications: 5 })
     .gives({ slowest: 15.69 }),
+  claim('Next to two slices that are each active half of the time, the 99th percentile of the slowdown is 3.')
+    .from(`${binomial}: both are active for a quarter of the subtasks`)
+    .with({ machines: 1, slices: 3, active: 0.5 })
+    .gives({ p99Slowdown: 3 }),
   ...pairs({ 10: 0.4168, 15: 0.0399, 20: 0.00081 }).map(([guarantees, crowded]) =>
     claim(`More than ${guarantees} of a hundred slices are active ${(crowded * 100).toFixed(2)} % of the time.`)
       .from(`${binomial}: its tail`)

@@ -44,10 +44,23 @@ export interface Metric {
   readonly class?: string
   /** It is a time over a size, such as a slowdown, and a backlog flags it as it does a time. */
   readonly normalisedTime?: true
+  /**
+   * The least possible value, such as 1 for a slowdown. Charts and tables clip confidence intervals there, unless a result lies
+   * below it. Default: 0. Write `-Infinity` for a metric that can have either sign.
+   */
+  readonly min?: number
+  /** The largest possible value, likewise. Default: 1 for a share, and otherwise none. */
+  readonly max?: number
+  /** A study or a run reports it only where it is named, as under `measure` or in a chart. */
+  readonly onRequest?: true
 }
 
 /** The metrics of a model by name, in the order of the columns in a CSV file. */
 export type Metrics = Readonly<Record<string, Metric>>
+
+/** The names of the metrics that are reported unless others are asked for. */
+export const usualMetrics = (metrics: Metrics): string[] =>
+  Object.keys(metrics).filter((name) => metrics[name]!.onRequest !== true)
 
 /** A symptom in the time series of a metric, which `meanwhile explain` reports. */
 export interface Sign {

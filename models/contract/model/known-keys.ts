@@ -50,6 +50,9 @@ const ofMetric: OptionNames<Metric> = {
   byUnit: true,
   class: true,
   normalisedTime: true,
+  min: true,
+  max: true,
+  onRequest: true,
 }
 const ofRun: OptionNames<RunLength> = { warmUp: true, horizon: true, replications: true, seed: true, confidence: true }
 

@@ -16,6 +16,7 @@ export default defineModel({
     servers: { unit: 'servers', best: 'none', doc: 'Number of servers running at the end of the run.' },
     error: {
       unit: '1',
+      min: -Infinity,
       kind: 'number',
       best: 'none',
       doc: 'Final shortfall of servers, as a fraction of those required; negative for a surplus.',

@@ -21,6 +21,7 @@ export function startFlows(sim: Simulation, p: Sharing) {
   const seen = {
     meanTransferTime: sim.tally('transfer time'),
     slowdown: sim.tally('slowdown'),
+    p99Slowdown: sim.quantiles('slowdown'),
     meanFlows: sim.timeWeighted('flows', 0),
   }
   /** Metrics of a batch; NaN until measured, and where there is no such flow. */
@@ -45,6 +46,7 @@ export function startFlows(sim: Simulation, p: Sharing) {
       const time = sim.now - startedAt
       seen.meanTransferTime.record(time)
       seen.slowdown.record((time - latency) / alone)
+      seen.p99Slowdown.record((time - latency) / alone)
       seen.meanFlows.add(-1)
       if (--left > 0) return
       batch.makespan = sim.now

@@ -13,9 +13,19 @@ export default defineModel({
     meanTransferTime: { unit: 's', doc: 'Mean flow completion time, from the start of a flow to its end.' },
     slowdown: {
       unit: '1',
+      min: 1,
       kind: 'number',
       best: 'smallest',
       doc: "Mean ratio of a flow's transfer time, latency excluded, to its time alone.",
+    },
+    p99Slowdown: {
+      unit: '1',
+      min: 1,
+      kind: 'number',
+      best: 'smallest',
+      quantile: 0.99,
+      onRequest: true,
+      doc: '99th percentile of the slowdown of a flow.',
     },
     meanFlows: { unit: 'flows', best: 'smallest', doc: 'Time-average number of flows in progress.' },
     utilisation: {
@@ -36,6 +46,7 @@ export default defineModel({
     },
     fairness: {
       unit: '1',
+      max: 1,
       kind: 'number',
       best: 'largest',
       doc: "Jain's index of the rates of n flows started together: 1 if equal, 1/n at worst.",

@@ -20,6 +20,7 @@ export default defineModel({
     },
     overhead: {
       unit: '1',
+      min: 1,
       kind: 'number',
       best: 'smallest',
       doc: 'Latency of a transfer divided by the time just to transmit the object (size / bandwidth).',

@@ -86,6 +86,7 @@ const metrics = {
   },
   fairness: {
     unit: '1',
+    max: 1,
     kind: 'number',
     best: 'largest',
     doc: "Jain's fairness index of the amounts that leechers uploaded; 1: all equal.",

@@ -61,6 +61,7 @@ export default defineModel({
     },
     largestVolume: {
       unit: '1',
+      min: 1,
       kind: 'number',
       best: 'smallest',
       doc: 'Volume of the largest zone divided by the mean zone volume.',

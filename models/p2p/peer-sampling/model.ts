@@ -34,7 +34,13 @@ export default defineModel({
       best: 'none',
       doc: 'One bin of the in-degree histogram: the fraction of nodes that are known to countedDegree others, plus or minus countedWithin.',
     },
-    clustering: { unit: '1', kind: 'number', best: 'none', doc: 'Clustering coefficient of the undirected overlay.' },
+    clustering: {
+      unit: '1',
+      max: 1,
+      kind: 'number',
+      best: 'none',
+      doc: 'Clustering coefficient of the undirected overlay.',
+    },
     pathLength: {
       unit: 'hops',
       best: 'smallest',

@@ -51,6 +51,7 @@ export default defineModel({
     },
     slope: {
       unit: '1',
+      min: -Infinity,
       kind: 'number',
       best: 'none',
       doc: 'Exponent b in "copies of an object are proportional to its query rate^b", fitted over all objects: 0 if all have equally many copies, 0.5 for square-root and 1 for proportional replication.',

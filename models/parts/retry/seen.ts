@@ -2,7 +2,7 @@ import { observations } from '../../systems/calls/seen.ts'
 
 export const metrics = {
   calls: { unit: '1/s', best: 'none', doc: 'Jobs finished per second, successful or failed.' },
-  tries: { unit: 'attempts', best: 'smallest', doc: 'Mean number of attempts per job.' },
+  tries: { unit: 'attempts', min: 1, best: 'smallest', doc: 'Mean number of attempts per job.' },
   timedOut: { unit: '1', kind: 'share', best: 'smallest', doc: 'Fraction of attempts that timed out.' },
   wasted: {
     unit: '1/s',

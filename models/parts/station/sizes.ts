@@ -10,10 +10,16 @@ export const sizeParameters = {
 }
 
 const bySize = { by: 'size', byUnit: 's' } as const
-const slowdown = { unit: '1', kind: 'number', best: 'smallest', normalisedTime: true } as const
+const slowdown = { unit: '1', kind: 'number', min: 1, best: 'smallest', normalisedTime: true } as const
 
 export const sizeMetrics = {
   meanSlowdown: { ...slowdown, doc: 'Mean slowdown of the jobs in all bins: time in system over service time.' },
+  p99OverallSlowdown: {
+    ...slowdown,
+    quantile: 0.99,
+    onRequest: true,
+    doc: '99th percentile of the slowdown of the jobs in all bins.',
+  },
   slowdown: { ...slowdown, ...bySize, doc: 'Mean slowdown by job size.' },
   p99Slowdown: { ...slowdown, ...bySize, quantile: 0.99, doc: '99th percentile of the slowdown by job size.' },
   meanWaitBySize: { unit: 's', ...bySize, doc: 'Mean waiting time by job size.' },
@@ -24,6 +30,7 @@ export const sizeMetrics = {
 /** The statistics of `sizeMetrics`, over all copies of a station. */
 export class SizeSeen {
   readonly meanSlowdown: Tally
+  readonly p99OverallSlowdown: Quantiles
   readonly slowdown: Binned<Tally>
   readonly p99Slowdown: Binned<Quantiles>
   readonly meanWaitBySize: Binned<Tally>
@@ -34,6 +41,7 @@ export class SizeSeen {
   constructor(sim: Simulation, name: string, bins: Binning) {
     this.#bins = bins
     this.meanSlowdown = sim.tally(`${name}.slowdown`)
+    this.p99OverallSlowdown = sim.quantiles(`${name}.slowdowns`)
     this.slowdown = sim.tallyBy(`${name}.slowdown`, bins)
     this.p99Slowdown = sim.quantilesBy(`${name}.slowdowns`, bins)
     this.meanWaitBySize = sim.tallyBy(`${name}.wait`, bins)
@@ -48,6 +56,7 @@ export class SizeSeen {
     this.meanTimeBySize.record(time, size)
     this.p99TimeBySize.record(time, size)
     this.meanSlowdown.record(time / size)
+    this.p99OverallSlowdown.record(time / size)
     this.slowdown.record(time / size, size)
     this.p99Slowdown.record(time / size, size)
   }

@@ -23,18 +23,30 @@ export default defineModel({
     p99TimeInSystem: { unit: 's', doc: '99th percentile of the time in system.', quantile: 0.99 },
     meanSlowdown: {
       unit: '1',
+      min: 1,
       kind: 'number',
       best: 'smallest',
       doc: 'Mean slowdown (time in system over service demand, T / S) of jobs with S > 0.',
     },
+    p99Slowdown: {
+      unit: '1',
+      min: 1,
+      kind: 'number',
+      best: 'smallest',
+      quantile: 0.99,
+      onRequest: true,
+      doc: '99th percentile of the slowdown of jobs with S > 0.',
+    },
     shortSlowdown: {
       unit: '1',
+      min: 1,
       kind: 'number',
       best: 'smallest',
       doc: 'Slowdown of jobs no larger than the mean size: their total time in system divided by their total service demand.',
     },
     longSlowdown: {
       unit: '1',
+      min: 1,
       kind: 'number',
       best: 'smallest',
       doc: 'Slowdown of jobs larger than the mean size: their total time in system divided by their total service demand.',
@@ -64,6 +76,7 @@ export default defineModel({
       meanTimeInSystem: sim.tally('time in system'),
       p99TimeInSystem: sim.quantiles('time in system'),
       meanSlowdown: sim.tally('slowdown'),
+      p99Slowdown: sim.quantiles('slowdown'),
       meanJobs: sim.timeWeighted('inside'),
       throughput: sim.counter('done'),
     }
@@ -83,7 +96,10 @@ export default defineModel({
         seen.throughput.increment()
         seen.meanTimeInSystem.record(took)
         seen.p99TimeInSystem.record(took)
-        if (work > 0) seen.meanSlowdown.record(took / work)
+        if (work > 0) {
+          seen.meanSlowdown.record(took / work)
+          seen.p99Slowdown.record(took / work)
+        }
         const size = classes[work <= p.work.mean ? 0 : 1]!
         size.time.record(took)
         size.work.record(work)

@@ -41,6 +41,11 @@ export default [
     .with({ discipline: 'fcfs', arrivalRate: 0.7 })
     .run({ warmUp: 500, horizon: 40_500, replications: 20 })
     .gives({ meanTimeInSystem: 1 / 0.3, p99TimeInSystem: 15.35057, meanJobs: 7 / 3, throughput: 0.7 }),
+  claim('Under FCFS at 50 % load, one job in a hundred has a slowdown above 99.')
+    .from('M/M/1: the wait is independent of the size, so P(T / S > x) = rho / (1 + (1 - rho) (x - 1))')
+    .with({ discipline: 'fcfs', arrivalRate: 0.5 })
+    .run({ warmUp: 200, horizon: 80_200, replications: 20 })
+    .gives({ p99Slowdown: 99 }),
   claim('At 80 % load, shortest remaining time first more than halves the mean time in system.')
     .from('Schrage and Miller, Operations Research 14(4), 1966, for exponential work')
     .with({ discipline: 'shortest-remaining', arrivalRate: 0.8 })

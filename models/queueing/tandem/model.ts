@@ -30,6 +30,8 @@ export default defineModel({
     emptyProbability: { unit: '1', kind: 'share', best: 'none', doc: 'Fraction of time that the network is empty.' },
     correlation: {
       unit: '1',
+      min: -1,
+      max: 1,
       kind: 'number',
       best: 'none',
       doc: 'Correlation over time of the numbers of customers at the first two stations.',

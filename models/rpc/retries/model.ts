@@ -60,7 +60,7 @@ export default defineModel({
   },
   dependsOn,
   metrics: {
-    transmissions: { unit: 'requests', best: 'smallest', doc: 'Mean number of requests sent per call.' },
+    transmissions: { unit: 'requests', min: 1, best: 'smallest', doc: 'Mean number of requests sent per call.' },
     executions: {
       unit: 'executions',
       best: 'none',

@@ -78,6 +78,7 @@ export default defineModel({
     },
     fairness: {
       unit: '1',
+      max: 1,
       kind: 'number',
       best: 'largest',
       doc: "Jain's fairness index of responses per closed-loop client: 1 if equal, k / N if k of N clients get all.",

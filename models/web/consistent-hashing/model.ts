@@ -31,6 +31,7 @@ export default defineModel({
     },
     largestShare: {
       unit: '1',
+      min: 1,
       kind: 'number',
       best: 'smallest',
       doc: 'Number of keys on the most loaded server, divided by the mean.',

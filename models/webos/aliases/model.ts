@@ -21,6 +21,7 @@ export default defineModel({
     spread: { unit: '1', kind: 'number', best: 'smallest', doc: 'Coefficient of variation of the load per replica.' },
     largestShare: {
       unit: '1',
+      min: 1,
       kind: 'number',
       best: 'smallest',
       doc: 'Load of the busiest replica relative to the mean load per replica.',

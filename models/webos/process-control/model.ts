@@ -12,18 +12,21 @@ export default defineModel({
   metrics: {
     sandboxSlowdown: {
       unit: '1',
+      min: 1,
       kind: 'number',
       best: 'smallest',
       doc: 'CPU time of guest jobs relative to running without a sandbox.',
     },
     guestSlowdown: {
       unit: '1',
+      min: 1,
       kind: 'number',
       best: 'smallest',
       doc: 'Run time of guest jobs relative to running alone without a sandbox.',
     },
     ownerSlowdown: {
       unit: '1',
+      min: 1,
       kind: 'number',
       best: 'smallest',
       doc: "Run time of the machine owner's tasks relative to running without guests.",
