@@ -224,6 +224,11 @@ export interface MetricDescription extends Quantity {
   readonly class?: string
   /** Present where it is a time over a size, such as a slowdown. */
   readonly normalisedTime?: true
+  /** Its least and its largest possible value, where the model says. */
+  readonly min?: number
+  readonly max?: number
+  /** Present where it is reported only because the study names it. */
+  readonly onRequest?: true
   /** Present where the study computes it, and not the model. */
   readonly derived?: Derivation
 }

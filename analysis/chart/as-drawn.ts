@@ -2,11 +2,16 @@ import { AnalysisError } from '../errors.ts'
 import { largest } from '../extremes.ts'
 import type { ChartData, ChartPanel, ChartPoint } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
+import { withPossibleIntervals } from './limits.ts'
 
 type Chart = readonly [chart: ChartSpec, data: ChartData]
 
-/** A chart whose heights are those on paper. They differ from its values in a stack, and on an axis of nines. */
-export function asDrawn(chart: ChartSpec, data: ChartData): Chart {
+/**
+ * A chart whose heights are those on paper. They differ from its values in a stack, on an axis of nines, and where an
+ * interval reaches beyond the possible values.
+ */
+export function asDrawn(chart: ChartSpec, values: ChartData): Chart {
+  const data = withPossibleIntervals(values)
   if (chart.yScale === 'nines') return inNines(chart, data)
   if (chart.stack !== true) return [chart, data]
   return [chart, { ...data, panels: data.panels.map((panel) => stacked(chart, panel)) }]

@@ -53,7 +53,12 @@ export function overBaseline(
   if (!bases.some(({ metric, estimate }) => metrics.includes(metric) && estimate > 0))
     throw new AnalysisError(`Chart "${chart.id}": nothing can be divided by its baseline, which has no value above 0.`)
   return [
-    { ...study, metrics: study.metrics.map((one) => (metrics.includes(one.name) ? { ...one, unit: '' } : one)) },
+    {
+      ...study,
+      metrics: study.metrics.map((one) =>
+        metrics.includes(one.name) ? { ...one, unit: '', min: 0, max: Infinity } : one,
+      ),
+    },
     keptRows(study, chart, summary).flatMap((row) => (metrics.includes(row.metric) ? ratios(row) : row)),
   ]
 }

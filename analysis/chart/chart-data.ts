@@ -1,6 +1,7 @@
 import type { PlainValue } from '../record.ts'
 import type { SummaryRow } from '../summary.ts'
 import type { ChartSpec } from './chart-spec.ts'
+import type { Limits } from '../possible.ts'
 
 /** How an estimate that is in doubt is marked, in the words of the legend. */
 export type DoubtMark = 'lower bound' | 'uncertain'
@@ -24,6 +25,9 @@ export interface ChartPoint {
   readonly high: number
   /** Whether there is an interval, if only one without width. */
   readonly hasInterval: boolean
+  /** The possible values of y and of x. Intervals are drawn only between them. */
+  readonly limits?: Limits
+  readonly xLimits?: Limits
   /** Only in a chart with a frontier: the interval of x, and whether the frontier passes the point by. */
   readonly xInterval?: readonly [low: number, high: number]
   readonly isOffFrontier?: boolean

@@ -1,16 +1,9 @@
 import { largest, smallest } from '../extremes.ts'
 import { groupBy } from '../group-by.ts'
+import { clippedTo, crossed, type Limits, limitText } from '../possible.ts'
 import type { ChartData, ChartPanel, ChartPoint } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
 import type { AxisRange } from './scales.ts'
-
-/** Between which values the quantity of a y axis can lie, as far as its estimates tell. */
-export interface Limits {
-  /** 0 or -Infinity. */
-  readonly low: number
-  /** 1, 100 for percentages, or Infinity. */
-  readonly high: number
-}
 
 /**
  * Where the values of single runs are unknown, a metric that declares no kind counts as a fraction only if no interval
@@ -45,7 +38,11 @@ export function observedIn(values: readonly number[], factor: number): Pick<Char
  */
 export function limitsOf(panels: readonly ChartPanel[]): Limits {
   const values = panelValues(panels)
-  const isPositive = values.every((value) => !(value < 0)) && panels.every(({ observed: [least] = [0] }) => least >= 0)
+  const isPositive =
+    values.every((value) => !(value < 0)) &&
+    panels.every(
+      ({ observed: [least] = [0], points }) => least >= 0 && points.every(({ limits }) => !(limits && limits.low < 0)),
+    )
   const whole = panels[0]?.unit === '%' ? 100 : 1
   const canBeShare = ({ isShare, observed, points }: ChartPanel): boolean =>
     isShare ??
@@ -63,26 +60,49 @@ export function within({ low, high }: Limits, point: ChartPoint): [low: number, 
   return [Math.max(low, point.low), Math.min(high, point.high)]
 }
 
+/** The possible values of a point: those of its own quantity, within those of its axis. */
+function limitsAt(ofAxis: Limits, { limits = ofAxis }: ChartPoint): Limits {
+  return { low: Math.max(ofAxis.low, limits.low), high: Math.min(ofAxis.high, limits.high) }
+}
+
+/** A chart whose intervals end where the possible values do. */
+export function withPossibleIntervals(data: ChartData): ChartData {
+  const ofGroups = new Map([...axisGroups(data)].map(([group, panels]) => [group, limitsOf(panels)]))
+  const panels = data.panels.map((panel) => {
+    const clipped = <T extends ChartPoint>(point: T): T => {
+      const { limits: _, xLimits, ...drawn } = clippedTo(limitsAt(ofGroups.get(panel.group)!, point), point, point.y)
+      if (xLimits === undefined || point.xInterval === undefined) return drawn as T
+      const { low, high } = clippedTo(xLimits, { low: point.xInterval[0], high: point.xInterval[1] }, Number(point.x))
+      return { ...(drawn as T), xInterval: [low, high] }
+    }
+    return {
+      ...panel,
+      points: panel.points.map(clipped),
+      ...(panel.measured && { measured: panel.measured.map(clipped) }),
+    }
+  })
+  return { ...data, panels }
+}
+
 /** The panels that share a y axis, by their group. */
 export function axisGroups({ panels }: ChartData): Map<number, ChartPanel[]> {
   return groupBy(panels, ({ group }) => group)
 }
 
 /**
- * Where a chart cuts intervals off, for its caption: `0`, `1`, both, or nothing.
+ * Where a chart cuts intervals off, for its caption: `0`, `1`, `100 %`.
  * @param isLog Whether the y axis is logarithmic.
  */
 export function cutsOf(chart: ChartSpec, data: ChartData, isLog: boolean): string[] {
   if (chart.band === 'none') return []
   const cuts = [...axisGroups(data).values()].flatMap((panels) => {
-    const limits = limitsOf(panels)
-    const points = withIntervals(panels)
-    // A log axis has no 0.
-    const isLow = points.some(({ low }) => (isLog ? low <= 0 : low < limits.low))
-    return [
-      ...(isLow ? ['0'] : []),
-      ...(points.some(({ high }) => high > limits.high) ? [limits.high === 1 ? '1' : '100 %'] : []),
-    ]
+    const ofAxis = limitsOf(panels)
+    return withIntervals(panels).flatMap((point) => {
+      const { low, high } = limitsAt(ofAxis, point)
+      // A log axis has no 0.
+      const ends = isLog && low <= 0 ? (point.low <= 0 ? [0] : []) : crossed({ low, high: Infinity }, point)
+      return [...ends, ...crossed({ low: -Infinity, high }, point)].map((end) => limitText(end, panels[0]!.unit))
+    })
   })
   return [...new Set(cuts)].toSorted()
 }

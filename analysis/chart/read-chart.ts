@@ -31,6 +31,7 @@ import { keptRows, type Selection, StudyColumns } from './study-columns.ts'
 import { doubtMarkOf } from './doubt-marks.ts'
 import { withUnit } from './text.ts'
 import { axisUnit, ownLabel, shownUnit, type ShownUnit } from './units.ts'
+import { limitsOfMetric, scaledLimits } from '../possible.ts'
 import { observedIn } from './limits.ts'
 import { formulaWarnings, lettersOf } from './formula.ts'
 import { pairingOf } from './paired-runs.ts'
@@ -268,6 +269,8 @@ function readTimeSeries(
     const mine = here.filter((row) => row.series === selection.metric && columns.isInSeries(row, selection))
     const count = new Set(mine.map(({ point, replication }) => `${point} ${replication}`)).size
     runs.push(count)
+    const declared = study.metrics.find(({ name }) => name === selection.metric) ?? {}
+    const limits = scaledLimits(limitsOfMetric(declared, valuesOf([selection.metric])), unit.factor)
     const byTime = groupBy(mine, (row) => row.time - intervals.get(row.point)! / 2)
     return segmented(
       [...byTime]
@@ -282,7 +285,7 @@ function readTimeSeries(
           const hasInterval = Number.isFinite(halfWidth)
           const half = hasInterval ? halfWidth : 0
           const [low, high] = [(mean - half) * unit.factor, (mean + half) * unit.factor]
-          return { x, y: mean * unit.factor, low, high, hasInterval, series: selection.label }
+          return { x, y: mean * unit.factor, low, high, hasInterval, limits, series: selection.label }
         }),
     )
   }

@@ -9,6 +9,7 @@ import { type ChartData, type ChartPoint, Gaps, isUnbounded, type PlacedPoint, s
 import type { ChartSpec } from './chart-spec.ts'
 import { yMetrics } from './check-chart.ts'
 import { doubtMarkOf } from './doubt-marks.ts'
+import { limitsOfRows, scaledLimits } from '../possible.ts'
 import { observedIn } from './limits.ts'
 import { MeasuredMarks, rateTolerance } from './measured.ts'
 import { keptRows, levelText, type Selection, StudyColumns } from './study-columns.ts'
@@ -55,6 +56,8 @@ export function readEstimates(
   const ofSeries = <T extends Pick<TheoryRow, 'metric' | 'factors'>>(from: readonly T[], selection: Selection): T[] =>
     from.filter((row) => row.metric === selection.metric && columns.isInSeries(row, selection))
 
+  const possible = limitsOfRows(study.metrics, rows, runs)
+
   const simulated = (
     at: number | string,
     row: SummaryRow | undefined,
@@ -66,7 +69,8 @@ export function readEstimates(
     const hasInterval = Number.isFinite(row.low) && Number.isFinite(row.high)
     const [low, high] = hasInterval ? [row.low * factor, row.high * factor] : [y, y]
     const isRepeated = !x.isMetric && isAbsent(study, row.factors[chart.x])
-    return { x: at, y, low, high, hasInterval, series, ...doubtMarkOf(row), ...(isRepeated && { isRepeated }) }
+    const limits = scaledLimits(possible(row.metric), factor)
+    return { x: at, y, low, high, hasInterval, limits, series, ...doubtMarkOf(row), ...(isRepeated && { isRepeated }) }
   }
 
   const curve = (places: readonly Placed[], { label, metric }: Selection, unit: ShownUnit): ChartPoint[] => {
@@ -79,6 +83,7 @@ export function readEstimates(
         ...(doubtMarkOf(xRow!).doubt && { doubt: 'uncertain' }),
         ...point,
         ...(low <= high && chart.band !== 'none' && { xInterval: [low * x.unit.factor, high * x.unit.factor] }),
+        xLimits: scaledLimits(possible(chart.x), x.unit.factor),
         // Such a point looks better than it is, and would push sound ones off the frontier.
         isOffFrontier: [row!, xRow!].some((one) => looksTooGood(study, chart, one)),
       }

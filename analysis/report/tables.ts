@@ -1,5 +1,6 @@
 import { isUnobserved, unobservedText } from '../doubts.ts'
 import { formatEstimate, formatLevel, formatValue, unitIn } from '../format.ts'
+import { clippedTo, limitsOfRows } from '../possible.ts'
 import type { Manifest } from '../manifest.ts'
 import type { PlainValue, StudyDescription } from '../record.ts'
 import type { SummaryRow } from '../summary.ts'
@@ -67,12 +68,13 @@ export function summaryTable(
     'runs',
     'remarks',
   ]
+  const possible = limitsOfRows(metrics, summary)
   const rows = simulated.slice(0, most).map((row) => {
     const [unit, exact = NaN] = [unitIn(metrics, row.metric), theory.get(`${row.point} ${row.metric}`)]
     return [
       ...factors.map((factor) => levelCell(row.factors[factor.name] ?? '', factor.unit)),
       textCell(row.metric),
-      numberCell(row.estimate, formatEstimate(row, unit)),
+      numberCell(row.estimate, formatEstimate(clippedTo(possible(row.metric), row, row.estimate), unit)),
       ...(withTheory ? [numberCell(exact, formatValue(exact, unit))] : []),
       numberCell(row.replications),
       textCell(row.flags.join(', ')),

@@ -12,6 +12,7 @@ import { largest } from '../../extremes.ts'
 import { formatEstimate } from '../../format.ts'
 import { percent } from '../../methods/words.ts'
 import { directionOf, isShare } from '../../metric-kind.ts'
+import { clippedTo, crossed, type Limits, limitsOfRows, limitText, scaledLimits } from '../../possible.ts'
 import type { MetricDescription, StudyDescription } from '../../record.ts'
 import type { SummaryRow } from '../../summary.ts'
 import { tableCaption } from '../caption.ts'
@@ -107,12 +108,24 @@ export function readTable(
   )
   const flags = [...new Set(rows.flatMap(notedFlags))]
   const markOf = (flag: string): string => String.fromCodePoint(97 + flags.indexOf(flag))
+  const possible = limitsOfRows(shown.metrics, rows, () => readable(sources.runs))
   const cell = (row: ChartRow | undefined, unit: ShownUnit): TableCell =>
     row === undefined
       ? { value: '–', rest: '', marks: '', isBest: false }
-      : { ...inUnit(row, unit), marks: notedFlags(row).map(markOf).sort().join(','), isBest: bold.has(row) }
+      : {
+          ...inUnit(row, unit, possible(row.metric)),
+          marks: notedFlags(row).map(markOf).sort().join(','),
+          isBest: bold.has(row),
+        }
   const doubts = doubtSentences(rows)
   const [title, ...method] = tableCaption(study, chart, rows)
+  const cuts = blocks.flatMap(({ name, grid, unit }) =>
+    grid
+      .flat()
+      .flatMap((row) => (row ? crossed(possible(name), row) : []))
+      .map((end) => limitText(end * unit.factor, unit.unit)),
+  )
+  if (cuts.length > 0) method.push(`Intervals are clipped at ${[...new Set(cuts)].toSorted().join(' and ')}.`)
   if (bold.size > 0)
     method.push(
       `Bold: significantly the best of its ${isByColumn ? 'column' : 'row'} (${percent(1 - study.confidence)} level, Bonferroni over the table).`,
@@ -145,14 +158,19 @@ function unitOf(chart: ChartSpec, metric: MetricDescription, rows: readonly Summ
   return axisUnit({ ...chart, yUnit: chart.yUnit ?? (isShare(metric) ? '%' : ofRate) }, 'y', metric.unit, values)
 }
 
-function inUnit(given: ChartRow, { unit, factor }: ShownUnit): Pick<TableCell, 'row' | 'value' | 'rest'> {
+function inUnit(
+  given: ChartRow,
+  { unit, factor }: ShownUnit,
+  limits: Limits,
+): Pick<TableCell, 'row' | 'value' | 'rest'> {
   const row = { ...given, estimate: given.estimate * factor, low: given.low * factor, high: given.high * factor }
   if (Number.isNaN(row.estimate)) return { row, value: isUnbounded(row) && row.unit === 's' ? '∞' : '–', rest: '' }
   // The bound of a share is in its base unit, and is no bound of a ratio.
   const flags = row.flags
     .filter((flag) => given.ratio === undefined || !flag.startsWith('AT-'))
     .map((flag) => flag.replace(/(?<=^AT-\w+=).*/, (bound) => String(Number(bound) * factor)))
-  const text = formatEstimate({ ...row, flags }, '', unit === '%' ? [0, 100] : []).replaceAll('-', '−')
+  const clipped = clippedTo(scaledLimits(limits, factor), row, row.estimate)
+  const text = formatEstimate({ ...clipped, flags }, '', unit === '%' ? [0, 100] : []).replaceAll('-', '−')
   const [value = ''] = text.split(/ [±(]/)
   return { row, value, rest: text.slice(value.length) }
 }
