@@ -41,6 +41,7 @@ const meanings: readonly (readonly [flag: string, words: string])[] = [
   ['MORE-THAN', 'a lower bound: not recovered when a run ended'],
   ['CENSORED', 'biased: many still waiting'],
   ['UNANSWERED', 'without the requests that failed'],
+  ['WRONG', 'with the requests that got a wrong answer'],
   ['MISTAKE', 'the model has a mistake'],
   ['LAW', 'violates a law of the model'],
   ['FEWTAIL', 'rough: too few observations'],

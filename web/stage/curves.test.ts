@@ -22,6 +22,7 @@ it('an axis holds the peak, with round numbers and its unit', () => {
     '80k/s',
     '30',
   ])
+  expect([top('s', 0.9), top('s', 0.000_95)]).toEqual(['1 s', '1 ms'])
 })
 
 it('a note moves off a curve', () => {

@@ -1,4 +1,4 @@
-import { shownUnit } from '../../analysis/chart/units.ts'
+import { type ShownUnit, shownUnit } from '../../analysis/chart/units.ts'
 import type { Model } from '../../models/definition.ts'
 import { isShare } from '../words.ts'
 import { behind } from '../words/amounts.ts'
@@ -33,12 +33,16 @@ export const valueAxis = (model: Model, metric: string, peak: number): ValueAxis
 export function valueAxisOf(base: string, peak: number, fitsBelow = 0): ValueAxis {
   if (base === '%' && peak <= 1 + 1e-9 && !(peak > 0 && peak < fitsBelow))
     return { top: 1, label: (value) => `${value * 100} %` }
-  const { unit, factor } = base === '%' ? { unit: base, factor: 100 } : shownUnit(base, [peak])
-  const top = roundUp(peak > 0 ? peak * factor : 2) / factor
+  const unitAt = (value: number): ShownUnit => (base === '%' ? { unit: base, factor: 100 } : shownUnit(base, [value]))
+  const top = roundUp(peak > 0 ? peak * unitAt(peak).factor : 2) / unitAt(peak).factor
+  // A peak of 900 ms gives a top of 1 s.
+  const { unit, factor } = unitAt(top)
   // The name of the curve says what is counted.
   const isCount = unit === base && /^[a-z]{3,}$/.test(unit) && unit !== 'bit'
+  // A unit that has a prefix gets no second one.
+  const notation = factor === 1 ? 'compact' : 'standard'
   const label = (value: number): string =>
-    (value * factor).toLocaleString('en', { notation: 'compact', maximumSignificantDigits: 3 }).replace('K', 'k') +
+    (value * factor).toLocaleString('en', { notation, maximumSignificantDigits: 3 }).replace('K', 'k') +
     (isCount ? '' : behind(unit.replace(/^[a-z]{4,}\//, '1/')))
   return { top, label }
 }

@@ -1,9 +1,10 @@
+import { isDistribution } from '../../analysis/chart/check-chart.ts'
 import { groupBy } from '../../analysis/group-by.ts'
 import { hasBars } from './axes.ts'
 import type { Spot } from './direct-labels.ts'
 import { type Figure, isJoined, type Line } from './figure.ts'
 import { type Frame, spotsOf } from './layout.ts'
-import type { Dot } from './plot.ts'
+import { type Dot, hasFailures } from './plot.ts'
 
 /** Markers of about the same weight, around the origin; the second six are hollow. */
 const shapes = [
@@ -35,6 +36,9 @@ export function Marker({ at: [x, y], style }: { readonly at: Spot; readonly styl
     />
   )
 }
+
+/** A ring around a latency that hides many failures. */
+export const FailureMark = ({ at: [x, y] }: { readonly at: Spot }) => <circle class="failures" cx={x} cy={y} r={8} />
 
 const pathOf = (spots: readonly Spot[]): string =>
   spots.map(([x, y], i) => `${i ? 'L' : 'M'}${x.toFixed(1)} ${y.toFixed(1)}`).join('')
@@ -73,6 +77,10 @@ export function Marks({ figure, frame, line, isStyled }: MarksProps) {
       {(isMarked ? finite : alone).map((dot) => (
         <Point key={dot.x} {...{ figure, frame, line, dot, style, hasIntervals }} />
       ))}
+      {!isDistribution(figure.chart) &&
+        finite
+          .filter(hasFailures)
+          .map((dot) => <FailureMark key={dot.x} at={[frame.x(dot.x, line), frame.y(dot.y)]} />)}
       {line.dots
         .filter(({ y }) => y === Infinity)
         .map(({ x }) => (

@@ -3,9 +3,11 @@
 import type { ChartSpec } from '../../analysis/chart/chart-spec.ts'
 import { byFactors, chartMetrics, chartSource, yNames } from '../../analysis/chart/check-chart.ts'
 import { keptRows } from '../../analysis/chart/study-columns.ts'
+import { unansweredOf, withWrongAnswers, wrongOf } from '../../analysis/doubts.ts'
 import { largest, smallest } from '../../analysis/extremes.ts'
 import type { Model } from '../../models/definition.ts'
 import { metricLabel, parameterLabel, valueInWords } from '../words.ts'
+import { perCent } from '../words/amounts.ts'
 import { numberText } from '../words/estimates.ts'
 import { listed, withSmall } from '../words/labels.ts'
 import { yAxis } from './axes.ts'
@@ -117,7 +119,7 @@ export function comparisonOf({ figure, chart }: Shown): string | undefined {
 export function methodOf(model: Model, { swept, chart, figure, isPublished, under }: Shown): string {
   const { description, summary, series = [] } = swept.findings
   const shown = shownMetrics(description, chart)
-  const rows = keptRows(description, chart, summary).filter(
+  const rows = keptRows(description, chart, withWrongAnswers(description, summary)).filter(
     ({ metric, method }) => method !== 'theory' && shown.includes(metric),
   )
   const counts =
@@ -133,6 +135,7 @@ export function methodOf(model: Model, { swept, chart, figure, isPublished, unde
     chart.band !== 'none' &&
     (dots?.some(({ hasInterval }) => hasInterval) ?? rows.some(({ low, high }) => low < high))
   const isFlagged = (flag: string): boolean => rows.some(({ flags }) => flags.some((one) => one.startsWith(flag)))
+  const [failed = 0, wrong = 0] = [unansweredOf, wrongOf].map((shareOf) => largest(rows.map(shareOf)))
   const offAxis = figure?.offAxis ?? 0
   return [
     `${isPublished ? 'Published results' : 'Run here'}: ${runs} per ${chart.kind === 'timeseries' ? 'curve' : 'point'}${hasIntervals ? `, with ${numberText(100 * description.confidence)}\u00A0% confidence intervals` : ''}.`,
@@ -143,6 +146,8 @@ export function methodOf(model: Model, { swept, chart, figure, isPublished, unde
     under && isOfOther(under) && `The published curves are for ${differencesText(model, under)}.`,
     dots?.some(({ y }) => y === Infinity) && 'An arrow marks a value that grows without bound.',
     offAxis > 0 && `The logarithmic axis has no place for ${offAxis} value${offAxis === 1 ? '' : 's'} of 0 or less.`,
+    failed > 0 && `Times leave out the requests that failed, up to ${perCent(failed)} of all.`,
+    wrong > 0 && `Times include wrong answers, up to ${perCent(wrong)} of all.`,
     isFlagged('FAILED=') && 'Runs that failed are left out.',
     isFlagged('CENSORED=') && 'Some values are biased: they leave out waits that had not ended.',
   ]

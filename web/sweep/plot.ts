@@ -1,11 +1,14 @@
 import type { ChartBox, ChartPanel, ChartPoint } from '../../analysis/chart/chart-data.ts'
 import type { ChartSpec } from '../../analysis/chart/chart-spec.ts'
 import { chartMetrics, keepsLevel, yNames } from '../../analysis/chart/check-chart.ts'
+import { withPossibleIntervals } from '../../analysis/chart/limits.ts'
 import { readChart } from '../../analysis/chart/read-chart.ts'
 import { type AtFactors, keptRows, StudyColumns } from '../../analysis/chart/study-columns.ts'
 import { shownUnit } from '../../analysis/chart/units.ts'
 import { runRow } from '../../analysis/csv/run-row.ts'
+import { unansweredOf, wrongOf } from '../../analysis/doubts.ts'
 import type { PlainValue, Quantity } from '../../analysis/record.ts'
+import type { SummaryRow } from '../../analysis/summary.ts'
 import type { Findings } from '../../experiments/run/sweep/findings.ts'
 
 /** A value with its interval, in base units. Its y is Infinity where it grows without bound. */
@@ -13,7 +16,18 @@ export interface Dot extends Pick<ChartPoint, 'y' | 'low' | 'high' | 'hasInterva
   readonly x: PlainValue
   /** Of a box plot: y is then the median, and low and high are the quartiles. */
   readonly box?: ChartBox
+  /** Of a latency: the shares of the requests that failed and that got a wrong answer, where they matter. */
+  readonly failed?: number
+  readonly wrong?: number
 }
+
+export const failuresOf = (row: Partial<Pick<SummaryRow, 'flags'>> = {}): Pick<Dot, 'failed' | 'wrong'> => ({
+  failed: unansweredOf(row),
+  wrong: wrongOf(row),
+})
+
+/** Whether a latency may look better than it is, because many requests failed or got a wrong answer. */
+export const hasFailures = ({ failed = 0, wrong = 0 }: Dot): boolean => failed + wrong > 0
 
 export interface Curve {
   readonly metric: Quantity
@@ -82,11 +96,8 @@ export function plotOf(findings: Findings, chart: ChartSpec): Plot {
   }
   const series = findings.series ?? []
   const runRows = () => runs.map((run) => runRow(description, run))
-  const data = readChart(study, chart, summary, {
-    theory: () => theory,
-    series: () => series.map(unconverted),
-    runs: runRows,
-  })
+  const sources = { theory: () => theory, series: () => series.map(unconverted), runs: runRows }
+  const data = withPossibleIntervals(readChart(study, chart, summary, sources))
   const isOverTime = axis.x.is === 'time'
   const isOfRuns = !isOverTime && data.runs !== undefined
   const rows = keptRows<AtFactors>(study, chart, isOverTime ? series : isOfRuns ? runRows() : summary)
@@ -106,12 +117,25 @@ export function plotOf(findings: Findings, chart: ChartSpec): Plot {
   const facets = columns.facets()
   const panelOf = (panel: ChartPanel, index: number): Panel => {
     const metrics = columns.groups(quantities)[panel.group]!
-    const curves = columns.selections(metrics.map(({ name }) => name)).map(({ label, metric, at }): Curve => {
+    const curves = columns.selections(metrics.map(({ name }) => name)).map((selection): Curve => {
+      const { label, metric, at } = selection
+      const behind = data.rows.filter(
+        (row) =>
+          row.metric === metric &&
+          row.method !== 'theory' &&
+          columns.isInSeries(row, selection) &&
+          columns.isInPanel(row, facets[index % facets.length]),
+      )
+      const withFailures = (dot: Dot): Dot => {
+        const isAt = (row: SummaryRow): boolean =>
+          axis.x.is === 'factor' ? columns.isAt(row, chart.x, dot.x) : isOfRuns || row.estimate === dot.y
+        return { ...dot, ...failuresOf(behind.findLast(isAt)) }
+      }
       const own = <T extends Pick<ChartPoint, 'series' | 'x'>>(all: readonly T[]) =>
         all.filter((one) => one.series === label).map((one) => ({ ...one, x: placeOf(one.x) }))
       const boxes = panel.boxes.filter((box) => box.series === label).map((box) => boxDot(box, placeOf(box.x)))
       const arrows = own(panel.arrows).map((arrow) => ({ ...arrow, y: Infinity }))
-      const dots = [...own(panel.points), ...boxes, ...arrows]
+      const dots = [...[...own(panel.points), ...boxes].map(withFailures), ...arrows]
       return {
         metric: metrics.find(({ name }) => name === metric)!,
         level: Object.values(at)[0],

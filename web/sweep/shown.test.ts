@@ -8,9 +8,9 @@ import type { Content } from '../catalogue.ts'
 import { studyOf } from '../runs/library.ts'
 import { settingOf } from '../setting/use-setting.ts'
 import { yAxis } from './axes.ts'
-import { isJoined } from './figure.ts'
+import { isJoined, readingsAt } from './figure.ts'
 import { laidOut } from './layout.ts'
-import { absenceOf, comparisonOf } from './notes.ts'
+import { absenceOf, comparisonOf, methodOf } from './notes.ts'
 import { publishedFindings } from './published.ts'
 import { shownOf, tableCsv } from './shown.ts'
 import { sweepContent } from './asked.ts'
@@ -100,4 +100,28 @@ it('writes an estimate to two digits of its interval, and a lopsided interval by
     dotText(model, { name, unit }, { x: 0, y, low, high, hasInterval: true, segment: 0 })
   expect(text('meanWait', 's', 0.031_44, 0.0302, 0.032_68)).toBe('31.4\u00A0±\u00A01.2 ms')
   expect(text('utilisation', '1', 0.998, 0.97, 1)).toBe('99.8 % (97.0 to 100.0)')
+})
+
+it('marks a latency that hides failures, and compares no other curve with it', async () => {
+  const { shown, setting } = await shownAt('systems/retry-storm', {})
+  const { findings } = shown.swept
+  const metric = 'clients.meanLatency'
+  const summary = findings.summary
+    .filter((row) => row.metric === 'clients.success')
+    .map((row) => {
+      const attempts = Number(row.factors['retry.attempts'])
+      const flags = attempts === 3 ? ['UNANSWERED=0.9', 'WRONG=0.05'] : []
+      return { ...row, metric, unit: 's', estimate: 6 / attempts, low: 6 / attempts, high: 6 / attempts, flags }
+    })
+  const metrics = [{ name: metric, unit: 's', doc: 'Mean latency.' }]
+  const description = { ...findings.description, metrics, charts: [{ ...shown.chart, y: metric }] }
+  const swept = { ...shown.swept, findings: { ...findings, description, summary } }
+  const latency = shownOf({}, setting.study, swept, undefined)!
+  const readings = readingsAt(latency.figure!, latency.figure!.sheets[0]!, 120)
+  expect(readings.map(({ text, ratio }) => [text.replaceAll('\u00A0', ' '), ratio])).toEqual([
+    ['6 s', '2×'],
+    ['3 s', ''],
+    ['2 s (90 % fail, 5 % wrong)', ''],
+  ])
+  expect(methodOf(latency.model, latency)).toMatch(/failed, up to 90\s% of all\. .* wrong answers, up to 5\s%/)
 })

@@ -184,9 +184,12 @@ export async function chartSvg({ swept, chart }: Saved): Promise<string> {
 export const paperTable = ({ swept, chart }: Saved): Promise<Table> => new Results(swept.findings).table(chart.id)
 
 /** The study of a sweep, with the scales of the chart as it is shown. */
-export async function studyYaml({ swept: { content }, chart: { id, xScale, yScale } }: Saved): Promise<string> {
+export async function studyYaml({ swept: { content, study }, chart: { id, xScale, yScale } }: Saved): Promise<string> {
   const { stringify } = await import('yaml')
-  const charts = content.charts?.map((chart) => (chart['id'] === id ? { ...chart, xScale, yScale } : chart))
+  const shown = study.description.charts.findIndex((chart) => chart.id === id)
+  const charts = content.charts?.map((chart, i) =>
+    (chart['id'] === undefined ? i === shown : chart['id'] === id) ? { ...chart, xScale, yScale } : chart,
+  )
   return stringify({ ...content, charts })
 }
 

@@ -10,6 +10,7 @@
  * @module
  */
 import { useId, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
+import { isDistribution } from '../../analysis/chart/check-chart.ts'
 import { hasLogY, isDistribution } from '../../analysis/chart/check-chart.ts'
 import type { Content } from '../catalogue.ts'
 import type { Setting } from '../setting/setting.ts'
@@ -27,7 +28,7 @@ import { changesIn, countPoints, drawnCharts, leftOut, type Variants, withChange
 import { HeatMap } from './tables.tsx'
 import { type Figure, isJoined, type Line } from './figure.ts'
 import { gutter, laidOut, type LaidOut } from './layout.ts'
-import { dashOf, hasMarkers, Marker } from './marks.tsx'
+import { dashOf, FailureMark, hasMarkers, Marker } from './marks.tsx'
 import { Panel } from './panel.tsx'
 import './sweep.css'
 import './chart.css'
@@ -377,7 +378,7 @@ function Legend({ figure, panels }: { readonly figure: Figure; readonly panels: 
     )
   const entry = (label: string, role: string, marks: preact.ComponentChildren) => (
     <li key={label} class={role}>
-      <svg width={26} height={14} aria-hidden="true">
+      <svg width={26} height={14} overflow="visible" aria-hidden="true">
         <g class={`line ${role}`}>{marks}</g>
       </svg>
       {label}
@@ -395,6 +396,11 @@ function Legend({ figure, panels }: { readonly figure: Figure; readonly panels: 
       {hasMarkers(figure, line) && <Marker at={[13, 7]} style={style} />}
     </>
   )
+  const dots = isDistribution(figure.chart) ? [] : lines.flatMap((line) => line.dots)
+  const failures = [
+    ...(dots.some(({ failed = 0 }) => failed > 0) ? ['failed requests'] : []),
+    ...(dots.some(({ wrong = 0 }) => wrong > 0) ? ['wrong answers'] : []),
+  ]
   const earlier = lines.find(({ role }) => role === 'earlier')
   return (
     <ul class="legend">
@@ -402,6 +408,7 @@ function Legend({ figure, panels }: { readonly figure: Figure; readonly panels: 
       {earlier && lines[0]!.label === '' && entry('this sweep', lines[0]!.role, sample(lines[0]!, 0))}
       {earlier && entry('published', 'earlier', sample(earlier, 0))}
       {lines.some(({ theory }) => theory.length > 0) && entry('closed form', '', <path class="theory" d="M0 7h26" />)}
+      {failures.length > 0 && entry(`many ${failures.join(' or ')}`, '', <FailureMark at={[13, 7]} />)}
       {marked &&
         entry(
           'this setting',

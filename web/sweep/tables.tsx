@@ -3,13 +3,15 @@ import { isUnbounded } from '../../analysis/chart/chart-data.ts'
 import { yNames } from '../../analysis/chart/check-chart.ts'
 import { linearRange, logRange, place } from '../../analysis/chart/scales.ts'
 import { keptRows } from '../../analysis/chart/study-columns.ts'
+import { withWrongAnswers } from '../../analysis/doubts.ts'
+import { clippedTo, limitsOfRows } from '../../analysis/possible.ts'
 import type { PlainValue } from '../../analysis/record.ts'
 import type { SummaryRow } from '../../analysis/summary.ts'
 import type { Findings } from '../../experiments/run/sweep/findings.ts'
 import type { Model } from '../../models/definition.ts'
 import { metricLabel, parameterLabel } from '../words.ts'
 import { type Figure, readingsAt, stopsOf, stopText, xLabel } from './figure.ts'
-import { levelsIn } from './plot.ts'
+import { failuresOf, levelsIn } from './plot.ts'
 import type { Standing } from './standing.ts'
 import { dotText, levelText } from './texts.ts'
 
@@ -63,18 +65,20 @@ interface HeatMapProps {
 /** A heat map as a table of its values, bluer where they are larger. */
 export function HeatMap({ model, findings, chart, standing }: HeatMapProps) {
   const [x, y, z, facet] = [chart.x, yNames(chart)[0]!, chart.z!, chart.facet]
-  const rows = keptRows(findings.description, chart, findings.summary).filter(
+  const { description } = findings
+  const rows = keptRows(description, chart, withWrongAnswers(description, findings.summary)).filter(
     ({ metric, method }) => metric === z && method !== 'theory',
   )
+  const possible = limitsOfRows(description.metrics, rows)
   const isLog = chart.zScale === 'log'
   const values = rows.map(({ estimate }) => estimate)
   const range = isLog ? logRange(values) : linearRange(values, false)
   const cell = (row: SummaryRow | undefined) => {
     if (row === undefined || !Number.isFinite(row.estimate))
       return <td>{row && isUnbounded(row) ? 'unbounded' : '–'}</td>
-    const { estimate, low, high, factors, unit } = row
+    const { estimate, low, high, factors, unit } = clippedTo(possible(z), row, row.estimate)
     const isHere = standing.isPoint && Object.entries(factors).every(([name, level]) => standing.values[name] === level)
-    const dot = { x, y: estimate, low, high, hasInterval: Number.isFinite(low), segment: 0 }
+    const dot = { x, y: estimate, low, high, hasInterval: Number.isFinite(low), segment: 0, ...failuresOf(row) }
     return (
       <td class={isHere ? 'here' : undefined} style={{ '--heat': Math.max(0, place(range, isLog, estimate)) || 0 }}>
         {dotText(model, { name: z, unit }, dot)}

@@ -1,11 +1,12 @@
 import { lawOf, lawUnit, levelUnit, type ShownUnit, shownUnit } from '../../analysis/chart/units.ts'
+import { failuresBeside } from '../../analysis/format.ts'
 import type { PlainValue, Quantity } from '../../analysis/record.ts'
 import type { Model } from '../../models/definition.ts'
 import { isShare, valueInWords } from '../words.ts'
 import { behind } from '../words/amounts.ts'
 import { isWide, numberText, toInterval, withInterval } from '../words/estimates.ts'
 import { amountOf, counts } from '../words/values.ts'
-import type { Dot } from './plot.ts'
+import { type Dot, hasFailures } from './plot.ts'
 
 /** The unit in which values of a metric read best; shares are in per cent. */
 export const metricUnit = (model: Model, { name, unit }: Quantity, values: readonly number[]): ShownUnit =>
@@ -21,7 +22,7 @@ export function withUnitOnce(label: string, unit: string): string {
 }
 
 /** An estimate to two digits of its interval: `31.4 ± 1.2 ms`, or `99.8 % (99.1 to 100.0)` where the interval is lopsided. */
-export function dotText(model: Model, metric: Quantity, { y, low, high, hasInterval, box }: Dot): string {
+function estimateText(model: Model, metric: Quantity, { y, low, high, hasInterval, box }: Dot): string {
   if (y === Infinity) return 'grows without bound'
   const { unit, factor } = metricUnit(model, metric, [y])
   const half = ((high - low) / 2) * factor
@@ -32,10 +33,18 @@ export function dotText(model: Model, metric: Quantity, { y, low, high, hasInter
   return `${text(y)}${behind(unit)} (${text(low)} to ${text(high)})`
 }
 
-/** How many times as large one estimate is as another, `2.8×`; empty where their intervals overlap or nothing is to divide. */
+/** The same, and of a latency the failures that it hides: `98 ± 2 ms (37 % fail)`. */
+export const dotText = (model: Model, metric: Quantity, dot: Dot): string =>
+  estimateText(model, metric, dot) + failuresBeside(dot.failed ?? 0, dot.wrong).replaceAll(' %', '\u00A0%')
+
+/**
+ * How many times as large one estimate is as another, `2.8×`. It is empty where their intervals overlap, nothing is to divide,
+ * or one hides failures.
+ */
 export function ratioText(dot: Dot, base: Dot): string {
   const isApart = dot.low > base.high || dot.high < base.low
   const ratio = dot.y / base.y
+  if (hasFailures(dot) || hasFailures(base)) return ''
   if (!isApart || !(dot.low > 0 && base.low > 0) || !Number.isFinite(ratio)) return ''
   const text = numberText(ratio, Math.abs(ratio - 1) < 0.25 ? 3 : 2)
   return text === '1' ? '' : `${text}×`

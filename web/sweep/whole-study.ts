@@ -85,8 +85,10 @@ export function drawnCharts(study: StudyDescription, preferred: readonly string[
 
 /** Sentences that name what a study has and the page does not show. */
 export function leftOut({ charts = [], figures, claims, measured, design }: Content): string[] {
-  const named = (noun: string, all: readonly Readonly<Record<string, unknown>>[]): string =>
-    `The ${noun}${all.length > 1 ? 's' : ''} ${listed(all.map(({ id }) => `“${String(id)}”`))} ${all.length > 1 ? 'are' : 'is'}`
+  const named = (noun: string, all: readonly Readonly<Record<string, unknown>>[]): string => {
+    const ids = all.some(({ id }) => id === undefined) ? '' : ` ${listed(all.map(({ id }) => `“${String(id)}”`))}`
+    return all.length > 1 ? `The ${noun}s${ids} are` : `The ${noun}${ids} is`
+  }
   const maps = charts.filter(isMap)
   return [
     maps.length > 0 && `${named('map', maps)} drawn by meanwhile sweep, and in the view of a run.`,
