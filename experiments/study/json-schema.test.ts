@@ -41,7 +41,7 @@ describe('the JSON Schema of study files', () => {
   it('asks for a model and a title, or a system, takes no unknown key, and explains the others', () => {
     expect(schema).toMatchObject({ additionalProperties: false, required: [] })
     expect(schema).toMatchObject({
-      anyOf: [{ required: ['model', 'title'] }, { required: ['system'] }, { required: ['variants'] }],
+      anyOf: [{ required: ['model'] }, { required: ['system'] }, { required: ['variants'] }],
     })
     const silent = Object.entries(schema.properties).filter(([, { description }]) => description === undefined)
     expect(silent.map(([key]) => key)).toEqual([])

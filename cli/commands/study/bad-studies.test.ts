@@ -232,7 +232,7 @@ const bad: readonly (readonly [study: string | { study: string; csv: string }, s
     '4:16: charts[0].id is "a/b"; expected a file name of letters, digits, "-", "_" and "."',
   ],
   ['model: queueing/mcm\ntitle: t\n', '1:8: there is no model "queueing/mcm". Did you mean "queueing/mmc"?'],
-  ['model: queueing/mmc\n', '1:1: "title" is missing; expected a title (text)'],
+  ['model: queueing/mmc\ntitle: [t]\n', '2:8: title is '],
 ]
 
 describe('a bad study file', () => {

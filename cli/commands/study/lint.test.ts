@@ -25,14 +25,14 @@ describe('lint', () => {
 
   it('ends with code 1 on an error, and looks at the other studies when one cannot be read', async () => {
     const bad = write('single.yaml', queue)
-    const { code, out, err } = await runHere('lint', write('broken.yaml', 'model: queueing/mmc\n'), bad, '--json')
-    expect(err).toContain('broken.yaml:1:1: "title" is missing')
+    const { code, out, err } = await runHere('lint', write('broken.yaml', 'title: t\n'), bad, '--json')
+    expect(err).toContain('broken.yaml:1:1: "model" is missing')
     expect(JSON.parse(out)).toMatchObject([{ code: 'single-replication', severity: 'error', file: bad, line: 3 }])
     expect(code).toBe(1)
   })
 
   it('counts a study that cannot be read as an error', async () => {
-    const { code, out } = await runHere('lint', write('untitled.yaml', 'model: queueing/mmc\n'))
+    const { code, out } = await runHere('lint', write('no-model.yaml', 'title: t\n'))
     expect([code, out]).toEqual([1, '1 error, 0 warnings\n'])
   })
 })

@@ -58,3 +58,33 @@ it('repeats only the runs of a policy when its file has changed', async () => {
   await until(waits(2))
   expect(said()).toContain('4 runs (2 were there already)')
 })
+
+it('draws a chart again when its measured or published points change, and leaves the others', async () => {
+  copy.write('paper.csv', 'x,y\n1,2\n')
+  copy.write('test-1.csv', 'servers,utilisation\n10,0.5\n')
+  copy.write(
+    'drawn.yaml',
+    `model: queueing/mmc
+vary: { servers: [10, 12] }
+run: { warmUp: 1s, horizon: 20s, replications: 5 }
+measured: test-*.csv
+charts:
+  - { id: wait, kind: line, x: servers, y: meanWait, published: [{ label: Paper, file: paper.csv }] }
+  - { id: busy, kind: line, x: servers, y: utilisation }
+`,
+  )
+  await started(copy.start('sweep', 'drawn.yaml', '--jobs', '1')).ended
+  const { child, said, ended } = started(copy.start('chart', 'drawn.yaml', '--watch'))
+  onTestFinished(() => void child.kill())
+  const keptIn = async (round: number): Promise<string | undefined> => {
+    await until(() => said().split('Waiting for a change').length > round)
+    return /not drawn again: (.*)\./.exec(said().split('Waiting for a change')[round - 1]!)?.[1]
+  }
+  expect(await keptIn(1)).toBe('wait, busy')
+  copy.write('paper.csv', 'x,y\n1,3\n')
+  expect(await keptIn(2)).toBe('busy')
+  copy.write('test-1.csv', 'servers,utilisation\n10,0.6\n')
+  expect(await keptIn(3)).toBe('wait')
+  child.kill('SIGINT')
+  await ended
+})
