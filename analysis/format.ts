@@ -104,10 +104,13 @@ export function failuresBeside(fail: number, wrong = 0): string {
   return texts.length === 0 ? '' : ` (${texts.join(', ')})`
 }
 
-type Flagged = Record<'estimate' | 'low' | 'high', number> & { readonly flags?: readonly string[] }
+type Flagged = Record<'estimate' | 'low' | 'high', number> & {
+  readonly flags?: readonly string[]
+  readonly isClipped?: true
+}
 
 function withInterval(
-  { estimate, low, high, flags = [] }: Flagged,
+  { estimate, low, high, flags = [], isClipped }: Flagged,
   unit: string,
   thresholds: readonly number[],
 ): string {
@@ -118,7 +121,7 @@ function withInterval(
   if (bound !== undefined) return `${alone(estimate)} (${bound})`
   if (!(half > 1e-12 * Math.abs(estimate))) return alone(estimate)
   if (half === Infinity) return `${alone(estimate)} (${alone(low)} to ${alone(high)})`
-  const isLopsided = Math.abs(low + half - estimate) > 0.1 * half
+  const isLopsided = isClipped ?? Math.abs(low + half - estimate) > 0.1 * half
   const nearer = isLopsided ? Math.min(Math.abs(estimate - low) || half, Math.abs(high - estimate) || half) : half
   const { factor, suffix } = scaleFor(Math.max(Math.abs(estimate), nearer), unit)
   const shown = isLopsided ? [estimate, low, high] : [estimate]

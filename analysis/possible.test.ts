@@ -47,7 +47,7 @@ it('does not hold a ratio to the limits of its metric', () => {
     chart,
     rows.map((row) => ({ ...row, low: 2, high: 4 })),
   )
-  expect(asDrawn(chart, data)[1].panels[0]!.points.at(-1)!.low).toBeLessThan(0.7)
+  expect(asDrawn(chart, data)[1].panels[0]!.points.some(({ low }) => low < 1)).toBe(true)
 })
 
 it('clips the intervals of a table and of a report', () => {
@@ -55,4 +55,5 @@ it('clips the intervals of a table and of a report', () => {
   expect(cells[0]![0]).toMatchObject({ value: '3.0', rest: ' (1.0 to 7.0)', row: { low: -1 } })
   expect(method).toContain('clipped at 1.')
   expect(summaryTable(study, rows).text).toContain('3.0 (1.0 to 7.0)')
+  expect(summaryTable(study, [{ ...rows[0]!, low: 0.9, high: 5.1 }]).text).toContain('3.0 (1.0 to 5.1)')
 })

@@ -62,10 +62,14 @@ export function crossed(limits: Limits, { low, high }: Limits): number[] {
 }
 
 /** Something with its interval clipped. The interval still holds the estimate. */
-export function clippedTo<T extends Limits>(limits: Limits, one: T, estimate: number): T {
+export function clippedTo<T extends Limits>(
+  limits: Limits,
+  one: T,
+  estimate: number,
+): T & { readonly isClipped?: true } {
   if (crossed(limits, one).length === 0) return one
   const low = Math.max(one.low, Math.min(limits.low, estimate))
-  return { ...one, low, high: Math.min(one.high, Math.max(limits.high, estimate)) }
+  return { ...one, low, high: Math.min(one.high, Math.max(limits.high, estimate)), isClipped: true }
 }
 
 /** A limit in its shown unit, for a caption: `0`, `1`, `100 %`, `5 ms`. */

@@ -70,7 +70,12 @@ export function withPossibleIntervals(data: ChartData): ChartData {
   const ofGroups = new Map([...axisGroups(data)].map(([group, panels]) => [group, limitsOf(panels)]))
   const panels = data.panels.map((panel) => {
     const clipped = <T extends ChartPoint>(point: T): T => {
-      const { limits: _, xLimits, ...drawn } = clippedTo(limitsAt(ofGroups.get(panel.group)!, point), point, point.y)
+      const {
+        limits: _,
+        isClipped: __,
+        xLimits,
+        ...drawn
+      } = clippedTo(limitsAt(ofGroups.get(panel.group)!, point), point, point.y)
       if (xLimits === undefined || point.xInterval === undefined) return drawn as T
       const { low, high } = clippedTo(xLimits, { low: point.xInterval[0], high: point.xInterval[1] }, Number(point.x))
       return { ...(drawn as T), xInterval: [low, high] }

@@ -18,15 +18,14 @@ const longestId = 80
 
 /** What a chart shows, whatever it looks like: `meanWait-vs-load-by-servers`, `cdf-latency-policy-random`. */
 function wordsOf({ kind, x, y, z, by, facet, where = {}, baseline }: ChartSpec): unknown[] {
-  const shown = kind === 'heatmap' ? [z, 'vs', x, y] : kind === 'timeseries' ? [y] : [y, y && 'vs', x]
+  const withoutPart = (names: ChartSpec['y']): string[] =>
+    [names ?? []].flat().map((name) => name.replace(/^\w+\./, ''))
+  const [shown, against] = kind === 'heatmap' ? [z, [x, y ?? []].flat()] : y === undefined ? [x] : [y, x]
   return [
     kind === 'line' ? '' : kind,
-    shown,
-    baseline && 'normalised',
-    (by ?? facet) && 'by',
-    by,
-    facet,
-    Object.entries(where),
+    [shown, against && 'vs', withoutPart(against), baseline && 'normalised'],
+    [(by ?? facet) && 'by', withoutPart(by), withoutPart(facet)],
+    Object.entries(where).map(([name, levels]) => [withoutPart(name), levels]),
   ]
 }
 
@@ -40,15 +39,11 @@ export function withIds(content: StudyContent): StudyContent {
   const taken = new Set([...(charts ?? []), ...(figures ?? [])].map(({ id }) => id.toLowerCase()))
   const named = <T extends { readonly id: string }>(one: T, words: unknown[]): T => {
     if (one.id !== '') return one
-    const base = (
-      words
-        .flat(3)
-        .join('-')
-        .match(/[A-Za-z0-9]+/g) ?? ['chart']
-    )
-      .join('-')
+    const text = String(words).replaceAll(/[^A-Za-z0-9]+/g, '-')
+    const base = text
       .slice(0, longestId)
-      .replace(/-$/, '')
+      .replace(/^-/, '')
+      .replace(text.length > longestId ? /-[^-]*$/ : /-$/, '')
     let id = base
     for (let count = 2; taken.has(id.toLowerCase()); count++) id = `${base}-${count}`
     taken.add(id.toLowerCase())

@@ -38,7 +38,7 @@ describe('the JSON Schema of study files', () => {
     })
   })
 
-  it('asks for a model and a title, or a system, takes no unknown key, and explains the others', () => {
+  it('asks for a model or a system, takes no unknown key, and explains the others', () => {
     expect(schema).toMatchObject({ additionalProperties: false, required: [] })
     expect(schema).toMatchObject({
       anyOf: [{ required: ['model'] }, { required: ['system'] }, { required: ['variants'] }],

@@ -52,9 +52,9 @@ export default [
     .with({ pattern: 'incast', width: 8, flowRate: 50, latency: 0.001 })
     .run(moderate)
     .gives({ meanTransferTime: 0.022, slowdown: 2, meanFlows: 1.1 }),
-  batch('Four equal flows that start together each have a slowdown of 4.')
-    .with({ flows: 4, size: 'deterministic(125kB)' })
-    .gives({ p99Slowdown: 4 }),
+  batch('A thousand equal flows that start together each have a slowdown of 1000.')
+    .with({ flows: 1000, size: 'deterministic(125kB)' })
+    .gives({ p99Slowdown: 1000 }),
   batch('In a parking lot of equal links, the long flow gets half of each link, like the short flows.')
     .from(`${maxMin}; SimGrid's test of its solver`)
     .with({ pattern: 'parking-lot', width: 2 })
