@@ -5,6 +5,7 @@ import { withPossibleIntervals } from '../../analysis/chart/limits.ts'
 import { readChart } from '../../analysis/chart/read-chart.ts'
 import { type AtFactors, keptRows, StudyColumns } from '../../analysis/chart/study-columns.ts'
 import { shownUnit } from '../../analysis/chart/units.ts'
+import { asDeclared } from '../../analysis/chart/wording.ts'
 import { runRow } from '../../analysis/csv/run-row.ts'
 import { unansweredOf, wrongOf } from '../../analysis/doubts.ts'
 import type { PlainValue, Quantity } from '../../analysis/record.ts'
@@ -90,7 +91,7 @@ export function plotOf(findings: Findings, chart: ChartSpec): Plot {
   const { description, summary, theory, runs } = findings
   const axis = axisOf(findings, chart)
   const study = {
-    ...description,
+    ...asDeclared(description),
     factors: description.factors.map(unconverted),
     metrics: description.metrics.map(unconverted),
   }
