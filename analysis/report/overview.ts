@@ -22,26 +22,35 @@ export interface OverviewEntry {
 export function writeOverview(root: string, subtitle: string, entries: readonly OverviewEntry[]): string {
   const file = join(root, 'index.html')
   const sections = entries.map((entry) => section(root, entry))
-  writeWholeFile(file, htmlDocument('Meanwhile: first results', subtitle, html`${sections}`))
+  writeWholeFile(file, htmlDocument('Meanwhile: first results', unbroken(subtitle), html`${sections}`))
   return file
 }
+
+/** A text in which no line ends between a number and its unit, its noun or its ±. */
+export const unbroken = (text: string): string =>
+  text.replaceAll(/(?<=\d) (?=[%±]|(?!(?:a|and|at|by|for|in|is|of|or|to|with)\b)[A-Za-zµ])|(?<=\d.±) /g, '\u00A0')
+
+/** A chart that is wider on paper than this many points gets a row of its own, so that its text stays legible. */
+const widestInColumn = 300
 
 function section(root: string, { study, question, answer, theory }: OverviewEntry): Html {
   const link = (file: string, text = file): Html => html`<a href="${study.name}/${file}">${text}</a>`
   const figures = [...study.charts, ...(study.figures ?? [])].map((chart) => {
     const { id } = chart
     const { svg, pdf, tex, md, caption } = chartFiles(id)
-    const text = readFileSync(join(root, study.name, caption), 'utf8')
+    const read = (file: string): string => readFileSync(join(root, study.name, file), 'utf8')
+    const text = unbroken(read(caption))
     if ('kind' in chart && chart.kind === 'table')
       return html`<p>${text} ${link(md, 'Markdown')}, ${link(tex, 'LaTeX')}</p>`
-    return html`<figure>
-      <a href="${study.name}/${svg}"><img src="${study.name}/${svg}" alt="Chart: ${id}" /></a>
+    const isWide = Number(/ width="([\d.]+)pt"/.exec(read(svg))?.[1]) > widestInColumn
+    return html`<figure class="${isWide ? 'whole-row' : 'in-column'}">
+      <a href="${study.name}/${svg}"><img src="${study.name}/${svg}" alt="${chart.title ?? `Chart ${id}`}" /></a>
       <figcaption>${text} ${link(pdf, 'PDF')}</figcaption>
     </figure>`
   })
   return html`<h2>${study.title}</h2>
-    <p><strong>${question}</strong></p>
-    <p>${answer}</p>
+    <p><strong>${unbroken(question)}</strong></p>
+    <p>${unbroken(answer)}</p>
     <div class="charts">${figures}</div>
     <p class="subtitle">${theory} Study <code>${study.name}</code>: ${link('summary.csv')}, ${link('runs.csv')}</p>`
 }
