@@ -52,5 +52,7 @@ function section(root: string, { study, question, answer, theory }: OverviewEntr
     <p><strong>${unbroken(question)}</strong></p>
     <p>${unbroken(answer)}</p>
     <div class="charts">${figures}</div>
-    <p class="subtitle">${theory} Study <code>${study.name}</code>: ${link('summary.csv')}, ${link('runs.csv')}</p>`
+    <p class="sources">
+      ${unbroken(theory)} Study <code>${study.name}</code>: ${link('summary.csv')}, ${link('runs.csv')}
+    </p>`
 }

@@ -36,8 +36,10 @@ h1 { margin-bottom: 0; line-height: 1.2 } h2 { margin-top: 2.5rem; border-bottom
 .subtitle { color: #555; margin-top: .25rem }
 figure { margin: 2rem 0 } figcaption { font-size: .9rem; max-width: 48rem }
 .chart { overflow-x: auto } .chart > svg { width: 40rem } .chart svg { max-width: 100%; height: auto }
-.charts { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(22rem, 100%), 1fr)); gap: 1.5rem; margin-bottom: 1rem }
-.charts figure { margin: 0 } .charts .whole-row { grid-column: 1 / -1 } .charts img { width: 100% } .charts figcaption { font-size: .8rem; color: #555 }
+.charts { display: grid; grid-template-columns: repeat(auto-fill, minmax(18rem, 1fr)); gap: .5rem 1.5rem }
+.charts figure { margin: 0 0 1rem; display: grid; grid-row: span 2; grid-template-rows: subgrid } .charts figure > a { align-self: end }
+.charts .whole-row, .charts > p { grid-column: 1 / -1 } .sources { font-size: .85rem; color: #555; margin-top: 0 }
+.charts img { width: 100% } .charts figcaption { font-size: .8rem; color: #555 }
 details { margin: .5rem 0 } summary { cursor: pointer; color: #05507f }
 .system svg { max-width: 100%; height: auto }
 .wide { overflow: auto; max-height: 36rem } table { border-collapse: collapse; font-size: .85rem; font-variant-numeric: tabular-nums }

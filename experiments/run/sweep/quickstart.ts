@@ -43,11 +43,11 @@ const answers: Readonly<Record<string, (at: Lookup) => string>> = {
   'servers/organisation'(at) {
     const [low, high] = [60, 200].map((arrivalRate) => ({ organisation: 'iterative', arrivalRate }))
     const pool = at('meanResponse', { ...high, organisation: 'pool' })
-    return `An iterative server responds in ${at('meanResponse', low!)} at 60 requests/s. At 200/s it takes ${at('meanResponse', high!)} and rejects ${at('rejection', high!)}, while a thread pool takes ${pool}.`
+    return `An iterative server responds in ${at('meanResponse', low!)} at 60 requests/s. At 200/s it takes ${at('meanResponse', high!)}, while a thread pool takes ${pool}.`
   },
   'rpc/retries'(at) {
     const [once, retried] = ['maybe', 'at-least-once'].map((semantics) => ({ semantics, replyLoss: 0.4 }))
-    return `With 40 % of replies lost, ${at('errorExecuted', once!)} of calls fail despite being executed. At-least-once retries make that ${at('errorExecuted', retried!)}, for ${at('executions', retried!)} and ${at('meanLatency', retried!)} a call.`
+    return `With 40 % of replies lost, ${at('errorExecuted', once!)} of calls fail despite being executed. At-least-once retries make that ${at('errorExecuted', retried!)}. A call then has ${at('executions', retried!)} and takes ${at('meanLatency', retried!)}.`
   },
   'p2p/chord'(at) {
     const large = { nodes: 16_384, routing: 'fingers', style: 'iterative' }
