@@ -3,7 +3,8 @@
 import type { ChartSpec } from '../../analysis/chart/chart-spec.ts'
 import { byFactors, chartMetrics, chartSource, yNames } from '../../analysis/chart/check-chart.ts'
 import { keptRows } from '../../analysis/chart/study-columns.ts'
-import { unansweredOf, withWrongAnswers, wrongOf } from '../../analysis/doubts.ts'
+import { shownRows } from '../../analysis/chart/wording.ts'
+import { unansweredOf, wrongOf } from '../../analysis/doubts.ts'
 import { largest, smallest } from '../../analysis/extremes.ts'
 import type { Model } from '../../models/definition.ts'
 import { metricLabel, parameterLabel, valueInWords } from '../words.ts'
@@ -119,7 +120,7 @@ export function comparisonOf({ figure, chart }: Shown): string | undefined {
 export function methodOf(model: Model, { swept, chart, figure, isPublished, under }: Shown): string {
   const { description, summary, series = [] } = swept.findings
   const shown = shownMetrics(description, chart)
-  const rows = keptRows(description, chart, withWrongAnswers(description, summary)).filter(
+  const rows = keptRows(description, chart, shownRows(description, summary)).filter(
     ({ metric, method }) => method !== 'theory' && shown.includes(metric),
   )
   const counts =

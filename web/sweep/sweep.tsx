@@ -10,7 +10,6 @@
  * @module
  */
 import { useId, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
-import { isDistribution } from '../../analysis/chart/check-chart.ts'
 import { hasLogY, isDistribution } from '../../analysis/chart/check-chart.ts'
 import type { Content } from '../catalogue.ts'
 import type { Setting } from '../setting/setting.ts'

@@ -3,7 +3,7 @@ import { isUnbounded } from '../../analysis/chart/chart-data.ts'
 import { yNames } from '../../analysis/chart/check-chart.ts'
 import { linearRange, logRange, place } from '../../analysis/chart/scales.ts'
 import { keptRows } from '../../analysis/chart/study-columns.ts'
-import { withWrongAnswers } from '../../analysis/doubts.ts'
+import { shownRows } from '../../analysis/chart/wording.ts'
 import { clippedTo, limitsOfRows } from '../../analysis/possible.ts'
 import type { PlainValue } from '../../analysis/record.ts'
 import type { SummaryRow } from '../../analysis/summary.ts'
@@ -66,7 +66,7 @@ interface HeatMapProps {
 export function HeatMap({ model, findings, chart, standing }: HeatMapProps) {
   const [x, y, z, facet] = [chart.x, yNames(chart)[0]!, chart.z!, chart.facet]
   const { description } = findings
-  const rows = keptRows(description, chart, withWrongAnswers(description, findings.summary)).filter(
+  const rows = keptRows(description, chart, shownRows(description, findings.summary)).filter(
     ({ metric, method }) => metric === z && method !== 'theory',
   )
   const possible = limitsOfRows(description.metrics, rows)
