@@ -1,12 +1,19 @@
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
+import type { PlainValue } from '../../../analysis/record.ts'
 import type { SummaryRow } from '../../../analysis/summary.ts'
-import { loadStudy } from '../../../experiments/study/files/load-study.ts'
-import { doubtLines, estimatesTable } from './estimates-table.ts'
+import { loadWholeStudy, parseStudy } from '../../../experiments/study/files/load-study.ts'
+import { bundledStudies } from '../../../experiments/study/files/bundled.ts'
+import { readSummary } from '../../../analysis/csv/files/read-tables.ts'
+import { readManifest } from '../../../analysis/manifest.ts'
+import type { Study } from '../../../experiments/study/study.ts'
+import { answerOfSweep } from './estimates-table.ts'
 
-const row = (servers: number, estimate: number, halfWidth: number): SummaryRow => ({
-  study: 'queueing/mmc',
-  point: String(servers),
-  factors: { servers, arrivalRate: 8 },
+type Levels = Readonly<Record<string, PlainValue>>
+
+const row = (factors: Levels, estimate: number, halfWidth = 0, more: Partial<SummaryRow> = {}): SummaryRow => ({
+  study: 'wait',
+  point: Object.values(factors).join('-').slice(0, 12),
+  factors,
   metric: 'meanWait',
   unit: 's',
   estimate,
@@ -16,37 +23,137 @@ const row = (servers: number, estimate: number, halfWidth: number): SummaryRow =
   method: 'replication-t',
   replications: 5,
   flags: [],
+  ...more,
 })
 
-it('shows the estimates of few design points with their units, and leaves many to the charts', async () => {
-  const study = await loadStudy('queueing/mmc')
-  const factors = study.description.factors.filter(({ name }) => name === 'servers')
-  const metrics = study.description.metrics.filter(({ name }) => name === 'meanWait')
-  const few = { ...study, description: { ...study.description, factors, metrics } }
-  expect(estimatesTable(few, [row(1, 0.0123456, 0.00123), row(2, 0.004, NaN)])).toBe(
-    'servers       meanWait\n1        12.3 ± 1.2 ms\n2                 4 ms',
+const read = (text: string, model = 'queueing/mmc'): Promise<Study> =>
+  parseStudy({ name: 'wait', file: 'wait.yaml' }, `model: ${model}\ntitle: Wait\n${text}`)
+
+/** A row for each design point. */
+const rowsOf = ({ points, description }: Study, estimate: (levels: Levels) => number): SummaryRow[] =>
+  points.map((point) =>
+    row(Object.fromEntries(description.factors.map(({ name }) => [name, point[name]!])), estimate(point)),
   )
-  const unseen = { ...row(1, 0, 0), flags: ['AT-MOST=0.003', 'TARGET-MISSED'] }
-  expect(estimatesTable(few, [unseen])).toBe('servers            meanWait\n1        0 s (at most 3 ms)')
-  const doubtful = [
-    { ...row(1, 87, 13), flags: ['SHORT', 'CENSORED=5', 'WIDE'] },
-    { ...row(2, 40, 0), flags: ['CENSORED=2', 'MORE-THAN=40'] },
-    { ...row(3, NaN, NaN), flags: ['UNSTABLE'] },
-  ]
-  expect(estimatesTable(few, doubtful)!.split(/\s{2,}|\n/)).toEqual(
-    [
-      ['servers', 'meanWait'],
-      ['1', '87 ± 13 s CENSORED SHORT'],
-      ['2', 'more than 40 s'],
-      ['3', '- UNSTABLE'],
-    ].flat(),
-  )
-  expect(doubtLines(few, doubtful).map((line) => line.split(',')[0])).toEqual([
-    'UNSTABLE',
-    'MORE-THAN',
-    'CENSORED',
-    'SHORT',
+
+/** The cells of each line of the table, and the lines below it. */
+function answer(study: Study, rows: readonly SummaryRow[]): { cells: string[][]; notes: string[] } {
+  const [table, notes] = answerOfSweep(study, rows, 'out').split('\n\n')
+  return { cells: table!.split('\n').map((line) => line.trim().split(/ {2,}/)), notes: notes?.split('\n') ?? [] }
+}
+
+describe('few design points', async () => {
+  const study = await read('vary: { servers: [9, 10, 11] }\nmeasure: [meanWait]')
+
+  it('get a row each, with intervals, bounds and units', () => {
+    expect(answerOfSweep(study, [row({ servers: 9 }, 0.0123456, 0.00123), row({ servers: 10 }, 0.004, NaN)], '')).toBe(
+      'servers       meanWait\n9        12.3 ± 1.2 ms\n10                4 ms',
+    )
+    const unseen = row({ servers: 9 }, 0, 0, { flags: ['AT-MOST=0.003', 'TARGET-MISSED'] })
+    const { cells, notes } = answer(study, [unseen])
+    expect(cells[1]).toEqual(['9', '0 s (at most 3 ms)'])
+    expect(notes).toEqual([expect.stringMatching(/^TARGET-MISSED, 1 value of meanWait/)])
+  })
+
+  it('keep their flags, each of which gets a line', () => {
+    const { cells, notes } = answer(study, [
+      row({ servers: 9 }, 87, 13, { flags: ['SHORT', 'CENSORED=5', 'WIDE'] }),
+      row({ servers: 10 }, 40, 0, { flags: ['CENSORED=2', 'MORE-THAN=40'] }),
+      row({ servers: 11 }, NaN, NaN, { flags: ['UNSTABLE'] }),
+    ])
+    expect(cells.slice(1)).toEqual([
+      ['9', '87 ± 13 s CENSORED SHORT'],
+      ['10', 'more than 40 s'],
+      ['11', '- UNSTABLE'],
+    ])
+    expect(notes.map((line) => line.split(',')[0])).toEqual(['UNSTABLE', 'MORE-THAN', 'CENSORED', 'SHORT'])
+  })
+})
+
+describe('a grid', () => {
+  const grid = (servers: number, rest = ''): Promise<Study> =>
+    read(
+      `vary: { servers: { range: 1..${servers}, step: 1 }, arrivalRate: [1, 2, 3, 4] }\nmeasure: [meanWait]\n${rest}`,
+    )
+  const wait = ({ servers, arrivalRate }: Levels): number => Number(servers) + Number(arrivalRate) / 10
+
+  it('has one factor across, and each estimate in its place', async () => {
+    const study = await grid(10)
+    const { cells, notes } = answer(study, rowsOf(study, wait).toReversed())
+    expect(cells.slice(0, 3)).toEqual([
+      ['meanWait by arrivalRate (across):'],
+      ['servers', '1/s', '2/s', '3/s', '4/s'],
+      ['1', '1.1 s', '1.2 s', '1.3 s', '1.4 s'],
+    ])
+    expect([cells.length, notes]).toEqual([12, []])
+  })
+
+  it('that is too long keeps evenly spaced levels, and tells of the flags of the others', async () => {
+    const study = await grid(43)
+    const rows = rowsOf(study, wait).map((one) => (one.estimate === 2.1 ? { ...one, flags: ['SHORT'] } : one))
+    const { cells, notes } = answer(study, rows)
+    expect(cells.slice(2).map(([servers]) => Number(servers))).toEqual(Array.from({ length: 22 }, (_, i) => 2 * i + 1))
+    expect(notes).toEqual([
+      'Only 22 of 43 levels of servers. See out/estimates.csv',
+      expect.stringMatching(/^SHORT, 1 of 172 values: .* None is in the table\.$/),
+    ])
+  })
+
+  it('that is too long keeps first what its chart keeps', async () => {
+    const study = await grid(43, 'charts: [{ id: a, kind: line, x: arrivalRate, y: meanWait, where: { servers: 8 } }]')
+    const { cells, notes } = answer(study, rowsOf(study, wait))
+    expect(cells.slice(0, 3)).toEqual([['At servers=8:'], ['arrivalRate', 'meanWait'], ['1/s', '8.1 s']])
+    expect(notes).toEqual(['Only the design points of chart "a". See out/estimates.csv'])
+  })
+
+  it('has signs for flags whose names do not fit', async () => {
+    const study = await grid(10)
+    const flags = ['CENSORED=1', 'SHORT', 'FEW-EVENTS']
+    const { cells, notes } = answer(
+      study,
+      rowsOf(study, wait).map((one) => ({ ...one, flags: one.estimate < 2 ? flags : ['SHORT'] })),
+    )
+    expect([cells[2]![1], cells[3]![1]]).toEqual(['1.1 s*†‡', '2.1 s†'])
+    expect(notes.map((line) => line.split(',')[0])).toEqual(['* CENSORED', '† SHORT', '‡ FEW-EVENTS'])
+  })
+})
+
+it('a design without a grid is shown from its smallest estimate to its largest', async () => {
+  const study = await read('vary: { arrivalRate: 1..8, serviceRate: 1..2 }\ndesign: lhs(100)\nmeasure: [meanWait]')
+  const rows = rowsOf(study, () => 0).map(({ factors }, i) => row(factors, 100 - i))
+  const { cells, notes } = answer(study, rows)
+  expect(cells.slice(1).map((line) => line[2])).toEqual(Array.from({ length: 12 }, (_, i) => `${1 + 9 * i} s`))
+  expect(notes[0]).toMatch(/^Only 12 of 100 design points, from the smallest meanWait to the largest\./)
+})
+
+it('a latency is followed by the shares that fail and that are wrong', async () => {
+  const study = await read('measure: [meanLatency, wrongShare, failedShare]', 'p2p/chord')
+  const { cells } = answer(study, [
+    row({}, 0.2, 0, { metric: 'meanLatency', flags: ['UNANSWERED=0.15'] }),
+    row({}, 0.1, 0, { metric: 'wrongShare' }),
+    row({}, 0.15, 0, { metric: 'failedShare' }),
   ])
-  const many = Array.from({ length: 40 }, (_, i) => row(i, 1, 0.1))
-  expect(estimatesTable(few, many)).toBeUndefined()
+  expect(cells[1]).toEqual(['200 ms (5 % fail, 10 % wrong)', '10 %', '15 %'])
+})
+
+it('the key of a metric is one more factor', async () => {
+  const study = await read('vary: { servers: [9, 10] }\nmeasure: [meanWait]')
+  const sizes = Array.from({ length: 15 }, (_, i) => i + 1)
+  const metrics = sizes.map((size) => ({ name: `meanWait[${size}]`, unit: 's', doc: '', by: 'size' }))
+  const rows = [9, 10].flatMap((servers) =>
+    sizes.map((size) => row({ servers }, servers * size, 0, { metric: `meanWait[${size}]` })),
+  )
+  const { cells } = answer({ ...study, description: { ...study.description, metrics } }, rows)
+  expect([cells[1], cells[4], cells.length]).toEqual([['size', '9', '10'], ['3', '27 s', '30 s'], 17])
+})
+
+it.each(bundledStudies().map(({ name }) => name))('the table of %s has estimates, and fits a screen', async (name) => {
+  const folder = `${import.meta.dirname}/../../../results/published/${name}`
+  const { study: description } = readManifest(folder)
+  const rows = readSummary(`${folder}/summary.csv`, { study: description })
+  const lines = answerOfSweep({ ...(await loadWholeStudy(name)), description }, rows, '')
+    .split('\n\n')[0]!
+    .split('\n')
+  expect(lines.at(-1)).toMatch(/\d/)
+  expect(lines.length).toBeLessThanOrEqual(24)
+  expect(lines.filter(({ length }) => length > 100)).toEqual([])
 })

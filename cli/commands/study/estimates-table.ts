@@ -1,85 +1,227 @@
+/**
+ * The answer with which a sweep ends: a table of at most a screen, what it leaves out, and what is in doubt.
+ * It takes the first part of the estimates (`shown-estimates.ts`) in which the main metric fits some layout, and adds
+ * further metrics while they fit.
+ */
+import { namesInChart } from '../../../analysis/chart/by-key.ts'
+import { byFactors } from '../../../analysis/chart/check-chart.ts'
+import { unitsFor } from '../../../analysis/chart/units.ts'
+import { type Doubt, doubtSentences, doubtsIn, withWrongAnswers } from '../../../analysis/doubts.ts'
+import { formatEstimate, formatLevel, formatValue, unitIn } from '../../../analysis/format.ts'
 import { declaredName } from '../../../analysis/levels.ts'
-import { type Doubt, doubtSentences, doubtsIn } from '../../../analysis/doubts.ts'
-import { formatEstimate, unitIn } from '../../../analysis/format.ts'
-import { groupBy } from '../../../analysis/group-by.ts'
+import { cut, list, many } from '../../../analysis/methods/words.ts'
 import type { SummaryRow } from '../../../analysis/summary.ts'
 import { answerText } from '../../../experiments/study/design/formula-words.ts'
 import { formulasAt } from '../../../experiments/study/design/formulas.ts'
 import { pointsOf } from '../../../experiments/study/design/plan.ts'
-import type { Study, StudyTable } from '../../../experiments/study/study.ts'
-import { isOfPolicy } from '../../../models/contract/policy/policy.ts'
-import { levelCell, right, table } from '../../terminal/table.ts'
+import type { Study } from '../../../experiments/study/study.ts'
 import type { VariantStudy } from '../../../experiments/study/variants/read-variants.ts'
-import { chartedMetrics } from '../../../analysis/chart/by-key.ts'
-import { mapMetric } from '../../../analysis/chart/map/networks.ts'
-import { many } from '../../../analysis/methods/words.ts'
+import { byLevel, type Dimension, fits, type Layout, mostLines, pivot } from '../../terminal/pivot.ts'
+import { levelCell, wrapped } from '../../terminal/table.ts'
+import {
+  type Cell,
+  cellsOf,
+  drawnMetrics,
+  factorsAndKeys,
+  few,
+  inOrderOf,
+  type Part,
+  partsOf,
+  rankedMetrics,
+} from './shown-estimates.ts'
 
-/** More than these are for the charts and estimates.csv. */
-const most = { points: 12, metrics: 4 }
+type AnyStudy = Study | VariantStudy
 
 /** Doubts that a cell of the table states as a bound. */
 const bounds: readonly Doubt[] = ['AT-LEAST', 'AT-MOST']
 
-/** All metrics of a study if they are few, or else those of its charts, and those of the user's policies while there is room. */
-function mainMetrics({ description, model }: StudyTable): string[] {
-  const drawn = new Set(chartedMetrics(description))
-  const hasMap = description.charts.some(({ kind }) => kind === 'map')
-  // The links that a map adds would crowd out what the study measures.
-  const isOnMap = (name: string): boolean => hasMap && declaredName(name) === mapMetric && !drawn.has(name)
-  const names = description.metrics.map(({ name }) => name).filter((name) => !isOnMap(name))
-  if (names.length <= most.metrics) return names
-  const charted = names.filter((name) => drawn.has(name))
-  const ofPolicies = names.filter((name) => !drawn.has(name) && isOfPolicy(model, name))
-  const room = charted.length === 0 ? 0 : Math.max(0, most.metrics - charted.length)
-  return [...charted, ...ofPolicies.slice(0, room)]
+/** What stands for the flags in a table that has no room for their names. */
+const signs = '*†‡§¶#^~+!'
+
+/** No more columns of estimates than these fit a screen. */
+const mostColumns = 8
+
+/** The metrics as a dimension of the table. No factor has this name. */
+const ofMetric: Dimension = ['']
+
+interface Shown {
+  readonly text: string
+  readonly metrics: readonly string[]
+  readonly rows: readonly SummaryRow[]
+  /** The flags for which the table has signs, in the order of `signs`. */
+  readonly marked: readonly Doubt[]
 }
 
-/** What is in doubt about the main estimates of a study, whether or not they fit a table: a line for each flag. */
-export function doubtLines(study: StudyTable, summary: readonly SummaryRow[]): string[] {
-  const main = mainMetrics(study)
-  const rows = summary.filter(
-    ({ method, metric }) => method !== 'theory' && (main.length === 0 || main.includes(metric)),
+/** The table of a study, and the lines below it. @param out the results folder */
+export function answerOfSweep(study: AnyStudy, summary: readonly SummaryRow[], out: string): string {
+  const { description } = study
+  const estimates = summary.filter(({ method }) => method !== 'theory')
+  const cells = cellsOf(description, withWrongAnswers(description, estimates))
+  if (cells.length === 0) return 'The study has no estimates.'
+  const { shown, chosen } = largestTable(study, cells)
+  const others = [...new Set([...rankedMetrics(study, cells), ...cells.map(({ metric }) => metric)])].filter(
+    (metric) => !shown.metrics.includes(metric),
   )
-  const names = summary.flatMap(({ flags, metric }) => (flags.includes('TARGET-MISSED') ? declaredName(metric) : []))
+  const rest = others.length > 3 ? [...others.slice(0, 2), `${others.length - 2} more metrics`] : others
+  const omitted = [...(chosen ? [`Only ${chosen}.`] : []), ...(rest.length > 0 ? [`Not shown: ${list(rest)}.`] : [])]
+  const notes = [
+    ...(omitted.length > 0 ? [`${omitted.join(' ')} See ${out}/estimates.csv`] : []),
+    ...doubtLines(study, cells, shown),
+  ]
+  return [shown.text, ...(notes.length > 0 ? [notes.join('\n')] : [])].join('\n\n')
+}
+
+/** A line for each flag of the metrics in the table and the charts, at all design points; without charts, of all metrics. */
+function doubtLines({ description }: AnyStudy, cells: readonly Cell[], shown: Shown): string[] {
+  const { metrics, marked } = shown
+  const drawn = drawnMetrics(description)
+  const isAll = drawn.length === 0 || description.metrics.length <= few.metrics
+  const rows = cells.flatMap(({ row, metric }) =>
+    isAll || metrics.includes(metric) || drawn.includes(row.metric) ? row : [],
+  )
+  const inTable = doubtSentences(shown.rows).map((sentence) => cut(sentence, ','))
+  const sentences = doubtSentences(rows, bounds).map((sentence) => {
+    const flag = cut(sentence, ',')
+    if (!inTable.includes(flag)) return `${sentence} None is in the table.`
+    const sign = signs[marked.indexOf(flag as Doubt)]
+    return sign === undefined ? sentence : `${sign} ${sentence}`
+  })
+  const names = cells.flatMap(({ row }) => (row.flags.includes('TARGET-MISSED') ? declaredName(row.metric) : []))
   const missed = `TARGET-MISSED, ${many(names.length, 'value')} of ${[...new Set(names)].join(', ')}: less precise than asked; raise run.replications.max.`
-  return [...doubtSentences(rows, bounds), ...(names.length > 0 ? [missed] : [])]
+  return [...sentences, ...(names.length > 0 ? [missed] : [])]
 }
 
-/** The estimates of a study with few design points, a row for each of them, with the formulas of a system; undefined where there are too many. */
-export function estimatesTable(study: Study | VariantStudy, summary: readonly SummaryRow[]): string | undefined {
-  const { description, model } = study
-  const wanted = mainMetrics(study)
-  const points = groupBy(
-    summary.filter(({ method }) => method !== 'theory'),
-    ({ point }) => point,
-  )
-  if (points.size === 0 || points.size > most.points || wanted.length === 0 || wanted.length > most.metrics)
-    return undefined
-  const { factors } = description
-  const solved = new Map(
-    'variants' in study ? [] : pointsOf(study).map(({ id, parameters }) => [id, formulasAt(study, parameters)]),
-  )
-  const byFormula = (point: string, name: string): string =>
-    answerText(solved.get(point), name, unitIn(description.metrics, name))
-  const known = wanted.filter((name) =>
-    [...points.keys()].some((point) => solved.get(point)?.values[name] !== undefined),
-  )
-  const rows = [...points].map(([point, ofPoint]) => [
-    ...factors.map(({ name }) => levelCell(model.parameters[name]!, ofPoint[0]!.factors[name]!)),
-    ...wanted.flatMap((name) => [
-      estimate(
-        ofPoint.find(({ metric }) => metric === name),
-        unitIn(description.metrics, name),
-      ),
-      ...(known.includes(name) ? [byFormula(point, name)] : []),
-    ]),
-  ])
-  const columns = wanted.flatMap((name) => [right(name), ...(known.includes(name) ? ['by formula'] : [])])
-  return table([...factors.map(({ name }) => name), ...columns], rows)
+function largestTable(study: AnyStudy, all: readonly Cell[]): { shown: Shown; chosen?: string | undefined } {
+  const ranked = rankedMetrics(study, all).slice(0, mostLines)
+  const cells = all.filter(({ metric }) => ranked.includes(metric))
+  const formulas = formulasOf(study)
+  let last: Part | undefined
+  for (const part of partsOf(study.description, cells, ranked[0]!)) {
+    const metrics = ranked.filter((name) => part.cells.some(({ metric }) => metric === name))
+    if (metrics[0] !== ranked[0]) continue
+    let shown: Shown | undefined
+    for (let n = 1; n <= metrics.length; n++) {
+      const larger = firstThatFits(tablesOf(study, part, metrics.slice(0, n), formulas))
+      if (larger === undefined) break
+      shown = larger
+    }
+    if (shown !== undefined) return { shown, chosen: part.chosen }
+    last = part
+  }
+  // A name or a single estimate is wider than the screen.
+  const [shown] = tablesOf(study, last!, ranked.slice(0, 1))
+  return { shown: shown!, chosen: last!.chosen }
 }
 
-function estimate(row: SummaryRow | undefined, unit: string): string {
-  if (row === undefined) return '-'
-  const flags = doubtsIn(row.flags).filter((doubt) => doubt !== 'MORE-THAN' && !bounds.includes(doubt))
-  return [formatEstimate(row, unit), ...flags].join(' ')
+function firstThatFits(tables: Iterable<Shown>): Shown | undefined {
+  for (const shown of tables) if (fits(shown.text)) return shown
+  return undefined
+}
+
+/** The layouts of some metrics, the easiest to read first. */
+function* tablesOf(
+  study: AnyStudy,
+  part: Part,
+  metrics: readonly string[],
+  formulas?: Layout<Cell>['beside'],
+): Generator<Shown> {
+  const { description } = study
+  const cells = part.cells
+    .filter(({ metric }) => metrics.includes(metric))
+    .map((cell) => ({ ...cell, at: { ...cell.at, '': cell.metric } }))
+  if (cells.length > mostLines * mostColumns) return
+  const count = (...some: Dimension[]): number => byLevel(cells, ...some).length
+  const used = part.dimensions.filter(([name]) => cells.some(({ at }: Cell) => name! in at))
+  const held = part.chosen === undefined || part.isList ? [] : used.filter((one) => count(one) === 1)
+  const free = used.filter((one) => !held.includes(one))
+  const chart = description.charts.find((one) => namesInChart(one).includes(metrics[0]!))
+  const isX = (one: Dimension): number => Number(one.includes(chart?.x ?? ''))
+  const isBy = (one: Dimension): number => Number(chart !== undefined && one.includes(byFactors(chart)[0]!))
+  const singles = free
+    .filter((one) => count(one) > 1)
+    .sort((a, b) => isBy(b) - isBy(a) || isX(a) - isX(b) || count(a) - count(b))
+  const pairs = singles.flatMap((a, i) => singles.slice(i + 1).map((b) => [a, b]))
+  const crossed = part.isList ? [] : [...singles.map((one) => [one]), ...pairs]
+  const layouts = count(...free) <= few.points ? [[ofMetric], ...crossed, []] : [...crossed, [ofMetric]]
+
+  const label = labelsIn(study, part)
+  const at = held.flat().flatMap((name) => (label(name, cells[0]!) ? `${name}=${label(name, cells[0]!)}` : []))
+  const doubts = [...new Set(cells.flatMap(({ row }) => flagsOf(row)))]
+  for (const across of layouts.filter((some) => count(...some) <= mostColumns)) {
+    const isPlain = across[0] === ofMetric
+    const others = free.filter((one) => !across.includes(one)).sort((a, b) => (isPlain ? 0 : isX(a) - isX(b)))
+    const isNamed = isPlain || metrics.length > 1 || across.length === 0
+    const down = isNamed && !isPlain ? [ofMetric, ...others] : others
+    if (count(...down) >= mostLines) continue
+    const subject = isNamed ? '' : label('', cells[0]!)
+    const by = isPlain || across.length === 0 ? '' : `by ${list(across.flat())} (across)`
+    const title = [subject, by, at.length > 0 ? `at ${at.join(', ')}` : ''].filter(Boolean).join(' ')
+    const heading = (cell: Cell): string =>
+      across.flatMap((names) => names.map((name) => label(name, cell) || '-')).join('\n') || 'Estimate'
+    const rank = ({ metric }: Cell): number => metrics.indexOf(metric)
+    const order = (some: readonly Dimension[]) => {
+      const byLevels = inOrderOf(description, some)
+      return (a: Cell, b: Cell) => (some[0] === ofMetric ? rank(a) - rank(b) : 0) || byLevels(a, b)
+    }
+    const withTitle = (text: string): string =>
+      title === ''
+        ? text
+        : `${wrapped(subject ? title : title.replace(/^./, (first) => first.toUpperCase()), 0, 79)}:\n${text}`
+    for (const [marked, beside] of [[[], isPlain ? formulas : undefined], [[]], [doubts]] as const) {
+      const text = pivot<Cell>(cells, {
+        down,
+        across,
+        label,
+        heading: ([first]) => heading(first!),
+        text: (cell) => estimateText(study, cell, marked),
+        beside,
+        ...(!isPlain && { order }),
+      })
+      yield { text: withTitle(text), metrics, rows: cells.map(({ row }) => row), marked }
+    }
+  }
+}
+
+/** The noun that a metric counts, such as `hops`. It is said once, with the name of the metric. */
+function nounOf({ description }: AnyStudy, { row }: Cell): string | undefined {
+  const unit = unitIn(description.metrics, row.metric)
+  return /^[a-z]{3,}$/.test(unit) && unitsFor(unit).length === 0 ? unit : undefined
+}
+
+/** How a table writes the level of a factor, of a key, or of the metrics. */
+function labelsIn(study: AnyStudy, { isList }: Part): (name: string, cell: Cell) => string {
+  const units = new Map(factorsAndKeys(study.description).map(({ name, unit }) => [name, unit]))
+  return (name, cell) => {
+    if (name === '') {
+      const noun = nounOf(study, cell)
+      return noun === undefined || cell.metric.toLowerCase().includes(noun) ? cell.metric : `${cell.metric} (${noun})`
+    }
+    const [level = '', parameter] = [cell.at[name], study.model.parameters[name]]
+    // A level that was sampled has more digits than anybody reads.
+    if (isList && typeof level === 'number' && level !== Number(level.toPrecision(5)))
+      return formatValue(level, unitsFor(units.get(name)!).length > 0 ? units.get(name) : '')
+    return parameter === undefined ? formatLevel(level, units.get(name)) : levelCell(parameter, level)
+  }
+}
+
+/** The doubts that the text of an estimate does not state. */
+const flagsOf = ({ flags }: SummaryRow): Doubt[] =>
+  doubtsIn(flags).filter((doubt) => doubt !== 'MORE-THAN' && !bounds.includes(doubt))
+
+function estimateText(study: AnyStudy, cell: Cell, marked: readonly Doubt[]): string {
+  const unit = nounOf(study, cell) === undefined ? unitIn(study.description.metrics, cell.row.metric) : ''
+  const flags = flagsOf(cell.row).map((doubt) => signs[marked.indexOf(doubt)] ?? ` ${doubt}`)
+  return formatEstimate(cell.row, unit) + flags.join('')
+}
+
+/** The column with the answers by formula of a system. */
+function formulasOf(study: AnyStudy): Layout<Cell>['beside'] {
+  if ('variants' in study || study.points.length >= mostLines) return undefined
+  const solved = new Map(pointsOf(study).map(({ id, parameters }) => [id, formulasAt(study, parameters)]))
+  const isKnown = (metric: string): boolean => [...solved.values()].some((one) => one?.values[metric] !== undefined)
+  return {
+    heading: 'by formula',
+    text: ({ row: { point, metric } }) =>
+      isKnown(metric) ? answerText(solved.get(point), metric, unitIn(study.description.metrics, metric)) : '',
+  }
 }

@@ -20,7 +20,7 @@ import { writeWholeFile } from '../../../analysis/atomic-file.ts'
 import { readRuns } from '../../../analysis/csv/files/read-tables.ts'
 import { effectsCsv, effectTable } from '../../../experiments/run/sweep/effects.ts'
 import { right, table } from '../../terminal/table.ts'
-import { doubtLines, estimatesTable } from './estimates-table.ts'
+import { answerOfSweep } from './estimates-table.ts'
 import { studiesIn, type VariantStudy } from '../../../experiments/study/variants/read-variants.ts'
 import { ofVariant } from '../../../experiments/study/variants/overlay.ts'
 import type { VariantOptions } from '../../../experiments/run/sweep/sweep-variants.ts'
@@ -78,17 +78,14 @@ export function reportSweep(result: SweepResult, asked: Study | VariantStudy): v
   if (!result.complete) return
   // The ids of its points may be those of earlier results.
   const study = { ...asked, description: result.description }
-  const estimates = estimatesTable(study, result.summary)
-  print(`\n${estimates ?? `Too many estimates for a table here: see ${result.out}/estimates.csv`}`)
-  const doubts = doubtLines(study, result.summary)
-  if (doubts.length > 0) print(`\n${doubts.join('\n')}`)
   const { each = [result] } = result
-  for (const [i, own] of each.entries()) {
-    const one = { ...studiesIn(asked)[i]!.study, description: own.description }
+  const parts = each.map((own, i) => ({ own, one: { ...studiesIn(asked)[i]!.study, description: own.description } }))
+  for (const { own, one } of parts) reportEffects(one, own.out)
+  print(`\n${answerOfSweep(study, result.summary, result.out)}`)
+  for (const { own, one } of parts) {
     const found = lintSummary(one, own.out, own.summary, own.overloaded).map(({ text, why }) => `${text} ${why}`)
     for (const text of [...(own === result ? [] : own.warnings), ...found]) warn(ofVariant(one, text))
     if (own.hint !== undefined) note(ofVariant(one, own.hint))
-    reportEffects(one, own.out)
   }
 }
 
