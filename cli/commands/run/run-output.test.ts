@@ -1,17 +1,49 @@
 import { expect, it } from 'vitest'
+import { loadModel } from '../../../models/catalogue/registry.ts'
+import { mainModels } from '../../terminal/main-models.ts'
 import { runHere } from '../../testing/run-here.ts'
+import { specialMetrics } from './shown-metrics.ts'
 
-const words = 'run rpc/retries --warm-up 0s --horizon 2s --replications 3 --jobs 1'.split(' ')
+const short = '--warm-up 0s --horizon 2s --replications 3 --jobs 1'.split(' ')
+const words = ['run', 'rpc/retries', ...short]
 
-it('writes shares in per cent and other ratios bare, and names a metric without a value below the table', async () => {
+/** The metrics of each block of the table. */
+const blocksOf = (out: string): string[][] =>
+  out
+    .split('\n\n')
+    .slice(1, -1)
+    .map((block) => block.match(/^[a-z]\S+/gm) ?? [])
+
+it('shows the main metrics first, and neither what does not apply nor how intervals are computed', async () => {
   const { out } = await runHere(...words)
+  expect(blocksOf(out)[0]).toEqual(['success', 'goodput', 'meanLatency', 'p99Latency', 'transmissions', 'executions'])
   expect(out).toMatch(/^repeated +[\d.]+ ± [\d.]+ % /m)
-  expect(out).toMatch(/^increase +[\d.]+ ± [\d.]+ {2}/m)
-  expect(out).not.toMatch(/^(unacknowledged|hedges) /m)
   expect(out).toMatch(/^Always 0: .*hedges/m)
-  expect(out).toMatch(/^Left out where no run has a value: .*unacknowledged\.$/m)
+  expect(out).not.toMatch(/^hedges |increase|slice|unacknowledged|jackknife/m)
 })
 
-it('keeps the row of a metric without a value that was asked for', async () => {
-  expect((await runHere(...words, '--metric', 'unacknowledged')).out).toMatch(/^unacknowledged +-$/m)
+it('keeps the row of a metric that was asked for, or that a parameter puts to use', async () => {
+  const { out } = await runHere(...words, '--metric', 'unacknowledged', 'increase')
+  expect(out).toMatch(/^unacknowledged +-$/m)
+  expect(out).toMatch(/^increase +[\d.]+ ± [\d.]+ {2}/m)
+  expect((await runHere(...words, '--set', 'sliceStart=1s')).out).toMatch(/^sliceGoodput /m)
+})
+
+it('says so if a main metric has no value', async () => {
+  const { out } = await runHere(...words, '--set', 'requestLoss=1')
+  expect(out).toMatch(/^(Left out where no run has a value: )?meanLatency/m)
+})
+
+it('shows what the study of a system measures first, and no metric that repeats another', async () => {
+  const [first, others] = blocksOf((await runHere('run', 'systems/retry-storm', ...short)).out)
+  expect(first!.slice(0, 3)).toEqual(['clients.success', 'clients.throughput', 'database.utilisation'])
+  expect(others).toContain('database.meanTime')
+  expect(others).not.toContain('database.busiest')
+})
+
+it.each([...mainModels])('names only metrics and parameters that %s has', async (name, first) => {
+  const { metrics, parameters } = await loadModel(name)
+  const special = specialMetrics[name] ?? {}
+  expect(Object.keys(metrics)).toEqual(expect.arrayContaining([...first, ...Object.keys(special)]))
+  expect(Object.keys(parameters)).toEqual(expect.arrayContaining(Object.values(special).flat()))
 })

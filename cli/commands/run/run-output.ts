@@ -1,11 +1,11 @@
 import { runsText } from '../../../analysis/csv/runs-text.ts'
-import { isUnobserved, unobservedText } from '../../../analysis/doubts.ts'
+import { isUnobserved, unobservedText, withWrongAnswers } from '../../../analysis/doubts.ts'
 import { displayUnit, formatEstimate, formatLevel, formatValue, unitIn } from '../../../analysis/format.ts'
 import { toJson } from '../../../analysis/json.ts'
 import { fixedPercent, many, percent } from '../../../analysis/methods/words.ts'
 import type { RunRecord } from '../../../analysis/record.ts'
 import { intervalWords } from '../../../analysis/estimate.ts'
-import type { SummaryMethod } from '../../../analysis/summary.ts'
+import type { SummaryMethod, SummaryRow } from '../../../analysis/summary.ts'
 import type { SingleRunStudy } from '../../../experiments/study/single-run.ts'
 import { errorText, valueText } from '../../../experiments/study/design/formula-words.ts'
 import { formulasAt } from '../../../experiments/study/design/formulas.ts'
@@ -14,7 +14,7 @@ import { theoryValues } from '../../../experiments/study/design/theory.ts'
 import { missedFormulas, missedTheoryRule } from '../../../experiments/checks/lint/missed-theory.ts'
 import type { Findings } from '../../../experiments/run/sweep/findings.ts'
 import { defaultOf } from '../../../models/contract/parameters/defaults.ts'
-import { policyFileOf } from '../../../models/contract/policy/policy.ts'
+import { isOfPolicy, policyFileOf } from '../../../models/contract/policy/policy.ts'
 import { hasCode } from '../../../models/contract/model/description.ts'
 import { hasServices } from '../../../models/contract/model/has-services.ts'
 import type { Formulas } from '../../../models/solver/answer.ts'
@@ -25,7 +25,9 @@ import { warn } from '../../terminal/terminal.ts'
 import type { FollowedRun } from '../../../experiments/run/executor/execute-run.ts'
 import { criticalPathTable, serviceTables } from './service-tables.ts'
 import type { NamedSetting } from '../../../experiments/study/files/named-model.ts'
-import { withLevels } from '../../../analysis/levels.ts'
+import { declaredName, withLevels } from '../../../analysis/levels.ts'
+import { isBundled } from '../../../models/catalogue/registry.ts'
+import { isRedundant, mainMetrics } from './shown-metrics.ts'
 
 interface Response {
   unit: string
@@ -73,17 +75,21 @@ export function asCsv({ description, runs }: Findings): string {
 /** Flags that say why a metric has no number, or one that is not to be trusted; the others are obvious from the table. */
 const reasons = /^(MISTAKE|UNSTABLE|INFINITE|CENSORED|SHORT|FEWTAIL|FEW-EVENTS|LAW)/
 
-/** A table of estimates, with the closed form beside them where there is one, and the command that gives it again. */
+/** The methods that the user chooses, and that make intervals narrower than the replications suggest. */
+const reducingMethods: readonly SummaryMethod[] = ['antithetic-t', 'controlled-t']
+
+/** A table of estimates, the main ones first, with the closed form beside them where there is one, and the command that gives it again. */
 export function asTable(study: SingleRunStudy, findings: Findings, replay?: number): string {
   const { model } = study
   const theory = new Map(theoryValues(model, pointsOf(study)).map(({ metric, value }) => [metric, value]))
   const brief = hasServices(model) && study.measure === undefined ? serviceTables(study, findings.summary) : undefined
-  const all = findings.summary.filter(
+  const all = withWrongAnswers(findings.description, findings.summary).filter(
     ({ method, metric }) => method !== 'theory' && (brief?.further.includes(metric) ?? true),
   )
+  const main = mainMetrics(study)
   const formulas = formulasAt(study, study.values)
   const reasonsIn = (flags: readonly string[]): string => flags.filter((flag) => reasons.test(flag)).join(' ')
-  const isNamed = (metric: string): boolean => (study.measure ?? study.listed)?.includes(metric) === true
+  const isNamed = (metric: string): boolean => (study.measure ?? study.listed)?.includes(declaredName(metric)) === true
   // As a rule these belong to a mechanism that is off. A share that might not be 0 has a bound among its flags.
   const zeros = all.filter(
     ({ metric, low, high, flags }) =>
@@ -95,7 +101,15 @@ export function asTable(study: SingleRunStudy, findings: Findings, replay?: numb
       !formulas?.values[metric]?.value,
   )
   const absent = all.filter((row) => isUnobserved(row) && !isNamed(row.metric) && !theory.has(row.metric))
-  const estimates = all.filter((row) => !absent.includes(row) && !zeros.includes(row))
+  const isRepeated = (row: SummaryRow): boolean =>
+    study.measure === undefined && !isNamed(row.metric) && isRedundant(study, row, all)
+  const kept = all.filter((row) => !absent.includes(row) && !zeros.includes(row) && !isRepeated(row))
+  const first = [...new Set(main.flatMap((name) => kept.filter(({ metric }) => declaredName(metric) === name)))]
+  const estimates = [...new Set([...first, ...kept])]
+  // A bundled model has metrics for mechanisms that are off. A user's own metric without a value may be a mistake.
+  const isOwn = (metric: string): boolean =>
+    isOfPolicy(model, metric) || !(metric in model.metrics) || !(model.system !== undefined || isBundled(model.name))
+  const missed = absent.filter(({ metric }) => study.measure !== undefined || main.includes(metric) || isOwn(metric))
   const withFormulas = formulas !== undefined && estimates.some(({ metric }) => metric in formulas.values)
   const withTheory = !withFormulas && estimates.some(({ metric }) => theory.has(metric))
   const rows = estimates.map((row) => {
@@ -109,7 +123,8 @@ export function asTable(study: SingleRunStudy, findings: Findings, replay?: numb
       reasonsIn(flags),
     ]
   })
-  const methods = brief ? [] : [...new Set(all.map(({ method }) => method))]
+  if (first.length > 0 && first.length < rows.length) rows.splice(first.length, 0, [])
+  const methods = reducingMethods.filter((one) => all.some(({ method }) => method === one))
   const columns = [
     'Metric',
     'Mean',
@@ -120,7 +135,7 @@ export function asTable(study: SingleRunStudy, findings: Findings, replay?: numb
   const notes = [
     ...(brief?.notes ?? []),
     ...(zeros.length === 0 ? [] : [wrapped(`Always 0: ${zeros.map(({ metric }) => metric).join(', ')}.`)]),
-    ...(absent.length === 0 ? [] : [unobservedText(absent)]),
+    ...(missed.length === 0 ? [] : [unobservedText(missed)]),
     methodText(study, methods),
     ...(withFormulas ? noteLines([formulas]) : []),
     commands(study, replay),

@@ -61,7 +61,7 @@ export function addRun(program: Command): void {
     .option('--set <name=value...>', 'set model parameters; values may have units (10ms, 1Gbps, 64KiB)', [])
     .option(
       '--metric <metric...>',
-      'metrics or parts to show (default: all; of services, a summary); any percentile can replace a declared one, as in p95Wait',
+      'metrics or parts to show (default: those that apply; of services, a summary); any percentile can replace a declared one, as in p95Wait',
     )
     .formerly('--measure <metric...>')
     .takes('seed', 'replications', 'warmUp', 'horizon')

@@ -1,0 +1,39 @@
+/** Which metrics the table of `run` shows first, and which it leaves out unless they are asked for. */
+import type { SummaryRow } from '../../../analysis/summary.ts'
+import type { SingleRunStudy } from '../../../experiments/study/single-run.ts'
+import { mainModels } from '../../terminal/main-models.ts'
+
+/** The metrics that matter most, in order: those that the study measures, then those that the clients see. */
+export function mainMetrics({ model, measure, listed = [] }: SingleRunStudy): string[] {
+  return measure === undefined ? [...listed, ...(mainModels.get(model.name) ?? model.seenByClients ?? [])] : []
+}
+
+/** Metrics for a special purpose, by model, each with the parameters that put it to use. */
+export const specialMetrics: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = {
+  'rpc/retries': {
+    increase: [],
+    sliceRequests: ['sliceStart', 'sliceLength'],
+    sliceGoodput: ['sliceStart', 'sliceLength'],
+  },
+  'p2p/chord': { shareAtHops: ['countedHops'] },
+}
+
+/** Metrics of a model or part that equal another one, unless the setting has what tells them apart. */
+const refinements: ReadonlyMap<string, string> = new Map([
+  ['working', 'utilisation'],
+  ['busiest', 'utilisation'],
+  ['typicalTime', 'meanDownload'],
+  ['contributorTime', 'meanDownload'],
+  ['meanStay', 'meanDownload'],
+  ['lastDownload', 'makespan'],
+])
+
+/** Whether a metric says nothing of this setting: it is for a purpose that is not set up, or it repeats another one. */
+export function isRedundant({ model, values }: SingleRunStudy, row: SummaryRow, all: readonly SummaryRow[]): boolean {
+  const uses = specialMetrics[model.name]?.[row.metric]
+  if (Array.isArray(uses)) return uses.every((name) => values[name] === model.parameters[name]!.default)
+  const original = row.metric.replace(/\w+$/, (name) => refinements.get(name) ?? '')
+  const isSame = ({ estimate, flags }: SummaryRow): boolean =>
+    Math.abs(estimate - row.estimate) <= 1e-9 * Math.abs(estimate) && String(flags) === String(row.flags)
+  return all.some((other) => other.metric === original && isSame(other))
+}
