@@ -209,7 +209,7 @@ describe('validate', () => {
 
 describe('the command', () => {
   it('lists models and describes them', () => {
-    expect(copy.run('list').out).toMatch(/^queueing\/mmc +yes +- +M\/M\/c queue$/m)
+    expect(copy.run('list').out).toMatch(/^queueing\/mmc +- +M\/M\/c queue$/m)
     expect(copy.run('describe', 'queueing/mmc', '--all').out).toMatch(
       /^servers +10 +an integer >= 1 \(unit servers\) +Number of identical servers, c\.$/m,
     )

@@ -53,15 +53,17 @@ const widestColumn = 0.25
 /**
  * A table of texts that fits the screen. The first column is never shortened.
  * @param long whether a long cell gets more lines, or is cut
+ * @param whole rows that are never cut
  */
 export function fittedTable(
   columns: readonly string[],
   rows: readonly (readonly string[])[],
   long: 'wrap' | 'cut',
+  whole: readonly (readonly string[])[] = [],
 ): string {
   const most = Math.floor(widestColumn * screenWidth())
-  const fitted = (cell: string, width: number): string => {
-    if (long === 'wrap') return linesWithin(cell, width).join('\n')
+  const fitted = (cell: string, width: number, isWhole = false): string => {
+    if (long === 'wrap' || isWhole) return linesWithin(cell, width).join('\n')
     return cell.length <= width ? cell : `${cell.slice(0, width - 1).replace(/[\s,;:.]+\S*$/, '')}…`
   }
   const left = rows.map((row) => row.slice(0, -1).map((cell, i) => (i === 0 ? cell : fitted(cell, most))))
@@ -72,7 +74,7 @@ export function fittedTable(
   const last = Math.max(most, screenWidth() - taken)
   return table(
     columns,
-    rows.map((row, i) => [...left[i]!, fitted(row.at(-1)!, last)]),
+    rows.map((row, i) => [...left[i]!, fitted(row.at(-1)!, last, whole.includes(row))]),
   )
 }
 

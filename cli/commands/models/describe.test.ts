@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
+import { mainModels } from '../../terminal/main-models.ts'
 import { runHere } from '../../testing/run-here.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'meanwhile-describe-'))
@@ -32,7 +33,7 @@ claims:
   expect(out).toContain(`or: meanwhile sweep ${file}`)
 })
 
-it.each(['threads/thread-pool', 'station', 'systems/retry-storm'])(
+it.each(['queueing/mmc', 'station', 'systems/retry-storm'])(
   'fits %s on a screen, and keeps to its width in full',
   async (name) => {
     const [brief, full] = [await runHere('describe', name), await runHere('describe', name, '--all')]
@@ -42,6 +43,25 @@ it.each(['threads/thread-pool', 'station', 'systems/retry-storm'])(
     expect(`${brief.out}${full.out}`.split('\n').filter((line) => line.length > 120)).toEqual([])
   },
 )
+
+it.each([...mainModels.keys()])('cuts nothing of the main model %s, and keeps to its width', async (name) => {
+  const { out } = await runHere('describe', name)
+  expect(out).not.toContain('…')
+  expect(out.split('\n').filter((line) => line.length > 120)).toEqual([])
+})
+
+it.each([
+  ['servers/organisation', '"staged"'],
+  ['clusters/dispatch', 'locality-aware'],
+  ['station', 'earliest-deadline'],
+])('cuts no list of choices of %s', async (name, last) => expect((await runHere('describe', name)).out).toContain(last))
+
+it('lists the five main models first, and only there', async () => {
+  const [first, ...others] = (await runHere('list')).out.split('\n\n')
+  expect(first!.match(/^\S+/gm)).toEqual(['Main', ...mainModels.keys()])
+  expect(first).toMatch(/^Main model +Network +Title$/m)
+  expect(others.join()).not.toMatch(/^rpc\/retries /m)
+})
 
 it('says why --set cannot read a distribution', async () => {
   const { err } = await runHere('describe', 'systems/retry-storm', '--set', 'database.work=uniform(2s, 1s)')

@@ -9,11 +9,12 @@ import { dirname, resolve } from 'node:path'
 import { commandLine } from '../../../analysis/command-line.ts'
 import type { KnownModel } from '../../../experiments/inputs/user-model/register-model.ts'
 import type { StudyClaim } from '../../../analysis/claims/claim.ts'
-import { many } from '../../../analysis/methods/words.ts'
+import { cut, list, many } from '../../../analysis/methods/words.ts'
 import type { ClaimFacts } from '../../../models/catalogue/facts.ts'
 import { assignments } from '../../options/assignments.ts'
 import type { Command } from '../../options/command.ts'
 import type { Described } from './describe-formulas.ts'
+import { mainModels } from '../../terminal/main-models.ts'
 import { fittedTable, wrapped } from '../../terminal/table.ts'
 import { print, warn } from '../../terminal/terminal.ts'
 
@@ -130,7 +131,8 @@ async function describePart(given: string, all: boolean, noModel: Error): Promis
   const calls = kind.calls === 'nobody' ? [] : [['calls', '', 'names of parts', wiring[kind.calls]]]
   const { nestedKeys } = await import('../../../experiments/study/services.ts')
   const nested = nestedKeys(kind).map((key) => [key, '', 'a map', maps[key]!])
-  const own = parameterRows(kind).filter(([key]) => all || !key!.startsWith('client.'))
+  // The presets have a line of their own.
+  const own = parameterRows(kind).filter(([key]) => all || !(key === 'like' || key!.startsWith('client.')))
   const rows = [...own, ...nested, ...others, ...calls]
   print(`${name}: ${title}\n`)
   if (caution !== undefined) print(`${wrapped(caution)}\n`)
@@ -139,7 +141,7 @@ async function describePart(given: string, all: boolean, noModel: Error): Promis
   const listed = all || name !== 'station' ? kind.metrics : kind.declare!({ part: name }).metrics!
   const metrics = Object.entries(listed).map(([metric, { unit, doc }]) => [metric, unit, doc])
   printTable(['Metric', 'Unit', 'Meaning'], metrics, all)
-  if (name in moreMetrics) print(`${wrapped(moreMetrics[name]!)}\n`)
+  if (name in moreMetrics) print(`${wrapped(moreMetrics[name]!)}${all ? '\n' : ''}`)
   const percentiles = otherPercentiles(kind.metrics)
   if (all && percentiles !== undefined) print(`${wrapped(percentiles)}\n`)
   const { byClassText, presetsOfPart } = await import('../../../models/systems/parts/preset-texts.ts')
@@ -182,13 +184,26 @@ const moreMetrics: Readonly<Record<string, string>> = {
 
 type Rows = readonly (readonly string[])[]
 
-function printTable(columns: readonly string[], rows: Rows, all: boolean): void {
-  print(`${fittedTable(columns, rows, all ? 'wrap' : 'cut')}\n`)
+function printTable(columns: readonly string[], rows: Rows, inFull: boolean): void {
+  print(`${fittedTable(columns, rows, inFull ? 'wrap' : 'cut')}\n`)
 }
 
-function printParameters(rows: Rows, all: boolean): void {
-  const shown = (row: readonly string[]): readonly string[] => (all ? row : row.toSpliced(2, 1))
-  printTable(shown(['Parameter', 'Default', 'Accepts', 'Meaning']), rows.map(shown), all)
+/** Without `all`, only a list of choices is shown of what a parameter accepts. @param inFull whether no meaning is cut */
+function printParameters(rows: Rows, all: boolean, inFull = all): void {
+  if (all) return printTable(['Parameter', 'Default', 'Accepts', 'Meaning'], rows, true)
+  const brief = rows.map(([name, usual, accepts, doc]) => {
+    const choices = /^one of (.*, .*)/.exec(cut(accepts!, ', or the path of a policy'))?.[1]
+    return { row: [name!, usual!, choices === undefined ? doc! : withChoices(doc!, choices, inFull)], choices }
+  })
+  const whole = brief.flatMap(({ row, choices }) => (choices === undefined ? [] : [row]))
+  const shown = brief.map(({ row }) => row)
+  print(`${fittedTable(['Parameter', 'Default', 'Meaning'], shown, inFull ? 'wrap' : 'cut', whole)}\n`)
+}
+
+/** The meaning of a parameter, or only its first clause, with all its choices. */
+function withChoices(doc: string, choices: string, inFull: boolean): string {
+  if (!inFull) return `${doc.split(/[.:;](?: |$)/)[0]}: ${choices}.`
+  return choices.split(', ').every((choice) => doc.includes(choice)) ? doc : `${doc} One of ${choices}.`
 }
 
 /** @param names of the parameters that take a policy */
@@ -226,15 +241,18 @@ async function printModel(
   // Those of a system are those of its parts, a few dozen for each.
   const hasTables = all || system === undefined
   const listed = parameters.filter(([key]) => all || !presets?.parameters.includes(key!))
-  if (hasTables) printParameters(listed, all)
-  if (hasTables) printTable(['Metric', 'Unit', 'Theory', 'Meaning'], metrics, all)
+  const inFull = all || mainModels.has(name)
+  if (hasTables) printParameters(listed, all, inFull)
+  if (hasTables) printTable(['Metric', 'Unit', 'Theory', 'Meaning'], metrics, inFull)
   if (all && percentiles !== undefined) print(`${wrapped(percentiles)}\n`)
   if (answer !== undefined) print(`${answer}\n`)
   if (hasTables) printPolicies(given, policies)
   if (presets !== undefined) {
     const own = presets.parameters.filter((key) => key !== 'like').join(', ')
     print(
-      `Preset: like=${presets.names.join(' or ')} (docs/systems/products.md)${own === '' ? '' : `, which also uses ${own}`}.`,
+      wrapped(
+        `Preset: like=${presets.names.join(' or ')} (docs/systems/products.md)${own === '' ? '' : `, which also uses ${own}`}.`,
+      ),
     )
   }
   if (roles !== undefined) print(`It can run on a network (docs/studies/own-network.md). Roles: ${roles.join(', ')}.`)
@@ -250,9 +268,10 @@ async function printModel(
   const rest = [
     hasTables ? 'Accepted values' : 'Parameters, metrics',
     ...(claims.length > 0 ? [many(claims.length, 'claim')] : []),
+    ...(inFull ? [] : ['full texts']),
   ]
   const chosen = variant === undefined ? [given] : [given, '--set', `variant=${variant}`]
-  if (!all) print(`${rest.join(', ')} and full texts: ${commandLine(['meanwhile', 'describe', ...chosen, '--all'])}`)
+  if (!all) print(`${list(rest)}: ${commandLine(['meanwhile', 'describe', ...chosen, '--all'])}`)
   const swept = ofStudy === undefined ? bundledStudies().find((study) => study.name === name)?.name : given
   const sweep = swept === undefined ? '' : `   or: ${commandLine(['meanwhile', 'sweep', swept])}`
   print(`Try: ${commandLine(['meanwhile', 'run', ...chosen])}${sweep}`)

@@ -1,4 +1,5 @@
 import type { Command } from '../../options/command.ts'
+import { mainModels } from '../../terminal/main-models.ts'
 import { table } from '../../terminal/table.ts'
 import { exitCodes, print } from '../../terminal/terminal.ts'
 
@@ -9,7 +10,7 @@ export function addList(program: Command): void {
       '[word]',
       'list only models and studies with this word in their name, title or sources, such as queueing or Kleinrock',
     )
-    .description('list the models and the bundled studies')
+    .description('list the models, the five main ones first, and the other bundled studies')
     .examples([
       ['meanwhile list', 'names and titles'],
       ['meanwhile list queueing', 'queueing models only'],
@@ -32,12 +33,7 @@ async function list(word = ''): Promise<void> {
     const use = noted.has(name) ? noted.get(name)!.roles : (await registerModel(name).catch(() => {}))?.model.network
     return use === undefined ? '-' : 'yes'
   }
-  const rows = models.map(async ({ name }, i) => [
-    name,
-    studies.includes(name) ? 'yes' : '-',
-    await networkOf(name),
-    await titles[i]!,
-  ])
+  const rows = models.map(async ({ name }, i) => [name, await networkOf(name), await titles[i]!])
   const own = [...projectModels().keys()].map(async (name) => [
     name,
     await networkOf(name),
@@ -54,9 +50,15 @@ async function list(word = ''): Promise<void> {
   const others = studies.filter((study) => has([study]) && models.every(({ name }) => name !== study))
   if (shownOwn.length + shown.length + others.length === 0)
     throw new Error(`No model or study has "${word}" in its name, title or sources. "meanwhile list" shows all.`)
-  if (shownOwn.length > 0) print(`${table(['Your model', 'Network', 'Title'], shownOwn)}\n`)
-  if (shown.length > 0) print(table(['Model', 'Study', 'Network', 'Title'], shown))
-  if (others.length > 0) print(`\nOther studies:\n${others.join('\n')}`)
+  const groups = {
+    'Main model': [...mainModels.keys()].flatMap((name) => shown.filter((row) => row[0] === name)),
+    'Your model': shownOwn,
+    Model: shown.filter(([name]) => !mainModels.has(name!)),
+  }
+  const tables = Object.entries(groups).flatMap(([heading, some]) =>
+    some.length === 0 ? [] : table([heading, 'Network', 'Title'], some),
+  )
+  print([...tables, ...(others.length > 0 ? [`Other studies:\n${others.join('\n')}`] : [])].join('\n\n'))
 }
 
 async function titleOf(load: () => Promise<{ readonly title: string }>): Promise<string> {

@@ -24,7 +24,7 @@ describe('a new model', () => {
     expect(stderr).toBe('')
     expect(status).toBe(0)
     expect(stdout).toContain('models/testing/fresh-one/model.ts\n')
-    expect(run('list').stdout).toMatch(/^testing\/fresh-one +yes +- +Fresh one \(testing\)$/m)
+    expect(run('list').stdout).toMatch(/^testing\/fresh-one +- +Fresh one \(testing\)$/m)
     expect(run('sweep', 'testing/fresh-one', '--plan', '--no-pilot').status).toBe(0)
   })
 
@@ -62,7 +62,7 @@ describe('a new model', () => {
     }
     expect(run('run', 'queueing/mmc', '--horizon', '100s', '--warm-up', '0s').status).toBe(0)
     writeFileSync(source, before.replace("title: '", "title: 'Mended "))
-    expect(run('list').stdout).toMatch(/^testing\/fresh-one +yes +- +Mended /m)
+    expect(run('list').stdout).toMatch(/^testing\/fresh-one +- +Mended /m)
 
     for (const parent of ['models', 'experiments/studies']) rmSync(join(root, parent, 'testing'), { recursive: true })
     expect(run('list').stdout).not.toContain('testing/fresh-one')
