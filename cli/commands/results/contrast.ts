@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import type { Contrast } from '../../../analysis/contrast.ts'
 import { formatEstimate, formatLevel, formatValue, inPoints, unitIn } from '../../../analysis/format.ts'
-import { percent } from '../../../analysis/methods/words.ts'
+import { many, percent } from '../../../analysis/methods/words.ts'
 import type { PlainValue, StudyDescription } from '../../../analysis/record.ts'
 import { howToMeasure } from '../../../models/contract/metrics/percentile-hints.ts'
 import type { Command } from '../../options/command.ts'
@@ -65,12 +65,19 @@ async function contrast(given: string, options: ContrastOptions): Promise<void> 
   ])
   const factors = [...others, factor].map(right)
   const difference = [right(`At ${level(factor, baseline)}`), right('Difference'), ...(isForPeople ? [] : ['', 'Unit'])]
-  const columns = [...factors, 'Metric', ...difference, ...['Corr.', 'Fewer runs', 'p (Holm)'].map(right)]
+  const columns = [
+    ...factors,
+    'Metric',
+    ...difference,
+    ...['Correlation', 'Variance reduction', 'Adjusted p'].map(right),
+  ]
   print(table(columns, rows))
   print(
-    `\n± is the ${percent(study.confidence)} paired-t interval over replications; "Fewer runs": how many times as many runs would be`,
+    `\n± is the ${percent(study.confidence)} paired-t interval over replications; p is adjusted for ${many(found.length, 'comparison')} (Holm).`,
   )
-  print(`needed without common random numbers; p is adjusted for ${found.length} comparisons.`)
+  print('Variance reduction: how many times as many runs would be needed without common random numbers.')
+  if (!isForPeople)
+    note('A pipe or a file gets base units, for scripts. A terminal shows amounts such as 14.0 ± 0.4 ms.')
   const isPooled = (name: string): boolean =>
     study.metrics.some(
       (one) => one.name === name && (one.quantile ?? one.ratio ?? one.derived?.isMultiple) !== undefined,

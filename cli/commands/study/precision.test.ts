@@ -20,7 +20,7 @@ afterAll(() => rmSync(folder, { recursive: true }))
 describe('contrast', () => {
   it('prints paired differences with what the shared random numbers saved', async () => {
     const { out: text } = await runHere('contrast', folder, '--baseline', '10')
-    expect(text).toMatch(/^servers +Metric +At 10 +Difference +Unit +Corr\. +Fewer runs +p \(Holm\)$/m)
+    expect(text).toMatch(/^servers +Metric +At 10 +Difference +Unit +Correlation +Variance reduction +Adjusted p$/m)
     expect(text).toMatch(/^ +9 +meanWait +[\d.]+ +[\d.]+ +± [\d.]+ +s +[\d.-]+ +[\d.]+ +[\d.e-]+$/m)
     expect(text).toContain('95 % paired-t interval')
   })
