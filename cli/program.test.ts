@@ -26,6 +26,24 @@ describe('the help', () => {
   ])('leads from %s to %s', async (word, name) => expect((await runHere(word)).err).toContain(`Did you mean ${name}?`))
 })
 
+it('leads from --workers to --jobs in every command that has it, and in no other', () => {
+  for (const command of makeProgram().commands) {
+    let said = ''
+    command.configureOutput({ outputError: (text) => (said = text), writeErr() {} })
+    expect(() => command.error("error: unknown option '--workers=4'")).toThrow('unknown option')
+    expect(said.includes('(Did you mean --jobs?)')).toBe(command.options.some(({ long }) => long === '--jobs'))
+  }
+})
+
+it.each([
+  ['sweep a --workers 2', '--jobs'],
+  ['run a --threads 2', '--jobs or --set'],
+  ['sweep a --dry-run', '--plan'],
+  ['run a --sead 1', '--seed'],
+])('leads from %s to %s', async (line, flag) =>
+  expect(await runHere(...line.split(' '))).toMatchObject({ code: 1, err: expect.stringContaining(`mean ${flag}?`) }),
+)
+
 it.each([
   ['run m', '--measure a b', '--metric a b'],
   ['rare m', '--within 1y --study', '--period 1y --bundled'],

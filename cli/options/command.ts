@@ -1,9 +1,20 @@
-import { Command as PlainCommand, Option, type ParseOptionsResult } from 'commander'
+import { Command as PlainCommand, type ErrorOptions, Option, type ParseOptionsResult } from 'commander'
 import { largest } from '../../analysis/extremes.ts'
 import { sharedOptions } from './options.ts'
 
 /** A path or a link may have an equals sign too, but behind a slash. */
 const isAssignment = (word: string): boolean => /^[^=/\\]+=/.test(word)
+
+/** What people call some options elsewhere. A word under --set is also the name of a parameter. */
+const otherNames: Readonly<Record<string, readonly string[]>> = {
+  '--jobs': ['workers', 'threads', 'cores', 'cpus', 'processes', 'parallel'],
+  '--set': ['param', 'params', 'parameter', 'threads', 'cores'],
+  '--replications': ['runs', 'reps', 'repeat', 'repeats', 'repetitions', 'trials', 'iterations'],
+  '--horizon': ['duration', 'length', 'time'],
+  '--out': ['output', 'dir', 'outdir', 'out-dir', 'folder'],
+  '--plan': ['dry-run'],
+  '--fresh': ['clean', 'overwrite', 'restart'],
+}
 
 /** A command of the program, whose help shows how it is used. */
 export class Command extends PlainCommand {
@@ -20,6 +31,15 @@ export class Command extends PlainCommand {
       if (at > 0 && parsed.operands.every(isAssignment)) parsed.operands.unshift(values.splice(at, 1)[0]!)
     }
     return parsed
+  }
+
+  /** Leads from another name of an option to the one that this command has. */
+  override error(message: string, details?: ErrorOptions): never {
+    const [line, name = ''] = /^error: unknown option '--([\w-]+).*'/.exec(message) ?? []
+    const meant = Object.keys(otherNames).filter(
+      (flag) => otherNames[flag]!.includes(name) && this.options.some(({ long }) => long === flag),
+    )
+    return super.error(meant.length === 0 ? message : `${line}\n(Did you mean ${meant.join(' or ')}?)`, details)
   }
 
   /** Adds options that other commands have too. */
