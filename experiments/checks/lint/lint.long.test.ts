@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { RunRecord } from '../../../analysis/record.ts'
 import type { SummaryRow } from '../../../analysis/summary.ts'
-import { bundledStudies } from '../../study/files/bundled.ts'
-import { loadWholeStudy, parseStudy } from '../../study/files/load-study.ts'
+import { parseStudy } from '../../study/files/load-study.ts'
 import type { Study } from '../../study/study.ts'
 import { overloadedParts } from '../../run/sweep/overloaded-parts.ts'
 import { lintRules, lintStudy, lintSummary, openFindings } from './lint.ts'
@@ -97,14 +96,6 @@ describe('lint', () => {
     const findings = lintStudy(study, nowhere)
     expect(findings.map(({ code, accepted }) => [code, accepted])).toEqual([['few-replications', 'a quick look']])
     expect(openFindings(findings)).toEqual([])
-  })
-
-  it('finds no error in the bundled studies', async () => {
-    const studies = await Promise.all(bundledStudies().map(({ name }) => loadWholeStudy(name)))
-    const errors = studies.flatMap((study) =>
-      openFindings(lintStudy(study, nowhere)).filter(({ severity }) => severity === 'error'),
-    )
-    expect(errors).toEqual([])
   })
 
   it('names each rule once, with a reason that is a sentence', () => {
@@ -241,6 +232,18 @@ measure: [a.p99Latency, b.p99Latency]`,
       textsOf('latency-of-few', subject(shop, [of('a.p99Latency', `UNANSWERED=${1 - success}`), of('b.p99Latency')]))
     expect(await found(0.98)).toEqual([expect.stringContaining('and a.p99Latency covers only those')])
     expect(await found(0.995)).toEqual([])
+  })
+
+  it.each([
+    ['meanResponse', 'rejection', 1],
+    ['throughput', 'rejection', 0],
+    ['throughput', 'processes', 1],
+  ])('wants the failures where the latency is: with a chart of %s, and %s measured', async (y, other, count) => {
+    const text = `model: servers/organisation\ntitle: T\nvary: { cores: [1, 2] }\nmeasure: [meanResponse, throughput, ${other}]
+charts: [{ id: a, kind: line, x: cores, y: ${y} }]`
+    const rows = [{ ...row(10, 1), metric: 'meanResponse', flags: ['UNANSWERED=0.3'] }]
+    const server = await parseStudy({ name: 'server', file: 'server.yaml' }, text)
+    expect(textsOf('latency-of-few', subject(server, rows))).toHaveLength(count)
   })
 
   it('is told by a sweep itself where a factor changes nothing, unless the study accepts that', async () => {

@@ -58,16 +58,16 @@ export const latencyOfFew: LintRule = {
   why: 'A latency counts only successful requests, so it can improve when many requests fail.',
   find({ study, results }, report) {
     const { charts, metrics } = study.description
-    const shown =
-      charts.length > 0
-        ? chartedMetrics(results?.description ?? study.description, charts)
-        : metrics.map(({ name }) => name)
+    const drawn = chartedMetrics(results?.description ?? study.description, charts)
+    const measured = metrics.map(({ name }) => name)
     const misleading = groupBy(
       results?.summary.filter((row) => unansweredOf(row) > 1 - enough) ?? [],
       (row) => row.metric,
     )
     for (const { name, success, failure } of metrics) {
       const [rows, share] = [misleading.get(name), success ?? failure]
+      // A latency that no chart draws is read from the tables.
+      const shown = drawn.includes(name) ? drawn : [...drawn, ...measured]
       if (rows === undefined || share === undefined || shown.includes(share)) continue
       const text = `At ${many(rows.length, 'design point')} fewer than 99 % of the requests succeed, and ${name} covers only those; show ${share} beside it.`
       report(['measure'], text)

@@ -7,7 +7,7 @@ vary:
   startUp: [0s, 15s, 30s, 45s, 60s, 75s]
   integralGain: [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.8, 1, 1.2]
 opening: { startUp: 30s, integralGain: 0.8 }
-run: { horizon: 3000s, replications: 3 }
+run: { horizon: 3000s, replications: 5 }
 measure: [growth, settling, overshoot]
 charts:
   - id: growth

@@ -7,7 +7,7 @@ vary:
   action: [rebind, move, refer]
   accesses: [1, 10, 30, 100, 300, 1000, 3000, 10000]
 opening: { action: refer, accesses: 3000 }
-run: { horizon: Infinity, replications: 3 }
+run: { horizon: Infinity, replications: 5 }
 measure: [total, away, perAccess]
 charts:
   - id: total

@@ -7,7 +7,7 @@ vary:
   hot: [8MB, 32MB, 128MB]
   dirtyRate: [20Mbps, 50Mbps, 100Mbps, 150Mbps, 200Mbps, 250Mbps, 300Mbps, 350Mbps, 400Mbps, 450Mbps, 500Mbps, 600Mbps, 700Mbps]
 opening: { dirtyRate: 450Mbps }
-run: { horizon: Infinity, replications: 3 }
+run: { horizon: Infinity, replications: 5 }
 measure: [downtime, total, sent, rounds]
 charts:
   - id: downtime

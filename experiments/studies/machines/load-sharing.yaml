@@ -6,7 +6,7 @@ fix: { nodes: 200 }
 vary:
   threshold: [1, 2, 3]
   arrivalRate: [0.3/s, 0.5/s, 0.6/s, 0.7/s, 0.8/s, 0.85/s, 0.9/s, 0.95/s]
-run: { warmUp: 100s, horizon: 300s, replications: 5 }
+run: { warmUp: 100s, horizon: 500s, replications: 5 }
 measure: [meanResponse, placed]
 charts:
   - id: response

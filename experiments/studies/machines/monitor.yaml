@@ -7,7 +7,7 @@ vary:
   monitor: [traps, translation, process]
   sensitive: [0.000001, 0.00001, 0.00003, 0.0001, 0.0003, 0.001, 0.003, 0.01]
 opening: { monitor: traps }
-run: { horizon: Infinity, replications: 3 }
+run: { horizon: Infinity, replications: 5 }
 measure: [slowdown]
 charts:
   - id: slowdown

@@ -33,7 +33,6 @@ charts:
     by: strategy
     xScale: log
     yScale: log
-    band: none
     overlay: theory
     size: acm-column
 claims:

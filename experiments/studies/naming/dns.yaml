@@ -7,7 +7,7 @@ vary:
   ttl: [10s, 30s, 2min, 5min, 20min, 1h]
 run:
   warmUp: 2h
-  horizon: 7h
+  horizon: 10h
   replications: 10
 measure: [hits, stale, queries]
 charts:

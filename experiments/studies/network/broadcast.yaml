@@ -9,7 +9,7 @@ vary:
   processors: [2, 4, 8, 16, 32, 64, 128, 256, 512, 1024]
 opening: { tree: binomial, processors: 64 }
 run:
-  replications: 3
+  replications: 5
 measure: [broadcastTime]
 charts:
   - id: time
@@ -20,6 +20,5 @@ charts:
     by: tree
     xScale: log
     yScale: log
-    band: none
     overlay: theory
     caption: Time until the last processor of a CM-5 has the message (L = 6 us, o = 2 us, g = 4 us), by broadcast tree.

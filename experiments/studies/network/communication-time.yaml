@@ -13,7 +13,7 @@ vary:
 opening: { reply: 10kB }
 run:
   warmUp: 10s
-  horizon: 1010s
+  horizon: 6010s
   replications: 10
 measure: [responseTime, communicationTime, communicationShare, serviceTime]
 charts:

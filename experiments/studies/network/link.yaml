@@ -13,7 +13,7 @@ run:
   warmUp: 20s
   horizon: 420s
   replications: 10
-measure: [meanWait, meanDelay, queueDrops, utilisation]
+measure: [meanWait, meanDelay, queueDrops, lossRatio, utilisation]
 charts:
   - id: wait
     kind: line

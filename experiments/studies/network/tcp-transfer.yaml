@@ -11,7 +11,7 @@ vary:
   objectBytes: [1kB, 2kB, 5kB, 10kB, 20kB, 50kB, 100kB, 200kB, 500kB, 1MB, 2MB, 5MB, 10MB]
 opening: { initialWindow: 1, bandwidth: 100Mbps }
 run:
-  replications: 3
+  replications: 5
 measure: [latency, overhead, throughput]
 charts:
   - id: latency
@@ -24,7 +24,6 @@ charts:
     where: { bandwidth: [1Mbps, 100Mbps] }
     xScale: log
     yScale: log
-    band: none
     overlay: theory
     xLabel: Size of the object (MB)
     caption: Time to fetch an object over a new TCP connection, simulated packet by packet, by initial window in segments of 1460 bytes; the round-trip time is 100 ms. The line is the formula of Kurose and Ross.
@@ -37,7 +36,6 @@ charts:
     where: { initialWindow: 10 }
     xScale: log
     yScale: log
-    band: none
     overlay: theory
     xLabel: Size of the object (MB)
     caption: Object size divided by the time from request to last byte, with an initial window of 10 segments. A 100 kB object loads hardly faster at 100 Mbps than at 10 Mbps.

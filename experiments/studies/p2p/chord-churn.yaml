@@ -24,9 +24,10 @@ opening: { stabilisePeriod: constant(90s) }
 run:
   warmUp: 1h
   horizon: 3h
-  replications: 3
+  replications: 5
   seed: 1
   confidence: 0.95
+accept: { long-warm-up: the routing tables need a lifetime to age }
 measure: [bandwidth, maintenanceBandwidth, meanLatency, p50Latency, meanHops, timeouts, failedShare, deadShare, misledShare]
 charts:
   - id: latency

@@ -37,7 +37,6 @@ charts:
     y: [p1Hops, meanHops, p99Hops]
     where: { style: iterative, routing: fingers }
     xScale: log
-    band: none
     size: acm-column
   - id: latency
     title: Latency of a lookup

@@ -19,9 +19,10 @@ opening: { refreshPeriod: constant(30min), bucketSize: 4, parallel: 1 }
 run:
   warmUp: 1h
   horizon: 3h
-  replications: 3
+  replications: 5
   seed: 1
   confidence: 0.95
+accept: { long-warm-up: the routing tables need a lifetime to age }
 measure: [bandwidth, maintenanceBandwidth, meanLatency, p50Latency, meanHops, timeouts, failedShare, deadShare]
 charts:
   - id: latency

@@ -20,10 +20,11 @@ opening: { tablePeriod: constant(20min), leafSetPeriod: constant(1min) }
 run:
   warmUp: 1h
   horizon: 3h
-  replications: 3
+  replications: 5
   seed: 1
   confidence: 0.95
 accept:
+  long-warm-up: the routing tables need a lifetime to age
   missed-theory: the closed form is an upper bound, because lookups and table maintenance also detect dead leaf set members
 measure: [bandwidth, maintenanceBandwidth, meanLatency, p50Latency, meanHops, timeouts, failedShare, deadShare, deadLeafShare]
 charts:

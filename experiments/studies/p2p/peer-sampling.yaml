@@ -14,7 +14,7 @@ vary:
   cycles: [21, 23, 25, 27, 30, 35, 40, 45, 50]
 opening: { cycles: 25 }
 run:
-  replications: 4
+  replications: 5
 measure: [deadLinks, inDegreeSd]
 charts:
   - id: dead-links

@@ -7,6 +7,7 @@ vary:
   breaker.failures: [5, unlimited]
 opening: { breaker.failures: unlimited }
 run: { warmUp: 30s, horizon: 3min, replications: 5 }
+accept: { overloaded-part: the study is about goodput under overload }
 measure: [clients.throughput, clients.success, breaker.open]
 charts:
   - { id: throughput, kind: line, x: clients.rate, y: clients.throughput, by: breaker.failures, band: ci }

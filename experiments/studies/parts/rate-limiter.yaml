@@ -6,6 +6,6 @@ vary:
   limiter.rate: [40/s, 60/s, 80/s, 95/s, 105/s, 120/s]
   limiter.policy: [token-bucket, adaptive]
 run: { warmUp: 1min, horizon: 5min, replications: 5 }
-measure: [clients.throughput, clients.meanLatency]
+measure: [clients.throughput, clients.meanLatency, clients.success]
 charts:
   - { id: throughput, kind: line, x: limiter.rate, y: clients.throughput, by: limiter.policy, band: ci }

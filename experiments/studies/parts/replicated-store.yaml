@@ -8,7 +8,8 @@ vary:
   store.handOff: [1s, unlimited]
 opening: { store.reads: 1 }
 run: { warmUp: 10s, horizon: 70s, replications: 8 }
-measure: [store.staleReads, store.readTime]
+measure: [store.staleReads, store.readTime, store.failedReads]
 charts:
   - { id: stale, kind: line, x: store.reads, y: store.staleReads, by: store.handOff, band: ci }
   - { id: time, kind: line, x: store.reads, y: store.readTime, by: store.handOff, band: ci }
+  - { id: failed, kind: line, x: store.reads, y: store.failedReads, by: store.handOff, band: ci }

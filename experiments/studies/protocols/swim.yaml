@@ -4,7 +4,7 @@ title: SWIM in larger groups
 question: Do the time to detect a crash and the load on a member grow with the group?
 vary:
   members: [4, 8, 16, 32, 64]
-run: { warmUp: 20s, horizon: 520s, replications: 5 }
+run: { warmUp: 20s, horizon: 520s, replications: 25 }
 measure: [meanDetection, meanRemoval, probe.messages]
 charts:
   - id: detection

@@ -7,7 +7,7 @@ vary:
   faults.crash.for: [50ms, 150ms, 450ms, 1.55s, 4.55s]
   inquiryInterval: [100ms, 1s]
 opening: { faults.crash.for: 1.55s }
-run: { warmUp: 10s, horizon: 150s, replications: 3 }
+run: { warmUp: 10s, horizon: 150s, replications: 5 }
 measure: [meanBlocked, meanDowntime, inDoubt]
 charts:
   - id: blocked

@@ -55,6 +55,14 @@ charts:
     overlay: theory
     xLabel: Probability that a reply is lost
     caption: Mean latency of successful calls, with exponential back-off from 50 ms and full jitter.
+  - id: success
+    kind: line
+    title: Calls that succeed
+    x: replyLoss
+    y: success
+    by: semantics
+    xLabel: Probability that a reply is lost
+    caption: Fraction of calls that get a reply. Only these count towards the latency.
 claims:
   - claim: Only at-least-once executes a call again when its reply is lost.
     expect: executions[semantics == 'at-least-once'] > executions[semantics == 'exactly-once'] > executions[semantics == 'maybe']

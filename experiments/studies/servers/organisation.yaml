@@ -35,6 +35,12 @@ charts:
     y: throughput
     by: organisation
     band: ci
+  - id: rejection
+    kind: line
+    title: Refused connections
+    x: arrivalRate
+    y: rejection
+    by: organisation
   - id: processes
     kind: line
     title: Processes on the host

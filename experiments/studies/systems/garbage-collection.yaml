@@ -13,7 +13,9 @@ vary:
   intensity: [0.125, 0.25, 0.75, 1, 1.5]
   service.room: [1000, 1000000]
 run: { warmUp: 4min, horizon: 6min, replications: 5 }
-accept: { long-warm-up: the study measures the state after the burst }
+accept:
+  long-warm-up: the study measures the state after the burst
+  overloaded-part: the study is about the aftermath of an overload
 measure: [clients.throughput, service.utilisation]
 charts:
   - id: throughput

@@ -12,6 +12,7 @@ vary:
   shard.copies: [8, 12, 16, 32, 64, 128]
   router.policy: [hash, random]
 run: { warmUp: 10s, horizon: 50s, replications: 5 }
+accept: { overloaded-part: the hot shard rejects what it has no room for }
 measure: [clients.success, shard.busiest, shard.utilisation]
 charts:
   - id: success

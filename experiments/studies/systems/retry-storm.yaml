@@ -14,7 +14,9 @@ vary:
   clients.rate: [80/s, 120/s, 160/s, 200/s, 240/s]
   retry.attempts: [1, 2, 3]
 run: { warmUp: 2min, horizon: 150s, replications: 5 }
-accept: { long-warm-up: the study measures the state after the outage }
+accept:
+  long-warm-up: the study measures the state after the outage
+  overloaded-part: the study is about the aftermath of an overload
 measure: [clients.success, clients.throughput, database.utilisation]
 charts:
   - id: success

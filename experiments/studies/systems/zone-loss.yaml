@@ -13,7 +13,9 @@ faults:
 vary:
   api.copies: [6, 9]
 run: { warmUp: 110s, horizon: 150s, replications: 5, series: { intervals: 30, replications: 5 } }
-accept: { long-warm-up: the metrics are about the time after the loss is detected }
+accept:
+  long-warm-up: the metrics are about the time after the loss is detected
+  overloaded-part: the study is about the overload of the remaining zones
 measure: [clients.success, clients.throughput, api.busiest]
 charts:
   - id: success

@@ -7,7 +7,7 @@ vary:
   protocol: [read-only, volatile, recoverable]
   servers: { range: 1..12, step: 1 }
 opening: { servers: 4 }
-run: { warmUp: 1s, horizon: 11s, replications: 3 }
+run: { warmUp: 1s, horizon: 11s, replications: 5 }
 measure: [time, localCalls, forces]
 charts:
   - id: time

@@ -7,7 +7,7 @@ vary:
   presumed: [abort, commit]
   clients: [1, 3, 10, 30, 100]
 opening: { clients: 10 }
-run: { warmUp: 1s, horizon: 6s, replications: 3 }
+run: { warmUp: 1s, horizon: 6s, replications: 5 }
 measure: [throughput, time, messages]
 charts:
   - id: throughput
