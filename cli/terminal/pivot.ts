@@ -50,7 +50,10 @@ export function pivot<T extends Placed>(values: readonly T[], layout: Layout<T>)
     const cells = (of: (value: T) => string): string[] =>
       rows.map((row) => atRow.get(placeOf(row, down))).map((value) => (value === undefined ? '' : of(value)))
     const others = beside === undefined ? [] : [{ heading: beside.heading, cells: cells(beside.text) }]
-    return [{ heading: right(heading(column)), cells: cells(text) }, ...others.filter((one) => one.cells.some(Boolean))]
+    return [
+      { heading: right(heading(column) || 'Estimate'), cells: cells(text) },
+      ...others.filter((one) => one.cells.some(Boolean)),
+    ]
   })
   return table(
     [...down.flat().map((name) => name || 'Metric'), ...columns.map((column) => column.heading)],

@@ -76,8 +76,7 @@ async function contrast(given: string, options: ContrastOptions): Promise<void> 
     `\n± is the ${percent(study.confidence)} paired-t interval over replications; p is adjusted for ${many(found.length, 'comparison')} (Holm).`,
   )
   print('Variance reduction: how many times as many runs would be needed without common random numbers.')
-  if (!isForPeople)
-    note('A pipe or a file gets base units, for scripts. A terminal shows amounts such as 14.0 ± 0.4 ms.')
+  if (!isForPeople) print('A pipe or a file gets base units, for scripts. A terminal shows units that fit, such as ms.')
   const isPooled = (name: string): boolean =>
     study.metrics.some(
       (one) => one.name === name && (one.quantile ?? one.ratio ?? one.derived?.isMultiple) !== undefined,

@@ -4,6 +4,7 @@
  * further metrics while they fit.
  */
 import { namesInChart } from '../../../analysis/chart/by-key.ts'
+import type { ChartSpec } from '../../../analysis/chart/chart-spec.ts'
 import { byFactors } from '../../../analysis/chart/check-chart.ts'
 import { unitsFor } from '../../../analysis/chart/units.ts'
 import { type Doubt, doubtSentences, doubtsIn, withWrongAnswers } from '../../../analysis/doubts.ts'
@@ -118,7 +119,22 @@ function firstThatFits(tables: Iterable<Shown>): Shown | undefined {
   return undefined
 }
 
-/** The layouts of some metrics, the easiest to read first. */
+/** What can go across a table, the easiest to read first: the metrics, one factor, two, or nothing. */
+function acrossChoices(cells: readonly Cell[], free: readonly Dimension[], chart?: ChartSpec): Dimension[][] {
+  const count = (...some: Dimension[]): number => byLevel(cells, ...some).length
+  const isBy = (one: Dimension): number => Number(chart !== undefined && one.includes(byFactors(chart)[0]!))
+  const singles = free
+    .filter((one) => count(one) > 1)
+    .sort((a, b) => isBy(b) - isBy(a) || isX(a, chart) - isX(b, chart) || count(a) - count(b))
+  const pairs = singles.flatMap((a, i) => singles.slice(i + 1).map((b) => [a, b]))
+  const crossed = [...singles.map((one) => [one]), ...pairs]
+  const all = count(...free) <= few.points ? [[ofMetric], ...crossed, []] : [...crossed, [ofMetric]]
+  return all.filter((across) => count(...across) <= mostColumns)
+}
+
+const isX = (dimension: Dimension, chart?: ChartSpec): number => Number(dimension.includes(chart?.x ?? ''))
+
+/** The tables of some metrics, in each layout and ever more briefly. */
 function* tablesOf(
   study: AnyStudy,
   part: Part,
@@ -126,81 +142,86 @@ function* tablesOf(
   formulas?: Layout<Cell>['beside'],
 ): Generator<Shown> {
   const { description } = study
-  const cells = part.cells
+  const cells: Cell[] = part.cells
     .filter(({ metric }) => metrics.includes(metric))
     .map((cell) => ({ ...cell, at: { ...cell.at, '': cell.metric } }))
   if (cells.length > mostLines * mostColumns) return
-  const count = (...some: Dimension[]): number => byLevel(cells, ...some).length
-  const used = part.dimensions.filter(([name]) => cells.some(({ at }: Cell) => name! in at))
-  const held = part.chosen === undefined || part.isList ? [] : used.filter((one) => count(one) === 1)
+  const used = part.dimensions.filter(([name]) => cells.some(({ at }) => name! in at))
+  // A part names in its title the factors of which it has one level.
+  const held = part.chosen === undefined || part.isList ? [] : used.filter((one) => byLevel(cells, one).length === 1)
   const free = used.filter((one) => !held.includes(one))
   const chart = description.charts.find((one) => namesInChart(one).includes(metrics[0]!))
-  const isX = (one: Dimension): number => Number(one.includes(chart?.x ?? ''))
-  const isBy = (one: Dimension): number => Number(chart !== undefined && one.includes(byFactors(chart)[0]!))
-  const singles = free
-    .filter((one) => count(one) > 1)
-    .sort((a, b) => isBy(b) - isBy(a) || isX(a) - isX(b) || count(a) - count(b))
-  const pairs = singles.flatMap((a, i) => singles.slice(i + 1).map((b) => [a, b]))
-  const crossed = part.isList ? [] : [...singles.map((one) => [one]), ...pairs]
-  const layouts = count(...free) <= few.points ? [[ofMetric], ...crossed, []] : [...crossed, [ofMetric]]
-
-  const label = labelsIn(study, part)
-  const at = held.flat().flatMap((name) => (label(name, cells[0]!) ? `${name}=${label(name, cells[0]!)}` : []))
-  const doubts = [...new Set(cells.flatMap(({ row }) => flagsOf(row)))]
-  for (const across of layouts.filter((some) => count(...some) <= mostColumns)) {
+  const rows = cells.map(({ row }) => row)
+  const order = (some: readonly Dimension[]): ((a: Cell, b: Cell) => number) => {
+    const rank = ({ metric }: Cell): number => (some[0] === ofMetric ? metrics.indexOf(metric) : 0)
+    const byLevels = inOrderOf(description, some)
+    return (a, b) => rank(a) - rank(b) || byLevels(a, b)
+  }
+  for (const across of part.isList ? [[ofMetric]] : acrossChoices(cells, free, chart)) {
     const isPlain = across[0] === ofMetric
-    const others = free.filter((one) => !across.includes(one)).sort((a, b) => (isPlain ? 0 : isX(a) - isX(b)))
-    const isNamed = isPlain || metrics.length > 1 || across.length === 0
-    const down = isNamed && !isPlain ? [ofMetric, ...others] : others
-    if (count(...down) >= mostLines) continue
-    const subject = isNamed ? '' : label('', cells[0]!)
-    const by = isPlain || across.length === 0 ? '' : `by ${list(across.flat())} (across)`
-    const title = [subject, by, at.length > 0 ? `at ${at.join(', ')}` : ''].filter(Boolean).join(' ')
-    const heading = (cell: Cell): string =>
-      across.flatMap((names) => names.map((name) => label(name, cell) || '-')).join('\n') || 'Estimate'
-    const rank = ({ metric }: Cell): number => metrics.indexOf(metric)
-    const order = (some: readonly Dimension[]) => {
-      const byLevels = inOrderOf(description, some)
-      return (a: Cell, b: Cell) => (some[0] === ofMetric ? rank(a) - rank(b) : 0) || byLevels(a, b)
-    }
-    const withTitle = (text: string): string =>
-      title === ''
-        ? text
-        : `${wrapped(subject ? title : title.replace(/^./, (first) => first.toUpperCase()), 0, 79)}:\n${text}`
-    for (const [marked, beside] of [[[], isPlain ? formulas : undefined], [[]], [doubts]] as const) {
-      const text = pivot<Cell>(cells, {
+    const isInTitle = !isPlain && metrics.length === 1 && across.length > 0
+    const others = free.filter((one) => !across.includes(one)).sort((a, b) => isX(a, chart) - isX(b, chart))
+    const down = isPlain ? free : isInTitle ? others : [ofMetric, ...others]
+    if (byLevel(cells, ...down).length >= mostLines) continue
+    const styles: Style[] = [
+      ...(isPlain && formulas ? [{ beside: formulas }] : []),
+      {},
+      { isBare: true },
+      { isBare: true, marked: [...new Set(rows.flatMap(flagsOf))] },
+    ]
+    for (const style of styles) {
+      const label = labelsIn(study, part, style)
+      const table = pivot(cells, {
         down,
         across,
         label,
-        heading: ([first]) => heading(first!),
-        text: (cell) => estimateText(study, cell, marked),
-        beside,
+        heading: ([first]) => across.flatMap((names) => names.map((name) => label(name, first!) || '-')).join('\n'),
+        text: (cell) => estimateText(study, cell, style),
+        beside: style.beside,
         ...(!isPlain && { order }),
       })
-      yield { text: withTitle(text), metrics, rows: cells.map(({ row }) => row), marked }
+      const at = held.flat().flatMap((name) => (label(name, cells[0]!) ? `${name}=${label(name, cells[0]!)}` : []))
+      const title = titleOf(isInTitle ? label('', cells[0]!) : '', isPlain ? [] : across.flat(), at)
+      yield { text: title + table, metrics, rows, marked: style.marked ?? [] }
     }
   }
 }
 
-/** The noun that a metric counts, such as `hops`. It is said once, with the name of the metric. */
-function nounOf({ description }: AnyStudy, { row }: Cell): string | undefined {
+/** `throughput by servers (across) at load=0.5:` as a line; empty if there is nothing to say. */
+function titleOf(metric: string, across: readonly string[], held: readonly string[]): string {
+  const clauses = [across.length > 0 && `by ${list(across)} (across)`, held.length > 0 && `at ${held.join(', ')}`]
+  const rest = clauses.filter(Boolean).join(' ')
+  if (rest === '') return ''
+  return `${wrapped(metric ? `${metric} ${rest}` : rest[0]!.toUpperCase() + rest.slice(1), 0, 79)}:\n`
+}
+
+/** How a table writes its estimates. */
+interface Style {
+  readonly beside?: Layout<Cell>['beside']
+  /** Whether a noun such as `hops` is said once, with the name of the metric. */
+  readonly isBare?: boolean
+  readonly marked?: readonly Doubt[]
+}
+
+/** The noun that a metric counts, if a style leaves it out of the cells. */
+function nounOf({ description }: AnyStudy, { row }: Cell, { isBare }: Style): string | undefined {
   const unit = unitIn(description.metrics, row.metric)
-  return /^[a-z]{3,}$/.test(unit) && unitsFor(unit).length === 0 ? unit : undefined
+  return isBare && /^[a-z]{3,}$/.test(unit) && unitsFor(unit).length === 0 ? unit : undefined
 }
 
 /** How a table writes the level of a factor, of a key, or of the metrics. */
-function labelsIn(study: AnyStudy, { isList }: Part): (name: string, cell: Cell) => string {
+function labelsIn(study: AnyStudy, { isList }: Part, style: Style): (name: string, cell: Cell) => string {
   const units = new Map(factorsAndKeys(study.description).map(({ name, unit }) => [name, unit]))
   return (name, cell) => {
     if (name === '') {
-      const noun = nounOf(study, cell)
+      const noun = nounOf(study, cell, style)
       return noun === undefined || cell.metric.toLowerCase().includes(noun) ? cell.metric : `${cell.metric} (${noun})`
     }
-    const [level = '', parameter] = [cell.at[name], study.model.parameters[name]]
+    const [level = '', parameter, unit = ''] = [cell.at[name], study.model.parameters[name], units.get(name)]
     // A level that was sampled has more digits than anybody reads.
     if (isList && typeof level === 'number' && level !== Number(level.toPrecision(5)))
-      return formatValue(level, unitsFor(units.get(name)!).length > 0 ? units.get(name) : '')
-    return parameter === undefined ? formatLevel(level, units.get(name)) : levelCell(parameter, level)
+      return formatValue(level, unitsFor(unit).length > 0 ? unit : '')
+    return parameter === undefined ? formatLevel(level, unit) : levelCell(parameter, level)
   }
 }
 
@@ -208,8 +229,9 @@ function labelsIn(study: AnyStudy, { isList }: Part): (name: string, cell: Cell)
 const flagsOf = ({ flags }: SummaryRow): Doubt[] =>
   doubtsIn(flags).filter((doubt) => doubt !== 'MORE-THAN' && !bounds.includes(doubt))
 
-function estimateText(study: AnyStudy, cell: Cell, marked: readonly Doubt[]): string {
-  const unit = nounOf(study, cell) === undefined ? unitIn(study.description.metrics, cell.row.metric) : ''
+function estimateText(study: AnyStudy, cell: Cell, style: Style): string {
+  const { marked = [] } = style
+  const unit = nounOf(study, cell, style) === undefined ? unitIn(study.description.metrics, cell.row.metric) : ''
   const flags = flagsOf(cell.row).map((doubt) => signs[marked.indexOf(doubt)] ?? ` ${doubt}`)
   return formatEstimate(cell.row, unit) + flags.join('')
 }
