@@ -1,5 +1,6 @@
 import { runsText } from '../../../analysis/csv/runs-text.ts'
-import { isUnobserved, unobservedText, withWrongAnswers } from '../../../analysis/doubts.ts'
+import { isUnobserved, unobservedText } from '../../../analysis/doubts.ts'
+import { withWrongAnswers } from '../../../analysis/wrong-answers.ts'
 import { displayUnit, formatEstimate, formatLevel, formatValue, unitIn } from '../../../analysis/format.ts'
 import { toJson } from '../../../analysis/json.ts'
 import { fixedPercent, many, percent } from '../../../analysis/methods/words.ts'
