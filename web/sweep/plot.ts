@@ -5,7 +5,7 @@ import { withPossibleIntervals } from '../../analysis/chart/limits.ts'
 import { readChart } from '../../analysis/chart/read-chart.ts'
 import { type AtFactors, keptRows, StudyColumns } from '../../analysis/chart/study-columns.ts'
 import { shownUnit } from '../../analysis/chart/units.ts'
-import { asDeclared } from '../../analysis/chart/wording.ts'
+import { asDeclared, shownRows } from '../../analysis/chart/wording.ts'
 import { runRow } from '../../analysis/csv/run-row.ts'
 import { unansweredOf, wrongOf } from '../../analysis/doubts.ts'
 import type { PlainValue, Quantity } from '../../analysis/record.ts'
@@ -98,7 +98,7 @@ export function plotOf(findings: Findings, chart: ChartSpec): Plot {
   const series = findings.series ?? []
   const runRows = () => runs.map((run) => runRow(description, run))
   const sources = { theory: () => theory, series: () => series.map(unconverted), runs: runRows }
-  const data = withPossibleIntervals(readChart(study, chart, summary, sources))
+  const data = withPossibleIntervals(readChart(study, chart, shownRows(description, summary), sources))
   const isOverTime = axis.x.is === 'time'
   const isOfRuns = !isOverTime && data.runs !== undefined
   const rows = keptRows<AtFactors>(study, chart, isOverTime ? series : isOfRuns ? runRows() : summary)

@@ -26,7 +26,7 @@ charts:
     xLabel: Number of servers
     yLabel: Fraction of slow queries
     annotations:
-      - { x: 300, y: 0.63, text: 63 % }
+      - { x: 100, y: 0.63, text: 63 % }
       - { x: 1800, y: 0.27, text: almost 1 in 5 }
 claims:
   - claim: With 100 servers that are each slow once in 100 requests, 63 % of the queries are slow.

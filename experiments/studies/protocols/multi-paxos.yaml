@@ -25,9 +25,9 @@ charts:
     xTicks: [0, 2000, 4000, 6000, 8000]
     yLimits: [0, auto]
     annotations:
-      - { x: 8333, text: 'Capacity, 1 / (2Nc)' }
-      - { x: 5000 }
-      - { x: 2778 }
+      - { x: 8333, text: 'Capacity 1 / (2Nc), N = 3' }
+      - { x: 5000, text: N = 5 }
+      - { x: 2778, text: N = 9 }
 claims:
   - claim: The leader spends 2 N times the cost of a message on a write, and two on each poll.
     expect: servers.busiest == load + 2 * (servers - 1) * 20us / 100ms

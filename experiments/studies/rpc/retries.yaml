@@ -12,7 +12,7 @@ fix:
   servers: 0
 vary:
   semantics: [maybe, at-least-once, at-most-once, exactly-once]
-  replyLoss: [0, 0.1, 0.2, 0.3, 0.4]
+  replyLoss: [0, 10%, 20%, 30%, 40%]
 opening: { replyLoss: 0.2 }
 run:
   warmUp: 3s
@@ -28,9 +28,9 @@ charts:
     by: semantics
     band: ci
     overlay: theory
-    xLabel: Probability that a reply is lost
+    xLabel: Lost replies
     yLabel: Executions per call
-    caption: Only at-least-once repeats work. 10 % of requests are lost, and a call makes at most 4 attempts (maybe makes 1, exactly-once has no limit).
+    caption: Executions per call; only at-least-once repeats work. 10 % of requests are lost, and a call makes at most 4 attempts (maybe makes 1, exactly-once has no limit).
   - id: ambiguous-errors
     kind: line
     title: Calls that fail although they were executed
@@ -38,11 +38,11 @@ charts:
     y: errorExecuted
     by: semantics
     # A log axis cannot show zeros, which occur when no replies are lost or the client never gives up.
-    where: { replyLoss: [0.1, 0.2, 0.3, 0.4], semantics: [maybe, at-least-once, at-most-once] }
+    where: { replyLoss: [10%, 20%, 30%, 40%], semantics: [maybe, at-least-once, at-most-once] }
     yScale: log
     band: ci
     overlay: theory
-    xLabel: Probability that a reply is lost
+    xLabel: Lost replies
     yLabel: Executed, yet reported failed
     caption: Fraction of calls that end in an error although they were executed; never under exactly-once, which does not give up.
   - id: latency
@@ -53,7 +53,7 @@ charts:
     by: semantics
     band: ci
     overlay: theory
-    xLabel: Probability that a reply is lost
+    xLabel: Lost replies
     caption: Mean latency of successful calls, with exponential back-off from 50 ms and full jitter.
   - id: success
     kind: line
@@ -61,7 +61,7 @@ charts:
     x: replyLoss
     y: success
     by: semantics
-    xLabel: Probability that a reply is lost
+    xLabel: Lost replies
     caption: Fraction of calls that get a reply. Only these count towards the latency.
 claims:
   - claim: Only at-least-once executes a call again when its reply is lost.

@@ -23,6 +23,7 @@ charts:
   - id: throughput-by-switch-cost
     kind: line
     title: The cost of context switches
+    caption: Throughput of one core by the cost of a context switch, without cache pollution.
     x: threads
     y: throughput
     by: contextSwitch
@@ -33,6 +34,7 @@ charts:
   - id: throughput-by-crowding
     kind: line
     title: Cache pollution
+    caption: Throughput of one core if cache pollution lengthens a switch for each runnable thread.
     x: threads
     y: throughput
     by: crowding
