@@ -15,25 +15,35 @@ const headLength = 33
  * A PNG of an SVG chart, in the font that comes with Meanwhile. It carries its resolution, so that it has its paper size
  * when it is put into a document. The same SVG gives the same bytes.
  * @param svg A chart as `renderSvg` makes it, whose width is in points.
+ * @param resolution In dots per inch.
  */
-export async function renderPng(svg: string): Promise<Uint8Array> {
+export async function renderPng(svg: string, resolution = pngResolution): Promise<Uint8Array> {
   const { Resvg } = await import('@resvg/resvg-js')
   const width = Number(/ width="([\d.]+)pt"/.exec(svg)?.[1] ?? NaN)
   const font = fontOf(svg)
-  // resvg aborts the process on a clipped group that lies far outside the page. An invisible dot keeps each inside.
-  const anchored = svg.replaceAll(/<g clip-path[^>]*[^/]>/g, '$&<rect width="1" height="1" fill-opacity="0.001"/>')
-  const image = new Resvg(withBoxes(withoutLengths(anchored)), {
-    fitTo: { mode: 'width', value: Math.ceil((width * pngResolution) / pointsPerInch) },
+  const image = new Resvg(withBoxes(withoutLengths(svg.replaceAll(/<g clip-path[^>]*[^/]>.*?<\/g>/g, asOneLayer))), {
+    fitTo: { mode: 'width', value: Math.ceil((width * resolution) / pointsPerInch) },
     // Without a font file resvg would silently draw no text at all.
     font: { loadSystemFonts: false, fontFiles: [fontFiles[font]], defaultFontFamily: fontNames[font] },
   })
   const png = image.render().asPng()
-  return Buffer.concat([png.subarray(0, headLength), resolutionChunk(), png.subarray(headLength)])
+  return Buffer.concat([png.subarray(0, headLength), resolutionChunk(resolution), png.subarray(headLength)])
+}
+
+/**
+ * A clipped group as resvg can draw it. resvg gives the group a layer, and another to each shape with an `opacity`. It
+ * misplaces the bounds of such an inner layer if the group reaches far beyond the page, and the shape is lost. Translucent
+ * paint needs no layer. resvg also aborts the process on a group that lies wholly outside, which an invisible dot prevents.
+ */
+function asOneLayer(group: string): string {
+  return group
+    .replaceAll(/<(?![^>]*-opacity=)([^>]*) opacity=("[^"]*")/g, '<$1 fill-opacity=$2 stroke-opacity=$2')
+    .replace('>', '><rect width="1" height="1" fill="white" fill-opacity="0.001"/>')
 }
 
 /** @source PNG specification (third edition), section 11.3.4.3, chunk pHYs. */
-function resolutionChunk(): Buffer {
-  const dotsPerMetre = Math.round(pngResolution / metresPerInch)
+function resolutionChunk(resolution: number): Buffer {
+  const dotsPerMetre = Math.round(resolution / metresPerInch)
   const content = Buffer.alloc(13)
   content.write('pHYs', 0, 'latin1')
   content.writeUInt32BE(dotsPerMetre, 4)
