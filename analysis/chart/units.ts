@@ -105,16 +105,37 @@ export function unitsFor(base: string): readonly ShownUnit[] {
   return base === 'B' ? [...binary.slice(0, -1), ...decimal('B')] : (ladderOf(base, []) ?? [])
 }
 
+const week = 7 * day
 const rates: readonly ShownUnit[] = [
-  ...decimal('/s').slice(1, -1),
-  ...decimal('rps').slice(2),
   { unit: '1/s', factor: 1 },
-  { unit: '1/min', factor: 60 },
-  { unit: '1/h', factor: hour },
+  ...decimal('/s').slice(0, -1),
+  ...['rps', 'req/s', 'Hz'].flatMap(decimal),
+  ...Object.entries({ ns: 1e-9, µs: 1e-6, ms: 1e-3, min: 60, h: hour, d: day, week }).map(([period, factor]) => ({
+    unit: `1/${period}`,
+    factor,
+  })),
 ]
 
+const scaled = (units: readonly ShownUnit[], by: number, suffix = ''): ShownUnit[] =>
+  units.map(({ unit, factor }) => ({ unit: unit + suffix, factor: factor * by }))
+
+const bytes = [...unitsFor('B'), { unit: 'TiB', factor: 1 / (kibi * kibi * kibi * kibi) }]
+const dataSizes = [...bytes, ...scaled(decimal('bit'), 8)]
+const dataRates = [...['bit/s', 'bps', 'b/s'].flatMap(decimal), ...scaled(bytes, 1 / 8, '/s')]
+
+const namedUnits: Readonly<Record<string, readonly ShownUnit[]>> = {
+  s: [...unitsFor('s'), { unit: 'd', factor: 1 / day }, { unit: 'weeks', factor: 1 / week }],
+  '1/s': rates,
+  B: dataSizes,
+  bit: scaled(dataSizes, 1 / 8),
+  'bit/s': dataRates,
+  'B/s': scaled(dataRates, 8),
+  '1': [...unitsFor('1'), { unit: '‰', factor: 1e3 }, { unit: 'ppm', factor: 1e6 }],
+}
+
 /** The units that a chart can name for an axis. Rates change theirs only in this way. */
-export const axisUnits = (base: string): readonly ShownUnit[] => (base === '1/s' ? rates : unitsFor(base))
+export const axisUnits = (base: string): readonly ShownUnit[] =>
+  Object.hasOwn(namedUnits, base) ? namedUnits[base]! : []
 
 /** The unit of an axis: the one that its chart names, else the one that suits its upper limit or its values. */
 export function axisUnit(chart: ChartSpec, axis: 'x' | 'y', base: string, values: readonly number[]): ShownUnit {
@@ -125,17 +146,14 @@ export function axisUnit(chart: ChartSpec, axis: 'x' | 'y', base: string, values
 
 /** A study's own label of an axis. If it ends with a unit that a chart can rescale, such as `(s)`, the unit shown takes its place. */
 export function ownLabel(label: string | undefined, { unit }: ShownUnit): string | undefined {
-  if (unit === '%' && label?.includes('%') === false) return `${label} (%)`
   const [, words, written] = /^(.*[([])([^()[\]]+)[)\]]$/s.exec(label ?? '') ?? []
-  const has = (ladder: readonly ShownUnit[], name: string | undefined): boolean =>
-    ladder.some((step) => step.unit === name)
-  const ladders = [
-    time,
-    [...binary, ...decimal('B')],
-    ...['B/s', 'bit/s', 'bit'].map(decimal),
-    unit === '1/s' ? [] : rates,
-  ]
-  return ladders.some((one) => has(one, written) && has(one, unit)) ? `${words}${unit}${label!.at(-1)}` : label
+  // In "Latency (min)" and "Delay (d)" the brackets hold no unit.
+  const isOfKind = (units: readonly ShownUnit[]): boolean =>
+    [written, unit].every((name) => units.some((one) => one.unit === name))
+  if (written !== 'min' && written !== 'd' && unit !== '1/s' && Object.values(namedUnits).some(isOfKind))
+    return `${words}${unit}${label!.at(-1)}`
+  const isShare = axisUnits('1').some((one) => one.unit === unit)
+  return isShare && label?.includes(unit) === false ? `${label} (${unit})` : label
 }
 
 function rung(ladder: Ladder, size: number): ShownUnit {

@@ -13,7 +13,7 @@ import { isAbsent } from '../../analysis/chart/variants.ts'
 import type { MetricDescription, PlainValue, StudyDescription } from '../../analysis/record.ts'
 import { numbersOf } from '../../models/contract/data/data-column.ts'
 import { readColumn } from '../../models/contract/data/input-texts.ts'
-import { parseQuantity } from '../../models/contract/values/quantity.ts'
+import { isBare, parseQuantity } from '../../models/contract/values/quantity.ts'
 import { caught, expecting, readOrRefuse, ValueProblem } from '../../models/contract/values/value-problem.ts'
 import { declaredName, levelFrom } from '../../analysis/levels.ts'
 
@@ -230,7 +230,7 @@ export function withValues(written: ChartSpec, study: StudyDescription, parse: L
   const amount = (axis: Axis, given: Amount): number => {
     const base = baseOf(chart, study, axis)
     if (axis === 'x' && String(given).includes('(')) return numberOf(level(chart.x, given))
-    const value = typeof given === 'number' ? given : parseQuantity(given, base === 'times' ? '1' : base)
+    const value = typeof given === 'number' ? given : amountIn(given, base)
     const isLog = axis === 'x' ? chart.xScale === 'log' : hasLogY(chart)
     if (!Number.isFinite(value)) throw new ValueProblem(given, 'a finite number')
     if (isLog && value <= 0) throw new ValueProblem(given, 'a value above 0, on a log axis')
@@ -313,13 +313,24 @@ function axisKeys(
         ? given.map((tick: Amount) => amount(axis, tick))
         : Object.fromEntries(Object.entries(given).map(([tick, text]) => [amount(axis, tick), text])),
     ),
-    ...read('Unit', chart[`${axis}Unit`], (given) => {
-      const units = axisUnits(base).map(({ unit }) => unit)
-      const unit = given.replace(/^[uμ]s$/, 'µs')
-      if (units.includes(unit)) return unit
-      throw new ValueProblem(given, `one of ${units.join(', ')}`)
-    }),
+    ...read('Unit', chart[`${axis}Unit`], (given) => unitFor(given, base)),
   }
+}
+
+/** An amount in the base unit of an axis. No parameter is in bits or in bytes per second, but metrics are. */
+function amountIn(text: string, base: string): number {
+  if (isBare(text.trim()) || !['bit', 'B/s'].includes(base)) return parseQuantity(text, base === 'times' ? '1' : base)
+  return base === 'bit' ? 8 * parseQuantity(text, 'B') : parseQuantity(text, 'bit/s') / 8
+}
+
+/** The symbol of a unit of an axis, which may be spelled as in any amount: `µs` for `usec`. */
+function unitFor(given: string, base: string): string {
+  const units = axisUnits(base)
+  if (units.some(({ unit }) => unit === given)) return given
+  const size = caught(ValueProblem, () => amountIn(`1 ${given}`, base))
+  const same = units.find(({ factor }) => typeof size === 'number' && Math.abs(size * factor - 1) < 1e-9)
+  if (same === undefined) throw new ValueProblem(given, `one of ${units.map(({ unit }) => unit).join(', ')}`)
+  return same.unit
 }
 
 /** The points of a published curve in base units: its own, or those of two columns of its file. */
@@ -328,7 +339,7 @@ function pointsOf(curve: NonNullable<ChartSpec['published']>[number], bases: rea
   const units = bases.map((base) => (base === 'times' ? '1' : base))
   if (points !== undefined) {
     const number = (given: Amount, axis: number): number =>
-      typeof given === 'number' ? given : parseQuantity(given, units[axis]!)
+      typeof given === 'number' ? given : amountIn(given, units[axis]!)
     return points.map(([x, y], i) => at(['points', i], () => [number(x, 0), number(y, 1)]))
   }
   if (file === undefined) throw new ValueProblem(curve, 'a file or points')
