@@ -1,4 +1,5 @@
 import { annotationsIn } from './annotations.ts'
+import { columnNames, rowNames } from './category-names.ts'
 import type { ChartData, ChartPanel, ChartPoint } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
 import { hasLogY, isDistribution, isSurvival } from './check-chart.ts'
@@ -6,6 +7,9 @@ import { textWidth } from './font.ts'
 import { axisGroups, isWithin, limitsOf, panelValues, setLimits, within, withIntervals } from './limits.ts'
 import {
   type AxisRange,
+  everyDigit,
+  fewestLogTicks,
+  inDecades,
   linearRange,
   logRange,
   logTicks,
@@ -17,7 +21,8 @@ import {
   xRange,
 } from './scales.ts'
 import type { Figure, PanelGrid, Spec } from './spec.ts'
-import { inTwoLines } from './text.ts'
+import { levelUnit } from './units.ts'
+import { titleLines } from './wrap.ts'
 import { largest, smallest } from '../extremes.ts'
 
 /** Rough number of ticks on a y axis. */
@@ -132,21 +137,16 @@ function ownTicks(chart: ChartSpec, axis: 'x' | 'y', range: AxisRange, factor?: 
 
 /** The x channel of every panel. */
 export function xEncoding({ chart, data, grid }: Figure): Spec & { axis: Spec } {
-  const { labelSize, titleSize, font } = grid.look
-  const title = inTwoLines(data.xTitle, grid.width + 20, titleSize, font)
+  const { titleSize, font } = grid.look
+  const title = titleLines(data.xTitle, grid.width + 20, titleSize, font)
   const range = xAxisRange(chart, data)
   if (data.xLabels !== undefined || range === undefined) {
     const labels = data.xLabels ?? []
-    const room = grid.width / labels.length - 2
-    const isTight = labels.some((label) => textWidth(label, labelSize, font) > room)
-    const angle = isTight
-      ? { labelAngle: -35, labelAlign: 'right', labelBaseline: 'middle', labelLimit: 80 }
-      : { labelAngle: 0 }
     const isFilled = ['bar', 'box'].includes(chart.kind)
     const bands = isFilled
       ? { paddingInner: 0.25, paddingOuter: 0.15 }
       : { padding: chart.kind === 'heatmap' ? 0 : 0.1 }
-    const axis = { title, grid: false, labelOverlap: room < labelSize ? 'greedy' : false, ...angle }
+    const axis = { title, grid: false, ...columnNames(chart, data, grid).axis }
     return { field: 'x', type: 'ordinal', sort: null, scale: { type: 'band', domain: labels, ...bands }, axis }
   }
   const isLog = chart.xScale === 'log'
@@ -160,33 +160,100 @@ export function xEncoding({ chart, data, grid }: Figure): Spec & { axis: Spec } 
   return { field: 'x', type: 'quantitative', scale, axis }
 }
 
-/**
- * On a log axis the simulated levels, or every second or third of them, are better ticks than powers of ten; and a
- * level that is alone needs no others.
- */
+/** The ticks of a numeric x axis. A level that is alone needs no others. */
 function xTicks(data: ChartData, range: AxisRange, grid: PanelGrid): Spec {
-  const format = tickFormat(range)
-  if (range.ticks === undefined && data.xTicks?.length !== 1) {
-    let tickCount = Math.min(10, Math.max(3, Math.round(grid.width / (3.5 * grid.look.labelSize))))
-    while (tickCount > 2 && isCrowded(range, tickCount, grid)) tickCount--
-    // Integer levels, such as numbers of servers, get no fractional ticks.
-    const areWhole = data.xTicks?.every(({ value }) => Number.isInteger(value)) ?? false
-    const isShort = range.high - range.low < tickCount
-    return { ...numbered(format), tickCount, ...(areWhole && isShort ? { tickMinStep: 1 } : {}) }
-  }
-  if (data.xTicks === undefined) return { values: range.ticks, ...tickTexts(range.ticks ?? [], true, format) }
-  const levels = data.xTicks.filter(({ value }) => isWithin(range, value))
-  // Levels such as 1 MiB carry a unit of their own.
-  const areNumbers = levels.every(({ text }) => !Number.isNaN(Number(text)))
-  const named = areNumbers ? shortened(levels, range.ticks !== undefined) : levels
-  const thinned = (some: readonly Tick[]): readonly Tick[] =>
-    withRoom(some, grid.width / Math.log(range.high / range.low), grid.look)
+  if (range.ticks !== undefined) return logXTicks(data, range, grid)
+  if (data.xTicks?.length === 1) return labelled(levelTicks(data, range))
+  let tickCount = Math.min(10, Math.max(3, Math.round(grid.width / (3.5 * grid.look.labelSize))))
+  while (tickCount > 2 && isCrowded(range, tickCount, grid)) tickCount--
+  // Integer levels, such as numbers of servers, get no fractional ticks.
+  const isShort = range.high - range.low < tickCount
+  return { ...numbered(tickFormat(range)), tickCount, ...(areWhole(data.xTicks) && isShort ? { tickMinStep: 1 } : {}) }
+}
+
+const areWhole = (ticks: readonly Tick[] | undefined): boolean =>
+  ticks?.every(({ value }) => Number.isInteger(value)) ?? false
+
+/** Levels such as 1 MiB carry a unit of their own. */
+const areNumbers = (ticks: readonly Tick[]): boolean => ticks.every(({ text }) => !Number.isNaN(Number(text)))
+
+function levelTicks({ xTicks = [] }: ChartData, range: AxisRange): readonly Tick[] {
+  const levels = xTicks.filter(({ value }) => isWithin(range, value))
+  return areNumbers(levels) ? shortened(levels, range.ticks !== undefined) : levels
+}
+
+/** The simulated levels, or every second or third of them, are better ticks than round numbers, unless they are too few. */
+function logXTicks(data: ChartData, range: AxisRange, { width, look }: PanelGrid): Spec {
+  const extent = (text: string): number => textWidth(text, look.labelSize, look.font) + 3
+  const thinned = (some: readonly Tick[]): readonly Tick[] => withRoom(some, range, width, extent)
+  const named = levelTicks(data, range)
   // Thinning must not drop most of the decades that were simulated.
   const decades = named.filter(({ value }) => value.toExponential().startsWith('1e'))
   const lost = decades.filter((tick) => !thinned(named).includes(tick))
-  const ticks = thinned(lost.length > Math.max(2, decades.length / 2) ? decades : named)
-  const texts = written(ticks.map(({ value, text }) => [value, text]))
-  return { values: ticks.map(({ value }) => value), ...texts, labelOverlap: false }
+  const levels = thinned(lost.length > Math.max(2, decades.length / 2) ? decades : named)
+  const all = data.xTicks ?? []
+  const hasUnits = !areNumbers(all)
+  const isBinary = hasUnits || (all.length > 2 && all.every(({ value }) => doublings(range).includes(value)))
+  const round = hasUnits
+    ? sizeTicks(range, thinned)
+    : roundLogTicks(range, width, extent).filter(({ value }) => !areWhole(data.xTicks) || Number.isInteger(value))
+  const areEnough = all.length === 1 || levels.length >= Math.min(fewestLogTicks, round.length)
+  const isDecimal = !hasUnits && !(isBinary && areEnough)
+  return labelled(areEnough ? levels : round, isDecimal ? minorTicks(range, width) : doublings(range))
+}
+
+/** The powers of two in a range. */
+function doublings(range: AxisRange): number[] {
+  const all: number[] = []
+  for (let value = 1; value <= range.high; value *= 2) if (isWithin(range, value)) all.push(value)
+  return all
+}
+
+/** Sizes in powers of two, each with its unit. */
+function sizeTicks(range: AxisRange, thinned: (ticks: readonly Tick[]) => readonly Tick[]): readonly Tick[] {
+  const values = doublings(range)
+  const { text } = levelUnit('B', values)
+  return text === undefined ? [] : thinned(values.map((value) => ({ value, text: text(value) })))
+}
+
+/**
+ * Round numbers on a log axis, as many as have room.
+ * @param extent What a label takes of the length of the axis, in points.
+ */
+function roundLogTicks(range: AxisRange, length: number, extent: (text: string) => number): readonly Tick[] {
+  const choices = [range.ticks ?? [], ...[6, 5, 4, 3].map((most) => logTicks(range.low, range.high, most))].map((values) => {
+    const plain = values.map((value) => ({ value, text: String(value) }))
+    const powers = powerTexts(values, true)
+    return powers === undefined ? shortened(plain, true) : [...powers].map(([value, text]) => ({ value, text }))
+  })
+  const kept = choices.map((ticks) => withRoom(ticks, range, length, extent))
+  const most = largest(kept.map((ticks) => ticks.length))
+  return kept.find((ticks, i) => ticks.length === choices[i]!.length) ?? kept.find((ticks) => ticks.length === most)!
+}
+
+/** The ticks without labels on a log axis: at every digit, or only at the powers of ten where these are close together. */
+function minorTicks({ low, high }: AxisRange, length: number): number[] {
+  const decade = length / Math.log10(high / low)
+  return decade < 2 ? [] : inDecades(low, high, decade < 16 ? [1] : everyDigit)
+}
+
+/** Ticks with labels and grid lines, and shorter ones without between them. */
+function labelled(ticks: readonly Tick[], minor: readonly number[] = []): Spec {
+  const major = ticks.map(({ value }) => value)
+  const others = minor.filter((value) => !major.some((one) => isWithin({ low: one, high: one }, value)))
+  const values = [...major, ...others].toSorted((a, b) => a - b)
+  const ifMinor = (value: number, otherwise: number): Spec => ({
+    condition: { test: `indexof(${JSON.stringify(others)}, datum.value) >= 0`, value },
+    value: otherwise,
+  })
+  return {
+    values,
+    // Without a count of its own the chart library would leave every second tick out.
+    tickCount: values.length,
+    labelExpr: `${JSON.stringify(Object.fromEntries(ticks.map(({ value, text }) => [value, text])))}[datum.value] || ""`,
+    labelOverlap: false,
+    ...(others.length > 0 && { tickSize: ifMinor(1.6, 3), tickWidth: ifMinor(0.4, 0.6), gridOpacity: ifMinor(0, 1) }),
+  }
 }
 
 /** Whether the labels of a linear x axis would touch. The chart library would then drop some, at uneven distances. */
@@ -210,9 +277,9 @@ function shortened(ticks: readonly Tick[], isLog: boolean): Tick[] {
   return ticks.map(({ value }, i) => ({ value, text: hasPowers ? powers.get(value)! : prefixed[i]! }))
 }
 
-/** How ticks are written: as powers of ten where that is shorter, else in a number format. */
-function tickTexts(ticks: readonly number[], isLog: boolean, format: string): Spec {
-  const powers = powerTexts(ticks, isLog)
+/** How the ticks of a linear axis are written: as powers of ten where that is shorter, else in a number format. */
+function tickTexts(ticks: readonly number[], format: string): Spec {
+  const powers = powerTexts(ticks, false)
   return powers === undefined ? numbered(format) : written([...powers])
 }
 
@@ -229,16 +296,17 @@ function written(texts: readonly (readonly [value: number, text: string])[]): Sp
 type Tick = NonNullable<ChartData['xTicks']>[number]
 
 /**
- * The ticks that have room for their labels on a log axis, from the left. The longest label decides for all, so that
+ * The ticks that have room for their labels on a log axis, from its low end. The longest label decides for all, so that
  * levels at equal distances keep a regular choice.
- * @param pointsPerUnit Length of one unit of the natural logarithm, in points.
  */
 function withRoom(
   ticks: readonly Tick[],
-  pointsPerUnit: number,
-  { labelSize, font }: PanelGrid['look'],
+  { low, high }: AxisRange,
+  length: number,
+  extent: (text: string) => number,
 ): readonly Tick[] {
-  const needed = largest(ticks.map(({ text }) => textWidth(text, labelSize, font))) + 3
+  const pointsPerUnit = length / Math.log(high / low)
+  const needed = largest(ticks.map(({ text }) => extent(text)))
   const kept: Tick[] = []
   for (const tick of ticks) {
     const before = kept.at(-1)
@@ -249,23 +317,29 @@ function withRoom(
 
 /** The y channel of a panel; only the first of a row has labels and a title. */
 export function yEncoding({ chart, data, grid }: Figure, panel: ChartPanel, range: AxisRange, isFirst: boolean): Spec {
-  const title = isFirst ? inTwoLines(panel.yTitle, grid.height + 10, grid.look.titleSize, grid.look.font) : null
+  const title = isFirst ? titleLines(panel.yTitle, grid.height + 10, grid.look.titleSize, grid.look.font) : null
   if (data.yLabels !== undefined) {
     // The first level stands at the bottom, where an axis starts.
     const scale = { type: 'band', domain: data.yLabels.toReversed(), padding: 0 }
-    const axis = { title, labels: isFirst, ticks: isFirst, grid: false, labelLimit: 80 }
+    const axis = { title, labels: isFirst, ticks: isFirst, grid: false, ...rowNames(data, grid) }
     return { y: { field: 'y', type: 'ordinal', sort: null, scale, axis } }
   }
   const isLog = hasLogY(chart)
   const domain = [range.low, range.high]
   const scale = isLog ? { type: 'log', domain, nice: false } : { type: 'linear', domain, nice: false, zero: false }
-  const format = tickFormat(range)
-  const isCount = chart.kind === 'histogram' && data.observations === undefined && !isLog
-  const ticks =
-    range.ticks === undefined || isCount
-      ? { tickCount: yTickCount(grid), ...numbered(format), ...(isCount ? { tickMinStep: 1 } : {}) }
-      : // Without a count of its own the chart library would leave every second tick out.
-        { values: range.ticks, tickCount: range.ticks.length, ...tickTexts(range.ticks, isLog, format) }
+  const ticks = isLog
+    ? labelled(
+        roundLogTicks(range, grid.height, () => grid.look.labelSize + 1),
+        minorTicks(range, grid.height),
+      )
+    : linearYTicks(range, grid, chart.kind === 'histogram' && data.observations === undefined)
   const axis = { title, labels: isFirst, grid: true, ...(ownTicks(chart, 'y', range, panel.factor) ?? ticks) }
   return { y: { field: 'y', type: 'quantitative', scale, axis } }
+}
+
+function linearYTicks(range: AxisRange, grid: PanelGrid, isCount: boolean): Spec {
+  const format = tickFormat(range)
+  return range.ticks === undefined || isCount
+    ? { tickCount: yTickCount(grid), ...numbered(format), ...(isCount ? { tickMinStep: 1 } : {}) }
+    : { values: range.ticks, tickCount: range.ticks.length, ...tickTexts(range.ticks, format) }
 }

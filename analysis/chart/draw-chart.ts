@@ -19,6 +19,7 @@ import type { ChartData } from './chart-data.ts'
 import type { ChartSpec, FigureSpec } from './chart-spec.ts'
 import { hasLogY, ignoredKeys } from './check-chart.ts'
 import { hasDirectLabels } from './direct-labels.ts'
+import { lostTexts } from './lost-texts.ts'
 import { measuredStyle, mostSeries } from './theme.ts'
 import { readChart } from './read-chart.ts'
 import { renderFigure, renderSvg } from './render.ts'
@@ -53,7 +54,8 @@ export async function drawChart(
   const caption = chartCaption(study, chart, data)
   const title = chart.title ?? study.title
   const svg = await renderSvg(chart, data, title, caption)
-  return { data, title, caption, svg, warnings: [...data.warnings, ...readabilityWarnings(chart, data)] }
+  const lost = lostTexts(svg, [{ chart, data }]).map((warning) => `Chart "${chart.id}": ${warning}`)
+  return { data, title, caption, svg, warnings: [...data.warnings, ...readabilityWarnings(chart, data), ...lost] }
 }
 
 /**
@@ -77,7 +79,8 @@ export async function drawFigure(
     ({ chart, data }, i) => `(${String.fromCodePoint(97 + i)}) ${chartCaption(study, chart, data)}`,
   )
   const caption = [sentence(figure.caption ?? title), ...captions].join(' ')
-  return { title, caption, svg: await renderFigure(figure, parts, title, caption), warnings: [] }
+  const svg = await renderFigure(figure, parts, title, caption)
+  return { title, caption, svg, warnings: lostTexts(svg, parts).map((warning) => `Figure "${figure.id}": ${warning}`) }
 }
 
 /** A chart whose measurements and published curves have the marks of their places among those of a whole figure. */

@@ -30,7 +30,9 @@ export const paperSizes = {
   lncs: { width: texPoints(347.124), titleSize: 9, labelSize: 8 },
   usenix: { width: texPoints(241.021), titleSize: 9.5, labelSize: 8.5 },
   'usenix-wide': { width: texPoints(505.89), titleSize: 9.5, labelSize: 8.5 },
-} as const satisfies Record<string, PaperSize>
+  // 13⅓ by 7.5 inches, with labels of 20 points.
+  slide: { width: 384, height: 216, titleSize: 9, labelSize: 8, font: 'sans', zoom: 2.5 },
+} as const satisfies Record<string, Omit<Look, 'theme'>>
 export type ChartSize = keyof typeof paperSizes
 export const chartSizes = Object.keys(paperSizes) as [ChartSize]
 
@@ -53,6 +55,10 @@ export interface Look extends PaperSize {
   readonly font?: ChartFont | undefined
   /** With the legend; absent where it follows from the width. */
   readonly height?: number | undefined
+  /** How much the finished drawing is enlarged, with its lines and markers. The other lengths are those before. Default: 1. */
+  readonly zoom?: number
+  /** The least height of the inside of a panel. Default: 24. */
+  readonly lowestPanel?: number
 }
 
 /** The keys of a chart or figure that decide its look. */
@@ -67,12 +73,29 @@ export interface LookKeys {
 
 /** The look that a chart asks for; the column of an ACM paper, in colours, when it does not. */
 export function lookOf({ size = 'acm-column', theme = 'light', font, fontSize, width, height }: LookKeys): Look {
+  const preset: Omit<Look, 'theme'> = paperSizes[size]
+  const { zoom = 1 } = preset
   return {
-    ...paperSizes[size],
+    ...preset,
     theme,
     ...(font !== undefined && { font }),
-    ...(fontSize !== undefined && { titleSize: fontSize, labelSize: fontSize }),
-    ...(width !== undefined && { width: pointsOf(width) }),
-    ...(height !== undefined && { height: pointsOf(height) }),
+    ...(fontSize !== undefined && { titleSize: fontSize / zoom, labelSize: fontSize / zoom }),
+    ...(width !== undefined && { width: pointsOf(width) / zoom }),
+    ...(height !== undefined && { height: pointsOf(height) / zoom }),
   }
+}
+
+/** The look that a chart asks for and, for a slide, those with ever smaller text on the same page. */
+export function looksOf(keys: LookKeys): Look[] {
+  const look = lookOf(keys)
+  const { zoom = 1, width, height } = look
+  const smaller = keys.fontSize === undefined ? [2, 1.6, 1.25, 1].filter((one) => one < zoom) : []
+  const at = (less: number): Look => ({ ...look, zoom: less, width: (width * zoom) / less, height: (height! * zoom) / less })
+  return [look, ...smaller.map(at)]
+}
+
+/** The attributes of an SVG document that give its size. */
+export function pageSize({ width, zoom = 1 }: Look, height: number): string {
+  const onPaper = (length: number): string => `${Math.round(100 * zoom * length) / 100}pt`
+  return `width="${onPaper(width)}" height="${onPaper(height)}" viewBox="0 0 ${width} ${height}"`
 }

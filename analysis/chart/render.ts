@@ -1,12 +1,14 @@
 import { AnalysisError } from '../errors.ts'
 import { largest } from '../extremes.ts'
+import { columnNames } from './category-names.ts'
 import type { ChartData } from './chart-data.ts'
 import type { ChartSpec, FigureSpec } from './chart-spec.ts'
 import { fontFamily, fontNames, textWidth, typeset, withAccents } from './font.ts'
 import { columnCount, type Drawn, panelHeight, type Spec } from './spec.ts'
 import { isFilled } from './layers.ts'
 import { legend, shareLegend } from './legend.ts'
-import { type ChartFont, type ChartTheme, type Look, lookOf } from './paper-look.ts'
+import { lostTexts, unescaped } from './lost-texts.ts'
+import { type ChartFont, type ChartTheme, type Look, type LookKeys, looksOf, pageSize } from './paper-look.ts'
 import { panelsSpec } from './panel-spec.ts'
 import { inTwoLines } from './text.ts'
 import { fillColor, ink } from './theme.ts'
@@ -16,8 +18,8 @@ export const edge = 2
 const legendGap = 3
 /** Between the charts of a figure, in points. */
 const chartGap = 12
-/** The least height of the inside of a panel, in points. */
-const lowestPanel = 24
+/** The height of the inside of a panel that is not cramped, in points. */
+const roomyPanel = 50
 
 /** A drawing without its outer element. */
 interface Drawing {
@@ -41,9 +43,28 @@ export async function renderSvg(
   title: string,
   description: string,
 ): Promise<string> {
-  const look = lookOf(chart)
-  const draw: DrawPanels = (width, height) => fittedPanels({ chart, data }, { ...look, width, height })
-  return await page([{ chart, data }], look, draw, { title, description, hasLegend: true })
+  return await inFirstLook(chart, [{ chart, data }], (look) => {
+    const draw: DrawPanels = (width, height) => fittedPanels({ chart, data }, { ...look, width, height })
+    return page([{ chart, data }], look, draw, { title, description, hasLegend: true })
+  })
+}
+
+/** A drawing in the first of its looks that has room for its panels and all its texts, or else in the last. */
+async function inFirstLook(
+  keys: LookKeys,
+  parts: readonly Drawn[],
+  draw: (look: Look) => Promise<string>,
+): Promise<string> {
+  const looks = looksOf(keys)
+  for (const look of looks.slice(0, -1)) {
+    try {
+      const svg = await draw({ ...look, lowestPanel: roomyPanel })
+      if (lostTexts(svg, parts).length === 0) return svg
+    } catch (problem) {
+      if (!(problem instanceof AnalysisError)) throw problem
+    }
+  }
+  return await draw(looks.at(-1)!)
 }
 
 /**
@@ -56,7 +77,16 @@ export async function renderFigure(
   title: string,
   description: string,
 ): Promise<string> {
-  const look = lookOf(figure)
+  return await inFirstLook(figure, parts, (look) => figureSvg(figure, parts, look, title, description))
+}
+
+async function figureSvg(
+  figure: FigureSpec,
+  parts: readonly Drawn[],
+  look: Look,
+  title: string,
+  description: string,
+): Promise<string> {
   const hasOneLegend = shareLegend(parts)
   const charts = hasOneLegend ? withSharedStyles(parts) : parts
   const fitting = Math.max(1, Math.floor(look.width / (14 * look.labelSize)))
@@ -70,8 +100,9 @@ export async function renderFigure(
     const below = largest(names.map(({ length }) => length)) * (look.titleSize + 1) + 3
     const keys = charts.map((part) => (hasOneLegend ? undefined : legend([part], width, look)))
     const above = largest(keys.map((key) => (key === undefined ? 0 : key.height + legendGap)))
+    const free = largest([Math.min(0.75 * width, 150), ...charts.map((part) => roomyHeight(part, { ...look, width }))])
     const each =
-      height === undefined ? Math.min(0.75 * width, 150) : (height - (rows - 1) * chartGap) / rows - above - below
+      height === undefined ? free : (height - (rows - 1) * chartGap) / rows - above - below
     const rowHeight = above + each + below + chartGap
     const bodies: string[] = []
     for (const [i, part] of charts.entries()) {
@@ -133,8 +164,7 @@ async function page(
 export function svgDocument(body: string, look: Look, height: number, title: string, description: string): string {
   const { width } = look
   const parts = [
-    `<svg xmlns="http://www.w3.org/2000/svg" width="${width}pt" height="${height}pt" viewBox="0 0 ${width} ${height}" ` +
-      `font-family="${fontFamily(look.font)}">`,
+    `<svg xmlns="http://www.w3.org/2000/svg" ${pageSize(look, height)} font-family="${fontFamily(look.font)}">`,
     `<title>${escaped(title)}</title>`,
     `<desc>${escaped(description)}</desc>`,
     `<rect width="${width}" height="${height}" fill="white"/>`,
@@ -147,31 +177,55 @@ export function svgDocument(body: string, look: Look, height: number, title: str
 const moved = (body: string, x: number, y: number): string =>
   `<g transform="translate(${round(x)},${round(y)})">${body}</g>`
 
+/** About the height that a chart needs for panels that are not cramped, and for the names of its categories. */
+function roomyHeight({ chart, data }: Drawn, look: Look): number {
+  const columns = columnCount(chart, data, look)
+  const { labelSize } = look
+  const grid = { width: look.width / columns - (data.yLabels ? 0.4 * look.width : 5 * labelSize), height: 0, columns, look }
+  const names = data.xLabels === undefined ? labelSize : columnNames(chart, data, grid).depth
+  const inside = data.yLabels === undefined ? (roomyPanel * labelSize) / 8 : panelHeight(data, grid)
+  return Math.ceil(data.panels.length / columns) * Math.max(inside + names + 3.5 * labelSize, names / 0.6)
+}
+
 /**
  * The panels at the width of a look, and at its height if it has one. How much of these the axes take is known only
  * after drawing, so the inner size is corrected by what the drawing before missed.
  */
 async function fittedPanels({ chart, data }: Drawn, room: Look): Promise<Drawing> {
+  const { lowestPanel = 24, zoom = 1 } = room
   const columns = columnCount(chart, data, room)
   const rows = Math.ceil(data.panels.length / columns)
   const look = { ...room, width: room.width + 2 * edge }
-  let width = room.width / columns - 40
+  let width = Math.max(20, room.width / columns - 40)
   let height = room.height === undefined ? 0 : Math.max(lowestPanel, room.height / rows - 30)
   let fitting: Drawing | undefined
-  for (let attempt = 0; attempt < (room.height === undefined ? 6 : 10); attempt++) {
+  for (let attempt = 0; ; attempt++) {
     // Later the height stays: an axis title that breaks at one height and not at another would never settle.
     if (attempt < 2 && room.height === undefined) height = panelHeight(data, { width, height, columns, look })
     const drawing = await drawVegaLite(chart, panelsSpec(chart, data, { width, height, columns, look }), look.font)
     const [miss, missed] = [room.width - drawing.width, (room.height ?? drawing.height) - drawing.height]
     // Vega gives whole points, rounded up.
     if (miss >= 0 && miss < 1 && missed >= 0 && missed < 1) return drawing
-    if (missed < 0 && height === lowestPanel)
-      throw new AnalysisError(`Chart "${chart.id}" needs ${Math.ceil(-missed)} pt more height for its panels and axes.`)
-    if ((miss >= 0 && missed >= 0) || fitting === undefined) fitting = drawing
-    width = Math.max(20, width + (miss - 0.5) / columns)
-    if (room.height !== undefined) height = Math.max(lowestPanel, height + (missed - 0.5) / rows)
+    if (miss >= 0 && missed >= 0) fitting = drawing
+    const isLate = attempt >= (room.height === undefined ? 5 : 9)
+    const isLowest = missed < 0 && height === lowestPanel
+    if (fitting !== undefined && (isLate || isLowest)) return fitting
+    if (isLowest) {
+      const more = Math.ceil(-missed * zoom)
+      throw new AnalysisError(`Chart "${chart.id}" needs ${more} pt more height for its panels and axes.`)
+    }
+    if (attempt === 14 || (miss < 0 && width === 20 && missed >= 0)) return fitting ?? scaledDown(drawing, room)
+    // Labels that turn at one size and not at another never settle either, so in the end the panels only shrink.
+    const change = (missing: number): number => (isLate ? Math.min(0, missing - 0.5) : missing - 0.5)
+    width = Math.max(20, width + change(miss) / columns)
+    if (room.height !== undefined) height = Math.max(lowestPanel, height + change(missed) / rows)
   }
-  return fitting ?? { body: '', width: 0, height: 0 }
+}
+
+/** Panels that are too large at their smallest, scaled so that the page cuts nothing off. */
+function scaledDown({ body, width, height }: Drawing, room: Look): Drawing {
+  const scale = Math.floor(100 * Math.min(room.width / width, (room.height ?? height) / height)) / 100
+  return { body: `<g transform="scale(${scale})">${body}</g>`, width: scale * width, height: scale * height }
 }
 
 async function drawVegaLite({ id, vegaLite }: ChartSpec, spec: Spec, font: ChartFont | undefined): Promise<Drawing> {
@@ -228,6 +282,8 @@ export function compact(body: string, font: ChartFont | undefined): string {
     body
       // The dash without gap of a solid line, which PDF does not know.
       .replaceAll(' stroke-dasharray="1,0"', '')
+      // A minor tick has neither a label nor a grid line.
+      .replaceAll(/<text[^>]*(?:\/>|><\/text>)|<line[^>]* opacity="0"\/>/g, '')
       .replaceAll(/ (?:class|pointer-events|role|aria-[a-z]+|font-family)="[^"]*"/g, '')
       .replaceAll(/<[^>]*>/g, (tag) =>
         tag.replaceAll(/-?\d+\.\d+(?:e-?\d+)?/g, (digits) => String(round(Number(digits)))),
@@ -275,10 +331,6 @@ const withFormulasInLines = (lines: string, fontSize: number, font: ChartFont | 
 /** A text with its length, so that a viewer with another font keeps the layout. */
 export function withLength(attributes: string, text: string, length: number): string {
   return `<text${attributes} textLength="${round(length)}" lengthAdjust="spacingAndGlyphs">${text}</text>`
-}
-
-function unescaped(text: string): string {
-  return text.replaceAll('&lt;', '<').replaceAll('&gt;', '>').replaceAll('&quot;', '"').replaceAll('&amp;', '&')
 }
 
 /** A drawing for renderers that have the font of the charts, and need no lengths of texts. */

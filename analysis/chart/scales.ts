@@ -93,17 +93,32 @@ export function step(value: number, round: typeof Math.floor): number {
   return steps.findLast((candidate) => candidate <= value + near) ?? value
 }
 
-/** Ticks at 1, 2 and 5 where there is room for all of them, else at powers of ten, or at every second or third power. */
-export function logTicks(low: number, high: number, most = 7): number[] {
+/** Some multiples of each power of ten, as far as they lie in a range. */
+export function inDecades(low: number, high: number, digits: readonly number[], stride = 1): number[] {
   const first = Math.floor(Math.log10(low) - 1e-9)
   const last = Math.ceil(Math.log10(high) + 1e-9)
-  const exponents = Array.from({ length: last - first + 1 }, (_, index) => first + index)
-  const inside = (ticks: readonly number[]): number[] =>
-    ticks.filter((tick) => tick >= low * (1 - 1e-9) && tick <= high * (1 + 1e-9))
-  const fine = inside(exponents.flatMap((exponent) => [1, 2, 5].map((digit) => Number(`${digit}e${exponent}`))))
-  if (fine.length <= most) return fine
-  const stride = Math.ceil(Math.log10(high / low) / most)
-  return inside(exponents.filter((exponent) => exponent % stride === 0).map((exponent) => Number(`1e${exponent}`)))
+  return Array.from({ length: last - first + 1 }, (_, index) => first + index)
+    .filter((exponent) => exponent % stride === 0)
+    .flatMap((exponent) => digits.map((digit) => Number(`${digit}e${exponent}`)))
+    .filter((tick) => tick >= low * (1 - 1e-9) && tick <= high * (1 + 1e-9))
+}
+
+export const everyDigit = [1, 2, 3, 4, 5, 6, 7, 8, 9]
+
+/** A reader needs three labels to see that an axis is logarithmic. */
+export const fewestLogTicks = 3
+
+/**
+ * Ticks at 1, 2 and 5 where there is room for all of them, else at powers of ten, or at every second or third power. Where
+ * that gives too few, the next finer choice does.
+ */
+export function logTicks(low: number, high: number, most = 7): readonly number[] {
+  const fine = inDecades(low, high, [1, 2, 5])
+  const stride = Math.max(1, Math.ceil(Math.log10(high / low) / most))
+  const powers = Array.from({ length: stride }, (_, i) => inDecades(low, high, [1], stride - i))
+  const even = [4, 8].map((count) => niceRange({ low, high }, count).ticks?.filter((tick) => tick >= low && tick <= high))
+  const choices = [...(fine.length > most ? [...powers, inDecades(low, high, [1, 3])] : []), fine, ...even]
+  return choices.find((ticks) => ticks !== undefined && ticks.length >= fewestLogTicks) ?? fine
 }
 
 /** A d3 number format in which the ticks of a range are short: 0.05, 12000, 2M, 1e-7. */

@@ -1,6 +1,8 @@
+import { largest } from '../extremes.ts'
 import type { ChartData } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
 import type { Look } from './paper-look.ts'
+import { inLines } from './wrap.ts'
 
 /** A part of a Vega-Lite specification. */
 export type Spec = Readonly<Record<string, unknown>>
@@ -47,11 +49,19 @@ export function columnCount(chart: ChartSpec, data: ChartData, { width, labelSiz
   return columns
 }
 
+/** The width at which the name of a row of a heat map wraps, in points. */
+export const rowNameWidth = ({ look, columns }: PanelGrid): number => (0.35 * look.width) / Math.sqrt(columns)
+
 /** Height of one panel, in points. */
 export function panelHeight(data: ChartData, grid: PanelGrid): number {
-  const { labelSize } = grid.look
+  const { labelSize, font } = grid.look
   const letters = labelSize / 8
-  if (data.yLabels !== undefined) return Math.min(220, Math.max(60, data.yLabels.length * 2 * labelSize)) * letters
+  if (data.yLabels !== undefined) {
+    const usual = Math.min(220, Math.max(60, data.yLabels.length * 2 * labelSize)) * letters
+    // Every row has room for its name, as far as a page reaches.
+    const lines = largest(data.yLabels.map((name) => inLines(name, rowNameWidth(grid), labelSize, font).length))
+    return Math.max(usual, Math.min(600, data.yLabels.length * (lines * labelSize + 2)))
+  }
   if (data.panels.length === 1) return Math.min(180 * letters, Math.max(100, 0.6 * grid.width))
   const shape = grid.columns === 1 ? 0.48 : 0.75
   return Math.min(140 * letters, Math.max(70, shape * grid.width))

@@ -8,7 +8,7 @@
  * @module
  */
 import { fontFamily } from '../font.ts'
-import { type LookKeys, lookOf } from '../paper-look.ts'
+import { type LookKeys, lookOf, pageSize } from '../paper-look.ts'
 import { ink, seriesStyle } from '../theme.ts'
 import { cornersOf, crossRadius } from './labels.ts'
 import { barShapes, layoutSequence } from './layout.ts'
@@ -53,8 +53,7 @@ export function sequenceSvg(sequence: Sequence, options: SequenceOptions = {}): 
   }
   const [width, height] = [layout.width, round(layout.height)]
   const parts = [
-    `<svg xmlns="http://www.w3.org/2000/svg" width="${width}pt" height="${height}pt" viewBox="0 0 ${width} ${height}" ` +
-      `font-family="${fontFamily(look.font)}">`,
+    `<svg xmlns="http://www.w3.org/2000/svg" ${pageSize(look, height)} font-family="${fontFamily(look.font)}">`,
     `<title>${escaped(options.title ?? 'Sequence diagram')}</title>`,
     `<desc>${escaped(options.description ?? '')}</desc>`,
     `<rect width="${width}" height="${height}" fill="white"/>`,

@@ -1,0 +1,33 @@
+import { textWidth } from './font.ts'
+import { formulas } from './formula.ts'
+import type { ChartFont } from './paper-look.ts'
+import { shorten } from './text.ts'
+
+/**
+ * A text in as many lines of a width in points as it needs. A line breaks at a space or after a hyphen between letters, but
+ * not inside a formula or short parentheses. Nothing is left out, so a long word makes its line too wide.
+ */
+export function inLines(text: string, width: number, fontSize: number, font?: ChartFont): string[] {
+  const parts = text
+    .replaceAll(formulas, (formula) => formula.replaceAll(/[ -]/g, '$&\0'))
+    .split(/(?<= )(?!\0|[^()]{0,12}\))|(?<=\p{L}{2}-)(?=\p{L}{2})/u)
+    .map((part) => part.replaceAll('\0', ''))
+  const lines: string[] = []
+  for (const part of parts) {
+    const longer = `${lines.at(-1)}${part}`
+    if (lines.length > 0 && textWidth(longer.trimEnd(), fontSize, font) <= width) lines[lines.length - 1] = longer
+    else lines.push(part)
+  }
+  return lines.length === 1 ? [text] : lines.map((line) => line.trimEnd())
+}
+
+const mostTitleLines = 4
+
+/** The lines of a title. A long word may stand out a little; what still does not fit ends in an ellipsis. */
+export function titleLines(text: string, width: number, fontSize: number, font?: ChartFont): string[] {
+  const lines = inLines(text, width, fontSize, font)
+  const rest = lines.splice(mostTitleLines - 1)
+  return [...lines, ...(rest.length > 0 ? [rest.join(' ')] : [])].map((line) =>
+    shorten(line, width + 2 * fontSize, fontSize, font),
+  )
+}
