@@ -146,7 +146,7 @@ export function xEncoding({ chart, data, grid }: Figure): Spec & { axis: Spec } 
     const bands = isFilled
       ? { paddingInner: 0.25, paddingOuter: 0.15 }
       : { padding: chart.kind === 'heatmap' ? 0 : 0.1 }
-    const axis = { title, grid: false, ...columnNames(chart, data, grid).axis }
+    const axis = { title, grid: false, ...columnNames({ chart, data, grid }).axis }
     return { field: 'x', type: 'ordinal', sort: null, scale: { type: 'band', domain: labels, ...bands }, axis }
   }
   const isLog = chart.xScale === 'log'

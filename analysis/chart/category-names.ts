@@ -1,15 +1,12 @@
 /** The names on an axis of categories. Each is wrapped, turned or set smaller before any is shortened or left out. */
 import { largest } from '../extremes.ts'
 import type { ChartData } from './chart-data.ts'
-import type { ChartSpec } from './chart-spec.ts'
 import { textWidth } from './font.ts'
-import type { Look } from './paper-look.ts'
-import { type PanelGrid, rowNameWidth, type Spec } from './spec.ts'
+import { type Look, smallestFont } from './paper-look.ts'
+import { type Figure, type PanelGrid, rowNameWidth, type Spec } from './spec.ts'
 import { shorten } from './text.ts'
-import { inLines } from './wrap.ts'
+import { inLines, titleLines } from './wrap.ts'
 
-/** The smallest font size on paper, in points, as for the key `fontSize`. */
-const smallestFont = 5
 const slant = 40
 const [sine, cosine] = [0.643, 0.766]
 
@@ -22,15 +19,22 @@ const widthOf = (all: Lines, { labelSize, font }: Look): number =>
   largest(all.flat().map((line) => textWidth(line, labelSize, font)))
 const heightOf = (all: Lines, { labelSize }: Look): number => largest(all.map(({ length }) => length)) * labelSize
 
+/** About the height of the titles above and below a panel, with its ticks, in points. */
+export function titlesHeight({ xTitle, panels }: ChartData, { width, look }: PanelGrid): number {
+  const above = panels.map(({ title }) => (title ? titleLines(title, width, look.labelSize, look.font).length + 1 : 0))
+  const below = titleLines(xTitle, width + 20, look.titleSize, look.font).length
+  return (largest(above) + below + 2) * (look.titleSize + 1)
+}
+
 /** The keys of a Vega-Lite axis for the names below a panel, and the height that the names take, in points. */
-export function columnNames({ kind }: ChartSpec, data: ChartData, grid: PanelGrid): { axis: Spec; depth: number } {
+export function columnNames({ chart: { kind }, data, grid }: Figure): { axis: Spec; depth: number } {
   const { look, columns } = grid
   const names = data.xLabels ?? []
   // The padding of the scale makes a category a little narrower than its share.
   const step = grid.width / (names.length + (kind === 'heatmap' ? 0 : 0.1))
   // A given height keeps room for the panel and its titles.
   const row = (look.height ?? Infinity) / Math.ceil(data.panels.length / columns)
-  const deepest = Math.max(2 * look.labelSize, Math.min(30 * look.labelSize, 0.6 * row, row - 7 * look.labelSize))
+  const deepest = Math.max(2 * look.labelSize, Math.min(30 * look.labelSize, row - titlesHeight(data, grid) - 3 * look.labelSize))
   const level = wrapped(names, step - 3, look)
   if (widthOf(level, look) <= step - 2 && heightOf(level, look) <= Math.min(deepest, 4 * look.labelSize))
     return { axis: { ...written(names, level, look), labelAngle: 0 }, depth: heightOf(level, look) }

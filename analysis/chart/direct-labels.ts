@@ -1,3 +1,4 @@
+import { largest } from '../extremes.ts'
 import { xAxisRange } from './axes.ts'
 import type { ChartData, ChartPanel } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
@@ -6,7 +7,7 @@ import { isWithin } from './limits.ts'
 import { ink, seriesStyle } from './theme.ts'
 import { type AxisRange, place } from './scales.ts'
 import { type Figure, layer, type PanelGrid, type Spec } from './spec.ts'
-import { shorten } from './text.ts'
+import { titleLines } from './wrap.ts'
 
 /** Longest label at the end of a line, as a share of the width of the chart. */
 const longest = 0.36
@@ -36,50 +37,58 @@ export function directLabelLayers({ chart, data, grid }: Figure, panel: ChartPan
     const y = grid.height * (1 - place(range, hasLogY(chart), last.y))
     return [
       {
-        label: shorten(series, longest * grid.look.width, size, grid.look.font),
+        label: titleLines(series, longest * grid.look.width, size, grid.look.font),
         color: seriesStyle(data, index, grid.look.theme).color,
         x,
         y,
       },
     ]
   })
-  const placed = spread(ends, size + 1, grid.height)
+  const placed = spread(ends, size, grid.height)
   const names = placed.flatMap(({ label, color, x, y, at }) => {
     const isFar = Math.abs(at - y) > 1.5 || grid.width - x > 12
-    const text = { text: label, fontSize: size, align: 'left', baseline: 'middle', color }
+    const text = { ...ofLines(label, size, 0.5), align: 'left', baseline: 'middle', color }
     const one = [{}]
     const name = layer('text', text, one, { x: { value: grid.width + gap }, y: { value: at }, color: { value: color } })
     if (!isFar) return [name]
     const line = { x: { value: x + 2 }, x2: { value: grid.width + gap - 1 }, y: { value: y }, y2: { value: at } }
     return [layer('rule', { strokeWidth: 0.4 }, one, { ...line, color: { value: color } }), name]
   })
-  return [...names, ...heading(data, grid)]
+  return [...names, ...heading(data, grid, largest(placed.map(({ label, at }) => (label.length * size) / 2 - at)))]
 }
 
+/** A text mark of some lines. @param rise The share of the further lines by which the first moves up. */
+const ofLines = (lines: readonly string[], fontSize: number, rise: number): Spec =>
+  lines.length === 1
+    ? { text: lines[0], fontSize }
+    : { text: lines, fontSize, lineHeight: fontSize, dy: rise * (1 - lines.length) * fontSize }
+
 /** What the names at the line ends are levels of, above them. */
-function heading(data: ChartData, { width, look }: PanelGrid): Spec[] {
+function heading(data: ChartData, { width, look }: PanelGrid, overhang: number): Spec[] {
   if (data.seriesTitle === '') return []
-  const text = shorten(data.seriesTitle, longest * look.width, look.labelSize, look.font)
-  const mark = { text, fontSize: look.labelSize, align: 'left', baseline: 'bottom', color: ink }
-  return [layer('text', mark, [{}], { x: { value: width + gap }, y: { value: -6 }, color: { value: ink } })]
+  const lines = titleLines(data.seriesTitle, longest * look.width, look.labelSize, look.font)
+  const mark = { ...ofLines(lines, look.labelSize, 1), align: 'left', baseline: 'bottom', color: ink }
+  return [layer('text', mark, [{}], { x: { value: width + gap }, y: { value: -Math.max(6, overhang + 2) }, color: { value: ink } })]
 }
 
 /** Gives each label a height of its own, as near to its line as the others leave room for. */
-function spread<T extends { readonly y: number }>(
+function spread<T extends { readonly y: number; readonly label: readonly string[] }>(
   ends: readonly T[],
-  distance: number,
+  fontSize: number,
   height: number,
 ): (T & { readonly at: number })[] {
   const sorted = ends.toSorted((a, b) => a.y - b.y).map((end) => ({ ...end, at: end.y }))
+  const distances = sorted.slice(1).map(({ label }, i) => ((label.length + sorted[i]!.label.length) * fontSize) / 2 + 1)
   // Down from the top, then up from the bottom: each pass moves a label only when it must.
-  sorted.forEach((end, index) => {
-    const before = sorted[index - 1]
-    if (before !== undefined) end.at = Math.max(end.at, before.at + distance)
-  })
-  let floor = Math.max(height, (sorted.length - 1) * distance)
+  for (const [i, distance] of distances.entries())
+    sorted[i + 1]!.at = Math.max(sorted[i + 1]!.at, sorted[i]!.at + distance)
+  let floor = Math.max(
+    height,
+    distances.reduce((sum, distance) => sum + distance, 0),
+  )
   for (const end of sorted.toReversed()) {
     end.at = Math.min(end.at, floor)
-    floor = end.at - distance
+    floor = end.at - (distances.pop() ?? 0)
   }
   return sorted
 }

@@ -4,7 +4,7 @@ import type { ChartSpec } from './chart-spec.ts'
 import { drawChart } from './draw-chart.ts'
 import { spansOf } from './formula.ts'
 import { prefixedTexts } from './scales.ts'
-import { inTwoLines } from './text.ts'
+import { inLines } from './wrap.ts'
 
 const { study, summary } = sampleVariants(['A', 1e6, 1], ['A', 2e6, 2], ['A', 3e6, 3])
 const drawn = (keys: Partial<ChartSpec>) =>
@@ -43,7 +43,7 @@ it('sets formulas in titles of one or two lines, and warns of one that it cannot
 })
 
 it('breaks no line within a formula', () => {
-  expect(inTwoLines('Size $a + b + c$', 40, 9)).toEqual(['Size', '$a + b + c$'])
+  expect(inLines('Size $a + b + c$', 40, 9)).toEqual(['Size', '$a + b + c$'])
 })
 
 it('writes millions with a prefix, at even distances', async () => {

@@ -6,11 +6,12 @@ import { bandsOf, isWide, overAxis } from './bands.ts'
 import type { ChartData, ChartPanel, ChartPoint } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
 import { hasLogY, isDistribution } from './check-chart.ts'
+import { cutBarLayers } from './cut-bars.ts'
 import { directLabelLayers, hasDirectLabels } from './direct-labels.ts'
 import { doubtLayers } from './doubt-marks.ts'
-import { heatLayers, shortNumber } from './heat-layers.ts'
+import { heatLayers } from './heat-layers.ts'
 import { distance, dodge, Frame, positionsIn } from './in-view.ts'
-import { isWithin, within } from './limits.ts'
+import { within } from './limits.ts'
 import { bareLines, hasMarker, hasMarkers, markersOf, ofSeries } from './markers.ts'
 import { measuredLayers, type Offset } from './measured-layers.ts'
 import {
@@ -153,7 +154,7 @@ export function layers(figure: Figure, panel: ChartPanel, range: AxisRange): Spe
   const above = [...measured.above, ...doubtLayers(figure, { ...panel, points }, range, offset)]
   if (chart.kind === 'bar') {
     const bars = barLayers(panel, points.filter(isWide), offset(0).encoding)
-    return [...bars, ...beyondLayers(figure, panel, range), ...above, ...arrowLayers(figure, panel, offset)]
+    return [...bars, ...cutBarLayers(figure, panel, range), ...above, ...arrowLayers(figure, panel, offset)]
   }
   if (chart.kind === 'box') return [...boxLayers(data, panel), ...above]
   if (isFilled(chart, data)) return [...histogramLayers(chart, panel, range), ...measured.below, ...above]
@@ -390,22 +391,6 @@ function uncut(chart: ChartSpec, range: AxisRange): AxisRange {
   const [from, to] = chart.yLimits ?? []
   const low = typeof from !== 'number' ? range.low : hasLogY(chart) ? range.low / 1000 : -Infinity
   return { low, high: typeof to === 'number' ? Infinity : range.high }
-}
-
-/** The values of the bars that reach beyond the axis, written above them. */
-function beyondLayers({ chart, data, grid }: Figure, { points }: ChartPanel, range: AxisRange): Spec[] {
-  // Of a stack, only the sum.
-  const tops = chart.stack === true ? [...new Map(points.map((point) => [point.x, point])).values()] : points
-  const cut = tops
-    .filter(({ y }) => !isWithin(range, y))
-    .map(({ x, y, series }) => ({ x, series, text: shortNumber(y) }))
-  const place = {
-    ...(chart.stack !== true && sideBySide(data)),
-    y: { value: -1 },
-    color: { value: ink },
-    text: { field: 'text' },
-  }
-  return cut.length === 0 ? [] : [layer('text', { fontSize: grid.look.labelSize, baseline: 'bottom' }, cut, place)]
 }
 
 /** Points whose intervals are cut to the axis: the lower end of one may be 0 or less on a log axis. */

@@ -167,16 +167,20 @@ function textMark(text: string, x: number, y: number, { labelSize: fontSize, fon
 function colorStrip(scale: ColorScale, width: number, look: Look): { marks: object[]; height: number } | undefined {
   if (!(scale.low <= scale.high)) return undefined
   const size = look.labelSize
-  const height = size + 4
+  // A long title has a row of its own.
+  const above = textWidth(scale.title, size, look.font) > width - 150 ? size + 2 : 0
+  const height = above + size + 4
   const steps = 48
   const [low, high] = [shortNumber(scale.low), shortNumber(scale.high)]
-  const title = shorten(scale.title, width - 150, size, look.font)
+  const title = shorten(scale.title, width, size, look.font)
   const stripWidth = Math.min(120, width / 3)
-  const total = [title, low, high].reduce((sum, text) => sum + textWidth(text, size, look.font) + 5, stripWidth)
-  const y = height / 2
+  const titleWidth = textWidth(title, size, look.font)
+  const beside = above > 0 ? 0 : titleWidth + 8
+  const total = [low, high].reduce((sum, text) => sum + textWidth(text, size, look.font) + 3, beside + stripWidth)
+  const y = (above + height) / 2
   let x = Math.max(0, (width - total) / 2)
-  const marks: object[] = [textMark(title, x, y, look)]
-  x += textWidth(title, size, look.font) + 8
+  const marks: object[] = [textMark(title, above > 0 ? (width - titleWidth) / 2 : x, y - above, look)]
+  x += beside
   marks.push(textMark(low, x, y, look))
   x += textWidth(low, size, look.font) + 3
   for (let step = 0; step < steps; step++) {

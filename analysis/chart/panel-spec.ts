@@ -6,14 +6,15 @@ import { asDrawn } from './as-drawn.ts'
 import { xEncoding, yEncoding, yRanges } from './axes.ts'
 import type { ChartData, ChartPanel } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
+import { cutBarsHeight } from './cut-bars.ts'
 import { layers, seriesEncoding } from './layers.ts'
 import { keyInWords } from './legend-entries.ts'
 import { isWithin, setLimits } from './limits.ts'
 import type { Look } from './paper-look.ts'
 import type { AxisRange } from './scales.ts'
 import { columnCount, type Figure, type PanelGrid, panelHeight, type Spec } from './spec.ts'
-import { inTwoLines } from './text.ts'
 import { ink, theme } from './theme.ts'
+import { titleLines } from './wrap.ts'
 
 /** The Vega-Lite specification of all panels of a chart, without its legend. */
 export function panelsSpec(declared: ChartSpec, values: ChartData, grid: PanelGrid): Spec {
@@ -38,7 +39,7 @@ export function panelsSpec(declared: ChartSpec, values: ChartData, grid: PanelGr
       width: grid.width,
       height: grid.height,
       layer: [
-        ...panelTitle(panel, grid),
+        ...panelTitle(panel, grid, cutBarsHeight(figure, ranges)),
         ...own.map((layer) => ({
           ...layer,
           encoding: {
@@ -109,13 +110,13 @@ function cropped({ chart, data }: Figure, panel: ChartPanel, layer: Spec): Spec 
 }
 
 /** As a mark, because Vega would put a title higher over a panel with tick labels than over one without. */
-function panelTitle(panel: ChartPanel, { width, look }: PanelGrid): Spec[] {
+function panelTitle(panel: ChartPanel, { width, look }: PanelGrid, raised: number): Spec[] {
   if (panel.title === undefined) return []
-  const lines = inTwoLines(panel.title, width, look.labelSize, look.font)
+  const lines = titleLines(panel.title, width, look.labelSize, look.font)
   const text =
-    lines.length === 1 ? { text: lines[0] } : { text: lines, lineHeight: look.labelSize, dy: -look.labelSize }
+    lines.length === 1 ? { text: lines[0] } : { text: lines, lineHeight: look.labelSize, dy: (1 - lines.length) * look.labelSize }
   const mark = { type: 'text', ...text, fontSize: look.labelSize, color: ink, align: 'center', baseline: 'bottom' }
-  return [{ data: { values: [{}] }, mark, encoding: { x: { value: width / 2 }, y: { value: -4 } } }]
+  return [{ data: { values: [{}] }, mark, encoding: { x: { value: width / 2 }, y: { value: -4 - raised } } }]
 }
 
 /** What the mouse is told of the datum that it is over. */

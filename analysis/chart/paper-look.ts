@@ -36,6 +36,9 @@ export const paperSizes = {
 export type ChartSize = keyof typeof paperSizes
 export const chartSizes = Object.keys(paperSizes) as [ChartSize]
 
+/** The smallest text that can be read in print, in points. */
+export const smallestFont = 5
+
 /** Like Times, or like Helvetica. */
 export const chartFonts = ['serif', 'sans'] as const
 export type ChartFont = (typeof chartFonts)[number]

@@ -1,6 +1,6 @@
 import { AnalysisError } from '../errors.ts'
 import { largest } from '../extremes.ts'
-import { columnNames } from './category-names.ts'
+import { columnNames, titlesHeight } from './category-names.ts'
 import type { ChartData } from './chart-data.ts'
 import type { ChartSpec, FigureSpec } from './chart-spec.ts'
 import { fontFamily, fontNames, textWidth, typeset, withAccents } from './font.ts'
@@ -10,8 +10,8 @@ import { legend, withLegends } from './legend.ts'
 import { lostTexts, unescaped } from './lost-texts.ts'
 import { type ChartFont, type ChartTheme, type Look, type LookKeys, looksOf, pageSize } from './paper-look.ts'
 import { panelsSpec } from './panel-spec.ts'
-import { inTwoLines } from './text.ts'
 import { fillColor, ink } from './theme.ts'
+import { titleLines } from './wrap.ts'
 
 /** White edge around everything, in points. */
 export const edge = 2
@@ -95,7 +95,7 @@ async function figureSvg(
   const draw: DrawPanels = async (total, height) => {
     const width = (total - (columns - 1) * chartGap) / columns
     const names = charts.map(({ chart }, i) =>
-      inTwoLines(`(${String.fromCodePoint(97 + i)}) ${chart.title ?? ''}`.trim(), width, look.titleSize, look.font),
+      titleLines(`(${String.fromCodePoint(97 + i)}) ${chart.title ?? ''}`.trim(), width, look.titleSize, look.font),
     )
     const below = largest(names.map(({ length }) => length)) * (look.titleSize + 1) + 3
     const continues = (i: number): boolean => i % columns > 0 && charts[i]?.legend === charts[i - 1]!.legend
@@ -175,10 +175,10 @@ const moved = (body: string, x: number, y: number): string =>
 function roomyHeight({ chart, data }: Drawn, look: Look): number {
   const columns = columnCount(chart, data, look)
   const { labelSize } = look
-  const grid = { width: look.width / columns - (data.yLabels ? 0.4 * look.width : 5 * labelSize), height: 0, columns, look }
-  const names = data.xLabels === undefined ? labelSize : columnNames(chart, data, grid).depth
+  const grid = { width: look.width / columns - (data.yLabels ? 0.4 * look.width : 7 * labelSize), height: 0, columns, look }
+  const names = data.xLabels === undefined ? labelSize : columnNames({ chart, data, grid }).depth
   const inside = data.yLabels === undefined ? (roomyPanel * labelSize) / 8 : panelHeight(data, grid)
-  return Math.ceil(data.panels.length / columns) * Math.max(inside + names + 3.5 * labelSize, names / 0.6)
+  return Math.ceil(data.panels.length / columns) * (inside + names + titlesHeight(data, grid))
 }
 
 /**

@@ -39,12 +39,12 @@ describe('a log value axis', () => {
   it('goes from and to 1, 2 or 5 times a power of ten', () => {
     expect(logRange([0.0034, 19])).toEqual({ low: 0.002, high: 20, ticks: [0.01, 0.1, 1, 10] })
     expect(logRange([1, 100])).toEqual({ low: 1, high: 100, ticks: [1, 2, 5, 10, 20, 50, 100] })
-    expect(logRange([3, 3])).toEqual({ low: 2, high: 5, ticks: [2, 5] })
+    expect(logRange([3, 3])).toEqual({ low: 2, high: 5, ticks: [2, 3, 4, 5] })
   })
 
   it('has more ticks where there is room for them', () => {
     expect(logRange([0.3, 40], 8).ticks).toEqual([0.2, 0.5, 1, 2, 5, 10, 20, 50])
-    expect(logRange([0.3, 40], 5).ticks).toEqual([1, 10])
+    expect(logRange([0.3, 40], 5).ticks).toEqual([0.3, 1, 3, 10, 30])
   })
 
   it('skips powers on a wide range, and ignores what has no logarithm', () => {

@@ -79,20 +79,6 @@ export function shorten(text: string, width: number, fontSize: number, font?: Ch
   return start(cut)
 }
 
-/** A text in at most two lines of a width in points; what does not fit ends in an ellipsis. */
-export function inTwoLines(text: string, width: number, fontSize: number, font?: ChartFont): string[] {
-  if (textWidth(text, fontSize, font) <= width) return [text]
-  // A line does not break inside parentheses or a formula.
-  const words = text
-    .replaceAll(formulas, (formula) => formula.replaceAll(' ', '\0'))
-    .split(/ (?![^()]{0,12}\))/)
-    .map((word) => word.replaceAll('\0', ' '))
-  let fitting = words.length - 1
-  while (fitting > 1 && textWidth(words.slice(0, fitting).join(' '), fontSize, font) > width) fitting--
-  const lines = [words.slice(0, fitting).join(' '), words.slice(fitting).join(' ')]
-  return lines.filter((line) => line !== '').map((line) => shorten(line, width, fontSize, font))
-}
-
 /** Axis title of metrics that share a panel: the part and the words that all their names share, or only the unit. */
 export function sharedTitle(metrics: readonly { readonly name: string }[], unit: { readonly unit: string }): string {
   const [only] = metrics

@@ -23,11 +23,11 @@ export function inLines(text: string, width: number, fontSize: number, font?: Ch
 
 const mostTitleLines = 4
 
-/** The lines of a title. A long word may stand out a little; what still does not fit ends in an ellipsis. */
+/** The lines of a title. What does not fit ends in an ellipsis. */
 export function titleLines(text: string, width: number, fontSize: number, font?: ChartFont): string[] {
   const lines = inLines(text, width, fontSize, font)
   const rest = lines.splice(mostTitleLines - 1)
   return [...lines, ...(rest.length > 0 ? [rest.join(' ')] : [])].map((line) =>
-    shorten(line, width + 2 * fontSize, fontSize, font),
+    shorten(line, width, fontSize, font),
   )
 }

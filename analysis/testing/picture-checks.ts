@@ -1,5 +1,5 @@
 /** Checks of a chart as a picture. They judge its files, and know nothing of how these were made. Each returns the faults. */
-import { execFileSync } from 'node:child_process'
+import { execFileSync, spawnSync } from 'node:child_process'
 import { spansOf } from '../chart/formula.ts'
 import { ink } from '../chart/theme.ts'
 import { largest, smallest } from '../extremes.ts'
@@ -143,8 +143,11 @@ export function idleEntries(picture: Picture): string[] {
   const { legends, marks } = legendsAndMarks(picture)
   // A thin line beside a marker would be matched by any error bar.
   const telling = ({ keys }: Entry): readonly Mark[] => keys.filter(({ texture }) => keys.length === 1 || texture !== 'true ')
+  // An arrow is drawn as a line and a head, which is the only marker without an edge.
+  const hasArrow = marks.some(({ kind, item }) => kind === 'marker' && item.attributes['stroke'] === undefined)
   return legends
     .flat()
+    .filter(({ label }) => !(label === 'unbounded' && hasArrow))
     .filter((entry) => !telling(entry).some((key) => marks.some((mark) => standsFor(key, mark))))
     .map(({ label }) => `the legend names "${label}", which is not drawn`)
 }
@@ -173,45 +176,73 @@ export function svgFaults(svg: string, names: readonly (readonly string[])[], ha
   return [...checks.flatMap((check) => check(picture)), ...missingNames(picture, names)]
 }
 
-/** Pixels along the side of a tile. */
-const tile = 12
-/**
- * How far the mean greys of a tile may differ, of 255. The two renderers smooth edges and letters differently, by up to
- * half of this. A missing confidence band makes 23 or more.
- */
-const mostDifference = 18
+/** A picture as grey values, row by row. */
+interface Greys {
+  readonly width: number
+  readonly height: number
+  readonly values: Float32Array
+}
 
-/** Where a PNG and a PDF differ, in tiles of their grey values. It needs `pdftoppm` of poppler. */
-export async function pixelFaults(png: Uint8Array, pdf: Uint8Array): Promise<string[]> {
-  const file = Buffer.from(png)
-  const [width, height] = [file.readUInt32BE(16), file.readUInt32BE(20)]
+async function greysOfPng(png: Buffer): Promise<Greys> {
+  const [width, height] = [png.readUInt32BE(16), png.readUInt32BE(20)]
   const { Resvg } = await import('@resvg/resvg-js')
   const size = `width="${width}" height="${height}"`
-  const image = `<image ${size} href="data:image/png;base64,${file.toString('base64')}"/>`
-  const svg = `<svg xmlns="http://www.w3.org/2000/svg" ${size}>${image}</svg>`
+  const svg = `<svg xmlns="http://www.w3.org/2000/svg" ${size}><image ${size} href="data:image/png;base64,${png.toString('base64')}"/></svg>`
   const { pixels } = new Resvg(svg, { background: 'white', font: { loadSystemFonts: false } }).render()
-  // Poppler widens lines to whole pixels, so it draws at a finer resolution.
+  const values = new Float32Array(width * height).map((_, i) => greyOf(pixels[4 * i]!, pixels[4 * i + 1]!, pixels[4 * i + 2]!))
+  return { width, height, values }
+}
+
+/** Poppler moves lines to whole pixels, so it draws at a finer resolution, which is then averaged. */
+function greysOfPdf(pdf: Buffer, width: number): Greys {
   const fine = 3
-  const pageWidth = Number(/\/MediaBox \[0 0 ([\d.]+)/.exec(Buffer.from(pdf).toString('latin1'))![1])
+  const pageWidth = Number(/\/MediaBox \[0 0 ([\d.]+)/.exec(pdf.toString('latin1'))![1])
   const options = ['-gray', '-thinlinemode', 'shape', '-r', String((72 * fine * width) / pageWidth), '-']
   const pgm = execFileSync('pdftoppm', options, { input: pdf, maxBuffer: 2 ** 30 })
   const [head, across, down] = /^P5\s(\d+) (\d+)\s255\s/.exec(pgm.toString('latin1', 0, 30))!
-  if (Math.abs(Number(down) / fine - height) > 2) return ['the PNG and the PDF differ in their shape']
-  const [columns, rows] = [Math.floor(width / tile), Math.floor((height - 1) / tile)]
-  const differences = new Float64Array(columns * rows)
-  const stride = Number(across)
-  for (let y = 0; y < rows * tile; y++) {
-    for (let x = 0; x < columns * tile; x++) {
-      const at = 4 * (y * width + x)
-      let sum = 0
-      for (let k = 0; k < fine; k++)
-        for (let i = 0; i < fine; i++) sum += pgm[head.length + (y * fine + k) * stride + x * fine + i]!
-      const difference = greyOf(pixels[at]!, pixels[at + 1]!, pixels[at + 2]!) - sum / (fine * fine)
-      differences[Math.floor(y / tile) * columns + Math.floor(x / tile)]! += difference / (tile * tile)
+  const [stride, height] = [Number(across), Math.floor(Number(down) / fine)]
+  const values = new Float32Array(width * height)
+  for (let y = 0; y < fine * height; y++)
+    for (let x = 0; x < fine * width; x++)
+      values[Math.floor(y / fine) * width + Math.floor(x / fine)]! += pgm[head.length + y * stride + x]! / (fine * fine)
+  return { width, height, values }
+}
+
+/** By how much a pixel of one picture is darker than all pixels around that place in another. */
+function excess(one: Greys, { width, values }: Greys, at: number): number {
+  let darkest = 255
+  for (let row = at - width; row <= at + width; row += width)
+    darkest = Math.min(darkest, values[row - 1]!, values[row]!, values[row + 1]!)
+  return Math.max(0, darkest - one.values[at]!)
+}
+
+/** Pixels along the side of a tile. */
+const tile = 12
+/**
+ * The largest mean excess of a tile, in steps of grey. The renderers smooth edges differently, which makes up to 12. A
+ * missing curve or label makes 20, and so does a band in the lightest colour.
+ */
+const mostExcess = 15
+
+/** Where a PNG of about one pixel per point has ink that a PDF lacks, or the reverse. It needs `pdftoppm` of poppler. */
+export async function pixelFaults(png: Uint8Array, pdf: Uint8Array): Promise<string[]> {
+  const a = await greysOfPng(Buffer.from(png))
+  const b = greysOfPdf(Buffer.from(pdf), a.width)
+  if (Math.abs(a.height - b.height) > 2) return ['the PNG and the PDF differ in their shape']
+  const columns = Math.ceil(a.width / tile)
+  const tiles = new Float32Array(columns * Math.ceil(a.height / tile))
+  for (let y = 1; y < Math.min(a.height, b.height) - 1; y++) {
+    for (let x = 1; x < a.width - 1; x++) {
+      const at = y * a.width + x
+      tiles[Math.floor(y / tile) * columns + Math.floor(x / tile)]! += excess(a, b, at) + excess(b, a, at)
     }
   }
-  const worst = largest(Array.from(differences, Math.abs))
-  const at = differences.findIndex((difference) => Math.abs(difference) === worst)
-  const place = `pixel ${(at % columns) * tile}, ${Math.floor(at / columns) * tile}`
-  return worst > Number(process.env['MD'] ?? mostDifference) ? [`the PNG and the PDF differ by ${Math.round(worst)} near ${place}`] : []
+  const worst = largest([...tiles])
+  const at = tiles.indexOf(worst)
+  const place = `${(at % columns) * tile}, ${Math.floor(at / columns) * tile}`
+  const mean = worst / (tile * tile)
+  return mean > mostExcess ? [`the PNG and the PDF differ by ${mean.toFixed(1)} near pixel ${place}`] : []
 }
+
+/** Whether the tools of poppler are installed. */
+export const hasPoppler = (): boolean => spawnSync('pdftoppm', ['-v']).error === undefined

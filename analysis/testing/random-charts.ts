@@ -1,28 +1,21 @@
 /** Seeded random charts and figures, with the results that they show. Each has room for its texts, if these are set well. */
 import seedrandom from 'seedrandom'
 import type { ChartSources } from '../chart/chart-sources.ts'
-import { chartKinds, type ChartSpec, type FigureSpec } from '../chart/chart-spec.ts'
+import { chartKinds, type ChartSpec } from '../chart/chart-spec.ts'
 import { mapMetric } from '../chart/map/networks.ts'
 import { chartFonts, type ChartSize, chartSizes, chartThemes, lookOf } from '../chart/paper-look.ts'
 import { runRow } from '../csv/run-row.ts'
 import type { PlainValue, StudyDescription } from '../record.ts'
-import { summarise, type SummaryRow } from '../summary.ts'
+import { summarise } from '../summary.ts'
+import type { ShownResults } from './chart-faults.ts'
 import { sampleRun, sampleStudy } from './sample-study.ts'
-
-export interface RandomChart {
-  readonly study: StudyDescription
-  /** Present if the charts of the study are its panels; otherwise the study has one chart. */
-  readonly figure: FigureSpec | undefined
-  readonly summary: readonly SummaryRow[]
-  readonly sources: ChartSources
-}
 
 const kinds = [...chartKinds.filter((kind) => kind !== 'table'), 'figure'] as const
 const words = 'least loaded random round-robin two choices shortest queue with hedging retries adaptive cache'.split(' ')
 const count = (length: number): number[] => Array.from({ length }, (_, i) => i)
 
 /** Consecutive seeds go through all kinds. */
-export function randomChart(seed: number, sizes: readonly ChartSize[] = chartSizes): RandomChart {
+export function randomChart(seed: number, sizes: readonly ChartSize[] = chartSizes): ShownResults {
   const random = seedrandom(String(seed))
   const pick = <T>(all: readonly T[]): T => all[Math.floor(random() * all.length)]!
   const sometimes = <T extends object>(chance: number, keys: T): Partial<T> => (random() < chance ? keys : {})
@@ -63,7 +56,7 @@ export function randomChart(seed: number, sizes: readonly ChartSize[] = chartSiz
     const common = { id, kind, ...look, ...(panels > 1 && { facet: 'site' }) }
     if (kind === 'map') return { ...common, x: '' }
     const labelled = { ...common, ...sometimes(0.3, { xLabel: phrase(7) }), ...sometimes(0.3, { yLabel: phrase(6) }) }
-    if (kind === 'heatmap') return { ...labelled, x: 'load', y: 'policy', z: 'wait', zScale: pick(['linear', 'log']) }
+    if (kind === 'heatmap') return { ...labelled, x: 'load', y: 'policy', z: 'wait', names: { wait: phrase(pick([1, 5])) }, zScale: pick(['linear', 'log']) }
     const series = { ...labelled, by: 'policy', ...sometimes(0.2, { band: 'none' as const }) }
     const logs = { ...sometimes(0.4, { xScale: 'log' as const }), ...sometimes(0.4, { yScale: 'log' as const }) }
     if (kind === 'ecdf' || kind === 'histogram') return { ...series, ...logs, x: 'wait' }
@@ -138,5 +131,6 @@ export function randomChart(seed: number, sizes: readonly ChartSize[] = chartSiz
       return [{ points, names: sites, links: links.map((link) => [...link]), hosts: sites.map(() => 'all') }]
     },
   }
-  return { study, figure: isFigure ? { id: 'figure', charts: charts.map(({ id }) => id), ...look } : undefined, summary, sources }
+  const declared = isFigure ? { id: 'figure', charts: charts.map(({ id }) => id), ...look } : charts[0]!
+  return { study, declared, summary, sources }
 }

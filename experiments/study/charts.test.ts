@@ -257,6 +257,32 @@ describe('a chart', () => {
     expect([data.xTitle, points[0]!.x]).toEqual(['Load (1/min)', 1200])
   })
 
+  it.each([
+    ['bit/s', 'kB/s', 'kB/s', 1 / 8000],
+    ['bit/s', 'KiB/s', 'KiB/s', 1 / 8192],
+    ['bit/s', 'Gbps', 'Gbps', 1e-9],
+    ['B/s', 'Mbit/s', 'Mbit/s', 8e-6],
+    ['B/s', 'Mbytes/s', 'MB/s', 1e-6],
+    ['B', 'kbit', 'kbit', 8e-3],
+    ['s', 'usec', 'µs', 1e6],
+    ['1/s', 'req/min', '1/min', 60],
+  ])('shows an axis of %s in %s', async (base, given, unit, factor) => {
+    const chart = await inUnit(base, { yUnit: given, yLimits: [0, `2 ${given}`] })
+    const shown = axisUnit(chart, 'y', base, [])
+    expect([ownLabel(`Amount (${base})`, shown), shown.factor / factor]).toEqual([`Amount (${unit})`, expect.closeTo(1, 9)])
+    expect(Number(chart.yLimits![1]) * factor).toBeCloseTo(2, 9)
+  })
+
+  it('takes every symbol of an amount as the unit of an axis, and none of another quantity', async () => {
+    for (const [base, { symbols }] of Object.entries(dimensions))
+      for (const yUnit of Object.keys(symbols)) {
+        const { factor } = axisUnit(await inUnit(base, { yUnit }), 'y', base, [])
+        expect(factor * parseQuantity(`1${yUnit}`, base), yUnit).toBeCloseTo(1, 9)
+      }
+    await expect(inUnit('bit/s', { yUnit: 'KB/s' })).rejects.toThrow('kB/s')
+    await expect(inUnit('B', { yUnit: 'kB/s' })).rejects.toThrow('one of')
+  })
+
   it('takes a Vega-Lite patch', async () => {
     const vegaLite = { layer: [{ mark: 'text', encoding: { text: { value: 'here' } } }] }
     expect(textsOf((await (await shown({ ...line, vegaLite })).drawn()).svg)).toContain('here')

@@ -115,7 +115,9 @@ function asWanted(chart: Declared, { theme, size, measured }: DrawOptions): { ch
   const otherTheme = theme === undefined || theme === (chart.theme ?? 'light') ? {} : { theme }
   const isOfSize = size === (chart.size ?? 'acm-column') && (chart.width ?? chart.fontSize) === undefined
   const otherSize = size === undefined || isOfSize ? {} : { size }
-  const bySize = 'size' in otherSize && { width: undefined, fontSize: undefined }
+  // A slide also has a height and a font of its own.
+  const ofSlide = size === 'slide' && { height: undefined, font: undefined }
+  const bySize = 'size' in otherSize && { width: undefined, fontSize: undefined, ...ofSlide }
   const name = [...(measured ? ['measured'] : []), ...Object.values(otherTheme), ...Object.values(otherSize)].join('-')
   return {
     chart: { ...chart, ...otherTheme, ...otherSize, ...bySize },

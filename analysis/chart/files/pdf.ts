@@ -2,9 +2,6 @@ import { fontOf, withBoxes } from '../font.ts'
 import { fontFiles } from './font-file.ts'
 import { withoutLengths } from '../render.ts'
 
-/** Name under which the chart font is known inside the document. */
-const fontName = 'Chart'
-
 /**
  * A PDF of an SVG chart: one page of its size, lines and letters as vectors, the font embedded as TrueType with the glyphs
  * that occur. No date of making is in it and nothing is compressed, because the compression of Node differs between
@@ -40,14 +37,22 @@ export async function renderPdf(svg: string, title: string, subject: string): Pr
     document.on('end', resolve)
     document.on('error', reject)
   })
-  document.registerFont(fontName, fontFile)
   // Plain numbers: a point of SVG would become 4/3 of one of PDF.
-  const drawing = withBoxes(withoutLengths(svg)).replace(
+  const drawing = withBoxes(withoutLengths(withUnderlays(svg))).replace(
     / width="([\d.]+)pt" height="([\d.]+)pt"/,
     ' width="$1" height="$2"',
   )
-  drawSvg(document, drawing, 0, 0, { assumePt: true, fontCallback: () => fontName })
+  drawSvg(document, drawing, 0, 0, { assumePt: true, fontCallback: () => fontFile })
   document.end()
   await finished
   return Buffer.concat(chunks)
+}
+
+/** Each hatched shape above a plain one of its colour. Viewers leave seams between the tiles of a pattern, which would show as a white grid. */
+function withUnderlays(svg: string): string {
+  const colors = new Map(Array.from(svg.matchAll(/<pattern id="([^"]*)".*? fill="([^"]*)"/g), ([, id, color]) => [id, color]))
+  return svg.replaceAll(
+    /(<path [^>]*?)fill="url\(#([^)]*)\)"[^>]*\/>/g,
+    (shape, start: string, id: string) => `${start}fill="${colors.get(id) ?? 'none'}"/>${shape}`,
+  )
 }

@@ -6,8 +6,8 @@ import type { ChartSpec } from '../chart-spec.ts'
 import { textWidth, withAccents } from '../font.ts'
 import type { Look } from '../paper-look.ts'
 import { compact, edge, escaped, round, withLength } from '../render.ts'
-import { inTwoLines } from '../text.ts'
 import { heatColors, ink, mixed } from '../theme.ts'
+import { titleLines } from '../wrap.ts'
 import { along, type Box, type Curve, curvesOf, distance, meetingOn, placeSites } from './geometry.ts'
 import type { Point } from './graph.ts'
 import type { Arrangement } from './layout.ts'
@@ -66,7 +66,7 @@ export function drawPanels(
   const rows = Math.ceil(panels.length / columns)
   const width = (inner - (columns - 1) * panelGap) / columns
   const key = legend(chart, panels, look)
-  const titles = panels.map(({ title }) => (title === '' ? [] : inTwoLines(title, width, labelSize, font)))
+  const titles = panels.map(({ title }) => (title === '' ? [] : titleLines(title, width, labelSize, font)))
   const above = largest(titles.map(({ length }) => length)) * (labelSize + 1) + (titles.flat().length > 0 ? 4 : 0)
   const height =
     look.height === undefined

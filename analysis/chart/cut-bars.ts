@@ -1,0 +1,59 @@
+/** The values of the bars that reach beyond their axis, written above the panel: level, or upright where bars are narrow. */
+import { largest, smallest } from '../extremes.ts'
+import type { ChartPanel } from './chart-data.ts'
+import { textWidth } from './font.ts'
+import { shortNumber } from './heat-layers.ts'
+import { isWithin } from './limits.ts'
+import { smallestFont } from './paper-look.ts'
+import type { AxisRange } from './scales.ts'
+import { type Figure, layer, type Spec } from './spec.ts'
+import { ink } from './theme.ts'
+
+interface Values {
+  /** From the left, each with its distance from the y axis in points. */
+  readonly all: readonly { readonly at: number; readonly text: string }[]
+  readonly fontSize: number
+  readonly isUpright: boolean
+  readonly height: number
+}
+
+function valuesOf({ chart, data, grid }: Figure, { points }: ChartPanel, range: AxisRange): Values {
+  const { labelSize, font } = grid.look
+  const [names, isStack] = [data.xLabels ?? [], chart.stack === true]
+  // Of a stack, only the sum.
+  const tops = isStack ? [...new Map(points.map((point) => [point.x, point])).values()] : points
+  const cut = tops
+    .filter(({ y }) => chart.kind === 'bar' && !isWithin(range, y))
+    .map(({ x, y, series }) => {
+      // As the padding of the x scale places them.
+      const within = isStack ? 0.5 : (data.series.indexOf(series) + 0.5) / data.series.length
+      const steps = names.indexOf(String(x)) + 0.15 + 0.75 * within
+      return { at: (steps * grid.width) / (names.length + 0.05), text: shortNumber(y) }
+    })
+    .sort((a, b) => a.at - b.at)
+  const widest = largest(cut.map(({ text }) => textWidth(text, labelSize, font)))
+  const room = smallest(cut.map(({ at }, i) => at - (cut[i - 1]?.at ?? -at)))
+  if (widest + 2 <= room) return { all: cut, fontSize: labelSize, isUpright: false, height: cut.length > 0 ? labelSize : 0 }
+  const fontSize = Math.min(labelSize, Math.max(smallestFont, Math.floor(room)))
+  // Where even that is too wide, some bars go without. The caption counts all that are cut.
+  let free = -Infinity
+  const all = cut.filter(({ at }) => {
+    if (at < free) return false
+    free = at + fontSize
+    return true
+  })
+  return { all, fontSize, isUpright: true, height: (widest * fontSize) / labelSize }
+}
+
+export function cutBarLayers(figure: Figure, panel: ChartPanel, range: AxisRange): Spec[] {
+  const { all, fontSize, isUpright } = valuesOf(figure, panel, range)
+  const turn = isUpright ? { angle: 270, align: 'left', baseline: 'middle' } : { baseline: 'bottom' }
+  const place = { x: { value: { expr: 'datum.at' } }, y: { value: -1 }, color: { value: ink }, text: { field: 'text' } }
+  return all.length === 0 ? [] : [layer('text', { fontSize, ...turn }, all, place)]
+}
+
+/** The height that these values take above the panels of a chart, in points. */
+export const cutBarsHeight = (figure: Figure, ranges: ReadonlyMap<number, AxisRange>): number =>
+  figure.chart.kind === 'bar'
+    ? largest(figure.data.panels.map((panel) => valuesOf(figure, panel, ranges.get(panel.group)!).height))
+    : 0
