@@ -1,3 +1,5 @@
+import { AnalysisError } from '../errors.ts'
+
 /** Colours for screen and colour print, or black, greys and hatching. */
 export const chartThemes = ['light', 'print'] as const
 export type ChartTheme = (typeof chartThemes)[number]
@@ -95,6 +97,19 @@ export function looksOf(keys: LookKeys): Look[] {
   const smaller = keys.fontSize === undefined ? [2, 1.6, 1.25, 1].filter((one) => one < zoom) : []
   const at = (less: number): Look => ({ ...look, zoom: less, width: (width * zoom) / less, height: (height! * zoom) / less })
   return [look, ...smaller.map(at)]
+}
+
+/** A layout in the first of these looks that has room for it. @param layOut Throws an AnalysisError if a look has none. */
+export function firstWithRoom<T>(keys: LookKeys, layOut: (look: Look) => T): [Look, T] {
+  const looks = looksOf(keys)
+  for (const look of looks.slice(0, -1)) {
+    try {
+      return [look, layOut(look)]
+    } catch (problem) {
+      if (!(problem instanceof AnalysisError)) throw problem
+    }
+  }
+  return [looks.at(-1)!, layOut(looks.at(-1)!)]
 }
 
 /** The attributes of an SVG document that give its size. */

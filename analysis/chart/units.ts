@@ -147,11 +147,11 @@ export function axisUnit(chart: ChartSpec, axis: 'x' | 'y', base: string, values
 /** A study's own label of an axis. If it ends with a unit that a chart can rescale, such as `(s)`, the unit shown takes its place. */
 export function ownLabel(label: string | undefined, { unit }: ShownUnit): string | undefined {
   const [, words, written] = /^(.*[([])([^()[\]]+)[)\]]$/s.exec(label ?? '') ?? []
+  const factorsIn = (units: readonly ShownUnit[]): number[] =>
+    [written, unit].flatMap((name) => units.find((one) => one.unit === name)?.factor ?? [])
+  const [from, to] = Object.values(namedUnits).map(factorsIn).find(({ length }) => length === 2) ?? []
   // In "Latency (min)" and "Delay (d)" the brackets hold no unit.
-  const isOfKind = (units: readonly ShownUnit[]): boolean =>
-    [written, unit].every((name) => units.some((one) => one.unit === name))
-  if (written !== 'min' && written !== 'd' && unit !== '1/s' && Object.values(namedUnits).some(isOfKind))
-    return `${words}${unit}${label!.at(-1)}`
+  if (from !== to && written !== 'min' && written !== 'd' && unit !== '1/s') return `${words}${unit}${label!.at(-1)}`
   const isShare = axisUnits('1').some((one) => one.unit === unit)
   return isShare && label?.includes(unit) === false ? `${label} (${unit})` : label
 }

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { textWidth } from './font.ts'
 import { levelText, titleIn } from './study-columns.ts'
-import { inSentence, inTwoLines, inWords, labelsOf, sharedTitle, shorten, withUnit } from './text.ts'
+import { inSentence, inWords, labelsOf, sharedTitle, shorten, withUnit } from './text.ts'
+import { titleLines } from './wrap.ts'
 import { lawUnit, levelUnit, shownUnit } from './units.ts'
 
 describe('a label', () => {
@@ -56,10 +57,10 @@ describe('a label', () => {
   })
 
   it('breaks into two lines that both fit', () => {
-    const lines = inTwoLines('Mean time from arrival to the start of service in seconds', 110, 9)
+    const lines = titleLines('Mean time from arrival to the start of service in seconds', 110, 9)
     expect(lines).toHaveLength(2)
     for (const line of lines) expect(textWidth(line, 9)).toBeLessThanOrEqual(110)
-    expect(inTwoLines('Load', 110, 9)).toEqual(['Load'])
+    expect(titleLines('Load', 110, 9)).toEqual(['Load'])
   })
 })
 

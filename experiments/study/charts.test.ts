@@ -4,11 +4,16 @@ import { drawChart, drawFigure } from '../../analysis/chart/draw-chart.ts'
 import { drawnCsv } from '../../analysis/chart/drawn-csv.ts'
 import { renderPng } from '../../analysis/chart/files/png.ts'
 import { readChart } from '../../analysis/chart/read-chart.ts'
+import type { ChartSpec } from '../../analysis/chart/chart-spec.ts'
+import { axisUnit, ownLabel } from '../../analysis/chart/units.ts'
+import { sampleStudy } from '../../analysis/testing/sample-study.ts'
 import { type DistributionRow, distributionsText, parseDistributions } from '../../analysis/csv/distributions.ts'
 import { runRow } from '../../analysis/csv/run-row.ts'
 import { sweep } from '../api/index.ts'
 import { distributionsOf } from '../run/sweep/findings.ts'
 import { withFiles } from '../../models/contract/data/input-texts.ts'
+import { parseQuantity } from '../../models/contract/values/quantity.ts'
+import { dimensions } from '../../models/contract/values/units.ts'
 import { withValues } from './chart-values.ts'
 import { parseStudy } from './files/load-study.ts'
 import { inputReader } from './input-reader.ts'
@@ -44,6 +49,14 @@ async function shown(keys: object) {
   const data = readChart(description, chart, summary, sources)
   return { chart, data, points: data.panels[0]!.points, drawn: () => drawChart(description, chart, summary, sources) }
 }
+
+/** A chart of a metric in a base unit, with its values read. */
+const inUnit = (unit: string, keys: Partial<ChartSpec>): ChartSpec =>
+  withValues(
+    { id: 'c', kind: 'line', x: 'load', y: 'amount', ...keys },
+    { ...sampleStudy, metrics: [{ name: 'amount', unit, doc: '' }] },
+    String,
+  )
 
 const textsOf = (svg: string) => Array.from(svg.matchAll(/<text[^>]*>(.*?)<\/text>/g), ([, text]) => text)
 const mm1 = { x: 'clients.latency', where: { 'clients.rate': 50, 'web.work': 'exponential(10ms)' } }
@@ -266,21 +279,21 @@ describe('a chart', () => {
     ['B', 'kbit', 'kbit', 8e-3],
     ['s', 'usec', 'µs', 1e6],
     ['1/s', 'req/min', '1/min', 60],
-  ])('shows an axis of %s in %s', async (base, given, unit, factor) => {
-    const chart = await inUnit(base, { yUnit: given, yLimits: [0, `2 ${given}`] })
+  ])('shows an axis of %s in %s', (base, given, unit, factor) => {
+    const chart = inUnit(base, { yUnit: given, yLimits: [0, `2 ${given}`] })
     const shown = axisUnit(chart, 'y', base, [])
     expect([ownLabel(`Amount (${base})`, shown), shown.factor / factor]).toEqual([`Amount (${unit})`, expect.closeTo(1, 9)])
     expect(Number(chart.yLimits![1]) * factor).toBeCloseTo(2, 9)
   })
 
-  it('takes every symbol of an amount as the unit of an axis, and none of another quantity', async () => {
+  it('takes every symbol of an amount as the unit of an axis, and none of another quantity', () => {
     for (const [base, { symbols }] of Object.entries(dimensions))
       for (const yUnit of Object.keys(symbols)) {
-        const { factor } = axisUnit(await inUnit(base, { yUnit }), 'y', base, [])
+        const { factor } = axisUnit(inUnit(base, { yUnit }), 'y', base, [])
         expect(factor * parseQuantity(`1${yUnit}`, base), yUnit).toBeCloseTo(1, 9)
       }
-    await expect(inUnit('bit/s', { yUnit: 'KB/s' })).rejects.toThrow('kB/s')
-    await expect(inUnit('B', { yUnit: 'kB/s' })).rejects.toThrow('one of')
+    expect(() => inUnit('bit/s', { yUnit: 'KB/s' })).toThrow('kB/s')
+    expect(() => inUnit('B', { yUnit: 'kB/s' })).toThrow('one of')
   })
 
   it('takes a Vega-Lite patch', async () => {

@@ -26,7 +26,7 @@ import { StudyColumns } from '../study-columns.ts'
 import { arrange } from './layout.ts'
 import { drawPanels, type MapPanel, type Way } from './map-svg.ts'
 import { mapMetric, networksFile } from './networks.ts'
-import { lookOf } from '../paper-look.ts'
+import { firstWithRoom } from '../paper-look.ts'
 
 /**
  * A map, with the CSV of what it shows. The same results give the same bytes.
@@ -39,8 +39,7 @@ export function drawMap(
   sources: ChartSources,
 ): Omit<Drawing, 'data'> & { readonly csv: string } {
   const panels = readPanels(study, chart, summary, sources)
-  const look = lookOf(chart)
-  const drawn = drawPanels(chart, panels, look)
+  const [look, drawn] = firstWithRoom(chart, (one) => drawPanels(chart, panels, one))
   const ways = panels.flatMap((panel) => panel.ways.flat())
   const rows = [...new Set(ways.flatMap(({ row }) => row ?? []))]
   const unknown = ways.filter(({ row, isLimited }) => isLimited && row === undefined).length

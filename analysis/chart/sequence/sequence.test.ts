@@ -2,7 +2,7 @@ import { SaxesParser } from 'saxes'
 import seedrandom from 'seedrandom'
 import { describe, expect, it } from 'vitest'
 import { chordLookup, paxosRound, retriedCall, sequenceOf } from '../../testing/sequences.ts'
-import { chartFonts, chartSizes, lookOf } from '../paper-look.ts'
+import { chartFonts, chartSizes, firstWithRoom, lookOf } from '../paper-look.ts'
 import { type Label, layoutSequence, type Point, type Sequence, sequenceSvg, yOfTime } from './sequence.ts'
 
 const column = lookOf({})
@@ -127,8 +127,8 @@ describe('the labels of a sequence diagram', () => {
 
   it.each(Array.from({ length: 60 }, (_, seed) => seed))('neither overlap nor leave the page, seed %i', (seed) => {
     const sequence = randomSequence(seed)
-    const look = lookOf({ size: chartSizes[seed % chartSizes.length], font: chartFonts[seed % 2] })
-    const layout = layoutSequence(sequence, seed % 5 === 0 ? { ...look, height: 320 } : look)
+    const keys = { size: chartSizes[seed % chartSizes.length], font: chartFonts[seed % 2] }
+    const [, layout] = firstWithRoom(keys, (look) => layoutSequence(sequence, seed % 5 === 0 ? { ...look, height: 320 } : look))
     const { ticks, lifelines, breaks, legend } = layout
     const all = [
       ...[ticks, lifelines, breaks, legend].flat().map(({ label }) => label),

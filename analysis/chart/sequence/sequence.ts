@@ -8,7 +8,7 @@
  * @module
  */
 import { fontFamily } from '../font.ts'
-import { type LookKeys, lookOf, pageSize } from '../paper-look.ts'
+import { firstWithRoom, type LookKeys, pageSize } from '../paper-look.ts'
 import { ink, seriesStyle } from '../theme.ts'
 import { cornersOf, crossRadius } from './labels.ts'
 import { barShapes, layoutSequence } from './layout.ts'
@@ -42,8 +42,7 @@ const grey = '#777777'
  * @throws AnalysisError when the size leaves no room for the messages.
  */
 export function sequenceSvg(sequence: Sequence, options: SequenceOptions = {}): string {
-  const look = lookOf(options)
-  const layout = layoutSequence(sequence, look)
+  const [look, layout] = firstWithRoom(options, (one) => layoutSequence(sequence, one))
   const hasPath = layout.arrows.some(({ isCritical }) => isCritical)
   const pen: Pen = {
     critical: seriesStyle({}, 0, look.theme).color,
