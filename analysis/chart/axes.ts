@@ -138,7 +138,8 @@ function ownTicks(chart: ChartSpec, axis: 'x' | 'y', range: AxisRange, factor?: 
 /** The x channel of every panel. */
 export function xEncoding({ chart, data, grid }: Figure): Spec & { axis: Spec } {
   const { titleSize, font } = grid.look
-  const title = titleLines(data.xTitle, grid.width + 20, titleSize, font)
+  // Names at the line ends may reach down beside the title.
+  const title = titleLines(data.xTitle, grid.width + (chart.labels === 'direct' ? 6 : 20), titleSize, font)
   const range = xAxisRange(chart, data)
   if (data.xLabels !== undefined || range === undefined) {
     const labels = data.xLabels ?? []
@@ -221,11 +222,13 @@ function sizeTicks(range: AxisRange, thinned: (ticks: readonly Tick[]) => readon
  * @param extent What a label takes of the length of the axis, in points.
  */
 function roundLogTicks(range: AxisRange, length: number, extent: (text: string) => number): readonly Tick[] {
-  const choices = [range.ticks ?? [], ...[6, 5, 4, 3].map((most) => logTicks(range.low, range.high, most))].map((values) => {
-    const plain = values.map((value) => ({ value, text: String(value) }))
-    const powers = powerTexts(values, true)
-    return powers === undefined ? shortened(plain, true) : [...powers].map(([value, text]) => ({ value, text }))
-  })
+  const choices = [range.ticks ?? [], ...[6, 5, 4, 3].map((most) => logTicks(range.low, range.high, most))].map(
+    (values) => {
+      const plain = values.map((value) => ({ value, text: String(value) }))
+      const powers = powerTexts(values, true)
+      return powers === undefined ? shortened(plain, true) : [...powers].map(([value, text]) => ({ value, text }))
+    },
+  )
   const kept = choices.map((ticks) => withRoom(ticks, range, length, extent))
   const most = largest(kept.map((ticks) => ticks.length))
   return kept.find((ticks, i) => ticks.length === choices[i]!.length) ?? kept.find((ticks) => ticks.length === most)!

@@ -34,7 +34,10 @@ export function columnNames({ chart: { kind }, data, grid }: Figure): { axis: Sp
   const step = grid.width / (names.length + (kind === 'heatmap' ? 0 : 0.1))
   // A given height keeps room for the panel and its titles.
   const row = (look.height ?? Infinity) / Math.ceil(data.panels.length / columns)
-  const deepest = Math.max(2 * look.labelSize, Math.min(30 * look.labelSize, row - titlesHeight(data, grid) - 3 * look.labelSize))
+  const deepest = Math.max(
+    2 * look.labelSize,
+    Math.min(30 * look.labelSize, row - titlesHeight(data, grid) - 3 * look.labelSize),
+  )
   const level = wrapped(names, step - 3, look)
   if (widthOf(level, look) <= step - 2 && heightOf(level, look) <= Math.min(deepest, 4 * look.labelSize))
     return { axis: { ...written(names, level, look), labelAngle: 0 }, depth: heightOf(level, look) }

@@ -33,7 +33,8 @@ function valuesOf({ chart, data, grid }: Figure, { points }: ChartPanel, range: 
     .sort((a, b) => a.at - b.at)
   const widest = largest(cut.map(({ text }) => textWidth(text, labelSize, font)))
   const room = smallest(cut.map(({ at }, i) => at - (cut[i - 1]?.at ?? -at)))
-  if (widest + 2 <= room) return { all: cut, fontSize: labelSize, isUpright: false, height: cut.length > 0 ? labelSize : 0 }
+  if (widest + 2 <= room)
+    return { all: cut, fontSize: labelSize, isUpright: false, height: cut.length > 0 ? labelSize : 0 }
   const fontSize = Math.min(labelSize, Math.max(smallestFont, Math.floor(room)))
   // Where even that is too wide, some bars go without. The caption counts all that are cut.
   let free = -Infinity

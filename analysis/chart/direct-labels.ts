@@ -6,7 +6,9 @@ import { hasLogY } from './check-chart.ts'
 import { isWithin } from './limits.ts'
 import { ink, seriesStyle } from './theme.ts'
 import { type AxisRange, place } from './scales.ts'
-import { type Figure, layer, type PanelGrid, type Spec } from './spec.ts'
+import { type Drawn, type Figure, layer, type PanelGrid, type Spec } from './spec.ts'
+import type { Look } from './paper-look.ts'
+import { shorten } from './text.ts'
 import { titleLines } from './wrap.ts'
 
 /** Longest label at the end of a line, as a share of the width of the chart. */
@@ -23,11 +25,22 @@ export function hasDirectLabels(chart: ChartSpec, data: ChartData): boolean {
   return chart.labels === 'direct' && isPossible
 }
 
+const wrapped = (text: string, { width, labelSize, font }: Look): string[] =>
+  titleLines(text, longest * width, labelSize, font)
+
+/** The height of all names at the line ends and of their heading, in points. */
+export function directLabelsHeight({ chart, data }: Drawn, look: Look): number {
+  const texts = hasDirectLabels(chart, data) ? [data.seriesTitle, ...data.series] : []
+  return texts.reduce((sum, text) => sum + wrapped(text, look).length * look.labelSize + 2, 0)
+}
+
 /** The name of each line at its right end, moved up or down where two would overlap, with a thin line to where it ends. */
 export function directLabelLayers({ chart, data, grid }: Figure, panel: ChartPanel, range: AxisRange): Spec[] {
   const across = xAxisRange(chart, data)
   if (!hasDirectLabels(chart, data) || across === undefined) return []
   const size = grid.look.labelSize
+  const { height = Infinity, width, font } = grid.look
+  const mayWrap = directLabelsHeight({ chart, data }, grid.look) <= height
   const ends = data.series.flatMap((series, index) => {
     const last = panel.points.findLast(
       (point) => point.series === series && isWithin(across, point.x) && isWithin(range, point.y),
@@ -37,7 +50,7 @@ export function directLabelLayers({ chart, data, grid }: Figure, panel: ChartPan
     const y = grid.height * (1 - place(range, hasLogY(chart), last.y))
     return [
       {
-        label: titleLines(series, longest * grid.look.width, size, grid.look.font),
+        label: mayWrap ? wrapped(series, grid.look) : [shorten(series, longest * width, size, font)],
         color: seriesStyle(data, index, grid.look.theme).color,
         x,
         y,
@@ -66,9 +79,15 @@ const ofLines = (lines: readonly string[], fontSize: number, rise: number): Spec
 /** What the names at the line ends are levels of, above them. */
 function heading(data: ChartData, { width, look }: PanelGrid, overhang: number): Spec[] {
   if (data.seriesTitle === '') return []
-  const lines = titleLines(data.seriesTitle, longest * look.width, look.labelSize, look.font)
+  const lines = wrapped(data.seriesTitle, look)
   const mark = { ...ofLines(lines, look.labelSize, 1), align: 'left', baseline: 'bottom', color: ink }
-  return [layer('text', mark, [{}], { x: { value: width + gap }, y: { value: -Math.max(6, overhang + 2) }, color: { value: ink } })]
+  return [
+    layer('text', mark, [{}], {
+      x: { value: width + gap },
+      y: { value: -Math.max(6, overhang + 2) },
+      color: { value: ink },
+    }),
+  ]
 }
 
 /** Gives each label a height of its own, as near to its line as the others leave room for. */

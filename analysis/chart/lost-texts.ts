@@ -17,7 +17,9 @@ export function lostTexts(svg: string, parts: readonly Drawn[]): string[] {
   const cut = [...new Set(texts.filter((text) => text.includes('…') && !typed.includes(text)))]
   const shown = new Set(texts.map(letters))
   // A patch may hide or rewrite the names on purpose.
-  const names = parts.flatMap(({ chart, data }) => (chart.vegaLite ? [] : [data.xLabels ?? [], data.yLabels ?? []].flat()))
+  const names = parts.flatMap(({ chart, data }) =>
+    chart.vegaLite ? [] : [data.xLabels ?? [], data.yLabels ?? []].flat(),
+  )
   const asSet = (name: string): string => letters(spansOf(name).reduce((all, { text }) => all + text, ''))
   const missing = names.filter((name) => asSet(name) !== '' && !shown.has(asSet(name)))
   const room = 'Give it more width or height'

@@ -114,7 +114,9 @@ function panelTitle(panel: ChartPanel, { width, look }: PanelGrid, raised: numbe
   if (panel.title === undefined) return []
   const lines = titleLines(panel.title, width, look.labelSize, look.font)
   const text =
-    lines.length === 1 ? { text: lines[0] } : { text: lines, lineHeight: look.labelSize, dy: (1 - lines.length) * look.labelSize }
+    lines.length === 1
+      ? { text: lines[0] }
+      : { text: lines, lineHeight: look.labelSize, dy: (1 - lines.length) * look.labelSize }
   const mark = { type: 'text', ...text, fontSize: look.labelSize, color: ink, align: 'center', baseline: 'bottom' }
   return [{ data: { values: [{}] }, mark, encoding: { x: { value: width / 2 }, y: { value: -4 - raised } } }]
 }

@@ -95,7 +95,12 @@ export function looksOf(keys: LookKeys): Look[] {
   const look = lookOf(keys)
   const { zoom = 1, width, height } = look
   const smaller = keys.fontSize === undefined ? [2, 1.6, 1.25, 1].filter((one) => one < zoom) : []
-  const at = (less: number): Look => ({ ...look, zoom: less, width: (width * zoom) / less, height: (height! * zoom) / less })
+  const at = (less: number): Look => ({
+    ...look,
+    zoom: less,
+    width: (width * zoom) / less,
+    height: (height! * zoom) / less,
+  })
   return [look, ...smaller.map(at)]
 }
 

@@ -3,6 +3,8 @@ import { largest } from '../extremes.ts'
 import { columnNames, titlesHeight } from './category-names.ts'
 import type { ChartData } from './chart-data.ts'
 import type { ChartSpec, FigureSpec } from './chart-spec.ts'
+import { directLabelsHeight } from './direct-labels.ts'
+import { withoutFarPaths } from './far-paths.ts'
 import { fontFamily, fontNames, textWidth, typeset, withAccents } from './font.ts'
 import { columnCount, type Drawn, panelHeight, type Spec } from './spec.ts'
 import { isFilled } from './layers.ts'
@@ -107,8 +109,7 @@ async function figureSvg(
     })
     const above = largest(keys.map((key) => (key === undefined ? 0 : key.height + legendGap)))
     const free = largest([Math.min(0.75 * width, 150), ...charts.map((part) => roomyHeight(part, { ...look, width }))])
-    const each =
-      height === undefined ? free : (height - (rows - 1) * chartGap) / rows - above - below
+    const each = height === undefined ? free : (height - (rows - 1) * chartGap) / rows - above - below
     const rowHeight = above + each + below + chartGap
     const bodies: string[] = []
     for (const [i, part] of charts.entries()) {
@@ -175,10 +176,17 @@ const moved = (body: string, x: number, y: number): string =>
 function roomyHeight({ chart, data }: Drawn, look: Look): number {
   const columns = columnCount(chart, data, look)
   const { labelSize } = look
-  const grid = { width: look.width / columns - (data.yLabels ? 0.4 * look.width : 7 * labelSize), height: 0, columns, look }
+  const grid = {
+    width: look.width / columns - (data.yLabels ? 0.4 * look.width : 7 * labelSize),
+    height: 0,
+    columns,
+    look,
+  }
   const names = data.xLabels === undefined ? labelSize : columnNames({ chart, data, grid }).depth
   const inside = data.yLabels === undefined ? (roomyPanel * labelSize) / 8 : panelHeight(data, grid)
-  return Math.ceil(data.panels.length / columns) * (inside + names + titlesHeight(data, grid))
+  const rows = Math.ceil(data.panels.length / columns)
+  const beside = directLabelsHeight({ chart, data }, { ...look, width: look.width + 2 * edge })
+  return Math.max(beside, rows * (inside + names + titlesHeight(data, grid)))
 }
 
 /**
@@ -242,7 +250,7 @@ async function drawVega(spec: Spec, font: ChartFont | undefined): Promise<Drawin
   view.finalize()
   const [, head = '', body = ''] = /^<svg([^>]*)>(.*)<\/svg>$/s.exec(svg) ?? []
   const size = (name: string): number => Number(new RegExp(` ${name}="([\\d.]+)"`).exec(head)?.[1] ?? 0)
-  return { body: compact(body, font), width: size('width'), height: size('height') }
+  return { body: compact(withoutFarPaths(body), font), width: size('width'), height: size('height') }
 }
 
 /** Vega's way to have its texts measured by others; it is exported, but absent from the types of the package. */

@@ -116,7 +116,9 @@ export function logTicks(low: number, high: number, most = 7): readonly number[]
   const fine = inDecades(low, high, [1, 2, 5])
   const stride = Math.max(1, Math.ceil(Math.log10(high / low) / most))
   const powers = Array.from({ length: stride }, (_, i) => inDecades(low, high, [1], stride - i))
-  const even = [4, 8].map((count) => niceRange({ low, high }, count).ticks?.filter((tick) => tick >= low && tick <= high))
+  const even = [4, 8].map((count) =>
+    niceRange({ low, high }, count).ticks?.filter((tick) => tick >= low && tick <= high),
+  )
   const choices = [...(fine.length > most ? [...powers, inDecades(low, high, [1, 3])] : []), fine, ...even]
   return choices.find((ticks) => ticks !== undefined && ticks.length >= fewestLogTicks) ?? fine
 }

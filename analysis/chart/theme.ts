@@ -168,7 +168,8 @@ export function mixed(colors: readonly string[], share: number): string {
 }
 
 /** Whether black does not show on a colour. */
-export const isNearBlack = (color: string): boolean => [1, 3, 5].every((at) => Number.parseInt(color.slice(at, at + 2), 16) < 80)
+export const isNearBlack = (color: string): boolean =>
+  [1, 3, 5].every((at) => Number.parseInt(color.slice(at, at + 2), 16) < 80)
 
 /** Whether white letters are easier to read on a colour than black ones. */
 export function isDark(color: string): boolean {

@@ -149,7 +149,10 @@ export function ownLabel(label: string | undefined, { unit }: ShownUnit): string
   const [, words, written] = /^(.*[([])([^()[\]]+)[)\]]$/s.exec(label ?? '') ?? []
   const factorsIn = (units: readonly ShownUnit[]): number[] =>
     [written, unit].flatMap((name) => units.find((one) => one.unit === name)?.factor ?? [])
-  const [from, to] = Object.values(namedUnits).map(factorsIn).find(({ length }) => length === 2) ?? []
+  const [from, to] =
+    Object.values(namedUnits)
+      .map(factorsIn)
+      .find(({ length }) => length === 2) ?? []
   // In "Latency (min)" and "Delay (d)" the brackets hold no unit.
   if (from !== to && written !== 'min' && written !== 'd' && unit !== '1/s') return `${words}${unit}${label!.at(-1)}`
   const isShare = axisUnits('1').some((one) => one.unit === unit)

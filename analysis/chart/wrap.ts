@@ -27,7 +27,5 @@ const mostTitleLines = 4
 export function titleLines(text: string, width: number, fontSize: number, font?: ChartFont): string[] {
   const lines = inLines(text, width, fontSize, font)
   const rest = lines.splice(mostTitleLines - 1)
-  return [...lines, ...(rest.length > 0 ? [rest.join(' ')] : [])].map((line) =>
-    shorten(line, width, fontSize, font),
-  )
+  return [...lines, ...(rest.length > 0 ? [rest.join(' ')] : [])].map((line) => shorten(line, width, fontSize, font))
 }

@@ -142,7 +142,8 @@ export function alikeSeries(picture: Picture): string[] {
 export function idleEntries(picture: Picture): string[] {
   const { legends, marks } = legendsAndMarks(picture)
   // A thin line beside a marker would be matched by any error bar.
-  const telling = ({ keys }: Entry): readonly Mark[] => keys.filter(({ texture }) => keys.length === 1 || texture !== 'true ')
+  const telling = ({ keys }: Entry): readonly Mark[] =>
+    keys.filter(({ texture }) => keys.length === 1 || texture !== 'true ')
   // An arrow is drawn as a line and a head, which is the only marker without an edge.
   const hasArrow = marks.some(({ kind, item }) => kind === 'marker' && item.attributes['stroke'] === undefined)
   return legends
@@ -159,7 +160,9 @@ export function unnamedSeries(picture: Picture): string[] {
   const written = new Set(textsOf(picture).map(({ attributes }) => attributes['fill']))
   // Error bars, the arrows of unbounded values and the outliers of boxes belong to their series.
   const ofSeries = marks.filter(({ kind, color, texture, item: { tag, attributes } }) =>
-    kind === 'line' ? tag === 'path' && texture.startsWith('false') : color !== ink && attributes['stroke'] !== undefined,
+    kind === 'line'
+      ? tag === 'path' && texture.startsWith('false')
+      : color !== ink && attributes['stroke'] !== undefined,
   )
   const faults = [...groupBy(ofSeries, ({ item }) => item.drawing).values()]
     .filter((all) => new Set(all.map(({ color }) => color)).size > 1)
@@ -189,7 +192,9 @@ async function greysOfPng(png: Buffer): Promise<Greys> {
   const size = `width="${width}" height="${height}"`
   const svg = `<svg xmlns="http://www.w3.org/2000/svg" ${size}><image ${size} href="data:image/png;base64,${png.toString('base64')}"/></svg>`
   const { pixels } = new Resvg(svg, { background: 'white', font: { loadSystemFonts: false } }).render()
-  const values = new Float32Array(width * height).map((_, i) => greyOf(pixels[4 * i]!, pixels[4 * i + 1]!, pixels[4 * i + 2]!))
+  const values = new Float32Array(width * height).map((_, i) =>
+    greyOf(pixels[4 * i]!, pixels[4 * i + 1]!, pixels[4 * i + 2]!),
+  )
   return { width, height, values }
 }
 

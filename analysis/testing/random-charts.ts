@@ -11,7 +11,9 @@ import type { ShownResults } from './chart-faults.ts'
 import { sampleRun, sampleStudy } from './sample-study.ts'
 
 const kinds = [...chartKinds.filter((kind) => kind !== 'table'), 'figure'] as const
-const words = 'least loaded random round-robin two choices shortest queue with hedging retries adaptive cache'.split(' ')
+const words = 'least loaded random round-robin two choices shortest queue with hedging retries adaptive cache'.split(
+  ' ',
+)
 const count = (length: number): number[] => Array.from({ length }, (_, i) => i)
 
 /** Consecutive seeds go through all kinds. */
@@ -56,7 +58,15 @@ export function randomChart(seed: number, sizes: readonly ChartSize[] = chartSiz
     const common = { id, kind, ...look, ...(panels > 1 && { facet: 'site' }) }
     if (kind === 'map') return { ...common, x: '' }
     const labelled = { ...common, ...sometimes(0.3, { xLabel: phrase(7) }), ...sometimes(0.3, { yLabel: phrase(6) }) }
-    if (kind === 'heatmap') return { ...labelled, x: 'load', y: 'policy', z: 'wait', names: { wait: phrase(pick([1, 5])) }, zScale: pick(['linear', 'log']) }
+    if (kind === 'heatmap')
+      return {
+        ...labelled,
+        x: 'load',
+        y: 'policy',
+        z: 'wait',
+        names: { wait: phrase(pick([1, 5])) },
+        zScale: pick(['linear', 'log']),
+      }
     const series = { ...labelled, by: 'policy', ...sometimes(0.2, { band: 'none' as const }) }
     const logs = { ...sometimes(0.4, { xScale: 'log' as const }), ...sometimes(0.4, { yScale: 'log' as const }) }
     if (kind === 'ecdf' || kind === 'histogram') return { ...series, ...logs, x: 'wait' }

@@ -45,7 +45,12 @@ function transformed(outer: Matrix, transform = ''): Matrix {
 
 export function boxOf(points: readonly Point[]): Box {
   return points.reduce(
-    ([left, top, right, bottom]: Box, [x, y]): Box => [Math.min(left, x), Math.min(top, y), Math.max(right, x), Math.max(bottom, y)],
+    ([left, top, right, bottom]: Box, [x, y]): Box => [
+      Math.min(left, x),
+      Math.min(top, y),
+      Math.max(right, x),
+      Math.max(bottom, y),
+    ],
     [Infinity, Infinity, -Infinity, -Infinity],
   )
 }
@@ -65,7 +70,8 @@ export function pathPoints(path: string): Point[] {
 function shapePoints({ d, x = '0', y = '0', width, height, x2 = '0', y2 = '0', cx, cy }: Attributes): Point[] {
   if (d !== undefined) return pathPoints(d)
   if (cx !== undefined) return [[Number(cx), Number(cy)]]
-  const far: Point = width === undefined ? [Number(x2), Number(y2)] : [Number(x) + Number(width), Number(y) + Number(height)]
+  const far: Point =
+    width === undefined ? [Number(x2), Number(y2)] : [Number(x) + Number(width), Number(y) + Number(height)]
   return [[Number(x), Number(y)], far]
 }
 
@@ -80,7 +86,12 @@ function textLines(attributes: Attributes, content: string, font: 'sans' | 'seri
     const width = Number(attributes['textLength'] ?? textWidth(plain(line), size, font))
     const left = Number(attributes['x'] ?? 0) - width * ({ middle: 0.5, end: 1 }[attributes['text-anchor'] ?? ''] ?? 0)
     const [top, bottom] = [y - 0.7 * size, y + (/[gjpqy(),µ]/.test(plain(line)) ? 0.2 * size : 0)]
-    return [[left, top], [left + width, top], [left + width, bottom], [left, bottom]]
+    return [
+      [left, top],
+      [left + width, top],
+      [left + width, bottom],
+      [left, bottom],
+    ]
   })
   return [lines.map(plain), corners]
 }
@@ -89,7 +100,12 @@ export function readPicture(svg: string): Picture {
   const [, , width = 0, height = 0] = numbersIn(/viewBox="([^"]*)"/.exec(svg)![1]!)
   const font = svg.includes('font-family="Arimo') ? 'sans' : 'serif'
   const defined = (tag: string): Map<string, string> =>
-    new Map(Array.from(svg.matchAll(new RegExp(`<${tag} id="([^"]*)"[^>]*>(.*?)</${tag}>`, 'g')), ([, id, content]) => [`url(#${id})`, content!]))
+    new Map(
+      Array.from(svg.matchAll(new RegExp(`<${tag} id="([^"]*)"[^>]*>(.*?)</${tag}>`, 'g')), ([, id, content]) => [
+        `url(#${id})`,
+        content!,
+      ]),
+    )
   const clips = defined('clipPath')
   const groups = [{ matrix: [1, 0, 0, 1, 0, 0] as Matrix, clip: [0, 0, width, height] as Box, drawing: 0, axis: 0 }]
   const items: Item[] = []
@@ -109,7 +125,8 @@ export function readPicture(svg: string): Picture {
       if (!whole.endsWith('/>')) groups.push({ ...group, matrix, clip, drawing })
     }
     // Vega begins an axis with a background of no size. So it may the whole drawing.
-    else if (attributes['d'] === 'M0,0h0v0h0Z' && body.indexOf('<path', group.drawing) < found.index) group.axis = found.index
+    else if (attributes['d'] === 'M0,0h0v0h0Z' && body.indexOf('<path', group.drawing) < found.index)
+      group.axis = found.index
     else if (attributes['opacity'] !== '0' && (attributes['fill'] ?? attributes['stroke']) !== undefined) {
       const [lines, points] = tag === 'text' ? textLines(attributes, content!, font) : [[], shapePoints(attributes)]
       const { clip, drawing, axis } = group

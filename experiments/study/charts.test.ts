@@ -282,7 +282,10 @@ describe('a chart', () => {
   ])('shows an axis of %s in %s', (base, given, unit, factor) => {
     const chart = inUnit(base, { yUnit: given, yLimits: [0, `2 ${given}`] })
     const shown = axisUnit(chart, 'y', base, [])
-    expect([ownLabel(`Amount (${base})`, shown), shown.factor / factor]).toEqual([`Amount (${unit})`, expect.closeTo(1, 9)])
+    expect([ownLabel(`Amount (${base})`, shown), shown.factor / factor]).toEqual([
+      `Amount (${unit})`,
+      expect.closeTo(1, 9),
+    ])
     expect(Number(chart.yLimits![1]) * factor).toBeCloseTo(2, 9)
   })
 

@@ -50,7 +50,9 @@ export async function renderPdf(svg: string, title: string, subject: string): Pr
 
 /** Each hatched shape above a plain one of its colour. Viewers leave seams between the tiles of a pattern, which would show as a white grid. */
 function withUnderlays(svg: string): string {
-  const colors = new Map(Array.from(svg.matchAll(/<pattern id="([^"]*)".*? fill="([^"]*)"/g), ([, id, color]) => [id, color]))
+  const colors = new Map(
+    Array.from(svg.matchAll(/<pattern id="([^"]*)".*? fill="([^"]*)"/g), ([, id, color]) => [id, color]),
+  )
   return svg.replaceAll(
     /(<path [^>]*?)fill="url\(#([^)]*)\)"[^>]*\/>/g,
     (shape, start: string, id: string) => `${start}fill="${colors.get(id) ?? 'none'}"/>${shape}`,

@@ -5,6 +5,7 @@ import { randomChart } from '../../testing/random-charts.ts'
 import { sampleVariants } from '../../testing/sample-variants.ts'
 import type { ChartSpec } from '../chart-spec.ts'
 import { drawChart } from '../draw-chart.ts'
+import { withoutFarPaths } from '../far-paths.ts'
 import { renderPdf } from './pdf.ts'
 import { renderPng } from './png.ts'
 
@@ -57,6 +58,12 @@ describe('the checks of an SVG', () => {
   })
 })
 
+it('cuts a path that reaches far beyond the page where it crosses 5000 points', () => {
+  expect(withoutFarPaths('<path d="M0,0L100,-10000L200,0"/>')).toBe(
+    '<path d="M0,0L50,-5000L100,-5000L150,-5000L200,0"/>',
+  )
+})
+
 describe.skipIf(!hasPoppler())('a PNG and its PDF', () => {
   it.each([
     ['band', /<path[^>]*opacity="0.2"\/>/],
@@ -68,10 +75,18 @@ describe.skipIf(!hasPoppler())('a PNG and its PDF', () => {
     expect(await pixelFaults(await renderPng(whole, 72), await renderPdf(less, '', ''))).toHaveLength(1)
   })
 
-  it.each([10, 1e3, 1e6])('both keep a band that leaves the chart towards %i times its height', async (far) => {
-    const steep = sampleVariants(['A', 1, 0.3], ['A', 2, 0.5], ['A', 3, [1, 1.1, 1.2, 1.3, 1.4].map((y) => y * far)])
-    expect(await chartFaults({ ...steep, declared: { ...line, yLimits: [0, 1] } })).toEqual([])
-  })
+  it.each([10, 1e3, 1e8])(
+    'both keep a band and a dashed curve that leave the chart towards %i times its height',
+    async (far) => {
+      const steep = sampleVariants(
+        ['A', 1, 0.8],
+        ['B', 1, 0.3],
+        ['B', 2, 0.5],
+        ['B', 3, [1, 1.1, 1.2, 1.3, 1.4].map((y) => y * far)],
+      )
+      expect(await chartFaults({ ...steep, declared: { ...line, yLimits: [0, 1] } })).toEqual([])
+    },
+  )
 
   it.each([1, 6, 10, 12])('of the random chart %i have no fault', async (seed) => {
     expect(await chartFaults(randomChart(seed))).toEqual([])

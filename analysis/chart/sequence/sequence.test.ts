@@ -128,7 +128,9 @@ describe('the labels of a sequence diagram', () => {
   it.each(Array.from({ length: 60 }, (_, seed) => seed))('neither overlap nor leave the page, seed %i', (seed) => {
     const sequence = randomSequence(seed)
     const keys = { size: chartSizes[seed % chartSizes.length], font: chartFonts[seed % 2] }
-    const [, layout] = firstWithRoom(keys, (look) => layoutSequence(sequence, seed % 5 === 0 ? { ...look, height: 320 } : look))
+    const [, layout] = firstWithRoom(keys, (look) =>
+      layoutSequence(sequence, seed % 5 === 0 ? { ...look, height: 320 } : look),
+    )
     const { ticks, lifelines, breaks, legend } = layout
     const all = [
       ...[ticks, lifelines, breaks, legend].flat().map(({ label }) => label),

@@ -43,7 +43,7 @@ export function addChart(program: Command): void {
         chartThemes,
       ),
     )
-    .addOption(new Option('--size <name>', "chart width and font size, for a paper or a slide").choices(chartSizes))
+    .addOption(new Option('--size <name>', 'chart width and font size, for a paper or a slide').choices(chartSizes))
     .option(
       '--format <list>',
       `comma-separated chart formats: any of ${Object.keys(formats).join(',')} (default: all)`,

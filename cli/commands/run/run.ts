@@ -83,7 +83,7 @@ export function addRun(program: Command): void {
       new Option('--operation <name>', 'with a diagram: draw the slowest operation of this name').conflicts('window'),
     )
     .addOption(
-      new Option('--size <name>', "with a diagram: width and font size, for a paper or a slide").choices(chartSizes),
+      new Option('--size <name>', 'with a diagram: width and font size, for a paper or a slide').choices(chartSizes),
     )
     .option('--log', 'print what the nodes of a protocol log in one run')
     .option(
