@@ -14,7 +14,7 @@
  */
 import type { StudyDescription } from '../record.ts'
 import type { SummaryRow } from '../summary.ts'
-import { chartCaption, hiddenIn, sentence } from './caption.ts'
+import { chartCaption, figureCaption, hiddenIn } from './caption.ts'
 import type { ChartData } from './chart-data.ts'
 import type { ChartSpec, FigureSpec } from './chart-spec.ts'
 import { hasLogY, ignoredKeys } from './check-chart.ts'
@@ -79,10 +79,7 @@ export async function drawFigure(
     data: withMarksOf(labels, data),
   }))
   const title = figure.title ?? study.title
-  const captions = parts.map(
-    ({ chart, data }, i) => `(${String.fromCodePoint(97 + i)}) ${chartCaption(study, chart, data)}`,
-  )
-  const caption = [sentence(figure.caption ?? title), ...captions].join(' ')
+  const caption = figureCaption(study, figure.caption ?? title, parts)
   const svg = await renderFigure(figure, parts, title, caption)
   return { title, caption, svg, warnings: lostTexts(svg, parts).map((warning) => `Figure "${figure.id}": ${warning}`) }
 }
