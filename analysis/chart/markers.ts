@@ -7,6 +7,7 @@ import { yRanges } from './axes.ts'
 import type { ChartData, ChartPanel, ChartPoint } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
 import { distance, Frame, Nearby, type Position, positionsIn, traceOf } from './in-view.ts'
+import { isWithin } from './limits.ts'
 import { lookOf } from './paper-look.ts'
 import type { AxisRange } from './scales.ts'
 import type { Drawn, Figure } from './spec.ts'
@@ -66,7 +67,10 @@ export function markersOf(
   const { chart, data, grid } = figure
   if (!hasMarkers(figure)) return new Map()
   const [at, frame] = [positionsIn(figure, range), new Frame(figure, panel)]
-  const inView = panel.points.filter((point) => frame.has(point) && hasMarker(chart, point) && !point.isOffFrontier)
+  // An empty bin has no place on a log axis.
+  const inView = panel.points.filter(
+    (point) => frame.has(point) && isWithin(range, point.y) && hasMarker(chart, point) && !point.isOffFrontier,
+  )
   const points = data.series.flatMap((series, index) => {
     const mine = ofSeries(inView, series)
     return bareLines.includes(chart.kind) ? spreadAlong(mine, at, (index + 0.5) / data.series.length) : mine

@@ -9,9 +9,9 @@ import { shorten } from './text.ts'
  */
 export function inLines(text: string, width: number, fontSize: number, font?: ChartFont): string[] {
   const parts = text
-    .replaceAll(formulas, (formula) => formula.replaceAll(/[ -]/g, '$&\0'))
-    .split(/(?<= )(?!\0|[^()]{0,12}\))|(?<=\p{L}{2}-)(?=\p{L}{2})/u)
-    .map((part) => part.replaceAll('\0', ''))
+    .replaceAll(formulas, (formula) => formula.replaceAll(/[ -]/g, '$&\u2060'))
+    .split(/(?<= )(?!\u2060|[^()]{0,12}\))|(?<=\p{L}{2}-)(?=\p{L}{2})/u)
+    .map((part) => part.replaceAll('\u2060', ''))
   const lines: string[] = []
   for (const part of parts) {
     const longer = `${lines.at(-1)}${part}`

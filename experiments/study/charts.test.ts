@@ -293,7 +293,7 @@ describe('a chart', () => {
     for (const [base, { symbols }] of Object.entries(dimensions))
       for (const yUnit of Object.keys(symbols)) {
         const { factor } = axisUnit(inUnit(base, { yUnit }), 'y', base, [])
-        expect(factor * parseQuantity(`1${yUnit}`, base), yUnit).toBeCloseTo(1, 9)
+        expect([yUnit, factor * parseQuantity(`1${yUnit}`, base)]).toEqual([yUnit, expect.closeTo(1, 9)])
       }
     expect(() => inUnit('bit/s', { yUnit: 'KB/s' })).toThrow('kB/s')
     expect(() => inUnit('B', { yUnit: 'kB/s' })).toThrow('one of')
