@@ -55,11 +55,14 @@ export function annotationTexts(figure: Figure, panel: ChartPanel, range: AxisRa
     const [xs, ys] = extents[i]!
     const columns = centres(xs, width, half[0] + 2.5, isNote)
     const rows = centres(ys, height, y.length === 1 ? -half[1] - 1 : half[1] + 2, isNote)
-    const places = rows.flatMap((row) => columns.map((column): Pair => [column, row]))
+    // Only to clear another text does one move a line or two away.
+    const further = [-1, 1, -2, 2].map((count) => rows[0]! + count * (look.labelSize + 0.5))
+    const places = [...rows, ...further].flatMap((row) => columns.map((column): Pair => [column, row]))
     const totals = places.map((centre) => {
-      const isOutside = [width, height].some((end, k) => Math.abs(centre[k]! - end / 2) + half[k]! > end / 2)
+      const outside = [width, height].filter((end, k) => Math.abs(centre[k]! - end / 2) + half[k]! > end / 2)
       const covered = obstacles.filter((one) => covers(centre, half, one))
-      return covered.reduce((sum, { cost }) => sum + cost, isOutside ? costs.outside : 0)
+      const own = outside.length * costs.outside + (rows.includes(centre[1]) ? 0 : costs.text / 2)
+      return covered.reduce((sum, { cost }) => sum + cost, own)
     })
     const best = places[totals.indexOf(smallest(totals))]!
     obstacles.push({ from: best, to: best, margin: half, cost: costs.text })

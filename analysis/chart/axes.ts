@@ -138,8 +138,7 @@ function ownTicks(chart: ChartSpec, axis: 'x' | 'y', range: AxisRange, factor?: 
 /** The x channel of every panel. */
 export function xEncoding({ chart, data, grid }: Figure): Spec & { axis: Spec } {
   const { titleSize, font } = grid.look
-  // Names at the line ends may reach down beside the title.
-  const title = titleLines(data.xTitle, grid.width + (chart.labels === 'direct' ? 6 : 20), titleSize, font)
+  const title = titleLines(data.xTitle, grid.width + 20, titleSize, font)
   const range = xAxisRange(chart, data)
   if (data.xLabels !== undefined || range === undefined) {
     const labels = data.xLabels ?? []

@@ -190,11 +190,12 @@ describe('a chart that is hard to draw', () => {
       const { warnings } = await draw(chart, runs, { factors, parameters })
       expect(warnings).toEqual([
         'Chart "chart": 10 series are hard to tell apart; use facet, or keep at most 6 with where.',
-        expect.stringContaining('10 texts are shortened'),
+        ...(labels === 'legend' ? [expect.stringContaining('10 texts are shortened')] : []),
       ])
       const svg = read('charts/chart.svg')
       for (const policy of policies) expect(svg).toContain(`>${policy.slice(0, 6)}`)
-      expect(svg).toContain('…')
+      // Names at the line ends wrap.
+      expect(svg.includes('…')).toBe(labels === 'legend')
     }
   })
 

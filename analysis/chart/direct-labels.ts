@@ -13,7 +13,6 @@ import { titleLines } from './wrap.ts'
 
 /** Longest label at the end of a line, as a share of the width of the chart. */
 const longest = 0.36
-const gap = 5
 
 /**
  * Whether the lines are named at their ends. Only one panel has room beside it, words have no line, and distribution
@@ -58,6 +57,8 @@ export function directLabelLayers({ chart, data, grid }: Figure, panel: ChartPan
     ]
   })
   const placed = spread(ends, size, grid.height)
+  // Names that reach below the panel keep clear of the labels and the title of the x axis.
+  const gap = placed.some(({ label, at }) => at + (label.length * size) / 2 > grid.height + 5) ? 2 * size : 5
   const names = placed.flatMap(({ label, color, x, y, at }) => {
     const isFar = Math.abs(at - y) > 1.5 || grid.width - x > 12
     const text = { ...ofLines(label, size, 0.5), align: 'left', baseline: 'middle', color }
@@ -67,7 +68,7 @@ export function directLabelLayers({ chart, data, grid }: Figure, panel: ChartPan
     const line = { x: { value: x + 2 }, x2: { value: grid.width + gap - 1 }, y: { value: y }, y2: { value: at } }
     return [layer('rule', { strokeWidth: 0.4 }, one, { ...line, color: { value: color } }), name]
   })
-  return [...names, ...heading(data, grid, largest(placed.map(({ label, at }) => (label.length * size) / 2 - at)))]
+  return [...names, ...heading(data, grid, gap, largest(placed.map(({ label, at }) => (label.length * size) / 2 - at)))]
 }
 
 /** A text mark of some lines. @param rise The share of the further lines by which the first moves up. */
@@ -77,7 +78,7 @@ const ofLines = (lines: readonly string[], fontSize: number, rise: number): Spec
     : { text: lines, fontSize, lineHeight: fontSize, dy: rise * (1 - lines.length) * fontSize }
 
 /** What the names at the line ends are levels of, above them. */
-function heading(data: ChartData, { width, look }: PanelGrid, overhang: number): Spec[] {
+function heading(data: ChartData, { width, look }: PanelGrid, gap: number, overhang: number): Spec[] {
   if (data.seriesTitle === '') return []
   const lines = wrapped(data.seriesTitle, look)
   const mark = { ...ofLines(lines, look.labelSize, 1), align: 'left', baseline: 'bottom', color: ink }

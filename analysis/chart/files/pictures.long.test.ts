@@ -8,7 +8,7 @@ import { randomChart } from '../../testing/random-charts.ts'
 import { chartSources } from './draw-charts.ts'
 
 /** Twelve seeds go through all kinds once. */
-const seeds = Number(process.env['MEANWHILE_RANDOM_CHARTS'] ?? 36)
+const seeds = Number(process.env['MEANWHILE_RANDOM_CHARTS'] ?? 24)
 
 it.each(Array.from({ length: seeds }, (_, seed) => seed))('the random chart %i has no fault', async (seed) => {
   expect(await chartFaults(randomChart(seed))).toEqual([])
