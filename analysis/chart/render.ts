@@ -337,7 +337,11 @@ export function withLength(attributes: string, text: string, length: number): st
 
 /** A drawing for renderers that have the font of the charts, and need no lengths of texts. */
 export function withoutLengths(svg: string): string {
-  return svg.replaceAll(/ textLength="[^"]*" lengthAdjust="[^"]*"/g, '')
+  // Renderers disagree on where a text with a shifted accent or subscript ends, but not on where it starts.
+  const shifted = /<text text-anchor="(middle|end)"( transform=[^>]* textLength="([^"]*)"[^>]*>[^<]*<tspan dx)/g
+  const fromStart = (_: string, anchor: string, rest: string, length: string): string =>
+    `<text x="${round(-Number(length) / (anchor === 'middle' ? 2 : 1))}"${rest}`
+  return svg.replaceAll(shifted, fromStart).replaceAll(/ textLength="[^"]*" lengthAdjust="[^"]*"/g, '')
 }
 
 export function round(x: number): number {
@@ -391,5 +395,16 @@ function pattern(name: string, color: string, path: string, theme: ChartTheme): 
   return (
     `<pattern id="${name}" patternUnits="userSpaceOnUse" width="4" height="4">` +
     `<rect width="4" height="4" fill="${color}"/><path d="${path}" stroke="${stroke}" stroke-width="0.6" fill="none"/></pattern>`
+  )
+}
+
+/** Each hatched shape above a plain one of its colour. Viewers leave seams between the tiles of a pattern, which would show as a white grid. */
+export function withUnderlays(svg: string): string {
+  const colors = new Map(
+    Array.from(svg.matchAll(/<pattern id="([^"]*)".*? fill="([^"]*)"/g), ([, id, color]) => [id, color]),
+  )
+  return svg.replaceAll(
+    /(<path [^>]*?)fill="url\(#([^)]*)\)"[^>]*\/>/g,
+    (shape, start: string, id: string) => `${start}fill="${colors.get(id) ?? 'none'}"/>${shape}`,
   )
 }

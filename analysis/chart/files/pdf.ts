@@ -1,6 +1,6 @@
 import { fontOf, withBoxes } from '../font.ts'
 import { fontFiles } from './font-file.ts'
-import { withoutLengths } from '../render.ts'
+import { withoutLengths, withUnderlays } from '../render.ts'
 
 /**
  * A PDF of an SVG chart: one page of its size, lines and letters as vectors, the font embedded as TrueType with the glyphs
@@ -46,15 +46,4 @@ export async function renderPdf(svg: string, title: string, subject: string): Pr
   document.end()
   await finished
   return Buffer.concat(chunks)
-}
-
-/** Each hatched shape above a plain one of its colour. Viewers leave seams between the tiles of a pattern, which would show as a white grid. */
-function withUnderlays(svg: string): string {
-  const colors = new Map(
-    Array.from(svg.matchAll(/<pattern id="([^"]*)".*? fill="([^"]*)"/g), ([, id, color]) => [id, color]),
-  )
-  return svg.replaceAll(
-    /(<path [^>]*?)fill="url\(#([^)]*)\)"[^>]*\/>/g,
-    (shape, start: string, id: string) => `${start}fill="${colors.get(id) ?? 'none'}"/>${shape}`,
-  )
 }

@@ -1,7 +1,7 @@
 import { crc32 } from 'node:zlib'
 import { fontNames, fontOf, withBoxes } from '../font.ts'
 import { fontFiles } from './font-file.ts'
-import { withoutLengths } from '../render.ts'
+import { withoutLengths, withUnderlays } from '../render.ts'
 
 /** Dots per inch of a PNG at the paper size of its chart. */
 const pngResolution = 300
@@ -21,11 +21,14 @@ export async function renderPng(svg: string, resolution = pngResolution): Promis
   const { Resvg } = await import('@resvg/resvg-js')
   const width = Number(/ width="([\d.]+)pt"/.exec(svg)?.[1] ?? NaN)
   const font = fontOf(svg)
-  const image = new Resvg(withBoxes(withoutLengths(svg.replaceAll(/<g clip-path[^>]*[^/]>.*?<\/g>/g, asOneLayer))), {
-    fitTo: { mode: 'width', value: Math.ceil((width * resolution) / pointsPerInch) },
-    // Without a font file resvg would silently draw no text at all.
-    font: { loadSystemFonts: false, fontFiles: [fontFiles[font]], defaultFontFamily: fontNames[font] },
-  })
+  const image = new Resvg(
+    withBoxes(withoutLengths(withUnderlays(svg).replaceAll(/<g clip-path[^>]*[^/]>.*?<\/g>/g, asOneLayer))),
+    {
+      fitTo: { mode: 'width', value: Math.ceil((width * resolution) / pointsPerInch) },
+      // Without a font file resvg would silently draw no text at all.
+      font: { loadSystemFonts: false, fontFiles: [fontFiles[font]], defaultFontFamily: fontNames[font] },
+    },
+  )
   const png = image.render().asPng()
   return Buffer.concat([png.subarray(0, headLength), resolutionChunk(resolution), png.subarray(headLength)])
 }
