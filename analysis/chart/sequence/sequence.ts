@@ -8,7 +8,7 @@
  * @module
  */
 import { fontFamily } from '../font.ts'
-import { type LookKeys, lookOf } from '../paper-look.ts'
+import { firstWithRoom, type LookKeys, pageSize } from '../paper-look.ts'
 import { ink, seriesStyle } from '../theme.ts'
 import { cornersOf, crossRadius } from './labels.ts'
 import { barShapes, layoutSequence } from './layout.ts'
@@ -42,8 +42,7 @@ const grey = '#777777'
  * @throws AnalysisError when the size leaves no room for the messages.
  */
 export function sequenceSvg(sequence: Sequence, options: SequenceOptions = {}): string {
-  const look = lookOf(options)
-  const layout = layoutSequence(sequence, look)
+  const [look, layout] = firstWithRoom(options, (one) => layoutSequence(sequence, one))
   const hasPath = layout.arrows.some(({ isCritical }) => isCritical)
   const pen: Pen = {
     critical: seriesStyle({}, 0, look.theme).color,
@@ -53,8 +52,7 @@ export function sequenceSvg(sequence: Sequence, options: SequenceOptions = {}): 
   }
   const [width, height] = [layout.width, round(layout.height)]
   const parts = [
-    `<svg xmlns="http://www.w3.org/2000/svg" width="${width}pt" height="${height}pt" viewBox="0 0 ${width} ${height}" ` +
-      `font-family="${fontFamily(look.font)}">`,
+    `<svg xmlns="http://www.w3.org/2000/svg" ${pageSize(look, height)} font-family="${fontFamily(look.font)}">`,
     `<title>${escaped(options.title ?? 'Sequence diagram')}</title>`,
     `<desc>${escaped(options.description ?? '')}</desc>`,
     `<rect width="${width}" height="${height}" fill="white"/>`,
