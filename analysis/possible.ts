@@ -51,6 +51,12 @@ export function limitsOfRows(
   return (name) => known.get(name) ?? known.set(name, find(name)).get(name)!
 }
 
+/** The rows of a summary with their intervals clipped, for a table. */
+export function withPossibleRows(metrics: readonly MetricDescription[], rows: readonly SummaryRow[]): SummaryRow[] {
+  const possible = limitsOfRows(metrics, rows)
+  return rows.map((row) => clippedTo(possible(row.metric), row, row.estimate))
+}
+
 export const scaledLimits = ({ low, high }: Limits, factor: number): Limits => ({
   low: low * factor,
   high: high * factor,

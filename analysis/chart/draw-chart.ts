@@ -24,6 +24,7 @@ import { lostTexts } from './lost-texts.ts'
 import { measuredStyle, mostSeries } from './theme.ts'
 import { readChart } from './read-chart.ts'
 import { renderFigure, renderSvg } from './render.ts'
+import { axisUnits } from './units.ts'
 import type { ChartSources } from './chart-sources.ts'
 
 /** A chart of a study, drawn. */
@@ -115,6 +116,9 @@ function readabilityWarnings(chart: ChartSpec, data: ChartData): string[] {
     warnings.push('xScale has no effect, because not all levels of x are numbers; remove it.')
   if (chart.labels === 'direct' && data.series.length > 1 && !hasDirectLabels(chart, data) && !ignored.has('labels'))
     warnings.push('it has a legend, because labels: direct needs one panel of lines that end at different heights.')
+  const unit = data.panels[0]?.unit ?? ''
+  if (chart.yLabel?.endsWith('(min)') && unit !== 'min' && axisUnits('s').some((one) => one.unit === unit))
+    warnings.push(`its yLabel ends with (min), but the axis is in ${unit}; for minutes, write yUnit: min.`)
   const [hidden, all] = hiddenIn(chart, data)
   if (hidden > 0 && hidden === all) warnings.push(`its limits hide all values. ${bareNumbers}`)
   else if (isSqueezed(chart, data)) warnings.push(`its values fill less than 1 % of an axis. ${bareNumbers}`)

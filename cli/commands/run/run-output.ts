@@ -4,6 +4,7 @@ import { withWrongAnswers } from '../../../analysis/wrong-answers.ts'
 import { displayUnit, formatEstimate, formatLevel, formatValue, unitIn } from '../../../analysis/format.ts'
 import { toJson } from '../../../analysis/json.ts'
 import { fixedPercent, many, percent } from '../../../analysis/methods/words.ts'
+import { withPossibleRows } from '../../../analysis/possible.ts'
 import type { RunRecord } from '../../../analysis/record.ts'
 import { intervalWords } from '../../../analysis/estimate.ts'
 import type { SummaryMethod, SummaryRow } from '../../../analysis/summary.ts'
@@ -113,7 +114,7 @@ export function asTable(study: SingleRunStudy, findings: Findings, replay?: numb
   const missed = absent.filter(({ metric }) => study.measure !== undefined || main.includes(metric) || isOwn(metric))
   const withFormulas = formulas !== undefined && estimates.some(({ metric }) => metric in formulas.values)
   const withTheory = !withFormulas && estimates.some(({ metric }) => theory.has(metric))
-  const rows = estimates.map((row) => {
+  const rows = withPossibleRows(findings.description.metrics, estimates).map((row) => {
     const { metric, flags } = row
     const unit = unitIn(findings.description.metrics, metric)
     return [

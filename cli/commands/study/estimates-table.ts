@@ -7,11 +7,13 @@ import { namesInChart } from '../../../analysis/chart/by-key.ts'
 import type { ChartSpec } from '../../../analysis/chart/chart-spec.ts'
 import { byFactors } from '../../../analysis/chart/check-chart.ts'
 import { unitsFor } from '../../../analysis/chart/units.ts'
+import { own } from '../../../analysis/chart/wording.ts'
 import { type Doubt, doubtSentences, doubtsIn } from '../../../analysis/doubts.ts'
 import { withWrongAnswers } from '../../../analysis/wrong-answers.ts'
 import { formatEstimate, formatLevel, formatValue, unitIn } from '../../../analysis/format.ts'
 import { declaredName } from '../../../analysis/levels.ts'
 import { cut, list, many } from '../../../analysis/methods/words.ts'
+import { withPossibleRows } from '../../../analysis/possible.ts'
 import type { SummaryRow } from '../../../analysis/summary.ts'
 import { answerText } from '../../../experiments/study/design/formula-words.ts'
 import { formulasAt } from '../../../experiments/study/design/formulas.ts'
@@ -58,7 +60,7 @@ interface Shown {
 export function answerOfSweep(study: AnyStudy, summary: readonly SummaryRow[], out: string): string {
   const { description } = study
   const estimates = summary.filter(({ method }) => method !== 'theory')
-  const cells = cellsOf(description, withWrongAnswers(description, estimates))
+  const cells = cellsOf(description, withPossibleRows(description.metrics, withWrongAnswers(description, estimates)))
   if (cells.length === 0) return 'The study has no estimates.'
   const { shown, chosen } = largestTable(study, cells)
   const others = [...new Set([...rankedMetrics(study, cells), ...cells.map(({ metric }) => metric)])].filter(
@@ -222,6 +224,8 @@ function labelsIn(study: AnyStudy, { isList }: Part, style: Style): (name: strin
     // A level that was sampled has more digits than anybody reads.
     if (isList && typeof level === 'number' && level !== Number(level.toPrecision(5)))
       return formatValue(level, unitsFor(unit).length > 0 ? unit : '')
+    if (typeof level === 'number' && own(study.description.wording?.units, name)?.[0] === '%')
+      return `${Number((100 * level).toPrecision(12))} %`
     return parameter === undefined ? formatLevel(level, unit) : levelCell(parameter, level)
   }
 }

@@ -22,7 +22,7 @@ export interface Published {
 const tables = ['summary.csv', 'theory.csv', 'effects.csv', 'best.csv', 'allocation.json', 'manifest.json']
 
 /**
- * Updates the published results of a study. If every estimate is bit-for-bit equal the tables stay, whatever the code;
+ * Updates the published results of a study. If every estimate is bit-for-bit equal and has the same flags, the tables stay, whatever the code;
  * only changed charts are replaced, and the manifest if the study's description (a label, say) changed.
  */
 export function publish(results: string, published: string): Published {
@@ -30,7 +30,10 @@ export function publish(results: string, published: string): Published {
   const comparison = existsSync(before)
     ? compareEstimates(readSummary(before), readSummary(join(results, 'summary.csv')))
     : undefined
-  const same = comparison?.verdict === 'identical'
+  // The charts mark the flags.
+  const flagsIn = (folder: string): string =>
+    JSON.stringify(readSummary(join(folder, 'summary.csv')).map(({ flags }) => flags))
+  const same = comparison?.verdict === 'identical' && flagsIn(results) === flagsIn(published)
   const kept = [results, published].flatMap((folder) => [
     ...filesIn(folder, 'charts', /\.(?:svg|tex)$/),
     ...(same ? [] : filesIn(folder, inputsFolder, /./)),
