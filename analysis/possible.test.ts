@@ -4,7 +4,7 @@ import { drawnCsv } from './chart/drawn-csv.ts'
 import { cutsOf } from './chart/limits.ts'
 import { readChart } from './chart/read-chart.ts'
 import { readTable } from './chart/table/read-table.ts'
-import { limitsOfMetric } from './possible.ts'
+import { limitsOfMetric, limitsOfRows, withPossibleRows } from './possible.ts'
 import type { ChartSpec, MetricDescription, StudyDescription } from './record.ts'
 import { summaryTable } from './report/tables.ts'
 import { summarise, type SummaryRow } from './summary.ts'
@@ -56,4 +56,13 @@ it('clips the intervals of a table and of a report', () => {
   expect(method).toContain('clipped at 1.')
   expect(summaryTable(study, rows).text).toContain('3.0 (1.0 to 7.0)')
   expect(summaryTable(study, [{ ...rows[0]!, low: 0.9, high: 5.1 }]).text).toContain('3.0 (1.0 to 5.1)')
+})
+
+it('gives a mean no limit that it does not declare, unless its runs are known', () => {
+  const row = { metric: 'lag', estimate: 1, low: -1, high: 3 } as SummaryRow
+  const lag = { name: 'lag', unit: 's', doc: '' }
+  expect(withPossibleRows([lag], [row])[0]!.low).toBe(-1)
+  expect(withPossibleRows([{ ...lag, min: 0.5 }], [row])[0]!.low).toBe(0.5)
+  expect(withPossibleRows([{ ...lag, quantile: 0.99 }], [row])[0]!.low).toBe(0)
+  expect(limitsOfRows([lag], [row], () => [{ responses: { lag: 0.1 } }])('lag').low).toBe(0)
 })

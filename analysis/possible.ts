@@ -32,21 +32,24 @@ export function limitsOfMetric(metric: Partial<MetricDescription>, values: reado
 
 /**
  * The limits of the metrics in some rows of a summary, by name.
- * @param runs Single runs, which may refute a limit. They are read only if an interval crosses one.
+ * @param runs Single runs, which may refute a limit. They are read only if an interval crosses one. Without them,
+ *   a mean that declares no limit gets none: its runs may have either sign.
  */
 export function limitsOfRows(
   metrics: readonly MetricDescription[],
   rows: readonly SummaryRow[],
-  runs: () => readonly RunRow[] = () => [],
+  runs?: () => readonly Pick<RunRow, 'responses'>[],
 ): (metric: string) => Limits {
   const known = new Map<string, Limits>()
   const find = (name: string): Limits => {
-    const metric = metrics.find((one) => one.name === name) ?? {}
+    const declared: Partial<MetricDescription> = metrics.find((one) => one.name === name) ?? {}
+    const isOpen = runs === undefined && !isShare(declared) && declared.quantile === undefined
+    const metric = isOpen ? { min: -Infinity, ...declared } : declared
     const own = rows.filter((row) => row.metric === name)
     const estimates = own.map(({ estimate }) => estimate)
     const limits = limitsOfMetric(metric, estimates)
     if (own.every((row) => crossed(limits, row).length === 0)) return limits
-    return limitsOfMetric(metric, [...estimates, ...runs().map(({ responses }) => responses[name] ?? NaN)])
+    return limitsOfMetric(metric, [...estimates, ...(runs?.() ?? []).map(({ responses }) => responses[name] ?? NaN)])
   }
   return (name) => known.get(name) ?? known.set(name, find(name)).get(name)!
 }

@@ -4,6 +4,7 @@ import { xAxisRange } from './axes.ts'
 import type { ChartPanel } from './chart-data.ts'
 import { hasLogY } from './check-chart.ts'
 import { textWidth } from './font.ts'
+import { shorten } from './text.ts'
 import { hasLine, isFilled } from './layers.ts'
 import { setLimits } from './limits.ts'
 import { type AxisRange, place } from './scales.ts'
@@ -48,8 +49,10 @@ export function annotationTexts(figure: Figure, panel: ChartPanel, range: AxisRa
     return isUpright === isLevel ? [] : [{ from: [left, top], to, margin: [0, 0], cost: costs.mark }]
   })
   const obstacles = [...lines, ...dataObstacles(figure, panel, (x, y) => [atX(x), atY(y)])]
-  return all.flatMap(({ x, y, text }, i): Spec[] => {
-    if (text === undefined) return []
+  return all.flatMap(({ x, y, text: whole }, i): Spec[] => {
+    if (whole === undefined) return []
+    // A text that is wider than its panel would cover the labels of an axis.
+    const text = shorten(whole, width - 3, look.labelSize, look.font)
     const isNote = x.length === 1 && y.length === 1
     const half = [textWidth(text, look.labelSize, look.font) / 2, look.labelSize / 2] as const
     const [xs, ys] = extents[i]!

@@ -202,7 +202,10 @@ export function hiddenIn(declared: ChartSpec, values: ChartData): [hidden: numbe
 
 function beyondSentence(chart: ChartSpec, data: ChartData): string[] {
   const [hidden, all] = hiddenIn(chart, data)
-  if (hidden === 0 && data.isCut !== true) return []
+  const cutsBox = data.panels.some(({ boxes, factor }) =>
+    boxes.some((box) => [box.lowWhisker, box.highWhisker].some((y) => !isWithin(setLimits(chart, 'y', factor), y))),
+  )
+  if (hidden === 0 && data.isCut !== true && !cutsBox) return []
   return [
     chartSource(chart) === 'summary.csv'
       ? `The axes end before ${hidden} of ${all} values.`

@@ -53,8 +53,8 @@ export function seriesInView(
       const [frame, points] = [frames[i]!, ofSeries(panel.points, series)]
       const arrow = ofSeries(panel.arrows, series).some((point) => frame.has(point)) && 'arrow'
       const hasBar = points.some(({ x, y, bottom = 0 }) => frame.meets(x, Math.min(bottom, y), Math.max(bottom, y)))
-      const hasBox = ofSeries(panel.boxes, series).some(({ x, lowWhisker, highWhisker }) =>
-        frame.meets(x, lowWhisker, highWhisker),
+      const hasBox = ofSeries(panel.boxes, series).some(({ x, lowQuartile, highQuartile }) =>
+        frame.meets(x, lowQuartile, highQuartile),
       )
       if (isFilled(chart, data)) return [(hasBar || hasBox) && 'fill', arrow]
       const joined = chart.kind === 'histogram' ? outline(points) : points.filter((point) => !point.isOffFrontier)
