@@ -69,7 +69,11 @@ export function doubtSentences(rows: readonly Flagged[], except: readonly Doubt[
   }
   return [
     ...sentences,
-    ...ofShares('UNANSWERED', unansweredOf, 'without the requests that failed'),
+    ...ofShares(
+      'UNANSWERED',
+      unansweredOf,
+      rows.some(mayBeWrong) ? 'requests failed or got a wrong answer' : 'without the requests that failed',
+    ),
     ...ofShares('WRONG', wrongOf, 'with the requests that got a wrong answer'),
   ]
 }
@@ -86,24 +90,25 @@ const predicates: Readonly<Record<Doubt, string>> = {
   'FEW-EVENTS': 'rest(s) on few events',
   LAW: 'come(s) from runs that break an operational law',
   BASELINE: 'rest(s) on a baseline that is itself in doubt',
-  'AT-LEAST': 'read(s) 100 % because no run saw an exception',
-  'AT-MOST': 'read(s) 0 because no run saw an event',
+  'AT-LEAST': 'show(s) 100 % only because no run saw an exception',
+  'AT-MOST': 'show(s) 0 only because no run saw an event',
 }
 
-const tooLow = 'read(s) too low, because requests were still waiting when a run ended'
+const tooLow = 'fall(s) short of the true value, because requests were still waiting when a run ended'
 
-/** The doubts among some estimates as the sentences of a caption: `2 of 12 values rest on few events, and 1 reads 0 …`. */
-export function doubtsInWords(rows: readonly Flagged[], except: readonly Doubt[] = []): string[] {
+/** The doubts among some estimates as the sentences of a caption: `2 of 12 values rest on few events, and 1 shows 0 …`. */
+export function doubtsInWords(rows: readonly Flagged[]): string[] {
   const [failed, wrong] = [unansweredOf, wrongOf].map((of) => rows.map(of).filter((share) => share > 0))
   const counted: (readonly [count: number, predicate: string])[] = [
-    ...doubts
-      .filter((doubt) => !except.includes(doubt))
-      .map((doubt) => {
-        const concerned = rows.filter(({ flags }) => doubtsIn(flags).includes(doubt))
-        const isLow = doubt === 'CENSORED' && concerned.every(isTooLow)
-        return [concerned.length, isLow ? tooLow : predicates[doubt]] as const
-      }),
-    [failed!.length, `leave(s) out failed requests (${upTo(failed!)})`],
+    ...doubts.map((doubt) => {
+      const concerned = rows.filter(({ flags }) => doubtsIn(flags).includes(doubt))
+      const isLow = doubt === 'CENSORED' && concerned.every(isTooLow)
+      return [concerned.length, isLow ? tooLow : predicates[doubt]] as const
+    }),
+    [
+      failed!.length,
+      `${rows.some(mayBeWrong) ? 'come(s) with failed or wrong answers' : 'leave(s) out failed requests'} (${upTo(failed!)})`,
+    ],
     [wrong!.length, `include(s) wrong answers (${upTo(wrong!)})`],
   ]
   const clauses = counted
@@ -135,3 +140,7 @@ export const unansweredOf = ({ flags = [] }: Partial<Pick<SummaryRow, 'flags'>>)
 
 /** The share of the requests in a latency that got a wrong answer; 0 if it does not matter. */
 export const wrongOf = ({ flags = [] }: Partial<Pick<SummaryRow, 'flags'>>): number => numberIn(flags, 'WRONG') ?? 0
+
+/** The flag that says that the share in `UNANSWERED` counts wrong answers too: see `wrong-answers.ts`. */
+export const orWrong = 'OR-WRONG'
+export const mayBeWrong = ({ flags = [] }: Partial<Pick<SummaryRow, 'flags'>>): boolean => flags.includes(orWrong)

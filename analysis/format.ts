@@ -8,7 +8,7 @@ import { lawOf, shownUnit, unitsFor } from './chart/units.ts'
 import { boundIn } from './few-events.ts'
 import type { MetricDescription, PlainValue, Quantity } from './record.ts'
 import { isShare } from './metric-kind.ts'
-import { unansweredOf, wrongOf } from './doubts.ts'
+import { mayBeWrong, unansweredOf, wrongOf } from './doubts.ts'
 import { plannedName } from './levels.ts'
 
 /** The unit to format a metric with: `%` for a share. Other ratios, such as a slowdown, keep their `1`. */
@@ -94,7 +94,11 @@ export const inPoints = (text: string): string => singular(text.replaceAll(' %',
  * @param thresholds what the reader compares the estimate with
  */
 export function formatEstimate(estimate: Flagged, unit = '', thresholds: readonly number[] = []): string {
-  return withInterval(estimate, unit, thresholds) + failuresBeside(unansweredOf(estimate), wrongOf(estimate))
+  const failures = failuresBeside(unansweredOf(estimate), wrongOf(estimate))
+  return (
+    withInterval(estimate, unit, thresholds) +
+    (mayBeWrong(estimate) ? failures.replace('fail', 'fail or wrong') : failures)
+  )
 }
 
 /** ` (37 % fail)`, ` (2 % fail, 9.6 % wrong)`; empty for none. */

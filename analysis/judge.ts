@@ -14,7 +14,7 @@ import { studentQuantile } from './statistics/student-t.ts'
 import type { SummaryRow } from './summary.ts'
 import { mayBeShare } from './metric-kind.ts'
 import type { MetricDescription } from './record.ts'
-import { numberIn, unansweredOf } from './doubts.ts'
+import { mayBeWrong, numberIn, unansweredOf, wrongOf } from './doubts.ts'
 import { percent } from './methods/words.ts'
 
 /** The numbers from `low` to `high`. */
@@ -146,6 +146,10 @@ function unsettled({ metric, flags }: Evidence): string {
 /** What a verdict on a latency must say of the requests that it does not cover. */
 export function leftOut(one: Pick<Evidence, 'metric' | 'flags'>): string[] {
   const share = unansweredOf(one)
+  if (wrongOf(one) > 0 || mayBeWrong(one))
+    return [
+      `${one.metric} does not show that ${percent(share + wrongOf(one), 3)} of the requests failed or got a wrong answer`,
+    ]
   return share === 0 ? [] : [`${one.metric} leaves out the ${percent(share, 3)} of the requests that failed`]
 }
 

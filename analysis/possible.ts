@@ -2,10 +2,9 @@
  * The possible values of a metric. A symmetric confidence interval may reach beyond them, as below 1 for a slowdown. The
  * true value is never there, so clipping an interval keeps its coverage. Only what is shown is clipped, and no CSV file.
  */
-import type { RunRow } from './csv/run-row.ts'
 import { largest, smallest } from './extremes.ts'
 import { isShare } from './metric-kind.ts'
-import type { MetricDescription } from './record.ts'
+import type { MetricDescription, RunRecord } from './record.ts'
 import type { SummaryRow } from './summary.ts'
 
 /** Between which values a quantity can lie; infinite where it has no limit. */
@@ -38,7 +37,7 @@ export function limitsOfMetric(metric: Partial<MetricDescription>, values: reado
 export function limitsOfRows(
   metrics: readonly MetricDescription[],
   rows: readonly SummaryRow[],
-  runs?: () => readonly Pick<RunRow, 'responses'>[],
+  runs?: () => readonly Pick<RunRecord, 'responses'>[],
 ): (metric: string) => Limits {
   const known = new Map<string, Limits>()
   const find = (name: string): Limits => {
@@ -55,8 +54,8 @@ export function limitsOfRows(
 }
 
 /** The rows of a summary with their intervals clipped, for a table. */
-export function withPossibleRows(metrics: readonly MetricDescription[], rows: readonly SummaryRow[]): SummaryRow[] {
-  const possible = limitsOfRows(metrics, rows)
+export function withPossibleRows(...[metrics, rows, runs]: Parameters<typeof limitsOfRows>): SummaryRow[] {
+  const possible = limitsOfRows(metrics, rows, runs)
   return rows.map((row) => clippedTo(possible(row.metric), row, row.estimate))
 }
 

@@ -28,6 +28,12 @@ it('shows the wrong answers among the failures apart, and leaves the stored flag
   expect(latency({ failure: 'bad', wrong: 'wrong' }, 0.3).shown.flags).toEqual(['WRONG=0.3'])
 })
 
+it('does not claim that failures are left out if it cannot tell them from wrong answers', () => {
+  const { shown } = latency({ failure: 'bad', wrong: 'unmeasured' })
+  expect(formatEstimate(shown, 's')).toBe('2 s (30 % fail or wrong)')
+  expect(doubtsInWords([shown])).toEqual(['1 of 1 values comes with failed or wrong answers (30 %).'])
+})
+
 it('flags wrong answers that count as successes', () => {
   expect(latency({ success: 'bad', wrong: 'wrong' }).shown.flags).toEqual(['UNANSWERED=0.7', 'WRONG=0.1'])
   expect(latency({ wrong: 'wrong' }).stored.flags).toEqual(['WRONG=0.1'])

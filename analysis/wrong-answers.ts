@@ -1,26 +1,42 @@
-import { unansweredOf, wrongOf } from './doubts.ts'
+/**
+ * Where a model counts wrong answers among its failures, `summary.csv` has both under `UNANSWERED`. A latency includes the
+ * wrong answers, though. The flags that say so are added here, to rows that are shown and never stored.
+ */
+import { mayBeWrong, orWrong, unansweredOf, wrongOf } from './doubts.ts'
 import { groupBy } from './group-by.ts'
 import { shareFlag } from './metric-kind.ts'
-import type { StudyDescription } from './record.ts'
+import type { MetricDescription, StudyDescription } from './record.ts'
 import type { SummaryRow } from './summary.ts'
 import { metricsAt } from './variants.ts'
 
-/**
- * The rows as they are shown. Where a model counts wrong answers among its failures, `summary.csv` has both under
- * `UNANSWERED`. Here the wrong answers get their own flag, `WRONG`, if the rows have their share.
- */
-export function withWrongAnswers<Row extends SummaryRow>(study: StudyDescription, rows: readonly Row[]): Row[] {
-  const atPoint = groupBy(rows, ({ point }) => point)
+const metricOf = (study: StudyDescription, row: SummaryRow): MetricDescription | undefined =>
+  metricsAt(study, row.factors).find(({ name }) => name === row.metric)
+
+/** Adds `OR-WRONG` where `UNANSWERED` counts wrong answers too. All other flags stay, for those who judge by them. */
+export function withFailedOrWrong(study: StudyDescription, rows: readonly SummaryRow[]): SummaryRow[] {
   return rows.map((row) => {
-    const failed = wrongOf(row) > 0 ? 0 : unansweredOf(row)
-    const metric = failed === 0 ? undefined : metricsAt(study, row.factors).find(({ name }) => name === row.metric)
-    if (metric?.failure === undefined || metric.wrong === undefined) return row
-    const shareOf = (name: string): number | undefined =>
-      atPoint.get(row.point)!.find((one) => one.metric === name && one.method !== 'theory')?.estimate
-    const wrong = shareOf(metric.wrong) ?? 0
-    const flags = shareFlag('WRONG', wrong, metric)
-    if (flags.length === 0) return row
-    const unanswered = shareFlag('UNANSWERED', (shareOf(metric.failure) ?? failed) - wrong, metric)
-    return { ...row, flags: [...row.flags.filter((flag) => !flag.startsWith('UNANSWERED=')), ...unanswered, ...flags] }
+    const isOpen = unansweredOf(row) > 0 && wrongOf(row) === 0 && !mayBeWrong(row)
+    const metric = isOpen ? metricOf(study, row) : undefined
+    return metric?.failure === undefined || metric.wrong === undefined
+      ? row
+      : { ...row, flags: [...row.flags, orWrong] }
+  })
+}
+
+/** The same, but the wrong answers get their own flag, `WRONG`, where the rows have their share. */
+export function withWrongAnswers(study: StudyDescription, rows: readonly SummaryRow[]): SummaryRow[] {
+  const atPoint = groupBy(rows, ({ point }) => point)
+  return withFailedOrWrong(study, rows).map((row) => {
+    if (!mayBeWrong(row)) return row
+    const metric = metricOf(study, row)!
+    const [failed = unansweredOf(row), wrong] = [metric.failure, metric.wrong].map(
+      (name) => atPoint.get(row.point)!.find((one) => one.metric === name && one.method !== 'theory')?.estimate,
+    )
+    if (wrong === undefined) return row
+    const shares = [...shareFlag('UNANSWERED', failed - wrong, metric), ...shareFlag('WRONG', wrong, metric)]
+    // The two may matter only together.
+    if (shares.length === 0) return row
+    const others = row.flags.filter((flag) => flag !== orWrong && !flag.startsWith('UNANSWERED='))
+    return { ...row, flags: [...others, ...shares] }
   })
 }

@@ -153,9 +153,7 @@ describe('names with dots', () => {
     const texts = readdirSync(at('results/site/charts')).filter((name) => /\.(?:svg|txt|vl\.json)$/.test(name))
     expect(texts).toHaveLength(9)
     for (const name of texts) expect(read('results/site/charts', name)).not.toMatch(/\b(?:web|clients|cache)\.[a-z]/)
-    expect(read('results/site/charts/wait.txt')).toMatch(
-      /^Mean wait of clients against copies of web, by rate of clients/,
-    )
+    expect(read('results/site/charts/wait.txt')).toMatch(/^Mean wait of clients against web copies\./)
     const { code } = await run('report', at('results/site'))
     const specs = [...read('results/site/report.html').matchAll(/"field":\s*"([^"]*)"/g)].map(([, field]) => field)
     expect([code, specs.length > 10, specs.filter((field) => field!.includes('.'))]).toEqual([0, true, []])

@@ -3,21 +3,22 @@
  * in order not to misread the figure. The model, run length, seed and the methods of the intervals are in `methods/`.
  */
 import type { PlainValue, StudyDescription } from '../record.ts'
-import { doubtsInWords } from '../doubts.ts'
+import { doubtsInWords, unansweredOf } from '../doubts.ts'
 import { largest, smallest } from '../extremes.ts'
 import { list, percent } from '../methods/words.ts'
 import type { SummaryRow } from '../summary.ts'
 import { behind, inFull } from './amounts.ts'
 import { asDrawn } from './as-drawn.ts'
 import { studyByKey } from './by-key.ts'
-import type { ChartData, ChartRow } from './chart-data.ts'
+import { type ChartData, type ChartRow, isUnbounded } from './chart-data.ts'
 import type { ChartSpec } from './chart-spec.ts'
 import { chartSource, hasLogY, isDistribution, isScatter, lockstep, yNames } from './check-chart.ts'
-import { markSentences } from './doubt-marks.ts'
+import { markSentences, visibleFlags } from './doubt-marks.ts'
 import { bestOf, looksTooGood } from './frontier.ts'
 import { theoryWords } from './layers.ts'
 import { cutsOf, isWithin, setLimits } from './limits.ts'
 import { prefixedTexts } from './scales.ts'
+import type { Drawn } from './spec.ts'
 import { levelText } from './study-columns.ts'
 import { settingText, withCapital } from './text.ts'
 import { isAbsent, isMapped, repeatsOver, variantsIn } from './variants.ts'
@@ -25,41 +26,105 @@ import { labelInSentence, observedLabel, own, typedUnits, withSmall } from './wo
 
 /** The caption of a chart. */
 export function chartCaption(study: StudyDescription, chart: ChartSpec, data: ChartData): string {
-  return chartSentences(study, chart, data).join(' ')
+  const { subject, method, notes, doubts } = sentencesOf(study, chart, data)
+  return [...subject, method, ...notes, ...doubts].join(' ')
 }
 
-/** The caption of a figure of several charts. What holds for all of them is said once, at the end. */
-export function figureCaption(
-  study: StudyDescription,
-  opening: string,
-  parts: readonly { readonly chart: ChartSpec; readonly data: ChartData }[],
-): string {
-  const all = parts.map(({ chart, data }) => chartSentences(study, chart, data))
+/**
+ * The caption of a figure of several charts. What holds for all of them is said once, at the end.
+ * @param opening undefined if nobody has given the figure a title
+ */
+export function figureCaption(study: StudyDescription, opening: string | undefined, parts: readonly Drawn[]): string {
+  const all = parts.map(({ chart, data }) => sentencesOf(study, chart, data))
+  const method = sharedMethod(study, parts, all)
   // A count of values is that of its own panel.
-  const shared = all[0]!.slice(1).filter((one) => !/ of \d+ values/.test(one) && all.every((its) => its.includes(one)))
-  const panels = all.map(
-    (sentences, i) => `(${String.fromCodePoint(97 + i)}) ${sentences.filter((one) => !shared.includes(one)).join(' ')}`,
+  const shared = all[0]!.notes.filter(
+    (one) => !/ of \d+ values/.test(one) && all.every(({ notes }) => notes.includes(one)),
   )
-  const [first, ...others] = shared
+  const doubts = all.every((one) => one.doubts.length > 0)
+    ? doubtsInWords(parts.flatMap(({ data }) => inDoubt(data)))
+    : []
+  const panels = all.flatMap((one, i) => [
+    `(${String.fromCodePoint(97 + i)})`,
+    ...one.subject,
+    ...(method === undefined ? [one.method] : []),
+    ...one.notes.filter((note) => !shared.includes(note)),
+    ...(doubts.length === 0 ? one.doubts : []),
+  ])
+  const [first, ...others] = [...(method === undefined ? [] : [method]), ...shared, ...doubts]
   const ofAll = first === undefined ? [] : [`All panels: ${withSmall(first)}`, ...others]
-  return [sentence(opening), ...panels, ...ofAll].join(' ')
+  return [...(opening === undefined ? [] : [sentence(opening)]), ...panels, ...ofAll].join(' ')
 }
 
-function chartSentences(study: StudyDescription, chart: ChartSpec, data: ChartData): string[] {
+/** One sentence on the replications and intervals of all panels; undefined if they differ in more than how they pool the runs. */
+function sharedMethod(study: StudyDescription, parts: readonly Drawn[], all: readonly Sentences[]): string | undefined {
+  if (all.every(({ method }) => method === all[0]!.method)) return all[0]!.method
+  const [runs, others] = new Set(all.map(({ method }) => /[\d,]+(?: to [\d,]+)? replications?[^,.]*/.exec(method)?.[0]))
+  const isPlain =
+    parts.every(({ data }) => data.runs === undefined) && all.every(({ method }) => method.includes('confidence'))
+  if (others !== undefined || !isPlain || study.simultaneous) return undefined
+  const clipped = all.some(({ method }) => method.includes('clipped')) ? ' clipped at the possible values' : ''
+  return `Estimates from ${runs}, with ${percent(study.confidence)} confidence intervals${clipped}.`
+}
+
+/** The parts of a caption, in their order. */
+interface Sentences {
+  readonly subject: readonly string[]
+  readonly method: string
+  readonly notes: readonly string[]
+  readonly doubts: readonly string[]
+}
+
+function sentencesOf(study: StudyDescription, chart: ChartSpec, data: ChartData): Sentences {
   const hasIntervals =
     chart.band !== 'none' && data.panels.some(({ points }) => points.some(({ low, high }) => low < high))
-  return [
-    ...subjectSentences(study, chart),
-    ...baselineSentence(study, chart),
-    replicationSentence(study, chart, data, hasIntervals).replace(/\.$/, `${clipping(chart, data)}.`),
-    ...(chart.stack === true && hasIntervals ? ['An error bar is that of its own segment, not of the sum.'] : []),
-    ...frontierSentences(study, chart, data),
-    ...repeatSentences(study, chart, data.rows),
-    ...theorySentence(chart, data),
-    ...(data.measured?.caption ? [data.measured.caption] : []),
-    ...beyondSentence(chart, data),
-    ...qualitySentences(chart, data),
+  return {
+    subject: [...subjectSentences(study, chart), ...baselineSentence(study, chart)],
+    method: replicationSentence(study, chart, data, hasIntervals).replace(/\.$/, `${clipping(chart, data)}.`),
+    notes: [
+      ...(chart.stack === true && hasIntervals ? ['An error bar is that of its own segment, not of the sum.'] : []),
+      ...frontierSentences(study, chart, data),
+      ...repeatSentences(study, chart, data.rows),
+      ...theorySentence(chart, data),
+      ...(data.measured?.caption ? [data.measured.caption] : []),
+      ...beyondSentence(chart, data),
+      ...missingSentence(chart, data),
+      ...qualitySentences(chart, data),
+    ],
+    doubts: doubtsInWords(inDoubt(data)),
+  }
+}
+
+/** The rows whose values a chart shows. A distribution has observations even if its percentile has no estimate. */
+const shownIn = ({ rows, observations }: ChartData): ChartRow[] =>
+  rows.filter(
+    (row) => row.method !== 'theory' && (observations !== undefined || !Number.isNaN(row.estimate) || isUnbounded(row)),
+  )
+
+/** The same, with only the flags that matter to the figure: an arrow says `UNSTABLE`, and a band `FEWTAIL`. */
+function inDoubt(data: ChartData): ChartRow[] {
+  const said = data.observations === undefined ? 'UNSTABLE' : 'FEWTAIL'
+  return shownIn(data).map((row) => {
+    const flags = visibleFlags(row).filter((flag) => !flag.startsWith(said))
+    // Without a steady state, a value is not also overloaded.
+    return {
+      ...row,
+      flags: isUnbounded(row) && said === 'UNSTABLE' ? flags.filter((flag) => flag !== 'OVERLOADED') : flags,
+    }
+  })
+}
+
+/** Why a curve stops, or a cell is empty. */
+function missingSentence(chart: ChartSpec, data: ChartData): string[] {
+  const [all, drawn] = [data.rows.filter(({ method }) => method !== 'theory'), new Set(shownIn(data))]
+  const missing = chartSource(chart) === 'summary.csv' ? all.filter((row) => !drawn.has(row)) : []
+  if (missing.length === 0) return []
+  const reasons = [
+    missing.every((row) => unansweredOf(row) > 0.99) && ', because the requests failed',
+    missing.every(({ flags }) => flags.includes('FEWTAIL')) && ', for lack of observations in the tail',
   ]
+  const verb = missing.length === 1 ? 'is' : 'are'
+  return [`${missing.length} of ${all.length} values ${verb} missing${reasons.find(Boolean) || ''}.`]
 }
 
 /** The sentences of the caption of a table, its title first. */
@@ -90,7 +155,12 @@ export function mapCaption(
 }
 
 function subjectSentences(study: StudyDescription, chart: ChartSpec): string[] {
-  const subject = sentence(chart.caption ?? chart.title ?? withCapital(shown(study, chart)))
+  const { caption, title } = chart
+  const axes = shown(study, chart)
+  // A title such as "Work" names a panel, but does not say what it shows.
+  const isName = title !== undefined && /^[^\s.:]+(?: [^\s.:]+)?$/.test(title)
+  const named = isName && !axes.toLowerCase().includes(title.toLowerCase()) ? `${title}: ${axes}` : withCapital(axes)
+  const subject = sentence(caption ?? (isName ? named : (title ?? named)))
   return [subject, ...whereSentence(study, chart, subject), ...(study.doubts ?? [])]
 }
 
@@ -131,7 +201,7 @@ function levelInWords(study: StudyDescription, chart: ChartSpec, name: string, l
   )
   const [short = text] = typeof level === 'number' ? prefixedTexts([text]) : []
   const isPerSecond = factor.unit === '1/s' && typeof level === 'number'
-  return isPerSecond && !nameIn(study, chart, name).includes('per second') ? `${short}/s` : short
+  return isPerSecond ? `${short}/s` : short
 }
 
 /** `nodes = 4096`. As in a legend, variants and levels with names of their own need no name of their factor. */
@@ -145,7 +215,11 @@ function setting(study: StudyDescription, chart: ChartSpec, name: string, levels
 function whereSentence(study: StudyDescription, chart: ChartSpec, subject: string): string[] {
   const { factors } = studyByKey(study, chart)
   const mapped = factors.filter(({ name }) => isMapped(chart, name)).map(({ name }) => lockstep(study, name))
-  const words = new Set(subject.toLowerCase().match(/[\p{L}\d%]+(?:[./-][\p{L}\d]+)*/gu))
+  const inWords = (text: string): string =>
+    ` ${text
+      .toLowerCase()
+      .match(/[\p{L}\d%]+(?:[./-][\p{L}\d]+)*/gu)
+      ?.join(' ')} `
   const settings = Object.entries(chart.where ?? {}).flatMap(([name, given]) => {
     const levels = [given].flat()
     // A legend of one entry is not drawn.
@@ -153,10 +227,10 @@ function whereSentence(study: StudyDescription, chart: ChartSpec, subject: strin
     if (levels.length > 3 && isScatter(study, chart) && levels.every((one) => typeof one === 'number'))
       return `${setting(study, chart, name, [smallest(levels)])} to ${levelInWords(study, chart, name, largest(levels))}`
     const text = setting(study, chart, name, levels)
-    const isSaid = text
-      .toLowerCase()
-      .split(/ (?:= )?/)
-      .every((word) => words.has(word))
+    // `servers = 2` or `2 servers`.
+    const isSaid = [text, text.split(' = ').toReversed().join(' ')].some((one) =>
+      inWords(subject).includes(inWords(one)),
+    )
     return isSaid ? [] : text
   })
   return settings.length === 0 ? [] : [`For ${list(settings)}.`]
@@ -272,7 +346,7 @@ function failedSentence(rows: readonly SummaryRow[]): string[] {
 }
 
 function qualitySentences(chart: ChartSpec, data: ChartData): string[] {
-  const rows = data.rows.filter((row) => row.method !== 'theory')
+  const rows = shownIn(data)
   const flagged = (flag: string): number => rows.filter((row) => row.flags.some((f) => f.startsWith(flag))).length
   const sentences: string[] = []
   const { offAxis = 0 } = data
@@ -283,15 +357,16 @@ function qualitySentences(chart: ChartSpec, data: ChartData): string[] {
         : `${offAxis} non-positive values cannot be shown on the log axis.`,
     )
   const few = flagged('FEW-REPLICATIONS')
-  if (few > 0) sentences.push(`No interval for ${few} of ${rows.length} values: too few replications.`)
-  for (const failed of failedSentence(rows)) sentences.push(failed)
+  if (few > 0 && chart.kind !== 'heatmap')
+    sentences.push(`No interval for ${few} of ${rows.length} values: too few replications.`)
+  for (const failed of failedSentence(data.rows.filter(({ method }) => method !== 'theory'))) sentences.push(failed)
   const arrows = data.panels.some(({ arrows, cells }) => arrows.length > 0 || cells.some(({ z }) => z === Infinity))
   if (arrows) sentences.push('An arrow marks a value that grows without bound.')
   const mixed = flagged('MIXED-CODE')
   if (mixed > 0) sentences.push(`${mixed} of ${rows.length} values mix runs from different code versions.`)
   // A legend explains the marks itself.
   const marks = chart.labels === 'none' ? markSentences(chart, data) : []
-  return [...sentences, ...marks, ...doubtsInWords(rows, data.observations === undefined ? ['UNSTABLE'] : ['FEWTAIL'])]
+  return [...sentences, ...marks]
 }
 
 export function sentence(text: string): string {

@@ -59,11 +59,12 @@ export function failuresIn(rows: readonly (ChartRow | undefined)[]): Pick<Doubts
   return isMany ? { hasFailures: true } : {}
 }
 
+/** The flags of a row, without a bound that is too close to its estimate to be seen. */
+export const visibleFlags = ({ estimate, flags }: ChartRow): string[] =>
+  flags.filter((flag) => !(flag.startsWith('AT-') && Math.abs(Number(flag.split('=')[1]) - estimate) < visible))
+
 export function doubtMarkOf(row: ChartRow): Doubts {
-  const { estimate, flags } = row
-  const isHidden = (flag: string): boolean =>
-    flag.startsWith('AT-') && Math.abs(Number(flag.split('=')[1]) - estimate) < visible
-  const isUncertain = doubtsIn(flags.filter((flag) => !isHidden(flag))).length > 0
+  const isUncertain = doubtsIn(visibleFlags(row)).length > 0
   const doubt: DoubtMark | undefined = isTooLow(row) ? 'lower bound' : isUncertain ? 'uncertain' : undefined
   return { ...(doubt && { doubt }), ...failuresIn([row]) }
 }

@@ -80,7 +80,7 @@ export async function drawFigure(
     data: withMarksOf(labels, data),
   }))
   const title = figure.title ?? study.title
-  const caption = figureCaption(study, figure.caption ?? title, parts)
+  const caption = figureCaption(study, figure.caption ?? (title === study.name ? undefined : title), parts)
   const svg = await renderFigure(figure, parts, title, caption)
   return { title, caption, svg, warnings: lostTexts(svg, parts).map((warning) => `Figure "${figure.id}": ${warning}`) }
 }

@@ -206,6 +206,10 @@ function horizontalBars({ chart, data }: Figure, points: readonly ChartPoint[]):
   return layer('rule', { strokeWidth: 0.8 }, bars, { x2: { field: 'x2' } })
 }
 
+/** Many grey bands would add up to a block that hides their curves. */
+const bandOpacity = ({ data, grid }: Figure): number =>
+  grid.look.theme === 'print' && data.series.length > 2 ? 0.09 : 0.2
+
 /** The line and the intervals of a series. */
 function seriesLayers(figure: Figure, points: readonly ChartPoint[], index: number, range: AxisRange): SeriesLayer[] {
   const { chart, data } = figure
@@ -222,7 +226,7 @@ function seriesLayers(figure: Figure, points: readonly ChartPoint[], index: numb
   const all = [
     { kind: 'rule', spec: layer('rule', { strokeWidth: 0.8, ...move }, bars, spans) },
     { kind: 'rule', spec: horizontalBars(figure, points) },
-    { kind: 'area', spec: layer('area', { opacity: 0.2, ...course }, bands, { ...spans, ...detail }) },
+    { kind: 'area', spec: layer('area', { opacity: bandOpacity(figure), ...course }, bands, { ...spans, ...detail }) },
   ]
   if (hasLine(chart)) {
     const dash = dashOf(figure, index)

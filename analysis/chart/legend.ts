@@ -1,3 +1,4 @@
+import { largest } from '../extremes.ts'
 import { groupBy } from '../group-by.ts'
 import type { ColorScale } from './chart-data.ts'
 import { fontFamily, textWidth } from './font.ts'
@@ -34,11 +35,11 @@ export function legend(charts: readonly Drawn[], width: number, look: Look): Leg
   ]
   const isNeeded = unique.length > 1 || others.length > 0 || labelled.some(({ data }) => data.series.length > 1)
   // A series without a name is listed only to tell it from closed forms and measurements.
-  const hasRival = others.some(({ kind }) => kind !== 'mark')
+  const hasRival = others.some(({ kind }) => kind !== 'mark') && !labelled.some(hasNames)
   const named = series.flatMap((entry) =>
     entry.label !== '' ? entry : hasRival ? { ...entry, label: 'simulation' } : [],
   )
-  const title = named.length === 0 ? '' : labelled[0]!.data.seriesTitle
+  const title = named.length === 0 ? '' : (labelled.find(hasNames)?.data.seriesTitle ?? '')
   const heading: Entry[] =
     title === '' ? [] : [{ kind: 'series', label: title.includes(':') ? title : `${title}:`, keys: [] }]
   const inOrder = ['theory', 'measured', 'mark'].flatMap((kind) => others.filter((entry) => entry.kind === kind))
@@ -64,6 +65,8 @@ export function legend(charts: readonly Drawn[], width: number, look: Look): Leg
   return height === 0 ? undefined : { spec, height }
 }
 
+const hasNames = ({ data }: Drawn): boolean => data.series.some(Boolean)
+
 const namesOf = ({ data }: Drawn): string[] => data.series.map((label) => `${data.seriesTitle} ${label}`)
 
 /**
@@ -83,8 +86,15 @@ export function withLegends(charts: readonly Drawn[]): (Drawn & { readonly legen
     const members = charts.filter((one) => one === drawn || joined.flat().includes(one))
     groups = [...groups.filter((group) => !joined.includes(group)), members]
   }
+  const named = groups.filter((group) => group.some(hasNames))
   return charts.map((drawn) => {
     const index = groups.findIndex((group) => group.includes(drawn))
+    // A series without a name must not pass for one that a legend names.
+    if (!hasNames(drawn) && named.length > 0) {
+      const next = largest(named.map((group) => new Set(group.flatMap(namesOf)).size))
+      const number = named.length === 1 ? groups.indexOf(named[0]!) : index
+      return { chart: drawn.chart, data: { ...drawn.data, styles: [styleNumbers({}, next)] }, legend: number }
+    }
     const group = groups[index]!
     const all = [...new Set(group.flatMap(namesOf))]
     // Styles by two factors stay if all charts have them, and one of these has all series.

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { ChartSpec, RunRecord, TheoryValue } from '../record.ts'
 import { sampleRuns, sampleStudy } from '../testing/sample-study.ts'
 import { summarise } from '../summary.ts'
-import { chartCaption } from './caption.ts'
+import { chartCaption, figureCaption } from './caption.ts'
 import { chartProblem } from './check-chart.ts'
 import { readChart } from './read-chart.ts'
 import { areAtMeans } from './units.ts'
@@ -174,13 +174,14 @@ describe('the caption', () => {
     const one = { ...byServers, by: undefined, where: { servers: 2 } }
     expect(caption(one)).toMatch(/^Mean wait against load\. For servers = 2\. Means/)
     expect(caption({ ...one, caption: 'Waits with 2 servers' })).toMatch(/^Waits with 2 servers\. Means/)
+    expect(caption({ ...one, caption: 'Figure 2: up to 4 servers' })).toContain('For servers = 2.')
     expect(caption({ ...one, caption: 'Waits with 2.5 servers' })).toContain('For servers = 2.')
   })
 
   it('says how many values leave out waits that went on at the end of a run', () => {
     const flagged = rows([1, 2, 3, 4]).map((row, i) => (i === 0 ? { ...row, flags: ['CENSORED=3'] } : row))
     expect(chartCaption(sampleStudy, byServers, readChart(sampleStudy, byServers, flagged))).toMatch(
-      /intervals\. 1 of \d+ values reads too low, because requests were still waiting when a run ended\.$/,
+      /intervals\. 1 of \d+ values falls short of the true value, because requests were still waiting when a run ended\.$/,
     )
   })
 
@@ -206,7 +207,27 @@ describe('the caption', () => {
       'uncertain',
     ])
     expect(chartCaption(sampleStudy, { ...byServers, labels: 'none' }, data)).toMatch(
-      /A question mark marks an uncertain value\. 1 of 4 values gives only a lower bound, .*; 1 comes from runs too short .*; 2 read 100 %/,
+      /A question mark marks an uncertain value\. 1 of 4 values gives only a lower bound, .*; 1 comes from runs too short .*; 1 shows 100 %/,
+    )
+  })
+
+  it('counts a missing value as missing, and as nothing else', () => {
+    const none = { estimate: NaN, low: NaN, high: NaN, flags: ['FEW-REPLICATIONS', 'UNANSWERED=1'] }
+    const some = rows([1, 2, 3, 4]).map((row, i) => (i === 0 ? { ...row, ...none } : row))
+    expect(chartCaption(sampleStudy, byServers, readChart(sampleStudy, byServers, some))).toMatch(
+      /intervals\. 1 of 4 values is missing, because the requests failed\.$/,
+    )
+  })
+
+  it('says once what holds for all panels of a figure, and what a panel with a short title shows', () => {
+    const short = rows([1, 2, 3, 4]).map((row) => ({ ...row, flags: ['SHORT'] }))
+    const parts = ['Light', 'Mean'].map((title) => ({
+      chart: { ...byServers, title },
+      data: readChart(sampleStudy, byServers, short),
+    }))
+    expect(figureCaption(sampleStudy, undefined, parts)).toBe(
+      '(a) Light: mean wait against load. (b) Mean wait against load. All panels: means of 3 replications, with 95 % ' +
+        'confidence intervals. 8 of 8 values come from runs too short for the system to settle.',
     )
   })
 

@@ -103,10 +103,10 @@ export class StudyColumns {
 
   /** The units in which the levels of a factor were typed. None where the chart's own label or patch may count on another. */
   typedUnits(name: string): ShownUnit[] {
-    const { x, y, xLabel, yLabel, xUnit, vegaLite } = this.chart
+    const { x, y, xLabel, yLabel, xUnit, xTicks = [], vegaLite } = this.chart
     const units = typedUnits(this.study, { name, unit: this.factorUnit(name) })
-    const label = name === x ? xLabel : name === y ? yLabel : undefined
-    const isFixed = vegaLite !== undefined || (name === x && xUnit !== undefined)
+    const label = (name === x ? xLabel : name === y ? yLabel : undefined) ?? this.ownName(name)
+    const isFixed = vegaLite !== undefined || (name === x && (xUnit !== undefined || !Array.isArray(xTicks)))
     // An own label gains the sign of per cent.
     return isFixed || (label !== undefined && units[0]?.unit !== '%') ? [] : units
   }

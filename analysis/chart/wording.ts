@@ -20,12 +20,13 @@ export const own = <T>(map: Readonly<Record<string, T>> | undefined, key: string
 /** `Success rate` for `clients.success`. */
 export function labelOf({ wording }: Worded, name: string): string {
   if (wording === undefined) return inWords(name)
-  return own(wording.labels, name) ?? inWords(name).replace(/: (.*)/, ' $1')
+  return own(wording.labels, name) ?? inWords(name).replace(': ', ' ')
 }
 
-/** `success rate`; `CPU time` keeps its capitals. */
+/** `success rate`; `CPU time` keeps its capitals. A rate is named without its period, which an axis may change. */
 export function labelInSentence(study: Worded, name: string): string {
-  return study.wording === undefined ? inSentence(name) : withSmall(labelOf(study, name))
+  if (study.wording === undefined) return inSentence(name)
+  return withSmall(labelOf(study, name)).replace(/^(.*) per second(?=,|$)/, 'rate of $1')
 }
 
 /** `request coalescing` for `Request coalescing`; `CPU time` and `CoDel interval` stay. */

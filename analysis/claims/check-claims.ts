@@ -19,6 +19,7 @@ import { pairsOf } from '../reduction.ts'
 import { meanInterval } from '../statistics/mean-interval.ts'
 import { average } from '../statistics/moments.ts'
 import { summarise, type SummaryRow } from '../summary.ts'
+import { withFailedOrWrong } from '../wrong-answers.ts'
 import type { StudyClaim } from './claim.ts'
 import {
   both,
@@ -87,7 +88,7 @@ export function checkClaims(
   summary: readonly SummaryRow[] = summarise(study, runs),
   exact: readonly ExactValue[] = [],
 ): CheckedClaim[] {
-  const points = designPoints(study, runs, summary, exact)
+  const points = designPoints(study, runs, withFailedOrWrong(study, summary), exact)
   return claims.map((claim, index) => {
     try {
       return checkClaim(study, points, claim, read(claim, study))

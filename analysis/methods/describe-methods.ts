@@ -12,7 +12,8 @@ import type { StudyDescription, Variant } from '../record.ts'
 import type { SummaryMethod, SummaryRow } from '../summary.ts'
 import { largest, smallest } from '../extremes.ts'
 import { variantAt } from '../variants.ts'
-import { numberIn } from '../doubts.ts'
+import { mayBeWrong, numberIn } from '../doubts.ts'
+import { withWrongAnswers } from '../wrong-answers.ts'
 import { cut, latexText, list, many, percent, quoted, otherWindows } from './words.ts'
 
 /** How `describeMethods` writes: plain sentences, or the same for LaTeX. */
@@ -50,7 +51,7 @@ export function methodsText(
     ...intervals(study, summary),
     ...inCharts(study),
     ...theory(summary),
-    ...exceptions(manifest, summary),
+    ...exceptions(manifest, withWrongAnswers(study, summary)),
   ].join(' ')
 }
 
@@ -264,6 +265,7 @@ const flagWords: Readonly<Record<string, string>> = {
   OVERLOADED: 'grow without bound under overload',
   UNANSWERED: 'exclude a notable share of failed requests',
   WRONG: 'include a notable share of wrong answers',
+  'OR-WRONG': 'come with a notable share of failed or wrong answers',
   UNFINISHED: 'lack planned runs',
   WIDE: 'have a half-width above 10 % of the estimate',
   UNSTABLE: 'have no value, because the system is unstable',
@@ -289,7 +291,9 @@ function singular(words: string): string {
 /** What went wrong or is weak, so that no reader has to find it out. */
 function exceptions({ design: { failed, runs } }: Manifest, summary: readonly SummaryRow[]): string[] {
   const simulated = summary.filter((row) => row.method !== 'theory')
-  const flags = simulated.flatMap((row) => row.flags)
+  const flags = simulated.flatMap((row) =>
+    row.flags.filter((flag) => !(mayBeWrong(row) && flag.startsWith('UNANSWERED'))),
+  )
   const weak = [...groupBy(flags, (flag) => cut(flag, '='))].flatMap(([name, { length: n }]) => {
     const words = flagWords[name]
     return words === undefined ? [] : [`${n} ${n === 1 ? singular(words) : words}`]

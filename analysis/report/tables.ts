@@ -4,6 +4,7 @@ import { clippedTo, limitsOfRows } from '../possible.ts'
 import type { Manifest } from '../manifest.ts'
 import type { PlainValue, StudyDescription } from '../record.ts'
 import type { SummaryRow } from '../summary.ts'
+import { withWrongAnswers } from '../wrong-answers.ts'
 import { html, type Html } from './html.ts'
 
 /** Rows of a table beyond these are only in the CSV file. */
@@ -50,14 +51,15 @@ function numberCell(value: number, text = formatValue(value)): Html {
  * @param shown how many rows, and where a reader finds the others
  */
 export function summaryTable(
-  { factors, metrics }: StudyDescription,
+  study: StudyDescription,
   summary: readonly SummaryRow[],
   { most, all } = { most: mostRows, all: 'summary.csv' },
 ): Html {
+  const { factors, metrics } = study
   const theory = new Map(
     summary.filter((row) => row.method === 'theory').map((row) => [`${row.point} ${row.metric}`, row.estimate]),
   )
-  const simulated = summary.filter((row) => row.method !== 'theory' && !isUnobserved(row))
+  const simulated = withWrongAnswers(study, summary).filter((row) => row.method !== 'theory' && !isUnobserved(row))
   const absent = summary.filter(isUnobserved)
   const withTheory = theory.size > 0
   const header = [

@@ -257,7 +257,7 @@ describe('a chart', () => {
   it('has its own names in its caption', async () => {
     const names = { 'clients.meanLatency': 'Delay', 'web.work': { '10ms': 'M/D/1' } }
     const { caption } = await (await shown({ ...line, names, baseline: { 'web.work': '10ms' } })).drawn()
-    expect(caption).toMatch(/^Delay against requests per second\. Values are relative to M\/D\/1\./)
+    expect(caption).toMatch(/^Delay against request rate\. Values are relative to M\/D\/1\./)
   })
 
   it('has one full stop after a published curve of et al.', async () => {

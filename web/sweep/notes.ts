@@ -4,7 +4,7 @@ import type { ChartSpec } from '../../analysis/chart/chart-spec.ts'
 import { byFactors, chartMetrics, chartSource, yNames } from '../../analysis/chart/check-chart.ts'
 import { keptRows } from '../../analysis/chart/study-columns.ts'
 import { shownRows } from '../../analysis/chart/wording.ts'
-import { unansweredOf, wrongOf } from '../../analysis/doubts.ts'
+import { mayBeWrong, unansweredOf, wrongOf } from '../../analysis/doubts.ts'
 import { largest, smallest } from '../../analysis/extremes.ts'
 import type { Model } from '../../models/definition.ts'
 import { metricLabel, parameterLabel, valueInWords } from '../words.ts'
@@ -147,7 +147,10 @@ export function methodOf(model: Model, { swept, chart, figure, isPublished, unde
     under && isOfOther(under) && `The published curves are for ${differencesText(model, under)}.`,
     dots?.some(({ y }) => y === Infinity) && 'An arrow marks a value that grows without bound.',
     offAxis > 0 && `The logarithmic axis has no place for ${offAxis} value${offAxis === 1 ? '' : 's'} of 0 or less.`,
-    failed > 0 && `Times leave out the requests that failed, up to ${perCent(failed)} of all.`,
+    failed > 0 &&
+      (rows.some(mayBeWrong)
+        ? `Up to ${perCent(failed)} of the requests failed or got a wrong answer.`
+        : `Times leave out the requests that failed, up to ${perCent(failed)} of all.`),
     wrong > 0 && `Times include wrong answers, up to ${perCent(wrong)} of all.`,
     isFlagged('FAILED=') && 'Runs that failed are left out.',
     isFlagged('CENSORED=') && 'Some values are biased: they leave out waits that had not ended.',

@@ -6,7 +6,7 @@
  * and CSV. All text is plain until then, so that no name can become markup. Closed forms and measurements are left out.
  * @module
  */
-import { type Doubt, doubtNote, doubtsIn, unansweredOf } from '../../doubts.ts'
+import { type Doubt, doubtNote, doubtsIn, mayBeWrong, unansweredOf } from '../../doubts.ts'
 import { AnalysisError } from '../../errors.ts'
 import { largest } from '../../extremes.ts'
 import { formatEstimate } from '../../format.ts'
@@ -131,7 +131,8 @@ export function readTable(
     )
   if (rows.some(({ ratio, estimate, flags }) => ratio && Number.isNaN(estimate) && flags.length === 0))
     method.push('There is no ratio where the baseline has no value above 0.')
-  if (rows.some((row) => unansweredOf(row) > 0)) method.push('Times leave out the requests that fail.')
+  if (rows.some((row) => unansweredOf(row) > 0 && !mayBeWrong(row)))
+    method.push('Times leave out the requests that fail.')
   return {
     id: chart.id,
     title: title!,

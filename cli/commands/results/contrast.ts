@@ -1,5 +1,9 @@
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Contrast } from '../../../analysis/contrast.ts'
+import { unansweredOf, wrongOf } from '../../../analysis/doubts.ts'
+import { largest } from '../../../analysis/extremes.ts'
+import { groupBy } from '../../../analysis/group-by.ts'
 import { formatEstimate, formatLevel, formatValue, inPoints, unitIn } from '../../../analysis/format.ts'
 import { many, percent } from '../../../analysis/methods/words.ts'
 import type { PlainValue, StudyDescription } from '../../../analysis/record.ts'
@@ -33,7 +37,7 @@ export function addContrast(program: Command): void {
 
 async function contrast(given: string, options: ContrastOptions): Promise<void> {
   const { contrasts } = await import('../../../analysis/contrast.ts')
-  const { readRuns } = await import('../../../analysis/csv/files/read-tables.ts')
+  const { readRuns, readSummary } = await import('../../../analysis/csv/files/read-tables.ts')
   const {
     folder,
     manifest: { study },
@@ -83,6 +87,14 @@ async function contrast(given: string, options: ContrastOptions): Promise<void> 
     )
   const pooled = [...new Set(found.map(({ metric }) => metric))].filter(isPooled)
   if (pooled.length > 0) note(`Means of the runs' own values, not pooled as in summary.csv: ${pooled.join(', ')}.`)
+  const summary = existsSync(join(folder, 'summary.csv')) ? readSummary(join(folder, 'summary.csv'), { study }) : []
+  const failing = summary.filter(
+    (row) => unansweredOf(row) + wrongOf(row) > 0 && found.some(({ metric }) => metric === row.metric),
+  )
+  for (const [metric, its] of groupBy(failing, (row) => row.metric)) {
+    const most = percent(largest(its.map((row) => unansweredOf(row) + wrongOf(row))), 3)
+    note(`${metric} may look better than it is: up to ${most} of the requests failed or got a wrong answer.`)
+  }
   const harmed = found.filter(({ correlation }) => correlation < 0).length
   if (harmed > 0) note(`Common random numbers increased the variance in ${harmed} of ${found.length} comparisons.`)
 }

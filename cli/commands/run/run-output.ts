@@ -114,7 +114,7 @@ export function asTable(study: SingleRunStudy, findings: Findings, replay?: numb
   const missed = absent.filter(({ metric }) => study.measure !== undefined || main.includes(metric) || isOwn(metric))
   const withFormulas = formulas !== undefined && estimates.some(({ metric }) => metric in formulas.values)
   const withTheory = !withFormulas && estimates.some(({ metric }) => theory.has(metric))
-  const rows = withPossibleRows(findings.description.metrics, estimates).map((row) => {
+  const rows = withPossibleRows(findings.description.metrics, estimates, () => findings.runs).map((row) => {
     const { metric, flags } = row
     const unit = unitIn(findings.description.metrics, metric)
     return [

@@ -160,7 +160,9 @@ async function best(name: string, options: BestOptions & { metric: string; withi
   const notable = new Set(
     rows.filter(({ standing, noMean }) => standing === 'best' || noMean === 'UNANSWERED').map(({ point }) => point),
   )
-  for (const row of result.summary.filter((one) => one.metric === metric && notable.has(one.point)))
+  const { withFailedOrWrong } = await import('../../../analysis/wrong-answers.ts')
+  const rowsOfBest = result.summary.filter((one) => one.metric === metric && notable.has(one.point))
+  for (const row of withFailedOrWrong(result.description, rowsOfBest))
     for (const text of leftOut(row)) warn(`At ${formatPoint(row.factors, description.factors)}, ${text}.`)
   const { doubts = [] } = result.description
   doubts.forEach(warn)

@@ -40,7 +40,7 @@ type AnyStudy = Study | VariantStudy
 const bounds: readonly Doubt[] = ['AT-LEAST', 'AT-MOST']
 
 /** What stands for the flags in a table that has no room for their names. */
-const signs = '*†‡§¶#^~+!'
+const signs = '*#§¶^~+!%&'
 
 /** No more columns of estimates than these fit a screen. */
 const mostColumns = 8
@@ -56,11 +56,19 @@ interface Shown {
   readonly marked: readonly Doubt[]
 }
 
-/** The table of a study, and the lines below it. @param out the results folder */
-export function answerOfSweep(study: AnyStudy, summary: readonly SummaryRow[], out: string): string {
+/** The table of a study, and the lines below it. @param out the results folder @param runs tell where an interval must end */
+export function answerOfSweep(
+  study: AnyStudy,
+  summary: readonly SummaryRow[],
+  out: string,
+  runs?: Parameters<typeof withPossibleRows>[2],
+): string {
   const { description } = study
   const estimates = summary.filter(({ method }) => method !== 'theory')
-  const cells = cellsOf(description, withPossibleRows(description.metrics, withWrongAnswers(description, estimates)))
+  const cells = cellsOf(
+    description,
+    withPossibleRows(description.metrics, withWrongAnswers(description, estimates), runs),
+  )
   if (cells.length === 0) return 'The study has no estimates.'
   const { shown, chosen } = largestTable(study, cells)
   const others = [...new Set([...rankedMetrics(study, cells), ...cells.map(({ metric }) => metric)])].filter(

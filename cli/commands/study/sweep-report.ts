@@ -17,6 +17,7 @@ import { interruptible } from '../../terminal/interrupt.ts'
 import { givenCommand } from '../../terminal/shell.ts'
 import { exitCodes, note, print, stop, warn } from '../../terminal/terminal.ts'
 import { writeWholeFile } from '../../../analysis/atomic-file.ts'
+import type { RunRow } from '../../../analysis/csv/run-row.ts'
 import { readRuns } from '../../../analysis/csv/files/read-tables.ts'
 import { effectsCsv, effectTable } from '../../../experiments/run/sweep/effects.ts'
 import { right, table } from '../../terminal/table.ts'
@@ -81,7 +82,9 @@ export function reportSweep(result: SweepResult, asked: Study | VariantStudy): v
   const { each = [result] } = result
   const parts = each.map((own, i) => ({ own, one: { ...studiesIn(asked)[i]!.study, description: own.description } }))
   for (const { own, one } of parts) reportEffects(one, own.out)
-  print(`\n${answerOfSweep(study, result.summary, result.out)}`)
+  let runs: readonly RunRow[] | undefined
+  const runsOfSweep = (): readonly RunRow[] => (runs ??= readRuns(join(result.out, 'runs.csv'), result.description))
+  print(`\n${answerOfSweep(study, result.summary, result.out, runsOfSweep)}`)
   for (const { own, one } of parts) {
     const found = lintSummary(one, own.out, own.summary, own.overloaded).map(({ text, why }) => `${text} ${why}`)
     for (const text of [...(own === result ? [] : own.warnings), ...found]) warn(ofVariant(one, text))

@@ -18,7 +18,7 @@ type Found = Overload & { readonly point: Readonly<Record<string, PlainValue>> }
 export const overloadedPart: LintRule = {
   code: 'overloaded-part',
   severity: 'warning',
-  why: 'Above capacity the queue never settles, so results depend on the length of the run.',
+  why: 'A long queue settles slowly, and above capacity never, so results depend on the length of the run.',
   find({ study, results }, report) {
     const { horizon } = study.description
     const found = study.points.flatMap((point) =>

@@ -30,7 +30,7 @@ describe('a chart without labels of its own', () => {
       { 'link.loss': [0, '1%', '5%'], 'retry.attempts': [1, 3] },
       { x: 'link.loss', by: 'retry.attempts' },
     )
-    expect([chart.xTitle, chart.seriesTitle, chart.xs]).toEqual(['Message loss (%)', 'Attempts per request', [0, 1, 5]])
+    expect([chart.xTitle, chart.seriesTitle, chart.xs]).toEqual(['Message loss (%)', 'Maximum attempts', [0, 1, 5]])
     expect(chart.panels[0]!.yTitle).toMatch(/^p90 latency \(m?s\)$/)
     expect(chart.caption).toMatch(/^p90 latency against message loss\. /)
     expect(chart.csv).toMatch(/^,Clients: p90 latency \(m?s\),3,simulation,0\.05,/m)
@@ -53,6 +53,19 @@ describe('a chart without labels of its own', () => {
       { x: 'retry.timeout', xLabel: 'Time-out in seconds' },
     )
     expect(chart.xs).toEqual([60, 300])
+  })
+
+  it('keeps the unit that an own name may have, and names a rate in a caption without its period', async () => {
+    const names = { 'retry.timeout': 'Time-out in seconds' }
+    expect((await swept({ 'retry.timeout': ['1min', '5min'] }, { x: 'retry.timeout', names })).xs).toEqual([60, 300])
+    const { xTitle, caption } = await swept(
+      { 'clients.rate': ['300/min', '600/min'] },
+      { x: 'clients.rate', y: 'db.calls' },
+    )
+    expect([xTitle, caption]).toEqual([
+      'Request rate (1/min)',
+      expect.stringMatching(/^Rate of DB calls against request rate\./),
+    ])
   })
 
   it('names several metrics by the words that they share', async () => {

@@ -1,10 +1,11 @@
-import { inWords } from '../../../analysis/chart/text.ts'
+import { inWords, ofPart, withCapital } from '../../../analysis/chart/text.ts'
 import { axisUnits, shownUnit } from '../../../analysis/chart/units.ts'
 import type { Factor, StudyDescription, Wording } from '../../../analysis/record.ts'
 import { parseQuantity } from '../../../models/contract/values/quantity.ts'
 import type { Model } from '../../../models/definition.ts'
 import { rangeEnds } from '../factors.ts'
 import { distinctLabels, type Sort } from './labels.ts'
+import { nameInWords } from './of-names.ts'
 
 /**
  * What the charts of a study call its factors and metrics, and the units in which its levels were typed. It has only
@@ -25,15 +26,34 @@ export function wordingOf(
   }
 }
 
-/** On an axis a percentile is short, and brackets are kept for the unit. */
+/** On an axis, brackets are kept for the unit. */
 function labelsOf(model: Model, sort: Sort, named: readonly { readonly name: string }[]): [string, string][] {
   const names = new Set(named.map(({ name }) => name))
   return distinctLabels(model, sort, [...names])
     .filter(([name]) => names.has(name))
-    .map(([name, { words, about }]) => [
-      name,
-      [words.replace(/^([\d.]+)(?:st|nd|rd|th) percentile of (?:the )?/, 'p$1 '), ...about].join(', '),
-    ])
+    .map(([name, label]) => {
+      // A model that is no system may have dotted names too.
+      const part = label.part ?? nameInWords(ofPart(name)[0])
+      return [name, [onAxis(label.words, part), ...label.about].join(', ')]
+    })
+}
+
+/** What a paper has in place of the labels that explain a field of the explorer. */
+const inPapers: ReadonlyMap<string, string> = new Map([
+  ['Requests per second', 'Request rate'],
+  ['Successful requests per second', 'Throughput'],
+  ['Attempts per request', 'Maximum attempts'],
+])
+
+/** A percentile is short, and a statistic comes before the name of a part: `p99 server slowdown`, `Utilisation of workers`. */
+function onAxis(words: string, part: string): string {
+  const text = inPapers.get(words) ?? words.replace(/^([\d.]+)(?:st|nd|rd|th) percentile of (?:the )?/, 'p$1 ')
+  const start = withCapital(`${part} `)
+  if (part === '' || !text.startsWith(start)) return text
+  const rest = text.slice(start.length)
+  if (/[^su]s$/.test(part)) return withCapital(`${rest} of ${part}`)
+  const [, statistic, subject] = /^(mean|p[\d.]+) (.*)/.exec(rest) ?? []
+  return statistic === undefined ? text : withCapital(`${statistic} ${part} ${subject}`)
 }
 
 /** None if a level other than 0 has no unit of an axis, unless another is in per cent. */

@@ -18,7 +18,7 @@ export const sizeMetrics = {
     ...slowdown,
     quantile: 0.99,
     onRequest: true,
-    doc: '99th percentile of the slowdown of the jobs in all bins.',
+    doc: '99th percentile of the slowdown of all jobs with a size above 0, also outside the bins.',
   },
   slowdown: { ...slowdown, ...bySize, doc: 'Mean slowdown by job size.' },
   p99Slowdown: { ...slowdown, ...bySize, quantile: 0.99, doc: '99th percentile of the slowdown by job size.' },
@@ -51,12 +51,12 @@ export class SizeSeen {
 
   /** Records the time in system of a job, s. */
   record(time: number, size: number): void {
+    if (size > 0) this.p99OverallSlowdown.record(time / size)
     // With sizes arbitrarily near 0, the mean slowdown of all jobs would be infinite.
     if (size < this.#bins.low || size > this.#bins.high) return
     this.meanTimeBySize.record(time, size)
     this.p99TimeBySize.record(time, size)
     this.meanSlowdown.record(time / size)
-    this.p99OverallSlowdown.record(time / size)
     this.slowdown.record(time / size, size)
     this.p99Slowdown.record(time / size, size)
   }
