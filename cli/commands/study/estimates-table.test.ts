@@ -112,8 +112,8 @@ describe('a grid', () => {
       study,
       rowsOf(study, wait).map((one) => ({ ...one, flags: one.estimate < 2 ? flags : ['SHORT'] })),
     )
-    expect([cells[2]![1], cells[3]![1]]).toEqual(['1.1 s*†‡', '2.1 s†'])
-    expect(notes.map((line) => line.split(',')[0])).toEqual(['* CENSORED', '† SHORT', '‡ FEW-EVENTS'])
+    expect([cells[2]![1], cells[3]![1]]).toEqual(['1.1 s*#§', '2.1 s#'])
+    expect(notes.map((line) => line.split(',')[0])).toEqual(['* CENSORED', '# SHORT', '§ FEW-EVENTS'])
   })
 })
 

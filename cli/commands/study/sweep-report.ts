@@ -63,6 +63,7 @@ export async function runSweep(
   const executor = attended(
     given ?? (await makeExecutor(options, out, study.description.limits)),
     study.source.variant ?? study.name,
+    { expectsOverload: study.content.accept?.['overloaded-part'] !== undefined },
   )
   try {
     return await interruptible((signal) => sweep(study, { ...chosen, executor, signal }))

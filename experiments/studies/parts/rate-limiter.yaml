@@ -7,5 +7,6 @@ vary:
   limiter.policy: [token-bucket, adaptive]
 run: { warmUp: 1min, horizon: 5min, replications: 5 }
 measure: [clients.throughput, clients.meanLatency, clients.success]
+accept: { overloaded-part: a limit above the capacity is meant to overload the server }
 charts:
   - { id: throughput, kind: line, x: limiter.rate, y: clients.throughput, by: limiter.policy, band: ci }
