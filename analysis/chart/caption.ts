@@ -167,7 +167,7 @@ function subjectSentences(study: StudyDescription, chart: ChartSpec): string[] {
 /** A factor or metric as the chart calls it under `names`, or else by its label. */
 function nameIn(study: StudyDescription, { names }: ChartSpec, name: string): string {
   const given = own(names, name)
-  return typeof given === 'string' ? given : labelInSentence(study, name)
+  return typeof given === 'string' ? withSmall(given) : labelInSentence(study, name)
 }
 
 /** What the axes show. The legend and the titles of the panels say the rest. */

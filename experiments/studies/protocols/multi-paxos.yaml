@@ -20,12 +20,12 @@ charts:
     names: { servers: { 3: 3 servers, 5: 5 servers, 9: 9 servers } }
     xLabel: Throughput (writes/s)
     yLabel: Mean latency (ms)
-    caption: Mean latency of a write against throughput. Each vertical line is the capacity of the leader of N servers, at c = 20 µs for a message.
+    caption: Mean latency of a write against throughput. Each vertical line is the capacity 1 / (2Nc) of the leader of N servers, at c = 20 µs for a message.
     xLimits: [0, 9000]
     xTicks: [0, 2000, 4000, 6000, 8000]
     yLimits: [0, auto]
     annotations:
-      - { x: 8333, text: 'Capacity 1 / (2Nc), N = 3' }
+      - { x: 8333, text: N = 3 }
       - { x: 5000, text: N = 5 }
       - { x: 2778, text: N = 9 }
 claims:
