@@ -48,8 +48,9 @@ export function findUses(
   route: ArrayLike<number>,
   { reverse = [], passes }: FlowOptions,
 ): void {
-  constraints.length = 0
-  weights.length = 0
+  // Setting the length to 0 would free their storage.
+  while (constraints.length > 0) constraints.pop()
+  while (weights.length > 0) weights.pop()
   if (passes !== undefined && passes.length !== route.length) {
     throw new SimulationError(`A flow, passes has ${passes.length} entries: expected ${route.length}, one per link.`)
   }

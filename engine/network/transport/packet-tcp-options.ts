@@ -75,5 +75,6 @@ export function packetTcpSettings(options: PacketTcpOptions, hosts: number): Pac
   requireOption(tcpCongestions.includes(congestion), owner, 'congestion', congestion, kinds)
   requireNumber(slowStartThreshold >= 1, owner, 'slowStartThreshold', slowStartThreshold, 'a number of segments >= 1')
   const own = { client, server, headerBytes, tlsRoundTrips, minTimeout, maxAttempts, slowStartThreshold, congestion }
-  return { ...tcpSettings({ ...options, rtt: 0, bandwidth: Infinity }), ...own }
+  // After a spread, Node 20 gives each result a shape of its own.
+  return Object.assign(tcpSettings(Object.assign({}, options, { rtt: 0, bandwidth: Infinity })), own)
 }

@@ -194,14 +194,17 @@ export function flows(context: LevelContext): Level {
   for (const bandwidth of topology.bandwidth) fluid.addLink({ bandwidth: bandwidth || Infinity })
   /** The ids of the uplink and the downlink of each host, once they are used. */
   const access = new Int32Array(2 * settings.hosts).fill(-1)
-  const accessLink = (i: number, bandwidth: number): number[] =>
-    bandwidth === Infinity ? [] : [access[i]! >= 0 ? access[i]! : (access[i] = fluid.addLink({ bandwidth }))]
+  const accessLink = (i: number, bandwidth: number): number =>
+    access[i]! >= 0 ? access[i]! : (access[i] = fluid.addLink({ bandwidth }))
   const routeOf = (from: number, to: number, flow = equalCost?.newFlow()): Route =>
     equalCost?.route(from, to, flow!) ?? layout.route(from, to)
   /** The links that a flow uses; none if nothing limits its rate. */
   const linksOf = (from: number, to: number, { links, limited }: Route): number[] => {
-    const ends = [...accessLink(2 * from, upload[from]!), ...accessLink(2 * to + 1, download[to]!)]
-    return ends.length + limited.length === 0 ? [] : [...ends, ...Array.from(links)]
+    const used: number[] = []
+    if (upload[from] !== Infinity) used.push(accessLink(2 * from, upload[from]!))
+    if (download[to] !== Infinity) used.push(accessLink(2 * to + 1, download[to]!))
+    if (used.length + limited.length > 0) for (let i = 0; i < links.length; i++) used.push(links[i]!)
+    return used
   }
   const send: Send = (from, to, bytes, onDelivered, onDropped, onSent) => {
     const links = linksOf(from, to, routeOf(from, to))

@@ -130,26 +130,41 @@ export class Packets implements Level {
       },
     }
     const tcp = new PacketTcp(path, { server: from, client: to, congestion: 'cubic', ...tcpOptions })
-    const [{ open }, ways] = [this, [data, acks]]
-    if (this.context.faults !== undefined) open.add(ways)
-    function* transfer(): ProcessBody {
-      try {
-        yield* tcp.connect()
-        yield* tcp.fetch(bytes, 0, (offer) => {
-          isOpen = true
-          offer(bytes, true)
-        })
-      } catch (error) {
-        if (error instanceof ConnectionBroken) return onDropped?.('lost')
-        throw error
-      } finally {
-        open.delete(ways)
-      }
-      tcp.close()
+    const ways = [data, acks]
+    if (this.context.faults !== undefined) this.open.add(ways)
+    const onEnd = (isDelivered: boolean): void => {
+      if (!isDelivered) return onDropped?.('lost')
       sim.schedule(0, onDelivered)
       sent()
     }
-    sim.spawn(transfer(), 'network.transfer')
+    sim.spawn(
+      this.fetch(tcp, bytes, ways, () => (isOpen = true), onEnd),
+      'network.transfer',
+    )
+  }
+
+  /** A method, because a generator function that is made for each transfer would get a prototype of its own each time. */
+  private *fetch(
+    tcp: PacketTcp,
+    bytes: number,
+    ways: Way[],
+    onOpen: () => void,
+    onEnd: (isDelivered: boolean) => void,
+  ): ProcessBody {
+    try {
+      yield* tcp.connect()
+      yield* tcp.fetch(bytes, 0, (offer) => {
+        onOpen()
+        offer(bytes, true)
+      })
+    } catch (error) {
+      if (error instanceof ConnectionBroken) return onEnd(false)
+      throw error
+    } finally {
+      this.open.delete(ways)
+    }
+    tcp.close()
+    onEnd(true)
   }
 
   faultsChange(): void {
