@@ -19,7 +19,9 @@ export function makePicker({ pieces, rules, stream }: Context, blocks: Blocks, o
     const { reserved, session } = link
     const { peer } = session
     const goal = reserved.length + count
-    const begun = list((i) => pieces.begun[peer * words + i]!).length
+    let begun = 0
+    for (let i = 0; i < words; i++)
+      for (let rest = pieces.begun[peer * words + i]!; rest !== 0; rest &= rest - 1) begun++
     const isCrowded = begun > 1.5 * session.links.length || begun * perPiece > 2048
     const runBytes = isCrowded ? 0 : Math.min(RUN_TIME * link.twin.sendRate, MOST_RUN_BYTES)
     const run = Math.floor((8 * runBytes) / rules.pieceBits)
@@ -49,12 +51,17 @@ export function makePicker({ pieces, rules, stream }: Context, blocks: Blocks, o
     if (own !== undefined) return candidates.includes(lastPiece) ? lastPiece : own.choose(candidates, peer)
     if (rules.pieceSelection === 'in-order') return candidates[0]!
     if (isRandom(peer)) return pieces.isBegun(peer, candidates[0]!) ? candidates[0]! : anyOf(candidates)
-    const rank = (piece: number): number =>
-      2 * pieces.availability[peer * pieces.count + piece]! - Number(pieces.isBegun(peer, piece))
-    const least = candidates.reduce((low, piece) => Math.min(low, rank(piece)), Infinity)
-    const rarest = candidates.filter((piece) => rank(piece) === least)
+    let [least, tied] = [Infinity, 0]
+    // The rarest so far move to the front of the list.
+    for (const piece of candidates) {
+      const rank = 2 * pieces.availability[peer * pieces.count + piece]! - Number(pieces.isBegun(peer, piece))
+      if (rank > least) continue
+      if (rank < least) tied = 0
+      least = rank
+      candidates[tied++] = piece
+    }
     // libtorrent keeps equally rare pieces in a shuffled list, so it returns to the same one.
-    return rarest.includes(lastPiece) ? lastPiece : anyOf(rarest)
+    return candidates.lastIndexOf(lastPiece, tied - 1) >= 0 ? lastPiece : candidates[stream.integer(0, tied - 1)]!
   }
 
   /** Whether another link is fetching a part of a piece: add_blocks_downloading in piece_picker.cpp. */

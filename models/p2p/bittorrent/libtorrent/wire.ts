@@ -128,16 +128,20 @@ export function makeWire(
     session.tokens = Math.min(session.tokens + TICK * limit, BURST * limit)
     // Rounded up and owed, so that the slowest uplink moves too.
     const share = Math.max(0, Math.ceil(session.tokens / session.waiting.length))
-    session.waiting = session.waiting.filter((link) => {
+    const { waiting } = session
+    let kept = 0
+    for (const link of waiting) {
       const bytes = Math.min(share, link.wanted - link.collected)
       session.tokens -= bytes
       link.collected += bytes
-      if (link.collected < link.wanted && ++link.ticks < MOST_TICKS) return true
-      link.quota += link.collected
-      link.wanted = 0
-      touch(link)
-      return false
-    })
+      if (link.collected < link.wanted && ++link.ticks < MOST_TICKS) waiting[kept++] = link
+      else {
+        link.quota += link.collected
+        link.wanted = 0
+        touch(link)
+      }
+    }
+    while (waiting.length > kept) waiting.pop()
     for (const link of dirty) if (link.buffered > 0) askLimiter(link, link.buffered)
   }
 
