@@ -1,6 +1,6 @@
 import { portOf } from '../../systems/calls/crossing.ts'
 import type { Job } from '../../systems/calls/job.ts'
-import type { Service, ShownWork } from '../../systems/calls/service.ts'
+import { Occupied, type Service, type ShownWork } from '../../systems/calls/service.ts'
 import { Path } from '../../systems/calls/steps.ts'
 import { zoneOf } from '../../systems/parts/zones.ts'
 import type { BalancedJob, BalancedServer, BalancingPolicy, PendingCall } from '../../shared/policies/balancing.ts'
@@ -12,7 +12,7 @@ export class Server implements BalancedServer {
   readonly id: number
   readonly service: Service
   /** The calls of this balancer that are in progress there; counted only by a balancer that tracks its calls. */
-  readonly connections = { inside: 0 }
+  readonly connections = new Occupied()
   /** What policies compare. */
   readonly load: { readonly inside: number }
   /** Undefined unless the policy may ask for it, and the service can tell. */

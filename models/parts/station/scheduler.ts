@@ -6,6 +6,7 @@
 import type { QueueDiscipline, Simulation, Tally, Waiter } from '../../../engine/index.ts'
 import type { QueuedJob } from '../../shared/policies/discipline.ts'
 import { type Place, RankedLine } from '../../shared/queue/ranked-line.ts'
+import { LastToEnd } from './last-to-end.ts'
 import { isSliced, type Settings } from './parameters.ts'
 import { RuledVisit } from './ruled-visit.ts'
 import type { Order } from './rules.ts'
@@ -17,18 +18,25 @@ interface Entry {
   place: Place<RuledVisit> | undefined
 }
 
+/** With up to so many servers, it is faster to rank all jobs in service than to keep them in order. */
+const mostRanked = 32
+
 export class Scheduler implements QueueDiscipline<RuledVisit>, Order {
   readonly p: Settings
-  readonly working = new Set<SlicedVisit>()
   /** For each job, all the time in which it made no progress. Undefined if no job is preempted. */
   readonly waits: Tally | undefined
   private readonly line: RankedLine<RuledVisit>
+  private readonly working = new Set<SlicedVisit>()
+  /** The same under SRPT with many servers, as long as the work that is left of each job is the time until it ends. */
+  private byEnd: LastToEnd<SlicedVisit> | undefined
   private turns = 0
 
   constructor(sim: Simulation, name: string, p: Settings) {
     this.p = p
     this.line = new RankedLine(sim, `${name}.discipline`, p.discipline, isSliced(p))
     this.waits = isSliced(p) ? sim.tally(`${name}.waits`) : undefined
+    const isPlainSrpt = p.discipline === 'srpt' && p.quantum === Infinity && p.preemptionCost === 0
+    this.byEnd = isPlainSrpt && p.servers > mostRanked ? new LastToEnd() : undefined
   }
 
   get length(): number {
@@ -66,12 +74,26 @@ export class Scheduler implements QueueDiscipline<RuledVisit>, Order {
     this.line.remove(entryOf(visit).place!)
   }
 
+  /** @param endsAt when its work will be done, s @param slowdown the factor on the time of that work */
+  beginWork(visit: SlicedVisit, endsAt: number, slowdown: number): void {
+    this.working.add(visit)
+    if (slowdown !== 1) this.byEnd = undefined
+    this.byEnd?.add(visit, endsAt)
+  }
+
+  /** @returns whether it was working */
+  endWork(visit: SlicedVisit): boolean {
+    this.byEnd?.delete(visit)
+    return this.working.delete(visit)
+  }
+
   /** A job has joined the queue: it takes the server of the working job with the highest rank, if that is above its own. */
   preemptForArrival(): void {
     const next = this.line.first()
     if (next === undefined) return
     let [victim, highest] = [undefined as SlicedVisit | undefined, next.rank]
-    for (const visit of this.working) {
+    const latest = this.byEnd?.latest()
+    for (const visit of latest === undefined || latest.some(({ isDone }) => isDone) ? this.working : latest) {
       const rank = this.rankOf(visit)
       // Of equal ones, the last to start. A job whose work ends in this instant is left alone.
       if (rank > next.rank && rank >= highest && !visit.isDone) [victim, highest] = [visit, rank]
@@ -132,12 +154,12 @@ export class SlicedVisit extends RuledVisit {
     const resumes = !Number.isNaN(this.left)
     if (!resumes) [this.left, this.queuedAt] = [this.work, this.entered]
     this.takeServer()
-    this.order.working.add(this)
     job.waits = false
     if (job.frame !== undefined) job.frame.waited += station.clock.now - this.queuedAt
     station.workers?.add(1)
     const cost = resumes ? this.order.p.preemptionCost : 0
     const seconds = this.beginSlice(cost)
+    this.order.beginWork(this, station.clock.now + seconds, this.slowdown)
     station.backlog?.begin(this, this.left, cost + this.left * this.slowdown)
     return seconds
   }
@@ -162,7 +184,7 @@ export class SlicedVisit extends RuledVisit {
       else this.slot = this.scheduler.insert(this.beginSlice(0), this)
       return
     }
-    order.working.delete(this)
+    order.endWork(this)
     this.endWait()
     super.workDone()
   }
@@ -186,7 +208,7 @@ export class SlicedVisit extends RuledVisit {
 
   private queueAgain(): void {
     const { station } = this
-    this.order.working.delete(this)
+    this.order.endWork(this)
     station.workers?.add(-1)
     station.backlog?.stop(this)
     station.backlog?.add(this.left)
@@ -201,7 +223,7 @@ export class SlicedVisit extends RuledVisit {
   }
 
   protected override givenUp(hadServer: boolean): void {
-    const wasWorking = this.order.working.delete(this)
+    const wasWorking = this.order.endWork(this)
     if (wasWorking) this.served += (this.left - this.remaining) * this.slowdown
     // As without preemption, every job that has started has a wait.
     if (wasWorking || this.left > 0) this.endWait()

@@ -14,6 +14,7 @@
 import type { ProcessBody } from '../../../engine/index.ts'
 import type { Carry, Responder } from './exchange.ts'
 import type { Job } from './job.ts'
+import type { LeastLoaded } from './least-loaded.ts'
 
 /** Why a call was not served. */
 export type Reason = 'refused' | 'timed-out' | 'open' | 'limited' | 'lost' | 'down' | 'failed'
@@ -77,6 +78,10 @@ export interface ShownWork {
 export class Occupied {
   /** Called after the number of jobs has fallen. */
   onFall: (() => void) | undefined = undefined
+  /** @internal See `Followed`. */
+  tree: LeastLoaded | undefined = undefined
+  /** @internal */
+  leaf = 0
   private jobsInside = 0
 
   /** For the audit, where the jobs inside are not its open calls: the fewest and the most that it holds, counted without `inside`. */
@@ -90,6 +95,7 @@ export class Occupied {
   set inside(jobs: number) {
     const falls = jobs < this.jobsInside
     this.jobsInside = jobs
+    this.tree?.set(this.leaf, jobs)
     if (falls) this.onFall?.()
   }
 }
