@@ -8,7 +8,7 @@ import { lawOf, shownUnit, unitsFor } from './chart/units.ts'
 import { boundIn } from './few-events.ts'
 import type { MetricDescription, PlainValue, Quantity } from './record.ts'
 import { isShare } from './metric-kind.ts'
-import { unansweredOf, wrongOf } from './doubts.ts'
+import { mayBeWrong, unansweredOf, wrongOf } from './doubts.ts'
 import { plannedName } from './levels.ts'
 
 /** The unit to format a metric with: `%` for a share. Other ratios, such as a slowdown, keep their `1`. */
@@ -94,7 +94,11 @@ export const inPoints = (text: string): string => singular(text.replaceAll(' %',
  * @param thresholds what the reader compares the estimate with
  */
 export function formatEstimate(estimate: Flagged, unit = '', thresholds: readonly number[] = []): string {
-  return withInterval(estimate, unit, thresholds) + failuresBeside(unansweredOf(estimate), wrongOf(estimate))
+  const failures = failuresBeside(unansweredOf(estimate), wrongOf(estimate))
+  return (
+    withInterval(estimate, unit, thresholds) +
+    (mayBeWrong(estimate) ? failures.replace('fail', 'fail or wrong') : failures)
+  )
 }
 
 /** ` (37 % fail)`, ` (2 % fail, 9.6 % wrong)`; empty for none. */
@@ -104,10 +108,13 @@ export function failuresBeside(fail: number, wrong = 0): string {
   return texts.length === 0 ? '' : ` (${texts.join(', ')})`
 }
 
-type Flagged = Record<'estimate' | 'low' | 'high', number> & { readonly flags?: readonly string[] }
+type Flagged = Record<'estimate' | 'low' | 'high', number> & {
+  readonly flags?: readonly string[]
+  readonly isClipped?: true
+}
 
 function withInterval(
-  { estimate, low, high, flags = [] }: Flagged,
+  { estimate, low, high, flags = [], isClipped }: Flagged,
   unit: string,
   thresholds: readonly number[],
 ): string {
@@ -118,7 +125,7 @@ function withInterval(
   if (bound !== undefined) return `${alone(estimate)} (${bound})`
   if (!(half > 1e-12 * Math.abs(estimate))) return alone(estimate)
   if (half === Infinity) return `${alone(estimate)} (${alone(low)} to ${alone(high)})`
-  const isLopsided = Math.abs(low + half - estimate) > 0.1 * half
+  const isLopsided = isClipped ?? Math.abs(low + half - estimate) > 0.1 * half
   const nearer = isLopsided ? Math.min(Math.abs(estimate - low) || half, Math.abs(high - estimate) || half) : half
   const { factor, suffix } = scaleFor(Math.max(Math.abs(estimate), nearer), unit)
   const shown = isLopsided ? [estimate, low, high] : [estimate]

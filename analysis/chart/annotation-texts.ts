@@ -4,6 +4,7 @@ import { xAxisRange } from './axes.ts'
 import type { ChartPanel } from './chart-data.ts'
 import { hasLogY } from './check-chart.ts'
 import { textWidth } from './font.ts'
+import { shorten } from './text.ts'
 import { hasLine, isFilled } from './layers.ts'
 import { setLimits } from './limits.ts'
 import { type AxisRange, place } from './scales.ts'
@@ -48,18 +49,23 @@ export function annotationTexts(figure: Figure, panel: ChartPanel, range: AxisRa
     return isUpright === isLevel ? [] : [{ from: [left, top], to, margin: [0, 0], cost: costs.mark }]
   })
   const obstacles = [...lines, ...dataObstacles(figure, panel, (x, y) => [atX(x), atY(y)])]
-  return all.flatMap(({ x, y, text }, i): Spec[] => {
-    if (text === undefined) return []
+  return all.flatMap(({ x, y, text: whole }, i): Spec[] => {
+    if (whole === undefined) return []
+    // A text that is wider than its panel would cover the labels of an axis.
+    const text = shorten(whole, width - 3, look.labelSize, look.font)
     const isNote = x.length === 1 && y.length === 1
     const half = [textWidth(text, look.labelSize, look.font) / 2, look.labelSize / 2] as const
     const [xs, ys] = extents[i]!
     const columns = centres(xs, width, half[0] + 2.5, isNote)
     const rows = centres(ys, height, y.length === 1 ? -half[1] - 1 : half[1] + 2, isNote)
-    const places = rows.flatMap((row) => columns.map((column): Pair => [column, row]))
+    // Only to clear another text does one move a line or two away.
+    const further = [-1, 1, -2, 2].map((count) => rows[0]! + count * (look.labelSize + 0.5))
+    const places = [...rows, ...further].flatMap((row) => columns.map((column): Pair => [column, row]))
     const totals = places.map((centre) => {
-      const isOutside = [width, height].some((end, k) => Math.abs(centre[k]! - end / 2) + half[k]! > end / 2)
+      const outside = [width, height].filter((end, k) => Math.abs(centre[k]! - end / 2) + half[k]! > end / 2)
       const covered = obstacles.filter((one) => covers(centre, half, one))
-      return covered.reduce((sum, { cost }) => sum + cost, isOutside ? costs.outside : 0)
+      const own = outside.length * costs.outside + (rows.includes(centre[1]) ? 0 : costs.text / 2)
+      return covered.reduce((sum, { cost }) => sum + cost, own)
     })
     const best = places[totals.indexOf(smallest(totals))]!
     obstacles.push({ from: best, to: best, margin: half, cost: costs.text })

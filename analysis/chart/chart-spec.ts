@@ -85,7 +85,8 @@ const onPaper = {
   id: z
     .string({ error: 'a name for the files of the chart' })
     .regex(/^[A-Za-z0-9][\w.-]*$/, { error: 'a file name of letters, digits, "-", "_" and "."' })
-    .describe('Base name of the files of the chart, without extension.'),
+    .default('')
+    .describe('Base name of the files, without extension (default: from what is shown, such as meanWait-vs-servers).'),
   title: text('a title (text)')
     .optional()
     .describe('Title, written into the SVG and the caption file. It is drawn only below a panel of a figure.'),
@@ -100,6 +101,11 @@ const onPaper = {
   theme: oneOf(chartThemes)
     .optional()
     .describe('Colour theme: light (default, in colour) or print (black, greys and hatching).'),
+  doubts: oneOf(['marks', 'quiet', 'none'])
+    .optional()
+    .describe(
+      'How values in doubt are marked: marks (default), quiet (small and grey) or none. The caption states them.',
+    ),
   caption: text('a caption (text)')
     .optional()
     .describe('First sentence of the caption; replications, intervals and doubts are appended.'),

@@ -19,9 +19,12 @@ import type { ChartData } from './chart-data.ts'
 import type { ChartSpec, FigureSpec } from './chart-spec.ts'
 import { hasLogY, ignoredKeys } from './check-chart.ts'
 import { hasDirectLabels } from './direct-labels.ts'
+import { legendWarnings } from './legend-entries.ts'
+import { lostTexts } from './lost-texts.ts'
 import { measuredStyle, mostSeries } from './theme.ts'
 import { readChart } from './read-chart.ts'
 import { renderFigure, renderSvg } from './render.ts'
+import { axisUnits } from './units.ts'
 import type { ChartSources } from './chart-sources.ts'
 
 /** A chart of a study, drawn. */
@@ -53,7 +56,8 @@ export async function drawChart(
   const caption = chartCaption(study, chart, data)
   const title = chart.title ?? study.title
   const svg = await renderSvg(chart, data, title, caption)
-  return { data, title, caption, svg, warnings: [...data.warnings, ...readabilityWarnings(chart, data)] }
+  const lost = lostTexts(svg, [{ chart, data }]).map((warning) => `Chart "${chart.id}": ${warning}`)
+  return { data, title, caption, svg, warnings: [...data.warnings, ...readabilityWarnings(chart, data), ...lost] }
 }
 
 /**
@@ -71,10 +75,14 @@ export async function drawFigure(
     return { chart, data: readChart(study, chart, summary, sources) }
   })
   const labels = [...new Set(read.flatMap(({ data }) => data.measured?.labels ?? []))]
-  const parts = read.map(({ chart, data }) => ({ chart, data: withMarksOf(labels, data) }))
+  const parts = read.map(({ chart, data }) => ({
+    chart: { ...chart, doubts: figure.doubts ?? chart.doubts },
+    data: withMarksOf(labels, data),
+  }))
   const title = figure.title ?? study.title
-  const caption = figureCaption(study, figure.caption ?? title, parts)
-  return { title, caption, svg: await renderFigure(figure, parts, title, caption), warnings: [] }
+  const caption = figureCaption(study, figure.caption ?? (title === study.name ? undefined : title), parts)
+  const svg = await renderFigure(figure, parts, title, caption)
+  return { title, caption, svg, warnings: lostTexts(svg, parts).map((warning) => `Figure "${figure.id}": ${warning}`) }
 }
 
 /** A chart whose measurements and published curves have the marks of their places among those of a whole figure. */
@@ -93,7 +101,7 @@ function withMarksOf(labels: readonly string[], data: ChartData): ChartData {
 /** Warnings of what would make the chart hard to read, or easy to misread. */
 function readabilityWarnings(chart: ChartSpec, data: ChartData): string[] {
   const ignored = new Map(ignoredKeys(chart))
-  const warnings = [...ignored.values()]
+  const warnings = [...ignored.values(), ...legendWarnings(chart, data)]
   if (data.series.length > mostSeries) {
     warnings.push(
       `${data.series.length} series are hard to tell apart; use facet, or keep at most ${mostSeries} with where.`,
@@ -108,6 +116,9 @@ function readabilityWarnings(chart: ChartSpec, data: ChartData): string[] {
     warnings.push('xScale has no effect, because not all levels of x are numbers; remove it.')
   if (chart.labels === 'direct' && data.series.length > 1 && !hasDirectLabels(chart, data) && !ignored.has('labels'))
     warnings.push('it has a legend, because labels: direct needs one panel of lines that end at different heights.')
+  const unit = data.panels[0]?.unit ?? ''
+  if (chart.yLabel?.endsWith('(min)') && unit !== 'min' && axisUnits('s').some((one) => one.unit === unit))
+    warnings.push(`its yLabel ends with (min), but the axis is in ${unit}; for minutes, write yUnit: min.`)
   const [hidden, all] = hiddenIn(chart, data)
   if (hidden > 0 && hidden === all) warnings.push(`its limits hide all values. ${bareNumbers}`)
   else if (isSqueezed(chart, data)) warnings.push(`its values fill less than 1 % of an axis. ${bareNumbers}`)

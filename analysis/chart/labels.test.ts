@@ -4,7 +4,7 @@ import type { ChartSpec } from './chart-spec.ts'
 import { drawChart } from './draw-chart.ts'
 import { spansOf } from './formula.ts'
 import { prefixedTexts } from './scales.ts'
-import { inTwoLines } from './text.ts'
+import { inLines } from './wrap.ts'
 
 const { study, summary } = sampleVariants(['A', 1e6, 1], ['A', 2e6, 2], ['A', 3e6, 3])
 const drawn = (keys: Partial<ChartSpec>) =>
@@ -43,7 +43,7 @@ it('sets formulas in titles of one or two lines, and warns of one that it cannot
 })
 
 it('breaks no line within a formula', () => {
-  expect(inTwoLines('Size $a + b + c$', 40, 9)).toEqual(['Size', '$a + b + c$'])
+  expect(inLines('Size $a + b + c$', 40, 9)).toEqual(['Size', '$a + b + c$'])
 })
 
 it('writes millions with a prefix, at even distances', async () => {
@@ -55,7 +55,7 @@ it('writes millions with a prefix, at even distances', async () => {
   expect(prefixedTexts(['1024', '1048576'])).toEqual(['1024', '1048576'])
 })
 
-it('draws a published curve below the simulated one', async () => {
+it('draws the line of a published curve below the simulated one, and its crosses above', async () => {
   const { svg } = await drawn({
     labels: 'none',
     published: [
@@ -68,5 +68,5 @@ it('draws a published curve below the simulated one', async () => {
       },
     ],
   })
-  expect(svg).toMatch(/stroke-width="0.25".*stroke-width="1.3"/s)
+  expect(svg).toMatch(/stroke-width="0.5".*stroke-width="1.3".*stroke-width="0.25"/s)
 })

@@ -17,10 +17,11 @@ import { interruptible } from '../../terminal/interrupt.ts'
 import { givenCommand } from '../../terminal/shell.ts'
 import { exitCodes, note, print, stop, warn } from '../../terminal/terminal.ts'
 import { writeWholeFile } from '../../../analysis/atomic-file.ts'
+import type { RunRow } from '../../../analysis/csv/run-row.ts'
 import { readRuns } from '../../../analysis/csv/files/read-tables.ts'
 import { effectsCsv, effectTable } from '../../../experiments/run/sweep/effects.ts'
 import { right, table } from '../../terminal/table.ts'
-import { doubtLines, estimatesTable } from './estimates-table.ts'
+import { answerOfSweep } from './estimates-table.ts'
 import { studiesIn, type VariantStudy } from '../../../experiments/study/variants/read-variants.ts'
 import { ofVariant } from '../../../experiments/study/variants/overlay.ts'
 import type { VariantOptions } from '../../../experiments/run/sweep/sweep-variants.ts'
@@ -62,6 +63,7 @@ export async function runSweep(
   const executor = attended(
     given ?? (await makeExecutor(options, out, study.description.limits)),
     study.source.variant ?? study.name,
+    { expectsOverload: study.content.accept?.['overloaded-part'] !== undefined },
   )
   try {
     return await interruptible((signal) => sweep(study, { ...chosen, executor, signal }))
@@ -78,17 +80,16 @@ export function reportSweep(result: SweepResult, asked: Study | VariantStudy): v
   if (!result.complete) return
   // The ids of its points may be those of earlier results.
   const study = { ...asked, description: result.description }
-  const estimates = estimatesTable(study, result.summary)
-  print(`\n${estimates ?? `Too many estimates for a table here: see ${result.out}/estimates.csv`}`)
-  const doubts = doubtLines(study, result.summary)
-  if (doubts.length > 0) print(`\n${doubts.join('\n')}`)
   const { each = [result] } = result
-  for (const [i, own] of each.entries()) {
-    const one = { ...studiesIn(asked)[i]!.study, description: own.description }
+  const parts = each.map((own, i) => ({ own, one: { ...studiesIn(asked)[i]!.study, description: own.description } }))
+  for (const { own, one } of parts) reportEffects(one, own.out)
+  let runs: readonly RunRow[] | undefined
+  const runsOfSweep = (): readonly RunRow[] => (runs ??= readRuns(join(result.out, 'runs.csv'), result.description))
+  print(`\n${answerOfSweep(study, result.summary, result.out, runsOfSweep)}`)
+  for (const { own, one } of parts) {
     const found = lintSummary(one, own.out, own.summary, own.overloaded).map(({ text, why }) => `${text} ${why}`)
     for (const text of [...(own === result ? [] : own.warnings), ...found]) warn(ofVariant(one, text))
     if (own.hint !== undefined) note(ofVariant(one, own.hint))
-    reportEffects(one, own.out)
   }
 }
 
