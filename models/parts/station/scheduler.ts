@@ -26,7 +26,7 @@ export class Scheduler implements QueueDiscipline<RuledVisit>, Order {
   /** For each job, all the time in which it made no progress. Undefined if no job is preempted. */
   readonly waits: Tally | undefined
   private readonly line: RankedLine<RuledVisit>
-  private readonly working = new Set<SlicedVisit>()
+  readonly working = new Set<SlicedVisit>()
   /** The same under SRPT with many servers, as long as the work that is left of each job is the time until it ends. */
   private byEnd: LastToEnd<SlicedVisit> | undefined
   private turns = 0
@@ -74,14 +74,14 @@ export class Scheduler implements QueueDiscipline<RuledVisit>, Order {
     this.line.remove(entryOf(visit).place!)
   }
 
-  /** @param endsAt when its work will be done, s @param slowdown the factor on the time of that work */
+  /** @internal @param endsAt when its work will be done, s @param slowdown the factor on the time of that work */
   beginWork(visit: SlicedVisit, endsAt: number, slowdown: number): void {
     this.working.add(visit)
     if (slowdown !== 1) this.byEnd = undefined
     this.byEnd?.add(visit, endsAt)
   }
 
-  /** @returns whether it was working */
+  /** @internal @returns whether it was working */
   endWork(visit: SlicedVisit): boolean {
     this.byEnd?.delete(visit)
     return this.working.delete(visit)

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { Simulation } from '../../../engine/index.ts'
 import { LeastLoaded } from './least-loaded.ts'
-import { Occupied } from './service.ts'
+import { Occupied, onCount } from './service.ts'
 
 const partsOf = (length: number) => Array.from({ length }, () => new Occupied())
 
@@ -21,5 +21,5 @@ it('is shared for the same parts, and gives way to a tree of others', () => {
   const tree = LeastLoaded.of(parts)
   expect(LeastLoaded.of([...parts])).toBe(tree)
   const other = LeastLoaded.of(parts.slice(1))
-  expect([tree.isValid, other.isValid, parts[0]!.tree]).toEqual([false, true, undefined])
+  expect([tree.isValid, other.isValid, parts[0]![onCount]]).toEqual([false, true, undefined])
 })

@@ -1,10 +1,6 @@
-/** A part whose number of jobs a `LeastLoaded` can follow. */
-export interface Followed {
-  readonly inside: number
-  /** The tree that hears of each change, and the node of this part in it. */
-  tree: LeastLoaded | undefined
-  leaf: number
-}
+import { type Occupied, onCount } from './service.ts'
+
+const trees = new WeakMap<Occupied, LeastLoaded>()
 
 /**
  * A tournament tree over the numbers of jobs in some parts. Each node has the least number below it, and how many parts have that
@@ -13,28 +9,28 @@ export interface Followed {
 export class LeastLoaded {
   /** False once a tree of other parts has taken one of these. */
   isValid = true
-  private readonly parts: readonly Followed[]
+  private readonly parts: readonly Occupied[]
   private readonly firstLeaf: number
   private readonly least: Float64Array
   private readonly ties: Int32Array
 
   /** @param parts at least two, all different */
-  static of(parts: readonly Followed[]): LeastLoaded {
-    const { tree } = parts[0]!
+  static of(parts: readonly Occupied[]): LeastLoaded {
+    const tree = trees.get(parts[0]!)
     const isSame = tree?.parts.length === parts.length && tree.parts.every((part, i) => part === parts[i])
     return isSame ? tree : new LeastLoaded(parts)
   }
 
-  private constructor(parts: readonly Followed[]) {
+  private constructor(parts: readonly Occupied[]) {
     this.parts = parts
     this.firstLeaf = 1 << (32 - Math.clz32(parts.length - 1))
     this.least = new Float64Array(2 * this.firstLeaf).fill(Infinity)
     this.ties = new Int32Array(2 * this.firstLeaf).fill(1)
-    for (const part of parts) part.tree?.release()
+    for (const part of parts) trees.get(part)?.release()
     for (const [i, part] of parts.entries()) {
-      part.tree = this
-      part.leaf = this.firstLeaf + i
-      this.least[part.leaf] = part.inside
+      trees.set(part, this)
+      part[onCount] = (jobs) => this.set(this.firstLeaf + i, jobs)
+      this.least[this.firstLeaf + i] = part.inside
     }
     for (let node = this.firstLeaf - 1; node > 0; node--) this.join(node)
   }
@@ -58,7 +54,7 @@ export class LeastLoaded {
     return node - firstLeaf
   }
 
-  set(leaf: number, jobs: number): void {
+  private set(leaf: number, jobs: number): void {
     this.least[leaf] = jobs
     for (let node = leaf >> 1; node > 0; node >>= 1) this.join(node)
   }
@@ -73,6 +69,9 @@ export class LeastLoaded {
 
   private release(): void {
     this.isValid = false
-    for (const part of this.parts) part.tree = undefined
+    for (const part of this.parts) {
+      trees.delete(part)
+      part[onCount] = undefined
+    }
   }
 }

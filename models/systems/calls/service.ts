@@ -14,7 +14,6 @@
 import type { ProcessBody } from '../../../engine/index.ts'
 import type { Carry, Responder } from './exchange.ts'
 import type { Job } from './job.ts'
-import type { LeastLoaded } from './least-loaded.ts'
 
 /** Why a call was not served. */
 export type Reason = 'refused' | 'timed-out' | 'open' | 'limited' | 'lost' | 'down' | 'failed'
@@ -71,17 +70,18 @@ export interface ShownWork {
   draw(job: Job): number
 }
 
+/** @internal The key of what hears of each new number of jobs. It is a symbol, since a user's part may have a field of any name. */
+export const onCount: unique symbol = Symbol('onCount')
+
 /**
  * A part that counts the jobs inside it and can say when one has left. Recovery from a fault can be measured on a plain number too, but that
  * takes an accessor on the object itself, which makes V8 look up all its fields in a hash table from then on.
  */
 export class Occupied {
   /** Called after the number of jobs has fallen. */
-  onFall: (() => void) | undefined = undefined
-  /** @internal See `Followed`. */
-  tree: LeastLoaded | undefined = undefined
+  onFall: (() => void) | undefined = undefined;
   /** @internal */
-  leaf = 0
+  [onCount]: ((jobs: number) => void) | undefined = undefined
   private jobsInside = 0
 
   /** For the audit, where the jobs inside are not its open calls: the fewest and the most that it holds, counted without `inside`. */
@@ -95,7 +95,7 @@ export class Occupied {
   set inside(jobs: number) {
     const falls = jobs < this.jobsInside
     this.jobsInside = jobs
-    this.tree?.set(this.leaf, jobs)
+    this[onCount]?.(jobs)
     if (falls) this.onFall?.()
   }
 }
