@@ -138,7 +138,7 @@ describe('report.html', () => {
           .split('</figure>')[0] ?? ''
       expect(figure).toContain('<svg ')
       expect(figure).toContain('<table>')
-      expect(figure).toContain('seed root')
+      expect(/<figcaption>(.*)<\/figcaption>/s.exec(figure)?.[1]).toMatch(/\d replications/)
     }
   })
 

@@ -156,7 +156,7 @@ async function pageChart(
   return {
     id: chart.id,
     title,
-    caption: chart.caption === undefined && chart.title !== undefined ? caption.slice(title.length + 1) : caption,
+    caption: caption.startsWith(`${title} `) ? caption.slice(title.length + 1) : caption,
     markup: await renderSvg(
       { ...chart, size: 'lncs', theme: 'light', width: undefined, height: undefined },
       data,
