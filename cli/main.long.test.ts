@@ -95,7 +95,8 @@ describe('run', () => {
   it('prints estimates beside the theory, and the command that gives them again', async () => {
     const { out } = await runHere('run', 'queueing/mmc', '--replications', '3', '--horizon', '510', '--jobs', '1')
     expect(out).toMatch(/^Metric +Mean +Theory$/m)
-    expect(out).toMatch(/^meanWait +[\d.]+ ± [\d.]+ ms +204\.6 ms +FEW-EVENTS SHORT$/m)
+    // The interval would reach below 0.
+    expect(out).toMatch(/^meanWait +[\d.]+ ms \(0 to [\d.]+\) +204\.6 ms +FEW-EVENTS SHORT$/m)
     const again = /^Again: meanwhile (.+)$/m.exec(out)![1]!
     expect((await runHere(...again.split(' '))).out).toBe(out)
   })
