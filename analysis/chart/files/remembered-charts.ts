@@ -20,8 +20,7 @@ export interface Remembered {
 /** Milliseconds after which a record is deleted. */
 const lifetime = 30 * 24 * 3600 * 1000
 
-const cacheFolder = (): string =>
-  join(process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'meanwhile', 'charts')
+const cacheFolder = (): string => join(process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'meanwhile/charts')
 
 const hashOf = (content: string | Uint8Array): string => createHash('sha256').update(content).digest('hex')
 
