@@ -142,7 +142,7 @@ const ownParameters = {
   ),
   client: choice(
     ['mainline', 'libtorrent'],
-    "Whose rules the peers follow: those of Cohen's original client, or those of libtorrent, which are simulated message by message: about 20 times the events, and the run time.",
+    "Whose rules the peers follow: those of Cohen's original client, or those of libtorrent, which are simulated message by message, and thus take about 20 times as long to run.",
   ),
   exactShares: boolean('Whether each class of a flash crowd has exactly its share of the leechers, in a random order.'),
   uplinks: orWord(
