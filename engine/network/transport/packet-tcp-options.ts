@@ -74,7 +74,9 @@ export function packetTcpSettings(options: PacketTcpOptions, hosts: number): Pac
   const kinds = `one of ${tcpCongestions.join(', ')}`
   requireOption(tcpCongestions.includes(congestion), owner, 'congestion', congestion, kinds)
   requireNumber(slowStartThreshold >= 1, owner, 'slowStartThreshold', slowStartThreshold, 'a number of segments >= 1')
+  // Key by key: a spread would take longer than a short transfer.
+  const { mss, initialWindow, receiveWindow, segmentsPerAck, ackDelay } = options
+  const path = { rtt: 0, bandwidth: Infinity, mss, initialWindow, receiveWindow, segmentsPerAck, ackDelay }
   const own = { client, server, headerBytes, tlsRoundTrips, minTimeout, maxAttempts, slowStartThreshold, congestion }
-  // After a spread, Node 20 gives each result a shape of its own.
-  return Object.assign(tcpSettings(Object.assign({}, options, { rtt: 0, bandwidth: Infinity })), own)
+  return Object.assign(tcpSettings(path as TcpPath), own)
 }

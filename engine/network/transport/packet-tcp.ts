@@ -50,7 +50,8 @@ export class PacketTcp {
   private asked = 0
   private stepBegan = 0
   private askTimer: EventHandle | undefined = undefined
-  private readonly askAgain = (): void => this.repeat()
+  /** Bound, as V8 puts an arrow function in a field among the old objects, where it would keep the whole connection alive for long. */
+  private readonly askAgain = this.repeat.bind(this)
   /** Segment after the last one of the present object. */
   private endOfObject = 0
   private done: Once<void> | undefined = undefined
@@ -261,7 +262,7 @@ class TcpPacket implements Arrival {
   /** When it was sent, s; an acknowledgement, or an answer of the handshake, echoes that of its cause. */
   stamp = NaN
   private readonly connection: PacketTcp
-  readonly dropped = (): void => void this.connection.idle.push(this)
+  readonly dropped = this.recycle.bind(this)
 
   constructor(connection: PacketTcp) {
     this.connection = connection
@@ -269,7 +270,11 @@ class TcpPacket implements Arrival {
 
   arrive(): void {
     const { connection, kind, number, first, last, stamp } = this
-    connection.idle.push(this)
+    this.recycle()
     connection.arrived(kind, number, first, last, stamp)
+  }
+
+  private recycle(): void {
+    this.connection.idle.push(this)
   }
 }

@@ -109,8 +109,9 @@ export class SackSender {
   /** Nothing is sent again from now on. */
   close(): void {
     this.end = this.oldest = this.next
-    this.flying.clear()
-    this.lost.clear()
+    // Clearing makes a new table.
+    if (this.flying.size > 0) this.flying.clear()
+    if (this.lost.size > 0) this.lost.clear()
     this.setTimer(Infinity)
   }
 

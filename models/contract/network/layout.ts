@@ -73,13 +73,17 @@ export class Layout {
 
   /** The way of least latency between the sites of two hosts, over the links that are up. */
   route(from: number, to: number): Route {
+    const { topology, siteOf } = this
+    const a = topology.links === 0 ? 0 : siteOf[from]!
+    const b = topology.links === 0 ? 0 : siteOf[to]!
+    return this.routes.get(a * topology.hosts + b) ?? this.newRoute(a, b)
+  }
+
+  private newRoute(a: number, b: number): Route {
     const { topology, routing, routes } = this
-    const [a, b] = topology.links === 0 ? [0, 0] : [this.siteOf[from]!, this.siteOf[to]!]
-    let route = routes.get(a * topology.hosts + b)
-    if (route !== undefined) return route
     const links = a !== b && routing.nextLink(a, b) < 0 ? undefined : routing.path(a, b)
     const limited = [...(links ?? [])].filter((link) => topology.bandwidth[link]! < Infinity)
-    route = links === undefined ? noRoute : { latency: latencyOf(topology, links), limited, links }
+    const route = links === undefined ? noRoute : { latency: latencyOf(topology, links), limited, links }
     if (routes.size === mostKept.routes || this.keptLinks > mostKept.links) this.forgetRoutes()
     this.keptLinks += route.links.length
     routes.set(a * topology.hosts + b, route)

@@ -29,64 +29,55 @@ export interface OverloadedLink {
 }
 
 /** What has arrived at a link in a busy period, or since the warm-up. Work is measured in seconds of transmission. */
-class BusyPeriod {
-  since = 0
+const Period = {
+  since: 0,
   /** When the link will be idle. */
-  end = 0
-  messages = 0
-  work = 0
-  workOfTransfers = 0
+  end: 1,
+  messages: 2,
+  work: 3,
+  workOfTransfers: 4,
   /** The sum of the work, weighted by the time since the beginning. */
-  moment = 0
+  moment: 5,
   /** The time of the largest backlog, that backlog, and the work and its moment until then. */
-  peakAt = 0
-  peak = 0
-  peakWork = 0
-  peakMoment = 0
+  peakAt: 6,
+  peak: 7,
+  peakWork: 8,
+  peakMoment: 9,
+} as const
 
-  begin(now: number): void {
-    this.since = now
-    this.end = Math.max(this.end, now)
-    this.messages = this.work = this.workOfTransfers = this.moment = this.peak = 0
-  }
-}
+type BusyPeriod = Readonly<Record<keyof typeof Period, number>>
 
-class VirtualQueue {
-  readonly link: number
-  current = new BusyPeriod()
-  /** The longest period that has ended. */
-  longest = new BusyPeriod()
+/** The numbers of a queue, which begin with its current period. They are one row, since V8 keeps each fraction of an object apart. */
+const Queue = {
   /** Of the measured time: the backlog at its beginning, all work, and the variance of that if arrivals are random. */
-  firstBacklog = 0
-  work = 0
-  variance = 0
-  messages = 0
-
-  constructor(link: number) {
-    this.link = link
-  }
-}
-
-const lengthOf = ({ since, end }: BusyPeriod): number => end - since
+  firstBacklog: 10,
+  work: 11,
+  variance: 12,
+  messages: 13,
+  /** The longest period that has ended. */
+  longest: 14,
+  size: 24,
+} as const
 
 export class OfferedLoads {
   private readonly sim: Simulation
-  /** Those of the links that have been used, by link and as a list. */
-  private readonly queues: (VirtualQueue | undefined)[]
-  private readonly used: VirtualQueue[] = []
+  /** By link: where its row begins. The links that have not been used have the first row, which stays empty. */
+  private readonly rowOf: Int32Array
+  private rows = new Float64Array(8 * Queue.size)
+  private readonly used: number[] = []
   private measuredSince: number
 
   constructor(sim: Simulation, links: number) {
     this.sim = sim
-    this.queues = Array<undefined>(links).fill(undefined)
+    this.rowOf = new Int32Array(links)
     this.measuredSince = sim.now
     sim.onWarmUpEnd(() => {
       this.measuredSince = sim.now
-      for (const queue of this.used) {
-        queue.current.begin(sim.now)
-        queue.longest = new BusyPeriod()
-        queue.firstBacklog = lengthOf(queue.current)
-        queue.work = queue.variance = queue.messages = 0
+      for (const link of this.used) {
+        const row = this.rowOf[link]!
+        this.begin(row)
+        this.rows.fill(0, row + Queue.work, row + Queue.size)
+        this.rows[row + Queue.firstBacklog] = this.lengthOf(row)
       }
     })
   }
@@ -94,60 +85,61 @@ export class OfferedLoads {
   /** @param work the time that the link needs for a message, s */
   offer(link: number, work: number, isTransfer: boolean): void {
     if (work === 0) return
-    let queue = this.queues[link]
-    if (queue === undefined) this.used.push((queue = this.queues[link] = new VirtualQueue(link)))
+    const row = this.rowOf[link] || this.add(link)
+    const { rows } = this
     const { now } = this.sim
-    if (queue.current.end <= now) {
-      if (lengthOf(queue.current) > lengthOf(queue.longest))
-        [queue.current, queue.longest] = [queue.longest, queue.current]
-      queue.current.begin(now)
+    if (rows[row + Period.end]! <= now) {
+      if (this.lengthOf(row) > this.lengthOf(row + Queue.longest))
+        for (let i = row; i < row + Queue.firstBacklog; i++) rows[i + Queue.longest] = rows[i]!
+      this.begin(row)
     }
-    const period = queue.current
-    period.end = later(period.end, work)
-    period.messages++
-    period.work += work
-    if (isTransfer) period.workOfTransfers += work
-    period.moment += work * (now - period.since)
-    if (period.end - now > period.peak) {
-      period.peak = period.end - now
-      period.peakAt = now
-      period.peakWork = period.work
-      period.peakMoment = period.moment
+    const backlog = (rows[row + Period.end] = later(rows[row + Period.end]!, work)) - now
+    rows[row + Period.messages]!++
+    rows[row + Period.work]! += work
+    if (isTransfer) rows[row + Period.workOfTransfers]! += work
+    rows[row + Period.moment]! += work * (now - rows[row + Period.since]!)
+    if (backlog > rows[row + Period.peak]!) {
+      rows[row + Period.peak] = backlog
+      rows[row + Period.peakAt] = now
+      rows[row + Period.peakWork] = rows[row + Period.work]!
+      rows[row + Period.peakMoment] = rows[row + Period.moment]!
     }
-    queue.messages++
-    queue.work += work
-    queue.variance += work * work
+    rows[row + Queue.messages]!++
+    rows[row + Queue.work]! += work
+    rows[row + Queue.variance]! += work * work
   }
 
   /** When the work that a link has been offered will be done, s; now, if it is idle. */
   idleAt(link: number): number {
-    return Math.max(this.sim.now, this.queues[link]?.current.end ?? 0)
+    return Math.max(this.sim.now, this.read(link, Period.end))
   }
 
   /** Discards the backlog of a link. */
   clear(link: number): void {
-    const queue = this.queues[link]
-    if (queue === undefined) return
-    queue.work -= this.idleAt(link) - this.sim.now
-    queue.current.end = Math.min(queue.current.end, this.sim.now)
+    const row = this.rowOf[link]!
+    this.rows[row + Queue.work]! -= this.idleAt(link) - this.sim.now
+    this.rows[row + Period.end] = Math.min(this.read(link, Period.end), this.sim.now)
   }
 
   /** The share of the measured time in which the queue of a link was not empty. */
   utilisation(link: number): number {
-    const { firstBacklog = 0, work = 0 } = this.queues[link] ?? {}
     const { now } = this.sim
-    return Math.max(0, Math.min(1, (firstBacklog + work - (this.idleAt(link) - now)) / (now - this.measuredSince)))
+    const done = this.read(link, Queue.firstBacklog) + this.read(link, Queue.work) - (this.idleAt(link) - now)
+    return Math.max(0, Math.min(1, done / (now - this.measuredSince)))
   }
 
   /** The overloads that last until now, and then those that are past their peak; the highest load first. */
   overloaded(): OverloadedLink[] {
     const { now } = this.sim
     const measured = now - this.measuredSince
-    const isLong = ({ since, end }: BusyPeriod): boolean => Math.min(end, now) - since > measured / 10
-    const busy = this.used.filter(({ current, longest }) => isLong(current) || isLong(longest))
+    const isLong = (link: number, first: number): boolean =>
+      Math.min(this.read(link, first + Period.end), now) - this.read(link, first + Period.since) > measured / 10
+    const busy = this.used.filter((link) => isLong(link, 0) || isLong(link, Queue.longest))
     // Two standard deviations for one link. The largest of n normal deviates grows as the root of 2 ln n.
     const deviations = Math.sqrt(4 + 2 * math.ln(Math.max(1, busy.length)))
-    const found = busy.flatMap(({ link, current, longest, firstBacklog, variance }) => {
+    const found = busy.flatMap((link) => {
+      const [current, longest] = [this.periodOf(link, 0), this.periodOf(link, Queue.longest)]
+      const [firstBacklog, variance] = [this.read(link, Queue.firstBacklog), this.read(link, Queue.variance)]
       /** Judges a period as it was at a time. */
       const judged = (
         period: BusyPeriod,
@@ -189,6 +181,40 @@ export class OfferedLoads {
   /** The links that were offered at least so many messages, and work for this share of the measured time. */
   offeredAtLeast(messages: number, share: number): number[] {
     const least = share * (this.sim.now - this.measuredSince)
-    return this.used.filter((queue) => queue.messages >= messages && queue.work >= least).map(({ link }) => link)
+    return this.used.filter(
+      (link) => this.read(link, Queue.messages) >= messages && this.read(link, Queue.work) >= least,
+    )
+  }
+
+  private read(link: number, column: number): number {
+    return this.rows[this.rowOf[link]! + column]!
+  }
+
+  /** @param first its first column */
+  private periodOf(link: number, first: number): BusyPeriod {
+    const entries = Object.entries(Period).map(([name, column]) => [name, this.read(link, first + column)])
+    return Object.fromEntries(entries) as BusyPeriod
+  }
+
+  private lengthOf(period: number): number {
+    return this.rows[period + Period.end]! - this.rows[period + Period.since]!
+  }
+
+  private begin(period: number): void {
+    const { rows } = this
+    rows[period + Period.since] = this.sim.now
+    rows[period + Period.end] = Math.max(rows[period + Period.end]!, this.sim.now)
+    for (let column: number = Period.messages; column <= Period.moment; column++) rows[period + column] = 0
+    rows[period + Period.peak] = 0
+  }
+
+  /** @returns its row */
+  private add(link: number): number {
+    const row = (this.rowOf[link] = this.used.push(link) * Queue.size)
+    if (row < this.rows.length) return row
+    const { rows } = this
+    this.rows = new Float64Array(2 * row)
+    this.rows.set(rows)
+    return row
   }
 }

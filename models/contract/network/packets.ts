@@ -125,7 +125,9 @@ export class Packets implements Level {
       hosts: this.context.settings.hosts,
       send: (sender, _receiver, size, then) => {
         if (!isOpen) return void sim.schedule(0, then)
-        this.transmitUnderFaults(sender === from ? data : acks, size, then)
+        const way = sender === from ? data : acks
+        if (this.context.faults === undefined) this.transmit(way, size, way.added, then, this.countDrop)
+        else this.transmitUnderFaults(way, size, then)
         if (sender === from && (size > 0 || bytes === 0)) countSegment()
       },
     }
@@ -214,8 +216,7 @@ export class Packets implements Level {
   /** Sends a packet of a transfer. For a datagram, the fault layer above does the same. */
   private transmitUnderFaults(way: Way, bytes: number, then: Action): void {
     const { sim, context } = this
-    const { faults } = context
-    if (faults === undefined) return this.transmit(way, bytes, way.added, then, this.countDrop)
+    const faults = context.faults!
     if (faults.separates(way.from, way.to)) {
       this.counts.packets++
       return this.countDrop()
@@ -233,11 +234,11 @@ export class Packets implements Level {
 
   /** Sends one packet. One that is lost uses the links all the same. @param added to the latency of its links, s */
   private transmit(way: Way, bytes: number, added: number, then: Action, dropped: OnDropped): void {
-    const { sim, first } = this
+    const { first } = this
     const { passage } = way
     const onDropped: Marked = passage === undefined ? dropped : Object.assign(dropped.bind(undefined), { passage })
     this.counts.packets++
-    const through = this.isLost() ? () => onDropped('lost') : added === 0 ? then : () => sim.schedule(added, then)
+    const through = this.isLost() ? losing(onDropped) : added === 0 ? then : delayed(this.sim, added, then)
     if (this.context.equalCost === undefined)
       this.network.send(first + way.from, first + way.to, bytes, through, onDropped)
     else this.forward(way, this.uplink(way.from), bytes + headerBytes, through, onDropped)
@@ -265,8 +266,9 @@ export class Packets implements Level {
     const { limited } = equalCost?.route(from, to, flow) ?? layout.route(from, to)
     const freeAt = (link: Link): number =>
       Math.max(link.medium.idleFrom(this.sim.now), began + link.transmissionTime(onWire(bytes)))
-    const links = [this.uplink(from), ...limited, this.downlink(to)]
-    return links.reduce((latest, id) => Math.max(latest, freeAt(this.network.links[id]!)), 0)
+    const { links } = this.network
+    const atEnds = Math.max(freeAt(links[this.uplink(from)]!), freeAt(links[this.downlink(to)]!))
+    return limited.reduce((latest, id) => Math.max(latest, freeAt(links[id]!)), atEnds)
   }
 
   /** Without a topology, all access links meet at one router. */
@@ -284,6 +286,10 @@ export class Packets implements Level {
     return this.uplink(host) + 1
   }
 }
+
+// Made here, since a function with a closure allocates its variables in every call, whether it makes the closure or not.
+const losing = (onDropped: OnDropped) => (): void => onDropped('lost')
+const delayed = (sim: Simulation, delay: number, then: Action) => (): void => void sim.schedule(delay, then)
 
 /** Makes a link tell each recorded message how long it waits there. */
 function noteWaits(link: Link, id: number): void {

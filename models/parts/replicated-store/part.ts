@@ -212,7 +212,7 @@ function handOffs(sim: Simulation, interval: number, versions: Versions): HandOf
         const copy = new Job(job.number, sim.now)
         copy.describeAs(job)
         copy.isOver = true
-        copy.served = () => versions.put(node, key, version)
+        copy.served = versions.put.bind(versions, node, key, version)
         if ((yield* node.call(copy)) !== undefined) break
         versions.put(node, key, version)
         if (hints.get(key)!.version === version) hints.delete(key)

@@ -67,7 +67,7 @@ export class Vote {
   private begin(service: Service, job: Job): void {
     const leg = new Leg(this.sim, service, job, this)
     const { onServed } = this.options
-    if (onServed !== undefined) leg.served = () => onServed(service)
+    if (onServed !== undefined) leg.served = onServed.bind(undefined, service)
     this.legs.push(leg)
     leg.send(service)
     // Nobody waits for a call once the vote is decided, but its work goes on.
