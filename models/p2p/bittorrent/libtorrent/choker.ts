@@ -97,9 +97,10 @@ export function makeChoker({ sim, peers, pieces, rules, stream }: Context, wire:
   /** Optimistic slots go to those that have waited longest. @source recalculate_optimistic_unchoke_slots in session_impl.cpp */
   function rotate(session: Session): void {
     const { peer, links, optimisticAt } = session
-    const lastTurn = (link: Link): number => optimisticAt.get(serialOf(link)) ?? 0
-    const waiting = links.filter((link) => link.isNeighbourInterested && link.slot !== Slot.regular)
-    for (const [place, link] of waiting.sort((a, b) => lastTurn(a) - lastTurn(b)).entries()) {
+    const waiting = links
+      .filter((link) => link.isNeighbourInterested && link.slot !== Slot.regular)
+      .map((link) => ({ link, lastTurn: optimisticAt.get(serialOf(link)) ?? 0 }))
+    for (const [place, { link }] of waiting.sort((a, b) => a.lastTurn - b.lastTurn).entries()) {
       const isChosen = place < peers.optimisticSlots[peer]!
       if (isChosen && !isUnchoked(link)) optimisticAt.set(serialOf(link), sim.now)
       assign(link, isChosen ? Slot.optimistic : Slot.none)

@@ -104,16 +104,16 @@ export function makeDownloads(context: Context, wire: Wire, observer: Observer) 
 
   /** @source second_tick, update_desired_queue_size */
   function everySecond(link: Link): void {
-    const { sentLastSecond, sentThisSecond } = link.twin
+    const { receivedLastSecond, receivedThisSecond } = link
     if (link.isExhausted && link.outstanding.length === 0 && sim.now - link.requestedAt >= RETRY_AFTER) {
       link.requestedAt = sim.now
       request(link)
     }
-    if (!link.isChoked && sentLastSecond > 0 && sentThisSecond <= sentLastSecond + LEAST_GROWTH)
+    if (!link.isChoked && receivedLastSecond > 0 && receivedThisSecond <= receivedLastSecond + LEAST_GROWTH)
       link.isInSlowStart = false
     wire.measure(link)
     if (link.isInSlowStart) return
-    link.depth = Math.max(LEAST_DEPTH, Math.floor((QUEUE_TIME * 8 * link.twin.sendRate) / blockBits))
+    link.depth = Math.max(LEAST_DEPTH, Math.floor((QUEUE_TIME * 8 * link.receiveRate) / blockBits))
   }
 
   function close(link: Link): void {

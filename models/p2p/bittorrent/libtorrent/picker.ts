@@ -23,7 +23,7 @@ export function makePicker({ pieces, rules, stream }: Context, blocks: Blocks, o
     for (let i = 0; i < words; i++)
       for (let rest = pieces.begun[peer * words + i]!; rest !== 0; rest &= rest - 1) begun++
     const isCrowded = begun > 1.5 * session.links.length || begun * perPiece > 2048
-    const runBytes = isCrowded ? 0 : Math.min(RUN_TIME * link.twin.sendRate, MOST_RUN_BYTES)
+    const runBytes = isCrowded ? 0 : Math.min(RUN_TIME * link.receiveRate, MOST_RUN_BYTES)
     const run = Math.floor((8 * runBytes) / rules.pieceBits)
     const finishesFirst = isCrowded || rules.strictPriority || isRandom(peer)
     while (reserved.length < goal) {

@@ -80,11 +80,12 @@ export class Link {
   /** All traffic in this second, and its moving average. */
   traffic = 0
   trafficRate = 0
-  /** Blocks sent: in all, in this second, in the last one, and the moving average. */
+  /** Blocks received: in this second, in the last one, and the moving average. */
+  receivedThisSecond = 0
+  receivedLastSecond = 0
+  receiveRate = 0
+  /** All blocks sent. */
   sent = 0
-  sentThisSecond = 0
-  sentLastSecond = 0
-  sendRate = 0
 
   /** Uploading: the slot of the neighbour, and the blocks that it waits for and that are not yet in the buffer. */
   slot: Slot = Slot.none

@@ -100,7 +100,7 @@ it.each([
   const { sim, rules, swarm, link } = started(Role.leecher, [0, 0], { randomFirst: 0 })
   const { peers, connections, pieces } = swarm
   link.offered.fill(~0)
-  link.twin.sendRate = rate
+  link.receiveRate = rate
   pieces.availability.fill(2)[10] = 1
   makePicker({ sim, rules, peers, connections, pieces, stream: sim.stream('test') }, new Blocks(peers, pieces, 2, 80))(
     link,

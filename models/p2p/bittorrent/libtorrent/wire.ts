@@ -63,7 +63,8 @@ export function makeWire(
 
   /** Moves requested blocks into the buffer, where no choke stops them. @source fill_send_buffer in peer_connection.cpp */
   function fill(link: Link): void {
-    const watermark = Math.min(Math.max(LOW_WATERMARK, link.sentLastSecond / 2), HIGH_WATERMARK)
+    if (link.requests.length === 0 && link.buffered === 0) return
+    const watermark = Math.min(Math.max(LOW_WATERMARK, link.twin.receivedLastSecond / 2), HIGH_WATERMARK)
     const count = Math.min(link.requests.length, Math.ceil((watermark - link.buffered) / blockBytes))
     // While the disk reads them, what is left in the buffer asks for their quota.
     if (link.buffered > 0) askLimiter(link, Math.max(link.buffered, count * (blockBytes - messageBytes.block)))
@@ -162,7 +163,7 @@ export function makeWire(
       message.left -= bytes
       if (message.kind === 'block') {
         link.sent += bytes
-        link.sentThisSecond += bytes
+        twin.receivedThisSecond += bytes
       }
       if (message.left > 0) break
     }
@@ -185,9 +186,9 @@ export function makeWire(
   /** A second has passed. @source second_tick in stat.cpp */
   function measure(link: Link): void {
     link.trafficRate = Math.floor(0.8 * link.trafficRate + 0.2 * link.traffic)
-    link.twin.sendRate = Math.floor(0.8 * link.twin.sendRate + 0.2 * link.twin.sentThisSecond)
-    link.twin.sentLastSecond = link.twin.sentThisSecond
-    link.traffic = link.twin.sentThisSecond = 0
+    link.receiveRate = Math.floor(0.8 * link.receiveRate + 0.2 * link.receivedThisSecond)
+    link.receivedLastSecond = link.receivedThisSecond
+    link.traffic = link.receivedThisSecond = 0
   }
 
   /** Blocks that have not arrived whole are lost. */
