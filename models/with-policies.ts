@@ -18,14 +18,14 @@ import { whatItHas } from './contract/values/suggest.ts'
 import { caught } from './contract/values/value-problem.ts'
 import { type Decision, isPolicy, type Policy, policyFileOf } from './contract/policy/policy.ts'
 import { unsharedState } from './contract/policy/shared-state.ts'
-import { asPolicy, type BoundPolicy, type PolicyCall, PolicyError } from './contract/policy/start.ts'
+import { asPolicy, type BoundPolicy, mayRead, type PolicyCall, PolicyError } from './contract/policy/start.ts'
 
 /** A user's policy, ready to be used. */
 export interface PolicySource {
   /** `name@hash` of its module. */
   readonly file: string
-  /** Whether its code is known to read no `settings`. */
-  readonly ignoresSettings?: boolean
+  /** Its code with all that it imports, except the built-in policies. */
+  readonly text?: string
   /** Evaluates the module afresh, so that no state outlasts a run. @returns its default export */
   load(call: PolicyCall): unknown
 }
@@ -90,7 +90,7 @@ export function withPolicies(model: Model, sources: PolicySources, ignored: read
     idle(values) {
       const marked = [...extended].flatMap(([name, levels]) => {
         const used = levels.find(({ level }) => level === values[name])
-        const ignores = used !== undefined && (used.isShort || used.source.ignoresSettings === true)
+        const ignores = used !== undefined && (used.isShort || !mayRead(used.source, 'settings'))
         return ignores && parameters[name]!.decision!.settings ? [[name, used.level + readsNoSettings]] : []
       })
       return idleSettings(model, [{ ...values, ...Object.fromEntries(marked) }])
@@ -239,6 +239,7 @@ function bind(
     values: Object.freeze(Object.fromEntries(values)),
     record,
     call,
+    text: source.text,
     toString: () => level,
   }
   return { ...fresh, ...own }

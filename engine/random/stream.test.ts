@@ -170,6 +170,12 @@ describe('order', () => {
     expect(stream.sampleIndices(2 ** 50, 3)).toHaveLength(3)
   })
 
+  it.each([1, 2])('begins a larger sample with the sample of %d', (k) => {
+    const first = (count: number, seed: number) =>
+      new RandomStream(`${seed}/0`, 'sample').sampleIndices(4, count).slice(0, k)
+    for (let seed = 0; seed < 50; seed++) expect(first(k, seed)).toEqual(first(3, seed))
+  })
+
   it('picks each item equally often, from typed arrays and texts too', () => {
     const stream = new RandomStream('42/0', 'pick')
     const counts = new Uint32Array(5)

@@ -323,7 +323,13 @@ export class RandomStream {
     if (!(Number.isSafeInteger(n) && Number.isSafeInteger(k) && k >= 0 && k <= n)) {
       this.reject(`sampleIndices(n = ${shown(n)}, k = ${shown(k)})`, 'integers with 0 <= k <= n')
     }
-    // Fisher-Yates on the array 0..n-1 of which only the moved entries are stored.
+    // Fisher-Yates on the array 0..n-1 of which only the moved entries are stored. The first two draws need no table.
+    if (k === 1 || k === 2) {
+      const first = this.below(n)
+      if (k === 1) return [first]
+      const second = 1 + this.below(n - 1)
+      return [first, second === first ? 0 : second]
+    }
     const moved = new Map<number, number>()
     const chosen: number[] = []
     for (let i = 0; i < k; i++) {

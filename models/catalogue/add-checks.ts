@@ -1,6 +1,6 @@
 /**
  * Puts the checks of `contract/model/mistakes.ts` into the user's own files in a compiled program. It adds no line, and
- * the program that is stored and hashed stays without them.
+ * the program that is stored and hashed stays without them. What `faster-programs.ts` adds goes in with them.
  */
 import {
   type AnyNode,
@@ -15,6 +15,7 @@ import { full, fullAncestor } from 'acorn-walk'
 import { caught } from '../contract/values/value-problem.ts'
 import { type CheckedPlace, Checks } from '../contract/model/mistakes.ts'
 import { evidentMistakes, nameOf } from './evident-mistakes.ts'
+import { speedUps, withUsingHelpers } from './faster-programs.ts'
 import { modellingSlips } from './modelling-slips.ts'
 
 /** Functions that call a callback and ignore its result, unless the program has one of its own by that name. */
@@ -78,14 +79,16 @@ export function withChecks(
       : ['Identifier', 'ThisExpression', 'Literal'].includes(node.type)
   const places: CheckedPlace[] = []
   const insertions: Insertion[] = []
+  const surround = ({ start, end, loc }: AnyNode, before = '', behind = ''): void => {
+    insertions.unshift({ at: start, ...loc!.start, text: before, order: start - end })
+    insertions.push({ at: end, ...loc!.end, text: behind, order: end - start })
+  }
   /** @param around gives the texts before and behind the node */
   const check = (node: AnyNode, own: Omit<CheckedPlace, 'place'>, around = seeing): void => {
     if (depth === 'cheap' && !cheap.has(own.kind)) return
-    const { start, end } = node.loc!
+    const { start } = node.loc!
     const index = places.push({ ...own, place: () => placeAt(start.line, start.column) }) - 1
-    const [before, behind] = around(`${variable}.see`, index)
-    insertions.unshift({ at: node.start, ...start, text: before, order: node.start - node.end })
-    insertions.push({ at: node.end, ...end, text: behind, order: node.end - node.start })
+    surround(node, ...around(`${variable}.see`, index))
   }
   const checkCalls = (value: AnyNode | null | undefined, kind: CheckedPlace['kind']): void => {
     for (const call of callsGiving(value)) check(call, { kind }, (see, index) => seeing(`${see}Object`, index))
@@ -178,6 +181,9 @@ export function withChecks(
   const isReadable = (node: AnyNode | undefined): node is MemberExpression =>
     node?.type === 'MemberExpression' && !hasHiddenGetters && isPlainPath(node)
 
+  // These come first, so that a check of the same node goes around them.
+  const additions = speedUps(tree, program)
+  for (const { node, before, behind } of additions) surround(node, before, behind)
   fullAncestor(tree, (node, _, ancestors) => {
     const [parent, scope] = [ancestors.at(-2)!, ancestors.findLast((one) => 'params' in one)]
     const process = scope !== undefined && 'generator' in scope && scope.generator ? scope : undefined
@@ -207,9 +213,14 @@ export function withChecks(
       node.type === 'BlockStatement' ? [`{ ${see}(0, ${index}); `, '}'] : [`(${see}(0, ${index}), `, ')'],
     )
   insertions.sort((a, b) => a.at - b.at || a.order - b.order)
-  const pieces = insertions.map(({ at, text }, i) => program.slice(insertions[i - 1]?.at ?? 0, at) + text)
+  const blanksAt = new Map(additions.flatMap(({ node, blanks }) => (blanks ? [[node.start, blanks]] : [])))
+  const pieces = insertions.map(({ at, text }, i) => {
+    const from = insertions[i - 1]?.at ?? 0
+    const blanks = from < at ? (blanksAt.get(from) ?? 0) : 0
+    return ' '.repeat(blanks) + program.slice(from + blanks, at) + text
+  })
   return {
-    text: pieces.join('') + program.slice(insertions.at(-1)?.at ?? 0),
+    text: withUsingHelpers(pieces.join('') + program.slice(insertions.at(-1)?.at ?? 0)),
     checks: new Checks(places, (type) => RegExp(`\\b(?:class|function|var) ${type}\\d*\\b`).test(program)),
     columnWithout: (line, column) =>
       insertions.reduce(

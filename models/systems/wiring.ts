@@ -92,7 +92,7 @@ export function wire(
     const place = (copy: object, present: () => readonly Service[]): PartInstance => {
       const host = placements && (placements.hostFor(part, present()) ?? hostOfCaller ?? placements.onlyHostOf(part))
       const caller: Caller = { host, own: new Map() }
-      const all = { ...options, ...(differs && connections(part, entrances, caller)), ...copy }
+      const all = Object.assign({}, options, differs && connections(part, entrances, caller), copy)
       const site = part.isRole ? host?.site : undefined
       const one =
         part.zones.length === 0 && site === undefined

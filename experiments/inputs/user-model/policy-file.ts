@@ -79,8 +79,7 @@ export async function importPolicy(file: string): Promise<PolicySource> {
   const evaluate = (await importProgram(text))['default'] as Evaluate
   return {
     file,
-    // The text has all that the file imports, except the built-in policies.
-    ignoresSettings: !/settings|builtIn/.test(text),
+    text,
     load(call) {
       const outsideRuns = (): RandomStream => new RandomStream('1', 'declaration')
       const random = (): number => (call.context ??= { random: outsideRuns() }).random.uniform01()

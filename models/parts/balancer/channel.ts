@@ -32,13 +32,40 @@ interface Receiver {
   readonly probed: ((reply: Reply, latency: number) => void) | undefined
 }
 
+/** The paths and networks in front of a server, and then the server. */
+function routeTo(service: Service): Relay[] {
+  const route: Relay[] = []
+  for (let at: Relay | undefined = service; at; at = at instanceof Path ? at.farEnd : at.messageLink?.next)
+    route.push(at)
+  return route
+}
+
+/** Whether a station takes part in policies with two sides already, as it does with an admission policy. */
+export const mayAnswer = (service: Service): boolean =>
+  (routeTo(service).at(-1) as { readonly responder?: Responder }).responder !== undefined
+
+/** A balancer as the admission policy of a server sees it. A getter in an object literal would give each a shape of its own. */
+class CallerView implements Caller {
+  readonly send: Caller['send']
+  readonly #origin: Origin
+
+  constructor(origin: Origin, send: Caller['send']) {
+    this.#origin = origin
+    this.send = send
+    Object.freeze(this)
+  }
+
+  get name(): string {
+    return this.#origin.part().name
+  }
+}
+
 /** Between one balancer and one of its servers. */
 export class Channel {
   private readonly sim: Simulation
   private readonly origin: Origin
   private readonly receiver: Receiver
-  /** The paths and networks in front of the server, and then the server. */
-  private readonly route: Relay[] = []
+  private readonly route: readonly Relay[]
   /** Undefined if the server cannot take part. */
   private readonly responder: Responder | undefined
   private readonly caller: Caller
@@ -50,17 +77,11 @@ export class Channel {
     this.sim = sim
     this.origin = origin
     this.receiver = receiver
-    for (let at: Relay | undefined = service; at; at = at instanceof Path ? at.farEnd : at.messageLink?.next)
-      this.route.push(at)
+    this.route = routeTo(service)
     this.responder = origin.problem === undefined ? this.route.at(-1)!.openResponder?.() : undefined
-    this.caller = Object.freeze({
-      get name() {
-        return origin.part().name
-      },
-      send: (note?: unknown) => {
-        const copy = copyOfNote(note)
-        if (receiver.received !== undefined) this.send('note', () => receiver.received!(copy))
-      },
+    this.caller = new CallerView(origin, (note) => {
+      const copy = copyOfNote(note)
+      if (receiver.received !== undefined) this.send('note', () => receiver.received!(copy))
     })
     if (receiver.received !== undefined) this.require('has "received"').subscribe(this.caller, true)
   }

@@ -1,4 +1,5 @@
 import type { Censored, Once, ProcessBody, Simulation } from '../../../engine/index.ts'
+import type { Exchange } from '../../systems/calls/exchange.ts'
 import type { Job } from '../../systems/calls/job.ts'
 import { Line } from '../../shared/queue/line.ts'
 import type { Detector } from './ejection.ts'
@@ -16,12 +17,18 @@ export interface ProxiedJob {
   server: Server | undefined
   /** Ends its wait in the queue; undefined while it is not there. */
   turn: Once | undefined
+  /** When its present attempt began, s. */
+  since: number
+  /** What that attempt carries for a policy with two sides. */
+  exchange: Exchange | undefined
 }
 
 /** Gives jobs a connection to a server, and queues them, first in, first out, while all servers are full. */
 export class Connections {
   /** Jobs in the queue. */
   waiting = 0
+  /** Servers without a free connection. */
+  private full = 0
   private readonly sim: Simulation
   private readonly p: Settings
   private readonly rotation: Rotation
@@ -73,7 +80,8 @@ export class Connections {
   /** Frees the connection of a job, if it holds one. */
   close(proxied: ProxiedJob): void {
     if (proxied.server === undefined) return
-    proxied.server.connections.inside--
+    const { connections } = proxied.server
+    if (connections !== undefined && connections.inside-- === this.p.maxConnections) this.full--
     proxied.server = undefined
     this.admit()
   }
@@ -129,7 +137,7 @@ export class Connections {
     if (maxConnections < Infinity) {
       // A job that may queue waits for a primary server, and does not spill over to the backups.
       if (wait > 0) servers = rotation.primaries(rotation.untried(servers, job))
-      servers = servers.filter(({ connections }) => connections.inside < maxConnections)
+      if (this.full > 0) servers = servers.filter(({ connections }) => connections!.inside < maxConnections)
       if (servers.length === 0) return undefined
     }
     servers = rotation.primaries(rotation.untried(servers, job))
@@ -148,7 +156,7 @@ export class Connections {
     // A retry on the same server does not advance the policy.
     const stays = this.nextServer(proxied.failed) === 'same' && free[0] === proxied.failed.at(-1)
     const server = (proxied.server = stays ? free[0]! : this.rotation.choose(free, proxied.job))
-    server.connections.inside++
+    if (server.connections !== undefined && ++server.connections.inside === this.p.maxConnections) this.full++
     this.detector?.called(server)
   }
 }

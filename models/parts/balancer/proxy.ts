@@ -1,5 +1,6 @@
 import type { ProcessBody, Simulation } from '../../../engine/index.ts'
-import { type CallContext, isWatchable, TimedCall } from '../../systems/calls/attempt.ts'
+import { type AbandonableCall, type CallContext, isWatchable, TimedCall } from '../../systems/calls/attempt.ts'
+import { isOffered } from '../../shared/policies/balancing.ts'
 import { copyOfNote } from '../../shared/policies/note.ts'
 import type { Exchange } from '../../systems/calls/exchange.ts'
 import { FaultGate } from '../../systems/calls/fault-gate.ts'
@@ -61,9 +62,10 @@ export class Proxy implements CallContext {
   /** Sends a job to a server and, after a failure, to further ones as far as the retry settings allow. */
   *forward(job: Job): ProcessBody<Outcome> {
     const { p, seen, connections } = this
-    const proxied: ProxiedJob = { job, failed: [], server: undefined, turn: undefined }
+    const proxied: ProxiedJob = { job, failed: [], server: undefined, turn: undefined, since: 0, exchange: undefined }
     const { failed } = proxied
     let outcome: Outcome
+    let isCalling = false
     seen.arrived.increment()
     if (job.dropped) return this.full
     if (this.jobs++ === 0 && this.isRetired) this.rotation.setChannels(true)
@@ -79,18 +81,29 @@ export class Proxy implements CallContext {
         if (pauses && server === failed.at(-1)) yield* this.sim.delay(p.pause)
         if (job.dropped) return outcome ?? this.full
         // A copy that was removed while the job waited would never serve it.
-        if ((isFull || failed.length > 0) && !this.rotation.servers.includes(server)) {
+        if ((isFull || failed.length > 0) && !isOffered(this.rotation.servers, server)) {
           connections.close(proxied)
           continue
         }
         if (failed.length > 0) seen.repeated.increment()
-        outcome = yield* this.attempt(proxied, server)
+        proxied.since = this.sim.now
+        proxied.exchange = server.channel?.exchange()
+        if (this.waitsToConnect(proxied, server) && !(yield* this.connect(proxied, server))) outcome = this.down
+        else {
+          isCalling = true
+          outcome = yield* this.send(proxied, server)
+          isCalling = false
+        }
+        this.settle(proxied, outcome && asSeen(outcome, server))
+        if (outcome === undefined) return undefined
         if (outcome === this.full) return this.answer(this.reject(true, undefined))
         failed.push(server)
-        if (!this.triesAgain(job, outcome && asSeen(outcome, server), failed.length))
-          return outcome && this.answer(outcome)
+        if (!this.triesAgain(job, asSeen(outcome, server), failed.length)) return this.answer(outcome)
       }
     } finally {
+      // A user's policy may count its open calls, so it hears of a cancelled one too.
+      if (isCalling && proxied.server !== undefined && typeof p.policy !== 'string')
+        this.rotation.policy.ended?.(proxied.server, this.sim.now - proxied.since, this.late)
       connections.close(proxied)
       if (--this.jobs === 0 && this.isRetired) this.rotation.setChannels(false)
     }
@@ -144,42 +157,36 @@ export class Proxy implements CallContext {
     )
   }
 
-  private *attempt(proxied: ProxiedJob, server: Server): ProcessBody<Outcome> {
+  /** Whether the server does not answer a SYN, and the balancer has a time-out of its own for that. */
+  private waitsToConnect({ job }: ProxiedJob, { service }: Server): boolean {
+    const { connectTimeout, timeout, timeoutCoversConnect } = this.p
+    return connectTimeout < (timeoutCoversConnect ? timeout : Infinity) && FaultGate.isUnreachable(service, job.host)
+  }
+
+  /** Makes the call of an attempt. */
+  private send(proxied: ProxiedJob, server: Server): ProcessBody<Outcome> {
     const { sim, p } = this
-    const { job, failed } = proxied
-    const since = sim.now
-    const { channel } = server
-    const exchange = channel?.exchange()
-    const settle = (outcome: Outcome): void => {
-      if (proxied.server === undefined) return
-      this.rotation.policy.ended?.(server, sim.now - since, outcome, channel?.replyOf(exchange, outcome))
-      const hasFailed = outcome !== undefined && this.countsAgainstServer(job, outcome, failed.length + 1)
-      // Work that its caller has cancelled, or that the policy has not sent, says nothing about the server.
-      if (!job.dropped && outcome !== this.full) this.detector?.ended(server, hasFailed)
-      this.connections.close(proxied)
-    }
-    const onTimeOut = (): void => void (p.countsCallerTimeouts && settle(this.late))
-    const limitsConnect = p.connectTimeout < (p.timeoutCoversConnect ? p.timeout : Infinity)
-    if (
-      limitsConnect &&
-      FaultGate.isUnreachable(server.service, job.host) &&
-      !(yield* this.connect(job, server, onTimeOut))
-    ) {
-      this.hasConnectTimedOut ||= !job.dropped
-      settle(this.down)
-      return this.down
-    }
-    const deadline = sim.deadline(p.timeout - (p.timeoutCoversConnect ? sim.now - since : 0))
+    const { job, exchange } = proxied
+    const deadline = sim.deadline(p.timeout - (p.timeoutCoversConnect ? sim.now - proxied.since : 0))
     const service = exchange === undefined ? server.service : this.carrying(exchange, server, job)
-    try {
-      const outcome = yield* new ServerCall(this, service, job, deadline, failed.length).follow(onTimeOut).wait
-      settle(outcome && asSeen(outcome, server))
-      return outcome
-    } finally {
-      // A user's policy may count its open calls, so it hears of a cancelled one too.
-      if (proxied.server !== undefined && typeof p.policy !== 'string')
-        this.rotation.policy.ended?.(server, sim.now - since, this.late)
-    }
+    const call = new ServerCall(this, service, job, deadline, proxied.failed.length)
+    if (isWatchable(job)) call.follow(job, this.onCallerTimeOut.bind(this, proxied))
+    return call.wait
+  }
+
+  private onCallerTimeOut(proxied: ProxiedJob): void {
+    if (this.p.countsCallerTimeouts) this.settle(proxied, this.late)
+  }
+
+  /** Reports the outcome of an attempt and frees its connection, unless that has been done. */
+  private settle(proxied: ProxiedJob, outcome: Outcome): void {
+    const { job, server, failed, since, exchange } = proxied
+    if (server === undefined) return
+    this.rotation.policy.ended?.(server, this.sim.now - since, outcome, server.channel?.replyOf(exchange, outcome))
+    const hasFailed = outcome !== undefined && this.countsAgainstServer(job, outcome, failed.length + 1)
+    // Work that its caller has cancelled, or that the policy has not sent, says nothing about the server.
+    if (!job.dropped && outcome !== this.full) this.detector?.ended(server, hasFailed)
+    this.connections.close(proxied)
   }
 
   /** The way to a server for one attempt. That is a copy of the job, so no parallel call shares its exchange. */
@@ -217,15 +224,16 @@ export class Proxy implements CallContext {
 
   /**
    * Sends a SYN again after 1, 2, 4, ... s, as TCP does (RFC 6298).
-   * @param onTimeOut called if the job's caller times out meanwhile
    * @returns whether the server has answered in time, and the job is still wanted
    */
-  private *connect(job: Job, { service }: Server, onTimeOut: () => void): ProcessBody<boolean> {
+  private *connect(proxied: ProxiedJob, { service }: Server): ProcessBody<boolean> {
+    const { job } = proxied
     let left = this.p.connectTimeout
-    if (isWatchable(job)) job.watch((_, isLate) => isLate && left > 0 && onTimeOut())
+    if (isWatchable(job)) job.watch((_, isLate) => isLate && left > 0 && this.onCallerTimeOut(proxied))
     for (let pause = 1; left > 0 && FaultGate.isUnreachable(service, job.host); left -= pause, pause *= 2)
       yield* this.sim.delay(Math.min(pause, left))
     const sends = left > 0 && !job.dropped
+    this.hasConnectTimedOut ||= !sends && !job.dropped
     left = 0
     return sends
   }
@@ -265,15 +273,12 @@ class ServerCall extends TimedCall {
    * Propagates the cancellation of queued work by the job's caller.
    * @param onTimeOut called if that caller times out during the attempt
    */
-  follow(onTimeOut: () => void): this {
-    const { job } = this
-    if (isWatchable(job))
-      job.watch((cancels, isLate) => {
-        if (this.done) return
-        if (isLate) onTimeOut()
-        if (cancels === 'queued') this.drop()
-      })
-    return this
+  follow(job: Pick<AbandonableCall, 'watch'>, onTimeOut: () => void): void {
+    job.watch((cancels, isLate) => {
+      if (this.done) return
+      if (isLate) onTimeOut()
+      if (cancels === 'queued') this.drop()
+    })
   }
 }
 

@@ -3,10 +3,10 @@ import type { Among } from '../../systems/parts/among.ts'
 import type { Job, Tried } from '../../systems/calls/job.ts'
 import { ringStreams } from '../../systems/calls/ring-streams.ts'
 import type { Service } from '../../systems/calls/service.ts'
-import { startPolicy } from '../../definition.ts'
+import { type BoundPolicy, mayRead, startPolicy } from '../../contract/policy/start.ts'
 import type { Ring } from '../../shared/hashing/ring.ts'
 import { balancing, reads } from '../../shared/policies/balancing.ts'
-import { Channel, type Origin } from './channel.ts'
+import { Channel, mayAnswer, type Origin } from './channel.ts'
 import { followsCalls, type Settings } from './parameters.ts'
 import { replicaRing } from './replicas.ts'
 import { type Policy, Server, throughViews } from './server.ts'
@@ -112,7 +112,8 @@ export class Rotation {
 
   /** The given servers without the backups, unless all are backups. */
   primaries(servers: readonly Server[]): readonly Server[] {
-    return this.p.backups === 0 ? servers : preferring(servers, isPrimary)
+    if (this.p.backups === 0) return servers
+    return servers === this.usable || servers === this.preferred ? this.preferred : preferring(servers, isPrimary)
   }
 
   /** The given servers without those that earlier attempts have tried, unless all were tried. */
@@ -135,8 +136,10 @@ export class Rotation {
 
   /** Applies the policy. @param servers at least one, of those that are available */
   choose(servers: readonly Server[], job: Job): Server {
+    // A built-in policy takes a list that it has seen before to have the same weights.
+    const shown = this.isWarming && typeof this.p.policy === 'string' ? [...servers] : servers
     if (this.isWarming) this.raiseWeights()
-    const server = this.policy.choose(servers, job)
+    const server = this.policy.choose(shown, job)
     const { tried } = job
     if (tried === undefined || !this.claims(tried)) return server
     tried.services.push(server.service)
@@ -156,12 +159,12 @@ export class Rotation {
   }
 
   private syncServers(members: readonly Service[]): void {
-    const { weights, backups, load, policy } = this.p
-    const showsWork = reads(policy, 'work') || typeof policy !== 'string'
+    const { weights, backups, policy } = this.p
+    const showsWork = typeof policy === 'string' ? reads(policy, 'work') : mayRead(policy as BoundPolicy, 'work')
     const before = new Map(this.all.map((server) => [server.service, server]))
     this.members = members
     this.all = members.map((service, i) => {
-      const server = before.get(service) ?? new Server(service, this.count++, load === 'own-calls', showsWork)
+      const server = before.get(service) ?? new Server(service, this.count++, this.p, showsWork)
       if (!before.delete(service)) this.warm(server)
       if (this.origin !== undefined) server.channel ??= this.channelTo(server, this.origin)
       server.weight = server.fullWeight = weights[i % weights.length]!
@@ -171,8 +174,10 @@ export class Rotation {
     for (const { channel } of before.values()) channel?.setOpen(false)
   }
 
-  private channelTo(server: Server, origin: Origin): Channel {
-    const { dispatch, probed, received } = this.policy
+  /** Undefined if nothing but calls would pass: the policy reads no reply, and the server has no policy that could tell. */
+  private channelTo(server: Server, origin: Origin): Channel | undefined {
+    const { dispatch, probed, received, readsReplies } = this.policy
+    if (!(dispatch ?? probed ?? received ?? readsReplies) && !mayAnswer(server.service)) return undefined
     const channel = new Channel(this.sim, origin, server.service, {
       received: received && ((note) => received(server, note)),
       probed: probed && ((reply, latency) => probed(server, reply, latency)),
@@ -188,7 +193,7 @@ export class Rotation {
     // In a panic too few servers are healthy, so unhealthy ones are used too. A healthy backup prevents it.
     const panics = healthy.length / present.length < p.panicBelow && healthy.every(isPrimary)
     this.usable = panics || (healthy.length === 0 && p.failsOpen) ? present : healthy
-    this.preferred = this.primaries(this.usable)
+    this.preferred = p.backups === 0 ? this.usable : preferring(this.usable, isPrimary)
     this.usableByName = undefined
     this.known = this.members
     if (this.usable.length > 0) this.policy.changed?.(this.usable, this.all)
@@ -218,7 +223,13 @@ function policyOf(sim: Simulation, name: string, p: Settings, zone: string | und
   const meanWeight = weights.reduce((sum, weight) => sum + weight, 0) / weights.length
   const settings = { zone, isEven, meanWeight, isProxy: followsCalls(p), smooth, distinctSamples, decay, points }
   const streams = p.policy === 'hash' ? ringStreams(sim, name) : undefined
-  const policy = startPolicy(sim, balancing, p.policy, { name, random: `${name}.choice`, streams, settings })
+  const policy = startPolicy(sim, balancing, p.policy, {
+    name,
+    random: `${name}.choice`,
+    streams,
+    settings,
+    hasFixedLists: true,
+  })
   // A built-in one is given the servers and the job themselves. It reads only the key of the job.
   return typeof p.policy === 'string' ? (policy as unknown as Policy) : throughViews(policy)
 }

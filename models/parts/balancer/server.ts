@@ -5,14 +5,15 @@ import { Path } from '../../systems/calls/steps.ts'
 import { zoneOf } from '../../systems/parts/zones.ts'
 import type { BalancedJob, BalancedServer, BalancingPolicy, PendingCall } from '../../shared/policies/balancing.ts'
 import type { Channel } from './channel.ts'
+import type { Settings } from './parameters.ts'
 
 /** A service as one balancer knows it. */
 export class Server implements BalancedServer {
   readonly name: string
   readonly id: number
   readonly service: Service
-  /** The calls of this balancer that are in progress there; counted only by a balancer that tracks its calls. */
-  readonly connections = new Occupied()
+  /** The calls of this balancer that are in progress there; undefined unless they are its load, or limited. */
+  readonly connections: Occupied | undefined
   /** What policies compare. */
   readonly load: { readonly inside: number }
   /** Undefined unless the policy may ask for it, and the service can tell. */
@@ -28,12 +29,12 @@ export class Server implements BalancedServer {
   /** Undefined unless the policy is a user's that hears from its servers. */
   channel: Channel | undefined = undefined
 
-  /** @param countsOwn whether its load is the calls of this balancer, and not all jobs inside the service */
-  constructor(service: Service, id: number, countsOwn: boolean, showsWork: boolean) {
+  constructor(service: Service, id: number, { load, maxConnections }: Settings, showsWork: boolean) {
     this.name = service.name
     this.id = id
     this.service = service
-    this.load = countsOwn ? this.connections : (portOf(service) ?? service)
+    this.connections = load === 'own-calls' || maxConnections < Infinity ? new Occupied() : undefined
+    this.load = load === 'own-calls' ? this.connections! : (portOf(service) ?? service)
     this.shownWork = showsWork ? farEndOf(service).showWork?.() : undefined
   }
 
@@ -66,6 +67,8 @@ export interface Policy extends Pick<BalancingPolicy, 'ended' | 'probed' | 'rece
   choose(servers: readonly Server[], job: Job): Server
   changed?(inRotation: readonly Server[], all: readonly Server[]): void
   dispatch?(server: Server, job: Job, call: PendingCall): void
+  /** Whether `ended` can see its last argument. */
+  readonly readsReplies?: boolean
 }
 
 /** A server that a policy cannot change. */
@@ -170,6 +173,7 @@ export function throughViews({ choose, changed, dispatch, ended, probed, receive
     ...(changed && { changed: (inRotation, all) => changed(inRotation.map(viewOf), all.map(viewOf)) }),
     ...(dispatch && { dispatch: (server, job, call) => dispatch(viewOf(server), new JobView(job), call) }),
     ...(ended && {
+      readsReplies: ended.length > 3,
       ended: (server, latency, failure, reply) =>
         ended(viewOf(server as Server), latency, failure && { ...failure }, reply),
     }),

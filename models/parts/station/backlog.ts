@@ -1,6 +1,9 @@
 /** What a station shows a balancer: the work of a job before it arrives, and the work that is left. */
 import type { Law } from '../../../engine/index.ts'
+import { getOrInsert } from '../../contract/values/maps.ts'
+import { SortedLine } from '../../shared/queue/sorted-line.ts'
 import type { Job } from '../../systems/calls/job.ts'
+import { type Busy, Occupied } from '../../systems/calls/service.ts'
 
 const texts = new WeakMap<Law, string>()
 
@@ -18,6 +21,11 @@ export function takeAhead({ ahead }: Job, law: Law): number | undefined {
   return work
 }
 
+type Ends = SortedLine<{ readonly at: number; readonly backlog: Backlog }>
+
+/** By the clock of a run: when work ends at the stations that are followed. That may be just before the event of its end. */
+const endsOfRuns = new WeakMap<object, Ends>()
+
 /** The work that is left at a station, which it keeps only for a balancer that may ask. Times are in seconds. */
 export class Backlog {
   private readonly station: { readonly clock: { readonly now: number }; readonly slowdown: number }
@@ -28,6 +36,7 @@ export class Backlog {
   private readonly jobs: object[] = []
   private readonly ends: number[] = []
   private serving = 0
+  private busy: (Busy & { readonly ends: Ends }) | undefined = undefined
 
   constructor(station: Backlog['station']) {
     this.station = station
@@ -40,23 +49,52 @@ export class Backlog {
     return work
   }
 
+  /** See `ShownWork`. */
+  followBusy(): Busy {
+    if (this.busy !== undefined) return this.busy
+    const { clock } = this.station
+    const ends = getOrInsert(endsOfRuns, clock, (): Ends => new SortedLine((a, b) => a.at - b.at))
+    const settle = (): void => {
+      while (ends.head !== undefined && ends.head.at <= clock.now) ends.shift()!.backlog.flag()
+    }
+    this.busy = { flag: new Occupied(), settle, ends }
+    for (const at of this.ends.slice(0, this.serving)) ends.push({ at, backlog: this })
+    this.flag()
+    return this.busy
+  }
+
   /** A job joins the queue. */
   add(work: number): void {
     this.waiting++
     this.queued += work
+    this.flag()
   }
 
   /** A job leaves the queue for a server. @param seconds that its work will take */
   begin(job: object, work: number, seconds: number): void {
     const { now } = this.station.clock
-    this.remove(work)
-    this.stop(job)
+    this.dequeue(work)
+    this.drop(job)
     this.jobs[this.serving] = job
     this.ends[this.serving++] = now + seconds
+    this.busy?.settle()
+    this.busy?.ends.push({ at: now + seconds, backlog: this })
+    this.flag()
   }
 
   /** A job in service is cancelled or preempted. */
   stop(job: object): void {
+    this.drop(job)
+    this.flag()
+  }
+
+  /** A job leaves the queue without service. */
+  remove(work: number): void {
+    this.dequeue(work)
+    this.flag()
+  }
+
+  private drop(job: object): void {
     const { jobs, ends, serving } = this
     const { now } = this.station.clock
     this.serving = 0
@@ -67,8 +105,14 @@ export class Backlog {
     }
   }
 
-  /** A job leaves the queue. An empty one has exactly no work, whatever rounding has left. */
-  remove(work: number): void {
+  /** An empty queue has exactly no work, whatever rounding has left. */
+  private dequeue(work: number): void {
     this.queued = --this.waiting === 0 ? 0 : Math.max(0, this.queued - work)
+  }
+
+  private flag(): void {
+    if (this.busy === undefined) return
+    const jobs = Number(this.work > 0)
+    if (this.busy.flag.inside !== jobs) this.busy.flag.inside = jobs
   }
 }

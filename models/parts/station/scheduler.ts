@@ -6,7 +6,7 @@
 import type { QueueDiscipline, Simulation, Tally, Waiter } from '../../../engine/index.ts'
 import type { QueuedJob } from '../../shared/policies/discipline.ts'
 import { type Place, RankedLine } from '../../shared/queue/ranked-line.ts'
-import { LastToEnd } from './last-to-end.ts'
+import { HighestRanked } from './highest-ranked.ts'
 import { isSliced, type Settings } from './parameters.ts'
 import { RuledVisit } from './ruled-visit.ts'
 import type { Order } from './rules.ts'
@@ -27,16 +27,22 @@ export class Scheduler implements QueueDiscipline<RuledVisit>, Order {
   readonly waits: Tally | undefined
   private readonly line: RankedLine<RuledVisit>
   readonly working = new Set<SlicedVisit>()
-  /** The same under SRPT with many servers, as long as the work that is left of each job is the time until it ends. */
-  private byEnd: LastToEnd<SlicedVisit> | undefined
+  /** The same under a built-in discipline with many servers, as long as the ranks of all change at one rate. */
+  private byRank: HighestRanked<SlicedVisit> | undefined
+  /** That rate, per second of service. */
+  private readonly drift: number
+  private largestWork = 0
+  private readonly sim: Simulation
   private turns = 0
 
   constructor(sim: Simulation, name: string, p: Settings) {
     this.p = p
     this.line = new RankedLine(sim, `${name}.discipline`, p.discipline, isSliced(p))
     this.waits = isSliced(p) ? sim.tally(`${name}.waits`) : undefined
-    const isPlainSrpt = p.discipline === 'srpt' && p.quantum === Infinity && p.preemptionCost === 0
-    this.byEnd = isPlainSrpt && p.servers > mostRanked ? new LastToEnd() : undefined
+    this.sim = sim
+    this.drift = p.discipline === 'srpt' ? -1 : p.discipline === 'least-attained' ? 1 : 0
+    const isRegular = typeof p.discipline === 'string' && (this.drift === 0 || p.preemptionCost === 0)
+    this.byRank = p.preempts && isRegular && p.servers > mostRanked ? new HighestRanked() : undefined
   }
 
   get length(): number {
@@ -74,16 +80,21 @@ export class Scheduler implements QueueDiscipline<RuledVisit>, Order {
     this.line.remove(entryOf(visit).place!)
   }
 
-  /** @internal @param endsAt when its work will be done, s @param slowdown the factor on the time of that work */
-  beginWork(visit: SlicedVisit, endsAt: number, slowdown: number): void {
+  /** @internal */
+  beginWork(visit: SlicedVisit): void {
     this.working.add(visit)
-    if (slowdown !== 1) this.byEnd = undefined
-    this.byEnd?.add(visit, endsAt)
+    this.largestWork = Math.max(this.largestWork, visit.work)
+    this.byRank?.add(visit, this.rankOf(visit) - this.drift * this.sim.now)
+  }
+
+  /** @internal A slice takes longer or shorter than its work. */
+  slowed(): void {
+    if (this.drift !== 0) this.byRank = undefined
   }
 
   /** @internal @returns whether it was working */
   endWork(visit: SlicedVisit): boolean {
-    this.byEnd?.delete(visit)
+    this.byRank?.delete(visit)
     return this.working.delete(visit)
   }
 
@@ -92,8 +103,9 @@ export class Scheduler implements QueueDiscipline<RuledVisit>, Order {
     const next = this.line.first()
     if (next === undefined) return
     let [victim, highest] = [undefined as SlicedVisit | undefined, next.rank]
-    const latest = this.byEnd?.latest()
-    for (const visit of latest === undefined || latest.some(({ isDone }) => isDone) ? this.working : latest) {
+    // Rounding can reorder ranks that drift.
+    const top = this.byRank?.highest(this.drift === 0 ? 0 : 1e-9 * (this.sim.now + this.largestWork))
+    for (const visit of top === undefined || top.some(({ isDone }) => isDone) ? this.working : top) {
       const rank = this.rankOf(visit)
       // Of equal ones, the last to start. A job whose work ends in this instant is left alone.
       if (rank > next.rank && rank >= highest && !visit.isDone) [victim, highest] = [visit, rank]
@@ -159,7 +171,7 @@ export class SlicedVisit extends RuledVisit {
     station.workers?.add(1)
     const cost = resumes ? this.order.p.preemptionCost : 0
     const seconds = this.beginSlice(cost)
-    this.order.beginWork(this, station.clock.now + seconds, this.slowdown)
+    this.order.beginWork(this)
     station.backlog?.begin(this, this.left, cost + this.left * this.slowdown)
     return seconds
   }
@@ -168,6 +180,7 @@ export class SlicedVisit extends RuledVisit {
   private beginSlice(cost: number): number {
     const { quantum } = this.order.p
     this.slowdown = this.station.workOf(1)
+    if (this.slowdown !== 1) this.order.slowed()
     this.from = this.station.clock.now + cost
     // Work of ten quanta ends with the tenth, although ten subtractions would leave a rounding error.
     this.slice = this.left * this.slowdown <= quantum * (1 + 1e-9) ? this.left : quantum / this.slowdown

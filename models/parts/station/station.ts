@@ -179,6 +179,7 @@ export class Station extends Occupied implements Service {
     }
     return {
       left: this.hidesWork ? undefined : this.backlog,
+      followBusy: () => (this.hidesWork ? undefined : this.backlog?.followBusy()),
       lawOf: (job) => textOf(this.settingsFor(job).work),
       draw: (job) => {
         const { work: law, workPerItem } = this.settingsFor(job)

@@ -16,7 +16,7 @@ import { hop } from './hops.ts'
 import type { Host } from './host.ts'
 import type { Job } from './job.ts'
 import { observations, poolOf } from './seen.ts'
-import { type Failure, failure, type Outcome, type Service } from './service.ts'
+import { type Failure, failure, Occupied, onCount, type Outcome, type Service } from './service.ts'
 import { Path, Readdressed } from './steps.ts'
 
 /** What the calls to one part are like. */
@@ -67,8 +67,6 @@ export const portOf = (part: object): Port | undefined => ports.get(part)
  * health checks and faults still know the part by its identity.
  */
 export class Port {
-  /** The calls to the part whose request or reply is under way, or was lost without the caller knowing yet. */
-  onNetwork = 0
   readonly sim: Simulation
   readonly part: Service
   readonly host: Host
@@ -80,6 +78,8 @@ export class Port {
   serve: Service['call']
   /** Requests that are on their way to it, or that it has not answered. */
   private expected = 0
+  /** The calls to the part whose request or reply is under way, or was lost without the caller knowing yet. */
+  private onNetwork = 0
   private retire: (() => void) | undefined = undefined
 
   constructor(sim: Simulation, part: Service, host: Host, options: PortOptions) {
@@ -97,6 +97,12 @@ export class Port {
   /** What a balancer compares. */
   get inside(): number {
     return this.part.inside + this.onNetwork
+  }
+
+  /** A call enters the network (1), or leaves it (-1). */
+  carry(change: 1 | -1): void {
+    this.onNetwork += change
+    if (this.part instanceof Occupied) this.part[onCount]?.()
   }
 
   /** Puts the network in front of the part, and of the faults and observers that have replaced its `call` so far. */
@@ -190,7 +196,7 @@ class Crossing extends Procedure<Outcome> implements EndListener<Outcome> {
   }
 
   protected start(): void {
-    this.port.onNetwork++
+    this.port.carry(1)
     this.port.seen.sent.increment()
     this.port.expect(1)
     this.send(this.from, this.port.host, this.job.size)
@@ -206,7 +212,7 @@ class Crossing extends Procedure<Outcome> implements EndListener<Outcome> {
     if (this.done) return
     const { port, job } = this
     this.travelled += port.sim.now - this.sentAt
-    port.onNetwork--
+    port.carry(-1)
     if (this.stage !== 'request') {
       if (this.stage === 'reply') port.seen.roundTrips.record(this.travelled)
       else stranded.get(port.sim)?.delete(this)
@@ -222,7 +228,7 @@ class Crossing extends Procedure<Outcome> implements EndListener<Outcome> {
   ended(outcome: Outcome): void {
     const { port } = this
     port.expect(-1)
-    port.onNetwork++
+    port.carry(1)
     this.work = undefined
     this.stage = 'reply'
     this.outcome = outcome
@@ -245,7 +251,7 @@ class Crossing extends Procedure<Outcome> implements EndListener<Outcome> {
 
   protected giveUp(): void {
     const { port, work } = this
-    if (this.stage !== 'work') port.onNetwork--
+    if (this.stage !== 'work') port.carry(-1)
     if (this.stage === 'lost') stranded.get(port.sim)?.delete(this)
     if (work !== undefined) {
       work.listener = undefined

@@ -1,52 +1,77 @@
-import { type Occupied, onCount } from './service.ts'
+import { Occupied, onCount } from './service.ts'
+
+/** One of the loads that a tree compares. */
+export interface Leaf {
+  readonly load: { readonly inside: number }
+  /** It tells of each change of that load. */
+  readonly source: Occupied
+  /** An integer > 0. */
+  readonly weight: number
+}
 
 const trees = new WeakMap<Occupied, LeastLoaded>()
 
+/** Whether each change of its number of jobs passes the setter of `Occupied`. A subclass may count in another way. */
+export function isOccupied(load: object | undefined): load is Occupied {
+  let owner: unknown = load
+  while (owner instanceof Occupied && !Object.hasOwn(owner, 'inside')) owner = Object.getPrototypeOf(owner)
+  return load !== undefined && owner === Occupied.prototype
+}
+
 /**
- * A tournament tree over the numbers of jobs in some parts. Each node has the least number below it, and how many parts have that
- * number. Balancers with the same parts share one tree. Invariant: a part is in at most one tree, which is then valid.
+ * A tournament tree over loads per weight. Each node has the least load below it, and the sum of the weights of the leaves with
+ * that load. Balancers with the same leaves share one tree. Invariant: a source is in at most one tree, which is then valid.
  */
 export class LeastLoaded {
-  /** False once a tree of other parts has taken one of these. */
+  /** False once a tree of other leaves has taken one of these sources. */
   isValid = true
-  private readonly parts: readonly Occupied[]
+  private readonly leaves: readonly Leaf[]
   private readonly firstLeaf: number
-  private readonly least: Float64Array
-  private readonly ties: Int32Array
+  private readonly loads: Float64Array
+  private readonly ties: Float64Array
 
-  /** @param parts at least two, all different */
-  static of(parts: readonly Occupied[]): LeastLoaded {
-    const tree = trees.get(parts[0]!)
-    const isSame = tree?.parts.length === parts.length && tree.parts.every((part, i) => part === parts[i])
-    return isSame ? tree : new LeastLoaded(parts)
+  /** @param leaves at least two @returns undefined if two of them have one source */
+  static of(leaves: readonly Leaf[]): LeastLoaded | undefined {
+    const tree = trees.get(leaves[0]!.source)
+    const isSame = ({ load, weight }: Leaf, i: number): boolean =>
+      load === leaves[i]!.load && weight === leaves[i]!.weight
+    if (tree?.leaves.length === leaves.length && tree.leaves.every(isSame)) return tree
+    return new Set(leaves.map(({ source }) => source)).size === leaves.length ? new LeastLoaded(leaves) : undefined
   }
 
-  private constructor(parts: readonly Occupied[]) {
-    this.parts = parts
-    this.firstLeaf = 1 << (32 - Math.clz32(parts.length - 1))
-    this.least = new Float64Array(2 * this.firstLeaf).fill(Infinity)
-    this.ties = new Int32Array(2 * this.firstLeaf).fill(1)
-    for (const part of parts) trees.get(part)?.release()
-    for (const [i, part] of parts.entries()) {
-      trees.set(part, this)
-      part[onCount] = (jobs) => this.set(this.firstLeaf + i, jobs)
-      this.least[this.firstLeaf + i] = part.inside
+  private constructor(leaves: readonly Leaf[]) {
+    this.leaves = leaves
+    this.firstLeaf = 1 << (32 - Math.clz32(leaves.length - 1))
+    this.loads = new Float64Array(2 * this.firstLeaf).fill(Infinity)
+    this.ties = new Float64Array(2 * this.firstLeaf)
+    for (const { source } of leaves) trees.get(source)?.release()
+    for (const [i, { load, source, weight }] of leaves.entries()) {
+      trees.set(source, this)
+      source[onCount] = () => this.set(this.firstLeaf + i, load.inside / weight)
+      this.loads[this.firstLeaf + i] = load.inside / weight
+      this.ties[this.firstLeaf + i] = weight
     }
     for (let node = this.firstLeaf - 1; node > 0; node--) this.join(node)
   }
 
-  /** The number of parts with the fewest jobs. */
-  get tied(): number {
-    return this.ties[1]!
+  /** The least load per weight. */
+  get least(): number {
+    return this.loads[1]!
   }
 
-  /** The index of one of those parts. @param skipped how many of them come before it */
-  indexOf(skipped: number): number {
-    const { least, ties, firstLeaf } = this
+  /** The index of a leaf with that load. Only if there are several, a random number chooses among them by weight. */
+  draw(stream: { uniform01(): number }): number {
+    const [first, tied] = [this.indexAt(0), this.ties[1]!]
+    return this.ties[this.firstLeaf + first] === tied ? first : this.indexAt(Math.floor(stream.uniform01() * tied))
+  }
+
+  /** @param skipped of the weight of those leaves */
+  private indexAt(skipped: number): number {
+    const { loads, ties, firstLeaf } = this
     let node = 1
     while (node < firstLeaf) {
       node *= 2
-      const onLeft = least[node] === least[1] ? ties[node]! : 0
+      const onLeft = loads[node] === loads[1] ? ties[node]! : 0
       if (skipped < onLeft) continue
       skipped -= onLeft
       node++
@@ -54,24 +79,24 @@ export class LeastLoaded {
     return node - firstLeaf
   }
 
-  private set(leaf: number, jobs: number): void {
-    this.least[leaf] = jobs
+  private set(leaf: number, load: number): void {
+    this.loads[leaf] = load
     for (let node = leaf >> 1; node > 0; node >>= 1) this.join(node)
   }
 
   private join(node: number): void {
-    const { least, ties } = this
-    const left = least[2 * node]!
-    const right = least[2 * node + 1]!
-    least[node] = Math.min(left, right)
+    const { loads, ties } = this
+    const left = loads[2 * node]!
+    const right = loads[2 * node + 1]!
+    loads[node] = Math.min(left, right)
     ties[node] = (left <= right ? ties[2 * node]! : 0) + (right <= left ? ties[2 * node + 1]! : 0)
   }
 
   private release(): void {
     this.isValid = false
-    for (const part of this.parts) {
-      trees.delete(part)
-      part[onCount] = undefined
+    for (const { source } of this.leaves) {
+      trees.delete(source)
+      source[onCount] = undefined
     }
   }
 }

@@ -64,13 +64,23 @@ export interface Relay extends Service {
 export interface ShownWork {
   /** The work that is left of its jobs; undefined if they share a processor. */
   readonly left: { readonly work: number } | undefined
+  /** @internal Follows from now on whether any work is left; undefined where `left` is. */
+  followBusy?(): Busy | undefined
   /** The distribution of a job's work here, as a text. */
   lawOf(job: Job): string
   /** Draws the work of a job ahead, for any station with that distribution. */
   draw(job: Job): number
 }
 
-/** @internal The key of what hears of each new number of jobs. It is a symbol, since a user's part may have a field of any name. */
+/** @internal Whether work is left at a station. */
+export interface Busy {
+  /** Its `inside` is 1 if so, else 0. */
+  readonly flag: Occupied
+  /** Lowers the flags of all stations of the run whose work has ended by now. */
+  readonly settle: () => void
+}
+
+/** @internal The key of what hears of each change of the number of jobs. It is a symbol, since a user's part may have a field of any name. */
 export const onCount: unique symbol = Symbol('onCount')
 
 /**
@@ -81,7 +91,7 @@ export class Occupied {
   /** Called after the number of jobs has fallen. */
   onFall: (() => void) | undefined = undefined;
   /** @internal */
-  [onCount]: ((jobs: number) => void) | undefined = undefined
+  [onCount]: (() => void) | undefined = undefined
   private jobsInside = 0
 
   /** For the audit, where the jobs inside are not its open calls: the fewest and the most that it holds, counted without `inside`. */
@@ -95,7 +105,7 @@ export class Occupied {
   set inside(jobs: number) {
     const falls = jobs < this.jobsInside
     this.jobsInside = jobs
-    this[onCount]?.(jobs)
+    this[onCount]?.()
     if (falls) this.onFall?.()
   }
 }
