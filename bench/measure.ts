@@ -32,7 +32,7 @@ const WARM_UP_ROUNDS = 2
 const userTime = (): number => process.cpuUsage().user / 1000
 
 /** Holds on to the world that is measured, so that it is alive when its memory is taken. */
-const held: (() => void)[] = []
+const held: (() => Promise<void>)[] = []
 
 async function measure(workload: Workload, rounds: number): Promise<Result> {
   const before = aliveBytes()
@@ -48,9 +48,9 @@ async function measure(workload: Workload, rounds: number): Promise<Result> {
     throws: true,
     now: userTime,
   })
-  bench.add(workload.name, () => {
+  bench.add(workload.name, async () => {
     const start = performance.now()
-    round()
+    await round()
     wall.push(performance.now() - start)
   })
   const [task] = await bench.run()

@@ -24,7 +24,7 @@ export function row(result: Result, baseline?: Result): string {
   const { name, unit, rate, spread, peakMB, heldBytes, bytesEach } = result
   const columns = [
     name.padEnd(NAME),
-    `${(rate / 1e6).toPrecision(3)} M ${unit}/s`.padStart(24),
+    `${rate < 1000 ? rate.toPrecision(3) : `${(rate / 1e6).toPrecision(3)} M`} ${unit}/s`.padStart(24),
     fixedPercent(spread, 0).padStart(8),
     `${peakMB.toFixed(0)} MB`.padStart(9),
     `${(heldBytes / 1e6).toFixed(2)} MB`.padStart(11),

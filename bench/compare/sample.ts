@@ -1,25 +1,12 @@
 import { findWorkload } from '../workloads/groups.ts'
-import { provenRound } from '../workloads/workload.ts'
+import { provenRound, studyRound } from '../workloads/workload.ts'
 
 // `node sample.js workload NAME` or `node sample.js study FILE`, as a child process with an IPC channel. It sends 0
 // when it is ready, and answers each message "round" with the CPU seconds of one round. It uses only the public exports
 // of the package around it, so the same compiled file runs on any revision.
 
-/** A round is the whole study, in this thread and without files. */
-async function studyRound(study: string): Promise<() => Promise<unknown>> {
-  // Not a literal: each revision's package.json says where the module is.
-  const exported = 'meanwhile/experiments'
-  const { sweep } = (await import(exported)) as typeof import('../../experiments/api/index.ts')
-  return () =>
-    sweep(study, {
-      onRun({ stop, error }) {
-        if (stop === 'error') throw new Error(`A run failed: ${error}`)
-      },
-    })
-}
-
 const [kind, name = ''] = process.argv.slice(2)
-const round = kind === 'study' ? await studyRound(name) : provenRound(await findWorkload(name))
+const round = kind === 'study' ? studyRound(name) : provenRound(await findWorkload(name))
 
 process.on('message', async (message) => {
   if (message === 'end') process.exit()

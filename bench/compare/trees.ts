@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto'
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { checkOut } from '../../experiments/checks/revision/checkout.ts'
+import { pages } from '../workloads/samples.ts'
 import type { Trees } from './pair.ts'
 
 /**
@@ -33,7 +34,7 @@ export function keptBase(root: string, commit: string): string {
 
 /**
  * Copies a base and the build of the working tree into `folder`, so that a later build does not disturb the comparison.
- * Both get the workloads and the bundled studies of the working tree, and so do the same work.
+ * Both get the workloads, the samples and the bundled studies of the working tree, and so do the same work.
  */
 export async function copyTrees(root: string, base: string, folder: string): Promise<Trees> {
   // Not a literal, which would put the bundler into our own bundle.
@@ -44,7 +45,8 @@ export async function copyTrees(root: string, base: string, folder: string): Pro
     const filter = (path: string): boolean => !/\.(map|d\.ts)$/.test(path)
     cpSync(join(from, compiled), join(tree, 'dist'), { recursive: true, filter })
     cpSync(join(root, 'build/bench'), join(tree, 'dist/bench'), { recursive: true, filter })
-    cpSync(join(root, 'experiments/studies'), join(tree, 'experiments/studies'), { recursive: true })
+    for (const path of ['experiments/studies', ...pages])
+      cpSync(join(root, path), join(tree, path), { recursive: true })
     cpSync(join(from, 'package.json'), join(tree, 'package.json'))
     symlinkSync(join(from, 'node_modules'), join(tree, 'node_modules'), 'junction')
     // The engine is one module, as in the package. Loading its many files would take half the time of a pair.

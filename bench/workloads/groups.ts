@@ -23,6 +23,7 @@ const groups: Readonly<Record<string, () => Promise<Group>>> = {
   'latency-network': () => import('./latency-network.ts'),
   models: () => import('./models.ts'),
   protocols: () => import('./protocols.ts'),
+  samples: () => import('./samples.ts'),
 }
 
 export async function allWorkloads(): Promise<Workload[]> {

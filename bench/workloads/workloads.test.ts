@@ -12,9 +12,16 @@ describe('the benchmarks', () => {
     await expect(findWorkload('hold/none')).rejects.toThrow('There is no workload "hold/none".')
   })
 
+  it('have the studies of the README and the guide, and the model that the README runs without one', async () => {
+    const names = (await allWorkloads()).map(({ name }) => name)
+    expect(names).toEqual(expect.arrayContaining(['samples/shop', 'samples/majority', 'samples/reports']))
+    expect(names).not.toContain('samples/reporter')
+    expect(await (await findWorkload('samples/majority')).prepare()()).toBe(5)
+  })
+
   it('serve the same customers in each style of M/M/1', async () => {
     const styles = await Promise.all(['mm1/callbacks', 'mm1/resource', 'mm1/store'].map(findWorkload))
-    const [callbacks, resource, store] = styles.map((style) => style.prepare()())
+    const [callbacks, resource, store] = await Promise.all(styles.map(async (style) => await style.prepare()()))
     expect(resource).toBeCloseTo(callbacks!, 9)
     expect(store).toBeCloseTo(callbacks!, 9)
   })
@@ -27,7 +34,7 @@ describe('the benchmarks', () => {
     'hold/cancel-90/100',
   ])('go on in the same world round after round: %s', async (name) => {
     const round = (await findWorkload(name)).prepare()
-    const first = round()
-    expect(round()).toBeGreaterThan(first)
+    const first = await round()
+    expect(await round()).toBeGreaterThan(first)
   })
 })

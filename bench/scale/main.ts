@@ -1,0 +1,34 @@
+/**
+ * `npm run bench -- scale`: whether a job costs more when there are ten times as many servers, clients, nodes or sites.
+ * cases.ts has the runs, measure.ts times one case in a fresh process, and verdict.ts judges it.
+ * @module
+ */
+import { buildRoot } from '../../models/catalogue/package-root.ts'
+import { runFresh } from '../fresh-process.ts'
+import { countOf, matching, runProgram } from '../program.ts'
+import { cases } from './cases.ts'
+import type { Costs } from './measure.ts'
+import { mostGrowth, verdictOn } from './verdict.ts'
+
+const usage = `Usage: npm run bench -- scale [--filter TEXT] [--rounds N]
+
+Measures the CPU time of a job at the usual size and at ten times that, and ends with 1 if it grows more than ${mostGrowth} times.
+
+  --filter TEXT  only cases whose name contains TEXT
+  --rounds N     pairs of runs for each case, default 5`
+
+const line = (name: string, size: string, usual: string, large: string, growth: string): string =>
+  name.padEnd(38) + size.padEnd(25) + usual.padStart(10) + large.padStart(12) + growth.padStart(8)
+
+const microseconds = (seconds: number): string => `${(1e6 * seconds).toFixed(1)} µs`
+
+await runProgram(usage, { filter: '', rounds: '5' }, ({ filter, rounds }) => {
+  const [chosen, count] = [matching(cases, filter), countOf('rounds', rounds)]
+  console.log(line('case', 'usual size', 'a job', 'ten times', 'growth'))
+  for (const { name, of, usual: size } of chosen) {
+    const { usual, large, growth } = runFresh<Costs>('scale/measure.js', [name, String(count)], buildRoot)
+    const { passes, words } = verdictOn(name, growth)
+    console.log(`${line(name, `${size} ${of}`, microseconds(usual), microseconds(large), growth.toFixed(2))}  ${words}`)
+    if (!passes) process.exitCode = 1
+  }
+})

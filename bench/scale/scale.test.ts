@@ -1,0 +1,34 @@
+import { expect, it } from 'vitest'
+import * as policies from '../../models/policies.ts'
+import { simulate } from '../../models/simulate.ts'
+import { cases } from './cases.ts'
+import { needsScan, verdictOn } from './verdict.ts'
+
+const names = cases.map(({ name }) => name)
+
+it('has a case for each built-in policy and for one of a user, of every decision', () => {
+  const decisions = Object.values(policies).filter((one) => 'builtIn' in one)
+  const expected = decisions.flatMap(({ name, builtIn }) =>
+    [...Object.keys(builtIn), 'own'].map((one) => `${name}/${one}`),
+  )
+  expect(decisions).toHaveLength(9)
+  expect(names).toEqual(expect.arrayContaining([...expected, ...Object.keys(needsScan)]))
+  expect(new Set(names).size).toBe(names.length)
+})
+
+it.each(cases.map((one) => [one.name, one] as const))('can run %s', async (_, { at, usual, policy }) => {
+  const { model, parameters } = await at(usual / 10)
+  const chosen = policy && 'builtIn' in policy && { [policy.parameter]: policy.builtIn }
+  expect(
+    simulate(model, { parameters: { ...parameters, ...chosen }, seed: '1', replication: 0, warmUp: 0, horizon: 20 })
+      .events,
+  ).toBeGreaterThan(0)
+})
+
+it('fails a case that grows, and an exception that no longer does', () => {
+  const passes = (name: string) => [1.2, 6].map((growth) => verdictOn(name, growth).passes)
+  expect([passes('balancing/random'), passes('nodes/swim')]).toEqual([
+    [true, false],
+    [false, true],
+  ])
+})
