@@ -145,7 +145,7 @@ const ring: Scene = {
 const written = (decision: string, policy: string): string =>
   `import { definePolicy, ${decision} } from 'meanwhile/policies'\nexport default definePolicy(${decision}, ${policy})`
 
-/** The built-in policies of a decision, and as a user's the one that `meanwhile new policy` writes. */
+/** The built-in policies of a decision, and those of a user. @param own default: the one that `meanwhile new policy` writes */
 function casesOf(
   { name, builtIn, example }: { readonly name: string; readonly builtIn: object; readonly example: string },
   sceneOf: (policy: string) => readonly [parameter: string, scene: Scene],
@@ -163,6 +163,7 @@ function casesOf(
 
 const twoChoices =
   'choose(servers) { const a = random.pick(servers), b = random.pick(servers); return b.inside < a.inside ? b : a }'
+/** The template of this decision looks for an idle server, which is a scan of its own. */
 const ownBalancing = {
   own: `{ start: ({ random }) => ({ ${twoChoices} }) }`,
   'own with replies': `{ start: ({ random }) => ({ ${twoChoices}, ended(server, latency, failure, reply) {} }) }`,
@@ -187,7 +188,7 @@ export const cases: readonly Case[] = [
     'best-of-2 by weight': { policy: 'best-of-2', ...weights },
     'least-loaded by weight': { policy: 'least-loaded', ...weights },
     'least-loaded by own calls': { policy: 'least-loaded', load: 'own-calls' },
-    'limited connections': { policy: 'round-robin', maxConnections: 100 },
+    'connections below a limit': { policy: 'round-robin', maxConnections: 100 },
     backups: { policy: 'round-robin', backups: 2, attempts: 2 },
     'like nginx': { like: 'nginx' },
     'like envoy': { like: 'envoy' },

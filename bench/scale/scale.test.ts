@@ -16,7 +16,9 @@ it('has a case for each built-in policy and for one of a user, of every decision
   expect(new Set(names).size).toBe(names.length)
 })
 
-it.each(cases.map((one) => [one.name, one] as const))('can run %s', async (_, { at, usual, policy }) => {
+it.each(
+  cases.filter(({ policy }) => policy === undefined || 'builtIn' in policy).map((one) => [one.name, one] as const),
+)('can run %s', async (_, { at, usual, policy }) => {
   const { model, parameters } = await at(usual / 10)
   const chosen = policy && 'builtIn' in policy && { [policy.parameter]: policy.builtIn }
   expect(

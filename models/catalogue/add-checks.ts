@@ -15,7 +15,7 @@ import { full, fullAncestor } from 'acorn-walk'
 import { caught } from '../contract/values/value-problem.ts'
 import { type CheckedPlace, Checks } from '../contract/model/mistakes.ts'
 import { evidentMistakes, nameOf } from './evident-mistakes.ts'
-import { speedUps, withUsingHelpers } from './faster-programs.ts'
+import { speedUps, withHelpers } from './faster-programs.ts'
 import { modellingSlips } from './modelling-slips.ts'
 
 /** Functions that call a callback and ignore its result, unless the program has one of its own by that name. */
@@ -220,7 +220,7 @@ export function withChecks(
     return ' '.repeat(blanks) + program.slice(from + blanks, at) + text
   })
   return {
-    text: withUsingHelpers(pieces.join('') + program.slice(insertions.at(-1)?.at ?? 0)),
+    text: withHelpers(pieces.join('') + program.slice(insertions.at(-1)?.at ?? 0)),
     checks: new Checks(places, (type) => RegExp(`\\b(?:class|function|var) ${type}\\d*\\b`).test(program)),
     columnWithout: (line, column) =>
       insertions.reduce(

@@ -36,6 +36,9 @@ describe.each(['srpt', 'least-attained', 'priority', 'shortest-first', 'lifo', '
 )
 
 const crashes = { faults: [{ kind: 'crash', part: 'web.3', at: '1s', for: '500ms' }] }
+const rollout = {
+  faults: [{ kind: 'rollout', part: 'web', at: '500ms', startUp: '200ms', maxSurge: 1, maxUnavailable: 0 }],
+}
 
 describe.each(['least-loaded', 'least-work-left', 'random', 'weighted', 'best-of-3', 'peak-ewma'] as const)(
   '%s',
@@ -52,6 +55,8 @@ describe.each(['least-loaded', 'least-work-left', 'random', 'weighted', 'best-of
         { attempts: 2, maxFails: 1, ejectionTime: '300ms', slowStart: '400ms' },
         crashes,
       ],
+      ['a rollout, which shifts the weights', { weights: '5:1:2' }, rollout],
+      ['a short ejection', { maxFails: 1, ejectionTime: '100us', slowStart: '1s' }, crashes],
       ['work that ends as a job arrives', {}, {}, {}, { work: '31.25ms' }],
       ['a network', { weights: '1:2' }, { network: {} }, { 'network.latency': '2ms' }],
     ])('picks the same servers as a look at all of them, with %s', (_, keys, more, parameters, web) => {

@@ -31,6 +31,8 @@ describe('using', () => {
     ['nested blocks', `using a = open('a'); { using b = open('b') } log.push(0)`, ['b', 0, 'a']],
     ['a loop over resources', `for (using a of [open(1), open(2)]) log.push(0)`, [0, 1, 0, 2]],
     ['a single one that cannot be disposed', `using a = {} as any`, ['TypeError: Object not disposable']],
+    ['a method that is replaced', `using a = open('a'); a[Symbol.dispose] = () => {}`, ['a']],
+    ['the last of a sequence', `using a = (open('b'), open('a'))`, ['a']],
     ['an error in the block', `using a = open('a'); throw 'block'`, ['a', 'block']],
     ['an error in a disposal', `using a = open('a', true)`, ['a', 'a fails']],
     ['both errors', `using a = open('a', true); throw 'block'`, ['a', 'a fails after block']],
@@ -62,6 +64,7 @@ it('spreads the same keys in the same order', async () => {
   const programs = await both(
     `export default (a: any) => [{ ...a, c: 3, a: 4 }, { ...a, b: a.b + 1 }, { ...a.no, ...a }]`,
   )
+  if (process.versions.node.startsWith('20.')) expect(String(programs[0])).not.toContain('{ ...a, c')
   for (const program of programs)
     expect(JSON.stringify(program({ b: 1, a: 2 }))).toBe('[{"b":1,"a":4,"c":3},{"b":2,"a":2},{"b":1,"a":2}]')
 })
@@ -69,6 +72,8 @@ it('spreads the same keys in the same order', async () => {
 it.each([
   ['{ ...a, c: a.b++ }', { b: 1, c: 1 }],
   ['{ ...(a.b ? a : {}), ...{ ...a, d: 2 }, e: { ...a, f: 3 } }', { b: 1, d: 2, e: { b: 1, f: 3 } }],
+  ['new ({ ...a, K: Array }).K(2).length', 2],
+  ['Object.keys({ ...JSON.parse(`{"__proto__": {}}`), [`__pro` + `to__`]: {}, a })', ['__proto__', 'a']],
   ['await { ...a, a }', { b: 1, a: { b: 1 } }],
   ['Object.assign({ ...a, get c() { return this.b } }, { b: 5 })', { b: 5, c: 5 }],
 ])('gives the value of %s', async (expression, expected) => {
@@ -88,6 +93,7 @@ describe('the list of a policy', () => {
 
   it.each([
     '(s) => s.sort()[0]',
+    '(s) => { const random = { pick: (list) => list.pop() }; return random.pick(s) }',
     '(s) => s["pop"]()',
     '(s) => globalThis.random.shuffle(s)[0]',
     '(s) => { s[0] = s[1]; return s[0] }',
@@ -115,5 +121,34 @@ describe('the list of a policy', () => {
     }
     const results = await sweep({ title: 'Greedy', system, run: { warmUp: 0, horizon: 5, replications: 2 } })
     expect(results.estimate('clients.success').estimate).toBe(1)
+  })
+})
+
+describe('what a balancing policy is shown', () => {
+  async function errorsOf(hooks: string): Promise<(string | undefined)[]> {
+    using folder = scratchFolder('faster')
+    const policy = join(folder.path, 'own.ts')
+    writeFileSync(policy, `export default { start: () => ({ choose: (s) => s[0], ${hooks} }) }`)
+    const system = {
+      clients: { part: 'open-clients', rate: 10, calls: 'front' },
+      front: { part: 'balancer', policy, calls: 'web' },
+      web: { part: 'station', copies: 2, work: '1ms' },
+    }
+    const errors: (string | undefined)[] = []
+    const run = { warmUp: 0, horizon: 5, replications: 2 }
+    await sweep({ title: 'Own', system, run }, { onRun: ({ error }) => void errors.push(error) })
+    return errors
+  }
+
+  it.each([
+    'ended(server, latency, failure, reply) { reply.inside.toFixed() }',
+    'ended(...all) { all[3].inside.toFixed() }',
+    'ended() { arguments[3].inside.toFixed() }',
+    'ended(server, latency = 0, failure, reply) { reply.inside.toFixed() }',
+    'ended({ work }) { work.toFixed() }',
+  ])('has what %s reads', async (hooks) => expect(await errorsOf(hooks)).toEqual([undefined, undefined]))
+
+  it('says why it lacks work that is read under a computed name', async () => {
+    expect((await errorsOf('ended: (server) => server["WORK".toLowerCase()]'))[0]).toContain('write server.work')
   })
 })

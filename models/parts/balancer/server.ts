@@ -49,9 +49,18 @@ export class Server implements BalancedServer {
   get work(): number {
     const work = this.shownWork?.left?.work
     if (work !== undefined) return work
+    this.requireAsked()
     throw new RangeError(
       `the work left at ${this.name} is not known: expected a station or service without processor sharing, cores, a CPU limit or a delay`,
     )
+  }
+
+  /** A station keeps its work only for a policy that names it. */
+  requireAsked(): void {
+    if (this.shownWork === undefined && farEndOf(this.service).showWork !== undefined)
+      throw new RangeError(
+        'it reads work under a computed name: write server.work or job.work, so that the work is kept',
+      )
   }
 
   probe(): void {
@@ -143,6 +152,7 @@ class JobView implements BalancedJob {
   get work(): number {
     if (this.#work !== undefined) return this.#work
     const first = this.#first
+    first?.requireAsked()
     if (first?.shownWork === undefined)
       throw new RangeError(`job.work is known only while a server is chosen, and only of a station or service`)
     return (this.#work = first.shownWork.draw(this.#job))

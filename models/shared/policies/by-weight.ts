@@ -14,6 +14,8 @@ const mostScanned = 32
 
 /** A list is indexed when it has been offered so often in a row. */
 const leastOffers = 8
+/** An index that has become invalid is made again at every so many offers. */
+const offersToRenew = 256
 
 /**
  * Keeps an index of the list that a balancer keeps offering. A balancer changes neither such a list nor its weights.
@@ -21,7 +23,7 @@ const leastOffers = 8
  */
 export function indexing<S extends Weighted, I>(
   make: (servers: readonly S[]) => I | undefined,
-  drop?: (index: I) => void,
+  { drop, isValid }: { readonly drop?: (index: I) => void; readonly isValid?: (index: I) => boolean } = {},
 ): (servers: readonly S[]) => I | undefined {
   let known: readonly S[] = []
   let offers = 0
@@ -37,7 +39,8 @@ export function indexing<S extends Weighted, I>(
       index = undefined
     }
     if (++offers === leastOffers && servers.length > mostScanned && servers.every(isExact)) index = make(servers)
-    return index
+    if (index === undefined || isValid?.(index) !== false) return index
+    return offers % offersToRenew === 0 ? (index = make(servers)) : undefined
   }
 }
 
@@ -87,6 +90,8 @@ interface Turn<S> {
   readonly server: S
   /** Its place in the list, which decides ties. */
   readonly index: number
+  /** As it was when the list was indexed. It may have changed by the time that the credits are stored. */
+  readonly weight: number
   /** Its credit, less what it has earned in the turns so far. */
   credit: number
 }
@@ -106,7 +111,7 @@ export class Turns<S extends Weighted> {
       ]),
     )
     for (const [index, server] of servers.entries()) {
-      byWeight.get(server.weight)!.push({ server, index, credit: credits[server.id]! })
+      byWeight.get(server.weight)!.push({ server, index, weight: server.weight, credit: credits[server.id]! })
       this.total += server.weight
     }
     this.heaps = [...byWeight.values()]
@@ -131,7 +136,7 @@ export class Turns<S extends Weighted> {
       for (let turn = heap.shift(); turn; turn = heap.shift()) credits[turn.server.id] = this.creditOf(turn)
   }
 
-  private creditOf({ server, credit }: Turn<S>): number {
-    return credit + this.turns * server.weight
+  private creditOf({ weight, credit }: Turn<S>): number {
+    return credit + this.turns * weight
   }
 }
