@@ -53,7 +53,9 @@ export async function warnIfEdited(given: string, folder: string): Promise<boole
   const changed = changesSince(study, folder)
   if (changed.length === 0) return false
   const again = commandLine(['meanwhile', 'sweep', given, ...overrides, '--out', folder])
-  warn(`${folder} has the results of an earlier ${given}, with other ${list(changed)}. Update them with: ${again}`)
+  // A study without `measure` has all metrics of its model, which may have gained some.
+  const earlier = changed.join() === 'metrics' ? `${given} or of an earlier release` : given
+  warn(`${folder} has the results of an earlier ${earlier}, with other ${list(changed)}. Update them with: ${again}`)
   return true
 }
 

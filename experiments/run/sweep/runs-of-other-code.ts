@@ -41,7 +41,7 @@ export function lookForOtherCode(journal: Journal, options: TakeOverOptions): (w
       .filter((metric) => metric.derived === undefined && !hasMetric(run, metric))
       .map(({ name }) => name)
     if (unknown.length === 0) return false
-    const advice = 'To keep them, omit that from "measure" in the study.'
+    const advice = 'To keep them, list only other metrics under "measure" in the study.'
     report(runs, `produced before the model had ${unknown.join(', ')}, and will be repeated. ${advice}`)
     return true
   }

@@ -459,17 +459,23 @@ class Candidates {
     // Few have a positive score. The others are looked at only when those are used up.
     if (this.listed === 0) for (; this.listed < this.count; this.listed++) shortlist[this.listed] = this.listed
     if (this.listed === 0) return -1
+    const { scores, listed } = this
     let best = 0
-    for (let i = 1; i < this.listed; i++) if (this.beats(shortlist[i]!, shortlist[best]!, slot)) best = i
+    let highest = scores[shortlist[0]!]!
+    for (let i = 1; i < listed; i++) {
+      const score = scores[shortlist[i]!]!
+      if (score < highest || (score === highest && !this.winsTie(shortlist[i]!, shortlist[best]!, slot))) continue
+      best = i
+      highest = score
+    }
     const place = shortlist[best]!
     shortlist[best] = shortlist[--this.listed]!
     return this.scores[place] === SNUBBING ? -1 : place
   }
 
-  /** Of the candidates at two places, the higher score wins, then one that is unchoked already, then the first. */
-  private beats(one: number, other: number, slot: Uint8Array): boolean {
-    const { halves, scores } = this
-    if (scores[one] !== scores[other]) return scores[one]! > scores[other]!
+  /** Of two candidates with one score, one that is unchoked already wins, and then the first. */
+  private winsTie(one: number, other: number, slot: Uint8Array): boolean {
+    const { halves } = this
     const isUnchoked = slot[halves[one]!] !== Slot.none
     return isUnchoked === (slot[halves[other]!] !== Slot.none) ? one < other : isUnchoked
   }

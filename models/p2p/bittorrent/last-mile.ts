@@ -37,6 +37,7 @@ export class LastMileTransfers extends Transfers {
   private changedReceiver = new Uint8Array(0)
   protected readonly senders: number[] = []
   private readonly receivers: number[] = []
+  /** What the uplinks offer to one receiver, and behind that the same in ascending order. */
   private offers = new Float64Array(16)
 
   /** @param equal whether downlinks too are split equally, without regard to what uplinks offer */
@@ -88,9 +89,16 @@ export class LastMileTransfers extends Transfers {
   protected share(receiver: number): void {
     const { nextIn } = this
     const capacity = this.peers.down[receiver]!
-    const level = this.equal ? capacity / this.downloads[receiver]! : this.waterLevel(receiver, capacity)
-    for (let half = this.firstIn[receiver]!; half >= 0; half = nextIn[half]!)
-      this.setRate(half, Math.min(this.uplinkShare(half), level))
+    const count = this.downloads[receiver]!
+    if (2 * count > this.offers.length) this.offers = new Float64Array(4 * count)
+    const { offers } = this
+    let sum = 0
+    for (let half = this.firstIn[receiver]!, i = 0; half >= 0; half = nextIn[half]!)
+      sum += offers[i++] = this.uplinkShare(half)
+    // Usually all offers fit, by more than any rounding.
+    const level = this.equal ? capacity / count : sum < 0.999 * capacity ? Infinity : this.waterLevel(count, capacity)
+    for (let half = this.firstIn[receiver]!, i = 0; half >= 0; half = nextIn[half]!)
+      this.setRate(half, Math.min(offers[i++]!, level))
   }
 
   /** What the uplink of its sender offers to a transfer, bit/s. */
@@ -100,15 +108,12 @@ export class LastMileTransfers extends Transfers {
   }
 
   /** Max-min fair cap on the rates into a receiver (water filling); Infinity if all uplink offers fit. */
-  private waterLevel(receiver: number, capacity: number): number {
-    const count = this.downloads[receiver]!
-    if (count > this.offers.length) this.offers = new Float64Array(2 * count)
-    const { offers, nextIn } = this
-    let filled = 0
-    for (let half = this.firstIn[receiver]!; half >= 0; half = nextIn[half]!) {
-      const offer = this.uplinkShare(half)
-      let at = filled++
-      while (at > 0 && offers[at - 1]! > offer) {
+  private waterLevel(count: number, capacity: number): number {
+    const { offers } = this
+    for (let i = 0; i < count; i++) {
+      const offer = offers[i]!
+      let at = count + i
+      while (at > count && offers[at - 1]! > offer) {
         offers[at] = offers[at - 1]!
         at--
       }
@@ -117,8 +122,8 @@ export class LastMileTransfers extends Transfers {
     let left = capacity
     for (let i = 0; i < count; i++) {
       const level = left / (count - i)
-      if (offers[i]! > level) return level
-      left -= offers[i]!
+      if (offers[count + i]! > level) return level
+      left -= offers[count + i]!
     }
     return Infinity
   }

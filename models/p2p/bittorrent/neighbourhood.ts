@@ -5,51 +5,70 @@ import type { Choker } from './choker.ts'
 import { twin } from './connections.ts'
 import { Role } from './peers.ts'
 import type { Rules } from './parameters.ts'
+import type { Services } from './services.ts'
 import { Slot } from './slots.ts'
 import type { Tables } from './tables.ts'
 
-/**
- * Neighbour management: tracker requests, and opening and closing connections.
- * @param couldServe called for a peer with a free slot that has a new neighbour
- */
-export function makeNeighbourhood(
-  tables: Tables & { readonly choker: Choker },
-  tracker: Tracker,
-  rules: Rules,
-  couldServe: (peer: number) => void,
-) {
-  const { peers, connections, pieces, transfers, choker } = tables
+/** Neighbour management: tracker requests, and opening and closing connections. */
+export class Neighbourhood {
   /** By peer: the last tracker request made by a neighbour, so that the asker can skip the peers that it knows. */
-  let knownAt = new Float64Array(0)
-  let requests = 0
-  peers.follow((capacity) => (knownAt = enlarge(knownAt, capacity)))
+  private knownAt = new Float64Array(0)
+  private requests = 0
+  private readonly tracker: Tracker
+  private readonly rules: Rules
+  private readonly services: Pick<Services, 'mayServe'>
+  private readonly peers: Tables['peers']
+  private readonly connections: Tables['connections']
+  private readonly pieces: Tables['pieces']
+  private readonly transfers: Tables['transfers']
+  private readonly choker: Choker
+
+  /** @param services hears of a peer with a free slot that has a new neighbour */
+  constructor(
+    tables: Tables & { readonly choker: Choker },
+    tracker: Tracker,
+    rules: Rules,
+    services: Pick<Services, 'mayServe'>,
+  ) {
+    this.tracker = tracker
+    this.rules = rules
+    this.services = services
+    this.peers = tables.peers
+    this.connections = tables.connections
+    this.pieces = tables.pieces
+    this.transfers = tables.transfers
+    this.choker = tables.choker
+    this.peers.follow((capacity) => (this.knownAt = enlarge(this.knownAt, capacity)))
+  }
 
   /** Asks the tracker when neighbours are few, or when none of them has anything to offer to a leecher. */
-  function lookAround(peer: number): void {
-    const { degree } = connections
-    const starved = isStarved(peer)
-    if (degree[peer]! >= rules.minNeighbours && !starved) return
-    if (starved && degree[peer]! >= rules.maxNeighbours) dropIdleNeighbour(peer)
-    askTracker(peer)
+  lookAround(peer: number): void {
+    const { degree } = this.connections
+    const starved = this.isStarved(peer)
+    if (degree[peer]! >= this.rules.minNeighbours && !starved) return
+    if (starved && degree[peer]! >= this.rules.maxNeighbours) this.dropIdleNeighbour(peer)
+    this.askTracker(peer)
   }
 
   /** Connects a peer with those of the members named by the tracker that have room for a neighbour. */
-  function askTracker(peer: number): void {
-    const { maxNeighbours, trackerList } = rules
+  askTracker(peer: number): void {
+    const { connections, pieces } = this
+    const { maxNeighbours, trackerList } = this.rules
     const { degree } = connections
     if (degree[peer]! >= maxNeighbours) return
     const near = connections.neighbours[peer]!
-    const request = ++requests
-    for (let i = degree[peer]! - 1; i >= 0; i--) knownAt[near[i]!] = request
-    for (const other of tracker.list(peer, trackerList)) {
-      if (degree[other]! >= maxNeighbours || knownAt[other] === request) continue
+    const request = ++this.requests
+    for (let i = degree[peer]! - 1; i >= 0; i--) this.knownAt[near[i]!] = request
+    for (const other of this.tracker.list(peer, trackerList)) {
+      if (degree[other]! >= maxNeighbours || this.knownAt[other] === request) continue
       if (pieces.isComplete(peer) && pieces.isComplete(other)) continue
-      connect(peer, other)
+      this.connect(peer, other)
       if (degree[peer]! >= maxNeighbours) return
     }
   }
 
-  function connect(a: number, b: number): void {
+  connect(a: number, b: number): void {
+    const { connections, pieces, transfers, choker } = this
     const half = connections.connect(a, b)
     for (const direction of [half, twin(half)]) {
       const near = connections.senderOf(direction)
@@ -57,12 +76,13 @@ export function makeNeighbourhood(
       transfers.reset(direction)
       choker.reset(direction)
       // A server always has a free slot, so the new client looks for its servers instead: see `Swarm.join`.
-      if (choker.freeSlot(near) !== Slot.none && !rules.clientServer) couldServe(near)
+      if (choker.freeSlot(near) !== Slot.none && !this.rules.clientServer) this.services.mayServe(near)
     }
   }
 
   /** Ends a connection on which nothing is being sent. */
-  function disconnect(half: number): void {
+  disconnect(half: number): void {
+    const { connections, pieces } = this
     const near = connections.senderOf(half)
     const far = connections.receiverOf(half)
     pieces.countNews(near, far, -1)
@@ -71,14 +91,16 @@ export function makeNeighbourhood(
   }
 
   /** Tells the neighbours of a peer that it has one piece more. */
-  function announce(peer: number, piece: number): void {
+  announce(peer: number, piece: number): void {
+    const { connections, pieces } = this
     const { availability, count } = pieces
     const near = connections.neighbours[peer]!
     // Also those that hold the piece: to skip them would cost a branch that the processor cannot predict.
     for (let i = connections.degree[peer]! - 1; i >= 0; i--) availability[near[i]! * count + piece]!++
   }
 
-  function isStarved(peer: number): boolean {
+  private isStarved(peer: number): boolean {
+    const { peers, connections, transfers, choker } = this
     if (transfers.downloads[peer]! > 0 || peers.role[peer] !== Role.leecher) return false
     const list = connections.lists[peer]!
     const near = connections.neighbours[peer]!
@@ -87,17 +109,14 @@ export function makeNeighbourhood(
     return true
   }
 
-  function dropIdleNeighbour(peer: number): void {
+  private dropIdleNeighbour(peer: number): void {
+    const { connections, choker } = this
     const list = connections.lists[peer]!
     for (let i = 0; i < connections.degree[peer]!; i++) {
-      if (choker.slot[list[i]!] === Slot.none) return disconnect(list[i]!)
+      if (choker.slot[list[i]!] === Slot.none) return this.disconnect(list[i]!)
     }
   }
-
-  return { lookAround, askTracker, connect, disconnect, announce }
 }
-
-export type Neighbourhood = ReturnType<typeof makeNeighbourhood>
 
 /** Knows the members of the swarm and returns random ones on request. */
 export function makeTracker(stream: RandomStream) {

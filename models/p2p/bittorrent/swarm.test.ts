@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { Simulation } from '../../../engine/index.ts'
 import { type PlainValue, resolveParameters } from '../../definition.ts'
 import model from './model.ts'
-import { makeNeighbourhood, type Tracker } from './neighbourhood.ts'
+import { Neighbourhood, type Tracker } from './neighbourhood.ts'
 import { Role, Speed } from './peers.ts'
 import { rulesOf } from './parameters.ts'
 import { Slot } from './slots.ts'
@@ -35,7 +35,7 @@ describe('the peers of a swarm', () => {
       const { swarm, rules } = stillSwarm([neighbour, Role.leecher], { minNeighbours: 1 })
       let asked = 0
       const tracker = { list: () => (asked++, []) } as unknown as Tracker
-      makeNeighbourhood(swarm, tracker, rules, () => {}).lookAround(1)
+      new Neighbourhood(swarm, tracker, rules, { mayServe() {} }).lookAround(1)
       expect(asked).toBe(expected)
     }
   })

@@ -6,14 +6,14 @@ import { Choker } from './choker.ts'
 import { Connections } from './connections.ts'
 import { LastMileTransfers } from './last-mile.ts'
 import { MaxMinTransfers } from './max-min-transfers.ts'
-import { biased, makeNeighbourhood, makeTracker, type Neighbourhood, type Tracker } from './neighbourhood.ts'
+import { biased, makeTracker, Neighbourhood, type Tracker } from './neighbourhood.ts'
 import type { Orders } from './orders.ts'
 import { type OwnPicker, ownPicker } from './own-policies.ts'
 import { type Links, Peers, Role, type Speed } from './peers.ts'
 import { Picker } from './picker.ts'
 import { Pieces } from './pieces.ts'
 import type { Rules } from './parameters.ts'
-import { makeServices, type Services } from './services.ts'
+import { Services } from './services.ts'
 import { SharedLinkTransfers } from './shared-links.ts'
 import { Slot } from './slots.ts'
 import type { TransferCallbacks, Transfers } from './transfers.ts'
@@ -83,8 +83,8 @@ export class Swarm {
       network && rules.externalPeers < Infinity
         ? biased(tracker, sim.stream('tracker'), this, network, rules.externalPeers, isIdle)
         : tracker
-    this.neighbourhood = makeNeighbourhood(this, this.tracker, rules, (peer) => this.services.mayServe(peer))
-    this.services = makeServices(sim, this, this.orders)
+    this.services = new Services(sim, this, this.orders)
+    this.neighbourhood = new Neighbourhood(this, this.tracker, rules, this.services)
     this.phase = sim.stream('choke phase')
   }
 

@@ -219,8 +219,10 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
   private copyList(node: number, successor: number): void {
     const start = this.listRow(node)
     const source = this.listRow(successor)
-    this.lists.copyWithin(start + 1, source, source + this.listed - 1)
-    this.lists[start] = successor
+    const { lists } = this
+    // For so few entries, `copyWithin` is slower.
+    for (let i = this.listed - 1; i > 0; i--) lists[start + i] = lists[source + i - 1]!
+    lists[start] = successor
     this.setSuccessor(node, successor)
   }
 
