@@ -61,10 +61,16 @@ function closestPrecedingInList(
   avoid: readonly number[],
   finger: number,
 ): number {
+  const id = overlay.idOf(node)
+  const circle = idSpace
   for (let step = overlay.listed; step > 0; step--) {
     const entry = overlay.successor(node, step)
-    if (entry === none || overlay.distance(node, entry) >= distance || isAmong(avoid, entry)) continue
-    return finger !== none && overlay.distance(node, finger) > overlay.distance(node, entry) ? finger : entry
+    if (entry === none) continue
+    // This is `overlay.distance`, without reading the node's own id for each entry.
+    const ahead = overlay.idOf(entry) - id
+    const reach = ahead > 0 ? ahead : ahead + circle
+    if (reach >= distance || isAmong(avoid, entry)) continue
+    return finger !== none && overlay.distance(node, finger) > reach ? finger : entry
   }
   return finger
 }
