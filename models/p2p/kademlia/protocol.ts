@@ -31,8 +31,12 @@ export function contactsAtRest(tables: Tables, dead: Uint8Array): Contacts {
   }
 }
 
-const firstOf = (found: ArrayLike<number>, known: number, wanted: number): number[] =>
-  Array.from({ length: Math.min(known, wanted) }, (_, i) => found[i]!)
+/** By a loop, since `Array.from` would take a tenth of a run. */
+function firstOf(found: ArrayLike<number>, known: number, wanted: number): number[] {
+  const first: number[] = []
+  for (let i = 0; i < Math.min(known, wanted); i++) first.push(found[i]!)
+  return first
+}
 
 /** Looks up a key for a user, in the style that the parameters say. */
 export function lookUp(

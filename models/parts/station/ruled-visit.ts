@@ -4,6 +4,9 @@ import type { Outcome } from '../../systems/calls/service.ts'
 import type { JobClass, Rules, Sheddable } from './rules.ts'
 import { type Host, Visit } from './visit.ts'
 
+const placeIn = (waiting: readonly Sheddable[], time: number): number =>
+  waiting.findLastIndex(({ entered }) => entered <= time) + 1
+
 /** A visit to a station that has `Rules`. It stays an object while it waits. */
 export class RuledVisit extends Visit implements Sheddable {
   protected readonly rules: Rules
@@ -53,7 +56,7 @@ export class RuledVisit extends Visit implements Sheddable {
     this.job.waits = true
     // In order of arrival, also after a preemption.
     const { waiting } = this.rules
-    waiting?.splice(waiting.findLastIndex(({ entered }) => entered <= this.entered) + 1, 0, this)
+    waiting?.splice(placeIn(waiting, this.entered), 0, this)
     this.station.servers.enter(this)
   }
 
@@ -78,6 +81,11 @@ export class RuledVisit extends Visit implements Sheddable {
   /** It has been given a server: rejects it if the admission policy drops it now. */
   protected isDropped(): boolean {
     if (this.stay?.start() !== false) return false
+    this.drop()
+    return true
+  }
+
+  private drop(): void {
     const { servers, sim } = this.station
     // It does not count in the mean wait, like any job that is rejected.
     servers.unheard(this)
@@ -87,7 +95,6 @@ export class RuledVisit extends Visit implements Sheddable {
       this.rules.pool?.track()
     })
     this.rejectQueued()
-    return true
   }
 
   shed(): void {

@@ -27,7 +27,7 @@ export class RankedLine<T> {
   length = 0
   /** Places that have left are dropped when they are next looked at. */
   private readonly heap: SortedLine<Place<T>> | undefined
-  private list: Place<T>[] = []
+  private readonly list: Place<T>[] = []
 
   /** @param name of the streams of the policy */
   constructor(sim: Simulation, name: string, chosen: string | Policy<DisciplinePolicy>, preempts = false) {
@@ -57,11 +57,15 @@ export class RankedLine<T> {
       return heap.head
     }
     let best: Place<T> | undefined
-    this.list = this.list.filter(({ hasLeft }) => !hasLeft)
-    for (const place of this.list) {
+    const { list } = this
+    let kept = 0
+    for (const place of list) {
+      if (place.hasLeft) continue
+      list[kept++] = place
       place.rank = this.policy.choose(place.job)
       if (best === undefined || byRank(place, best) < 0) best = place
     }
+    while (list.length > kept) list.pop()
     return best
   }
 
