@@ -1,6 +1,6 @@
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { readFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect } from 'vitest'
@@ -16,12 +16,24 @@ export function does(command: string, cwd: string): string {
   return `${stdout}${stderr}`
 }
 
-/** Checks that a project, in which the package is installed, runs the study of the README and serves the explorer for it. */
+/** The policy, the protocol and the system of the README, with two replications each. */
+function expectOwnFilesToRun(folder: string): void {
+  mkdirSync(folder)
+  const files = readFileSync(join(root, 'README.md'), 'utf8').matchAll(/^```\w+\n((?:#|\/\/) (\S+\.\w+)\n[^]*?)^```$/gm)
+  for (const [, text, name] of files) writeFileSync(join(folder, name!), text!)
+  const prints = (command: string): string => does(`../node_modules/.bin/meanwhile ${command} --replications 2`, folder)
+  expect(prints('sweep patient.yaml')).toContain('shortest-first')
+  expect(prints('run majority.ts --set network.latency=5ms network.loss=5%')).toContain('write.success')
+  expect(prints('sweep shop.yaml')).toContain('p99Latency')
+}
+
+/** Checks that a project, in which the package is installed, runs the studies of the README and serves the explorer for the first. */
 export async function expectReadmeToWork(project: string): Promise<void> {
   const study = 'node_modules/meanwhile/examples/thread-pool.yaml'
   does(`npx meanwhile sweep ${study}`, project)
   const summary = readFileSync(join(project, 'results/thread-pool/summary.csv'), 'utf8')
   expect(readFileSync(join(root, 'README.md'), 'utf8')).toContain(summary)
+  expectOwnFilesToRun(join(project, 'readme'))
   const server = spawn('node_modules/.bin/meanwhile', ['explore', study, '--no-open'], { cwd: project })
   try {
     const [address] = /http:\S+/.exec(String(await once(server.stdout, 'data')))!
