@@ -34,7 +34,7 @@ const programs = [
   'models/definition.js',
   'models/*/*/{model,validation}.js',
   // Speed is measured on the code that users run. These are not packed.
-  'bench/{main,measure,parts,llm-server,quorum,services,tiers/main,waits/main,peers/meanwhile,overlay-scale/measure-run,ports/{bank,shop,tandem}}.js',
+  'bench/{main,measure,calls,parts,llm-server,quorum,services,tiers/main,waits/main,peers/meanwhile,overlay-scale/measure-run,ports/{bank,shop,tandem}}.js',
 ]
 
 /** What browsers import. No chunk of theirs may hold a module that needs Node. */

@@ -94,7 +94,9 @@ const behind = (
 })
 
 const retried = behind('servers', () => ({ front: { part: 'retry', attempts: 3, timeout: '2s', calls: 'web' } }))
-const cached = behind('keys', (size) => ({ front: { part: 'cache', size: 5 * size, timeToLive: '60s', calls: 'web' } }))
+const cached = behind('servers, 5 keys each', (size) => ({
+  front: { part: 'cache', size: 5 * size, timeToLive: '60s', calls: 'web' },
+}))
 const autoscaled = behind(
   'servers',
   () => ({
@@ -131,7 +133,6 @@ const swarm: Scene = {
   usual: 200,
   at: ofModel('p2p/bittorrent', (leechers) => ({
     parameters: { leechers, pieces: 20, fileSize: '5MB' },
-    jobs: 20 * leechers,
   })),
 }
 

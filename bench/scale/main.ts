@@ -18,7 +18,7 @@ Measures the CPU time of a job at the usual size and at ten times that, and ends
   --rounds N     pairs of runs for each case, default 5`
 
 const line = (name: string, size: string, usual: string, large: string, growth: string): string =>
-  name.padEnd(38) + size.padEnd(25) + usual.padStart(10) + large.padStart(12) + growth.padStart(8)
+  name.padEnd(38) + size.padEnd(26) + usual.padStart(10) + large.padStart(12) + growth.padStart(8)
 
 const microseconds = (seconds: number): string => `${(1e6 * seconds).toFixed(1)} µs`
 
