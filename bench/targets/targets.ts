@@ -234,4 +234,6 @@ const callOverNetwork: Target = {
 const all = [kernel, waits, ports, parts, services, chain, study, chord, network, protocols, callOverNetwork].flat()
 
 /** The project's targets for speed, in the order of the table in bench/README.md: the limits, then the goals. */
-export const targets: readonly Target[] = ['limit', 'goal'].flatMap((kind) => all.filter((one) => one.kind === kind))
+export const targets: readonly Target[] = ['limit', 'goal', undefined].flatMap((kind) =>
+  all.filter((one) => one.kind === kind),
+)
