@@ -1,7 +1,7 @@
-/** A job may cost so many times as much at ten times the size. Cache misses alone make it up to 2.8, and a scan 5 or more. */
+/** A job may cost so many times as much at ten times the size. That is a quarter above the 2.8 that cases without a scan have reached. */
 export const mostGrowth = 3.5
 
-/** The cases whose algorithm looks at everything, and why. */
+/** The cases that scan all their members, and why. */
 export const needsScan: Readonly<Record<string, string>> = {
   'nodes/swim': 'each member shuffles its list of all members',
 }

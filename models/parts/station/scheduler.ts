@@ -103,7 +103,7 @@ export class Scheduler implements QueueDiscipline<RuledVisit>, Order {
     const next = this.line.first()
     if (next === undefined) return
     let [victim, highest] = [undefined as SlicedVisit | undefined, next.rank]
-    // Rounding can reorder ranks that drift.
+    // Rounding can reorder ranks that drift. A wide margin costs only time, since all jobs within it are ranked.
     const top = this.byRank?.highest(this.drift === 0 ? 0 : 1e-9 * (this.sim.now + this.largestWork))
     for (const visit of top === undefined || top.some(({ isDone }) => isDone) ? this.working : top) {
       const rank = this.rankOf(visit)
