@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
+import { Simulation } from '../../engine/index.ts'
 import { balancing, definePolicy, discipline } from '../policies.ts'
-import { simulate } from '../run-model.ts'
+import { simulate, startPolicy } from '../run-model.ts'
 import { system } from './index.ts'
 
 // A user's policy that builds on a built-in one is asked about every job or server, and so is the reference for its shortcuts.
@@ -79,3 +80,16 @@ describe.each(['least-loaded', 'least-work-left', 'random', 'weighted', 'best-of
     })
   },
 )
+
+it.each(['random', 'weighted', 'best-of-2'])('%s sees that a model changes a list of its own in place', (name) => {
+  const settings = { isEven: false, distinctSamples: true } as never
+  const { choose } = startPolicy(new Simulation({ seed: '1' }), balancing, name, { name, settings })
+  const servers = Array.from({ length: 40 }, (_, id) => ({ id, weight: 1, inside: 0, load: 0 }))
+  const chosen = () => Array.from({ length: 1000 }, () => choose(servers as never, {} as never).id)
+  expect(chosen()).toContain(39)
+  servers.pop()
+  servers[0]!.weight = 38
+  const after = chosen()
+  expect(after).not.toContain(39)
+  expect(after.filter((id) => id === 0).length).toBeGreaterThan(400)
+})

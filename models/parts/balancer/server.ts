@@ -4,11 +4,13 @@ import { Occupied, type Service, type ShownWork } from '../../systems/calls/serv
 import { Path } from '../../systems/calls/steps.ts'
 import { zoneOf } from '../../systems/parts/zones.ts'
 import type { BalancedJob, BalancedServer, BalancingPolicy, PendingCall } from '../../shared/policies/balancing.ts'
+import { ofBalancer } from '../../shared/policies/by-weight.ts'
 import type { Channel } from './channel.ts'
 import type { Settings } from './parameters.ts'
 
 /** A service as one balancer knows it. */
 export class Server implements BalancedServer {
+  readonly [ofBalancer] = true
   readonly name: string
   readonly id: number
   readonly service: Service

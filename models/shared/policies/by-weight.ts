@@ -4,6 +4,9 @@
  */
 import { SortedLine } from '../queue/sorted-line.ts'
 
+/** Marks the servers of a balancer, which changes neither a list that it keeps offering nor the weights in it. Others may. */
+export const ofBalancer = Symbol('server of a balancer')
+
 interface Weighted {
   readonly id: number
   readonly weight: number
@@ -18,7 +21,7 @@ const leastOffers = 8
 const offersToRenew = 256
 
 /**
- * Keeps an index of the list that a balancer keeps offering. A balancer changes neither such a list nor its weights.
+ * Keeps an index of the list that a balancer keeps offering.
  * @param make gives undefined if it cannot index the list
  */
 export function indexing<S extends Weighted, I>(
@@ -28,9 +31,8 @@ export function indexing<S extends Weighted, I>(
   let known: readonly S[] = []
   let offers = 0
   let index: I | undefined
-  // A policy that builds on a built-in one may change its lists. It has views, which have no `load`.
   const isExact = (server: S): boolean =>
-    'load' in server && Number.isInteger(server.weight) && server.weight > 0 && server.weight < 1e6
+    ofBalancer in server && Number.isInteger(server.weight) && server.weight > 0 && server.weight < 1e6
   return (servers) => {
     if (servers !== known) {
       if (index !== undefined) drop?.(index)
