@@ -21,7 +21,7 @@ export function speedUps(tree: AnyNode, program: string): Addition[] {
   const found: (Addition | Addition[])[] = []
   const assigns = clonesSlowly && !/\b(?:class|function|var|let|const) Object\b/.test(program)
   // The program may have a `pick` of its own.
-  const trustsPick = !/(?<![.\w$])pick\b|\.pick =/.test(program)
+  const trustsPick = !/(?<![.\w$])pick\b|\.pick (?:\?\?|\|\||&&)?=/.test(program)
   const hasUsing = usingHelper.test(program)
   full(tree, (node) => {
     if (node.type === 'ObjectExpression' && assigns) found.push(assignment(node, program))

@@ -94,6 +94,7 @@ describe('the list of a policy', () => {
   it.each([
     '(s) => s.sort()[0]',
     '(s) => { const random = { pick: (list) => list.pop() }; return random.pick(s) }',
+    '(s) => { globalThis.own.pick ??= (list) => list.pop(); return globalThis.own.pick(s) }',
     '(s) => s["pop"]()',
     '(s) => globalThis.random.shuffle(s)[0]',
     '(s) => { s[0] = s[1]; return s[0] }',

@@ -62,6 +62,7 @@ function closestPrecedingInList(
   finger: number,
 ): number {
   const id = overlay.idOf(node)
+  // An imported constant is read anew at each use.
   const circle = idSpace
   for (let step = overlay.listed; step > 0; step--) {
     const entry = overlay.successor(node, step)
