@@ -33,6 +33,7 @@ export default defineModel({
 
     class Member extends Node<{ list: Entry[] }> {
       list = (this.durable.list ??= group.map(({ index }) => ({ index, incarnation: 0, failed: false })))
+      removed = this.list.filter(({ failed }) => failed).length
       recent = new Map<number, number>(); // how often the latest update of each member has been piggybacked
 
       override *start() {
@@ -45,9 +46,11 @@ export default defineModel({
         }
       }
       *#protocolPeriod() {
-        const others = group.filter((one) => one !== this.address)
+        // So many include a target and its helpers, even if this member and all removed ones are among them.
+        const drawn = this.random.sampleIndices(p.members, Math.min(p.members, 2 + p.helpers + this.removed))
+        const others = drawn.map((index) => group[index]!).filter((one) => one !== this.address)
         const listed = others.filter(({ index }) => !this.list[index]!.failed)
-        const [target, ...helpers] = this.random.shuffle(listed.length > 1 ? listed : others).slice(0, 1 + p.helpers)
+        const [target, ...helpers] = (listed.length > 1 ? listed : others).slice(0, 1 + p.helpers)
         const entry = this.list[target!.index]!
         try {
           yield* this.operation('probe', this.#probe(target!, helpers))
@@ -89,6 +92,7 @@ export default defineModel({
           if (!overrides(update, this.list[index]!)) continue
           if (failed && !this.list[index]!.failed) observer.removed(group[index]!)
           const rejoins = failed && index === this.address.index
+          this.removed += Number(failed && !rejoins) - Number(this.list[index]!.failed)
           this.list[index] = rejoins ? { index, incarnation: incarnation + 1, failed: false } : update
           if (sends > 0) this.recent.set(index, 0)
         }
