@@ -49,7 +49,7 @@ export class Backlog {
     return work
   }
 
-  /** See `ShownWork`. */
+  /** @internal See `ShownWork`. */
   followBusy(): Busy {
     if (this.busy !== undefined) return this.busy
     const { clock } = this.station
