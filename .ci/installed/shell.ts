@@ -4,6 +4,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect } from 'vitest'
+import { filesOf } from '../../bench/workloads/samples.ts'
 
 /** The checkout that is installed. */
 export const root = resolve(dirname(fileURLToPath(import.meta.url)), '../..')
@@ -11,7 +12,8 @@ export const root = resolve(dirname(fileURLToPath(import.meta.url)), '../..')
 /** Runs a command, which has to succeed, and returns what it prints. */
 export function does(command: string, cwd: string): string {
   const env = { ...process.env, NO_COLOR: '1' }
-  const { status, stdout, stderr } = spawnSync('sh', ['-c', command], { cwd, env, encoding: 'utf8' })
+  // Vitest cannot end a test while it waits here.
+  const { status, stdout, stderr } = spawnSync('sh', ['-c', command], { cwd, env, encoding: 'utf8', timeout: 600_000 })
   expect(status, `${command}\n${`${stdout}${stderr}`.slice(-3000)}`).toBe(0)
   return `${stdout}${stderr}`
 }
@@ -19,8 +21,7 @@ export function does(command: string, cwd: string): string {
 /** The policy, the protocol and the system of the README, with two replications each. */
 function expectOwnFilesToRun(folder: string): void {
   mkdirSync(folder)
-  const files = readFileSync(join(root, 'README.md'), 'utf8').matchAll(/^```\w+\n((?:#|\/\/) (\S+\.\w+)\n[^]*?)^```$/gm)
-  for (const [, text, name] of files) writeFileSync(join(folder, name!), text!)
+  for (const [name, text] of filesOf('README.md')) writeFileSync(join(folder, name), text)
   const prints = (command: string): string => does(`../node_modules/.bin/meanwhile ${command} --replications 2`, folder)
   expect(prints('sweep patient.yaml')).toContain('shortest-first')
   expect(prints('run majority.ts --set network.latency=5ms network.loss=5%')).toContain('write.success')

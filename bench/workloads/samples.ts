@@ -15,7 +15,7 @@ export const pages: readonly string[] = [
 ]
 
 /** The samples of a page that begin with the name of a file. */
-function filesOf(page: string): Map<string, string> {
+export function filesOf(page: string): Map<string, string> {
   const blocks = readFileSync(join(packageRoot, page), 'utf8').matchAll(
     /^```\w+\n((?:#|\/\/) (\S+\.\w+)\n[^]*?)^```$/gm,
   )
