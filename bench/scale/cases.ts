@@ -3,6 +3,7 @@ import { loadModel } from '../../models/catalogue/registry.ts'
 import type { Model, PlainValue } from '../../models/definition.ts'
 import { system } from '../../models/parts/index.ts'
 import * as policies from '../../models/policies.ts'
+import type { RunResult } from '../../models/simulate.ts'
 
 /** One run. */
 export interface Run {
@@ -10,8 +11,8 @@ export interface Run {
   readonly parameters: Readonly<Record<string, PlainValue>>
   readonly warmUp: number
   readonly horizon: number
-  /** Jobs after the warm-up; default: the events. */
-  readonly jobs?: number
+  /** The jobs after the warm-up, or what stands for them. */
+  readonly jobs: number | ((result: RunResult) => number)
 }
 
 export interface Case {
@@ -107,7 +108,7 @@ const autoscaled = behind(
 )
 
 const ofModel =
-  (name: string, run: (size: number) => Partial<Run>): Scene['at'] =>
+  (name: string, run: (size: number) => Partial<Run> & Pick<Run, 'jobs'>): Scene['at'] =>
   async (size) => ({ model: await loadModel(name), parameters: {}, warmUp: 0, horizon: Infinity, ...run(size) })
 
 const pooled: Scene = {
@@ -133,6 +134,8 @@ const swarm: Scene = {
   usual: 200,
   at: ofModel('p2p/bittorrent', (leechers) => ({
     parameters: { leechers, pieces: 20, fileSize: '5MB' },
+    // Seconds of a peer. In a larger crowd a download lasts longer, and a peer chokes at fixed intervals all that time.
+    jobs: ({ responses }) => leechers * responses['meanDownload']!,
   })),
 }
 
@@ -140,7 +143,7 @@ const ring: Scene = {
   of: 'nodes',
   usual: 1000,
   timesBuild: true,
-  at: ofModel('p2p/chord', (nodes) => ({ parameters: { nodes, keys: 0, lookups: nodes } })),
+  at: ofModel('p2p/chord', (nodes) => ({ parameters: { nodes, keys: 0, lookups: nodes }, jobs: nodes })),
 }
 
 const written = (decision: string, policy: string): string =>
@@ -209,17 +212,18 @@ export const cases: readonly Case[] = [
     swarm,
   ]),
   ...casesOf(policies.fingerChoice, () => ['fingerChoice', ring]),
+  // A job of a protocol is a second of a node.
   {
     name: 'nodes/chord',
     of: 'nodes',
     usual: 200,
-    at: ofModel('protocols/chord', (nodes) => ({ parameters: { nodes }, horizon: 40_000 / nodes })),
+    at: ofModel('protocols/chord', (nodes) => ({ parameters: { nodes }, horizon: 40_000 / nodes, jobs: 40_000 })),
   },
   {
     name: 'nodes/swim',
     of: 'nodes',
     usual: 50,
-    at: ofModel('protocols/swim', (members) => ({ parameters: { members }, horizon: 30_000 / members })),
+    at: ofModel('protocols/swim', (members) => ({ parameters: { members }, horizon: 30_000 / members, jobs: 30_000 })),
   },
   { name: 'network/hosts', ...balanced({ policy: 'best-of-2' }, { 'network.latency': '1ms' }) },
   { name: 'network/least-loaded', ...balanced({ policy: 'least-loaded' }, { 'network.latency': '1ms' }) },

@@ -1,6 +1,6 @@
 /**
  * `npm run bench -- scale`: whether a job costs more when there are ten times as many servers, clients, nodes or sites.
- * cases.ts has the runs, measure.ts times one case in a fresh process, and verdict.ts judges it.
+ * cases.ts has the runs, and measure.ts times one case in a fresh process.
  * @module
  */
 import { buildRoot } from '../../models/catalogue/package-root.ts'
@@ -8,7 +8,9 @@ import { runFresh } from '../fresh-process.ts'
 import { countOf, matching, runProgram } from '../program.ts'
 import { cases } from './cases.ts'
 import type { Costs } from './measure.ts'
-import { mostGrowth, verdictOn } from './verdict.ts'
+
+/** A job may cost so many times as much at ten times the size. That is a quarter above the 2.8 that cases without a scan have reached. */
+const mostGrowth = 3.5
 
 const usage = `Usage: npm run bench -- scale [--filter TEXT] [--rounds N]
 
@@ -27,8 +29,10 @@ await runProgram(usage, { filter: '', rounds: '5' }, ({ filter, rounds }) => {
   console.log(line('case', 'usual size', 'a job', 'ten times', 'growth'))
   for (const { name, of, usual: size } of chosen) {
     const { usual, large, growth } = runFresh<Costs>('scale/measure.js', [name, String(count)], buildRoot)
-    const { passes, words } = verdictOn(name, growth)
-    console.log(`${line(name, `${size} ${of}`, microseconds(usual), microseconds(large), growth.toFixed(2))}  ${words}`)
+    const passes = growth <= mostGrowth
+    console.log(
+      `${line(name, `${size} ${of}`, microseconds(usual), microseconds(large), growth.toFixed(2))}  ${passes ? 'met' : 'GROWS'}`,
+    )
     if (!passes) process.exitCode = 1
   }
 })

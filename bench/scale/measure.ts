@@ -49,8 +49,8 @@ function costOf({ model, jobs, ...options }: Run, timesBuild: boolean): number {
     },
   }
   while (spent.seconds < leastTime) {
-    const { events } = simulate(timed, { ...options, seed: '1', replication: 0 })
-    spent.jobs += jobs ?? events
+    const result = simulate(timed, { ...options, seed: '1', replication: 0 })
+    spent.jobs += typeof jobs === 'number' ? jobs : jobs(result)
   }
   return spent.seconds / spent.jobs
 }

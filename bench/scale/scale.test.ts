@@ -2,7 +2,6 @@ import { expect, it } from 'vitest'
 import * as policies from '../../models/policies.ts'
 import { simulate } from '../../models/simulate.ts'
 import { cases } from './cases.ts'
-import { needsScan, verdictOn } from './verdict.ts'
 
 const names = cases.map(({ name }) => name)
 
@@ -12,7 +11,7 @@ it('has a case for each built-in policy and for one of a user, of every decision
     [...Object.keys(builtIn), 'own'].map((one) => `${name}/${one}`),
   )
   expect(decisions).toHaveLength(9)
-  expect(names).toEqual(expect.arrayContaining([...expected, ...Object.keys(needsScan)]))
+  expect(names).toEqual(expect.arrayContaining(expected))
   expect(new Set(names).size).toBe(names.length)
 })
 
@@ -25,12 +24,4 @@ it.each(
     simulate(model, { parameters: { ...parameters, ...chosen }, seed: '1', replication: 0, warmUp: 0, horizon: 20 })
       .events,
   ).toBeGreaterThan(0)
-})
-
-it('fails a case that grows, and an exception that no longer does', () => {
-  const passes = (name: string) => [1.2, 6].map((growth) => verdictOn(name, growth).passes)
-  expect([passes('balancing/random'), passes('nodes/swim')]).toEqual([
-    [true, false],
-    [false, true],
-  ])
 })
