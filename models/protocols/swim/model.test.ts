@@ -58,3 +58,13 @@ it('goes on probing when all others have crashed', () => {
 it('refuses a time-out that leaves no time for ping-reqs', () => {
   expect(() => run({ pingTimeout: '1s' })).toThrow('pingTimeout must be shorter than period')
 })
+
+it.each([
+  [{ 'network.faults': '[{kind: crash, pick: 1, every: 5s, for: 500ms}]' }, 'ended before any member declared them'],
+  [{ 'network.loss': '40%' }, 'were declared by a probe that had failed before them'],
+  [{}, undefined],
+])('warns if the times to detection are too short: %o', (parameters, cause) => {
+  const { remarks = [] } = simulate(model, { parameters, seed: '1', replication: 0, warmUp: 20, horizon: 520 })
+  const warnings = remarks.filter(({ subject }) => subject.endsWith('detection')).map(({ text }) => text)
+  expect(warnings).toEqual(cause === undefined ? [] : [expect.stringContaining(cause)])
+})

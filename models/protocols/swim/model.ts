@@ -28,7 +28,7 @@ export default defineModel({
   check: (p) => (p.pingTimeout < p.period ? undefined : 'pingTimeout must be shorter than period.'),
   run: { warmUp: 20, horizon: 520, replications: 5 },
   build(sim, p, network) {
-    const observer = observe(sim, network, p.period)
+    const observer = observe(sim, network, p)
     const sends = Math.ceil(p.spread * math.ln(p.members))
 
     class Member extends Node<{ list: Entry[] }> {

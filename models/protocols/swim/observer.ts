@@ -1,5 +1,7 @@
 /** Measures how long a crashed member stays on the lists of the others. No member knows when another has crashed. */
 import type { Simulation } from '../../../engine/index.ts'
+import type { Remark } from '../../contract/metrics/remarks.ts'
+import { onRunEnd } from '../../contract/metrics/run-end.ts'
 import type { ModelNetwork } from '../../definition.ts'
 import type { Address } from '../../nodes/index.ts'
 
@@ -13,15 +15,34 @@ export const metrics = {
   meanRemoval: { unit: 's', doc: 'Mean time from a crash until a member removes the crashed one from its list.' },
 } as const
 
-/** @param period of the protocol, s */
-export function observe(sim: Simulation, { machines }: ModelNetwork, period: number) {
+/** @param p in seconds */
+export function observe(sim: Simulation, { machines }: ModelNetwork, p: { period: number; pingTimeout: number }) {
   const meanDetection = sim.tally('detection time')
   const detectionPeriods = sim.tally('detection periods')
   const meanRemoval = sim.tally('removal time')
   /** By the hosts that are down. */
   const crashes = new Map<number, { readonly time: number; isDetected: boolean }>()
   machines.onCrash((host) => crashes.set(host, { time: sim.now, isDetected: false }))
-  machines.onRestart((host) => crashes.delete(host))
+  /** Of the crashes that were detected or are over: those that a probe from before declared, and those that none did. */
+  let seen = { all: 0, early: 0, missed: 0 }
+  sim.onWarmUpEnd(() => (seen = { all: 0, early: 0, missed: 0 }))
+  machines.onRestart((host) => {
+    if (crashes.get(host)?.isDetected === false) {
+      seen.all++
+      seen.missed++
+    }
+    crashes.delete(host)
+  })
+  const tooShort = (subject: 'early' | 'missed', cause: string): Remark[] => {
+    const text = `The times to detection and removal are too short: more than a tenth of the crashes ${cause}.`
+    return seen[subject] > seen.all / 10 ? [{ kind: 'ineffective', subject: `${subject} detection`, text }] : []
+  }
+  onRunEnd(sim, {
+    remarks: () => [
+      ...tooShort('missed', 'ended before any member declared them. Keep members down for longer'),
+      ...tooShort('early', 'were declared by a probe that had failed before them, as under loss'),
+    ],
+  })
   return {
     responses: { meanDetection, detectionPeriods, meanRemoval },
     /** Notes that some member has removed this one from its list. */
@@ -32,8 +53,10 @@ export function observe(sim: Simulation, { machines }: ModelNetwork, period: num
       meanRemoval.record(time)
       if (crash.isDetected) return
       crash.isDetected = true
+      seen.all++
+      if (time < p.period - p.pingTimeout) seen.early++
       meanDetection.record(time)
-      detectionPeriods.record(Math.floor(time / period))
+      detectionPeriods.record(Math.floor(time / p.period))
     },
   }
 }
