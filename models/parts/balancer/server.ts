@@ -88,6 +88,9 @@ class ServerView implements BalancedServer {
 
   constructor(server: Server) {
     this.#server = server
+    // `{ ...server }` copies only own properties. Work that is not known would make it throw.
+    Object.defineProperties(this, viewedFields)
+    if (server.shownWork?.left !== undefined) Object.defineProperty(this, 'work', ownGetter('work'))
   }
 
   static serverOf(view: BalancedServer): Server {
@@ -126,6 +129,15 @@ class ServerView implements BalancedServer {
     this.#server.probe()
   }
 }
+
+const ownGetter = (field: string): PropertyDescriptor => ({
+  ...Object.getOwnPropertyDescriptor(ServerView.prototype, field),
+  enumerable: true,
+})
+
+const viewedFields = Object.fromEntries(
+  ['name', 'id', 'inside', 'weight', 'fullWeight', 'zone'].map((field) => [field, ownGetter(field)]),
+)
 
 const viewOf = (server: Server): ServerView => (server.view ??= new ServerView(server))
 
