@@ -88,9 +88,6 @@ class ServerView implements BalancedServer {
 
   constructor(server: Server) {
     this.#server = server
-    // `{ ...server }` copies only own properties. Work that is not known would make it throw.
-    Object.defineProperties(this, viewedFields)
-    if (server.shownWork?.left !== undefined) Object.defineProperty(this, 'work', ownGetter('work'))
   }
 
   static serverOf(view: BalancedServer): Server {
@@ -130,16 +127,18 @@ class ServerView implements BalancedServer {
   }
 }
 
-const ownGetter = (field: string): PropertyDescriptor => ({
-  ...Object.getOwnPropertyDescriptor(ServerView.prototype, field),
-  enumerable: true,
-})
+const plainViewOf = (server: Server): ServerView => (server.view ??= new ServerView(server))
 
-const viewedFields = Object.fromEntries(
-  ['name', 'id', 'inside', 'weight', 'fullWeight', 'zone'].map((field) => [field, ownGetter(field)]),
-)
-
-const viewOf = (server: Server): ServerView => (server.view ??= new ServerView(server))
+/** A view that `{ ...server }` can copy, since its getters are own properties. It takes some microseconds to make. */
+function copiableViewOf(server: Server): ServerView {
+  if (server.view !== undefined) return server.view
+  const view = plainViewOf(server)
+  for (const [field, getter] of Object.entries(Object.getOwnPropertyDescriptors(ServerView.prototype)))
+    // Work that is not known would make the copy throw.
+    if (getter.get !== undefined && (field !== 'work' || server.shownWork?.left !== undefined))
+      Object.defineProperty(view, field, { ...getter, enumerable: true })
+  return view
+}
 
 /** A copy of what describes a job. Its work is drawn when it is first read, for the station to use. */
 class JobView implements BalancedJob {
@@ -183,8 +182,12 @@ class JobView implements BalancedJob {
   }
 }
 
-/** Shows a user's policy views in place of the servers and the job. */
-export function throughViews({ choose, changed, dispatch, ended, probed, received }: BalancingPolicy): Policy {
+/** Shows a user's policy views in place of the servers and the job. @param text its code, if that is known */
+export function throughViews(
+  { choose, changed, dispatch, ended, probed, received }: BalancingPolicy,
+  text?: string,
+): Policy {
+  const viewOf = text === undefined || /\.\.\.|Object\.assign/.test(text) ? copiableViewOf : plainViewOf
   let [known, views]: [readonly Server[], ServerView[]] = [[], []]
   return {
     choose(servers, job) {
