@@ -46,7 +46,7 @@ export default defineModel({
         }
       }
       *#protocolPeriod() {
-        // So many include a target and its helpers, even if this member and all removed ones are among them.
+        // Draws enough for a target and its helpers, even if this member and all removed ones are among them.
         const drawn = this.random.sampleIndices(p.members, Math.min(p.members, 2 + p.helpers + this.removed))
         const others = drawn.map((index) => group[index]!).filter((one) => one !== this.address)
         const listed = others.filter(({ index }) => !this.list[index]!.failed)

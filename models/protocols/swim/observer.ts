@@ -15,7 +15,7 @@ export const metrics = {
   meanRemoval: { unit: 's', doc: 'Mean time from a crash until a member removes the crashed one from its list.' },
 } as const
 
-/** @param p in seconds */
+/** @param p the protocol's period and the time-out of its pings, s */
 export function observe(sim: Simulation, { machines }: ModelNetwork, p: { period: number; pingTimeout: number }) {
   const meanDetection = sim.tally('detection time')
   const detectionPeriods = sim.tally('detection periods')
@@ -23,7 +23,7 @@ export function observe(sim: Simulation, { machines }: ModelNetwork, p: { period
   /** By the hosts that are down. */
   const crashes = new Map<number, { readonly time: number; isDetected: boolean }>()
   machines.onCrash((host) => crashes.set(host, { time: sim.now, isDetected: false }))
-  /** Of the crashes that were detected or are over: those that a probe from before declared, and those that none did. */
+  /** The crashes that were detected or are over. An earlier probe declared the `early` ones, and none the `missed` ones. */
   let seen = { all: 0, early: 0, missed: 0 }
   sim.onWarmUpEnd(() => (seen = { all: 0, early: 0, missed: 0 }))
   machines.onRestart((host) => {
