@@ -147,6 +147,9 @@ describe('what a balancing policy is shown', () => {
     'ended() { arguments[3].inside.toFixed() }',
     'ended(server, latency = 0, failure, reply) { reply.inside.toFixed() }',
     'ended({ work }) { work.toFixed() }',
+    'ended(server) { JSON.parse(JSON.stringify(server)).inside.toFixed() }',
+    'ended(server) { new Map(Object.entries(server)).get("inside").toFixed() }',
+    'ended(server) { structuredClone(server).inside.toFixed() }',
     'ended(server) { const copy = { ...server, more: 1 }; copy.inside.toFixed(); copy.work.toFixed() }',
   ])('has what %s reads', async (hooks) => expect(await errorsOf(hooks)).toEqual([undefined, undefined]))
 

@@ -129,6 +129,9 @@ class ServerView implements BalancedServer {
 
 const plainViewOf = (server: Server): ServerView => (server.view ??= new ServerView(server))
 
+/** The ways in which code reads all own properties of an object. */
+const readsAllFields = /\.\.\.|Object\.(?:assign|entries|keys|values)|JSON\.stringify|structuredClone/
+
 /** A view that `{ ...server }` can copy, since its getters are own properties. It takes some microseconds to make. */
 function copiableViewOf(server: Server): ServerView {
   if (server.view !== undefined) return server.view
@@ -187,7 +190,7 @@ export function throughViews(
   { choose, changed, dispatch, ended, probed, received }: BalancingPolicy,
   text?: string,
 ): Policy {
-  const viewOf = text === undefined || /\.\.\.|Object\.assign/.test(text) ? copiableViewOf : plainViewOf
+  const viewOf = text === undefined || readsAllFields.test(text) ? copiableViewOf : plainViewOf
   let [known, views]: [readonly Server[], ServerView[]] = [[], []]
   return {
     choose(servers, job) {
