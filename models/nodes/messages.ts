@@ -15,6 +15,7 @@ import type { ModelNetwork } from '../contract/network/network.ts'
 import { didYouMean } from '../contract/values/suggest.ts'
 import { show } from '../contract/values/value-problem.ts'
 import { Address } from './address.ts'
+import type { Cause } from './cause.ts'
 import { OperationAccount } from './operation.ts'
 import { seal } from './seal.ts'
 import { Aborted, type Incarnation, Task, Tasks } from './task.ts'
@@ -68,8 +69,6 @@ export class Transport {
   readonly hosts: (Host | undefined)[]
   readonly operations: readonly OperationAccount[]
   readonly timeouts: Counter
-  /** Messages between hosts that no operation has caused, since the warm-up. */
-  background = 0
   underWay = 0
   gathers = 0
   /** The time of the last message, s, and the number of those sent then. */
@@ -85,9 +84,9 @@ export class Transport {
     this.tasks = new Tasks(sim)
     this.tasks.record = this.record
     this.hosts = Array<undefined>(network.hosts).fill(undefined)
-    this.operations = network.operations.map((name, i) => new OperationAccount(network, name, i))
+    this.operations = network.operations.map((name) => new OperationAccount(network, name))
     this.timeouts = sim.counter('network.timeouts')
-    sim.onWarmUpEnd(() => (this.background = 0))
+    sim.onWarmUpEnd(() => (this.tasks.background.unclaimed = 0))
   }
 
   hostAt(address: unknown): Host {
@@ -112,7 +111,7 @@ export class Transport {
       kind.traced++
       call.origin ??= new SimulationError()
     }
-    const message = new Message(this, from, to, kind, args, call, this.tasks.current?.cause ?? 0)
+    const message = new Message(this, from, to, kind, args, call, this.tasks.cause)
     this.carry(message, from.address.host, to.address.host, kind.size, args)
   }
 
@@ -136,16 +135,14 @@ export class Transport {
     if (from !== to) {
       kind.sent.increment()
       if (call !== undefined) call.messages++
-      if (message.cause === 0) this.background++
-      else this.charge(message.cause, 1)
+      message.cause.count(1)
     }
-    this.record?.name(message.isReply ? `reply to ${kind.name}` : kind.name, message.cause === 0, call)
+    this.record?.name(
+      message.isReply ? `reply to ${kind.name}` : kind.name,
+      message.cause.operation === undefined,
+      call,
+    )
     this.network.send(from, to, bytes, message, this.onDropped)
-  }
-
-  /** Counts messages for the operations that have caused them. */
-  charge(cause: number, messages: number): void {
-    for (let i = 0; cause >> i !== 0; i++) if ((cause >> i) & 1) this.operations[i]!.messages.increment(messages)
   }
 
   private refuseMessage({ address, role }: Host, name: unknown): never {
@@ -171,7 +168,7 @@ class Message {
   private args: readonly unknown[] | undefined
   private reply: unknown = undefined
   private hasReturned = false
-  private readonly ownCause: number
+  private readonly ownCause: Cause
 
   constructor(
     transport: Transport,
@@ -180,7 +177,7 @@ class Message {
     kind: MessageKind,
     args: readonly unknown[],
     call: PendingCall | undefined,
-    cause: number,
+    cause: Cause,
   ) {
     this.transport = transport
     this.from = from
@@ -200,7 +197,7 @@ class Message {
     return this.args === undefined
   }
 
-  get cause(): number {
+  get cause(): Cause {
     return this.call?.cause ?? this.ownCause
   }
 
@@ -253,8 +250,7 @@ export interface Call<T> extends Waitable<T> {
 
 /** Waits for one reply, or for a quorum of them. Replies that come after its end are ignored. */
 export class PendingCall extends Wait<unknown> implements Call<unknown> {
-  /** The operations that it is a part of, as bits. */
-  cause: number
+  cause: Cause
   /** Requests and replies that have been sent for it. */
   messages = 0
   hasEnded = false
@@ -283,7 +279,7 @@ export class PendingCall extends Wait<unknown> implements Call<unknown> {
     this.transport = transport
     this.life = life
     this.maker = transport.tasks.current
-    this.cause = this.maker?.cause ?? 0
+    this.cause = transport.tasks.cause
     this.message = message
     this.to = to
     this.missing = need
@@ -330,6 +326,8 @@ export class PendingCall extends Wait<unknown> implements Call<unknown> {
     if (this.to === undefined) (this.result as unknown[]).push(reply)
     else this.result = reply
     if (--this.missing > 0) return
+    const { operation } = this.cause
+    if (operation?.life === this.life) operation.isAnswered = true
     this.end()
     this.waiter?.wake(this.result)
   }
@@ -352,11 +350,15 @@ export class PendingCall extends Wait<unknown> implements Call<unknown> {
 
   /** In `this.operation(name, this.call(...))` the request is sent before the operation begins, so it is counted here. */
   override [Symbol.iterator](): Generator<Waitable<unknown>, unknown, unknown> {
-    const added = (this.transport.tasks.current?.cause ?? 0) & ~this.cause
-    if (this.cause === 0 && added !== 0) this.transport.background -= this.messages
-    this.transport.charge(added, this.messages)
-    this.cause |= added
-    if (added !== 0) this.transport.record?.adopt(this)
+    const { operation } = this.transport.tasks.cause
+    if (operation?.mayAdopt(this.cause) === true) {
+      this.cause.count(-this.messages)
+      this.cause = operation
+      operation.count(this.messages)
+      operation.hasAdoptedCall = true
+      operation.isAnswered ||= this.missing === 0
+      this.transport.record?.adopt(this)
+    }
     this.maker?.awaits(this)
     if (this.isLeft || this.hasEnded) {
       this.begun = this.done = this.isLeft = false

@@ -11,6 +11,7 @@ import { spectatorOf } from '../contract/model/spectator.ts'
 import { didYouMean } from '../contract/values/suggest.ts'
 import { show } from '../contract/values/value-problem.ts'
 import type { Address } from './address.ts'
+import type { Cause } from './cause.ts'
 import { type Call, type Host, limits, PendingCall, type Transport } from './messages.ts'
 import { type Incarnation, mayBeRunnable, Task } from './task.ts'
 
@@ -138,13 +139,10 @@ export class Node<Durable extends object = Record<string, any>> {
    * @param time seconds >= 0, or a distribution of them
    */
   after(time: number | Law, action: () => unknown): Timer {
-    const { tasks } = this.#transport
-    return new NodeTimer(
-      this.#life,
-      this.#checked('after', action),
-      tasks.current?.cause ?? 0,
-      this.#draw('after', time),
-    )
+    const { cause } = this.#transport.tasks
+    // A timer that sets another is periodic, like one of `every`.
+    cause.detachLoop(this.#life.address, 'timer')
+    return new NodeTimer(this.#life, this.#checked('after', action), cause, this.#draw('after', time))
   }
 
   /**
@@ -154,7 +152,7 @@ export class Node<Durable extends object = Record<string, any>> {
   every(time: number | Law, action: () => unknown): Timer {
     if (time === 0) this.#transport.tasks.refuse('every(0): expected a number of seconds > 0.')
     const interval = (): number => this.#draw('every', time)
-    return new NodeTimer(this.#life, this.#checked('every', action), 0, interval(), interval)
+    return new NodeTimer(this.#life, this.#checked('every', action), this.#life.tasks.background, interval(), interval)
   }
 
   /**
@@ -167,7 +165,7 @@ export class Node<Durable extends object = Record<string, any>> {
     const source = arrivals(sim, { rate, stream: sim.stream(life.address.role) }, () => {
       if (life.isOver) return source.stop()
       life.tasks.record?.resume(source)
-      new Task(life, 'a timer', 0).run(action, [])
+      new Task(life, 'a timer').run(action, [])
     })
     return { cancel: () => source.stop() }
   }
@@ -188,7 +186,7 @@ export class Node<Durable extends object = Record<string, any>> {
 
   /**
    * Measures a generator or a wait as one of the model's `operations`, and gives its result. The operation fails if the
-   * body throws, as with `TimedOut` or `Aborted`, or if the node crashes.
+   * body throws, as with `TimedOut` or `Aborted`, if it gives the `timedOut` of `sim.within`, or if the node crashes.
    */
   operation<T>(name: string, body: Waitable<T>): Waitable<T> {
     const { tasks, operations, network } = this.#transport
@@ -246,12 +244,12 @@ function textOf(value: unknown): string {
 class NodeTimer implements Timer {
   private readonly life: Incarnation
   private readonly action: () => unknown
-  private readonly cause: number
+  private readonly cause: Cause
   private readonly interval: (() => number) | undefined
   private handle: EventHandle
 
   /** @param interval gives the time to each further firing, s */
-  constructor(life: Incarnation, action: () => unknown, cause: number, first: number, interval?: () => number) {
+  constructor(life: Incarnation, action: () => unknown, cause: Cause, first: number, interval?: () => number) {
     this.life = life
     this.action = action
     this.cause = cause
@@ -274,6 +272,6 @@ class NodeTimer implements Timer {
     // What has started a periodic timer is not the cause of each firing.
     if (interval !== undefined) life.tasks.record?.resume(this)
     if (interval !== undefined) this.handle = life.tasks.sim.schedule(interval(), this)
-    new Task(life, 'a timer', this.cause).run(this.action, [])
+    new Task(life, 'a timer', this.cause.resume(life.address, 'timer')).run(this.action, [])
   }
 }

@@ -170,7 +170,7 @@ class Protocol {
       life.node = node
       if (this.roles.get(host.role) !== undefined) this.completeKinds(host.role, node)
     }
-    new Task(life, 'its constructor', 0).run(construct, [])
+    new Task(life, 'its constructor').run(construct, [])
   }
 
   private completeKinds(role: Role, node: object): void {
@@ -185,7 +185,7 @@ class Protocol {
   }
 
   private start({ life }: Host): void {
-    if (life !== undefined) new Task(life, 'start', 0).run((life.node as Node).start, [])
+    if (life !== undefined) new Task(life, 'start').run((life.node as Node).start, [])
   }
 
   private crash(host: Host | undefined): void {
@@ -215,12 +215,14 @@ class Protocol {
   }
 
   private responses(): object {
-    const { operations, timeouts, background, tasks } = this.transport
+    const { operations, timeouts, tasks } = this.transport
     const all = [...this.sent.values()].reduce((sum, { count }) => sum + count, 0)
+    // Messages of the warm-up may have changed their cause since.
+    const background = Math.min(all, Math.max(0, tasks.background.unclaimed))
     return {
       ...Object.fromEntries(operations.flatMap((one) => one.responses())),
       'network.messages': this.sent.size > mostLevels ? undefined : this.sent,
-      'network.backgroundMessages': operations.length === 0 ? undefined : Math.max(0, background) / all,
+      'network.backgroundMessages': operations.length === 0 ? undefined : background / all,
       'network.timeouts': timeouts,
       'network.uncaughtTimeouts': tasks.uncaughtTimeouts,
     }
@@ -229,9 +231,16 @@ class Protocol {
   private remarks(): Remark[] {
     const { operations, tasks } = this.transport
     const remarks = operations.flatMap((one) => one.remarks())
+    for (const { name } of operations.filter((one) => one.hidesTimeouts)) {
+      const text = `Operations "${name}" count as successful although they got no reply in time, as with orElse. If they should fail, remove orElse and catch TimedOut around the operation, or put its whole body in sim.within.`
+      remarks.push({ kind: 'ineffective', subject: `${name}: time-outs`, text })
+    }
     if (tasks.endedEarly === undefined) return remarks
-    const { node, name, time } = tasks.endedEarly
-    const text = `A time-out has ended ${name} of ${node.toString()} at t=${roundedQuantity(time, 's')}, so the rest of it never ran. If it should go on, catch TimedOut there, or use orElse.`
+    const { node, name, time, isAborted } = tasks.endedEarly
+    const [reason, remedy] = isAborted
+      ? ['Aborted', 'catch Aborted there']
+      : ['A time-out', 'catch TimedOut there, or use orElse']
+    const text = `${reason} has ended ${name} of ${node.toString()} at t=${roundedQuantity(time, 's')}, so the rest of it never ran. If it should go on, ${remedy}.`
     return [...remarks, { kind: 'ineffective', subject: `${node.role}: ${name}`, text }]
   }
 }

@@ -13,6 +13,7 @@ import {
 } from '../../engine/index.ts'
 import type { Recorder } from '../contract/network/record/recorder.ts'
 import type { Address } from './address.ts'
+import { Cause } from './cause.ts'
 
 /** So many calls may be open in one task after the first of them has ended, before it counts as never awaited. */
 const mostUnawaited = 100
@@ -45,9 +46,13 @@ export class Tasks {
   readonly sim: Simulation
   /** Undefined while no node runs. */
   current: Task | undefined = undefined
+  /** The cause of what no operation has caused. */
+  readonly background = new Cause()
   readonly uncaughtTimeouts: Counter
-  /** The first task that a time-out has ended although it seems meant to go on, and when, s. */
-  endedEarly: { readonly node: Address; readonly name: string; readonly time: number } | undefined = undefined
+  /** The first task that a time-out or `Aborted` has ended although it seems meant to go on, and when, s. */
+  endedEarly:
+    | { readonly node: Address; readonly name: string; readonly time: number; readonly isAborted: boolean }
+    | undefined = undefined
   readonly invariants: { readonly text: string; readonly holds: () => boolean }[] = []
   /** Present while somebody watches the messages. Processes are then named after their tasks. */
   record: Recorder | undefined = undefined
@@ -62,6 +67,11 @@ export class Tasks {
     // A transfer has a process of its own, which belongs to the network.
     sim.onSpawn = (process) =>
       this.current !== undefined && !process.name.startsWith('network.') && this.current.adopt(process)
+  }
+
+  /** The cause of the code that runs. */
+  get cause(): Cause {
+    return this.current?.cause ?? this.background
   }
 
   /** @param origin has the stack of the line to blame, if that is not the running one */
@@ -157,8 +167,7 @@ function* processOf(task: Task): ProcessBody<unknown> {
 /** One execution of a method, or one firing of a timer. If that waits, the task is the iterator through which its process resumes it. */
 export class Task {
   readonly life: Incarnation
-  /** The operations on whose behalf it runs, as bits. */
-  cause: number
+  cause: Cause
   /** The number of operations that it has begun. */
   operations = 0
   /** Of the method, or `a timer`. */
@@ -172,7 +181,7 @@ export class Task {
   private before: Task | undefined = undefined
   private behind: Task | undefined = undefined
 
-  constructor(life: Incarnation, name: string, cause: number, listener?: EndListener<unknown>) {
+  constructor(life: Incarnation, name: string, cause = life.tasks.background, listener?: EndListener<unknown>) {
     this.life = life
     this.name = name
     this.cause = cause
@@ -204,7 +213,15 @@ export class Task {
 
   /** Makes a process that it has spawned a task of the same node, as `sim.allOf` and `sim.within` do with generators. */
   adopt(process: Process): void {
-    const task = new Task(this.life, this.name, this.cause)
+    const { tasks } = this.life
+    const [branch, spawnedAt, join] = [this.cause.branch(), tasks.sim.now, process[Symbol.iterator]]
+    // In `this.operation(name, sim.allOf(processes))` they are spawned just before the operation begins.
+    process[Symbol.iterator] = () => {
+      const { operation } = tasks.cause
+      if (operation?.enteredAt === spawnedAt && operation.mayAdopt(branch)) branch.moveTo(operation)
+      return join.call(process)
+    }
+    const task = new Task(this.life, this.name, branch)
     task.body = process.processBody[Symbol.iterator]()
     process.processBody = processOf(task)
     task.watch(process)
@@ -212,10 +229,10 @@ export class Task {
     this.excuseUnawaited()
   }
 
-  /** Makes a process that it has spawned before an operation began a part of that. */
+  /** Makes the rest of a process a part of the operation whose body it is, however long it has run. */
   passCauseTo(process: unknown): void {
     const { waiting } = this.life
-    if (waiting !== undefined && waiting.process === process) waiting.cause |= this.cause
+    if (waiting !== undefined && waiting.process === process) waiting.cause = this.cause
   }
 
   excuseUnawaited(): void {
@@ -256,6 +273,8 @@ export class Task {
     const { tasks } = this.life
     const outer = tasks.current
     this.forget()
+    // What a later operation cancels is a loop that each operation restarts.
+    if (tasks.cause.operation?.hasEnded === false) this.cause.detachLoop(this.life.address, 'wait')
     tasks.current = this
     try {
       let step = this.body!.return?.(undefined) ?? over
@@ -273,6 +292,7 @@ export class Task {
     const { tasks } = this.life
     const outer = tasks.current
     let step = over
+    if (this.process !== undefined) this.cause = this.cause.resume(this.life.address, 'wait')
     tasks.current = this
     try {
       step = isError ? this.body!.throw(value) : this.body!.next(value)
@@ -316,10 +336,10 @@ export class Task {
     if (process?.isJoined === true || error instanceof NodeFailed) throw error
     if (!(error instanceof TimedOut || error instanceof Aborted)) throw new NodeFailed(this.place, error)
     process?.failLater(error)
-    if (error instanceof Aborted) return
-    tasks.uncaughtTimeouts.increment()
+    const isAborted = error instanceof Aborted
+    if (!isAborted) tasks.uncaughtTimeouts.increment()
     if (this.name === 'start' || this.operations >= operationsOfLoop)
-      tasks.endedEarly ??= { node: address, name: this.name, time: tasks.sim.now }
+      tasks.endedEarly ??= { node: address, name: this.name, time: tasks.sim.now, isAborted }
   }
 
   private watch(process: Process): void {
