@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Model } from '../../definition.ts'
 import { system } from '../../parts/index.ts'
 import { simulate } from '../../simulate.ts'
+import { withPolicies } from '../../with-policies.ts'
 import { resolveParameters } from '../../contract/model/resolve.ts'
 import { randomSystem, withTooSmall } from '../../parts/testing/random-system.ts'
 import type { System } from '../../contract/model/description.ts'
@@ -68,6 +69,31 @@ it('blames a hot copy, and not the half idle part that it calls, and names serve
   // Overloaded on average too: the hot copy needs 0.83 x 600/s x 5.5 ms = 2.7 servers, and the mean is 1.1.
   const heavy = { 'clients.rate': 600, 'web.work': 0.005, 'database.work': 0.0005 }
   expect(overloads({ ...heavy, ...settingsIn(overloads(heavy)) })).toEqual([])
+})
+
+it("names the imbalance of a user's policy, and a size only if an even load needs one", () => {
+  const parts = {
+    clients: { part: 'open-clients', calls: 'balancer' },
+    balancer: { part: 'balancer', calls: 'web' },
+    web: { part: 'station', copies: 4, work: '10ms' },
+  }
+  const first = { file: 'first.ts@0123456789abcdef', load: () => (servers: unknown[]) => servers[0] }
+  const model = withPolicies(
+    system({ name: 'test/uneven', title: 'Uneven', parts }),
+    new Map([['balancer.policy', [first]]]),
+  )
+  const adviceAt = (rate: number) =>
+    simulate(model, {
+      parameters: { 'clients.rate': rate, 'balancer.policy': 'first' },
+      seed: 'advice',
+      replication: 0,
+      warmUp: 1,
+      horizon: 30,
+    })
+      .remarks!.map(({ text }) => text)
+      .join()
+  expect(adviceAt(200)).toMatch(/The policy of balancer loads web unevenly: .*100 %.*25 %(?!.*enough)/)
+  expect(adviceAt(600)).toMatch(/unevenly: .* web.servers=2 /)
 })
 
 it.each(['none', '[{ kind: crash, part: llm, at: 5s, for: 4s }]'])(

@@ -16,7 +16,7 @@ export interface RunFindings extends Shown {
 }
 
 /** Utilisation from which a part counts as saturated. */
-const saturatedUtilisation = 0.98
+export const saturatedUtilisation = 0.98
 /** Utilisation, and wait as a fraction of the response time, below which a part does not explain a full caller. */
 const spare = { utilisation: 0.5, wait: 0.05 }
 /** Success rate from which clients count as getting their answers. */

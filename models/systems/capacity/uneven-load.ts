@@ -110,7 +110,7 @@ export function spreadOverCopies(
 const blindPolicies: readonly unknown[] = [undefined, 'random', 'round-robin', 'weighted']
 
 /** A setting of a balancer, or of the client of a service. */
-const settingOf = ({ name, kind }: FlowNode, key: string, p: Values): unknown =>
+export const settingOf = ({ name, kind }: FlowNode, key: string, p: Values): unknown =>
   p[`${name}.${isService(kind) ? 'client.' : ''}${key}`]
 
 /** For a part behind a balancer that follows its weights whatever the load. */

@@ -4,10 +4,15 @@ import { largest, smallest } from '../../contract/values/extremes.ts'
 import { type Remark, stillWaits, waitsMatter } from '../../contract/metrics/remarks.ts'
 import { ownValues } from '../parts/system-parts.ts'
 import { roundedQuantity } from '../../contract/values/quantity.ts'
-import { imbalanceOf, overloadedBy, type RunFindings } from './bottleneck.ts'
+import { imbalanceOf, overloadedBy, type RunFindings, saturatedUtilisation } from './bottleneck.ts'
 import { type SufficientSize, sufficientSizeFromRun, burstsAt } from './measured-size.ts'
 import { describeSufficientSizes } from './tell-overload.ts'
 import { roundedPercent } from '../../contract/values/percent.ts'
+import { usesOwnPolicy } from '../../contract/policy/policy.ts'
+import { poolOf } from '../calls/seen.ts'
+import { activeFaults } from '../parts/faults-of-system.ts'
+import { copiesDownForGood } from './copies-down.ts'
+import { settingOf } from './uneven-load.ts'
 
 const mergeCensored = (a: Censored, b: Censored): Censored => ({
   statistic: a.statistic,
@@ -21,6 +26,24 @@ function partOf({ statistic }: Censored, graph: RunFindings['graph']): string {
   let dot = statistic.indexOf('.')
   while (dot >= 0 && !graph.has(statistic.slice(0, dot))) dot = statistic.indexOf('.', dot + 1)
   return statistic.slice(0, Math.max(0, dot))
+}
+
+/** The advice if a user's balancing policy saturates a copy of a part while others have capacity to spare. */
+function describeImbalance(part: string, { graph, p, responses }: RunFindings): string | undefined {
+  const [busiest, mean] = [responses[`${part}.busiest`] ?? 0, responses[`${part}.utilisation`] ?? 1]
+  if (!(busiest >= saturatedUtilisation && mean < fullUtilisation)) return undefined
+  // Copies that are added late, or are down, lower the mean without any imbalance.
+  const node = graph.get(part)!
+  const crashes = activeFaults(p).faults.some(
+    ({ kind, parts }) => kind === 'crash' && parts.some((name) => poolOf(name) === part),
+  )
+  if (crashes || node.scaling !== undefined || copiesDownForGood(node, p) > 0) return undefined
+  const balancer = [...graph.values()].find(
+    (one) =>
+      one.calls.some(({ to }) => to === part) && usesOwnPolicy({ 'policy.file': settingOf(one, 'policy.file', p) }),
+  )
+  if (balancer === undefined) return undefined
+  return `The policy of ${balancer.name} loads ${part} unevenly: the busiest copy has a utilisation of ${roundedPercent(busiest)}, and the mean of all is ${roundedPercent(mean)}. Spread the calls more evenly before you add capacity.`
 }
 
 /** Warnings about jobs still waiting at the end of a run: one per part, with its bottleneck and a sufficient size. */
@@ -50,6 +73,7 @@ export function backlogWarnings(findings: RunFindings): Remark[] {
   }
   const sufficientSizes = (part: string): readonly SufficientSize[] => {
     const overload = predicted.find((one) => one.part === part)
+    if (describeImbalance(part, findings) !== undefined) return overload === undefined ? [] : [overload]
     // A run may show a hot copy that the prediction does not know of.
     if (overload !== undefined && (overload.hot !== undefined || imbalanceOf(part, graph, findings) === 1))
       return [overload]
@@ -70,7 +94,8 @@ export function backlogWarnings(findings: RunFindings): Remark[] {
   const ofParts = waits.map(({ name, all, causes }): Remark => {
     const hidden = predicted.filter(({ part, isHidden = false }) => isHidden && !causes.includes(part))
     const enough = [...causes.flatMap(sufficientSizes), ...hidden]
-    const advice = enough.length === 0 ? '' : ` ${describeSufficientSizes(enough, p)}`
+    const sentences = [...causes.map((part) => describeImbalance(part, findings)), describeSufficientSizes(enough, p)]
+    const advice = sentences.map((one) => (one ? ` ${one}` : '')).join('')
     const oldest = `, the oldest for ${Number(all.longest.toPrecision(3))} s`
     const text = `${overloadedBy(name, causes)}: ${all.waiting} jobs are still waiting at the end of the run${oldest}.${advice} Mean times leave these jobs out and are too low.`
     // A message queue that fills up will reject its producers.
