@@ -60,7 +60,13 @@ export interface RunRemark {
   readonly spares?: readonly string[]
   /** Of a short run that has settled: so many replications make up for its length. */
   readonly replications?: number
-  /** Of a short run: a length that would be enough, if any is. */
+  /** Of unfinished requests: the metrics that they bias, other than times and success rates. */
+  readonly biases?: readonly string[]
+  /** Of an overload: the metrics that have no steady state. Default: all without a closed form. */
+  readonly unbounded?: readonly string[]
+  /** Of a short run: present if its times are too high. As a rule they are too low. */
+  readonly overstates?: true
+  /** Of a short run, or of unfinished requests: a length that would be enough, if any is. */
   readonly enough?: RunWindow
 }
 

@@ -3,7 +3,8 @@
  *
  * The drift of a run is the mean of its second half less that of its first quarter. Replications are independent, so a
  * t test over them needs no assumption about the dependence within a run. A single queue near saturation is too noisy
- * for that test. It shows by the correlation of its batch means, which is near that of a random walk.
+ * for that test. It shows by the correlation of its batch means, which is near that of a random walk. The same test of
+ * correlation applies to the backlog of requests, which a time-out or a full queue can hide from every metric.
  * @source Law, Simulation Modeling and Analysis, sections 9.5.1 and 9.5.3
  */
 import type { RunRecord } from './record.ts'
@@ -22,6 +23,11 @@ const testLevel = 0.01
 const leastDrift = { over: 0.15, goingOn: 0.02 }
 /** Of 16 batch means: the correlation from which a run holds only a few independent observations, and its standard deviation without any. */
 const correlation = { high: 0.5, noise: 0.235 }
+/**
+ * Coefficients of variation of the quarters of all runs. A queue near saturation has 0.6 or more, so a slow metric below
+ * `calm` only wanders around its mean. Beyond `bursty`, a few long bursts make up the mean, and half the correlation is too much.
+ */
+const variation = { calm: 0.15, bursty: 0.6 }
 
 /**
  * The drift of one metric; undefined if it has settled, or has no course.
@@ -29,9 +35,8 @@ const correlation = { high: 0.5, noise: 0.235 }
  * @param isShare whether its drift is relative to its small side
  */
 export function driftOf(metric: string, runs: readonly RunRecord[], isShare: boolean): Drift | undefined {
-  // The twin of an antithetic pair is no independent replication.
-  const followed = runs.filter(({ courses, twinOf }) => twinOf === undefined && courses?.[metric] !== undefined)
-  if (4 * followed.length < runs.length || followed.length === 0) return undefined
+  const followed = followedIn(metric, runs)
+  if (followed.length === 0) return undefined
   const courses = followed.map((run) => run.courses![metric]!)
   const { warmUp, horizon, isSteady = false } = followed[0]!
   const drift = contrast(courses, ([a, , c, d]) => (c + d) / 2 - a)
@@ -44,9 +49,7 @@ export function driftOf(metric: string, runs: readonly RunRecord[], isShare: boo
   // Each metric has up to six one-sided tests.
   const level = testLevel / 6 / Object.keys(followed[0]!.courses!).length
   if (isSteady && warmUp > 0 && !isShare && isPastPeak(courses, scale, level)) return 'FALLING'
-  const isSlow =
-    average(courses.map((course) => course[4])) >
-    Math.max(correlation.high, (3 * correlation.noise) / Math.sqrt(courses.length))
+  const isSlow = isCorrelated(courses)
   if (!isSlow && Math.abs(drift.mean) <= leastDrift.goingOn * scale) return undefined
   if (!isSteady && followsScript(courses, sign, scale)) return undefined
   const goesOn = isAbove(
@@ -62,7 +65,33 @@ export function driftOf(metric: string, runs: readonly RunRecord[], isShare: boo
   const isLarge = isAbove(size, level) || (isAbove(size, 0.05) && isAbove(relative, level))
   const isShown = isLarge && !mayBeRareEvents(courses, sign, isShare, level)
   if (size.mean > least && isShown && (warmUp > 0 || goesOn)) return sign > 0 ? 'RISING' : 'FALLING'
-  return isSlow && size.mean + 2 * (size.error || 0) > leastDrift.over * scale ? 'UNKNOWN' : undefined
+  // A few runs may be too few to show a drift.
+  const isCalm = courses.length >= 5 && variationOf(courses) < variation.calm && !isAbove(size, testLevel)
+  return isSlow && !isCalm && size.mean + 2 * (size.error || 0) > leastDrift.over * scale ? 'UNKNOWN' : undefined
+}
+
+/** The drift of a backlog; undefined unless it also changes too slowly for the runs. */
+export function driftOfBacklog(name: string, runs: readonly RunRecord[]): Drift | undefined {
+  const courses = followedIn(name, runs).map((run) => run.courses![name]!)
+  return isCorrelated(courses) ? driftOf(name, runs, false) : undefined
+}
+
+/** The independent runs that have a course of this name; none if they are less than a quarter of all. */
+function followedIn(name: string, runs: readonly RunRecord[]): RunRecord[] {
+  // The twin of an antithetic pair is no independent replication.
+  const followed = runs.filter(({ courses, twinOf }) => twinOf === undefined && courses?.[name] !== undefined)
+  return 4 * followed.length < runs.length ? [] : followed
+}
+
+function variationOf(courses: readonly Course[]): number {
+  const { mean, variance } = moments(courses.flatMap((course) => course.slice(0, 4)))
+  return Math.sqrt(variance) / mean
+}
+
+function isCorrelated(courses: readonly Course[]): boolean {
+  const high = variationOf(courses) > variation.bursty ? correlation.high / 2 : correlation.high
+  const least = Math.max(high, (3 * correlation.noise) / Math.sqrt(courses.length))
+  return average(courses.map((course) => course[4])) > least
 }
 
 /**

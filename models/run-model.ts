@@ -14,6 +14,7 @@ import { withFieldsOf } from './contract/model/fields.ts'
 
 export * from './definition.ts'
 export { pairs, percent, rows } from './claim.ts'
+export { type AccountOptions, RequestAccount, requestMetrics } from './contract/metrics/account.ts'
 export type { Remark } from './contract/metrics/remarks.ts'
 export { onRunEnd, type RunEnd } from './contract/metrics/run-end.ts'
 export { openLoopHosts } from './contract/network/keys.ts'

@@ -13,7 +13,7 @@ import { checkRun, type Run, type RunOfStudy, seedOptions } from './contract/mod
 import { type Drowning, GrowingQueues } from './contract/metrics/growing-queues.ts'
 import { auditParts, closeAccounts, closeRun, remarksOfParts } from './contract/metrics/run-end.ts'
 import { looksIn } from './contract/model/looks.ts'
-import { type Course, Courses } from './contract/metrics/courses.ts'
+import { batches, type Course, Courses } from './contract/metrics/courses.ts'
 import { usesOwnPolicy } from './contract/policy/policy.ts'
 import { PolicyError } from './contract/policy/start.ts'
 
@@ -117,10 +117,12 @@ export function* simulateInStretches(
   run: RunOfStudy,
   { trace, begins, look, isPaused }: RunObserver,
 ): Generator<void, RunResult, void> {
-  const { warmUp, horizon, eventList = 'ladder', fingerprint = true } = run
-  const { values, resolved } = resolveAgain(model, run.parameters)
+  const { horizon, eventList = 'ladder', fingerprint = true } = run
+  const { values, resolved: stated } = resolveAgain(model, run.parameters)
   checkRun(model, run)
   const { laws = {} } = model
+  const { parameters: fitted, warmUp = run.warmUp } = laws.fitted?.(stated, run) ?? {}
+  const resolved = fitted === undefined ? stated : { ...stated, ...fitted }
   const sim = new Simulation({ ...seedOptions(run), eventList, fingerprint, ...(trace && { trace }) })
   const queues = new GrowingQueues(sim)
   sim.lookOn(() => {
@@ -156,27 +158,34 @@ export function* simulateInStretches(
       const remarks = [...mistakes(), ...remarksOfParts(sim), ...brokenLaws(laws, resolved, {}, horizon - warmUp)]
       return remarks.length === 0 ? observed : { ...observed, remarks }
     }
-    const scripted = run.notesCourses !== true || horizon === Infinity || isScripted(laws, resolved, warmUp)
-    const followed =
-      scripted === true ? undefined : new Courses(sim, model.metrics, (laws.queues ?? laws.slow) !== undefined)
-    const stop = yield* followed === undefined ? runUntil(horizon) : inBatches(followed, run, runUntil)
+    const end = Math.min(horizon, laws.endsAt?.(resolved) ?? Infinity)
+    const scripted =
+      run.notesCourses !== true || end === Infinity || end <= warmUp || isScripted(laws, resolved, warmUp)
+    const followed = scripted === true ? undefined : new Courses(sim, model.metrics, model.system !== undefined)
+    const stop = yield* followed === undefined
+      ? runUntil(horizon)
+      : inBatches(followed, { warmUp, end, horizon }, runUntil)
     audit(sim)
     const accounts = closeAccounts(sim)
     const given = read()
     const { responses, sketches } = checkResponses(model, given)
-    const courses = stop === 'horizon' ? followed?.of(given) : undefined
+    const courses = followed?.isComplete && (stop === 'horizon' || end < horizon) ? followed.of(given) : undefined
     sim.addResponses(responses)
     const shown = { p: resolved, responses, measured: sim.now - warmUp }
+    const measured = { warmUp, horizon: sim.now, endedByItself: stop !== 'horizon' }
     const remarks = [
       ...mistakes(),
       ...negativeTimes(model, responses),
       ...unusedResources(model, sim),
-      ...remarksOn(sim, model.ofWaits && ((censored) => model.ofWaits!({ ...shown, censored })), accounts).map(
-        (remark) => queues.date(remark),
-      ),
+      ...remarksOn(
+        sim,
+        model.ofWaits && ((censored) => model.ofWaits!({ ...shown, censored })),
+        accounts,
+        measured,
+      ).map((remark) => queues.date(remark)),
       ...remarksOfParts(sim),
       ...brokenLaws(laws, resolved, responses, sim.now - warmUp),
-      ...shortRun(laws, resolved, { warmUp, horizon: sim.now }, model.system?.parts),
+      ...shortRun(laws, resolved, measured, model.system?.parts),
     ]
     return {
       responses,
@@ -204,14 +213,14 @@ export function* simulateInStretches(
   }
 }
 
+/** Divides the time until the expected `end` of a run. The last batch lasts until its real end. */
 function* inBatches(
   courses: Courses,
-  { warmUp, horizon }: Run,
+  { warmUp, end, horizon }: Record<'warmUp' | 'end' | 'horizon', number>,
   runUntil: (end: number) => Generator<void, StopReason, void>,
 ): Generator<void, StopReason, void> {
-  const { batches } = courses
   for (let i = 1; ; i++) {
-    const stop = yield* runUntil(i === batches ? horizon : warmUp + ((horizon - warmUp) * i) / batches)
+    const stop = yield* runUntil(i === batches ? horizon : warmUp + ((end - warmUp) * i) / batches)
     courses.note()
     if (i === batches || stop === 'stopped') return stop
   }

@@ -34,7 +34,9 @@ export function pointsWithLongerWindows(
   if (statesWindow({ content })) return undefined
   const added = declaredAdded(model)
   const slower = defaultWindows(model, points).flatMap((window, i) =>
-    window.horizon === model.run.horizon ? [] : [[pointId(points[i]!, added), window] as const],
+    window.horizon === model.run.horizon && window.warmUp === (model.run.warmUp ?? 0)
+      ? []
+      : [[pointId(points[i]!, added), window] as const],
   )
   return slower.length === 0 ? undefined : Object.fromEntries(slower)
 }

@@ -6,8 +6,8 @@
 import type { Address } from './address.ts'
 import type { Operation } from './operation.ts'
 
-/** A node that waits so many times in a row after the end of an operation is taken to run a loop. */
-const waitsOfLoop = 10
+/** A node that resumes so many times in a row after the end of an operation is taken to run a loop. */
+const roundsOfLoop = 20
 /** Deeper branches become siblings, which bounds the cost of a message. */
 const maxDepth = 24
 
@@ -55,12 +55,17 @@ export class Cause {
     if (this.operation?.hasEnded !== true) return this
     const branch = this.branch()
     branch.resumed = { node, from }
-    branch.detachLoop(node, 'wait', waitsOfLoop)
+    branch.detachLoop(node, from, roundsOfLoop)
     return branch
   }
 
+  /** What a later operation cancels is a loop that each operation restarts. */
+  cancelledBy({ operation }: Cause, node: Address, from: 'timer' | 'wait'): void {
+    if (operation !== undefined && operation !== this.operation) this.detachLoop(node, from, 1)
+  }
+
   /** If a node has resumed so many times since the operation ended, takes all that followed out of the operation. */
-  detachLoop(node: Address, from: 'timer' | 'wait', times = 1): void {
+  private detachLoop(node: Address, from: 'timer' | 'wait', times: number): void {
     const { operation } = this
     if (operation?.hasEnded !== true) return
     const rounds: Cause[] = []

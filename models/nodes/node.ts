@@ -140,8 +140,6 @@ export class Node<Durable extends object = Record<string, any>> {
    */
   after(time: number | Law, action: () => unknown): Timer {
     const { cause } = this.#transport.tasks
-    // A timer that sets another is periodic, like one of `every`.
-    cause.detachLoop(this.#life.address, 'timer')
     return new NodeTimer(this.#life, this.#checked('after', action), cause, this.#draw('after', time))
   }
 
@@ -263,6 +261,7 @@ class NodeTimer implements Timer {
   }
 
   cancel(): void {
+    this.cause.cancelledBy(this.life.tasks.cause, this.life.address, 'timer')
     this.life.tasks.sim.cancel(this.handle)
   }
 

@@ -139,6 +139,17 @@ describe('the messages of an operation', () => {
       },
     ],
     [
+      'a few rounds of gossip after its end',
+      function* ({ self, ping, send }) {
+        const round = (left: number) => {
+          send()
+          if (left > 1) self.after(0.05, () => round(left - 1))
+        }
+        round(6)
+        yield* ping()
+      },
+    ],
+    [
       'a batch that is sent after its end',
       function* ({ self, ping, pings }) {
         self.after(2.5, () => pings(3))
@@ -189,7 +200,8 @@ describe('the messages of an operation', () => {
       reset()
       yield* pings(3)
     })
-    expect(result).toMatchObject({ messages: 6, background: 2 / 8 })
+    // Nothing has yet shown the last two heartbeats to be a loop.
+    expect(result).toMatchObject({ messages: 6, background: 18 / 80 })
   })
 
   it.each(['starts', 'restarts'])('leave out a loop that it %s', (how) => {

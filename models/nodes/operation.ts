@@ -1,19 +1,9 @@
-import {
-  type Counter,
-  type First,
-  type ProcessBody,
-  type Simulation,
-  timedOut,
-  type Waitable,
-} from '../../engine/index.ts'
-import type { Account, Remark } from '../contract/metrics/remarks.ts'
+import { type First, type ProcessBody, type Simulation, timedOut, type Waitable } from '../../engine/index.ts'
+import { RequestAccount } from '../contract/metrics/account.ts'
+import type { Remark } from '../contract/metrics/remarks.ts'
 import type { ModelNetwork } from '../contract/network/network.ts'
-import { ClientsSeen } from '../systems/calls/clients-seen.ts'
-import type { Failure } from '../systems/calls/service.ts'
 import { Cause } from './cause.ts'
 import type { Incarnation, Task, Tasks, Unawaited } from './task.ts'
-
-const failed: Failure = { reason: 'failed', part: '' }
 
 /** Whether a result is that of an expired `sim.within`, also as the first of an `anyOf`. */
 const isTimedOut = (result: unknown): boolean =>
@@ -121,21 +111,20 @@ class MeanMessages {
   }
 }
 
-/** The account of the operations of one name. It is that of the requests of a system's clients. */
-export class OperationAccount extends ClientsSeen {
+/** The account of the operations of one name, and their messages. */
+export class OperationAccount {
   readonly name: string
   private readonly messages: MeanMessages
-  private readonly begun: Counter
+  private readonly account: RequestAccount
   private readonly recorder: ModelNetwork['record']
   /** Whether one has succeeded although it gave up on its replies. */
   hidesTimeouts = false
 
   constructor({ sim, record }: ModelNetwork, name: string) {
-    super(sim, name)
+    this.account = new RequestAccount(sim, name, { overdue: 'lost', metrics: [`${name}.messages`] })
     this.recorder = record
     this.name = name
     this.messages = new MeanMessages(sim)
-    this.begun = sim.counter(`${name}.begun`)
   }
 
   /** Waits for the body. The operation fails if that throws, gives `timedOut` or is cancelled, or if its node has crashed itself. */
@@ -144,53 +133,40 @@ export class OperationAccount extends ClientsSeen {
     const task =
       tasks.current ??
       tasks.refuse('an operation must run in a method or a timer of its node. Use this.after in place of sim.schedule.')
-    const [outer, enteredAt] = [task.cause, this.sim.now]
-    let outcome: Failure | undefined = failed
-    const operation = (task.cause = new Operation(this.messages, task))
+    const outer = task.cause
+    let hasSucceeded = false
+    const operation = new Operation(this.messages, task)
+    task.cause = operation
     task.operations++
     task.passCauseTo(body)
-    this.begun.increment()
-    this.begin({ enteredAt, kind: '' })
+    const since = this.account.begin()
     const recorded = this.recorder?.begin(this.name, task.life.address.host, outer.operation !== undefined)
     try {
       const result = yield* body
       if (task.life.isOver || isTimedOut(result)) return result
-      outcome = undefined
+      hasSucceeded = true
       this.hidesTimeouts ||=
         (operation.hasAdoptedCall && !operation.isAnswered) || (Array.isArray(result) && result.includes(timedOut))
       return result
     } finally {
       task.cause = outer
-      operation.endedAt = this.sim.now
+      operation.endedAt = tasks.sim.now
       this.messages.add(operation)
-      this.end(enteredAt, outcome)
-      this.recorder?.end(outcome !== undefined, recorded)
+      if (hasSucceeded) this.account.succeed(since)
+      else this.account.fail(since)
+      this.recorder?.end(!hasSucceeded, recorded)
     }
   }
 
   responses(): [string, unknown][] {
-    const { meanLatency, p99Latency, success, throughput, unfinished } = this
-    const messages = this.messages.read()
-    const all = { meanLatency, p99Latency, success, throughput, unfinished, messages }
+    const all = { ...this.account.responses, messages: this.messages.read() }
     return Object.entries(all).map(([key, value]) => [`${this.name}.${key}`, value])
   }
 
   remarks(): Remark[] {
-    const { name, unfinished } = this
-    if (this.ended.count + this.hung > 0) return []
-    if (unfinished === 0) {
-      const text = `No operation "${name}" has begun in the measured time, so its metrics have no value. Begin one with this.operation, or shorten the warm-up.`
-      return [{ kind: 'ineffective', subject: name, text }]
-    }
-    const text = `No operation "${name}" has ended in the measured time, and ${unfinished} are open at the end of the run. They hang, or the run is too short.`
-    return [{ kind: 'censored', subject: name, text }]
-  }
-
-  /** When no event is left, all open operations hang, however young they are. */
-  protected override closeAccount(source: string): Account {
-    const account = super.closeAccount(source)
-    if (this.sim.pending > 0) return account
-    this.hung = this.unfinished
-    return { ...account, success: this.success, hung: this.hung, overdue: 0 }
+    const { name, ended, open } = this.account
+    if (ended.count + open > 0) return []
+    const text = `No operation "${name}" has begun in the measured time, so its metrics have no value. Begin one with this.operation, or shorten the warm-up.`
+    return [{ kind: 'ineffective', subject: name, text }]
   }
 }

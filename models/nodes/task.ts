@@ -273,8 +273,7 @@ export class Task {
     const { tasks } = this.life
     const outer = tasks.current
     this.forget()
-    // What a later operation cancels is a loop that each operation restarts.
-    if (tasks.cause.operation?.hasEnded === false) this.cause.detachLoop(this.life.address, 'wait')
+    this.cause.cancelledBy(tasks.cause, this.life.address, 'wait')
     tasks.current = this
     try {
       let step = this.body!.return?.(undefined) ?? over

@@ -21,7 +21,7 @@ import { pilotSpecs } from './pilot-runs.ts'
 import type { Allocation, Sampling } from './sampling.ts'
 import { anyTarget, distanceToTargets, increment, untilPrecise } from './until-precise.ts'
 import { decidingReplications, longerWindow } from './until-settled.ts'
-import { driftsIn } from './unsettled.ts'
+import { driftsIn, unsettledBacklogs } from './unsettled.ts'
 
 /** Chooses the next runs as a pure function of the records so far, so every executor and resume gives the same. */
 export interface Sampler {
@@ -106,7 +106,8 @@ export class StudySampler implements Sampler {
     else {
       if (this.#steps === 0) return false
       const drifts = driftsIn(settling!, runs)
-      if (runs.every(({ courses, isSteady }) => courses && (isSteady || drifts.length === 0))) return false
+      const hasSettled = drifts.length + unsettledBacklogs(runs).length === 0
+      if (runs.every(({ courses, isSteady }) => courses && (isSteady || hasSettled))) return false
       this.lengthened.delete(id)
       for (const [metric, drift] of drifts)
         if (drift === 'RISING') this.drifting.push({ point: id, metric, flag: drift })

@@ -1,10 +1,11 @@
 /** Which metrics of a design point have not settled: by their own course, or because of what they depend on. */
-import { isTime, mayBeShare } from '../../../analysis/metric-kind.ts'
+import { valuesOf } from '../../../analysis/estimate.ts'
+import { isTime, mayBeShare, unansweredIn } from '../../../analysis/metric-kind.ts'
 import type { MetricDescription, RunRecord } from '../../../analysis/record.ts'
-import { type Drift, driftOf } from '../../../analysis/settling.ts'
+import { type Drift, driftOf, driftOfBacklog } from '../../../analysis/settling.ts'
 import { average } from '../../../analysis/statistics/moments.ts'
 import type { PointNote } from '../../../analysis/summary.ts'
-import { allWaits } from '../../../models/contract/metrics/courses.ts'
+import { backlogMark } from '../../../models/contract/metrics/courses.ts'
 import { connectedTo } from '../../../models/contract/model/flat-calls.ts'
 import type { Law } from '../../../engine/index.ts'
 import { resolveParameters } from '../../../models/contract/model/resolve.ts'
@@ -29,6 +30,17 @@ export function driftsIn(model: Model, runs: Runs): [metric: string, drift: Drif
     const { name } = metric
     const drift = driftOf(name, runs, mayBeShare(metric))
     return drift === undefined ? [] : [[name, drift]]
+  })
+}
+
+/** The backlogs that have not settled: of each part of a system, or under the empty name that of a model. */
+export function unsettledBacklogs(runs: Runs): [part: string, drift: Drift][] {
+  const names = new Set(
+    runs.flatMap(({ courses = {} }) => Object.keys(courses).filter((name) => name.startsWith(backlogMark))),
+  )
+  return [...names].flatMap((name): [string, Drift][] => {
+    const drift = driftOfBacklog(name, runs)
+    return drift === undefined ? [] : [[name.slice(backlogMark.length), drift]]
   })
 }
 
@@ -99,7 +111,9 @@ function stillFilling(model: Model, runs: Runs): string[] {
 /** Notes on the metrics that depend on something that has not settled, whatever their own course shows. */
 export function unsettledNotes(model: Model, metrics: readonly MetricDescription[], runs: Runs): PointNote[] {
   if (runs.length === 0) return []
-  const flagsOf = model.system === undefined ? inModel(model, runs) : inSystem(model, runs)
+  const ofKind = model.system === undefined ? inModel(model, runs) : inSystem(model, runs)
+  const ofBacklogs = behindBacklogs(model, runs)
+  const flagsOf: FlagsOf = (metric) => [...ofKind(metric), ...ofBacklogs(metric)]
   return metrics
     .filter(({ derived }) => derived === undefined)
     .flatMap((metric) => flagsOf(metric).map((flag) => ({ point: runs[0]!.point, metric: metric.name, flag })))
@@ -107,17 +121,60 @@ export function unsettledNotes(model: Model, metrics: readonly MetricDescription
 
 type FlagsOf = (metric: MetricDescription) => PointNote['flag'][]
 
-/** A time that a model computes itself has no course. It is in doubt while anything else grows, or the waits for resources do. */
-function inModel(model: Model, runs: Runs): FlagsOf {
-  const grows = (): boolean =>
-    [driftOf(allWaits, runs, false), ...driftsIn(model, runs).map(([, drift]) => drift)].some(
-      (drift) => drift === 'RISING' || drift === 'UNKNOWN',
+/** The share of a rate that a change of the backlog, or the requests that fail, must make up to put it in doubt. */
+const notableShare = 0.01
+
+/**
+ * An unsettled backlog puts in doubt the times and the shares of whoever waits for it. A throughput is the arrival rate,
+ * less the failures and the growth of the backlog, so it is in doubt only if one of these matters.
+ */
+function behindBacklogs(model: Model, runs: Runs): FlagsOf {
+  const backlogs = unsettledBacklogs(runs).map(([part]) => part)
+  if (backlogs.length === 0) return () => []
+  const { parameters, warmUp, horizon, remarks = [] } = runs[0]!
+  const partOf = (metric: string): string => (model.system === undefined ? '' : metric.split('.')[0]!)
+  const meanOf = (metric: string): number => average(valuesOf(metric, runs))
+  const failuresAt = (part: string): number[] =>
+    Object.entries(model.metrics).flatMap(([name, { success, failure, kind }]) =>
+      partOf(name) === part ? unansweredIn({ success: kind === 'success' ? name : success, failure }, runs) : [],
     )
+  /** Requests per second, from the middle of the first quarter to that of the last. */
+  const growthAt = (part: string): number => {
+    const courses = runs.flatMap((run) => [run.courses?.[backlogMark + part] ?? [0, 0, 0, 0]])
+    return Math.abs(average(courses.map((course) => course[3]! - course[0]!))) / (0.75 * (horizon - warmUp))
+  }
+  const always = model.always?.(resolveParameters(model, parameters).resolved) ?? {}
+  // The throughput of an overloaded server is its capacity, however long the run is.
+  const isSaturated = remarks.some(({ kind }) => kind === 'unstable')
+  return (metric) => {
+    const { name, unit, kind, best } = metric
+    const awaited = awaitedBy([partOf(name)], model.system?.parts ?? {})
+    const concerning = backlogs.filter((part) => awaited.has(part))
+    const mean = meanOf(name)
+    if (concerning.length === 0 || Number.isNaN(mean) || name in always || kind === 'utilisation') return []
+    if (unit === '1/s') {
+      if (mean === 0 || (best ?? 'largest') !== 'largest') return []
+      if (failuresAt(partOf(name)).some((share) => share > notableShare)) return ['SHORT', 'FALLING']
+      return !isSaturated && concerning.some((part) => growthAt(part) > 3 * notableShare * mean) ? ['SHORT'] : []
+    }
+    // A share of failures can be 0 in every run only because the queue has yet to fill.
+    const isOfFailures = kind === 'success' ? mean > 0 : mayBeShare(metric, [mean]) && best === 'smallest'
+    return isOfFailures || varies(name, runs) ? ['SHORT'] : []
+  }
+}
+
+/** Whether the runs differ in a metric by more than rounding errors. */
+function varies(metric: string, runs: Runs): boolean {
+  const values = valuesOf(metric, runs)
+  return values.some((value) => Math.abs(value - values[0]!) > 1e-9 * Math.abs(value))
+}
+
+/** A time that a model computes itself has no course. It is in doubt while anything else grows. */
+function inModel(model: Model, runs: Runs): FlagsOf {
+  const grows = (): boolean => driftsIn(model, runs).some(([, drift]) => drift !== 'FALLING')
   return ({ name, of = name, pooledWith = of, ...metric }) => {
     const isUntested = isTime(metric) && runs.some(({ courses }) => courses?.[pooledWith] === undefined)
-    return isUntested && runs.some(({ responses }) => responses[name] !== runs[0]!.responses[name]) && grows()
-      ? ['SHORT']
-      : []
+    return isUntested && varies(name, runs) && grows() ? ['SHORT'] : []
   }
 }
 
@@ -142,12 +199,12 @@ export function untestedWarnings({ model, description }: PlannedStudy, runs: Run
   const { program, system, laws, theory } = model
   if (program === undefined || (system ?? laws ?? theory ?? description.warmUpRule) !== undefined) return []
   if (runs.some(({ courses }) => courses === undefined || Object.keys(courses).length > 0)) return []
-  const varies = (name: string): boolean =>
+  const variesAtPoint = (name: string): boolean =>
     runs.some(
       ({ point, responses }, i) => point === runs[i - 1]?.point && responses[name] !== runs[i - 1]!.responses[name],
     )
   const times = description.metrics.filter(
-    ({ name, unit, derived }) => unit === 's' && derived === undefined && varies(name),
+    ({ name, unit, derived }) => unit === 's' && derived === undefined && variesAtPoint(name),
   )
   const text = `the runs could not be tested for overload or a short warm-up. Record ${list(times.map(({ name }) => name))} with sim.tally or sim.quantiles.`
   return times.length > 0 && description.warmUp > 0 ? [text] : []

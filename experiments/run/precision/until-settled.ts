@@ -1,8 +1,10 @@
 /** Lengthens default runs whose metrics still drift. Sweeps and searches take the same steps, and so share their runs. */
 import { directionOf, mayBeShare } from '../../../analysis/metric-kind.ts'
 import type { RunRecord, RunWindow } from '../../../analysis/record.ts'
+import { steadyRateOf } from '../../../models/contract/model/default-window.ts'
+import { resolveParameters } from '../../../models/contract/model/resolve.ts'
 import type { Model } from '../../../models/definition.ts'
-import { driftsIn, metricsIn, stillScaling } from './unsettled.ts'
+import { driftsIn, metricsIn, stillScaling, unsettledBacklogs } from './unsettled.ts'
 
 /** The first replications decide on the length, so that further ones keep it. */
 export const decidingReplications = 10
@@ -26,18 +28,20 @@ export function longerWindow(
   const drifts = driftsIn(model, runs)
   const { isSteady = false, events = 0 } = runs[0] ?? {}
   const isScaling = isSteady && stillScaling(model, runs).size > 0
-  if (drifts.length === 0 && !isScaling) return undefined
+  const isFilling = unsettledBacklogs(runs).some(([, drift]) => drift !== 'FALLING')
+  if (drifts.length === 0 && !isFilling && !isScaling) return undefined
   const mayImprove = drifts.some(
     ([name, drift]) =>
       drift !== 'UNKNOWN' && (directionOf(metrics[name]!) ?? 'none') !== (drift === 'RISING' ? 'smallest' : 'largest'),
   )
   // The model may have scripted an early peak or outage, which a longer warm-up would hide.
   if (!isSteady && mayImprove) return undefined
-  // A total or a maximum would grow with the runs. Those of a system have no fixed length anyway.
+  // A total or a maximum would grow with the runs. Those of a system, or of a model with a steady rate, have no fixed length anyway.
   const isMean = ([name, metric]: [string, Model['metrics'][string]]): boolean =>
     metric.unit === '1/s' ||
     runs.every(({ courses, responses }) => !responses[name] || courses?.[name] || mayBeShare(metric, [responses[name]]))
-  if (model.system === undefined && !Object.entries(metrics).every(isMean)) return undefined
+  const rate = steadyRateOf(model, resolveParameters(model, runs[0]!.parameters).resolved)
+  if ((model.system ?? rate) === undefined && !Object.entries(metrics).every(isMean)) return undefined
   const isBacklogged = runs.every(({ remarks = [] }) =>
     remarks.some(({ kind }) => kind === 'unstable' || kind === 'censored'),
   )

@@ -98,7 +98,7 @@ export function losesNoJob(model: Model, resolved: Resolved, among?: ReadonlySet
     .filter(({ name }) => among?.has(name) !== false)
     .every(
       ({ name, given, flow }) =>
-        lossless.has(given.part) &&
+        (lossless.has(given.part) || (given.part === 'remote' && flow.passes === 1)) &&
         flow.isLimited !== true &&
         // After a time-out a job leaves out its other calls.
         (flow.client?.timeout ?? Infinity) === Infinity &&

@@ -3,11 +3,16 @@
  *
  * A model is asked for its responses only once, since reading them may change it. So the totals of the engine's
  * statistics are noted after each batch of time, and a response is matched by its value with the statistic that it was
- * read from: a mean, the observations of a percentile, or a share of two counts.
+ * read from: a mean, the observations of a percentile, or a ratio of two counts.
+ *
+ * The backlogs have courses too: the requests that are open, and the jobs in queues, whose callers may have given up.
+ * They show a run that has not settled even where a time-out or a full queue hides it from the metrics.
  */
 import { Counter, mostLevels, Quantiles, type Simulation, Tally, TimeWeighted } from '../../../engine/index.ts'
 import type { Metrics } from './metric.ts'
-import { isOfWaits } from './remarks.ts'
+import { getOrInsert } from '../values/maps.ts'
+import { queueName } from './growing-queues.ts'
+import { type Backlog, openRequestsIn } from './run-end.ts'
 import { declaredName } from './levels.ts'
 
 /** How a metric changed within a run. */
@@ -21,8 +26,11 @@ export type Course = readonly [
   correlation: number,
 ]
 
-/** The name of the course of all waits for resources. A model has it if it computes a time itself. */
-export const allWaits = '*'
+/** The name of the course of a model's backlog. In a system, the name of each part follows it. */
+export const backlogMark = '*'
+
+/** Equal parts of the measured time: enough for a correlation, and a multiple of four. */
+export const batches = 16
 
 type Statistic = Tally | Quantiles | TimeWeighted | Counter
 
@@ -38,23 +46,28 @@ interface Followed extends Totals {
 
 /** Follows the statistics of a run from the end of its warm-up. */
 export class Courses {
-  /** Equal parts of the measured time: quarters, or enough for a correlation. */
-  readonly batches: number
-  readonly #knowsPace: boolean
   readonly #sim: Simulation
   readonly #metrics: Metrics
   readonly #from: number
   #followed: Followed[] | undefined
+  readonly #backlogs = new Map<string, Totals & { readonly sources: Backlog[] }>()
+  #noted = 0
 
-  /** @param knowsPace whether the model declares how slow it is, which then need not be told from its queues and correlations */
-  constructor(sim: Simulation, metrics: Metrics, knowsPace: boolean) {
-    this.batches = knowsPace ? 4 : 16
-    this.#knowsPace = knowsPace
+  /** @param byPart whether each part has a backlog of its own */
+  constructor(sim: Simulation, metrics: Metrics, byPart: boolean) {
     this.#sim = sim
     this.#metrics = metrics
     this.#from = sim.now
+    for (const backlog of [...openRequestsIn(sim), ...queuesIn(sim, !byPart)]) {
+      const name = backlogMark + (byPart ? backlog.name.split('.')[0] : '')
+      getOrInsert(this.#backlogs, name, () => ({ sources: [], over: [], under: [] })).sources.push(backlog)
+    }
+    this.#noteBacklogs()
     // Such a model chooses its own measured time.
-    sim.onWarmUpEnd(() => (this.#followed = []))
+    sim.onWarmUpEnd(() => {
+      this.#followed = []
+      this.#backlogs.clear()
+    })
   }
 
   /** To be called at the end of each batch. */
@@ -64,6 +77,20 @@ export class Courses {
       const isLevel = statistic instanceof TimeWeighted
       over.push(isLevel ? statistic.integral : statistic instanceof Counter ? 0 : statistic.sum)
       under.push(isLevel ? elapsed : statistic.count)
+    }
+    this.#noteBacklogs()
+    this.#noted++
+  }
+
+  /** Whether the run has lasted into its last batch. */
+  get isComplete(): boolean {
+    return this.#noted === batches
+  }
+
+  #noteBacklogs(): void {
+    for (const { sources, over, under } of this.#backlogs.values()) {
+      over.push(sources.reduce((sum, source) => sum + source.integral(), 0))
+      under.push(this.#sim.now)
     }
   }
 
@@ -89,16 +116,15 @@ export class Courses {
    * @param given the responses, as the model has returned them
    */
   of(given: Readonly<Record<string, unknown>>): Record<string, Course> {
-    const [batches, knowsPace] = [this.batches, this.#knowsPace]
     const [means, counts] = [new Map<unknown, Totals>(), new Map<number, number[]>()]
     const followed = this.#followed ?? []
     for (const one of followed) {
       const { statistic, under } = one
       if (!(statistic instanceof Counter)) means.set(statistic instanceof Quantiles ? statistic : statistic.mean, one)
+      if ('sum' in statistic) means.set(statistic.sum / statistic.count, one)
       if (!(statistic instanceof TimeWeighted) && under[batches]! > 0) counts.set(under[batches]!, under)
     }
     const courses: Record<string, Course> = {}
-    let hasOwnTime = false
     for (const name of Object.keys({ ...this.#metrics, ...given })) {
       const { unit, kind } = this.#metrics[declaredName(name)]!
       const value = given[name]
@@ -106,13 +132,16 @@ export class Courses {
       const isRounding =
         unit === 's' && Number(value instanceof Quantiles ? value.sum / value.count : value) < 1e-14 * this.#sim.now
       if (!value || isRounding || kind === 'utilisation') continue
-      const totals = means.get(value) ?? (unit === '1' ? shareAmong(counts, Number(value)) : undefined)
-      const course = totals && courseOf(totals, !knowsPace && unit !== '1')
+      const ofCounts = unit === '1' ? shareAmong : ratioAmong
+      const totals = means.get(value) ?? (unit.endsWith('/s') ? undefined : ofCounts(counts, Number(value)))
+      const course = totals && courseOf(totals, unit !== '1' && means.has(value))
       if (course !== undefined) courses[name] = course
-      hasOwnTime ||= unit === 's' && totals === undefined
     }
-    const waits = hasOwnTime && !knowsPace ? ofAllWaits(followed) : undefined
-    return waits === undefined ? courses : { ...courses, [allWaits]: waits }
+    for (const [name, totals] of this.#backlogs) {
+      const course = courseOf(totals, true)
+      if (course !== undefined) courses[name] = course
+    }
+    return courses
   }
 }
 
@@ -130,16 +159,26 @@ function shareAmong(counts: ReadonlyMap<number, number[]>, share: number): Total
   return undefined
 }
 
-function ofAllWaits(followed: readonly Followed[]): Course | undefined {
-  const waits = followed.filter(({ statistic }) => isOfWaits(statistic))
-  const added = (key: keyof Totals): number[] =>
-    waits[0]!.under.map((_, i) => waits.reduce((sum, one) => sum + one[key][i]!, 0))
-  return waits.length === 0 ? undefined : courseOf({ over: added('over'), under: added('under') }, true)
+/** Two counts a and b, if a value is exactly a / b. A whole number is more likely a total. @param counts by their last value */
+function ratioAmong(counts: ReadonlyMap<number, number[]>, ratio: number): Totals | undefined {
+  if (Number.isInteger(ratio)) return undefined
+  for (const [total, under] of counts) {
+    const part = Math.round(ratio * total)
+    if (part / total === ratio && counts.has(part)) return { over: counts.get(part)!, under }
+  }
+  return undefined
+}
+
+/** The queues of a run. @param withServers whether the jobs in service count too */
+function queuesIn({ monitors }: Simulation, withServers: boolean): Backlog[] {
+  return monitors
+    .filter((one) => one instanceof TimeWeighted)
+    .filter(({ name }) => queueName.test(name) || (withServers && name.endsWith('.busy')))
+    .map((level) => ({ name: level.name, integral: () => level.integral }))
 }
 
 /** @source von Neumann, Distribution of the ratio of the mean square successive difference to the variance, Ann. Math. Statist. 12 (1941) */
 function courseOf({ over, under }: Totals, correlates: boolean): Course | undefined {
-  const batches = over.length - 1
   const mean = (from: number, to: number): number =>
     under[to]! > under[from]! ? (over[to]! - over[from]!) / (under[to]! - under[from]!) : NaN
   const quarters = [0, 1, 2, 3].map((i) => Number(mean((i * batches) / 4, ((i + 1) * batches) / 4).toPrecision(5)))

@@ -4,7 +4,7 @@ import { roundedQuantity } from '../values/quantity.ts'
 import type { Remark } from './remarks.ts'
 
 /** Time-weighted statistics that are queue lengths: those of resources, and those that parts and models name so. */
-const queueName = /^(.*?)(?:\.\d+)?[. ]?(?:queue|putQueue|waiting|backlog)$/
+export const queueName = /^(.*?)(?:\.\d+)?[. ]?(?:queue|putQueue|waiting|backlog)$/
 /** Shortest queue that counts as a runaway: shorter ones cost neither time nor memory. */
 const minRunawayLength = 2000
 /** Calls of `look` that are skipped between two measurements of the queues, per thousand queues. */

@@ -3,6 +3,7 @@
  * `percentiles.ts` derives `p95Latency` from a declared `p99Latency`, and `percentile-hints.ts` corrects misspelt ones.
  * `levels.ts` gives a metric by a key one response for each level.
  * `sketch.ts` writes the observations of a run as a histogram that can be pooled with those of other runs.
+ * `account.ts` counts requests from their beginning to their end, and `courses.ts` follows metrics and backlogs over a run.
  * `remarks.ts` has the warnings about a finished run; `growing-queues.ts` and the parts (`run-end.ts`) add to them.
  * Estimates over several runs are left to `analysis/`.
  * @module

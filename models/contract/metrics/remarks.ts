@@ -45,7 +45,13 @@ export interface Remark {
   readonly spares?: readonly string[]
   /** Set by `shortRun` if the run is too short but unbiased: the number of replications that compensates for that. */
   readonly replications?: number
-  /** Set by `shortRun`: a run that would be long enough, if any is. */
+  /** Of unfinished requests: the metrics that they bias, other than times and success rates. */
+  readonly biases?: readonly string[]
+  /** Of an overload: the metrics that have no steady state. Default: all without a closed form. */
+  readonly unbounded?: readonly string[]
+  /** Of a short run: present if its times are too high. As a rule they are too low. */
+  readonly overstates?: true
+  /** Of a short run, or of unfinished requests: a run that would be long enough, if any is. */
   readonly enough?: { readonly warmUp: number; readonly horizon: number }
 }
 
@@ -59,6 +65,25 @@ export interface Account {
   readonly overdue: number
   /** The longest time that a request has been open, whether or not it has ended, s. */
   readonly longest: number
+  /** @internal What a `RequestAccount` knows of the two ends of the measured time. */
+  readonly edges?: {
+    /** Requests that ended in between. */
+    readonly ended: number
+    /** The age of the oldest open request, s. */
+    readonly oldest: number
+    /** Requests from the warm-up that bias the times if the run has ended by itself. */
+    readonly carried: number
+    /** See `AccountOptions`. */
+    readonly total: number | undefined
+    readonly metrics: readonly string[]
+  }
+}
+
+/** The measured time of a run that has ended, s. */
+interface Measured {
+  readonly warmUp: number
+  readonly horizon: number
+  readonly endedByItself: boolean
 }
 
 /**
@@ -75,18 +100,29 @@ export function remarksOn(
   sim: Simulation,
   ofWaits?: (censored: readonly Censored[]) => readonly Remark[],
   accounts: readonly Account[] = [],
+  measured: Measured = { warmUp: 0, horizon: sim.now, endedByItself: false },
 ): Remark[] {
   const report = sim.inspect()
   const found = ofWaits?.(report.censored) ?? thoseThatMatter(report.censored, sim.monitors).map(stillWaits)
   const waits = found.map((remark) => withSpared(remark, report.censored, accounts))
-  const isInDoubt = (source: string): boolean =>
+  // A backlog says more than the requests that wait for it.
+  const isExplained = ({ source, edges }: Account): boolean =>
+    edges?.metrics.length === 0 &&
     waits.some(({ kind, spares = [] }) => kind === 'censored' && !spares.includes(source))
+  const sparingOthers = (remark: Remark): Remark => {
+    const spares = accounts.map(({ source }) => source).filter((source) => source !== remark.subject)
+    return spares.length === 0 ? remark : { ...remark, spares }
+  }
+  const ofEdges = accounts.flatMap((one) => [
+    ...(one.overdue > 0 && !isExplained(one) ? [stillOpen(one, measured)] : []),
+    ...(measured.endedByItself && one.edges?.carried ? [carriedOver(one)] : []),
+  ])
   return [
     ...byResource(report.leaks).map(leak),
     ...byResource(report.stuck).map(stuck),
     ...waits,
     ...accounts.filter(({ hung }) => hung > 0).map(hanging),
-    ...accounts.filter(({ source, overdue }) => overdue > 0 && !isInDoubt(source)).map((one) => mayHang(one, accounts)),
+    ...ofEdges.map(sparingOthers),
   ]
 }
 
@@ -104,14 +140,32 @@ function withSpared(remark: Remark, censored: readonly Censored[], accounts: rea
   return spares.length === 0 ? remark : { ...remark, spares }
 }
 
-function mayHang({ source, overdue }: Account, all: readonly Account[]): Remark {
-  const text = `${overdue} requests of ${source} have long had no answer at the end of the run. Success and latency leave them out: a longer run would show whether they hang.`
-  const spares = all.map((one) => one.source).filter((other) => other !== source)
-  return { kind: 'censored', subject: source, text, ...(spares.length > 0 && { spares }) }
+function stillOpen({ source, overdue, longest, edges }: Account, { warmUp, horizon }: Measured): Remark {
+  const { ended, oldest = longest, total, metrics: biases = [] } = edges ?? {}
+  const remark = { kind: 'censored', subject: source, biases } as const
+  if (total !== undefined) {
+    const text = `${overdue} of ${total} ${source} have not finished at the end of the run. The times leave them out, and are too low: give a longer horizon, such as ${twoDigits(4 * horizon)} s.`
+    return { ...remark, text }
+  }
+  // Requests that are younger than the warm-up need only the time to end.
+  const start = oldest > warmUp && warmUp > 0 ? twoDigits(2 * oldest) : warmUp
+  const length = warmUp === 0 ? oldest / censoredFraction : 4 * oldest
+  const enough = { warmUp: start, horizon: twoDigits(Math.max(2 * horizon, start + length)) }
+  const beside = ended === undefined ? '' : `, beside ${ended} that have ended`
+  const longer = `${start > warmUp ? `a warm-up of ${start} s and ` : ''}a horizon of ${enough.horizon} s`
+  const text = `At the end of the run, ${overdue} of "${source}" have long had no answer${beside}; the oldest began about ${twoDigits(oldest)} s ago. The estimates leave them out. Try ${longer}: if they stay open, they hang or starve, or the load is too high.`
+  return { ...remark, text, enough }
 }
 
+function carriedOver({ source, edges }: Account): Remark {
+  const text = `"${source}" counts ${edges!.carried} slow ones that began in the warm-up, but not the fast ones that ended in it, so its times are too high. A run that ends by itself needs a warm-up of 0 s, or far more work after the warm-up.`
+  return { kind: 'short', subject: source, text, overstates: true }
+}
+
+const twoDigits = (value: number): number => Number(value.toPrecision(2))
+
 function hanging({ source, hung, longest }: Account): Remark {
-  const text = `Requests of ${source} hang, and count as failed: ${hung} at the end of the run, the oldest for about ${Number(longest.toPrecision(2))} s. A time-out would end them; if they are only slow, run for longer.`
+  const text = `Requests of ${source} hang, and count as failed: ${hung} at the end of the run, the oldest for about ${twoDigits(longest)} s. A time-out would end them; if they are only slow, run for longer.`
   return { kind: 'hanging', subject: source, text }
 }
 

@@ -1,10 +1,20 @@
 import type { Simulation } from '../../../engine/index.ts'
 import type { Account, Remark } from './remarks.ts'
 
+/** @internal A number of requests that are open, or at a server. */
+export interface Backlog {
+  /** Of the source of the requests, or of the server. */
+  readonly name: string
+  /** The integral of that number over the run so far, s. */
+  integral(): number
+}
+
 /** What a part does at the end of a run. */
 export interface RunEnd {
   /** Of a source of requests. It is called before the responses of a whole run are read. */
   closeAccount?(): Account
+  /** @internal Of a source of requests: those that are open. Their course shows whether the run has settled. */
+  readonly backlog?: Backlog
   /** Its warnings about a run that has come to its end. It may throw, and the run then fails. */
   remarks?(): readonly Remark[]
   /** Checks its invariants, if the audit is on. @throws when one is broken */
@@ -26,6 +36,8 @@ export const remarksOfParts = (sim: Simulation): Remark[] =>
 
 export const closeAccounts = (sim: Simulation): Account[] =>
   (ends.get(sim) ?? []).flatMap((end) => end.closeAccount?.() ?? [])
+
+export const openRequestsIn = (sim: Simulation): Backlog[] => (ends.get(sim) ?? []).flatMap((end) => end.backlog ?? [])
 
 export function auditParts(sim: Simulation): void {
   for (const end of ends.get(sim) ?? []) end.audit?.()

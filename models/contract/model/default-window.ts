@@ -1,9 +1,16 @@
-import type { Model } from './declaration.ts'
+import type { Model, Resolved } from './declaration.ts'
 import { customers } from '../run-length/open-queue.ts'
-import type { PlainValue } from '../parameters/parameter.ts'
+import type { Parameters, PlainValue } from '../parameters/parameter.ts'
 import { ParameterError, resolveParameters } from './resolve.ts'
 import { steadyRun, untilDone } from '../run-length/run-length.ts'
-import { isShort, needOf, needOfRun, sufficientWindow, type Window } from '../run-length/sufficient-window.ts'
+import {
+  isShort,
+  type Need,
+  needOf,
+  needOfRun,
+  sufficientWindow,
+  type Window,
+} from '../run-length/sufficient-window.ts'
 import { caught } from '../values/value-problem.ts'
 
 /**
@@ -22,19 +29,25 @@ const mostJobs = 100_000
 export function defaultWindows(model: Model, points: readonly Readonly<Record<string, PlainValue>>[]): Window[] {
   const { laws = {}, run } = model
   const declared: Window = { warmUp: run.warmUp ?? 0, horizon: run.horizon }
-  if ((laws.queues === undefined && laws.slow === undefined) || run.horizon === Infinity)
-    return points.map(() => declared)
+  if ((laws.queues ?? laws.slow ?? laws.steadyRate) === undefined) return points.map(() => declared)
   // A model need not accept its own defaults together.
   const atDefaults = caught(ParameterError, () => laws.queues?.(resolveParameters(model, {}).resolved) ?? [])
   const usual = atDefaults instanceof ParameterError ? 0 : customers(atDefaults)
   return points.map((values) => {
     const { resolved } = resolveParameters(model, values)
+    const rate = steadyRateOf(model, resolved)
+    const end = laws.endsAt?.(resolved) ?? Infinity
+    if (run.horizon === Infinity)
+      return rate === undefined || end === Infinity
+        ? declared
+        : ofFixedWork(needOfRun(laws, resolved), declared, end, rate)
+    // A fixed amount of work should end within the run.
+    if (end < Infinity) return end < run.horizon / 2 ? declared : { ...declared, horizon: Math.ceil(mostTimes * end) }
     const ends = laws.ends?.(resolved) === true
     // The declared length may be of the wrong kind for this point: a fixed amount of work needs no warm-up, and an
     // endless load needs one.
     if (ends && declared.warmUp > 0) return { warmUp: untilDone.warmUp, horizon: untilDone.horizon }
     if (!ends && run === untilDone) return { warmUp: steadyRun.warmUp, horizon: steadyRun.horizon }
-    const rate = laws.steadyRate?.(resolved)
     // A model without a steady rate follows a script. Its job times do not count, since a longer warm-up could hide the
     // fault or the peak that the script is about.
     let need = rate === undefined ? needOf(laws, resolved) : needOfRun(laws, resolved)
@@ -52,7 +65,27 @@ export function defaultWindows(model: Model, points: readonly Readonly<Record<st
     const { warmUp, horizon, ...turn } = sufficientWindow(need, Math.max(most, run.horizon))
     // Never less than declared, neither of the warm-up nor of what comes after.
     const start = Math.max(declared.warmUp, warmUp)
-    const end = Math.max(declared.horizon - declared.warmUp + start, horizon - warmUp + start)
-    return { warmUp: start, horizon: end, ...turn }
+    const last = Math.max(declared.horizon - declared.warmUp + start, horizon - warmUp + start)
+    return { warmUp: start, horizon: last, ...turn }
   })
+}
+
+/** See `Pace.steadyRate`. That of a system allows for its script already. */
+export function steadyRateOf({ laws, system }: Model, p: Resolved<Parameters>): number | undefined {
+  return system === undefined && laws?.scripted?.(p, 0) === true ? undefined : laws?.steadyRate?.(p)
+}
+
+/**
+ * The window of a model that ends after a number of requests. If they are too few for its time scales, the warm-up
+ * outlasts them, and the model goes on until the horizon: see `Laws.fitted`.
+ * @param end about when the requests run out, s
+ * @param rate of the requests, 1/s
+ */
+function ofFixedWork(need: Need | undefined, declared: Window, end: number, rate: number): Window {
+  if (need === undefined || !isShort(need, { ...declared, horizon: end })) return declared
+  const { warmUp, horizon } = sufficientWindow(need)
+  // The end varies from run to run.
+  if (end > 2 * horizon) return { warmUp, horizon: Infinity }
+  const longer = sufficientWindow({ settle: Math.max(need.settle, end), measure: Math.max(need.measure, end) })
+  return longer.horizon <= mostTimes * Math.max(end, mostJobs / rate) ? longer : declared
 }

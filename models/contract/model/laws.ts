@@ -23,9 +23,18 @@ import type { System } from './description.ts'
 export interface Laws<P, Name extends string> extends Pace<P> {
   /**
    * Offered load, arriving work over capacity: at 1 and above there is no steady state, and steady-state metrics have no value.
-   * Default: that of the `queues`.
+   * Default: that of the `queues`. A lower bound will do, since only a load of 1 or more proves anything.
    */
   load?(p: P): number
+  /** The metrics that have no steady state under overload. Default: all that have no closed form. */
+  readonly unbounded?: readonly Name[]
+  /** About when a run with a fixed number of requests ends by itself, s; Infinity if it does not, or that is not known. */
+  endsAt?(p: P): number
+  /** For a fixed number of requests that does not suit the warm-up of a run: the parameters or the warm-up to use instead. */
+  fitted?(
+    p: P,
+    run: Window & { readonly intervals?: number },
+  ): { readonly parameters?: Readonly<Record<string, number>>; readonly warmUp?: number }
   /** Whether the model does a fixed amount of work at these parameters, and then ends: all of such a run should be measured. */
   ends?(p: P): boolean
   /**
@@ -106,7 +115,8 @@ export function isScripted<P extends object>(laws: Laws<P, string>, p: P, warmUp
  */
 export function brokenLaws<P>(laws: Laws<P, string>, p: P, responses: Values, window: number): Remark[] {
   const load = offeredLoad(laws, p)
-  if (load !== undefined && load >= 1) return [unstable(load)]
+  if (load !== undefined && load >= 1)
+    return [{ ...unstable(load), ...(laws.unbounded && { unbounded: laws.unbounded }) }]
   const { little = [], utilisation = [], flow = [] } = laws
   const value = (name: string): number => responses[name] ?? NaN
   const remarks: (Remark | undefined)[] = [
@@ -139,18 +149,27 @@ export function brokenLaws<P>(laws: Laws<P, string>, p: P, responses: Values, wi
 const mostAdvisedJobs = 1e9
 
 /** A warning about a run that is too short for the relaxation time of its model. */
-export function shortRun<P>(laws: Laws<P, string>, p: P, window: Window, parts: System['parts'] = {}): Remark[] {
+export function shortRun<P>(
+  laws: Laws<P, string>,
+  p: P,
+  window: Window & { readonly endedByItself?: boolean },
+  parts: System['parts'] = {},
+): Remark[] {
   const need = needOfRun(laws, p)
-  if (need === undefined || !isShort(need, window)) return []
+  if (need === undefined || !isShort(need, window) || (offeredLoad(laws, p) ?? 0) >= 1) return []
   const { settle } = need
   const measured = window.horizon - window.warmUp
   const slow = measured < need.measure ? need.slow : need.lastToSettle
-  const { warmUp, horizon } = sufficientWindow({ ...need, measure: Math.max(need.measure, measured) })
+  const { warmUp, horizon } = sufficientWindow({
+    ...need,
+    settle: Math.max(settle, window.warmUp),
+    measure: Math.max(need.measure, measured),
+  })
   const rate = laws.steadyRate?.(p) ?? customers(laws.queues?.(p) ?? [])
   const advice =
     rate < Infinity && rate * horizon > mostAdvisedJobs
       ? 'No run of a practical length is long enough.'
-      : `Use a warm-up of ${warmUp} s and a horizon of ${horizon} s.`
+      : `Use a warm-up of ${warmUp} s and a horizon of ${horizon} s${window.endedByItself ? ', with enough requests to last until then' : ''}.`
   const enough = `so confidence intervals may miss the true value. ${advice}`
   const text =
     settle === Infinity
@@ -177,6 +196,7 @@ export function lawProblems(laws: Laws<never, string>, metrics: Metrics): string
     little: little.flatMap(({ number, rate, time }) => [number, rate, time]),
     utilisation: utilisation.flatMap(({ utilisation: share = 'utilisation', rate = 'throughput' }) => [share, rate]),
     flow: flow.map(({ departures }) => departures),
+    unbounded: laws.unbounded ?? [],
   }
   return Object.entries(used).flatMap(([law, names]) =>
     names.flatMap((name) => {

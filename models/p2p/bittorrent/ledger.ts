@@ -1,12 +1,19 @@
-import type { Binning, Simulation } from '../../../engine/index.ts'
+import type { Simulation } from '../../../engine/index.ts'
+import { RequestAccount } from '../../contract/metrics/account.ts'
 import type { Remark } from '../../contract/metrics/remarks.ts'
 import { onRunEnd } from '../../contract/metrics/run-end.ts'
 import { observationsOf, quantileOfSorted } from '../../shared/formulas/quantile.ts'
+import type { BitTorrent } from './parameters.ts'
 import { type Peers, Role, Speed } from './peers.ts'
 
 /** Statistics of a swarm: counts and times of leechers, and the utilisation of their links. */
-export function openLedger(sim: Simulation, peers: Peers, fileBits: number, uplinkBins?: Binning) {
-  let lastEnd: number | undefined = undefined
+export function openLedger(sim: Simulation, peers: Peers, fileBits: number, p: BitTorrent) {
+  const { uplinkBins } = p
+  const crowd = p.arrivals === 'flash-crowd' ? p.leechers : undefined
+  const account = new RequestAccount(sim, 'leechers', { total: crowd, metrics: ['maxServed', 'fairness'] })
+  /** Leechers of the flash crowd that have neither completed nor aborted. */
+  let left = crowd ?? Infinity
+  let lastCompletion: number | undefined = undefined
   const leechers = sim.timeWeighted('leechers')
   /** Finished leechers that stay as seeds. The caller counts them in and out. */
   const seeds = sim.timeWeighted('seeds')
@@ -18,7 +25,6 @@ export function openLedger(sim: Simulation, peers: Peers, fileBits: number, upli
   const contributors = sim.tally('contributors')
   const freeRiders = sim.tally('free riders')
   const byUplink = uplinkBins && sim.tallyBy('download by uplink', uplinkBins)
-  const aborted = sim.counter('aborted')
   /** Files uploaded by a leecher until it completed. */
   const given = sim.tally('given')
   const nothingYet = () => ({
@@ -45,12 +51,21 @@ export function openLedger(sim: Simulation, peers: Peers, fileBits: number, upli
     downCapacity.add(change * peers.down[peer]!)
   }
 
+  function leecherJoined(peer: number): void {
+    account.begin()
+    count(peer, 1)
+  }
+
+  /** A flash crowd ends the run with its last leecher. */
   function leecherEnded(peer: number, hasFile: boolean): void {
-    const time = sim.now - peers.joinedAt[peer]!
+    const since = peers.joinedAt[peer]!
+    const time = sim.now - since
     count(peer, -1)
     stay.record(time)
-    lastEnd = sim.now
-    if (!hasFile) return aborted.increment()
+    if (--left === 0) sim.stop()
+    if (!hasFile) return account.fail(since)
+    account.succeed(since)
+    lastCompletion = sim.now
     seen.downloads[peers.speed[peer]!]!.push(time)
     const group = peers.freeRider[peer] === 1 ? freeRiders : contributors
     group.record(time)
@@ -79,7 +94,7 @@ export function openLedger(sim: Simulation, peers: Peers, fileBits: number, upli
       p90Download: observationsOf('downloads', times),
       p95Download: quantileOfSorted(times, 0.95),
       lastDownload: times.at(-1),
-      makespan: leechers.level === 0 ? lastEnd : undefined,
+      makespan: left === 0 ? lastCompletion : undefined,
       typicalTime: mean(downloads[Speed.typical]!),
       fastTime: mean(downloads[Speed.fast]!),
       slowTime: mean(downloads[Speed.slow]!),
@@ -96,7 +111,7 @@ export function openLedger(sim: Simulation, peers: Peers, fileBits: number, upli
       meanSeeds: seeds,
       growth: ratio(leechers.level - seen.atFirst, sim.now - seen.since),
       completed: times.length,
-      aborted: aborted.count,
+      aborted: account.failed,
       downloadByUplink: byUplink,
     }
   }
@@ -107,11 +122,17 @@ export function openLedger(sim: Simulation, peers: Peers, fileBits: number, upli
     return [{ kind: 'ineffective', subject: 'uplinkBins', text }]
   }
 
-  onRunEnd(sim, { remarks: outsideBins })
+  function aborts(): Remark[] {
+    if (crowd === undefined || account.failed === 0) return []
+    const text = `${account.failed} of ${crowd} leechers have aborted. The makespan and the download times are those of the others.`
+    return [{ kind: 'ineffective', subject: 'abortRate', text }]
+  }
+
+  onRunEnd(sim, { remarks: () => [...outsideBins(), ...aborts()] })
 
   return {
     seeds,
-    leecherJoined: (peer: number) => count(peer, 1),
+    leecherJoined,
     leecherEnded,
     moved,
     wasted: (bits: number) => void (seen.vain += bits),

@@ -17,7 +17,7 @@
  *    `half`, which is one direction of a connection.
  * 6. last-mile.ts, shared-links.ts and max-min-transfers.ts: three ways to share bandwidth among the transfers.
  * 7. population.ts makes peers arrive and leave, ledger.ts computes the metrics, own-policies.ts runs a user's choker
- *    or picker, and theory.ts has the formulas that validation.ts checks.
+ *    or picker, and theory.ts has the formulas that validation.ts checks. pace.ts has the load and the time scales.
  * 8. libtorrent/swarm.ts: a second client on the same tables, with its own choker and picker, which presets.ts selects.
  *
  * The first client is Cohen's original, Mainline. Its transfers are rates, and its peers know their neighbours' pieces
@@ -32,6 +32,7 @@ import { canBeNegative } from '../../contract/values/durations.ts'
 import { openLedger } from './ledger.ts'
 import { LibtorrentSwarm } from './libtorrent/swarm.ts'
 import { type BitTorrent, dependsOn, hasUnequalPeers, parameters, rulesOf, typicalUpload } from './parameters.ts'
+import { pace } from './pace.ts'
 import { Role, Speed } from './peers.ts'
 import { makePopulation, negativeUplinks } from './population.ts'
 import { type AnySwarm, Swarm } from './swarm.ts'
@@ -43,7 +44,10 @@ const metrics = {
   p90Download: { unit: 's', doc: '90th percentile of the download times of all runs.', quantile: 0.9 },
   p95Download: { unit: 's', quantile: 0.95, pooledWith: 'p90Download', doc: '95th percentile of the download time.' },
   lastDownload: { unit: 's', doc: 'Longest download time of any leecher.' },
-  makespan: { unit: 's', doc: 'Time until the last leecher is done; no value while leechers remain.' },
+  makespan: {
+    unit: 's',
+    doc: 'Time until the last download of a flash crowd is complete; no value while leechers remain, or if all abort.',
+  },
   lowerBound: {
     unit: 's',
     best: 'none',
@@ -159,6 +163,10 @@ export default defineModel({
     meanLeechers: theory.clientServerLeechers,
     growth: theory.oneClubGrowth,
   },
+  laws: {
+    ...pace,
+    unbounded: ['meanDownload', 'medianDownload', 'p90Download', 'p95Download', 'meanStay', 'meanLeechers'],
+  },
   seenByClients: ['meanDownload', 'medianDownload', 'p90Download', 'p95Download', 'makespan', 'aborted'],
   run: { horizon: 20_000, replications: 5 },
   check(p) {
@@ -199,7 +207,7 @@ export default defineModel({
     )
     if (network) onRunEnd(sim, { remarks: () => ignoredLatency(p, network) })
     onRunEnd(sim, { remarks: () => [...knownMisses(p), ...lostIncentives(p)] })
-    const ledger = openLedger(sim, swarm.peers, rules.fileBits, p.uplinkBins)
+    const ledger = openLedger(sim, swarm.peers, rules.fileBits, p)
     const population = makePopulation(sim, p, swarm, ledger)
     sim.onWarmUpEnd(() => {
       swarm.settle()

@@ -1,6 +1,4 @@
 import { arrivals, type Simulation } from '../../../engine/index.ts'
-import type { Remark } from '../../contract/metrics/remarks.ts'
-import { onRunEnd } from '../../contract/metrics/run-end.ts'
 import type { Ledger } from './ledger.ts'
 import type { BitTorrent } from './parameters.ts'
 import { Role, Speed } from './peers.ts'
@@ -9,7 +7,7 @@ import { distributionBound } from './theory.ts'
 
 export const negativeUplinks = 'uplinks can be negative, and a bandwidth cannot: use lognormal or gamma, for instance.'
 
-/** Makes leechers join, abort, complete and depart. A flash crowd ends the simulation with its last leecher. */
+/** Makes leechers join, abort, complete and depart. */
 export function makePopulation(sim: Simulation, crowd: BitTorrent, swarm: AnySwarm, ledger: Ledger) {
   /** Leechers so far, the upload rate of them all, and their slowest downlink, bit/s. */
   const joined = { count: 0, uploads: 0, slowest: Infinity }
@@ -24,8 +22,6 @@ export function makePopulation(sim: Simulation, crowd: BitTorrent, swarm: AnySwa
   const lingering = sim.stream('lingering')
   const freeRiders = draws('free riders')
   const uplinks = crowd.uplinks && sim.stream('uplinks')
-  /** Leechers of the flash crowd that have not ended. */
-  let left = crowd.leechers
 
   /** Uniform numbers that decide the class of each leecher. For exact shares they are evenly spaced, and shuffled. */
   function draws(name: string): () => number {
@@ -55,7 +51,6 @@ export function makePopulation(sim: Simulation, crowd: BitTorrent, swarm: AnySwa
     if (departureEvent[peer]! >= 0) sim.cancel(departureEvent[peer]!)
     departureEvent[peer] = -1
     ledger.leecherEnded(peer, true)
-    countDown()
     if (crowd.afterDownload === 'leave' || swarm.peers.freeRider[peer] === 1) return swarm.depart(peer)
     swarm.becomeSeed(peer)
     ledger.seeds.add(1)
@@ -102,19 +97,7 @@ export function makePopulation(sim: Simulation, crowd: BitTorrent, swarm: AnySwa
     else ledger.seeds.add(-1)
     swarm.leave(peer)
     swarm.settleUp()
-    if (isLeecher) countDown()
   }
 
-  function countDown(): void {
-    if (crowd.arrivals === 'flash-crowd' && --left === 0) sim.stop()
-  }
-
-  function unfinished(): Remark[] {
-    if (crowd.arrivals !== 'flash-crowd' || left === 0) return []
-    const text = `${left} of ${crowd.leechers} leechers have not finished at the end of the run. The download times leave them out, and are too low: give a longer horizon.`
-    return [{ kind: 'censored', subject: 'leechers', text }]
-  }
-
-  onRunEnd(sim, { remarks: unfinished })
   return { start, completed, lowerBound }
 }

@@ -35,11 +35,7 @@ export function clientServerDownload(p: BitTorrent): number | undefined {
   if (p.distribution !== 'client-server' || p.initialSeeds !== 1 || p.abortRate > 0) return undefined
   // The formulas leave out the time of messages.
   if (p.client === 'libtorrent') return undefined
-  const slowest = Math.min(
-    p.fastShare + p.slowShare < 1 ? p.download : Infinity,
-    p.fastShare > 0 ? p.fastDownload : Infinity,
-    p.slowShare > 0 ? p.slowDownload : Infinity,
-  )
+  const slowest = slowestDownlink(p)
   const fileBits = 8 * p.fileSize
   if (p.arrivals === 'poisson') {
     return slowest >= p.seedUpload ? sharedServerTime(p.arrivalRate, fileBits, p.seedUpload) : undefined
@@ -220,4 +216,13 @@ export function oneClubGrowth(p: BitTorrent): number | undefined {
   if (p.afterDownload === 'stay' || !atomic) return undefined
   const passedOn = 1 / math.expm1(pieceBits / (typicalUpload(p) * p.meanLinger))
   return passedOn < 1 ? p.arrivalRate - seeding / (1 - passedOn) : undefined
+}
+
+/** The downlink of the slowest class of leechers, bit/s. */
+export function slowestDownlink(p: BitTorrent): number {
+  return Math.min(
+    p.fastShare + p.slowShare < 1 ? p.download : Infinity,
+    p.fastShare > 0 ? p.fastDownload : Infinity,
+    p.slowShare > 0 ? p.slowDownload : Infinity,
+  )
 }

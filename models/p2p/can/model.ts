@@ -96,7 +96,7 @@ export default defineModel({
     lookUpInTurn(sim, space.failed, p.lookups, (origin, keys, next) => {
       drawPoint(point, keys)
       router.walk(origin, point)
-      outcomes.timeouts += router.timeouts
+      outcomes.timeouts.increment(router.timeouts)
       next(router.latency)
       if (!router.arrived) return outcomes.giveUp()
       outcomes.answer(router.hops, router.latency, true)

@@ -25,7 +25,7 @@ export class ChordLookups extends Lookups<LookupUnderWay, Overlay, Travel> {
     super(sim, overlay, between, new Outcomes(sim), p)
     this.isLost = isLost
     this.shortcuts = p.routing === 'fingers-and-successors'
-    this.latency = sim.tally('lookup latency')
+    this.latency = this.outcomes.account.latency
     sim.onWarmUpEnd(() => (this.lost = 0))
   }
 
@@ -93,7 +93,6 @@ export class ChordLookups extends Lookups<LookupUnderWay, Overlay, Travel> {
 
   protected override finish(lookup: LookupUnderWay): void {
     if (this.isLost(lookup.key)) this.lost++
-    if (lookup.answered) this.latency.record(this.sim.now - lookup.startedAt)
     super.finish(lookup)
   }
 }

@@ -14,7 +14,7 @@
  * - lookup.ts takes a lookup from hop to hop, with latencies and time-outs.
  * - running.ts has joins and stabilisation under churn, which take no time. aggressive.ts is a variant of the join.
  * - On a network, network-lookup.ts and protocol.ts do the work of lookup.ts and running.ts in messages.
- * - fingers.ts lets a policy choose fingers, and this file declares the metrics and wires a run.
+ * - fingers.ts lets a policy choose fingers, pace.ts has the time scales, and this file declares the metrics and wires a run.
  * prefetch.ts serves only speed, and shown-lookups.ts only the explorer. theory.ts and hop-theory.ts have the formulas.
  * Invariant: the rule only names a node that is strictly closer to the key, however stale the tables are.
  * It leaves out the stored values, and so their transfer when nodes join and leave.
@@ -45,6 +45,7 @@ import { atRest, isLost, populate, type Population, storeKeys } from './populati
 import { chooseAtRest, chooseWhileRunning, fingerChooser } from './fingers.ts'
 import { ChordLookups } from './lookup.ts'
 import { type Chord, dependsOn, parameters } from './parameters.ts'
+import { pace } from './pace.ts'
 import { Protocol } from './protocol.ts'
 import { finder } from './network-lookup.ts'
 import { churnAtRate, Running } from './running.ts'
@@ -203,7 +204,7 @@ export default defineModel({
     keysMax: theory.keysMax,
     keylessShare: theory.keylessShare,
   },
-  laws: { independent: (p, share, run) => p.churnRate === 0 && lookupsFailAlone(p, share, run) },
+  laws: { ...pace, independent: (p, share, run) => p.churnRate === 0 && lookupsFailAlone(p, share, run) },
   seenByClients: ['meanLatency', 'p50Latency', 'p90Latency', 'p99Latency', 'failedShare', 'lostShare'],
   run: { horizon: Infinity, replications: 10 },
   check(p) {

@@ -11,6 +11,7 @@ import {
 } from '../../shared/overlay/membership.ts'
 import { Messenger } from '../../shared/overlay/messages.ts'
 import { lookupLatency, observe, runningMetrics, stretch } from '../../shared/overlay/metrics.ts'
+import { overlayPace, withSessions } from '../../shared/overlay/pace.ts'
 import { Outcomes } from '../../shared/overlay/outcomes.ts'
 import { messageDefaults } from '../../shared/overlay/parameters.ts'
 import { recordedLookups } from '../../shared/overlay/routed.ts'
@@ -83,7 +84,7 @@ export default defineModel({
     lookupBandwidth: theory.lookupBandwidth,
     livingNodes,
   },
-  laws: { independent: lookupsFailAlone },
+  laws: { ...overlayPace((p: Kademlia) => withSessions(p, p.refreshPeriod.mean)), independent: lookupsFailAlone },
   run: { horizon: Infinity, replications: 10 },
   check: (p) =>
     protocolProblem(p) ??

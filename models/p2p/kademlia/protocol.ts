@@ -97,7 +97,7 @@ function search(
       if (reply === undefined) contacts.miss(origin, node)
       else contacts.hear(origin, node)
       if (isOver) return
-      if (reply === undefined && purpose === 'lookup') messenger.outcomes.timeouts++
+      if (reply === undefined && purpose === 'lookup') messenger.outcomes.timeouts.increment()
       // Closer nodes may have pushed it off the list.
       const place = list.placeOf(node)
       if (place >= 0) list.states[place] = reply === undefined ? DEAD : ANSWERED

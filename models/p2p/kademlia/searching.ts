@@ -106,7 +106,7 @@ export class Searches extends Lookups<Search, Running, Kademlia> {
     const place = mine ? search.list.placeOf(node) : -1
     if (request.late) {
       network.miss(origin, node)
-      if (mine) outcomes.timeouts++
+      if (mine) outcomes.timeouts.increment()
       if (place >= 0) search.list.states[place] = DEAD
     } else {
       network.hear(node, origin)

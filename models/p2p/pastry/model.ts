@@ -1,7 +1,8 @@
 import type { Simulation } from '../../../engine/index.ts'
-import { defineModel } from '../../definition.ts'
+import { type Resolved, defineModel } from '../../definition.ts'
 import { livingNodes, lookupsFailAlone, noneIfAllLive, presentAtStart } from '../../shared/overlay/membership.ts'
 import { lookupLatency, observe, runningMetrics, watchEntries } from '../../shared/overlay/metrics.ts'
+import { overlayPace, withSessions } from '../../shared/overlay/pace.ts'
 import { Outcomes } from '../../shared/overlay/outcomes.ts'
 import { protocolProblem, runAtRest, runProtocol } from '../../shared/overlay/runs.ts'
 import { lastingUnderlay, underlay } from '../../shared/overlay/underlay.ts'
@@ -81,7 +82,13 @@ export default defineModel({
     deadLeafShare: theory.deadLeafShare,
     livingNodes,
   },
-  laws: { independent: lookupsFailAlone },
+  laws: {
+    // A repair may copy a dead entry, which only the next round finds.
+    ...overlayPace((p: Resolved<typeof parameters>) =>
+      withSessions(p, 2 * Math.max(p.tablePeriod.mean, p.leafSetPeriod.mean)),
+    ),
+    independent: lookupsFailAlone,
+  },
   run: { horizon: Infinity, replications: 10 },
   check(p) {
     if (p.leafSet % 2 !== 0) return `leafSet = ${p.leafSet}: expected an even number, half of it on either side.`

@@ -134,10 +134,8 @@ export class AgentsSeen extends ClientsSeen implements Responses<typeof metrics>
   }
 
   get taskSuccess(): number {
-    return (
-      this.finished.tasks.count /
-      (this.finished.tasks.count + this.failedTasks + Math.min(this.hung, this.unfinishedTasks))
-    )
+    const lost = Math.min(Math.max(0, this.account.writtenOff), this.unfinishedTasks)
+    return this.finished.tasks.count / (this.finished.tasks.count + this.failedTasks + lost)
   }
 
   get failedTasks(): number {

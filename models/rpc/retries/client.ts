@@ -40,6 +40,7 @@ export function makeClient(sim: Simulation, p: Settings, to: ClientConnections) 
 
   /** Starts a call. */
   function start(call: Call): void {
+    to.ledger.account.begin()
     record?.begin('call', call.host)
     call.timeout = p.timeout
     if (p.deadline < Infinity) {

@@ -1,11 +1,18 @@
 import type { Simulation } from '../../../engine/index.ts'
+import { RequestAccount } from '../../contract/metrics/account.ts'
+import { onRunEnd } from '../../contract/metrics/run-end.ts'
+import type { Remark } from '../../contract/metrics/remarks.ts'
 import type { Call } from './call.ts'
 import type { ModelNetwork } from '../../definition.ts'
 import { makeDiagram } from './diagram.ts'
 import type { Settings } from './parameters.ts'
 
+/** Any run may end with a few calls that are not booked yet: fewer than this number, or than this share. */
+const mostByChance = 10
+const notableShare = 0.05
+
 /** The metrics that are means over calls. */
-function makeAccounts(sim: Simulation) {
+function makeMeans(sim: Simulation) {
   const tallies = {
     transmissions: sim.tally('transmissions'),
     executions: sim.tally('executions'),
@@ -43,29 +50,27 @@ function makeAccounts(sim: Simulation) {
 }
 
 /**
- * The accounts of all calls. A call is booked when nothing can happen to it any more, so that a reply or an execution
+ * The account of the calls, and the means of what each has caused. For these, a call is booked when nothing can happen to it any more, so that a reply or an execution
  * after the client has given up still counts for its own call.
  * The run ends when as many are booked as `calls` says.
  */
 export function openLedger(sim: Simulation, p: Settings, record?: ModelNetwork['record']) {
-  const accounts = makeAccounts(sim)
+  const perCall = makeMeans(sim)
+  const account = new RequestAccount(sim, 'calls', {
+    overdue: 'lost',
+    metrics: Object.keys(perCall.tallies),
+    statistics: { latency: 'latency', succeeded: 'successes' },
+  })
   /** The metrics of the calls that succeed. */
-  const seen = {
-    meanLatency: sim.tally('latency'),
-    p99Latency: sim.quantiles('latency'),
-    goodput: sim.counter('successes'),
-  }
+  const seen = { meanLatency: account.latency, p99Latency: account.latencies, goodput: account.succeeded }
   const successesInSlice = makeSlice(sim, p)
   const diagram = makeDiagram(sim, p)
   let booked = 0
 
   /** The client has the reply or has given up. */
   function over(call: Call): void {
-    if (!call.succeeded) return
-    const latency = sim.now - call.startedAt
-    seen.meanLatency.record(latency)
-    seen.p99Latency.record(latency)
-    seen.goodput.increment()
+    if (!call.succeeded) return account.fail(call.startedAt)
+    account.succeed(call.startedAt)
     successesInSlice.increment()
   }
 
@@ -73,18 +78,36 @@ export function openLedger(sim: Simulation, p: Settings, record?: ModelNetwork['
   function release(call: Call): void {
     call.pending--
     if (call.pending > 0) return
-    accounts.record(call)
+    perCall.record(call)
     diagram?.close(call)
     if (++booked === p.calls) sim.stop()
   }
 
   /** Means over the recorded calls, by metric, and the number of those calls. */
-  function means(): { readonly calls: number } & Record<keyof typeof accounts.tallies, number> {
-    const entries = Object.entries(accounts.tallies).map(([metric, tally]) => [metric, tally.mean])
-    return { calls: accounts.tallies.success.count, ...Object.fromEntries(entries) }
+  function means(): { readonly calls: number } & Record<keyof typeof perCall.tallies, number> {
+    const entries = Object.entries(perCall.tallies).map(([metric, tally]) => [metric, tally.mean])
+    const booked = { calls: perCall.tallies.success.count, ...Object.fromEntries(entries) }
+    return unbookedFailures() > 0 ? { ...booked, success: account.success } : booked
   }
 
-  return { diagram, record, seen, successesInSlice, over, release, means }
+  /** The failed calls that still wait for a server or a time-out, if they matter beside the booked ones; otherwise 0. */
+  function unbookedFailures(): number {
+    const { count, sum } = perCall.tallies.success
+    const unbooked = account.failed - (count - sum)
+    const isByChance = account.writtenOff === 0 && unbooked < mostByChance
+    return unbooked > notableShare * account.failed && !isByChance ? unbooked : 0
+  }
+
+  function remarks(): Remark[] {
+    const unbooked = unbookedFailures()
+    if (unbooked <= notableShare * perCall.tallies.success.count) return []
+    const text = `${unbooked} failed calls still wait for a server or a time-out at the end of the run. success counts them, but the other means per call leave them out: lengthen the warm-up and the horizon, or lower the load.`
+    const biases = Object.keys(perCall.tallies).filter((metric) => metric !== 'success')
+    return [{ kind: 'censored', subject: 'failed calls', text, biases }]
+  }
+
+  onRunEnd(sim, { remarks })
+  return { account, diagram, record, seen, successesInSlice, over, release, means }
 }
 
 export type Ledger = ReturnType<typeof openLedger>

@@ -11,20 +11,20 @@
  * - `client.ts` has the algorithm: `sendRequest` makes an attempt, and `retry` decides if and when another follows.
  * - `server.ts` executes requests, and `receiveRequest` filters the duplicates.
  * - `wires.ts` carries the messages, `ledger.ts` records finished calls, and `diagram.ts` shows them in the explorer.
- * - `parameters.ts` and `presets.ts` have the parameters and the preset for gRPC.
+ * - `parameters.ts` and `presets.ts` have the parameters and the preset for gRPC, and `pace.ts` the load and the time scales.
  * - `formulas.ts` chooses the closed forms that apply, from `theory.ts` and `schedule.ts`. `storm.ts` has the fixed
  *   points of a retry storm. `validation.ts` and `storm-claims.ts` have the claims.
  * @module
  */
 import { arrivals, type Simulation } from '../../../engine/index.ts'
 import { defineModel, type ModelNetwork } from '../../definition.ts'
-import { goneAfter } from '../../contract/run-length/slow-times.ts'
 import { openLoopHosts } from '../../contract/network/keys.ts'
 import { Call, type Caller } from './call.ts'
 import { type Channel, makeChannel, makeClient } from './client.ts'
 import { makeServer, makeTable } from './server.ts'
 import { openLedger } from './ledger.ts'
 import { dependsOn, limit, parameterProblem, parameters, recognisesDuplicates, type Settings } from './parameters.ts'
+import { pace } from './pace.ts'
 import { onLinks, onNetwork } from './wires.ts'
 import { callsFailAlone, formulas } from './formulas.ts'
 
@@ -168,7 +168,11 @@ export default defineModel({
     },
   },
   theory: formulas,
-  laws: { slow: (p) => [goneAfter('the retention time of records', p.retention)], independent: callsFailAlone },
+  laws: {
+    ...pace,
+    unbounded: ['meanLatency', 'p99Latency', 'p999Latency', 'queueLength'],
+    independent: callsFailAlone,
+  },
   seenByClients: ['success', 'goodput', 'meanLatency', 'p99Latency'],
   run: { warmUp: 20, horizon: 220, replications: 10 },
   check: parameterProblem,

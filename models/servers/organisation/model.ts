@@ -23,7 +23,7 @@ import { closedForms } from '../../shared/formulas/closed-forms.ts'
 import { Clients } from './clients.ts'
 import { dependsOn, parameters, repeatsSyn, withoutLimits } from './parameters.ts'
 import { makeServer } from './server.ts'
-import { slow, steadyState } from './theory.ts'
+import { pace, slow, steadyState } from './theory.ts'
 
 const reliable = 'its connections are reliable, and their retransmissions are not simulated. rpc/retries has them'
 
@@ -105,7 +105,13 @@ export default defineModel({
     ['throughput', 'meanResponse', 'meanWait', 'rejection', 'coreUtilisation', 'concurrency', 'processes'],
     steadyState,
   ),
-  laws: { slow, trials: { rejection: 'arrivals' } },
+  laws: {
+    ...pace,
+    slow,
+    scripted: () => false,
+    unbounded: ['meanResponse', 'p99Response'],
+    trials: { rejection: 'arrivals' },
+  },
   seenByClients: ['throughput', 'meanResponse', 'p99Response', 'rejection'],
   run: { warmUp: 20, horizon: 220, replications: 10 },
   check({ cpu, blocking, clients, think, admission }) {
@@ -117,7 +123,7 @@ export default defineModel({
   build(sim, p, network) {
     const cores = new ProcessorSharing(sim, { name: 'cores', cores: p.cores })
     const server = makeServer(sim, withoutLimits(p), cores)
-    const { replies } = new Clients(sim, p, server, network)
+    const { replies, account } = new Clients(sim, p, server, network)
     if (p.like === 'linux' && repeatsSyn(p))
       onRunEnd(sim, { remarks: () => (server.refused.count > 0 ? [handshakesRace] : []) })
     // A connection from the warm-up may still repeat its SYN in a window in which no new one arrives.
@@ -125,6 +131,9 @@ export default defineModel({
       server.arrivals.count === 0 ? undefined : count / server.arrivals.count
     return () => ({
       ...server.seen,
+      throughput: account.succeeded,
+      meanResponse: account.latency,
+      p99Response: account.latencies,
       rejection: perConnection(server.refused.count),
       synDrops: perConnection(server.dropped.count),
       fairness: p.clients === 0 ? undefined : jainIndex(replies),

@@ -1,6 +1,7 @@
 import type { Law } from '../../../engine/index.ts'
 import { isConstant, isExponential } from '../../contract/values/durations.ts'
-import { keptFor, queueing, type SlowTime } from '../../contract/run-length/slow-times.ts'
+import { keptFor, type SlowTime } from '../../contract/run-length/slow-times.ts'
+import { type Demand, paceOf } from '../../shared/clients/pace.ts'
 import type { LongRun } from '../../shared/formulas/closed-forms.ts'
 import { queueEquilibrium } from '../../shared/formulas/birth-death.ts'
 import { erlangWait, sharingResponse } from '../../contract/formulas/erlang.ts'
@@ -182,7 +183,7 @@ function chain({ arrivalRate, backlog }: Organisation, threads: number, answers:
 }
 
 /** What takes long to settle. */
-export const slow = (p: Organisation): readonly SlowTime[] => [...queues(p), ...givingUp(withoutLimits(p))]
+export const slow = (p: Organisation): readonly SlowTime[] => [...pace.jobTimes(p), ...givingUp(withoutLimits(p))]
 
 /** The clients that overflow the backlog at the start give up together, and closed-loop ones do so again and again. */
 function givingUp(p: Organisation): readonly SlowTime[] {
@@ -195,14 +196,45 @@ function givingUp(p: Organisation): readonly SlowTime[] {
   return [keptFor('the time until a client gives up', Math.min(time, p.connectTimeout))]
 }
 
-/** The queues for the cores and for a pool's threads under open load. */
-function queues(p: Organisation): readonly SlowTime[] {
-  if (p.clients > 0) return []
-  const service = { mean: cpuDemand(p), variance: cpuDemand(p) * cpuDemand(p) }
-  const cores = queueing('the queue for the cores', { rate: p.arrivalRate, service, servers: p.cores })
-  if (p.organisation !== 'pool' || p.sizing !== 'fixed') return cores
-  const whole = { mean: service.mean + p.blocking.mean, variance: p.cpu.variance + p.blocking.variance }
-  return [...cores, ...queueing('the queue for threads', { rate: p.arrivalRate, service: whole, servers: p.poolSize })]
+/** The load and the time scales of every architecture. */
+export const pace = paceOf((given: Organisation) => {
+  const p = { ...withoutLimits(given), blocking: thinned(given.blocking, given.missRatio) }
+  // Shared cores settle as if the work were exponential.
+  const cores = {
+    of: 'the cores',
+    service: { mean: cpuDemand(p), variance: cpuDemand(p) * cpuDemand(p) },
+    servers: p.cores,
+  }
+  const daemonCount = hasOneDaemon(p) ? 1 : p.ports
+  const waiting = daemonCount * (workers(p) + p.backlog) - Math.min(p.cores, workers(p))
+  return {
+    clients: p.clients === 0 ? { rate: p.arrivalRate } : { number: p.clients, think: p.think.mean },
+    demands: [cores, ...threadDemands(p)],
+    latency: cpuDemand(p) + p.blocking.mean,
+    queueLimit: p.admission === 'all' ? waiting : undefined,
+  }
+})
+
+/** For how long a request holds the threads of each kind, if it never waits for a core. */
+function threadDemands(p: Organisation): Demand[] {
+  const whole = { mean: cpuDemand(p) + p.blocking.mean, variance: variance(p.cpu, p.blocking) }
+  const stages = (computing: number, blocking: number): Demand[] => [
+    { of: 'the threads that compute', service: p.cpu, servers: computing },
+    { of: 'the threads that block', service: p.blocking, servers: blocking },
+  ]
+  switch (p.organisation) {
+    case 'super-server':
+      return [{ of: 'the listener', service: p.spawn, servers: 1 }]
+    case 'event-driven':
+      return [{ of: 'the event loop', service: whole, servers: 1 }]
+    case 'event-driven-helpers':
+      return stages(1, p.poolSize)
+    case 'staged':
+      return stages(p.stageThreads, p.stageThreads)
+    default:
+      if (p.organisation === 'pool' && p.sizing !== 'fixed') return []
+      return [{ of: 'the threads', service: whole, servers: p.ports * workers(p) }]
+  }
 }
 
 /** A pool whose requests compute and then block, both for exponential times; all times in seconds. */

@@ -88,7 +88,7 @@ export abstract class Lookups<L extends LookupUnderWay, N extends Counted, P ext
     lookup.origin = lookup.at = lookup.before = origin
     lookup.key = key
     lookup.hops = 0
-    lookup.startedAt = this.sim.now
+    lookup.startedAt = this.outcomes.account.begin()
     lookup.over = lookup.answered = lookup.right = false
     // Setting the length is a slow call.
     if (lookup.avoid.length > 0) lookup.avoid.length = 0
@@ -116,7 +116,7 @@ export abstract class Lookups<L extends LookupUnderWay, N extends Counted, P ext
   protected waited({ avoid }: L, known: number): number {
     const found = avoid.length - known
     if (found === 0) return 0
-    this.outcomes.timeouts += found
+    this.outcomes.timeouts.increment(found)
     // The key, and where to reply if that is not the sender.
     this.send(found, this.p.style === 'iterative' ? found : 2 * found)
     return found * this.p.timeout
@@ -139,7 +139,7 @@ export abstract class Lookups<L extends LookupUnderWay, N extends Counted, P ext
 
   /** Counts messages that carry `entries` node addresses and keys in total. */
   protected send(messages: number, entries: number): void {
-    this.outcomes.messages += messages
+    this.outcomes.messages.increment(messages)
     this.network.traffic?.lookUp(messages, entries)
   }
 
@@ -152,8 +152,9 @@ export abstract class Lookups<L extends LookupUnderWay, N extends Counted, P ext
 
   /** Records the result and recycles the lookup. The last one stops the run. */
   protected finish(lookup: L): void {
-    if (lookup.answered) this.outcomes.answer(lookup.hops, this.sim.now - lookup.startedAt, lookup.right)
-    else this.outcomes.giveUp()
+    const { startedAt } = lookup
+    if (lookup.answered) this.outcomes.answer(lookup.hops, this.sim.now - startedAt, lookup.right, startedAt)
+    else this.outcomes.giveUp(startedAt)
     this.idle.push(lookup)
     this.underway.add(-1)
     if (this.underway.level === 0 && this.left === 0) this.sim.stop()
@@ -190,7 +191,7 @@ export abstract class Forwarding<L extends LookupUnderWay, N extends Learning, P
     // The node left before the request arrived: the sender times out and tries another.
     lookup.at = lookup.before = network.roster.isAlive(before) ? before : origin
     lookup.over = !network.roster.isAlive(lookup.at)
-    this.outcomes.timeouts++
+    this.outcomes.timeouts.increment()
     avoid.push(at)
     if (p.style !== 'iterative') network.miss(lookup.at, at, key)
     this.sim.schedule(p.timeout, lookup)

@@ -130,7 +130,7 @@ export class Messenger {
     else {
       nodes.traffic?.lookUp(1, entries)
       // An acknowledgement has no entries, and is neither a request nor a reply.
-      if (entries > 0) this.outcomes.messages++
+      if (entries > 0) this.outcomes.messages.increment()
       if (entries > 0) this.show?.(from, to, sim.now, sim.now + Math.min(this.latency(from, to), p.timeout))
     }
     this.network.send(source, target, p.headerBytes + entries * p.entryBytes, arrival)

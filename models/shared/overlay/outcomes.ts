@@ -1,4 +1,5 @@
-import type { Quantiles, Simulation } from '../../../engine/index.ts'
+import type { Counter, Quantiles, Simulation } from '../../../engine/index.ts'
+import { RequestAccount } from '../../contract/metrics/account.ts'
 
 /** Longer paths are counted as this length. */
 const mostHops = 1024
@@ -17,16 +18,31 @@ export interface Outcome {
   readonly timeouts: number
 }
 
+/** The metrics of the overlays that are means or percentiles over lookups, other than times. */
+const ofLookups = [
+  'meanHops',
+  'p1Hops',
+  'p90Hops',
+  'p99Hops',
+  'shareAtHops',
+  'timeouts',
+  'messages',
+  'stretch',
+  'unansweredShare',
+  'wrongShare',
+  'failedShare',
+  'lostShare',
+]
+
 /** Lookup statistics common to all overlays; reset at the end of the warm-up. */
 export class Outcomes {
-  /** Lookups that ended, answered or not. */
-  ended = 0
-  answered = 0
+  /** A lookup succeeds if it is answered, rightly or not. */
+  readonly account: RequestAccount
   /** Answered with a node that was not responsible for the key at that moment. */
   wrong = 0
   /** Dead nodes contacted, and messages sent, by all lookups. */
-  timeouts = 0
-  messages = 0
+  readonly timeouts: Counter
+  readonly messages: Counter
   /** byHops[h]: answered lookups that took h hops. */
   readonly byHops = new Float64Array(mostHops)
   /** Path lengths and latencies of answered lookups. */
@@ -34,15 +50,15 @@ export class Outcomes {
   readonly latencies: Quantiles
   /** Total direct delay from origin to destination of answered lookups, s; only some overlays add to it. */
   direct = 0
-  private hopSum = 0
-  private totalLatency = 0
 
   constructor(sim: Simulation) {
     this.hops = sim.quantiles('hops')
-    this.latencies = sim.quantiles('lookup latency')
+    this.account = new RequestAccount(sim, 'lookups', { metrics: ofLookups, statistics: { latency: 'lookup latency' } })
+    this.latencies = this.account.latencies
+    this.timeouts = sim.counter('lookups.timeouts')
+    this.messages = sim.counter('lookups.messages')
     sim.onWarmUpEnd(() => {
-      this.ended = this.answered = this.wrong = this.timeouts = this.messages = 0
-      this.hopSum = this.totalLatency = this.direct = 0
+      this.wrong = this.direct = 0
       this.byHops.fill(0)
     })
   }
@@ -51,28 +67,34 @@ export class Outcomes {
    * A lookup has ended with an answer.
    * @param latency from its start, s
    * @param right whether the node it found was responsible for the key at that moment
+   * @param since when it was entered in the account; by default it was computed in one step
    */
-  answer(hops: number, latency: number, right: boolean): void {
-    this.ended++
-    this.answered++
+  answer(hops: number, latency: number, right: boolean, since = this.account.begin()): void {
+    this.account.succeed(since, latency)
     if (!right) this.wrong++
     this.byHops[Math.min(hops, mostHops - 1)]! += 1
     this.hops.record(hops)
-    this.hopSum += hops
-    this.latencies.record(latency)
-    this.totalLatency += latency
   }
 
   /** Records a lookup that was computed in one step, including its messages. */
   add({ hops, latency, messages, timeouts }: Outcome, right: boolean): void {
     this.answer(hops, latency, right)
-    this.messages += messages
-    this.timeouts += timeouts
+    this.messages.increment(messages)
+    this.timeouts.increment(timeouts)
   }
 
   /** A lookup has ended without an answer. */
-  giveUp(): void {
-    this.ended++
+  giveUp(since = this.account.begin()): void {
+    this.account.fail(since)
+  }
+
+  /** Lookups that ended, answered or not. */
+  get ended(): number {
+    return this.account.ended.count
+  }
+
+  get answered(): number {
+    return this.account.succeeded.count
   }
 
   /** Fraction of answered lookups that took exactly `hops` hops. */
@@ -84,10 +106,10 @@ export class Outcomes {
   get responses() {
     const { ended, answered, wrong } = this
     return {
-      meanHops: this.hopSum / answered,
-      meanLatency: this.totalLatency / answered,
-      timeouts: this.perLookup(this.timeouts),
-      messages: this.perLookup(this.messages),
+      meanHops: this.hops.sum / answered,
+      meanLatency: this.account.latency.sum / answered,
+      timeouts: this.perLookup(this.timeouts.count),
+      messages: this.perLookup(this.messages.count),
       wrongShare: this.perLookup(wrong),
       failedShare: this.perLookup(ended - answered + wrong),
     }
@@ -96,7 +118,7 @@ export class Outcomes {
   /** Direct delay and stretch, for overlays that add to `direct`. */
   get detour() {
     const { direct } = this
-    return { directLatency: direct / this.answered, stretch: direct === 0 ? NaN : this.totalLatency / direct }
+    return { directLatency: direct / this.answered, stretch: direct === 0 ? NaN : this.account.latency.sum / direct }
   }
 
   /** A count over all lookups that ended, answered or not. */

@@ -110,7 +110,7 @@ class Question extends Request implements Visit {
   protected done(reply: readonly number[] | undefined): void {
     const { messenger, route, onFound, path, avoid, kind, node, to } = this
     if (reply === undefined) {
-      if (route.purpose === 'lookup') messenger.outcomes.timeouts++
+      if (route.purpose === 'lookup') messenger.outcomes.timeouts.increment()
       const last = path.pop()
       if (last === undefined) return onFound(undefined)
       const again = new Question(messenger, route, onFound, path, [...avoid, to])
@@ -152,7 +152,7 @@ export function recursive(messenger: Messenger, route: Route, done: OnFound): vo
     }
     messenger.ask(from, to.at, 2 + avoid.length, purpose, serve, (reply) => {
       if (reply !== undefined || !messenger.isAlive(from)) return
-      if (purpose === 'lookup' && !isOver) messenger.outcomes.timeouts++
+      if (purpose === 'lookup' && !isOver) messenger.outcomes.timeouts.increment()
       missed()
     })
   }
@@ -185,20 +185,20 @@ export function recordedLookups(
   const underway = sim.timeWeighted('lookups in progress')
   let left = lookups
   return (origin, key, over) => {
-    const startedAt = sim.now
+    const startedAt = outcomes.account.begin()
     underway.add(1)
     const operation = messenger.record?.begin('lookup', messenger.hostOf(origin))
     find(origin, key, (found) => {
       messenger.record?.end(messenger.isAlive(origin) ? found?.right !== true : undefined, operation)
       if (messenger.isAlive(origin)) {
-        if (found === undefined) outcomes.giveUp()
+        if (found === undefined) outcomes.giveUp(startedAt)
         else {
-          outcomes.answer(found.hops, sim.now - startedAt, found.right)
+          outcomes.answer(found.hops, sim.now - startedAt, found.right, startedAt)
           const direct = messenger.latency(origin, found.node) + messenger.latency(found.node, origin)
           if (direct < Infinity) outcomes.direct += direct
         }
         over?.(found !== undefined)
-      }
+      } else outcomes.account.withdraw(startedAt)
       underway.add(-1)
       if (--left === 0) sim.stop()
     })

@@ -7,7 +7,7 @@
  *   time.
  * On a network, every message of both kinds of run is sent (`messages.ts`), and lookups follow them (`routed.ts`).
  * `identifiers.ts` has the 52-bit ids, `underlay.ts` the delays between hosts, and `outcomes.ts` and `metrics.ts` the
- * results. Node numbers are never reused, so a stale entry cannot point to another node.
+ * results, and `pace.ts` the time scales. Node numbers are never reused, so a stale entry cannot point to another node.
  * @module
  */
 import { arrivals, laws, type RandomStream, type Simulation } from '../../../engine/index.ts'

@@ -1,9 +1,16 @@
 import { withoutEffect } from '../../contract/parameters/dependencies.ts'
 import { meanTime } from '../../contract/values/durations.ts'
 import { largest } from '../../contract/values/extremes.ts'
-import { relaxationTime, relaxationWithin } from '../../contract/run-length/open-queue.ts'
 import type { PlainValue } from '../../contract/parameters/parameter.ts'
-import { fading, failures, goneAfter, ofQueue, queueing, type SlowTime } from '../../contract/run-length/slow-times.ts'
+import {
+  boundedQueueing,
+  cycling,
+  fading,
+  failures,
+  goneAfter,
+  queueing,
+  type SlowTime,
+} from '../../contract/run-length/slow-times.ts'
 import type { PartFault } from '../../contract/faults/part-faults.ts'
 import { rolloutBounds, rolloutDefaults } from '../../contract/faults/rollout.ts'
 import { struckBy } from './copies-down.ts'
@@ -82,9 +89,7 @@ export function jobTimes(graph: FlowGraph, p: Values): SlowTime[] {
       // Where all clients start at once, that first burst is what a run is about.
       const think = p[`${name}.starts`] === 'calling' ? 0 : clients.think
       const round = Math.max(think + response, clients.number * bottleneckDemand(graph, p, name))
-      // Each round has a request of every client, so a few rounds are enough for many clients.
-      const measure = round * Math.max(4, 20 / Math.max(1, clients.number))
-      times.push({ what: `the cycle time of ${name}`, lasts: round, settle: 2 * round, measure })
+      times.push(cycling(`the cycle time of ${name}`, round, clients.number))
     }
     if (session !== undefined)
       times.push(fading(`the sessions of ${name}`, (session.requests - 1) * (session.think + response)))
@@ -147,8 +152,7 @@ function bottleneckDemand(graph: FlowGraph, p: Values, clients: string): number 
 }
 
 /**
- * The time scale of a queue of open-loop jobs that its room or a time-out bounds: it fills up if it is overloaded, and
- * otherwise settles no slower than an unbounded one.
+ * The time scale of a queue of open-loop jobs that its room or a time-out bounds.
  * @param toleratedWait the longest wait that callers tolerate, s
  */
 function boundedQueue(demand: Demand, graph: FlowGraph, toleratedWait = Infinity): SlowTime[] {
@@ -157,17 +161,9 @@ function boundedQueue(demand: Demand, graph: FlowGraph, toleratedWait = Infinity
   const [arrivals, services] = [rate / copies, capacity / copies]
   const longest = Math.min(room - slots, queueLimit, services * Math.min(waits, toleratedWait))
   if (closedRate > 0 || !(rate > 0 && capacity < Infinity && longest < Infinity)) return []
-  const open = relaxationTime([
-    { rate: arrivals, service: { mean: holdingTime, variance: holdingTime * holdingTime }, servers: slots },
-  ])
-  const relaxation = Math.min(open ?? Infinity, relaxationWithin(longest + 1, arrivals, services))
-  const toFill = arrivals > services ? Math.min(longest / (arrivals - services), (longest * longest) / services) : 0
-  return [
-    fading(`the queue of ${part}`, relaxation, (2 * relaxation) / copies),
-    goneAfter(`the queue of ${part}`, toFill),
-  ]
-    .map(ofQueue)
-    .map(ofPart(part))
+  const service = { mean: holdingTime, variance: holdingTime * holdingTime }
+  const queue = { rate: arrivals, service, servers: slots, copies }
+  return boundedQueueing(`the queue of ${part}`, queue, longest).map(ofPart(part))
 }
 
 /** Jobs that start per second, those of closed-loop clients without queueing; Infinity if some clients do not say. */

@@ -18,7 +18,7 @@ import { defineModel } from '../../definition.ts'
 import { closedForms } from '../../shared/formulas/closed-forms.ts'
 import { parameters, type ThreadPool } from './parameters.ts'
 import { Pool, Request } from './pool.ts'
-import { offeredLoad, openQueues, steadyState } from './theory.ts'
+import { offeredLoad, openQueues, pace, steadyState } from './theory.ts'
 
 export default defineModel({
   name: 'threads/thread-pool',
@@ -92,7 +92,10 @@ export default defineModel({
   ),
   controls: ['throughput', 'coreUtilisation'],
   laws: {
-    load: (p) => offeredLoad(p) ?? 0,
+    ...pace,
+    load: (p) => offeredLoad(p) ?? pace.load(p),
+    unbounded: ['meanResponse', 'p99Response', 'meanThreadWait', 'queueLength'],
+    scripted: () => false,
     queues: openQueues,
     trials: { rejection: 'arrivals', switchOverhead: 'arrivals' },
     // Rejected requests spend no time in the system, unless they are dropped from the queue.

@@ -1,5 +1,6 @@
 import { isConstant, isExponential } from '../../contract/values/durations.ts'
 import type { OpenQueue } from '../../contract/run-length/open-queue.ts'
+import { paceOf } from '../../shared/clients/pace.ts'
 import type { LongRun } from '../../shared/formulas/closed-forms.ts'
 import { queueEquilibrium } from '../../shared/formulas/birth-death.ts'
 import { pollaczekKhinchine } from '../../shared/formulas/pollaczek-khinchine.ts'
@@ -63,6 +64,27 @@ export function openQueues(p: ThreadPool): OpenQueue[] {
   const variance = p.stages * (p.cpu.variance + p.blocking.variance)
   return [{ rate: p.arrivalRate, service: { mean, variance }, servers: (p.arrivalRate * mean) / load }]
 }
+
+/** The load and the time scales in every mode. Switches and the creation of threads only add to these demands. */
+export const pace = paceOf((given: ThreadPool) => {
+  const p = asFixed(given)
+  const computing = { mean: cpuDemand(p), variance: p.stages * p.cpu.variance }
+  const whole = {
+    mean: computing.mean + blockingDemand(p),
+    variance: computing.variance + p.stages * p.blocking.variance,
+  }
+  const demands = [
+    { of: 'the cores', service: computing, servers: p.cores },
+    { of: 'the threads', service: whole, servers: p.sizing === 'fixed' ? p.threads : Infinity },
+  ]
+  return {
+    clients: p.load === 'open' ? { rate: p.arrivalRate } : { number: p.clients, think: p.think.mean },
+    // Where the capacity is known, `openQueues` has the queue.
+    demands: offeredLoad(p) === undefined ? demands : [],
+    latency: whole.mean,
+    queueLimit: p.admission === 'all' ? p.queueLimit : undefined,
+  }
+})
 
 /**
  * The number of busy threads that keeps all cores busy, from what each request asks of cores and of others.

@@ -24,6 +24,16 @@ export class OpenRequests {
     return this.counts.subarray(first, end).reduce((sum, count) => sum + count, 0)
   }
 
+  /** How many have each age, which is rounded down to the end of their bin, s. */
+  ages(now: number): { age: number; count: number }[] {
+    const found = []
+    for (let bin = 0; bin < bins; bin++) {
+      const count = this.counts[bin]!
+      if (count > 0) found.push({ age: Math.max(0, now - (bin + 1) / this.binsPerSecond), count })
+    }
+    return found
+  }
+
   /** When the oldest was sent, rounded down to its bin; Infinity without any. */
   get since(): number {
     const first = this.counts.findIndex((count) => count > 0)

@@ -1,0 +1,37 @@
+/** The time scales of a ring, which set the length of a default run. */
+import { math } from '../../../engine/index.ts'
+import type { SlowTime } from '../../contract/run-length/slow-times.ts'
+import type { Laws } from '../../definition.ts'
+import { type Maintained, overlayPace, withSessions } from '../../shared/overlay/pace.ts'
+import type { Chord } from './parameters.ts'
+
+/** The time until a node has had its first round, and has then refreshed each of its about log2 N distinct fingers, s. */
+function repairTime(p: Chord): number {
+  const fingers = Math.ceil(math.ln(p.nodes) / Math.LN2) + 1
+  const refreshes = Math.max(1, Math.ceil(fingers / p.fingersPerRound))
+  const rounds = p.refresh === 'one entry' ? fingers + p.successors : p.fingerRounds * refreshes
+  return (1 + rounds) * p.stabilisePeriod.mean
+}
+
+function maintained(p: Chord): Maintained | undefined {
+  if (p.churnRate === 0) return withSessions(p, repairTime(p))
+  return { lookupRate: p.lookupRate, lifetime: p.nodes / p.churnRate, repairTime: repairTime(p) }
+}
+
+/** Even without churn, the cost of maintenance shows only once the rounds have begun, half a period late on average. */
+function firstRounds({ stabilisePeriod: { mean } }: Chord): SlowTime {
+  return { what: 'the rounds of stabilisation', lasts: mean, settle: mean / 2, measure: 4 * mean }
+}
+
+const ofOverlay = overlayPace(maintained)
+
+export const pace: Laws<Chord, never> = {
+  ...ofOverlay,
+  jobTimes: (p) => (maintained(p) === undefined ? [] : [...ofOverlay.jobTimes(p), firstRounds(p)]),
+  fitted(p: Chord & { readonly 'network.faults'?: readonly unknown[] }, run) {
+    if (maintained(p) !== undefined) return ofOverlay.fitted(p, run)
+    // A static ring has nothing to warm up. If its lookups come to an end, a warm-up would only drop the fast ones.
+    const isTimed = run.intervals !== undefined || (p['network.faults']?.length ?? 0) > 0
+    return !isTimed && p.lookups / p.lookupRate < run.horizon ? { warmUp: 0 } : {}
+  },
+}

@@ -1,0 +1,65 @@
+/** The load and the time scales of the model, which set the length of a default run. */
+import { hasNetwork } from '../../contract/network/stated.ts'
+import { goneAfter } from '../../contract/run-length/slow-times.ts'
+import type { Laws } from '../../definition.ts'
+import { paceOf } from '../../shared/clients/pace.ts'
+import { limit, recognisesDuplicates, type Settings } from './parameters.ts'
+import { lossesOf, scheduleOf, timesOf } from './schedule.ts'
+import { attemptFailure } from './theory.ts'
+
+type Values = Settings & { readonly [name: string]: unknown }
+
+/** The warm-up need not outlast the time-outs of a smaller share of the calls. */
+const rareShare = 0.001
+
+/** The parameters, with the loss of the study's network in place of the model's own. */
+function withLosses(p: Values): Settings {
+  const loss = Number(p['network.loss'])
+  return hasNetwork(p) ? { ...p, requestLoss: loss, replyLoss: loss } : p
+}
+
+/** Whether requests may be dropped or cancelled when the server is slow, or the calls come to an end. */
+function mayShed(p: Values): boolean {
+  const drops = hasNetwork(p)
+    ? p['network.level'] === 'packets' || (p['network.faults'] as unknown[]).length > 0
+    : p.queueLimit > 0
+  const expires = p.propagateDeadline && p.deadline < Infinity
+  return drops || expires || p.breakerFailures > 0 || p.hedgeAfter < Infinity || p.calls > 0
+}
+
+/** Only first attempts count, so retries can only add to the load. */
+const ofFirstAttempts = paceOf((p: Settings) => {
+  const executed = (1 - withLosses(p).requestLoss) * (1 - p.errorShare)
+  const roundTrip = hasNetwork(p) ? 0 : 2 * (p.latency + p.delaySpread.mean)
+  return {
+    clients: p.load === 'open' ? { rate: p.callRate * executed } : { number: p.clients, think: p.thinkTime.mean },
+    demands: [{ of: 'the servers', service: p.executionTime, servers: limit(p.servers) }],
+    latency: roundTrip + p.executionTime.mean,
+    queueLimit: mayShed(p) ? undefined : Infinity,
+  }
+})
+
+/** The time until the last time-out that a notable share of the calls wait for, s. */
+function untilLastTimeOut(p: Settings): number {
+  const { timeouts = [p.timeout], longestPauses = [] } = scheduleOf(p) ?? {}
+  const failure = attemptFailure(lossesOf(p))
+  let time = 0
+  let share = failure
+  for (const [attempt, sentAt] of timesOf(timeouts, longestPauses).entries()) {
+    if (share < rareShare) break
+    time = sentAt + timeouts[attempt]!
+    share *= failure
+  }
+  return Math.min(time, p.deadline)
+}
+
+export const pace: Laws<Settings, never> = {
+  ...ofFirstAttempts,
+  slow: (p) => [goneAfter('the retention time of records', recognisesDuplicates(p) ? p.retention : 0)],
+  jobTimes: (p) =>
+    p.calls > 0
+      ? []
+      : [...ofFirstAttempts.jobTimes(p), goneAfter('the time-outs of a call', untilLastTimeOut(withLosses(p)))],
+  steadyRate: (p) => (p.calls > 0 ? undefined : ofFirstAttempts.steadyRate(p)),
+  scripted: (p, warmUp) => p.outageLength > 0 && p.outageStart + p.outageLength > warmUp,
+}

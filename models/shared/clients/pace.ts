@@ -1,0 +1,66 @@
+/** The load and the time scales of a model in which one kind of client sends requests to servers, from their demands. */
+import type { Laws } from '../../definition.ts'
+import type { OpenQueue } from '../../contract/run-length/open-queue.ts'
+import { boundedQueueing, cycling, fading, type SlowTime } from '../../contract/run-length/slow-times.ts'
+import { largest } from '../../contract/values/extremes.ts'
+
+/** What a request asks of one resource, at the least. */
+export interface Demand extends Pick<OpenQueue, 'service' | 'servers'> {
+  /** The resource, with an article: `the cores`. */
+  readonly of: string
+}
+
+/** The clients of a model, and what they ask for. */
+export interface Workload {
+  /** The rate of open-loop arrivals, 1/s, or the number of closed-loop clients and their mean think time, s. */
+  readonly clients: { readonly rate: number } | { readonly number: number; readonly think: number }
+  readonly demands: readonly Demand[]
+  /** The mean latency without queueing, s. */
+  readonly latency: number
+  /** The most requests that can wait; undefined if a policy decides. */
+  readonly queueLimit: number | undefined
+}
+
+/** The time for which a request occupies the busiest resource as a whole, s. */
+const bottleneck = ({ demands }: Workload): number =>
+  largest([0, ...demands.map(({ service, servers }) => service.mean / servers)])
+
+/** A lower bound on the offered load; 0 where the clients slow down, or requests can be rejected. */
+function leastLoad(workload: Workload): number {
+  const { clients, queueLimit } = workload
+  return 'rate' in clients && queueLimit === Infinity ? clients.rate * bottleneck(workload) : 0
+}
+
+/** The time in which each closed-loop client sends one request, s. Those that find the queue full do not wait. */
+function cycleTime(workload: Workload, { number, think }: { number: number; think: number }): number {
+  const { latency, queueLimit = 0 } = workload
+  return Math.max(think + latency, Math.min(number, queueLimit) * bottleneck(workload))
+}
+
+function timeScales(workload: Workload): SlowTime[] {
+  const { clients, demands, latency, queueLimit = 0 } = workload
+  if ('number' in clients)
+    return [cycling('the cycle time of the clients', cycleTime(workload, clients), clients.number)]
+  const { rate } = clients
+  const queues = demands
+    .filter(({ servers }) => servers < Infinity)
+    .flatMap(({ of, service, servers }) =>
+      boundedQueueing(`the queue at ${of}`, { rate, service, servers }, queueLimit),
+    )
+  return [...queues, { ...fading('the time of a request', latency), measure: 10 * latency }]
+}
+
+/** The laws that follow from the workload of a model. */
+export function paceOf<P>(
+  workloadOf: (p: P) => Workload,
+): Required<Pick<Laws<P, never>, 'load' | 'jobTimes' | 'steadyRate'>> {
+  return {
+    load: (p) => leastLoad(workloadOf(p)),
+    jobTimes: (p) => timeScales(workloadOf(p)),
+    steadyRate(p) {
+      const workload = workloadOf(p)
+      const { clients } = workload
+      return 'rate' in clients ? clients.rate : clients.number / cycleTime(workload, clients)
+    },
+  }
+}
