@@ -339,7 +339,11 @@ function checkPlace(
   // As a rule the metric does not apply here, like that of a policy under another policy.
   if (absent !== undefined && pairs.length === 0)
     return { ...means, verdict: 'UNDECIDED', reason: `no run has a value of ${absent.metric}; ${ifAbsent}` }
-  if (plain.verdict === 'UNDECIDED') return { ...means, ...plain, reason: lacks.join() }
+  if (plain.verdict === 'UNDECIDED') {
+    // The same share of further replications will lack a value.
+    const needed = plain.needed && Math.ceil((plain.needed * all.length) / Math.max(1, pairs.length))
+    return { ...means, ...plain, ...(needed !== undefined && { needed }), reason: lacks.join() }
+  }
   const holds = (_: unknown, ranges: Readonly<Record<string, Range>>): boolean | undefined => {
     const slack = { low: 0, high: 0 }
     for (const [i, { evidence, shown }] of known.entries()) {

@@ -130,3 +130,34 @@ describe('the replicates of a ratio', () => {
     expect(2 * 4.302652729911275 * Math.sqrt(variance / 3)).toBeCloseTo(high - low, 9)
   })
 })
+
+describe('a gate on a success rate with failures in one run of five', () => {
+  const metrics: MetricDescription[] = [{ name: 'success', unit: '1', doc: '', kind: 'success', best: 'largest' }]
+  const side = (failed: number) => ({
+    name: 'side',
+    study: { ...sampleStudy, metrics },
+    runs: [1, 1, 1, 1, 1 - failed].map((success, i) => sampleRun(1, 0.9, i, { responses: { success } })),
+  })
+  const gate = (failed: number) =>
+    compareRuns(side(1 / 4060), side(failed), { margins: ['5%'], oneSided: {} }).comparisons[0]!
+
+  it('passes the same failure among one request fewer', () => {
+    expect(gate(1 / 4059).verdict).toBe('NO-WORSE')
+  })
+
+  it.each([1.01, 1.04, 2])('asks for more than five replications at %s times the failures', (times) => {
+    expect(gate(times / 4060).verdict).toBe('INCONCLUSIVE')
+    expect(gate(times / 4060).needed).toBeGreaterThan(5)
+  })
+})
+
+it('a rise of 4.5 % passes a gate of 5 % only if its interval does', () => {
+  const side = (mean: number, step: number) => ({
+    name: 'side',
+    study: sampleStudy,
+    runs: [-2, -1, 0, 1, 2].map((k, i) => sampleRun(1, 0.9, i, { responses: { meanWait: mean + k * step } })),
+  })
+  const options = { metrics: ['meanWait'], margins: ['5%'], oneSided: {} }
+  const verdicts = [0.1, 1].map((step) => compareRuns(side(100, 0), side(104.5, step), options).verdict)
+  expect(verdicts).toEqual(['NO-WORSE', 'WORSE'])
+})

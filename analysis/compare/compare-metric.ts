@@ -8,9 +8,17 @@ import type { Margin } from './margin.ts'
 import { MeanRatio } from './mean-ratio.ts'
 import { neededReplications } from './needed-replications.ts'
 import { type Best, isShare, mayBeShare } from '../metric-kind.ts'
+import { studentQuantile } from '../statistics/student-t.ts'
 
 /** Largest probability of a wrong CHANGED anywhere in a comparison, and of a wrong EQUIVALENT. */
 export const falseAlarms = 0.05
+
+/**
+ * A relative margin is as uncertain as the mean of A. If that rests on a few events, its test rejects nothing, however
+ * small the change. So a change also passes if it is shown to be below this fraction of the estimated margin. That
+ * errs only if A overestimates its mean tenfold.
+ */
+const negligible = 0.1
 
 /** What became of a metric from one version to the other. */
 export type CompareVerdict = 'IDENTICAL' | 'EQUIVALENT' | 'CHANGED' | 'INCONCLUSIVE'
@@ -26,6 +34,8 @@ export interface Finding {
   /** Replications behind the means. */
   readonly countA: number
   readonly countB: number
+  /** Replications of the smaller side, including those without a value. */
+  readonly runs: number
   readonly paired: boolean
   /** How the estimates and their difference were made, as in `summary.csv`. */
   readonly method: SummaryMethod
@@ -92,7 +102,7 @@ export function compareMetric(
   const usableA = rowsA.filter((_, i) => isFinite_(cellsA[i]!) && (!paired || isFinite_(cellsB[i]!)))
   const usableB = rowsB.filter((_, i) => isFinite_(cellsB[i]!) && (!paired || isFinite_(cellsA[i]!)))
   const { a, b, method, problem } = estimates(metric, usableA, usableB)
-  const counts = { countA: usableA.length, countB: usableB.length }
+  const counts = { countA: usableA.length, countB: usableB.length, runs: Math.min(rowsA.length, rowsB.length) }
   const means = { meanA: average(a), meanB: average(b), ...counts, paired, method, ...(best && { best }) }
   if (problem !== undefined || certain?.verdict === 'IDENTICAL') {
     const few = { verdict: 'INCONCLUSIVE', reason: problem ?? '' } as const
@@ -107,10 +117,10 @@ export function compareMetric(
   // Subtracting 1 keeps the differences, and makes a relative margin refer to the remainder.
   const lessOne = (values: readonly number[]): number[] => values.map((value) => value - 1)
   const small = hasSides && ratio.meanA > 0.5 ? new MeanRatio(lessOne(a), lessOne(b), paired) : ratio
-  const withinP =
-    best === undefined
-      ? small.equivalenceP(margin.size, margin.relative)
-      : small.withinP(worseSign[best], margin.size, margin.relative)
+  const pWithin = (size: number, relative: boolean): number =>
+    best === undefined ? small.equivalenceP(size, relative) : small.withinP(worseSign[best], size, relative)
+  const negligibleP = margin.relative ? pWithin(negligible * margin.size * Math.abs(small.meanA), false) : 1
+  const withinP = Math.min(pWithin(margin.size, margin.relative), negligibleP)
   const [low, high] = ratio.differenceInterval(1 - falseAlarms)
   const [relativeLow, relativeHigh] = ratio.relativeInterval(1 - falseAlarms)
   return {
@@ -146,7 +156,7 @@ export function verdictOn(
   if (finding.certain !== undefined) return finding.certain
   if (finding.equivalenceP < falseAlarms) return { verdict: 'EQUIVALENT', reason: '' }
   if (adjusted < falseAlarms) return { verdict: 'CHANGED', reason: '' }
-  const needed = replicationsFor(finding, tests, margin)
+  const needed = replicationsFor(finding, tests)
   const unlimited = margin.relative && (finding.scale === 0 || !Number.isFinite(finding.relativeHigh))
   const reason =
     needed !== undefined
@@ -158,14 +168,16 @@ export function verdictOn(
 }
 
 /** Replications that would probably show a change or equivalence, whichever needs fewer, if the estimates stay. */
-function replicationsFor(finding: Finding, tests: number, margin: Margin): number | undefined {
-  const { scale, difference, spread, best } = finding
+function replicationsFor(finding: Finding, tests: number): number | undefined {
+  const { difference, spread, best, equivalenceP, countA, countB } = finding
+  const count = Math.min(countA, countB)
   const [apart, tails] = best === undefined ? [Math.abs(difference), 2] : [worseSign[best] * difference, 1]
-  const size = margin.relative ? margin.size * scale : margin.size
   const changed = neededReplications(spread, apart, falseAlarms / (tails * Math.max(1, tests)))
-  const equivalent = neededReplications(spread, size - apart, falseAlarms)
+  // The distance from the margin in standard errors, which include the uncertainty of a relative margin.
+  const inside = equivalenceP < 0.5 ? studentQuantile(1 - equivalenceP, count - 1) : 0
+  const equivalent = neededReplications(Math.sqrt(count), inside, falseAlarms)
   const both = [changed, equivalent].filter((n) => n !== undefined)
-  return both.length === 0 ? undefined : smallest(both)
+  return both.length === 0 ? undefined : Math.ceil((Math.max(count + 1, smallest(both)) * finding.runs) / count)
 }
 
 function sameSeed(a: readonly RunRecord[], b: readonly RunRecord[]): boolean {

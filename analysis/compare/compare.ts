@@ -31,7 +31,7 @@ import { metricsAt } from '../variants.ts'
 import { eachLevel } from '../levels.ts'
 
 /** One metric at one design point. */
-export interface Difference extends Omit<Finding, 'certain' | 'spread' | 'scale'> {
+export interface Difference extends Omit<Finding, 'certain' | 'spread' | 'scale' | 'runs'> {
   readonly factors: Readonly<Record<string, PlainValue>>
   readonly metric: string
   readonly unit: string
@@ -198,7 +198,7 @@ interface Found {
 }
 
 function differenceOf({ point, metric, finding }: Found): Difference {
-  const { certain: _certain, spread: _spread, scale: _scale, ...facts } = finding
+  const { certain: _certain, spread: _spread, scale: _scale, runs: _runs, ...facts } = finding
   return { factors: point.factors, metric: metric.name, unit: metric.unit, ...facts }
 }
 

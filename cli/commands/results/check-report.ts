@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path'
 import { commandLine } from '../../../analysis/command-line.ts'
 import { checkClaims, type CheckedClaim, type CheckedPlace } from '../../../analysis/claims/check-claims.ts'
 import { readClaims, type StudyClaim } from '../../../analysis/claims/claim.ts'
-import type { Levels, Relation } from '../../../analysis/claims/relation.ts'
+import type { Levels, ReadClaim, Relation } from '../../../analysis/claims/relation.ts'
 import { readSomeRecords, readSummary } from '../../../analysis/csv/files/read-tables.ts'
 import { exactValuesIn } from '../../../analysis/csv/formulas-text.ts'
 import { formatCompared, formatPoint, unitIn } from '../../../analysis/format.ts'
@@ -118,14 +118,15 @@ function claimsOfResults({ manifest }: Results, where: string): StudyClaim[] | u
 
 /**
  * The table of verdicts. A claim is checked at several "places", or combinations of factor levels. The table shows up
- * to five places that do not pass, failures first, or the first if all do. Left and Right are the two sides of the comparison.
+ * to five places that do not pass, failures first, or the closest if all do. Left and Right are the two sides of the comparison.
  */
 function claimTable(checked: readonly CheckedClaim[], claims: readonly StudyClaim[], study: StudyDescription): string {
   const rows = checked.flatMap(({ claim, verdict, needed, places, leftOut = [] }, i) => {
-    const { relations, members } = readClaim(claims[i]!, study)
+    const read = readClaim(claims[i]!, study)
+    const { relations, members } = read
     const at = (levels: Levels): string => formatPoint(levels, [...study.factors, ...keysOf(members)])
     const open = ['FAIL', 'UNDECIDED'].flatMap((wanted) => places.filter((place) => place.verdict === wanted))
-    const shown = open.length > 0 ? open.slice(0, 5) : places.slice(0, 1)
+    const shown = open.length > 0 ? open.slice(0, 5) : [closest(places, read)]
     const lines = shown.map((place, index) => [
       index === 0 ? claim : '',
       at(place.factors),
@@ -144,6 +145,18 @@ function claimTable(checked: readonly CheckedClaim[], claims: readonly StudyClai
     return lines
   })
   return table(['Claim', 'At', right('Left'), right('Right'), 'Verdict'], rows)
+}
+
+/** The place that is nearest to breaking a claim: by the gap relative to its sides, or by the gap itself if one side is 0. */
+function closest(places: CheckedClaim['places'], { relations, near }: ReadClaim): CheckedClaim['places'][number] {
+  const gaps = places.map((place) => {
+    const [apart, scale] = [Math.abs(place.left - place.right), Math.abs(place.right)]
+    const allowed = (near?.size ?? 0) * (near?.relative === true ? scale : 1)
+    const isEquality = relations[place.relation]!.operator === '=='
+    const [gap, size] = isEquality ? [allowed - apart, allowed] : [apart, Math.abs(place.left) + scale]
+    return { place, gap, share: gap / size || 0 }
+  })
+  return gaps.toSorted((a, b) => a.share - b.share || a.gap - b.gap)[0]!.place
 }
 
 /** The unit of a side that is one metric as it is. Without such a side there is none: a multiplier may have a unit. */
