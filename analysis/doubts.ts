@@ -1,6 +1,5 @@
 /** The flags that put an estimate in doubt, in the same words for tables, charts and captions. */
-import { smallest, largest } from './extremes.ts'
-import type { SummaryRow } from './summary.ts'
+import { largest } from './extremes.ts'
 import { percent } from './methods/words.ts'
 
 /** What each flag says of a value. `WIDE` is not among them: the interval shows it. */
@@ -8,7 +7,7 @@ const meanings = {
   MISTAKE: 'from a model, part or policy that has a mistake',
   UNSTABLE: 'no estimate, because the system has no steady state',
   OVERLOADED: 'growing without bound, because more work arrives than can be done',
-  'MORE-THAN': 'because a run ended before the system had recovered',
+  'MORE-THAN': 'only a lower bound, because the time had not ended in some runs',
   CENSORED: 'biased low by waits still in progress when a run ended',
   SHORT: 'from runs that are too short for the system to settle',
   FEWTAIL: 'from too few observations in the tail',
@@ -26,7 +25,7 @@ const doubts = Object.keys(meanings) as Doubt[]
 /** The doubts among the flags of an estimate, without their numbers, the gravest first. */
 export function doubtsIn(flags: readonly string[]): Doubt[] {
   const names = new Set(flags.map((flag) => flag.split('=')[0]))
-  // Of a recovery time both say the same.
+  // Of a time that has not ended both say the same.
   if (names.has('MORE-THAN')) names.delete('CENSORED')
   if (names.has('UNSTABLE')) names.delete('OVERLOADED')
   return doubts.filter((doubt) => names.has(doubt))
@@ -36,17 +35,25 @@ export function doubtsIn(flags: readonly string[]): Doubt[] {
 export const isCutOff = (flags: readonly string[]): boolean =>
   doubtsIn(flags).some((doubt) => doubt === 'CENSORED' || doubt === 'OVERLOADED' || doubt === 'MORE-THAN')
 
-type Flagged = Pick<SummaryRow, 'flags' | 'unit'>
+/** What doubts are read from in a row of a summary. */
+export interface FlaggedRow {
+  readonly metric: string
+  readonly unit: string
+  readonly estimate: number
+  readonly flags: readonly string[]
+}
+
+type Flagged = Pick<FlaggedRow, 'flags' | 'unit'>
 
 /** Whether the true value lies above the estimate. That is known of a time; a success rate that is cut off is too high. */
 export const isTooLow = ({ flags, unit }: Flagged): boolean => unit === 's' && isCutOff(flags)
 
 /** Whether no run observed a metric, and no flag gives a reason: as a rule, it does not apply to the setting. */
-export const isUnobserved = ({ estimate, flags }: SummaryRow): boolean =>
+export const isUnobserved = ({ estimate, flags }: FlaggedRow): boolean =>
   Number.isNaN(estimate) && flags.every((flag) => /^(MISSING|FEW-REPLICATIONS)/.test(flag))
 
 /** What a table says in place of the rows of such metrics. */
-export const unobservedText = (rows: readonly Pick<SummaryRow, 'metric'>[]): string =>
+export const unobservedText = (rows: readonly Pick<FlaggedRow, 'metric'>[]): string =>
   `Left out where no run has a value: ${[...new Set(rows.map(({ metric }) => metric))].join(', ')}.`
 
 /** One sentence for each doubt among some estimates: how many it concerns, and what it means. */
@@ -54,12 +61,11 @@ export function doubtSentences(rows: readonly Flagged[], except: readonly Doubt[
   const sentences = doubts.flatMap((doubt) => {
     const concerned = rows.filter(({ flags }) => doubtsIn(flags).includes(doubt))
     if (concerned.length === 0 || except.includes(doubt)) return []
-    const bound = doubt === 'MORE-THAN' ? `more than ${leastRecovery(rows)} s, ` : ''
     const meaning =
       doubt === 'CENSORED' && !concerned.every(isTooLow)
         ? 'without the requests still in progress when a run ended'
         : meanings[doubt]
-    return `${doubt}, ${concerned.length} of ${rows.length} values: ${bound}${meaning}.`
+    return `${doubt}, ${concerned.length} of ${rows.length} values: ${meaning}.`
   })
   const ofShares = (flag: string, shareOf: (row: Flagged) => number, meaning: string): string[] => {
     const shares = rows.map(shareOf).filter((share) => share > 0)
@@ -83,7 +89,7 @@ const predicates: Readonly<Record<Doubt, string>> = {
   MISTAKE: 'come(s) from a model, part or policy that has a mistake',
   UNSTABLE: 'come(s) from a system without a steady state',
   OVERLOADED: 'grow(s) without bound under overload',
-  'MORE-THAN': 'give(s) only a lower bound, because a run ended before the system had recovered',
+  'MORE-THAN': 'give(s) only a lower bound, because the time had not ended in some runs',
   CENSORED: 'leave(s) out requests that were still waiting when a run ended',
   SHORT: 'come(s) from runs too short for the system to settle',
   FEWTAIL: 'rest(s) on few observations in the tail',
@@ -125,9 +131,6 @@ export const doubtNote = (doubt: Doubt): string => `This value ${predicates[doub
 
 const upTo = (shares: readonly number[]): string => `${shares.length > 1 ? 'up to ' : ''}${percent(largest(shares), 3)}`
 
-const leastRecovery = (rows: readonly Pick<SummaryRow, 'flags'>[]): number =>
-  smallest(rows.flatMap(({ flags }) => flags.flatMap((flag) => /^MORE-THAN=(.*)/.exec(flag)?.[1] ?? []).map(Number)))
-
 /** The value of a flag such as `CENSORED=3`. */
 export function numberIn(flags: readonly string[], name: string): number | undefined {
   const flag = flags.find((one) => one.startsWith(`${name}=`))
@@ -135,12 +138,12 @@ export function numberIn(flags: readonly string[], name: string): number | undef
 }
 
 /** The share of the requests that a latency leaves out; 0 if it does not matter. */
-export const unansweredOf = ({ flags = [] }: Partial<Pick<SummaryRow, 'flags'>>): number =>
+export const unansweredOf = ({ flags = [] }: Partial<Pick<FlaggedRow, 'flags'>>): number =>
   numberIn(flags, 'UNANSWERED') ?? 0
 
 /** The share of the requests in a latency that got a wrong answer; 0 if it does not matter. */
-export const wrongOf = ({ flags = [] }: Partial<Pick<SummaryRow, 'flags'>>): number => numberIn(flags, 'WRONG') ?? 0
+export const wrongOf = ({ flags = [] }: Partial<Pick<FlaggedRow, 'flags'>>): number => numberIn(flags, 'WRONG') ?? 0
 
 /** The flag that says that the share in `UNANSWERED` counts wrong answers too: see `wrong-answers.ts`. */
 export const orWrong = 'OR-WRONG'
-export const mayBeWrong = ({ flags = [] }: Partial<Pick<SummaryRow, 'flags'>>): boolean => flags.includes(orWrong)
+export const mayBeWrong = ({ flags = [] }: Partial<Pick<FlaggedRow, 'flags'>>): boolean => flags.includes(orWrong)

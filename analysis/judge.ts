@@ -41,6 +41,8 @@ export interface Evidence extends Pick<
   readonly kind?: MetricDescription['kind']
   /** Whether a study computes it from other metrics, whose bias may then move it in either direction. */
   readonly isDerived?: boolean
+  /** With `MORE-THAN`: how far it might move if all times had ended. Default: to any higher value. */
+  readonly ifEnded?: Partial<Range>
 }
 
 /** A statement about metrics. */
@@ -133,6 +135,7 @@ const hasNoInterval = ({ low }: Evidence): boolean => Number.isNaN(low)
 /** Where no kind is declared, as in older results, the name has to tell. */
 const isUtilisation = ({ metric, kind }: Pick<Evidence, 'metric' | 'kind'>): boolean =>
   kind === undefined ? /utili[sz]ation(\[|$)/i.test(metric) : kind === 'utilisation'
+export const notEnded = (metric: string): string => `${metric} rests on a time that had not ended in some runs`
 const tooShort = (metric: string): string => `the runs are too short for ${metric} to settle`
 
 function unsettled({ metric, flags }: Evidence): string {
@@ -230,7 +233,8 @@ function doubtsOf(evidence: Evidence): Doubt[] {
   const worse = isDerived ? anything : isShare ? ofShare : ofOthers
   if (!isShare && !isFlow && flags.some((flag) => ['UNSTABLE', 'INFINITE', 'OVERLOADED'].includes(flag)))
     add('bias', worse, `${metric} has no finite mean in steady state`)
-  if ((numberIn(flags, 'CENSORED') ?? 0) > mostCensored * replications || numberIn(flags, 'MORE-THAN') !== undefined)
+  if (numberIn(flags, 'MORE-THAN') !== undefined) add('bias', evidence.ifEnded ?? { high: Infinity }, notEnded(metric))
+  else if ((numberIn(flags, 'CENSORED') ?? 0) > mostCensored * replications)
     add('bias', worse, `${metric} leaves out what was unfinished at the end of the runs`)
   // The runs have missed something, such as a rare class of long jobs.
   const { byFormula = estimate } = evidence

@@ -9,6 +9,7 @@ import { median } from './statistics/sample-quantile.ts'
 import { shareFlag, unansweredIn, mayBeShare, isTime } from './metric-kind.ts'
 import { driftOf, type Drift } from './settling.ts'
 import { plannedName } from './levels.ts'
+import { boundFlag, isUnrecovered, keepsBound, unendedRuns } from './unended.ts'
 
 export { type SummaryMethod, summaryMethods } from './estimate.ts'
 
@@ -50,7 +51,7 @@ export interface SummaryRow {
    * - `CENSORED=n`: runs that left out many waits still going on at the end. It applies to times and clients' success.
    * - `UNANSWERED=x`: a latency leaves out the share x of the requests, which failed or hang.
    * - `WRONG=x`: a latency includes the share x of the requests, which got a wrong answer.
-   * - `MORE-THAN=x`: some runs did not recover, so the recovery time x is a lower bound.
+   * - `MORE-THAN=x`: a time had not ended in some runs, so the estimate x is a lower bound.
    * - `UNFINISHED=n`: planned runs that are not there.
    * - `WIDE`: the half-width is above 10 % of the mean.
    * - `UNSTABLE`: no estimate, because the system is overloaded or the metric still grows at the end.
@@ -144,6 +145,8 @@ function multipleOf(source: SummaryRow, { name, unit }: MetricDescription, runs:
   const flags = source.flags
     .filter((flag) => !/^(MORE-THAN|TARGET-MISSED|ADAPTING|RISING|FALLING)/.test(flag))
     .map((flag) => (flag.startsWith('AT-') ? 'FEW-EVENTS' : flag))
+  if (factor > 0 && source.flags.some((flag) => flag.startsWith('MORE-THAN')))
+    flags.push(boundFlag(source.estimate * factor))
   return { ...source, metric: name, unit, estimate: source.estimate * factor, low: low!, high: high!, flags }
 }
 
@@ -186,8 +189,10 @@ function estimate(
   count(flags, 'INFINITE', found.infinite)
   const used = sources?.map((source) => study.metrics.find(({ name }) => name === source.metric)!) ?? [metric]
   count(flags, 'CENSORED', finished.filter((run) => used.some((one) => isCensored(run, one))).length)
-  if (!Number.isNaN(estimate) && finished.some((run) => isUnrecovered(run, metric.name)))
-    flags.push(`MORE-THAN=${Number(estimate.toPrecision(4))}`)
+  const unended = Number.isNaN(estimate) ? 0 : unendedRuns(metric, used, finished).length
+  if (unended > 0 && keepsBound(metric)) flags.push(boundFlag(estimate))
+  // The direction of the bias is unknown.
+  else if (!flags.some((flag) => flag.startsWith('CENSORED'))) count(flags, 'CENSORED', unended)
   for (const [name, share] of Object.entries(failedShares(metric, finished))) {
     const inherited = sources?.flatMap((source) => source.flags).find((flag) => flag.startsWith(`${name}=`))
     for (const flag of inherited === undefined ? shareFlag(name, share, metric) : [inherited]) flags.push(flag)
@@ -226,9 +231,6 @@ function unsettledFlags(noted: ReadonlySet<string>, drift: Drift | undefined, is
   if (noted.has('ADAPTING') && (isBiased || !directions.some((flag) => noted.has(flag)))) return ['ADAPTING']
   return ['ADAPTING', ...directions].filter((flag) => noted.has(flag) || flag === drift)
 }
-
-const isUnrecovered = ({ remarks = [] }: RunRecord, metric: string): boolean =>
-  remarks.some(({ kind, subject }) => kind === 'unrecovered' && subject === metric)
 
 /** Any backlog censors a time. It censors a success rate if requests may hang, or more than 5 % of them are still open. */
 function isCensored(run: RunRecord, judged: MetricDescription): boolean {

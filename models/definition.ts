@@ -13,6 +13,8 @@ import { dependencyProblems } from './contract/parameters/dependencies.ts'
 import { keyProblems, ofModel, unknownKeys } from './contract/model/known-keys.ts'
 import { lawProblems } from './contract/model/laws.ts'
 import type { Metric, Metrics } from './contract/metrics/metric.ts'
+import type { Remark } from './contract/metrics/remarks.ts'
+import { onRunEnd } from './contract/metrics/run-end.ts'
 import { aroundPercentile } from './contract/metrics/percentiles.ts'
 import type {
   DeclarationWithOperations,
@@ -132,12 +134,15 @@ export function defineModel<
       throw new Error('build cannot wait: remove its * or async, and wait in a function* that sim.spawn starts.')
     if (typeof read !== 'function')
       throw new Error(`build must end with a function that gives the metrics: ${example}.`)
+    let unended: Remark[] = []
+    onRunEnd(sim, { remarks: () => unended })
     return () => {
       const observed = read() as Record<string, Observed> | undefined
       if (observed === undefined)
         throw new Error(`the function that build returns gives nothing. Put its object in parentheses: ${example}.`)
       if (Array.isArray(observed)) throw new Error(`the metrics are returned by name, not in a list: ${example}.`)
-      return responsesOf(observed, model.metrics)
+      unended = []
+      return responsesOf(observed, model.metrics, unended)
     }
   })
   return model as unknown as Model<P, WithOperations<M, O, Role>>

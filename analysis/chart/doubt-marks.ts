@@ -77,7 +77,7 @@ export function marksOn({ doubts }: ChartSpec, { doubt, hasFailures }: Doubts): 
 /** The points of a panel that are in view, and the tops of its boxes. */
 function anchorsIn(drawn: Drawn, panel: ChartPanel): ChartPoint[] {
   const frame = new Frame(drawn, panel)
-  const tops = panel.boxes.map(({ x, series, median: y, highWhisker: high, hasFailures }): ChartPoint => {
+  const tops = panel.boxes.map(({ x, series, median: y, highWhisker: high, doubt, hasFailures }): ChartPoint => {
     return {
       x,
       y,
@@ -87,6 +87,7 @@ function anchorsIn(drawn: Drawn, panel: ChartPanel): ChartPoint[] {
       hasInterval: true,
       segment: 0,
       alone: true,
+      ...(doubt && { doubt }),
       ...(hasFailures && { hasFailures }),
     }
   })

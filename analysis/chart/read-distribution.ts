@@ -13,12 +13,15 @@ import { keptRows, StudyColumns } from './study-columns.ts'
 import { withUnit } from './text.ts'
 import { axisUnit, ownLabel, type ShownUnit } from './units.ts'
 import { step } from './scales.ts'
+import { unendedCount } from '../unended.ts'
+import { isTooLow, numberIn } from '../doubts.ts'
 
 /** Fewest runs behind a band, as behind any interval. */
 const fewestForBand = 3
 
 /**
  * A chart of how runs spread, from the rows of `runs.csv`: failed runs and missing values are left out and counted.
+ * A distribution function ends below 1 by the share of the runs in which the time had not ended.
  * @param rows The rows of the summary behind it, whose flags go into the caption.
  */
 export function readDistribution(
@@ -40,9 +43,12 @@ function readValues(columns: StudyColumns, runs: readonly RunRow[], rows: readon
   const { chart, study } = columns
   const metric = columns.metric(chart.x)
   const gaps = new Gaps(chart)
-  const usable = runs.filter(
-    (run) => run.stop !== 'error' && gaps.canDraw(metric.name, run.responses[metric.name] ?? NaN, 1),
-  )
+  const bounds = chart.kind === 'histogram' ? [] : rows.filter((row) => unendedCount(row) > 0)
+  const usable = runs.filter(({ stop, point, responses }) => {
+    const value = responses[metric.name] ?? NaN
+    const isLater = Number.isNaN(value) && bounds.some((row) => row.point === point)
+    return stop !== 'error' && !isLater && gaps.canDraw(metric.name, value, 1)
+  })
   const all = usable.map((run) => run.responses[metric.name] ?? NaN)
   const unit = axisUnit(chart, 'x', metric.unit, all)
   const yUnit = axisUnit(chart, 'y', chart.kind === 'histogram' ? '' : '1', [])
@@ -55,13 +61,14 @@ function readValues(columns: StudyColumns, runs: readonly RunRow[], rows: readon
     const here = usable.filter((run) => columns.isInPanel(run, facet))
     const points = selections.flatMap((selection) => {
       const values = here.filter((run) => columns.isInSeries(run, selection)).map(shown)
-      counts.push(values.length)
-      const failures = failuresIn(
-        rows.filter((row) => columns.isInPanel(row, facet) && columns.isInSeries(row, selection)),
-      )
+      const isMine = (row: SummaryRow): boolean => columns.isInPanel(row, facet) && columns.isInSeries(row, selection)
+      const total = bounds.filter(isMine).reduce((n, { flags }) => n + (numberIn(flags, 'MISSING') ?? 0), values.length)
+      const ended = bounds.filter(isMine).reduce((n, row) => n - unendedCount(row), total)
+      counts.push(total)
+      const failures = failuresIn(rows.filter(isMine))
       if (chart.kind === 'histogram')
         return bins(values, edges, selection.label).map((bin) => ({ ...bin, ...failures }))
-      const rising = steps(values, selection.label, chart.band === 'none' ? NaN : study.confidence)
+      const rising = steps(values, total, ended, selection.label, chart.band === 'none' ? NaN : study.confidence)
       return rising.map((step) => ({
         ...scaled(isSurvival(chart) ? complement(step) : step, yUnit.factor),
         ...failures,
@@ -98,10 +105,21 @@ function scaled(step: ChartPoint, factor: number): ChartPoint {
   return { ...step, y: step.y * factor, low: step.low * factor, high: step.high * factor }
 }
 
-/** @param confidence NaN for no band. */
-function steps(values: readonly number[], series: string, confidence: number): ChartPoint[] {
-  const half = values.length < fewestForBand || Number.isNaN(confidence) ? 0 : bandOf(values.length, confidence)
-  return stepsOf(values).map(([x, y]) => {
+/**
+ * @param total Runs, including those without a value.
+ * @param ended Runs in which the time has ended. They are taken to have the smallest values.
+ * @param confidence NaN for no band.
+ */
+function steps(
+  values: readonly number[],
+  total: number,
+  ended: number,
+  series: string,
+  confidence: number,
+): ChartPoint[] {
+  const half = total < fewestForBand || Number.isNaN(confidence) ? 0 : bandOf(total, confidence)
+  return stepsOf(values, total).map(([x, share]) => {
+    const y = Math.min(share, Math.max(0, ended) / total)
     const low = half === 0 ? y : Math.max(0, y - half)
     const high = half === 0 ? y : Math.min(1, y + half)
     return { x, y, low, high, hasInterval: half > 0, series, segment: 0, alone: false }
@@ -128,7 +146,8 @@ function readBoxes(columns: StudyColumns, runs: readonly RunRow[], rows: readonl
       columns.levels(chart.x).flatMap((level): ChartBox[] => {
         const isMine = (row: RunRow | SummaryRow): boolean =>
           columns.isInPanel(row, facet) && columns.isInSeries(row, selection) && columns.isAt(row, chart.x, level)
-        const failures = failuresIn(rows.filter((row) => row.metric === selection.metric && isMine(row)))
+        const own = rows.filter((row) => row.metric === selection.metric && isMine(row))
+        const marks = { ...failuresIn(own), ...(own.some(isTooLow) && { doubt: 'lower bound' as const }) }
         const values = finished
           .filter(isMine)
           .map((run) => run.responses[selection.metric] ?? NaN)
@@ -136,7 +155,7 @@ function readBoxes(columns: StudyColumns, runs: readonly RunRow[], rows: readonl
         const box = boxOf(values.map((value) => value * unit.factor))
         return box === undefined
           ? []
-          : [{ ...box, ...failures, x: columns.label(chart.x, level), series: selection.label }]
+          : [{ ...box, ...marks, x: columns.label(chart.x, level), series: selection.label }]
       }),
     )
     return { boxes }
@@ -176,13 +195,13 @@ export function boxOf(values: readonly number[]): Omit<ChartBox, 'x' | 'series'>
  * The steps of an empirical distribution function: [value, share of values <= it], starting at the lowest value with
  * share 0. Equal values make one step.
  */
-export function stepsOf(values: readonly number[]): (readonly [value: number, share: number])[] {
+export function stepsOf(values: readonly number[], total = values.length): (readonly [value: number, share: number])[] {
   const sorted = values.toSorted((a, b) => a - b)
   const [lowest] = sorted
   if (lowest === undefined) return []
   const steps: [number, number][] = [[lowest, 0]]
   sorted.forEach((value, index) => {
-    if (sorted[index + 1] !== value) steps.push([value, (index + 1) / sorted.length])
+    if (sorted[index + 1] !== value) steps.push([value, (index + 1) / total])
   })
   return steps
 }

@@ -14,7 +14,7 @@ import { AnalysisError } from '../errors.ts'
 import { quantileOverRuns, valuesOf, linearised } from '../estimate.ts'
 import { groupBy } from '../group-by.ts'
 import type { RunRecord, StudyDescription } from '../record.ts'
-import { type Evidence, judge, type Range } from '../judge.ts'
+import { type Evidence, judge, notEnded, type Range } from '../judge.ts'
 import { pairsOf } from '../reduction.ts'
 import { meanInterval } from '../statistics/mean-interval.ts'
 import { average } from '../statistics/moments.ts'
@@ -35,6 +35,7 @@ import {
 } from './relation.ts'
 import { mergedLevels, metricsAt } from '../variants.ts'
 import { keysOf, type Member } from '../levels.ts'
+import { boundFlag, isUnended, keepsBound, unendedCount } from '../unended.ts'
 
 /** A relation of a claim at one combination of the factors that it leaves open. */
 export interface CheckedPlace extends Judgement {
@@ -286,6 +287,7 @@ function checkPlace(
   const whole = all
     .map((key) => terms.map(({ metric }, i) => meant[i]!.runs.get(key)?.responses[metric] ?? NaN))
     .filter((values) => values.every(Number.isFinite))
+  const unended = terms.find(({ metric }, i) => isUnendedAt(metric, meant[i]!))
   const known = terms.map((term, i) =>
     knownOf(
       term,
@@ -293,6 +295,7 @@ function checkPlace(
       whole.map((values) => values[i]!),
       options.confidence,
       options.places * terms.length,
+      unended !== undefined && whole.length < all.length,
     ),
   )
   const sidesAt = (values: readonly number[]): [number, number] => [
@@ -335,6 +338,8 @@ function checkPlace(
       : `needs a lower load or more bandwidth, since ${link} is overloaded`
   if (plain.verdict === 'UNDECIDED' && growing !== undefined)
     return { ...means, verdict: 'UNDECIDED', reason: `${growing} still rises after the warm-up; ${longer}` }
+  if (plain.verdict === 'UNDECIDED' && unended !== undefined)
+    return { ...means, verdict: 'UNDECIDED', reason: [...lacks, notEnded(unended.text), longer].join('; ') }
   const absent = terms.find(({ metric }, i) => meant[i]!.rows.some((row) => row.metric === metric && isUnobserved(row)))
   // As a rule the metric does not apply here, like that of a policy under another policy.
   if (absent !== undefined && pairs.length === 0)
@@ -423,24 +428,36 @@ interface Known {
   readonly constant?: number
 }
 
-/** @param count the number of intervals on which the claim rests */
+const isUnendedAt = (metric: string, { metrics, runs, rows }: Point): boolean =>
+  isUnended(metric, metrics, [...runs.values()], rows)
+
+/**
+ * @param count the number of intervals on which the claim rests
+ * @param isSelection whether `values` lack the replications in which some term had not ended, and so are no fair sample
+ */
 function knownOf(
   { metric, text }: Term,
-  { rows, runs, metrics, exact }: Point,
+  point: Point,
   values: readonly number[],
   confidence: number,
   count: number,
+  isSelection: boolean,
 ): Known {
+  const { rows, runs, metrics, exact } = point
   const [row, theory] = rows.filter((one) => one.metric === metric)
   const { mean, halfWidth } = meanInterval(values, confidence)
   // Without a steady state, or with too few observations, a summary has flags but no estimate.
   const given = row !== undefined && Number.isFinite(row.low) ? row : undefined
-  const isPooled = given?.method === 'pooled+jackknife-t' || given?.method === 'ratio-of-totals'
+  const isPooled =
+    given !== undefined && (isSelection || ['pooled+jackknife-t', 'ratio-of-totals'].includes(given.method))
   const estimate = isPooled ? given.estimate : mean
   const shown = { low: estimate - halfWidth, high: estimate + halfWidth }
   const { low, high } = isPooled || given?.method === 'wilson' ? given : shown
-  const { unit = '', flags: all = [] } = row ?? {}
-  const { quantile, best, kind, derived } = metrics.find(({ name }) => name === metric) ?? {}
+  const { unit = '', flags: stored = [] } = row ?? {}
+  const all = isUnendedAt(metric, point) ? [...stored, boundFlag(estimate)] : stored
+  const described = metrics.find(({ name }) => name === metric)
+  const { quantile, best, kind, derived } = described ?? {}
+  const ifEnded = { high: Infinity, ...(!keepsBound(described) && { low: -Infinity }) }
   const drifts = rows.some(
     (one) => derived?.uses.includes(one.metric) && one.flags.some((flag) => /^(ADAPTING|RISING|FALLING)/.test(flag)),
   )
@@ -450,12 +467,22 @@ function knownOf(
   )
   const flags =
     !drifts && needed.every((count = Infinity) => count <= values.length) ? all.filter((flag) => flag !== 'SHORT') : all
-  const evidence = { metric: text, unit, estimate, low, high, confidence, replications: values.length, flags }
+  const evidence = { metric: text, unit, estimate, low, high, confidence, replications: values.length, flags, ifEnded }
   const isDerived = derived !== undefined
   if (derived?.overRuns !== undefined) {
     const { overRuns } = derived
     const level = 1 - (1 - confidence) / count
-    const { estimate: constant, ...found } = quantileOverRuns(valuesOf(metric, [...runs.values()]), overRuns, level)
+    const sorted = valuesOf(metric, [...runs.values()]).toSorted((a, b) => b - a)
+    const { estimate: constant, ...found } = quantileOverRuns(sorted, overRuns, level)
+    // A few times that have not ended move a quantile by only so many ranks. At worst they are the smallest values.
+    const ended = sorted.slice(0, runs.size - unendedCount({ flags }))
+    const atWorst = quantileOverRuns(
+      Array.from(runs, (_, i) => ended[i] ?? Infinity),
+      overRuns,
+      level,
+    )
+    const highest = overRuns === 0 ? atWorst.estimate : atWorst.high
+    if (!Number.isNaN(highest)) ifEnded.high = highest
     // A further run can only go beyond the smallest or the largest value.
     const ends =
       overRuns === 0 ? { low: -Infinity, high: constant } : overRuns === 1 ? { low: constant, high: Infinity } : found

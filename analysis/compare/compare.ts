@@ -11,7 +11,7 @@
 import { type Columns, factorText } from '../csv/factor-table.ts'
 import { AnalysisError } from '../errors.ts'
 import type { SummaryMethod } from '../estimate.ts'
-import { type MetricDescription, type PlainValue, type StudyDescription } from '../record.ts'
+import { type MetricDescription, type PlainValue, type RunRecord, type StudyDescription } from '../record.ts'
 import { pairsOf } from '../reduction.ts'
 import { holm } from '../statistics/holm.ts'
 import { compareMetric, type CompareVerdict, falseAlarms, type Finding, verdictOn } from './compare-metric.ts'
@@ -29,6 +29,7 @@ import {
 import { directionOf } from '../metric-kind.ts'
 import { metricsAt } from '../variants.ts'
 import { eachLevel } from '../levels.ts'
+import { isUnended } from '../unended.ts'
 
 /** One metric at one design point. */
 export interface Difference extends Omit<Finding, 'certain' | 'spread' | 'scale' | 'runs'> {
@@ -134,6 +135,7 @@ export function compareRuns(a: Side, b: Side, asked: CompareOptions = {}): Compa
       adjustedP,
       ...judged,
       ...ofGate,
+      ...(judged.verdict === 'EQUIVALENT' && ofLowerBounds(one, a, b)),
       ...(passes && hiddenFailures(metric, metrics, point, [a, b])),
       ...(hasMistake(b, point.b) && {
         reason: 'MISTAKE in B',
@@ -195,6 +197,14 @@ interface Found {
   readonly point: MatchedPoint
   readonly metric: MetricDescription
   readonly finding: Finding
+}
+
+/** A lower bound shows no equivalence. It does show that a shorter time is no worse. */
+function ofLowerBounds({ point, metric, finding }: Found, a: Side, b: Side) {
+  const isBound = ({ study, summary }: Side, runs: readonly RunRecord[]): boolean =>
+    isUnended(metric.name, study.metrics, runs, summary?.get(runs[0]!.point))
+  const side = isBound(b, point.b) ? 'B' : finding.best !== 'smallest' && isBound(a, point.a) ? 'A' : undefined
+  return side && { verdict: 'INCONCLUSIVE' as const, reason: `MORE-THAN in ${side}` }
 }
 
 function differenceOf({ point, metric, finding }: Found): Difference {

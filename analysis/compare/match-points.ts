@@ -10,7 +10,7 @@ export interface Side {
   readonly name: string
   readonly study: StudyDescription
   readonly runs: readonly RunRecord[]
-  /** Its estimates by design point, whose flags a one-sided comparison heeds. */
+  /** Its estimates by design point, whose flags a comparison heeds. */
   readonly summary?: ReadonlyMap<string, readonly SummaryRow[]>
 }
 

@@ -261,7 +261,7 @@ const flagWords: Readonly<Record<string, string>> = {
   MISSING: 'exclude runs without an observation',
   INFINITE: 'have no mean, because a run measured infinity',
   CENSORED: 'are biased by waits still in progress at the end of a run',
-  'MORE-THAN': 'are only a lower bound, because a run ended before the system had recovered',
+  'MORE-THAN': 'are only a lower bound, because the time had not ended in some runs',
   OVERLOADED: 'grow without bound under overload',
   UNANSWERED: 'exclude a notable share of failed requests',
   WRONG: 'include a notable share of wrong answers',

@@ -38,7 +38,7 @@ const meanings: readonly (readonly [flag: string, words: string])[] = [
   ['OVERLOADED', 'grows without bound'],
   ['SHORT', 'runs are too short'],
   ['FAILED', 'some runs failed'],
-  ['MORE-THAN', 'a lower bound: not recovered when a run ended'],
+  ['MORE-THAN', 'a lower bound: not ended in some runs'],
   ['CENSORED', 'biased: many still waiting'],
   ['UNANSWERED', 'without the requests that failed'],
   ['WRONG', 'with the requests that got a wrong answer'],

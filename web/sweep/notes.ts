@@ -153,6 +153,7 @@ export function methodOf(model: Model, { swept, chart, figure, isPublished, unde
         : `Times leave out the requests that failed, up to ${perCent(failed)} of all.`),
     wrong > 0 && `Times include wrong answers, up to ${perCent(wrong)} of all.`,
     isFlagged('FAILED=') && 'Runs that failed are left out.',
+    isFlagged('MORE-THAN=') && 'Some values are lower bounds: the time had not ended in some runs.',
     isFlagged('CENSORED=') && 'Some values are biased: they leave out waits that had not ended.',
   ]
     .filter(Boolean)

@@ -40,7 +40,7 @@ export async function checkAndReport(target: string, options: CheckOptions): Pro
   const runs = withRatioTerms(study, readSomeRecords(join(results.folder, 'runs.csv'), study))
   const file = join(results.folder, 'summary.csv')
   const summary = existsSync(file) ? readSummary(file, { study }) : undefined
-  const isFlagged = summary?.some(({ flags }) => flags.some((flag) => /^(SHORT|MISTAKE)/.test(flag))) === true
+  const isFlagged = summary?.some(({ flags }) => flags.some((flag) => /^(SHORT|MISTAKE|CENSORED)/.test(flag))) === true
   const hasLinks = study.metrics.some(({ name }) => name === 'network.maxUtilisation')
   const remarked =
     isFlagged || hasLinks

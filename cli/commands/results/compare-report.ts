@@ -51,7 +51,7 @@ export async function compareAndReport(
     const { folder } = resultsOf(results)
     const side = { ...saved, runs: withRatioTerms(saved.study, withSavedSketches(folder, saved.study, saved.runs)) }
     const summary = join(folder, 'summary.csv')
-    if (oneSided === undefined || !existsSync(summary)) return side
+    if (!existsSync(summary)) return side
     return { ...side, summary: groupBy(readSummary(summary), ({ point }) => point) }
   }
   const [first, second] = [load(sideA), load(sideB)]

@@ -30,6 +30,7 @@ import type { NamedSetting } from '../../../experiments/study/files/named-model.
 import { declaredName, withLevels } from '../../../analysis/levels.ts'
 import { isBundled } from '../../../models/catalogue/registry.ts'
 import { isRedundant, mainMetrics } from './shown-metrics.ts'
+import { unendedCount, withCensoredBound } from '../../../analysis/unended.ts'
 
 interface Response {
   unit: string
@@ -90,7 +91,8 @@ export function asTable(study: SingleRunStudy, findings: Findings, replay?: numb
   )
   const main = mainMetrics(study)
   const formulas = formulasAt(study, study.values)
-  const reasonsIn = (flags: readonly string[]): string => flags.filter((flag) => reasons.test(flag)).join(' ')
+  const reasonsIn = (flags: readonly string[]): string =>
+    flags.filter((flag) => reasons.test(flag) || (flag.startsWith('MISSING') && unendedCount({ flags }) > 0)).join(' ')
   const isNamed = (metric: string): boolean => (study.measure ?? study.listed)?.includes(declaredName(metric)) === true
   // As a rule these belong to a mechanism that is off. A share that might not be 0 has a bound among its flags.
   const zeros = all.filter(
@@ -119,7 +121,7 @@ export function asTable(study: SingleRunStudy, findings: Findings, replay?: numb
     const unit = unitIn(findings.description.metrics, metric)
     return [
       metric,
-      formatEstimate(row, unit),
+      formatEstimate(withCensoredBound(row, findings.description.metrics), unit),
       ...(withTheory ? [theory.has(metric) ? formatValue(theory.get(metric)!, unit) : ''] : []),
       ...(withFormulas ? formulaCells(formulas, metric, unit, theory.get(metric)) : []),
       reasonsIn(flags),

@@ -1,4 +1,4 @@
-import { doubtSentences, doubtsIn, unansweredOf } from '../../../analysis/doubts.ts'
+import { doubtSentences, doubtsIn, isTooLow, unansweredOf } from '../../../analysis/doubts.ts'
 import { boundIn } from '../../../analysis/few-events.ts'
 import { formatEstimate, formatValue } from '../../../analysis/format.ts'
 import { fixedPercent } from '../../../analysis/methods/words.ts'
@@ -37,6 +37,7 @@ function cellOf({ estimate, low, high, flags, unit }: SummaryRow, factor: number
   if (Number.isNaN(estimate)) return `-${mark}`
   const edges = unit === '1' ? [0, 100] : []
   const mean = formatValue(factor * estimate, '', 3, edges) + mark
+  if (isTooLow({ flags, unit })) return `>${mean}`
   if (!hasInterval) return mean
   const bound = boundIn(flags, (end) => formatValue(factor * end, '', 12))
   if (bound !== undefined) return `${mean} (${bound})`

@@ -4,6 +4,8 @@ import type { Quantity } from '../../../analysis/record.ts'
 import type { BestSearch, Judgement, StandingRow, Word } from '../../../experiments/run/precision/until-best.ts'
 import type { StudyTable } from '../../../experiments/study/study.ts'
 import { levelCell, right, table } from '../../terminal/table.ts'
+import { notEnded } from '../../../analysis/judge.ts'
+import { keepsBound } from '../../../analysis/unended.ts'
 
 const words: Readonly<Record<Word, string>> = {
   best: 'best',
@@ -19,7 +21,9 @@ const order = Object.keys(words)
 const listed = 30
 
 /** The table of `meanwhile best --metric`: the design points, the best first, with how far each may be behind. */
-export function standingTable(study: StudyTable, { name }: Quantity, rows: readonly StandingRow[]): string {
+export function standingTable(study: StudyTable, metric: Quantity, rows: readonly StandingRow[]): string {
+  const { name } = metric
+  const bound = keepsBound(metric) ? 'more than ' : ''
   const unit = unitIn(study.description.metrics, name)
   const factors = study.description.factors.map((factor) => factor.name)
   const rank = ({ standing }: StandingRow): number => order.indexOf(standing)
@@ -29,8 +33,10 @@ export function standingTable(study: StudyTable, { name }: Quantity, rows: reado
     .map((row) => [
       ...factors.map((factor) => levelCell(study.model.parameters[factor]!, row.factors[factor]!)),
       String(row.count),
-      row.noMean === undefined ? formatValue(row.mean, unit) : '-',
-      row.noMean === undefined && Number.isFinite(row.behind) ? inPoints(formatValue(row.behind, unit)) : '-',
+      row.noMean === undefined ? (row.isUnended ? bound : '') + formatValue(row.mean, unit) : '-',
+      row.noMean === undefined && !row.isUnended && Number.isFinite(row.behind)
+        ? inPoints(formatValue(row.behind, unit))
+        : '-',
       row.noMean ?? words[row.standing],
     ])
   const columns = [...factors, 'Runs', name, 'Behind by at most'].map(right)
@@ -42,9 +48,10 @@ export function standingTable(study: StudyTable, { name }: Quantity, rows: reado
 export function answer(
   study: StudyTable,
   search: BestSearch,
-  { best, zone }: Judgement,
+  { best, zone, wantsLongerRuns }: Judgement,
   rows: readonly StandingRow[],
 ): string {
+  if (wantsLongerRuns) return `Undecided: ${notEnded(search.metric.name)}. Longer runs (--horizon) may decide it.`
   const named = (row: StandingRow): string =>
     study.description.factors
       .filter(({ name }) => row.factors[name] !== '')

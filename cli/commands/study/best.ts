@@ -130,7 +130,7 @@ async function best(name: string, options: BestOptions & { metric: string; withi
   })
   const { description } = study
   const extreme = smallest ? 'smallest' : largest ? 'largest' : undefined
-  const search = bestSearch(study, { metric, within, extreme, confidence, atMost })
+  const search = { ...bestSearch(study, { metric, within, extreme, confidence, atMost }), metrics: description.metrics }
   let found: Judgement | undefined
   const judged = (judgement: Judgement): void => void (found = judgement)
   const { allocateIn, again } = untilBestVariant(search, judged)
@@ -168,6 +168,7 @@ async function best(name: string, options: BestOptions & { metric: string; withi
   doubts.forEach(warn)
   if (doubts.length > 0) process.exitCode = exitCodes.incomplete
   if (found.best !== undefined) return
-  note(`Not found after ${atMost} replications: allow more with --at-most, or a larger --within.`)
+  if (!found.wantsLongerRuns)
+    note(`Not found after ${atMost} replications: allow more with --at-most, or a larger --within.`)
   process.exitCode = exitCodes.incomplete
 }

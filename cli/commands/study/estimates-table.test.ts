@@ -61,7 +61,7 @@ describe('few design points', async () => {
       row({ servers: 11 }, NaN, NaN, { flags: ['UNSTABLE'] }),
     ])
     expect(cells.slice(1)).toEqual([
-      ['9', '87 ± 13 s CENSORED SHORT'],
+      ['9', 'more than 87 s CENSORED SHORT'],
       ['10', 'more than 40 s'],
       ['11', '- UNSTABLE'],
     ])
@@ -112,7 +112,7 @@ describe('a grid', () => {
       study,
       rowsOf(study, wait).map((one) => ({ ...one, flags: one.estimate < 2 ? flags : ['SHORT'] })),
     )
-    expect([cells[2]![1], cells[3]![1]]).toEqual(['1.1 s*#§', '2.1 s#'])
+    expect([cells[2]![1], cells[3]![1]]).toEqual(['more than 1.1 s*#§', '2.1 s#'])
     expect(notes.map((line) => line.split(',')[0])).toEqual(['* CENSORED', '# SHORT', '§ FEW-EVENTS'])
   })
 })

@@ -33,6 +33,7 @@ import {
   partsOf,
   rankedMetrics,
 } from './shown-estimates.ts'
+import { withCensoredBound } from '../../../analysis/unended.ts'
 
 type AnyStudy = Study | VariantStudy
 
@@ -246,7 +247,7 @@ function estimateText(study: AnyStudy, cell: Cell, style: Style): string {
   const { marked = [] } = style
   const unit = nounOf(study, cell, style) === undefined ? unitIn(study.description.metrics, cell.row.metric) : ''
   const flags = flagsOf(cell.row).map((doubt) => signs[marked.indexOf(doubt)] ?? ` ${doubt}`)
-  return formatEstimate(cell.row, unit) + flags.join('')
+  return formatEstimate(withCensoredBound(cell.row, study.description.metrics), unit) + flags.join('')
 }
 
 /** The column with the answers by formula of a system. */

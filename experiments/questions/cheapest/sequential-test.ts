@@ -314,14 +314,14 @@ export class SequentialTest {
       return responses === undefined ? [] : [{ ...run, responses, stop: 'horizon' }]
     })
     return this.#evidence(seen, this.#criterion.confidence).map(({ metric, unit, estimate, low, high, flags }) => {
-      const unanswered = flags.filter((flag) => flag.startsWith('UNANSWERED='))
+      const shown = flags.filter((flag) => /^(UNANSWERED|MORE-THAN)=/.test(flag))
       return {
         metric,
         unit,
         estimate,
         low: numberIn(flags, 'AT-LEAST') ?? low,
         high: numberIn(flags, 'AT-MOST') ?? high,
-        ...(unanswered.length > 0 && { flags: unanswered }),
+        ...(shown.length > 0 && { flags: shown }),
       }
     })
   }

@@ -16,6 +16,7 @@ import { toleratedFailures, unansweredIn } from '../../../analysis/metric-kind.t
 import { linearised } from '../../../analysis/estimate.ts'
 import { joinedPoint } from '../../../analysis/variants.ts'
 import { groupBy } from '../../../analysis/group-by.ts'
+import { keepsBound, unendedRuns } from '../../../analysis/unended.ts'
 
 /** Replications of every design point before any is compared: from them the spread of each difference is learnt. */
 export const firstOfBest = 10
@@ -23,6 +24,8 @@ export const firstOfBest = 10
 /** Which design point is asked for. */
 export interface BestSearch {
   readonly metric: MetricDescription
+  /** The metrics that it may be derived from. */
+  readonly metrics?: readonly MetricDescription[]
   /** The metric as the variant of a design point computes it. Default: `metric`. */
   definitionAt?(parameters: RunRecord['parameters']): MetricDescription
   /** Whether the largest mean is the best; else the smallest. */
@@ -42,6 +45,8 @@ interface PointStanding extends Standing {
   readonly point: string
   /** Why it has no mean that could be compared. */
   readonly noMean?: 'UNSTABLE' | 'INFINITE' | 'MISSING' | 'UNANSWERED'
+  /** Present if the mean rests on a time that had not ended in some runs. */
+  readonly isUnended?: true
 }
 
 /** What is known of the best. */
@@ -52,6 +57,8 @@ export interface Judgement {
   readonly standings: readonly PointStanding[]
   /** That with the best mean of those that are known to be within the zone of the best; undefined as long as there is none. */
   readonly best: PointStanding | undefined
+  /** Present if there is no answer until the times of some design points have ended. */
+  readonly wantsLongerRuns?: true
 }
 
 /**
@@ -67,9 +74,10 @@ export function untilBest(search: BestSearch, judged: (judgement: Judgement) => 
       if (most === 0) return counts.map(() => firstOfBest)
       const records = points.map(({ id }, i) => ({ point: id, records: recordsOf(i, counts[i]!) }))
       const judgement = judge(search, records, notes())
-      judged(judgement)
+      judged(unlessUnended(judgement, search))
       const candidates = judgement.standings.filter(({ isOut }) => !isOut)
-      if (judgement.best !== undefined || candidates.length === 0 || most >= search.atMost) return [...counts]
+      const isHopeless = candidates.every(({ isUnended }) => isUnended)
+      if (judgement.best !== undefined || isHopeless || most >= search.atMost) return [...counts]
       const next = Math.min(search.atMost, most + increment)
       return counts.map((count, i) => (judgement.standings[i]!.isOut ? count : next))
     }
@@ -104,7 +112,7 @@ export function untilBestVariant(search: BestSearch, judged: (judgement: Judgeme
 }
 
 function judge(
-  { metric, isLargest, within, confidence, closedForms, definitionAt = () => metric }: BestSearch,
+  { metric, metrics = [], isLargest, within, confidence, closedForms, definitionAt = () => metric }: BestSearch,
   points: readonly { readonly point: string; readonly records: readonly RunRecord[] }[],
   notes: readonly PointNote[],
 ): Judgement {
@@ -139,12 +147,31 @@ function judge(
   const found = compareWithBest(systems, { first: firstOfBest, zone, confidence }, outs)
   const standings = found.map((standing, i): PointStanding => {
     const noMean = reasons[i]
-    return { ...standing, mean: sign * standing.mean, point: points[i]!.point, ...(noMean && { noMean }) }
+    const { point, records } = points[i]!
+    const isUnended = unendedRuns(definitionAt(records[0]!.parameters), metrics, records).length > 0
+    return {
+      ...standing,
+      mean: sign * standing.mean,
+      point,
+      ...(noMean && { noMean }),
+      ...(isUnended && { isUnended }),
+    }
   })
   const [chosen] = standings
     .filter(({ isOut, behind }) => !isOut && behind <= zone)
     .toSorted((a, b) => sign * (a.mean - b.mean))
   return { zone, standings, best: chosen }
+}
+
+/** Withdraws a ranking that a lower bound could overturn. A bound can only show that its design point has the larger mean. */
+function unlessUnended(judgement: Judgement, { metric, isLargest }: BestSearch): Judgement {
+  const { best, zone, standings } = judgement
+  const mayOverturn = (one: PointStanding): boolean =>
+    best === undefined || !keepsBound(metric) || (isLargest ? one !== best : !one.isOut || one.mean < best.mean)
+  const bounds = standings.filter(({ isUnended, noMean = 'MISSING' }) => isUnended && noMean === 'MISSING')
+  if (!bounds.some(mayOverturn)) return judgement
+  const open = standings.map((one) => ({ ...one, isOut: one.noMean !== undefined, behind: Infinity }))
+  return { zone, standings: open, best: undefined, wantsLongerRuns: true }
 }
 
 /** The zone is settled by the first replications and stays: were it to follow the mean, the search might never end. */

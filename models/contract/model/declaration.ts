@@ -38,8 +38,15 @@ export type AddedParameters<P extends Parameters> = { readonly [K in keyof P]?: 
  */
 export type Responses<M extends Metrics> = { readonly [K in keyof M]: number | Quantiles | undefined }
 
-/** A response, or the statistic that it is read from: a tally and a level over time stand for their mean, a counter for its rate. */
-export type Observed = Responses<Metrics>[string] | { readonly mean: number } | { readonly rate: number | undefined }
+/**
+ * A response, or the statistic that it is read from: a tally and a level over time stand for their mean, a counter for its rate.
+ * A time that has not ended is `{ moreThan }` with the seconds so far, or else `Infinity`.
+ */
+export type Observed =
+  | Responses<Metrics>[string]
+  | { readonly mean: number }
+  | { readonly rate: number | undefined }
+  | { readonly moreThan: number }
 
 /** A value for each level, if a metric is declared with a key. */
 export type IfKeyed<M, T> = M extends { readonly by: string } ? ByLevel<T> : never

@@ -5,6 +5,7 @@ import type { FurtherPercentile } from '../metrics/percentiles.ts'
 import { sketchText } from '../metrics/sketch.ts'
 import { didYouMean } from '../values/suggest.ts'
 import { declaredName, levelEntries, responseNames } from '../metrics/levels.ts'
+import type { Remark } from '../metrics/remarks.ts'
 
 /** What a model returns at the end of a run. */
 export type Given = Responses<Metrics>
@@ -70,13 +71,26 @@ const talliesBehind = new WeakMap<Given, ReadonlyMap<string, Tally>>()
 /** The tally that `build` has returned for a share, if it has. */
 export const tallyOf = (given: Given, share: string): Tally | undefined => talliesBehind.get(given)?.get(share)
 
-/** The responses that some statistics stand for. What is none of them is left for `checkResponses` to refuse. */
-export function responsesOf(observed: Readonly<Record<string, Observed>>, metrics: Metrics): Given {
+/**
+ * The responses that some statistics stand for. What is none of them is left for `checkResponses` to refuse.
+ * @param remarks gets one for each time that has not ended
+ */
+export function responsesOf(
+  observed: Readonly<Record<string, Observed>>,
+  metrics: Metrics,
+  remarks: Remark[] = [],
+): Given {
   const tallies = new Map<string, Tally>()
   const read = (name: string, one: Observed): Given[string] => {
+    const soFar = typeof one === 'object' && one !== null && 'moreThan' in one ? one.moreThan : undefined
+    if ((one === Infinity || soFar !== undefined) && metrics[declaredName(name)]?.unit === 's') {
+      const text = `${name} has not ended by the end of the run, so its estimate is only a lower bound. Use a longer horizon.`
+      remarks.push({ kind: 'unrecovered', subject: name, text })
+      return soFar
+    }
     if (one instanceof Tally && (one.mean === 0 || one.mean === 1)) tallies.set(name, one)
     if (typeof one !== 'object' || one === null || one instanceof Quantiles) return one
-    return 'mean' in one ? one.mean : 'rate' in one ? one.rate : one
+    return 'mean' in one ? one.mean : 'rate' in one ? one.rate : (one as never)
   }
   const given: Record<string, Given[string]> = {}
   for (const name of Object.keys(observed)) {
