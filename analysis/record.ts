@@ -29,7 +29,7 @@ export interface RunRemark {
    * refuses many jobs, or is full at times and has them wait for long; `law`: the responses break a law that the model declares for them; `unstable`: more work arrives than can be done, so that nothing settles;
    * `short`: the run is too short against the time in which the system forgets what was before; `unseeded`: the model asks for
    * numbers that no seed governs; `code`: requests fail in the user's code as if by a mistake; `late`: in a real run the parts fell behind the wall clock;
-   * `unrecovered`: the run ended before a part had recovered, so that the metric that is its subject is only a lower bound;
+   * `unrecovered`: a time, such as that of a recovery, had not ended with the run, so that the metric that is its subject is only a lower bound;
    * `ineffective`: a part could never do what it is set to do; `hanging`: requests have got no answer, and count as failed;
    * `mistake`: a line of the user's model, part or policy cannot do what it seems to, such as a wait without `yield*`.
    */
@@ -128,7 +128,7 @@ export interface RunRecord {
   readonly looksBy?: Readonly<Record<string, number>>
   /** Observations of the metrics that are pooled over the runs, by metric, as `parseSketch` reads them; no column of `runs.csv`. */
   readonly sketches?: Readonly<Record<string, string>>
-  /** By metric: its means in the quarters of the measured time, and the correlation of its batch means. See `settling.ts`. */
+  /** By metric or backlog: its means in the quarters of the measured time, and the correlation of its batch means. See `settling.ts`. */
   readonly courses?: Readonly<Record<string, readonly [number, number, number, number, correlation: number]>>
   /** Present beside `courses` if the model is known to follow no script. */
   readonly isSteady?: true

@@ -70,10 +70,17 @@ export function driftOf(metric: string, runs: readonly RunRecord[], isShare: boo
   return isSlow && !isCalm && size.mean + 2 * (size.error || 0) > leastDrift.over * scale ? 'UNKNOWN' : undefined
 }
 
-/** The drift of a backlog; undefined unless it also changes too slowly for the runs. */
-export function driftOfBacklog(name: string, runs: readonly RunRecord[]): Drift | undefined {
-  const courses = followedIn(name, runs).map((run) => run.courses![name]!)
-  return isCorrelated(courses) ? driftOf(name, runs, false) : undefined
+/** The names of the courses of a run's backlogs: a star, and in a system the name of a part. */
+export const backlogsOf = ({ courses = {} }: RunRecord): string[] =>
+  Object.keys(courses).filter((name) => name.startsWith('*'))
+
+/** The backlogs that change too slowly for the runs: of each part of a system, or under the empty name that of a model. */
+export function unsettledBacklogs(runs: readonly RunRecord[]): [part: string, drift: Drift][] {
+  return [...new Set(runs.flatMap(backlogsOf))].flatMap((name): [string, Drift][] => {
+    const courses = followedIn(name, runs).map((run) => run.courses![name]!)
+    const drift = isCorrelated(courses) ? driftOf(name, runs, false) : undefined
+    return drift === undefined ? [] : [[name.slice(1), drift]]
+  })
 }
 
 /** The independent runs that have a course of this name; none if they are less than a quarter of all. */

@@ -48,7 +48,7 @@ export interface SummaryRow {
    * - `FAILED=n`: runs of the point that threw.
    * - `MISSING=n`: runs without an observation of this metric.
    * - `INFINITE=n`: runs with an infinite response, which leaves no mean. Without n, the mean is infinite by theory.
-   * - `CENSORED=n`: runs that left out many waits still going on at the end. It applies to times and clients' success.
+   * - `CENSORED=n`: runs that left out many waits still going on at the end. It applies to times and other means over requests.
    * - `UNANSWERED=x`: a latency leaves out the share x of the requests, which failed or hang.
    * - `WRONG=x`: a latency includes the share x of the requests, which got a wrong answer.
    * - `MORE-THAN=x`: a time had not ended in some runs, so the estimate x is a lower bound.
@@ -164,7 +164,7 @@ function estimate(
   const inherits = (flag: string): boolean => sources?.some(({ flags }) => flags.includes(flag)) === true
   const noMean =
     sources === undefined
-      ? whyNoMean(finished, closedForm, noted.has('UNSTABLE'))
+      ? whyNoMean(metric, finished, closedForm, noted.has('UNSTABLE'))
       : (['UNSTABLE', 'INFINITE'] as const).find(inherits)
   const unstable = noMean === 'UNSTABLE'
   const { estimate, low, high } = noMean === undefined ? found : { estimate: NaN, low: NaN, high: NaN }
@@ -179,6 +179,7 @@ function estimate(
     remarks.filter((one) => one.kind === 'short' && !spares(one, metric.name)),
   )
   const drift = noMean !== undefined || noted.has('OVERLOADED') ? undefined : driftIn(metric, finished)
+  if (isTime(metric) && ofLength.some(({ overstates }) => overstates)) noted.add('FALLING')
   const isBiased = ofLength.some(({ replications }) => replications === undefined)
   const unsettled = Number.isNaN(estimate) ? [] : unsettledFlags(noted, drift, isBiased)
   if (noted.has('SHORT') || ofLength.length > 0 || drift === 'UNKNOWN' || unsettled.length > 0 || inherits('SHORT'))
@@ -232,16 +233,21 @@ function unsettledFlags(noted: ReadonlySet<string>, drift: Drift | undefined, is
   return ['ADAPTING', ...directions].filter((flag) => noted.has(flag) || flag === drift)
 }
 
-/** Any backlog censors a time. It censors a success rate if requests may hang, or more than 5 % of them are still open. */
+/** Any backlog censors a time, and the metrics that it names. It censors a success rate if requests may hang, or more than 5 % of them are still open. */
 function isCensored(run: RunRecord, judged: MetricDescription): boolean {
-  const { name, kind } = judged
+  const { name, of: observed = name, kind } = judged
   const backlogs = run.remarks?.filter((remark) => remark.kind === 'censored' && !spares(remark, name)) ?? []
   if (isTime(judged)) return backlogs.length > 0 || isUnrecovered(run, name)
+  if (backlogs.some(({ biases }) => biases?.includes(observed))) return true
   if (kind !== 'success' || backlogs.length === 0) return false
   const [source] = name.split('.')
-  const of = (metric: string): number => run.responses[`${source}.${metric}`] ?? NaN
+  const prefix = source === name ? '' : `${source}.`
+  const of = (metric: string): number => run.responses[prefix + metric] ?? NaN
   const leavesManyOpen = of('unfinished') * of('success') > 0.05 * of('throughput') * (run.horizon - run.warmUp)
-  return leavesManyOpen || backlogs.some(({ subject }) => subject === source)
+  return (
+    leavesManyOpen ||
+    backlogs.some(({ subject, biases }) => subject === source || (prefix === '' && biases?.length === 0))
+  )
 }
 
 /** A further percentile has the drift of the observations that it is read from. */
@@ -274,16 +280,21 @@ export function gainsOf(summary: readonly SummaryRow[]): Map<string, number> {
  * @param isGrowing it still grew at the end of the pilot runs
  */
 export function whyNoMean(
+  metric: MetricDescription,
   finished: readonly RunRecord[],
   closedForm: number | undefined,
   isGrowing: boolean,
 ): 'UNSTABLE' | 'INFINITE' | undefined {
   // What has a limit although nothing settles (the throughput of an overloaded server) has a closed form to say so.
-  const isUnstable = finished.some((run) => hasRemark(run, 'unstable')) && !Number.isFinite(closedForm ?? NaN)
+  const isUnstable = finished.some((run) => isUnbounded(metric, run)) && !Number.isFinite(closedForm ?? NaN)
   if (isGrowing || isUnstable) return 'UNSTABLE'
   // The mean of some runs is finite whatever the law, and says nothing of one that is not.
   return closedForm === Infinity ? 'INFINITE' : undefined
 }
+
+/** Whether a run has an overload under which a metric has no steady state. */
+export const isUnbounded = ({ name, of = name }: MetricDescription, { remarks = [] }: RunRecord): boolean =>
+  remarks.some(({ kind, unbounded = [of] }) => kind === 'unstable' && unbounded.includes(of))
 
 function hasRemark({ remarks = [] }: RunRecord, kind: RunRemark['kind']): boolean {
   return remarks.some((remark) => remark.kind === kind)

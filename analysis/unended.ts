@@ -1,7 +1,7 @@
 /**
  * Times that had not ended when a run did. Their estimate is a lower bound, with the flag `MORE-THAN`.
- * A model says so with the remark `unrecovered`. A time that only some runs have at the horizon counts too: the others
- * may be the slow ones.
+ * A model says so with the remark `unrecovered`. A time that only some runs have counts too: the others may be the
+ * slow ones, unless the model has stopped them.
  */
 import { type FlaggedRow, numberIn } from './doubts.ts'
 import { isTime } from './metric-kind.ts'
@@ -28,7 +28,9 @@ export function unendedRuns(
   }
   const hasValue = ({ responses }: RunRecord): boolean => !Number.isNaN(responses[name] ?? NaN)
   const isExpected = isTime(metric) && !isOfSomeJobs(metric) && runs.some(hasValue)
-  return runs.filter((run) => isUnrecovered(run, of) || (isExpected && run.stop === 'horizon' && !hasValue(run)))
+  return runs.filter(
+    (run) => isUnrecovered(run, of) || (isExpected && run.stop !== 'stopped' && run.stop !== 'error' && !hasValue(run)),
+  )
 }
 
 /** The same question of stored results: `runs.csv` has no remarks, and an older summary lacks the flag. */

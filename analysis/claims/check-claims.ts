@@ -15,6 +15,8 @@ import { quantileOverRuns, valuesOf, linearised } from '../estimate.ts'
 import { groupBy } from '../group-by.ts'
 import type { RunRecord, StudyDescription } from '../record.ts'
 import { type Evidence, judge, notEnded, type Range } from '../judge.ts'
+import { longerRun } from '../longer-runs.ts'
+import { unsettledBacklogs } from '../settling.ts'
 import { pairsOf } from '../reduction.ts'
 import { meanInterval } from '../statistics/mean-interval.ts'
 import { average } from '../statistics/moments.ts'
@@ -334,7 +336,7 @@ function checkPlace(
     .find(({ kind, load }) => kind === 'censored' && load !== undefined)?.subject
   const longer =
     link === undefined
-      ? `needs longer runs, such as ${longerRun(known, meant)}${growing === undefined ? '' : ', or a lower load if it is overloaded'}`
+      ? `needs longer runs, such as ${nextRun(known, meant)}${growing === undefined ? '' : ', or a lower load if it is overloaded'}`
       : `needs a lower load or more bandwidth, since ${link} is overloaded`
   if (plain.verdict === 'UNDECIDED' && growing !== undefined)
     return { ...means, verdict: 'UNDECIDED', reason: `${growing} still rises after the warm-up; ${longer}` }
@@ -392,21 +394,13 @@ function boundedByClaim(
   })?.evidence
 }
 
-/**
- * The run to try next for the first term in doubt: the one that its model asks for, or else one that is four times as long. As in a
- * default run that grows, all of an unsettled run becomes the warm-up. Not under a script, which that would hide; such runs have no courses.
- */
-function longerRun(known: readonly Known[], points: readonly Point[]): string {
+/** The run to try next for the first term in doubt. */
+function nextRun(known: readonly Known[], points: readonly Point[]): string {
   const flagged = (flag: string): number =>
     known.findIndex(({ evidence }) => evidence.flags.some((one) => one.startsWith(flag)))
   const short = flagged('SHORT')
-  const [run] = points[short >= 0 ? short : Math.max(0, flagged('CENSORED'))]!.runs.values()
-  const { warmUp, horizon, remarks = [], courses } = run!
-  const next = remarks.find(({ enough }) => enough !== undefined && enough.horizon > horizon)?.enough ?? {
-    warmUp: short >= 0 && warmUp > 0 && courses !== undefined ? horizon : warmUp,
-    horizon: 4 * horizon,
-  }
-  return `a warm-up of ${next.warmUp} s and a horizon of ${next.horizon} s`
+  const { runs } = points[short >= 0 ? short : Math.max(0, flagged('CENSORED'))]!
+  return longerRun([...runs.values()], short >= 0)
 }
 
 const isExtreme = ({ evidence }: Known): boolean => evidence.quantile === 0 || evidence.quantile === 1
@@ -465,8 +459,11 @@ function knownOf(
   const needed = [...runs.values()].map(
     ({ remarks = [] }) => remarks.find(({ kind }) => kind === 'short')?.replications,
   )
-  const flags =
-    !drifts && needed.every((count = Infinity) => count <= values.length) ? all.filter((flag) => flag !== 'SHORT') : all
+  const isMadeUp =
+    !drifts &&
+    needed.every((count = Infinity) => count <= values.length) &&
+    unsettledBacklogs([...runs.values()]).length === 0
+  const flags = isMadeUp ? all.filter((flag) => flag !== 'SHORT') : all
   const evidence = { metric: text, unit, estimate, low, high, confidence, replications: values.length, flags, ifEnded }
   const isDerived = derived !== undefined
   if (derived?.overRuns !== undefined) {

@@ -1,4 +1,6 @@
 import { groupBy } from '../../../analysis/group-by.ts'
+import { lengthAdvice } from '../../../analysis/longer-runs.ts'
+import type { Findings } from '../../../experiments/run/sweep/findings.ts'
 import type { RunRecord } from '../../../analysis/record.ts'
 import { codeRemarkKey } from '../../../experiments/run/executor/executor.ts'
 import type { SingleRunStudy } from '../../../experiments/study/single-run.ts'
@@ -10,9 +12,12 @@ import type { NamedSetting } from '../../../experiments/study/files/named-model.
 import { hasServices } from '../../../models/contract/model/has-services.ts'
 import { warn } from '../../terminal/terminal.ts'
 
-/** Warns of what the runs remarked, such as a queue that kept growing. */
-export function warnOfRemarks(records: readonly RunRecord[]): void {
+/** Warns of what the runs remarked, such as a queue that kept growing, and of what only all runs together show. */
+export function warnOfRemarks(records: readonly RunRecord[], findings?: Findings): void {
   for (const line of remarkLines(records)) warn(line)
+  const isExplained = records.some(({ remarks = [] }) => remarks.some(({ kind, biases }) => kind === 'short' || biases))
+  const advice = findings && !isExplained && lengthAdvice(findings.description, findings.summary, findings.runs)
+  if (advice) warn(advice)
 }
 
 /** Warns of the parts that are known to be overloaded before any run. */

@@ -194,7 +194,7 @@ async function run(name: string, settings: readonly string[], options: RunOption
   if (!isData) await showSoFar(study, failures)
   // A `censored` remark, about jobs still waiting at the end, already reports the overload with figures.
   if (!records.some(({ remarks = [] }) => remarks.some(({ kind }) => kind === 'censored'))) warnOfOverloads(study)
-  warnOfRemarks(records)
+  warnOfRemarks(records, findings)
   warnOfIneffective(study)
   if (study.model.system !== undefined) (await import('./run-output.ts')).warnOfMissedFormulas(study, findings)
   if (interrupted !== undefined) {

@@ -110,7 +110,7 @@ const ofShortRuns: readonly (readonly [Doubt, string, string])[] = [
     'times are too low, or success rates too high, because many jobs still waited when the runs ended',
     'Use a longer warm-up and horizon; times that keep growing with them mean overload.',
   ],
-  ['MORE-THAN', 'the runs ended before the system had recovered', 'Use a longer horizon; it may never recover.'],
+  ['MORE-THAN', 'a time had not ended in some runs', 'Use a longer horizon; it may never end.'],
   ['FEWTAIL', 'a percentile rests on too few observations', 'Use a longer horizon, or more replications.'],
   ['FEW-EVENTS', 'an estimate rests on too few events', 'Use a longer horizon.'],
 ]

@@ -271,8 +271,10 @@ export class Objective implements Condition {
 }
 
 /** Whether a remark is of requests that have long been open, though no queue grows. They may only be slow. */
-export const isOfSource = ({ subject, causes }: RunRemark, { responses }: Pick<RunRecord, 'responses'>): boolean =>
-  causes === undefined && `${subject}.unfinished` in responses
+export const isOfSource = (
+  { subject, causes, biases }: RunRemark,
+  { responses }: Pick<RunRecord, 'responses'>,
+): boolean => biases !== undefined || (causes === undefined && `${subject}.unfinished` in responses)
 
 /** The mean of a metric over the runs that have it; infinite if one of them is. */
 export function meanOf(name: string, runs: readonly RunRecord[]): number {

@@ -1,5 +1,6 @@
 /** How long the runs of one setting of a search have to be, and the longer windows that its default runs may get. */
 import type { RunRecord, RunWindow } from '../../../analysis/record.ts'
+import { steadyRateOf } from '../../../models/contract/model/default-window.ts'
 import { resolveParameters } from '../../../models/contract/model/resolve.ts'
 import type { SlowTime } from '../../../models/contract/run-length/slow-times.ts'
 import { type Need, needOfRun, sufficientWindow } from '../../../models/contract/run-length/sufficient-window.ts'
@@ -51,7 +52,8 @@ export class RunLength {
   get followsScript(): boolean {
     const { steadyRate } = this.#model.laws ?? {}
     return (
-      steadyRate !== undefined && steadyRate(resolveParameters(this.#model, this.#parameters).resolved) === undefined
+      steadyRate !== undefined &&
+      steadyRateOf(this.#model, resolveParameters(this.#model, this.#parameters).resolved) === undefined
     )
   }
 

@@ -12,6 +12,7 @@
 import { smallest } from '../../../analysis/extremes.ts'
 import type { RunRecord, RunWindow } from '../../../analysis/record.ts'
 import { confidenceOfEach, type Reduction, reductionAt } from '../../../analysis/reduction.ts'
+import { unsettledBacklogs } from '../../../analysis/settling.ts'
 import type { PointNote } from '../../../analysis/summary.ts'
 import { type DesignPoint, planSettings, pointsOf, type RunSpec, specOf } from '../../study/design/plan.ts'
 import { theoryValues } from '../../study/design/theory.ts'
@@ -21,7 +22,7 @@ import { pilotSpecs } from './pilot-runs.ts'
 import type { Allocation, Sampling } from './sampling.ts'
 import { anyTarget, distanceToTargets, increment, untilPrecise } from './until-precise.ts'
 import { decidingReplications, longerWindow } from './until-settled.ts'
-import { driftsIn, unsettledBacklogs } from './unsettled.ts'
+import { driftsIn } from './unsettled.ts'
 
 /** Chooses the next runs as a pure function of the records so far, so every executor and resume gives the same. */
 export interface Sampler {

@@ -2,7 +2,7 @@
 import { valuesOf } from '../../../analysis/estimate.ts'
 import { isTime, mayBeShare, unansweredIn } from '../../../analysis/metric-kind.ts'
 import type { MetricDescription, RunRecord } from '../../../analysis/record.ts'
-import { type Drift, driftOf, driftOfBacklog } from '../../../analysis/settling.ts'
+import { type Drift, driftOf, unsettledBacklogs } from '../../../analysis/settling.ts'
 import { average } from '../../../analysis/statistics/moments.ts'
 import type { PointNote } from '../../../analysis/summary.ts'
 import { backlogMark } from '../../../models/contract/metrics/courses.ts'
@@ -30,17 +30,6 @@ export function driftsIn(model: Model, runs: Runs): [metric: string, drift: Drif
     const { name } = metric
     const drift = driftOf(name, runs, mayBeShare(metric))
     return drift === undefined ? [] : [[name, drift]]
-  })
-}
-
-/** The backlogs that have not settled: of each part of a system, or under the empty name that of a model. */
-export function unsettledBacklogs(runs: Runs): [part: string, drift: Drift][] {
-  const names = new Set(
-    runs.flatMap(({ courses = {} }) => Object.keys(courses).filter((name) => name.startsWith(backlogMark))),
-  )
-  return [...names].flatMap((name): [string, Drift][] => {
-    const drift = driftOfBacklog(name, runs)
-    return drift === undefined ? [] : [[name.slice(backlogMark.length), drift]]
   })
 }
 

@@ -128,7 +128,7 @@ function judge(
     )
     const finished = records.filter(({ stop }) => stop !== 'error')
     const isThere = systems[i]!.slice(0, firstOfBest).filter(Number.isFinite).length > firstOfBest / 2
-    return whyNoMean(finished, closedForms.get(point), isGrowing) ?? (isThere ? undefined : 'MISSING')
+    return whyNoMean(metric, finished, closedForms.get(point), isGrowing) ?? (isThere ? undefined : 'MISSING')
   })
   // Failed requests count as too slow, unless that leaves nothing to choose from.
   const fails = points.map(

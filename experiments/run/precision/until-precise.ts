@@ -2,7 +2,7 @@ import { estimateMetric } from '../../../analysis/estimate.ts'
 import { largest } from '../../../analysis/extremes.ts'
 import { fewEventsOf } from '../../../analysis/few-events.ts'
 import type { MetricDescription, PrecisionTarget, RunRecord } from '../../../analysis/record.ts'
-import type { PointNote } from '../../../analysis/summary.ts'
+import { isUnbounded, type PointNote } from '../../../analysis/summary.ts'
 import type { Allocation, Sampling } from './sampling.ts'
 import { plannedName, withLevels } from '../../../analysis/levels.ts'
 
@@ -51,11 +51,11 @@ export function distanceToTargets(
   const { id } = points[point]!
   const finished = records.filter(({ stop }) => stop !== 'error')
   if (finished.length === 0) return 0
-  if (finished.some(({ remarks = [] }) => remarks.some(({ kind }) => kind === 'unstable'))) return 0
   const distances = withLevels({ metrics: metrics.filter(({ name }) => Object.hasOwn(targets, name)) }, finished)
     .metrics
     // No number of runs fills a bin that lies outside all values.
     .filter(({ name, by }) => by === undefined || finished.some(({ responses }) => Number.isFinite(responses[name])))
+    .filter((metric) => !finished.some((run) => isUnbounded(metric, run)))
     .filter(({ name }) => !notes.some((note) => note.flag === 'UNSTABLE' && note.point === id && note.metric === name))
     .map((metric) => {
       const found = estimateMetric(metric, finished, confidence, reductions?.get(id))

@@ -1,10 +1,11 @@
 /** Lengthens default runs whose metrics still drift. Sweeps and searches take the same steps, and so share their runs. */
 import { directionOf, mayBeShare } from '../../../analysis/metric-kind.ts'
 import type { RunRecord, RunWindow } from '../../../analysis/record.ts'
+import { unsettledBacklogs } from '../../../analysis/settling.ts'
 import { steadyRateOf } from '../../../models/contract/model/default-window.ts'
 import { resolveParameters } from '../../../models/contract/model/resolve.ts'
 import type { Model } from '../../../models/definition.ts'
-import { driftsIn, metricsIn, stillScaling, unsettledBacklogs } from './unsettled.ts'
+import { driftsIn, metricsIn, stillScaling } from './unsettled.ts'
 
 /** The first replications decide on the length, so that further ones keep it. */
 export const decidingReplications = 10

@@ -51,6 +51,7 @@ import { type OverloadedPart, overloadedParts } from './overloaded-parts.ts'
 import { runStudy, type StudyOptions, type StudyRuns } from './run-study.ts'
 import { lookForOtherCode } from './runs-of-other-code.ts'
 import { saveNetworks } from './save-networks.ts'
+import { lengthAdvice } from '../../../analysis/longer-runs.ts'
 import { untestedWarnings } from '../precision/unsettled.ts'
 import { hasLevels } from '../../../analysis/chart/by-key.ts'
 
@@ -157,7 +158,8 @@ export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promi
       ...[unseededIn, codeWarnings, lateWarnings, partWarnings].flatMap((warningsOf) => [...warningsOf(findings.runs)]),
       ...(await writeResults(findings, texts, formulas, codeHash, options).catch(afterFailures(runs.failures))),
     ]
-    const extras = { findings, keptPrevious, hasFormulas: formulas.length > 0, hint: controlHint(study, findings) }
+    const hint = lengthAdvice(settled, summary, findings.runs) ?? controlHint(study, findings)
+    const extras = { findings, keptPrevious, hasFormulas: formulas.length > 0, hint }
     const overloaded =
       study.model.system === undefined
         ? overloadedLinks(settled.factors, findings.runs).map(({ link, ...seen }) => ({

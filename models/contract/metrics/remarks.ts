@@ -16,7 +16,7 @@ export interface Remark {
    * `leak`: servers never released by processes that ended; `stuck`: servers in use though no events remain;
    * `censored`: unfinished waits bias a mean downwards; `overloaded`: a part rejects many jobs, or saturates in bursts;
    * `law` and `unstable`: see `brokenLaws`; `short`: see `shortRun`; `code`: requests fail in the user's code as if by a mistake;
-   * `unrecovered`: the run ended before a part had recovered from its faults, so that this metric is only a lower bound;
+   * `unrecovered`: a time, such as that of a recovery, had not ended with the run, so that this metric is only a lower bound;
    * `ineffective`: a part could never do what it is set to do; `hanging`: requests have got no answer, and count as failed;
    * `mistake`: a line of the user's model, part or policy cannot do what it seems to, such as a wait without `yield*`.
    */
