@@ -327,7 +327,7 @@ export class PendingCall extends Wait<unknown> implements Call<unknown> {
     else this.result = reply
     if (--this.missing > 0) return
     const { operation } = this.cause
-    if (operation?.life === this.life) operation.isAnswered = true
+    if (operation?.node === this.life.address) operation.isAnswered = true
     this.end()
     this.waiter?.wake(this.result)
   }

@@ -93,7 +93,7 @@ export interface SweepResult extends Omit<StudyRuns, 'allocation'> {
   readonly hasFormulas?: boolean
   /** Whether the tables that this sweep replaced were kept. */
   readonly keptPrevious?: boolean
-  /** What would give narrower intervals from the same runs; absent if nothing is known to. */
+  /** Why the runs are too short, or else what would give narrower intervals from them; absent if nothing is known. */
   readonly hint?: string | undefined
 }
 

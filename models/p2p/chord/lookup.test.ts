@@ -41,7 +41,8 @@ function lookUp(
   )
   lookups.start(nodes.indexOf(from), scaled(key))
   sim.run()
-  const { messages, timeouts, answered, byHops } = lookups.outcomes
+  const { answered, byHops } = lookups.outcomes
+  const { messages, timeouts } = lookups.outcomes.responses
   const { latency } = lookups
   const hops = byHops.findIndex((count) => count === 1)
   return { hops, milliseconds: Math.round(latency.mean * 1000), messages, timeouts, answered }

@@ -28,7 +28,7 @@ function lookUp(changes: Partial<Chord>, failed: readonly number[] = [], leavesL
   sim.run()
   const ring = reported.at(-1)!
   const requests = ring.requests.map(({ from, to, timedOut }) => `${16 * from}>${16 * to}${timedOut ? '!' : ''}`)
-  return { ...ring, requests, reported, messages: lookups.outcomes.messages }
+  return { ...ring, requests, reported, messages: lookups.outcomes.messages.count }
 }
 
 // The longest fingers before 11.5 are 0 + 8, 8 + 2 and 10 + 1, and the successor of 11 is 12.
