@@ -1,0 +1,257 @@
+// Requests by every route: an answer is right or flagged, and no false claim passes. The right values are worked out beside each case.
+import { describe, expect, it } from 'vitest'
+import { checkClaims } from '../../analysis/claims/check-claims.ts'
+import { doubtsIn } from '../../analysis/doubts.ts'
+import { lengthAdvice } from '../../analysis/longer-runs.ts'
+import { Resource } from '../../engine/index.ts'
+import { count, defineModel, rate, times } from '../../models/definition.ts'
+import { Node, nodes } from '../../models/nodes/index.ts'
+import { readClaim } from '../study/read-claim.ts'
+import { type StudyObject, sweep } from './index.ts'
+
+async function ask(study: object) {
+  const { description, runs, summary } = await sweep(study as StudyObject)
+  const row = (name: string) => summary.find(({ metric }) => metric === name)!
+  return {
+    row,
+    doubts: (name: string) => doubtsIn(row(name).flags),
+    check: (claim: string) =>
+      checkClaims(description, runs, [{ claim, expect: claim }], '', readClaim, summary)[0]!.verdict,
+    advice: lengthAdvice(description, summary, runs),
+  }
+}
+
+const desk = defineModel({
+  name: 'test/desk',
+  title: 'A node with servers',
+  source: 'our own',
+  parameters: { askRate: rate(10, 'Calls.'), servers: count(1, 'servers', 'Servers.'), work: times('0s', 'Work.') },
+  network: { roles: { client: 1, server: 1 } },
+  operations: { ask: 'A call.' },
+  run: { warmUp: 20, horizon: 220, replications: 10 },
+  build(sim, p, network) {
+    const servers = new Resource(sim, { name: 'desk', capacity: p.servers })
+    const stream = sim.stream('work')
+    class Server extends Node {
+      *serve() {
+        yield* servers.serve(p.work.sample(stream))
+      }
+    }
+    const [server] = nodes(network, 'server', Server)
+    class Client extends Node {
+      override start() {
+        this.arrivals(p.askRate, () => this.operation('ask', this.call(server!, 'serve')))
+      }
+    }
+    nodes(network, 'client', Client)
+  },
+})
+
+const of =
+  (model: unknown, common = {}) =>
+  (fix: object, run = {}, network?: object) => ({ model, fix: { ...common, ...fix }, run, ...(network && { network }) })
+const server = of('servers/organisation', { blocking: 0 })
+const pool = of('threads/thread-pool', { load: 'open', blocking: 0 })
+const rpc = of('rpc/retries', { semantics: 'maybe', servers: 1, requestLoss: 0, replyLoss: 0, timeout: 1000 })
+const swarm = of('p2p/bittorrent', { fileSize: '10MB', pieces: 40 })
+const staticRing = of('p2p/chord', { nodes: 256, keys: 0, failedFraction: 0.3, timeout: 2 })
+const protocol = of(desk)
+const behind = (between: object, servers: number, work: string, run: object) => ({
+  system: {
+    clients: { part: 'open-clients', rate: 10, calls: 'between' },
+    between: { ...between, calls: 'server' },
+    server: { part: 'station', servers, work },
+  },
+  run,
+})
+
+it.each([
+  [
+    'an iterative server at 120 %',
+    server({ organisation: 'iterative', arrivalRate: 120, blocking: '8ms' }, { horizon: 60, replications: 3 }),
+    'meanResponse',
+    'UNSTABLE',
+  ],
+  [
+    'an event loop at 102 %',
+    server({ organisation: 'event-driven', arrivalRate: 10.2, cpu: '100ms' }),
+    'p99Response',
+    'UNSTABLE',
+  ],
+  [
+    'a pool with switches at 102 %',
+    pool({ arrivalRate: 10.2, cpu: '100ms', contextSwitch: '1us' }),
+    'meanResponse',
+    'UNSTABLE',
+  ],
+  ['calls at 101 %', rpc({ callRate: 20.2, executionTime: 'exponential(50ms)' }), 'meanLatency', 'UNSTABLE'],
+  [
+    'a seed at 133 %',
+    swarm({ arrivals: 'poisson', distribution: 'client-server' }, { horizon: 1000 }),
+    'meanDownload',
+    'UNSTABLE',
+  ],
+  [
+    'a remote station at 102 %',
+    behind({ part: 'remote', latency: 1.224 }, 6, '612ms', { warmUp: 100, horizon: 1100 }),
+    'clients.meanLatency',
+    'OVERLOADED',
+  ],
+])('%s: there is no steady state', async (_, study, metric, flag) => {
+  const { doubts, check } = await ask(study)
+  expect(doubts(metric)).toContain(flag)
+  expect(check(`${metric} < 1h`)).not.toBe('PASS')
+})
+
+it('an overloaded server keeps its throughput', async () => {
+  const { row } = await ask(server({ organisation: 'staged', arrivalRate: 20, cpu: '100ms' }))
+  expect(row('throughput')).toMatchObject({ estimate: expect.closeTo(10, 1), flags: [] })
+})
+
+it.each([
+  // M/M/1 gives 4.95 s, and M/M/1/501 4.90 s.
+  ['calls at 99 %', rpc({ callRate: 20, executionTime: 'exponential(49.5ms)' }), ['meanLatency < 4s']],
+  [
+    'a long queue at 98 %',
+    pool({ arrivalRate: 10, threads: 1, cpu: 'exponential(98ms)', queueLimit: 500 }),
+    ['meanResponse < 4s'],
+  ],
+  // At a load of 1.02, at least 1 - 1 / 1.02 = 1.96 % are rejected.
+  [
+    'a backlog that has not filled',
+    server(
+      { arrivalRate: 2, poolSize: 3, cores: 3, cpu: 'exponential(1.53s)', backlog: 500 },
+      { warmUp: 500, horizon: 5500 },
+    ),
+    ['rejection < 1%'],
+  ],
+  // Time-outs cancel no work, so that under overload nothing succeeds in the end.
+  [
+    'a node at 101 %',
+    protocol({ askRate: 20, servers: 2, work: 'exponential(101ms)' }, {}, { latency: '5ms', timeout: 2 }),
+    ['ask.meanLatency < 1.5s', 'ask.success > 5%', 'ask.throughput > 1/s'],
+  ],
+  [
+    'a node at 130 %',
+    protocol({ servers: 6, work: '780ms' }, { warmUp: 2, horizon: 22 }, { latency: '1ms', timeout: 3 }),
+    ['ask.throughput > 1/s'],
+  ],
+  [
+    'a station at 102 %',
+    behind({ part: 'retry', attempts: 1, timeout: 1.5 }, 4, 'lognormal(408ms, 4)', { warmUp: 10, horizon: 110 }),
+    ['clients.success > 5%', 'clients.throughput > 1/s'],
+  ],
+  // A long simulation of M/G/8 by its recursion gives 1.55 s and 13.7 s.
+  [
+    'heavy-tailed work',
+    protocol(
+      { servers: 8, work: 'lognormal(640ms, 4)' },
+      { warmUp: 20, horizon: 220 },
+      { latency: 0, timeout: 'unlimited' },
+    ),
+    ['ask.meanLatency < 1.4s', 'ask.p99Latency < 12s'],
+  ],
+])('%s: the runs are too short, and no false claim passes', async (_, study, claims) => {
+  const { doubts, check } = await ask(study)
+  for (const claim of claims) {
+    expect(doubts(claim.split(' ')[0]!), claim).toContain('SHORT')
+    expect(check(claim), claim).not.toBe('PASS')
+  }
+})
+
+it('a default run covers the cycle of closed-loop clients', async () => {
+  const { row } = await ask(
+    server({ clients: 200, think: 'exponential(100s)', poolSize: 2, cores: 2, cpu: 'lognormal(1.3s, 2)' }),
+  )
+  // The bottleneck bound: 200 x 0.65 s - 100 s.
+  expect(row('meanResponse').high).toBeGreaterThan(30)
+})
+
+it.each([
+  [
+    'a retention without effect',
+    of('rpc/retries')({ executionTime: 'lognormal(20ms, 1)', servers: 16 }, { warmUp: 5, horizon: 45 }),
+    'p99Latency',
+  ],
+  [
+    'a server without a queue',
+    server({ arrivalRate: 10, poolSize: 1, cpu: 'exponential(90ms)', backlog: 0 }, { warmUp: 100, horizon: 1100 }),
+    'meanResponse',
+  ],
+])('%s raises no flag', async (_, study, metric) => {
+  const { doubts, advice } = await ask(study)
+  expect([doubts(metric), advice]).toEqual([[], undefined])
+})
+
+describe('advice', () => {
+  it('names the cause of a measured flag, and a longer run', async () => {
+    const { advice } = await ask(protocol({ work: 'exponential(97ms)' }, { horizon: 220 }, { timeout: 'unlimited' }))
+    expect(advice).toMatch(/the backlog of requests .* a warm-up of \d+ s and a horizon of \d+ s/)
+  })
+
+  it('keeps a warm-up that is longer than needed', async () => {
+    const { advice } = await ask(pool({ arrivalRate: 8, cpu: 'exponential(100ms)' }, { warmUp: 500, horizon: 600 }))
+    expect(advice).toContain('a warm-up of 500 s')
+  })
+})
+
+it.each([
+  ['ask.success', protocol({ askRate: 200 }, { warmUp: 2, horizon: 12 }, { latency: '20ms', loss: 0.01, timeout: 10 })],
+  ['success', rpc({ callRate: 200, requestLoss: 0.01, replyLoss: 0.01, timeout: 10 }, { warmUp: 2, horizon: 12 })],
+])('%s counts the calls that wait for a long time-out', async (metric, study) => {
+  const { row, check } = await ask(study)
+  // Three standard errors of 20,000 calls.
+  expect(Math.abs(row(metric).estimate - 0.99 * 0.99)).toBeLessThan(0.003)
+  expect(check(`${metric} > 99%`)).toBe('FAIL')
+})
+
+it.each([
+  [
+    '32 of 40 clients are never served',
+    server({ clients: 40, requestsPerConnection: 'unlimited' }, { warmUp: 10, horizon: 60 }),
+    ['p99Response < 50ms'],
+  ],
+  ['the horizon cuts off the slow lookups', staticRing({}, { horizon: 3 }), ['meanLatency < 1s', 'meanHops < 4']],
+  [
+    'a tenth of the downloads need 4000 s',
+    swarm(
+      {
+        arrivals: 'poisson',
+        distribution: 'client-server',
+        seedUpload: '1Gbps',
+        slowShare: 0.1,
+        slowDownload: '20kbps',
+      },
+      { horizon: 3600 },
+    ),
+    ['p95Download < 120s'],
+  ],
+])('%s: the estimates are censored', async (_, study, claims) => {
+  const { doubts, check } = await ask(study)
+  for (const claim of claims) {
+    expect(doubts(claim.split(' ')[0]!), claim).toContain('CENSORED')
+    expect(check(claim), claim).toBe('UNDECIDED')
+  }
+})
+
+it('a warm-up changes nothing on a static ring', async () => {
+  const [cold, warm] = [await ask(staticRing({})), await ask(staticRing({}, { warmUp: 5 }))]
+  for (const metric of ['meanLatency', 'timeouts', 'messages']) expect(warm.row(metric)).toEqual(cold.row(metric))
+})
+
+it('a crowd in which all abort has no makespan', async () => {
+  const { row, check } = await ask(swarm({ leechers: 30, abortRate: 0.2 }))
+  expect([row('makespan').estimate, check('makespan < 40s')]).toEqual([NaN, 'UNDECIDED'])
+})
+
+it.each([
+  ['chord', { churnRate: 0.4, keys: 0, lookupRate: 10, lookups: 100 }, 1000],
+  ['kademlia', { protocol: 'running', nodes: 128, bucketSize: 4, lookups: 20 }, 20_000],
+  ['pastry', { protocol: 'running', nodes: 128, lookups: 20 }, 10_000],
+])('the default run of %s under churn lets the tables age, and a short one is flagged', async (name, fix, aged) => {
+  const overlay = of(`p2p/${name}`, fix)
+  const usual = (await ask(overlay({}))).row('timeouts')
+  const long = (await ask(overlay({ lookups: 1e9 }, { warmUp: aged, horizon: 2 * aged }))).row('timeouts')
+  expect([usual.low < long.high, usual.high > long.low]).toEqual([true, true])
+  expect((await ask(overlay({}, { warmUp: 0 }))).doubts('meanLatency')).toContain('SHORT')
+})
