@@ -136,11 +136,14 @@ const hasNoInterval = ({ low }: Evidence): boolean => Number.isNaN(low)
 const isUtilisation = ({ metric, kind }: Pick<Evidence, 'metric' | 'kind'>): boolean =>
   kind === undefined ? /utili[sz]ation(\[|$)/i.test(metric) : kind === 'utilisation'
 export const notEnded = (metric: string): string => `${metric} rests on a time that had not ended in some runs`
+export const unfinished = (metric: string): string => `${metric} leaves out what was unfinished at the end of the runs`
 const tooShort = (metric: string): string => `the runs are too short for ${metric} to settle`
 
-function unsettled({ metric, flags }: Evidence): string {
+function unsettled({ metric, unit, flags }: Evidence): string {
   const does = flags.includes('RISING') ? 'rises' : flags.includes('FALLING') ? 'falls' : undefined
-  if (does === undefined) return tooShort(metric)
+  // The direction of a rate is inferred from the backlog.
+  const isInferred = (unit === '1/s' && !flags.includes('ADAPTING')) || (does === 'rises' && flags.includes('FALLING'))
+  if (does === undefined || isInferred) return tooShort(metric)
   return flags.includes('ADAPTING')
     ? `${metric} depends on a cache that is still filling`
     : `${metric} still ${does} after the warm-up`
@@ -234,8 +237,7 @@ function doubtsOf(evidence: Evidence): Doubt[] {
   if (!isShare && !isFlow && flags.some((flag) => ['UNSTABLE', 'INFINITE', 'OVERLOADED'].includes(flag)))
     add('bias', worse, `${metric} has no finite mean in steady state`)
   if (numberIn(flags, 'MORE-THAN') !== undefined) add('bias', evidence.ifEnded ?? { high: Infinity }, notEnded(metric))
-  else if ((numberIn(flags, 'CENSORED') ?? 0) > mostCensored * replications)
-    add('bias', worse, `${metric} leaves out what was unfinished at the end of the runs`)
+  else if ((numberIn(flags, 'CENSORED') ?? 0) > mostCensored * replications) add('bias', worse, unfinished(metric))
   // The runs have missed something, such as a rare class of long jobs.
   const { byFormula = estimate } = evidence
   const isFar = Math.abs(byFormula - estimate) > Math.max(2 * (high - low), 1e-9 * Math.abs(estimate))

@@ -23,11 +23,10 @@ function gravestRemark(runs: readonly RunRecord[]): RunRemark | undefined {
  */
 export function longerRun(runs: readonly RunRecord[], isUnsettled: boolean): string {
   const { warmUp, horizon, courses } = runs[0]!
-  const { enough, overstates } = gravestRemark(runs) ?? {}
+  const { enough } = gravestRemark(runs) ?? {}
   const text = (from: number, to: number): string => `a warm-up of ${from} s and a horizon of ${to} s`
   if (enough !== undefined && (enough.horizon > horizon || enough.warmUp > warmUp))
     return text(enough.warmUp, enough.horizon)
-  if (overstates) return 'a warm-up of 0 s'
   if (horizon === Infinity) return `${growth.usual} times the warm-up and the requests`
   if (!isUnsettled || courses === undefined) return text(warmUp, growth.usual * horizon)
   const slow = runs.filter((run) => backlogsOf(run).some((name) => run.courses![name]![4] > ofRandomWalk))
@@ -37,7 +36,7 @@ export function longerRun(runs: readonly RunRecord[], isUnsettled: boolean): str
 
 /** The cause and the remedy for the first design point that needs longer runs; undefined if none does. */
 export function lengthAdvice(
-  { factors }: Pick<StudyDescription, 'factors'>,
+  { factors, parts }: StudyDescription,
   summary: readonly SummaryRow[],
   all: readonly RunRecord[],
 ): string | undefined {
@@ -45,18 +44,20 @@ export function lengthAdvice(
     summary.filter(({ flags }) => doubtsIn(flags).some((doubt) => doubts.includes(doubt)))
   // No length is enough under overload.
   const overloaded = new Set(withDoubt('UNSTABLE', 'OVERLOADED').map(({ point }) => point))
+  for (const { point, remarks = [] } of all) if (remarks.some(({ kind }) => kind === 'unstable')) overloaded.add(point)
   const row = withDoubt('SHORT', 'CENSORED').find(({ point }) => !overloaded.has(point))
   if (row === undefined) return undefined
   const runs = all.filter(({ point, stop }) => point === row.point && stop !== 'error')
   const remark = gravestRemark(runs)
   const isShort = row.flags.includes('SHORT')
-  // Overloaded parts and links have warnings of their own.
-  if ((remark?.causes ?? remark?.load) !== undefined || (remark === undefined && !isShort)) return undefined
+  // The backlogs of parts and links have warnings of their own.
+  if ((remark?.kind === 'censored' && (parts ?? remark.load) !== undefined) || (remark === undefined && !isShort))
+    return undefined
   const where = factors.length === 0 ? '' : `At ${formatPoint(row.factors, factors)}: `
   if (remark?.kind === 'short' || remark?.biases !== undefined) return where + remark.text
   const cause = isShort
     ? `The runs have not settled: ${whyUnsettled(row, runs)}.`
-    : `Many still wait at ${remark!.subject} when the runs end.`
+    : `When the runs end, many jobs still wait (${remark!.subject}).`
   return `${where}${cause} Try ${longerRun(runs, isShort)}; if the flag stays, the load may be too high.`
 }
 

@@ -232,6 +232,8 @@ export interface MetricDescription extends Quantity {
   readonly class?: string
   /** Present where it is a time over a size, such as a slowdown. */
   readonly normalisedTime?: true
+  /** Of a time: a run without a value has had no such event. By default the time may not have ended, and is a lower bound. */
+  readonly optional?: true
   /** Its least and its largest possible value, where the model says. */
   readonly min?: number
   readonly max?: number

@@ -21,13 +21,13 @@ type Course = NonNullable<RunRecord['courses']>[string]
 const testLevel = 0.01
 /** Relative drift that matters: one that is over biases a mean by a quarter of its size, but one that goes on may lead anywhere. */
 const leastDrift = { over: 0.15, goingOn: 0.02 }
-/** Of 16 batch means: the correlation from which a run holds only a few independent observations, and its standard deviation without any. */
-const correlation = { high: 0.5, noise: 0.235 }
+/** Of 16 batch means: the correlation from which a run holds only a few independent observations, that below which it holds many, and its standard deviation without any. */
+const correlation = { high: 0.5, low: 0.2, noise: 0.235 }
 /**
- * Coefficients of variation of the quarters of all runs. A queue near saturation has 0.6 or more, so a slow metric below
- * `calm` only wanders around its mean. Beyond `bursty`, a few long bursts make up the mean, and half the correlation is too much.
+ * Coefficients of variation of the quarters of all runs. A slow metric below `calm` only wanders around its mean.
+ * A queue that is measured for 40 relaxation times has 0.3. Beyond `bursty`, a few long bursts make up the mean, and a `low` correlation is too much.
  */
-const variation = { calm: 0.15, bursty: 0.6 }
+const variation = { calm: 0.15, bursty: 0.4 }
 
 /**
  * The drift of one metric; undefined if it has settled, or has no course.
@@ -63,7 +63,10 @@ export function driftOf(metric: string, runs: readonly RunRecord[], isShare: boo
   const change = (from: number, to: number): number => (to - from) / (to + from) || 0
   const relative = contrast(courses, ([a, , c, d]) => sign * (change(a, c) + change(a, d)))
   const isLarge = isAbove(size, level) || (isAbove(size, 0.05) && isAbove(relative, level))
-  const isShown = isLarge && !mayBeRareEvents(courses, sign, isShare, level)
+  // A run without any event has no course.
+  const none = sign > 0 ? 0 : isShare ? 1 : NaN
+  const isRare = runs.some((run) => (run.courses?.[metric]?.[3] ?? run.responses[metric]) === none)
+  const isShown = isLarge && !(isRare && mayBeLuck(courses, sign, level))
   if (size.mean > least && isShown && (warmUp > 0 || goesOn)) return sign > 0 ? 'RISING' : 'FALLING'
   // A few runs may be too few to show a drift.
   const isCalm = courses.length >= 5 && variationOf(courses) < variation.calm && !isAbove(size, testLevel)
@@ -83,6 +86,13 @@ export function unsettledBacklogs(runs: readonly RunRecord[]): [part: string, dr
   })
 }
 
+/** Whether the batch means of a time are nearly independent, so that it cannot depend on a slow backlog. */
+export function isUncorrelated(metric: string, runs: readonly RunRecord[]): boolean {
+  // A correlation of 0 may be one that is not known.
+  const known = runs.flatMap(({ courses }) => courses?.[metric]?.[4] || [])
+  return 2 * known.length > runs.length && average(known) < correlation.low
+}
+
 /** The independent runs that have a course of this name; none if they are less than a quarter of all. */
 function followedIn(name: string, runs: readonly RunRecord[]): RunRecord[] {
   // The twin of an antithetic pair is no independent replication.
@@ -96,7 +106,7 @@ function variationOf(courses: readonly Course[]): number {
 }
 
 function isCorrelated(courses: readonly Course[]): boolean {
-  const high = variationOf(courses) > variation.bursty ? correlation.high / 2 : correlation.high
+  const high = variationOf(courses) > variation.bursty ? correlation.low : correlation.high
   const least = Math.max(high, (3 * correlation.noise) / Math.sqrt(courses.length))
   return average(courses.map((course) => course[4])) > least
 }
@@ -106,9 +116,7 @@ function isCorrelated(courses: readonly Course[]): boolean {
  * t test then finds too little variance. So if the last quarter of some run has none, the drift must also stand out among the
  * permutations of the quarters of each run. Over these, its variance is 1.5 times that of the three quarters.
  */
-function mayBeRareEvents(courses: readonly Course[], sign: number, isShare: boolean, level: number): boolean {
-  const none = sign > 0 ? 0 : isShare ? 1 : NaN
-  if (!courses.some(([, , , last]) => last === none)) return false
+function mayBeLuck(courses: readonly Course[], sign: number, level: number): boolean {
   const variance = average(courses.map(([a, , c, d]) => moments([a, c, d]).variance))
   const drift = sign * average(courses.map(([a, , c, d]) => (c + d) / 2 - a))
   return drift < normalQuantile(1 - level) * Math.sqrt((variance * 1.5) / courses.length)

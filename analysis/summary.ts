@@ -179,7 +179,8 @@ function estimate(
     remarks.filter((one) => one.kind === 'short' && !spares(one, metric.name)),
   )
   const drift = noMean !== undefined || noted.has('OVERLOADED') ? undefined : driftIn(metric, finished)
-  if (isTime(metric) && ofLength.some(({ overstates }) => overstates)) noted.add('FALLING')
+  if (noMean !== undefined || (!mayBeWrong && estimate === closedForm)) noted.delete('SHORT')
+  for (const flag of biasOfWarmUp(metric, finished)) noted.add(flag)
   const isBiased = ofLength.some(({ replications }) => replications === undefined)
   const unsettled = Number.isNaN(estimate) ? [] : unsettledFlags(noted, drift, isBiased)
   if (noted.has('SHORT') || ofLength.length > 0 || drift === 'UNKNOWN' || unsettled.length > 0 || inherits('SHORT'))
@@ -231,6 +232,14 @@ function unsettledFlags(noted: ReadonlySet<string>, drift: Drift | undefined, is
   const directions = ['RISING', 'FALLING']
   if (noted.has('ADAPTING') && (isBiased || !directions.some((flag) => noted.has(flag)))) return ['ADAPTING']
   return ['ADAPTING', ...directions].filter((flag) => noted.has(flag) || flag === drift)
+}
+
+/** Where the true value may lie if the warm-up has dropped the fast requests of a run that ends by itself. */
+function biasOfWarmUp(metric: MetricDescription, runs: readonly RunRecord[]): ('RISING' | 'FALLING')[] {
+  const remark = runs.flatMap(({ remarks = [] }) => remarks).find((one) => one.overstates && !spares(one, metric.name))
+  if (remark === undefined) return []
+  if (isTime(metric)) return ['FALLING']
+  return metric.kind === 'success' || remark.biases?.includes(metric.name) ? ['RISING', 'FALLING'] : []
 }
 
 /** Any backlog censors a time, and the metrics that it names. It censors a success rate if requests may hang, or more than 5 % of them are still open. */
@@ -293,8 +302,11 @@ export function whyNoMean(
 }
 
 /** Whether a run has an overload under which a metric has no steady state. */
-export const isUnbounded = ({ name, of = name }: MetricDescription, { remarks = [] }: RunRecord): boolean =>
-  remarks.some(({ kind, unbounded = [of] }) => kind === 'unstable' && unbounded.includes(of))
+export function isUnbounded({ name, of = name }: MetricDescription, { remarks = [], responses }: RunRecord): boolean {
+  // A wait that is 0 is not where the backlog grows.
+  const isAmong = (names: readonly string[]): boolean => names.includes(of) && responses[name] !== 0
+  return remarks.some(({ kind, unbounded }) => kind === 'unstable' && (unbounded === undefined || isAmong(unbounded)))
+}
 
 function hasRemark({ remarks = [] }: RunRecord, kind: RunRemark['kind']): boolean {
   return remarks.some((remark) => remark.kind === kind)

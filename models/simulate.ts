@@ -121,8 +121,8 @@ export function* simulateInStretches(
   const { values, resolved: stated } = resolveAgain(model, run.parameters)
   checkRun(model, run)
   const { laws = {} } = model
-  const { parameters: fitted, warmUp = run.warmUp } = laws.fitted?.(stated, run) ?? {}
-  const resolved = fitted === undefined ? stated : { ...stated, ...fitted }
+  const { parameters: replaced, warmUp = run.warmUp } = laws.overrides?.(stated, run) ?? {}
+  const resolved = replaced === undefined ? stated : { ...stated, ...replaced }
   const sim = new Simulation({ ...seedOptions(run), eventList, fingerprint, ...(trace && { trace }) })
   const queues = new GrowingQueues(sim)
   sim.lookOn(() => {
@@ -159,14 +159,14 @@ export function* simulateInStretches(
       return remarks.length === 0 ? observed : { ...observed, remarks }
     }
     const end = Math.min(horizon, laws.endsAt?.(resolved) ?? Infinity)
-    const scripted =
-      run.notesCourses !== true || end === Infinity || end <= warmUp || isScripted(laws, resolved, warmUp)
-    const followed = scripted === true ? undefined : new Courses(sim, model.metrics, model.system !== undefined)
+    const scripted = isScripted(laws, resolved, warmUp)
+    const isFollowed = run.notesCourses === true && scripted !== true && end > warmUp && end < Infinity
+    const followed = isFollowed ? new Courses(sim, model.metrics, model.system !== undefined) : undefined
     const stop = yield* followed === undefined
       ? runUntil(horizon)
       : inBatches(followed, { warmUp, end, horizon }, runUntil)
     audit(sim)
-    const accounts = closeAccounts(sim)
+    const accounts = closeAccounts(sim, scripted)
     const given = read()
     const { responses, sketches } = checkResponses(model, given)
     const courses = followed?.isComplete && (stop === 'horizon' || end < horizon) ? followed.of(given) : undefined
@@ -175,6 +175,7 @@ export function* simulateInStretches(
     const measured = { warmUp, horizon: sim.now, endedByItself: stop !== 'horizon' }
     const remarks = [
       ...mistakes(),
+      ...(warmUp < run.warmUp ? [ignoredWarmUp] : []),
       ...negativeTimes(model, responses),
       ...unusedResources(model, sim),
       ...remarksOn(
@@ -211,6 +212,12 @@ export function* simulateInStretches(
   } finally {
     closeRun(sim)
   }
+}
+
+const ignoredWarmUp: Remark = {
+  kind: 'ineffective',
+  subject: 'warmUp',
+  text: 'The warm-up has no effect: at these parameters nothing warms up, so all requests are counted.',
 }
 
 /** Divides the time until the expected `end` of a run. The last batch lasts until its real end. */

@@ -9,12 +9,12 @@
  * @module
  */
 import type { ExactValue } from '../csv/formulas-text.ts'
-import { isUnobserved } from '../doubts.ts'
+import { isUnobserved, numberIn } from '../doubts.ts'
 import { AnalysisError } from '../errors.ts'
 import { quantileOverRuns, valuesOf, linearised } from '../estimate.ts'
 import { groupBy } from '../group-by.ts'
 import type { RunRecord, StudyDescription } from '../record.ts'
-import { type Evidence, judge, notEnded, type Range } from '../judge.ts'
+import { type Evidence, judge, notEnded, type Range, unfinished } from '../judge.ts'
 import { longerRun } from '../longer-runs.ts'
 import { unsettledBacklogs } from '../settling.ts'
 import { pairsOf } from '../reduction.ts'
@@ -331,17 +331,15 @@ function checkPlace(
     return { ...means, verdict: 'UNDECIDED', reason: `${unstable} has no steady state; ${ifUnstable}` }
   const growing = known.find(({ evidence: { unit, flags } }) => unit === 's' && flags.includes('RISING'))?.evidence
     .metric
-  const link = meant
-    .flatMap(({ runs }) => [...runs.values()].flatMap(({ remarks = [] }) => remarks))
-    .find(({ kind, load }) => kind === 'censored' && load !== undefined)?.subject
-  const longer =
-    link === undefined
-      ? `needs longer runs, such as ${nextRun(known, meant)}${growing === undefined ? '' : ', or a lower load if it is overloaded'}`
-      : `needs a lower load or more bandwidth, since ${link} is overloaded`
+  const longer = remedy(known, meant, growing !== undefined)
   if (plain.verdict === 'UNDECIDED' && growing !== undefined)
     return { ...means, verdict: 'UNDECIDED', reason: `${growing} still rises after the warm-up; ${longer}` }
   if (plain.verdict === 'UNDECIDED' && unended !== undefined)
     return { ...means, verdict: 'UNDECIDED', reason: [...lacks, notEnded(unended.text), longer].join('; ') }
+  const censored = known.find(({ evidence }) => 2 * (numberIn(evidence.flags, 'CENSORED') ?? 0) > all.length)?.evidence
+    .metric
+  if (plain.verdict === 'UNDECIDED' && censored !== undefined)
+    return { ...means, verdict: 'UNDECIDED', reason: `${unfinished(censored)}; ${longer}` }
   const absent = terms.find(({ metric }, i) => meant[i]!.rows.some((row) => row.metric === metric && isUnobserved(row)))
   // As a rule the metric does not apply here, like that of a policy under another policy.
   if (absent !== undefined && pairs.length === 0)
@@ -392,6 +390,17 @@ function boundedByClaim(
     const isInfinite = evidence.flags.includes('OVERLOADED') || evidence.flags.includes('INFINITE')
     return isInfinite && evidence.isDerived !== true && isLimited && !isOffset
   })?.evidence
+}
+
+/** What would remove the bias of runs that have not settled, or that leave requests out. */
+function remedy(known: readonly Known[], points: readonly Point[], isGrowing: boolean): string {
+  const remarks = points.flatMap(({ runs }) => [...runs.values()].flatMap((run) => run.remarks ?? []))
+  const link = remarks.find(({ kind, load }) => kind === 'censored' && load !== undefined)?.subject
+  if (link !== undefined) return `needs a lower load or more bandwidth, since ${link} is overloaded`
+  if (remarks.some(({ kind }) => kind === 'unstable'))
+    return 'needs a lower load, since more work arrives than can be done'
+  if (remarks.some(({ overstates }) => overstates)) return 'needs a warm-up of 0 s, since the runs end by themselves'
+  return `needs longer runs, such as ${nextRun(known, points)}${isGrowing ? ', or a lower load if it is overloaded' : ''}`
 }
 
 /** The run to try next for the first term in doubt. */

@@ -104,8 +104,9 @@ it.each([
 })
 
 it('an overloaded server keeps its throughput', async () => {
-  const { row } = await ask(server({ organisation: 'staged', arrivalRate: 20, cpu: '100ms' }))
+  const { row, doubts } = await ask(server({ organisation: 'staged', arrivalRate: 20, cpu: '100ms' }))
   expect(row('throughput')).toMatchObject({ estimate: expect.closeTo(10, 1), flags: [] })
+  expect(doubts('rejection')).not.toContain('SHORT')
 })
 
 it.each([
@@ -127,6 +128,11 @@ it.each([
   ],
   // Time-outs cancel no work, so that under overload nothing succeeds in the end.
   [
+    'calls at 110 % before their first time-out',
+    rpc({ callRate: 10, executionTime: 'exponential(110ms)', timeout: 100 }),
+    ['goodput > 8/s', 'success > 50%'],
+  ],
+  [
     'a node at 101 %',
     protocol({ askRate: 20, servers: 2, work: 'exponential(101ms)' }, {}, { latency: '5ms', timeout: 2 }),
     ['ask.meanLatency < 1.5s', 'ask.success > 5%', 'ask.throughput > 1/s'],
@@ -141,6 +147,32 @@ it.each([
     behind({ part: 'retry', attempts: 1, timeout: 1.5 }, 4, 'lognormal(408ms, 4)', { warmUp: 10, horizon: 110 }),
     ['clients.success > 5%', 'clients.throughput > 1/s'],
   ],
+  // 10/s x (1 - 0.3^3) = 9.73/s.
+  [
+    'retries after 30 s',
+    rpc(
+      { semantics: 'at-least-once', callRate: 10, requestLoss: 0.3, attempts: 3, timeout: 30 },
+      { warmUp: 5, horizon: 100 },
+    ),
+    ['goodput < 9.4/s'],
+  ],
+  // Half need 53 s and half 800 s.
+  [
+    'a crowd after a warm-up',
+    swarm(
+      {
+        distribution: 'client-server',
+        leechers: 20,
+        exactShares: true,
+        seedUpload: '1Gbps',
+        slowShare: 0.5,
+        slowDownload: '100kbps',
+      },
+      { warmUp: 100 },
+    ),
+    ['meanDownload > 600s'],
+  ],
+  ['300 calls after a warm-up', rpc({ calls: 300, timeout: 5, requestLoss: 0.2 }, { warmUp: 2 }), ['success < 70%']],
   // A long simulation of M/G/8 by its recursion gives 1.55 s and 13.7 s.
   [
     'heavy-tailed work',
@@ -183,9 +215,30 @@ it.each([
   expect([doubts(metric), advice]).toEqual([[], undefined])
 })
 
+it('a high priority is not flagged for the backlog that it overtakes', async () => {
+  const system = {
+    high: { part: 'open-clients', rate: 10, calls: 'db' },
+    low: { part: 'open-clients', rate: 12, priority: 5, calls: 'db' },
+    db: { part: 'station', work: 'exponential(50ms)', discipline: 'priority', preempts: true },
+  }
+  // M/M/1 at half load gives 100 ms.
+  expect(
+    (await ask({ system, run: { warmUp: 30, horizon: 600, replications: 5 } })).check('high.meanLatency < 200ms'),
+  ).toBe('PASS')
+})
+
+it('closed-loop clients with a long time-out are measured at every phase', async () => {
+  const { row } = await ask(rpc({ load: 'serial', clients: 4, requestLoss: 0.1, timeout: 60 }, { replications: 100 }))
+  // A call and its think time take 0.111 s, and every tenth 60 s.
+  const goodput = (4 * 0.9) / 6.11
+  expect([row('goodput').low < goodput, row('goodput').high > goodput]).toEqual([true, true])
+})
+
 describe('advice', () => {
   it('names the cause of a measured flag, and a longer run', async () => {
-    const { advice } = await ask(protocol({ work: 'exponential(97ms)' }, { horizon: 220 }, { timeout: 'unlimited' }))
+    const { advice } = await ask(
+      protocol({ work: 'exponential(97ms)' }, { horizon: 220 }, { latency: 0, timeout: 'unlimited' }),
+    )
     expect(advice).toMatch(/the backlog of requests .* a warm-up of \d+ s and a horizon of \d+ s/)
   })
 
@@ -210,6 +263,29 @@ it.each([
     '32 of 40 clients are never served',
     server({ clients: 40, requestsPerConnection: 'unlimited' }, { warmUp: 10, horizon: 60 }),
     ['p99Response < 50ms'],
+  ],
+  [
+    '1 of 11 clients is never served',
+    server({ clients: 11, poolSize: 10, think: 0, blocking: '300ms', requestsPerConnection: 'unlimited' }),
+    ['meanResponse < 320ms'],
+  ],
+  [
+    'a partition begins 7 s before the horizon',
+    {
+      ...behind({ part: 'retry', attempts: 2, timeout: 30 }, 50, 'lognormal(300ms, 3)', { warmUp: 20, horizon: 297 }),
+      faults: [{ kind: 'partition', part: 'server', at: 290, for: 500 }],
+    },
+    ['clients.success > 99.9%'],
+  ],
+  [
+    'an outage spans the horizon',
+    rpc({ semantics: 'exactly-once', callRate: 10, timeout: 5, outageStart: 210, outageLength: 60 }),
+    ['success < 97%'],
+  ],
+  [
+    'a single lookup waits for a time-out',
+    of('p2p/kademlia')({ nodes: 128, failedFraction: 0.3, timeout: 3 }, { horizon: 2.9 }),
+    ['meanLatency < 0.5s'],
   ],
   ['the horizon cuts off the slow lookups', staticRing({}, { horizon: 3 }), ['meanLatency < 1s', 'meanHops < 4']],
   [
@@ -254,4 +330,9 @@ it.each([
   const long = (await ask(overlay({ lookups: 1e9 }, { warmUp: aged, horizon: 2 * aged }))).row('timeouts')
   expect([usual.low < long.high, usual.high > long.low]).toEqual([true, true])
   expect((await ask(overlay({}, { warmUp: 0 }))).doubts('meanLatency')).toContain('SHORT')
+})
+
+it('a class of leechers that some runs lack has no lower bound', async () => {
+  const { row } = await ask(swarm({ arrivals: 'poisson', arrivalRate: 0.005, freeRiderShare: 0.01 }))
+  expect(row('freeRiderTime').flags.join()).toMatch(/^(?!.*MORE-THAN).*MISSING/)
 })

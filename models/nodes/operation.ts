@@ -1,13 +1,9 @@
-import { type First, type ProcessBody, timedOut, type Waitable } from '../../engine/index.ts'
-import { RequestAccount } from '../contract/metrics/account.ts'
+import { type ProcessBody, timedOut, type Waitable } from '../../engine/index.ts'
+import { isTimedOut, RequestAccount } from '../contract/metrics/account.ts'
 import type { Remark } from '../contract/metrics/remarks.ts'
 import type { ModelNetwork } from '../contract/network/network.ts'
 import { MeanMessages, Operation } from './cause.ts'
 import type { Task, Tasks, Unawaited } from './task.ts'
-
-/** Whether a result is that of an expired `sim.within`, also as the first of an `anyOf`. */
-const isTimedOut = (result: unknown): boolean =>
-  result === timedOut || (result as Partial<First<unknown>> | undefined)?.value === timedOut
 
 /** The account of the operations of one name, and their messages. */
 export class OperationAccount {

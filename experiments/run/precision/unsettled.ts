@@ -1,11 +1,9 @@
 /** Which metrics of a design point have not settled: by their own course, or because of what they depend on. */
-import { valuesOf } from '../../../analysis/estimate.ts'
-import { isTime, mayBeShare, unansweredIn } from '../../../analysis/metric-kind.ts'
+import { isTime, mayBeShare } from '../../../analysis/metric-kind.ts'
 import type { MetricDescription, RunRecord } from '../../../analysis/record.ts'
-import { type Drift, driftOf, unsettledBacklogs } from '../../../analysis/settling.ts'
+import { type Drift, driftOf } from '../../../analysis/settling.ts'
 import { average } from '../../../analysis/statistics/moments.ts'
 import type { PointNote } from '../../../analysis/summary.ts'
-import { backlogMark } from '../../../models/contract/metrics/courses.ts'
 import { connectedTo } from '../../../models/contract/model/flat-calls.ts'
 import type { Law } from '../../../engine/index.ts'
 import { resolveParameters } from '../../../models/contract/model/resolve.ts'
@@ -16,6 +14,7 @@ import { meanTime } from '../../../models/contract/values/durations.ts'
 import { list } from '../../../analysis/methods/words.ts'
 import type { PlannedStudy } from '../../study/planned.ts'
 import { withLevels } from '../../../analysis/levels.ts'
+import { behindBacklogs, varies } from './behind-backlogs.ts'
 
 type Runs = readonly RunRecord[]
 
@@ -109,54 +108,6 @@ export function unsettledNotes(model: Model, metrics: readonly MetricDescription
 }
 
 type FlagsOf = (metric: MetricDescription) => PointNote['flag'][]
-
-/** The share of a rate that a change of the backlog, or the requests that fail, must make up to put it in doubt. */
-const notableShare = 0.01
-
-/**
- * An unsettled backlog puts in doubt the times and the shares of whoever waits for it. A throughput is the arrival rate,
- * less the failures and the growth of the backlog, so it is in doubt only if one of these matters.
- */
-function behindBacklogs(model: Model, runs: Runs): FlagsOf {
-  const backlogs = unsettledBacklogs(runs).map(([part]) => part)
-  if (backlogs.length === 0) return () => []
-  const { parameters, warmUp, horizon, remarks = [] } = runs[0]!
-  const partOf = (metric: string): string => (model.system === undefined ? '' : metric.split('.')[0]!)
-  const meanOf = (metric: string): number => average(valuesOf(metric, runs))
-  const failuresAt = (part: string): number[] =>
-    Object.entries(model.metrics).flatMap(([name, { success, failure, kind }]) =>
-      partOf(name) === part ? unansweredIn({ success: kind === 'success' ? name : success, failure }, runs) : [],
-    )
-  /** Requests per second, from the middle of the first quarter to that of the last. */
-  const growthAt = (part: string): number => {
-    const courses = runs.flatMap((run) => [run.courses?.[backlogMark + part] ?? [0, 0, 0, 0]])
-    return Math.abs(average(courses.map((course) => course[3]! - course[0]!))) / (0.75 * (horizon - warmUp))
-  }
-  const always = model.always?.(resolveParameters(model, parameters).resolved) ?? {}
-  // The throughput of an overloaded server is its capacity, however long the run is.
-  const isSaturated = remarks.some(({ kind }) => kind === 'unstable')
-  return (metric) => {
-    const { name, unit, kind, best } = metric
-    const awaited = awaitedBy([partOf(name)], model.system?.parts ?? {})
-    const concerning = backlogs.filter((part) => awaited.has(part))
-    const mean = meanOf(name)
-    if (concerning.length === 0 || Number.isNaN(mean) || name in always || kind === 'utilisation') return []
-    if (unit === '1/s') {
-      if (mean === 0 || (best ?? 'largest') !== 'largest') return []
-      if (failuresAt(partOf(name)).some((share) => share > notableShare)) return ['SHORT', 'FALLING']
-      return !isSaturated && concerning.some((part) => growthAt(part) > 3 * notableShare * mean) ? ['SHORT'] : []
-    }
-    // A share of failures can be 0 in every run only because the queue has yet to fill.
-    const isOfFailures = kind === 'success' ? mean > 0 : mayBeShare(metric, [mean]) && best === 'smallest'
-    return isOfFailures || varies(name, runs) ? ['SHORT'] : []
-  }
-}
-
-/** Whether the runs differ in a metric by more than rounding errors. */
-function varies(metric: string, runs: Runs): boolean {
-  const values = valuesOf(metric, runs)
-  return values.some((value) => Math.abs(value - values[0]!) > 1e-9 * Math.abs(value))
-}
 
 /** A time that a model computes itself has no course. It is in doubt while anything else grows. */
 function inModel(model: Model, runs: Runs): FlagsOf {

@@ -37,11 +37,13 @@ export function longerWindow(
   )
   // The model may have scripted an early peak or outage, which a longer warm-up would hide.
   if (!isSteady && mayImprove) return undefined
-  // A total or a maximum would grow with the runs. Those of a system, or of a model with a steady rate, have no fixed length anyway.
+  // A total or a maximum would grow with the runs. Those of a system, or of a model that is made for a steady state, have no fixed length anyway.
   const isMean = ([name, metric]: [string, Model['metrics'][string]]): boolean =>
     metric.unit === '1/s' ||
     runs.every(({ courses, responses }) => !responses[name] || courses?.[name] || mayBeShare(metric, [responses[name]]))
-  const rate = steadyRateOf(model, resolveParameters(model, runs[0]!.parameters).resolved)
+  const rate = model.run.warmUp
+    ? steadyRateOf(model, resolveParameters(model, runs[0]!.parameters).resolved)
+    : undefined
   if ((model.system ?? rate) === undefined && !Object.entries(metrics).every(isMean)) return undefined
   const isBacklogged = runs.every(({ remarks = [] }) =>
     remarks.some(({ kind }) => kind === 'unstable' || kind === 'censored'),

@@ -9,7 +9,7 @@
  *
  * The account keeps no request, draws no random number and schedules no event.
  */
-import type { Counter, ProcessBody, Quantiles, Simulation, Tally, Waitable } from '../../../engine/index.ts'
+import type { Counter, First, ProcessBody, Quantiles, Simulation, Tally, Waitable } from '../../../engine/index.ts'
 import { timedOut } from '../../../engine/index.ts'
 import { OpenRequests } from './open-requests.ts'
 import type { Account } from './remarks.ts'
@@ -66,6 +66,10 @@ const hanging = { age: 2, aloneAge: 100 }
 /** The age of a held-up request in 99th percentiles; how many must be open, and how many more for each that ended so late. */
 const heldUp = { age: 10, least: 10, times: 3 }
 
+/** Whether a result is that of an expired `sim.within`, also as the first of an `anyOf`. */
+export const isTimedOut = (result: unknown): boolean =>
+  result === timedOut || (result as Partial<First<unknown>> | undefined)?.value === timedOut
+
 /**
  * Counts requests from their beginning to their end, and flags the estimates that unfinished ones would bias.
  * Declare `metrics: requestMetrics`, wrap each request in `measure`, and return `responses` from `build`.
@@ -118,7 +122,7 @@ export class RequestAccount {
     })
     if (options.overdue === 'expected') return
     const backlog = { name, integral: (): number => this.endedTime + this.ages }
-    onRunEnd(sim, { backlog, closeAccount: () => this.close() })
+    onRunEnd(sim, { backlog, closeAccount: (hasScript) => this.close(hasScript) })
   }
 
   /** Waits for one request. It fails if `body` throws, is cancelled, or gives `timedOut`. */
@@ -127,7 +131,7 @@ export class RequestAccount {
     let hasSucceeded = false
     try {
       const result = yield* body
-      hasSucceeded = result !== timedOut
+      hasSucceeded = !isTimedOut(result)
       return result
     } finally {
       if (hasSucceeded) this.succeed(since)
@@ -202,12 +206,16 @@ export class RequestAccount {
     return this.open === 0 ? 0 : this.open * this.sim.now - this.beginnings
   }
 
+  private get slowest(): number {
+    return Math.max(this.slowestSuccess, this.slowestFailure)
+  }
+
   /** The open requests of the measured time that are older than an age. */
   private olderThan(age: number): number {
     return this.bySendTime.sentBetween(this.start.time, this.sim.now - age)
   }
 
-  private close(): Account {
+  private close(hasScript = false): Account {
     const { overdue = 'slow', total, metrics = [] } = this.options
     const { lostAge = Infinity, hung = 0 } = overdue === 'lost' ? this.writeOff() : {}
     const unfinished = total === undefined ? 0 : total - this.begun + this.open - hung
@@ -216,9 +224,9 @@ export class RequestAccount {
       source: this.name,
       success: this.success,
       hung,
-      overdue: unfinished || this.olderThanWarmUp(lostAge) || this.heldUp(lostAge),
-      longest: Math.max(this.slowestSuccess, this.slowestFailure, oldest),
-      edges: { ended: this.ended.count, oldest, carried: this.carried(), total, metrics },
+      overdue: unfinished || this.olderThanWarmUp(lostAge) || this.heldUp(lostAge, hasScript),
+      longest: Math.max(this.slowest, oldest),
+      edges: { ended: this.ended.count, oldest, isCarried: this.isCarried(), total, metrics },
     }
   }
 
@@ -228,13 +236,12 @@ export class RequestAccount {
    * @returns the age from which a request is lost, and how many hang
    */
   private writeOff(): { lostAge?: number; hung?: number } {
-    const { sim, start, slowestSuccess, slowestFailure } = this
+    const { sim, start, slowest, slowestSuccess, slowestFailure } = this
     const all = [this, ...this.classes]
     if (sim.pending === 0) {
       for (const one of all) one.writtenOff = one.open
       return { lostAge: 0, hung: this.open }
     }
-    const slowest = Math.max(slowestSuccess, slowestFailure)
     const hangs = this.olderThan(hanging.age * slowest) >= several || this.olderThan(hanging.aloneAge * slowest) > 0
     if (slowest > 0 && hangs) {
       for (const one of all) one.writtenOff = one.olderThan(hanging.age * slowest)
@@ -249,7 +256,7 @@ export class RequestAccount {
   }
 
   /**
-   * The open requests that are older than the warm-up, if they would change the mean or the tail; otherwise 0.
+   * The open requests that are older than the warm-up, if they would change the mean or the tail, or if one starves; otherwise 0.
    * By Little's law, their ages are the time that the latencies leave out.
    */
   private olderThanWarmUp(lostAge: number): number {
@@ -264,11 +271,12 @@ export class RequestAccount {
     const changesMean = missing > (countOf(old) >= several ? negligible : dominant) * counted
     const tail = Math.max(this.latencies.quantile(0.99), this.slowestFailure)
     const changesTail = countOf(old.filter(({ age }) => age > tail)) >= Math.max(several, missingFromTail * ended.count)
-    return changesMean || changesTail ? countOf(old) : 0
+    const starvedAge = Math.max((this.sim.now - start.time) / 2, hanging.age * this.slowest)
+    return changesMean || changesTail || old.some(({ age }) => age > starvedAge) ? countOf(old) : 0
   }
 
   /** The open requests of the measured time that are older than the tail of the latencies explains, if they are many; otherwise 0. */
-  private heldUp(lostAge: number): number {
+  private heldUp(lostAge: number, hasScript: boolean): number {
     const p99 = this.latencies.quantile(0.99)
     const lost = this.olderThan(lostAge)
     const beyond = (age: number): number => (age > 0 ? this.olderThan(age) - lost : 0)
@@ -283,18 +291,21 @@ export class RequestAccount {
     if (failing >= Math.max(heldUp.least, dominant * this.failed)) return failing
     // Soon after slow requests begin to hang, ten times as many are open as Little's law gives for the time beyond the tail.
     const tail = Math.max(p99, this.slowestFailure)
-    if (beyond(tail) < Math.max(heldUp.least, negligible * this.ended.count, lost)) return 0
+    // Without a script, the run may just have ended in its longest busy period.
+    const share = hasScript ? missingFromTail : negligible
+    if (beyond(tail) < Math.max(heldUp.least, share * this.ended.count, lost)) return 0
     const time = this.latencies.buckets(8).reduce((sum, { high, count }) => sum + count * Math.max(0, high - tail), 0)
     return beyond(tail) > (10 * time) / (this.sim.now - this.start.time) ? beyond(tail) : 0
   }
 
   /**
-   * The requests that were open at the end of the warm-up, if none is open now and they hold a notable share of the
-   * time; otherwise 0. If the warm-up has dropped none, all requests are counted and nothing is biased.
+   * Whether the requests that were open at the end of the warm-up are many, or hold much of the time, while none is
+   * open now. If the warm-up has dropped none, all requests are counted and nothing is biased.
    */
-  private carried(): number {
+  private isCarried(): boolean {
     const { open, ages, ended, endedTime } = this.start
-    const isNotable = open >= several && ages > negligible * (this.endedTime - endedTime)
-    return this.open === 0 && ended > 0 && isNotable ? open : 0
+    const isNotable =
+      open > dominant * this.ended.count || (open >= several && ages > negligible * (this.endedTime - endedTime))
+    return this.open === 0 && ended > 0 && isNotable
   }
 }

@@ -47,6 +47,8 @@ export interface Metric {
   readonly class?: string
   /** It is a time over a size, such as a slowdown, and a backlog flags it as it does a time. */
   readonly normalisedTime?: true
+  /** Of a time: a run without a value has had no such event. By default the time may not have ended, and is a lower bound. */
+  readonly optional?: true
   /**
    * The least possible value, such as 1 for a slowdown. Charts and tables clip confidence intervals there, unless a result lies
    * below it. Default: 0. Write `-Infinity` for a metric that can have either sign.

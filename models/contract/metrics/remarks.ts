@@ -71,8 +71,8 @@ export interface Account {
     readonly ended: number
     /** The age of the oldest open request, s. */
     readonly oldest: number
-    /** Requests from the warm-up that bias the times if the run has ended by itself. */
-    readonly carried: number
+    /** Whether requests from the warm-up bias the times if the run has ended by itself. */
+    readonly isCarried: boolean
     /** See `AccountOptions`. */
     readonly total: number | undefined
     readonly metrics: readonly string[]
@@ -115,7 +115,7 @@ export function remarksOn(
   }
   const ofEdges = accounts.flatMap((one) => [
     ...(one.overdue > 0 && !isExplained(one) ? [stillOpen(one, measured)] : []),
-    ...(measured.endedByItself && one.edges?.carried ? [carriedOver(one)] : []),
+    ...(measured.endedByItself && one.edges?.isCarried ? [carriedOver(one)] : []),
   ])
   return [
     ...byResource(report.leaks).map(leak),
@@ -147,19 +147,23 @@ function stillOpen({ source, overdue, longest, edges }: Account, { warmUp, horiz
     const text = `${overdue} of ${total} ${source} have not finished at the end of the run. The times leave them out, and are too low: give a longer horizon, such as ${twoDigits(4 * horizon)} s.`
     return { ...remark, text }
   }
+  if (ended === 0) {
+    const text = `No request ("${source}") has ended in the measured time, and ${overdue} are open at the end of the run. They hang, or the run is too short: try a horizon of ${twoDigits(horizon / censoredFraction)} s.`
+    return { ...remark, text }
+  }
   // Requests that are younger than the warm-up need only the time to end.
   const start = oldest > warmUp && warmUp > 0 ? twoDigits(2 * oldest) : warmUp
   const length = warmUp === 0 ? oldest / censoredFraction : 4 * oldest
   const enough = { warmUp: start, horizon: twoDigits(Math.max(2 * horizon, start + length)) }
-  const beside = ended === undefined ? '' : `, beside ${ended} that have ended`
+  const counts = ended === undefined ? overdue : `${overdue} beside ${ended} that have ended`
   const longer = `${start > warmUp ? `a warm-up of ${start} s and ` : ''}a horizon of ${enough.horizon} s`
-  const text = `At the end of the run, ${overdue} of "${source}" have long had no answer${beside}; the oldest began about ${twoDigits(oldest)} s ago. The estimates leave them out. Try ${longer}: if they stay open, they hang or starve, or the load is too high.`
+  const text = `Requests ("${source}") have long had no answer at the end of the run: ${counts}, the oldest for about ${twoDigits(oldest)} s. The estimates leave them out. Try ${longer}: if they stay open, they hang or starve, or the load is too high.`
   return { ...remark, text, enough }
 }
 
 function carriedOver({ source, edges }: Account): Remark {
-  const text = `"${source}" counts ${edges!.carried} slow ones that began in the warm-up, but not the fast ones that ended in it, so its times are too high. A run that ends by itself needs a warm-up of 0 s, or far more work after the warm-up.`
-  return { kind: 'short', subject: source, text, overstates: true }
+  const text = `The times are too high: they count the slow requests ("${source}") that began in the warm-up, but not the fast ones that ended in it. A run that ends by itself needs a warm-up of 0 s, or far more work after the warm-up.`
+  return { kind: 'short', subject: source, text, overstates: true, biases: edges!.metrics }
 }
 
 const twoDigits = (value: number): number => Number(value.toPrecision(2))

@@ -11,8 +11,8 @@ export interface Backlog {
 
 /** What a part does at the end of a run. */
 export interface RunEnd {
-  /** Of a source of requests. It is called before the responses of a whole run are read. */
-  closeAccount?(): Account
+  /** Of a source of requests. It is called before the responses of a whole run are read. For `hasScript`, see `Laws.scripted`. */
+  closeAccount?(hasScript?: boolean): Account
   /** @internal Of a source of requests: those that are open. Their course shows whether the run has settled. */
   readonly backlog?: Backlog
   /** Its warnings about a run that has come to its end. It may throw, and the run then fails. */
@@ -34,8 +34,8 @@ export function onRunEnd(sim: Simulation, end: RunEnd): void {
 export const remarksOfParts = (sim: Simulation): Remark[] =>
   (ends.get(sim) ?? []).flatMap((end) => end.remarks?.() ?? [])
 
-export const closeAccounts = (sim: Simulation): Account[] =>
-  (ends.get(sim) ?? []).flatMap((end) => end.closeAccount?.() ?? [])
+export const closeAccounts = (sim: Simulation, hasScript = false): Account[] =>
+  (ends.get(sim) ?? []).flatMap((end) => end.closeAccount?.(hasScript) ?? [])
 
 export const openRequestsIn = (sim: Simulation): Backlog[] => (ends.get(sim) ?? []).flatMap((end) => end.backlog ?? [])
 

@@ -77,7 +77,7 @@ export function steadyRateOf({ laws, system }: Model, p: Resolved<Parameters>): 
 
 /**
  * The window of a model that ends after a number of requests. If they are too few for its time scales, the warm-up
- * outlasts them, and the model goes on until the horizon: see `Laws.fitted`.
+ * outlasts them, and the model goes on until the horizon: see `Laws.overrides`.
  * @param end about when the requests run out, s
  * @param rate of the requests, 1/s
  */

@@ -51,6 +51,7 @@ const ofMetric: OptionNames<Metric> = {
   byUnit: true,
   class: true,
   normalisedTime: true,
+  optional: true,
   min: true,
   max: true,
   onRequest: true,

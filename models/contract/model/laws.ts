@@ -31,7 +31,7 @@ export interface Laws<P, Name extends string> extends Pace<P> {
   /** About when a run with a fixed number of requests ends by itself, s; Infinity if it does not, or that is not known. */
   endsAt?(p: P): number
   /** For a fixed number of requests that does not suit the warm-up of a run: the parameters or the warm-up to use instead. */
-  fitted?(
+  overrides?(
     p: P,
     run: Window & { readonly intervals?: number },
   ): { readonly parameters?: Readonly<Record<string, number>>; readonly warmUp?: number }

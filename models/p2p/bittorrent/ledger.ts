@@ -13,7 +13,7 @@ export function openLedger(sim: Simulation, peers: Peers, fileBits: number, p: B
   const account = new RequestAccount(sim, 'leechers', { total: crowd, metrics: ['maxServed', 'fairness'] })
   /** Leechers of the flash crowd that have neither completed nor aborted. */
   let left = crowd ?? Infinity
-  let lastCompletion: number | undefined = undefined
+  let hasAnyCompleted = false
   const leechers = sim.timeWeighted('leechers')
   /** Finished leechers that stay as seeds. The caller counts them in and out. */
   const seeds = sim.timeWeighted('seeds')
@@ -65,7 +65,7 @@ export function openLedger(sim: Simulation, peers: Peers, fileBits: number, p: B
     if (--left === 0) sim.stop()
     if (!hasFile) return account.fail(since)
     account.succeed(since)
-    lastCompletion = sim.now
+    hasAnyCompleted = true
     seen.downloads[peers.speed[peer]!]!.push(time)
     const group = peers.freeRider[peer] === 1 ? freeRiders : contributors
     group.record(time)
@@ -94,7 +94,7 @@ export function openLedger(sim: Simulation, peers: Peers, fileBits: number, p: B
       p90Download: observationsOf('downloads', times),
       p95Download: quantileOfSorted(times, 0.95),
       lastDownload: times.at(-1),
-      makespan: left === 0 ? lastCompletion : undefined,
+      makespan: left === 0 && hasAnyCompleted ? sim.now : undefined,
       typicalTime: mean(downloads[Speed.typical]!),
       fastTime: mean(downloads[Speed.fast]!),
       slowTime: mean(downloads[Speed.slow]!),
@@ -123,8 +123,9 @@ export function openLedger(sim: Simulation, peers: Peers, fileBits: number, p: B
   }
 
   function aborts(): Remark[] {
-    if (crowd === undefined || account.failed === 0) return []
-    const text = `${account.failed} of ${crowd} leechers have aborted. The makespan and the download times are those of the others.`
+    if (crowd === undefined || 2 * account.failed < crowd) return []
+    const text =
+      'Half of the crowd or more aborts. The download times leave these leechers out, and the makespan does not say that they were served.'
     return [{ kind: 'ineffective', subject: 'abortRate', text }]
   }
 

@@ -28,8 +28,8 @@ const ofOverlay = overlayPace(maintained)
 export const pace: Laws<Chord, never> = {
   ...ofOverlay,
   jobTimes: (p) => (maintained(p) === undefined ? [] : [...ofOverlay.jobTimes(p), firstRounds(p)]),
-  fitted(p: Chord & { readonly 'network.faults'?: readonly unknown[] }, run) {
-    if (maintained(p) !== undefined) return ofOverlay.fitted(p, run)
+  overrides(p: Chord & { readonly 'network.faults'?: readonly unknown[] }, run) {
+    if (maintained(p) !== undefined) return ofOverlay.overrides(p, run)
     // A static ring has nothing to warm up. If its lookups come to an end, a warm-up would only drop the fast ones.
     const isTimed = run.intervals !== undefined || (p['network.faults']?.length ?? 0) > 0
     return !isTimed && p.lookups / p.lookupRate < run.horizon ? { warmUp: 0 } : {}

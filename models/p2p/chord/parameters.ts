@@ -24,7 +24,12 @@ export const parameters = {
     ['predecessor', 'owner'],
     'Where a lookup ends: at the predecessor of the key (as the Chord papers count hops), or one hop later at its owner.',
   ),
-  lookups: count(10_000, 'lookups', 'Number of lookups in a run, after which it ends.', { max: 1e9 }),
+  lookups: count(
+    10_000,
+    'lookups',
+    'Number of lookups in a run, after which it ends, unless a maintained ring is still warming up then.',
+    { max: 1e9 },
+  ),
   lookupRate: rate(1000, 'Poisson arrival rate of lookups in the whole ring.'),
   latency: durations('exponential(50ms)', 'One-way delay of a message.'),
   latencyScope: choice(

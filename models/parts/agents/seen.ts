@@ -1,6 +1,7 @@
 import type { Counter, Quantiles, Simulation, Tally, TimeWeighted } from '../../../engine/index.ts'
 import type { Responses } from '../../contract/model/declaration.ts'
-import { clientMetrics, ClientsSeen } from '../../systems/calls/clients-seen.ts'
+import { requestMetrics } from '../../contract/metrics/account.ts'
+import { ClientsSeen } from '../../systems/calls/clients-seen.ts'
 
 export const metrics = {
   taskSuccess: {
@@ -24,7 +25,7 @@ export const metrics = {
     doc: '99th percentile of the duration of finished tasks.',
     quantile: 0.99,
   },
-  ...clientMetrics,
+  ...requestMetrics,
   meanFirstToken: {
     unit: 's',
     success: 'success',

@@ -1,6 +1,7 @@
 import type { Simulation } from '../../../engine/index.ts'
 import { calledBy } from '../../systems/calls/calls.ts'
-import { accountOf, clientMetrics, clientSigns, ClientsSeen } from '../../systems/calls/clients-seen.ts'
+import { requestMetrics } from '../../contract/metrics/account.ts'
+import { accountOf, clientSigns, ClientsSeen } from '../../systems/calls/clients-seen.ts'
 import { type PartOptions, readOptions } from '../../systems/parts/options.ts'
 import { definePart, type Connections } from '../../systems/parts/part.ts'
 import { mostClients, population } from '../../contract/arrivals/population.ts'
@@ -54,7 +55,7 @@ export default definePart({
   parameters,
   added: { class: 'none', wholeKeys: false, priority: 0, ...withoutTokens },
   dependsOn: needPrompt,
-  metrics: clientMetrics,
+  metrics: requestMetrics,
   byClass: byClassOfClients,
   looksAt: (p) => keyOfPrefix(p),
   signs: clientSigns,

@@ -1,7 +1,8 @@
 import type { Simulation } from '../../../engine/index.ts'
 import type { ParkingService } from '../../systems/calls/attempt.ts'
 import { calledBy } from '../../systems/calls/calls.ts'
-import { accountOf, clientMetrics, clientSigns, ClientsSeen, Request } from '../../systems/calls/clients-seen.ts'
+import { requestMetrics } from '../../contract/metrics/account.ts'
+import { accountOf, clientSigns, ClientsSeen, Request } from '../../systems/calls/clients-seen.ts'
 import { type PartOptions, readOptions } from '../../systems/parts/options.ts'
 import { definePart, type Connections } from '../../systems/parts/part.ts'
 import { arrivalPattern } from '../../definition.ts'
@@ -59,7 +60,7 @@ export default definePart({
   parameters,
   added: { class: 'none', wholeKeys: false, priority: 0, pace: 1, ...withoutTokens },
   dependsOn: needPrompt,
-  metrics: clientMetrics,
+  metrics: requestMetrics,
   byClass: byClassOfClients,
   looksAt: (p) => keyOfPrefix(p),
   signs: clientSigns,

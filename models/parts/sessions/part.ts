@@ -1,7 +1,8 @@
 import type { Simulation, Tally, TimeWeighted } from '../../../engine/index.ts'
 import type { Responses } from '../../contract/model/declaration.ts'
 import { calledBy } from '../../systems/calls/calls.ts'
-import { accountOf, clientMetrics, ClientsSeen } from '../../systems/calls/clients-seen.ts'
+import { requestMetrics } from '../../contract/metrics/account.ts'
+import { accountOf, ClientsSeen } from '../../systems/calls/clients-seen.ts'
 import { type PartOptions, readOptions } from '../../systems/parts/options.ts'
 import { definePart, type Connections } from '../../systems/parts/part.ts'
 import { arrivalPattern, law } from '../../definition.ts'
@@ -22,7 +23,7 @@ const parameters = {
 }
 
 const metrics = {
-  ...clientMetrics,
+  ...requestMetrics,
   sessions: { unit: 'sessions', best: 'none', doc: 'Time-average number of active sessions.' },
   meanSession: {
     unit: 's',

@@ -5,7 +5,7 @@ import type { Remark } from '../../contract/metrics/remarks.ts'
 import type { Call } from './call.ts'
 import type { ModelNetwork } from '../../definition.ts'
 import { makeDiagram } from './diagram.ts'
-import type { Settings } from './parameters.ts'
+import { attemptLimit, type Settings } from './parameters.ts'
 
 /** Any run may end with a few calls that are not booked yet: fewer than this number, or than this share. */
 const mostByChance = 10
@@ -57,7 +57,8 @@ function makeMeans(sim: Simulation) {
 export function openLedger(sim: Simulation, p: Settings, record?: ModelNetwork['record']) {
   const perCall = makeMeans(sim)
   const account = new RequestAccount(sim, 'calls', {
-    overdue: 'lost',
+    // A call may still succeed after a retry or an outage.
+    overdue: attemptLimit(p) === 1 && p.outageLength === 0 ? 'lost' : 'slow',
     metrics: Object.keys(perCall.tallies),
     statistics: { latency: 'latency', succeeded: 'successes' },
   })
@@ -87,6 +88,7 @@ export function openLedger(sim: Simulation, p: Settings, record?: ModelNetwork['
   function means(): { readonly calls: number } & Record<keyof typeof perCall.tallies, number> {
     const entries = Object.entries(perCall.tallies).map(([metric, tally]) => [metric, tally.mean])
     const booked = { calls: perCall.tallies.success.count, ...Object.fromEntries(entries) }
+    // As a rule `success` is about the same calls as the other means, so that they add up.
     return unbookedFailures() > 0 ? { ...booked, success: account.success } : booked
   }
 

@@ -1,6 +1,6 @@
 /** The load and the time scales of the model, which set the length of a default run. */
 import { hasNetwork } from '../../contract/network/stated.ts'
-import { goneAfter } from '../../contract/run-length/slow-times.ts'
+import { goneAfter, keptFor, type SlowTime } from '../../contract/run-length/slow-times.ts'
 import type { Laws } from '../../definition.ts'
 import { paceOf } from '../../shared/clients/pace.ts'
 import { limit, recognisesDuplicates, type Settings } from './parameters.ts'
@@ -41,8 +41,12 @@ const ofFirstAttempts = paceOf((p: Settings) => {
 
 /** The time until the last time-out that a notable share of the calls wait for, s. */
 function untilLastTimeOut(p: Settings): number {
-  const { timeouts = [p.timeout], longestPauses = [] } = scheduleOf(p) ?? {}
-  const failure = attemptFailure(lossesOf(p))
+  const losses = lossesOf(p)
+  const failure = attemptFailure(losses)
+  const schedule = scheduleOf(p)
+  // Too many attempts matter to list them. Each takes at least the first time-out.
+  if (schedule === undefined) return Math.min(p.timeout * Math.min(losses.attempts, 1 / (1 - failure)), p.deadline)
+  const { timeouts, longestPauses } = schedule
   let time = 0
   let share = failure
   for (const [attempt, sentAt] of timesOf(timeouts, longestPauses).entries()) {
@@ -53,13 +57,19 @@ function untilLastTimeOut(p: Settings): number {
   return Math.min(time, p.deadline)
 }
 
+/** Closed-loop clients meet their first long time-out at nearly the same time, and then stay in step. */
+function ofTimeOuts(p: Settings): SlowTime {
+  const timeScale = p.load === 'serial' ? keptFor : goneAfter
+  return timeScale('the time-outs of a call', untilLastTimeOut(withLosses(p)))
+}
+
 export const pace: Laws<Settings, never> = {
   ...ofFirstAttempts,
   slow: (p) => [goneAfter('the retention time of records', recognisesDuplicates(p) ? p.retention : 0)],
-  jobTimes: (p) =>
-    p.calls > 0
-      ? []
-      : [...ofFirstAttempts.jobTimes(p), goneAfter('the time-outs of a call', untilLastTimeOut(withLosses(p)))],
-  steadyRate: (p) => (p.calls > 0 ? undefined : ofFirstAttempts.steadyRate(p)),
+  jobTimes: (p) => (p.calls > 0 ? [] : [...ofFirstAttempts.jobTimes(p), ofTimeOuts(p)]),
+  steadyRate(p) {
+    if (p.calls > 0) return undefined
+    return p.load === 'open' ? p.callRate : ofFirstAttempts.steadyRate(p)
+  },
   scripted: (p, warmUp) => p.outageLength > 0 && p.outageStart + p.outageLength > warmUp,
 }

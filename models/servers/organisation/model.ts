@@ -109,7 +109,7 @@ export default defineModel({
     ...pace,
     slow,
     scripted: () => false,
-    unbounded: ['meanResponse', 'p99Response'],
+    unbounded: ['meanResponse', 'p99Response', 'meanWait'],
     trials: { rejection: 'arrivals' },
   },
   seenByClients: ['throughput', 'meanResponse', 'p99Response', 'rejection'],

@@ -76,9 +76,9 @@ export class Outcomes {
     this.hops.record(hops)
   }
 
-  /** Records a lookup that was computed in one step, including its messages. */
-  add({ hops, latency, messages, timeouts }: Outcome, right: boolean): void {
-    this.answer(hops, latency, right)
+  /** Records a lookup on static tables, including its messages. */
+  add({ hops, latency, messages, timeouts }: Outcome, right: boolean, since?: number): void {
+    this.answer(hops, latency, right, since)
     this.messages.increment(messages)
     this.timeouts.increment(timeouts)
   }

@@ -45,8 +45,10 @@ export function overlayPace<P extends RunningParameters>(maintained: (p: P) => M
     },
     scripted: (p, warmUp) => p.protocol === 'running' && p.joinPhase > warmUp,
     // Lookups that would run out within the warm-up go on: until the horizon, or else for as many again.
-    fitted(p, { warmUp, horizon }) {
-      if (endsAt(p) > warmUp) return {}
+    overrides(p, { warmUp, horizon }) {
+      // The end of a Poisson process may come four standard deviations early.
+      const earliest = endsAt(p) / (1 + 4 / Math.sqrt(p.lookups))
+      if (earliest > warmUp) return {}
       const lookups = horizon < Infinity ? Infinity : p.lookups + Math.ceil(steadyRate(p)! * warmUp)
       return { parameters: { lookups } }
     },

@@ -5,7 +5,7 @@ export const lookupParameters = {
   lookups: count(
     2000,
     'lookups',
-    'Number of key lookups to simulate; the run ends after the last. In a static network (protocol = at rest) they run one at a time.',
+    'Number of key lookups to simulate; the run ends after the last, unless a running protocol is still warming up then. In a static network (protocol = at rest) they run one at a time.',
     { max: 1e9 },
   ),
   underlay: choice(

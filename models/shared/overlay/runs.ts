@@ -11,6 +11,7 @@
  * @module
  */
 import { arrivals, laws, type RandomStream, type Simulation } from '../../../engine/index.ts'
+import { onRunEnd } from '../../contract/metrics/run-end.ts'
 import { randomId } from './identifiers.ts'
 import { admit, anyoneAlive, failureProblem, failures } from './membership.ts'
 import type { Outcome, Outcomes } from './outcomes.ts'
@@ -40,8 +41,9 @@ export function runAtRest(
   const lookUp = lookupsOver(dead, shownHops(sim, between))
   lookUpInTurn(sim, dead, p.lookups, (origin, keys, next) => {
     const key = randomId(keys)
+    const since = outcomes.account.begin()
     lookUp(origin, key, (outcome, pause) => {
-      outcomes.add(outcome, outcome.end === tables.owner(key, dead))
+      outcomes.add(outcome, outcome.end === tables.owner(key, dead), since)
       next(pause)
     })
   })
@@ -90,6 +92,9 @@ export function lookUpEverywhere(
   )
 }
 
+/** The horizon tends to fall in a slow lookup, which biases the mean of n by about 1 / n. */
+const fewestInTurn = 50
+
 /**
  * Makes `lookups` lookups from random live nodes, one at a time.
  * @param failed 1 for each failed node
@@ -109,4 +114,11 @@ export function lookUpInTurn(
   }
   const begin = (): void => lookUp(anyoneAlive(failed, origins), keys, next)
   next(0)
+  onRunEnd(sim, {
+    remarks() {
+      const made = lookups - left
+      const text = `The horizon ends the run after ${made} of ${lookups} lookups, which are made one at a time. So few give biased means: give no horizon.`
+      return left > 0 && made < fewestInTurn ? [{ kind: 'short', subject: 'horizon', text }] : []
+    },
+  })
 }

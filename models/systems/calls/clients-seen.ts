@@ -3,10 +3,7 @@ import { brokenInvariant } from '../../contract/model/audit.ts'
 import { Job } from './job.ts'
 import { Occupied, type Outcome } from './service.ts'
 import { sharedBy } from './seen.ts'
-import { RequestAccount, requestMetrics } from '../../contract/metrics/account.ts'
-
-/** The metrics of clients of any kind. */
-export const clientMetrics = requestMetrics
+import { RequestAccount } from '../../contract/metrics/account.ts'
 
 /** Symptoms of trouble, for clients of any kind. */
 export const clientSigns = {

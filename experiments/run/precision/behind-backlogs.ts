@@ -1,0 +1,101 @@
+/** The metrics that an unsettled backlog puts in doubt, whatever their own course shows. */
+import { valuesOf } from '../../../analysis/estimate.ts'
+import { isTime, mayBeShare } from '../../../analysis/metric-kind.ts'
+import type { MetricDescription, RunRecord } from '../../../analysis/record.ts'
+import { type Drift, isUncorrelated, unsettledBacklogs } from '../../../analysis/settling.ts'
+import { average } from '../../../analysis/statistics/moments.ts'
+import type { PointNote } from '../../../analysis/summary.ts'
+import { backlogMark } from '../../../models/contract/metrics/courses.ts'
+import { resolveParameters } from '../../../models/contract/model/resolve.ts'
+import { getOrInsert } from '../../../models/contract/values/maps.ts'
+import type { Model } from '../../../models/definition.ts'
+import { awaitedBy, losesNoJob, overloadOf } from '../../study/design/overloads.ts'
+
+type Runs = readonly RunRecord[]
+type Flags = PointNote['flag'][]
+
+/** The shares of a throughput that the failures, and the change of the backlog, must make up to put it in doubt. */
+const notable = { failures: 0.01, growth: 0.03 }
+
+/** The requests of a model, or of one part of a system. */
+interface Requests {
+  /** The unsettled backlogs that they wait for. */
+  readonly backlogs: readonly (readonly [part: string, drift: Drift])[]
+  /** Whether their callers may give up, so that a longer queue lowers the throughput; and whether many fail already. */
+  readonly mayFail: boolean
+  readonly fail: boolean
+  /** Whether they are known to overload a queue without a limit. */
+  readonly overload: boolean
+}
+
+/** The flags of each metric at one design point. */
+export function behindBacklogs(model: Model, runs: Runs): (metric: MetricDescription) => Flags {
+  const unsettled = unsettledBacklogs(runs)
+  if (unsettled.length === 0) return () => []
+  const byPart = new Map<string, Requests>()
+  return (metric) => {
+    const { name, of = name, pooledWith = of, unit, kind, best } = metric
+    const part = partOf(model, name)
+    const requests = getOrInsert(byPart, part, () => requestsAt(part, model, runs, unsettled))
+    const mean = average(valuesOf(name, runs))
+    if (requests.backlogs.length === 0 || Number.isNaN(mean) || kind === 'utilisation') return []
+    if (unit === '1/s') return mean > 0 && (best ?? 'largest') === 'largest' ? ofThroughput(mean, requests, runs) : []
+    // Such requests overtake the backlog, as those of a high priority do.
+    if (isTime(metric) && !requests.fail && isUncorrelated(pooledWith, runs)) return []
+    // No request may have failed only because the queue has yet to fill.
+    if (kind === 'success') return requests.mayFail && mean > 0 ? ['SHORT'] : []
+    const mayReject = mayBeShare(metric, [mean]) && best === 'smallest' && !requests.overload
+    return mayReject || varies(name, runs) ? ['SHORT'] : []
+  }
+}
+
+const partOf = ({ system }: Model, metric: string): string => (system === undefined ? '' : metric.split('.')[0]!)
+
+function requestsAt(part: string, model: Model, runs: Runs, unsettled: Requests['backlogs']): Requests {
+  const run = runs[0]!
+  const awaited = awaitedBy([part], model.system?.parts ?? {})
+  const isAwaited = (name: string): boolean => awaited.has(name)
+  const successes = Object.keys(model.metrics).filter(
+    (name) => partOf(model, name) === part && model.metrics[name]!.kind === 'success',
+  )
+  const fail = successes.some((name) => 1 - average(valuesOf(name, runs)) > notable.failures)
+  // The open requests of clients show all that they wait for, unless they give up.
+  const backlogs = unsettled.filter(([name]) => (successes.length > 0 && !fail ? name === part : isAwaited(name)))
+  if (backlogs.length === 0) return { backlogs, mayFail: false, fail, overload: false }
+  const { resolved } = resolveParameters(model, run.parameters)
+  const hasTimeout = [...awaited.keys()].some(
+    (name) => Number(resolved[`${name}.timeout`]) < Infinity || Number(resolved[`${name}.deadline`]) < Infinity,
+  )
+  const isPatient = model.system !== undefined && !hasTimeout && losesNoJob(model, resolved, new Set(awaited.keys()))
+  const overload = overloadOf(model, run.parameters, { dependsOn: isAwaited, waitsFor: isAwaited }, () => run)
+  return { backlogs, mayFail: successes.length > 0 && !isPatient, fail, overload: overload?.isCertain === true }
+}
+
+/**
+ * A throughput is the arrival rate, less the failures and the growth of the backlog, so it is in doubt only if one of
+ * these matters. Under overload it is the capacity for as long as the callers wait.
+ */
+function ofThroughput(rate: number, { backlogs, mayFail, fail, overload }: Requests, runs: Runs): Flags {
+  const growths = overload ? [] : backlogs.map(([part]) => growthOf(part, runs) / rate)
+  const mayCollapse = mayFail && (fail || overload || backlogs.some(([, drift]) => drift === 'RISING'))
+  const flags: Flags = []
+  if (growths.some((growth) => growth > notable.growth)) flags.push('RISING')
+  if (mayCollapse || growths.some((growth) => growth < -notable.growth)) flags.push('FALLING')
+  return flags
+}
+
+/** From the middle of the first quarter to that of the last, in requests per second. */
+function growthOf(part: string, runs: Runs): number {
+  const { warmUp, horizon } = runs[0]!
+  const changes = runs.map(({ courses }) => {
+    const [first = 0, , , last = 0] = courses?.[backlogMark + part] ?? []
+    return last - first
+  })
+  return average(changes) / (0.75 * (horizon - warmUp))
+}
+
+/** Whether the runs differ in a metric by more than rounding errors. */
+export function varies(metric: string, runs: Runs): boolean {
+  const values = valuesOf(metric, runs)
+  return values.some((value) => Math.abs(value - values[0]!) > 1e-9 * Math.abs(value))
+}
