@@ -60,13 +60,16 @@ function untilLastTimeOut(p: Settings): number {
 /** Closed-loop clients meet their first long time-out at nearly the same time, and then stay in step. */
 function ofTimeOuts(p: Settings): SlowTime {
   const timeScale = p.load === 'serial' ? keptFor : goneAfter
-  return timeScale('the time-outs of a call', untilLastTimeOut(withLosses(p)))
+  const time = timeScale('the time-outs of a call', untilLastTimeOut(p))
+  // However rare a loss is, it shows only after a time-out.
+  const untilNoticed = p.requestLoss + p.replyLoss > 0 ? Math.min(p.timeout, p.deadline) : 0
+  return { ...time, lasts: Math.max(time.lasts, untilNoticed) }
 }
 
 export const pace: Laws<Settings, never> = {
   ...ofFirstAttempts,
   slow: (p) => [goneAfter('the retention time of records', recognisesDuplicates(p) ? p.retention : 0)],
-  jobTimes: (p) => (p.calls > 0 ? [] : [...ofFirstAttempts.jobTimes(p), ofTimeOuts(p)]),
+  jobTimes: (p) => (p.calls > 0 ? [] : [...ofFirstAttempts.jobTimes(p), ofTimeOuts(withLosses(p))]),
   steadyRate(p) {
     if (p.calls > 0) return undefined
     return p.load === 'open' ? p.callRate : ofFirstAttempts.steadyRate(p)

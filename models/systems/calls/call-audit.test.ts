@@ -78,6 +78,7 @@ describe('the audit', () => {
 
 it('refuses a request that ends twice', () => {
   const request = new Request(7, 0, new ClientsSeen(new Simulation({ seed: '1' }), 'clients'))
+  request.clients.begin(request)
   request.ended(undefined)
   expect(() => request.ended(undefined)).toThrow('Request 7 has ended twice.')
 })
