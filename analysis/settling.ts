@@ -28,6 +28,8 @@ const correlation = { high: 0.5, low: 0.2, noise: 0.235 }
  * A queue that is measured for 40 relaxation times has 0.3. Beyond `bursty`, a few long bursts make up the mean, and a `low` correlation is too much.
  */
 const variation = { calm: 0.15, bursty: 0.4 }
+/** So many runs have enough bursts between them. */
+const manyRuns = 30
 
 /**
  * The drift of one metric; undefined if it has settled, or has no course.
@@ -106,7 +108,8 @@ function variationOf(courses: readonly Course[]): number {
 }
 
 function isCorrelated(courses: readonly Course[]): boolean {
-  const high = variationOf(courses) > variation.bursty ? correlation.low : correlation.high
+  const isBursty = courses.length < manyRuns && variationOf(courses) > variation.bursty
+  const high = isBursty ? correlation.low : correlation.high
   const least = Math.max(high, (3 * correlation.noise) / Math.sqrt(courses.length))
   return average(courses.map((course) => course[4])) > least
 }

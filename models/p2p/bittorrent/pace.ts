@@ -46,5 +46,6 @@ export const pace: Laws<BitTorrent, never> = {
   jobTimes: timeScales,
   steadyRate: (p) => (p.arrivals === 'poisson' ? p.arrivalRate : undefined),
   endsAt: (p) => (p.arrivals === 'flash-crowd' ? endOfCrowd(p) : Infinity),
-  scripted: (p) => p.arrivals === 'flash-crowd',
+  // A run that begins with a one club is about what becomes of it.
+  scripted: (p) => p.arrivals === 'flash-crowd' || p.oneClub > 0,
 }
