@@ -37,7 +37,7 @@ import type { PlannedStudy } from '../../study/planned.ts'
 import { queueBoundsOf } from './forecast.ts'
 import { type Objective, type MetricValues, isOfSource, meanOf } from './objective.ts'
 import { mayBeShare } from '../../../analysis/metric-kind.ts'
-import { numberIn } from '../../../analysis/doubts.ts'
+import { isCutOff, numberIn } from '../../../analysis/doubts.ts'
 import { valuesOf } from '../../../analysis/estimate.ts'
 import type { LateShare } from './late-share.ts'
 import { type PredictedOverload, overloadOf } from '../../study/design/overloads.ts'
@@ -294,9 +294,20 @@ export class SequentialTest {
     }
     const missing = evidence.find(({ estimate }) => Number.isNaN(estimate))
     if (missing !== undefined && isEnough) return this.#decide('undecided', `no run has a value of ${missing.metric}`)
-    const isHopeless = wants === 'longer runs' || needed > (judgement.isBounded ? 2 : giveUpFactor) * atMost
+    const isHopeless =
+      wants === 'longer runs' ? !this.#isOnlySlow(evidence) : needed > (judgement.isBounded ? 2 : giveUpFactor) * atMost
     // It is given up only where that saves many runs.
     this.#decide(count >= atMost || (isHopeless && isEnough && 2 * count <= atMost) ? 'undecided' : 'open', reason)
+  }
+
+  /** Whether the runs are in doubt only because they change slowly. More of them may then exclude a drift. */
+  #isOnlySlow(evidence: readonly Evidence[]): boolean {
+    const need = this.#length?.attainableNeed
+    const flags = evidence.flatMap((one) => one.flags)
+    const drifts = flags.some((flag) => ['RISING', 'FALLING', 'ADAPTING'].includes(flag))
+    return (
+      flags.includes('SHORT') && !drifts && !isCutOff(flags) && (need === undefined || !isBiased(need, this.window))
+    )
   }
 
   /** Plain means over some of its runs; undefined if most of these end with a backlog. */
