@@ -179,7 +179,8 @@ function estimate(
     remarks.filter((one) => one.kind === 'short' && !spares(one, metric.name)),
   )
   const drift = noMean !== undefined || noted.has('OVERLOADED') ? undefined : driftIn(metric, finished)
-  if (noMean !== undefined || (!mayBeWrong && estimate === closedForm)) noted.delete('SHORT')
+  // No length is enough under overload, and any is for a value that cannot vary.
+  if (noMean !== undefined || noted.has('OVERLOADED') || (!mayBeWrong && estimate === closedForm)) noted.delete('SHORT')
   for (const flag of biasOfWarmUp(metric, finished)) noted.add(flag)
   const isBiased = ofLength.some(({ replications }) => replications === undefined)
   const unsettled = Number.isNaN(estimate) ? [] : unsettledFlags(noted, drift, isBiased)

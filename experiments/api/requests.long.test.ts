@@ -186,8 +186,8 @@ it.each([
 ])('%s: the runs are too short, and no false claim passes', async (_, study, claims) => {
   const { doubts, check } = await ask(study)
   for (const claim of claims) {
-    expect(doubts(claim.split(' ')[0]!), claim).toContain('SHORT')
-    expect(check(claim), claim).not.toBe('PASS')
+    expect(doubts(claim.split(' ')[0]!)).toContain('SHORT')
+    expect(check(claim)).not.toBe('PASS')
   }
 })
 
@@ -213,6 +213,11 @@ it.each([
 ])('%s raises no flag', async (_, study, metric) => {
   const { doubts, advice } = await ask(study)
   expect([doubts(metric), advice]).toEqual([[], undefined])
+})
+
+it('a saturated part keeps its throughput if its callers wait', async () => {
+  const { doubts } = await ask(behind({ part: 'cache', hitRatio: 0.1 }, 1, '200ms', { warmUp: 10, horizon: 110 }))
+  expect(doubts('clients.throughput')).toEqual([])
 })
 
 it('a high priority is not flagged for the backlog that it overtakes', async () => {
@@ -305,8 +310,8 @@ it.each([
 ])('%s: the estimates are censored', async (_, study, claims) => {
   const { doubts, check } = await ask(study)
   for (const claim of claims) {
-    expect(doubts(claim.split(' ')[0]!), claim).toContain('CENSORED')
-    expect(check(claim), claim).toBe('UNDECIDED')
+    expect(doubts(claim.split(' ')[0]!)).toContain('CENSORED')
+    expect(check(claim)).toBe('UNDECIDED')
   }
 })
 

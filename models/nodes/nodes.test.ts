@@ -387,7 +387,7 @@ describe('operations', () => {
 
   it('are reported if none ends, or none begins', () => {
     const stuck = withClient((self, _, sim) => self.every(1, () => self.operation('job', sim.once('never'))))
-    expect(texts(stuck)).toContain('No request ("job") has ended in the measured time, and 9 are open')
+    expect(texts(stuck)).toContain('No requests (job) have ended in the measured time, and 9 are open')
     expect(texts(withClient(() => {}))).toContain('No operation "job" has begun')
   })
 })

@@ -9,7 +9,7 @@ import { backlogMark } from '../../../models/contract/metrics/courses.ts'
 import { resolveParameters } from '../../../models/contract/model/resolve.ts'
 import { getOrInsert } from '../../../models/contract/values/maps.ts'
 import type { Model } from '../../../models/definition.ts'
-import { awaitedBy, losesNoJob, overloadOf } from '../../study/design/overloads.ts'
+import { awaitedBy, losesNoJob, mayTimeOut, overloadOf } from '../../study/design/overloads.ts'
 
 type Runs = readonly RunRecord[]
 type Flags = PointNote['flag'][]
@@ -21,7 +21,9 @@ const notable = { failures: 0.01, growth: 0.03 }
 interface Requests {
   /** The unsettled backlogs that they wait for. */
   readonly backlogs: readonly (readonly [part: string, drift: Drift])[]
-  /** Whether their callers may give up, so that a longer queue lowers the throughput; and whether many fail already. */
+  /** Whether their callers may give up, so that a longer queue lowers the throughput. */
+  readonly mayGiveUp: boolean
+  /** Whether any can fail, and whether many do. */
   readonly mayFail: boolean
   readonly fail: boolean
   /** Whether they are known to overload a queue without a limit. */
@@ -61,28 +63,31 @@ function requestsAt(part: string, model: Model, runs: Runs, unsettled: Requests[
   const fail = successes.some((name) => 1 - average(valuesOf(name, runs)) > notable.failures)
   // The open requests of clients show all that they wait for, unless they give up.
   const backlogs = unsettled.filter(([name]) => (successes.length > 0 && !fail ? name === part : isAwaited(name)))
-  if (backlogs.length === 0) return { backlogs, mayFail: false, fail, overload: false }
+  if (backlogs.length === 0) return { backlogs, mayGiveUp: false, mayFail: false, fail, overload: false }
   const { resolved } = resolveParameters(model, run.parameters)
-  const hasTimeout = [...awaited.keys()].some(
-    (name) => Number(resolved[`${name}.timeout`]) < Infinity || Number(resolved[`${name}.deadline`]) < Infinity,
-  )
-  const isPatient = model.system !== undefined && !hasTimeout && losesNoJob(model, resolved, new Set(awaited.keys()))
+  const parts = new Set(awaited.keys())
+  const mayGiveUp = successes.length > 0 && (model.system === undefined || mayTimeOut(model, resolved, parts))
+  const mayFail = mayGiveUp || (successes.length > 0 && !losesNoJob(model, resolved, parts))
   const overload = overloadOf(model, run.parameters, { dependsOn: isAwaited, waitsFor: isAwaited }, () => run)
-  return { backlogs, mayFail: successes.length > 0 && !isPatient, fail, overload: overload?.isCertain === true }
+  return { backlogs, mayGiveUp, mayFail, fail, overload: overload?.isCertain === true }
 }
 
 /**
  * A throughput is the arrival rate, less the failures and the growth of the backlog, so it is in doubt only if one of
  * these matters. Under overload it is the capacity for as long as the callers wait.
  */
-function ofThroughput(rate: number, { backlogs, mayFail, fail, overload }: Requests, runs: Runs): Flags {
-  const growths = overload ? [] : backlogs.map(([part]) => growthOf(part, runs) / rate)
-  const mayCollapse = mayFail && (fail || overload || backlogs.some(([, drift]) => drift === 'RISING'))
+function ofThroughput(rate: number, { backlogs, mayGiveUp, fail, overload }: Requests, runs: Runs): Flags {
+  const isSaturated = overload || 2 * runs.filter(endsWithLongQueue).length > runs.length
+  const growths = isSaturated ? [] : backlogs.map(([part]) => growthOf(part, runs) / rate)
+  const mayCollapse = mayGiveUp && (fail || overload || backlogs.some(([, drift]) => drift === 'RISING'))
   const flags: Flags = []
   if (growths.some((growth) => growth > notable.growth)) flags.push('RISING')
   if (mayCollapse || growths.some((growth) => growth < -notable.growth)) flags.push('FALLING')
   return flags
 }
+
+const endsWithLongQueue = ({ remarks = [] }: RunRecord): boolean =>
+  remarks.some(({ kind, biases }) => kind === 'censored' && biases === undefined)
 
 /** From the middle of the first quarter to that of the last, in requests per second. */
 function growthOf(part: string, runs: Runs): number {

@@ -4,6 +4,7 @@ import type { PartFault } from '../../../models/contract/faults/part-faults.ts'
 import { censoredFraction } from '../../../models/contract/metrics/remarks.ts'
 import {
   endpointsOf,
+  hasCode,
   isPlainStep,
   type StepOf,
   stepsOf,
@@ -15,7 +16,7 @@ import type { Overload, Values as Resolved } from '../../../models/contract/mode
 import { resolveParameters } from '../../../models/contract/model/resolve.ts'
 import { canDrop, hasNetwork } from '../../../models/contract/network/stated.ts'
 import type { Model } from '../../../models/definition.ts'
-import { flowsOf } from '../../../models/systems/capacity/flow.ts'
+import { type FlowNode, flowsOf } from '../../../models/systems/capacity/flow.ts'
 import { isEpisode } from '../../../models/systems/capacity/time-scales.ts'
 import { activeFaults } from '../../../models/systems/parts/faults-of-system.ts'
 import type { Assignment } from '../design.ts'
@@ -107,6 +108,16 @@ export function losesNoJob(model: Model, resolved: Resolved, among?: ReadonlySet
         (flow.passes ?? 1) > 0 &&
         (resolved[`${name}.cancels`] ?? 'nothing') === 'nothing',
     )
+}
+
+/** Whether one of some parts may give up on a slow call. The user's code always may. */
+export function mayTimeOut(model: Model, resolved: Resolved, among: ReadonlySet<string>): boolean {
+  const givesUp = ({ given, flow }: FlowNode): boolean =>
+    Math.min(flow.patience ?? Infinity, flow.client?.timeout ?? Infinity) < Infinity ||
+    [given, ...Object.values(endpointsOf(given))].flatMap(stepsOf).some(hasTimeout)
+  return (
+    hasCode(model.system) || [...flowsOf(model, resolved).values()].some((one) => among.has(one.name) && givesUp(one))
+  )
 }
 
 /** The parts for which the requests of some parts wait, each with the largest share of them that takes one path to it. */

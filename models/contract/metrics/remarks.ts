@@ -148,7 +148,7 @@ function stillOpen({ source, overdue, longest, edges }: Account, { warmUp, horiz
     return { ...remark, text }
   }
   if (ended === 0) {
-    const text = `No request ("${source}") has ended in the measured time, and ${overdue} are open at the end of the run. They hang, or the run is too short: try a horizon of ${twoDigits(horizon / censoredFraction)} s.`
+    const text = `No ${requestsOf(source)} have ended in the measured time, and ${overdue} are open at the end of the run. They hang, or the run is too short: try a horizon of ${twoDigits(horizon / censoredFraction)} s.`
     return { ...remark, text }
   }
   // Requests that are younger than the warm-up need only the time to end.
@@ -157,15 +157,16 @@ function stillOpen({ source, overdue, longest, edges }: Account, { warmUp, horiz
   const enough = { warmUp: start, horizon: twoDigits(Math.max(2 * horizon, start + length)) }
   const counts = ended === undefined ? overdue : `${overdue} beside ${ended} that have ended`
   const longer = `${start > warmUp ? `a warm-up of ${start} s and ` : ''}a horizon of ${enough.horizon} s`
-  const text = `Requests ("${source}") have long had no answer at the end of the run: ${counts}, the oldest for about ${twoDigits(oldest)} s. The estimates leave them out. Try ${longer}: if they stay open, they hang or starve, or the load is too high.`
+  const text = `Some ${requestsOf(source)} have long had no answer at the end of the run: ${counts}, the oldest for about ${twoDigits(oldest)} s. The estimates leave them out. Try ${longer}: if they stay open, they hang or starve, or the load is too high.`
   return { ...remark, text, enough }
 }
 
 function carriedOver({ source, edges }: Account): Remark {
-  const text = `The times are too high: they count the slow requests ("${source}") that began in the warm-up, but not the fast ones that ended in it. A run that ends by itself needs a warm-up of 0 s, or far more work after the warm-up.`
+  const text = `The times are too high: they count the slow ${requestsOf(source)} that began in the warm-up, but not the fast ones that ended in it. A run that ends by itself needs a warm-up of 0 s, or far more work after the warm-up.`
   return { kind: 'short', subject: source, text, overstates: true, biases: edges!.metrics }
 }
 
+const requestsOf = (source: string): string => (source === 'requests' ? source : `requests (${source})`)
 const twoDigits = (value: number): number => Number(value.toPrecision(2))
 
 function hanging({ source, hung, longest }: Account): Remark {
