@@ -27,7 +27,7 @@ const correlation = { high: 0.5, low: 0.2, noise: 0.235 }
  * Coefficients of variation of the quarters of all runs. A slow metric below `calm` only wanders around its mean.
  * A queue that is measured for 40 relaxation times has 0.3. Beyond `bursty`, a few long bursts make up the mean, and a `low` correlation is too much.
  */
-const variation = { calm: 0.15, bursty: 0.4 }
+const variation = { level: 0.05, calm: 0.15, bursty: 0.4 }
 /** So many runs have enough bursts between them. */
 const manyRuns = 30
 
@@ -94,6 +94,11 @@ export function isUncorrelated(metric: string, runs: readonly RunRecord[]): bool
   const known = runs.flatMap(({ courses }) => courses?.[metric]?.[4] || [])
   return 2 * known.length > runs.length && average(known) < correlation.low
 }
+
+/** Whether a metric is nearly the same in every quarter of every run. */
+export const isLevel = (metric: string, runs: readonly RunRecord[]): boolean =>
+  runs.every(({ courses }) => courses?.[metric]) &&
+  variationOf(runs.map(({ courses }) => courses![metric]!)) < variation.level
 
 /** The independent runs that have a course of this name; none if they are less than a quarter of all. */
 function followedIn(name: string, runs: readonly RunRecord[]): RunRecord[] {

@@ -220,6 +220,13 @@ it('a saturated part keeps its throughput if its callers wait', async () => {
   expect(doubts('clients.throughput')).toEqual([])
 })
 
+it('clients of a stack are not flagged for the requests that they have given up', async () => {
+  const study = behind({ part: 'retry', attempts: 1, timeout: 5 }, 1, '200ms', { warmUp: 100, horizon: 1100 })
+  // The server does half of the requests, and the newest first.
+  const { check } = await ask({ ...study, fix: { 'server.discipline': 'lifo' } })
+  expect(check('clients.success > 45%')).toBe('PASS')
+})
+
 it('a high priority is not flagged for the backlog that it overtakes', async () => {
   const system = {
     high: { part: 'open-clients', rate: 10, calls: 'db' },

@@ -2,7 +2,7 @@
 import { valuesOf } from '../../../analysis/estimate.ts'
 import { isTime, mayBeShare } from '../../../analysis/metric-kind.ts'
 import type { MetricDescription, RunRecord } from '../../../analysis/record.ts'
-import { type Drift, isUncorrelated, unsettledBacklogs } from '../../../analysis/settling.ts'
+import { type Drift, isLevel, isUncorrelated, unsettledBacklogs } from '../../../analysis/settling.ts'
 import { average } from '../../../analysis/statistics/moments.ts'
 import type { PointNote } from '../../../analysis/summary.ts'
 import { backlogMark } from '../../../models/contract/metrics/courses.ts'
@@ -61,8 +61,9 @@ function requestsAt(part: string, model: Model, runs: Runs, unsettled: Requests[
     (name) => partOf(model, name) === part && model.metrics[name]!.kind === 'success',
   )
   const fail = successes.some((name) => 1 - average(valuesOf(name, runs)) > notable.failures)
-  // The open requests of clients show all that they wait for, unless they give up.
-  const backlogs = unsettled.filter(([name]) => (successes.length > 0 && !fail ? name === part : isAwaited(name)))
+  // The open requests of clients show all that they wait for, unless more and more of them give up.
+  const showAll = successes.length > 0 && (!fail || successes.every((name) => isLevel(name, runs)))
+  const backlogs = unsettled.filter(([name]) => (showAll ? name === part : isAwaited(name)))
   if (backlogs.length === 0) return { backlogs, mayGiveUp: false, mayFail: false, fail, overload: false }
   const { resolved } = resolveParameters(model, run.parameters)
   const parts = new Set(awaited.keys())
