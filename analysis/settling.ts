@@ -79,11 +79,14 @@ export function driftOf(metric: string, runs: readonly RunRecord[], isShare: boo
 export const backlogsOf = ({ courses = {} }: RunRecord): string[] =>
   Object.keys(courses).filter((name) => name.startsWith('*'))
 
-/** The backlogs that change too slowly for the runs: of each part of a system, or under the empty name that of a model. */
-export function unsettledBacklogs(runs: readonly RunRecord[]): [part: string, drift: Drift][] {
+/**
+ * The backlogs that change too slowly for the runs: of each part of a system, or under the empty name that of a model.
+ * @param burstsMatter false where callers give up, since a burst then weighs no more than its duration
+ */
+export function unsettledBacklogs(runs: readonly RunRecord[], burstsMatter = true): [part: string, drift: Drift][] {
   return [...new Set(runs.flatMap(backlogsOf))].flatMap((name): [string, Drift][] => {
     const courses = followedIn(name, runs).map((run) => run.courses![name]!)
-    const drift = isCorrelated(courses) ? driftOf(name, runs, false) : undefined
+    const drift = isCorrelated(courses, burstsMatter) ? driftOf(name, runs, false) : undefined
     return drift === undefined ? [] : [[name.slice(1), drift]]
   })
 }
@@ -112,8 +115,8 @@ function variationOf(courses: readonly Course[]): number {
   return Math.sqrt(variance) / mean
 }
 
-function isCorrelated(courses: readonly Course[]): boolean {
-  const isBursty = courses.length < manyRuns && variationOf(courses) > variation.bursty
+function isCorrelated(courses: readonly Course[], burstsMatter = true): boolean {
+  const isBursty = burstsMatter && courses.length < manyRuns && variationOf(courses) > variation.bursty
   const high = isBursty ? correlation.low : correlation.high
   const least = Math.max(high, (3 * correlation.noise) / Math.sqrt(courses.length))
   return average(courses.map((course) => course[4])) > least

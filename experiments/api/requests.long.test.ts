@@ -348,3 +348,9 @@ it('a class of leechers that some runs lack has no lower bound', async () => {
   const { row } = await ask(swarm({ arrivals: 'poisson', arrivalRate: 0.005, freeRiderShare: 0.01 }))
   expect(row('freeRiderTime').flags.join()).toMatch(/^(?!.*MORE-THAN).*MISSING/)
 })
+
+it('bursts of abandoned calls raise no flag in an ample run', async () => {
+  const clients = { load: 'serial', clients: 40, thinkTime: 'exponential(2s)', timeout: 0.15 }
+  const { doubts } = await ask(rpc({ ...clients, executionTime: 'lognormal(45ms, 4)' }, { warmUp: 50, horizon: 550 }))
+  expect(['success', 'goodput', 'meanLatency'].flatMap(doubts)).toEqual([])
+})

@@ -63,7 +63,9 @@ function requestsAt(part: string, model: Model, runs: Runs, unsettled: Requests[
   const fail = successes.some((name) => 1 - average(valuesOf(name, runs)) > notable.failures)
   // The open requests of clients show all that they wait for, unless more and more of them give up.
   const showAll = successes.length > 0 && (!fail || successes.every((name) => isLevel(name, runs)))
-  const backlogs = unsettled.filter(([name]) => (showAll ? name === part : isAwaited(name)))
+  const backlogs = (fail ? unsettledBacklogs(runs, false) : unsettled).filter(([name]) =>
+    showAll ? name === part : isAwaited(name),
+  )
   if (backlogs.length === 0) return { backlogs, mayGiveUp: false, mayFail: false, fail, overload: false }
   const { resolved } = resolveParameters(model, run.parameters)
   const parts = new Set(awaited.keys())
