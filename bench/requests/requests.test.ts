@@ -18,6 +18,14 @@ it.each([
   expect(new Set(answers.map(({ route }) => route))).toEqual(new Set(routes))
 })
 
+it.each([
+  ['abandoned work at the processor of a node', 13, 'protocol'],
+  ['a long queue before its first time-out', 45, 'process'],
+])('flags a throughput that %s will bring down', async (_, number, route) => {
+  const { answers } = await ask('january', number, [route])
+  expect(answers.find(({ text }) => text.includes('throughput'))).toMatchObject({ isWrong: true, isFlagged: true })
+})
+
 describe('the reference simulation', () => {
   const link = { latency: 0, loss: 0, timeout: Infinity }
   const mm1 = { servers: 1, meanWork: 1, cv: 1, rate: 0.5, load: 0.5, clients: 0, thinkTime: 0, queueLimit: Infinity }

@@ -82,7 +82,7 @@ function requestsAt(part: string, model: Model, runs: Runs, unsettled: Requests[
 function ofThroughput(rate: number, { backlogs, mayGiveUp, fail, overload }: Requests, runs: Runs): Flags {
   const isSaturated = overload || 2 * runs.filter(endsWithLongQueue).length > runs.length
   const growths = isSaturated ? [] : backlogs.map(([part]) => growthOf(part, runs) / rate)
-  const mayCollapse = mayGiveUp && (fail || overload || backlogs.some(([, drift]) => drift === 'RISING'))
+  const mayCollapse = mayGiveUp && (fail || isSaturated || backlogs.some(([, drift]) => drift === 'RISING'))
   const flags: Flags = []
   if (growths.some((growth) => growth > notable.growth)) flags.push('RISING')
   if (mayCollapse || growths.some((growth) => growth < -notable.growth)) flags.push('FALLING')

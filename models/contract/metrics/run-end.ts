@@ -13,7 +13,7 @@ export interface Backlog {
 export interface RunEnd {
   /** Of a source of requests. It is called before the responses of a whole run are read. For `hasScript`, see `Laws.scripted`. */
   closeAccount?(hasScript?: boolean): Account
-  /** @internal Of a source of requests: those that are open. Their course shows whether the run has settled. */
+  /** @internal The requests that are open at it. Their course shows whether the run has settled. */
   readonly backlog?: Backlog
   /** Its warnings about a run that has come to its end. It may throw, and the run then fails. */
   remarks?(): readonly Remark[]

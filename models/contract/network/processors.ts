@@ -6,6 +6,7 @@ import { type Action, type Machines, perform, type Simulation } from '../../../e
 import { watchQueues } from '../metrics/growing-queues.ts'
 import type { Metrics } from '../metrics/metric.ts'
 import type { Remark } from '../metrics/remarks.ts'
+import { onRunEnd } from '../metrics/run-end.ts'
 import { roundedPercent } from '../values/percent.ts'
 import { roundedQuantity } from '../values/quantity.ts'
 import type { NetworkSettings, RoleSettings } from './keys.ts'
@@ -40,6 +41,8 @@ export class Processors {
   readonly roleOf: readonly RoleSettings[]
   private readonly roles: readonly RoleSettings[]
   private readonly loads: OfferedLoads
+  /** The time that all work so far spends at the processors, s. By Little's law it is the integral of their backlog. */
+  private sojourns = 0
 
   constructor(sim: Simulation, { roles, hosts }: NetworkSettings, transmit: Level['send']) {
     this.sim = sim
@@ -47,6 +50,7 @@ export class Processors {
     this.roles = roles
     this.roleOf = roles.flatMap((role) => Array<RoleSettings>(role.count).fill(role))
     this.loads = new OfferedLoads(sim, hosts)
+    onRunEnd(sim, { backlog: { name: 'network', integral: () => this.sojourns } })
     watchQueues(sim, hosts, () => this.overloaded().map((one) => ({ ...one, where: this.nameOf(one.link) })))
   }
 
@@ -59,7 +63,9 @@ export class Processors {
   occupy(host: number, time: number): number {
     if (time === 0) return this.sim.now
     this.loads.offer(host, time, false)
-    return this.loads.idleAt(host)
+    const doneAt = this.loads.idleAt(host)
+    this.sojourns += doneAt - this.sim.now
+    return doneAt
   }
 
   send(from: number, to: number, bytes: number, onDelivered: Action, onDropped?: OnDropped, onSent?: () => void): void {
