@@ -267,15 +267,17 @@ async function* gate({ content, findings }: Subject, random: RandomStream): Tria
     hanging: withCrash(content, true),
     rejection: withEntry(content, { part: 'rate-limiter', rate, burst: 5 }),
   }
-  const [name, changed] = random.pick(Object.entries(changes))
   const met = goalsAt(findings, 1.5).filter((goal) => check(findings, textOf(goal)).holds)
   if (met.length === 0) return
-  const after = await sweep(changed)
-  for (const goal of met.filter((one) => failsClearly(after, one)))
-    yield {
-      isViolated: passesGate(findings, after) || passesGate(findings, after, [`users.${goal.metric}`]),
-      text: `${name}: ${textOf(goal)}`,
-    }
+  // Many a change breaks no objective, so two are tried.
+  for (const [name, changed] of random.shuffle(Object.entries(changes)).slice(0, 2)) {
+    const after = await sweep(changed)
+    for (const goal of met.filter((one) => failsClearly(after, one)))
+      yield {
+        isViolated: passesGate(findings, after) || passesGate(findings, after, [`users.${goal.metric}`]),
+        text: `${name}: ${textOf(goal)}`,
+      }
+  }
 }
 
 export const properties: readonly Property[] = [

@@ -81,7 +81,7 @@ it('finds a limit near the capacity of the leader, and names its processor', asy
   const said = await run(
     'limit one.yaml --vary writeRate --until write.meanLatency<500ms --precision 0.05 --at-most 10 -j 1',
   )
-  expect(Math.abs(Number(/: ([\d.]+)\/s/.exec(said)![1]) - 92)).toBeLessThan(10)
+  expect(Math.abs(Number(/: ([\d.]+)( ± [\d.]+)?\/s/.exec(said)![1]) - 92)).toBeLessThan(10)
   expect(said).toMatch(/The busiest processor of servers, that of servers\[0\], is (overloaded|saturated)/)
 })
 
