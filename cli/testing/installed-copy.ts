@@ -53,6 +53,8 @@ function linkCompiled(from: string, to: string): void {
   for (const entry of readdirSync(from, { withFileTypes: true })) {
     const [source, target] = [join(from, entry.name), join(to, entry.name)]
     if (entry.isDirectory()) linkCompiled(source, target)
+    // Each new link changes the ctime of a file, and `buildId` would take that of this one for a new build.
+    else if (entry.name === 'modules.json') copyFileSync(source, target)
     else linkOrCopy(source, target)
   }
 }
