@@ -135,7 +135,7 @@ export function compareRuns(a: Side, b: Side, asked: CompareOptions = {}): Compa
       adjustedP,
       ...judged,
       ...ofGate,
-      ...(judged.verdict === 'EQUIVALENT' && ofLowerBounds(one, a, b)),
+      ...ofLowerBounds(one, judged.verdict, a, b),
       ...(passes && hiddenFailures(metric, metrics, point, [a, b])),
       ...(hasMistake(b, point.b) && {
         reason: 'MISTAKE in B',
@@ -199,11 +199,17 @@ interface Found {
   readonly finding: Finding
 }
 
-/** A lower bound shows no equivalence. It does show that a shorter time is no worse. */
-function ofLowerBounds({ point, metric, finding }: Found, a: Side, b: Side) {
+/**
+ * A lower bound shows no equivalence, and no change towards a shorter time. It does show that a shorter time is no
+ * worse, and that it is itself the longer one.
+ */
+function ofLowerBounds({ point, metric, finding }: Found, verdict: CompareVerdict, a: Side, b: Side) {
   const isBound = ({ study, summary }: Side, runs: readonly RunRecord[]): boolean =>
     isUnended(metric.name, study.metrics, runs, summary?.get(runs[0]!.point))
-  const side = isBound(b, point.b) ? 'B' : finding.best !== 'smallest' && isBound(a, point.a) ? 'A' : undefined
+  const isTestedChange = verdict === 'CHANGED' && finding.certain === undefined
+  const mattersInA = isTestedChange ? finding.difference > 0 : verdict === 'EQUIVALENT' && finding.best !== 'smallest'
+  const mattersInB = isTestedChange ? finding.difference < 0 : verdict === 'EQUIVALENT'
+  const side = mattersInB && isBound(b, point.b) ? 'B' : mattersInA && isBound(a, point.a) ? 'A' : undefined
   return side && { verdict: 'INCONCLUSIVE' as const, reason: `MORE-THAN in ${side}` }
 }
 

@@ -80,6 +80,20 @@ describe.each([
   })
 })
 
+it('a lower bound is shown to be longer, but not shorter, than a time that has ended', () => {
+  const sweep = (out: string, more: string) => run(`sweep one.yaml --set says=elapsed ${more}--out ${out}`)
+  sweep('cut', '')
+  sweep('ended', '--horizon 40s ')
+  sweep('quick', '--set scale=0.01 ')
+  expect(run('compare quick cut --metric downtime').out).toContain('CHANGED')
+  expect(run('compare ended cut --metric downtime').out).toContain('MORE-THAN in B')
+})
+
+it('a limit gets no estimate from where lower bounds cross the threshold', () => {
+  const { out } = run('limit one.yaml --vary scale --until downtime<1.5s --at-most 30')
+  expect(out).toMatch(/^Largest scale with .*: undecided$/m)
+})
+
 it('a run that ends by itself without a time is only left out', () => {
   run('sweep one.yaml --set says=stop --out stop')
   expect(verdicts('stop', 'downtime < 3s')).toEqual(['PASS'])

@@ -6,12 +6,14 @@
  * absent.
  * @module
  */
+import { unendedRuns } from '../../../analysis/unended.ts'
 import { timesPattern } from '../../../models/contract/arrivals/arrival-pattern.ts'
 import { defaultAxis } from '../cheapest/space.ts'
 import { type BoundaryQuestion, findBoundary, type Probe } from '../cheapest/boundary.ts'
 import { codeWarnings } from '../../run/executor/executor.ts'
 import { runSteps } from '../cheapest/find-cheapest.ts'
 import { parametersOrReason, criterionOf, type CriterionOptions, questionAlongAxes } from '../cheapest/question.ts'
+import type { Objective } from '../cheapest/objective.ts'
 import { Search } from '../cheapest/search.ts'
 import { type Criterion, fewestForAnswer, type SequentialTest, type Steps } from '../cheapest/sequential-test.ts'
 import type { Assignment } from '../../study/design.ts'
@@ -97,11 +99,13 @@ export async function findLimit(study: SingleRunStudy, question: LimitQuestion, 
       : findByBisection(study, criterion, question, options)
   const { results, total: runs } = await runSteps(criterion, [steps], options)
   options.signal?.throwIfAborted()
-  const { isDecided, mean, good, bad, probes } = results[0]!
+  const { isDecided, good, bad, probes } = results[0]!
+  const { objective } = criterion
+  // Where lower bounds cross the threshold says nothing of the limit.
+  const mean = !isDecided && probes.some((probe) => seemsToHold(probe, objective)) ? NaN : results[0]!.mean
   const open = probes.filter(({ test }) => test.verdict === 'open' || test.verdict === 'undecided')
   const hasNoLimit = Number.isNaN(mean) && (probes[0]?.test.fails === true || probes.at(-1)?.test.verdict === 'meets')
   const ends = isWhole ? [good, ...open] : [good, bad]
-  const { objective } = criterion
   const meetsIn = ({ test }: Probe, i: number): boolean =>
     i < test.runs.length && objective.excessOf(test.means(i, i + 1)) <= 0
   const why = isDecided || hasNoLimit ? undefined : whyUndecided(open, good !== undefined, bad !== undefined)
@@ -137,6 +141,10 @@ export async function findLimit(study: SingleRunStudy, question: LimitQuestion, 
     probes,
   }
 }
+
+/** Whether a value meets the objective only by estimates of times that had not ended. */
+const seemsToHold = ({ holds, test }: Probe, { metrics }: Objective): boolean =>
+  holds && test.verdict !== 'meets' && metrics.some((metric) => unendedRuns(metric, metrics, test.runs).length > 0)
 
 /**
  * The first of some changes that makes a setting meet an objective, assuming that all later ones do too.
