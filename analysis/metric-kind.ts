@@ -24,6 +24,10 @@ export function areShares(metrics: readonly Declared[]): boolean | undefined {
 /** Whether it grows with a backlog, as a time or a slowdown does. */
 export const isTime = ({ unit, normalisedTime }: Declared): boolean => unit === 's' || normalisedTime === true
 
+/** Whether it is the rate of the requests that succeed, of a model or of a part. */
+export const isThroughput = ({ name = '', unit, derived }: Declared): boolean =>
+  unit === '1/s' && derived === undefined && /(^|\.)(throughput|goodput)$/.test(name)
+
 /** Which values are better. A study's own metric has no direction by its unit: `100ms - meanWait` is a time too. */
 export function directionOf({ best, unit, derived }: Declared): Best | undefined {
   if (best !== undefined) return best === 'none' ? undefined : best

@@ -91,6 +91,25 @@ export function unsettledBacklogs(runs: readonly RunRecord[], burstsMatter = tru
   })
 }
 
+/** The share of a throughput that the change of a backlog must make up to put it in doubt. */
+export const notableGrowth = 0.03
+
+/** How fast a backlog grows from the middle of the first quarter to that of the last, in requests per second. */
+export function growthOf(backlog: string, runs: readonly RunRecord[]): number {
+  const { warmUp, horizon } = runs[0]!
+  const changes = runs.map(({ courses }) => {
+    const [first = 0, , , last = 0] = courses?.[backlog] ?? []
+    return last - first
+  })
+  return average(changes) / (0.75 * (horizon - warmUp))
+}
+
+/** Whether the runs have measured their backlogs, and none changes by a notable share of a throughput. */
+export function keepsPace(throughput: number, runs: readonly RunRecord[]): boolean {
+  const backlogs = [...new Set(runs.flatMap(backlogsOf))]
+  return backlogs.length > 0 && backlogs.every((name) => Math.abs(growthOf(name, runs)) < notableGrowth * throughput)
+}
+
 /** Whether the batch means of a time are nearly independent, so that it cannot depend on a slow backlog. */
 export function isUncorrelated(metric: string, runs: readonly RunRecord[]): boolean {
   // A correlation of 0 may be one that is not known.

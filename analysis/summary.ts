@@ -6,8 +6,8 @@ import type { MetricDescription, PlainValue, RunRecord, RunRemark, StudyDescript
 import { confidenceOfEach, type Reduction, reductionAt } from './reduction.ts'
 import { isPrecise, relativeHalfWidth } from './statistics/mean-interval.ts'
 import { median } from './statistics/sample-quantile.ts'
-import { shareFlag, unansweredIn, mayBeShare, isTime } from './metric-kind.ts'
-import { driftOf, type Drift } from './settling.ts'
+import { shareFlag, unansweredIn, mayBeShare, isThroughput, isTime } from './metric-kind.ts'
+import { driftOf, type Drift, keepsPace } from './settling.ts'
 import { plannedName } from './levels.ts'
 import { boundFlag, isUnrecovered, keepsBound, unendedRuns } from './unended.ts'
 
@@ -175,9 +175,7 @@ function estimate(
   if ((inherits('FEW-EVENTS') || isUnseen) && !flags.includes('FEW-EVENTS')) flags.push('FEW-EVENTS')
   // What must be the same in every run has no interval to be wrong.
   const mayBeWrong = !Number.isNaN(estimate) && (low !== high || few.flags.length > 0)
-  const ofLength = (mayBeWrong ? finished : []).flatMap(({ remarks = [] }) =>
-    remarks.filter((one) => one.kind === 'short' && !spares(one, metric.name)),
-  )
+  const ofLength = mayBeWrong ? remarksOnLength(metric, estimate, finished) : []
   const drift = noMean !== undefined || noted.has('OVERLOADED') ? undefined : driftIn(metric, finished)
   // No length is enough under overload, and any is for a value that cannot vary.
   if (noMean !== undefined || noted.has('OVERLOADED') || (!mayBeWrong && estimate === closedForm)) noted.delete('SHORT')
@@ -222,6 +220,14 @@ function estimate(
     replications: found.count,
     flags,
   }
+}
+
+/** The remarks that the runs are too short for a metric. A throughput is the arrival rate long before a queue has settled. */
+function remarksOnLength(metric: MetricDescription, estimate: number, runs: readonly RunRecord[]): RunRemark[] {
+  const isSettled = isThroughput(metric) && keepsPace(estimate, runs)
+  return runs
+    .flatMap(({ remarks = [] }) => remarks)
+    .filter((one) => one.kind === 'short' && !spares(one, metric.name) && !(isSettled && one.isOfQueues))
 }
 
 /**

@@ -19,8 +19,6 @@ export const queueRoutes = { queueing, pool, organisation, rpc, system, protocol
 
 /** The default runs of `queueing/*` are 25 to 45 times as long as the others. */
 const QUEUEING_STRETCH = 20
-/** `rpc/retries` needs a finite time-out. */
-const LONGEST_TIMEOUT = 1e6
 const SERVER_METRICS = { mean: 'meanResponse', p99: 'p99Response', throughput: 'throughput', success: 'rejection' }
 const USER_MODEL = {
   title: 'A queue',
@@ -84,7 +82,7 @@ function rpc(queue: Queue): Statement | undefined {
   const { servers, clients, latency, loss } = queue
   if (queue.queueLimit < Infinity) return undefined
   const load = clients > 0 ? { load: 'serial', clients, thinkTime: thinkOf(queue) } : { callRate: queue.rate }
-  const call = { semantics: 'maybe', timeout: Math.min(queue.timeout, LONGEST_TIMEOUT) }
+  const call = { semantics: 'maybe', timeout: limit(queue.timeout) }
   const link = { latency, bandwidth: 0, requestLoss: loss, replyLoss: loss }
   const study = { model: 'rpc/retries', fix: { ...load, ...call, ...link, servers, executionTime: workOf(queue) } }
   return { study, metrics: { ...clientMetrics(), throughput: 'goodput' } }

@@ -109,6 +109,38 @@ it('an overloaded server keeps its throughput', async () => {
   expect(doubts('rejection')).not.toContain('SHORT')
 })
 
+describe('a run that is short for its queue', () => {
+  // M/M/1 at 90 % has a relaxation time of 19 s, so it needs 760 s. Its throughput is the arrival rate.
+  const run = { warmUp: 50, horizon: 350 }
+  const work = 'exponential(45ms)'
+  const calls = (timeout: string) => rpc({ callRate: 20, executionTime: work, timeout }, run)
+
+  it.each([
+    [pool({ arrivalRate: 20, threads: 1, cpu: work }, run), 'meanResponse', 'throughput'],
+    [calls('unlimited'), 'meanLatency', 'goodput'],
+    [behind({ part: 'balancer' }, 1, 'exponential(90ms)', run), 'clients.meanLatency', 'clients.throughput'],
+  ])('doubts the latency, but not the throughput (%#)', async (study, latency, throughput) => {
+    const { doubts } = await ask(study)
+    expect([doubts(latency), doubts(throughput)]).toEqual([['SHORT'], []])
+  })
+
+  it('doubts the throughput if callers give up before the queue settles', async () => {
+    expect((await ask(calls('10s'))).doubts('goodput')).toContain('SHORT')
+  })
+
+  it('doubts the throughput while the queue holds back a notable share of it', async () => {
+    const study = pool({ arrivalRate: 20, threads: 1, cpu: 'exponential(49.9ms)' }, { warmUp: 0.1, horizon: 5 })
+    expect((await ask(study)).doubts('throughput')).toContain('SHORT')
+  })
+})
+
+it('only clients that stay in step need a run of several think times', async () => {
+  const doubtsWith = async (think: string) =>
+    (await ask(server({ clients: 200, think, cpu: '50ms' }, { warmUp: 50, horizon: 550 }))).doubts('meanResponse')
+  expect(await doubtsWith('exponential(100s)')).toEqual([])
+  expect(await doubtsWith('100s')).toContain('SHORT')
+})
+
 it.each([
   // M/M/1 gives 4.95 s, and M/M/1/501 4.90 s.
   ['calls at 99 %', rpc({ callRate: 20, executionTime: 'exponential(49.5ms)' }), ['meanLatency < 4s']],

@@ -2,7 +2,14 @@
 import { valuesOf } from '../../../analysis/estimate.ts'
 import { isTime, mayBeShare } from '../../../analysis/metric-kind.ts'
 import type { MetricDescription, RunRecord } from '../../../analysis/record.ts'
-import { type Drift, isLevel, isUncorrelated, unsettledBacklogs } from '../../../analysis/settling.ts'
+import {
+  type Drift,
+  growthOf,
+  isLevel,
+  isUncorrelated,
+  notableGrowth,
+  unsettledBacklogs,
+} from '../../../analysis/settling.ts'
 import { average } from '../../../analysis/statistics/moments.ts'
 import type { PointNote } from '../../../analysis/summary.ts'
 import { backlogMark } from '../../../models/contract/metrics/courses.ts'
@@ -14,8 +21,8 @@ import { awaitedBy, losesNoJob, mayTimeOut, overloadOf } from '../../study/desig
 type Runs = readonly RunRecord[]
 type Flags = PointNote['flag'][]
 
-/** The shares of a throughput that the failures, and the change of the backlog, must make up to put it in doubt. */
-const notable = { failures: 0.01, growth: 0.03 }
+/** The share of the requests that must fail to put a throughput in doubt. */
+const notableFailures = 0.01
 
 /** The requests of a model, or of one part of a system. */
 interface Requests {
@@ -60,7 +67,7 @@ function requestsAt(part: string, model: Model, runs: Runs, unsettled: Requests[
   const successes = Object.keys(model.metrics).filter(
     (name) => partOf(model, name) === part && model.metrics[name]!.kind === 'success',
   )
-  const fail = successes.some((name) => 1 - average(valuesOf(name, runs)) > notable.failures)
+  const fail = successes.some((name) => 1 - average(valuesOf(name, runs)) > notableFailures)
   // The open requests of clients show all that they wait for, unless more and more of them give up.
   const showAll = successes.length > 0 && (!fail || successes.every((name) => isLevel(name, runs)))
   const backlogs = (fail ? unsettledBacklogs(runs, false) : unsettled).filter(([name]) =>
@@ -69,8 +76,9 @@ function requestsAt(part: string, model: Model, runs: Runs, unsettled: Requests[
   if (backlogs.length === 0) return { backlogs, mayGiveUp: false, mayFail: false, fail, overload: false }
   const { resolved } = resolveParameters(model, run.parameters)
   const parts = new Set(awaited.keys())
-  const mayGiveUp = successes.length > 0 && (model.system === undefined || mayTimeOut(model, resolved, parts))
-  const mayFail = mayGiveUp || (successes.length > 0 && !losesNoJob(model, resolved, parts))
+  const isPatient = model.system ? !mayTimeOut(model, resolved, parts) : model.laws?.patience?.(resolved) === Infinity
+  const mayGiveUp = successes.length > 0 && !isPatient
+  const mayFail = mayGiveUp || (successes.length > 0 && !(model.system && losesNoJob(model, resolved, parts)))
   const overload = overloadOf(model, run.parameters, { dependsOn: isAwaited, waitsFor: isAwaited }, () => run)
   return { backlogs, mayGiveUp, mayFail, fail, overload: overload?.isCertain === true }
 }
@@ -81,26 +89,16 @@ function requestsAt(part: string, model: Model, runs: Runs, unsettled: Requests[
  */
 function ofThroughput(rate: number, { backlogs, mayGiveUp, fail, overload }: Requests, runs: Runs): Flags {
   const isSaturated = overload || 2 * runs.filter(endsWithLongQueue).length > runs.length
-  const growths = isSaturated ? [] : backlogs.map(([part]) => growthOf(part, runs) / rate)
+  const growths = isSaturated ? [] : backlogs.map(([part]) => growthOf(backlogMark + part, runs) / rate)
   const mayCollapse = mayGiveUp && (fail || isSaturated || backlogs.some(([, drift]) => drift === 'RISING'))
   const flags: Flags = []
-  if (growths.some((growth) => growth > notable.growth)) flags.push('RISING')
-  if (mayCollapse || growths.some((growth) => growth < -notable.growth)) flags.push('FALLING')
+  if (growths.some((growth) => growth > notableGrowth)) flags.push('RISING')
+  if (mayCollapse || growths.some((growth) => growth < -notableGrowth)) flags.push('FALLING')
   return flags
 }
 
 const endsWithLongQueue = ({ remarks = [] }: RunRecord): boolean =>
   remarks.some(({ kind, biases }) => kind === 'censored' && biases === undefined)
-
-/** From the middle of the first quarter to that of the last, in requests per second. */
-function growthOf(part: string, runs: Runs): number {
-  const { warmUp, horizon } = runs[0]!
-  const changes = runs.map(({ courses }) => {
-    const [first = 0, , , last = 0] = courses?.[backlogMark + part] ?? []
-    return last - first
-  })
-  return average(changes) / (0.75 * (horizon - warmUp))
-}
 
 /** Whether the runs differ in a metric by more than rounding errors. */
 export function varies(metric: string, runs: Runs): boolean {

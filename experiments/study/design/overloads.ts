@@ -2,22 +2,15 @@
 import type { MetricDescription, RunWindow } from '../../../analysis/record.ts'
 import type { PartFault } from '../../../models/contract/faults/part-faults.ts'
 import { censoredFraction } from '../../../models/contract/metrics/remarks.ts'
-import {
-  endpointsOf,
-  hasCode,
-  isPlainStep,
-  type StepOf,
-  stepsOf,
-  type System,
-} from '../../../models/contract/model/description.ts'
+import { hasCode, isPlainStep, stepsOf, type System } from '../../../models/contract/model/description.ts'
 import { callsOf, connectedTo } from '../../../models/contract/model/flat-calls.ts'
 import { offeredLoad } from '../../../models/contract/model/laws.ts'
 import type { Overload, Values as Resolved } from '../../../models/contract/model/load.ts'
 import { resolveParameters } from '../../../models/contract/model/resolve.ts'
 import { canDrop, hasNetwork } from '../../../models/contract/network/stated.ts'
 import type { Model } from '../../../models/definition.ts'
-import { type FlowNode, flowsOf } from '../../../models/systems/capacity/flow.ts'
-import { isEpisode } from '../../../models/systems/capacity/time-scales.ts'
+import { flowsOf } from '../../../models/systems/capacity/flow.ts'
+import { givesUp, hasTimedStep, isEpisode } from '../../../models/systems/capacity/time-scales.ts'
 import { activeFaults } from '../../../models/systems/parts/faults-of-system.ts'
 import type { Assignment } from '../design.ts'
 import { isTime } from '../../../analysis/metric-kind.ts'
@@ -88,10 +81,6 @@ function leastLeft(fault: PartFault): number {
   return fault.kind === 'fail' ? 1 - (fault.share ?? 1) : fault.kind === 'loss' ? 1 - fault.probability : 0
 }
 
-const hasTimeout = (step: StepOf): boolean =>
-  typeof step !== 'string' &&
-  (step.timeout !== undefined || ('to' in step ? [] : 'calls' in step ? step.calls : step.together).some(hasTimeout))
-
 /** Whether every job is served in full, however long it waits. */
 export function losesNoJob(model: Model, resolved: Resolved, among?: ReadonlySet<string>): boolean {
   if (model.network !== undefined && hasNetwork(resolved) && canDrop(resolved)) return false
@@ -103,7 +92,7 @@ export function losesNoJob(model: Model, resolved: Resolved, among?: ReadonlySet
         flow.isLimited !== true &&
         // After a time-out a job leaves out its other calls.
         (flow.client?.timeout ?? Infinity) === Infinity &&
-        ![given, ...Object.values(endpointsOf(given))].flatMap(stepsOf).some(hasTimeout) &&
+        !hasTimedStep(given) &&
         (given.part === 'retry' || given.part === 'queue' || flow.patience === undefined) &&
         (flow.passes ?? 1) > 0 &&
         (resolved[`${name}.cancels`] ?? 'nothing') === 'nothing',
@@ -112,9 +101,6 @@ export function losesNoJob(model: Model, resolved: Resolved, among?: ReadonlySet
 
 /** Whether one of some parts may give up on a slow call. The user's code always may. */
 export function mayTimeOut(model: Model, resolved: Resolved, among: ReadonlySet<string>): boolean {
-  const givesUp = ({ given, flow }: FlowNode): boolean =>
-    Math.min(flow.patience ?? Infinity, flow.client?.timeout ?? Infinity) < Infinity ||
-    [given, ...Object.values(endpointsOf(given))].flatMap(stepsOf).some(hasTimeout)
   return (
     hasCode(model.system) || [...flowsOf(model, resolved).values()].some((one) => among.has(one.name) && givesUp(one))
   )

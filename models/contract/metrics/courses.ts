@@ -44,13 +44,21 @@ interface Followed extends Totals {
   readonly statistic: Statistic
 }
 
+interface FollowedBacklog {
+  readonly requests: Backlog[]
+  readonly queues: Backlog[]
+  /** At the start and after each batch. */
+  readonly integrals: (readonly [ofRequests: number, ofQueues: number])[]
+  readonly times: number[]
+}
+
 /** Follows the statistics of a run from the end of its warm-up. */
 export class Courses {
   readonly #sim: Simulation
   readonly #metrics: Metrics
   readonly #from: number
   #followed: Followed[] | undefined
-  readonly #backlogs = new Map<string, Totals & { readonly sources: Backlog[] }>()
+  readonly #backlogs = new Map<string, FollowedBacklog>()
   #noted = 0
 
   /** @param byPart whether each part has a backlog of its own */
@@ -58,10 +66,12 @@ export class Courses {
     this.#sim = sim
     this.#metrics = metrics
     this.#from = sim.now
-    for (const backlog of [...openRequestsIn(sim), ...queuesIn(sim, !byPart)]) {
+    const ofPart = (backlog: Backlog): FollowedBacklog => {
       const name = backlogMark + (byPart ? backlog.name.split('.')[0] : '')
-      getOrInsert(this.#backlogs, name, () => ({ sources: [], over: [], under: [] })).sources.push(backlog)
+      return getOrInsert(this.#backlogs, name, () => ({ requests: [], queues: [], integrals: [], times: [] }))
     }
+    for (const backlog of openRequestsIn(sim)) ofPart(backlog).requests.push(backlog)
+    for (const backlog of queuesIn(sim, !byPart)) ofPart(backlog).queues.push(backlog)
     this.#noteBacklogs()
     // Such a model chooses its own measured time.
     sim.onWarmUpEnd(() => {
@@ -88,9 +98,10 @@ export class Courses {
   }
 
   #noteBacklogs(): void {
-    for (const { sources, over, under } of this.#backlogs.values()) {
-      over.push(sources.reduce((sum, source) => sum + source.integral(), 0))
-      under.push(this.#sim.now)
+    const sum = (all: readonly Backlog[]): number => all.reduce((total, one) => total + one.integral(), 0)
+    for (const { requests, queues, integrals, times } of this.#backlogs.values()) {
+      integrals.push([sum(requests), sum(queues)])
+      times.push(this.#sim.now)
     }
   }
 
@@ -137,12 +148,22 @@ export class Courses {
       const course = totals && courseOf(totals, unit !== '1' && means.has(value))
       if (course !== undefined) courses[name] = course
     }
-    for (const [name, totals] of this.#backlogs) {
-      const course = courseOf(totals, true)
+    for (const [name, backlog] of this.#backlogs) {
+      const course = courseOf(totalsOf(backlog), true)
       if (course !== undefined) courses[name] = course
     }
     return courses
   }
+}
+
+/** A request in a queue is also open, unless its caller has given up. So in each batch the larger of the two counts. */
+function totalsOf({ integrals, times }: FollowedBacklog): Totals {
+  const over = [0]
+  for (const [i, [requests, queues]] of integrals.slice(1).entries()) {
+    const [requestsBefore, queuesBefore] = integrals[i]!
+    over.push(over[i]! + Math.max(requests - requestsBefore, queues - queuesBefore))
+  }
+  return { over, under: times }
 }
 
 /** Two counts a and b, if a share is a / b, 1 - a / b or b / (a + b). @param counts by their last value */

@@ -5,6 +5,7 @@ import { customers } from '../run-length/open-queue.ts'
 import {
   isBiased,
   isShort,
+  isShortOnlyForQueues,
   needOfRun,
   type Pace,
   replicationsFor,
@@ -184,9 +185,11 @@ export function shortRun<P>(
   const concerned = slowParts.every((name) => Object.hasOwn(parts, name)) ? connectedTo(slowParts, parts) : undefined
   const spares = Object.keys(parts).filter((name) => concerned?.has(name) === false)
   const length = horizon < Infinity ? { enough: { warmUp, horizon } } : {}
-  return [
-    { kind: 'short', subject: 'run length', text, ...replications, ...length, ...(spares.length > 0 && { spares }) },
-  ]
+  const scope = {
+    ...(spares.length > 0 && { spares }),
+    ...(isShortOnlyForQueues(laws, p, window) && { isOfQueues: true as const }),
+  }
+  return [{ kind: 'short', subject: 'run length', text, ...replications, ...length, ...scope }]
 }
 
 /** What is wrong with the names in the laws of a model. */

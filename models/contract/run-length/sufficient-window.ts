@@ -31,6 +31,11 @@ export interface Pace<P> {
   jobTimes?(p: P): readonly SlowTime[]
   /** Jobs that start per second in the steady state, which sets the cost of a run; undefined if the model follows a script. */
   steadyRate?(p: P): number | undefined
+  /**
+   * The shortest wait after which a request is given up or repeated, s; Infinity if none ever is. Default: 0. A run that is short
+   * only for queues that settle within this time still measures its `throughput`.
+   */
+  patience?(p: P): number
 }
 
 /** How long a run has to be for its intervals to be trusted, in simulated seconds. */
@@ -76,6 +81,14 @@ export function needOf<P>({ queues, slow }: Pace<P>, p: P): Need | undefined {
 /** What a run needs: the same, and the times of its jobs. */
 export function needOfRun<P>(pace: Pace<P>, p: P): Need | undefined {
   return needOf({ ...pace, slow: () => [...(pace.slow?.(p) ?? []), ...(pace.jobTimes?.(p) ?? [])] }, p)
+}
+
+/** Whether a run is short only for queues whose callers wait. Those hold back no more of a throughput than they grow. */
+export function isShortOnlyForQueues<P>(pace: Pace<P>, p: P, window: Window): boolean {
+  const times = [...(pace.slow?.(p) ?? []), ...(pace.jobTimes?.(p) ?? [])]
+  const ofQueues = needOf({ ...pace, slow: () => times.filter(({ isQueue }) => isQueue) }, p)
+  const isOutwaited = ofQueues !== undefined && ofQueues.settle < (pace.patience?.(p) ?? 0)
+  return isOutwaited && times.every((time) => time.isQueue === true || !isShort(time, window))
 }
 
 function needOfQueue(relaxation: number, copies = 1): Need {

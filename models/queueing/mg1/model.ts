@@ -31,6 +31,7 @@ export default defineModel({
   laws: {
     load,
     queues: (p) => [{ rate: p.arrivalRate, service: p.service, servers: 1 }],
+    patience: () => Infinity,
     little: [{ number: 'meanQueueLength', rate: 'throughput', time: 'meanWait' }],
     utilisation: [{ serviceTime: (p) => meanIfRegular(p.service), servers: () => 1 }],
     flow: [{ arrivals: (p) => p.arrivalRate, departures: 'throughput' }],

@@ -47,6 +47,7 @@ export default defineModel({
   laws: {
     load: (p) => theory.load({ ...p, arrivalRate: p.arrivalRate.rate }),
     queues: (p) => [{ rate: p.arrivalRate.rate, service: laws.exponential(1 / p.serviceRate), servers: p.servers }],
+    patience: () => Infinity,
     little: [{ number: 'meanQueueLength', rate: 'throughput', time: 'meanWait' }],
     utilisation: [{ serviceTime: (p) => 1 / p.serviceRate, servers: (p) => p.servers }],
     flow: [{ arrivals: (p) => (p.arrivalRate.isPoisson ? p.arrivalRate.rate : NaN), departures: 'throughput' }],

@@ -54,6 +54,7 @@ export default defineModel({
               fading('the queue', relaxationWithin(queueLimit + servers + 1, arrivalRate, servers / service.mean)),
             ),
           ],
+    patience: () => Infinity,
     little: [{ number: 'meanCustomers', rate: 'throughput', time: 'meanTimeInSystem' }],
     utilisation: [{ serviceTime: (p) => meanIfRegular(p.service), servers: (p) => p.servers }],
   },

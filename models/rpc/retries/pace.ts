@@ -2,7 +2,7 @@
 import { hasNetwork } from '../../contract/network/stated.ts'
 import { goneAfter, keptFor, type SlowTime } from '../../contract/run-length/slow-times.ts'
 import type { Laws } from '../../definition.ts'
-import { paceOf } from '../../shared/clients/pace.ts'
+import { closedLoop, paceOf } from '../../shared/clients/pace.ts'
 import { limit, recognisesDuplicates, type Settings } from './parameters.ts'
 import { lossesOf, scheduleOf, timesOf } from './schedule.ts'
 import { attemptFailure } from './theory.ts'
@@ -32,7 +32,7 @@ const ofFirstAttempts = paceOf((p: Settings) => {
   const executed = (1 - withLosses(p).requestLoss) * (1 - p.errorShare)
   const roundTrip = hasNetwork(p) ? 0 : 2 * (p.latency + p.delaySpread.mean)
   return {
-    clients: p.load === 'open' ? { rate: p.callRate * executed } : { number: p.clients, think: p.thinkTime.mean },
+    clients: p.load === 'open' ? { rate: p.callRate * executed } : closedLoop(p.clients, p.thinkTime),
     demands: [{ of: 'the servers', service: p.executionTime, servers: limit(p.servers) }],
     latency: roundTrip + p.executionTime.mean,
     queueLimit: mayShed(p) ? undefined : Infinity,
@@ -74,5 +74,6 @@ export const pace: Laws<Settings, never> = {
     if (p.calls > 0) return undefined
     return p.load === 'open' ? p.callRate : ofFirstAttempts.steadyRate(p)
   },
+  patience: (p) => (mayShed(p) ? 0 : Math.min(p.timeout, p.deadline)),
   scripted: (p, warmUp) => p.outageLength > 0 && p.outageStart + p.outageLength > warmUp,
 }

@@ -1,7 +1,7 @@
 import type { Law } from '../../../engine/index.ts'
 import { isConstant, isExponential } from '../../contract/values/durations.ts'
 import { keptFor, type SlowTime } from '../../contract/run-length/slow-times.ts'
-import { type Demand, paceOf } from '../../shared/clients/pace.ts'
+import { closedLoop, type Demand, paceOf } from '../../shared/clients/pace.ts'
 import type { LongRun } from '../../shared/formulas/closed-forms.ts'
 import { queueEquilibrium } from '../../shared/formulas/birth-death.ts'
 import { erlangWait, sharingResponse } from '../../contract/formulas/erlang.ts'
@@ -208,7 +208,7 @@ export const pace = paceOf((given: Organisation) => {
   const daemonCount = hasOneDaemon(p) ? 1 : p.ports
   const waiting = daemonCount * (workers(p) + p.backlog) - Math.min(p.cores, workers(p))
   return {
-    clients: p.clients === 0 ? { rate: p.arrivalRate } : { number: p.clients, think: p.think.mean },
+    clients: p.clients === 0 ? { rate: p.arrivalRate } : closedLoop(p.clients, p.think, p.requestsPerConnection > 1),
     demands: [cores, ...threadDemands(p)],
     latency: cpuDemand(p) + p.blocking.mean,
     queueLimit: p.admission === 'all' ? waiting : undefined,

@@ -1,4 +1,5 @@
 /** The load and the time scales of a model in which one kind of client sends requests to servers, from their demands. */
+import type { Law } from '../../../engine/index.ts'
 import type { Laws } from '../../definition.ts'
 import type { OpenQueue } from '../../contract/run-length/open-queue.ts'
 import { boundedQueueing, cycling, fading, type SlowTime } from '../../contract/run-length/slow-times.ts'
@@ -10,10 +11,25 @@ export interface Demand extends Pick<OpenQueue, 'service' | 'servers'> {
   readonly of: string
 }
 
+interface ClosedLoop {
+  readonly number: number
+  /** The mean think time, s. */
+  readonly think: number
+  /** Whether the think time is exponential, and a client holds nothing meanwhile. */
+  readonly isMemoryless: boolean
+}
+
+/** Closed-loop clients who begin by thinking. @param holds whether a client holds a server while it thinks */
+export const closedLoop = (number: number, think: Law, holds = false): ClosedLoop => ({
+  number,
+  think: think.mean,
+  isMemoryless: think.name === 'exponential' && !holds,
+})
+
 /** The clients of a model, and what they ask for. */
 export interface Workload {
-  /** The rate of open-loop arrivals, 1/s, or the number of closed-loop clients and their mean think time, s. */
-  readonly clients: { readonly rate: number } | { readonly number: number; readonly think: number }
+  /** The rate of open-loop arrivals, 1/s, or closed-loop clients. */
+  readonly clients: { readonly rate: number } | ClosedLoop
   readonly demands: readonly Demand[]
   /** The mean latency without queueing, s. */
   readonly latency: number
@@ -32,16 +48,23 @@ function leastLoad(workload: Workload): number {
 }
 
 /** The time in which each closed-loop client sends one request, s. Those that find the queue full do not wait. */
-function cycleTime(workload: Workload, { number, think }: { number: number; think: number }): number {
+function cycleTime(workload: Workload, { number, think }: ClosedLoop): number {
   const { latency, queueLimit = 0 } = workload
   return Math.max(think + latency, Math.min(number, queueLimit) * bottleneck(workload))
 }
 
 function timeScales(workload: Workload): SlowTime[] {
-  const { clients, demands, latency, queueLimit = 0 } = workload
-  if ('number' in clients)
-    return [cycling('the cycle time of the clients', cycleTime(workload, clients), clients.number)]
-  const { rate } = clients
+  const { clients } = workload
+  if ('rate' in clients) return ofOpenLoop(workload, clients.rate)
+  const cycle = cycling('the cycle time of the clients', cycleTime(workload, clients), clients.number)
+  // Memoryless clients are in their steady state from the start. Their queues settle no slower than at their highest rate.
+  const rate = clients.number / clients.think
+  if (!clients.isMemoryless || workload.queueLimit === undefined || !(rate * bottleneck(workload) < 1)) return [cycle]
+  const open = [...ofOpenLoop(workload, rate), fading('the time between requests', 0, 1 / rate)]
+  return open.every(({ settle, measure }) => settle <= cycle.settle && measure <= cycle.measure) ? open : [cycle]
+}
+
+function ofOpenLoop({ demands, latency, queueLimit = 0 }: Workload, rate: number): SlowTime[] {
   const queues = demands
     .filter(({ servers }) => servers < Infinity)
     .flatMap(({ of, service, servers }) =>

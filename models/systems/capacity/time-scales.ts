@@ -25,6 +25,7 @@ import {
   downstreamTimesOf,
   withFlows,
 } from './flow.ts'
+import { endpointsOf, type StepOf, stepsOf } from '../../contract/model/description.ts'
 import type { Flow, Values } from '../../contract/model/load.ts'
 import { copiesOf, defaultsName, isService, ownValues, type SystemPart, valuesByClass } from '../parts/system-parts.ts'
 import { type Demand, reachesCapacity, traffic } from './traffic.ts'
@@ -176,6 +177,22 @@ function startRate(graph: FlowGraph, p: Values): number {
     return sum + rate * copiesOf(name, p)
   }, 0)
 }
+
+const hasTimeout = (step: StepOf): boolean =>
+  typeof step !== 'string' &&
+  (step.timeout !== undefined || ('to' in step ? [] : 'calls' in step ? step.calls : step.together).some(hasTimeout))
+
+/** Whether some step among the calls of a part has a time-out. */
+export const hasTimedStep = (given: FlowNode['given']): boolean =>
+  [given, ...Object.values(endpointsOf(given))].flatMap(stepsOf).some(hasTimeout)
+
+/** Whether a part may give up on a slow call. */
+export const givesUp = ({ given, flow }: FlowNode): boolean =>
+  Math.min(flow.patience ?? Infinity, flow.client?.timeout ?? Infinity) < Infinity || hasTimedStep(given)
+
+/** Whether as many jobs start and succeed, however long they wait. */
+export const isPatient = (graph: FlowGraph): boolean =>
+  [...graph.values()].every((node) => !givesUp(node) && !node.flow.isLimited && node.flow.clients === undefined)
 
 /** Whether a fault happens once and ends. */
 export const isEpisode = (fault: PartFault): boolean =>

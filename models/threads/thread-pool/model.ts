@@ -96,6 +96,7 @@ export default defineModel({
     load: (p) => offeredLoad(p) ?? pace.load(p),
     unbounded: ['meanResponse', 'p99Response', 'meanThreadWait', 'queueLength'],
     scripted: () => false,
+    patience: (p) => (p.admission === 'all' ? Infinity : 0),
     queues: openQueues,
     trials: { rejection: 'arrivals', switchOverhead: 'arrivals' },
     // Rejected requests spend no time in the system, unless they are dropped from the queue.

@@ -1,6 +1,6 @@
 import { isConstant, isExponential } from '../../contract/values/durations.ts'
 import type { OpenQueue } from '../../contract/run-length/open-queue.ts'
-import { paceOf } from '../../shared/clients/pace.ts'
+import { closedLoop, paceOf } from '../../shared/clients/pace.ts'
 import type { LongRun } from '../../shared/formulas/closed-forms.ts'
 import { queueEquilibrium } from '../../shared/formulas/birth-death.ts'
 import { pollaczekKhinchine } from '../../shared/formulas/pollaczek-khinchine.ts'
@@ -78,7 +78,7 @@ export const pace = paceOf((given: ThreadPool) => {
     { of: 'the threads', service: whole, servers: p.sizing === 'fixed' ? p.threads : Infinity },
   ]
   return {
-    clients: p.load === 'open' ? { rate: p.arrivalRate } : { number: p.clients, think: p.think.mean },
+    clients: p.load === 'open' ? { rate: p.arrivalRate } : closedLoop(p.clients, p.think),
     // Where the capacity is known, `openQueues` has the queue.
     demands: offeredLoad(p) === undefined ? demands : [],
     latency: whole.mean,
