@@ -13,7 +13,6 @@ import { type BoundaryQuestion, findBoundary, type Probe } from '../cheapest/bou
 import { codeWarnings } from '../../run/executor/executor.ts'
 import { runSteps } from '../cheapest/find-cheapest.ts'
 import { parametersOrReason, criterionOf, type CriterionOptions, questionAlongAxes } from '../cheapest/question.ts'
-import type { Objective } from '../cheapest/objective.ts'
 import { Search } from '../cheapest/search.ts'
 import { type Criterion, fewestForAnswer, type SequentialTest, type Steps } from '../cheapest/sequential-test.ts'
 import type { Assignment } from '../../study/design.ts'
