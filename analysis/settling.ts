@@ -104,10 +104,11 @@ export function growthOf(backlog: string, runs: readonly RunRecord[]): number {
   return average(changes) / (0.75 * (horizon - warmUp))
 }
 
-/** Whether the runs have measured their backlogs, and none changes by a notable share of a throughput. */
-export function keepsPace(throughput: number, runs: readonly RunRecord[]): boolean {
+/** Whether the runs have measured their backlogs, and none changes by the half-width of a throughput, or by a notable share of it. */
+export function keepsPace({ estimate, high }: { estimate: number; high: number }, runs: readonly RunRecord[]): boolean {
   const backlogs = [...new Set(runs.flatMap(backlogsOf))]
-  return backlogs.length > 0 && backlogs.every((name) => Math.abs(growthOf(name, runs)) < notableGrowth * throughput)
+  const most = Math.min(notableGrowth * estimate, high - estimate)
+  return backlogs.length > 0 && backlogs.every((name) => Math.abs(growthOf(name, runs)) < most)
 }
 
 /** Whether the batch means of a time are nearly independent, so that it cannot depend on a slow backlog. */

@@ -175,7 +175,7 @@ function estimate(
   if ((inherits('FEW-EVENTS') || isUnseen) && !flags.includes('FEW-EVENTS')) flags.push('FEW-EVENTS')
   // What must be the same in every run has no interval to be wrong.
   const mayBeWrong = !Number.isNaN(estimate) && (low !== high || few.flags.length > 0)
-  const ofLength = mayBeWrong ? remarksOnLength(metric, estimate, finished) : []
+  const ofLength = mayBeWrong ? remarksOnLength(metric, found, finished) : []
   const drift = noMean !== undefined || noted.has('OVERLOADED') ? undefined : driftIn(metric, finished)
   // No length is enough under overload, and any is for a value that cannot vary.
   if (noMean !== undefined || noted.has('OVERLOADED') || (!mayBeWrong && estimate === closedForm)) noted.delete('SHORT')
@@ -223,11 +223,15 @@ function estimate(
 }
 
 /** The remarks that the runs are too short for a metric. A throughput is the arrival rate long before a queue has settled. */
-function remarksOnLength(metric: MetricDescription, estimate: number, runs: readonly RunRecord[]): RunRemark[] {
-  const isSettled = isThroughput(metric) && keepsPace(estimate, runs)
+function remarksOnLength(
+  metric: MetricDescription,
+  found: Pick<SummaryRow, 'estimate' | 'high'>,
+  runs: readonly RunRecord[],
+): RunRemark[] {
+  const isSettled = isThroughput(metric) && keepsPace(found, runs)
   return runs
     .flatMap(({ remarks = [] }) => remarks)
-    .filter((one) => one.kind === 'short' && !spares(one, metric.name) && !(isSettled && one.isOfQueues))
+    .filter((one) => one.kind === 'short' && !spares(one, metric.name) && !(isSettled && one.sparesThroughput))
 }
 
 /**

@@ -29,7 +29,7 @@ import {
 import { directionOf } from '../metric-kind.ts'
 import { metricsAt } from '../variants.ts'
 import { eachLevel } from '../levels.ts'
-import { isUnended } from '../unended.ts'
+import { isUnended, keepsBound } from '../unended.ts'
 
 /** One metric at one design point. */
 export interface Difference extends Omit<Finding, 'certain' | 'spread' | 'scale' | 'runs'> {
@@ -207,8 +207,11 @@ function ofLowerBounds({ point, metric, finding }: Found, verdict: CompareVerdic
   const isBound = ({ study, summary }: Side, runs: readonly RunRecord[]): boolean =>
     isUnended(metric.name, study.metrics, runs, summary?.get(runs[0]!.point))
   const isTestedChange = verdict === 'CHANGED' && finding.certain === undefined
-  const mattersInA = isTestedChange ? finding.difference > 0 : verdict === 'EQUIVALENT' && finding.best !== 'smallest'
-  const mattersInB = isTestedChange ? finding.difference < 0 : verdict === 'EQUIVALENT'
+  if (!isTestedChange && verdict !== 'EQUIVALENT') return undefined
+  // Any other expression of such a time may have any value.
+  const isAnyValue = !keepsBound(metric)
+  const mattersInA = isAnyValue || (isTestedChange ? finding.difference > 0 : finding.best !== 'smallest')
+  const mattersInB = isAnyValue || !isTestedChange || finding.difference < 0
   const side = mattersInB && isBound(b, point.b) ? 'B' : mattersInA && isBound(a, point.a) ? 'A' : undefined
   return side && { verdict: 'INCONCLUSIVE' as const, reason: `MORE-THAN in ${side}` }
 }

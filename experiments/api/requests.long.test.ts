@@ -128,6 +128,26 @@ describe('a run that is short for its queue', () => {
     expect((await ask(calls('10s'))).doubts('goodput')).toContain('SHORT')
   })
 
+  const sessions = {
+    users: { part: 'sessions', rate: 0.2, requests: 100, think: 'exponential(10ms)', calls: 'web' },
+    web: { part: 'station', work: 'exponential(49ms)' },
+  }
+  const crowded = { arrivalRate: 18, threads: 2000, cpu: 'exponential(50ms)', crowding: '0.1ms' }
+  const often = { warmUp: 50, horizon: 2050, replications: 50 }
+
+  it.each([
+    ['a request holds up its session', { system: sessions, run: { warmUp: 20, horizon: 220 } }, 'users.throughput'],
+    ['a backlog lowers the capacity', pool(crowded, { warmUp: 10, horizon: 110 }), 'throughput'],
+    // 0.98/s, where 0.999/s arrive.
+    [
+      'its interval is narrow',
+      of('queueing/mmc')({ arrivalRate: 0.999, serviceRate: 1, servers: 1 }, often),
+      'throughput',
+    ],
+  ])('doubts the throughput if %s', async (_, study, throughput) => {
+    expect((await ask(study)).doubts(throughput)).toContain('SHORT')
+  })
+
   it('doubts the throughput while the queue holds back a notable share of it', async () => {
     const study = pool({ arrivalRate: 20, threads: 1, cpu: 'exponential(49.9ms)' }, { warmUp: 0.1, horizon: 5 })
     expect((await ask(study)).doubts('throughput')).toContain('SHORT')

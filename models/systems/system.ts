@@ -28,7 +28,7 @@ import type { Values } from '../contract/model/load.ts'
 import type { NetworkUse } from '../contract/network/keys.ts'
 import { overloads } from './capacity/overload.ts'
 import {
-  isPatient,
+  ignoresBacklogs,
   jobsFailAlone,
   jobTimes,
   slowTimes,
@@ -112,7 +112,7 @@ export function modelOfSystem(system: System, kinds: ReadonlyMap<string, PartKin
       jobTimes: oncePerPoint((p: Values) => (ends(p) ? [] : jobTimes(flowGraph(parts, p), p))),
       independent: oncePerPoint((p: Values) => !hasCode(system) && jobsFailAlone(parts, p)),
       steadyRate: oncePerPoint((p: Values) => steadyRate(flowGraph(parts, p), p)),
-      patience: (p) => (!hasCode(system) && isPatient(flowGraph(parts, p)) ? Infinity : 0),
+      patience: (p) => (ignoresBacklogs(flowGraph(parts, p), p) ? Infinity : 0),
     },
     overloads: (p, horizon) => overloads(flowGraph(parts, p), p, horizon),
     always: (p) => alwaysInSystem(parts, p, faults !== undefined),

@@ -86,7 +86,8 @@ it('a lower bound is shown to be longer, but not shorter, than a time that has e
   sweep('ended', '--horizon 40s ')
   sweep('quick', '--set scale=0.01 ')
   expect(run('compare quick cut --metric downtime').out).toContain('CHANGED')
-  expect(run('compare ended cut --metric downtime').out).toContain('MORE-THAN in B')
+  for (const metric of ['downtime', 'spare'])
+    expect(run(`compare ended cut --metric ${metric}`).out).toContain('MORE-THAN in B')
 })
 
 it('a limit gets no estimate from where lower bounds cross the threshold', () => {

@@ -76,8 +76,8 @@ function requestsAt(part: string, model: Model, runs: Runs, unsettled: Requests[
   if (backlogs.length === 0) return { backlogs, mayGiveUp: false, mayFail: false, fail, overload: false }
   const { resolved } = resolveParameters(model, run.parameters)
   const parts = new Set(awaited.keys())
-  const isPatient = model.system ? !mayTimeOut(model, resolved, parts) : model.laws?.patience?.(resolved) === Infinity
-  const mayGiveUp = successes.length > 0 && !isPatient
+  const callersWait = model.system ? !mayTimeOut(model, resolved, parts) : model.laws?.patience?.(resolved) === Infinity
+  const mayGiveUp = successes.length > 0 && !callersWait
   const mayFail = mayGiveUp || (successes.length > 0 && !(model.system && losesNoJob(model, resolved, parts)))
   const overload = overloadOf(model, run.parameters, { dependsOn: isAwaited, waitsFor: isAwaited }, () => run)
   return { backlogs, mayGiveUp, mayFail, fail, overload: overload?.isCertain === true }

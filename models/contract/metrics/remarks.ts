@@ -52,7 +52,7 @@ export interface Remark {
   /** Of a short run: present if its times are too high. As a rule they are too low. */
   readonly overstates?: true
   /** Of a short run: present if it is short only for queues whose callers wait, which need not bias a throughput. */
-  readonly isOfQueues?: true
+  readonly sparesThroughput?: true
   /** Of a short run, or of unfinished requests: a run that would be long enough, if any is. */
   readonly enough?: { readonly warmUp: number; readonly horizon: number }
 }

@@ -187,7 +187,7 @@ export function shortRun<P>(
   const length = horizon < Infinity ? { enough: { warmUp, horizon } } : {}
   const scope = {
     ...(spares.length > 0 && { spares }),
-    ...(isShortOnlyForQueues(laws, p, window) && { isOfQueues: true as const }),
+    ...(isShortOnlyForQueues(laws, p, window) && { sparesThroughput: true as const }),
   }
   return [{ kind: 'short', subject: 'run length', text, ...replications, ...length, ...scope }]
 }

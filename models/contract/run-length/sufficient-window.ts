@@ -32,8 +32,9 @@ export interface Pace<P> {
   /** Jobs that start per second in the steady state, which sets the cost of a run; undefined if the model follows a script. */
   steadyRate?(p: P): number | undefined
   /**
-   * The shortest wait after which a request is given up or repeated, s; Infinity if none ever is. Default: 0. A run that is short
-   * only for queues that settle within this time still measures its `throughput`.
+   * The shortest wait after which a request is given up or repeated, s: Infinity if none ever is, and 0, the default, if a
+   * backlog changes the arrivals or the capacity. A run that is short only for queues that settle within this time
+   * still measures its `throughput`. With Infinity, a growing backlog is not expected to bring the throughput down.
    */
   patience?(p: P): number
 }
@@ -83,7 +84,7 @@ export function needOfRun<P>(pace: Pace<P>, p: P): Need | undefined {
   return needOf({ ...pace, slow: () => [...(pace.slow?.(p) ?? []), ...(pace.jobTimes?.(p) ?? [])] }, p)
 }
 
-/** Whether a run is short only for queues whose callers wait. Those hold back no more of a throughput than they grow. */
+/** Whether a run is short only for queues whose callers wait. Its throughput is then too low only by their growth. */
 export function isShortOnlyForQueues<P>(pace: Pace<P>, p: P, window: Window): boolean {
   const times = [...(pace.slow?.(p) ?? []), ...(pace.jobTimes?.(p) ?? [])]
   const ofQueues = needOf({ ...pace, slow: () => times.filter(({ isQueue }) => isQueue) }, p)

@@ -109,7 +109,7 @@ export default defineModel({
     ...pace,
     slow,
     scripted: () => false,
-    patience: (p) => (p.admission === 'all' ? p.connectTimeout : 0),
+    patience: (p) => (p.admission === 'all' && p.synRetries === 0 && !p.lastSynWaits ? Infinity : 0),
     unbounded: ['meanResponse', 'p99Response', 'meanWait'],
     trials: { rejection: 'arrivals' },
   },

@@ -190,9 +190,17 @@ export const hasTimedStep = (given: FlowNode['given']): boolean =>
 export const givesUp = ({ given, flow }: FlowNode): boolean =>
   Math.min(flow.patience ?? Infinity, flow.client?.timeout ?? Infinity) < Infinity || hasTimedStep(given)
 
-/** Whether as many jobs start and succeed, however long they wait. */
-export const isPatient = (graph: FlowGraph): boolean =>
-  [...graph.values()].every((node) => !givesUp(node) && !node.flow.isLimited && node.flow.clients === undefined)
+/** The kinds of parts whose rate of jobs need not depend on how long these wait. */
+const plainKinds = new Set(['open-clients', 'station', 'balancer', 'remote'])
+
+/** Whether a backlog changes neither how many jobs start, nor how fast they are served, nor how many succeed. */
+export function ignoresBacklogs(graph: FlowGraph, p: Values): boolean {
+  const isCrowded = (node: FlowNode): boolean =>
+    [ownValues(node, p), ...Object.values(valuesByClass(node, p))].some(({ crowding }) => Number(crowding) > 0)
+  return [...graph.values()].every(
+    (node) => plainKinds.has(node.given.part) && !givesUp(node) && !node.flow.isLimited && !isCrowded(node),
+  )
+}
 
 /** Whether a fault happens once and ends. */
 export const isEpisode = (fault: PartFault): boolean =>

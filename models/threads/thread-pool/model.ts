@@ -18,7 +18,7 @@ import { defineModel } from '../../definition.ts'
 import { closedForms } from '../../shared/formulas/closed-forms.ts'
 import { parameters, type ThreadPool } from './parameters.ts'
 import { Pool, Request } from './pool.ts'
-import { offeredLoad, openQueues, pace, steadyState } from './theory.ts'
+import { offeredLoad, openQueues, pace, patience, steadyState } from './theory.ts'
 
 export default defineModel({
   name: 'threads/thread-pool',
@@ -96,7 +96,7 @@ export default defineModel({
     load: (p) => offeredLoad(p) ?? pace.load(p),
     unbounded: ['meanResponse', 'p99Response', 'meanThreadWait', 'queueLength'],
     scripted: () => false,
-    patience: (p) => (p.admission === 'all' ? Infinity : 0),
+    patience,
     queues: openQueues,
     trials: { rejection: 'arrivals', switchOverhead: 'arrivals' },
     // Rejected requests spend no time in the system, unless they are dropped from the queue.

@@ -86,6 +86,10 @@ export const pace = paceOf((given: ThreadPool) => {
   }
 })
 
+/** No request is given up, unless a policy sheds it, and the capacity is constant, unless threads get in each other's way. */
+export const patience = (p: ThreadPool): number =>
+  p.admission === 'all' && p.crowding === 0 && !slowsDown(p) ? Infinity : 0
+
 /**
  * The number of busy threads that keeps all cores busy, from what each request asks of cores and of others.
  * @source Saturation point: Denning and Buzen, Computing Surveys 10(3), 1978; demands by Little's law.
