@@ -7,7 +7,7 @@ import { confidenceOfEach, type Reduction, reductionAt } from './reduction.ts'
 import { isPrecise, relativeHalfWidth } from './statistics/mean-interval.ts'
 import { median } from './statistics/sample-quantile.ts'
 import { shareFlag, unansweredIn, mayBeShare, isThroughput, isTime } from './metric-kind.ts'
-import { driftOf, type Drift, keepsPace } from './settling.ts'
+import { driftOf, type Drift, keepsPace, notableGrowth } from './settling.ts'
 import { plannedName } from './levels.ts'
 import { boundFlag, isUnrecovered, keepsBound, unendedRuns } from './unended.ts'
 
@@ -175,11 +175,16 @@ function estimate(
   if ((inherits('FEW-EVENTS') || isUnseen) && !flags.includes('FEW-EVENTS')) flags.push('FEW-EVENTS')
   // What must be the same in every run has no interval to be wrong.
   const mayBeWrong = !Number.isNaN(estimate) && (low !== high || few.flags.length > 0)
-  const ofLength = mayBeWrong ? remarksOnLength(metric, found, finished) : []
+  // A throughput can be the same in every run only because each counts the same few rounds of its clients.
+  const ofLength =
+    mayBeWrong || (isThroughput(metric) && estimate > 0 && estimate !== closedForm)
+      ? remarksOnLength(metric, found, finished)
+      : []
   const drift = noMean !== undefined || noted.has('OVERLOADED') ? undefined : driftIn(metric, finished)
   // No length is enough under overload, and any is for a value that cannot vary.
   if (noMean !== undefined || noted.has('OVERLOADED') || (!mayBeWrong && estimate === closedForm)) noted.delete('SHORT')
   for (const flag of biasOfWarmUp(metric, finished)) noted.add(flag)
+  if (isBelowCapacity(metric, found, closedForm, finished)) noted.add('RISING')
   const isBiased = ofLength.some(({ replications }) => replications === undefined)
   const unsettled = Number.isNaN(estimate) ? [] : unsettledFlags(noted, drift, isBiased)
   if (noted.has('SHORT') || ofLength.length > 0 || drift === 'UNKNOWN' || unsettled.length > 0 || inherits('SHORT'))
@@ -232,6 +237,16 @@ function remarksOnLength(
   return runs
     .flatMap(({ remarks = [] }) => remarks)
     .filter((one) => one.kind === 'short' && !spares(one, metric.name) && !(isSettled && one.sparesThroughput))
+}
+
+/** Whether the throughput of an overloaded model is clearly below its closed form: its servers have not yet been busy all the time. */
+function isBelowCapacity(
+  metric: MetricDescription,
+  { high }: Pick<SummaryRow, 'high'>,
+  capacity = 0,
+  runs: readonly RunRecord[] = [],
+): boolean {
+  return isThroughput(metric) && high < (1 - notableGrowth) * capacity && runs.some((run) => hasRemark(run, 'unstable'))
 }
 
 /**

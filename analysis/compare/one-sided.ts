@@ -74,10 +74,12 @@ export function gateVerdict(
   const isNoWorse = verdict === 'EQUIVALENT' && best !== undefined
   // Older results lack the flag of an overload.
   const before = [...backlogsOf(a, point.a), ...(a.study.gated === undefined ? ['OVERLOADED'] : [])]
+  // Another setting may differ just in the requests that neither side has finished.
+  const isUnproven = isNoWorse || (best !== undefined && !isSameSetting(point))
   // A new backlog counts whichever metric shows it: the requests that are finished may all succeed.
   const doubt =
     backlogsOf(b, point.b).find((one) => !before.includes(one)) ??
-    backlogsOf(b, point.b, metric).find((one) => isNoWorse && one !== 'UNSTABLE')
+    backlogsOf(b, point.b, metric).find((one) => isUnproven && one !== 'UNSTABLE')
   if (doubt !== undefined) return { verdict: 'INCONCLUSIVE', reason: `${doubt} in B` }
   return isNoWorse ? { verdict: 'NO-WORSE' } : undefined
 }
@@ -103,6 +105,9 @@ export function hiddenFailures(
 /** Whether the runs of a design point have found a mistake in the user's model. */
 export const hasMistake = ({ summary }: Side, [run]: readonly RunRecord[]): boolean =>
   summary?.get(run!.point)?.some(({ flags }) => doubtsIn(flags).includes('MISTAKE')) === true
+
+const isSameSetting = ({ a: [a], b: [b] }: MatchedPoint): boolean =>
+  Object.entries(a!.parameters).every(([name, value]) => (b!.parameters[name] ?? value) === value)
 
 const failed = (runs: readonly RunRecord[]): number => runs.filter(({ stop }) => stop === 'error').length
 

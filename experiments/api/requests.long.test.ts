@@ -154,6 +154,19 @@ describe('a run that is short for its queue', () => {
   })
 })
 
+it('clients with a constant think time are flagged until their first wave has spread', async () => {
+  // The finite-source queue gives 194 ms and 4.95/s, whatever the distribution of the think time.
+  const clients = { clients: 100, think: 20, poolSize: 1, cpu: 'exponential(100ms)' }
+  expect((await ask(server(clients, { warmUp: 41, horizon: 122 }))).doubts('meanResponse')).toContain('SHORT')
+  expect((await ask(server(clients, { warmUp: 10, horizon: 40 }))).doubts('throughput')).toContain('SHORT')
+})
+
+it('an overloaded pool that has not yet filled does not show its capacity', async () => {
+  // 40 threads serve 9.52/s.
+  const fix = { arrivalRate: 10, threads: 40, cores: 40, cpu: '1ms', blocking: 'exponential(4.2s)' }
+  expect((await ask(pool(fix, { warmUp: 2, horizon: 22 }))).check('throughput < 9/s')).not.toBe('PASS')
+})
+
 it('only clients that stay in step need a run of several think times', async () => {
   const doubtsWith = async (think: string) =>
     (await ask(server({ clients: 200, think, cpu: '50ms' }, { warmUp: 50, horizon: 550 }))).doubts('meanResponse')

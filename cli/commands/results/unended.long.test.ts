@@ -90,6 +90,13 @@ it('a lower bound is shown to be longer, but not shorter, than a time that has e
     expect(run(`compare ended cut --metric ${metric}`).out).toContain('MORE-THAN in B')
 })
 
+it('a gate does not pass a change that only the unfinished downloads would show', () => {
+  const swarm = 'leechers: 10, fileSize: 1MB, pieces: 10, slowShare: 20%, exactShares: true'
+  copy.write('slow.yaml', `model: p2p/bittorrent\nfix: { ${swarm}, distribution: client-server }\ncharts: []`)
+  for (const rate of ['2kbps', '1kbps']) run(`sweep slow.yaml --set slowDownload=${rate} --horizon 100s --out ${rate}`)
+  expect(run('compare 2kbps 1kbps --one-sided --metric meanDownload').out).toContain('CENSORED in B')
+})
+
 it('a limit gets no estimate from where lower bounds cross the threshold', () => {
   const { out } = run('limit one.yaml --vary scale --until downtime<1.5s --at-most 30')
   expect(out).toMatch(/^Largest scale with .*: undecided$/m)

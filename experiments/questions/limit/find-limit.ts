@@ -75,6 +75,9 @@ export interface Limit {
 export interface LimitOptions
   extends Omit<StudyOptions, 'sampler'>, Partial<Pick<BoundaryQuestion, 'onProbe' | 'isLast' | 'events'>> {}
 
+const overloadedAtLimit =
+  'Beyond the limit the model has no steady state. That counts as a failure, even if the metrics of the objective are spared.'
+
 /** Events of a round of the bisection, unless `atMost` is given: a few minutes. */
 const eventsOfRound = 1e9
 /** Events of a run beyond which a load that holds is not doubled again. */
@@ -112,6 +115,7 @@ export async function findLimit(study: SingleRunStudy, question: LimitQuestion, 
     ...(why === undefined ? [] : [why.join(' ')]),
     ...(good?.test.caveats ?? []),
     ...(bad === undefined ? [] : failuresAt(bad.test, objective)),
+    ...(bad?.test.verdict === 'overloaded' && study.model.system === undefined ? [overloadedAtLimit] : []),
     ...codeWarnings((good ?? probes[0])?.test.runs ?? []),
     ...unlimitedServices(study.model, study.values, objective),
     ...(good?.test.runs[0]?.remarks ?? [])

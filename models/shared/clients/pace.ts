@@ -13,8 +13,9 @@ export interface Demand extends Pick<OpenQueue, 'service' | 'servers'> {
 
 interface ClosedLoop {
   readonly number: number
-  /** The mean think time, s. */
+  /** The mean think time, s, and its variance, s^2. */
   readonly think: number
+  readonly variance: number
   /** Whether the think time is exponential, and a client holds nothing meanwhile. */
   readonly isMemoryless: boolean
 }
@@ -23,6 +24,7 @@ interface ClosedLoop {
 export const closedLoop = (number: number, think: Law, holds = false): ClosedLoop => ({
   number,
   think: think.mean,
+  variance: think.variance,
   isMemoryless: think.name === 'exponential' && !holds,
 })
 
@@ -57,11 +59,30 @@ function timeScales(workload: Workload): SlowTime[] {
   const { clients } = workload
   if ('rate' in clients) return ofOpenLoop(workload, clients.rate)
   const cycle = cycling('the cycle time of the clients', cycleTime(workload, clients), clients.number)
-  // Memoryless clients are in their steady state from the start. Their queues settle no slower than at their highest rate.
   const rate = clients.number / clients.think
-  if (!clients.isMemoryless || workload.queueLimit === undefined || !(rate * bottleneck(workload) < 1)) return [cycle]
+  if (!(rate * bottleneck(workload) < 1)) return [cycle]
+  if (!clients.isMemoryless) return [cycle, ...spreading(workload, clients)]
+  if (workload.queueLimit === undefined) return [cycle]
+  // Memoryless clients are in their steady state from the start. Their queues settle no slower than at their highest rate.
   const open = [...ofOpenLoop(workload, rate), fading('the time between requests', 0, 1 / rate)]
   return open.every(({ settle, measure }) => settle <= cycle.settle && measure <= cycle.measure) ? open : [cycle]
+}
+
+/**
+ * Clients with a regular think time begin as one wave, and wait for each other until it has spread over the cycle. Their
+ * phases diffuse on a circle of length C, so the wave decays by exp(-2 pi^2 variance / C^2) in each cycle.
+ * @source the first Fourier coefficient of the wrapped normal distribution: Mardia and Jupp, Directional Statistics (2000), section 3.5.7
+ */
+function spreading(workload: Workload, clients: ClosedLoop): SlowTime[] {
+  const { demands, latency } = workload
+  const cycle = clients.think + latency
+  const idle = 1 - (clients.number * bottleneck(workload)) / clients.think
+  // Queueing stretches the time of a request as in M/M/1.
+  const variance = clients.variance + largest([0, ...demands.map(({ service }) => service.variance)]) / (idle * idle)
+  if (variance === 0 || clients.number * bottleneck(workload) <= latency) return []
+  // The excess of the waits decays with the square of the wave.
+  const settle = (cycle * cycle * cycle) / (4 * Math.PI * Math.PI * variance)
+  return [{ what: 'the wave in which clients with a regular think time begin', lasts: cycle, settle, measure: 0 }]
 }
 
 function ofOpenLoop({ demands, latency, queueLimit = 0 }: Workload, rate: number): SlowTime[] {
