@@ -14,6 +14,10 @@ export class AggressiveRunning extends Running {
     return node
   }
 
+  protected override get copiesPredecessor(): boolean {
+    return true
+  }
+
   /** A new node tells its predecessor, corrects the fingers that it has copied, and enters itself in those of others. */
   private announce(node: number): void {
     const before = this.predecessor(node)

@@ -5,7 +5,7 @@ import type { Latency } from '../../shared/overlay/underlay.ts'
 import { none, type Overlay } from './overlay.ts'
 import type { Chord } from './parameters.ts'
 import { PrefetchedLookup, Prefetcher } from './prefetch.ts'
-import { closestPrecedingNode, distanceToKey, ownerInList, ownsAsFarAsItKnows } from './routing.ts'
+import { Router } from './routing.ts'
 
 /** How lookups travel. */
 export type Travel = Pick<Chord, 'lookups' | 'style' | 'routing' | 'destination' | 'timeout' | 'atDead'> &
@@ -18,13 +18,13 @@ export class ChordLookups extends Lookups<LookupUnderWay, Overlay, Travel> {
   lost = 0
   private readonly isLost: (key: number) => boolean
   private readonly prefetcher = new Prefetcher()
-  private readonly shortcuts: boolean
+  private readonly router: Router
 
   /** @param isLost whether no copy of a key is left */
   constructor(sim: Simulation, overlay: Overlay, between: Latency, isLost: (key: number) => boolean, p: Travel) {
     super(sim, overlay, between, new Outcomes(sim), p)
     this.isLost = isLost
-    this.shortcuts = p.routing === 'fingers-and-successors'
+    this.router = new Router(overlay, { ...p, walksBack: p.walkBack !== 'never' })
     this.latency = this.outcomes.account.latency
     sim.onWarmUpEnd(() => (this.lost = 0))
   }
@@ -37,21 +37,18 @@ export class ChordLookups extends Lookups<LookupUnderWay, Overlay, Travel> {
   advance(lookup: LookupUnderWay): void {
     if (this.prefetcher.hasBatch) this.prefetcher.prefetch(this.network)
     if (lookup.over) return this.finish(lookup)
-    const { network: overlay, p } = this
+    const { network: overlay, router } = this
     const { at, key, avoid } = lookup
     if (overlay.isDead(at)) return this.stepBack(lookup)
-    const distance = distanceToKey(overlay, at, key)
     // The dead nodes met at earlier hops. Each that is added here costs a time-out.
     const known = avoid.length
-    for (;;) {
-      const next = closestPrecedingNode(overlay, at, distance, avoid, this.shortcuts)
-      if (next === none) break
-      if (!overlay.isDead(next)) return this.forward(lookup, next, known)
+    let next = router.step(at, key, avoid)
+    while (next !== none && overlay.isDead(next)) {
       avoid.push(next)
-      if (p.atDead === 'give up') return this.end(lookup, this.waited(lookup, known))
+      next = router.step(at, key, avoid)
     }
-    const owner = ownerInList(overlay, at, distance, p.destination === 'owner' ? avoid : undefined)
-    this.conclude(lookup, owner, known)
+    if (next === none || router.hasNamedOwner) this.conclude(lookup, next, known)
+    else this.forward(lookup, next, known)
   }
 
   /** The next hop left before the request arrived: the sender times out and tries another. */
@@ -61,7 +58,7 @@ export class ChordLookups extends Lookups<LookupUnderWay, Overlay, Travel> {
     avoid.push(at)
     const delay = this.waited(lookup, avoid.length - 1)
     lookup.at = lookup.before = back
-    if (this.network.isDead(back) || this.p.atDead === 'give up') this.end(lookup, delay)
+    if (this.network.isDead(back)) this.end(lookup, delay)
     else this.sim.schedule(delay, lookup)
   }
 
@@ -70,7 +67,7 @@ export class ChordLookups extends Lookups<LookupUnderWay, Overlay, Travel> {
     let delay = this.waited(lookup, known)
     let owner = found
     // A recently joined node may lie in between: the owner learns of it, as its predecessor, before others do.
-    while (owner !== none && this.p.walkBack !== 'never' && !ownsAsFarAsItKnows(this.network, owner, lookup.key)) {
+    while (owner !== none && this.router.sendsBack(owner, lookup.key)) {
       delay += this.contact(lookup, owner)
       lookup.at = owner
       lookup.hops++

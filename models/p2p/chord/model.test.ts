@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { idleSettings, resolveParameters } from '../../contract/model/resolve.ts'
 import type { PlainValue } from '../../contract/parameters/parameter.ts'
 import { simulate } from '../../simulate.ts'
 import model from './model.ts'
@@ -189,4 +190,47 @@ describe('a Chord ring', () => {
     expect(responses['livingNodes']).toBeGreaterThan(50)
     expect(responses['unansweredShare']).toBeLessThan(0.1)
   })
+})
+
+describe.each([{ latency: '50ms' }, { 'network.latency': '50ms' }])('with %j', (latency) => {
+  it('a ring of one answers every lookup', () => {
+    expect(run({ ...latency, nodes: 1, lookups: 20 })).toMatchObject({ failedShare: 0, meanHops: 0 })
+  })
+
+  it('a lookup gives up at a dead owner too', () => {
+    const ring = { nodes: 2, placement: 'even', failedFraction: 0.5, destination: 'owner', atDead: 'give up' }
+    expect(run({ ...latency, ...ring, lookups: 100 })['unansweredShare']).toBe(1)
+  })
+
+  it('a join that fails is repeated, so that the ring does not drain', () => {
+    const ring = { nodes: 200, churnRate: 0.4, successors: 1, lookupRate: 1, lookups: 2000 }
+    // The time average of the random walk has a standard deviation of sqrt(2 x 0.4 x 2000 / 3) = 23 nodes.
+    expect(run({ ...latency, ...ring })['livingNodes']).toBeGreaterThan(200 - 3 * 23)
+  })
+
+  it('quick joins leave wrong answers behind unless lookups walk back', () => {
+    const joins = { nodes: 128, keys: 0, protocol: 'running', churn: false, joinPhase: 60, lookupInterval: 10 }
+    const wrongWith = (walkBack: string) => {
+      const parameters = { ...latency, ...joins, lookups: 1e6, destination: 'owner', walkBack }
+      return simulate(model, { parameters, seed: 'joins', replication: 0, warmUp: 180, horizon: 200 }).responses[
+        'wrongShare'
+      ]
+    }
+    // Without the walk, a round adds one node to each run of newcomers, which takes many more than four rounds.
+    expect(wrongWith('never')).toBeGreaterThan(0.1)
+    expect(wrongWith('always')).toBe(0)
+  })
+})
+
+it.each([
+  ['lookupRate', { protocol: 'running', lookupRate: 5 }],
+  ['stabilisePeriod', { stabilisePeriod: '5s' }],
+])('says where %s has no effect', (name, given) => {
+  expect(idleSettings(model, [resolveParameters(model, given).values])).toMatchObject([{ name }])
+})
+
+it('warns of hosts that leave in waves', () => {
+  const parameters = { nodes: 20, keys: 0, protocol: 'running', lifetime: '100s', downtime: '50s' }
+  const { remarks } = simulate(model, { parameters, seed: 'waves', replication: 0, warmUp: 0, horizon: 10 })
+  expect(remarks).toContainEqual(expect.objectContaining({ subject: 'lifetime' }))
 })

@@ -13,7 +13,7 @@
  * - ring.ts is a static ring with correct tables. population.ts puts it on hosts, stores keys and lets hosts fail.
  * - lookup.ts takes a lookup from hop to hop, with latencies and time-outs.
  * - running.ts has joins and stabilisation under churn, which take no time. aggressive.ts is a variant of the join.
- * - On a network, network-lookup.ts and protocol.ts do the work of lookup.ts and running.ts in messages.
+ * - On a network, network-lookup.ts and protocol.ts send the messages of lookups and maintenance.
  * - fingers.ts lets a policy choose fingers, pace.ts has the time scales, and this file declares the metrics and wires a run.
  * prefetch.ts serves only speed, and shown-lookups.ts only the explorer. theory.ts and hop-theory.ts have the formulas.
  * Invariant: the rule only names a node that is strictly closer to the key, however stale the tables are.

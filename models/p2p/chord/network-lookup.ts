@@ -3,25 +3,33 @@ import type { Messenger, Purpose } from '../../shared/overlay/messages.ts'
 import { iterative, type OnFound, recursive, type Route, type Step, type Visit } from '../../shared/overlay/routed.ts'
 import { none, type Overlay } from './overlay.ts'
 import type { Chord } from './parameters.ts'
-import { closestPrecedingNode, distanceToKey, ownerInList, ownsAsFarAsItKnows } from './routing.ts'
+import { Router } from './routing.ts'
 
 /** Looks a key up. @param first the node to ask first, if the origin is still joining */
 export type Find = (origin: number, key: number, done: OnFound, purpose?: Purpose, first?: number) => void
 
-/**
- * A lookup that ends at the predecessor answers with its successor list. The answer is right if the first live node in
- * it owns the key: whoever uses the answer tries them in turn.
- * @param miss a node learns that an entry of its tables did not answer
- */
-export function finder(
-  messenger: Messenger,
-  overlay: Overlay,
-  p: Chord,
-  miss: (node: number, silent: number) => void = () => {},
-): Find {
+/** What all lookups of one kind share. */
+interface Kind {
+  readonly overlay: Overlay
+  readonly router: Router
+  /** Whether the owner is asked too, and not only named. */
+  readonly asksOwner: boolean
+  readonly miss: Route['miss']
+}
+
+/** @param miss a node learns that an entry of its tables did not answer */
+export function finder(messenger: Messenger, overlay: Overlay, p: Chord, miss: Route['miss'] = () => {}): Find {
   const travel = p.style === 'iterative' ? iterative : recursive
-  return (origin, key, done, purpose = 'lookup', first = origin) =>
-    travel(messenger, new Lookup(overlay, p, miss, origin, first, purpose, key), done)
+  const routing = { ...p, walksBack: p.walkBack === 'always' }
+  const ofUsers = { overlay, miss, router: new Router(overlay, routing), asksOwner: p.destination === 'owner' }
+  const router = new Router(overlay, { ...routing, atDead: 'next best', destination: 'owner' })
+  const ofFingers = { overlay, miss, router, asksOwner: false }
+  // A joining node needs a successor that is known to be alive.
+  const ofJoins = { ...ofFingers, asksOwner: true }
+  return (origin, key, done, purpose = 'lookup', first = origin) => {
+    const kind = purpose === 'lookup' ? ofUsers : first === origin ? ofFingers : ofJoins
+    travel(messenger, new Lookup(kind, origin, first, purpose, key), done)
+  }
 }
 
 /** One lookup. It is an object because, in a large ring, each closure would cost a cache miss at every step. */
@@ -30,59 +38,33 @@ class Lookup implements Route {
   readonly origin: number
   readonly first: number
   readonly purpose: Purpose
-  private readonly overlay: Overlay
-  private readonly p: Chord
+  private readonly kind: Kind
   private readonly key: number
 
-  constructor(
-    overlay: Overlay,
-    p: Chord,
-    miss: Route['miss'],
-    origin: number,
-    first: number,
-    purpose: Purpose,
-    key: number,
-  ) {
-    this.miss = miss
+  constructor(kind: Kind, origin: number, first: number, purpose: Purpose, key: number) {
+    this.miss = kind.miss
     this.origin = origin
     this.first = first
     this.purpose = purpose
-    this.overlay = overlay
-    this.p = p
+    this.kind = kind
     this.key = key
   }
 
   step({ at, isOwner }: Visit, avoid: readonly number[]): Step {
-    const { overlay, p, key, origin, purpose } = this
-    if (p.atDead === 'give up' && purpose === 'lookup' && avoid.length > 0) return this.answer(none)
+    const { overlay, router, asksOwner } = this.kind
     if (isOwner) {
       const before = overlay.predecessor(at)
-      const walks = p.walkBack === 'always' && !ownsAsFarAsItKnows(overlay, at, key) && !avoid.includes(before)
+      const walks = router.sendsBack(at, this.key) && !avoid.includes(before)
       return walks ? { kind: 'owner', node: before } : this.answer(at)
     }
-    const distance = distanceToKey(overlay, at, key)
-    const next = closestPrecedingNode(overlay, at, distance, avoid, p.routing === 'fingers-and-successors')
-    if (next !== none) return { kind: 'next', node: next }
-    // A node that has lost its successors does not know the owner, unless it is alone.
-    if (overlay.successor(at, 1) === at && overlay.predecessor(at) !== at) return this.answer(none)
-    // A joining node needs a successor that is known to be alive.
-    const toOwner = purpose === 'lookup' ? p.destination === 'owner' : this.first !== origin
-    if (!toOwner && purpose === 'lookup') return this.answer(ownerInList(overlay, at, distance))
-    const owner = firstUntried(overlay, at, distance, avoid)
-    if (!toOwner) return this.answer(owner)
-    return owner === origin && p.walkBack !== 'always' ? this.answer(owner) : { kind: 'owner', node: owner }
+    const node = router.step(at, this.key, avoid)
+    if (node === none) return this.answer(none)
+    if (!router.hasNamedOwner) return { kind: 'next', node }
+    const isKnown = !asksOwner || (node === this.origin && !router.sendsBack(node, this.key))
+    return isKnown ? this.answer(node) : { kind: 'owner', node }
   }
 
   private answer(node: number): Step {
-    return { kind: 'answer', node, right: node !== none && this.overlay.isOwner(node, this.key) }
+    return { kind: 'answer', node, right: node !== none && this.kind.overlay.isOwner(node, this.key) }
   }
-}
-
-/** The first entry of a successor list at or after the key that has not timed out; otherwise `none`. */
-function firstUntried(overlay: Overlay, node: number, distance: number, avoid: readonly number[]): number {
-  for (let step = 1; step <= overlay.listed; step++) {
-    const entry = overlay.successor(node, step)
-    if (entry !== none && overlay.distance(node, entry) >= distance && !avoid.includes(entry)) return entry
-  }
-  return overlay.complete ? node : none
 }

@@ -1,3 +1,4 @@
+import { sources } from '../../contract/network/stated.ts'
 import { boolean, choice, count, duration, durations, policy, rate, type Resolved, share } from '../../definition.ts'
 import { messageParameters, runningDependencies, runningParameters } from '../../shared/overlay/parameters.ts'
 import { fingerChoice } from '../../shared/policies/finger-choice.ts'
@@ -85,15 +86,28 @@ export const parameters = {
 
 export type Chord = Resolved<typeof parameters>
 
+const isMaintained = [{ protocol: 'running' }, { churnRate: { not: 0 } }]
+const onNetwork = sources.map((name) => ({ [name]: { not: 'none' } }))
+const mayTimeOut = [{ failedFraction: { not: 0 }, stabilised: false }, ...isMaintained, ...onNetwork]
+
 /** Parameters that have an effect only for certain values of others. */
 export const dependsOn = {
   stabilised: { failedFraction: { not: 0 } },
+  replicas: { failedFraction: { not: 0 } },
+  routing: { successors: { not: 1 } },
+  lookupRate: { protocol: 'at rest' },
+  timeout: mayTimeOut,
+  atDead: mayTimeOut,
+  headerBytes: [...isMaintained, ...onNetwork],
+  entryBytes: [...isMaintained, ...onNetwork],
   fingerCandidates: { fingerChoice: 'nearest' },
   deadline: { style: 'recursive' },
+  stabilisePeriod: isMaintained,
+  join: isMaintained,
+  walkBack: isMaintained,
+  refresh: isMaintained,
   fingerRounds: { refresh: 'list and fingers' },
   fingersPerRound: { refresh: 'list and fingers' },
-  ...Object.fromEntries(
-    ['departure', 'refresh', 'walkBack'].map((name) => [name, [{ protocol: 'running' }, { churnRate: { not: 0 } }]]),
-  ),
+  departure: [{ protocol: 'running', churn: true }, { churnRate: { not: 0 } }],
   ...runningDependencies,
 }

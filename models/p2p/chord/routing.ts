@@ -13,12 +13,75 @@
  *
  * The code compares clockwise distances from n: an entry is in (n, key) if its distance is less than that of the key.
  * The successor list serves where no finger does, or competes with the fingers under `routing: fingers-and-successors`.
- * Entries that have timed out are skipped. The callers repeat the rule hop by hop, as `advance` in lookup.ts does.
+ * Entries that have timed out are skipped. `Router` is the whole step of one node. Every lookup repeats it hop by hop,
+ * with a network or without, whether it is a user's, a join or the refresh of a finger.
  * @source Stoica et al., Chord, IEEE/ACM Transactions on Networking 11(1), 2003
  */
 // The last line of this file calls it `none` again.
 import { none as noNode, type Overlay } from './overlay.ts'
+import type { Chord } from './parameters.ts'
 import { clockwise, exponentBelow, idSpace } from './ring.ts'
+
+/** How a kind of lookup is routed. */
+export interface Routing extends Pick<Chord, 'routing' | 'atDead' | 'destination'> {
+  /** Whether the node that is found sends the lookup back to a predecessor that has joined in between. */
+  readonly walksBack: boolean
+}
+
+/** What a node does with a lookup. */
+export class Router {
+  /** Whether the last step has named the owner, and not a further hop. */
+  hasNamedOwner = false
+  readonly walksBack: boolean
+  private readonly overlay: Overlay
+  private readonly shortcuts: boolean
+  private readonly givesUp: boolean
+  private readonly triesOwner: boolean
+
+  constructor(overlay: Overlay, { routing, atDead, destination, walksBack }: Routing) {
+    this.overlay = overlay
+    this.walksBack = walksBack
+    this.shortcuts = routing === 'fingers-and-successors'
+    this.givesUp = atDead === 'give up'
+    this.triesOwner = destination === 'owner'
+  }
+
+  /**
+   * The next hop, or the owner of the key; `none` if the lookup is stuck or gives up.
+   * @param avoid the nodes that have timed out
+   */
+  step(node: number, key: number, avoid: readonly number[]): number {
+    const { overlay } = this
+    if (this.givesUp && avoid.length > 0) return none
+    const distance = distanceToKey(overlay, node, key)
+    const next = closestPrecedingNode(overlay, node, distance, avoid, this.shortcuts)
+    this.hasNamedOwner = next === none
+    return next === none ? this.ownerInList(node, distance, avoid) : next
+  }
+
+  /** Whether the node that was named as the owner passes the lookup to its predecessor. */
+  sendsBack(owner: number, key: number): boolean {
+    return this.walksBack && !ownsAsFarAsItKnows(this.overlay, owner, key)
+  }
+
+  /**
+   * The first entry of the successor list at or after the key. A lookup that goes on to the owner skips the entries that
+   * have timed out. Any other returns the list, and stands for its first live entry: whoever uses it tries them in turn.
+   */
+  private ownerInList(node: number, distance: number, avoid: readonly number[]): number {
+    const { overlay } = this
+    // A node that is its own successor, but not alone, can find the owner only through its predecessors.
+    const isCutOff = overlay.successor(node, 1) === node && overlay.predecessor(node) !== node && !overlay.complete
+    if (isCutOff && !this.walksBack) return none
+    for (let step = 1; step <= overlay.listed; step++) {
+      const entry = overlay.successor(node, step)
+      if (entry === none || overlay.distance(node, entry) < distance) continue
+      if (!(this.triesOwner ? isAmong(avoid, entry) : overlay.isDead(entry))) return entry
+    }
+    // A list that covers the whole ring shows that no other node is alive.
+    return overlay.complete ? node : none
+  }
+}
 
 /**
  * The next hop of a lookup; `none` if the node knows of no other before the key.
@@ -74,23 +137,6 @@ function closestPrecedingInList(
     return finger !== none && overlay.distance(node, finger) > reach ? finger : entry
   }
   return finger
-}
-
-/**
- * The owner of a key as far as its predecessor knows: the first live entry of the successor list at or after the key;
- * `none` if all are dead.
- * @param distance from the node to the key
- * @param contacted gains the dead entries that were tried first
- */
-export function ownerInList(overlay: Overlay, node: number, distance: number, contacted?: number[]): number {
-  for (let step = 1; step <= overlay.listed; step++) {
-    const entry = overlay.successor(node, step)
-    if (entry === none || overlay.distance(node, entry) < distance) continue
-    if (!overlay.isDead(entry)) return entry
-    if (contacted !== undefined && !contacted.includes(entry)) contacted.push(entry)
-  }
-  // A list that covers the whole ring shows that no other node is alive.
-  return overlay.complete ? node : none
 }
 
 /** True when the key lies between the live predecessor that a node knows of and the node, or when it knows of none. */

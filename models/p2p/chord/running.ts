@@ -7,9 +7,11 @@ import { none, type Overlay, type Request } from './overlay.ts'
 import type { Chord } from './parameters.ts'
 import { prefetchRunning } from './prefetch.ts'
 import { clockwise, exponentBelow, idBits, idSpace, levelOf, randomId, type Ring, spanOf } from './ring.ts'
-import { closestPrecedingNode, distanceToKey, ownerInList, ownsAsFarAsItKnows } from './routing.ts'
+import { ownsAsFarAsItKnows, Router } from './routing.ts'
 
-type Maintenance = Pick<Chord, 'successors' | 'stabilisePeriod' | 'fingerRounds' | 'fingersPerRound'> & MessageSizes
+type Maintenance = Pick<Chord, 'successors' | 'stabilisePeriod' | 'fingerRounds' | 'fingersPerRound'> &
+  Partial<Pick<Chord, 'walkBack' | 'timeout'>> &
+  MessageSizes
 
 /**
  * A node's predecessor, its successor and the distance to that successor are in its record of the roster, beside its
@@ -45,6 +47,7 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
   protected fingers: Int32Array
   protected readonly levels: number
   protected readonly periods: RandomStream
+  private readonly router: Router
   /** Dead nodes that the lookup of `find` has met. */
   private readonly avoid: number[] = []
 
@@ -56,6 +59,8 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
     super(sim, expected, p)
     this.periods = sim.stream('stabilisation')
     this.listed = p.successors
+    const routing = { routing: 'fingers-and-successors', atDead: 'next best', destination: 'predecessor' } as const
+    this.router = new Router(this, { ...routing, walksBack: p.walkBack !== 'never' })
     this.levels = ring.levels
     this.lists = new Int32Array(expected * this.listed).fill(none)
     this.fingers = new Int32Array(expected * this.levels)
@@ -123,7 +128,24 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
     if (this.successor(node, 1) !== this.roster.atOrAfter(id + 1 < idSpace ? id + 1 : 0)) this.misled++
   }
 
-  /** A new node with a random id finds its successor, copies its list, fingers and predecessor, and notifies it. */
+  /** A newcomer tries until it has joined. It waits for a time-out in between, or for a round if time-outs take no time. */
+  override beginJoin(joined: (node: number) => void): void {
+    const pause = this.p.timeout || this.p.stabilisePeriod.mean
+    const attempt = this.newcomer((node) => (node === none ? void this.sim.schedule(pause, attempt) : joined(node)))
+    attempt()
+  }
+
+  /** A function that makes one attempt of a newcomer to join, and reports its number or `none`. */
+  protected newcomer(done: (node: number) => void): () => void {
+    return () => done(this.join())
+  }
+
+  /** Whether a newcomer takes over the predecessor of its successor. In the published protocol it waits to be notified. */
+  protected get copiesPredecessor(): boolean {
+    return this.router.walksBack
+  }
+
+  /** A new node with a random id finds its successor, copies its list and fingers, and notifies it. */
   join(): number {
     const id = randomId(this.newcomers)
     const successor = this.find(this.roster.anyone(this.newcomers), id)
@@ -133,7 +155,7 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
     this.lists = withRoomFor(this.lists, (slot + 1) * this.listed)
     this.fingers = withRoomFor(this.fingers, (slot + 1) * this.levels)
     // Without its predecessor it would claim all keys up to its own, and further newcomers with them.
-    this.roster.words[predecessorAt(node)] = this.predecessor(successor)
+    this.roster.words[predecessorAt(node)] = this.copiesPredecessor ? this.predecessor(successor) : none
     this.copyList(node, successor)
     const source = this.fingerRow(successor)
     this.fingers.copyWithin(this.fingerRow(node), source, source + this.levels)
@@ -149,16 +171,19 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
     return node
   }
 
-  /** Schedules the rounds of a node for as long as it is alive. */
-  protected keep(node: number): void {
+  /** Schedules the rounds of a node for as long as it is alive. @param first the fraction of a period before the first */
+  protected keep(node: number, first = 1): void {
     const { fingerRounds, fingersPerRound, stabilisePeriod } = this.p
     let rounds = 0
     let level = 0
-    this.every(node, stabilisePeriod, this.periods, 1, () => {
+    this.every(node, stabilisePeriod, this.periods, first, () => {
       this.stabilise(node)
-      if (++rounds < fingerRounds) return
-      rounds = 0
-      for (let i = Math.min(fingersPerRound, this.fingersInUse(node)); i > 0; i--) level = this.fixFinger(node, level)
+      if (++rounds % fingerRounds !== 0) return
+      // The fingers in use take turns.
+      for (let i = Math.min(fingersPerRound, this.fingersInUse(node)); i > 0; i--) {
+        this.refreshFinger(node, level)
+        level = level + 1 < this.fingersInUse(node) ? level + 1 : 0
+      }
     })
   }
 
@@ -259,24 +284,22 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
     return Math.max(1, Math.min(this.levels, levelOf(exponentBelow(Math.min(distance + 1, idSpace)))))
   }
 
-  /** Refreshes a finger by a lookup. Returns the level to refresh next, in round-robin order over those in use. */
-  private fixFinger(node: number, level: number): number {
+  /** Refreshes a finger by a lookup. */
+  protected refreshFinger(node: number, level: number): void {
     const start = this.idOf(node) + spanOf(level)
     const finger = this.find(node, start < idSpace ? start : start - idSpace)
     if (finger !== none)
       this.fingers[this.fingerRow(node) + level] = this.chooseFinger?.(node, spanOf(level), finger) ?? finger
-    return level + 1 < this.fingersInUse(node) ? level + 1 : 0
   }
 
   /** The owner of a key as an iterative lookup from the given node finds it, without delay; `none` if it gets stuck. */
   protected find(from: number, key: number): number {
-    const { avoid, traffic } = this
+    const { avoid, traffic, router } = this
     if (avoid.length > 0) avoid.length = 0
     let node = from
     for (;;) {
-      const distance = distanceToKey(this, node, key)
-      const next = closestPrecedingNode(this, node, distance, avoid, true)
-      if (next === none) return this.walkBack(ownerInList(this, node, distance), key)
+      const next = router.step(node, key, avoid)
+      if (router.hasNamedOwner) return router.walksBack ? this.walkBack(next, key) : next
       if (this.isDead(next)) {
         avoid.push(next)
         traffic.maintain(1, 1)

@@ -1,7 +1,7 @@
 import { math } from '../../../engine/index.ts'
 import { fairCoins } from '../../shared/formulas/binomial.ts'
 import { bitsOf } from '../../shared/overlay/identifiers.ts'
-import { changing as changingTables, failedNodes } from '../../shared/overlay/membership.ts'
+import { changing as changingTables, failedNodes, shareUp } from '../../shared/overlay/membership.ts'
 import { deadShareBetweenChecks } from '../../shared/overlay/renewal.ts'
 import { hopDistribution } from './hop-theory.ts'
 import type { Chord } from './parameters.ts'
@@ -172,6 +172,9 @@ export function keysMax({ placement, keys, nodes, virtualNodes }: Chord): number
   return harmonic(nodes) / math.log1p(nodes / keys) - 0.5
 }
 
+/** The formulas under churn are limits for many nodes. With fewer than 16 alive, the same nodes fill several places of a table. */
+const isLarge = (p: Chord): boolean => p.nodes * shareUp(p) >= 16
+
 /**
  * Fraction of nodes whose successor is not the next live node, for exponential periods and lifetimes: with r = lifetime / period,
  * joins and departures make right successors wrong and rounds make them right, and (1 - w) + (1 - w)^2 = w^2 + r w.
@@ -180,6 +183,7 @@ export function keysMax({ placement, keys, nodes, virtualNodes }: Chord): number
 export function misledShare(p: Chord): number | undefined {
   if (p.protocol === 'at rest' || p.joinPhase > 0 || p.join === 'aggressive') return undefined
   if (!p.churn) return 0
+  if (!isLarge(p)) return undefined
   const markov = p.lifetime.name === 'exponential' && p.stabilisePeriod.name === 'exponential'
   return markov ? 2 / (3 + p.lifetime.mean / p.stabilisePeriod.mean) : undefined
 }
@@ -194,7 +198,7 @@ const allFingers = 40
 export function deadShare(p: Chord): number | undefined {
   if (p.protocol === 'at rest' || p.joinPhase > 0 || p.join === 'aggressive') return undefined
   if (!p.churn) return 0
-  if (p.fingerChoice !== 'first' || p.lifetime.name !== 'exponential' || p.fingersPerRound < allFingers)
+  if (!isLarge(p) || p.fingerChoice !== 'first' || p.lifetime.name !== 'exponential' || p.fingersPerRound < allFingers)
     return undefined
   if (p.fingerRounds * p.stabilisePeriod.mean > 0.05 * p.lifetime.mean) return undefined
   return deadShareBetweenChecks(p.stabilisePeriod, p.lifetime.mean, p.fingerRounds)

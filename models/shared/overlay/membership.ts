@@ -1,4 +1,6 @@
-import type { RandomStream, Simulation } from '../../../engine/index.ts'
+import { math, type RandomStream, type Simulation } from '../../../engine/index.ts'
+import type { Remark } from '../../contract/metrics/remarks.ts'
+import { onRunEnd } from '../../contract/metrics/run-end.ts'
 import type { RunningParameters } from './parameters.ts'
 import type { Roster } from './roster.ts'
 
@@ -23,9 +25,21 @@ export function shareUp(p: Pick<MembershipParameters, 'churn' | 'lifetime' | 'do
   return p.lifetime.mean / (p.lifetime.mean + p.downtime.mean)
 }
 
-/** Long-run mean number of live nodes; undefined for static tables, and with a join phase. */
+/** The last live node never leaves. That does not matter if all hosts would be down for less than this share of the time. */
+const rarelyEmpty = 0.001
+
+/**
+ * Whether hosts keep leaving together. All begin a lifetime or a downtime at time 0, and drift apart only as these
+ * vary. Below a tenth of a cycle, that takes more than a few cycles.
+ */
+export function staysInStep({ churn, lifetime, downtime }: MembershipParameters): boolean {
+  return churn && Math.sqrt(lifetime.variance + downtime.variance) < 0.1 * (lifetime.mean + downtime.mean)
+}
+
+/** Long-run mean number of live nodes; undefined for static tables, with a join phase, and for hosts that are few or in step. */
 export function livingNodes(p: RunningParameters): number | undefined {
-  return p.protocol === 'running' && p.joinPhase === 0 ? p.nodes * shareUp(p) : undefined
+  const isLarge = math.pow(1 - shareUp(p), p.nodes) < rarelyEmpty
+  return p.protocol === 'running' && p.joinPhase === 0 && isLarge && !staysInStep(p) ? p.nodes * shareUp(p) : undefined
 }
 
 /** Whether nodes join or leave, so that tables are stale. */
@@ -77,12 +91,19 @@ export function presentAtStart(p: MembershipParameters): number {
   return p.joinPhase > 0 ? 1 : Math.max(1, Math.round(p.nodes * shareUp(p)))
 }
 
+const inStep: Remark = {
+  kind: 'ineffective',
+  subject: 'lifetime',
+  text: 'Lifetimes and downtimes hardly vary, and all begin at time 0. So the hosts leave and return in waves, and the results depend on where the run ends. Give distributions that vary, or a joinPhase as long as a lifetime and a downtime.',
+}
+
 /**
  * Generates churn. Each host alternates between a lifetime and a downtime, and returns as a new node with a new id.
  * Hosts present at the start begin a lifetime, the others a downtime. A join phase starts with one node, and the others
  * join at equal intervals. The last live node stays for another lifetime.
  */
 export function admit(sim: Simulation, roster: Roster, p: MembershipParameters, entrance: Entrance): void {
+  if (staysInStep(p) && p.joinPhase === 0) onRunEnd(sim, { remarks: () => [inStep] })
   const lifetimes = sim.stream('lifetimes')
   const downtimes = sim.stream('downtimes')
   const up = (node: number): void => {
