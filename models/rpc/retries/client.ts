@@ -6,7 +6,7 @@ import { Throttle } from '../../shared/retry/throttle.ts'
 import { type Failure, failure } from '../../systems/calls/service.ts'
 import type { Call } from './call.ts'
 import type { Ledger } from './ledger.ts'
-import { attemptLimit, layerOf, limit, type Settings } from './parameters.ts'
+import { attemptLimit, attemptsPerLayer, layerOf, limit, type Settings } from './parameters.ts'
 import type { Server } from './server.ts'
 
 /** Where the client stub is connected. */
@@ -34,7 +34,7 @@ export function makeClient(sim: Simulation, p: Settings, to: ClientConnections) 
   const late = failure('client', 'timed-out')
   const error = failure('server', 'failed')
   const throttle = p.semantics === 'exactly-once' ? undefined : Throttle.of(p)
-  const perLayer = p.attemptCap < Infinity ? Math.min(limit(p.attempts), p.attemptCap) : p.attempts
+  const perLayer = attemptsPerLayer(p)
   const budget = new RetryBudget(p.retryBudget, p.budgetReserve)
   const breaker = new Breaker(sim, new Streak(limit(p.breakerFailures)), p.breakerPause)
 

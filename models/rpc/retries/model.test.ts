@@ -366,3 +366,9 @@ describe('a slice of time', () => {
     expect(run({ ...storm, retryBudget: 0.02 }, 80)['sliceGoodput']).toBeGreaterThan(200)
   })
 })
+
+it('goes on lengthening the time-out under exactly-once, whatever attempts says', () => {
+  // The time-outs of 0.1, 0.2, 0.4 s and so on put the ninth request at 25.5 s, and the reply to the first comes at 30 s.
+  const slow = { semantics: 'exactly-once', timeoutFactor: 2, executionTime: '30s', calls: 1, retention: 0 }
+  expect(run(slow)['transmissions']).toBe(9)
+})

@@ -140,6 +140,11 @@ export function attemptLimit({ semantics, attempts, attemptCap, layers }: Settin
   return semantics === 'exactly-once' || each === Infinity ? Infinity : math.pow(each, layers)
 }
 
+/** The attempts of one layer; 0 without a limit, where the lowest layer makes them all. */
+export function attemptsPerLayer(p: Settings): number {
+  return attemptLimit(p) === Infinity ? 0 : Math.min(limit(p.attempts), p.attemptCap)
+}
+
 /**
  * The layer that retries a call after `requests` requests, 0 for the lowest. A layer retries when the layers below it
  * have exhausted their attempts.
@@ -190,21 +195,31 @@ export function parameterProblem(p: Settings): string | undefined {
   return undefined
 }
 
+const isLimited = { semantics: ['at-least-once', 'at-most-once'] }
+const retries = [{ ...isLimited, attempts: { not: 1 } }, { semantics: 'exactly-once' }]
+
 /** Parameters that take effect only with certain values of others. */
 export const dependsOn = {
   ...backoffDependencies,
   backoffFactor: { backoff: 'exponential', jitter: { not: 'decorrelated' } },
-  maxTokens: { semantics: ['at-least-once', 'at-most-once'] },
-  attemptCap: { semantics: ['at-least-once', 'at-most-once'] },
+  backoff: retries,
+  timeoutFactor: retries,
+  timeoutCap: { timeoutFactor: { not: 1 } },
+  retryBudget: retries,
+  attempts: isLimited,
+  layers: isLimited,
+  maxTokens: isLimited,
+  attemptCap: isLimited,
   tokenRatio: { maxTokens: { not: 'unlimited' } },
   callRate: { load: 'open' },
   clients: { load: 'serial' },
   thinkTime: { load: 'serial' },
   ackLoss: { semantics: 'exactly-once' },
-  ackSize: { semantics: 'exactly-once' },
+  // On a network, a cancellation has this size too.
+  ackSize: [{ semantics: 'exactly-once' }, { hedgeCancel: true }],
   acknowledging: { semantics: 'exactly-once' },
   retention: { semantics: ['at-most-once', 'exactly-once'] },
-  lowWaterMark: { semantics: ['at-most-once', 'exactly-once'] },
+  lowWaterMark: { semantics: ['at-most-once', 'exactly-once'], load: 'serial' },
   propagateDeadline: { deadline: { not: 'unlimited' } },
   waitsForDeadline: { deadline: { not: 'unlimited' } },
   budgetReserve: { retryBudget: { not: 'unlimited' } },

@@ -1,5 +1,5 @@
 import { math } from '../../../engine/index.ts'
-import { type Settings, attemptLimit, layerOf, limit } from './parameters.ts'
+import { type Settings, attemptLimit, attemptsPerLayer, layerOf, limit } from './parameters.ts'
 import { type Losses, attemptFailure } from './theory.ts'
 
 /** When the requests of a call that stays unanswered are sent. */
@@ -41,7 +41,7 @@ export function scheduleOf(p: Settings): Schedule | undefined {
   for (let k = 0; k < count; k++) {
     timeouts.push(timeout)
     // When a layer retries, the layers below it start over.
-    const layer = layerOf(k + 1, p.attempts)
+    const layer = layerOf(k + 1, attemptsPerLayer(p))
     timeout = layer > 0 ? p.timeout : Math.min(limit(p.timeoutCap), timeout * p.timeoutFactor)
     if (k === count - 1) break
     const state = nextPause(p, states[layer])
