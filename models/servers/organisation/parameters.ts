@@ -151,6 +151,7 @@ export function withoutLimits<P extends Organisation>(p: P): P {
 /** Whether a client sends a dropped SYN again before it gives up. */
 export const repeatsSyn = (p: Organisation): boolean => p.synRetries > 0 && p.connectTimeout > p.synTimeout
 
+const mayOverflow = [{ backlog: { not: NO_LIMIT } }, { backlogCap: { not: 'unlimited' } }]
 const waitsForSyn = [{ synRetries: { not: 0 } }, { lastSynWaits: true }]
 
 /** Parameters that take effect only with certain values of others. */
@@ -163,6 +164,13 @@ export const dependsOn = {
   stageThreads: { organisation: 'staged' },
   stageThreshold: { organisation: 'staged' },
   stageInterval: { organisation: 'staged' },
+  threadLimit: { organisation: ['thread-per-request', 'event-driven', 'event-driven-helpers', 'staged'] },
+  ports: { organisation: ['iterative', 'thread-per-request', 'pool'] },
+  blocking: { missRatio: { not: 0 } },
+  backlogCap: { backlog: { not: 0 } },
+  extraBacklog: mayOverflow,
+  synRetries: mayOverflow,
+  lastSynWaits: mayOverflow,
   synTimeout: waitsForSyn,
   connectTimeout: waitsForSyn,
   timerTick: waitsForSyn,

@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { choice, count, duration } from '../../definition.ts'
 import { idleSettings, resolveParameters } from '../../contract/model/resolve.ts'
+import cache from '../../parts/cache/model.ts'
+import { eviction } from '../../policies.ts'
+import { simulate } from '../../run-model.ts'
 import { readOptions } from './options.ts'
 import { definePart } from './part.ts'
 import { withPresets } from './presets.ts'
@@ -66,6 +69,11 @@ describe('a preset', () => {
     expect(() => readOptions('a', parameters, { like: 'plain', backoff: 'exponential' })).toThrow(message)
     expect(() => values({ like: 'plain', backoff: 'exponential' })).toThrow(message)
     expect(values({ like: 'plain', backoff: 'fixed' })).toEqual(['plain', 2, 'fixed', 0.02])
+  })
+
+  it("refuses a user's policy where its product offers only its own", () => {
+    const parameters = { 'cache.like': 'nginx', 'cache.policy': eviction.builtIn.fifo }
+    expect(() => simulate(cache, { parameters })).toThrow('cache.policy is own, which contradicts like: nginx')
   })
 
   it('causes no warning about values of its own that have no effect', () => {

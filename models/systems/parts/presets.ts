@@ -91,7 +91,7 @@ export function presetProblem(parameters: Parameters, p: Readonly<Record<string,
     const offered = [row.value, ...row.alternatives].map((value) => parameter.parse(value))
     if (offered.some((value) => parameter.resolve(value) === p[key])) continue
     const expected = offered.map((value) => parameter.format(value)).join(' or ')
-    const given = parameter.format(parameter.parse(p[key]))
+    const given = parameter.decision ? String(p[key]) : parameter.format(parameter.parse(p[key]))
     return `${key} is ${given}, which contradicts like: ${like}. ${row.doc} Expected ${expected}; remove ${key} or like.`
   }
   return undefined

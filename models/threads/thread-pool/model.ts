@@ -45,6 +45,9 @@ export default defineModel({
     coreThreads: { growth: 'queue-first' },
     coreTimeOut: { growth: 'queue-first' },
     whenFull: { queueLimit: { not: 'unlimited' } },
+    discipline: { queueLimit: { not: 0 } },
+    tolerated: { crowding: { not: 0 } },
+    interference: { cores: { not: 1 } },
   },
   metrics: {
     throughput: { unit: '1/s', doc: 'Requests completed per second, X.', best: 'largest' },
