@@ -2,7 +2,7 @@
  * Adds a user's policies to a model. The parameter that takes one gains a level, named after the file: `my-picker`.
  * Further parameters appear under its name: `pieceSelection.file` has the file's name and hash, and so decides which runs
  * an edit repeats and which file travels with a run. Like the policy's own parameters, it is `unused` in the runs of other
- * policies, and then no part of their ids.
+ * policies, and then no part of their ids. A mix has its further files under `file-2` and so on.
  */
 import type { Counter, Quantiles, Simulation, Tally } from '../engine/index.ts'
 import { DefinitionError, defineModel } from './definition.ts'
@@ -12,11 +12,12 @@ import type { Model, Resolved } from './contract/model/declaration.ts'
 import { idleSettings } from './contract/model/resolve.ts'
 import { responsesOf } from './contract/model/responses.ts'
 import { readsNoSettings } from './contract/parameters/dependencies.ts'
+import { isMix, membersOf, orMix, policiesOf } from './contract/parameters/mix.ts'
 import { choice, orWord, type Parameter, type Parameters, type PlainValue } from './contract/parameters/parameter.ts'
 import { shortHash } from './contract/values/hash.ts'
 import { whatItHas } from './contract/values/suggest.ts'
 import { caught } from './contract/values/value-problem.ts'
-import { type Decision, isPolicy, type Policy, policyFileOf } from './contract/policy/policy.ts'
+import { type Decision, fileKey, isPolicy, type Policy, policyFileOf } from './contract/policy/policy.ts'
 import { unsharedState } from './contract/policy/shared-state.ts'
 import { asPolicy, type BoundPolicy, mayRead, type PolicyCall, PolicyError } from './contract/policy/start.ts'
 
@@ -48,7 +49,7 @@ interface Level extends Policy {
 
 /**
  * A model that also takes these policies. It has no closed forms where one of them is used.
- * @param ignored further parameters to accept, which belong to policies that are not used
+ * @param ignored further parameters to accept: those of policies that are not used, and the `fileKeys` of mixes
  * @throws {PolicyError} for a policy that cannot be used
  */
 export function withPolicies(model: Model, sources: PolicySources, ignored: readonly string[] = []): Model {
@@ -64,6 +65,8 @@ export function withPolicies(model: Model, sources: PolicySources, ignored: read
     parameters[name] = taking(parameter, levels)
     const parent = sources.has(name) ? undefined : parameter.inherits
     for (const level of levels) addKeys(name, level, parent, parameters, metrics)
+    for (let skips = 1; ignored.includes(fileKey(name, skips)) || fileKey(name, skips) in parameters; skips++)
+      parameters[fileKey(name, skips)] = { ...parameters[fileKey(name)]!, skips }
   }
   const anything = {
     ...choice([unused], 'A parameter of another policy.'),
@@ -73,7 +76,9 @@ export function withPolicies(model: Model, sources: PolicySources, ignored: read
   const added = Object.keys(parameters).filter((name) => !Object.hasOwn(model.parameters, name))
   const newMetrics = Object.keys(metrics).filter((name) => !Object.hasOwn(model.metrics, name))
   const inUse = (p: Resolved<Parameters>): [string, Level][] =>
-    [...extended].flatMap(([name, levels]) => levels.flatMap((level) => (p[name] === level ? [[name, level]] : [])))
+    [...extended].flatMap(([name, levels]) =>
+      levels.flatMap((level) => (policiesOf(p[name]).includes(level) ? [[name, level]] : [])),
+    )
   const { theory, always } = model
   const formulas = Object.entries(theory ?? {}).map(([metric, formula]) => [
     metric,
@@ -97,14 +102,25 @@ export function withPolicies(model: Model, sources: PolicySources, ignored: read
     },
     build(sim, p) {
       const monitors: Record<string, Monitor> = {}
-      const started = inUse(p).map(([name, level]) => [name, bind(sim, name, level, p, monitors)])
-      const read = model.build(sim, { ...p, ...Object.fromEntries(started) })
+      const started: Record<string, unknown> = { ...p }
+      for (const [name, level] of inUse(p))
+        started[name] = replaced(started[name], level, bind(sim, name, level, p, monitors))
+      const read = model.build(sim, started)
       const programs = new Set([model.program ?? [], inUse(p).map(([, { source }]) => source.file)].flat())
       if (programs.size > 1) onRunEnd(sim, { remarks: () => unsharedState([...programs]) })
       const none = Object.fromEntries(newMetrics.map((name) => [name, undefined]))
       return () => ({ ...read(), ...none, ...responsesOf(monitors, metrics) })
     },
   }
+}
+
+/** The keys for the files of the user's policies in a value of a parameter. */
+export const fileKeys = (parameter: string, files: readonly unknown[]): string[] =>
+  files.map((_, place) => fileKey(parameter, place))
+
+/** A resolved value with a policy in the place of a level. */
+function replaced(value: unknown, level: Level, policy: BoundPolicy): unknown {
+  return isMix(value) ? value.map((one) => (one.policy === level ? { ...one, policy } : one)) : policy
 }
 
 function levelsOf(name: string, { decision, choices }: Parameter, sources: readonly PolicySource[]): Level[] {
@@ -161,11 +177,23 @@ function checked(decision: Decision, source: PolicySource, fileName: string): Po
 
 /** The parameter with further levels, which it takes by name or by the path of their file. */
 function taking(parameter: Parameter, levels: readonly Level[]): Parameter {
+  if (parameter.member !== undefined) {
+    const mix = orMix(taking(parameter.member, levels))
+    return { ...parameter, ...mix, problem: (value, name) => mix.problem!(value, name) ?? sharedKey(value, name) }
+  }
   const find = (input: unknown): Level | undefined =>
     levels.find(({ level, fileName }) => level === String(input) || fileName === policyFileOf(input))
   const parse = (input: unknown): PlainValue => find(input)?.level ?? parameter.parse(input)
   const resolve = (value: PlainValue): unknown => find(value) ?? parameter.resolve(value)
   return { ...parameter, default: parse(parameter.default), parse, resolve }
+}
+
+/** Two policies of one mix cannot share a parameter or a metric. */
+function sharedKey(value: unknown, name: string): string | undefined {
+  const own = policiesOf(value).filter((one): one is Level => typeof one === 'object')
+  const keys = own.flatMap(({ parameters, metrics }) => Object.keys({ ...parameters, ...metrics }))
+  const twice = keys.find((key, i) => keys.indexOf(key) < i)
+  return twice && `${name} has two policies that declare "${twice}": rename it in one of them.`
 }
 
 /** Adds the parameters and metrics of a policy. Those of several policies are one if they have one name. @param parent whose policies `name` inherits */
@@ -275,10 +303,14 @@ export class PassedPolicies {
   /** The model with those of these policies that some values name. */
   addTo(model: Model, values: Readonly<Record<string, unknown>>): Model {
     const found = Object.entries(values).flatMap(([name, value]) => {
-      const source = model.parameters[name]?.decision && this.find(value)
-      return source ? [[name, [source]] as const] : []
+      const sources = model.parameters[name]?.decision ? membersOf(value).flatMap((one) => this.find(one) ?? []) : []
+      return sources.length > 0 ? [[name, sources] as const] : []
     })
-    return withPolicies(model, new Map(found))
+    return withPolicies(
+      model,
+      new Map(found),
+      found.flatMap(([name, sources]) => fileKeys(name, sources)),
+    )
   }
 
   /** @param key under which it stands. JavaScript names an anonymous function after that */

@@ -88,7 +88,7 @@ function ownPolicies(manifests: readonly Manifest[]): string[] {
     .flatMap(({ design: { fixed = {}, derived = {} } }) => [fixed, ...Object.values(derived)])
     .flatMap((values) => Object.entries(values))
   const named = all.flatMap(([name, value]) => {
-    const [, parameter, file] = /^(.+)\.file=(.+\.m?[jt]s)@[0-9a-f]{16}$/.exec(`${name}=${value}`) ?? []
+    const [, parameter, file] = /^(.+)\.file(?:-\d+)?=(.+\.m?[jt]s)@[0-9a-f]{16}$/.exec(`${name}=${value}`) ?? []
     return file === undefined ? [] : `${file} for ${parameter}`
   })
   const policies = [...new Set(named)]

@@ -1,6 +1,6 @@
 /** Finds the policy files that a study or a command names, and adds them to its model. */
-import { policyFileOf } from '../../models/contract/policy/policy.ts'
-import { type PassedPolicies, type PolicySource, withPolicies } from '../../models/with-policies.ts'
+import { policyPathsIn } from '../../models/contract/policy/policy.ts'
+import { fileKeys, type PassedPolicies, type PolicySource, withPolicies } from '../../models/with-policies.ts'
 import { PolicyError } from '../../models/contract/policy/start.ts'
 import type { Model } from '../../models/definition.ts'
 import { Place } from './place.ts'
@@ -38,7 +38,7 @@ export function withPoliciesOfStudy(root: Place, model: Model, library: PolicyLi
 export function policyPaths(content: object, model: Model): [parameter: string, path: string][] {
   const source = { content, place: (_path) => undefined } as StudySource
   return mentionsIn(new Place(source), model).flatMap(({ parameter, value }) =>
-    policyFileOf(value) === undefined ? [] : [[parameter, String(value)]],
+    policyPathsIn(value).map((path): [string, string] => [parameter, path]),
   )
 }
 
@@ -83,26 +83,27 @@ async function withMentioned(model: Model, mentions: readonly Mention[], library
   const sources = new Map<string, PolicySource[]>()
   // By message, since a file may be named in several places.
   const problems = new Map<string, StudyError>()
-  const files = mentions.filter(({ value }) => policyFileOf(value) !== undefined)
+  const files = mentions.flatMap((mention) => policyPathsIn(mention.value).map((value) => ({ ...mention, value })))
   for (const { parameter, value, isOption, error } of files) {
     const known = sources.get(parameter) ?? []
     try {
-      const source = library.passed?.find(value) ?? (await library.loadPolicy?.(String(value), isOption))
+      const source = library.passed?.find(value) ?? (await library.loadPolicy?.(value, isOption))
       if (source === undefined)
         throw new Error(
-          `${String(value)} is a policy in a file, and no code is loaded here. Run the study with meanwhile sweep`,
+          `${value} is a policy in a file, and no code is loaded here. Run the study with meanwhile sweep`,
         )
       // Each is tried as it comes, so that a problem has its place.
       withPolicies(model, new Map([[parameter, [...known, source]]]))
       sources.set(parameter, [...known, source])
     } catch (problem) {
       // The name of a file that has been loaded stands for it, unless there is another of that name.
-      const isLoaded = known.some(({ file }) => file.startsWith(`${String(value)}@`))
+      const isLoaded = known.some(({ file }) => file.startsWith(`${value}@`))
       if (isLoaded && !(problem instanceof PolicyError)) continue
       const message = (problem as Error).message.replace(/\.$/, '')
       if (!problems.has(message)) problems.set(message, error(message) as StudyError)
     }
   }
   if (problems.size > 0) throw together([...problems.values()])
-  return withPolicies(model, sources)
+  const keys = mentions.flatMap(({ parameter, value }) => fileKeys(parameter, policyPathsIn(value)))
+  return withPolicies(model, sources, keys)
 }

@@ -76,8 +76,10 @@ export function choicesAmong(parameters: Parameters): JsonSchema {
   return Object.fromEntries(choices)
 }
 
-function choicesOf({ kind, choices, decision }: Parameter): JsonSchema | undefined {
+function choicesOf({ kind, choices, decision, member }: Parameter): JsonSchema | undefined {
   if (kind === 'boolean') return { anyOf: [{ enum: [true, false] }, { type: 'string' }] }
+  // A mix may be a text too.
+  if (member !== undefined) return { anyOf: [{ enum: choices }, { type: ['string', 'object'] }] }
   if (decision !== undefined) return { anyOf: [{ enum: choices }, { type: 'string', pattern: '\\.m?[jt]s$' }] }
   // YAML reads the name 4 as a number.
   return choices.length === 0 ? undefined : { anyOf: [{ enum: choices }, { type: ['number', 'boolean'] }] }

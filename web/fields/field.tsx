@@ -10,6 +10,7 @@ import type { InputHTMLAttributes } from 'preact'
 import { useEffect, useId, useMemo, useState } from 'preact/hooks'
 import type { Parameter, Parameters, PlainValue } from '../../models/contract/parameters/parameter.ts'
 import { defaultOf } from '../../models/contract/parameters/defaults.ts'
+import { membersOf } from '../../models/contract/parameters/mix.ts'
 import { policyFileOf } from '../../models/contract/policy/policy.ts'
 import { Select } from '../select.tsx'
 import { choiceInWords } from '../words.ts'
@@ -88,9 +89,10 @@ const mostButtons = 5
 /** Longer values take a line of their own. */
 const longest = 9
 
-/** The built-in policies and those of the user that some values name, each once. A path stands for its policy. */
+/** The built-in policies, and the mixes and policies of the user that some values name, each once. A path stands for its policy. */
 function policiesAmong(parameter: Parameter, values: readonly PlainValue[]): string[] {
-  const all = [...parameter.choices, parameter.default, ...values.filter(policyFileOf)]
+  const isOwn = (value: PlainValue): boolean => policyFileOf(value) !== undefined || membersOf(value)[0] !== value
+  const all = [...parameter.choices, parameter.default, ...values.filter(isOwn)]
   return [...new Map(all.map((one) => [parsed(parameter, one), String(one)])).values()]
 }
 

@@ -2,6 +2,7 @@
 // model has levels: `./ageing.ts` for `ageing`.
 
 import { policyPaths } from '../../experiments/study/policies.ts'
+import { withMembers } from '../../models/contract/parameters/mix.ts'
 import type { PlainValue } from '../../models/contract/parameters/parameter.ts'
 import { isOfPolicy } from '../../models/contract/policy/policy.ts'
 import type { Model } from '../../models/definition.ts'
@@ -13,7 +14,9 @@ export function pathOfLevel(content: object, model: Model, name: string, level: 
   const parameter = model.parameters[name]
   if (parameter?.decision === undefined) return level
   const paths = policyPaths(content, model)
-  return paths.find(([other, path]) => other === name && parameter.parse(path) === level)?.[1] ?? level
+  const pathOf = (one: PlainValue): PlainValue =>
+    paths.find(([other, path]) => other === name && parameter.parse(path) === one)?.[1] ?? one
+  return withMembers(level, pathOf)
 }
 
 /**

@@ -2,7 +2,7 @@ import { usualMetrics } from '../../models/contract/metrics/metric.ts'
 import { useRef } from 'preact/hooks'
 import { withoutUnused } from '../../experiments/study/read-free-factors.ts'
 import type { PlainValue } from '../../models/contract/parameters/parameter.ts'
-import { policyFileOf } from '../../models/contract/policy/policy.ts'
+import { policyPathsIn } from '../../models/contract/policy/policy.ts'
 import type { Model } from '../../models/definition.ts'
 import type { Content } from '../catalogue.ts'
 import { studyOf } from '../runs/library.ts'
@@ -31,7 +31,7 @@ let latest: { readonly text: string; readonly whole: Promise<Whole> } | undefine
 
 /** Cached, and regardless of `fix`, other than its policies: a study of many points takes long to read, and a slider changes only `fix`. */
 function wholeOf(content: Content): Promise<Whole> {
-  const text = JSON.stringify({ ...content, fix: Object.values(content.fix ?? {}).filter(policyFileOf) })
+  const text = JSON.stringify({ ...content, fix: Object.values(content.fix ?? {}).flatMap(policyPathsIn) })
   if (latest?.text !== text) latest = { text, whole: readWhole(content).catch(() => ({ levels: {} })) }
   return latest.whole
 }

@@ -2,7 +2,7 @@ import type { ChartSpec } from '../../analysis/chart/chart-spec.ts'
 import { chartMetrics, yNames } from '../../analysis/chart/check-chart.ts'
 import { resolveParameters } from '../../models/contract/model/resolve.ts'
 import type { PlainValue } from '../../models/contract/parameters/parameter.ts'
-import { policyFileOf } from '../../models/contract/policy/policy.ts'
+import { policyPathsIn } from '../../models/contract/policy/policy.ts'
 import { mainMetrics, mainParameters } from '../setting/opening.ts'
 import { pathOfLevel } from '../setting/policies.ts'
 import type { Setting } from '../setting/setting.ts'
@@ -40,7 +40,7 @@ export function suggested(setting: Setting, published: Swept | undefined, name: 
     name,
     levels: levelsText(
       parameter,
-      levels.filter((level) => policyFileOf(level) !== undefined || canRun(study, name, level)),
+      levels.filter((level) => policyPathsIn(level).length > 0 || canRun(study, name, level)),
     ),
   }
 }

@@ -7,7 +7,7 @@ import { levelOf } from '../../analysis/variants.ts'
 import { defaultCharts } from '../../experiments/study/defaults.ts'
 import type { Study } from '../../experiments/study/study.ts'
 import { studiesIn, type VariantStudy } from '../../experiments/study/variants/read-variants.ts'
-import { policyFileOf } from '../../models/contract/policy/policy.ts'
+import { policyPathsIn } from '../../models/contract/policy/policy.ts'
 import type { Content } from '../catalogue.ts'
 import { studyOf, variantsOf } from '../runs/library.ts'
 import { asWritten } from '../setting/contents.ts'
@@ -39,7 +39,7 @@ export function withChangedVariant({ content, name }: Variants, changes: readonl
   const variants = content['variants'] as Readonly<Record<string, Partial<Content> | null>>
   const own = variants[name]?.fix ?? {}
   // The parameters of a policy go with it.
-  const replaced = changes.flatMap(([key]) => (policyFileOf(own[key]) === undefined ? [] : `${key}.`))
+  const replaced = changes.flatMap(([key]) => (policyPathsIn(own[key]).length === 0 ? [] : `${key}.`))
   const kept = Object.entries(own).filter(([key]) => !replaced.some((start) => key.startsWith(start)))
   const fix = Object.fromEntries([...kept, ...changes])
   return { ...content, variants: { ...variants, [name]: { ...variants[name], fix } } }

@@ -21,13 +21,15 @@ import { settingOf, type SettingOptions } from '../../options/options.ts'
 import { runCode } from '../../../experiments/run/store/code-hash.ts'
 import { findRun } from '../../../experiments/run/store/find-run.ts'
 import { codeChange } from '../../../experiments/run/store/why.ts'
+import { withMembers } from '../../../models/contract/parameters/mix.ts'
+import { decidedByFile } from '../../../models/contract/policy/policy.ts'
 import { defaultOf } from '../../../models/contract/parameters/defaults.ts'
 import { formatQuantity } from '../../../models/contract/values/quantity.ts'
 import { warn } from '../../terminal/terminal.ts'
 import { openResults } from '../results/open-results.ts'
 import { studyFileIn } from '../study/own-folder.ts'
 import { studiesIn, type VariantStudy } from '../../../experiments/study/variants/read-variants.ts'
-import type { ParameterValues } from '../../../models/contract/parameters/parameter.ts'
+import type { ParameterValues, PlainValue } from '../../../models/contract/parameters/parameter.ts'
 import { carried, ownFiles, siteKey, withSites } from './own-files.ts'
 
 /** What the explorer is to show. */
@@ -213,9 +215,19 @@ const windowOf = ({ warmUp, horizon }: { readonly warmUp: number; readonly horiz
 
 /** A value that is read from a file carries `@` and a hash of the content. So do those of networks and policies. */
 const isOfDataFile = ([name, value]: [string, unknown]): boolean =>
-  /@[0-9a-f]{16}\b/.test(String(value)) && !siteKey.test(name) && !name.endsWith('.file')
+  /@[0-9a-f]{16}\b/.test(String(value)) && !siteKey.test(name) && decidedByFile(name) === undefined
 
 const readsNoData = (name: string): string => `${name} is read from a file, and the explorer reads no files of data.`
+
+/** The path of a level of a parameter that is a user's policy in a run; any other level as it is. */
+function pathOf(level: PlainValue, name: string, { parameters }: Model, values: ParameterValues): PlainValue {
+  const { member = parameters[name]! } = parameters[name]!
+  const files = Object.keys(values).flatMap(
+    (key) => (decidedByFile(key) === name && valueForm.exec(String(values[key]))?.[1]) || [],
+  )
+  const file = files.find((one) => member.parse(one) === level)
+  return file === undefined ? level : `./${file}`
+}
 
 /** The factors, the lesson and the claims of a system's study are left out: they speak of other settings. */
 function contentOf(model: Model, study: Study | undefined, values: ParameterValues, run: object): object {
@@ -225,9 +237,8 @@ function contentOf(model: Model, study: Study | undefined, values: ParameterValu
       if (parameter === undefined) throw new Error(`The run sets ${name}, which ${model.name} no longer has.`)
       if (value === defaultOf(model.parameters, name, values)) return []
       if (name.startsWith('network.') && siteKey.test(name)) return [[name, carried(value)]]
-      const policy = parameter.decision && valueForm.exec(String(values[`${name}.file`]))?.[1]
-      if (policy) return [[name, `./${policy}`]]
-      if (parameter.isDerived && name.endsWith('.file'))
+      if (parameter.decision) return [[name, withMembers(value, (level) => pathOf(level, name, model, values))]]
+      if (parameter.isDerived && decidedByFile(name) !== undefined)
         throw new Error(`The policy ${String(value).split('@')[0]} has changed since this run. Sweep the study again.`)
       if (isOfDataFile([name, value])) throw new Error(readsNoData(name))
       return [[name, parameter.format(value)]]

@@ -16,7 +16,7 @@ import { theoryValues } from '../../../experiments/study/design/theory.ts'
 import { missedFormulas, missedTheoryRule } from '../../../experiments/checks/lint/missed-theory.ts'
 import type { Findings } from '../../../experiments/run/sweep/findings.ts'
 import { defaultOf } from '../../../models/contract/parameters/defaults.ts'
-import { isOfPolicy, policyFileOf } from '../../../models/contract/policy/policy.ts'
+import { isOfPolicy, policyPathsIn } from '../../../models/contract/policy/policy.ts'
 import { hasCode } from '../../../models/contract/model/description.ts'
 import { hasServices } from '../../../models/contract/model/has-services.ts'
 import type { Formulas } from '../../../models/solver/answer.ts'
@@ -215,10 +215,10 @@ function settingOf({ model, called, given, values, from }: NamedSetting): string
     .filter(([name]) => Object.hasOwn(given, name))
     .filter(([name, value]) => called !== model.name || value !== defaultOf(model.parameters, name, values))
     // The content of a file is not at hand when it is called again: its path is.
-    .map(
-      ([name, value]) =>
-        `${name}=${fileHash.test(String(value)) || policyFileOf(given[name]) ? given[name] : model.parameters[name]!.format(value)}`,
-    )
+    .map(([name, value]) => {
+      const namesFile = fileHash.test(String(value)) || policyPathsIn(given[name]).length > 0
+      return `${name}=${namesFile ? given[name] : model.parameters[name]!.format(value)}`
+    })
   if (from?.source.variant !== undefined) changed.unshift(`variant=${from.source.variant}`)
   return [called, ...(changed.length > 0 ? ['--set', ...changed] : [])]
 }

@@ -9,7 +9,7 @@ import { RandomStream } from '../../../engine/index.ts'
 import { adviceOn, placeOfError } from '../../../models/catalogue/errors-of-programs.ts'
 import { importProgram, ownCopy } from '../../../models/catalogue/import-program.ts'
 import { fileValue, textOfValue } from '../../../models/contract/data/input-texts.ts'
-import { isOfPolicy } from '../../../models/contract/policy/policy.ts'
+import { decidedByFile, isOfPolicy } from '../../../models/contract/policy/policy.ts'
 import { type PolicyCall, PolicyError } from '../../../models/contract/policy/start.ts'
 import { type PolicySource, unused, withPolicies } from '../../../models/with-policies.ts'
 import type { Model, PlainValue } from '../../../models/definition.ts'
@@ -128,13 +128,15 @@ export async function withPoliciesOfRuns(
 ): Promise<Model> {
   const added = [...new Set(runs.flatMap(Object.keys))].filter((name) => isOfPolicy(model, name))
   const sources = new Map<string, PolicySource[]>()
-  for (const name of added.filter((one) => one.endsWith('.file'))) {
-    const files = new Set(runs.map((run) => String(run[name] ?? unused)))
+  for (const name of new Set(added.flatMap((key) => decidedByFile(key) ?? []))) {
+    const keys = added.filter((key) => decidedByFile(key) === name)
+    const files = new Set(runs.flatMap((run) => keys.map((key) => String(run[key] ?? unused))))
+    const known = model.parameters[keys[0]!]?.choices ?? []
     // A model may bring a function of its own, which has no file.
-    const own = [...files].filter((file) => file !== unused && model.parameters[name]?.choices.includes(file) !== true)
+    const own = [...files].filter((file) => file !== unused && !known.includes(file))
     const missing = own.find((file) => textOfValue(file) === undefined)
     if (missing !== undefined) throw new Error(`The policy ${missing} is not available: sweep its study again.`)
-    if (own.length > 0) sources.set(name.slice(0, -'.file'.length), await Promise.all(own.map(importPolicy)))
+    if (own.length > 0) sources.set(name, await Promise.all(own.map(importPolicy)))
   }
   return withPolicies(model, sources, added)
 }

@@ -12,7 +12,7 @@ import { adviceOn, placeOfError } from '../../../models/catalogue/errors-of-prog
 import type { CheckDepth } from '../../../models/catalogue/add-checks.ts'
 import { loadModel } from '../../../models/catalogue/registry.ts'
 import { packageRoot } from '../../../models/catalogue/package-root.ts'
-import { isOfPolicy } from '../../../models/contract/policy/policy.ts'
+import { decidedByFile, isOfPolicy } from '../../../models/contract/policy/policy.ts'
 import { getOrInsert } from '../../../models/contract/values/maps.ts'
 import type { RunSpec } from '../../study/design/plan.ts'
 import { lineAndCall } from '../../inputs/user-model/show-error.ts'
@@ -57,7 +57,7 @@ export async function modelOf(spec: RunSpec, depth: CheckDepth = 'all'): Promise
   const model = await getOrInsert(models, key, () => firstLoad(spec, depth))
   const ofPolicies = Object.entries(spec.parameters).filter(([name]) => isOfPolicy(model, name))
   if (ofPolicies.length === 0) return withFieldsOfRun(model, spec.parameters)
-  const files = ofPolicies.map(([name, value]) => (name.endsWith('.file') ? [name, value] : name))
+  const files = ofPolicies.map(([name, value]) => (decidedByFile(name) ? [name, value] : name))
   const whole = await getOrInsert(models, key + JSON.stringify(files), async () => {
     const { withPoliciesOfRuns } = await import('../../inputs/user-model/policy-file.ts')
     return await withPoliciesOfRuns(model, [spec.parameters])

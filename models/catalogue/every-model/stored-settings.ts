@@ -79,6 +79,7 @@ export const mainModels: Readonly<Record<string, Settings>> = {
       pairwise: { pieceSelection: 'random', leecherChoking: 'pairwise', seedChoking: 'round-robin', smartSeed: true },
       snubbing: { snubAfter: '5s', chokeInterval: '2s', slowShare: 0.5, freeRiderShare: 0.2 },
       uplinks: { uplinks: 'uniform(100kbps, 900kbps)', uplinkBins: 'linear(100kbps, 900kbps, 2)' },
+      mix: { leecherChoking: 'rate 50%, random 25%, pairwise 25%' },
       'client-server': { distribution: 'client-server', joinWindow: 10 },
     },
   },

@@ -19,9 +19,15 @@ function readMix(input: unknown): ClassShare[] {
     throw new ValueProblem(input, expects, found)
   }
   const entries = entriesOf(input)
-  const mix = entries.map(([name = '', given, more]): ClassShare => {
+  for (const [name = '', , more] of entries)
     if (!/^[a-z][a-zA-Z0-9]*$/.test(name) || name === NONE || more !== undefined)
       refuse(`has "${name}", and a name is letters and digits that begin in lower case`)
+  return sharesOf(entries, refuse)
+}
+
+/** Reads names with their fractions, which must add up to 1. A single name needs none. */
+export function sharesOf(entries: readonly (readonly string[])[], refuse: (found: string) => never): ClassShare[] {
+  const mix = entries.map(([name = '', given]): ClassShare => {
     if (given === undefined) return entries.length === 1 ? { name, share: 1 } : refuse(`has no fraction for ${name}`)
     const share = caught(ValueProblem, () => parseQuantity(given, '1'))
     return typeof share === 'number' && share >= 0 ? { name, share } : refuse(`has "${given}" for ${name}`)

@@ -1,4 +1,5 @@
-import type { Parameters, PlainValue } from './parameter.ts'
+import { membersOf } from './mix.ts'
+import type { Parameter, Parameters, PlainValue } from './parameter.ts'
 
 /**
  * The value of a parameter that is not given: its default, or the one that the value of another parameter implies (`Parameter.defaultBy`).
@@ -12,14 +13,19 @@ export function defaultOf(parameters: Parameters, name: string, given: Readonly<
   if (parameter.yieldsTo?.some((other) => (given[other] ?? 'none') !== 'none')) return 'none'
   if (parameter.defaultBy === undefined) return parameter.default
   for (const { name: other, values } of parameter.defaultBy) {
-    const text = String(given[other] ?? defaultOf(parameters, other, given))
-    const { kind, decision } = parameters[other]!
-    // A policy is looked up by the name of its file.
-    const value =
-      kind === 'law' ? text.split('(')[0]!.trim().toLowerCase() : decision ? text.replace(/^.*[/\\]/, '') : text
-    if (Object.hasOwn(values, value)) return values[value]!
+    const value = given[other] ?? defaultOf(parameters, other, given)
+    const known = namesIn(parameters[other]!, value).filter((one) => Object.hasOwn(values, one))
+    const found = known[parameter.skips ?? 0]
+    if (found !== undefined) return values[found]!
   }
   return parameter.ofKind ?? parameter.default
+}
+
+/** A distribution is looked up by its name, a policy by that of its file, and a mix by its members. */
+function namesIn({ kind, decision, member }: Parameter, value: unknown): string[] {
+  if (kind === 'law') return [String(value).split('(')[0]!.trim().toLowerCase()]
+  if (decision === undefined) return [String(value)]
+  return (member ? membersOf(value) : [value]).map((one) => String(one).replace(/^.*[/\\]/, '')).sort()
 }
 
 /** All parameters by name: the given values, and for the others what `defaultOf` says. */

@@ -51,6 +51,10 @@ export interface Parameter<T = unknown> {
     readonly example: string
     readonly settings?: readonly string[]
   }
+  /** @internal Present if it also takes a mix: the parameter for each of its members. */
+  readonly member?: Parameter
+  /** @internal Of a parameter that follows the members of a mix by `defaultBy`: how many of them it passes over. */
+  readonly skips?: number
   /** Whether it is a fraction of something, which the explorer shows in per cent. If absent, that goes by its `doc`. */
   readonly isShare?: boolean
   /** Set if its value follows from other parameters, whatever is given for it. */

@@ -10,6 +10,7 @@
 import { checkOptions, type RandomStream } from '../../../engine/index.ts'
 import type { Metric } from '../metrics/metric.ts'
 import type { Resolved } from '../model/declaration.ts'
+import { membersOf } from '../parameters/mix.ts'
 import { choice, type Parameter, type Parameters } from '../parameters/parameter.ts'
 import { expecting } from '../values/value-problem.ts'
 
@@ -165,13 +166,26 @@ export const isPolicy = (value: unknown): value is Policy | Hooks['choose'] =>
 export const isOfPolicy = ({ parameters }: { readonly parameters: Parameters }, name: string): boolean =>
   parameters[name.slice(0, Math.max(0, name.lastIndexOf('.')))]?.decision !== undefined
 
+/** The key that has the file of a user's policy under a parameter. A mix may need several. @param place from 0 */
+export const fileKey = (parameter: string, place = 0): string =>
+  `${parameter}.file${place === 0 ? '' : `-${place + 1}`}`
+
+/** The parameter of such a key; undefined for any other name. */
+export const decidedByFile = (name: string): string | undefined => /^(.+)\.file(?:-\d+)?$/.exec(name)?.[1]
+
 /** Whether some values, plain or resolved, choose a user's policy: see `with-policies.ts`. */
 export const usesOwnPolicy = (values: Readonly<Record<string, unknown>>): boolean =>
-  Object.keys(values).some((name) => name.endsWith('.file') && /\.m?[jt]s@[0-9a-f]{16}$/.test(String(values[name])))
+  Object.keys(values).some(
+    (name) => decidedByFile(name) !== undefined && /\.m?[jt]s@[0-9a-f]{16}$/.test(String(values[name])),
+  )
 
 /** The name of the file, without its folder, if a value is the path of a module. */
 export const policyFileOf = (value: unknown): string | undefined =>
   typeof value === 'string' ? /[^/\\]+\.m?[jt]s$/.exec(value)?.[0] : undefined
+
+/** The paths of modules in a value, which may be a mix. */
+export const policyPathsIn = (value: unknown): string[] =>
+  membersOf(value).filter((one): one is string => policyFileOf(one) !== undefined)
 
 /**
  * A parameter that takes the name of a built-in policy, the path of a module, or a function from a program. Pass its

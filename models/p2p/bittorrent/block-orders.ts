@@ -12,7 +12,7 @@ import { lowestBit, type Pieces } from './pieces.ts'
 /**
  * Block transfers: a peer has up to `pipeline` outstanding requests per uploader and finishes started pieces first. In
  * the end-game, when all that it lacks is requested, it duplicates requests and cancels them on arrival. An interrupted
- * block is lost.
+ * block is lost, unless weights have stopped it (`keepPart`).
  * @param stream chooses the blocks to request again
  * @param wasted called with the number of wasted bits
  */
@@ -37,6 +37,8 @@ export function blockOrders(
   const actions: (() => void)[] = []
   const blocks = new Blocks(peers, pieces, rules.blocksPerPiece, rules.maxUploaders)
   const blockBits = rules.pieceBits / rules.blocksPerPiece
+  /** The bits that a receiver has of a block that is not in flight, by `partKey`. */
+  const parts = new Map<number, number>()
   connections.follow((capacity) => {
     const before = open.length
     queue = enlarge(queue, capacity * rules.pipeline)
@@ -58,6 +60,7 @@ export function blockOrders(
     const others = blocks.timesAsked(receiver, block) - 1
     const complete = blocks.arrive(receiver, block)
     if (others > 0) cancel(receiver, block)
+    if (parts.size > 0) wasted(takePart(receiver, block))
     return complete ? piece : -1
   }
 
@@ -66,7 +69,7 @@ export function blockOrders(
     if (open[half] === 0) return false
     const next = half * rules.pipeline
     if (!pauses || readyAt[next]! <= sim.now) {
-      transfers.proceed(half, pieceOf(queue[next]!), blockBits)
+      transfers.proceed(half, pieceOf(queue[next]!), bitsToSend(half))
     } else {
       transfers.stop(half)
       sendNext(half)
@@ -157,10 +160,10 @@ export function blockOrders(
   function sendNext(half: number): void {
     const next = half * rules.pipeline
     const piece = pieceOf(queue[next]!)
-    if (!pauses || readyAt[next]! <= sim.now) return transfers.start(half, piece, blockBits)
+    if (!pauses || readyAt[next]! <= sim.now) return transfers.start(half, piece, bitsToSend(half))
     const action = (actions[half] ??= () => {
       waiting[half] = -1
-      transfers.start(half, pieceOf(queue[half * rules.pipeline]!), blockBits)
+      transfers.start(half, pieceOf(queue[half * rules.pipeline]!), bitsToSend(half))
       transfers.flush()
     })
     waiting[half] = sim.schedule(readyAt[next]! - sim.now, action)
@@ -173,6 +176,33 @@ export function blockOrders(
     if (transfers.piece[half]! < 0) return
     const missing = transfers.stop(half)
     if (!arrived) wasted(blockBits - missing)
+  }
+
+  function keepPart(half: number): void {
+    if (transfers.piece[half]! < 0) return
+    const receiver = connections.receiverOf(half)
+    const block = queue[half * rules.pipeline]!
+    // In the end-game there may be a part from another uploader.
+    wasted(takePart(receiver, block))
+    parts.set(partKey(receiver, block), blockBits - transfers.stop(half))
+  }
+
+  /** What is missing of the oldest request of a half, bit. */
+  function bitsToSend(half: number): number {
+    return parts.size === 0
+      ? blockBits
+      : blockBits - takePart(connections.receiverOf(half), queue[half * rules.pipeline]!)
+  }
+
+  function takePart(receiver: number, block: number): number {
+    const key = partKey(receiver, block)
+    const bits = parts.get(key) ?? 0
+    parts.delete(key)
+    return bits
+  }
+
+  function partKey(receiver: number, block: number): number {
+    return peers.serial[receiver]! * pieces.count * blocks.perPiece + block
   }
 
   function remove(half: number, at: number): void {
@@ -188,7 +218,7 @@ export function blockOrders(
     return Math.floor(block / blocks.perPiece)
   }
 
-  return { done, pauses, begin, arrived, proceed, refuse: (half) => giveUp(half, 1), stop }
+  return { done, pauses, begin, arrived, proceed, refuse: (half) => giveUp(half, 1), stop, keepPart }
 }
 
 /**

@@ -10,7 +10,7 @@
  * Ties go to a neighbour that is unchoked already, and then to a random one. A choked neighbour competes only if it could
  * request a piece now (`isCandidate`).
  * A round-robin seed instead replaces, in each round, the neighbour that it has served longest by a random other one.
- * A slot that falls free between two rounds is filled at once (`successor`).
+ * A slot that falls free between two rounds is filled at once (`successor`). A policy with weights needs none: see weights.ts.
  *
  * The rule comes first, then the measurement of rates, a user's policy, and what serves only speed.
  * `titForTat` in shared/policies/choking.ts is the same rule on plain objects.
@@ -18,7 +18,6 @@
  */
 import type { RandomStream, Simulation } from '../../../engine/index.ts'
 import { onRunEnd } from '../../contract/metrics/run-end.ts'
-import { largest } from '../../contract/values/extremes.ts'
 import { enlarge } from '../../shared/overlay/growing.ts'
 import type { ChokingPolicy, Neighbour } from '../../shared/policies/choking.ts'
 import { twin } from './connections.ts'
@@ -29,6 +28,7 @@ import type { Rules } from './parameters.ts'
 import { Slot, Slots } from './slots.ts'
 import type { Tables } from './tables.ts'
 import type { Transfers } from './transfers.ts'
+import { Weights } from './weights.ts'
 
 /** The score of a neighbour that gets no regular slot. */
 const SNUBBING = -Infinity
@@ -36,8 +36,8 @@ const SNUBBING = -Infinity
 /** Rounding tolerance: less credit than this counts as none, bit. */
 const NO_CREDIT = 1
 
-/** A smaller weight, relative to the mean, counts as this one. Rates then stay far from rounding errors. */
-const LEAST_WEIGHT = 1e-6
+/** Slots for as many neighbours as there can be. */
+export const UNLIMITED = 1_000_000_000
 
 /** The choker of all peers. A `half` here leads from the peer that decides to one of its neighbours. */
 export class Choker extends Slots {
@@ -52,8 +52,8 @@ export class Choker extends Slots {
   private readonly rules: Rules
   private readonly stream: RandomStream
   private readonly own: OwnChokers | undefined
-  /** Whether a user's policy has given weights, and whether one has written `weight` into the neighbours themselves. */
-  private hasWeights = false
+  readonly weights: Weights
+  /** Whether a user's policy has written `weight` into the neighbours themselves. */
   private setsWeightInPlace = false
   /** The halves that `round` has chosen, and the kind of slot for each. */
   chosen = new Int32Array(16)
@@ -70,6 +70,7 @@ export class Choker extends Slots {
     this.rules = rules
     this.stream = stream
     this.own = ownChokers(sim, swarm.peers, rules)
+    this.weights = new Weights(swarm, rules.regularSlots)
     if (this.own) onRunEnd(sim, { remarks: () => (this.setsWeightInPlace ? [weightInPlace] : []) })
     this.connections.follow((capacity) => {
       for (const name of ['lastMark', 'markBefore'] as const) this[name] = enlarge(this[name], capacity)
@@ -249,6 +250,7 @@ export class Choker extends Slots {
     this.lastMark[half] = 0
     this.markBefore[half] = 0
     this.shared[half] = 0
+    this.weights.reset(half)
   }
 
   /** A leecher has become a seed: scores now count bits sent. Marking twice resets both marks. */
@@ -268,38 +270,47 @@ export class Choker extends Slots {
     peers.rounds[peer]!++
     this.giveSlots(peer, usual)
     const offered = this.offer(peer, true)
-    // An upload that is choked now finishes its piece at the mean weight: with a small one, it could take for ever.
-    const list = this.connections.lists[peer]!
-    if (this.hasWeights)
-      for (let i = this.connections.degree[peer]! - 1; i >= 0; i--) this.transfers.setWeight(list[i]!, 1)
     const chosen = usual === 0 ? [] : this.ownChoice(own, offered, peer)
     for (let i = 0; i < chosen.length; i++) {
       this.chosen[i] = chosen[i]!
       this.chosenSlots[i] = i < rules.regularSlots ? Slot.regular : Slot.optimistic
     }
-    this.giveSlots(peer, chosen.length < offered.length ? chosen.length : Math.max(chosen.length, usual))
+    if (!this.hasNoSlots(peer))
+      this.giveSlots(peer, chosen.length < offered.length ? chosen.length : Math.max(chosen.length, usual))
     this.mark(peer)
     return chosen.length
   }
 
-  /** Asks a policy whom to unchoke, and applies the weights of its answer, scaled to a mean of 1. @returns halves */
+  /** Asks a policy whom to unchoke. From its first answer with weights on, all its answers go to `weights`. @returns halves */
   private ownChoice(own: ChokingPolicy, offered: Neighbour[], peer: number): number[] {
-    const { halves } = this.candidates
-    const answer = own.choose(offered, uploader(this.peers, this.pieces, peer))
-    if (!isWeighted(answer, offered)) {
-      this.setsWeightInPlace ||= answer.length > 0 && 'weight' in answer[0]!
-      return answer.map((one) => halves[offered.indexOf(one)]!)
-    }
-    this.hasWeights = true
-    const chosen = answer.filter(({ weight }) => weight > 0)
-    // Relative to the largest, so that the sum cannot overflow.
-    const most = largest(chosen.map(({ weight }) => weight))
-    const mean = chosen.reduce((sum, { weight }) => sum + weight / most, 0) / chosen.length
-    return chosen.map(({ id, weight }) => {
-      const half = halves[offered.findIndex((one) => one.id === id)]!
-      this.transfers.setWeight(half, Math.max(weight / most / mean, LEAST_WEIGHT))
-      return half
-    })
+    const { peers, weights } = this
+    const halves = this.candidates.halves.subarray(0, offered.length)
+    const answer = own.choose(offered, uploader(peers, this.pieces, peer))
+    if (isWeighted(answer, offered)) peers.weighs[peer] = 1
+    else this.setsWeightInPlace ||= answer.length > 0 && 'weight' in answer[0]!
+    if (peers.weighs[peer] === 0) return answer.map((one) => halves[offered.indexOf(one)]!)
+    weights.adopt(peer, halves, offered, answer)
+    if (this.hasNoSlots(peer)) this.giveSlots(peer, UNLIMITED)
+    return [...halves].filter((half) => weights.slot[half] !== Slot.none)
+  }
+
+  /** Whether weights alone decide whom a peer serves. A policy with `next` fills slots between its rounds. */
+  hasNoSlots(peer: number): boolean {
+    return this.peers.weighs[peer] === 1 && this.own!(peer)!.next === undefined
+  }
+
+  /**
+   * Asks the policy of a peer without slots again if its candidates have changed. Those that it serves are offered
+   * first, so that a choice among equals stays.
+   */
+  reweigh(peer: number): void {
+    const { candidates, slot } = this
+    this.gather(peer, true)
+    const halves = candidates.halves.subarray(0, candidates.count)
+    if (this.weights.isCurrent(peer, halves)) return
+    halves.sort((a, b) => Number(slot[a] === Slot.none) - Number(slot[b] === Slot.none))
+    if (halves.length === 0) this.weights.adopt(peer, halves, [], [])
+    else this.ownChoice(this.own!(peer)!, this.show(halves.length, peer), peer)
   }
 
   private giveSlots(peer: number, count: number): void {
@@ -316,6 +327,7 @@ export class Choker extends Slots {
       return next === undefined ? -1 : this.candidates.halves[offered.indexOf(next)]!
     }
     const wanted = this.ownChoice(own, offered, peer)
+    if (this.hasNoSlots(peer)) return -1
     const served = this.peers.regularUsed[peer]! + this.peers.optimisticUsed[peer]!
     return served < wanted.length ? (wanted.find((half) => this.slot[half] === Slot.none) ?? -1) : -1
   }
@@ -374,6 +386,12 @@ export class Choker extends Slots {
   /** Tells a user's policy that its leecher has the whole file. */
   completed(peer: number): void {
     this.own?.(peer)?.ended?.(uploader(this.peers, this.pieces, peer))
+  }
+
+  /** A peer is no longer a leecher, and the weights of that policy end. */
+  endWeights(peer: number): void {
+    if (this.peers.weighs[peer] === 1) this.weights.clear(peer)
+    this.peers.weighs[peer] = 0
   }
 
   // Fast ways to find the candidates.

@@ -2,9 +2,13 @@ import type { Simulation } from '../../../engine/index.ts'
 import { RequestAccount } from '../../contract/metrics/account.ts'
 import type { Remark } from '../../contract/metrics/remarks.ts'
 import { onRunEnd } from '../../contract/metrics/run-end.ts'
+import { isMix } from '../../contract/parameters/mix.ts'
 import { observationsOf, quantileOfSorted } from '../../shared/formulas/quantile.ts'
 import type { BitTorrent } from './parameters.ts'
 import { type Peers, Role, Speed } from './peers.ts'
+
+/** An uplink holds others up below this share of the mean uplink, if a piece from it takes this share of a download. */
+const thin = { uplink: 0.5, time: 0.25 }
 
 /** Statistics of a swarm: counts and times of leechers, and the utilisation of their links. */
 export function openLedger(sim: Simulation, peers: Peers, fileBits: number, p: BitTorrent) {
@@ -25,6 +29,10 @@ export function openLedger(sim: Simulation, peers: Peers, fileBits: number, p: B
   const contributors = sim.tally('contributors')
   const freeRiders = sim.tally('free riders')
   const byUplink = uplinkBins && sim.tallyBy('download by uplink', uplinkBins)
+  const mix = isMix(p.leecherChoking) ? p.leecherChoking : undefined
+  const byChoker = mix?.map(({ name }) => [name, sim.tally(`download with ${name}`)] as const)
+  /** The uplinks of the leechers that upload, bit/s. */
+  const uplinks = { count: 0, sum: 0, least: Infinity }
   /** Files uploaded by a leecher until it completed. */
   const given = sim.tally('given')
   const nothingYet = () => ({
@@ -54,6 +62,10 @@ export function openLedger(sim: Simulation, peers: Peers, fileBits: number, p: B
   function leecherJoined(peer: number): void {
     account.begin()
     count(peer, 1)
+    if (peers.freeRider[peer] === 1) return
+    uplinks.count++
+    uplinks.sum += peers.up[peer]!
+    uplinks.least = Math.min(uplinks.least, peers.up[peer]!)
   }
 
   /** A flash crowd ends the run with its last leecher. */
@@ -69,6 +81,7 @@ export function openLedger(sim: Simulation, peers: Peers, fileBits: number, p: B
     seen.downloads[peers.speed[peer]!]!.push(time)
     const group = peers.freeRider[peer] === 1 ? freeRiders : contributors
     group.record(time)
+    if (group === contributors) byChoker?.[peers.choker[peer]!]![1].record(time)
     const up = peers.up[peer]!
     byUplink?.record(time, up)
     if (uplinkBins && up > 0 && (up < uplinkBins.low || up > uplinkBins.high)) seen.unbinned++
@@ -113,6 +126,7 @@ export function openLedger(sim: Simulation, peers: Peers, fileBits: number, p: B
       completed: times.length,
       aborted: account.failed,
       downloadByUplink: byUplink,
+      downloadByChoker: byChoker,
     }
   }
 
@@ -129,7 +143,16 @@ export function openLedger(sim: Simulation, peers: Peers, fileBits: number, p: B
     return [{ kind: 'ineffective', subject: 'abortRate', text }]
   }
 
-  onRunEnd(sim, { remarks: () => [...outsideBins(), ...aborts()] })
+  function thinUplinks(): Remark[] {
+    const pieceTime = ((p.regularSlots + p.optimisticSlots) * fileBits) / p.pieces / uplinks.least
+    const isThin = uplinks.least < thin.uplink * (uplinks.sum / uplinks.count) && pieceTime > thin.time * stay.mean
+    if (!isThin || p.transferUnit === 'block' || p.distribution !== 'swarm') return []
+    const text =
+      'A piece from the slowest uplink takes much of a download, and whole pieces have no end-game, so leechers wait for it. Real clients fetch the rest elsewhere, and are faster: set transferUnit=block, or raise pieces.'
+    return [{ kind: 'ineffective', subject: 'transferUnit', text }]
+  }
+
+  onRunEnd(sim, { remarks: () => [...outsideBins(), ...aborts(), ...thinUplinks()] })
 
   return {
     seeds,

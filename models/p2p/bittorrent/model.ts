@@ -17,7 +17,7 @@
  *    `half`, which is one direction of a connection.
  * 6. last-mile.ts, shared-links.ts and max-min-transfers.ts: three ways to share bandwidth among the transfers.
  * 7. population.ts makes peers arrive and leave, ledger.ts computes the metrics, own-policies.ts runs a user's choker
- *    or picker, and theory.ts has the formulas that validation.ts checks. pace.ts has the load and the time scales.
+ *    or picker, weights.ts keeps a choker's weights, and theory.ts has the formulas that validation.ts checks. pace.ts has the load and the time scales.
  * 8. libtorrent/swarm.ts: a second client on the same tables, with its own choker and picker, which presets.ts selects.
  *
  * The first client is Cohen's original, Mainline. Its transfers are rates, and its peers know their neighbours' pieces
@@ -26,6 +26,7 @@
  */
 import type { Remark } from '../../contract/metrics/remarks.ts'
 import { onRunEnd } from '../../contract/metrics/run-end.ts'
+import { policiesOf } from '../../contract/parameters/mix.ts'
 import { defineModel, type Metrics, type ModelNetwork } from '../../definition.ts'
 import { spectatorOf } from '../../contract/model/spectator.ts'
 import { canBeNegative } from '../../contract/values/durations.ts'
@@ -123,6 +124,11 @@ const metrics = {
     byUnit: 'bit/s',
     doc: 'Mean download time by the upload bandwidth of a leecher; needs uplinkBins.',
   },
+  downloadByChoker: {
+    unit: 's',
+    by: 'choker',
+    doc: 'Mean download time by the choker of a leecher, without free riders; needs a mix under leecherChoking.',
+  },
 } satisfies Metrics
 
 const ownLinks = 'its peers have their own access links: upload, download and seedUpload'
@@ -181,6 +187,9 @@ export default defineModel({
       'lastDownload',
       'typicalTime',
       'contributorTime',
+      'freeRiderTime',
+      'fastTime',
+      'slowTime',
       'meanStay',
       'meanLeechers',
     ],
@@ -202,6 +211,8 @@ export default defineModel({
       return `oneClub is ${p.oneClub}, with arrivals=${p.arrivals} and ${p.pieces} pieces: expected 0, or poisson and 2 pieces or more.`
     if (p.transferUnit === 'piece' && p.roundTrip > 0)
       return `roundTrip is ${p.roundTrip} s, but applies only to block requests: set transferUnit=block.`
+    if (p.distribution === 'client-server' && [p.leecherChoking, p.seedChoking].some((one) => typeof one !== 'string'))
+      return 'a server chokes nobody, so a mix, or a choker of your own, needs distribution = swarm.'
     const foreign = p.client === 'libtorrent' && ruleOfMainline(p)
     if (foreign) return `client is libtorrent, which has no ${foreign}: change that, or set client=mainline.`
     if (p.roundTrip >= p.chokeInterval)
@@ -262,7 +273,8 @@ export default defineModel({
 /** The first setting that only the original client has. */
 function ruleOfMainline(p: BitTorrent): string | undefined {
   if (p.transferUnit === 'piece') return 'transferUnit=piece'
-  if (p.leecherChoking === 'pairwise' || p.leecherChoking === 'random') return `leecherChoking=${p.leecherChoking}`
+  const choker = policiesOf(p.leecherChoking).find((one) => one === 'pairwise' || one === 'random')
+  if (choker !== undefined) return `leecherChoking=${choker}`
   if (p.rateCount === 'by-piece') return 'rateCount=by-piece'
   if (p.chokeAt !== 'piece-end') return `chokeAt=${p.chokeAt}`
   if (p.snubAfter < Infinity) return 'snubAfter'
@@ -277,6 +289,9 @@ function knownMisses(p: BitTorrent): Remark[] {
     client:
       hasUnequalPeers(p) &&
       'Against small swarms of the real libtorrent, the extra time of free riders and slow peers was off by up to 15 points: see docs/accuracy.md.',
+    choking:
+      [...policiesOf(p.leecherChoking), p.seedChoking].some((one) => typeof one !== 'string') &&
+      "A choker of your own replaces libtorrent's timers and its order of neighbours too, and choking.builtIn has the rules of Mainline. That alone changes the times: as the baseline, also run a file that only calls choking.builtIn.",
     upload:
       Math.max(p.seedUpload, typicalUpload(p), p.fastShare > 0 ? p.fastUpload : 0) > 100e6 &&
       'The uplinks stand for the rate limiter of libtorrent, whose ticks can hold a connection far below a limit of over 100 Mbit/s. For fast links, set client=mainline.',

@@ -17,6 +17,8 @@ export interface Orders {
    * @returns whether the receiver must request something again
    */
   stop(half: number, arrived: boolean): boolean
+  /** Before `stop`: the receiver keeps what has arrived of the block in flight, as it always does of a whole piece. */
+  keepPart(half: number): void
   /** Halves whose requests other uploaders have all satisfied. The caller stops or restarts them and clears this. */
   readonly done: number[]
   /** Whether an unchoked half may be idle because requests take a round trip. */

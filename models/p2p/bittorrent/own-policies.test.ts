@@ -32,3 +32,16 @@ it('is not changed by what a picker does to its candidates', () => {
 it('lets a choker keep all its uploads to itself', () => {
   expect(run({ leecherChoking: () => [], afterDownload: 'leave' })['originShare']).toBe(1)
 })
+
+it('gives a picker that only calls the built-in one the same run under libtorrent', () => {
+  const like = { like: 'libtorrent', blocksPerPiece: 4, fileSize: '2560KiB' }
+  const wrapper = definePolicy(pieceSelection, { start: (context) => pieceSelection.builtIn.rarest.start(context) })
+  expect(run({ ...like, pieceSelection: wrapper })).toMatchObject(run(like))
+})
+
+it("warns that a choker replaces libtorrent's timers too", () => {
+  const parameters = { ...swarm, fastShare: 0, like: 'libtorrent', leecherChoking: choking.builtIn.rate }
+  expect(simulate(model, { parameters, horizon: 1 }).remarks).toContainEqual(
+    expect.objectContaining({ subject: 'choking' }),
+  )
+})

@@ -4,6 +4,7 @@
  */
 import type { Simulation } from '../../../engine/index.ts'
 import type { Remark } from '../../contract/metrics/remarks.ts'
+import { isMix, policiesOf } from '../../contract/parameters/mix.ts'
 import type { Policy } from '../../contract/policy/policy.ts'
 import { type Decision, type Hooks, startPolicy } from '../../definition.ts'
 import {
@@ -13,7 +14,7 @@ import {
   type Neighbour,
   type WeightedNeighbour,
 } from '../../shared/policies/choking.ts'
-import { type PickingPeer, pieceSelection } from '../../shared/policies/piece-selection.ts'
+import { type ClientChoice, type PickingPeer, pieceSelection } from '../../shared/policies/piece-selection.ts'
 import type { Rules } from './parameters.ts'
 import { type Peers, Role } from './peers.ts'
 import { PieceState } from './pieces.ts'
@@ -26,7 +27,7 @@ import type { Tables } from './tables.ts'
 function copiesOf<H extends Hooks, S>(
   sim: Simulation,
   peers: Peers,
-  [decision, chosen]: readonly [Decision<H, S>, Policy<H, S>],
+  [decision, chosen]: readonly [Decision<H, S>, string | Policy<H, S>],
   site: { readonly name: string; readonly settings: S },
   lasts: (peer: number) => boolean,
 ): (peer: number) => H {
@@ -49,16 +50,22 @@ class Downloader implements PickingPeer {
   readonly joined: number
   readonly pieces: number
   readonly held: number
+  readonly #clientChoice: ClientChoice | undefined
   readonly #pieces: Tables['pieces']
   readonly #peer: number
 
-  constructor({ peers, pieces }: Tables, peer: number) {
+  constructor({ peers, pieces }: Tables, peer: number, clientChoice?: ClientChoice) {
+    this.#clientChoice = clientChoice
     this.id = peers.serial[peer]!
     this.joined = peers.joinedAt[peer]!
     this.pieces = pieces.count
     this.held = pieces.held[peer]!
     this.#pieces = pieces
     this.#peer = peer
+  }
+
+  get clientChoice(): ClientChoice | undefined {
+    return this.#clientChoice
   }
 
   has(piece: number): boolean {
@@ -80,7 +87,7 @@ class Downloader implements PickingPeer {
 /** A user's piece picker. */
 export interface OwnPicker {
   /** @param candidates at least one */
-  choose(candidates: number[], peer: number): number
+  choose(candidates: number[], peer: number, clientChoice?: ClientChoice): number
   /** A piece has arrived. */
   ended(piece: number, peer: number): void
 }
@@ -96,12 +103,12 @@ export function ownPicker(
   const site = { name: 'piece choice', settings: { randomFirst } }
   const of = copiesOf(sim, peers, [pieceSelection, chosen], site, (peer) => peers.role[peer] === Role.leecher)
   return {
-    choose: (candidates, peer) => of(peer).choose(candidates, new Downloader(tables, peer)),
+    choose: (candidates, peer, clientChoice) => of(peer).choose(candidates, new Downloader(tables, peer, clientChoice)),
     ended: (piece, peer) => of(peer).ended?.(piece, new Downloader(tables, peer)),
   }
 }
 
-/** The user's choker of a peer; undefined if its role has a built-in one. */
+/** The user's choker of a peer; undefined if the tables run its choker. */
 export type OwnChokers = (peer: number) => ChokingPolicy | undefined
 
 /** @returns undefined if both chokers are built-in ones */
@@ -112,15 +119,19 @@ export function ownChokers(sim: Simulation, peers: Peers, rules: Rules): OwnChok
     settings: { regularSlots, optimisticSlots, optimisticRounds, chokeInterval, pairwiseCredit, pieceBits },
   }
   const leeches = (peer: number): boolean => peers.role[peer] === Role.leecher
-  const [ofLeecher, ofSeed] = [rules.leecherChoking, rules.seedChoking].map((chosen, i) =>
-    typeof chosen === 'string'
-      ? undefined
-      : copiesOf(sim, peers, [choking, chosen], site, (peer) => leeches(peer) === (i === 0)),
+  const { leecherChoking, seedChoking } = rules
+  // The tables run one built-in choker for all leechers. In a mix that is `rate`, and the others take their plain forms.
+  const isOnTables = (chosen: unknown): boolean =>
+    isMix(leecherChoking) ? chosen === 'rate' : typeof chosen === 'string'
+  const ofLeechers = policiesOf(leecherChoking).map((chosen) =>
+    isOnTables(chosen) ? undefined : copiesOf(sim, peers, [choking, chosen], site, leeches),
   )
-  if ((ofLeecher ?? ofSeed) === undefined) return undefined
-  if (rules.clientServer)
-    throw new RangeError('a server chokes nobody, so a choker of your own needs distribution = swarm')
-  return (peer) => (leeches(peer) ? ofLeecher : ofSeed)?.(peer)
+  const ofSeed =
+    typeof seedChoking === 'string'
+      ? undefined
+      : copiesOf(sim, peers, [choking, seedChoking], site, (peer) => !leeches(peer))
+  if ([...ofLeechers, ofSeed].every((one) => one === undefined)) return undefined
+  return (peer) => (leeches(peer) ? ofLeechers[peers.choker[peer]!] : ofSeed)?.(peer)
 }
 
 /**

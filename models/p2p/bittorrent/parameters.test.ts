@@ -1,3 +1,5 @@
+import { expect, it } from 'vitest'
+import { resolveParameters } from '../../contract/model/resolve.ts'
 import { testCombinations } from '../../contract/testing/combinations.ts'
 import model from './model.ts'
 
@@ -16,4 +18,11 @@ testCombinations(model, {
     [{ transferUnit: 'piece', roundTrip: '100ms' }, 'set transferUnit=block'],
     [{ transferUnit: 'block', roundTrip: '10s', chokeInterval: '10s' }, 'expected a shorter round trip'],
   ],
+})
+
+it('shows no closed form of a server whose blocks wait for round trips', () => {
+  const server = { distribution: 'client-server', transferUnit: 'block' }
+  const formAt = (roundTrip: number) =>
+    model.theory!.meanDownload!(resolveParameters(model, { ...server, roundTrip }).resolved)
+  expect([formAt(0), formAt(1)]).toEqual([expect.any(Number), undefined])
 })

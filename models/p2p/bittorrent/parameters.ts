@@ -14,6 +14,7 @@ import {
   type Resolved,
   share,
 } from '../../definition.ts'
+import { orMix } from '../../contract/parameters/mix.ts'
 import { choking } from '../../shared/policies/choking.ts'
 import { pieceSelection } from '../../shared/policies/piece-selection.ts'
 import { withPresets } from '../../systems/parts/presets.ts'
@@ -101,10 +102,12 @@ const ownParameters = {
     'Which peers a seed uploads to: the fastest downloaders, as in the original client ("fastest"), or all in turn, as in Mainline 4 ("round-robin").',
     ['fastest', 'round-robin'],
   ),
-  leecherChoking: policy(
-    choking,
-    'Which neighbours a leecher uploads to: those it downloads from fastest, as in tit-for-tat ("rate"), the same with a cap of pairwiseCredit unreturned pieces per neighbour ("pairwise"), or random neighbours ("random").',
-    ['rate', 'pairwise', 'random'],
+  leecherChoking: orMix(
+    policy(
+      choking,
+      'Which neighbours a leecher uploads to: those it downloads from fastest, as in tit-for-tat ("rate"), the same with a cap of pairwiseCredit unreturned pieces per neighbour ("pairwise"), or random neighbours ("random"). In a mix, each leecher draws its choker.',
+      ['rate', 'pairwise', 'random'],
+    ),
   ),
   pairwiseCredit: amount(
     2,
@@ -144,7 +147,9 @@ const ownParameters = {
     ['mainline', 'libtorrent'],
     "Whose rules the peers follow: those of Cohen's original client, or those of libtorrent, which are simulated message by message, and thus take about 20 times as long to run.",
   ),
-  exactShares: boolean('Whether each class of a flash crowd has exactly its share of the leechers, in a random order.'),
+  exactShares: boolean(
+    'Whether each class and each choker of a flash crowd has exactly its share of the leechers, in a random order.',
+  ),
   uplinks: orWord(
     'none',
     law({
@@ -163,6 +168,26 @@ export const parameters = withPresets(ownParameters, presets)
 
 export type BitTorrent = Resolved<typeof parameters>
 
+/** The parameters of choking and of the tracker. A server has neither. */
+const ofSwarms = [
+  'seedChoking',
+  'leecherChoking',
+  'snubAfter',
+  'regularSlots',
+  'optimisticSlots',
+  'optimisticRounds',
+  'chokeInterval',
+  'chokeAt',
+  'rateCount',
+  'trackerList',
+  'minNeighbours',
+  'maxNeighbours',
+  'externalPeers',
+] as const
+const inSwarm = { distribution: 'swarm' }
+/** A single server sends the pieces one after the other. */
+const hasSeveralSources = [inSwarm, { initialSeeds: { not: 1 } }]
+
 /** Parameters that have an effect only for certain values of others. */
 export const dependsOn = {
   leechers: { arrivals: 'flash-crowd' },
@@ -179,7 +204,13 @@ export const dependsOn = {
   blocksPerPiece: { transferUnit: 'block' },
   pipeline: { transferUnit: 'block' },
   roundTrip: { transferUnit: 'block' },
-  endGame: { transferUnit: 'block' },
+  endGame: hasSeveralSources.map((setting) => ({ transferUnit: 'block', ...setting })),
+  strictPriority: hasSeveralSources,
+  pieceSelection: [inSwarm, { client: 'libtorrent' }],
+  smartSeed: hasSeveralSources,
+  randomFirst: [{ pieceSelection: 'rarest' }, { client: 'libtorrent', pieceSelection: { not: 'in-order' } }],
+  departure: [{ afterDownload: 'leave', ...inSwarm }, { client: 'libtorrent' }],
+  ...Object.fromEntries(ofSwarms.map((name) => [name, inSwarm])),
   pairwiseCredit: { leecherChoking: 'pairwise' },
 }
 

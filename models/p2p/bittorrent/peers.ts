@@ -29,6 +29,10 @@ export class Peers {
   host = new Int32Array(64)
   /** 1 for a leecher that uploads nothing by choice. */
   freeRider = new Uint8Array(64)
+  /** Of a leecher: the place of its choker in `leecherChoking`. */
+  choker = new Uint8Array(64)
+  /** 1 once its choker has answered with weights. */
+  weighs = new Uint8Array(64)
   /** Uplink and downlink capacity, bit/s. */
   up = new Float64Array(64)
   down = new Float64Array(64)
@@ -67,6 +71,8 @@ export class Peers {
     this.regularUsed[peer] = 0
     this.optimisticUsed[peer] = 0
     this.freeRider[peer] = 0
+    this.choker[peer] = 0
+    this.weighs[peer] = 0
     this.served[peer] = 0
     this.rounds[peer] = 0
     this.roundEvent[peer] = -1

@@ -1,4 +1,5 @@
 import { arrivals, type Simulation } from '../../../engine/index.ts'
+import { isMix } from '../../contract/parameters/mix.ts'
 import type { Ledger } from './ledger.ts'
 import type { BitTorrent } from './parameters.ts'
 import { Role, Speed } from './peers.ts'
@@ -21,6 +22,8 @@ export function makePopulation(sim: Simulation, crowd: BitTorrent, swarm: AnySwa
   const aborts = sim.stream('aborts')
   const lingering = sim.stream('lingering')
   const freeRiders = draws('free riders')
+  const mix = isMix(crowd.leecherChoking) ? crowd.leecherChoking : undefined
+  const chokers = mix && draws('chokers')
   const uplinks = crowd.uplinks && sim.stream('uplinks')
 
   /** Uniform numbers that decide the class of each leecher. For exact shares they are evenly spaced, and shuffled. */
@@ -78,9 +81,10 @@ export function makePopulation(sim: Simulation, crowd: BitTorrent, swarm: AnySwa
     const up = uplinks && crowd.uplinks!.sample(uplinks)
     if (up !== undefined && up < 0) throw new RangeError(negativeUplinks)
     const links = up !== undefined && speed === Speed.typical ? { ...linksOf[speed], up } : linksOf[speed]
-    const freeRides = crowd.freeRiderShare > 0 && freeRiders() < crowd.freeRiderShare
+    const freeRides = (crowd.freeRiderShare > 0 && freeRiders() < crowd.freeRiderShare) || links.up === 0
     const peer = swarm.join(Role.leecher, speed, freeRides ? { ...links, up: 0 } : links, lacking)
     swarm.peers.freeRider[peer] = freeRides ? 1 : 0
+    if (mix) swarm.peers.choker[peer] = placeIn(mix, chokers!())
     ledger.leecherJoined(peer)
     joined.count++
     joined.uploads += swarm.peers.up[peer]!
@@ -100,4 +104,14 @@ export function makePopulation(sim: Simulation, crowd: BitTorrent, swarm: AnySwa
   }
 
   return { start, completed, lowerBound }
+}
+
+/** The member of a mix that a uniform number selects. The shares may be rounded. */
+function placeIn(mix: readonly { readonly share: number }[], draw: number): number {
+  let left = draw * mix.reduce((sum, { share }) => sum + share, 0)
+  for (const [place, { share }] of mix.entries()) {
+    left -= share
+    if (left < 0) return place
+  }
+  return mix.findLastIndex(({ share }) => share > 0)
 }

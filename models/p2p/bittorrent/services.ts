@@ -11,6 +11,8 @@ export class Services {
   /** Peers that may have a slot to fill, and peers that a neighbour with a free slot could serve now. */
   private readonly idle: number[] = []
   private readonly waiting: number[] = []
+  /** The peers with weights that have been asked in this event. A second answer could undo the first, and so on for ever. */
+  private readonly reweighed: number[] = []
   private readonly sim: Simulation
   private readonly orders: Orders
   private readonly peers: Tables['peers']
@@ -42,10 +44,14 @@ export class Services {
   /** Fills free slots: the last step of an event before rates are updated. */
   fill(): void {
     const { present } = this.peers
-    for (const peer of this.waiting) if (present[peer] === 1) this.findServers(peer)
-    clear(this.waiting)
-    for (const peer of this.idle) if (present[peer] === 1) this.fillSlots(peer)
-    clear(this.idle)
+    // Weights may end uploads, whose receivers then look for other servers.
+    do {
+      for (const peer of this.waiting) if (present[peer] === 1) this.findServers(peer)
+      clear(this.waiting)
+      for (const peer of this.idle) if (present[peer] === 1) this.fillSlots(peer)
+      clear(this.idle)
+    } while (this.waiting.length > 0)
+    clear(this.reweighed)
   }
 
   /** Gives a neighbour a slot and sends what it asks for. */
@@ -106,16 +112,46 @@ export class Services {
   /** Unchokes the next candidates until no slot is free or none could use it. */
   fillSlots(peer: number): void {
     const { choker } = this
-    for (let slot = choker.freeSlot(peer); slot !== Slot.none; slot = choker.freeSlot(peer)) {
+    while (choker.freeSlot(peer) !== Slot.none && !choker.hasNoSlots(peer)) {
+      const slot = choker.freeSlot(peer)
       const half = choker.successor(peer, slot)
-      if (half < 0) return
+      if (half < 0) break
       this.begin(half, slot)
     }
+    if (!choker.hasNoSlots(peer)) return
+    if (!this.reweighed.includes(peer)) choker.reweigh(peer)
+    this.followWeights(peer)
+  }
+
+  /** Serves the neighbours that have a weight in the last answer of a peer, and stops all its other uploads at once. */
+  followWeights(peer: number): void {
+    const { connections, choker } = this
+    const halves = connections.lists[peer]!.subarray(0, connections.degree[peer])
+    this.reweighed.push(peer)
+    for (const half of halves) {
+      const slot = choker.weights.slot[half] as Slot
+      if (choker.slot[half] === Slot.none) {
+        if (slot !== Slot.none && this.canBegin(half, peer, connections.receiverOf(half))) this.begin(half, slot)
+      } else if (slot === Slot.none) {
+        this.orders.keepPart(half)
+        this.interrupt(half)
+      } else {
+        choker.relabel(half, slot)
+        choker.closing[half] = 0
+      }
+    }
+  }
+
+  private canBegin(half: number, server: number, receiver: number): boolean {
+    const { choker } = this
+    return (
+      choker.isInterested(half, server, receiver) && this.pieces.couldServe(server, receiver) && choker.affords(half)
+    )
   }
 
   /** Takes free slots at neighbours that have something for a peer. */
   private findServers(peer: number): void {
-    const { connections, pieces, choker } = this
+    const { connections, choker } = this
     const { neighbours, lists, degree } = connections
     const list = lists[peer]!
     const near = neighbours[peer]!
@@ -124,9 +160,10 @@ export class Services {
       const server = near[i]!
       const slot = choker.freeSlot(server)
       if (slot === Slot.none || choker.slot[half] !== Slot.none) continue
-      if (!choker.isInterested(half, server, peer)) continue
-      if (pieces.couldServe(server, peer) && choker.affords(half) && choker.wants(half, server, slot))
-        this.begin(half, slot)
+      if (!this.canBegin(half, server, peer)) continue
+      if (!choker.hasNoSlots(server) && choker.wants(half, server, slot)) this.begin(half, slot)
+      // That question may have got the first answer with weights.
+      if (choker.hasNoSlots(server)) this.idle.push(server)
     }
   }
 }

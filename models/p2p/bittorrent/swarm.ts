@@ -2,7 +2,7 @@ import type { RandomStream, Simulation } from '../../../engine/index.ts'
 import type { ModelNetwork } from '../../definition.ts'
 import { clear } from '../../shared/overlay/growing.ts'
 import { blockOrders } from './block-orders.ts'
-import { Choker } from './choker.ts'
+import { Choker, UNLIMITED } from './choker.ts'
 import { Connections } from './connections.ts'
 import { LastMileTransfers } from './last-mile.ts'
 import { MaxMinTransfers } from './max-min-transfers.ts'
@@ -33,9 +33,6 @@ export type AnySwarm = Pick<
   Swarm,
   'peers' | 'pieces' | 'join' | 'becomeSeed' | 'depart' | 'leave' | 'settleUp' | 'settle'
 >
-
-/** Slots of a server, which has no choke rounds: more than there can be clients. */
-const UNLIMITED = 1_000_000_000
 
 /**
  * The events of a Mainline swarm. A peer joins (`join`), holds a choke round at intervals (`chokeRound`), receives
@@ -113,6 +110,7 @@ export class Swarm {
     const { lists, degree } = this.connections
     this.peers.role[peer] = Role.seed
     giveSlots(this.peers, this.rules, peer)
+    this.choker.endWeights(peer)
     this.choker.becomeSeed(peer)
     // Two seeds have nothing to exchange, so the connection is freed for others.
     const list = lists[peer]!
@@ -131,6 +129,7 @@ export class Swarm {
     this.sim.cancel(peers.roundEvent[peer]!)
     peers.roundEvent[peer] = -1
     this.tracker.remove(peer)
+    this.choker.endWeights(peer)
     peers.role[peer] = Role.leaving
     peers.regularSlots[peer] = 0
     peers.optimisticSlots[peer] = 0
@@ -218,13 +217,22 @@ export class Swarm {
 
   /** Carries out what the choker decides: chokes the uploads that it has not chosen, and unchokes the chosen ones. */
   private chokeRound(peer: number): void {
+    const { choker, services } = this
+    this.planRound(peer, this.rules.chokeInterval)
+    this.neighbourhood.lookAround(peer)
+    const count = choker.round(peer)
+    if (this.peers.weighs[peer] === 1) services.followWeights(peer)
+    else this.reassignSlots(peer, count)
+    if (choker.freeSlot(peer) !== Slot.none) services.mayServe(peer)
+    this.settleUp()
+  }
+
+  /** @param count the number of halves that the choker has chosen */
+  private reassignSlots(peer: number, count: number): void {
     const { transfers, choker, services } = this
     const { chokeAt } = this.rules
     const interrupts =
       chokeAt === 'at-once' || (chokeAt === 'leechers-at-once' && this.peers.role[peer] === Role.leecher)
-    this.planRound(peer, this.rules.chokeInterval)
-    this.neighbourhood.lookAround(peer)
-    const count = choker.round(peer)
     const { chosen, chosenSlots } = choker
     for (let half = transfers.firstOut[peer]!; half >= 0;) {
       const following = transfers.nextOut[half]!
@@ -241,8 +249,6 @@ export class Swarm {
       if (choker.slot[half] !== Slot.none) choker.relabel(half, slot)
       else if (choker.freeSlot(peer) !== Slot.none) services.begin(half, slot)
     }
-    if (choker.freeSlot(peer) !== Slot.none) services.mayServe(peer)
-    this.settleUp()
   }
 }
 
@@ -318,6 +324,7 @@ export function pieceOrders(
     arrived: (half) => transfers.piece[half]!,
     proceed: (half) => ask(half, true),
     refuse: () => false,
+    keepPart() {},
     stop(half, arrived) {
       const piece = transfers.piece[half]!
       const missing = transfers.stop(half)

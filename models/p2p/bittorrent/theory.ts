@@ -34,7 +34,7 @@ export function sharedServerTime(arrivalRate: number, fileBits: number, serverRa
 export function clientServerDownload(p: BitTorrent): number | undefined {
   if (p.distribution !== 'client-server' || p.initialSeeds !== 1 || p.abortRate > 0) return undefined
   // The formulas leave out the time of messages.
-  if (p.client === 'libtorrent') return undefined
+  if (p.client === 'libtorrent' || p.roundTrip > 0) return undefined
   const slowest = slowestDownlink(p)
   const fileBits = 8 * p.fileSize
   if (p.arrivals === 'poisson') {

@@ -53,7 +53,7 @@ describe.each([
     const start = ({ now }: { now: () => number }) => ({
       choose(neighbours: Neighbour[], { round }: ChokingPeer) {
         if (round === 2 && Number.isNaN(at)) at = now()
-        return (round < 2 ? weighted(1, 3) : weighted(...later))(neighbours)
+        return (round < 2 || neighbours.length === 1 ? weighted(1, 3) : weighted(...later))(neighbours)
       },
     })
     return { found: times({ ...setting, chokeInterval: 0.01, seedChoking: { start } }), at }
@@ -64,12 +64,9 @@ describe.each([
     expect(found[0]).toEqual(near(at + (1 - at / 4) / 0.8))
   })
 
-  // A choked upload of blocks ends with its block.
-  if ('transferUnit' in setting) return
-
-  it('let a choked upload finish its piece at the mean weight', () => {
+  it('stop an upload at once, and its receiver keeps what has arrived', () => {
     const { at, found } = changing(7, 0)
-    expect(found[0]).toEqual(near(at + (1 - (3 * at) / 4) / 0.5))
+    expect(found).toEqual([near(at + 1 - at / 4), near(2)])
   })
 })
 
@@ -142,7 +139,7 @@ describe('a distribution of uplinks', () => {
   })
 
   it('warns of leechers outside the bins', () => {
-    expect(run(inOrder).remarks).toMatchObject([{ text: expect.stringContaining('leaves out 1 of 4 leechers') }])
+    expect(run(inOrder).remarks![0]!.text).toContain('leaves out 1 of 4 leechers')
   })
 
   it('leaves fast leechers their own uplink', () => {
@@ -203,5 +200,21 @@ describe('chokers from papers', { tags: 'long' }, () => {
     const owed = (one: Neighbour): number => one.received - one.sent
     const fair = penalties((neighbours: Neighbour[]) => neighbours.sort((a, b) => owed(b) - owed(a)).slice(0, 5))
     expect(Math.min(...fair)).toBeGreaterThan(Math.max(...penalties('rate')))
+  })
+})
+
+describe('thin uplinks', () => {
+  const swarm = { leechers: 30, fileSize: '10MB', pieces: 40 }
+
+  it('of 0 make free riders', () => {
+    const given = { ...swarm, afterDownload: 'linger' }
+    expect(run({ ...given, upload: 0 }).responses).toEqual(run({ ...given, freeRiderShare: 1 }).responses)
+  })
+
+  it('get a warning where leechers wait for whole pieces from them', () => {
+    const warns = (more: object) =>
+      run({ ...swarm, ...more }).remarks?.some(({ subject }) => subject === 'transferUnit') === true
+    const uplinks = 'exponential(400kbps)'
+    expect([warns({ uplinks }), warns({ uplinks, transferUnit: 'block' }), warns({})]).toEqual([true, false, false])
   })
 })

@@ -15,7 +15,15 @@ export interface PickingPeer {
   has(piece: number): boolean
   /** How many of its neighbours have a piece that it lacks. */
   availability(piece: number): number
+  /** @internal Makes the choice of a built-in policy, if the peer's client has rules of its own for them. */
+  readonly clientChoice?: ClientChoice | undefined
 }
+
+/** The names of the built-in pickers. */
+export type PickerName = 'rarest' | 'random' | 'in-order'
+
+/** @internal */
+export type ClientChoice = (picker: PickerName, candidates: number[]) => number
 
 /** Which piece a peer requests next. Each peer has a copy of the policy. */
 export interface PiecePolicy {
@@ -43,11 +51,7 @@ function rarestOf(pieces: readonly number[], peer: PickingPeer): number[] {
  * The piece picker of BitTorrent: `pieceSelection`. The model runs the built-in ones on its bitfields.
  * @source Cohen, Incentives build robustness in BitTorrent, P2PEcon 2003, section 2.4.
  */
-export const pieceSelection = defineDecision<
-  PiecePolicy,
-  { readonly randomFirst: number },
-  'rarest' | 'random' | 'in-order'
->({
+export const pieceSelection = defineDecision<PiecePolicy, { readonly randomFirst: number }, PickerName>({
   name: 'pieceSelection',
   form: '(candidates, peer) => piece',
   example: `(candidates, peer) => {
@@ -60,14 +64,20 @@ export const pieceSelection = defineDecision<
     choose: { expects: 'one of the candidates', accepts: (piece, candidates) => candidates.includes(piece as number) },
     ended: null,
   },
+  settings: ['randomFirst'],
   builtIn: {
     rarest: {
       start: ({ settings, random }) => ({
         choose: (candidates, peer) =>
+          peer.clientChoice?.('rarest', candidates) ??
           anyOf(peer.held < settings.randomFirst ? candidates : rarestOf(candidates, peer), random),
       }),
     },
-    random: { start: ({ random }) => ({ choose: (candidates) => anyOf(candidates, random) }) },
+    random: {
+      start: ({ random }) => ({
+        choose: (candidates, peer) => peer.clientChoice?.('random', candidates) ?? anyOf(candidates, random),
+      }),
+    },
     'in-order': (candidates) => candidates[0]!,
   },
 })

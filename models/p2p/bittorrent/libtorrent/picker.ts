@@ -1,3 +1,4 @@
+import type { PickerName } from '../../../shared/policies/piece-selection.ts'
 import type { Blocks } from '../block-orders.ts'
 import type { OwnPicker } from '../own-policies.ts'
 import { lowestBit, PieceState } from '../pieces.ts'
@@ -8,6 +9,7 @@ const [RUN_TIME, MOST_RUN_BYTES] = [20, 8 * 1024 * 1024]
 
 /**
  * The piece picker. A fast link takes a run of adjacent pieces around the rarest one, however common those are.
+ * A user's policy replaces only the choice of that piece.
  * @returns a function that reserves at least `count` blocks for a link, and tells whether there were so many
  * @source request_a_block in request_blocks.cpp; pick_pieces in piece_picker.cpp; picker_options in peer_connection.cpp
  */
@@ -25,7 +27,7 @@ export function makePicker({ pieces, rules, stream }: Context, blocks: Blocks, o
     const isCrowded = begun > 1.5 * session.links.length || begun * perPiece > 2048
     const runBytes = isCrowded ? 0 : Math.min(RUN_TIME * link.receiveRate, MOST_RUN_BYTES)
     const run = Math.floor((8 * runBytes) / rules.pieceBits)
-    const finishesFirst = isCrowded || rules.strictPriority || isRandom(peer)
+    const finishesFirst = isCrowded || rules.strictPriority || isRandom(peer, rules.pieceSelection)
     while (reserved.length < goal) {
       let candidates = list((i) => link.offered[i]! & ~pieces.taken[peer * words + i]!)
       if (candidates.length === 0) break
@@ -33,7 +35,7 @@ export function makePicker({ pieces, rules, stream }: Context, blocks: Blocks, o
       if (run > 0) candidates = prefer(candidates, (piece) => !isShared(link, piece))
       const piece = (link.lastPiece = choose(link, candidates))
       if (run === 0 || isShared(link, piece)) take(link, piece, goal)
-      else if (own !== undefined || pieces.isBegun(peer, piece)) take(link, piece)
+      else if (pieces.isBegun(peer, piece)) take(link, piece)
       else takeRun(link, piece, run)
     }
     if (reserved.length >= goal) return true
@@ -41,16 +43,19 @@ export function makePicker({ pieces, rules, stream }: Context, blocks: Blocks, o
     return false
   }
 
-  function isRandom(peer: number): boolean {
-    const { pieceSelection, randomFirst } = rules
-    return pieceSelection === 'random' || (pieceSelection !== 'in-order' && pieces.held[peer]! < randomFirst)
+  function isRandom(peer: number, picker: unknown): boolean {
+    return picker === 'random' || (picker !== 'in-order' && pieces.held[peer]! < rules.randomFirst)
+  }
+
+  function choose(link: Link, candidates: number[]): number {
+    if (own === undefined) return builtIn(link, rules.pieceSelection as PickerName, candidates)
+    return own.choose(candidates, link.session.peer, (picker, some) => builtIn(link, picker, some.slice()))
   }
 
   /** A begun piece wins only against equally rare ones: priority in piece_picker.hpp. */
-  function choose({ session: { peer }, lastPiece }: Link, candidates: number[]): number {
-    if (own !== undefined) return candidates.includes(lastPiece) ? lastPiece : own.choose(candidates, peer)
-    if (rules.pieceSelection === 'in-order') return candidates[0]!
-    if (isRandom(peer)) return pieces.isBegun(peer, candidates[0]!) ? candidates[0]! : anyOf(candidates)
+  function builtIn({ session: { peer }, lastPiece }: Link, picker: PickerName, candidates: number[]): number {
+    if (picker === 'in-order') return candidates[0]!
+    if (isRandom(peer, picker)) return candidates.find((piece) => pieces.isBegun(peer, piece)) ?? anyOf(candidates)
     let [least, tied] = [Infinity, 0]
     // The rarest so far move to the front of the list.
     for (const piece of candidates) {

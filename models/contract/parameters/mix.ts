@@ -1,0 +1,79 @@
+/**
+ * A parameter that takes one policy, or a mix of several: `{ ./mine.ts: 10%, rate: 90% }`, the same as text, or a list
+ * of pairs, in which a program can pass a function. Its plain value is `mine 10%, rate 90%`, in alphabetical order.
+ */
+import { percentText } from '../values/percent.ts'
+import { caught, expecting, ValueProblem } from '../values/value-problem.ts'
+import { sharesOf } from './class-mix.ts'
+import type { Parameter, PlainValue } from './parameter.ts'
+
+/** One of the policies of a mix. */
+export interface Member<T> {
+  readonly name: string
+  /** The fraction that uses it, from 0 to 1. */
+  readonly share: number
+  readonly policy: T
+}
+
+const mostMembers = 20
+/** A name or path, and a fraction. */
+const entryForm = /^(.*?)(?:\s*:\s*|\s+)(-?[\d.]+(?:e-?\d+)?\s*%?)$/
+
+/** The names and fractions of a mix as they are written; undefined for a single value. */
+function entriesOf(input: unknown): string[][] | undefined {
+  if (typeof input === 'object' && input !== null) {
+    const pairs: unknown[] = Array.isArray(input) ? input : Object.entries(input)
+    return pairs.map((pair) => [pair].flat().map(String))
+  }
+  const texts = typeof input === 'string' ? input.replace(/^\s*\{(.*)\}\s*$/, '$1').split(',') : []
+  const entries = texts.map((text) => entryForm.exec(text.trim())?.slice(1) ?? [text.trim()])
+  return entries.some((entry) => entry.length > 1) ? entries : undefined
+}
+
+/** The names or paths in a mix, or else the value itself. */
+export const membersOf = (input: unknown): unknown[] => entriesOf(input)?.map(([name]) => name) ?? [input]
+
+/** A value with other names for its members. */
+export function withMembers(value: PlainValue, rename: (name: PlainValue) => PlainValue): PlainValue {
+  const entries = entriesOf(value)?.map(([name, share]) => `${rename(name!)} ${share}`)
+  return entries?.join(', ') ?? rename(value)
+}
+
+/** Lets a parameter take a mix of its values too. */
+export function orMix<T>(member: Parameter<T>): Parameter<T | readonly Member<T>[]> {
+  const expects = `${member.expects}, or several with their fractions, such as "${member.default} 90%, ./my-policy.ts 10%"`
+  function read(input: unknown): { name: string; share: number }[] | undefined {
+    const refuse = (found: string): never => {
+      throw new ValueProblem(input, expects, found)
+    }
+    const entries = entriesOf(input)?.map(([name, ...share]) => {
+      const parsed = caught(ValueProblem, () => member.parse(name))
+      if (parsed instanceof ValueProblem) return refuse(`has "${name}"`)
+      return String(parsed).includes(',') ? refuse(`has a comma in "${name}"`) : [String(parsed), ...share]
+    })
+    if (entries === undefined) return undefined
+    if (entries.length > mostMembers) refuse(`has ${entries.length} policies, and the limit is ${mostMembers}`)
+    return sharesOf(entries, refuse).sort((a, b) => (a.name < b.name ? -1 : 1))
+  }
+  return {
+    ...member,
+    member,
+    expects,
+    parse(input) {
+      const entries = read(input)?.map(({ name, share }) => `${name} ${percentText(share)}`)
+      return entries?.join(', ') ?? expecting(input, expects, () => member.parse(input))
+    },
+    resolve: (value) =>
+      read(value)?.map((one) => ({ ...one, policy: member.resolve(one.name) })) ?? member.resolve(value),
+    problem: (value, name) =>
+      policiesOf(value)
+        .map((policy) => member.problem?.(policy, name))
+        .find((problem) => problem !== undefined),
+  }
+}
+
+export const isMix = <T>(value: T | readonly Member<T>[]): value is readonly Member<T>[] => Array.isArray(value)
+
+/** The policies of a resolved value. */
+export const policiesOf = <T>(value: T | readonly Member<T>[]): T[] =>
+  isMix(value) ? value.map(({ policy }) => policy) : [value]
