@@ -9,12 +9,12 @@ import { defineConfig } from 'vitest/config'
 
 const everywhere = ['{engine,models,runtime,analysis,experiments,cli,bench,tools,examples,web,.ci}/**/*.test.ts']
 
-/** The kernel, the main models, the stored runs, two quick benches, a case of each main command, and the rules of the project. */
+/** The kernel, the main models, the stored runs, three quick benches, a case of each main command, and the rules of the project. */
 const quick = [
   'engine/**/*.test.ts',
   'models/{threads/thread-pool,servers/organisation,rpc/retries,p2p/chord,p2p/bittorrent}/**/*.test.ts',
   'models/catalogue/every-model/fingerprints.test.ts',
-  'bench/{networks,requests}/*.test.ts',
+  'bench/{networks,relations,requests}/*.test.ts',
   'cli/every-command.test.ts',
   '.ci/*.test.ts',
 ]

@@ -25,6 +25,7 @@ export const benches: Readonly<Record<string, string>> = {
   queries: 'SQL over a million runs',
   rare: 'the coverage and cost of splitting',
   real: 'libtorrent, Linux, Java and gRPC against their models',
+  relations: 'random settings of the models against relations that need no known answer',
   requests: 'wrong answers without a flag, and false alarms, on random queues, lookups and downloads',
   scale: 'the cost of a job at ten times the servers, clients, nodes or sites',
   soak: 'the growth of memory in a long run',
