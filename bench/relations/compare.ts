@@ -39,6 +39,7 @@ export function differencesOfMeans(a: Route, b: Route, metrics: readonly string[
     const sides = [a, b].map((route) => Array.from({ length: count }, (_, i) => route(first + i)))
     found = found.flatMap(({ metric }) => {
       const [x, y] = sides.map((runs) => moments(runs.flatMap((run) => run[metric] ?? [])))
+      if (Math.abs(x!.count - y!.count) === count) return [{ metric, text: `${metric} has a value on one side only` }]
       const error = Math.sqrt(x!.variance / x!.count + y!.variance / y!.count)
       const tolerated = errors * error + share * Math.max(Math.abs(x!.mean), Math.abs(y!.mean)) + 1e-9
       const text = `${metric} ${short(x!.mean)} against ${short(y!.mean)}, with a standard error of ${short(error)}`

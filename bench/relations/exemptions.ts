@@ -91,6 +91,13 @@ const exemptions: readonly Exemption[] = [
     why: 'a short run neither fills the backlog of Linux nor reaches its last SYN',
   },
   {
+    models: ['p2p/bittorrent'],
+    relations: ['no effect'],
+    only: ['pieceSelection', 'randomFirst', 'strictPriority', 'smartSeed'],
+    when: (p) => p['distribution'] === 'client-server' && p['initialSeeds'] > 1,
+    why: 'among several servers the order of the pieces matters only where their blocks overlap, which is rare',
+  },
+  {
     models: ['rpc/retries'],
     relations: ['no effect'],
     only: ['lowWaterMark'],

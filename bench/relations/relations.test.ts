@@ -21,6 +21,12 @@ describe('the check finds', async () => {
     ['scaled times', 'a time that is fixed in the code', withChange(() => ({ contextSwitch: 0.001 })), 2],
     ['conservation', 'a queue beyond its limit', withChange(() => ({ queueLimit: Infinity })), 30],
     ['theory', 'a wrong closed form', { ...pool, theory: { throughput: () => 1 } }, 1],
+    [
+      'theory',
+      'a closed form of what is never measured',
+      { ...withChange(() => ({ clients: 0, arrivalRate: 1e-9 })), theory: { meanResponse: () => 1 } },
+      1,
+    ],
     ['no effect', 'a warning that is wrong', { ...pool, dependsOn: { blocking: { cores: 7 } } }, 30],
   ] as const)('by %s %s', (relation, _, model, count) => {
     expect(breachesIn(checkModel(model, 'quick', count, [relation]))).not.toEqual([])

@@ -63,10 +63,11 @@ const sameLatency: Relation = (trial, subject) => {
   const without = Object.fromEntries(keys.map(([name, parameter]) => [name, parameter.default]))
   const [own, network] = [two.own, two.network].map((side) => trial.with({ ...without, ...side }))
   if (own === undefined || network === undefined) return 'the model refuses one of the two'
-  const metrics = Object.keys(trial.model.metrics).filter(
+  const metrics = (two.only ?? Object.keys(trial.model.metrics)).filter(
     (name) => !isOfNetwork(trial.model, name) && !two.except?.[name],
   )
-  return differencesOfMeans(routeOf(own, subject.window), routeOf(network, subject.window), metrics, tolerance.routes)
+  const window = { ...subject.window, warmUp: two.warmUp ?? subject.window.warmUp }
+  return differencesOfMeans(routeOf(own, window), routeOf(network, window), metrics, tolerance.routes)
 }
 
 /** A policy of the user's that passes every question on to a built-in one. */

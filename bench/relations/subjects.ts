@@ -10,6 +10,9 @@ export interface TwoLatencies {
   readonly network: Setting
   /** The metrics that cannot agree, and why. */
   readonly except?: Readonly<Record<string, string>>
+  /** In place of all other metrics, and of the subject's warm-up, s. */
+  readonly only?: readonly string[]
+  readonly warmUp?: number
 }
 
 export interface Subject extends Ranges {
@@ -201,11 +204,9 @@ const chord: Subject = {
   ample: ({ values }) =>
     values['protocol'] === 'running' ? { warmUp: 200, horizon: 600 } : { warmUp: 0, horizon: Infinity },
   latencies(p) {
-    const isMaintained = p['protocol'] === 'running' || p['churnRate'] > 0
-    const hasDead = p['failedFraction'] > 0 || p['churnRate'] > 0 || (p['protocol'] === 'running' && p['churn'])
-    if (isMaintained && hasDead) return `${forgets}, so that its tables are fresher`
-    if (p['protocol'] === 'running' && p['joinPhase'] > 0)
-      return 'on a network, the first node has its first round sooner. model.test.ts compares the two after the joins'
+    const leaves = p['churnRate'] > 0 || (p['protocol'] === 'running' && p['churn'])
+    const hasDead = p['failedFraction'] > 0 || leaves
+    const joins = p['protocol'] === 'running' && p['joinPhase'] > 0
     const walkBack = p['destination'] === 'owner' && p['walkBack'] === 'always' ? 'always' : 'never'
     // The other kinds of maintenance exist only with a network, or only without one.
     const maintenance = { join: 'lazy', refresh: 'list and fingers', departure: 'silent' }
@@ -215,7 +216,16 @@ const chord: Subject = {
       ...Object.fromEntries(['bandwidth', 'maintenanceBandwidth', 'lookupBandwidth'].map((name) => [name, ofBytes])),
       ...(hasDead && Object.fromEntries(afterTimeouts.map((name) => [name, forgets]))),
     }
-    return { own: { ...same, latency: '50ms' }, network: { ...same, 'network.latency': '50ms' }, except }
+    return {
+      own: { ...same, latency: '50ms' },
+      network: { ...same, 'network.latency': '50ms' },
+      except,
+      // Fresher tables change all else.
+      ...(leaves && { only: ['livingNodes'] }),
+      // On a network the first node has its first round sooner, and the last joins take time. So this waits for them.
+      ...(joins && { only: leaves ? ['livingNodes'] : ['livingNodes', 'wrongShare', 'unansweredShare'] }),
+      ...(joins && { warmUp: 2 * p['joinPhase'] }),
+    }
   },
   balances: chordBalances,
 }

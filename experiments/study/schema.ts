@@ -144,6 +144,15 @@ export const run = keys('a map with horizon, replications, ...', {
 const oneValue = 'one value (several belong under "vary")'
 /** A list of maps, such as faults: what is in them, the parameter knows. */
 const entries = z.array(z.record(z.string(), z.unknown()))
+/** Names with their fractions, such as a mix of chokers. It stands for the same as text. */
+const mix = z
+  .record(z.string(), z.union([z.string().regex(/%$/), z.number()]))
+  .refine((map) => Object.values(map).length > 1 || typeof Object.values(map)[0] === 'string', { abort: true })
+  .transform((map) =>
+    Object.entries(map)
+      .map((entry) => entry.join(' '))
+      .join(', '),
+  )
 
 const countOf = (what: string, least: number) => integer(`${what}, an integer >= ${least}`, least)
 const levels = (expected: string) => mapOf(expected, scalar('a level'))
@@ -250,7 +259,7 @@ export const studySchema = keys('a map of keys', {
   description: optional('Alternative to "question".', text('a description (text)')),
   fix: optional(
     'Parameters that have the same value in all runs.',
-    mapOf('a map from parameters to values, such as { servers: 4 }', either(oneValue, scalar(oneValue), entries)),
+    mapOf('a map from parameters to values, such as { servers: 4 }', either(oneValue, scalar(oneValue), entries, mix)),
   ),
   vary: optional(
     'Parameters to vary (factors), each with its values (levels).',

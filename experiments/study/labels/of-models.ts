@@ -161,7 +161,7 @@ export const metricsOfModels: Table = {
   'p2p/aggregation': `variance: Remaining variance; mean: Mean of the values`,
   'p2p/bittorrent': `maxServed: Largest upload; contributorTime: Download time of contributors
     freeRiderTime: Download time of free riders; originShare: Share from the initial seeds; growth: Growth of the crowd
-    downloadByUplink: Download time`,
+    downloadByUplink: Download time; downloadByChoker: Download time`,
   'p2p/can': `largestVolume: Largest zone over the mean; shareAtVolume: Share of zones of the counted volume`,
   'p2p/chord': `messages: Messages per lookup; timeouts: Time-outs per lookup; bandwidth: Traffic per node
     misledShare: Share of wrong successors`,

@@ -45,7 +45,9 @@ export default defineModel({
     },
   },
   theory: formulas,
-  laws: { slow: (p) => [rounds({ population: p.clients, think: p.think.mean, demands: demandsOf(p) })] },
+  laws: {
+    slow: (p) => [rounds({ population: p.clients, think: p.think.mean, demands: demandsOf(p) }, p.think.variance)],
+  },
   run: { warmUp: 5, horizon: 35, replications: 10 },
   check: (p) =>
     demandsOf(p).reduce((sum, demand) => sum + demand, p.think.mean) === 0

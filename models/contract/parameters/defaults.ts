@@ -25,7 +25,10 @@ export function defaultOf(parameters: Parameters, name: string, given: Readonly<
 function namesIn({ kind, decision, member }: Parameter, value: unknown): string[] {
   if (kind === 'law') return [String(value).split('(')[0]!.trim().toLowerCase()]
   if (decision === undefined) return [String(value)]
-  return (member ? membersOf(value) : [value]).map((one) => String(one).replace(/^.*[/\\]/, '')).sort()
+  const names = (member ? membersOf(value) : [value]).map((one) => String(one).replace(/^.*[/\\]/, ''))
+  // A file and its level must come in the same order.
+  const stem = (name: string): string => name.replace(/\.m?[jt]s$/, '')
+  return names.sort((a, b) => (stem(a) < stem(b) ? -1 : 1))
 }
 
 /** All parameters by name: the given values, and for the others what `defaultOf` says. */

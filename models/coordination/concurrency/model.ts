@@ -71,7 +71,9 @@ export default defineModel({
     waiting: { unit: 'transactions', best: 'smallest', doc: 'Time-average number of transactions waiting for a lock.' },
     utilisation: { unit: '1', kind: 'utilisation', best: 'none', doc: 'Utilisation of the processors.' },
   },
-  laws: { slow: (p) => [rounds({ population: p.terminals, think: p.think.mean, demands: demandsOf(p) })] },
+  laws: {
+    slow: (p) => [rounds({ population: p.terminals, think: p.think.mean, demands: demandsOf(p) }, p.think.variance)],
+  },
   run: { warmUp: 50, horizon: 150, replications: 10 },
   check: parameterProblem,
   build(sim, p) {

@@ -28,7 +28,7 @@ import type { Rules } from './parameters.ts'
 import { Slot, Slots } from './slots.ts'
 import type { Tables } from './tables.ts'
 import type { Transfers } from './transfers.ts'
-import { Weights } from './weights.ts'
+import { ignoredChokeAt, Weights } from './weights.ts'
 
 /** The score of a neighbour that gets no regular slot. */
 const SNUBBING = -Infinity
@@ -71,7 +71,13 @@ export class Choker extends Slots {
     this.stream = stream
     this.own = ownChokers(sim, swarm.peers, rules)
     this.weights = new Weights(swarm, rules.regularSlots)
-    if (this.own) onRunEnd(sim, { remarks: () => (this.setsWeightInPlace ? [weightInPlace] : []) })
+    if (this.own)
+      onRunEnd(sim, {
+        remarks: () => [
+          ...(this.setsWeightInPlace ? [weightInPlace] : []),
+          ...(this.weights.isUsed && rules.chokeAt !== 'piece-end' ? [ignoredChokeAt] : []),
+        ],
+      })
     this.connections.follow((capacity) => {
       for (const name of ['lastMark', 'markBefore'] as const) this[name] = enlarge(this[name], capacity)
       this.shared = enlarge(this.shared, capacity)

@@ -152,7 +152,14 @@ export function openLedger(sim: Simulation, peers: Peers, fileBits: number, p: B
     return [{ kind: 'ineffective', subject: 'transferUnit', text }]
   }
 
-  onRunEnd(sim, { remarks: () => [...outsideBins(), ...aborts(), ...thinUplinks()] })
+  function unusedChokers(): Remark[] {
+    const unused = byChoker?.find(([, times], place) => times.count === 0 && mix![place]!.share > 0)
+    if (unused === undefined || account.succeeded.count === 0) return []
+    const text = `No leecher with the choker ${unused[0]} has completed, so the run has no time for it. Give more leechers or a larger fraction; exactShares keeps the fractions in every run.`
+    return [{ kind: 'ineffective', subject: 'downloadByChoker', text }]
+  }
+
+  onRunEnd(sim, { remarks: () => [...outsideBins(), ...aborts(), ...thinUplinks(), ...unusedChokers()] })
 
   return {
     seeds,

@@ -34,6 +34,11 @@ describe('a mix of chokers', () => {
     expect(0.25 * own + 0.75 * usual).toBeCloseTo(found.meanDownload!, 9)
   })
 
+  it('warns of a choker that no leecher has drawn', () => {
+    const { remarks } = simulate(model, { parameters: { ...swarm, leecherChoking: 'random 1%, rate 99%' } })
+    expect(remarks).toMatchObject([{ text: expect.stringContaining('No leecher with the choker random') }])
+  })
+
   it('runs several policies of the user, each with its own parameters', () => {
     const seen = new Map<string, number>()
     const withParameter = (name: string, value: number) =>

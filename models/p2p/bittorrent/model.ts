@@ -215,7 +215,7 @@ export default defineModel({
       return 'a server chokes nobody, so a mix, or a choker of your own, needs distribution = swarm.'
     const foreign = p.client === 'libtorrent' && ruleOfMainline(p)
     if (foreign) return `client is libtorrent, which has no ${foreign}: change that, or set client=mainline.`
-    if (p.roundTrip >= p.chokeInterval)
+    if (p.roundTrip >= p.chokeInterval && p.distribution === 'swarm')
       return `roundTrip is ${p.roundTrip} s and chokeInterval ${p.chokeInterval} s: expected a shorter round trip, or nothing arrives before the next choke.`
     return undefined
   },

@@ -206,7 +206,7 @@ export const dependsOn = {
   roundTrip: { transferUnit: 'block' },
   endGame: hasSeveralSources.map((setting) => ({ transferUnit: 'block', ...setting })),
   strictPriority: hasSeveralSources,
-  pieceSelection: [inSwarm, { client: 'libtorrent' }],
+  pieceSelection: [...hasSeveralSources, { client: 'libtorrent' }],
   smartSeed: hasSeveralSources,
   randomFirst: [{ pieceSelection: 'rarest' }, { client: 'libtorrent', pieceSelection: { not: 'in-order' } }],
   departure: [{ afterDownload: 'leave', ...inSwarm }, { client: 'libtorrent' }],

@@ -1,7 +1,9 @@
 /**
- * The answers of chokers that split an uplink by weights. A peer with such a choker has no upload slots: it serves
- * exactly the neighbours that have a weight above 0 in the last answer, and asks again when its candidates change.
+ * The answers of chokers that split an uplink by weights. A peer with such a choker has no upload slots, unless it has
+ * `next`: it serves exactly the neighbours that have a weight above 0 in the last answer. It asks again when an upload
+ * ends or a neighbour begins to want a piece, if its candidates have changed, and at most once in an event.
  */
+import type { Remark } from '../../contract/metrics/remarks.ts'
 import { largest } from '../../contract/values/extremes.ts'
 import { enlarge } from '../../shared/overlay/growing.ts'
 import type { Neighbour, WeightedNeighbour } from '../../shared/policies/choking.ts'
@@ -11,7 +13,15 @@ import type { Tables } from './tables.ts'
 /** A smaller weight, relative to the mean, counts as this one. Rates then stay far from rounding errors. */
 const LEAST_WEIGHT = 1e-6
 
+export const ignoredChokeAt: Remark = {
+  kind: 'ineffective',
+  subject: 'chokeAt',
+  text: 'chokeAt has no effect on a choker with weights: an upload without a weight stops at once, and its receiver keeps what has arrived.',
+}
+
 export class Weights {
+  /** Whether any choker has given weights. */
+  isUsed = false
   /** By half: the kind of slot that the last answer gives it, which a choker sees as `isOptimistic`. */
   slot = new Uint8Array(0)
   /** By half: 1 if it was a candidate for the last answer. */
@@ -47,6 +57,7 @@ export class Weights {
     const most = largest(chosen.map(({ weight }) => weight))
     const shares = places.map((place) => (place < 0 ? 0 : chosen[place]!.weight / most))
     const mean = shares.reduce((sum, share) => sum + share, 0) / chosen.length
+    this.isUsed = true
     this.clear(peer)
     this.offered[peer] = halves.length
     for (const [i, half] of halves.entries()) {

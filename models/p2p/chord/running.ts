@@ -1,4 +1,6 @@
 import { arrivals, type RandomStream, type Simulation } from '../../../engine/index.ts'
+import type { Remark } from '../../contract/metrics/remarks.ts'
+import { onRunEnd } from '../../contract/metrics/run-end.ts'
 import { withRoomFor } from '../../shared/overlay/growing.ts'
 import type { EntryCount } from '../../shared/overlay/roster.ts'
 import { RunningNetwork } from '../../shared/overlay/running.ts'
@@ -78,6 +80,23 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
       this.keep(node)
     }
     sim.onWarmUpEnd(() => (this.inspected = this.misled = 0))
+    onRunEnd(sim, { remarks: () => this.brokenRing() })
+  }
+
+  /** A warning if a quarter of the nodes skip a live one, which ordinary churn does not explain. */
+  private brokenRing(): Remark[] {
+    const { roster } = this
+    const skips = (node: number): boolean => {
+      const known = this.successor(node, 1)
+      return roster.isAlive(known) && known !== roster.atOrAfter((this.idOf(node) + 1) % idSpace)
+    }
+    const count = roster.present().filter(skips).length
+    if (count <= Math.max(2, roster.size / 4)) return []
+    const ofJoins =
+      'Joins may have outrun stabilisation: give a shorter stabilisePeriod, or let the ring rest for longer.'
+    const ofFaults = 'After a partition or heavy loss, Chord can also stay split into several rings for ever.'
+    const text = `${count} of ${roster.size} nodes have a wrong successor at the end of the run. ${ofJoins} ${ofFaults}`
+    return [{ kind: 'ineffective', subject: 'stabilisePeriod', text }]
   }
 
   idOf(node: number): number {

@@ -1,6 +1,7 @@
 import type { Law } from '../../../engine/index.ts'
 import { type ClosedEquilibrium, meanValueAnalysis } from '../../shared/formulas/mean-value-analysis.ts'
 import { system } from '../index.ts'
+import { withTheory } from '../with-theory.ts'
 
 const model = system({
   name: 'parts/closed-clients',
@@ -44,10 +45,7 @@ function equilibrium(p: Setting): ClosedEquilibrium | undefined {
   return meanValueAnalysis({ population, think: p['clients.think'].mean, demands })
 }
 
-export default {
-  ...model,
-  theory: {
-    'clients.meanLatency': (p: object) => equilibrium(p as Setting)?.response,
-    'clients.throughput': (p: object) => equilibrium(p as Setting)?.throughput,
-  },
-}
+export default withTheory(model, {
+  'clients.meanLatency': (p: Setting) => equilibrium(p)?.response,
+  'clients.throughput': (p: Setting) => equilibrium(p)?.throughput,
+})

@@ -2,6 +2,7 @@ import type { Law } from '../../../engine/index.ts'
 import type { ArrivalPattern } from '../../definition.ts'
 import type { PartFault } from '../../contract/faults/part-faults.ts'
 import { system } from '../index.ts'
+import { withTheory } from '../with-theory.ts'
 
 const model = system({
   name: 'parts/faults',
@@ -43,10 +44,4 @@ function recovery(p: Setting): number | undefined {
   return load < 1 && backlog > 20 ? backlog / (1 / work.mean - arrivals.rate) : undefined
 }
 
-export default {
-  ...model,
-  theory: {
-    'clients.recovery': (p: object) => recovery(p as Setting),
-    'web.recovery': (p: object) => recovery(p as Setting),
-  },
-}
+export default withTheory(model, { 'clients.recovery': recovery, 'web.recovery': recovery })

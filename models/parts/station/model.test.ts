@@ -130,6 +130,7 @@ describe('a station', () => {
 
   it('knows the wait for a single server whatever its work', () => {
     const wait = (given: object) => model.theory['station.meanWait'](resolveParameters(model, { ...given }).resolved)
+    expect(wait({ 'clients.pace': 0.5 })).toBeUndefined()
     // rho m / 2 (1 - rho)
     expect(wait({ 'station.work': '10ms' })).toBeCloseTo(0.02, 12)
     expect(wait({ 'station.work': '10ms', 'station.servers': 2 })).toBeUndefined()

@@ -3,6 +3,7 @@ import type { Law } from '../../../engine/index.ts'
 import { erlangWait } from '../../contract/formulas/erlang.ts'
 import { queueWait } from '../../shared/formulas/queue-wait.ts'
 import { system } from '../index.ts'
+import { withTheory } from '../with-theory.ts'
 
 const model = system({
   name: 'parts/station',
@@ -44,4 +45,4 @@ function meanWait(p: Setting): number | undefined {
   return queueWait(arrivals.rate, work, servers)
 }
 
-export default { ...model, theory: { 'station.meanWait': (p: object) => meanWait(p as Setting) } }
+export default withTheory(model, { 'station.meanWait': meanWait })

@@ -21,7 +21,7 @@ export default defineModel({
   theory: closedForms(['throughput', 'meanDownTime', 'meanWait', 'meanWorking', 'utilisation'], steadyState),
   laws: {
     slow: ({ machines, working, repair, repairmen }) => [
-      rounds({ population: machines, think: working.mean, demands: [repair.mean / repairmen] }),
+      rounds({ population: machines, think: working.mean, demands: [repair.mean / repairmen] }, working.variance),
     ],
     utilisation: [{ serviceTime: (p) => meanIfRegular(p.repair), servers: (p) => p.repairmen }],
   },

@@ -100,5 +100,7 @@ export function queues(p: Settings): readonly OpenQueue[] {
 
 /** For closed-loop users, who wait for each update before requesting the next. */
 export function slow(p: Settings): readonly SlowTime[] {
-  return p.load === 'closed' ? [rounds({ population: p.clients, think: p.think.mean, demands: demands(p) })] : []
+  return p.load === 'closed'
+    ? [rounds({ population: p.clients, think: p.think.mean, demands: demands(p) }, p.think.variance)]
+    : []
 }

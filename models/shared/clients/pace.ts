@@ -2,7 +2,7 @@
 import type { Law } from '../../../engine/index.ts'
 import type { Laws } from '../../definition.ts'
 import type { OpenQueue } from '../../contract/run-length/open-queue.ts'
-import { boundedQueueing, cycling, fading, type SlowTime } from '../../contract/run-length/slow-times.ts'
+import { boundedQueueing, cycling, fading, firstWave, type SlowTime } from '../../contract/run-length/slow-times.ts'
 import { largest } from '../../contract/values/extremes.ts'
 
 /** What a request asks of one resource, at the least. */
@@ -61,28 +61,13 @@ function timeScales(workload: Workload): SlowTime[] {
   const cycle = cycling('the cycle time of the clients', cycleTime(workload, clients), clients.number)
   const rate = clients.number / clients.think
   if (!(rate * bottleneck(workload) < 1)) return [cycle]
-  if (!clients.isMemoryless) return [cycle, ...spreading(workload, clients)]
+  const variance = largest([0, ...workload.demands.map(({ service }) => service.variance)])
+  const service = { latency: workload.latency, bottleneck: bottleneck(workload), variance }
+  if (!clients.isMemoryless) return [cycle, ...firstWave(clients, service)]
   if (workload.queueLimit === undefined) return [cycle]
   // Memoryless clients are in their steady state from the start. Their queues settle no slower than at their highest rate.
   const open = [...ofOpenLoop(workload, rate), fading('the time between requests', 0, 1 / rate)]
   return open.every(({ settle, measure }) => settle <= cycle.settle && measure <= cycle.measure) ? open : [cycle]
-}
-
-/**
- * Clients with a regular think time begin as one wave, and wait for each other until it has spread over the cycle. Their
- * phases diffuse on a circle of length C, so the wave decays by exp(-2 pi^2 variance / C^2) in each cycle.
- * @source the first Fourier coefficient of the wrapped normal distribution: Mardia and Jupp, Directional Statistics (2000), section 3.5.7
- */
-function spreading(workload: Workload, clients: ClosedLoop): SlowTime[] {
-  const { demands, latency } = workload
-  const cycle = clients.think + latency
-  const idle = 1 - (clients.number * bottleneck(workload)) / clients.think
-  // Queueing stretches the time of a request as in M/M/1.
-  const variance = clients.variance + largest([0, ...demands.map(({ service }) => service.variance)]) / (idle * idle)
-  if (variance === 0 || clients.number * bottleneck(workload) <= latency) return []
-  // The excess of the waits decays with the square of the wave.
-  const settle = (cycle * cycle * cycle) / (4 * Math.PI * Math.PI * variance)
-  return [{ what: 'the wave in which clients with a regular think time begin', lasts: cycle, settle, measure: 0 }]
 }
 
 function ofOpenLoop({ demands, latency, queueLimit = 0 }: Workload, rate: number): SlowTime[] {

@@ -2,7 +2,7 @@ import { arrivals, laws, type Resource, type Simulation } from '../../../engine/
 import { defineModel } from '../../definition.ts'
 import { Job, Station } from '../../parts/index.ts'
 import { loadAt, parameterProblem, parameters, type Settings } from './parameters.ts'
-import { formulas } from './theory.ts'
+import { formulas, slow } from './theory.ts'
 
 export default defineModel({
   name: 'webos/rent-a-server',
@@ -28,6 +28,7 @@ export default defineModel({
     cost: { unit: 'dollars', best: 'smallest', doc: 'Cost of all server hours.' },
   },
   theory: formulas,
+  laws: { slow },
   run: { horizon: 120, replications: 5 },
   check: parameterProblem,
   build(sim, p) {

@@ -1,3 +1,4 @@
+import type { SlowTime } from '../../contract/run-length/slow-times.ts'
 import type { Settings } from './parameters.ts'
 
 /** The closed forms of the metrics; fluid, so that they hold where the backlog is large. Undefined where the load does not only grow. */
@@ -33,6 +34,13 @@ function atStart(p: Settings): { readonly backlog: number; readonly spare: numbe
   // Random arrivals wait a little in any case.
   if (p.arrivals === 'poisson' && backlog < 100) return undefined
   return spare > 0 && spare * spare >= 2 * growth * backlog ? { backlog, spare } : undefined
+}
+
+/** A run must last until the first rented server has started, or it misses the peak of the backlog. */
+export function slow(p: Settings): SlowTime[] {
+  if (!peakBacklog(p)) return []
+  const lasts = (p.growth === 0 ? 0 : (atOrder(p)! - p.rate) / p.growth) + p.startDelay
+  return [{ what: 'the start of the first rented server', lasts, settle: 0, measure: lasts }]
 }
 
 function peakBacklog(p: Settings): number | undefined {
