@@ -1,7 +1,7 @@
 import type { Law } from '../../../engine/index.ts'
 import { type ClosedEquilibrium, meanValueAnalysis } from '../../shared/formulas/mean-value-analysis.ts'
+import { withTheory } from '../../shared/formulas/with-theory.ts'
 import { system } from '../index.ts'
-import { withTheory } from '../with-theory.ts'
 
 const model = system({
   name: 'parts/closed-clients',

@@ -1,8 +1,8 @@
 import type { Law } from '../../../engine/index.ts'
 import type { ArrivalPattern } from '../../definition.ts'
 import type { PartFault } from '../../contract/faults/part-faults.ts'
+import { withTheory } from '../../shared/formulas/with-theory.ts'
 import { system } from '../index.ts'
-import { withTheory } from '../with-theory.ts'
 
 const model = system({
   name: 'parts/faults',

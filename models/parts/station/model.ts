@@ -2,8 +2,8 @@ import type { ArrivalPattern } from '../../definition.ts'
 import type { Law } from '../../../engine/index.ts'
 import { erlangWait } from '../../contract/formulas/erlang.ts'
 import { queueWait } from '../../shared/formulas/queue-wait.ts'
+import { withTheory } from '../../shared/formulas/with-theory.ts'
 import { system } from '../index.ts'
-import { withTheory } from '../with-theory.ts'
 
 const model = system({
   name: 'parts/station',

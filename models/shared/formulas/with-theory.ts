@@ -1,6 +1,6 @@
 /** Closed forms for the demonstration model of a part. */
-import { resolveParameters } from '../contract/model/resolve.ts'
-import type { Model } from '../definition.ts'
+import { resolveParameters } from '../../contract/model/resolve.ts'
+import type { Model } from '../../definition.ts'
 
 type Values = Readonly<Record<string, unknown>>
 type Formula<P> = (p: P) => number | undefined
