@@ -56,6 +56,7 @@ export type { Laws } from './contract/model/laws.ts'
 export type { Metric, Metrics } from './contract/metrics/metric.ts'
 export type { Model, ModelDeclaration, Resolved, Responses, Theory } from './contract/model/declaration.ts'
 export { bandwidthBins } from './contract/parameters/binning.ts'
+export { isMix, type Member, orMix, policiesOf } from './contract/parameters/mix.ts'
 export {
   type Parameter,
   type Parameters,

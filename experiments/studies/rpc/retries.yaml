@@ -30,7 +30,7 @@ charts:
     overlay: theory
     xLabel: Lost replies
     yLabel: Executions per call
-    caption: Executions per call; only at-least-once repeats work. 10 % of requests are lost, and a call makes at most 4 attempts (maybe makes 1, exactly-once has no limit).
+    caption: Executions per call; at-least-once repeats work, and exactly-once only in the few calls that outlast the retention of 2 s. 10 % of requests are lost, and a call makes at most 4 attempts (maybe makes 1, exactly-once has no limit).
   - id: ambiguous-errors
     kind: line
     title: Calls that fail although they were executed

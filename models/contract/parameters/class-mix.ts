@@ -1,7 +1,7 @@
 import { define, type Parameter } from './parameter.ts'
-import { parseQuantity } from '../values/quantity.ts'
-import { caught, ValueProblem } from '../values/value-problem.ts'
 import { percentText } from '../values/percent.ts'
+import { sharesOf } from '../values/shares.ts'
+import { ValueProblem } from '../values/value-problem.ts'
 
 /** A class of requests, and its fraction of the requests of some clients. */
 export interface ClassShare {
@@ -23,21 +23,6 @@ function readMix(input: unknown): ClassShare[] {
     if (!/^[a-z][a-zA-Z0-9]*$/.test(name) || name === NONE || more !== undefined)
       refuse(`has "${name}", and a name is letters and digits that begin in lower case`)
   return sharesOf(entries, refuse)
-}
-
-/** Reads names with their fractions, which must add up to 1. A single name needs none. */
-export function sharesOf(entries: readonly (readonly string[])[], refuse: (found: string) => never): ClassShare[] {
-  const mix = entries.map(([name = '', given]): ClassShare => {
-    if (given === undefined) return entries.length === 1 ? { name, share: 1 } : refuse(`has no fraction for ${name}`)
-    const share = caught(ValueProblem, () => parseQuantity(given, '1'))
-    return typeof share === 'number' && share >= 0 ? { name, share } : refuse(`has "${given}" for ${name}`)
-  })
-  const twice = mix.find(({ name }, i) => mix.findIndex((other) => other.name === name) < i)
-  if (twice !== undefined) refuse(`has ${twice.name} twice`)
-  const total = mix.reduce((sum, { share }) => sum + share, 0)
-  // Thirds are written 33.3%.
-  if (Math.abs(total - 1) > 0.002) refuse(`adds up to ${percentText(total)}, not 100%`)
-  return mix
 }
 
 function entriesOf(input: unknown): string[][] {

@@ -3,15 +3,17 @@
  * of pairs, in which a program can pass a function. Its plain value is `mine 10%, rate 90%`, in alphabetical order.
  */
 import { percentText } from '../values/percent.ts'
+import { sharesOf } from '../values/shares.ts'
 import { caught, expecting, ValueProblem } from '../values/value-problem.ts'
-import { sharesOf } from './class-mix.ts'
 import type { Parameter, PlainValue } from './parameter.ts'
 
 /** One of the policies of a mix. */
 export interface Member<T> {
+  /** The name of a built-in policy, or that of the user's file without its extension. */
   readonly name: string
   /** The fraction that uses it, from 0 to 1. */
   readonly share: number
+  /** The resolved value. */
   readonly policy: T
 }
 
@@ -39,7 +41,7 @@ export function withMembers(value: PlainValue, rename: (name: PlainValue) => Pla
   return entries?.join(', ') ?? rename(value)
 }
 
-/** Lets a parameter take a mix of its values too. */
+/** Lets a policy parameter take a mix too, such as `rate 90%, ./mine.ts 10%`. */
 export function orMix<T>(member: Parameter<T>): Parameter<T | readonly Member<T>[]> {
   const expects = `${member.expects}, or several with their fractions, such as "${member.default} 90%, ./my-policy.ts 10%"`
   function read(input: unknown): { name: string; share: number }[] | undefined {
@@ -72,8 +74,9 @@ export function orMix<T>(member: Parameter<T>): Parameter<T | readonly Member<T>
   }
 }
 
+/** Whether the resolved value of a parameter is a mix of policies. */
 export const isMix = <T>(value: T | readonly Member<T>[]): value is readonly Member<T>[] => Array.isArray(value)
 
-/** The policies of a resolved value. */
+/** The policies in the resolved value of a parameter, which may be a mix. */
 export const policiesOf = <T>(value: T | readonly Member<T>[]): T[] =>
   isMix(value) ? value.map(({ policy }) => policy) : [value]
