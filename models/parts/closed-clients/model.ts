@@ -1,6 +1,6 @@
 import type { Law } from '../../../engine/index.ts'
 import { type ClosedEquilibrium, meanValueAnalysis } from '../../shared/formulas/mean-value-analysis.ts'
-import { withTheory } from '../../shared/formulas/with-theory.ts'
+import { guardedTheory } from '../../shared/formulas/guarded-theory.ts'
 import { system } from '../index.ts'
 
 const model = system({
@@ -45,7 +45,10 @@ function equilibrium(p: Setting): ClosedEquilibrium | undefined {
   return meanValueAnalysis({ population, think: p['clients.think'].mean, demands })
 }
 
-export default withTheory(model, {
-  'clients.meanLatency': (p: Setting) => equilibrium(p)?.response,
-  'clients.throughput': (p: Setting) => equilibrium(p)?.throughput,
-})
+export default {
+  ...model,
+  theory: guardedTheory(model, {
+    'clients.meanLatency': (p: Setting) => equilibrium(p)?.response,
+    'clients.throughput': (p: Setting) => equilibrium(p)?.throughput,
+  }),
+}

@@ -1,7 +1,7 @@
 import type { Law } from '../../../engine/index.ts'
 import type { ArrivalPattern } from '../../definition.ts'
 import type { PartFault } from '../../contract/faults/part-faults.ts'
-import { withTheory } from '../../shared/formulas/with-theory.ts'
+import { guardedTheory } from '../../shared/formulas/guarded-theory.ts'
 import { system } from '../index.ts'
 
 const model = system({
@@ -44,4 +44,4 @@ function recovery(p: Setting): number | undefined {
   return load < 1 && backlog > 20 ? backlog / (1 / work.mean - arrivals.rate) : undefined
 }
 
-export default withTheory(model, { 'clients.recovery': recovery, 'web.recovery': recovery })
+export default { ...model, theory: guardedTheory(model, { 'clients.recovery': recovery, 'web.recovery': recovery }) }

@@ -2,7 +2,7 @@ import type { ArrivalPattern } from '../../definition.ts'
 import type { Law } from '../../../engine/index.ts'
 import { erlangWait } from '../../contract/formulas/erlang.ts'
 import { queueWait } from '../../shared/formulas/queue-wait.ts'
-import { withTheory } from '../../shared/formulas/with-theory.ts'
+import { guardedTheory } from '../../shared/formulas/guarded-theory.ts'
 import { system } from '../index.ts'
 
 const model = system({
@@ -45,4 +45,4 @@ function meanWait(p: Setting): number | undefined {
   return queueWait(arrivals.rate, work, servers)
 }
 
-export default withTheory(model, { 'station.meanWait': meanWait })
+export default { ...model, theory: guardedTheory(model, { 'station.meanWait': meanWait }) }

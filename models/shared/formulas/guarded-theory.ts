@@ -11,10 +11,10 @@ const textOf = (value: unknown): string => `${String(value)} ${JSON.stringify(va
  * A system has far more parameters than a formula knows of, and any of them may void it. So a formula is shown only
  * while every parameter that it has not read is at its default.
  */
-export function withTheory<P, Metric extends string>(
+export function guardedTheory<P, Metric extends string>(
   model: Model,
   formulas: Readonly<Record<Metric, Formula<P>>>,
-): Model & { readonly theory: Readonly<Record<Metric, Formula<Values>>> } {
+): Readonly<Record<Metric, Formula<Values>>> {
   let defaults: Values | undefined
   const guarded = (formula: Formula<P>) => (p: Values) => {
     const read = new Set<PropertyKey>()
@@ -28,5 +28,5 @@ export function withTheory<P, Metric extends string>(
     return value !== undefined && Object.entries(defaults).every(isUsual) ? value : undefined
   }
   const theory = Object.entries<Formula<P>>(formulas).map(([metric, formula]) => [metric, guarded(formula)])
-  return { ...model, theory: Object.fromEntries(theory) }
+  return Object.fromEntries(theory)
 }
