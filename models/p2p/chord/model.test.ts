@@ -234,3 +234,13 @@ it('warns of hosts that leave in waves', () => {
   const { remarks } = simulate(model, { parameters, seed: 'waves', replication: 0, warmUp: 0, horizon: 10 })
   expect(remarks).toContainEqual(expect.objectContaining({ subject: 'lifetime' }))
 })
+
+it('has formulas for churn only where the successor list keeps the ring whole', () => {
+  const churn = { protocol: 'running', lifetime: 'exponential(120s)', stabilisePeriod: 'exponential(5s)' }
+  const formulasWith = (successors: number) => {
+    const { resolved } = resolveParameters(model, { ...churn, fingersPerRound: 'unlimited', successors })
+    return [model.theory!.deadShare!(resolved), model.theory!.misledShare!(resolved)]
+  }
+  expect(formulasWith(1)).toEqual([undefined, undefined])
+  expect(formulasWith(8)).toEqual([expect.any(Number), 2 / 27])
+})

@@ -172,8 +172,14 @@ export function keysMax({ placement, keys, nodes, virtualNodes }: Chord): number
   return harmonic(nodes) / math.log1p(nodes / keys) - 0.5
 }
 
-/** The formulas under churn are limits for many nodes. With fewer than 16 alive, the same nodes fill several places of a table. */
-const isLarge = (p: Chord): boolean => p.nodes * shareUp(p) >= 16
+/**
+ * The formulas under churn are limits for many nodes on a ring that holds. With fewer than 16 alive, the same nodes fill
+ * several places of a table. A ring breaks where all successors of a node leave within one period.
+ */
+function isLargeAndWhole(p: Chord): boolean {
+  const leavesInPeriod = p.stabilisePeriod.mean / (p.stabilisePeriod.mean + p.lifetime.mean)
+  return p.nodes * shareUp(p) >= 16 && math.pow(leavesInPeriod, p.successors) <= 1e-4
+}
 
 /**
  * Fraction of nodes whose successor is not the next live node, for exponential periods and lifetimes: with r = lifetime / period,
@@ -183,7 +189,7 @@ const isLarge = (p: Chord): boolean => p.nodes * shareUp(p) >= 16
 export function misledShare(p: Chord): number | undefined {
   if (p.protocol === 'at rest' || p.joinPhase > 0 || p.join === 'aggressive') return undefined
   if (!p.churn) return 0
-  if (!isLarge(p)) return undefined
+  if (!isLargeAndWhole(p)) return undefined
   const markov = p.lifetime.name === 'exponential' && p.stabilisePeriod.name === 'exponential'
   return markov ? 2 / (3 + p.lifetime.mean / p.stabilisePeriod.mean) : undefined
 }
@@ -198,7 +204,12 @@ const allFingers = 40
 export function deadShare(p: Chord): number | undefined {
   if (p.protocol === 'at rest' || p.joinPhase > 0 || p.join === 'aggressive') return undefined
   if (!p.churn) return 0
-  if (!isLarge(p) || p.fingerChoice !== 'first' || p.lifetime.name !== 'exponential' || p.fingersPerRound < allFingers)
+  if (
+    !isLargeAndWhole(p) ||
+    p.fingerChoice !== 'first' ||
+    p.lifetime.name !== 'exponential' ||
+    p.fingersPerRound < allFingers
+  )
     return undefined
   if (p.fingerRounds * p.stabilisePeriod.mean > 0.05 * p.lifetime.mean) return undefined
   return deadShareBetweenChecks(p.stabilisePeriod, p.lifetime.mean, p.fingerRounds)
