@@ -7,4 +7,4 @@ system:
   limits: { part: rate-limiter, like: openai, requestsPerMinute: 500, calls: llm }
   llm: { part: llm-server, like: hosted, outputTokens: exponential(50) }
 vary: { agents.number: 5..30 step 5 }
-run: { warmUp: 10s, horizon: 30s, replications: 5 }
+run: { warmUp: 15s, horizon: 75s, replications: 5 }
