@@ -7,7 +7,8 @@ fix:
   ackLoss: 0.1
   attempts: 4
   callRate: 200/s
-  retention: 2s
+  # A call that outlasts its record is executed again. Under exactly-once, some take several seconds.
+  retention: 10s
   bandwidth: 0
   servers: 0
 vary:
@@ -15,8 +16,8 @@ vary:
   replyLoss: [0, 10%, 20%, 30%, 40%]
 opening: { replyLoss: 0.2 }
 run:
-  warmUp: 3s
-  horizon: 23s
+  warmUp: 11s
+  horizon: 31s
   replications: 10
 measure: [transmissions, executions, success, errorExecuted, meanLatency, tableSize]
 charts:
@@ -30,7 +31,7 @@ charts:
     overlay: theory
     xLabel: Lost replies
     yLabel: Executions per call
-    caption: Executions per call; at-least-once repeats work, and exactly-once only in the few calls that outlast the retention of 2 s. 10 % of requests are lost, and a call makes at most 4 attempts (maybe makes 1, exactly-once has no limit).
+    caption: Executions per call; only at-least-once repeats work. 10 % of requests are lost, and a call makes at most 4 attempts (maybe makes 1, exactly-once has no limit).
   - id: ambiguous-errors
     kind: line
     title: Calls that fail although they were executed
