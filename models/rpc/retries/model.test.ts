@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { PlainValue } from '../../definition.ts'
-import { resolveParameters } from '../../contract/model/resolve.ts'
+import { idleSettings, resolveParameters } from '../../contract/model/resolve.ts'
 import { simulate } from '../../simulate.ts'
 import model from './model.ts'
 
@@ -371,4 +371,21 @@ it('goes on lengthening the time-out under exactly-once, whatever attempts says'
   // The time-outs of 0.1, 0.2, 0.4 s and so on put the ninth request at 25.5 s, and the reply to the first comes at 30 s.
   const slow = { semantics: 'exactly-once', timeoutFactor: 2, executionTime: '30s', calls: 1, retention: 0 }
   expect(run(slow)['transmissions']).toBe(9)
+})
+
+it.each(['requestSize', 'replySize'])('says that %s has no effect without a limit on the bandwidth', (name) => {
+  const idleWith = (bandwidth: string) =>
+    idleSettings(model, [resolveParameters(model, { [name]: 1000, bandwidth }).values])
+  expect(idleWith('unlimited')).toMatchObject([{ name }])
+  expect(idleWith('1Mbps')).toEqual([])
+})
+
+it('warns of an outage that leaves all servers', () => {
+  const subjectsWith = (outageServers: number) => {
+    const parameters = { servers: 2, outageLength: 1, outageServers }
+    const { remarks = [] } = simulate(model, { parameters, seed: 'outage', replication: 0, warmUp: 0, horizon: 2 })
+    return remarks.map(({ subject }) => subject)
+  }
+  expect(subjectsWith(2)).toContain('outageLength')
+  expect(subjectsWith(1)).not.toContain('outageLength')
 })

@@ -214,6 +214,8 @@ export const dependsOn = {
   callRate: { load: 'open' },
   clients: { load: 'serial' },
   thinkTime: { load: 'serial' },
+  requestSize: { bandwidth: { not: 0 } },
+  replySize: { bandwidth: { not: 0 } },
   ackLoss: { semantics: 'exactly-once' },
   // On a network, a cancellation has this size too.
   ackSize: [{ semantics: 'exactly-once' }, { hedgeCancel: true }],

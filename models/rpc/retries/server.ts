@@ -1,10 +1,18 @@
 import { type EventHandle, type Lease, Resource, type Simulation } from '../../../engine/index.ts'
+import type { Remark } from '../../contract/metrics/remarks.ts'
+import { onRunEnd } from '../../contract/metrics/run-end.ts'
 import type { Call } from './call.ts'
 import { type Ledger, makeSlice } from './ledger.ts'
 import { limit, type Settings } from './parameters.ts'
 
 /** What each execution adds to a variable: the usual example of an operation that is not idempotent. */
 export const increment = 1000
+
+const outageOfNoServer: Remark = {
+  kind: 'ineffective',
+  subject: 'outageLength',
+  text: 'The outage has no effect: outageServers, the number of servers that are left, equals servers. Give fewer, or 0.',
+}
 
 /** Where a server is connected. */
 interface ServerConnections {
@@ -36,6 +44,7 @@ export function makeServer(sim: Simulation, p: Settings, { ledger, table, send, 
   if (p.outageLength > 0) {
     sim.schedule(p.outageStart, () => servers.setCapacity(p.outageServers))
     sim.schedule(p.outageStart + p.outageLength, () => servers.setCapacity(limit(p.servers)))
+    if (p.outageServers === limit(p.servers)) onRunEnd(sim, { remarks: () => [outageOfNoServer] })
   }
 
   function receiveRequest(call: Call): void {
