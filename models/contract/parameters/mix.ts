@@ -1,9 +1,10 @@
 /**
  * A parameter that takes one policy, or a mix of several: `{ ./mine.ts: 10%, rate: 90% }`, the same as text, or a list
  * of pairs, in which a program can pass a function. Its plain value is `mine 10%, rate 90%`, in alphabetical order.
+ * Every command loads this file, so it must not import the engine.
  */
 import { percentText } from '../values/percent.ts'
-import { sharesOf } from '../values/shares.ts'
+import { parseQuantity } from '../values/quantity.ts'
 import { caught, expecting, ValueProblem } from '../values/value-problem.ts'
 import type { Parameter, PlainValue } from './parameter.ts'
 
@@ -30,6 +31,24 @@ function entriesOf(input: unknown): string[][] | undefined {
   const texts = typeof input === 'string' ? input.replace(/^\s*\{(.*)\}\s*$/, '$1').split(',') : []
   const entries = texts.map((text) => entryForm.exec(text.trim())?.slice(1) ?? [text.trim()])
   return entries.some((entry) => entry.length > 1) ? entries : undefined
+}
+
+/** Reads names with their fractions, which must add up to 1. A single name needs none. */
+export function sharesOf(
+  entries: readonly (readonly string[])[],
+  refuse: (found: string) => never,
+): { name: string; share: number }[] {
+  const mix = entries.map(([name = '', given]) => {
+    if (given === undefined) return entries.length === 1 ? { name, share: 1 } : refuse(`has no fraction for ${name}`)
+    const share = caught(ValueProblem, () => parseQuantity(given, '1'))
+    return typeof share === 'number' && share >= 0 ? { name, share } : refuse(`has "${given}" for ${name}`)
+  })
+  const twice = mix.find(({ name }, i) => mix.findIndex((other) => other.name === name) < i)
+  if (twice !== undefined) refuse(`has ${twice.name} twice`)
+  const total = mix.reduce((sum, { share }) => sum + share, 0)
+  // Thirds are written 33.3%.
+  if (Math.abs(total - 1) > 0.002) refuse(`adds up to ${percentText(total)}, not 100%`)
+  return mix
 }
 
 /** The names or paths in a mix, or else the value itself. */
