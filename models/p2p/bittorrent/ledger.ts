@@ -7,7 +7,7 @@ import { observationsOf, quantileOfSorted } from '../../shared/formulas/quantile
 import type { BitTorrent } from './parameters.ts'
 import { type Peers, Role, Speed } from './peers.ts'
 
-/** An uplink holds others up below this share of the mean uplink, if a piece from it takes this share of a download. */
+/** A rule of thumb: an uplink delays others if it is below half the mean, and one piece from it takes a quarter of a download. */
 const thin = { uplink: 0.5, time: 0.25 }
 
 /** Statistics of a swarm: counts and times of leechers, and the utilisation of their links. */
