@@ -17,7 +17,7 @@ vary:
 opening: { replyLoss: 0.2 }
 run:
   warmUp: 11s
-  horizon: 31s
+  horizon: 55s
   replications: 10
 measure: [transmissions, executions, success, errorExecuted, meanLatency, tableSize]
 charts:
