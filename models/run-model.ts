@@ -6,7 +6,8 @@ import type { Parameters, PlainValue } from './contract/parameters/parameter.ts'
 import { refuseReplaced, resolveParameters } from './contract/model/resolve.ts'
 import { inBaseUnits, type WrittenRunLength } from './contract/run-length/run-length.ts'
 import { windowOfReplication } from './contract/run-length/sufficient-window.ts'
-import { simulate as simulateRun, type Run, type RunResult } from './simulate.ts'
+import type { Run, RunResult } from './simulate.ts'
+import { simulateAndTry } from './trial.ts'
 import type { IfStrict } from './contract/model/names.ts'
 import type { ValueFor, WithAdded } from './parameter-types.ts'
 import { PassedPolicies } from './with-policies.ts'
@@ -79,7 +80,7 @@ export function simulate<P extends Parameters, M extends Metrics>(
   refuseReplaced(whole, parameters, parameters)
   const { replication = 0 } = run
   const all = { seed, ...usualWindow(whole, run, parameters), ...run, parameters, replication }
-  return simulateRun(whole, inBaseUnits(all)) as ResponsesOf<M>
+  return simulateAndTry(whole, inBaseUnits(all)) as ResponsesOf<M>
 }
 
 /** The default warm-up and horizon of a run, the same as in `meanwhile run`. */

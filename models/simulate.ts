@@ -1,5 +1,4 @@
 import { Simulation, Stalled, type StopReason, type Trace } from '../engine/index.ts'
-import { beginChecks, likelyCauses, mistakes, negativeTimes, unusedResources } from './contract/model/mistakes.ts'
 import type { Model } from './definition.ts'
 import { defaultOf } from './contract/parameters/defaults.ts'
 import type { PlainValue } from './contract/parameters/parameter.ts'
@@ -101,7 +100,11 @@ function reasonOf(cause: unknown): string {
  * @throws {EndedEarly} when the observer ends it
  */
 export function simulate(model: Model, run: Run, observer: RunObserver = {}): RunResult {
-  const stretches = simulateInStretches(model, run, observer)
+  return toEnd(simulateInStretches(model, run, observer))
+}
+
+/** The result of a run that is not paused. */
+export function toEnd<T>(stretches: Generator<void, T, void>): T {
   for (;;) {
     const { done, value } = stretches.next()
     if (done) return value
@@ -130,7 +133,6 @@ export function* simulateInStretches(
     look?.(sim, queues.longest)
   })
   begins?.(sim)
-  beginChecks(resolved, model.parameters)
   let read: (() => Given) | undefined
   const runUntil = function* (end: number): Generator<void, StopReason, void> {
     for (;;) {
@@ -155,7 +157,7 @@ export function* simulateInStretches(
       const observed = yield* observeSeries(model, sim, read, { ...run, intervals }, runUntil)
       audit(sim)
       // Without responses only the parts and the load can be remarked on.
-      const remarks = [...mistakes(), ...remarksOfParts(sim), ...brokenLaws(laws, resolved, {}, horizon - warmUp)]
+      const remarks = [...remarksOfParts(sim), ...brokenLaws(laws, resolved, {}, horizon - warmUp)]
       return remarks.length === 0 ? observed : { ...observed, remarks }
     }
     const end = Math.min(horizon, laws.endsAt?.(resolved) ?? Infinity)
@@ -174,10 +176,7 @@ export function* simulateInStretches(
     const shown = { p: resolved, responses, measured: sim.now - warmUp }
     const measured = { warmUp, horizon: sim.now, endedByItself: stop !== 'horizon' }
     const remarks = [
-      ...mistakes(),
       ...(warmUp < run.warmUp ? [ignoredWarmUp] : []),
-      ...negativeTimes(model, responses),
-      ...unusedResources(model, sim),
       ...remarksOn(
         sim,
         model.ofWaits && ((censored) => model.ofWaits!({ ...shown, censored })),
@@ -207,7 +206,6 @@ export function* simulateInStretches(
     const place = placeOfRun(model, values, run, sim.now)
     const failure = error instanceof Stalled ? error : new RunFailed(place, error)
     if (failure === error) failure.message = `${place}: ${failure.message}`
-    for (const text of likelyCauses().slice(0, 3)) failure.message += `\nA likely cause: ${text}`
     throw failure
   } finally {
     closeRun(sim)

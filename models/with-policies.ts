@@ -7,8 +7,8 @@
 import type { Counter, Quantiles, Simulation, Tally } from '../engine/index.ts'
 import { DefinitionError, defineModel } from './definition.ts'
 import type { Metric } from './contract/metrics/metric.ts'
-import { onRunEnd } from './contract/metrics/run-end.ts'
 import type { Model, Resolved } from './contract/model/declaration.ts'
+import { programsOfRuns } from './contract/model/program.ts'
 import { idleSettings } from './contract/model/resolve.ts'
 import { responsesOf } from './contract/model/responses.ts'
 import { readsNoSettings } from './contract/parameters/dependencies.ts'
@@ -18,17 +18,18 @@ import { shortHash } from './contract/values/hash.ts'
 import { whatItHas } from './contract/values/suggest.ts'
 import { caught } from './contract/values/value-problem.ts'
 import { type Decision, fileKey, isPolicy, type Policy, policyFileOf } from './contract/policy/policy.ts'
-import { unsharedState } from './contract/policy/shared-state.ts'
-import { asPolicy, type BoundPolicy, mayRead, type PolicyCall, PolicyError } from './contract/policy/start.ts'
+import { asPolicy, type BoundPolicy, type PolicyCall, PolicyError } from './contract/policy/start.ts'
 
 /** A user's policy, ready to be used. */
 export interface PolicySource {
   /** `name@hash` of its module. */
   readonly file: string
-  /** Its code with all that it imports, except the built-in policies. */
-  readonly text?: string
-  /** Evaluates the module afresh, so that no state outlasts a run. @returns its default export */
-  load(call: PolicyCall): unknown
+  /**
+   * Evaluates the module afresh, so that no state outlasts a run.
+   * @param sim of the run that is to use it
+   * @returns its default export
+   */
+  load(call: PolicyCall, sim?: Simulation): unknown
 }
 
 /** The policies for each parameter, by its name. */
@@ -95,7 +96,7 @@ export function withPolicies(model: Model, sources: PolicySources, ignored: read
     idle(values) {
       const marked = [...extended].flatMap(([name, levels]) => {
         const used = levels.find(({ level }) => level === values[name])
-        const ignores = used !== undefined && (used.isShort || !mayRead(used.source, 'settings'))
+        const ignores = used?.isShort === true
         return ignores && parameters[name]!.decision!.settings ? [[name, used.level + readsNoSettings]] : []
       })
       return idleSettings(model, [{ ...values, ...Object.fromEntries(marked) }])
@@ -106,8 +107,6 @@ export function withPolicies(model: Model, sources: PolicySources, ignored: read
       for (const [name, level] of inUse(p))
         started[name] = replaced(started[name], level, bind(sim, name, level, p, monitors))
       const read = model.build(sim, started)
-      const programs = new Set([model.program ?? [], inUse(p).map(([, { source }]) => source.file)].flat())
-      if (programs.size > 1) onRunEnd(sim, { remarks: () => unsharedState([...programs]) })
       const none = Object.fromEntries(newMetrics.map((name) => [name, undefined]))
       return () => ({ ...read(), ...none, ...responsesOf(monitors, metrics) })
     },
@@ -240,7 +239,7 @@ function bind(
     },
   }
   const call: PolicyCall = { number: 0, context }
-  const fresh = asPolicy({ name: decision, form: '', hooks: {} } as Decision, source.load(call), fileName)
+  const fresh = asPolicy({ name: decision, form: '', hooks: {} } as Decision, source.load(call, sim), fileName)
   const values = Object.entries(fresh.parameters).map(([key, one]) => [
     key,
     p[`${name}.${key}`] ?? one.resolve(one.default),
@@ -267,7 +266,6 @@ function bind(
     values: Object.freeze(Object.fromEntries(values)),
     record,
     call,
-    text: source.text,
     toString: () => level,
   }
   return { ...fresh, ...own }
@@ -295,9 +293,12 @@ export class PassedPolicies {
   /** The policy that got this name. */
   find(name: unknown): PolicySource | undefined {
     const [given] = [...this.names].find(([, own]) => own === name) ?? []
-    return given === undefined
-      ? undefined
-      : { file: `${String(name)}@${shortHash(String(name), 16)}`, load: () => given }
+    const load = (_: PolicyCall, sim?: Simulation): unknown => {
+      const programs = sim && programsOfRuns.get(sim)
+      if (programs !== undefined) programs.hasPassedPolicy = true
+      return given
+    }
+    return given === undefined ? undefined : { file: `${String(name)}@${shortHash(String(name), 16)}`, load }
   }
 
   /** The model with those of these policies that some values name. */

@@ -1,336 +1,233 @@
 /**
- * Puts the checks of `contract/model/mistakes.ts` into the user's own files in a compiled program. It adds no line, and
- * the program that is stored and hashed stays without them. What `faster-programs.ts` adds goes in with them.
+ * Puts calls of `Checks` into the user's own files in a program, for its trials. Each call passes a value on, and evaluates
+ * nothing twice. The syntax only says where to look: what is reported has been observed.
  */
-import {
-  type AnyNode,
-  type CallExpression,
-  type CatchClause,
-  type Identifier,
-  type MemberExpression,
-  type ObjectPattern,
-  parse,
-} from 'acorn'
+import type { AnyNode, CallExpression, ClassBody, Identifier, MemberExpression } from 'acorn'
 import { full, fullAncestor } from 'acorn-walk'
-import { caught } from '../contract/values/value-problem.ts'
-import { type CheckedPlace, Checks } from '../contract/model/mistakes.ts'
-import { evidentMistakes, nameOf } from './evident-mistakes.ts'
-import { speedUps, withHelpers } from './faster-programs.ts'
-import { modellingSlips } from './modelling-slips.ts'
+import type { CheckedPlace, Checks } from './checks.ts'
+import { type Edit, nameOf } from './edit-program.ts'
+import type { FieldUse } from './field-problems.ts'
 
-/** Functions that call a callback and ignore its result, unless the program has one of its own by that name. */
-const ignoreResults = new Set(['arrivals', 'schedule', 'scheduleAt', 'after', 'every', 'send', 'forEach'])
+/** The variable that holds the `Checks`. */
+export const checksVariable = '__meanwhileChecks'
+
+/** Functions of the engine and of lists that call a callback and ignore its result. */
+const ignoreResults = new Set(['arrivals', 'schedule', 'scheduleAt', 'after', 'every', 'forEach'])
 /** These methods of a node run what their callback returns. */
 const timersOfNodes = new Set(['arrivals', 'after', 'every'])
-/** What these give has been stored or begun before, and may be dropped on purpose. */
-const givesOld = new Set(['pop', 'shift', 'begin', 'enter', '__using'])
-const arithmetic = new Set(['+', '-', '*', '/', '%', '**', '<', '<=', '>', '>=', '+=', '-=', '*=', '/='])
+/** Methods of the engine, of nodes and of parts that make a wait. */
+const makeWaits = 'delay until within anyOf allOf serve acquire get put work call'.split(' ')
+const takeTimes = new Set(['delay', 'schedule', 'within', 'exponential'])
+const takePeriods = new Set(['timeout', 'within', 'every'])
+/** What these give has been stored before, and may be dropped on purpose. */
+const giveOld = new Set(['pop', 'shift'])
+const arithmetic = new Set(['+', '-', '*', '/', '%', '**', '+=', '-=', '*=', '/='])
 
-/** A text that is put in at an offset, which is at this line (from 1) and column (from 0). */
-interface Insertion {
-  readonly at: number
-  readonly line: number
-  readonly column: number
-  readonly text: string
-  /** Among those at one offset: an outer node opens first, and closes last. */
-  readonly order: number
+export interface AddedChecks {
+  readonly edits: readonly Edit[]
+  readonly places: readonly CheckedPlace[]
 }
 
-/** The `cheap` checks are those of waits that are never run, and of mistakes in the text. The others are of fields and their values. */
-export type CheckDepth = 'all' | 'cheap'
-
-const cheap = new Set<CheckedPlace['kind']>(['statement', 'result', 'await', 'spawn', 'evident'])
-
-export interface CheckedProgram {
-  /** It needs a global variable of the given name, with `checks` as its value. */
-  readonly text: string
-  readonly checks: Checks
-  /** The column of a position in the text without the checks. */
-  columnWithout(line: number, column: number): number
-}
-
-/** @param placeAt the file and line of the user at a line (from 1) and column (from 0) of the program */
-export function withChecks(
-  program: string,
-  variable: string,
-  placeAt: (line: number, column: number) => string,
-  depth: CheckDepth = 'all',
-): CheckedProgram {
-  const parsed = (text: string): AnyNode =>
-    parse(text, { ecmaVersion: 'latest', sourceType: 'module', locations: true })
-  const ofOwnFiles = caught(SyntaxError, () => parsed(ownFiles(program)))
-  // A text in the program can look like the comment before a file.
-  const tree = ofOwnFiles instanceof Error ? parsed(program) : ofOwnFiles
-  const { assigned, declared, timed } = namesIn(tree)
-  // A field that has no value is read a second time, which a getter or a proxy could notice.
-  const getters = new Set(program.match(/(?<=\bget )[\w$]+(?=\()/g))
-  const hasNodes = program.includes('"meanwhile:/protocols"')
-  // A state machine runs what its last state has returned.
-  const runsResults = /\b([\w$]+) = yield\* \1\b(?![.(])/.test(program)
-  const hasTimeOuts = program.includes('.within(')
-  const hasProxies = /\bProxy\b/.test(program) && !/\b(?:class|var) Proxy\b/.test(program)
-  const hasHiddenGetters = hasProxies || /Object\.definePropert(?:y|ies)\(/.test(program)
-  const isPlainPath = (node: AnyNode): boolean =>
-    node.type === 'MemberExpression'
-      ? !node.optional &&
-        !(node.computed ? getters.size > 0 : getters.has(nameOf(node))) &&
-        isPlainPath(node.object) &&
-        isPlainPath(node.property)
-      : ['Identifier', 'ThisExpression', 'Literal'].includes(node.type)
+/**
+ * @param statements those at the top of the user's own files
+ * @param lineOf the file and line of a node, such as `model.ts:12`
+ */
+export function addChecks(statements: readonly AnyNode[], lineOf: (node: AnyNode) => string): AddedChecks {
+  const { assigned, generators, mentions, keys } = namesIn(statements)
   const places: CheckedPlace[] = []
-  const insertions: Insertion[] = []
-  const surround = ({ start, end, loc }: AnyNode, before = '', behind = ''): void => {
-    insertions.unshift({ at: start, ...loc!.start, text: before, order: start - end })
-    insertions.push({ at: end, ...loc!.end, text: behind, order: end - start })
-  }
-  /** @param around gives the texts before and behind the node */
-  const check = (node: AnyNode, own: Omit<CheckedPlace, 'place'>, around = seeing): void => {
-    if (depth === 'cheap' && !cheap.has(own.kind)) return
-    const { start } = node.loc!
-    const index = places.push({ ...own, place: () => placeAt(start.line, start.column) }) - 1
-    surround(node, ...around(`${variable}.see`, index))
-  }
-  const checkCalls = (value: AnyNode | null | undefined, kind: CheckedPlace['kind']): void => {
-    for (const call of callsGiving(value)) check(call, { kind }, (see, index) => seeing(`${see}Object`, index))
-  }
-  const textOf = ({ start, end }: AnyNode): string => program.slice(start, end)
-
-  function checkUpdate(node: AnyNode, updated: MemberExpression): void {
-    const [field, owner] = [updated, updated.object].map((one) => textOf(one).replaceAll(/\n\s*/g, ''))
-    const text = `${field} has no value yet, so this gives NaN. Set it to 0 first.`
-    const isMissing = `${field} === void 0 && !ArrayBuffer.isView(${owner})`
-    check(node, { kind: 'evident', text }, (see, index) => [`(${isMissing} && ${see}(0, ${index}), `, ')'])
-  }
-
-  /** Time-outs may be rare, so they have a place of their own, after that of the other results. */
-  function checkTestOfWait(node: Identifier): void {
-    check(node, { kind: 'outcome' })
-    check(node, { kind: 'within' }, (see, index) => [
-      `(typeof ${node.name} === 'symbol' ? ${see}(${node.name}, ${index}) : `,
-      ')',
-    ])
-  }
-
-  function checkVariable(node: Identifier): void {
-    check(node, { kind: 'operand', name: node.name }, (see, index) => [
-      `(typeof ${node.name} === 'number' ? ${node.name} : ${see}(`,
-      `, ${index}))`,
-    ])
-  }
-
-  function checkPattern({ properties }: ObjectPattern, owner: Identifier): void {
-    for (const one of properties)
-      if (one.type === 'Property' && !one.computed && one.key.type === 'Identifier' && one.value.type === 'Identifier')
-        check(owner, { kind: 'field', name: one.key.name, isAssigned: true }, (see, index) => [
-          `${see}(`,
-          `, ${index}, ${owner.name})`,
-        ])
-  }
-
-  /** An index that is drawn may lie just beyond its list. */
-  function checkIndex({ object, property }: MemberExpression): void {
-    if (property.type !== 'CallExpression' || !isPlainPath(object) || textOf(object).includes('\n')) return
-    check(property, { kind: 'index' }, (see, index) => [`${see}Index(`, `, ${index}, ${textOf(object)}?.length)`])
-  }
-
-  /** A `catch` that is meant for time-outs also swallows the errors of the program. */
-  function checkCatch({ param, body }: CatchClause): void {
-    if ((param && param.type !== 'Identifier') || /\bthrow\b/.test(textOf(body))) return
-    const name = param?.name ?? `${variable}error`
-    check(body, { kind: 'caught' }, (see, index) => [`${param ? '' : `(${name}) `}{ ${see}(${name}, ${index}); `, '}'])
-  }
-
-  function checkArguments(call: CallExpression): void {
-    const name = nameOf(call)
-    if (name === '__using') return checkCalls(call.arguments[1], 'statement')
-    if (/^(?:sort|toSorted)$/.test(name) && call.arguments.length === 0 && call.callee.type === 'MemberExpression')
-      if (!call.callee.optional && call.callee.object.type !== 'Super') check(call.callee.object, { kind: 'sorted' })
-    if (declared.has(name) || (hasNodes && call.callee.type === 'MemberExpression' && timersOfNodes.has(name))) return
-    if (name === 'spawn') checkCalls(call.arguments[0], 'spawn')
-    for (const given of ignoreResults.has(name) ? call.arguments : []) {
-      if (given.type === 'Identifier' || (given.type === 'FunctionExpression' && given.generator))
-        check(given, { kind: 'callback' })
-      else if (given.type === 'ArrowFunctionExpression') checkCalls(given.body, 'result')
+  const edits: Edit[] = []
+  const place = (node: AnyNode, known: Partial<CheckedPlace> = {}): number =>
+    places.push({ ...known, line: () => lineOf(node) }) - 1
+  const pass = (node: AnyNode, method: keyof Checks, index = place(node)): void =>
+    void edits.push({ node, before: `${checksVariable}.${method}((`, behind: `), ${index})` })
+  const warn = (node: AnyNode, text: string): void => pass(node, 'reached', place(node, { text }))
+  const drop = (value: AnyNode | null | undefined, remedy: CheckedPlace['remedy'] = 'wait', mayBeRun = false): void => {
+    for (const call of callsGiving(value)) {
+      const name = nameOf(call.type === 'ChainExpression' ? call.expression : call)
+      const mayBeWait = !mayBeRun && (generators.has(name) || makeWaits.includes(name))
+      pass(call, 'dropped', place(call, { remedy, mayBeWait }))
     }
   }
 
-  /** Says why a call is about to fail. */
-  function checkMethod(call: CallExpression, method: MemberExpression): void {
-    const [field, owner] = [textOf(method), textOf(method.object)]
-    if (call.optional || method.computed || field.includes('\n')) return
-    check(call, { kind: 'method', name: nameOf(method) }, (see, index) => [
-      `(typeof ${field} !== 'function' && ${see}(${field}, ${index}, ${owner}), `,
-      ')',
-    ])
+  function checkCall(call: CallExpression): void {
+    const [name, { callee }, [first]] = [nameOf(call), call, call.arguments]
+    const given = first?.type === 'SpreadElement' ? undefined : first
+    if (name === '__using') return drop(call.arguments[1])
+    if (callee.type === 'Identifier' && /^set(?:Timeout|Interval|Immediate)$/.test(name))
+      pass(callee, 'timer', place(callee, { name }))
+    if (isPlainField(callee) && !call.optional) {
+      const isSorted = /^(?:sort|toSorted)$/.test(name) && first === undefined
+      pass(callee.object, isSorted ? 'sorted' : 'receiver', place(callee, { name }))
+    }
+    if (name === 'fill' && /^(?:New|Array|Object)Expression$/.test(given?.type ?? ''))
+      warn(
+        given!,
+        'fill puts one and the same object into every place. For one each, write Array.from({ length }, () => ...).',
+      )
+    if (given !== undefined && name === 'spawn') pass(given, 'spawned')
+    if (given !== undefined && takePeriods.has(name)) pass(given, 'period', place(given, { name }))
+    const isOfNode = callee.type === 'MemberExpression' && timersOfNodes.has(name)
+    for (const callback of ignoreResults.has(name) ? call.arguments : []) {
+      if (callback.type === 'ArrowFunctionExpression') drop(callback.body, 'spawn', isOfNode)
+      else if (callback.type === 'Identifier' || callback.type === 'FunctionExpression')
+        pass(callback, 'callback', place(callback, { remedy: 'callback' }))
+    }
   }
 
-  function checkField(node: MemberExpression, ancestors: readonly AnyNode[]): void {
-    const parent = ancestors.at(-2)!
-    const [kind, name, field, owner] = [useOf(node, parent), nameOf(node), textOf(node), textOf(node.object)]
-    if (kind === undefined || field.includes('\n')) return
-    const unit = unitExpected(node, ancestors, declared)
-    if (unit !== undefined) check(node, { kind: unit, name }, (see, index) => [`(${see}(0, ${index}, ${owner}), `, ')'])
-    check(node, { kind, name, isAssigned: assigned.has(name) }, (see, index) => {
-      const seen = `${see}(${field}, ${index}, ${owner})`
-      return kind === 'field' ? ['(', ` ?? ${seen})`] : ['(typeof ', ` === 'number' ? ${field} : ${seen})`]
-    })
-    for (const word of wordsBeside(node, parent))
-      check(word, { kind: 'choice', name }, (see, index) => [`${see}(`, `, ${index}, ${owner})`])
-  }
-
-  const isReadable = (node: AnyNode | undefined): node is MemberExpression =>
-    node?.type === 'MemberExpression' && !hasHiddenGetters && isPlainPath(node)
-
-  // These come first, so that a check of the same node goes around them.
-  const additions = speedUps(tree, program)
-  for (const { node, before, behind } of additions) surround(node, before, behind)
-  fullAncestor(tree, (node, _, ancestors) => {
-    const [parent, scope] = [ancestors.at(-2)!, ancestors.findLast((one) => 'params' in one)]
-    const process = scope !== undefined && 'generator' in scope && scope.generator ? scope : undefined
-    const updated = updatedBy(node)
+  function checkField(field: MemberExpression, ancestors: readonly AnyNode[]): void {
+    const [name, parent] = [nameOf(field), ancestors.at(-2)!]
     // `++counts[key] || 1` allows for the NaN.
-    if (depth === 'all' && isReadable(updated) && parent.type !== 'LogicalExpression') checkUpdate(node, updated)
-    if (isReadable(node as AnyNode | undefined)) checkField(node as MemberExpression, ancestors)
-    if (node.type === 'MemberExpression' && node.computed && nameOf(node.property) === 'integer') checkIndex(node)
-    if (node.type === 'ExpressionStatement') checkCalls(node.expression, 'statement')
-    if (node.type === 'ReturnStatement' && process && !runsResults) checkCalls(node.argument, 'statement')
-    if (node.type === 'YieldExpression' && !node.delegate) checkCalls(node.argument, 'yield')
-    if (node.type === 'CatchClause' && hasNodes) checkCatch(node)
-    if (node.type === 'AwaitExpression') check(node.argument, { kind: 'await' })
-    if (node.type === 'CallExpression' && isReadable(node.callee)) checkMethod(node, node.callee)
-    if (node.type === 'CallExpression') checkArguments(node)
-    if (node.type === 'Identifier' && isCompared(parent, ancestors.at(-3))) checkVariable(node)
-    if (node.type === 'Identifier' && hasTimeOuts && timed.has(node.name) && isTested(node, parent))
-      if (process && !textOf(process).includes('timedOut')) checkTestOfWait(node)
-    if (node.type !== 'VariableDeclarator') return
-    const { id, init } = node
-    if (id.type === 'ObjectPattern' && init?.type === 'Identifier') checkPattern(id, init)
-    if (id.type === 'Identifier' && process && init?.type === 'CallExpression' && !isPassedOn(id.name, process))
-      checkCalls(init, 'statement')
-  })
-  for (const { node, ...mistake } of [...evidentMistakes(tree), ...modellingSlips(tree)])
-    check(node, { kind: 'evident', ...mistake }, (see, index) =>
-      node.type === 'BlockStatement' ? [`{ ${see}(0, ${index}); `, '}'] : [`(${see}(0, ${index}), `, ')'],
-    )
-  insertions.sort((a, b) => a.at - b.at || a.order - b.order)
-  const blanksAt = new Map(additions.flatMap(({ node, blanks }) => (blanks ? [[node.start, blanks]] : [])))
-  const pieces = insertions.map(({ at, text }, i) => {
-    const from = insertions[i - 1]?.at ?? 0
-    const blanks = from < at ? (blanksAt.get(from) ?? 0) : 0
-    return ' '.repeat(blanks) + program.slice(from + blanks, at) + text
-  })
-  return {
-    text: withHelpers(pieces.join('') + program.slice(insertions.at(-1)?.at ?? 0)),
-    checks: new Checks(places, (type) => RegExp(`\\b(?:class|function|var) ${type}\\d*\\b`).test(program)),
-    columnWithout: (line, column) =>
-      insertions.reduce(
-        (left, one) => (one.line === line && one.column < left ? Math.max(one.column, left - one.text.length) : left),
-        column,
-      ),
+    const isGuarded = ancestors.findLast((one) => one !== field && !isArithmetic(one))?.type === 'LogicalExpression'
+    const isUpdated = updatedBy(parent) === field
+    const use = isUpdated ? undefined : useOf(field, parent)
+    if (isUpdated ? isGuarded : use === undefined) return
+    const index = place(field, {
+      name,
+      isComputed: field.computed,
+      ...(use && { use: isGuarded && use !== 'other' ? 'guarded' : use }),
+      isAssigned: assigned.has(name),
+      words: wordsBeside(field, parent),
+      unit: unitExpected(field, ancestors),
+    })
+    pass(field.object, 'owner', index)
+    if (field.computed) pass(field.property, 'key', index)
+    pass(isUpdated ? parent : field, isUpdated ? 'updated' : 'field', index)
   }
+
+  function checkVariable(variable: Identifier, parent: AnyNode, process: AnyNode | undefined): void {
+    if (isComparison(parent)) pass(variable, 'field', place(variable, { name: variable.name, use: 'comparison' }))
+    const isTested =
+      parent.type === 'UnaryExpression' ? parent.operator === '!' : 'test' in parent && parent.test === variable
+    if (isTested && process && !usesOf(variable.name, process).some(isIdentified)) pass(variable, 'tested')
+  }
+
+  /** A method that nothing names can only be run under a computed name. */
+  function checkClass({ body }: ClassBody, superClass: AnyNode): void {
+    const methods = body.flatMap((one) => (one.type === 'MethodDefinition' && one.kind === 'method' ? one : []))
+    for (const { key, value } of methods.filter(
+      (one) => one.key.type === 'Identifier' && !one.computed && !one.static,
+    )) {
+      if (mentions.has(nameOf(key))) continue
+      const index = place(key, { name: nameOf(key) })
+      pass(superClass, 'extended', index)
+      edits.push({ node: value.body, before: `{ ${checksVariable}.ran(${index}); `, behind: '}' })
+    }
+  }
+
+  function visit(node: AnyNode, _: unknown, ancestors: AnyNode[]): void {
+    const [parent, scope] = [ancestors.at(-2) ?? node, ancestors.findLast((one) => 'params' in one)]
+    const process = scope !== undefined && 'generator' in scope && scope.generator ? scope : undefined
+    const isAwaited = parent.type === 'YieldExpression' && parent.delegate
+    if (!isAwaited && (node.type === 'NewExpression' || isWholeCall(node))) pass(node, 'made')
+    if (isPlainField(node)) checkField(node, ancestors)
+    switch (node.type) {
+      case 'CallExpression':
+        return checkCall(node)
+      case 'Identifier':
+        return checkVariable(node, parent, process)
+      case 'MemberExpression':
+        if (node.computed && nameOf(node.property) === 'integer' && !isInChain(node)) {
+          const index = place(node)
+          pass(node.object, 'owner', index)
+          pass(node.property, 'index', index)
+        }
+        return
+      case 'ExpressionStatement':
+        if (node.expression.type === 'BinaryExpression')
+          warn(node.expression, 'this value is computed and dropped. Write return before it, or = to assign.')
+        return drop(node.expression)
+      case 'ReturnStatement':
+        if (process === undefined || !node.argument) return
+        drop(node.argument)
+        if (nameOf(ancestors[ancestors.lastIndexOf(process) - 1] ?? node) !== 'call') return
+        edits.push({ node: node.argument, before: `${checksVariable}.outcome((`, behind: `), ${place(node)}, this)` })
+        return
+      case 'YieldExpression':
+        if (node.argument) pass(node.argument, node.delegate ? 'delegated' : 'yielded')
+        return
+      case 'AwaitExpression':
+        return pass(node.argument, 'dropped', place(node, { remedy: 'await' }))
+      case 'VariableDeclarator':
+        if (node.id.type === 'Identifier' && process && !usesOf(node.id.name, process).some(isPassedOn)) drop(node.init)
+        return
+      case 'ClassDeclaration':
+      case 'ClassExpression':
+        if (node.superClass) checkClass(node.body, node.superClass)
+        return
+      case 'CatchClause': {
+        if (node.param && node.param.type !== 'Identifier') return
+        const name = node.param?.name ?? '__meanwhileError'
+        const before = `${node.param ? '' : `(${name}) `}{ ${checksVariable}.caught(${name}, ${place(node)}); `
+        edits.push({ node: node.body, before, behind: '}' })
+      }
+    }
+  }
+
+  for (const statement of statements) fullAncestor(statement, visit)
+  for (const [name, key] of keys) place(key, { metric: name })
+  const variables = statements
+    .flatMap((one) => (one.type === 'VariableDeclaration' ? one.declarations : []))
+    .flatMap(({ id }) => (id.type === 'Identifier' ? `[${place(id, { name: id.name })}, () => ${id.name}]` : []))
+  const last = statements.at(-1)
+  if (last !== undefined) edits.push({ node: last, behind: `;${checksVariable}.variables([${variables.join(', ')}]);` })
+  return { edits, places }
 }
 
-const seeing = (see: string, index: number): readonly [string, string] => [`${see}((`, `), ${index})`]
-
-/**
- * The program with spaces in place of the bundler's helpers, packages and data, which may be megabytes. The bundler writes
- * the path of each file in a comment before it.
- */
-function ownFiles(program: string): string {
-  const blank = (text: string): string => text.replaceAll(/.+/g, (line) => ' '.repeat(line.length))
-  const isOwn = (file: string): boolean => /^\/\/ (?!.*(?:node_modules\/|\.(?:json|csv|txt)\n))/.test(file)
-  // The first line of a policy opens the function that holds it.
-  const [opening = ''] = /^export default .*\n/.exec(program) ?? []
-  const files = program.slice(opening.length).split(/^(?=\/\/ \S.*\.\w+$)/m)
-  return [opening, ...files.map((file) => (isOwn(file) ? file : blank(file)))]
-    .join('')
-    .replace(/^export \{[^}]*\};$/m, blank)
+/** Whether a node is within `a?.b.c`, where a call around it would end the short circuit. */
+function isInChain(node: AnyNode): boolean {
+  if (node.type === 'MemberExpression') return node.optional || isInChain(node.object)
+  return node.type === 'CallExpression' && (node.optional || isInChain(node.callee))
 }
+
+const isPlainField = (node: AnyNode): node is MemberExpression =>
+  node.type === 'MemberExpression' &&
+  node.object.type !== 'Super' &&
+  node.property.type !== 'PrivateIdentifier' &&
+  !isInChain(node)
+
+/** Whether a node is a call around which another can stand. */
+const isWholeCall = (node: AnyNode): boolean =>
+  node.type === 'ChainExpression'
+    ? node.expression.type === 'CallExpression'
+    : node.type === 'CallExpression' && node.callee.type !== 'Super' && !isInChain(node)
 
 /** The calls whose result may be the value of an expression. */
 function callsGiving(value: AnyNode | null | undefined): AnyNode[] {
-  switch (value?.type) {
-    case 'CallExpression':
-      return givesOld.has(nameOf(value)) || value.callee.type === 'Super' ? [] : [value]
-    case 'ChainExpression':
-      return callsGiving(value.expression).length > 0 ? [value] : []
-    case 'LogicalExpression':
-      return callsGiving(value.right)
-    case 'ConditionalExpression':
-      return [...callsGiving(value.consequent), ...callsGiving(value.alternate)]
-    default:
-      return []
-  }
+  if (!value) return []
+  if (value.type === 'LogicalExpression') return callsGiving(value.right)
+  if (value.type === 'ConditionalExpression') return [...callsGiving(value.consequent), ...callsGiving(value.alternate)]
+  return isWholeCall(value) && !giveOld.has(nameOf(value)) && nameOf(value) !== '__using' ? [value] : []
 }
 
-/** Whether a function may wait for a variable, or give it to something that does. Reading its fields or testing it does neither. */
-function isPassedOn(name: string, scope: AnyNode): boolean {
-  let isFound = false
-  fullAncestor(scope, (node, _, ancestors) => {
-    if (node.type !== 'Identifier' || node.name !== name) return
-    const parent = ancestors.at(-2)!
-    const isDeclared = parent.type === 'VariableDeclarator' && parent.id === node
-    const isRead =
-      parent.type === 'MemberExpression' && !/^(?:next|orElse|timeout|cancel)$/.test(nameOf(parent)) && !parent.computed
-    isFound ||= !(isDeclared || isRead || testing.has(parent.type))
+/** The nodes in which a function uses a variable. */
+function usesOf(name: string, scope: AnyNode): AnyNode[] {
+  const uses: AnyNode[] = []
+  fullAncestor(scope, (node, _, ancestors, type) => {
+    if (node.type === 'Identifier' && node.name === name && type !== 'VariablePattern') uses.push(ancestors.at(-2)!)
   })
-  return isFound
+  return uses
 }
 
-const testing = new Set(['BinaryExpression', 'UnaryExpression', 'IfStatement', 'WhileStatement'])
+/** Whether a use may wait for a variable, or give it to something that does. Reading its fields or testing it does neither. */
+const isPassedOn = (use: AnyNode): boolean =>
+  !/^(?:MemberExpression|BinaryExpression|UnaryExpression|IfStatement|WhileStatement)$/.test(use.type)
+
+/** Whether a use can tell one symbol from other values. */
+const isIdentified = (use: AnyNode): boolean =>
+  use.type === 'SwitchStatement' ||
+  use.type === 'CallExpression' ||
+  ('operator' in use && /^(?:[=!]==?|typeof)$/.test(use.operator))
+
+const isArithmetic = (node: AnyNode): boolean =>
+  node.type === 'UpdateExpression' || ('operator' in node && arithmetic.has(node.operator))
 
 /** What `++`, `+=` or the like changes. */
-const updatedBy = (node: AnyNode): AnyNode | undefined =>
-  node.type === 'UpdateExpression'
-    ? node.argument
-    : node.type === 'AssignmentExpression' && arithmetic.has(node.operator)
-      ? node.left
-      : undefined
-
-/** Whether an expression orders two values. The test of a loop is left alone, since it is hot and nearly always right. */
-const isCompared = (node: AnyNode, parent: AnyNode | undefined): boolean =>
-  node.type === 'BinaryExpression' && /^[<>]=?$/.test(node.operator) && parent?.type !== 'ForStatement'
-
-/** Whether only the truth of a value is asked. */
-const isTested = (value: AnyNode, parent: AnyNode): boolean =>
-  parent.type === 'UnaryExpression' ? parent.operator === '!' : 'test' in parent && parent.test === value
-
-/** The texts with which a field is compared. */
-function wordsBeside(field: AnyNode, parent: AnyNode): AnyNode[] {
-  const isComparison = parent.type === 'BinaryExpression' && /^[=!]==?$/.test(parent.operator)
-  const others = isComparison
-    ? [parent.left, parent.right]
-    : parent.type === 'SwitchStatement' && parent.discriminant === field
-      ? parent.cases.flatMap(({ test }) => test ?? [])
-      : []
-  return others.filter((one) => one.type === 'Literal' && typeof one.value === 'string')
+function updatedBy(node: AnyNode): AnyNode | undefined {
+  if (node.type === 'UpdateExpression') return node.argument
+  return node.type === 'AssignmentExpression' && isArithmetic(node) ? node.left : undefined
 }
 
-/** Whether a field must be a rate or a time: as the `rate` of arrivals, as the time of a wait or a draw, or as 1 over these. */
-function unitExpected(
-  field: MemberExpression,
-  ancestors: readonly AnyNode[],
-  declared: ReadonlySet<string>,
-): 'rate' | 'time' | undefined {
-  const parent = ancestors.at(-2)!
-  const isInverted =
-    parent.type === 'BinaryExpression' &&
-    parent.operator === '/' &&
-    parent.left.type === 'Literal' &&
-    parent.left.value === 1
-  const [value, user] = isInverted ? [parent, ancestors.at(-3)!] : [field, parent]
-  const isRate = user.type === 'Property' && user.value === value && nameOf(user) === 'rate'
-  const isTime =
-    user.type === 'CallExpression' &&
-    user.arguments[0] === value &&
-    takeTimes.has(nameOf(user)) &&
-    !declared.has(nameOf(user))
-  // Only parameters have a known unit.
-  if (!(isRate || isTime) || field.object.type !== 'Identifier') return undefined
-  return isRate === isInverted ? 'time' : 'rate'
-}
-
-const takeTimes = new Set(['delay', 'schedule', 'within', 'exponential'])
+const isComparison = (node: AnyNode): boolean => node.type === 'BinaryExpression' && /^[<>]=?$/.test(node.operator)
 
 /** Whether an expression is evidently a text, to which anything may be added. */
 const isText = (node: AnyNode): boolean =>
@@ -339,56 +236,81 @@ const isText = (node: AnyNode): boolean =>
   (node.type === 'BinaryExpression' && (isText(node.left) || isText(node.right)))
 
 /** Undefined where a field is not read, where the program allows for its absence, or where that would throw anyway. */
-function useOf(field: MemberExpression, parent: AnyNode): 'operand' | 'term' | 'field' | undefined {
-  if (nameOf(field) === '') return undefined
+function useOf(field: MemberExpression, parent: AnyNode): FieldUse | undefined {
+  if (isComparison(parent)) return 'comparison'
   switch (parent.type) {
     case 'BinaryExpression': {
       const other = parent.left === field ? parent.right : parent.left
-      if (arithmetic.has(parent.operator) && !isText(other)) return parent.operator === '+' ? 'term' : 'operand'
+      if (isArithmetic(parent) && !isText(other)) return parent.operator === '+' ? 'sum' : 'arithmetic'
       // The bundler writes `undefined` as `void 0`.
       const isAbsence = other.type === 'UnaryExpression' || (other.type === 'Literal' && other.value === null)
-      return isAbsence ? undefined : 'field'
+      return isAbsence ? undefined : 'other'
     }
     case 'AssignmentExpression':
       if (parent.right !== field) return undefined
-      return parent.operator === '+=' ? 'term' : arithmetic.has(parent.operator) ? 'operand' : 'field'
+      return parent.operator === '+=' ? 'sum' : isArithmetic(parent) ? 'arithmetic' : 'other'
     case 'UnaryExpression':
-      return parent.operator === '!' ? 'field' : parent.operator === '-' ? 'operand' : undefined
+      return parent.operator === '!' ? 'other' : parent.operator === '-' ? 'arithmetic' : undefined
     case 'LogicalExpression':
-      return parent.left === field && parent.operator !== '&&' ? undefined : 'field'
+      return parent.left === field && parent.operator !== '&&' ? undefined : 'other'
     case 'CallExpression':
     case 'NewExpression':
-      return parent.callee === field ? undefined : 'field'
+      return parent.callee === field ? undefined : 'other'
     case 'VariableDeclarator':
-      return parent.id.type === 'Identifier' ? 'field' : undefined
+      return parent.id.type === 'Identifier' ? 'other' : undefined
     default:
-      return reading.has(parent.type) ? 'field' : undefined
+      return reading.test(parent.type) ? 'other' : undefined
   }
 }
 
-const reading = new Set([
-  'IfStatement',
-  'SwitchStatement',
-  'WhileStatement',
-  'ConditionalExpression',
-  'ReturnStatement',
-  'ArrowFunctionExpression',
-  'ArrayExpression',
-  'Property',
-])
+const reading = /^(?:(?:If|Switch|While|Return)Statement|(?:Conditional|ArrowFunction|Array)Expression|Property)$/
 
-/** The fields that the program assigns to, the functions and methods that it declares, and its variables for the result of a wait. */
-function namesIn(tree: AnyNode): Record<'assigned' | 'declared' | 'timed', Set<string>> {
-  const names = { assigned: new Set<string>(), declared: new Set<string>(), timed: new Set<string>() }
-  const add = (set: Set<string>, id: AnyNode | null | undefined): void =>
-    void (id?.type === 'Identifier' && set.add(id.name))
-  full(tree, (node) => {
-    if (node.type === 'AssignmentExpression' && node.left.type === 'MemberExpression')
-      names.assigned.add(nameOf(node.left))
-    if (node.type === 'FunctionDeclaration' || node.type === 'VariableDeclarator') add(names.declared, node.id)
-    if (node.type === 'VariableDeclarator' && node.init?.type === 'YieldExpression') add(names.timed, node.id)
-    if (node.type === 'MethodDefinition' || (node.type === 'Property' && 'params' in node.value))
-      add(names.declared, node.key)
-  })
+/** The texts with which a field is compared. */
+function wordsBeside(field: AnyNode, parent: AnyNode): string[] {
+  const isEquality = parent.type === 'BinaryExpression' && /^[=!]==?$/.test(parent.operator)
+  const isSwitch = parent.type === 'SwitchStatement' && parent.discriminant === field
+  const others = isEquality ? [parent.left, parent.right] : isSwitch ? parent.cases.map(({ test }) => test) : []
+  return others.flatMap((one) => (one?.type === 'Literal' && typeof one.value === 'string' ? one.value : []))
+}
+
+/** Whether a field must be a rate or a time: as the `rate` of arrivals, as the time of a wait or a draw, or as 1 over these. */
+function unitExpected(field: MemberExpression, ancestors: readonly AnyNode[]): CheckedPlace['unit'] {
+  const parent = ancestors.at(-2)!
+  const isInverted = parent.type === 'BinaryExpression' && parent.operator === '/' && nameOf(parent.left) === '1'
+  const [value, user] = isInverted ? [parent, ancestors.at(-3)!] : [field, parent]
+  const isRate = user.type === 'Property' && user.value === value && nameOf(user) === 'rate'
+  const isMethod = user.type === 'CallExpression' && user.callee.type === 'MemberExpression'
+  const isTime = isMethod && user.arguments[0] === value && takeTimes.has(nameOf(user))
+  if (!isRate && !isTime) return undefined
+  return isRate === isInverted ? 'time' : 'rate'
+}
+
+interface Names {
+  /** The fields that the program assigns to. */
+  readonly assigned: Set<string>
+  /** Its generator functions and methods. */
+  readonly generators: Set<string>
+  /** The fields that it reads, and its texts. */
+  readonly mentions: Set<string>
+  /** The keys that have a `unit`, as metrics do. */
+  readonly keys: Map<string, AnyNode>
+}
+
+function namesIn(statements: readonly AnyNode[]): Names {
+  const names: Names = { assigned: new Set(), generators: new Set(), mentions: new Set(), keys: new Map() }
+  const add = (name: AnyNode | null | undefined, value: AnyNode | null | undefined): void => {
+    if (name && value && 'generator' in value && value.generator) names.generators.add(nameOf(name))
+    if (name && value?.type === 'ObjectExpression' && value.properties.map(nameOf).includes('unit'))
+      names.keys.set(nameOf(name), name)
+  }
+  for (const statement of statements)
+    full(statement, (node) => {
+      if (node.type === 'AssignmentExpression') names.assigned.add(nameOf(node.left))
+      if (node.type === 'MemberExpression' || node.type === 'Literal') names.mentions.add(nameOf(node))
+      if (node.type === 'ObjectPattern') for (const one of node.properties) names.mentions.add(nameOf(one))
+      if (node.type === 'FunctionDeclaration') add(node.id, node)
+      if (node.type === 'VariableDeclarator') add(node.id, node.init)
+      if (node.type === 'MethodDefinition' || node.type === 'Property') add(node.key, node.value)
+    })
   return names
 }

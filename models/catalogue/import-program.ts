@@ -1,12 +1,19 @@
+/**
+ * Imports a user's program as a function, which each run calls afresh. It is imported twice: as it is written, and with
+ * checks for its trials.
+ */
 import { existsSync, readFileSync } from 'node:fs'
 import { createRequire, SourceMap } from 'node:module'
 import { join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads'
+import { type Exports, type Program, programsOfRuns } from '../contract/model/program.ts'
+import { runningCode } from '../contract/model/running-code.ts'
 import { shortHash } from '../contract/values/hash.ts'
 import { getOrInsert } from '../contract/values/maps.ts'
 import { didYouMean } from '../contract/values/suggest.ts'
-import type { CheckDepth, CheckedProgram } from './add-checks.ts'
+import type { CheckedExports } from './checked-program.ts'
+import type { EditedProgram } from './edit-program.ts'
 import { compiledRoot, packageRoot } from './package-root.ts'
 
 /** What a program imports `meanwhile/models` as: a name for the copy that runs it, whichever that is. */
@@ -26,61 +33,105 @@ interface Sources {
 /** Programs that were imported, by the hash under which stacks show them. */
 const programs = new Map<
   string,
-  { readonly text: string; map?: SourceMap } & Partial<Pick<CheckedProgram, 'columnWithout'>>
+  { readonly text: string; map?: SourceMap } & Partial<Pick<EditedProgram, 'columnWithout'>>
 >()
-const imported = new Map<string, Promise<Readonly<Record<string, unknown>>>>()
+const imported = new Map<string, Promise<Program>>()
 
-/**
- * Imports the text of a module. What it imports of Meanwhile is this copy: two copies of the engine would refuse the objects of
- * each other.
- * @param depth which checks of `add-checks.ts` the user's files in it get
- */
-export function importProgram(
-  text: string,
-  depth: CheckDepth | 'none' = 'all',
-): Promise<Readonly<Record<string, unknown>>> {
-  const name = shortHash(text, 16) + depth
+/** Whether a program has files of the user. That of a system of built-in parts has none. */
+export const hasOwnFiles = (program: string): boolean => sourceMap.test(program)
+
+/** The exports of a program, evaluated once more. */
+export async function importProgram(text: string): Promise<Exports> {
+  const program = await loadProgram(text)
+  await program.prepare?.()
+  return program.evaluate()
+}
+
+/** What it imports of Meanwhile is this copy: two copies of the engine would refuse the objects of each other. */
+export function loadProgram(text: string): Promise<Program> {
+  const name = shortHash(text, 16)
   return getOrInsert(imported, name, async () => {
-    const { exports } = JSON.parse(readFileSync(join(packageRoot, 'package.json'), 'utf8')) as {
-      exports: Record<string, { default: string }>
-    }
     programs.set(name, { text })
-    const own = (depth === 'none' ? text : await checked(text, name, depth)).replaceAll(
-      /"meanwhile:([^"]*)"/g,
-      (_, path: string) => {
-        // The one pattern among the exports is that of the bundled models.
-        const file = join(compiledRoot, exports[`.${path}`]?.default.replace('./dist/', '') ?? `${path}/model.js`)
-        if (!existsSync(file) && exports[`.${path}`] === undefined)
-          throw new Error(
-            `There is no "meanwhile${path}" to import.${didYouMean(
-              `meanwhile${path}`,
-              Object.keys(exports).map((key) => `meanwhile${key.slice(1)}`),
-            )}`,
-          )
-        return JSON.stringify(pathToFileURL(file).href)
-      },
-    )
-    const source = `${own}\n${mapForDebugger(text)}//# sourceURL=${ownCopy}${name}\n`
-    return await import(/* @vite-ignore */ `data:text/javascript;base64,${Buffer.from(source).toString('base64')}`)
+    if (hasOwnFiles(text)) return await withOwnFiles(text, name)
+    const own = text.replaceAll(/"(meanwhile:[^"]*)"/g, (_, path: string) => JSON.stringify(inThisCopy(path)))
+    const exports = await importText(own, name)
+    return { evaluate: () => exports }
   })
 }
 
-/** A program with checks. One without a source map has no file of the user. */
-async function checked(program: string, name: string, depth: CheckDepth): Promise<string> {
-  if (!sourceMap.test(program)) return program
-  // A global, since a module that is imported from a text can be given a value in no other way.
-  const variable = `__meanwhile${name}`
-  const placeAt = (line: number, column: number): string =>
-    placeOf(name, line, column)?.replace(/:\d+$/, '') ?? 'the model'
-  const { text, checks, columnWithout } = (await import('./add-checks.ts')).withChecks(
-    program,
-    variable,
-    placeAt,
-    depth,
-  )
-  programs.set(name, { text: program, columnWithout })
-  Object.defineProperty(globalThis, variable, { value: checks, configurable: true })
-  return text
+async function importText(text: string, name: string): Promise<Exports> {
+  const source = Buffer.from(`${text}\n//# sourceURL=${ownCopy}${name}\n`).toString('base64')
+  return await import(/* @vite-ignore */ `data:text/javascript;base64,${source}`)
+}
+
+function inThisCopy(specifier: string): string {
+  if (!specifier.startsWith(ownCopy)) return specifier
+  const path = specifier.slice(ownCopy.length)
+  const { exports } = JSON.parse(readFileSync(join(packageRoot, 'package.json'), 'utf8')) as {
+    exports: Record<string, { default: string }>
+  }
+  // The one pattern among the exports is that of the bundled models.
+  const file = join(compiledRoot, exports[`.${path}`]?.default.replace('./dist/', '') ?? `${path}/model.js`)
+  if (existsSync(file) || exports[`.${path}`] !== undefined) return pathToFileURL(file).href
+  const known = Object.keys(exports).map((key) => `meanwhile${key.slice(1)}`)
+  throw new Error(`There is no "meanwhile${path}" to import.${didYouMean(`meanwhile${path}`, known)}`)
+}
+
+let evaluations = 0
+
+/** Runs the top level of a program. Packages may look at the clock there, to no effect on any run. */
+export function evaluating<T>(work: () => T): T {
+  evaluations++
+  try {
+    return work()
+  } finally {
+    evaluations--
+  }
+}
+
+runningCode.isPackageLoading = () =>
+  evaluations > 0 &&
+  new Error().stack!.split('\n').map(placeInProgram).find(Boolean)?.includes('node_modules/') === true
+
+async function withOwnFiles(text: string, name: string): Promise<Program> {
+  const [{ asFunction, treeOf }, { fasterUsing }, { withChecks }] = await Promise.all([
+    import('./edit-program.ts'),
+    import('./lower-using.ts'),
+    import('./checked-program.ts'),
+  ])
+  const tree = treeOf(text)
+  const form = asFunction(text, tree)
+  const plain = form.module(inThisCopy, fasterUsing(tree))
+  programs.set(name, { text, columnWithout: plain.columnWithout })
+  const evaluate = (await importText(plain.text + mapForDebugger(text), name))['default'] as () => Exports
+  programs.set(`${name}-trial`, { text })
+  const checked = await withChecks(tree, form, {
+    resolve: inThisCopy,
+    lineAt: ({ line, column }) => placeOf(name, line, column)?.replace(/:\d+$/, ''),
+    load: (module) => importText(module, `${name}-trial`),
+  })
+  /** Of a program that awaits: what `prepare` has evaluated. */
+  let ready: { readonly plain: Exports; checked: CheckedExports | undefined } | undefined
+  return {
+    evaluate: () => ready?.plain ?? evaluating(evaluate),
+    join(sim, given) {
+      const programs = programsOfRuns.get(sim) ?? {}
+      programs.hasPrograms = true
+      programs.mayDropWaits ||= checked.mayDropWaits
+      if (programs.trial === undefined) return undefined
+      const own = ready === undefined ? evaluating(checked.evaluate) : ready.checked
+      if (ready !== undefined) ready.checked = undefined
+      own?.checks.begin(sim, programs.trial, given)
+      return own?.exports
+    },
+    ...(form.awaits && {
+      async prepare() {
+        const plain = await Promise.resolve(evaluate())
+        const { checks, exports } = checked.evaluate()
+        ready = { plain, checked: { checks, exports: await Promise.resolve(exports) } }
+      },
+    }),
+  }
 }
 
 /** The line of the author's own file, such as `model.ts:12:3`, that a line of a stack names; undefined for other lines. */
@@ -122,7 +173,7 @@ export function sourceInProgram(line: string, file: string): string | undefined 
   return program && sourcesOf(program.text)?.texts[file]
 }
 
-/** @param line from 1 @param column from 0, without the checks */
+/** @param line from 1 @param column from 0, without the edits */
 function placeOf(name: string, line: number, column: number): string | undefined {
   const program = programs.get(name)
   const encoded = program && sourceMap.exec(program.text)?.[1]

@@ -1,6 +1,7 @@
 /**
  * Finds and loads models. Every folder `models/area/name` with a model file is one, and the model must carry that name;
- * there is no list to maintain. A user's model is imported from the text of its program (`import-program.ts`).
+ * there is no list to maintain. A user's model is imported from the text of its program (`import-program.ts`),
+ * as a function (`edit-program.ts`), and once more for its trials: see `checked-program.ts`, `add-checks.ts` and `checks.ts`.
  * `facts.ts` describes a model as plain data, and `facts-index.ts` stores that at build time so that a list need not
  * load every model. `readme.ts` generates the tables of READMEs. `gaps.ts` and `shared-code.ts` find what the claims of
  * a model would not notice. `every-model/` has the tests that all models must pass.
@@ -12,8 +13,8 @@ import { dirname, extname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Claims } from '../claim.ts'
 import type { Model } from '../definition.ts'
-import type { CheckDepth } from './add-checks.ts'
-import { importProgram } from './import-program.ts'
+import { freshModel } from '../contract/model/program.ts'
+import { hasOwnFiles, importProgram, loadProgram } from './import-program.ts'
 import { compiledRoot, packageRoot, studiesRoot } from './package-root.ts'
 import { textOfValue } from '../contract/data/input-texts.ts'
 import { didYouMean, namesLike } from '../contract/values/suggest.ts'
@@ -49,18 +50,23 @@ export function isBundled(name: string): boolean {
 /**
  * Imports one model: of the package, or one from outside by its program.
  * @param program the `name@hash` under which `input-texts.ts` holds the compiled text of a user's model
- * @param depth which mistakes the runs of that text look for; default: all
  * @throws {UnknownModelError} when there is none of this name, with a suggestion and the list.
  */
-export async function loadModel(name: string, program?: string, depth?: CheckDepth): Promise<Model> {
+export async function loadModel(name: string, program?: string): Promise<Model> {
   if (program !== undefined)
-    return { ...((await importProgram(textOfValue(program)!, depth))['default'] as Model), program }
+    return await ofProgram((await importProgram(textOfValue(program)!))['default'] as Model, program)
   const { file } = entryOf(name)
   const model = await importDefault<Model>(file, name)
   if (model === undefined) throw new Error(`${file}: expected a default export, "export default defineModel({ ... })".`)
   if (model.name !== name)
     throw new Error(`${file}: the model calls itself "${model.name}"; its folder says "${name}".`)
   return model
+}
+
+/** @param exported by an evaluation of the program, which is given as `name@hash` */
+export async function ofProgram(exported: Model, program: string): Promise<Model> {
+  const text = textOfValue(program)!
+  return { ...(hasOwnFiles(text) ? freshModel(exported, await loadProgram(text)) : exported), program }
 }
 
 /**

@@ -1,8 +1,9 @@
 // The user's own models, parts and policies. `meanwhile explore` lists those of the study that it was given. A study on
 // the page can choose among them by name, and can load nothing else, so no link brings code.
 
-import { RandomStream } from '../../engine/index.ts'
+import { RandomStream, type Simulation } from '../../engine/index.ts'
 import { type OwnFile, ownList, placeOfOwn } from '../../experiments/explorer/own-file.ts'
+import { type Exports, freshModel, type Program } from '../../models/contract/model/program.ts'
 import type { PolicyCall } from '../../models/contract/policy/start.ts'
 import type { PartKind } from '../../models/systems/parts/part.ts'
 import type { Model } from '../../models/definition.ts'
@@ -10,6 +11,14 @@ import type { PolicySource } from '../../models/with-policies.ts'
 
 const served = async <T>(place: string): Promise<T> =>
   ((await import(/* @vite-ignore */ new URL(place, location.href).href)) as { default: T }).default
+
+/** A program with an `await` at its top level is evaluated only once on a page. */
+async function programOf(own: OwnFile): Promise<Program> {
+  const evaluate = await served<() => Exports | Promise<Exports>>(placeOfOwn(own))
+  const first = evaluate()
+  const awaited = await first
+  return { evaluate: first instanceof Promise ? () => awaited : (evaluate as () => Exports) }
+}
 
 /** Undefined unless the server has it. A published site has no list. */
 async function find(kind: OwnFile['kind'], name: string): Promise<OwnFile | undefined> {
@@ -29,15 +38,28 @@ async function needed(kind: OwnFile['kind'], name: string): Promise<OwnFile> {
 /** Undefined if there is none of this name. @throws for a path that the server does not have */
 export async function ownModel(name: string): Promise<Model | undefined> {
   const own = await (/^\.|\.m?[jt]s$/.test(name) ? needed : find)('model', name)
-  return own && (await served<Model>(placeOfOwn(own)))
+  if (own === undefined) return undefined
+  const program = await programOf(own)
+  return freshModel(program.evaluate()['default'] as Model, program)
 }
+
+/** All parts are one program, which each run evaluates once. */
+const partsOfRuns = new WeakMap<Simulation, Exports>()
 
 /** @throws as `StudyLibrary.systems` does */
 export async function ownPart(name: string): Promise<PartKind> {
   const own = await needed('part', name).catch((error: Error) =>
     Promise.reject(Object.assign(error, { ownPart: name })),
   )
-  return (await served<Readonly<Record<string, PartKind>>>(placeOfOwn(own)))[name]!
+  const program = await programOf(own)
+  const kindIn = (exports: Exports): PartKind => (exports['default'] as Readonly<Record<string, PartKind>>)[name]!
+  return {
+    ...kindIn(program.evaluate()),
+    make(sim, options) {
+      if (!partsOfRuns.has(sim)) partsOfRuns.set(sim, program.evaluate())
+      return kindIn(partsOfRuns.get(sim)!).make(sim, options)
+    },
+  }
 }
 
 /** The default export of a compiled policy: see experiments/inputs/user-model/policy-file.ts. */
@@ -45,7 +67,7 @@ type Evaluate = (step: () => void, random: () => number) => { readonly default?:
 
 export async function ownPolicy(name: string): Promise<PolicySource> {
   const own = await needed('policy', name)
-  const evaluate = await served<Evaluate>(placeOfOwn(own))
+  const evaluate = (await programOf(own)).evaluate()['default'] as Evaluate
   return {
     file: own.file,
     load(call) {

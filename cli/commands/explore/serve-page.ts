@@ -5,6 +5,7 @@ import { extname } from 'node:path'
 import { spawn } from 'node:child_process'
 import { type OwnFile, ownList, placeOfOwn } from '../../../experiments/explorer/own-file.ts'
 import { textOfValue } from '../../../models/contract/data/input-texts.ts'
+import { asFunction, treeOf } from '../../../models/catalogue/edit-program.ts'
 import { ownCopy } from '../../../models/catalogue/import-program.ts'
 import { pageFile, pageFiles } from './page-files.ts'
 
@@ -33,14 +34,17 @@ const ownImports: Readonly<Record<string, string>> = {
   '/protocols': 'protocols.js',
 }
 
-/** The text of a module with the page's own copy of Meanwhile. @throws when it imports what a page does not have */
+/** A module whose default export evaluates a program, with the page's own copy of Meanwhile. @throws when it imports what a page does not have */
 function forPage({ kind, name, file: module }: OwnFile): string {
-  return textOfValue(module)!.replaceAll(new RegExp(`"${ownCopy}([^"]*)"`, 'g'), (_, path: string) => {
+  const text = textOfValue(module)!
+  return asFunction(text, treeOf(text)).module((specifier) => {
+    if (!specifier.startsWith(ownCopy)) return specifier
+    const path = specifier.slice(ownCopy.length)
     const file = ownImports[path]
     if (file === undefined)
       throw new Error(`The ${kind} ${name} imports "meanwhile${path}", which the explorer does not provide.`)
-    return `"./${file}"`
-  })
+    return `./${file}`
+  }).text
 }
 
 /** What the server has besides the page. */

@@ -49,6 +49,7 @@ async function init(given: string, { model }: { model: string }): Promise<void> 
     scripts: { ...scripts, ...Object.fromEntries(own) },
     dependencies,
     devDependencies,
+    meanwhile: { warnings: 'fail', ...before.meanwhile },
   }
   writeFileSync(file, `${JSON.stringify(after, undefined, 2)}\n`)
   await writeSchema(folder)
@@ -76,6 +77,7 @@ function readPackage(file: string): Package {
 
 interface Package {
   readonly private?: boolean
+  readonly meanwhile?: object
   readonly scripts?: Readonly<Record<string, string>>
   readonly dependencies?: Readonly<Record<string, string>>
   readonly devDependencies?: Readonly<Record<string, string>>

@@ -9,9 +9,7 @@ import { exactValuesIn } from '../../../analysis/csv/formulas-text.ts'
 import { formatCompared, formatPoint, unitIn } from '../../../analysis/format.ts'
 import { toJson } from '../../../analysis/json.ts'
 import { hasManifest, type Results } from '../../../analysis/manifest.ts'
-import type { RunRecord, StudyDescription } from '../../../analysis/record.ts'
-import { mistakesIn } from '../../../experiments/run/executor/executor.ts'
-import { Journal } from '../../../experiments/run/store/journal.ts'
+import type { StudyDescription } from '../../../analysis/record.ts'
 import { savedTables } from '../../../experiments/run/store/tables-of-study.ts'
 import { findStudy } from '../../../experiments/study/files/bundled.ts'
 import { readClaimsFile } from '../../../experiments/study/files/claims-file.ts'
@@ -20,9 +18,8 @@ import { readClaim } from '../../../experiments/study/read-claim.ts'
 import { right, table } from '../../terminal/table.ts'
 import { exitCodes, print, warn } from '../../terminal/terminal.ts'
 import { openResults, studyBehind, warnIfEdited } from './open-results.ts'
+import { repeatWarnings, withRemarks } from './program-warnings.ts'
 import { withRatioTerms } from '../../../experiments/study/derived-metrics.ts'
-import { variantAt } from '../../../analysis/variants.ts'
-import { groupBy } from '../../../analysis/group-by.ts'
 import { overloadedLinks } from '../../../analysis/overloaded-links.ts'
 import { keysOf } from '../../../analysis/levels.ts'
 
@@ -42,12 +39,7 @@ export async function checkAndReport(target: string, options: CheckOptions): Pro
   const summary = existsSync(file) ? readSummary(file, { study }) : undefined
   const isFlagged = summary?.some(({ flags }) => flags.some((flag) => /^(SHORT|MISTAKE|CENSORED)/.test(flag))) === true
   const hasLinks = study.metrics.some(({ name }) => name === 'network.maxUtilisation')
-  const remarked =
-    isFlagged || hasLinks
-      ? [...groupBy(runs, ({ parameters }) => variantAt(study, parameters)?.folder ?? '')].flatMap(([below, own]) =>
-          withRemarks(own, join(results.folder, below)),
-        )
-      : runs
+  const remarked = isFlagged || hasLinks ? withRemarks(study, runs, results.folder) : runs
   const formulas = join(results.folder, 'formulas.csv')
   const checked = checkClaims(
     study,
@@ -62,22 +54,11 @@ export async function checkAndReport(target: string, options: CheckOptions): Pro
   for (const claim of claims)
     [...limitsInOtherUnits(claim, study), ...bareLimits(claim.expect, summary ?? [])].forEach(warn)
   study.doubts?.forEach(warn)
-  mistakesIn(remarked).forEach(warn)
+  const warningsFail = repeatWarnings(study, runs, results.folder, where)
   for (const { text } of overloadedLinks(study.factors, remarked)) warn(text)
   const verdicts = checked.map(({ verdict }) => verdict)
   if (verdicts.includes('FAIL')) process.exitCode = exitCodes.disagrees
-  else if (verdicts.includes('UNDECIDED') || isEdited) process.exitCode = exitCodes.incomplete
-}
-
-/** Adds each run's remarks, such as that it was too short, and its courses. The journal of the folder has them; runs.csv does not. */
-function withRemarks(runs: readonly RunRecord[], folder: string): RunRecord[] {
-  const journal = Journal.reader(folder)
-  const all = runs.map((run) => {
-    const { remarks = [], courses } = journal.read(run.id) ?? {}
-    return { ...run, remarks, ...(courses && { courses }) }
-  })
-  journal.close()
-  return all
+  else if (verdicts.includes('UNDECIDED') || isEdited || warningsFail) process.exitCode = exitCodes.incomplete
 }
 
 async function whatToCheck(

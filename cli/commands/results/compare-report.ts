@@ -20,6 +20,7 @@ import { withSavedSketches } from '../../../experiments/run/store/saved-runs.ts'
 import { right, table } from '../../terminal/table.ts'
 import { exitCodes, note, print, warn } from '../../terminal/terminal.ts'
 import { findSides, type FoundSide, type SidesOptions } from './compare-sides.ts'
+import { repeatWarnings } from './program-warnings.ts'
 import { withRatioTerms } from '../../../experiments/study/derived-metrics.ts'
 
 export interface CompareCommandOptions extends SidesOptions {
@@ -63,7 +64,9 @@ export async function compareAndReport(
   if (options.json === true) print(toJson(report))
   else print(comparisonTable(report, { ...first.study, metrics: second.study.metrics }, options.all === true))
   report.remarks.forEach(warn)
-  process.exitCode = {
+  const { folder } = resultsOf(sideB.results)
+  const warningsFail = repeatWarnings(second.study, second.runs, folder, options.study ?? folder)
+  const code = {
     IDENTICAL: exitCodes.ok,
     EQUIVALENT: exitCodes.ok,
     'NO-WORSE': exitCodes.ok,
@@ -71,6 +74,7 @@ export async function compareAndReport(
     WORSE: exitCodes.disagrees,
     INCONCLUSIVE: exitCodes.inconclusive,
   }[report.verdict]
+  process.exitCode = warningsFail && code === exitCodes.ok ? exitCodes.inconclusive : code
 }
 
 /** The comparison in words and a table; identical metrics are only counted unless all are asked for. */

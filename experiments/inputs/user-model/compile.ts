@@ -5,6 +5,7 @@ import type { BuildOptions, Message, Plugin } from 'esbuild'
 import { withSourceExcerpt } from '../../../analysis/source-excerpt.ts'
 import { type Fail, textOfFile } from '../../../analysis/text-of-file.ts'
 import { keepSources, ownCopy } from '../../../models/catalogue/import-program.ts'
+import { silencedVariable } from '../../../models/contract/model/program.ts'
 import { caught } from '../../../models/contract/values/value-problem.ts'
 import { mendUsing } from '../../../runtime/bundle/mend-using.ts'
 
@@ -86,7 +87,7 @@ export async function compileModule(
       options.read?.add(path)
       if (/\.m?[jt]s$/.test(path) && existsSync(path)) sources[input] = readFileSync(path, 'utf8')
     }
-    const program = mendUsing(outputFiles[0]!.text)
+    const program = mendUsing(outputFiles[0]!.text) + silencedLines(sources)
     keepSources(program, sources, dirname(file))
     return program
   } catch (error) {
@@ -99,6 +100,17 @@ export async function compileModule(
     const shown = explained.length > 0 ? explained.slice(0, 1) : errors
     throw new ModuleFileError(shown.map((message) => describe(message, dirname(file))).join('\n'))
   }
+}
+
+/** A statement that lists the lines with the comment `meanwhile-ignore`, since a program has no comments. Alone, it applies to the next line. */
+function silencedLines(sources: Readonly<Record<string, string>>): string {
+  const lines = Object.entries(sources).flatMap(([file, text]) =>
+    text.split('\n').flatMap((line, i) => {
+      const [, code] = /^(.*?)\/[/*]\s*meanwhile-ignore\b/.exec(line) ?? []
+      return code === undefined ? [] : `${file}:${code.trim() === '' ? i + 2 : i + 1}`
+    }),
+  )
+  return lines.length === 0 ? '' : `var ${silencedVariable} = ${JSON.stringify(lines)}\n`
 }
 
 /** The first that matches an error of esbuild is added to it. */

@@ -1,9 +1,14 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
 import { afterAll, expect, it } from 'vitest'
 import { scratchFolder } from '../../../analysis/scratch-folder.ts'
-import { simulate } from '../../../models/simulate.ts'
-import { registerModel } from './register-model.ts'
+import { buildRoot } from '../../../models/catalogue/package-root.ts'
+
+// A program imports the compiled engine, so the same copy must run it.
+const { loadModel, simulate, sweep } = (await import(
+  /* @vite-ignore */ pathToFileURL(join(buildRoot, 'experiments/api/index.js')).href
+)) as typeof import('../../api/index.ts')
 
 const folder = scratchFolder('mistakes')
 afterAll(() => folder[Symbol.dispose]())
@@ -12,7 +17,7 @@ afterAll(() => folder[Symbol.dispose]())
 async function run(
   body: string,
   start = 'arrivals(sim, { times: [1, 2] }, () => sim.spawn(job()))',
-  { unit = 's', wanted = 'mistake' } = {},
+  { unit = 's', wanted = 'mistake', replication = 0 } = {},
 ) {
   writeFileSync(
     join(folder.path, 'model.ts'),
@@ -37,9 +42,8 @@ export default defineModel({
 })
 `,
   )
-  const { model } = await registerModel('./model.ts', folder.path)
-  const { remarks = [] } = simulate(model, { parameters: {}, seed: '1', replication: 0, warmUp: 0, horizon: 10 })
-  return remarks.flatMap(({ kind, text }) => (kind === wanted ? text : []))
+  const { remarks = [] } = simulate(await loadModel(join(folder.path, 'model.ts')), { replication, horizon: 10 })
+  return remarks.flatMap(({ kind, text }) => (wanted.includes(kind) ? text : []))
 }
 
 it.each([
@@ -53,7 +57,9 @@ it.each([
   ['const item = store.get(); if (item > 1) return', 'this wait is made and never run'],
   ['start > 0 && server?.serve(1)', 'this wait is made and never run'],
   ['if (start > 0) return step()', 'this generator is made and never run'],
-  ['const { wrok } = p', 'the model has no parameter "wrok"'],
+  ['if (p.wrok * 2 > 1) return', 'the model has no parameter "wrok", so its value is undefined. Did you mean "work"?'],
+  ['if (server["queue".concat("Lenght")] + 1 > 1) return', 'this Resource has no field "queueLenght"'],
+  ['const again = () => step(); again()', 'this generator is made and never run'],
   ['step()', 'this generator is made and never run'],
   ['for (const _ of [1]) [1, 2].forEach(() => step())', 'this generator is made and never run'],
   [
@@ -61,10 +67,7 @@ it.each([
     'this Resource has no field "queued", so its value is undefined. Did you mean "queueLength"',
   ],
   ['if (server.inUse + server.queue > 1) return', '"queue" is a statistic of the whole run'],
-  ['if (server.isFull) return', 'this Resource has no field "isFull"'],
-  ['if (p.wrok) return', 'the model has no parameter "wrok", so its value is undefined. Did you mean "work"?'],
   ['const seen = new Map(); if (seen.length > 1) return', 'this Map has no field "length"'],
-  ['const one = { size: 1 }; if (one.sise > 1) return', 'this object has no field "sise"'],
   ['if (server > 1) return', '"server" is an object, and no number. Use one of its fields'],
   ['if (p.think > 1) return', '"think" is a distribution, and no number. Write think.sample(stream)'],
   ['const own = new Own(); if (own.run > 1) return', '"run" is a function, and no number. Call it: run()'],
@@ -72,16 +75,9 @@ it.each([
     'const one = { jobs: [] }; if (one.jobs > 1) return',
     '"jobs" is an object, and no number. Use one of its fields: length',
   ],
-  ['if (p.mode === "fsat") return', 'mode is never "fsat". Did you mean "fast"?'],
-  ['switch (p.mode) { case "quick": return }', 'mode is never "quick"'],
-  [
-    'if (start < 2) yield* store.put(1); const item = yield* sim.within(1, store.get()); if (!item) return',
-    'after a time-out, sim.within gives timedOut',
-  ],
   ['clearTimeout(setTimeout(() => {}, 1))', 'setTimeout waits in real time'],
-  ['const counts = {}, key = "a"; counts[key]++', 'counts[key] has no value yet, so this gives NaN'],
-  ['const one = { a: 1 }; one.total += one.a', 'one.total has no value yet'],
-  ['const lost = sim.counter("lost"); if (lost.count > 1) return', 'nothing records "lost"'],
+  ['const counts = {}, key = "a"; counts[key]++', '"a" has no value yet, so this gives NaN'],
+  ['const one = { a: 1 }; one.total += one.a', '"total" has no value yet'],
 ])('names the line of %s', async (body, text) => {
   expect(await run(body)).toEqual([expect.stringContaining(`model.ts:12: ${text}`)])
 })
@@ -107,7 +103,6 @@ it.each([
   'yield* server.serve(p.work)',
   'sim.spawn(step())',
   'yield* sim.allOf(...[1, 2].map(() => sim.delay(1)))',
-  'const waiting = [step()]; waiting.shift()',
   'const every = (_, make) => sim.spawn(make()); every(1, step)',
   'const options = {}; const a = options.size, b = p.other ?? 1; if (options.verbose || p.more === undefined) void [a, b]',
   'const one = {}; if (one.last < 1) return; one.last = 2',
@@ -137,66 +132,120 @@ it.each([
   'const left = [undefined, 1], one = { get next() { return left.shift() } }; if (one.next) throw new Error("read twice")',
   'new Function("return " + ((x) => { Math.abs(x.a) }))()({})',
   'try { throw new RangeError("x") } catch (error) { if (error.code) return }',
+  'const timeOf = (options) => (options.doubled ? 2 : 1) * (options.extra * 2 || 1); timeOf(p)',
+  'if (p.mode === "off" || server.isSlow) return',
+  'const limits = { minWait: 2 }; if (sim.now > limits.maxWait) return',
+  'const kept = {}, open = () => (kept.a ??= step()); open(); yield* open()',
+  'function* sizes() { yield 1 }; sizes()',
+  'function* write() { return step() }; const rest = yield* write(); yield* rest',
+  'const begun = () => { const one = step(); sim.spawn(one); return one }; begun()',
+  'const lookup = new Proxy({}, { get: () => 1 }); if (lookup.any + 1 !== 2) throw new Error("changed")',
+  'const lost = sim.counter(`lost ${start}`); if (lost.count > 1) return',
 ])('finds nothing in %s', async (body) => {
-  expect(await run(body)).toEqual([])
-})
-
-it('names a statistic that is only returned as a metric', async () => {
-  const text = `import { defineModel } from 'meanwhile/models'
-export default defineModel({
-  name: 'my/idle', title: 'Idle', source: 'This test', run: { horizon: 1, replications: 3 },
-  parameters: {}, metrics: { done: { unit: '1/s', doc: 'Done.' } },
-  build(sim, { speed }) {
-    const done = sim.counter('done')
-    sim.schedule(1, () => speed)
-    return () => ({ done })
-  },
-})
-`
-  writeFileSync(join(folder.path, 'idle.ts'), text)
-  const { model } = await registerModel('./idle.ts', folder.path)
-  const { remarks } = simulate(model, { parameters: {}, seed: '1', replication: 0, warmUp: 0, horizon: 1 })
-  expect(remarks!.map(({ text }) => text)).toEqual([
-    expect.stringContaining('idle.ts:5: there is no parameter "speed"'),
-    expect.stringContaining(
-      'idle.ts:6: nothing records "done", so a metric of it is 0 or empty. Call done.increment()',
-    ),
-  ])
+  expect(await run(body, undefined, { wanted: 'mistake suspect' })).toEqual([])
 })
 
 it.each([
-  ["new Resource({ name: 'a' })", 'Resource takes the simulation first'],
   ['server.inUse()', '"inUse" is a field, and no method'],
   [
     'const done = sim.counter("done"); done.record(1)',
     'this Counter has no method "record". Its methods are increment, reset',
   ],
-  ['Array.from({ lenght: 2 })[0].size', 'without "length", Array.from makes an empty list'],
-  ['arrivals(sim, { rate: 1, stream: "a" }, () => {})', 'a name is no stream'],
 ])('names the cause of the error of %s', async (body, text) => {
   await expect(run(body)).rejects.toThrow(`A likely cause: model.ts:12: ${text}`)
-})
-
-it('warns of a duration since the start of the run', async () => {
-  const start = 'const began = sim.now; sim.schedule(1, () => time.record(sim.now - began)); sim.spawn(job())'
-  expect(await run('', start, { wanted: 'ineffective' })).toEqual([expect.stringContaining('began is noted once')])
 })
 
 it('names the line of a yield without its star', async () => {
   await expect(run('yield sim.delay(1)')).rejects.toThrow('A likely cause: model.ts:12: yield needs its star')
 })
 
+it('names sim.allOf where a list is awaited', async () => {
+  await expect(run('yield* [step(), step()]')).rejects.toThrow(/model.ts:12: .* sim.allOf/)
+})
+
+it('names a drawn index beyond its list, and a missing field, if the run fails', async () => {
+  await expect(run('[{}][sim.stream("a").integer(1, 1)].size')).rejects.toThrow('write integer(0, 0)')
+  await expect(run('const one = { work: 1 }; yield* sim.delay(one.size - 1)')).rejects.toThrow(
+    'no field "size", so its value is undefined. It has: work.',
+  )
+})
+
+const busy = 'sim.spawn((function* () { for (;;) { sim.schedule(0, () => {}); yield* sim.delay(2e-5) } })())'
+
+it.each([0, 3])('finds a forgotten yield* at the end of a long run, in replication %d', async (replication) => {
+  const start = `${busy}; arrivals(sim, { times: [9.9] }, () => sim.spawn(job()))`
+  expect(await run('step()', start, { replication })).toEqual([expect.stringContaining('model.ts:12: this generator')])
+})
+
+it('gives a wait the whole run to begin in', async () => {
+  const body = 'const kept = {}, open = () => (kept.a ??= step()); open(); yield* sim.delay(7); yield* open()'
+  const start = `${busy}; arrivals(sim, { times: [0] }, () => sim.spawn(job()))`
+  expect(await run(body, start, { wanted: 'mistake suspect' })).toEqual([])
+})
+
+const often = 'arrivals(sim, { rate: 10, stream: sim.stream("a") }, () => sim.spawn(job()))'
+
 it.each([
-  ['Array(2).fill([])', 's', 'model.ts:12: fill puts one and the same object into every place'],
-  ['yield* sim.delay(1 / p.work)', 's', 'model.ts:12: work is a time, and is used here as a rate'],
-  ['void { rate: p.work }.rate', 's', 'model.ts:12: work is a time, and is used here as a rate'],
-  ['time.record(sim.now)', 's', 'model.ts:12: this records the clock'],
-  ['yield* sim.delay(p.work * 1000)', 's', 'model.ts:12: waits are in seconds'],
-  ['const at = (x) => x; if (at[1] > 0) return', 's', 'model.ts:12: at is a function'],
-  ['Array.of([1]).map((one) => { one[0] })', 's', 'model.ts:12: this value is computed and dropped'],
-  ['time.record(-9)', 's', 'time is a negative time'],
-  ['', 'ms', 'model.ts:7: time has the unit "ms", but simulated times are in seconds'],
-])('warns, without a flag, of %s with the unit %s', async (body, unit, text) => {
-  expect(await run(body, undefined, { unit })).toEqual([])
-  expect(await run(body, undefined, { unit, wanted: 'ineffective' })).toEqual([expect.stringContaining(text)])
+  ['Array(2).fill([])', 'model.ts:12: fill puts one and the same object into every place'],
+  ['yield* sim.delay(1 / p.work)', 'model.ts:12: work is a time, and is used here as a rate'],
+  ['void { rate: p.work }.rate', 'model.ts:12: work is a time, and is used here as a rate'],
+  ['let a = start; a == 1', 'model.ts:12: this value is computed and dropped'],
+  ['if (p.wrok) return', 'model.ts:12: the model has no parameter "wrok"'],
+  ['const one = { size: 1 }; if (one.sise > 1) return', 'model.ts:12: this object has no field "sise"'],
+  ['if (p.mode === "fsat") return', 'model.ts:12: mode is never "fsat". Did you mean "fast"?'],
+  ['switch (p.mode) { case "slwo": return }', 'model.ts:12: mode is never "slwo"'],
+  ['[10, 9].sort()', 'model.ts:12: without a comparison, sort orders by text'],
+  ['const waiting = [step()]; waiting.shift()', 'model.ts:12: this generator is made and never run'],
+  ['try { start.a.b } catch {}', 'model.ts:12: this catch swallows an error of the program'],
+  ['yield* sim.within(50, step())', 'model.ts:12: within is given 50 s, which is longer than the run'],
+  [
+    'if (start < 2) yield* store.put(1); const item = yield* sim.within(1, store.get()); if (!item) return',
+    'model.ts:12: after a time-out, sim.within gives timedOut',
+  ],
+])('warns of %s without a flag, unless its line says not to', async (body, text) => {
+  expect(await run(body, often)).toEqual([])
+  expect(await run(body, often, { wanted: 'suspect' })).toEqual([expect.stringContaining(text)])
+  expect(await run(`${body} // meanwhile-ignore`, often, { wanted: 'suspect' })).toEqual([])
+  expect(await run(`// meanwhile-ignore: it is meant\n${body}`, often, { wanted: 'suspect' })).toEqual([])
+})
+
+it('lets no comment silence a mistake', async () => {
+  expect(await run('step() // meanwhile-ignore')).toHaveLength(1)
+})
+
+it('warns of a resource that is only ever held for no time', async () => {
+  const body = 'function* enter() { using lease = yield* server.acquire(); return lease }; yield* enter()'
+  expect(await run(body, often, { wanted: 'suspect' })).toEqual([
+    expect.stringContaining('model.ts:8: "server" was only ever held for no time'),
+  ])
+})
+
+it('warns of seconds under another unit, and not of converted times', async () => {
+  const options = { unit: 'ms', wanted: 'suspect' }
+  expect(await run('yield* sim.delay(0.005)', often, options)).toEqual([
+    expect.stringContaining('model.ts:6: time has the unit "ms", but its values are in seconds'),
+  ])
+  expect(await run('yield* sim.delay(0.005); return time.record((sim.now - start) * 1000)', often, options)).toEqual([])
+})
+
+it.each([
+  ['++state.calls', 1],
+  ['state.calls', 0],
+])('warns where two policies import a variable that one changes: %s', async (use, warnings) => {
+  const write = (name: string, text: string) => (writeFileSync(join(folder.path, name), text), join(folder.path, name))
+  write('state.ts', 'export const state = { calls: 0 }')
+  const policy = write('pick.ts', `import { state } from './state.ts'\nexport default (all) => all[${use} % 2]`)
+  const discipline = write('order.ts', `import { state } from './state.ts'\nexport default () => state.calls`)
+  const system = {
+    clients: { part: 'open-clients', rate: 10, calls: 'front' },
+    front: { part: 'balancer', policy, calls: 'web' },
+    web: { part: 'station', copies: 2, work: '1ms', discipline },
+  }
+  const { runs } = await sweep({ title: 'Own', system, run: { warmUp: 0, horizon: 5, replications: 2 } })
+  const texts = runs.flatMap(({ remarks = [] }) =>
+    remarks.flatMap(({ kind, text }) => (kind === 'suspect' ? text : [])),
+  )
+  expect(texts).toEqual(
+    Array(warnings).fill(expect.stringContaining('state.ts:1: a model and each policy get their own')),
+  )
 })

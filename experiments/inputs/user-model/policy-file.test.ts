@@ -24,7 +24,7 @@ it('gives a policy its own globalThis each time that it is loaded for a run', as
 
 it.each([
   ['() => 1', true],
-  ['{ start: () => ({ choose: () => 1 }) }', true],
+  ['{ start: (context) => ({ choose: () => context["set".concat("tings")].jitter.length }) }', false],
   ['{ start: ({ settings }) => ({ choose: () => (settings.jitter === "none" ? 1 : 2) }) }', false],
   ['{ start: (context) => backoff.builtIn.fixed.start(context) }', false],
 ])('reports jitter as ineffective under the back-off %s: %s', async (policy, isIneffective) => {

@@ -7,7 +7,7 @@ import { isBuiltin } from 'node:module'
 import { basename, relative } from 'node:path'
 import { RandomStream } from '../../../engine/index.ts'
 import { adviceOn, placeOfError } from '../../../models/catalogue/errors-of-programs.ts'
-import { importProgram, ownCopy } from '../../../models/catalogue/import-program.ts'
+import { evaluating, loadProgram, ownCopy } from '../../../models/catalogue/import-program.ts'
 import { fileValue, textOfValue } from '../../../models/contract/data/input-texts.ts'
 import { decidedByFile, isOfPolicy } from '../../../models/contract/policy/policy.ts'
 import { type PolicyCall, PolicyError } from '../../../models/contract/policy/start.ts'
@@ -75,16 +75,16 @@ const stepsPerLook = 4096
 /** @param file `name@hash` of a compiled policy, whose text is at hand */
 export async function importPolicy(file: string): Promise<PolicySource> {
   type Evaluate = (step: () => void, random: () => number) => { readonly default?: unknown }
-  const text = textOfValue(file)!
-  const evaluate = (await importProgram(text))['default'] as Evaluate
+  const program = await loadProgram(textOfValue(file)!)
+  const plain = program.evaluate()
   return {
     file,
-    text,
-    load(call) {
+    load(call, sim) {
+      const evaluate = ((sim && program.join?.(sim)) ?? plain)['default'] as Evaluate
       const outsideRuns = (): RandomStream => new RandomStream('1', 'declaration')
       const random = (): number => (call.context ??= { random: outsideRuns() }).random.uniform01()
       try {
-        const exported = evaluate(loopGuard(call), random)
+        const exported = evaluating(() => evaluate(loopGuard(call), random))
         return typeof exported === 'function' ? exported : exported.default
       } catch (cause) {
         const name = file.slice(0, file.lastIndexOf('@'))

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
 import { scratchFolder } from '../../../analysis/scratch-folder.ts'
-import { simulate } from '../../../models/simulate.ts'
+import { simulate } from '../../../models/run-model.ts'
 import { describeFailure } from '../../run/executor/execute-run.ts'
 import { registerModel } from './register-model.ts'
 
@@ -10,7 +10,7 @@ const folder = scratchFolder('protocol-mistakes')
 afterAll(() => folder[Symbol.dispose]())
 
 /** The error or the warnings of a protocol whose timer runs `body`, in line 11. */
-async function said(body: string): Promise<string> {
+async function said(body: string, method = ''): Promise<string> {
   writeFileSync(
     join(folder.path, 'model.ts'),
     `import { defineModel } from 'meanwhile/models'
@@ -20,13 +20,13 @@ export default defineModel({
   network: { roles: { peers: 2 } },
   build(sim, p, network) {
     class Peer extends Node {
-      echo(value) { return value }
+      echo(value) { return value } ${method}
       start() { this.every(1, () => this.step(peers[0], [1])) }
       *step(peer, list) {
         ${body}
       }
     }
-    const peers = nodes(network, 'peers', Peer)
+    const peers = nodes(network, 'peers', Peer), messages = ['echo']
   },
 })
 `,
@@ -60,6 +60,18 @@ it('names a catch that swallows an error of the program', async () => {
 it.each([
   "const reply = this.call(peer, 'echo'); yield* this.work(0.1); yield* reply.orElse(0)",
   "try { yield* this.call(peer, 'echo').timeout(1) } catch (error) { this.log(error) }",
+  "const call = this.call(peer, 'echo'); call.timeout(0.2); yield* call",
 ])('finds nothing in %s', async (body) => {
   expect(await said(body)).toBe('')
+})
+
+it('warns of a method that never runs, unless something names it', async () => {
+  expect(await said('', 'init() {}')).toContain('model.ts:8: the method init never ran')
+  expect(await said("if (sim.now > 99) this.send(peer, 'recover')", 'recover() {}')).toBe('')
+  expect(await said("this.send(peer, 'on'.concat('Ping'))", 'onPing() {}')).toBe('')
+})
+
+it('warns of a time-out or a period that is longer than the run', async () => {
+  expect(await said("yield* this.call(peer, 'echo').timeout(50)")).toContain('model.ts:11: timeout is given 50 s')
+  expect(await said('this.every(500, () => {})')).toContain('500 ms would be 0.5')
 })

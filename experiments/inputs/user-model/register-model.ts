@@ -3,7 +3,7 @@
  *
  * This file resolves a name or path to a model. `compile.ts` bundles a file and its imports into one module, the
  * model's program, which travels with its runs. `know-system.ts` loads parts, and makes the program of a system.
- * `policy-file.ts` loads policies. Types are not checked. A user's model cannot take the name of a bundled one.
+ * `policy-file.ts` loads policies. A user's model cannot take the name of a bundled one.
  * @module
  */
 import { existsSync, readdirSync, statSync } from 'node:fs'
@@ -12,7 +12,7 @@ import type { Claims } from '../../../models/claim.ts'
 import type { Model } from '../../../models/definition.ts'
 import { importProgram, ownCopy } from '../../../models/catalogue/import-program.ts'
 import { programValue } from '../../../models/contract/parameters/programs.ts'
-import { isBundled, loadClaims, loadModel, unknownModel } from '../../../models/catalogue/registry.ts'
+import { isBundled, loadClaims, loadModel, ofProgram, unknownModel } from '../../../models/catalogue/registry.ts'
 import { packageRoot } from '../../../models/catalogue/package-root.ts'
 import { didYouMean } from '../../../models/contract/values/suggest.ts'
 import { adviceOn, isLawName, placeOfError } from '../../../models/catalogue/errors-of-programs.ts'
@@ -93,7 +93,7 @@ async function knowFile(file: string, read: FilesRead): Promise<KnownModel> {
   if (isBundled(name))
     throw new Error(`${shown} names its model "${name}", which is the name of a bundled model: choose another name.`)
   return {
-    model: { ...(model as Model), program: programValue(name, text) },
+    model: await ofProgram(model as Model, programValue(name, text)),
     file,
     claims: async () => (claims as Claims | undefined) ?? (await claimsBeside(file)),
   }
@@ -112,7 +112,7 @@ export async function importModule(shown: string, text: string): Promise<Readonl
     return await importProgram(text)
   } catch (error) {
     const [, name] = /does not provide an export named '(\w+)'/.exec((error as Error).message) ?? []
-    if (name === 'default' || (error as Error).message.startsWith('Dynamic require of "file:'))
+    if (name === 'default' || (error as Error).message.startsWith('Dynamic require of "meanwhile:'))
       throw new Error(
         `${shown} cannot be loaded: import each name in braces, as in import { Resource } from 'meanwhile'.`,
         { cause: error },
@@ -142,7 +142,7 @@ export async function importModule(shown: string, text: string): Promise<Readonl
 async function whereToImport(name: string): Promise<string> {
   const names: string[] = []
   for (const entry of ['', '/models', '/policies', '/parts']) {
-    const own = Object.keys(await importProgram(`export * from "${ownCopy}${entry}"`, 'none'))
+    const own = Object.keys(await importProgram(`export * from "${ownCopy}${entry}"`))
     if (own.includes(name)) return `\nImport ${name} from 'meanwhile${entry}'.`
     for (const one of own) names.push(one)
   }

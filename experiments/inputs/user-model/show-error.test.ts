@@ -1,9 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { parse } from 'acorn'
 import { afterAll, expect, it } from 'vitest'
 import { scratchFolder } from '../../../analysis/scratch-folder.ts'
-import { evidentMistakes } from '../../../models/catalogue/evident-mistakes.ts'
 import { recordOf } from '../../run/executor/execute-run.ts'
 import type { RunSpec } from '../../study/design/plan.ts'
 import { parseStudy } from '../../study/files/load-study.ts'
@@ -55,7 +53,6 @@ it.each([
   ["duration('1s', 'Work.')", "count(1, 'a', 'A.', { maximum: 2 })", /\n {2}5 \| [^]*The form of the call: count\(/],
   ['p.work', "'1s'", 'Here write a plain number'],
   ['p.work', 'server.queue.length + 1', 'write its queueLength'],
-  ['return ()', 'sim.run(5); return ()', 'Remove sim.run.'],
   ['p.work', 'len([])', 'Write list.length.'],
   ['p.work', 'new Store()', "add import { Store } from 'meanwhile'"],
   ['p.work', 'server(1)', 'a list, server[i]'],
@@ -72,18 +69,9 @@ it.each([
   ["unit: 's'", "units: 's'", 'metric "time" needs a unit and a doc'],
   ["'1s'", "'exponential(1s)'", 'For a distribution, declare it with times(...).'],
   ['build(', 'async build(', 'build cannot wait'],
-  ['(sim, p)', '({ sim, p })', 'Write (sim, p).'],
   ['({ time })', '[time]', 'returned by name, not in a list'],
   ['({ time })', '({ time: time.mean.toFixed(1) })', 'is the text "1.0"'],
   ['arrivals(sim,', 'void (sim,', 'start its work in build'],
-  ['server.serve(p.work)', "sim.delay(1, 'ms')", 'model.ts:9: sim.delay takes one number'],
-  ['time.record(1)', 'time.record = 1', 'nothing records "time"'],
-  [
-    'return () => ({ time })',
-    'const { mean } = { mean: time.mean }; return () => ({ time: mean })',
-    'before the run has begun',
-  ],
-  ['time.record(1)', 'for (const one in [server]) time.record(one.inUse ?? 0)', 'write for (const one of ...)'],
 ])('says what to do where %s has become %s', async (right, wrong, message) => {
   expect(await messageOf(right, wrong)).toMatch(message)
 })
@@ -104,9 +92,4 @@ system:
 vary: { server.discipline: [fifo, ./none.ts] }`
   const error = await parseStudy({ name: 'twice', file: 'twice.yaml' }, text).catch((problem: Error) => problem)
   expect((error as Error).message.match(/there is no policy file/g)).toHaveLength(1)
-})
-
-it('names what the start of a policy is not given', () => {
-  const found = evidentMistakes(parse('definePolicy(a, { start: ({ params }) => 0 })', { ecmaVersion: 'latest' }))
-  expect(found.map(({ text }) => text)).toEqual([expect.stringContaining('"params" is called "p" here.')])
 })

@@ -9,7 +9,6 @@ import type { EventListKind, Simulation } from '../../../engine/index.ts'
 import type { Model } from '../../../models/definition.ts'
 import { takeFiles, textOfValue } from '../../../models/contract/data/input-texts.ts'
 import { adviceOn, placeOfError } from '../../../models/catalogue/errors-of-programs.ts'
-import type { CheckDepth } from '../../../models/catalogue/add-checks.ts'
 import { loadModel } from '../../../models/catalogue/registry.ts'
 import { packageRoot } from '../../../models/catalogue/package-root.ts'
 import { decidedByFile, isOfPolicy } from '../../../models/contract/policy/policy.ts'
@@ -34,27 +33,14 @@ const models = new Map<string, Promise<Model>>()
  * @param listener receives progress reports
  */
 export async function executeRun(spec: RunSpec, eventList?: EventListKind, listener?: Listener): Promise<RunRecord> {
-  return await checkedIfDue(spec, (depth) => recordOf(() => modelOf(spec, depth), spec, eventList, listener))
-}
-
-/**
- * All checks for mistakes slow a tight model of the user by about a tenth, so its later replications have only the cheap
- * ones. If one of those fails it is made again with all, which tell what may be the cause. Systems and models on a
- * network always have all, since most of their time is not spent in the user's code.
- */
-async function checkedIfDue(spec: RunSpec, run: (depth: CheckDepth) => Promise<RunRecord>): Promise<RunRecord> {
-  const { replication, program, model, parameters } = spec
-  if (replication === 0 || program === undefined || model.startsWith('system/') || 'network.level' in parameters)
-    return await run('all')
-  const record = await run('cheap')
-  return record.stop === 'error' && record.soFar === undefined ? await run('all') : record
+  return await recordOf(() => modelOf(spec), spec, eventList, listener)
 }
 
 /** The model of a run, which may have come along with it. */
-export async function modelOf(spec: RunSpec, depth: CheckDepth = 'all'): Promise<Model> {
+export async function modelOf(spec: RunSpec): Promise<Model> {
   takeFiles(spec.files)
-  const key = JSON.stringify([spec.program ?? spec.model, spec.free, depth])
-  const model = await getOrInsert(models, key, () => firstLoad(spec, depth))
+  const key = JSON.stringify([spec.program ?? spec.model, spec.free])
+  const model = await getOrInsert(models, key, () => firstLoad(spec))
   const ofPolicies = Object.entries(spec.parameters).filter(([name]) => isOfPolicy(model, name))
   if (ofPolicies.length === 0) return withFieldsOfRun(model, spec.parameters)
   const files = ofPolicies.map(([name, value]) => (decidedByFile(name) ? [name, value] : name))
@@ -65,9 +51,9 @@ export async function modelOf(spec: RunSpec, depth: CheckDepth = 'all'): Promise
   return withFieldsOfRun(whole, spec.parameters)
 }
 
-async function firstLoad({ model, program, free }: RunSpec, depth: CheckDepth): Promise<Model> {
+async function firstLoad({ model, program, free }: RunSpec): Promise<Model> {
   const system = program === undefined ? undefined : await plainSystem(program)
-  return withFreeFactors(system ?? (await loadModel(model, program, depth)), free)
+  return withFreeFactors(system ?? (await loadModel(model, program)), free)
 }
 
 /** Like `executeRun`, with a function that loads the model. */
@@ -80,6 +66,7 @@ export async function recordOf(
   let model: Model | undefined
   try {
     const loaded = (model = await load())
+    await loaded.prepare?.()
     const watch = listener && watched(loaded, spec, listener)
     const run = spec.followsRequests === true ? following : runSpec
     return await outsidePromises(loaded, () => run(loaded, spec, eventList, watch))
@@ -95,23 +82,20 @@ export async function executeInTurns(
   eventList?: EventListKind,
   observer?: RunObserver,
 ): Promise<RunRecord> {
-  const run = async (depth: CheckDepth): Promise<RunRecord> => {
-    let model: Model | undefined
-    try {
-      model = await modelOf(spec, depth)
-      const { look } = watched(model, spec, listener, (sim) => sim.pause())
-      const stretches = runInStretches(model, spec, eventList, { ...observer, ...(look && { look }) })
-      for (;;) {
-        const { done, value } = await outsidePromises(model, () => stretches.next())
-        if (done) return value
-        await setImmediate()
-      }
-    } catch (error) {
-      return failureOf(spec, error, model)
+  let model: Model | undefined
+  try {
+    model = await modelOf(spec)
+    await model.prepare?.()
+    const { look } = watched(model, spec, listener, (sim) => sim.pause())
+    const stretches = runInStretches(model, spec, eventList, { ...observer, ...(look && { look }) })
+    for (;;) {
+      const { done, value } = await outsidePromises(model, () => stretches.next())
+      if (done) return value
+      await setImmediate()
     }
+  } catch (error) {
+    return failureOf(spec, error, model)
   }
-  // An observer must see a run only once.
-  return await (observer === undefined ? checkedIfDue(spec, run) : run('all'))
 }
 
 /** The promises of the user's code can be settled within an event only from a task of the event loop, not from the continuation of an `await`. */

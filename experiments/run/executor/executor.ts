@@ -92,12 +92,15 @@ export function limitsOf(
 /** What remarks on the user's code have in common if they differ only in numbers. */
 export const codeRemarkKey = (text: string): string => text.replaceAll(/\d[\d.]*/g, '#')
 
-/** The mistakes in the user's model, parts and policies that some runs have found. */
-export const mistakesIn = (records: readonly RunRecord[]): string[] => [
-  ...new Set(
-    records.flatMap(({ remarks = [] }) => remarks.flatMap(({ kind, text }) => (kind === 'mistake' ? text : []))),
-  ),
-]
+/** The mistakes and warnings that some runs have found in the user's model, parts and policies. */
+export function mistakesIn(records: readonly RunRecord[]): string[] {
+  const remarks = records.flatMap((record) => record.remarks ?? [])
+  const textsOf = (wanted: string): string[] => [
+    ...new Set(remarks.flatMap(({ kind, text }) => (kind === wanted ? text : []))),
+  ]
+  const suspects = textsOf('suspect').map((text) => `${text} If it is meant, add // meanwhile-ignore to the line.`)
+  return [...textsOf('mistake'), ...suspects]
+}
 
 /** The mistakes found in some runs, and the warnings of boxes of code, such as of what is not simulated; each once. */
 export function codeWarnings(records: readonly RunRecord[]): string[] {

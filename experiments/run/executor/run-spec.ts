@@ -4,7 +4,8 @@ import type { EventListKind, Simulation } from '../../../engine/index.ts'
 import type { Model } from '../../../models/definition.ts'
 import { takeFiles } from '../../../models/contract/data/input-texts.ts'
 import { usesOwnPolicy } from '../../../models/contract/policy/policy.ts'
-import { EndedEarly, type RunObserver, type RunOfStudy, simulateInStretches } from '../../../models/simulate.ts'
+import { EndedEarly, type RunObserver, type RunOfStudy, toEnd } from '../../../models/simulate.ts'
+import { simulateWithTrial } from '../../../models/trial.ts'
 import { showTo } from '../../../models/contract/model/spectator.ts'
 import { type RunSpec, withoutFiles } from '../../study/design/plan.ts'
 import { endingEarly } from './early-end.ts'
@@ -15,11 +16,7 @@ import { notingUnseeded } from './unseeded.ts'
  * @throws whatever `simulate` throws
  */
 export function runSpec(model: Model, spec: RunSpec, eventList?: EventListKind, observer?: RunObserver): RunRecord {
-  const stretches = runInStretches(model, spec, eventList, observer)
-  for (;;) {
-    const { done, value } = stretches.next()
-    if (done) return value
-  }
+  return toEnd(runInStretches(model, spec, eventList, observer))
 }
 
 /** The same run, which stands still wherever its observer has paused it, until the next stretch is asked for. */
@@ -33,7 +30,7 @@ export function* runInStretches(
   const rollouts: Rollouts = []
   const hasRollouts = spec.intervals !== undefined && hasRollout(spec.parameters['faults'])
   let backlog: RunRemark | undefined
-  const stretches = simulateInStretches(
+  const stretches = simulateWithTrial(
     model,
     { ...runOf(spec, eventList), notesCourses: true },
     endingEarly(spec, hasRollouts ? noting(rollouts, observer) : observer, (remark) => (backlog = remark)),
@@ -41,8 +38,7 @@ export function* runInStretches(
   const hasPolicy = usesOwnPolicy(spec.parameters)
   const unseeded = new Map<string, RunRemark>()
   for (;;) {
-    const { result: stretch, remarks } = notingUnseeded(() => stretches.next(), hasPolicy)
-    for (const remark of remarks) unseeded.set(remark.subject, remark)
+    const { result: stretch } = notingUnseeded(() => stretches.next(), hasPolicy, unseeded)
     if (stretch.done) {
       const { value } = stretch
       const { events, stop, fingerprint } = value

@@ -6,14 +6,16 @@ import { runningCode } from '../../../models/contract/model/running-code.ts'
  * meanwhile, so code that does not call them pays nothing.
  * @param work must be synchronous
  * @param hasPolicy whether the run uses a policy of the user's
+ * @param called what earlier stretches of the run have called. A program may have kept their functions
  */
 export function notingUnseeded<T>(
   work: () => T,
   hasPolicy = false,
+  called = new Map<string, RunRemark>(),
 ): { readonly result: T; readonly remarks: readonly RunRemark[] } {
-  const called = new Map<string, RunRemark>()
   const add = (name: string): void => {
-    if (!called.has(name)) called.set(name, remarkOn(name, runningCode.placeHere(), hasPolicy))
+    if (called.has(name) || runningCode.isPackageLoading()) return
+    called.set(name, remarkOn(name, runningCode.placeHere(), hasPolicy))
   }
   const note = <F extends (...given: never[]) => unknown>(name: string, real: F): F =>
     new Proxy(real, {

@@ -2,7 +2,7 @@ import { existsSync, readFileSync, statSync } from 'node:fs'
 import { relative, resolve } from 'node:path'
 import { type Fail, textOfFile } from '../../../analysis/text-of-file.ts'
 import { shortHash } from '../../../models/contract/values/hash.ts'
-import { listModels, UnknownModelError } from '../../../models/catalogue/registry.ts'
+import { listModels, loadModel, UnknownModelError } from '../../../models/catalogue/registry.ts'
 import { onlyData, roomProblem } from '../../inputs/measurements/files/data-texts.ts'
 import { distinctTexts, fileTexts } from '../../inputs/measurements/files/log-texts.ts'
 import { matchingPaths } from '../../inputs/measurements/files/matching-paths.ts'
@@ -81,7 +81,9 @@ export function onDisk(folder: string, read?: FilesRead): StudyLibrary {
         },
         async find(system) {
           const program = await programOfSystem(system, files, boxes, hashesOf(folder, ofCode))
-          const model = { ...modelOfSystem(system, all), program }
+          // The program evaluates the user's parts together, and afresh for each run.
+          const { build, prepare } = files.length === 0 ? {} : await loadModel(system.name, program)
+          const model = { ...modelOfSystem(system, all), ...(build && { build }), ...(prepare && { prepare }), program }
           remembered({ model, claims: async () => [] })
           return { model }
         },

@@ -129,8 +129,7 @@ export async function readModule(file: string, text: string, read?: FilesRead): 
 }
 
 async function importModule(file: string, read: FilesRead): Promise<{ default?: unknown }> {
-  if (/\.m?ts$/.test(file))
-    return await importProgram(await compileModule(resolve(file), { inPlace: true, read }), 'none')
+  if (/\.m?ts$/.test(file)) return await importProgram(await compileModule(resolve(file), { inPlace: true, read }))
   // A changed file is imported again, not taken from the module cache.
   return (await import(/* @vite-ignore */ `${pathToFileURL(resolve(file)).href}?${statSync(file).mtimeMs}`)) as object
 }

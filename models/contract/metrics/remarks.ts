@@ -18,7 +18,8 @@ export interface Remark {
    * `law` and `unstable`: see `brokenLaws`; `short`: see `shortRun`; `code`: requests fail in the user's code as if by a mistake;
    * `unrecovered`: a time, such as that of a recovery, had not ended with the run, so that this metric is only a lower bound;
    * `ineffective`: a part could never do what it is set to do; `hanging`: requests have got no answer, and count as failed;
-   * `mistake`: a line of the user's model, part or policy cannot do what it seems to, such as a wait without `yield*`.
+   * `mistake`: a line of the user's model, part or policy cannot do what it seems to, such as a wait without `yield*`;
+   * `suspect`: such a line looks like a mistake, but may be meant.
    */
   readonly kind:
     | 'leak'
@@ -33,6 +34,7 @@ export interface Remark {
     | 'ineffective'
     | 'hanging'
     | 'mistake'
+    | 'suspect'
   /** Name of the resource, of the statistic or of the law. */
   readonly subject: string
   /** One sentence with figures. */

@@ -143,6 +143,8 @@ export interface Model<P extends Parameters = Parameters, M extends Metrics = Me
   readonly operations?: Operations
   /** Set by the loader of a user's model: identifies the text of its module, which other threads load. */
   readonly program?: string
+  /** @internal Present if that module has an `await` at its top level: evaluates it for the next run. */
+  readonly prepare?: () => Promise<void>
   /** Set by a study: the parameters that it has added for its own use, and that the simulation ignores. */
   readonly free?: readonly { readonly name: string; readonly unit: string; readonly default: PlainValue }[]
   /** @internal The field of a part of a system that a name stands for, such as `web.calls.db.share`. */

@@ -24,6 +24,7 @@ export const ofModel: OptionNames<Model> = {
   network: true,
   operations: true,
   program: true,
+  prepare: true,
   free: true,
   fieldOfPart: true,
   changesByFields: true,

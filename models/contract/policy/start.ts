@@ -15,8 +15,6 @@ export interface PolicySite<S> {
   readonly streams?: ((name: string) => RandomStream) | undefined
   /** Numbers, texts and switches only. */
   readonly settings: S
-  /** @internal Whether no list that it is shown ever changes, so that a function that only reads it needs no copy. */
-  readonly hasFixedLists?: boolean
   /** Whether this copy is gone, so that its timers end. */
   readonly isOver?: () => boolean
 }
@@ -36,21 +34,6 @@ export interface BoundPolicy extends Policy {
   readonly values: Resolved<Parameters>
   readonly record: (metric: string, value: number) => void
   readonly call: PolicyCall
-  /** Its code with all that it imports, if it comes from a file. */
-  readonly text?: string | undefined
-}
-
-/** Whether a user's policy may read a field of this name, by itself or through a built-in policy. */
-export const mayRead = ({ text }: Pick<BoundPolicy, 'text'>, field: string): boolean =>
-  text === undefined || text.includes('builtIn') || RegExp(`\\b${field}\\b`).test(text)
-
-/** The comment that `faster-programs.ts` puts behind a first parameter that its function only reads. */
-export const onlyRead = '/* only read */'
-
-/** The most arguments that a function can see. */
-function mostArguments(hook: Hook): number {
-  // A default value ends the count of `length`.
-  return /^[^)]*=(?!>)|\.\.\.|\barguments\b|\[native code\]/.test(String(hook)) ? Infinity : hook.length
 }
 
 /** A policy that has failed, or has given an answer that its model cannot take. */
@@ -60,8 +43,7 @@ export class PolicyError extends Error {
 
 /**
  * Starts the policy that a parameter chooses, for one copy of whatever asks it. The functions of a user's policy are
- * wrapped: they get a copy of a list that comes first, and their answers are checked. The `length` of each is the most
- * arguments that it can see.
+ * wrapped: they get a copy of a list that comes first, and their answers are checked.
  * @throws {PolicyError} when the policy fails, now or in one of its functions
  */
 export function startPolicy<H extends Hooks, S>(
@@ -87,12 +69,10 @@ export function startPolicy<H extends Hooks, S>(
       `the policy ${own.label} has "${unknown}", which is never called.${didYouMeanInCode(unknown, known)} It has: ${known.join(', ')}`,
     )
   const present = known.filter((name) => typeof hooks[name] === 'function')
-  const wrapped = present.map((name) => {
-    const hook = hooks[name] as Hook
-    const copies = !(site.hasFixedLists === true && String(hook).split(/[,)=]/, 1)[0]!.endsWith(onlyRead))
-    const checked = guarded(own, context, name, hook.bind(hooks), answers[name], copies)
-    return [name, Object.defineProperty(checked, 'length', { value: mostArguments(hook) })]
-  })
+  const wrapped = present.map((name) => [
+    name,
+    guarded(own, context, name, (hooks[name] as Hook).bind(hooks), answers[name]),
+  ])
   return Object.fromEntries(wrapped) as H
 }
 
@@ -161,7 +141,6 @@ function guarded(
   name: string,
   hook: (...given: never[]) => unknown,
   answer?: Answer<Hook> | null,
-  copies = true,
 ): Hook {
   const who = `${isShort ? '' : `${name} of `}the policy ${label}`
   return (a, b, c, d) => {
@@ -169,7 +148,7 @@ function guarded(
     call.number++
     call.context = context
     try {
-      result = (hook as Hook)(copies && Array.isArray(a) ? a.slice() : a, b, c, d)
+      result = (hook as Hook)(Array.isArray(a) ? a.slice() : a, b, c, d)
     } catch (cause) {
       const given = [a, b, c, d].filter((one) => one !== undefined).length
       const surplus =

@@ -3,7 +3,7 @@ import type { Among } from '../../systems/parts/among.ts'
 import type { Job, Tried } from '../../systems/calls/job.ts'
 import { ringStreams } from '../../systems/calls/ring-streams.ts'
 import type { Service } from '../../systems/calls/service.ts'
-import { type BoundPolicy, mayRead, startPolicy } from '../../contract/policy/start.ts'
+import { startPolicy } from '../../contract/policy/start.ts'
 import type { Ring } from '../../shared/hashing/ring.ts'
 import { balancing, reads } from '../../shared/policies/balancing.ts'
 import { Channel, mayAnswer, type Origin } from './channel.ts'
@@ -160,7 +160,7 @@ export class Rotation {
 
   private syncServers(members: readonly Service[]): void {
     const { weights, backups, policy } = this.p
-    const showsWork = typeof policy === 'string' ? reads(policy, 'work') : mayRead(policy as BoundPolicy, 'work')
+    const showsWork = typeof policy !== 'string' || reads(policy, 'work')
     const before = new Map(this.all.map((server) => [server.service, server]))
     this.members = members
     this.all = members.map((service, i) => {
@@ -228,10 +228,7 @@ function policyOf(sim: Simulation, name: string, p: Settings, zone: string | und
     random: `${name}.choice`,
     streams,
     settings,
-    hasFixedLists: true,
   })
   // A built-in one is given the servers and the job themselves. It reads only the key of the job.
-  return typeof p.policy === 'string'
-    ? (policy as unknown as Policy)
-    : throughViews(policy, (p.policy as BoundPolicy).text)
+  return typeof p.policy === 'string' ? (policy as unknown as Policy) : throughViews(policy)
 }

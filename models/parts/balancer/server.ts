@@ -51,18 +51,9 @@ export class Server implements BalancedServer {
   get work(): number {
     const work = this.shownWork?.left?.work
     if (work !== undefined) return work
-    this.requireAsked()
     throw new RangeError(
       `the work left at ${this.name} is not known: expected a station or service without processor sharing, cores, a CPU limit or a delay`,
     )
-  }
-
-  /** A station keeps its work only for a policy that names it. */
-  requireAsked(): void {
-    if (this.shownWork === undefined && farEndOf(this.service).showWork !== undefined)
-      throw new RangeError(
-        'it reads work under a computed name: write server.work or job.work, so that the work is kept',
-      )
   }
 
   probe(): void {
@@ -78,7 +69,7 @@ export interface Policy extends Pick<BalancingPolicy, 'ended' | 'probed' | 'rece
   choose(servers: readonly Server[], job: Job): Server
   changed?(inRotation: readonly Server[], all: readonly Server[]): void
   dispatch?(server: Server, job: Job, call: PendingCall): void
-  /** Whether `ended` can see its last argument. */
+  /** Whether `ended` is given replies. */
   readonly readsReplies?: boolean
 }
 
@@ -127,20 +118,18 @@ class ServerView implements BalancedServer {
   }
 }
 
-const plainViewOf = (server: Server): ServerView => (server.view ??= new ServerView(server))
+/** The getters of a view, which each has as its own properties, so that `{ ...server }` and `for … in` find them. */
+const fields = Object.entries(Object.getOwnPropertyDescriptors(ServerView.prototype))
+  .filter(([, descriptor]) => 'get' in descriptor)
+  .map(([name, descriptor]) => [name, { ...descriptor, enumerable: true }] as const)
 
-/** The ways in which code reads all own properties of an object. */
-const readsAllFields = /\.\.\.|Object\.(?:assign|entries|keys|values)|JSON\.stringify|structuredClone/
-
-/** A view that `{ ...server }` can copy, since its getters are own properties. It takes some microseconds to make. */
-function copiableViewOf(server: Server): ServerView {
+function viewOf(server: Server): ServerView {
   if (server.view !== undefined) return server.view
-  const view = plainViewOf(server)
-  for (const [field, getter] of Object.entries(Object.getOwnPropertyDescriptors(ServerView.prototype)))
-    // Work that is not known would make the copy throw.
-    if (getter.get !== undefined && (field !== 'work' || server.shownWork?.left !== undefined))
-      Object.defineProperty(view, field, { ...getter, enumerable: true })
-  return view
+  const view = new ServerView(server)
+  // Work that is not known would make a copy throw.
+  for (const [name, getter] of fields)
+    if (name !== 'work' || server.shownWork?.left !== undefined) Object.defineProperty(view, name, getter)
+  return (server.view = view)
 }
 
 /** A copy of what describes a job. Its work is drawn when it is first read, for the station to use. */
@@ -168,7 +157,6 @@ class JobView implements BalancedJob {
   get work(): number {
     if (this.#work !== undefined) return this.#work
     const first = this.#first
-    first?.requireAsked()
     if (first?.shownWork === undefined)
       throw new RangeError(`job.work is known only while a server is chosen, and only of a station or service`)
     return (this.#work = first.shownWork.draw(this.#job))
@@ -185,12 +173,8 @@ class JobView implements BalancedJob {
   }
 }
 
-/** Shows a user's policy views in place of the servers and the job. @param text its code, if that is known */
-export function throughViews(
-  { choose, changed, dispatch, ended, probed, received }: BalancingPolicy,
-  text?: string,
-): Policy {
-  const viewOf = text === undefined || readsAllFields.test(text) ? copiableViewOf : plainViewOf
+/** Shows a user's policy views in place of the servers and the job. */
+export function throughViews({ choose, changed, dispatch, ended, probed, received }: BalancingPolicy): Policy {
   let [known, views]: [readonly Server[], ServerView[]] = [[], []]
   return {
     choose(servers, job) {
@@ -203,7 +187,7 @@ export function throughViews(
     ...(changed && { changed: (inRotation, all) => changed(inRotation.map(viewOf), all.map(viewOf)) }),
     ...(dispatch && { dispatch: (server, job, call) => dispatch(viewOf(server), new JobView(job), call) }),
     ...(ended && {
-      readsReplies: ended.length > 3,
+      readsReplies: true,
       ended: (server, latency, failure, reply) =>
         ended(viewOf(server as Server), latency, failure && { ...failure }, reply),
     }),

@@ -1,10 +1,10 @@
-import { writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { scratchFolder } from '../../../analysis/scratch-folder.ts'
 import { importProgram } from '../../../models/catalogue/import-program.ts'
-import { onlyRead } from '../../../models/contract/policy/start.ts'
-import { sweep } from '../../api/index.ts'
+import { simulate } from '../../../models/run-model.ts'
+import { loadModel, sweep } from '../../api/index.ts'
 import { compileModule } from './compile.ts'
 
 /** The default export of a program as it is run, and as it was compiled. */
@@ -13,7 +13,10 @@ async function both(source: string): Promise<[any, any]> {
   const file = join(folder.path, 'program.ts')
   writeFileSync(file, source)
   const text = await compileModule(file)
-  return [(await importProgram(text))['default'], (await importProgram(text, 'none'))['default']]
+  return [
+    (await importProgram(text))['default'],
+    (await import(/* @vite-ignore */ `data:text/javascript;base64,${btoa(text)}`)).default,
+  ]
 }
 
 describe('using', () => {
@@ -60,54 +63,7 @@ describe('using', () => {
   })
 })
 
-it('spreads the same keys in the same order', async () => {
-  const programs = await both(
-    `export default (a: any) => [{ ...a, c: 3, a: 4 }, { ...a, b: a.b + 1 }, { ...a.no, ...a }]`,
-  )
-  if (process.versions.node.startsWith('20.')) expect(String(programs[0])).not.toContain('{ ...a, c')
-  for (const program of programs)
-    expect(JSON.stringify(program({ b: 1, a: 2 }))).toBe('[{"b":1,"a":4,"c":3},{"b":2,"a":2},{"b":1,"a":2}]')
-})
-
-it.each([
-  ['{ ...a, c: a.b++ }', { b: 1, c: 1 }],
-  ['{ ...(a.b ? a : {}), ...{ ...a, d: 2 }, e: { ...a, f: 3 } }', { b: 1, d: 2, e: { b: 1, f: 3 } }],
-  ['new ({ ...a, K: Array }).K(2).length', 2],
-  ['Object.keys({ ...JSON.parse(`{"__proto__": {}}`), [`__pro` + `to__`]: {}, a })', ['__proto__', 'a']],
-  ['await { ...a, a }', { b: 1, a: { b: 1 } }],
-  ['Object.assign({ ...a, get c() { return this.b } }, { b: 5 })', { b: 5, c: 5 }],
-])('gives the value of %s', async (expression, expected) => {
-  for (const program of await both(`export default async (a: any) => (${expression})`))
-    expect(await program({ b: 1 })).toEqual(expected)
-})
-
 describe('the list of a policy', () => {
-  const isOnlyRead = async (choose: string) => String((await both(`export default ${choose}`))[0]).includes(onlyRead)
-
-  it.each([
-    '(s) => s[Math.floor(Math.random() * s.length)]',
-    '(s, { key }) => { const a = s[key % s.length], b = s.at(-1); return a.inside < b.inside ? a : b }',
-    '(s) => s.find((one) => one.inside === 0) ?? globalThis.random.pick(s)',
-    'function (s) { for (const one of s) if (s.includes(one)) return one }',
-  ])('is only read by %s', async (choose) => expect(await isOnlyRead(choose)).toBe(true))
-
-  it.each([
-    '(s) => s.sort()[0]',
-    '(s) => { const random = { pick: (list) => list.pop() }; return random.pick(s) }',
-    '(s) => { globalThis.own.pick ??= (list) => list.pop(); return globalThis.own.pick(s) }',
-    '(s) => s["pop"]()',
-    '(s) => globalThis.random.shuffle(s)[0]',
-    '(s) => { s[0] = s[1]; return s[0] }',
-    '(s) => { [s[0], s[1]] = [s[1], s[0]]; return s[0] }',
-    '(s) => { ({ a: s[0] } = globalThis); return s[0] }',
-    '(s) => { for (s[0] of [1]); return s[0] }',
-    '(s) => { s.length--; delete s[1]; return s[0] }',
-    '(s) => { const alias = s; return alias.pop() ?? s[0] }',
-    '(s, job, last = s.pop()) => s[0]',
-    '(s) => s.find((one, i, all) => all.pop())',
-    'function (s) { return arguments[0].pop() ?? s[0] }',
-  ])('may be changed by %s', async (choose) => expect(await isOnlyRead(choose)).toBe(false))
-
   it('is whole in each call, even if the policy has emptied it before', async () => {
     using folder = scratchFolder('faster')
     const policy = join(folder.path, 'greedy.ts')
@@ -151,9 +107,92 @@ describe('what a balancing policy is shown', () => {
     'ended(server) { new Map(Object.entries(server)).get("inside").toFixed() }',
     'ended(server) { structuredClone(server).inside.toFixed() }',
     'ended(server) { const copy = { ...server, more: 1 }; copy.inside.toFixed(); copy.work.toFixed() }',
+    'ended(server) { const copy = {}; for (const key in server) copy[key] = server[key]; copy.inside.toFixed() }',
+    'ended(server) { server["WORK".toLowerCase()].toFixed() }',
   ])('has what %s reads', async (hooks) => expect(await errorsOf(hooks)).toEqual([undefined, undefined]))
+})
 
-  it('says why it lacks work that is read under a computed name', async () => {
-    expect((await errorsOf('ended: (server) => server["WORK".toLowerCase()]'))[0]).toContain('write server.work')
+describe('a variable at the top of a file', () => {
+  const run = { warmUp: 0, horizon: 10, replications: 3 }
+  const model = (top: string, parameters = '', count = 'state.count++') => `
+    import { choice, defineModel } from 'meanwhile/models'
+    import { state } from './state.ts'
+    ${top}
+    export default defineModel({
+      name: 'my/counts', title: 'Counts of "meanwhile:x"', source: 'This test', run: ${JSON.stringify(run)},
+      parameters: { ${parameters} }, metrics: { count: { unit: '1', doc: 'Events.' } },
+      build(sim, p) {
+        for (const time of [1, 2]) sim.schedule(time, () => ${count})
+        return () => ({ count: state.count })
+      },
+    })`
+
+  function folderWith(text: string) {
+    const folder = scratchFolder('fresh')
+    writeFileSync(join(folder.path, 'state.ts'), 'export const state = { count: 0 }')
+    writeFileSync(join(folder.path, 'own.ts'), text)
+    return Object.assign(folder, { file: join(folder.path, 'own.ts') })
+  }
+
+  it.each([
+    ['a model', model('')],
+    ['a model that awaits', model('await Promise.resolve()')],
+    [
+      'a model that imports on demand',
+      model("const { count } = await import('meanwhile/models'); count(1, 'a', 'A.')"),
+    ],
+    [
+      'a function that a parameter gives',
+      model('', "add: { ...choice(['a'], 'Adds.'), resolve: () => () => state.count++ }", 'p.add()'),
+    ],
+  ])('is fresh in each run of %s', async (_, text) => {
+    using folder = folderWith(text)
+    const { runs } = await sweep({ model: folder.file })
+    expect(runs.map(({ responses, error }) => error ?? responses['count'])).toEqual([2, 2, 2])
+  })
+
+  it('is fresh in each call of simulate', async () => {
+    using folder = folderWith(model(''))
+    const loaded = await loadModel(folder.file)
+    expect([simulate(loaded), simulate(loaded)].map(({ responses }) => responses['count'])).toEqual([2, 2])
+  })
+
+  it('is fresh in each run of a part, and shared by its copies', async () => {
+    using folder = folderWith(`
+      import { definePart } from 'meanwhile/parts'
+      import { state } from './state.ts'
+      export default definePart({
+        name: 'own', title: 'Own', parameters: {}, metrics: { made: { unit: '1', doc: 'Copies.' } }, calls: 'nobody',
+        make(sim, { name }) {
+          state.count++
+          return { name, inside: 0, seen: { get made() { return state.count } }, *call() {} }
+        },
+      })`)
+    const system = {
+      clients: { part: 'open-clients', rate: 10, calls: 'front' },
+      front: { part: 'balancer', calls: 'web' },
+      web: { part: folder.file, copies: 2 },
+    }
+    const { runs } = await sweep({ title: 'Own', system, run })
+    expect(runs.map(({ responses }) => responses['web.made'])).toEqual([2, 2, 2])
+  })
+
+  it('is warned of if it comes from the wall clock, unless a package reads that while it loads', async () => {
+    using folder = folderWith(model('void Date.now()'))
+    const kinds = async () => (await sweep({ model: folder.file })).runs.map(({ remarks }) => remarks?.[0]?.kind)
+    expect(await kinds()).toEqual(['unseeded', 'unseeded', 'unseeded'])
+    mkdirSync(join(folder.path, 'node_modules', 'timed'), { recursive: true })
+    writeFileSync(join(folder.path, 'node_modules', 'timed', 'index.js'), 'exports.loadedAt = Date.now()')
+    writeFileSync(folder.file, model("import 'timed'"))
+    expect(await kinds()).toEqual([undefined, undefined, undefined])
+  })
+
+  it('writes its file once in each run, and not again in a trial', async () => {
+    using folder = folderWith('')
+    const log = join(folder.path, 'log.txt')
+    const append = `appendFileSync(${JSON.stringify(log)}, 'x')`
+    writeFileSync(folder.file, model("import { appendFileSync } from 'node:fs'", '', append))
+    await sweep({ model: folder.file })
+    expect(readFileSync(log, 'utf8')).toBe('x'.repeat(2 * 3))
   })
 })
