@@ -3,6 +3,8 @@ import { replicate, type Results, simulate, type StudyInput, type StudyObject, s
 import type { Metrics, Model, Parameters } from 'meanwhile/models'
 import chord from 'meanwhile/models/p2p/chord'
 import mmc from 'meanwhile/models/queueing/mmc'
+import type { System } from 'meanwhile/parts'
+import type { BalancedServer } from 'meanwhile/policies'
 
 const line = { kind: 'line', x: 'servers' } as const
 const results = await sweep({ model: mmc, vary: { servers: [1, '2'], arrivalRate: '1..5 step 1' } })
@@ -75,3 +77,9 @@ export async function studiesOfOtherTypes<P extends Parameters, M extends Metric
     await found.chart({ ...line, y: 'any' })
   return await sweep({ model })
 }
+
+export const ofEachCaller: System['parts'] = { retry: { part: 'retry', copies: 'per-caller' } }
+
+export const standIn: BalancedServer = { name: 'a', id: 1, inside: 2, weight: 1, fullWeight: 1, zone: 'b', work: 3 }
+
+export const probe = (server: BalancedServer): void => server.probe()

@@ -3,6 +3,7 @@ import { replicate, type Results, simulate, type StudyObject, sweep } from 'mean
 import type { Metrics, Model, Parameter } from 'meanwhile/models'
 import chord from 'meanwhile/models/p2p/chord'
 import mmc from 'meanwhile/models/queueing/mmc'
+import type { System } from 'meanwhile/parts'
 
 export async function genericHelper<P extends { servers: Parameter }, M extends Metrics>(model: Model<P, M>) {
   return (await sweep({ model, vary: { arrivalRate: [1] } })).estimate('p95Wait', { arrivalRate: 1 })
@@ -23,4 +24,10 @@ export async function wordsInVariables(style: string, study: StudyObject): Promi
   study.vary = { style: [style] }
   const found = await sweep({ model: 'p2p/chord', vary: study.vary })
   found.estimate(style)
+}
+
+export function sumOfCopies(system: System): number {
+  let sum = 0
+  for (const { copies = 1 } of Object.values(system.parts)) sum += copies
+  return sum
 }

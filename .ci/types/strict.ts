@@ -2,6 +2,7 @@
 import { replicate, simulate, sweep } from 'meanwhile/experiments'
 import { choice, type Model } from 'meanwhile/models'
 import chord from 'meanwhile/models/p2p/chord'
+import type { System } from 'meanwhile/parts'
 import { defineStudy } from 'meanwhile/studies'
 
 // @ts-expect-error
@@ -42,3 +43,6 @@ results.estimate('network.drop')
 results.estimate('meanHops', { node: 8 })
 // @ts-expect-error
 await results.chart({ kind: 'line', x: 'nodes', y: ['meanHops', 'meanHop'] })
+
+// @ts-expect-error
+export const misspelt: System['parts'] = { retry: { part: 'retry', copies: 'per-client' } }
