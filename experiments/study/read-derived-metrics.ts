@@ -53,7 +53,8 @@ export function readDerivedMetrics(
       known.set(name, writtenOut(String(given)))
   // The name of a metric means a variable only within `derive`.
   for (const name of Object.keys(model.metrics)) known.delete(name)
-  const taken = [...Object.keys({ ...model.parameters, ...derive }), ...reservedColumns]
+  const older = Object.keys(model.parameters).filter((name) => !model.newer?.includes(name))
+  const taken = [...older, ...Object.keys({ ...content.fix, ...content.vary, ...derive }), ...reservedColumns]
 
   const all = readEach(derivedNames(root, content, model), (name) => {
     const isOwn = Object.hasOwn(metrics, name)

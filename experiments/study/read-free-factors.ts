@@ -31,9 +31,9 @@ export function readFreeFactors(root: Place, content: StudyContent, model: Model
   return (['vary', 'fix'] as const).flatMap((key) =>
     Object.entries(content[key] ?? {}).flatMap(([name, given]) => {
       if (Object.hasOwn(model.parameters, name) || !/^[a-z]\w*$/i.test(name) || !isUsed(content, name)) return []
-      if (Object.hasOwn(model.metrics, name) || reservedColumns.includes(name))
+      if ((Object.hasOwn(model.metrics, name) && !model.newer?.includes(name)) || reservedColumns.includes(name))
         throw root.at(key, name).keyError(`the results have a column "${name}" already; give your factor another name`)
-      const factor = factorOf(name, rangeEnds(given) ?? [given].flat())
+      const factor = factorOf(name, given)
       tellOfNearMiss(root.at(key, name), factor, content, model)
       return factor
     }),
@@ -61,7 +61,9 @@ function tellOfNearMiss(
   )
 }
 
-function factorOf(name: string, levels: readonly unknown[]): FreeFactor {
+/** @param given what stands under `vary` or `fix` */
+export function factorOf(name: string, given: unknown): FreeFactor {
+  const levels: readonly unknown[] = rangeEnds(given) ?? [given].flat()
   const [first] = levels
   if (typeof first === 'boolean') return { name, unit: '', default: first }
   const texts = levels.map(String)

@@ -4,7 +4,7 @@
  * 1. `text.ts` parses the YAML and keeps positions. A `Place` (`place.ts`) makes errors that point at a key.
  * 2. `check-shape.ts` checks keys and types against `schema.ts`.
  * 3. The model is looked up, or `system.ts` reads the parts that make one. `policies.ts` adds the user's policies,
- *    and `network.ts` reads the network.
+ *    and `network.ts` reads the network. `own-names.ts` adds the study's own factors.
  * 4. `run.ts` reads run length and replications, and `points.ts` makes the design points.
  * 5. `planned.ts` assembles the description. Charts and claims are checked against it.
  *
@@ -37,10 +37,10 @@ import { defaultCharts, wantsDefaultCharts, withTitle } from './defaults.ts'
 import { pointsWithLongerWindows, statesWindow } from './default-windows.ts'
 import type { Assignment, StudyDesign } from './design.ts'
 import { drawnParts } from './drawn-parts.ts'
-import { withFreeFactors } from './free-factors.ts'
 import { inputReader, type TextReader } from './input-reader.ts'
 import { namedPercentiles, mentions, byClass, namesByClass } from './named-percentiles.ts'
 import { checkReplaced, withNetworkFixed, withSiteFaultsApart } from './network.ts'
+import { withOwnNames } from './own-names.ts'
 import { choices, Place } from './place.ts'
 import { type FoundModel, plannedStudy, type PlannedStudy, withRatioParts } from './planned.ts'
 import { type PolicyLibrary, withPoliciesOfStudy } from './policies.ts'
@@ -49,7 +49,6 @@ import { makePoints, readFactors } from './points.ts'
 import { checkContradictions } from './presets.ts'
 import { ClaimProblem, readClaim } from './read-claim.ts'
 import { derivedNames, readDerivedMetrics } from './read-derived-metrics.ts'
-import { readFreeFactors } from './read-free-factors.ts'
 import { readRun } from './run.ts'
 import type { StudyContent } from './schema.ts'
 import { readEach, StudyError, together } from './study-error.ts'
@@ -152,7 +151,7 @@ export async function readStudy(
     const plain = await withPoliciesOfStudy(root, found.model, library)
     const reader = inputReader(library.readText, content!.logs)
     const model = withFiles(reader, () => withFieldsOfStudy(root, plain, library.readText))
-    return { ...found, model: withFreeFactors(model, readFreeFactors(root, content!, model)) }
+    return { ...found, model: withFiles(reader, () => withOwnNames(root, content!, model, library.readText)) }
   }
   const shaped = caught(StudyError, () => checkShape(root))
   const problems = shaped instanceof StudyError ? [shaped] : []

@@ -3,6 +3,7 @@ import type { Settings } from '../../../analysis/command-line.ts'
 import { list } from '../../../analysis/methods/words.ts'
 import type { RunWindow } from '../../../analysis/record.ts'
 import { median } from '../../../analysis/statistics/sample-quantile.ts'
+import { omit } from '../../../models/contract/values/maps.ts'
 import { roundedQuantity } from '../../../models/contract/values/quantity.ts'
 import { didYouMean } from '../../../models/contract/values/suggest.ts'
 import type { MeasuredLoad } from '../../inputs/measurements/measured-load.ts'
@@ -140,9 +141,6 @@ export function withContent(
 /** The entries of a map with some keys. */
 export const pick = <T>(map: Readonly<Record<string, T>>, keys: readonly string[]): Record<string, T> =>
   Object.fromEntries(Object.entries(map).filter(([key]) => keys.includes(key)))
-
-const omit = (map: Part, keys: readonly string[]): Part =>
-  Object.fromEntries(Object.entries(map).filter(([key]) => !keys.includes(key)))
 
 function areClosed(loads: readonly MeasuredLoad[]): boolean {
   const closed = loads.find(({ clients }) => clients !== undefined)

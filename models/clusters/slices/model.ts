@@ -9,6 +9,7 @@ export default defineModel({
   title: 'CPU sharing among PlanetLab slices (tenants)',
   source: 'Bavier et al., Operating system support for planetary-scale network services, NSDI 2004',
   parameters,
+  newer: ['p99Slowdown'],
   metrics: {
     slowdown: {
       unit: '1',

@@ -113,6 +113,8 @@ export interface Model<P extends Parameters = Parameters, M extends Metrics = Me
    * At that value a parameter is no part of an id, so that runs keep the ids that they had before; the default may be another value.
    */
   readonly added?: AddedParameters<P>
+  /** @internal The parameters and metrics that came after its first release. A study that has such a name of its own keeps it. */
+  readonly newer?: readonly string[]
   readonly metrics: M
   /** The metrics that a gate judges unless the user names others. Default: all that have a direction. */
   readonly seenByClients?: readonly (keyof M & string)[]
@@ -147,6 +149,8 @@ export interface Model<P extends Parameters = Parameters, M extends Metrics = Me
   readonly prepare?: () => Promise<void>
   /** Set by a study: the parameters that it has added for its own use, and that the simulation ignores. */
   readonly free?: readonly { readonly name: string; readonly unit: string; readonly default: PlainValue }[]
+  /** @internal Set where such a parameter has the name of a `newer` one: what `build` receives under that name. */
+  hidden?(values: Readonly<Record<string, PlainValue>>): Readonly<Record<string, unknown>>
   /** @internal The field of a part of a system that a name stands for, such as `web.calls.db.share`. */
   fieldOfPart?(name: string): FoundField
   /** @internal Set where a study names fields: the lists and mixes that they change, or a field and what is wrong with it. */

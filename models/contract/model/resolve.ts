@@ -71,6 +71,7 @@ export function resolveParameters<P extends Parameters, M extends Metrics>(
     throw new ParameterError(`Model "${model.name}": ${reason}`, { reason, about: { name: changes[0] } })
   }
   for (const [name, value] of Object.entries(changes)) resolved[name] = model.parameters[name]!.resolve(value)
+  Object.assign(resolved, model.hidden?.(values))
   // The mapped type cannot be built up name by name; every name of P was just set by the parameter that types it.
   const complete = resolved as Resolved<P>
   const ofOne = names.map((name) => model.parameters[name]!.problem?.(resolved[name], name))
@@ -187,7 +188,7 @@ function fromLatest(model: Model, given: Readonly<Record<string, unknown>>): Res
   if (Object.keys(given).length !== last.checked.length) return undefined
   const resolved: Record<string, unknown> = {}
   for (const { name, parameter, applied, shared } of last.checked) resolved[name] = shared ?? parameter.resolve(applied)
-  return { values: last.values, resolved }
+  return { values: last.values, resolved: Object.assign(resolved, model.hidden?.(last.values)) }
 }
 
 /**

@@ -1,9 +1,10 @@
 /**
  * Gives a model that declares `network` the parameters and metrics of one, and those of its operations. At their
  * defaults they are no part of the id of a run, and the tables of a study that states no network leave them out.
+ * Where the model has one of these names itself, it keeps that, so a release may add to them.
  */
 import type { LossFault, Simulation } from '../../../engine/index.ts'
-import type { Metrics } from '../metrics/metric.ts'
+import type { Metric, Metrics } from '../metrics/metric.ts'
 import { onRunEnd } from '../metrics/run-end.ts'
 import { crashTimes } from '../network/crashes.ts'
 import {
@@ -17,9 +18,9 @@ import {
 } from '../network/keys.ts'
 import { mostOperations, nodeMetrics, operationMetrics, operationSigns } from '../network/operations.ts'
 import { processorMetrics } from '../network/processors.ts'
-import { canDrop, hasNetwork } from '../network/stated.ts'
+import { canDrop, hasNetwork, sources } from '../network/stated.ts'
 import { ModelNetwork, networkMetrics } from '../network/network.ts'
-import type { Parameters } from '../parameters/parameter.ts'
+import type { Parameter, Parameters } from '../parameters/parameter.ts'
 import { whatItHas } from '../values/suggest.ts'
 import type { Model, Resolved } from './declaration.ts'
 import { spectatorOf } from './spectator.ts'
@@ -31,12 +32,18 @@ type Build = (sim: Simulation, p: Values, network: ModelNetwork | undefined) => 
 export function withNetwork(model: Model): Model {
   const { network: use, operations, theory, always, check, laws } = model
   if (use === undefined) return model
-  const gained = networkParameters(use)
+  const { gained, kept, forNetwork } = parametersOfNetwork(model, use)
   const parameters = { ...model.parameters, ...gained }
-  const neutral = Object.entries(networkParameters({ ...use, defaults: {} })).map(([name, one]) => [name, one.default])
-  const ofHosts = metricsOfHosts(model, use)
+  const neutral = Object.entries(networkParameters({ ...use, defaults: {} }))
+    .filter(([name]) => name in gained)
+    .map(([name, one]) => [name, one.default])
+  const ofHosts = besideOwn(model, metricsOfHosts(model, use))
+  const ofLinks = besideOwn(model, networkMetrics)
+  const ofAll = { ...ofHosts, ...ofLinks }
   const ofOperations = operationMetrics(operations ?? {}, model.metrics)
-  const none = Object.fromEntries(Object.keys({ ...ofHosts, ...networkMetrics }).map((name) => [name, undefined]))
+  const none = Object.fromEntries(Object.keys(ofAll).map((name) => [name, undefined]))
+  const among = (responses: object = {}, ...all: Metrics[]): object =>
+    Object.fromEntries(Object.entries(responses).filter(([name]) => all.some((metrics) => name in metrics)))
   const formulas = Object.entries(theory ?? {}).map(([metric, formula]) => [
     metric,
     (p: Values) => (hasNetwork(p) && !operations ? undefined : formula?.(p)),
@@ -47,18 +54,24 @@ export function withNetwork(model: Model): Model {
     parameters,
     // Without operations it may well have no nodes, and so the tables of a study without a network leave their metrics out.
     ...(!operations && !use.optional && { network: { ...use, only: [...(use.only ?? []), ...Object.keys(ofHosts)] } }),
-    metrics: { ...ofOperations, ...model.metrics, ...ofHosts, ...networkMetrics },
+    metrics: { ...ofOperations, ...model.metrics, ...ofAll },
+    newer: [...(model.newer ?? []), ...Object.keys(ofAll)],
     added: { ...model.added, ...Object.fromEntries(neutral) },
     dependsOn: {
       ...model.dependsOn,
-      'network.queue': { 'network.level': 'packets' },
+      ...('network.queue' in gained &&
+        'network.level' in gained && { 'network.queue': { 'network.level': 'packets' } }),
     },
     ...(theory && { theory: Object.fromEntries(formulas) }),
     ...(operations && { signs: { ...operationSigns(operations), ...model.signs } }),
     always: (p) => ({
       // What the parts of a system declare holds on any network.
       ...((use.ofSystem !== undefined || !hasNetwork(p)) && always?.(p)),
-      ...(hasNetwork(p) && !canDrop(p) && { 'network.drops': 0, ...(use.ofSystem && { 'network.lostCalls': 0 }) }),
+      ...(hasNetwork(p) &&
+        !canDrop(forNetwork(p)) && {
+          ...among({ 'network.drops': 0 }, ofLinks),
+          ...(use.ofSystem && { 'network.lostCalls': 0 }),
+        }),
     }),
     timeless: (values) => [
       ...(model.timeless?.(values) ?? []),
@@ -67,20 +80,22 @@ export function withNetwork(model: Model): Model {
     laws: {
       ...laws,
       trials: { ...Object.fromEntries(trials), ...laws?.trials },
-      scripted: (p, warmUp) => isDisturbed(p, warmUp) || laws?.scripted?.(p, warmUp),
+      scripted: (p, warmUp) => isDisturbed(forNetwork(p), warmUp) || laws?.scripted?.(p, warmUp),
       jobTimes(p) {
-        const { faults, roles } = settingsOf(use, p)
+        const { faults, roles } = settingsOf(use, forNetwork(p))
         return [...(laws?.jobTimes?.(p) ?? []), ...crashTimes(faults, roles, intensityOf(p))]
       },
     },
     check: (p) =>
-      networkProblem(use, parameters, p) ??
-      (operations && hostsProblem(use, settingsOf(use, p), 'network')) ??
+      networkProblem(use, { ...parameters, ...kept }, forNetwork(p)) ??
+      (operations && hostsProblem(use, settingsOf(use, forNetwork(p)), 'network')) ??
       check?.(p),
     build(sim, p) {
       const isStated = hasNetwork(p)
       const network =
-        isStated || !use.optional ? new ModelNetwork(sim, use, settingsOf(use, p), intensityOf(p)) : undefined
+        isStated || !use.optional
+          ? new ModelNetwork(sim, use, settingsOf(use, forNetwork(p)), intensityOf(p))
+          : undefined
       if (network) spectatorOf(sim)?.roles?.(network.settings.roles)
       if (operations) network!.operations = Object.keys(operations)
       const own = (model.build as Build)(sim, p, network)
@@ -92,18 +107,50 @@ export function withNetwork(model: Model): Model {
       return () => {
         const given = read()
         if (given === undefined) return given as never
-        const ofProcessors = Object.entries(network?.processors?.responses() ?? {}).filter(([name]) => name in ofHosts)
-        const ofNetwork = isStated ? network!.responses() : {}
         return {
           ...none,
-          ...Object.fromEntries(ofProcessors),
-          ...network?.readNodes?.(),
+          ...among(network?.processors?.responses(), ofHosts),
+          ...among(network?.readNodes?.(), ofHosts, ofOperations),
           ...given,
-          ...ofNetwork,
+          ...(isStated && among(network!.responses(), ofLinks)),
         } as never
       }
     },
   }
+}
+
+/** Whether a model has declared a name itself. One that is made of another model has the network's declarations already. */
+const isOwn = ({ parameters, metrics }: Model, name: string, ours: Parameter | Metric): boolean =>
+  ((parameters[name] ?? metrics[name])?.doc ?? ours.doc) !== ours.doc
+
+/**
+ * The parameters that a model has `gained`, and those that are `kept` at their defaults because it has their names.
+ * `forNetwork` puts these defaults in the place of the model's own values.
+ */
+function parametersOfNetwork(
+  model: Model,
+  use: NetworkUse,
+): { gained: Parameters; kept: Parameters; forNetwork: (p: Values) => Values } {
+  const all = Object.entries(networkParameters(use))
+  const kept = Object.fromEntries(all.filter(([name, one]) => !sources.includes(name) && isOwn(model, name, one)))
+  const gained = all.flatMap(([name, one]) => {
+    const { inherits = '', ...alone } = one
+    return name in kept ? [] : [[name, inherits in kept ? alone : one] as const]
+  })
+  const defaults = Object.entries(kept).map(([name, one]) => [name, one.resolve(one.parse(one.default))])
+  return {
+    gained: Object.fromEntries(gained),
+    kept,
+    forNetwork: (p) => (defaults.length === 0 ? p : { ...p, ...Object.fromEntries(defaults) }),
+  }
+}
+
+/** Those of some metrics that can stand beside the model's own: it has neither their name, nor another use for their key. */
+function besideOwn(model: Model, metrics: Metrics): Metrics {
+  const isTaken = ({ by, byUnit }: Metric): boolean =>
+    by !== undefined &&
+    Object.entries(model.metrics).some(([name, own]) => name === by || (own.by === by && own.byUnit !== byUnit))
+  return Object.fromEntries(Object.entries(metrics).filter(([name, one]) => !isOwn(model, name, one) && !isTaken(one)))
 }
 
 /** The metrics of the nodes and processors that a model may have. Its own names come first, and a single host is not the busiest. */

@@ -9,6 +9,7 @@ export default defineModel({
   source: 'Bertsekas and Gallager, Data Networks (2nd ed. 1992), section 6.5.2; Massoulie and Roberts, INFOCOM 1999',
   parameters,
   dependsOn,
+  newer: ['p99Slowdown'],
   metrics: {
     meanTransferTime: { unit: 's', doc: 'Mean flow completion time, from the start of a flow to its end.' },
     slowdown: {

@@ -140,6 +140,7 @@ export default defineModel({
   source:
     'Cohen, Incentives build robustness in BitTorrent, P2PEcon 2003; Bharambe, Herley and Padmanabhan, INFOCOM 2006',
   parameters,
+  newer: ['uplinks', 'uplinkBins', 'downloadByUplink', 'downloadByChoker'],
   added: {
     like: 'none',
     client: 'mainline',

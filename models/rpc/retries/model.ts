@@ -33,6 +33,7 @@ export default defineModel({
   title: 'Remote procedure calls with retransmission',
   source: 'Birrell and Nelson, "Implementing remote procedure calls", ACM TOCS 2(1), 1984',
   parameters,
+  newer: ['waitsForDeadline'],
   added: {
     like: 'none',
     errorShare: 0,

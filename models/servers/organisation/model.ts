@@ -39,6 +39,7 @@ export default defineModel({
   source:
     'Comer and Stevens, Internetworking with TCP/IP vol. 3 (1993), ch. 8; Baskett, Chandy, Muntz, Palacios, JACM 22(2), 1975',
   parameters,
+  newer: ['lastSynWaits', 'connectTimeout', 'timerTick', 'admission'],
   added: {
     sizing: 'fixed',
     sizingInterval: 1,

@@ -26,6 +26,7 @@ export default defineModel({
   source:
     'Gunther, Analyzing Computer System Performance with Perl::PDQ (2011); Kleinrock, Queueing Systems (1975, 1976)',
   parameters,
+  newer: ['admission'],
   added: {
     discipline: 'fifo',
     sizing: 'fixed',
