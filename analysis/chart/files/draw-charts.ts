@@ -1,7 +1,7 @@
 /**
  * The part of charts that needs Node: reads the tables of a results folder, and writes each chart in every format.
  * `pdf.ts` and `png.ts` convert the SVG, with the bundled font. `load-libraries.ts` preloads the libraries during a
- * sweep. `remembered-charts.ts` tells which charts are up to date.
+ * sweep. `analysis/cache-record.ts` tells which charts are up to date.
  * @module
  */
 import { existsSync, readFileSync } from 'node:fs'
@@ -35,7 +35,7 @@ import { readChart } from '../read-chart.ts'
 import { drawTable } from '../table/table-text.ts'
 import { asDeclared } from '../wording.ts'
 import { outdatedFiles } from '../../outdated-files.ts'
-import { ChartRecord } from './remembered-charts.ts'
+import { CacheRecord } from '../../cache-record.ts'
 import type { ChartSources } from '../chart-sources.ts'
 
 export { loadLibraries } from './load-libraries.ts'
@@ -205,6 +205,8 @@ function inputsOf(
   return [described, chart, parts, parts.map(read)]
 }
 
+type Remembered = Pick<DrawnChart, 'files' | 'text' | 'warnings'>
+
 async function writeChart(
   resultsDir: string,
   study: StudyDescription,
@@ -219,7 +221,11 @@ async function writeChart(
   const record =
     build === undefined
       ? undefined
-      : new ChartRecord(out, names.caption, [build, formats, inputsOf(study, chart, summary, sources)])
+      : new CacheRecord<Remembered>('charts', out, names.caption, [
+          build,
+          formats,
+          inputsOf(study, chart, summary, sources),
+        ])
   // A sweep warns of files that are older than the summary, until they are written again.
   const last = record && !outdatedFiles(out).includes(names.caption) ? record.recall() : undefined
   if (last !== undefined) return { ...names, ...last, isUnchanged: true }
