@@ -22,6 +22,21 @@ const chart = await results.chart()
 
 afterEach(() => vi.unstubAllGlobals())
 
+it('gives the flags of a point whose runs have all failed, and throws only when a number is read', async () => {
+  const build: typeof model.build = (sim) => {
+    sim.schedule(0.5, () => {
+      throw new Error('The coin is lost.')
+    })
+    return () => ({ wins: 0 })
+  }
+  const row = (await sweep({ model: { ...model, build }, vary: { side: ['heads'] } })).estimate('wins')
+  expect(row.flags).toContain('FAILED=3')
+  expect(JSON.parse(JSON.stringify(row))).toMatchObject({ estimate: null, flags: row.flags })
+  expect(inspect(row)).toContain('estimate: NaN')
+  for (const number of ['estimate', 'low', 'high'] as const)
+    expect(() => row[number]).toThrow(/^There is no estimate of wins, because all 3 runs failed.*The coin is lost/)
+})
+
 describe('results and charts show themselves', () => {
   it('in Deno and IJavascript, which ask for media types', () => {
     for (const ask of [Symbol.for('Jupyter.display'), '_toMime']) {

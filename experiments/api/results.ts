@@ -107,6 +107,20 @@ function ownChart(given: ChartSpec, described: StudyDescription): ChartSpec {
   }
 }
 
+/** A row whose estimate and interval throw when they are read, since NaN would pass a test such as `high > limit`. */
+function withoutNumbers(row: SummaryRow, reason: string): SummaryRow {
+  const missing = {
+    get(): never {
+      throw new Error(reason)
+    },
+  }
+  const printable = { value: () => row }
+  return Object.defineProperties(
+    { ...row },
+    { estimate: missing, low: missing, high: missing, toJSON: printable, [inspect]: printable },
+  )
+}
+
 /** A chart as SVG text; notebooks display it inline. */
 export class Chart extends Shown {
   readonly title: string
@@ -204,7 +218,8 @@ export class Results<
   /**
    * The estimate of a metric.
    * @param at levels that identify the design point, such as `{ servers: 4 }`; and that of its key, if it has one
-   * @throws unless exactly one design point has these levels, or if all its runs have failed
+   * @returns its row. If all runs of the point have failed, the flags say so, and reading `estimate`, `low` or `high` throws
+   * @throws unless exactly one design point has these levels
    */
   estimate(
     metric: Metric | Further,
@@ -243,7 +258,8 @@ export class Results<
       throw new Error(`There are ${rows.length} estimates of ${asked}; expected the levels of one design point.`)
     const runs = this.runs.filter(({ point }) => point === rows[0]!.point)
     if (runs.length === 0 || runs.some(({ stop }) => stop !== 'error')) return rows[0]!
-    throw new Error(
+    return withoutNumbers(
+      rows[0]!,
       `There is no estimate of ${asked}, because all ${runs.length} runs failed. The first: ${runs[0]!.error}`,
     )
   }
