@@ -80,9 +80,19 @@ function report({ done, broken }: Outcomes, pack: OpenPack | undefined, { json }
     const tables = done.length === 0 ? [] : [studyTable(done), differences(done), badgeTable(done, broken.length, pack)]
     print(tables.join('\n'))
   }
+  for (const { manifest, charts } of done) {
+    const ids = charts.filter(({ restyled = [] }) => restyled.length > 0).map(({ id }) => id)
+    if (ids.length > 0)
+      note(
+        `${manifest.study.name} was made by version ${manifest.version}, and this version draws these charts differently: ${ids.join(', ')}. Their pictures and captions are not verified; the command chart draws them again.`,
+      )
+  }
   for (const { folder, problem } of broken) warn(`${folder} cannot be reproduced. ${problem}`)
   if (broken.length > 0 || done.some(({ reproduced }) => !reproduced)) process.exitCode = exitCodes.disagrees
 }
+
+const equalCharts = ({ charts }: Reproduction): number =>
+  charts.filter(({ different, restyled = [] }) => different.length + restyled.length === 0).length
 
 function studyTable(done: readonly Reproduction[]): string {
   const rows = done.map((one) => [
@@ -90,7 +100,7 @@ function studyTable(done: readonly Reproduction[]): string {
     `${one.rerun} of ${one.runs}`,
     one.rows ? `${one.equal} equal` : 'no runs.csv',
     `${one.summary.equal} equal${one.summary.different.length > 0 ? `, ${one.summary.different.length} not` : ''}`,
-    `${one.charts.filter(({ different }) => different.length === 0).length} of ${one.charts.length} equal`,
+    `${equalCharts(one)} of ${one.charts.length} equal`,
     (one.manifest.code.hash ?? one.manifest.study.variants) === undefined
       ? 'not recorded'
       : one.sameCode
@@ -143,7 +153,7 @@ function badgeTable(done: readonly Reproduction[], broken: number, pack: OpenPac
   const rerun = sum((one) => one.rerun)
   const ran = rerun - sum((one) => one.newlyFailed)
   const charts = sum((one) => one.charts.length)
-  const redrawn = sum((one) => one.charts.filter(({ different }) => different.length === 0).length)
+  const redrawn = sum(equalCharts)
   const equal = sum((one) => one.equal)
   const rows = sum((one) => (one.rows ? one.rerun : 0))
   const equalRows = sum((one) => (one.rows ? one.equal : 0))

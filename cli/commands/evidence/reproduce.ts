@@ -26,6 +26,7 @@ export function addReproduce(program: Command): void {
     .addHelpText(
       'after',
       '\nRows of runs.csv and chart files must match byte for byte, and estimates in summary.csv bit for bit.\n' +
+        'Charts of another version may be drawn differently, but their CSV files must have the same values.\n' +
         'If there is no runs.csv, whole design points are repeated and their estimates must match.\n\n' +
         'Exit codes: 0 all reproduced, 3 something differs, 1 corrupt or modified files, 130 interrupted.',
     )

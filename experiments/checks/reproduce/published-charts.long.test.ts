@@ -11,7 +11,7 @@ it.each(bundledStudies().map(({ name }) => name))('the published charts of %s ar
   const charts = await redraw(results, readManifest(results))
   expect(charts).not.toEqual([])
   expect(
-    charts.flatMap(({ different }) => different),
+    charts.flatMap(({ different, restyled = [] }) => [...different, ...restyled]),
     `run: npm run results:publish -- ${name}`,
   ).toEqual([])
 })

@@ -97,6 +97,24 @@ describe('reproducing', () => {
     expect(charts[0]!.different).toEqual(['wait.svg'])
   })
 
+  it('accepts charts that another version has drawn differently', async () => {
+    change('manifest.json', /"version": "[^"]*"/, '"version": "1.0.0"')
+    change('charts/wait.svg', '</svg>', '<!-- --></svg>')
+    change('charts/wait.csv', /Mean wait/g, 'Wait')
+    expect(await again()).toMatchObject({
+      reproduced: true,
+      charts: [{ different: [], restyled: ['wait.csv', 'wait.svg'] }],
+    })
+  })
+
+  it('names a chart of another version that shows other numbers, or is missing', async () => {
+    change('manifest.json', /"version": "[^"]*"/, '"version": "1.0.0"')
+    change('charts/wait.csv', /(simulation,10,,)[^,]+/, '$19.5')
+    expect(await again()).toMatchObject({ reproduced: false, charts: [{ different: ['wait.csv'] }] })
+    for (const name of readdirSync(join(results, 'charts'))) rmSync(join(results, 'charts', name))
+    expect(await again()).toMatchObject({ reproduced: false, charts: [{ different: ['wait.* (no saved files)'] }] })
+  })
+
   it('tells results of another version of the code, whose rows are the same', async () => {
     change('manifest.json', /"hash": "[0-9a-f]{16}"/, '"hash": "ffffffffffffffff"')
     expect(await again()).toMatchObject({ reproduced: true, sameCode: false, equal: 8 })

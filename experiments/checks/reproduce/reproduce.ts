@@ -1,6 +1,7 @@
 /**
  * Checks that saved results can be made again. This file repeats a sample of the runs, recomputes the summary and
- * redraws the charts, and requires exact equality. It only reads the results folder, and rejects real runs.
+ * redraws the charts, and requires exact equality. The charts of another version need only show the same numbers.
+ * It only reads the results folder, and rejects real runs.
  *
  * The other files gather what a pack needs for this elsewhere: the study's files (`study-sources.ts`), Meanwhile itself
  * (`own-package.ts`), and an estimate of the time (`run-cost.ts`).
@@ -8,12 +9,13 @@
  */
 import { cpSync, existsSync, readdirSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { readRecords, readSummary } from '../../../analysis/csv/files/read-tables.ts'
+import { readLines, readRecords, readSummary } from '../../../analysis/csv/files/read-tables.ts'
 import { runColumns } from '../../../analysis/csv/run-row.ts'
 import { runCells, runsText } from '../../../analysis/csv/runs-text.ts'
 import { numberIn } from '../../../analysis/doubts.ts'
 import { chartFiles, type Manifest, readManifest, resultsOf } from '../../../analysis/manifest.ts'
 import type { RunRecord, StudyDescription, Variant } from '../../../analysis/record.ts'
+import { packageVersion } from '../../../models/catalogue/package-root.ts'
 import type { Model } from '../../../models/definition.ts'
 import { type Executor, recordsOf } from '../../run/executor/executor.ts'
 import { modelOfResults } from '../../run/store/input-files.ts'
@@ -227,6 +229,8 @@ interface Redrawn {
   readonly equal: readonly string[]
   /** Files that differ or are missing. */
   readonly different: readonly string[]
+  /** Files of another version that this one draws differently. They do not count as different. */
+  readonly restyled?: readonly string[]
 }
 
 /** Draws the charts of a results folder again, elsewhere, and compares every file. The folder is only read. */
@@ -247,15 +251,41 @@ export async function redraw(results: string, manifest: Manifest): Promise<Redra
   const there = readdirSync(join(results, 'charts'))
   const formats = chartFormats.filter((format) => ids.some((id) => there.includes(basename(chartFiles(id)[format]))))
   await drawCharts({ folder: scratch.path, manifest }, { ids, formats })
-  return ids.map((id) => compareFiles(id, ids, join(results, 'charts'), join(scratch.path, 'charts')))
+  const [before, after] = [join(results, 'charts'), join(scratch.path, 'charts')]
+  return ids.map((id) => compareFiles(id, ids, before, after, manifest.version === packageVersion()))
 }
 
-function compareFiles(id: string, ids: readonly string[], before: string, after: string): Redrawn {
+function compareFiles(
+  id: string,
+  ids: readonly string[],
+  before: string,
+  after: string,
+  isSameVersion: boolean,
+): Redrawn {
   const names = existsSync(before) ? readdirSync(before).filter((name) => chartOf(name, ids) === id) : []
   if (names.length === 0) return { id, equal: [], different: [`${id}.* (no saved files)`] }
   const same = (name: string): boolean =>
     existsSync(join(after, name)) && readFileSync(join(before, name)).equals(readFileSync(join(after, name)))
-  return { id, equal: names.filter(same), different: names.filter((name) => !same(name)) }
+  const [equal, unequal] = [names.filter(same), names.filter((name) => !same(name))]
+  if (isSameVersion || unequal.length === 0) return { id, equal, different: unequal }
+  // Only the version that drew a picture could tell whether it was edited.
+  const different = unequal.filter(
+    (name) => name === `${id}.csv` && !hasSameNumbers(join(before, name), join(after, name)),
+  )
+  return { id, equal, different, restyled: unequal.filter((name) => !different.includes(name)) }
+}
+
+/** Whether the saved CSV of a chart has the values and intervals of a new one, whatever their labels, places and order. */
+function hasSameNumbers(saved: string, redrawn: string): boolean {
+  const numbersIn = (file: string): string => {
+    const [header = [], ...rows] = readLines(file).map(({ cells }) => cells)
+    const columns = ['y', 'z', 'low', 'high'].map((name) => header.indexOf(name))
+    return rows
+      .map((row) => columns.map((at) => Number(row[at] || NaN)).join())
+      .toSorted()
+      .join(' ')
+  }
+  return existsSync(redrawn) && numbersIn(saved) === numbersIn(redrawn)
 }
 
 /** The files of a chart are its id and an extension; ids may hold dots themselves, so the longest one counts. */
