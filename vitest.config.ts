@@ -51,7 +51,12 @@ const optionsOf = (withLong: boolean) => ({
     ...(withLong ? [] : forShortTests),
   ],
   // Every run of a model ends by checking its invariants: see models/contract/model/audit.ts.
-  env: { MEANWHILE_AUDIT: '1', ...(withLong ? { MEANWHILE_LONG_TESTS: '1' } : forShortProcesses) },
+  // The models that tests write would find the TypeScript of this repository, and each command would wait for it.
+  env: {
+    MEANWHILE_AUDIT: '1',
+    MEANWHILE_TYPE_CHECK: '0',
+    ...(withLong ? { MEANWHILE_LONG_TESTS: '1' } : forShortProcesses),
+  },
   tags: [{ name: 'long', description: 'A long case in a file of short tests.', skip: !withLong }],
   testTimeout: 60_000,
   hookTimeout: 60_000,

@@ -9,6 +9,7 @@ import { InvalidArgumentError, Option } from 'commander'
 import { checkWritable } from '../../analysis/atomic-file.ts'
 import { runOptions, type Settings } from '../../analysis/command-line.ts'
 import type { EventListKind } from '../../engine/index.ts'
+import type { FilesRead } from '../../experiments/inputs/user-model/compile.ts'
 import { threadsOfMachine } from '../../experiments/run/executor/machine.ts'
 import { parseShard, type Shard } from '../../experiments/run/store/shard.ts'
 import type { NamedSetting } from '../../experiments/study/files/named-model.ts'
@@ -86,11 +87,11 @@ export interface ThreadOptions {
 }
 
 /** The setting of a model that the options ask for. @throws when the model, a parameter or the run length cannot be used */
-export async function settingOf(model: string, options: SettingOptions): Promise<NamedSetting> {
+export async function settingOf(model: string, options: SettingOptions, read?: FilesRead): Promise<NamedSetting> {
   const { singleRun } = await import('../../experiments/study/files/named-model.ts')
   const { set, seed, replications, warmUp, horizon, measure } = options
   const given = { parameters: assignments(set), seed, replications, warmUp, horizon, measure }
-  const study = await singleRun(model, given, options.vary === undefined ? [] : [options.vary])
+  const study = await singleRun(model, given, options.vary === undefined ? [] : [options.vary], read)
   noteOpenFactors(study, options.vary)
   await warnOfFailureKinds(study)
   return study

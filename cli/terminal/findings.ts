@@ -7,8 +7,9 @@ export function findingLines(findings: readonly Finding[]): string[] {
     `${file}:${line}:${column}: ${severity}: ${text} [${code}]`,
     `    ${why}`,
   ])
-  if (findings.length === 0) return []
-  const example = findings[0]!.code
+  // A type error is accepted in its source file.
+  const example = findings.find(({ code }) => code !== 'type-error')?.code
+  if (example === undefined) return lines
   return [...lines, `To accept one, give a reason in the study file:  accept: { ${example}: the reason }`]
 }
 

@@ -11,6 +11,7 @@ import { InvalidArgumentError, Option } from 'commander'
 import { chartSizes } from '../../../analysis/chart/paper-look.ts'
 import type { RunRecord } from '../../../analysis/record.ts'
 import type { FollowedRun } from '../../../experiments/run/executor/execute-run.ts'
+import type { NamedSetting } from '../../../experiments/study/files/named-model.ts'
 import type { SingleRunStudy } from '../../../experiments/study/single-run.ts'
 import { replicationOf, type RunSpec } from '../../../experiments/study/design/plan.ts'
 import type { Executor } from '../../../experiments/run/executor/executor.ts'
@@ -35,6 +36,7 @@ import {
 } from '../../options/options.ts'
 import { Interrupted } from '../../terminal/interrupt.ts'
 import { exitCodes, note, print, printCsv, stop, warn } from '../../terminal/terminal.ts'
+import { withTypeCheck } from '../../terminal/type-check.ts'
 
 interface RunOptions extends SettingOptions, ThreadOptions, MessagesOptions {
   metric?: string[]
@@ -169,14 +171,18 @@ function checkOtlp({ model }: SingleRunStudy, { otlp, otlpSample, otlpStart }: R
 
 async function run(name: string, settings: readonly string[], options: RunOptions): Promise<void> {
   const replications = watches(options) ? onlyOne(options) : options.replications
-  const asked = await settingOf(name, {
-    ...options,
-    set: [...settings, ...options.set],
-    replications,
-    measure: options.metric,
-  })
+  const set = [...settings, ...options.set]
+  const read = new Set<string>()
+  const asked = await settingOf(name, { ...options, set, replications, measure: options.metric }, read)
   checkOtlp(asked, options)
   checkMessages(asked, options)
+  // The compiler would disturb a measurement in real time.
+  await (options.real === true
+    ? runSetting(asked, options)
+    : withTypeCheck(name, read, () => runSetting(asked, options)))
+}
+
+async function runSetting(asked: NamedSetting, options: RunOptions): Promise<void> {
   const study =
     options.real === true ? (await import('../../../experiments/run/real/real-executor.ts')).forReal(asked) : asked
   const doubts = await doubtsOfStudy(asked)

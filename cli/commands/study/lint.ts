@@ -2,7 +2,8 @@ import { join } from 'node:path'
 import type { Finding } from '../../../experiments/checks/lint/lint.ts'
 import type { Command } from '../../options/command.ts'
 import { table } from '../../terminal/table.ts'
-import { exitCodes, print, reportError } from '../../terminal/terminal.ts'
+import { exitCodes, print, reportError, warn } from '../../terminal/terminal.ts'
+import { typeFindings } from '../../terminal/type-check.ts'
 
 interface LintOptions {
   results?: string
@@ -27,6 +28,7 @@ export function addLint(program: Command): void {
     .addHelpText(
       'after',
       'For a system that is named, the answer by formula comes first; it is no finding, and is left out of --json.\n' +
+        'If your project has TypeScript, its errors in the files of the study are warnings.\n' +
         'Exit code 1 if there is an error that the study does not accept; otherwise 0, even with warnings.\n' +
         'To accept a finding, give a reason in the study file:  accept: { few-replications: the model has no randomness }\n',
     )
@@ -52,9 +54,13 @@ async function lintStudies(names: string[], { results, json, rules }: LintOption
   let unreadable = 0
   for (const name of names.length > 0 ? names : bundledStudies().map((study) => study.name)) {
     try {
-      const study = await loadWholeStudy(name)
+      const read = new Set<string>()
+      const study = await loadWholeStudy(name, {}, read)
       const folder = results ?? join('results', ...study.name.split('/'))
       for (const finding of lintStudy(study, folder)) all.push(finding)
+      const ofTypes = await typeFindings(name, read)
+      if (typeof ofTypes === 'string') warn(ofTypes)
+      else for (const finding of ofTypes) all.push(finding)
       if ('variants' in study) continue
       await measuredOfSweep(study, folder)
       const found = names.length > 0 && json !== true ? answersOf(study) : []

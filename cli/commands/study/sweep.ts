@@ -10,6 +10,7 @@ import type { Command } from '../../options/command.ts'
 import { addExecutorOptions, type ExecutorChoice, wallTime } from '../../options/executor-options.ts'
 import { overridesOf, type SettingOptions } from '../../options/options.ts'
 import { print } from '../../terminal/terminal.ts'
+import { withTypeCheck } from '../../terminal/type-check.ts'
 
 interface SweepCommandOptions extends ExecutorChoice, SettingOptions {
   plan?: boolean
@@ -74,7 +75,8 @@ async function sweepStudy(name: string, options: SweepCommandOptions): Promise<v
   const { withSpending } = await import('../../../experiments/run/precision/files/allocation.ts')
   // With --real, --replications applies only to the real runs; the simulated ones keep the number in the study.
   const overrides = overridesOf(options.real === true ? { ...options, replications: undefined } : options)
-  const study = withSpending(await loadWholeStudy(name, overrides), options)
+  const read = new Set<string>()
+  const study = withSpending(await loadWholeStudy(name, overrides, read), options)
   if (options.real === true) {
     if ('variants' in study)
       throw new Error(`--real measures one design, and ${name} has variants. Choose one with --set variant=NAME.`)
@@ -89,5 +91,5 @@ async function sweepStudy(name: string, options: SweepCommandOptions): Promise<v
     return
   }
   const { runSweep, reportSweep } = await import('./sweep-report.ts')
-  reportSweep(await runSweep(study, out, options), study)
+  await withTypeCheck(name, read, async () => reportSweep(await runSweep(study, out, options), study))
 }

@@ -1,6 +1,7 @@
 import { withFiles } from '../../../models/contract/data/input-texts.ts'
 import { isBundled } from '../../../models/catalogue/registry.ts'
 import type { Model } from '../../../models/definition.ts'
+import type { FilesRead } from '../../inputs/user-model/compile.ts'
 import { registerModel, projectModels } from '../../inputs/user-model/register-model.ts'
 import { inputReader } from '../input-reader.ts'
 import { withPoliciesOfSettings } from '../policies.ts'
@@ -63,20 +64,21 @@ export async function singleRun(
   given: string,
   options: SingleRunOptions,
   named: readonly string[] = [],
+  read?: FilesRead,
 ): Promise<NamedSetting> {
   // Files in the options are those of the current folder.
-  const library = onDisk('.')
+  const library = onDisk('.', read)
   const { readText } = library
   if (isStudy(given)) {
     const [{ loadChosen }, { settingOfStudy }] = [await import('./load-study.ts'), await import('../setting.ts')]
-    const [from, parameters] = await loadChosen(given, options.parameters, undefined, onDisk, named)
+    const [from, parameters] = await loadChosen(given, options.parameters, read, onDisk, named)
     return {
       ...withFiles(inputReader(readText, from.content.logs), () => settingOfStudy(from, { ...options, parameters })),
       from,
       called: given,
     }
   }
-  const plain = await findModel(given)
+  const plain = await findModel(given, '.', read)
   const model = await withPoliciesOfSettings(plain.model, options.parameters, library)
   const found = {
     ...plain,

@@ -1,0 +1,180 @@
+/**
+ * Finds the type errors in the files of a study with the TypeScript of the user's project. It runs `tsc` as a child
+ * process, since that is the only interface that versions 5 to 7 share. The errors are cached until a file changes.
+ */
+import { execFile } from 'node:child_process'
+import { existsSync, mkdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs'
+import { dirname, join, parse, relative, resolve } from 'node:path'
+import { CacheRecord } from '../../../analysis/cache-record.ts'
+import { scratchFolder } from '../../../analysis/scratch-folder.ts'
+import { distRoot, packageRoot, packageVersion } from '../../../models/catalogue/package-root.ts'
+import { projectOf } from './register-model.ts'
+
+/** An error of the compiler. Lines and columns count from 1. */
+export interface TypeProblem {
+  readonly file: string
+  readonly line: number
+  readonly column: number
+  readonly text: string
+}
+
+interface Checked {
+  /** All that the compiler has read: also files of which only types are imported, and those of packages. */
+  readonly files: readonly string[]
+  readonly errors: readonly TypeProblem[]
+}
+
+type Compiler = (...words: string[]) => Promise<string>
+
+/**
+ * The errors in some files, and in the user's files that they import. There are none if the project has no TypeScript.
+ * @param folder of the study, as an absolute path without links
+ * @param sources such paths of TypeScript files
+ * @returns errors with paths from the current folder
+ * @throws if the compiler fails, refuses its options, or is stopped by the signal
+ */
+export async function typeErrors(
+  folder: string,
+  sources: readonly string[],
+  signal?: AbortSignal,
+): Promise<TypeProblem[]> {
+  const [manifest] = allAbove(folder, 'node_modules/typescript/package.json')
+  const isOnlyOurs =
+    manifest === join(packageRoot, 'node_modules/typescript/package.json') && projectOf(folder) !== packageRoot
+  if (manifest === undefined || isOnlyOurs) return []
+  const { version } = JSON.parse(readFileSync(manifest, 'utf8')) as { version: string }
+  // The types of Meanwhile need `NoInfer`, which came with 5.4. Earlier versions would find errors in right programs.
+  if (version.localeCompare('5.4', 'en', { numeric: true }) < 0) return []
+  const [config] = allAbove(folder, 'tsconfig.json')
+  const settings = [...allAbove(folder, 'package.json'), ...(config === undefined ? [] : withBases(config))]
+  const texts = [...sources, ...settings].map((file) => readFileSync(file, 'utf8'))
+  const record = new CacheRecord<Checked>('types', folder, sources.toSorted().join(), [
+    packageVersion(),
+    version,
+    texts.toSorted(),
+  ])
+  let checked = record.recall()
+  if (checked === undefined) {
+    const started = Date.now()
+    checked = await check(compiler(join(dirname(manifest), 'bin/tsc'), folder, signal), folder, config, sources)
+    // A module that is missing may be added without a change to any of the files.
+    const lacksModule = checked.errors.some(({ text }) => text.endsWith('(TS2307)'))
+    const isEdited = (file: string): boolean => (statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0) > started + 1
+    if (!lacksModule && !checked.files.some(isEdited)) record.remember(checked)
+  }
+  return checked.errors.map((error) => ({ ...error, file: relative('.', error.file) }))
+}
+
+async function check(
+  tsc: Compiler,
+  folder: string,
+  config: string | undefined,
+  sources: readonly string[],
+): Promise<Checked> {
+  const included = config === undefined ? [] : await filesOf(tsc, config)
+  // As in an editor, a tsconfig.json applies only to the files that it includes.
+  const applies = sources.some((file) => included.includes(file))
+  using scratch = scratchFolder('types')
+  // The compiler looks for `types` in the node_modules above its tsconfig.json. Links keep this one out of the project.
+  let place = scratch.path
+  for (const packages of allAbove(folder, 'node_modules').toReversed()) {
+    symlinkSync(packages, join(place, 'node_modules'), 'junction')
+    mkdirSync((place = join(place, 'in')))
+  }
+  const data = ['csv', 'txt'].map((kind) => `declare module '*.${kind}' { const text: string; export default text }\n`)
+  writeFileSync(join(place, 'data.d.ts'), data.join(''))
+  const declarations = applies ? included.filter((file) => /\.d\.[cm]?ts$/.test(file)) : []
+  const own = {
+    ...(applies && { extends: config }),
+    compilerOptions: { ...(!applies && defaultOptions(folder)), ...onlyChecking, rootDir: parse(folder).root },
+    files: [...sources, ...declarations, 'data.d.ts'],
+    include: [],
+  }
+  writeFileSync(join(place, 'tsconfig.json'), JSON.stringify(own))
+  const output = await tsc('--project', place, '--listFiles', '--pretty', 'false')
+  // Indented lines explain the error above them. The first is kept.
+  const lines = output.split(/\r?\n(?! )/).map((text) => text.split(/\r?\n +/, 2).join(' '))
+  const errors = lines.flatMap((text): TypeProblem[] => {
+    const [, file, line, column, code, message] = /^(?:(\S.*?)\((\d+),(\d+)\): )?error (TS\d+): (.*)/.exec(text) ?? []
+    if (code === undefined) return []
+    if (file === undefined || file.endsWith('.json')) throw new Error(`TypeScript says: ${message} (${code})`)
+    return [{ file: resolve(folder, file), line: Number(line), column: Number(column), text: `${message} (${code})` }]
+  })
+  const files = lines.filter((text) => parse(text).root !== '' && existsSync(text)).map((file) => resolve(file))
+  if (files.length === 0) throw new Error('The compiler has read no file.')
+  return {
+    files: files.filter((file) => !file.startsWith(scratch.path)),
+    errors: errors.filter(({ file }) => !/[\\/]node_modules[\\/]/.test(file)),
+  }
+}
+
+/** The files that a tsconfig.json includes. */
+async function filesOf(tsc: Compiler, config: string): Promise<string[]> {
+  const shown = await tsc('--project', config, '--showConfig', '--pretty', 'false')
+  // This error says that it includes none.
+  if (shown.includes('error TS18003')) return []
+  if (!shown.startsWith('{')) throw new Error(`TypeScript says: ${shown.split('\n')[0]}`)
+  const { files = [] } = JSON.parse(shown) as { files?: string[] }
+  return files.map((file) => resolve(dirname(config), file))
+}
+
+const onlyChecking = {
+  noEmit: true,
+  emitDeclarationOnly: false,
+  composite: false,
+  incremental: false,
+  tsBuildInfoFile: null,
+  skipLibCheck: true,
+}
+
+/** Strict options that resolve imports as `compileModule` does: `meanwhile` is the copy that runs. */
+function defaultOptions(folder: string): object {
+  const { typesVersions } = JSON.parse(readFileSync(join(packageRoot, 'package.json'), 'utf8')) as {
+    typesVersions: { '*': Record<string, [string]> }
+  }
+  const entries = Object.entries(typesVersions['*']).map(([name, [file]]) => [
+    `meanwhile/${name}`,
+    [join(packageRoot, file)],
+  ])
+  return {
+    strict: true,
+    target: 'esnext',
+    module: 'esnext',
+    moduleResolution: 'bundler',
+    allowImportingTsExtensions: true,
+    allowJs: true,
+    resolveJsonModule: true,
+    types: allAbove(folder, 'node_modules/@types/node').length > 0 ? ['node'] : [],
+    paths: { meanwhile: [join(distRoot, 'engine/index.d.ts')], ...Object.fromEntries(entries) },
+  }
+}
+
+/** Runs `tsc`, and returns its output. Its exit code is not 0 if it has found errors. */
+function compiler(program: string, cwd: string, signal: AbortSignal | undefined): Compiler {
+  return (...words) =>
+    new Promise((done, fail) => {
+      execFile(process.execPath, [program, ...words], { cwd, signal, maxBuffer: Infinity }, (error, out) => {
+        if (error === null || (typeof error.code === 'number' && /\berror TS\d/.test(out))) done(out)
+        else fail(new Error(`${relative('.', program)} has failed.`, { cause: error }))
+      })
+    })
+}
+
+/** A tsconfig.json, and the files that it extends by their paths. */
+function withBases(config: string): string[] {
+  const found = new Set([config])
+  for (const file of found) {
+    const bases = readFileSync(file, 'utf8').matchAll(/"extends"\s*:\s*("[^"]*"|\[[^\]]*\])/g)
+    for (const base of [...bases].flatMap(([, names]) => names!.match(/(?<=")\.[^"]*/g) ?? [])) {
+      const path = resolve(dirname(file), base.endsWith('.json') ? base : `${base}.json`)
+      if (existsSync(path)) found.add(path)
+    }
+  }
+  return [...found]
+}
+
+/** The files or folders of a name in a folder and above it, the nearest first. */
+function allAbove(folder: string, name: string): string[] {
+  const here = existsSync(join(folder, name)) ? [join(folder, name)] : []
+  return folder === dirname(folder) ? here : [...here, ...allAbove(dirname(folder), name)]
+}
