@@ -201,7 +201,7 @@ describe('a class that users extend', () => {
     const names = Object.entries(objects).map(([name, one]) => [name, [...new Set(namesOf(one))].sort().join(' ')])
     expect(Object.fromEntries(names)).toMatchInlineSnapshot(`
       {
-        "Job": "ahead attempt constructor deadline describeAs dropped endpoint enteredAt exchange frame host isOver items key kind number payload priority served size tokens tried waits write",
+        "Job": "ahead attempt constructor deadline describeAs dropped endpoint enteredAt frame isOver items key kind number payload priority served size tokens tried waits write",
         "Node": "address after arrivals call constructor durable every gather log operation random send start work",
         "Wait": "awaited beginFor begun constructor done next return throw value",
       }

@@ -3,7 +3,7 @@ import type { Simulation } from '../../../engine/index.ts'
 import { Admitter, type Admitting, type ArrivingJob, type ChosenAdmission } from '../../shared/policies/admission.ts'
 import { copyOfNote } from '../../shared/policies/note.ts'
 import type { Caller, Exchange, Reply, Responder } from '../../systems/calls/exchange.ts'
-import type { Job } from '../../systems/calls/job.ts'
+import { inExchange, type Job } from '../../systems/calls/job.ts'
 import { poolOf } from '../../systems/calls/seen.ts'
 
 /** What a responder needs of its station. */
@@ -88,9 +88,9 @@ export class Stay {
   constructor(responder: StationResponder, job: Job) {
     this.responder = responder
     this.job = job
-    this.exchange = job.exchange?.server === responder ? job.exchange : undefined
+    this.exchange = job[inExchange]?.server === responder ? job[inExchange] : undefined
     // The calls that the station makes for this job must not answer in its place.
-    if (this.exchange !== undefined) job.exchange = undefined
+    if (this.exchange !== undefined) job[inExchange] = undefined
   }
 
   /** Whether the policy admits it. */

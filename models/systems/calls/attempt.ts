@@ -9,7 +9,7 @@
  */
 import { type Begun, type EndListener, Order, Procedure, type Simulation } from '../../../engine/index.ts'
 import type { Request } from './clients-seen.ts'
-import { Job } from './job.ts'
+import { atHost, Job } from './job.ts'
 import type { Failure, Outcome, Service } from './service.ts'
 
 /** What is cancelled when a caller gives up: nothing, work that waits for a server, or all work. */
@@ -23,7 +23,7 @@ export const isPlain = (job: Job): boolean =>
   job.items === 1 &&
   job.payload === undefined &&
   job.tokens === undefined &&
-  job.host === undefined
+  job[atHost] === undefined
 
 /** Called when a caller abandons its call. @param isLate whether a time-out is the reason */
 type Watcher = (cancels: Cancels, isLate: boolean) => void

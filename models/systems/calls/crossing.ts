@@ -14,7 +14,7 @@ import { getOrInsert } from '../../contract/values/maps.ts'
 import { type AbandonableCall, isWatchable } from './attempt.ts'
 import { hop } from './hops.ts'
 import type { Host } from './host.ts'
-import type { Job } from './job.ts'
+import { atHost, type Job } from './job.ts'
 import { observations, poolOf } from './seen.ts'
 import { type Failure, failure, Occupied, onCount, type Outcome, type Service } from './service.ts'
 import { Path, Readdressed } from './steps.ts'
@@ -110,7 +110,7 @@ export class Port {
     const { sim, part, host } = this
     const serve = (this.serve = part.call.bind(part))
     const across = hop(sim, 'network', new Path(part, (job) => new Crossing(this, job).wait), poolOf(part.name))
-    part.call = (job): ProcessBody<Outcome> => (job.host === host ? serve(job) : across.call(job))
+    part.call = (job): ProcessBody<Outcome> => (job[atHost] === host ? serve(job) : across.call(job))
     const retire = part.retire?.bind(part)
     // A copy that is removed still serves the requests that are on their way to it.
     if (retire !== undefined) part.retire = () => (this.expected === 0 ? retire() : void (this.retire = retire))
@@ -131,7 +131,7 @@ class Arrived extends Readdressed {
   constructor(sent: Job, host: Host) {
     super(sent)
     this.sent = sent
-    this.host = host
+    this[atHost] = host
   }
 
   /** See `AbandonableCall`. */
@@ -173,13 +173,13 @@ class Crossing extends Procedure<Outcome> implements EndListener<Outcome> {
 
   constructor(port: Port, job: Job) {
     super()
-    if (job.host === undefined)
+    if (job[atHost] === undefined)
       throw new RangeError(
         `a job that is sent to ${port.part.name} comes from no host. A part that makes a new job must call describeAs on it, with the job that caused it`,
       )
     this.port = port
     this.job = job
-    this.from = job.host
+    this.from = job[atHost]
   }
 
   get scheduler(): Simulation['scheduler'] {

@@ -3,6 +3,12 @@ import type { Exchange } from './exchange.ts'
 import type { Host } from './host.ts'
 import type { Tokens } from './tokens.ts'
 
+// Keys of fields that came after the first release. As symbols, they take no name from a user's subclass.
+/** @internal */
+export const atHost = Symbol('host')
+/** @internal */
+export const inExchange = Symbol('exchange')
+
 /** An open call, as seen by an observer that measures where time goes. */
 export interface Frame {
   /** Seconds that the job has waited for a server in it. */
@@ -71,9 +77,9 @@ export class Job {
   /** Its work at the next station, s, if a balancer has drawn it ahead. The station takes it once, if it has this distribution. */
   declare ahead: { readonly law: string; work: number | undefined } | undefined
   /** @internal Set by a balancer whose policy reads the reply, until the server takes it. */
-  declare exchange: Exchange | undefined
+  declare [inExchange]: Exchange | undefined
   /** @internal Where it is, if the system has a network. A part that calls nobody sees the host of its caller. */
-  declare host: Host | undefined
+  declare [atHost]: Host | undefined
 
   static {
     // On the prototype, so that only the jobs that have them take memory for these.
@@ -81,8 +87,8 @@ export class Job {
     this.prototype.tokens = undefined
     this.prototype.endpoint = ''
     this.prototype.ahead = undefined
-    this.prototype.exchange = undefined
-    this.prototype.host = undefined
+    this.prototype[inExchange] = undefined
+    this.prototype[atHost] = undefined
   }
 
   constructor(number: number, enteredAt: number) {
@@ -106,7 +112,7 @@ export class Job {
     if (job.tokens !== this.tokens) this.tokens = job.tokens
     if (job.endpoint !== this.endpoint) this.endpoint = job.endpoint
     if (job.ahead !== undefined) this.ahead = job.ahead
-    if (job.exchange !== undefined) this.exchange = job.exchange
-    if (job.host !== undefined) this.host = job.host
+    if (job[inExchange] !== undefined) this[inExchange] = job[inExchange]
+    if (job[atHost] !== undefined) this[atHost] = job[atHost]
   }
 }
