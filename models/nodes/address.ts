@@ -1,6 +1,9 @@
 declare const kind: unique symbol
 
-/** What a node knows of another. Each host has one address for a whole run, so addresses can be compared with `===`. */
+/**
+ * What a node knows of another. Each host has one address for a whole run, so addresses can be compared with `===`.
+ * A deep copy reaches the same node, but is another object: compare its `host`.
+ */
 export class Address<N = unknown> {
   /** The role of its host. */
   readonly role: string

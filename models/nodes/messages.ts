@@ -16,9 +16,11 @@ import { didYouMean } from '../contract/values/suggest.ts'
 import { show } from '../contract/values/value-problem.ts'
 import { Address } from './address.ts'
 import type { Cause } from './cause.ts'
+import { HiddenState, type SentInstance } from './hidden-state.ts'
 import { OperationAccount } from './operation.ts'
 import { seal } from './seal.ts'
 import { Aborted, type Incarnation, Task, Tasks } from './task.ts'
+import type { Suspect } from './unawaited.ts'
 
 /** The most messages that can be under way, and the most pending events when a node sets a timer. */
 export const limits = { messages: 2_000_000, events: 5_000_000 }
@@ -69,8 +71,12 @@ export class Transport {
   readonly hosts: (Host | undefined)[]
   readonly operations: readonly OperationAccount[]
   readonly timeouts: Counter
+  readonly hidden: HiddenState
   underWay = 0
   gathers = 0
+  /** The first node that has sent to a copy of its own address, which `!==` does not filter out. */
+  sentToOwnCopy: Address | undefined = undefined
+  private hostsByName: Map<string, Host | undefined> | undefined = undefined
   /** The time of the last message, s, and the number of those sent then. */
   private instant = -1
   private atOnce = 0
@@ -83,6 +89,7 @@ export class Transport {
     this.record = network.record
     this.tasks = new Tasks(sim)
     this.tasks.record = this.record
+    this.hidden = new HiddenState(sim)
     this.hosts = Array<undefined>(network.hosts).fill(undefined)
     this.operations = network.operations.map((name) => new OperationAccount(network, name))
     this.timeouts = sim.counter('network.timeouts')
@@ -91,7 +98,20 @@ export class Transport {
 
   hostAt(address: unknown): Host {
     const host = address instanceof Address ? this.hosts[address.host] : undefined
-    if (host !== undefined && host.address === address) return host
+    return host !== undefined && host.address === address ? host : this.hostOfCopy(address)
+  }
+
+  /** A deep copy of an address has its fields. A copy through JSON is its text. */
+  private hostOfCopy(address: unknown): Host {
+    const { role, index, host: number } = (address ?? {}) as Address
+    const host = this.hosts[number]
+    if (host !== undefined && host.address.role === role && host.address.index === index) return host
+    if (typeof address === 'string') {
+      if (this.hostsByName?.has(address) !== true)
+        this.hostsByName = new Map(this.hosts.map((one) => [String(one?.address), one]))
+      const named = this.hostsByName.get(address)
+      if (named !== undefined) return named
+    }
     const advice = Array.isArray(address)
       ? 'This is a list: send to each of its addresses, or use this.gather'
       : address === undefined
@@ -105,13 +125,16 @@ export class Transport {
   request(from: Incarnation, address: unknown, name: string, args: readonly unknown[], call?: PendingCall): void {
     const to = this.hostAt(address)
     const kind = to.role.kinds.get(name) ?? this.refuseMessage(to, name)
-    for (const value of args) if (typeof value !== 'number') seal(value, name, this.tasks)
+    for (const value of args) if (typeof value !== 'number') seal(value, name, this)
+    const instances = this.hidden.takeSealed()
     if (from.isOver) return
+    if (address !== to.address && to.address === from.address) this.sentToOwnCopy ??= from.address
     if (call !== undefined && kind.traced < tracedCalls) {
       kind.traced++
       call.origin ??= new SimulationError()
     }
     const message = new Message(this, from, to, kind, args, call, this.tasks.cause)
+    message.instances = instances
     this.carry(message, from.address.host, to.address.host, kind.size, args)
   }
 
@@ -161,6 +184,8 @@ export class Transport {
 class Message {
   readonly kind: MessageKind
   readonly call: PendingCall | undefined
+  /** What it holds that cannot be frozen, and must arrive unchanged. */
+  instances: readonly SentInstance[] | undefined = undefined
   private readonly transport: Transport
   private readonly from: Incarnation
   private readonly to: Host
@@ -205,6 +230,7 @@ class Message {
     const { args, from, to, call } = this
     this.transport.underWay--
     this.hasReturned = args === undefined
+    if (this.instances !== undefined) this.checkInstances(this.instances)
     if (args === undefined) return call!.receive(this.reply)
     const { life } = to
     // What a node sends to itself does not outlast its crash.
@@ -217,7 +243,8 @@ class Message {
   ended(reply: unknown): void {
     const { transport, kind, to } = this
     if (transport.tasks.current!.life.isOver) return
-    if (reply !== undefined) seal(reply, kind.name, transport.tasks)
+    if (reply !== undefined) seal(reply, kind.name, transport)
+    this.instances = transport.hidden.takeSealed()
     this.args = undefined
     this.reply = reply
     transport.carry(
@@ -228,6 +255,14 @@ class Message {
       kind.replySize === undefined ? none : [reply],
     )
   }
+
+  private checkInstances(instances: readonly SentInstance[]): void {
+    const { transport, from, to, isReply } = this
+    if (isReply ? this.call!.hasEnded : to.life === undefined) return
+    const problem = transport.hidden.changeOf(instances)
+    if (problem !== undefined)
+      transport.tasks.failAt(`Node ${(isReply ? to : from).address.toString()}`, new SimulationError(problem))
+  }
 }
 
 const none: readonly unknown[] = []
@@ -235,7 +270,7 @@ const none: readonly unknown[] = []
 /** V8 looks `super[Symbol.iterator]` up in its runtime at every call. */
 const iterateWait = Wait.prototype[Symbol.iterator]
 
-/** A request that has been sent. `yield*` gives its result, or throws `TimedOut`. */
+/** A request that has been sent. `yield*` gives its result, or throws `TimedOut`. Several processes may wait for it. */
 export interface Call<T> extends Waitable<T> {
   /**
    * Replaces `network.timeout` for this call: `yield* this.call(peer, 'ping').timeout(0.2)`.
@@ -255,6 +290,9 @@ export class PendingCall extends Wait<unknown> implements Call<unknown> {
   messages = 0
   hasEnded = false
   origin: SimulationError | undefined = undefined
+  suspect: Suspect | undefined = undefined
+  /** Those who have begun to wait while another did. */
+  laterWaiters: Set<Waiter> | undefined = undefined
   private readonly transport: Transport
   private readonly life: Incarnation
   private readonly maker: Task | undefined
@@ -310,7 +348,7 @@ export class PendingCall extends Wait<unknown> implements Call<unknown> {
   }
 
   cancel(): void {
-    if (this.waiter !== undefined && !this.hasEnded)
+    if (this.hasWaiters && !this.hasEnded)
       this.transport.tasks.refuse(
         `${this.describe()} cannot be cancelled, since a method waits for it. Give it a time-out.`,
       )
@@ -330,6 +368,7 @@ export class PendingCall extends Wait<unknown> implements Call<unknown> {
     if (operation?.node === this.life.address) operation.isAnswered = true
     this.end()
     this.waiter?.wake(this.result)
+    if (this.laterWaiters !== undefined) for (const waiter of this.laterWaiters) waiter.wake(this.result)
   }
 
   /** The time-out has expired. */
@@ -337,19 +376,24 @@ export class PendingCall extends Wait<unknown> implements Call<unknown> {
     this.timer = undefined
     this.hasEnded = this.hasFailed = true
     this.result = new TimedOut(this.life.address.host, this.to?.host ?? -1, this.seconds)
-    if (!this.life.isOver && !this.isLeft) {
+    if (!this.life.isOver && (!this.isLeft || this.hasWaiters)) {
       const { timeouts, record, sim } = this.transport
       timeouts.increment()
       record?.timedOut(this, this.message, this.life.address.host, sim.now - this.seconds, this.missing)
     }
     // After a time-out, a method may well leave its other calls alone.
-    if (this.waiter !== undefined) this.maker?.excuseUnawaited()
-    if (this.hasFallback) this.waiter?.wake(this.fallback)
-    else this.waiter?.fail(this.result)
+    if (this.hasWaiters) this.maker?.excuseUnawaited()
+    const { hasFallback, fallback, result } = this
+    const resume = (waiter: Waiter): void => (hasFallback ? waiter.wake(fallback) : waiter.fail(result))
+    if (this.waiter !== undefined) resume(this.waiter)
+    this.laterWaiters?.forEach(resume)
   }
 
   /** In `this.operation(name, this.call(...))` the request is sent before the operation begins, so it is counted here. */
   override [Symbol.iterator](): Generator<Waitable<unknown>, unknown, unknown> {
+    // The call is the wait of its first waiter, whose operation keeps its messages.
+    if (this.begun === true && !this.hasEnded && (!this.isLeft || this.hasWaiters))
+      return new LaterWait(this)[Symbol.iterator]()
     const { operation } = this.transport.tasks.cause
     if (operation?.mayAdopt(this.cause) === true) {
       this.cause.count(-this.messages)
@@ -388,9 +432,35 @@ export class PendingCall extends Wait<unknown> implements Call<unknown> {
     return `the call "${this.message}" to ${this.to?.toString() ?? 'a quorum'}`
   }
 
+  private get hasWaiters(): boolean {
+    return this.waiter !== undefined || (this.laterWaiters?.size ?? 0) > 0
+  }
+
   private end(): void {
     this.hasEnded = true
     if (this.timer !== undefined) this.transport.sim.cancel(this.timer)
     this.timer = undefined
+  }
+}
+
+/** A wait for a call for which another process waits already. */
+class LaterWait extends Wait<unknown> {
+  private readonly call: PendingCall
+
+  constructor(call: PendingCall) {
+    super()
+    this.call = call
+  }
+
+  attach(waiter: Waiter): void {
+    ;(this.call.laterWaiters ??= new Set()).add(waiter)
+  }
+
+  detach(waiter: Waiter): void {
+    this.call.laterWaiters!.delete(waiter)
+  }
+
+  describe(): string {
+    return this.call.describe()
   }
 }

@@ -15,14 +15,32 @@ import type { Cause } from './cause.ts'
 import { type Call, type Host, limits, PendingCall, type Transport } from './messages.ts'
 import { type Incarnation, mayBeRunnable, Task } from './task.ts'
 
+/** @internal The methods that a subclass cannot replace. The list is closed: a user's name wins over one that `Node` gains. */
+export const reservedNames: readonly string[] = 'send call gather after every arrivals work operation'.split(' ')
+
 // Comparing with `Function` does not make the compiler infer the result of each method, which may depend on these types.
 /** The names of the messages of a class of nodes: its methods, but for those of `Node`. */
-// oxlint-disable-next-line typescript/no-unsafe-function-type
-export type MessageName<N> = { [K in Exclude<keyof N, keyof Node>]: N[K] extends Function ? K : never }[Exclude<
-  keyof N,
-  keyof Node
->] &
+export type MessageName<N> = {
+  // oxlint-disable-next-line typescript/no-unsafe-function-type
+  [K in Exclude<keyof N, NoMessage>]: N[K] extends Function ? K : never
+}[Exclude<keyof N, NoMessage>] &
   string
+
+/** The members of `Node` that are never messages. This list is closed too. */
+type NoMessage =
+  | 'address'
+  | 'random'
+  | 'durable'
+  | 'start'
+  | 'log'
+  | 'send'
+  | 'call'
+  | 'gather'
+  | 'after'
+  | 'every'
+  | 'arrivals'
+  | 'work'
+  | 'operation'
 
 /** The arguments of a message. */
 export type Arguments<N, K extends keyof N> = N[K] extends (...args: infer A) => unknown ? A : never
@@ -100,7 +118,7 @@ export class Node<Durable extends object = Record<string, any>> {
    * @throws TimedOut where it is awaited, if no reply comes within `network.timeout`
    */
   call<N, K extends MessageName<N>>(to: Address<N>, name: K, ...args: Arguments<N, K>): Call<Reply<N, K>> {
-    const call = new PendingCall(this.#transport, this.#life, name, to, 1)
+    const call = new PendingCall(this.#transport, this.#life, name, this.#transport.hostAt(to).address, 1)
     this.#transport.request(this.#life, to, name, args, call)
     return call.timeout(this.#host.role.settings.timeout) as Call<Reply<N, K>>
   }
@@ -127,7 +145,9 @@ export class Node<Durable extends object = Record<string, any>> {
     for (const to of all) {
       const host = this.#transport.hostAt(to)
       if (host.gathered === number)
-        tasks.refuse(`gather is given ${to.toString()} twice, so its reply would count twice. List each node once.`)
+        tasks.refuse(
+          `gather is given ${host.address.toString()} twice, so its reply would count twice. List each node once.`,
+        )
       host.gathered = number
       this.#transport.request(this.#life, to, name, args, call)
     }
@@ -197,7 +217,7 @@ export class Node<Durable extends object = Record<string, any>> {
       tasks.refuse(
         `the operation "${name}" needs a generator or a wait, such as this.write() or this.call(...), without yield* or () => before it.`,
       )
-    const made = { hasEnded: true, describe: () => `the operation "${name}"` }
+    const made = { name, hasEnded: true, suspect: undefined, describe: () => `the operation "${name}"` }
     tasks.current?.mustAwait(made)
     return account.measure(body, tasks, tasks.current, made)
   }

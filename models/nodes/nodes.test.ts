@@ -1,8 +1,8 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { arrivals, type Simulation } from '../../engine/index.ts'
 import { showTo } from '../contract/model/spectator.ts'
 import { defineModel, type ModelNetwork, rate, type RunResult, simulate } from '../run-model.ts'
-import { Aborted, invariant, liveNodes, Node, nodes, TimedOut } from './index.ts'
+import { Aborted, type Address, invariant, liveNodes, Node, nodes, TimedOut } from './index.ts'
 
 type Keys = Record<string, string | number>
 
@@ -60,6 +60,9 @@ const withClient = (start: (self: Node, servers: Servers, sim: Simulation) => un
     },
     keys,
   )
+
+/** A module that is evaluated anew. */
+const importAgain = <T>(path: string): Promise<T> => import(`${path}?again`)
 
 const texts = ({ remarks = [] }: RunResult) => remarks.map(({ text }) => text).join('\n')
 
@@ -222,6 +225,227 @@ describe('messages', () => {
     })
     expect(lines).toEqual([[2, 'peers[1]', 'sees peers[1] {"all":[1]}']])
   })
+})
+
+describe('a copy of an address', () => {
+  it.each<[string, <T>(value: T) => T]>([
+    ['structuredClone', structuredClone],
+    ['its prototype and fields, as in lodash', (one) => Object.assign(Object.create(Object.getPrototypeOf(one)), one)],
+    ['JSON', (one) => JSON.parse(JSON.stringify(one))],
+  ])('by %s reaches the same node', (_, copy) => {
+    const seen: unknown[] = []
+    const result = withClient(function* (self, servers) {
+      const copies = servers.map((one) => copy(one))
+      seen.push(yield* self.call(copies[2]!, 'slow', 0), yield* self.gather(copies, 3, 'slow', 0))
+    })
+    expect(seen).toEqual([2, [0, 1, 2]])
+    expect(texts(result)).not.toContain('copy')
+    expect(() => withClient((self, [a]) => self.gather([a!, copy(a!)], 2, 'slow', 0))).toThrow('servers[0] twice')
+  })
+
+  it('is refused if its fields disagree', () => {
+    expect(() => withClient((self, [a]) => self.send({ ...a!, index: 1 } as Address<Server>, 'keep', 1))).toThrow(
+      'is no address',
+    )
+  })
+
+  it('gets a warning if a node fails to leave itself out', () => {
+    const result = run({ peers: 2 }, (network) => {
+      class Peer extends Server {
+        override start() {
+          for (const peer of structuredClone(peers)) if (peer !== this.address) this.send(peer, 'keep', 1)
+        }
+      }
+      const peers: Servers = nodes(network, 'peers', Peer)
+    })
+    expect(texts(result)).toContain('peers[0] sends to a copy of its own address')
+  })
+})
+
+describe('calls that are awaited later', () => {
+  function* paced(self: Node, server: Servers[number], sim: Simulation) {
+    const calls = []
+    for (let i = 0; i < 150; i++) {
+      calls.push(self.call(server, 'echo', i))
+      yield* sim.delay(0.001)
+    }
+    for (const call of calls) yield* call
+  }
+
+  it('may be many, even if the run ends among them', () => {
+    const result = withClient((self, [a], sim) => self.every(0.987, () => self.operation('job', paced(self, a!, sim))))
+    expect(result.responses['job.meanLatency']).toBeCloseTo(0.169, 9)
+    expect(texts(result)).not.toContain('awaited')
+  })
+
+  it('get a warning if the run ends among the first of them', () => {
+    const result = withClient((self, [a], sim) => self.after(9.87, () => paced(self, a!, sim)))
+    expect(texts(result)).toContain('have not been awaited by the end of the run')
+  })
+
+  it('may be awaited by another method', () => {
+    let reply: unknown
+    withClient((self, [a]) => {
+      const prefetch = self.call(a!, 'echo', 7)
+      self.after(1, function* () {
+        reply = yield* prefetch
+      })
+    })
+    expect(reply).toBe(7)
+  })
+
+  it('are named as a likely cause of an error', () => {
+    const forgetful = (self: Node, [a]: Servers) => {
+      self.call(a!, 'keep', 1)
+      self.after(0, () => JSON.parse(''))
+    }
+    expect(() => withClient(forgetful)).toThrow('in start: the call "keep" to servers[0] has not been awaited')
+  })
+})
+
+describe('a call for which several processes wait', () => {
+  it('gives each the reply, and counts its messages once', () => {
+    const result = withClient((self, [a], sim) => {
+      const call = self.call(a!, 'echo', 1)
+      for (const time of [0, 0.005, 0.01]) self.after(time, () => self.operation('job', call))
+      return sim.delay(1)
+    })
+    expect(result.responses['job.meanLatency']).toBeCloseTo(0.015, 9)
+    expect([result.responses['job.success'], result.responses['job.messages']]).toEqual([1, 2 / 3])
+    expect(texts(result)).toBe('')
+  })
+
+  it.each([
+    [0.5, ['left', 0, 0], 0],
+    [2, ['left', 'timed out', 'timed out'], 0.1],
+  ])('goes on when the first gives up, with work of %s s', (work, expected, timeouts) => {
+    const seen: unknown[] = []
+    const { responses } = withClient((self, [a], sim) => {
+      const call = self.call(a!, 'slow', work)
+      function* wait() {
+        try {
+          seen.push(yield* call)
+        } catch (error) {
+          if (error instanceof TimedOut) seen.push('timed out')
+        }
+      }
+      self.after(0, function* () {
+        yield* sim.within(0.1, call)
+        seen.push('left')
+      })
+      self.after(0.01, wait)
+      self.after(0.02, () => sim.within(0.1, call))
+      self.after(0.2, wait)
+    })
+    expect([seen, responses['network.timeouts']]).toEqual([expected, timeouts])
+  })
+})
+
+describe('an instance with #fields in a message', () => {
+  class Clock {
+    readonly name = 'a clock'
+    #ticks = 0
+    readonly #history: number[] = []
+    #text: string | undefined
+    tick() {
+      this.#ticks++
+    }
+    note() {
+      this.#history.push(this.#ticks)
+    }
+    toString() {
+      return (this.#text ??= `${this.#ticks} ticks`)
+    }
+  }
+  const changed = (time: number, change: (clock: Clock) => unknown) =>
+    withClient((self, [a]) => {
+      const clock = new Clock()
+      self.send(a!, 'keep', { clocks: [clock] })
+      self.after(time, () => void change(clock))
+    })
+
+  it.each(['tick', 'note'] as const)('fails the run if %s changes it on its way', (method) => {
+    expect(() => changed(0.005, (clock) => clock[method]())).toThrow(
+      'at t=0.01 s failed: Node client[0]: the message "keep" holds an instance of Clock, whose private state has changed',
+    )
+  })
+
+  it('fails the run if it changes in a reply, as does a date', () => {
+    const echoed = (self: Node, [a]: Servers) => {
+      const date = new Date(0)
+      self.after(0.015, () => date.setTime(1))
+      return self.call(a!, 'echo', date)
+    }
+    expect(() => withClient(echoed)).toThrow('Node servers[0]: the message "echo" holds an instance of Date')
+  })
+
+  it('gets a warning if it changes after its arrival', () => {
+    expect(texts(changed(1, (clock) => clock.tick()))).toContain('Sender and receiver share that object')
+  })
+
+  it('gets none if it only caches a value', () => {
+    expect(texts(changed(0.005, String))).not.toContain('Clock')
+  })
+
+  it('gets a warning if there are too many to read', () => {
+    class Clocks {
+      readonly #all = Array.from({ length: 1000 }, () => new Clock())
+      get size() {
+        return this.#all.length
+      }
+    }
+    const result = withClient((self, [a]) => self.send(a!, 'keep', new Clocks()))
+    expect(texts(result)).toContain('Instances of Clock are sent or durable, and could not all be checked')
+  })
+
+  it('is unread where there is no inspector', async () => {
+    const { privateFieldsOf } = await importAgain<typeof import('./private-fields.ts')>('./private-fields.ts')
+    const spy = vi.spyOn(process, 'getBuiltinModule').mockReturnValue(undefined)
+    onTestFinished(() => spy.mockRestore())
+    expect(privateFieldsOf(new Clock())).toBeUndefined()
+  })
+})
+
+describe('a name that Node gains', () => {
+  it("yields to a user's method or field", async () => {
+    for (const name of ['broadcast', 'multicast', 'peers']) {
+      Reflect.set(Node.prototype, name, () => 'of Node')
+      onTestFinished(() => void Reflect.deleteProperty(Node.prototype, name))
+    }
+    const later = await importAgain<{ nodes: typeof nodes }>('./protocol.ts')
+    const seen: unknown[] = []
+    class Peer extends Node {
+      peers = 3
+      multicast = () => 'field'
+      broadcast() {
+        return 'method'
+      }
+      override *start() {
+        const self: Address<Peer> = this.address
+        seen.push(yield* this.call(self, 'broadcast'), yield* this.call(self, 'multicast'), this.peers)
+      }
+    }
+    const model = defineModel({
+      name: 'test/names',
+      title: 'Names',
+      source: 'our own',
+      parameters: {},
+      network: { roles: { peers: 1 } },
+      run: { warmUp: 0, horizon: 1, replications: 1 },
+      build: (_sim, _p, network) => void later.nodes(network, 'peers', Peer),
+    })
+    simulate(model, {})
+    expect(seen).toEqual(['method', 'field', 3])
+  })
+
+  it.each(['send', 'call', 'gather', 'after', 'every', 'arrivals', 'work', 'operation'])(
+    'is unlike %s, which is refused',
+    (name) => {
+      class Peer extends Node {}
+      Reflect.set(Peer.prototype, name, () => {})
+      expect(() => run({ peers: 1 }, (network) => nodes(network, 'peers', Peer))).toThrow('hides that of Node')
+    },
+  )
 })
 
 describe('quorum writes', () => {
@@ -452,6 +676,74 @@ describe('crashes', () => {
     expect([responses['job.success'], responses['job.unfinished']]).toEqual([0, 0])
   })
 
+  /** What is durable after a crash has ended a method whose `finally` block calls `change`. */
+  function afterCrash<T>(make: (self: Node, sim: Simulation) => T, change: (kept: T) => unknown): T {
+    let kept: T | undefined
+    run(
+      { peers: 1 },
+      (network, sim) => {
+        class Peer extends Node {
+          override *start() {
+            const own: T = (kept = this.durable.kept ??= make(this, sim))
+            try {
+              yield* sim.delay(100)
+            } finally {
+              if (sim.now === 1) change(own)
+            }
+          }
+        }
+        nodes(network, 'peers', Peer)
+      },
+      { faults: '[{kind: crash, at: 1s, for: 1s}]' },
+    )
+    return kept!
+  }
+
+  class Log {
+    term = 1
+    readonly #open = [{ id: 7 }]
+    #closed = 0
+    get open() {
+      return this.#open
+    }
+    close() {
+      return ++this.#closed
+    }
+  }
+
+  it('undo changes to durable instances, and to what their #fields hold', () => {
+    const make = () => ({
+      log: new Log(),
+      bytes: Uint8Array.of(1),
+      date: new Date(1),
+      table: Object.assign(Object.create(null), { a: 1 }),
+      frozen: Object.freeze({ list: [1], map: new Map([[[1], [2]]]) }),
+    })
+    const kept = afterCrash(make, ({ log, bytes, date, table, frozen }) => {
+      log.open.pop()!.id = log.term = bytes[0] = table.b = date.setTime(2)
+      frozen.list.pop()
+      frozen.map.clear()
+    })
+    expect([kept, kept.log.open]).toEqual([make(), [{ id: 7 }]])
+  })
+
+  it('fail the run if a durable #field itself changes', () => {
+    expect(() =>
+      afterCrash(
+        () => new Log(),
+        (log) => log.close(),
+      ),
+    ).toThrow('has changed #closed of Log in this.durable')
+  })
+
+  it('leave the objects of the simulator alone, even if they are durable', () => {
+    const { tally } = afterCrash(
+      (self, sim) => ({ tally: sim.tally('kept'), timer: self.after(50, () => {}), self, sim }),
+      (kept) => kept.tally.record(1),
+    )
+    expect(tally.count).toBe(1)
+  })
+
   it('spare a transfer that has left its sender', () => {
     let arrived = false
     run(
@@ -565,6 +857,12 @@ describe('a mistake fails the run with its node and time', () => {
     ],
     'an operation that is never awaited': [
       (self, _, sim) => void self.operation('job', sim.delay(1)),
+      'the operation "job" is never awaited',
+    ],
+    'the same in a loop that never waits': [
+      (self, _, sim) => {
+        for (;;) self.operation('job', sim.delay(1))
+      },
       'the operation "job" is never awaited',
     ],
     'an unknown operation': [

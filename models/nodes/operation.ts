@@ -3,7 +3,8 @@ import { isTimedOut, RequestAccount } from '../contract/metrics/account.ts'
 import type { Remark } from '../contract/metrics/remarks.ts'
 import type { ModelNetwork } from '../contract/network/network.ts'
 import { MeanMessages, Operation } from './cause.ts'
-import type { Task, Tasks, Unawaited } from './task.ts'
+import type { Task, Tasks } from './task.ts'
+import type { Unawaited } from './unawaited.ts'
 
 /** The account of the operations of one name, and their messages. */
 export class OperationAccount {

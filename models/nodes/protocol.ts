@@ -7,10 +7,10 @@ import { largest } from '../contract/network/sites.ts'
 import { getOrInsert } from '../contract/values/maps.ts'
 import { roundedQuantity } from '../contract/values/quantity.ts'
 import { didYouMean } from '../contract/values/suggest.ts'
-import { caught, show } from '../contract/values/value-problem.ts'
+import { show } from '../contract/values/value-problem.ts'
 import { Address } from './address.ts'
 import { type Host, type Role, type Size, Transport } from './messages.ts'
-import { type Arguments, makeNode, type MessageName, Node, type Reply } from './node.ts'
+import { type Arguments, makeNode, type MessageName, Node, type Reply, reservedNames } from './node.ts'
 import { Incarnation, Task } from './task.ts'
 
 /** Options of `nodes`. */
@@ -70,8 +70,7 @@ function protocolOf(network: unknown, call: string): Protocol {
 
 type Sizes = Partial<Record<keyof NodesOptions<unknown>, Readonly<Record<string, Size>>>>
 
-/** A node may replace `start`. Any other name of `Node` it needs, but for `log`, which many protocols have a use for. */
-const ofNode = Object.getOwnPropertyNames(Node.prototype)
+/** A node may replace these. `log` is among them, since many protocols have a use for that name. */
 const replaceable = new Set(['constructor', 'start', 'log'])
 
 class Protocol {
@@ -133,11 +132,11 @@ class Protocol {
   private addKinds(role: Role, owner: object): void {
     const { sizes, replySizes } = this.roles.get(role)!
     for (const [name, { value }] of Object.entries(Object.getOwnPropertyDescriptors(owner))) {
-      if (ofNode.includes(name) && !replaceable.has(name))
+      if (reservedNames.includes(name))
         throw new SimulationError(
           `${role.Class.name} has its own "${name}", which hides that of Node. Give it another name.`,
         )
-      if (typeof value !== 'function' || ofNode.includes(name)) continue
+      if (typeof value !== 'function' || replaceable.has(name)) continue
       const sent = getOrInsert(this.sent, name, () => this.network.sim.counter(`network.messages[${name}]`))
       const own = (all: Sizes['sizes']): Size | undefined => (all && Object.hasOwn(all, name) ? all[name] : undefined)
       role.kinds.set(name, { name, sent, size: own(sizes), replySize: own(replySizes), traced: 0 })
@@ -191,20 +190,24 @@ class Protocol {
   private crash(host: Host | undefined): void {
     const life = host?.life
     if (life === undefined) return
-    const { sim, tasks } = this.transport
+    const { sim, tasks, hidden } = this.transport
     host!.durable = (life.node as Node | undefined)?.durable ?? host!.durable
     host!.life = undefined
     life.isOver = true
     // `finally` blocks run, so that leases are released. Neither they nor the rest of a running method may change the disk.
-    const restore = life.waiting === undefined && tasks.current === undefined ? undefined : remember(host!.durable)
+    const disk = life.waiting === undefined && tasks.current === undefined ? undefined : hidden.snapshot(host!.durable)
+    const place = `The crash of ${life.address.toString()}`
     const end = (): void => {
       life.cancelAll()
-      restore?.()
+      const field = disk?.restore()
+      if (field === undefined) return
+      const problem = `after the crash, a finally block or the rest of a method has changed ${field} in this.durable, which cannot be undone. Declare that field without #, or change it outside finally.`
+      tasks.failAt(place, new SimulationError(problem))
     }
     // A process cannot be cancelled while it runs.
     if (tasks.current === undefined && sim.currentProcess === undefined) end()
     else sim.schedule(0, end, Order.before)
-    if (tasks.current === undefined) tasks.check({ place: `The crash of ${life.address.toString()}` })
+    if (tasks.current === undefined) tasks.check({ place })
   }
 
   private restart(number: number): void {
@@ -229,8 +232,12 @@ class Protocol {
   }
 
   private remarks(): Remark[] {
-    const { operations, tasks } = this.transport
-    const remarks = operations.flatMap((one) => one.remarks())
+    const { operations, tasks, hidden, sentToOwnCopy } = this.transport
+    const remarks = [...tasks.suspects.remarks(), ...operations.flatMap((one) => one.remarks()), ...hidden.remarks()]
+    if (sentToOwnCopy !== undefined) {
+      const text = `${sentToOwnCopy.toString()} sends to a copy of its own address. If it should leave itself out, compare the field "host": ===, includes, Set and Map take a copy for another address.`
+      remarks.push({ kind: 'ineffective', subject: `${sentToOwnCopy.role}: copied address`, text })
+    }
     for (const { name } of operations.filter((one) => one.hidesTimeouts)) {
       const text = `Operations "${name}" count as successful although they got no reply in time, as with orElse. If they should fail, remove orElse and catch TimedOut around the operation, or put its whole body in sim.within.`
       remarks.push({ kind: 'ineffective', subject: `${name}: time-outs`, text })
@@ -243,40 +250,4 @@ class Protocol {
     const text = `${reason} has ended ${name} of ${node.toString()} at t=${roundedQuantity(time, 's')}, so the rest of it never ran. If it should go on, ${remedy}.`
     return [...remarks, { kind: 'ineffective', subject: `${node.role}: ${name}`, text }]
   }
-}
-
-/** Notes the content of the plain objects, lists, maps and sets within a value. @returns what puts it back */
-function remember(value: object): () => void {
-  const undo: (() => void)[] = []
-  const found = new Set([value])
-  const add = (one: unknown): void =>
-    void (typeof one === 'object' && one !== null && !Object.isFrozen(one) && found.add(one))
-  for (const one of found)
-    if (one instanceof Map || one instanceof Set) {
-      const entries = [...one.entries()]
-      for (const [, item] of entries) add(item)
-      undo.push(() => {
-        one.clear()
-        for (const [key, item] of entries)
-          if (one instanceof Map) one.set(key, item)
-          else one.add(item)
-      })
-    } else if (Array.isArray(one)) {
-      const items: unknown[] = one.slice()
-      items.forEach(add)
-      undo.push(() => {
-        one.length = 0
-        items.forEach((item, i) => (one[i] = item))
-        one.length = items.length
-      })
-    } else if (Object.getPrototypeOf(one) === Object.prototype) {
-      const fields = { ...one }
-      Object.values(fields).forEach(add)
-      undo.push(() => {
-        for (const key of Object.keys(one)) if (!(key in fields)) Reflect.deleteProperty(one, key)
-        Object.assign(one, fields)
-      })
-    }
-  // A `finally` block may have sent one of them, and frozen it.
-  return () => undo.forEach((one) => caught(Error, one))
 }

@@ -14,8 +14,9 @@ import {
 import type { Recorder } from '../contract/network/record/recorder.ts'
 import type { Address } from './address.ts'
 import { Cause } from './cause.ts'
+import { Suspects, type Unawaited } from './unawaited.ts'
 
-/** So many calls may be open in one task after the first of them has ended, before it counts as never awaited. */
+/** So many calls may be open in one task after the first of them has ended, before they are suspected. */
 const mostUnawaited = 100
 /** A task that begins so many operations is taken for the loop of a client. */
 const operationsOfLoop = 5
@@ -30,14 +31,15 @@ export class Aborted extends Error {
 
 /** An error in the code of a node. As a `ProcessFailed`, it passes the engine unchanged. */
 class NodeFailed extends ProcessFailed {
-  constructor(place: string, cause: unknown) {
+  /** @param hint what may have led to it */
+  constructor(place: string, cause: unknown, hint = '') {
     super(place, NaN, cause)
     const reason = cause instanceof Error ? cause.message : String(cause)
     const isFrozen =
       /read.?only|not extensible|Cannot delete|Set was sent$/.test(reason) &&
       cause instanceof Error &&
       cause.name !== 'Error'
-    this.message = `${place}: ${isFrozen ? `a message is changed after it was sent (${reason}). Send a copy, such as [...list] or { ...record }, and copy what you receive before you change it.` : reason}`
+    this.message = `${place}: ${isFrozen ? `a message is changed after it was sent (${reason}). Send a copy, such as [...list] or { ...record }, and copy what you receive before you change it.` : reason}${hint}`
   }
 }
 
@@ -49,6 +51,7 @@ export class Tasks {
   /** The cause of what no operation has caused. */
   readonly background = new Cause()
   readonly uncaughtTimeouts: Counter
+  readonly suspects: Suspects
   /** The first task that a time-out or `Aborted` has ended although it seems meant to go on, and when, s. */
   endedEarly:
     | { readonly node: Address; readonly name: string; readonly time: number; readonly isAborted: boolean }
@@ -63,6 +66,7 @@ export class Tasks {
 
   constructor(sim: Simulation) {
     this.sim = sim
+    this.suspects = new Suspects(this)
     this.uncaughtTimeouts = sim.counter('network.uncaughtTimeouts')
     // A transfer has a process of its own, which belongs to the network.
     sim.onSpawn = (process) =>
@@ -79,6 +83,11 @@ export class Tasks {
     throw (this.misuse ??= Object.assign(origin, { message: problem }))
   }
 
+  /** Fails the run from outside the code of a node. */
+  failAt(place: string, error: Error): never {
+    throw new NodeFailed(place, error)
+  }
+
   /** Follows each step of a task, and each crash. @throws if that has broken a rule or an invariant */
   check(task: Pick<Task, 'place'>): void {
     if (this.misuse !== undefined) throw new NodeFailed(task.place, this.misuse)
@@ -90,7 +99,7 @@ export class Tasks {
         result === false
           ? `the invariant "${text}" is broken.`
           : `the invariant "${text}" gives ${String(result)}; expected true or false. Is a return missing?`
-      throw new NodeFailed(task.place, (this.misuse = new Breach(problem)))
+      throw new NodeFailed(task.place, (this.misuse = new Breach(problem)), this.suspects.hint())
     }
   }
 }
@@ -119,15 +128,6 @@ export class Incarnation {
   cancelAll(): void {
     while (this.waiting !== undefined) this.waiting.cancel()
   }
-}
-
-/** A call or an operation that has been made, and for which something must wait. */
-export interface Unawaited {
-  /** Such as `the call "append" to followers[2]`. */
-  describe(): string
-  readonly hasEnded: boolean
-  /** Has the stack of the line that made it. */
-  readonly origin?: SimulationError | undefined
 }
 
 /** Whether a result may be a generator or a wait. */
@@ -171,7 +171,7 @@ export class Task {
   /** The number of operations that it has begun. */
   operations = 0
   /** Of the method, or `a timer`. */
-  private readonly name: string
+  readonly name: string
   /** Is given the result, unless a time-out or a crash ends the task. */
   private readonly listener: EndListener<unknown> | undefined
   private unawaited: Unawaited[] | undefined = undefined
@@ -190,6 +190,10 @@ export class Task {
 
   get place(): string {
     return `Node ${this.life.address.toString()}, in ${this.name}`
+  }
+
+  get isWaiting(): boolean {
+    return this.process !== undefined
   }
 
   /** Calls a function with the node as `this`, and runs the generator or the wait that it returns. */
@@ -243,10 +247,12 @@ export class Task {
     const all = this.unawaited
     // A push onto an empty array would reserve room for 17.
     if (all === undefined) this.unawaited = [made]
-    else if (all.push(made) > mostUnawaited && all[0]!.hasEnded) this.refuseUnawaited(all[0]!)
+    else if (all.push(made) > mostUnawaited && all[0]!.hasEnded)
+      this.life.tasks.suspects.add(this, all.splice(0, all.length - 1), false)
   }
 
   awaits(made: Unawaited): void {
+    if (made.suspect !== undefined) made.suspect.isCleared = true
     const all = this.unawaited
     if (all === undefined) return
     if (all[all.length - 1] === made) all.pop()
@@ -307,7 +313,8 @@ export class Task {
 
   private end(result: unknown): void {
     this.forget()
-    if (this.unawaited !== undefined && this.unawaited.length > 0) this.refuseUnawaited(this.unawaited[0]!)
+    if (this.unawaited !== undefined && this.unawaited.length > 0)
+      this.life.tasks.suspects.add(this, this.unawaited, true)
     if (
       typeof result === 'object' &&
       result !== null &&
@@ -321,19 +328,13 @@ export class Task {
     this.listener?.ended(result)
   }
 
-  private refuseUnawaited(made: Unawaited): never {
-    return this.life.tasks.refuse(
-      `${made.describe()} is never awaited. Write yield* before it, in a method with a star. A message without a reply is this.send, and cancel() gives a call up.`,
-      made.origin,
-    )
-  }
-
   /** A process that waits for this one gets the error. Otherwise a time-out or `Aborted` ends only this task, and any other error the run. */
   private fail(error: unknown): void {
     const { tasks, address } = this.life
     const process = this.forget()
     if (process?.isJoined === true || error instanceof NodeFailed) throw error
-    if (!(error instanceof TimedOut || error instanceof Aborted)) throw new NodeFailed(this.place, error)
+    if (!(error instanceof TimedOut || error instanceof Aborted))
+      throw new NodeFailed(this.place, error, tasks.suspects.hint())
     process?.failLater(error)
     const isAborted = error instanceof Aborted
     if (!isAborted) tasks.uncaughtTimeouts.increment()
