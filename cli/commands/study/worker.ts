@@ -23,7 +23,8 @@ export function addWorker(program: Command): void {
     ])
     .addHelpText(
       'after',
-      'The worker must be built from the same commit as the sweep; it rejects runs from other code.\n' +
+      'Whoever can write to this Redis can run code on the worker: give it a password.\n' +
+        'The worker must be built from the same commit as the sweep; it rejects runs from other code.\n' +
         'MEANWHILE_REDIS=redis://:password@host keeps the password out of the process list.\n',
     )
     .action(work)

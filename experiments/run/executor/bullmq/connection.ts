@@ -72,6 +72,15 @@ function connectionProblem(url: string, error: unknown, event: Error | undefined
   return new Error(text, { cause: error })
 }
 
+/** A warning if an address that `connect` has accepted is that of another machine, and has no password. */
+export function passwordWarning(url: string): string | undefined {
+  if (!URL.canParse(url)) return undefined
+  const { hostname, password, searchParams } = new URL(url)
+  const isLocal = /^(|localhost\.?|127(\.\d+){1,3}|0\.0\.0\.0|\[::1?\])$/i.test(hostname)
+  if (isLocal || password !== '' || searchParams.get('password')) return undefined
+  return `Warning: Redis at ${publicUrl(url)} has no password. Whoever can write to it can run code on this worker. Start it with --requirepass, put the password in MEANWHILE_REDIS, and let only your own machines reach its port.`
+}
+
 /** Resolves as soon as Redis fails to answer a ping, so that a shutdown need not wait for it to come back. */
 export async function absence(redis: Redis): Promise<void> {
   for (;;) {

@@ -8,7 +8,7 @@ import { packageVersion } from '../../../../models/catalogue/package-root.ts'
 import type { RunSpec } from '../../../study/design/plan.ts'
 import type { Executor, Limits } from '../executor.ts'
 import { threadExecutor, type ThreadExecutor } from '../threads.ts'
-import { absence, connect, listenForRefusals, isTemporaryRefusal } from './connection.ts'
+import { absence, connect, listenForRefusals, isTemporaryRefusal, passwordWarning } from './connection.ts'
 import { publicUrl } from './public-url.ts'
 import {
   encodeRecord,
@@ -49,6 +49,8 @@ type Save = (key: string, text: string) => Promise<void>
 export async function serve(options: ServeOptions): Promise<void> {
   const { redis: url, jobs, eventList, signal, notice } = options
   const redis = await connect(url, notice)
+  const warning = passwordWarning(url)
+  if (warning !== undefined) notice(warning)
   /** Worker threads by the limits of the sweep: threads have their memory limit from birth. Idle ones end by themselves. */
   const crews = new Map<string, ThreadExecutor>()
   const crewFor = (limits: Limits): Executor => {
