@@ -68,12 +68,11 @@ const unusedResources = `systemCPUTime sharedMemorySize unsharedDataSize unshare
 )
 
 /** The SDKs of language models do not start without these. */
-const apiKeys = ['OPENAI_API_KEY', 'ANTHROPIC_API_KEY']
+const apiKeys = { OPENAI_API_KEY: 'simulated', ANTHROPIC_API_KEY: 'simulated' }
 
-/** All environment variables of a copy. Code that names the key of a provider gets a placeholder. @param env of its box */
-export function environmentOf({ name, bundle }: CodeProcess, env: Setting['env']): Record<string, string> {
-  const keys = apiKeys.filter((key) => bundle.text.includes(key)).map((key) => [key, 'simulated'])
-  return { NODE_ENV: 'production', HOSTNAME: name, ...Object.fromEntries(keys), ...env }
+/** All environment variables of a copy. @param env of its box */
+export function environmentOf({ name }: CodeProcess, env: Setting['env']): Record<string, string> {
+  return { NODE_ENV: 'production', HOSTNAME: name, ...apiKeys, ...env }
 }
 
 interface Setting {

@@ -22,6 +22,13 @@ describe('the host of a provider', () => {
     ])
   })
 
+  it('has a key whose name is computed', async () => {
+    const { log } = await runCode(
+      "for (const one of ['OPENAI', 'ANTHROPIC']) console.log(process.env[one + '_API_KEY'])",
+    )
+    expect(log).toEqual(['0 simulated', '0 simulated'])
+  })
+
   it('ends the run if it could be several', async () => {
     expect(await failureOf(await code, { parts: { app: { calls: ['a', 'b'] }, a: llm, b: llm } })).toMatch(
       'connects to api.openai.com, which could be any of the parts that it calls: a, b. Say which: hosts: { api.openai.com: a }.',
