@@ -72,6 +72,13 @@ export const isInPackage = (path: string): boolean => /(^|[\\/])node_modules[\\/
 export const packageOf = (path: string): string | undefined =>
   /.*node_modules[\\/]((?:@[^\\/]+[\\/])?[^\\/]+)/.exec(path)?.[1]?.replace('\\', '/')
 
+/** Whether a file belongs to the pool of `pg`, or of a fork of it. */
+export const isInPgPool = (path: string): boolean => packageOf(path)?.split('/').at(-1) === 'pg-pool'
+
+/** Whether the bundle calls `hooks.bind`. One without a graph does not list its modules, so only that call tells. */
+export const hasPgPool = ({ graph, text }: CodeBundle): boolean =>
+  graph?.modules.some(({ path }) => isInPgPool(path)) ?? text.includes(hooks.bind)
+
 /** The name of the package that a specifier such as `pg/lib/client` begins with. */
 export const packageNamed = (specifier: string): string => /^(@[^/]*\/)?[^/]*/.exec(specifier)![0]
 

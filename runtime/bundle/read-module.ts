@@ -1,6 +1,6 @@
 import { type AnyNode, type Options, parse, type Program } from 'acorn'
 import { fullAncestor } from 'acorn-walk'
-import { hooks, importPrefix, isInPackage, scopeName } from './bundle.ts'
+import { hooks, importPrefix, isInPackage, isInPgPool, scopeName } from './bundle.ts'
 import { compileSource } from './compile-source.ts'
 import { type Edit, edited, guards } from './guard-loops.ts'
 import { anchor, type Name, nameOf, Names, namesData, unknown } from './named-paths.ts'
@@ -186,10 +186,10 @@ function analysed(root: string, path: string, code: string, options: Options): S
   if (isScript && waits) return undefined
   if (!isScript) for (const edit of asInCommonJs(tree, code, used)) edits.push(edit)
   // A query that waits in the pool of `pg` is called back by the one that releases the connection, and would get the class and the priority of that.
-  const bound = edited(code, edits).replace(
-    /(\bclass PendingItem \{.{0,200}?\bthis\.callback = )(\w+)/s,
-    `$1${hooks.bind}($2)`,
-  )
+  const written = edited(code, edits)
+  const bound = isInPgPool(path)
+    ? written.replace(/(\bclass PendingItem \{.{0,200}?\bthis\.callback = )(\w+)/s, `$1${hooks.bind}($2)`)
+    : written
   const format = isScript ? 'commonjs' : 'module'
   return { format, code: bound, imports: [...imports], loads: [...loads], names: names.all(), waits: () => waits }
 }

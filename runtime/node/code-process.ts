@@ -13,7 +13,7 @@ import { AsyncLocalStorage } from 'node:async_hooks'
 import { EventEmitter } from 'node:events'
 import type { EventHandle, Simulation } from '../../engine/index.ts'
 import type { Frame, Job } from '../../models/systems/calls/job.ts'
-import { type CodeBundle, hooks } from '../bundle/bundle.ts'
+import { type CodeBundle, hasPgPool } from '../bundle/bundle.ts'
 import { placeIn, stackHere } from '../bundle/places.ts'
 import { CodeError, thrownText, Unavailable } from './code-error.ts'
 import { drained, type Surroundings } from './drain.ts'
@@ -77,7 +77,7 @@ export class CodeProcess implements Surroundings {
     this.tracer = tracerOf(sim)
     this.isLogged = this.tracer !== undefined
     this.isTraced = this.tracer?.detail === 'all'
-    if (bundle.text.includes(hooks.bind)) this.storage = new AsyncLocalStorage()
+    if (hasPgPool(bundle)) this.storage = new AsyncLocalStorage()
   }
 
   /** The request on whose behalf the code runs now. */

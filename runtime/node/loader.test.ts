@@ -4,7 +4,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { buildBundle } from '../bundle/build-bundle.ts'
-import { failureOf, runCode, writeFiles } from '../testing/run-code.ts'
+import { hasPgPool } from '../bundle/bundle.ts'
+import { bundleOf, failureOf, runCode, writeFiles } from '../testing/run-code.ts'
 
 type Files = Readonly<Record<string, string>>
 
@@ -280,4 +281,11 @@ it('a bundle without a graph, as older results have, runs in strict mode with th
   const text = 'console.log((function () { return this })(), require("node:path").sep, require("./a.json"))'
   const bundle = { entry: 'app.js', text, map: '{ "sources": [], "mappings": "" }', files: { 'a.json': btoa('1') } }
   expect((await runCode(bundle)).log).toEqual(['0 undefined / 1'])
+})
+
+it('only the package of the pool of pg ties callbacks to requests, and no text that resembles it', async () => {
+  const text = 'class PendingItem { constructor(callback) { this.callback = callback } }'
+  const { bundle } = await projectOf({ 'main.ts': `console.log('${text}', '__meanwhileBind')` })
+  expect((await runCode(bundle)).log).toEqual([`0 ${text} __meanwhileBind`])
+  expect([hasPgPool(bundle), hasPgPool(await bundleOf("import 'pg'"))]).toEqual([false, true])
 })
