@@ -18,9 +18,9 @@ function installedAt(folder: string): string | undefined {
   }
 }
 
-/** Adds the engine of the study's folder to code that can send scripts, so that workers and packs have it. */
+/** Adds the engine of the study's folder to the code, so that workers and packs have it. Only a run shows whether it is used. */
 export function withLuaEngine(bundle: CodeBundle, folder: string): CodeBundle {
-  const engine = /evalsha/i.test(bundle.text) ? installedAt(folder) : undefined
+  const engine = installedAt(folder)
   return engine === undefined ? bundle : { ...bundle, files: { ...bundle.files, [inBundle]: engine } }
 }
 

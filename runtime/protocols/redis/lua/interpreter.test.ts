@@ -62,11 +62,11 @@ describe('a script', () => {
 })
 
 describe('the engine', () => {
-  const bundle = { entry: 'app.ts', text: 'redis.evalsha()', map: '', files: {} }
+  const bundle = { entry: 'app.ts', text: '', map: '', files: {} }
 
-  it("travels from the study's folder with code that can send scripts, and with no other", () => {
+  it("travels from the study's folder with any code, if it is installed there", () => {
     expect(Object.values(withLuaEngine(bundle, packageRoot).files)).toEqual([findEngine([])])
-    expect(withLuaEngine({ ...bundle, text: '' }, packageRoot).files).toEqual({})
+    expect(withLuaEngine(bundle, '/').files).toEqual({})
   })
 
   it('is asked for by its name if it is missing', () => {
