@@ -62,7 +62,7 @@ export interface SummaryRow {
    * - `FEWTAIL=n`: a rough interval or no estimate: n effective observations are too few for this quantile.
    * - `AT-MOST=x`, `AT-LEAST=x`: the bound of a share if no run has seen any event.
    * - `FEW-EVENTS`: too few events to trust the interval.
-   * - `MISTAKE=n`: runs in which a mistake in the user's model, part or policy was found.
+   * - `MISTAKE=n`: runs of a user's model, part or policy in which one of them has found a mistake.
    * - `LAW=n`: runs that break a law of the model.
    * - `TARGET-MISSED`: the half-width is above the study's target.
    * - `COVERS=x`: the smallest or largest run has no interval; at least this fraction of all runs is not beyond it.
@@ -203,7 +203,8 @@ function estimate(
     const inherited = sources?.flatMap((source) => source.flags).find((flag) => flag.startsWith(`${name}=`))
     for (const flag of inherited === undefined ? shareFlag(name, share, metric) : [inherited]) flags.push(flag)
   }
-  count(flags, 'MISTAKE', finished.filter((run) => hasRemark(run, 'mistake')).length)
+  // Not every run is examined, but all have used the same program.
+  if (finished.some((run) => hasRemark(run, 'mistake'))) count(flags, 'MISTAKE', finished.length)
   count(flags, 'LAW', finished.filter((run) => hasRemark(run, 'law')).length)
   count(flags, 'UNFINISHED', study.replications - runs.length)
   if (relativeHalfWidth(interval) > wideRelativeHalfWidth) flags.push('WIDE')

@@ -218,12 +218,9 @@ async function outcomeOf(study: string, programs: Files) {
   const both = [await sweep(file), await experiment(await loadStudy(file), serialExecutor(), {})]
   return both.map(({ runs, summary }) => ({
     flags: [...new Set(summary.flatMap(({ flags }) => flags))].toSorted(),
-    runs: runs.map(({ error, responses, fingerprint, remarks = [] }) => ({
-      error,
-      responses,
-      fingerprint,
-      remarks: [...new Set(remarks.map(({ kind }) => kind))].toSorted(),
-    })),
+    // Which of the runs find a mistake may differ.
+    remarks: [...new Set(runs.flatMap(({ remarks = [] }) => remarks.map(({ kind }) => kind)))].toSorted(),
+    runs: runs.map(({ error, responses, fingerprint }) => ({ error, responses, fingerprint })),
   }))
 }
 
@@ -250,9 +247,9 @@ describe.each(cases)('$name', ({ name, text, programs, versions }) => {
   beforeAll(async () => void (before = await outcomeOf(text, programs)))
 
   it(`has ${mistaken.has(name) ? 'a' : 'no'} mistake`, () => {
-    for (const { flags, runs } of before) {
+    for (const { flags, remarks, runs } of before) {
       expect(runs.map(({ error }) => error)).toEqual([undefined, undefined])
-      expect(runs.some(({ remarks }) => remarks.includes('mistake'))).toBe(mistaken.has(name))
+      expect(remarks.includes('mistake')).toBe(mistaken.has(name))
       expect(flags.some((flag) => flag.startsWith('MISTAKE'))).toBe(mistaken.has(name))
     }
   })

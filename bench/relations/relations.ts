@@ -20,6 +20,8 @@ type Relation = (trial: Trial, subject: Subject, random: Random) => Finding
 const tolerance = { routes: 0.02, theory: 0.03 }
 /** A run of the check may not see an event of a smaller share at all. */
 const tooRare = 0.005
+/** Nor may it see any of the waits whose mean is a smaller share of the response time. */
+const rareWait = 1e-5
 /** Beyond this load no run of the check is ample. */
 const highestLoad = 0.9
 
@@ -156,10 +158,17 @@ const agreesWithTheory: Relation = (drawn, subject, random) => {
   if ((offeredLoad(trial.model.laws ?? {}, trial.resolved) ?? 0) > highestLoad)
     return 'the load is too high for an ample run'
   const ample = subject.ample(trial)
-  const { remarks = [] } = trial.run(ample)
+  const { remarks = [], responses } = trial.run(ample)
   if (remarks.some(({ kind }) => ['short', 'censored', 'hanging'].includes(kind)))
     return 'its run is flagged as too short'
-  const found = differencesOfMeans(routeOf(trial, ample), () => expected, metrics, tolerance.theory)
+  // A mean wait that is a tiny share of the longest time comes from rare jobs, of which a run may have none.
+  const times = metrics.filter((name) => trial.model.metrics[name]!.unit === 's')
+  const isUnseen = (name: string): boolean =>
+    times.includes(name) &&
+    responses[name] === 0 &&
+    times.some((other) => expected[name]! < rareWait * expected[other]!)
+  const seen = metrics.filter((name) => expected[name] === 0 || !isUnseen(name))
+  const found = differencesOfMeans(routeOf(trial, ample), () => expected, seen, tolerance.theory)
   return found.length === 0 ? [] : [`${found.join('; ')}, at ${String(trial)}`]
 }
 

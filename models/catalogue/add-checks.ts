@@ -33,7 +33,7 @@ export interface AddedChecks {
  * @param lineOf the file and line of a node, such as `model.ts:12`
  */
 export function addChecks(statements: readonly AnyNode[], lineOf: (node: AnyNode) => string): AddedChecks {
-  const { assigned, generators, mentions, keys } = namesIn(statements)
+  const { assigned, givingWaits, mentions, keys } = namesIn(statements)
   const places: CheckedPlace[] = []
   const edits: Edit[] = []
   const place = (node: AnyNode, known: Partial<CheckedPlace> = {}): number =>
@@ -43,9 +43,7 @@ export function addChecks(statements: readonly AnyNode[], lineOf: (node: AnyNode
   const warn = (node: AnyNode, text: string): void => pass(node, 'reached', place(node, { text }))
   const drop = (value: AnyNode | null | undefined, remedy: CheckedPlace['remedy'] = 'wait', mayBeRun = false): void => {
     for (const call of callsGiving(value)) {
-      const name = nameOf(call.type === 'ChainExpression' ? call.expression : call)
-      const mayBeWait = !mayBeRun && (generators.has(name) || makeWaits.includes(name))
-      pass(call, 'dropped', place(call, { remedy, mayBeWait }))
+      pass(call, 'dropped', place(call, { remedy, mayBeWait: !mayBeRun && givingWaits.has(nameOf(call)) }))
     }
   }
 
@@ -286,10 +284,10 @@ function unitExpected(field: MemberExpression, ancestors: readonly AnyNode[]): C
 }
 
 interface Names {
-  /** The fields that the program assigns to. */
+  /** The fields that the program assigns to, or writes in an object. */
   readonly assigned: Set<string>
-  /** Its generator functions and methods. */
-  readonly generators: Set<string>
+  /** What may give a wait: methods of the engine, generators, and the functions that return a call of one of these. */
+  readonly givingWaits: Set<string>
   /** The fields that it reads, and its texts. */
   readonly mentions: Set<string>
   /** The keys that have a `unit`, as metrics do. */
@@ -297,20 +295,31 @@ interface Names {
 }
 
 function namesIn(statements: readonly AnyNode[]): Names {
-  const names: Names = { assigned: new Set(), generators: new Set(), mentions: new Set(), keys: new Map() }
-  const add = (name: AnyNode | null | undefined, value: AnyNode | null | undefined): void => {
-    if (name && value && 'generator' in value && value.generator) names.generators.add(nameOf(name))
-    if (name && value?.type === 'ObjectExpression' && value.properties.map(nameOf).includes('unit'))
-      names.keys.set(nameOf(name), name)
+  const names: Names = { assigned: new Set(), givingWaits: new Set(makeWaits), mentions: new Set(), keys: new Map() }
+  const returned: [caller: string, called: string][] = []
+  const add = (key: AnyNode | null | undefined, value: AnyNode | null | undefined): void => {
+    if (!key || !value) return
+    if (value.type === 'ObjectExpression' && value.properties.map(nameOf).includes('unit'))
+      names.keys.set(nameOf(key), key)
+    if (!('generator' in value)) return
+    if (value.generator) names.givingWaits.add(nameOf(key))
+    const last = value.body.type === 'BlockStatement' ? value.body.body.at(-1) : value.body
+    for (const call of callsGiving(last?.type === 'ReturnStatement' ? last.argument : last))
+      returned.push([nameOf(key), nameOf(call)])
   }
   for (const statement of statements)
     full(statement, (node) => {
       if (node.type === 'AssignmentExpression') names.assigned.add(nameOf(node.left))
+      if (node.type === 'Property') names.assigned.add(nameOf(node))
       if (node.type === 'MemberExpression' || node.type === 'Literal') names.mentions.add(nameOf(node))
       if (node.type === 'ObjectPattern') for (const one of node.properties) names.mentions.add(nameOf(one))
       if (node.type === 'FunctionDeclaration') add(node.id, node)
       if (node.type === 'VariableDeclarator') add(node.id, node.init)
       if (node.type === 'MethodDefinition' || node.type === 'Property') add(node.key, node.value)
     })
+  // A set visits what is added to it on the way.
+  for (const name of names.givingWaits)
+    for (const [caller, called] of returned) if (called === name) names.givingWaits.add(caller)
+  names.givingWaits.delete('')
   return names
 }

@@ -23,6 +23,7 @@ export const treeOf = (program: string): Program =>
 /** The name of a field, of a key, or of the function or method that is called; empty if it is computed. */
 export function nameOf(node: AnyNode): string {
   if (node.type === 'CallExpression') return nameOf(node.callee)
+  if (node.type === 'ChainExpression') return nameOf(node.expression)
   if (node.type === 'SequenceExpression') return nameOf(node.expressions.at(-1)!)
   if ('computed' in node && node.computed) return ''
   const last = node.type === 'MemberExpression' ? node.property : 'key' in node ? node.key : node

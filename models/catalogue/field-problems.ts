@@ -57,31 +57,36 @@ const sizes = new Map([
   ['size', 'length'],
 ])
 
-/** Any object may lack a field on purpose. But no program computes with one that the parameters or the engine lack. */
+/**
+ * Any object may lack a field on purpose, and shared code may ask for optional parameters. But no program computes with a
+ * field that the parameters or the engine lack, or asks the engine for a misspelt one that it never adds.
+ */
 function missingField(owner: unknown, read: FieldRead, isParameter: boolean): Problem | undefined {
-  const { name, use, isAssigned } = read
+  const { name, use, isAssigned, isComputed } = read
   if (typeof owner !== 'object' || owner === null || name in owner || (isAssigned && !isParameter)) return undefined
-  const isClosed =
-    isParameter || ofEngine.has(Object.getPrototypeOf(owner)) || owner instanceof Map || owner instanceof Set
-  if (read.isComputed === true && !isClosed) return undefined
+  const isOfEngine = ofEngine.has(Object.getPrototypeOf(owner))
+  const isClosed = isParameter || isOfEngine || owner instanceof Map || owner instanceof Set
+  if (isComputed === true && !isClosed) return undefined
   const names = fieldsOf(owner)
-  const alike = names.filter(
-    (one) => sizes.get(name) === one || (!isParameter && isClosed && one.slice(0, 4) === name.slice(0, 4)),
-  )
-  const hint =
-    owner instanceof TimeWeighted && sizes.has(name)
-      ? ' It is a statistic. For the jobs that wait at a resource, write its queueLength.'
-      : didYouMean(name, names) || (alike.length > 0 ? ` Did you mean "${alike.slice(0, 3).join('" or "')}"?` : '')
+  const hint = hintAt(owner, name, names, isOfEngine)
   const type = owner.constructor?.name ?? 'Object'
   const what = isParameter ? 'the model has no parameter' : `this ${type === 'Object' ? 'object' : type} has no field`
-  const listed =
-    names.length <= 20 ? ` It has: ${names.join(', ')}.` : ' To see its fields, check the types: npx tsc --noEmit.'
-  const text = `${what} "${name}", so its value is undefined.${hint || listed}`
+  const all = names.length <= 20 ? ` It has: ${names.join(', ')}.` : ' To see its fields, run npx tsc --noEmit.'
+  const text = `${what} "${name}", so its value is undefined.${hint || all}`
   const givesNaN = use === 'arithmetic' || use === 'sum'
-  if (isClosed && (givesNaN || (use === 'comparison' && hint !== ''))) return { kind: 'mistake', text }
   const isNumber = givesNaN || use === 'comparison'
-  if (hint !== '' && (isClosed || isNumber)) return { kind: 'suspect', text }
-  return isClosed || isNumber ? { kind: 'cause', text } : undefined
+  const isMisspelt = isOfEngine && use !== 'guarded' && didYouMean(name, names) !== ''
+  if (isMisspelt || (isClosed && (givesNaN || (isNumber && hint !== '')))) return { kind: 'mistake', text }
+  if (!isClosed && !isNumber) return undefined
+  return { kind: hint === '' ? 'cause' : 'suspect', text }
+}
+
+/** @param names of the fields that the owner has */
+function hintAt(owner: object, name: string, names: readonly string[], isOfEngine: boolean): string {
+  if (owner instanceof TimeWeighted && sizes.has(name))
+    return ' It is a statistic. For the jobs that wait at a resource, write its queueLength.'
+  const alike = names.filter((one) => sizes.get(name) === one || (isOfEngine && one.slice(0, 4) === name.slice(0, 4)))
+  return alike.length > 0 ? ` Did you mean "${alike.slice(0, 3).join('" or "')}"?` : didYouMean(name, names)
 }
 
 function misusedParameter({ name, words = [], unit }: FieldRead, { declared }: Given): string | undefined {

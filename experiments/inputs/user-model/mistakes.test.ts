@@ -134,7 +134,7 @@ it.each([
   'try { throw new RangeError("x") } catch (error) { if (error.code) return }',
   'const timeOf = (options) => (options.doubled ? 2 : 1) * (options.extra * 2 || 1); timeOf(p)',
   'if (p.mode === "off" || server.isSlow) return',
-  'const limits = { minWait: 2 }; if (sim.now > limits.maxWait) return',
+  'const limits = { shortest: 2 }; if (sim.now > limits.longest) return',
   'const kept = {}, open = () => (kept.a ??= step()); open(); yield* open()',
   'function* sizes() { yield 1 }; sizes()',
   'function* write() { return step() }; const rest = yield* write(); yield* rest',
@@ -164,7 +164,7 @@ it('names sim.allOf where a list is awaited', async () => {
 })
 
 it('names a drawn index beyond its list, and a missing field, if the run fails', async () => {
-  await expect(run('[{}][sim.stream("a").integer(1, 1)].size')).rejects.toThrow('write integer(0, 0)')
+  await expect(run('void [{}][sim.stream("a").integer(1, 1)].size')).rejects.toThrow('write integer(0, 0)')
   await expect(run('const one = { work: 1 }; yield* sim.delay(one.size - 1)')).rejects.toThrow(
     'no field "size", so its value is undefined. It has: work.',
   )
@@ -172,9 +172,13 @@ it('names a drawn index beyond its list, and a missing field, if the run fails',
 
 const busy = 'sim.spawn((function* () { for (;;) { sim.schedule(0, () => {}); yield* sim.delay(2e-5) } })())'
 
-it.each([0, 3])('finds a forgotten yield* at the end of a long run, in replication %d', async (replication) => {
+it.each([
+  ['step()', 0],
+  ['step()', 3],
+  ['const pause = () => sim.delay(1); pause()', 3],
+])('finds the forgotten yield* of %s at the end of a long run, in replication %d', async (body, replication) => {
   const start = `${busy}; arrivals(sim, { times: [9.9] }, () => sim.spawn(job()))`
-  expect(await run('step()', start, { replication })).toEqual([expect.stringContaining('model.ts:12: this generator')])
+  expect(await run(body, start, { replication })).toEqual([expect.stringMatching(/^model.ts:12: .* never run/)])
 })
 
 it('gives a wait the whole run to begin in', async () => {
@@ -194,7 +198,7 @@ it.each([
   ['const one = { size: 1 }; if (one.sise > 1) return', 'model.ts:12: this object has no field "sise"'],
   ['if (p.mode === "fsat") return', 'model.ts:12: mode is never "fsat". Did you mean "fast"?'],
   ['switch (p.mode) { case "slwo": return }', 'model.ts:12: mode is never "slwo"'],
-  ['[10, 9].sort()', 'model.ts:12: without a comparison, sort orders by text'],
+  ['void [10, 9].sort()', 'model.ts:12: without a comparison, sort orders by text'],
   ['const waiting = [step()]; waiting.shift()', 'model.ts:12: this generator is made and never run'],
   ['try { start.a.b } catch {}', 'model.ts:12: this catch swallows an error of the program'],
   ['yield* sim.within(50, step())', 'model.ts:12: within is given 50 s, which is longer than the run'],

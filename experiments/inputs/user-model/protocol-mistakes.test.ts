@@ -1,10 +1,15 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
 import { afterAll, expect, it } from 'vitest'
+import type { RunRecord } from '../../../analysis/record.ts'
 import { scratchFolder } from '../../../analysis/scratch-folder.ts'
-import { simulate } from '../../../models/run-model.ts'
-import { describeFailure } from '../../run/executor/execute-run.ts'
-import { registerModel } from './register-model.ts'
+import { buildRoot } from '../../../models/catalogue/package-root.ts'
+
+// A program imports the compiled engine, so the same copy must run it.
+const { sweep } = (await import(
+  /* @vite-ignore */ pathToFileURL(join(buildRoot, 'experiments/api/index.js')).href
+)) as typeof import('../../api/index.ts')
 
 const folder = scratchFolder('protocol-mistakes')
 afterAll(() => folder[Symbol.dispose]())
@@ -31,13 +36,8 @@ export default defineModel({
 })
 `,
   )
-  const { model } = await registerModel('./model.ts', folder.path)
-  try {
-    const { remarks = [] } = simulate(model, { parameters: {}, seed: '1', replication: 0, warmUp: 0, horizon: 10 })
-    return remarks.map(({ text }) => text).join('\n')
-  } catch (error) {
-    return describeFailure(error)
-  }
+  const [{ error, remarks = [] }] = (await sweep({ model: join(folder.path, 'model.ts') })).runs as [RunRecord]
+  return error ?? remarks.map(({ text }) => text).join('\n')
 }
 
 it.each([

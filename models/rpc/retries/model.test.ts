@@ -389,3 +389,13 @@ it('warns of an outage that leaves all servers', () => {
   expect(subjectsWith(2)).toContain('outageLength')
   expect(subjectsWith(1)).not.toContain('outageLength')
 })
+
+it('warns of attempts above their cap', () => {
+  const subjectsWith = (attempts: number) => {
+    const parameters = { attempts, attemptCap: 2 }
+    const { remarks = [] } = simulate(model, { parameters, seed: 'cap', replication: 0, warmUp: 0, horizon: 2 })
+    return remarks.map(({ subject }) => subject)
+  }
+  expect(subjectsWith(3)).toContain('attempts')
+  expect(subjectsWith(2)).not.toContain('attempts')
+})

@@ -23,7 +23,16 @@ import { Call, type Caller } from './call.ts'
 import { type Channel, makeChannel, makeClient } from './client.ts'
 import { makeServer, makeTable } from './server.ts'
 import { openLedger } from './ledger.ts'
-import { dependsOn, limit, parameterProblem, parameters, recognisesDuplicates, type Settings } from './parameters.ts'
+import {
+  cappedAttempts,
+  dependsOn,
+  limit,
+  parameterProblem,
+  parameters,
+  recognisesDuplicates,
+  type Settings,
+} from './parameters.ts'
+import { onRunEnd } from '../../contract/metrics/run-end.ts'
 import { pace } from './pace.ts'
 import { onLinks, onNetwork } from './wires.ts'
 import { callsFailAlone, formulas } from './formulas.ts'
@@ -178,6 +187,7 @@ export default defineModel({
   run: { warmUp: 20, horizon: 220, replications: 10 },
   check: parameterProblem,
   build(sim, p, network) {
+    onRunEnd(sim, { remarks: () => cappedAttempts(p) })
     const wires = network ? onNetwork(network) : onLinks(sim, p)
     const ledger = openLedger(sim, p, network?.record)
     const request = { kind: 'request', size: p.requestSize, loss: network ? 0 : p.requestLoss } as const

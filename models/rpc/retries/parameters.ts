@@ -15,6 +15,7 @@ import {
 } from '../../definition.ts'
 import { backoffDependencies, backoffParameters } from '../../shared/retry/backoff.ts'
 import { jitterParameter } from '../../shared/retry/jitter.ts'
+import type { Remark } from '../../contract/metrics/remarks.ts'
 import { attemptCap, throttleParameters } from '../../shared/retry/throttle.ts'
 import { withPresets } from '../../systems/parts/presets.ts'
 import { presets } from './presets.ts'
@@ -153,6 +154,13 @@ export function layerOf(requests: number, attempts: number): number {
   let layer = 0
   if (attempts > 1) for (let left = requests; left % attempts === 0; left /= attempts) layer++
   return layer
+}
+
+/** A warning if the client's cap overrides the number of attempts. */
+export function cappedAttempts({ semantics, attempts, attemptCap }: Settings): Remark[] {
+  if (limit(attempts) <= attemptCap || !isLimited.semantics.includes(semantics)) return []
+  const text = `attempts has no effect above attemptCap, which is ${attemptCap}. For more attempts, raise that too.`
+  return [{ kind: 'ineffective', subject: 'attempts', text }]
 }
 
 /** Whether the server keeps a table of the calls that it has seen. */
