@@ -14,7 +14,7 @@ import { EndedEarly, type RunObserver, type RunOfStudy, type RunResult } from '.
 import { simulate, simulateInStretches, toEnd } from './simulate.ts'
 
 /** The events of a short trial. */
-const shortTrial = 100_000
+const shortTrial = 50_000
 const mostCauses = 3
 
 /** Like `simulate`, followed by a trial if one is due. */

@@ -115,8 +115,11 @@ export function addChecks(statements: readonly AnyNode[], lineOf: (node: AnyNode
   function visit(node: AnyNode, _: unknown, ancestors: AnyNode[]): void {
     const [parent, scope] = [ancestors.at(-2) ?? node, ancestors.findLast((one) => 'params' in one)]
     const process = scope !== undefined && 'generator' in scope && scope.generator ? scope : undefined
-    const isAwaited = parent.type === 'YieldExpression' && parent.delegate
-    if (!isAwaited && (node.type === 'NewExpression' || isWholeCall(node))) pass(node, 'made')
+    const isBegun =
+      parent.type === 'YieldExpression'
+        ? parent.delegate
+        : parent.type === 'CallExpression' && nameOf(parent) === 'spawn'
+    if (!isBegun && (node.type === 'NewExpression' || isWholeCall(node))) pass(node, 'made')
     if (isPlainField(node)) checkField(node, ancestors)
     switch (node.type) {
       case 'CallExpression':

@@ -22,26 +22,28 @@ const isCombination = (value: object): boolean =>
 
 /** Whether a value is a generator, or something of the engine to wait for. */
 export const isWait = (value: unknown): value is Iterable<unknown> =>
-  isIterable(value) && (tagOf(value) === 'Generator' || 'begun' in value || isCombination(value))
+  isIterable(value) && ('begun' in value || tagOf(value) === 'Generator' || isCombination(value))
+
+const listeners = ['onGranted', 'onDone', 'listener']
 
 /** A call of a node, a request with a callback or a listener, and a frame on a shared medium need no process that waits. */
 const actsAtOnce = (wait: object): boolean =>
-  'orElse' in wait ||
-  'medium' in wait ||
-  ['onGranted', 'onDone', 'listener'].some((name) => Reflect.get(wait, name) !== undefined)
+  'orElse' in wait || 'medium' in wait || listeners.some((name) => Reflect.get(wait, name) !== undefined)
+
+function* watchedGenerator(generator: Iterable<unknown>, standIn: () => Watched): Generator<unknown, unknown> {
+  standIn().begun = true
+  return yield* generator
+}
 
 /** A stand-in that says whether it has begun. */
 function watched(wait: Iterable<unknown>): Watched {
   if ('begun' in wait) return wait as Watched
-  function* generator(): Generator<unknown, unknown, unknown> {
+  const iterate = (): Iterator<unknown> => {
     standIn.begun = true
-    return yield* wait
+    return wait[Symbol.iterator]()
   }
-  const combination = { [Symbol.iterator]: () => ((standIn.begun = true), wait[Symbol.iterator]()) }
-  const standIn: Watched = Object.defineProperty(tagOf(wait) === 'Generator' ? generator() : combination, 'begun', {
-    value: false,
-    writable: true,
-  }) as Watched
+  const inner = isCombination(wait) ? { [Symbol.iterator]: iterate } : watchedGenerator(wait, () => standIn)
+  const standIn: Watched = Object.assign(inner, { begun: false })
   return standIn
 }
 
@@ -58,9 +60,9 @@ export class UnbegunWaits {
 
   /** @returns what the program goes on with */
   note(value: unknown, index: number): unknown {
-    if (!isWait(value) || actsAtOnce(value)) return value
+    if (!isWait(value)) return value
     const wait = watched(value)
-    if (this.cleared.has(index)) return wait
+    if (this.cleared.has(index) || actsAtOnce(wait)) return wait
     const kept = this.kept.get(index) ?? []
     if (wait.begun || kept.at(-1)?.begun === true) this.clear(index)
     else this.kept.set(index, [...kept.slice(0, mostKept - 1), wait])
