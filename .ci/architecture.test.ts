@@ -291,7 +291,7 @@ describe('determinism', () => {
 
   it('keeps node: modules out of engine and models, but for the registry and what it serves', () => {
     const nodeOnly =
-      /^models\/catalogue\/(registry|readme|shared-code|import-program|modules|package-root|source-files|facts-index)\.ts$/
+      /^models\/catalogue\/(registry|readme|shared-code|import-program|checked-program|modules|package-root|source-files|facts-index)\.ts$/
     // It imports only types, and does without the inspector where there is none.
     const optional = 'models/nodes/private-fields.ts'
     const files = [...inFolder('engine'), ...inFolder('models')].filter(

@@ -20,32 +20,43 @@ const mostCauses = 3
 /** Like `simulate`, followed by a trial if one is due. */
 export const simulateAndTry = (model: Model, run: RunOfStudy): RunResult => toEnd(simulateWithTrial(model, run))
 
-/** Like `simulateInStretches`, followed by a trial if one is due. */
+/**
+ * Like `simulateInStretches`, followed by a trial if one is due.
+ * @param mayBeginAgain see `contract/policy/list-copies.ts`
+ */
 export function* simulateWithTrial(
   model: Model,
   run: RunOfStudy,
   observer: RunObserver = {},
+  // An observer must see a run only once.
+  mayBeginAgain = observer.begins === undefined && observer.trace === undefined,
 ): Generator<void, RunResult, void> {
-  const programs: ProgramsOfRun = {}
+  const programs: ProgramsOfRun = mayBeginAgain ? { sharedLists: [] } : {}
   let sim: Simulation | undefined
   const begins = (begun: Simulation): void => {
     programsOfRuns.set((sim = begun), programs)
     observer.begins?.(begun)
   }
-  const mayTry = (): boolean => programs.hasPrograms === true && programs.hasPassedPolicy !== true
+  let outcome: RunResult | Error
   try {
-    const result = yield* simulateInStretches(model, run, { ...observer, begins })
-    const isFirst = run.replication === 0
-    if (!mayTry() || !(isFirst || programs.mayDropWaits === true)) return result
-    const found = findingsOf(trial(model, run, isFirst ? shortTrial : 0, result.events))
-    return found.length === 0 ? result : { ...result, remarks: [...found, ...(result.remarks ?? [])] }
+    outcome = yield* simulateInStretches(model, run, { ...observer, begins })
   } catch (error) {
-    if (error instanceof EndedEarly || !mayTry()) throw error
-    const causes = trial(model, run, Infinity, sim!.executed).checks.flatMap((checks) => checks.likelyCauses())
-    for (const text of [...new Set(causes)].slice(0, mostCauses))
-      (error as Error).message += `\nA likely cause: ${text}`
-    throw error
+    if (error instanceof EndedEarly || !(error instanceof Error)) throw error
+    outcome = error
   }
+  if (programs.sharedLists?.some((lists) => lists.isSpoilt()))
+    return yield* simulateWithTrial(model, run, observer, false)
+  const mayTry = programs.hasPrograms === true && programs.hasPassedPolicy !== true
+  if (outcome instanceof Error) {
+    const { checks = [] } = mayTry ? trial(model, run, Infinity, sim!.executed) : {}
+    const causes = new Set(checks.flatMap((one) => one.likelyCauses()))
+    for (const text of [...causes].slice(0, mostCauses)) outcome.message += `\nA likely cause: ${text}`
+    throw outcome
+  }
+  const isFirst = run.replication === 0
+  if (!mayTry || !(isFirst || programs.mayDropWaits === true)) return outcome
+  const found = findingsOf(trial(model, run, isFirst ? shortTrial : 0, outcome.events))
+  return found.length === 0 ? outcome : { ...outcome, remarks: [...found, ...(outcome.remarks ?? [])] }
 }
 
 interface EndedTrial {

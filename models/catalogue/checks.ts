@@ -181,7 +181,8 @@ export class Checks implements ProgramChecks {
   }
 
   delegated<T>(value: T, index: number): T {
-    const text = 'yield* cannot wait for a list. To wait for all of it at once, write yield* sim.allOf(...list).'
+    const text =
+      'yield* cannot wait for a list. To wait for all of it at once, spread it into the arguments of sim.allOf.'
     if (Array.isArray(value) && isWait(value[0])) this.report(index, 'cause', text)
     return value
   }

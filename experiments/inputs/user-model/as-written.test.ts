@@ -64,21 +64,43 @@ describe('using', () => {
 })
 
 describe('the list of a policy', () => {
-  it('is whole in each call, even if the policy has emptied it before', async () => {
-    using folder = scratchFolder('faster')
+  it.each([
+    [3, 'true'],
+    [200, 'true'],
+    [200, '++calls === 100'],
+    [200, '++calls % 300 === 0'],
+  ])('of %d servers is whole in each call, even if the policy empties it when %s', async (copies, when) => {
+    using folder = scratchFolder('lists')
     const policy = join(folder.path, 'greedy.ts')
     writeFileSync(
       policy,
-      `export default (s) => { if (s.length !== 3) throw new Error('short'); return s.splice(0)[2] }`,
+      `let calls = 0
+      export default (s) => { if (s.length !== ${copies}) throw new Error('short'); return (${when} ? s.splice(0) : s)[2] }`,
     )
     const system = {
-      clients: { part: 'open-clients', rate: 10, calls: 'front' },
+      clients: { part: 'open-clients', rate: 100, calls: 'front' },
       front: { part: 'balancer', policy, calls: 'web' },
-      web: { part: 'station', copies: 3, work: '1ns' },
+      web: { part: 'station', copies, work: '1ns' },
     }
     const results = await sweep({ title: 'Greedy', system, run: { warmUp: 0, horizon: 5, replications: 2 } })
     expect(results.estimate('clients.success').estimate).toBe(1)
   })
+})
+
+it('gives the same run if a policy changes a long list late, or a copy of it', async () => {
+  using folder = scratchFolder('lists')
+  const fingerprintsWith = async (list: string) => {
+    const policy = join(folder.path, `${list.length}.ts`)
+    writeFileSync(policy, `let calls = 0\nexport default (s) => (++calls === 100 ? ${list}.reverse() : s)[calls % 3]`)
+    const system = {
+      clients: { part: 'open-clients', rate: 100, calls: 'front' },
+      front: { part: 'balancer', policy, calls: 'web' },
+      web: { part: 'station', copies: 200, work: 'exponential(20ms)' },
+    }
+    const { runs } = await sweep({ title: 'Late', system, run: { warmUp: 0, horizon: 2, replications: 2 } })
+    return runs.map(({ fingerprint, responses }) => [fingerprint, responses['clients.meanLatency']])
+  }
+  expect(await fingerprintsWith('s')).toEqual(await fingerprintsWith('[...s]'))
 })
 
 describe('what a balancing policy is shown', () => {

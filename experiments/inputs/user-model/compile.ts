@@ -42,8 +42,8 @@ const decodedData: Plugin = {
 }
 
 /**
- * Makes one module of a file in TypeScript or JavaScript and all that it imports, as Node 20 can run it. Types are not checked:
- * an editor does that. Data can be imported too: JSON as a value, `.csv` and `.txt` as text.
+ * Makes one module of a file in TypeScript or JavaScript and all that it imports, as Node 20 can run it. Types are checked apart,
+ * in `type-errors.ts`. Data can be imported too: JSON as a value, `.csv` and `.txt` as text.
  * @param options.text the source to compile in place of the file, which then need not exist
  * @param options.inPlace whether `import.meta.url` is that of the source file, so that it can read the files beside it
  * @param options.build settings of esbuild in place of the usual ones

@@ -3,7 +3,7 @@
  *
  * This file resolves a name or path to a model. `compile.ts` bundles a file and its imports into one module, the
  * model's program, which travels with its runs. `know-system.ts` loads parts, and makes the program of a system.
- * `policy-file.ts` loads policies. A user's model cannot take the name of a bundled one.
+ * `policy-file.ts` loads policies, and `type-errors.ts` checks types. A user's model cannot take the name of a bundled one.
  * @module
  */
 import { existsSync, readdirSync, statSync } from 'node:fs'

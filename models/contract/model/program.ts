@@ -56,6 +56,8 @@ export interface Trial {
 export interface ProgramsOfRun {
   /** Present in a trial. */
   readonly trial?: Trial
+  /** Present if the run can begin again, should a policy change a list that its calls share. */
+  readonly sharedLists?: { isSpoilt(): boolean }[]
   /** Whether it uses any. */
   hasPrograms?: boolean
   /** Whether one of them drops the result of a call that may be a wait. */

@@ -1,7 +1,9 @@
 import type { RandomStream, Simulation } from '../../../engine/index.ts'
 import type { Resolved } from '../model/declaration.ts'
+import { programsOfRuns } from '../model/program.ts'
 import type { Parameters } from '../parameters/parameter.ts'
 import { didYouMeanInCode } from '../values/suggest.ts'
+import { ListCopies } from './list-copies.ts'
 import { definePolicy, notLoaded } from './policy.ts'
 import type { Answer, Decision, Hooks, Policy, PolicyContext } from './policy.ts'
 
@@ -15,6 +17,8 @@ export interface PolicySite<S> {
   readonly streams?: ((name: string) => RandomStream) | undefined
   /** Numbers, texts and switches only. */
   readonly settings: S
+  /** @internal Whether no list that it is shown ever changes, so that its calls may share a copy. */
+  readonly hasFixedLists?: boolean
   /** Whether this copy is gone, so that its timers end. */
   readonly isOver?: () => boolean
 }
@@ -69,10 +73,14 @@ export function startPolicy<H extends Hooks, S>(
       `the policy ${own.label} has "${unknown}", which is never called.${didYouMeanInCode(unknown, known)} It has: ${known.join(', ')}`,
     )
   const present = known.filter((name) => typeof hooks[name] === 'function')
-  const wrapped = present.map((name) => [
-    name,
-    guarded(own, context, name, (hooks[name] as Hook).bind(hooks), answers[name]),
-  ])
+  const { sharedLists, hasPrograms, hasPassedPolicy } = programsOfRuns.get(sim) ?? {}
+  // The state of a policy that was passed as a function cannot begin again.
+  const shared = site.hasFixedLists && hasPrograms && !hasPassedPolicy ? sharedLists : undefined
+  const wrapped = present.map((name) => {
+    const copies = name === 'choose' && shared !== undefined ? new ListCopies() : undefined
+    if (copies !== undefined) shared!.push(copies)
+    return [name, guarded(own, context, name, (hooks[name] as Hook).bind(hooks), answers[name], copies)]
+  })
   return Object.fromEntries(wrapped) as H
 }
 
@@ -141,6 +149,7 @@ function guarded(
   name: string,
   hook: (...given: never[]) => unknown,
   answer?: Answer<Hook> | null,
+  copies?: ListCopies,
 ): Hook {
   const who = `${isShort ? '' : `${name} of `}the policy ${label}`
   return (a, b, c, d) => {
@@ -148,7 +157,7 @@ function guarded(
     call.number++
     call.context = context
     try {
-      result = (hook as Hook)(Array.isArray(a) ? a.slice() : a, b, c, d)
+      result = (hook as Hook)(Array.isArray(a) ? (copies?.copyOf(a) ?? a.slice()) : a, b, c, d)
     } catch (cause) {
       const given = [a, b, c, d].filter((one) => one !== undefined).length
       const surplus =

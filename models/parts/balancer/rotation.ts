@@ -228,6 +228,7 @@ function policyOf(sim: Simulation, name: string, p: Settings, zone: string | und
     random: `${name}.choice`,
     streams,
     settings,
+    hasFixedLists: true,
   })
   // A built-in one is given the servers and the job themselves. It reads only the key of the job.
   return typeof p.policy === 'string' ? (policy as unknown as Policy) : throughViews(policy)
