@@ -185,7 +185,7 @@ describe('the dependency rule', () => {
   it('lets no import run upwards in models/: see its README', () => {
     const layers = [
       /^models\/contract\//,
-      /^models\/(claim|check-claim|verdict|definition|with-policies|simulate|trial|parameter-types)\.ts$/,
+      /^models\/(claim|check-claim|verdict|definition|with-policies|simulate|checking-run|parameter-types)\.ts$/,
       /^models\/systems\//,
       /^models\/nodes\//,
       /^models\/shared\//,

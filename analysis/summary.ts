@@ -62,7 +62,7 @@ export interface SummaryRow {
    * - `FEWTAIL=n`: a rough interval or no estimate: n effective observations are too few for this quantile.
    * - `AT-MOST=x`, `AT-LEAST=x`: the bound of a share if no run has seen any event.
    * - `FEW-EVENTS`: too few events to trust the interval.
-   * - `MISTAKE=n`: runs of a user's model, part or policy in which one of them has found a mistake.
+   * - `MISTAKE=n`: the runs of a design point at which a mistake was found in the user's model, part or policy.
    * - `LAW=n`: runs that break a law of the model.
    * - `TARGET-MISSED`: the half-width is above the study's target.
    * - `COVERS=x`: the smallest or largest run has no interval; at least this fraction of all runs is not beyond it.

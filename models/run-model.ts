@@ -7,7 +7,7 @@ import { refuseReplaced, resolveParameters } from './contract/model/resolve.ts'
 import { inBaseUnits, type WrittenRunLength } from './contract/run-length/run-length.ts'
 import { windowOfReplication } from './contract/run-length/sufficient-window.ts'
 import type { Run, RunResult } from './simulate.ts'
-import { simulateAndTry } from './trial.ts'
+import { simulateAndCheck } from './checking-run.ts'
 import type { IfStrict } from './contract/model/names.ts'
 import type { ValueFor, WithAdded } from './parameter-types.ts'
 import { PassedPolicies } from './with-policies.ts'
@@ -80,7 +80,7 @@ export function simulate<P extends Parameters, M extends Metrics>(
   refuseReplaced(whole, parameters, parameters)
   const { replication = 0 } = run
   const all = { seed, ...usualWindow(whole, run, parameters), ...run, parameters, replication }
-  return simulateAndTry(whole, inBaseUnits(all)) as ResponsesOf<M>
+  return simulateAndCheck(whole, inBaseUnits(all)) as ResponsesOf<M>
 }
 
 /** The default warm-up and horizon of a run, the same as in `meanwhile run`. */

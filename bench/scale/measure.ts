@@ -5,7 +5,7 @@ import { scratchFolder } from '../../analysis/scratch-folder.ts'
 import { median } from '../../analysis/statistics/sample-quantile.ts'
 import { compilePolicy } from '../../experiments/inputs/user-model/policy-file.ts'
 import type { Model } from '../../models/definition.ts'
-import { simulateAndTry } from '../../models/trial.ts'
+import { simulateAndCheck } from '../../models/checking-run.ts'
 import { withPolicies } from '../../models/with-policies.ts'
 import { inTurn } from '../targets/target.ts'
 import { cpuClock } from '../usage.ts'
@@ -49,8 +49,8 @@ function costOf({ model, jobs, ...options }: Run, timesBuild: boolean): number {
     },
   }
   while (spent.seconds < leastTime) {
-    // A later replication, as a sweep makes it. The first would be followed by a trial.
-    const result = simulateAndTry(timed, { ...options, seed: '1', replication: 1 })
+    // A later replication, as a sweep makes it. The first would be followed by a checking run.
+    const result = simulateAndCheck(timed, { ...options, seed: '1', replication: 1 })
     spent.jobs += typeof jobs === 'number' ? jobs : jobs(result)
   }
   return spent.seconds / spent.jobs

@@ -1,11 +1,12 @@
 /**
- * Puts calls of `Checks` into the user's own files in a program, for its trials. Each call passes a value on, and evaluates
- * nothing twice. The syntax only says where to look: what is reported has been observed.
+ * Puts calls of `Checks` into the user's own files in a program, for its checking runs. Each call passes a value on, and
+ * evaluates nothing twice. The syntax only says where to look: what is reported has been observed.
  */
 import type { AnyNode, CallExpression, ClassBody, Identifier, MemberExpression } from 'acorn'
-import { full, fullAncestor } from 'acorn-walk'
+import { fullAncestor } from 'acorn-walk'
 import type { CheckedPlace, Checks } from './checks.ts'
 import { type Edit, nameOf } from './edit-program.ts'
+import { callsGiving, isInChain, isWholeCall, makeWaits, mayBeGenerator, namesIn } from './names-in-program.ts'
 import type { FieldUse } from './field-problems.ts'
 
 /** The variable that holds the `Checks`. */
@@ -15,12 +16,8 @@ export const checksVariable = '__meanwhileChecks'
 const ignoreResults = new Set(['arrivals', 'schedule', 'scheduleAt', 'after', 'every', 'forEach'])
 /** These methods of a node run what their callback returns. */
 const timersOfNodes = new Set(['arrivals', 'after', 'every'])
-/** Methods of the engine, of nodes and of parts that make a wait. */
-const makeWaits = 'delay until within anyOf allOf serve acquire get put work call'.split(' ')
 const takeTimes = new Set(['delay', 'schedule', 'within', 'exponential'])
 const takePeriods = new Set(['timeout', 'within', 'every'])
-/** What these give has been stored before, and may be dropped on purpose. */
-const giveOld = new Set(['pop', 'shift'])
 const arithmetic = new Set(['+', '-', '*', '/', '%', '**', '+=', '-=', '*=', '/='])
 
 export interface AddedChecks {
@@ -33,21 +30,41 @@ export interface AddedChecks {
  * @param lineOf the file and line of a node, such as `model.ts:12`
  */
 export function addChecks(statements: readonly AnyNode[], lineOf: (node: AnyNode) => string): AddedChecks {
-  const { assigned, givingWaits, mentions, keys } = namesIn(statements)
+  const { assigned, functions, givingWaits, passesGenerators, mentions, keys } = namesIn(statements)
   const places: CheckedPlace[] = []
   const edits: Edit[] = []
   const place = (node: AnyNode, known: Partial<CheckedPlace> = {}): number =>
     places.push({ ...known, line: () => lineOf(node) }) - 1
   const pass = (node: AnyNode, method: keyof Checks, index = place(node)): void =>
-    void edits.push({ node, before: `${checksVariable}.${method}((`, behind: `), ${index})` })
+    void edits.push({ node, before: `(${checksVariable}.${method}((`, behind: `), ${index}))` })
   const warn = (node: AnyNode, text: string): void => pass(node, 'reached', place(node, { text }))
+  /** The generator function in whose own body the walk is. */
+  let process: AnyNode | undefined
+  const mayGiveWait = (call: AnyNode): boolean => {
+    const { callee } = (call.type === 'ChainExpression' ? call.expression : call) as CallExpression
+    const name = nameOf(callee)
+    const isOwn = callee.type !== 'MemberExpression' || callee.object.type === 'ThisExpression'
+    if (givingWaits.has(name)) return true
+    if (isOwn && functions.has(name)) return false
+    // What a parameter or a computed name stands for is not known. The helpers of the bundler give no waits.
+    const isVariable = callee.type === 'Identifier' && !name.startsWith('__')
+    return name === '' || makeWaits.includes(name) || (isVariable && (process !== undefined || passesGenerators))
+  }
+  const isOfTable = (call: AnyNode): boolean =>
+    call.type === 'CallExpression' &&
+    call.callee.type === 'MemberExpression' &&
+    nameOf(call) === '' &&
+    mayBeGenerator(call.callee.object, givingWaits)
   const drop = (value: AnyNode | null | undefined, remedy: CheckedPlace['remedy'] = 'wait', mayBeRun = false): void => {
-    for (const call of callsGiving(value)) {
-      pass(call, 'dropped', place(call, { remedy, mayBeWait: !mayBeRun && givingWaits.has(nameOf(call)) }))
-    }
+    for (const call of callsGiving(value))
+      pass(
+        call,
+        'dropped',
+        place(call, { remedy, mayBeWait: !mayBeRun && mayGiveWait(call), isOfTable: isOfTable(call) }),
+      )
   }
 
-  function checkCall(call: CallExpression): void {
+  function checkCall(call: CallExpression, parent: AnyNode): void {
     const [name, { callee }, [first]] = [nameOf(call), call, call.arguments]
     const given = first?.type === 'SpreadElement' ? undefined : first
     if (name === '__using') return drop(call.arguments[1])
@@ -65,11 +82,14 @@ export function addChecks(statements: readonly AnyNode[], lineOf: (node: AnyNode
     if (given !== undefined && name === 'spawn') pass(given, 'spawned')
     if (given !== undefined && takePeriods.has(name)) pass(given, 'period', place(given, { name }))
     const isOfNode = callee.type === 'MemberExpression' && timersOfNodes.has(name)
-    for (const callback of ignoreResults.has(name) ? call.arguments : []) {
+    const ignoresResults = ignoreResults.has(name) || (name === 'map' && parent.type === 'ExpressionStatement')
+    for (const callback of ignoresResults ? call.arguments : []) {
+      const mayBeWait = !isOfNode && mayBeGenerator(callback, givingWaits)
       if (callback.type === 'ArrowFunctionExpression') drop(callback.body, 'spawn', isOfNode)
       else if (callback.type === 'Identifier' || callback.type === 'FunctionExpression')
-        pass(callback, 'callback', place(callback, { remedy: 'callback' }))
+        pass(callback, 'callback', place(callback, { remedy: 'callback', mayBeWait }))
     }
+    if (isTested(call, parent) || parent.type === 'BinaryExpression') drop(call)
   }
 
   function checkField(field: MemberExpression, ancestors: readonly AnyNode[]): void {
@@ -92,11 +112,10 @@ export function addChecks(statements: readonly AnyNode[], lineOf: (node: AnyNode
     pass(isUpdated ? parent : field, isUpdated ? 'updated' : 'field', index)
   }
 
-  function checkVariable(variable: Identifier, parent: AnyNode, process: AnyNode | undefined): void {
+  function checkVariable(variable: Identifier, parent: AnyNode): void {
     if (isComparison(parent)) pass(variable, 'field', place(variable, { name: variable.name, use: 'comparison' }))
-    const isTested =
-      parent.type === 'UnaryExpression' ? parent.operator === '!' : 'test' in parent && parent.test === variable
-    if (isTested && process && !usesOf(variable.name, process).some(isIdentified)) pass(variable, 'tested')
+    if (isTested(variable, parent) && process && !usesOf(variable.name, process).some(isIdentified))
+      pass(variable, 'tested')
   }
 
   /** A method that nothing names can only be run under a computed name. */
@@ -108,13 +127,15 @@ export function addChecks(statements: readonly AnyNode[], lineOf: (node: AnyNode
       if (mentions.has(nameOf(key))) continue
       const index = place(key, { name: nameOf(key) })
       pass(superClass, 'extended', index)
-      edits.push({ node: value.body, before: `{ ${checksVariable}.ran(${index}); `, behind: '}' })
+      const ran = `${checksVariable}.ran(${index});`
+      const [first] = value.body.body
+      edits.push(first ? { node: first, before: ran } : { node: value.body, before: `{ ${ran}`, behind: '}' })
     }
   }
 
   function visit(node: AnyNode, _: unknown, ancestors: AnyNode[]): void {
     const [parent, scope] = [ancestors.at(-2) ?? node, ancestors.findLast((one) => 'params' in one)]
-    const process = scope !== undefined && 'generator' in scope && scope.generator ? scope : undefined
+    process = scope !== undefined && 'generator' in scope && scope.generator ? scope : undefined
     const isBegun =
       parent.type === 'YieldExpression'
         ? parent.delegate
@@ -123,9 +144,9 @@ export function addChecks(statements: readonly AnyNode[], lineOf: (node: AnyNode
     if (isPlainField(node)) checkField(node, ancestors)
     switch (node.type) {
       case 'CallExpression':
-        return checkCall(node)
+        return checkCall(node, parent)
       case 'Identifier':
-        return checkVariable(node, parent, process)
+        return checkVariable(node, parent)
       case 'MemberExpression':
         if (node.computed && nameOf(node.property) === 'integer' && !isInChain(node)) {
           const index = place(node)
@@ -136,6 +157,7 @@ export function addChecks(statements: readonly AnyNode[], lineOf: (node: AnyNode
       case 'ExpressionStatement':
         if (node.expression.type === 'BinaryExpression')
           warn(node.expression, 'this value is computed and dropped. Write return before it, or = to assign.')
+        if (isNewCall(node.expression)) pass(node.expression, 'sent')
         return drop(node.expression)
       case 'ReturnStatement':
         if (process === undefined || !node.argument) return
@@ -174,30 +196,17 @@ export function addChecks(statements: readonly AnyNode[], lineOf: (node: AnyNode
   return { edits, places }
 }
 
-/** Whether a node is within `a?.b.c`, where a call around it would end the short circuit. */
-function isInChain(node: AnyNode): boolean {
-  if (node.type === 'MemberExpression') return node.optional || isInChain(node.object)
-  return node.type === 'CallExpression' && (node.optional || isInChain(node.callee))
-}
-
 const isPlainField = (node: AnyNode): node is MemberExpression =>
   node.type === 'MemberExpression' &&
   node.object.type !== 'Super' &&
   node.property.type !== 'PrivateIdentifier' &&
   !isInChain(node)
 
-/** Whether a node is a call around which another can stand. */
-const isWholeCall = (node: AnyNode): boolean =>
-  node.type === 'ChainExpression'
-    ? node.expression.type === 'CallExpression'
-    : node.type === 'CallExpression' && node.callee.type !== 'Super' && !isInChain(node)
-
-/** The calls whose result may be the value of an expression. */
-function callsGiving(value: AnyNode | null | undefined): AnyNode[] {
-  if (!value) return []
-  if (value.type === 'LogicalExpression') return callsGiving(value.right)
-  if (value.type === 'ConditionalExpression') return [...callsGiving(value.consequent), ...callsGiving(value.alternate)]
-  return isWholeCall(value) && !giveOld.has(nameOf(value)) && nameOf(value) !== '__using' ? [value] : []
+/** Whether an expression may be a node's call that has just been sent, with or without its options. */
+function isNewCall(node: AnyNode): boolean {
+  if (node.type !== 'CallExpression' || node.callee.type !== 'MemberExpression') return false
+  const name = nameOf(node)
+  return name === 'timeout' || name === 'orElse' ? isNewCall(node.callee.object) : name === 'call' || name === 'gather'
 }
 
 /** The nodes in which a function uses a variable. */
@@ -218,6 +227,10 @@ const isIdentified = (use: AnyNode): boolean =>
   use.type === 'SwitchStatement' ||
   use.type === 'CallExpression' ||
   ('operator' in use && /^(?:[=!]==?|typeof)$/.test(use.operator))
+
+/** Whether only the truth of a value is asked. */
+const isTested = (value: AnyNode, parent: AnyNode): boolean =>
+  parent.type === 'UnaryExpression' ? parent.operator === '!' : 'test' in parent && parent.test === value
 
 const isArithmetic = (node: AnyNode): boolean =>
   node.type === 'UpdateExpression' || ('operator' in node && arithmetic.has(node.operator))
@@ -284,45 +297,4 @@ function unitExpected(field: MemberExpression, ancestors: readonly AnyNode[]): C
   const isTime = isMethod && user.arguments[0] === value && takeTimes.has(nameOf(user))
   if (!isRate && !isTime) return undefined
   return isRate === isInverted ? 'time' : 'rate'
-}
-
-interface Names {
-  /** The fields that the program assigns to, or writes in an object. */
-  readonly assigned: Set<string>
-  /** What may give a wait: methods of the engine, generators, and the functions that return a call of one of these. */
-  readonly givingWaits: Set<string>
-  /** The fields that it reads, and its texts. */
-  readonly mentions: Set<string>
-  /** The keys that have a `unit`, as metrics do. */
-  readonly keys: Map<string, AnyNode>
-}
-
-function namesIn(statements: readonly AnyNode[]): Names {
-  const names: Names = { assigned: new Set(), givingWaits: new Set(makeWaits), mentions: new Set(), keys: new Map() }
-  const returned: [caller: string, called: string][] = []
-  const add = (key: AnyNode | null | undefined, value: AnyNode | null | undefined): void => {
-    if (!key || !value) return
-    if (value.type === 'ObjectExpression' && value.properties.map(nameOf).includes('unit'))
-      names.keys.set(nameOf(key), key)
-    if (!('generator' in value)) return
-    if (value.generator) names.givingWaits.add(nameOf(key))
-    const last = value.body.type === 'BlockStatement' ? value.body.body.at(-1) : value.body
-    for (const call of callsGiving(last?.type === 'ReturnStatement' ? last.argument : last))
-      returned.push([nameOf(key), nameOf(call)])
-  }
-  for (const statement of statements)
-    full(statement, (node) => {
-      if (node.type === 'AssignmentExpression') names.assigned.add(nameOf(node.left))
-      if (node.type === 'Property') names.assigned.add(nameOf(node))
-      if (node.type === 'MemberExpression' || node.type === 'Literal') names.mentions.add(nameOf(node))
-      if (node.type === 'ObjectPattern') for (const one of node.properties) names.mentions.add(nameOf(one))
-      if (node.type === 'FunctionDeclaration') add(node.id, node)
-      if (node.type === 'VariableDeclarator') add(node.id, node.init)
-      if (node.type === 'MethodDefinition' || node.type === 'Property') add(node.key, node.value)
-    })
-  // A set visits what is added to it on the way.
-  for (const name of names.givingWaits)
-    for (const [caller, called] of returned) if (called === name) names.givingWaits.add(caller)
-  names.givingWaits.delete('')
-  return names
 }

@@ -1,4 +1,6 @@
-/** A user's program as trials run it: with checks in its own files, and without its output, which the run itself has written. */
+/** A user's program for checking runs: with checks in its own files, and without the output that the run has written. */
+import fs from 'node:fs'
+import { devNull } from 'node:os'
 import type { AnyNode, Position, Program } from 'acorn'
 import { type Exports, silencedVariable } from '../contract/model/program.ts'
 import { addChecks, checksVariable } from './add-checks.ts'
@@ -6,7 +8,6 @@ import { Checks } from './checks.ts'
 import { type FunctionForm, nameOf } from './edit-program.ts'
 
 export interface CheckedExports {
-  /** A promise of them, if the program awaits. */
   readonly exports: Exports
   readonly checks: Checks
 }
@@ -14,7 +15,11 @@ export interface CheckedExports {
 export interface CheckedProgram {
   /** See `ProgramsOfRun`. */
   readonly mayDropWaits: boolean
+  /** The lines whose warnings are silenced. */
+  readonly silenced: ReadonlySet<string>
   readonly evaluate: () => CheckedExports
+  /** The same for a program that awaits. */
+  evaluateAndWait(): Promise<CheckedExports>
 }
 
 interface Loader {
@@ -24,17 +29,33 @@ interface Loader {
   load(module: string): Promise<Exports>
 }
 
-/** Stands in for `node:fs`. */
-const readOnlyFiles = `data:text/javascript,${encodeURIComponent(`
-  import fs from 'node:fs'
-  import { devNull } from 'node:os'
-  export * from 'node:fs'
-  export const writeFileSync = () => {}
-  export const appendFileSync = () => {}
-  export const writeSync = () => 0
-  export const createWriteStream = () => fs.createWriteStream(devNull)
-  export const openSync = (path, flags = 'r') => (flags === 'r' ? fs.openSync(path) : fs.openSync(devNull, 'w'))
-  export default { ...fs, writeFileSync, appendFileSync, writeSync, createWriteStream, openSync }`)}`
+/** The functions and classes of `node:fs` that change no file. */
+const onlyReads = /^(?:[A-Z]|read|exists|[fl]?stat|access|realpath|open|close|glob|createReadStream)/
+
+/** A module that stands in for `node:fs` or `node:fs/promises`, and changes no file. */
+function readOnly(specifier: string): string {
+  const isOfPromises = specifier.endsWith('promises')
+  const stubbed = Object.entries(isOfPromises ? fs.promises : fs)
+    .filter(([name, value]) => typeof value === 'function' && !onlyReads.test(name))
+    .map(([name]) => [name, isOfPromises ? 'async () => {}' : '() => {}'])
+  const nothing = JSON.stringify(devNull)
+  const opening = (name: string): string[] => [
+    name,
+    `(path, flags = 'r') => (flags === 'r' ? real.${name}(path) : real.${name}(${nothing}, 'w'))`,
+  ]
+  const special = isOfPromises
+    ? [opening('open')]
+    : [opening('openSync'), ['createWriteStream', `() => real.createWriteStream(${nothing})`], ['promises', 'stubs']]
+  const own = Object.entries(Object.fromEntries([...stubbed, ...special]) as Record<string, string>)
+  const lines = [
+    `import real from '${specifier}'`,
+    `export * from '${specifier}'`,
+    isOfPromises ? '' : `import stubs from ${JSON.stringify(readOnly('node:fs/promises'))}`,
+    ...own.map(([name, value]) => `export const ${name} = ${value}`),
+    `export default { ...real, ${own.map(([name]) => name).join(', ')} }`,
+  ]
+  return `data:text/javascript;base64,${btoa(lines.join('\n'))}`
+}
 
 const nowhere = { value: { write: () => true } }
 const silentConsole = new Proxy({}, { get: () => () => {} })
@@ -47,15 +68,26 @@ export async function withChecks(tree: Program, form: FunctionForm, loader: Load
   const lineOf = ({ loc }: AnyNode): string => loader.lineAt(loc!.start) ?? 'the model'
   const { edits, places } = addChecks(statementsOf(tree).filter(isOwn), lineOf)
   const resolve = (specifier: string): string =>
-    specifier === 'fs' || specifier === 'node:fs' ? readOnlyFiles : loader.resolve(specifier)
+    /^(?:node:)?fs(?:\/promises)?$/.test(specifier) ? readOnly(specifier) : loader.resolve(specifier)
   const { text } = form.module(resolve, edits, `${checksVariable}, console, process`)
-  const evaluate = (await loader.load(text))['default'] as (...given: unknown[]) => Exports
+  // The program itself must run, even if it cannot take its checks.
+  const loaded = await loader.load(text).catch((error: Error) => error)
   const silenced = silencedIn(tree)
+  const evaluate = (): CheckedExports => {
+    if (loaded instanceof Error) throw loaded
+    const checks = new Checks(places, silenced)
+    return {
+      checks,
+      exports: (loaded['default'] as (...given: unknown[]) => Exports)(checks, silentConsole, silentProcess),
+    }
+  }
   return {
     mayDropWaits: places.some(({ mayBeWait }) => mayBeWait),
-    evaluate() {
-      const checks = new Checks(places, silenced)
-      return { checks, exports: evaluate(checks, silentConsole, silentProcess) }
+    silenced,
+    evaluate,
+    async evaluateAndWait() {
+      const { checks, exports } = evaluate()
+      return { checks, exports: await Promise.resolve(exports) }
     },
   }
 }

@@ -1,11 +1,12 @@
 /**
- * What one program is checked for in one trial (`models/trial.ts`). `add-checks.ts` puts in the calls of these methods, with
- * the index of their place. A mistake has been observed and cannot be meant. What a right program might also do is a
- * warning, of the kind `suspect`, which a comment on its line can silence.
+ * What one program is checked for in a checking run (`models/checking-run.ts`). `add-checks.ts` puts in the calls of these
+ * methods, with the index of their place. A mistake has been observed and cannot be meant. What a right program might also
+ * do is a warning, of the kind `suspect`, which a comment on its line can silence.
  */
 import { type Monitor, Quantiles, Resource, type Simulation, Tally, timedOut } from '../../engine/index.ts'
 import type { Remark } from '../contract/metrics/remarks.ts'
-import type { Given, ProgramChecks, Responses, Trial } from '../contract/model/program.ts'
+import type { RunParameters, ProgramChecks, Responses, CheckingRun } from '../contract/model/program.ts'
+import { warningAt } from '../contract/model/running-code.ts'
 import { roundedQuantity } from '../contract/values/quantity.ts'
 import { caught } from '../contract/values/value-problem.ts'
 import { type FieldRead, type Problem, problemOfField, problemOfMethod } from './field-problems.ts'
@@ -17,8 +18,10 @@ export interface CheckedPlace extends Partial<FieldRead> {
   readonly line: () => string
   /** Where a value is dropped: what to advise if it is a wait that never begins. */
   readonly remedy?: keyof typeof remedies
-  /** Whether what is called there has the name of something that makes a wait. A trial goes on until it has seen the value. */
+  /** Whether what is called there has the name of something that makes a wait. A checking run goes on until it has seen the value. */
   readonly mayBeWait?: boolean
+  /** Whether it is taken from a table that holds a generator, so that only a wait settles the question. */
+  readonly isOfTable?: boolean
   /** A warning that holds whenever the place is reached. */
   readonly text?: string
   /** The name of a metric that may be declared there. */
@@ -40,14 +43,15 @@ const remedies = {
 const examinations = 64
 /** So many jobs show what a resource is used for. */
 const manyJobs = 30
+const builtInGlobals = new Set(Object.getOwnPropertyNames(globalThis))
 const otherTimeUnits = new Set(['us', 'ms', 'min', 'h'])
 
 export class Checks implements ProgramChecks {
   private readonly places: readonly CheckedPlace[]
   private readonly silenced: ReadonlySet<string>
   private sim: Simulation | undefined = undefined
-  private given: Given | undefined = undefined
-  private trial: Trial | undefined = undefined
+  private given: RunParameters | undefined = undefined
+  private checking: CheckingRun | undefined = undefined
   private readonly found = new Map<number, Problem>()
   private readonly waits = new UnbegunWaits()
   /** The places that may drop a wait and have not been reached. */
@@ -79,13 +83,13 @@ export class Checks implements ProgramChecks {
     this.unreached = new Set(places.flatMap(({ mayBeWait }, index) => (mayBeWait ? index : [])))
   }
 
-  /** Joins a trial, before its model is built. */
-  begin(sim: Simulation, trial: Trial, given: Given | undefined): void {
+  /** Joins a checking run, before its model is built. */
+  begin(sim: Simulation, checking: CheckingRun, given: RunParameters | undefined): void {
     this.sim = sim
     this.given = given
-    this.trial = trial
-    if (Object.values(trial.metrics).some(({ unit }) => otherTimeUnits.has(unit))) this.instants = new Set([0])
-    trial.checks.push(this)
+    this.checking = checking
+    if (Object.values(checking.metrics).some(({ unit }) => otherTimeUnits.has(unit))) this.instants = new Set([0])
+    checking.checks.push(this)
   }
 
   /** The result of any call. */
@@ -97,13 +101,20 @@ export class Checks implements ProgramChecks {
 
   /** A value that nothing can wait for, unless it is kept somewhere else too. */
   dropped(value: unknown, index: number): unknown {
-    this.unreached.delete(index)
+    if (this.places[index]!.isOfTable !== true || isWait(value)) this.unreached.delete(index)
     return typeof value === 'object' ? this.waits.note(value, index) : value
+  }
+
+  /** What a statement has just made, and may be a call of a node. */
+  sent<T>(value: T, index: number): T {
+    const text = 'this call is never awaited. Write yield* before it. A message without a reply is this.send.'
+    if (isWait(value) && 'orElse' in value) this.report(index, 'mistake', text)
+    return value
   }
 
   /** A function whose result is ignored. */
   callback(value: unknown, index: number): unknown {
-    if (tagOf(value) !== 'GeneratorFunction') return value
+    if (tagOf(value) !== 'GeneratorFunction') return this.dropped(value, index)
     const drop = (result: unknown): unknown => this.dropped(result, index)
     return function (this: unknown, ...given: unknown[]): unknown {
       return drop(Reflect.apply(value as () => unknown, this, given))
@@ -119,6 +130,10 @@ export class Checks implements ProgramChecks {
   key<T>(value: T, index: number): T {
     const owner = this.owners[index]
     const isName = typeof value === 'string' || typeof value === 'number'
+    if (owner === globalThis && this.sim !== undefined && isName && !builtInGlobals.has(String(value))) {
+      const text = `globalThis.${value} outlasts its run, so results may depend on the runs before. Keep state in a variable of your file.`
+      if (value in globalThis) this.report(index, 'suspect', text)
+    }
     this.keys[index] = isName ? value : ''
     this.isMissing[index] = isName && typeof owner === 'object' && owner !== null && !(value in owner)
     return value
@@ -204,7 +219,7 @@ export class Checks implements ProgramChecks {
 
   /** The time of a time-out or of a periodic timer. */
   period<T>(value: T, index: number): T {
-    const horizon = this.trial?.horizon ?? Infinity
+    const horizon = this.checking?.horizon ?? Infinity
     if (typeof value !== 'number' || !(value > horizon && value < Infinity)) return value
     const text = `${this.places[index]!.name} is given ${value} s, which is longer than the run of ${roundedQuantity(horizon, 's')}, so it never expires. Times are in seconds: ${value} ms would be ${value / 1000}.`
     this.report(index, 'suspect', text)
@@ -272,7 +287,7 @@ export class Checks implements ProgramChecks {
     return [...this.found].flatMap(([index, { kind, text }]) => {
       if (kind === 'cause' || (kind === 'suspect' && this.isSilenced(index))) return []
       const subject = this.places[index]!.line()
-      return { kind, subject, text: `${subject}: ${text}` }
+      return kind === 'suspect' ? warningAt(subject, text) : { kind, subject, text: `${subject}: ${text}` }
     })
   }
 
@@ -301,7 +316,7 @@ export class Checks implements ProgramChecks {
     for (const { index, what } of this.waits.atEnd((one) => this.places[one]!.remedy !== undefined)) {
       const { remedy } = this.places[index]!
       if (remedy !== undefined) this.report(index, 'mistake', remedies[remedy](what))
-      else if (isOver) this.report(index, 'suspect', remedies.wait(what))
+      else if (isOver) this.report(index, 'suspect', `no ${what} that is made here ever begins. Is a yield* missing?`)
     }
   }
 
@@ -323,7 +338,7 @@ export class Checks implements ProgramChecks {
   }
 
   private reportUnits(given: Responses): void {
-    const { metrics } = this.trial!
+    const { metrics } = this.checking!
     const inSeconds = [...this.inSeconds].flatMap(([monitor, isSo]) => (isSo ? (monitor as Tally) : []))
     for (const [index, { metric = '' }] of this.places.entries()) {
       // A policy's metrics have its parameter before their names.
@@ -336,13 +351,13 @@ export class Checks implements ProgramChecks {
   }
 
   private noteChanges(): void {
-    if (this.trial!.checks.length === 1) return
+    if (this.checking!.checks.length === 1) return
     for (const variable of this.topLevel.values()) variable.hasChanged ||= contentOf(variable.read()) !== variable.first
   }
 
   /** A model and each policy are compiled apart, so they cannot tell each other anything through a file that they import. */
   private reportUnshared(): void {
-    const others = (this.trial!.checks as Checks[]).filter((one) => one.places !== this.places)
+    const others = (this.checking!.checks as Checks[]).filter((one) => one.places !== this.places)
     const inFile = (checks: Checks, index: number): string => checks.places[index]!.line().replace(/.*\//, '')
     const shared = new Set(others.flatMap((one) => [...one.topLevel.keys()].map((index) => inFile(one, index))))
     this.noteChanges()

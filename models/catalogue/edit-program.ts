@@ -27,6 +27,7 @@ export function nameOf(node: AnyNode): string {
   if (node.type === 'SequenceExpression') return nameOf(node.expressions.at(-1)!)
   if ('computed' in node && node.computed) return ''
   const last = node.type === 'MemberExpression' ? node.property : 'key' in node ? node.key : node
+  if (last.type === 'PrivateIdentifier') return `#${last.name}`
   return last.type === 'Identifier' ? last.name : last.type === 'Literal' ? String(last.value) : ''
 }
 

@@ -10,7 +10,7 @@ import {
   Tally,
   TimeWeighted,
 } from '../../engine/index.ts'
-import type { Given } from '../contract/model/program.ts'
+import type { RunParameters } from '../contract/model/program.ts'
 import { didYouMean, didYouMeanInCode } from '../contract/values/suggest.ts'
 import { isWait } from './unbegun-waits.ts'
 
@@ -35,7 +35,12 @@ export interface FieldRead {
   readonly unit?: 'rate' | 'time' | undefined
 }
 
-export function problemOfField(value: unknown, owner: unknown, read: FieldRead, given?: Given): Problem | undefined {
+export function problemOfField(
+  value: unknown,
+  owner: unknown,
+  read: FieldRead,
+  given?: RunParameters,
+): Problem | undefined {
   const isParameter = owner !== undefined && owner === given?.values
   if (value === undefined) return missingField(owner, read, isParameter)
   const notNumber = read.use === 'other' || read.use === 'guarded' ? undefined : noNumber(value, read)
@@ -89,7 +94,7 @@ function hintAt(owner: object, name: string, names: readonly string[], isOfEngin
   return alike.length > 0 ? ` Did you mean "${alike.slice(0, 3).join('" or "')}"?` : didYouMean(name, names)
 }
 
-function misusedParameter({ name, words = [], unit }: FieldRead, { declared }: Given): string | undefined {
+function misusedParameter({ name, words = [], unit }: FieldRead, { declared }: RunParameters): string | undefined {
   const { kind, choices = [], decision, unit: own } = declared[name] ?? {}
   if (unit !== undefined && own === (unit === 'rate' ? 's' : '1/s'))
     return `${name} is a ${unit === 'rate' ? 'time' : 'rate'}, and is used here as a ${unit}. A rate is 1 over a time: add or remove "1 /".`

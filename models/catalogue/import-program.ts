@@ -1,6 +1,6 @@
 /**
  * Imports a user's program as a function, which each run calls afresh. It is imported twice: as it is written, and with
- * checks for its trials.
+ * checks for its checking runs.
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { createRequire, SourceMap } from 'node:module'
@@ -31,10 +31,14 @@ interface Sources {
 }
 
 /** Programs that were imported, by the hash under which stacks show them. */
-const programs = new Map<
-  string,
-  { readonly text: string; map?: SourceMap } & Partial<Pick<EditedProgram, 'columnWithout'>>
->()
+const programs = new Map<string, ImportedProgram>()
+
+interface ImportedProgram extends Partial<Pick<EditedProgram, 'columnWithout'>> {
+  readonly text: string
+  map?: SourceMap
+  silenced?: ReadonlySet<string>
+}
+
 const imported = new Map<string, Promise<Program>>()
 
 /** Whether a program has files of the user. That of a system of built-in parts has none. */
@@ -93,6 +97,16 @@ runningCode.isPackageLoading = () =>
   evaluations > 0 &&
   new Error().stack!.split('\n').map(placeInProgram).find(Boolean)?.includes('node_modules/') === true
 
+runningCode.lineOf = ({ stack = '' }) => {
+  const frame = stack.split('\n').find((one) => placeInProgram(one)?.includes('node_modules/') === false)
+  if (frame === undefined) return undefined
+  const line = placeInProgram(frame)!.replace(/:\d+$/, '')
+  return { line, isSilenced: programAt(frame)?.silenced?.has(line) === true }
+}
+
+const programAt = (frame: string): ImportedProgram | undefined =>
+  programs.get(/meanwhile:([^():]+):\d/.exec(frame)?.[1] ?? '')
+
 async function withOwnFiles(text: string, name: string): Promise<Program> {
   const [{ asFunction, treeOf }, { fasterUsing }, { withChecks }] = await Promise.all([
     import('./edit-program.ts'),
@@ -104,31 +118,41 @@ async function withOwnFiles(text: string, name: string): Promise<Program> {
   const plain = form.module(inThisCopy, fasterUsing(tree))
   programs.set(name, { text, columnWithout: plain.columnWithout })
   const evaluate = (await importText(plain.text + mapForDebugger(text), name))['default'] as () => Exports
-  programs.set(`${name}-trial`, { text })
+  programs.set(`${name}-checked`, { text })
   const checked = await withChecks(tree, form, {
     resolve: inThisCopy,
     lineAt: ({ line, column }) => placeOf(name, line, column)?.replace(/:\d+$/, ''),
-    load: (module) => importText(module, `${name}-trial`),
+    load: (module) => importText(module, `${name}-checked`),
   })
-  /** Of a program that awaits: what `prepare` has evaluated. */
-  let ready: { readonly plain: Exports; checked: CheckedExports | undefined } | undefined
+  programs.get(name)!.silenced = checked.silenced
+  /** The last evaluations. Those of a program that awaits are made by `prepare`. */
+  let last: Exports | undefined
+  let lastChecked: CheckedExports | undefined
   return {
-    evaluate: () => ready?.plain ?? evaluating(evaluate),
+    evaluate() {
+      if (form.awaits) return last!
+      try {
+        return (last = evaluating(evaluate))
+      } catch (error) {
+        // One that defines a built-in property can be evaluated only once. It still runs, and its checking run warns.
+        if (last === undefined) throw error
+        return last
+      }
+    },
     join(sim, given) {
       const programs = programsOfRuns.get(sim) ?? {}
       programs.hasPrograms = true
       programs.mayDropWaits ||= checked.mayDropWaits
-      if (programs.trial === undefined) return undefined
-      const own = ready === undefined ? evaluating(checked.evaluate) : ready.checked
-      if (ready !== undefined) ready.checked = undefined
-      own?.checks.begin(sim, programs.trial, given)
-      return own?.exports
+      if (programs.checking === undefined) return undefined
+      const own = form.awaits ? lastChecked : evaluating(checked.evaluate)
+      if (own === undefined) throw new Error('the program cannot be evaluated with its checks.')
+      own.checks.begin(sim, programs.checking, given)
+      return own.exports
     },
     ...(form.awaits && {
       async prepare() {
-        const plain = await Promise.resolve(evaluate())
-        const { checks, exports } = checked.evaluate()
-        ready = { plain, checked: { checks, exports: await Promise.resolve(exports) } }
+        last = await Promise.resolve(evaluate()).catch((error: unknown) => last ?? Promise.reject(error))
+        lastChecked = await checked.evaluateAndWait().catch(() => undefined)
       },
     }),
   }
@@ -169,7 +193,7 @@ function mapForDebugger(program: string): string {
 
 /** The text of a file of the program that a line of a stack names; undefined if another process has compiled it. */
 export function sourceInProgram(line: string, file: string): string | undefined {
-  const program = programs.get(/meanwhile:([^():]+):\d/.exec(line)?.[1] ?? '')
+  const program = programAt(line)
   return program && sourcesOf(program.text)?.texts[file]
 }
 

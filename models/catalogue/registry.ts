@@ -1,7 +1,7 @@
 /**
  * Finds and loads models. Every folder `models/area/name` with a model file is one, and the model must carry that name;
  * there is no list to maintain. A user's model is imported from the text of its program (`import-program.ts`),
- * as a function (`edit-program.ts`), and once more for its trials: see `checked-program.ts`, `add-checks.ts` and `checks.ts`.
+ * as a function (`edit-program.ts`), and once more for its checking runs: see `checked-program.ts`, `add-checks.ts` and `checks.ts`.
  * `facts.ts` describes a model as plain data, and `facts-index.ts` stores that at build time so that a list need not
  * load every model. `readme.ts` generates the tables of READMEs. `gaps.ts` and `shared-code.ts` find what the claims of
  * a model would not notice. `every-model/` has the tests that all models must pass.

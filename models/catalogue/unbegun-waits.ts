@@ -20,9 +20,15 @@ const isIterable = (value: unknown): value is Iterable<unknown> =>
 const isCombination = (value: object): boolean =>
   Object.hasOwn(value, Symbol.iterator) && Reflect.ownKeys(value).length === 1
 
+const isStandIn = Symbol('stand-in')
+
+/** A delay is no `Wait`, but has the same field. */
+const saysIfBegun = (value: object): boolean =>
+  'begun' in value && (value instanceof Wait || 'sleep' in value || isStandIn in value)
+
 /** Whether a value is a generator, or something of the engine to wait for. */
 export const isWait = (value: unknown): value is Iterable<unknown> =>
-  isIterable(value) && ('begun' in value || tagOf(value) === 'Generator' || isCombination(value))
+  isIterable(value) && (saysIfBegun(value) || tagOf(value) === 'Generator' || isCombination(value))
 
 const listeners = ['onGranted', 'onDone', 'listener']
 
@@ -37,13 +43,13 @@ function* watchedGenerator(generator: Iterable<unknown>, standIn: () => Watched)
 
 /** A stand-in that says whether it has begun. */
 function watched(wait: Iterable<unknown>): Watched {
-  if ('begun' in wait) return wait as Watched
+  if (saysIfBegun(wait)) return wait as Watched
   const iterate = (): Iterator<unknown> => {
     standIn.begun = true
     return wait[Symbol.iterator]()
   }
   const inner = isCombination(wait) ? { [Symbol.iterator]: iterate } : watchedGenerator(wait, () => standIn)
-  const standIn: Watched = Object.assign(inner, { begun: false })
+  const standIn: Watched = Object.assign(inner, { begun: false, [isStandIn]: true })
   return standIn
 }
 
@@ -76,7 +82,7 @@ export class UnbegunWaits {
   }
 
   /**
-   * The same at the end of a trial. A wait that has passed several places is named once, and an iterator over data not at all.
+   * The same at the end of a checking run. A wait that has passed several places is named once, and an iterator over data not at all.
    * @param isFirst whether a place is named in preference to others
    */
   atEnd(isFirst: (index: number) => boolean): { index: number; what: 'generator' | 'wait' }[] {

@@ -5,6 +5,7 @@
  */
 import type { Simulation } from '../../engine/index.ts'
 import type { Remark } from '../contract/metrics/remarks.ts'
+import { atLineOf } from '../contract/model/running-code.ts'
 import { mayHavePrivateFields } from './private-fields.ts'
 import { classNameOf, isOfSimulator, Snapshot } from './snapshot.ts'
 
@@ -19,6 +20,10 @@ export interface SentInstance {
   /** The name of the message. */
   readonly message: string
   readonly snapshot: Snapshot
+  /** Has the stack of the line that sent it. */
+  readonly origin: Error
+  /** How often it had arrived before. */
+  readonly arrivals: number
 }
 
 const describe = ({ instance, message }: SentInstance): string =>
@@ -29,6 +34,8 @@ export class HiddenState {
   /** The number of instances that have been sent, by their prototype. */
   private readonly counts = new Map<unknown, number>()
   private readonly watched: SentInstance[] = []
+  /** How often each watched instance has arrived. */
+  private readonly arrivals = new WeakMap<object, number>()
   private sealed: SentInstance[] | undefined = undefined
   /** The name of a class whose `#fields` could not be read. */
   private unread: string | undefined = undefined
@@ -44,7 +51,13 @@ export class HiddenState {
     const count = (this.counts.get(prototype) ?? 0) + 1
     this.counts.set(prototype, count)
     if ((count > firstWatched && count % samplingInterval !== 0) || isOfSimulator(instance, this.sim)) return
-    const sent = { instance, message, snapshot: this.snapshot(instance) }
+    const sent = {
+      instance,
+      message,
+      snapshot: this.snapshot(instance),
+      origin: new Error(),
+      arrivals: this.arrivalsOf(instance),
+    }
     // The first snapshot shows whether the class has any.
     if (!(mayHavePrivateFields(instance) || instance instanceof Date)) return
     ;(this.sealed ??= []).push(sent)
@@ -58,13 +71,20 @@ export class HiddenState {
     return sealed
   }
 
-  /** The error of a message that arrives, if one of its instances has changed. */
+  /** The error of a message that arrives, if an instance has changed. A receiver that got it meanwhile may only have cached a value. */
   changeOf(instances: readonly SentInstance[]): string | undefined {
-    const changed = instances.find(({ snapshot }) => snapshot.hasChanged())
+    const changed = instances.find(
+      ({ instance, arrivals, snapshot }) => this.arrivalsOf(instance) === arrivals && snapshot.hasChanged(),
+    )
+    for (const { instance } of instances) this.arrivals.set(instance, this.arrivalsOf(instance) + 1)
     return (
       changed &&
       `${describe(changed)}, whose private state has changed after it was sent. The receiver gets the same object, so send a copy or plain data.`
     )
+  }
+
+  private arrivalsOf(instance: object): number {
+    return this.arrivals.get(instance) ?? 0
   }
 
   snapshot(value: object): Snapshot {
@@ -78,7 +98,8 @@ export class HiddenState {
     const changed = this.watched.find(({ snapshot }) => snapshot.hasChanged())
     if (changed !== undefined) {
       const text = `The private state of an object has changed after it was sent: ${describe(changed)}. Sender and receiver share that object. Unless only one of them still uses it, send a copy or plain data.`
-      remarks.push({ kind: 'ineffective', subject: `${classNameOf(changed.instance)}: shared`, text })
+      const remark = { kind: 'ineffective', subject: `${classNameOf(changed.instance)}: shared`, text } as const
+      for (const one of atLineOf(changed.origin, remark)) remarks.push(one)
     }
     if (this.unread !== undefined) {
       const text = `Instances of ${this.unread} are sent or durable, and could not all be checked for #fields. If they have any, change none after sending, or in a finally block.`

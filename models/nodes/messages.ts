@@ -169,6 +169,8 @@ export class Transport {
   }
 
   private refuseMessage({ address, role }: Host, name: unknown): never {
+    if (name === 'log' || name === 'start')
+      return this.tasks.refuse(`"${name}" is a method of every node, and cannot be a message. Give yours another name.`)
     const names = [...role.kinds.keys()]
     const known =
       names.length === 0

@@ -4,6 +4,7 @@
  */
 import { type Simulation, SimulationError } from '../../engine/index.ts'
 import type { Remark } from '../contract/metrics/remarks.ts'
+import { atLineOf } from '../contract/model/running-code.ts'
 import { getOrInsert } from '../contract/values/maps.ts'
 import type { Address } from './address.ts'
 
@@ -86,11 +87,15 @@ export class Suspects {
 
   /** At the end of the run. @throws unless the run or a crash may have cut short a method that was going to wait */
   remarks(): Remark[] {
-    return this.open().map((suspect) => {
+    return this.open().flatMap((suspect) => {
       const { first, task, since, hasReturned } = suspect
       if (hasReturned || (task.isWaiting && since <= this.tasks.sim.now / 2)) this.refuse(suspect)
       const text = `${task.place}: ${first.describe()} and many after it have not been awaited by the end of the run. Unless the method waits for them later, write yield* before each, or use this.send.`
-      return { kind: 'ineffective', subject: `${task.life.address.role}: ${task.name} does not wait`, text }
+      return atLineOf(first.origin, {
+        kind: 'ineffective',
+        subject: `${task.life.address.role}: ${task.name} does not wait`,
+        text,
+      })
     })
   }
 

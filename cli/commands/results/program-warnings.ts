@@ -40,8 +40,9 @@ export function repeatWarnings(
   }
   mistakesIn(runs).forEach(warn)
   if (!runs.some(({ remarks }) => remarks?.some(({ kind }) => kind === 'suspect'))) return false
-  const file = packageAbove(path)
-  if (file === undefined || choiceIn(file) === 'warn') return false
+  // Results may lie outside the project, as they often do in CI.
+  const file = [path, '.'].map(packageAbove).find((one) => one !== undefined && choiceIn(one) === 'fail')
+  if (file === undefined) return false
   warn(`These warnings fail the command, as ${relative('.', file)} says under "meanwhile". Mend or silence each line.`)
   return true
 }

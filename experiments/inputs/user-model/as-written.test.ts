@@ -91,7 +91,10 @@ it('gives the same run if a policy changes a long list late, or a copy of it', a
   using folder = scratchFolder('lists')
   const fingerprintsWith = async (list: string) => {
     const policy = join(folder.path, `${list.length}.ts`)
-    writeFileSync(policy, `let calls = 0\nexport default (s) => (++calls === 100 ? ${list}.reverse() : s)[calls % 3]`)
+    writeFileSync(
+      policy,
+      `let calls = 0\nexport default (s) => (++calls === 101 || calls === 105 ? ${list}.reverse() : s)[calls % 3]`,
+    )
     const system = {
       clients: { part: 'open-clients', rate: 100, calls: 'front' },
       front: { part: 'balancer', policy, calls: 'web' },
@@ -130,6 +133,7 @@ describe('what a balancing policy is shown', () => {
     'ended(server) { structuredClone(server).inside.toFixed() }',
     'ended(server) { const copy = { ...server, more: 1 }; copy.inside.toFixed(); copy.work.toFixed() }',
     'ended(server) { const copy = {}; for (const key in server) copy[key] = server[key]; copy.inside.toFixed() }',
+    'ended(server) { Object.assign(Object.create(Object.getPrototypeOf(server)), server).inside.toFixed() }',
     'ended(server) { server["WORK".toLowerCase()].toFixed() }',
   ])('has what %s reads', async (hooks) => expect(await errorsOf(hooks)).toEqual([undefined, undefined]))
 })
@@ -173,6 +177,25 @@ describe('a variable at the top of a file', () => {
     expect(runs.map(({ responses, error }) => error ?? responses['count'])).toEqual([2, 2, 2])
   })
 
+  it('stays, with a warning, in a program that can be evaluated only once', async () => {
+    using folder = folderWith(model("Object.defineProperty(Map, 'definedOnce', { value: {} })"))
+    const { runs } = await sweep({ model: folder.file })
+    expect(runs.map(({ error }) => error)).toEqual([undefined, undefined, undefined])
+    expect(runs[0]!.remarks![0]!.text).toMatch(/could not be checked.*Cannot redefine/)
+  })
+
+  it('leaves a model the fields of its faults', async () => {
+    using folder = folderWith(model('').replace('parameters:', 'network: { roles: { peers: 2 } }, parameters:'))
+    const faults = [{ name: 'outage', kind: 'crash', role: 'peers', at: '1s' }]
+    const { runs } = await sweep({
+      model: folder.file,
+      network: { latency: '1ms' },
+      faults,
+      vary: { 'faults.outage.at': [2] },
+    })
+    expect(runs.map(({ responses, error }) => error ?? responses['count'])).toEqual([2, 2, 2])
+  })
+
   it('is fresh in each call of simulate', async () => {
     using folder = folderWith(model(''))
     const loaded = await loadModel(folder.file)
@@ -209,11 +232,13 @@ describe('a variable at the top of a file', () => {
     expect(await kinds()).toEqual([undefined, undefined, undefined])
   })
 
-  it('writes its file once in each run, and not again in a trial', async () => {
+  it('writes its file once in each run, and not again in a checking run', async () => {
     using folder = folderWith('')
     const log = join(folder.path, 'log.txt')
     const append = `appendFileSync(${JSON.stringify(log)}, 'x')`
-    writeFileSync(folder.file, model("import { appendFileSync } from 'node:fs'", '', append))
+    const top = `import { appendFileSync, renameSync, rmSync } from 'node:fs'; const log = ${JSON.stringify(log)}`
+    const moves = `${append}, renameSync(log, log + 1), rmSync(log, { force: true }), renameSync(log + 1, log)`
+    writeFileSync(folder.file, model(top, '', `(${moves})`))
     await sweep({ model: folder.file })
     expect(readFileSync(log, 'utf8')).toBe('x'.repeat(2 * 3))
   })

@@ -85,7 +85,7 @@ export async function compileModule(
     for (const input of Object.keys(metafile.inputs).filter((one) => !/[\\/]node_modules[\\/]/.test(`/${one}`))) {
       const path = resolve(dirname(file), input)
       options.read?.add(path)
-      if (/\.m?[jt]s$/.test(path) && existsSync(path)) sources[input] = readFileSync(path, 'utf8')
+      if (/\.[cm]?[jt]sx?$/.test(path) && existsSync(path)) sources[input] = readFileSync(path, 'utf8')
     }
     const program = mendUsing(outputFiles[0]!.text) + silencedLines(sources)
     keepSources(program, sources, dirname(file))

@@ -1,9 +1,10 @@
-import { writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterAll, expect, it } from 'vitest'
 import { scratchFolder } from '../../../analysis/scratch-folder.ts'
-import { buildRoot } from '../../../models/catalogue/package-root.ts'
+import { makeWaits } from '../../../models/catalogue/names-in-program.ts'
+import { buildRoot, packageRoot } from '../../../models/catalogue/package-root.ts'
 
 // A program imports the compiled engine, so the same copy must run it.
 const { loadModel, simulate, sweep } = (await import(
@@ -21,7 +22,7 @@ async function run(
 ) {
   writeFileSync(
     join(folder.path, 'model.ts'),
-    `import { arrivals, ProcessorSharing, Resource, Store } from 'meanwhile'
+    `import { arrivals, Container, ProcessorSharing, Resource, Store } from 'meanwhile'
 import { choice, defineModel, duration, times } from 'meanwhile/models'
 class Own { run() { return this.hook ? 1 : 0 } }
 export default defineModel({
@@ -130,7 +131,6 @@ it.each([
   'using lease = yield* server.acquire()',
   'function Job() {}; const one = new Job(); if (one.urgent || one.deadline < 1) return',
   'const left = [undefined, 1], one = { get next() { return left.shift() } }; if (one.next) throw new Error("read twice")',
-  'new Function("return " + ((x) => { Math.abs(x.a) }))()({})',
   'try { throw new RangeError("x") } catch (error) { if (error.code) return }',
   'const timeOf = (options) => (options.doubled ? 2 : 1) * (options.extra * 2 || 1); timeOf(p)',
   'if (p.mode === "off" || server.isSlow) return',
@@ -199,7 +199,7 @@ it.each([
   ['if (p.mode === "fsat") return', 'model.ts:12: mode is never "fsat". Did you mean "fast"?'],
   ['switch (p.mode) { case "slwo": return }', 'model.ts:12: mode is never "slwo"'],
   ['void [10, 9].sort()', 'model.ts:12: without a comparison, sort orders by text'],
-  ['const waiting = [step()]; waiting.shift()', 'model.ts:12: this generator is made and never run'],
+  ['const waiting = [step()]; waiting.shift()', 'model.ts:12: no generator that is made here ever begins'],
   ['try { start.a.b } catch {}', 'model.ts:12: this catch swallows an error of the program'],
   ['yield* sim.within(50, step())', 'model.ts:12: within is given 50 s, which is longer than the run'],
   [
@@ -252,4 +252,53 @@ it.each([
   expect(texts).toEqual(
     Array(warnings).fill(expect.stringContaining('state.ts:1: a model and each policy get their own')),
   )
+})
+
+it.each([
+  'if (start > 9) new Container(sim, { name: "tank", capacity: 9 }).reaches(5)',
+  'yield* (function* (pause) { if (start > 9) pause() })(step)',
+  'if (start > 9) ({ a: step })["a".trim()]()',
+  'const steps = { slow: step }; if (start > 9) steps.slow()',
+  'const retry = (action) => { if (start > 9) action() }; retry(step)',
+  'class Log { *#flush() {} add() { if (start > 9) this.#flush() } }; new Log().add()',
+  'if (start > 9) sim.schedule(0, step)',
+  'const steps = { slow: step, fast() {} }; steps[start > 9 ? "slow" : "fast"]()',
+  'if (start > 9) [1].map(() => step())',
+  'if (start > 9) if (!step()) return',
+])('finds a late forgotten yield* in a later replication: %s', async (body) => {
+  const start = `${busy}; arrivals(sim, { times: [0, 9.9] }, () => sim.spawn(job()))`
+  expect(await run(body, start, { replication: 2 })).toEqual([
+    expect.stringMatching(/^model.ts:12: .* (never run|runs nothing)/),
+  ])
+})
+
+it.each([
+  'const kinds = [Own]; new kinds[sim.stream("a").integer(0, 0)]()',
+  'class Sub extends Own { unnamed() { var f; function f() {} } }; void Sub',
+  'const list = { begun: false, *[Symbol.iterator]() {} }; (() => list)()',
+])('finds the same mistake after %s', async (body) => {
+  expect(await run(`${body}; step()`, undefined, { wanted: 'mistake suspect' })).toEqual([
+    expect.stringContaining('this generator is made and never run'),
+  ])
+})
+
+it('says so if a program runs, but not with its checks', async () => {
+  const body = 'new Function("return " + ((x) => { Math.abs(x.a) }))()({})'
+  expect(await run(body, undefined, { wanted: 'mistake suspect' })).toEqual([
+    expect.stringContaining('could not be checked'),
+  ])
+})
+
+it('warns of state on globalThis', async () => {
+  const body = 'globalThis.testCount ??= 0; globalThis.testCount++'
+  expect(await run(body, undefined, { wanted: 'suspect' })).toEqual([expect.stringContaining('outlasts its run')])
+  Reflect.deleteProperty(globalThis, 'testCount')
+})
+
+it('knows the public methods that make a wait', () => {
+  const declarations = readFileSync(join(packageRoot, '.ci/public-api.txt'), 'utf8')
+  const names = declarations.matchAll(/^(?:function | +)(\w+)(?:<.*>)?\(.*\): (?:Waitable|ProcessBody|Call)\b/gm)
+  // These are dropped on purpose, or are not for users' files.
+  const others = ['end', 'enter', 'measure', 'orElse', 'request', 'send', 'timeout']
+  expect(new Set([...makeWaits, ...others])).toEqual(new Set(Array.from(names, ([, name]) => name)))
 })

@@ -75,3 +75,15 @@ it('warns of a time-out or a period that is longer than the run', async () => {
   expect(await said("yield* this.call(peer, 'echo').timeout(50)")).toContain('model.ts:11: timeout is given 50 s')
   expect(await said('this.every(500, () => {})')).toContain('500 ms would be 0.5')
 })
+
+it('names a call that a loop drops, although the method never ends', async () => {
+  const loop = "for (;;) { this.call(peer, 'echo').timeout(1); yield* sim.delay(1) }"
+  expect(await said(loop)).toContain('model.ts:11: this call is never awaited')
+})
+
+it('only warns of a message that caches a value, unless its line says not to', async () => {
+  const body = `class Block { #hash = 0; hash() { return (this.#hash ||= 7) } }; const block = new Block(); for (const one of peers) this.send(one, 'take', block)`
+  const take = 'take(block) { block.hash() }'
+  expect(await said(body, take)).toMatch(/^model.ts:11: The private state/)
+  expect(await said(`${body} // meanwhile-ignore`, take)).toBe('')
+})

@@ -98,8 +98,7 @@ export function mistakesIn(records: readonly RunRecord[]): string[] {
   const textsOf = (wanted: string): string[] => [
     ...new Set(remarks.flatMap(({ kind, text }) => (kind === wanted ? text : []))),
   ]
-  const suspects = textsOf('suspect').map((text) => `${text} If it is meant, add // meanwhile-ignore to the line.`)
-  return [...textsOf('mistake'), ...suspects]
+  return [...textsOf('mistake'), ...textsOf('suspect')]
 }
 
 /** The mistakes found in some runs, and the warnings of boxes of code, such as of what is not simulated; each once. */

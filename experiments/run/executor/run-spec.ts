@@ -5,7 +5,7 @@ import type { Model } from '../../../models/definition.ts'
 import { takeFiles } from '../../../models/contract/data/input-texts.ts'
 import { usesOwnPolicy } from '../../../models/contract/policy/policy.ts'
 import { EndedEarly, type RunObserver, type RunOfStudy, toEnd } from '../../../models/simulate.ts'
-import { simulateWithTrial } from '../../../models/trial.ts'
+import { simulateWithChecks } from '../../../models/checking-run.ts'
 import { showTo } from '../../../models/contract/model/spectator.ts'
 import { type RunSpec, withoutFiles } from '../../study/design/plan.ts'
 import { endingEarly } from './early-end.ts'
@@ -30,7 +30,7 @@ export function* runInStretches(
   const rollouts: Rollouts = []
   const hasRollouts = spec.intervals !== undefined && hasRollout(spec.parameters['faults'])
   let backlog: RunRemark | undefined
-  const stretches = simulateWithTrial(
+  const stretches = simulateWithChecks(
     model,
     { ...runOf(spec, eventList), notesCourses: true },
     endingEarly(spec, hasRollouts ? noting(rollouts, observer) : observer, (remark) => (backlog = remark)),

@@ -1,6 +1,6 @@
 /**
  * A user's files as runs see them. Each run evaluates them afresh, so that no variable at the top of a file outlasts it.
- * A *trial* is a further run, with checks in those files, whose numbers are dropped: see `models/trial.ts`.
+ * A *checking run* is a further run, with checks in those files, whose numbers are dropped: see `models/checking-run.ts`.
  */
 import type { Simulation } from '../../../engine/index.ts'
 import type { Remark } from '../metrics/remarks.ts'
@@ -19,33 +19,33 @@ export interface Program {
   /**
    * Tells a run that it uses this program.
    * @param parameters what `build` is about to get, if it is a model
-   * @returns in a trial, the program with its checks
+   * @returns in a checking run, the program with its checks
    */
-  join?(sim: Simulation, parameters?: Given): Exports | undefined
+  join?(sim: Simulation, parameters?: RunParameters): Exports | undefined
   /** Present if it has an `await` at its top level. It must then be called before each run. */
   readonly prepare?: () => Promise<void>
 }
 
 /** The parameters of a run, and their declarations. */
-export interface Given {
+export interface RunParameters {
   readonly values: object
   readonly declared: Parameters
 }
 
-/** What checks one program in one trial. */
+/** What checks one program in one checking run. */
 export interface ProgramChecks {
-  /** Whether the rest of the trial could change what they have found. */
+  /** Whether the rest of the checking run could change what they have found. */
   isUndecided(): boolean
-  /** The mistakes and warnings, at the end of the trial. */
+  /** The mistakes and warnings, at the end of the checking run. */
   findings(given: Responses): Remark[]
-  /** What may have made the trial fail. */
+  /** What may have made the checking run fail. */
   likelyCauses(): string[]
 }
 
 /** What a model returns for its metrics; empty if they cannot be read yet. */
 export type Responses = Readonly<Record<string, unknown>>
 
-export interface Trial {
+export interface CheckingRun {
   readonly horizon: number
   readonly metrics: Model['metrics']
   /** Those of each of its programs. */
@@ -54,19 +54,19 @@ export interface Trial {
 
 /** The programs that a run uses. */
 export interface ProgramsOfRun {
-  /** Present in a trial. */
-  readonly trial?: Trial
+  /** Present in a checking run. */
+  readonly checking?: CheckingRun
   /** Present if the run can begin again, should a policy change a list that its calls share. */
-  readonly sharedLists?: { isSpoilt(): boolean }[]
+  readonly sharedLists?: { wasMutated(): boolean }[]
   /** Whether it uses any. */
   hasPrograms?: boolean
   /** Whether one of them drops the result of a call that may be a wait. */
   mayDropWaits?: boolean
-  /** Whether it has a policy that was passed as a function, whose state a trial would change. */
+  /** Whether it has a policy that was passed as a function, whose state a checking run would change. */
   hasPassedPolicy?: boolean
 }
 
-/** Only the runs that may get a trial have an entry. */
+/** Only the runs that may get a checking run have an entry. */
 export const programsOfRuns = new WeakMap<Simulation, ProgramsOfRun>()
 
 /**
@@ -77,10 +77,11 @@ export function freshModel(first: Model, program: Program): Model {
   let next: Model | undefined
   // A parameter may resolve to a function of the program, which must be of the same evaluation as `build`.
   const upcoming = (): Model => (next ??= program.evaluate()['default'] as Model)
-  const own = Object.entries(first.system === undefined ? { ...first.parameters } : {}).map(([name, parameter]) => [
-    name,
-    { ...parameter, resolve: (value: never) => upcoming().parameters[name]!.resolve(value) },
-  ])
+  const own = Object.entries(first.system === undefined ? { ...first.parameters } : {}).map(([name, parameter]) => {
+    const resolve = (value: never): unknown => upcoming().parameters[name]!.resolve(value)
+    // A list of faults keeps its language on this function.
+    return [name, { ...parameter, resolve: Object.assign(resolve, Reflect.get(parameter, 'resolve')) }]
+  })
   return {
     ...first,
     parameters: { ...first.parameters, ...Object.fromEntries(own) },

@@ -1,15 +1,16 @@
 /**
  * A policy may change the list that it is given, so each call gets a copy. Among hundreds of servers that takes longer than
- * the rest of a job. So a function that has only read its copies is given the same one again, which is compared with the
- * list now and then. If the function has changed it after all, the run begins again without sharing: see `models/trial.ts`.
+ * the rest of a job. So a function that has only read its copies is given the same one again. Its methods note a change,
+ * and it is compared with the list now and then, for assignments. If the function has changed it after all, the run begins again without sharing: see `models/checking-run.ts`.
  */
 
 /** A shorter list is always copied. */
-const longList = 50
+const longList = 200
 /** The copies in a row that a function must leave unchanged. */
 const trustedAfter = 16
-/** The calls between two comparisons of a shared copy. */
-const comparedEvery = 256
+/** The items that are compared for each call, on average. */
+const comparedItems = 8
+const changingMethods = 'copyWithin fill pop push reverse shift sort splice unshift'.split(' ')
 
 /** The copies for one function, of lists that never change themselves. */
 export class ListCopies {
@@ -23,7 +24,9 @@ export class ListCopies {
   copyOf(list: readonly unknown[]): unknown[] {
     if (list.length < longList || this.hasChangedOne) return list.slice()
     const isShared = list === this.list && this.calls >= trustedAfter
-    if (!isShared || this.calls % comparedEvery === 0) this.compare()
+    const isDue = this.calls === trustedAfter || this.calls % Math.floor(list.length / comparedItems) === 0
+    if (!isShared || isDue) this.compare()
+    if (isShared && this.calls === trustedAfter && !this.hasChangedOne) this.watch()
     this.calls = list === this.list ? this.calls + 1 : 1
     if (isShared && !this.hasChangedOne) return this.copy
     this.list = list
@@ -31,9 +34,20 @@ export class ListCopies {
   }
 
   /** Whether some call may have seen what another one has done to its list. */
-  isSpoilt(): boolean {
+  wasMutated(): boolean {
     this.compare()
     return this.hasChangedShared
+  }
+
+  private watch(): void {
+    const { copy } = this
+    for (const name of changingMethods) {
+      const value = (...given: unknown[]): unknown => {
+        this.hasChangedOne = this.hasChangedShared = true
+        return Reflect.apply(Reflect.get(Array.prototype, name) as () => unknown, copy, given)
+      }
+      Object.defineProperty(copy, name, { value })
+    }
   }
 
   private compare(): void {

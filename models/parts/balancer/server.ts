@@ -123,12 +123,16 @@ const fields = Object.entries(Object.getOwnPropertyDescriptors(ServerView.protot
   .filter(([, descriptor]) => 'get' in descriptor)
   .map(([name, descriptor]) => [name, { ...descriptor, enumerable: true }] as const)
 
+// A copy that keeps the prototype, as lodash makes it, must not inherit them.
+for (const [name] of fields) Reflect.deleteProperty(ServerView.prototype, name)
+
 function viewOf(server: Server): ServerView {
   if (server.view !== undefined) return server.view
   const view = new ServerView(server)
   // Work that is not known would make a copy throw.
+  const hidden = server.shownWork?.left === undefined ? 'work' : ''
   for (const [name, getter] of fields)
-    if (name !== 'work' || server.shownWork?.left !== undefined) Object.defineProperty(view, name, getter)
+    Object.defineProperty(view, name, name === hidden ? { ...getter, enumerable: false } : getter)
   return (server.view = view)
 }
 

@@ -1,5 +1,8 @@
+import { hasOwnFiles } from '../../../../models/catalogue/import-program.ts'
+import { textOfValue } from '../../../../models/contract/data/input-texts.ts'
+import { usesOwnPolicy } from '../../../../models/contract/policy/policy.ts'
 import type { RunSpec } from '../../../study/design/plan.ts'
-import { describeFailure, modelOf, outsidePromises } from '../../../run/executor/execute-run.ts'
+import { describeFailure, executeRun, modelOf, outsidePromises } from '../../../run/executor/execute-run.ts'
 import { frame, type Framed } from '../paths/frame.ts'
 import type { RunDefaults, GivenQuestion } from '../paths/read-question.ts'
 import { readAmount } from '../levels/amounts.ts'
@@ -42,10 +45,22 @@ export type TaskResult<T = unknown> = { readonly found: T } | { readonly problem
 export async function perform(task: Task): Promise<TaskResult> {
   try {
     const model = await modelOf(task.spec)
+    const [mistake] = task.step === 'frame' ? await mistakesAt(task.spec) : []
+    if (mistake !== undefined) return { problem: mistake }
+    await model.prepare?.()
     return { found: await outsidePromises(model, () => stepOf(vocabularyOf(model, task.spec.parameters), task)) }
   } catch (error) {
     return { problem: describeFailure(error) }
   }
+}
+
+/** The mistakes that an ordinary run finds in the user's files. */
+async function mistakesAt(spec: RunSpec): Promise<string[]> {
+  const isOwn =
+    usesOwnPolicy(spec.parameters) || (spec.program !== undefined && hasOwnFiles(textOfValue(spec.program)!))
+  if (!isOwn || spec.horizon === Infinity) return []
+  const { remarks = [] } = await executeRun(spec)
+  return remarks.flatMap(({ kind, text }) => (kind === 'mistake' ? text : []))
 }
 
 function stepOf(vocabulary: Vocabulary, { step, given }: Task): unknown {
