@@ -250,9 +250,11 @@ export class Node<Durable extends object = Record<string, any>> {
 function textOf(value: unknown): string {
   if (typeof value !== 'object' || value === null) return String(value)
   try {
-    const text = JSON.stringify(value, (_, one: unknown) =>
-      one instanceof Map || one instanceof Set ? [...one] : typeof one === 'bigint' ? String(one) : one,
-    )
+    // The library of charts gives every Set a `toJSON`, so this looks at the value before that.
+    const text = JSON.stringify(value, function (this: Record<string, unknown>, key, one: unknown) {
+      const own = this[key]
+      return own instanceof Map || own instanceof Set ? [...own] : typeof one === 'bigint' ? String(one) : one
+    })
     return text.replace(/^"(.*)"$/, '$1')
   } catch {
     return '(an object that holds itself)'

@@ -212,7 +212,8 @@ describe('messages', () => {
     expect(['echo', 'slow', 'keep'].map((name) => responses[`network.messages[${name}]`])).toEqual([0.2, 0.2, 0.1])
   })
 
-  it('logs only to an observer', () => {
+  it('logs only to an observer, also once Vega-Lite has changed how a Set is written', async () => {
+    await import('vega-lite')
     const lines: unknown[] = []
     run({ peers: 2 }, (network, sim) => {
       showTo(sim, { log: (...line) => lines.push(line) })
