@@ -67,6 +67,8 @@ export class Checks implements ProgramChecks {
   private readonly tests = new Map<number, Set<boolean>>()
   /** The methods of nodes that nothing names, until they run. */
   private readonly unrun = new Set<number>()
+  /** The resources of which the program takes leases. Elsewhere, work of no time is most likely a setting. */
+  private readonly leased = new Set<unknown>()
   private readonly resources = new Map<Resource, number>()
   /** The statistics of which each value has been the time since some event. */
   private readonly inSeconds = new Map<Monitor, boolean>()
@@ -159,6 +161,7 @@ export class Checks implements ProgramChecks {
   /** An object whose method is called. */
   receiver<T>(value: T, index: number): T {
     this.receivers.set(index, value)
+    if (this.places[index]!.name === 'acquire') this.leased.add(value)
     if (this.instants !== undefined) this.noteClock()
     return value
   }
@@ -217,10 +220,10 @@ export class Checks implements ProgramChecks {
     return () => undefined
   }
 
-  /** The time of a time-out or of a periodic timer. */
+  /** The time of a time-out or of a periodic timer. A fraction of a second is hardly meant as milliseconds. */
   period<T>(value: T, index: number): T {
     const horizon = this.checking?.horizon ?? Infinity
-    if (typeof value !== 'number' || !(value > horizon && value < Infinity)) return value
+    if (typeof value !== 'number' || !(value > horizon && value >= 1 && value < Infinity)) return value
     const text = `${this.places[index]!.name} is given ${value} s, which is longer than the run of ${roundedQuantity(horizon, 's')}, so it never expires. Times are in seconds: ${value} ms would be ${value / 1000}.`
     this.report(index, 'suspect', text)
     return value
@@ -277,6 +280,7 @@ export class Checks implements ProgramChecks {
       this.report(index, 'suspect', text)
     }
     for (const [resource, index] of this.resources) {
+      if (!this.leased.has(resource)) continue
       const text = `"${resource.name}" was only ever held for no time, so nothing waits for it. A lease that is declared with using ends with its block, even if it is returned.`
       // One that is not observed has no statistics.
       if (caught(Error, () => resource.utilisation === 0 && resource.wait.count >= manyJobs) === true)

@@ -88,7 +88,7 @@ it.each([
     'run',
     study(system('rate: 8/s', 'part: station, discipline: ./writer.ts, calls: pick') + pick),
   )
-  expect(err.includes('each get their own copy of "box" of box.ts')).toBe(warns)
+  expect(err.includes('box.ts:1: a model and each policy get their own copy of "box"')).toBe(warns)
 })
 
 it('names a constant that a part returns in place of an outcome', { tags: 'long' }, async () => {
