@@ -98,6 +98,13 @@ const exemptions: readonly Exemption[] = [
     why: 'among several servers the order of the pieces matters only where their blocks overlap, which is rare',
   },
   {
+    models: ['threads/thread-pool'],
+    relations: ['no effect'],
+    only: ['coreTimeOut'],
+    when: (p) => p['keepAlive'] > 1,
+    why: "Java's keep-alive time of 60 s is longer than a short run",
+  },
+  {
     models: ['rpc/retries'],
     relations: ['no effect'],
     only: ['lowWaterMark'],

@@ -81,7 +81,8 @@ function missingField(owner: unknown, read: FieldRead, isParameter: boolean): Pr
   const givesNaN = use === 'arithmetic' || use === 'sum'
   const isNumber = givesNaN || use === 'comparison'
   const isMisspelt = isOfEngine && use !== 'guarded' && didYouMean(name, names) !== ''
-  if (isMisspelt || (isClosed && (givesNaN || (isNumber && hint !== '')))) return { kind: 'mistake', text }
+  if (isMisspelt || (isClosed && (givesNaN || (isNumber && (isOfEngine || hint !== '')))))
+    return { kind: 'mistake', text }
   if (!isClosed && !isNumber) return undefined
   return { kind: hint === '' ? 'cause' : 'suspect', text }
 }

@@ -44,7 +44,7 @@ export default defineModel({
     think: { load: 'closed' },
     arrivalRate: { load: 'open' },
     coreThreads: { growth: 'queue-first' },
-    coreTimeOut: { growth: 'queue-first', keepAlive: { not: 'unlimited' } },
+    coreTimeOut: { growth: 'queue-first', keepAlive: { not: 'unlimited' }, coreThreads: { not: 0 } },
     whenFull: { queueLimit: { not: 'unlimited' } },
     discipline: { queueLimit: { not: 0 } },
     tolerated: { crowding: { not: 0 } },
