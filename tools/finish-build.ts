@@ -1,6 +1,7 @@
 // The part of npm run build that follows the compiler: it makes dist/, the package, from build/.
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { gzipSync } from 'node:zlib'
 import { sourcesFile } from '../cli/commands/models/copy-model.ts'
 import { orphansIn } from '../cli/rebuild.ts'
 import { workerModule } from '../experiments/questions/rare/run/workers.ts'
@@ -35,7 +36,7 @@ for (const name of readdirSync(distRoot)) if (name !== 'web') rmSync(join(distRo
 const [bundled] = await Promise.all([bundle(), listModules()])
 copyPackageFiles(bundled)
 const names = (await listModels()).map(({ name }) => name)
-writeFileSync(sourcesFile, JSON.stringify(modelSources(names)))
+writeFileSync(sourcesFile, gzipSync(JSON.stringify(modelSources(names))))
 writeFileSync(join(distRoot, 'strict.d.ts'), strictTypes(names))
 // Last, because commands take the time of its file for the end of the build.
 await noteFacts()

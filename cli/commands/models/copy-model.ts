@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { gunzipSync } from 'node:zlib'
 import { distRoot } from '../../../models/catalogue/package-root.ts'
 import { bundledStudyFile, isBundled, unknownModel } from '../../../models/catalogue/registry.ts'
 import type { SkeletonFile } from './skeleton.ts'
@@ -12,7 +13,10 @@ export interface ModelSources {
   readonly files: Readonly<Record<string, string>>
 }
 
-export const sourcesFile: string = join(distRoot, 'models', 'sources.json')
+/** Compressed, since it would be the largest file of the package. */
+export const sourcesFile: string = join(distRoot, 'models', 'sources.json.gz')
+
+export const readSources = (): ModelSources => JSON.parse(String(gunzipSync(readFileSync(sourcesFile)))) as ModelSources
 
 /**
  * The files of a bundled model under another name, for a user's project: its code, its claims and, last, a study.
@@ -20,7 +24,7 @@ export const sourcesFile: string = join(distRoot, 'models', 'sources.json')
  */
 export function copyOfModel(from: string, name: string): SkeletonFile[] {
   if (!isBundled(from)) throw unknownModel(from)
-  const { models, files } = JSON.parse(readFileSync(sourcesFile, 'utf8')) as ModelSources
+  const { models, files } = readSources()
   if (!Object.hasOwn(models, from))
     throw new Error(
       `${from} cannot be copied: it uses the internals of the parts. Give a part a policy, or write a part of your own: see docs/studies/policies.md.`,

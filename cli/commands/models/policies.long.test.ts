@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { packageRoot } from '../../../models/catalogue/package-root.ts'
 import { installedCopy, type InstalledCopy } from '../../testing/installed-copy.ts'
-import { copyOfModel, type ModelSources, sourcesFile } from './copy-model.ts'
+import { copyOfModel, readSources } from './copy-model.ts'
 
 let copy: InstalledCopy
 beforeAll(() => {
@@ -135,7 +135,7 @@ it(
   'each model that --from offers has the same bits as its copy, which passes the type checker and the checks for mistakes',
   { timeout: 400_000 },
   () => {
-    const names = Object.keys((JSON.parse(readFileSync(sourcesFile, 'utf8')) as ModelSources).models)
+    const names = Object.keys(readSources().models)
     const main = ['threads/thread-pool', 'servers/organisation', 'rpc/retries', 'p2p/chord', 'p2p/bittorrent']
     expect(names).toEqual(expect.arrayContaining(main))
     for (const name of names)
