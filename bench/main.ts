@@ -110,7 +110,7 @@ await runProgram(USAGE, defaults, async ({ filter, json, write, save, compare, s
   } else {
     const settings = {
       margin: marginOf(given.within ?? '5%'),
-      budget: countOf('budget', given.budget ?? '120'),
+      budget: countOf('budget', given.budget ?? (given.instructions ? '900' : '120')),
       rounds,
       countsInstructions: given.instructions,
     }

@@ -12,6 +12,7 @@ export const benches: Readonly<Record<string, string>> = {
   'false-alarms': 'how often compare reports a change between equal studies',
   fit: 'how often fit identifies a distribution',
   formulas: 'answers by formula against simulation',
+  gate: 'instructions and allocated bytes against the accepted commit, as CI counts them',
   import: 'random systems and clusters, imported from their own traces',
   'latency-network': 'messages among a million hosts',
   llm: 'the presets of llm-server against measurements of vLLM',

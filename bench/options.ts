@@ -21,8 +21,8 @@ Then measures the project's targets for speed, and ends with 1 if a limit is mis
                     inconclusive; ends with 3 if any is slower, else with 4 if any is inconclusive
   --study FILE      compare the cost of this study, a file or a bundled one, in place of the benchmarks
   --within 5%       the margin
-  --budget SECONDS  the most time for each benchmark, default 120
-  --instructions    count instructions with perf, in place of CPU time
+  --budget SECONDS  the most time for each benchmark, default 120, with --instructions 900
+  --instructions    count instructions and allocated bytes with Valgrind, in place of CPU time
 
 With a NAME, runs another bench and passes the options on to it:
 

@@ -1,16 +1,18 @@
 /**
  * Compares the speed of the working tree with a git revision. trees.ts provides the compiled code of both, pair.ts
  * measures a fresh process of each (sample.ts), and decide.ts adds such pairs until there is a verdict. The pair is the
- * unit of the statistics, because compiled code and memory layout differ between processes.
+ * unit of the statistics, because compiled code and memory layout differ between processes. count.ts needs no statistics:
+ * it counts instructions and allocated bytes, and gate.ts holds them to those of an accepted commit.
  * @module
  */
 import { setImmediate, setTimeout } from 'node:timers/promises'
 import { scratchFolder } from '../../analysis/scratch-folder.ts'
 import { exitCodes } from '../../cli/terminal/terminal.ts'
 import { resolveRevision } from '../../experiments/checks/revision/checkout.ts'
+import { changeOfBytes, type CountedDecision, countPair, decideByCounts, hasValgrind } from './count.ts'
 import { decide, type Decision, unmeasured, type Verdict } from './decide.ts'
 import { cpuTime, instructions, type Pair, sharedCore, SideError, type Subject } from './pair.ts'
-import { copyTrees, keptBase } from './trees.ts'
+import { copyTrees, keptBase, withBaseVersion } from './trees.ts'
 import { fixedPercent } from '../../analysis/methods/words.ts'
 
 export interface Settings {
@@ -23,7 +25,7 @@ export interface Settings {
   readonly countsInstructions: boolean
 }
 
-export interface Comparison extends Decision {
+export interface Comparison extends CountedDecision {
   readonly name: string
   /** Of wall time. */
   readonly seconds: number
@@ -43,7 +45,8 @@ export async function compareWith(
   { margin, budget, rounds = Infinity, countsInstructions }: Settings,
 ): Promise<Comparison[]> {
   const core = sharedCore()
-  const meter = countsInstructions ? instructions() : cpuTime(core)
+  const usesValgrind = countsInstructions && hasValgrind()
+  const meter = countsInstructions && !usesValgrind ? instructions() : cpuTime(core)
   const commit = resolveRevision(root, revision)
   using scratch = scratchFolder('compare')
   process.once('SIGINT', () => {
@@ -71,12 +74,21 @@ export async function compareWith(
       seconds: (performance.now() - start) / 1000,
     })
     const signal = AbortSignal.timeout(1000 * budget)
-    const nextPair = (on = trees): Promise<Pair | undefined> =>
-      meter(on, subject, signal).catch((error: unknown) => {
+    const withinBudget = <T>(measured: Promise<T>): Promise<T | undefined> =>
+      measured.catch((error: unknown) => {
         if (!signal.aborted) throw error
         return undefined
       })
+    const nextPair = (): Promise<Pair | undefined> => withinBudget(meter(trees, subject, signal))
     try {
+      if (usesValgrind) {
+        const found = await decideByCounts((seed) => withinBudget(countPair(trees, subject, seed, signal)), margin)
+        if (found.verdict !== 'inconclusive') return timed(found)
+        return {
+          ...timed(unmeasured),
+          reason: `raise --budget${subject.kind === 'study' ? ' or shorten the study' : ''}`,
+        }
+      }
       let pairs = 0
       const withinRounds = async (): Promise<Pair | undefined> => (pairs++ < rounds ? await nextPair() : undefined)
       const found = await decide(withinRounds, { margin, workloads: subjects.length }, (state, isLook) => {
@@ -93,23 +105,22 @@ export async function compareWith(
       }
       if (error.side === 'head') fail(error)
       // The base may only have been the first to fail.
-      await nextPair({ ...trees, base: trees.head }).catch(fail)
+      await withinBudget(meter({ ...trees, base: trees.head }, { ...subject, onBase: name }, signal)).catch(fail)
       return { ...timed(unmeasured), reason: `the base cannot run it: ${error.message}` }
     } finally {
       showProgress('')
     }
   }
 
-  const cost = countsInstructions ? 'Instructions' : 'CPU time'
-  console.log(
-    `${cost} of the working tree against ${revision} (${commit.slice(0, 12)}), margin ${fixedPercent(margin)}.\n`,
-  )
+  const baseName = commit.startsWith(revision) ? commit.slice(0, 12) : `${revision} (${commit.slice(0, 12)})`
+  const cost = usesValgrind ? 'Instructions and allocated bytes' : countsInstructions ? 'Instructions' : 'CPU time'
+  console.log(`${cost} of the working tree against ${baseName}, margin ${fixedPercent(margin)}.\n`)
   if (core === undefined && !countsInstructions) console.error('Without taskset, a verdict takes more pairs.\n')
   const comparisons: Comparison[] = []
   for (const [i, subject] of subjects.entries()) {
     const place = `[${i + 1}/${subjects.length}]`
     showProgress(`${place} ${subject.name}`)
-    const one = await compareOne(subject, place)
+    const one = await compareOne(withBaseVersion(subject, root, commit, scratch.path), place)
     console.log(`${one.name.padEnd(35)} ${one.verdict.padEnd(23)} ${figures(one)}  ${one.reason ?? ''}`.trimEnd())
     comparisons.push(one)
   }
@@ -133,8 +144,16 @@ function showProgress(text: string): void {
 
 const signed = (fraction: number): string => `${fraction < 0 ? '' : '+'}${fixedPercent(fraction)}`
 
-function figures({ change, low, high, pairs, seconds }: Comparison): string {
-  const interval = Number.isFinite(high) ? `[${signed(low)}, ${signed(high)}]` : '[unbounded]'
-  const estimate = Number.isNaN(change) ? '' : `${signed(change).padStart(8)}  ${interval}`
-  return `${estimate.padEnd(28)} ${String(pairs).padStart(3)} pairs ${seconds.toFixed(0).padStart(4)} s`
+function figures(comparison: Comparison): string {
+  const { pairs, seconds } = comparison
+  return `${changes(comparison).padEnd(28)} ${String(pairs).padStart(3)} pairs ${seconds.toFixed(0).padStart(4)} s`
+}
+
+function changes({ change, low, high, counts }: Comparison): string {
+  if (Number.isNaN(change)) return ''
+  const first = signed(change).padStart(8)
+  if (counts === undefined)
+    return `${first}  ${Number.isFinite(high) ? `[${signed(low)}, ${signed(high)}]` : '[unbounded]'}`
+  const bytes = changeOfBytes(counts)
+  return `${first} instructions, ${(bytes === undefined ? 'few' : signed(bytes)).padStart(8)} bytes`
 }

@@ -13,6 +13,13 @@ export type Trees = Readonly<Record<Side, string>>
 export interface Subject {
   readonly kind: 'workload' | 'study'
   readonly name: string
+  /** The path of the base's own version of a study, if it has one. */
+  readonly onBase?: string
+}
+
+/** The arguments that tell a process of one side what to run. */
+export function subjectWords({ kind, name, onBase = name }: Subject, side: Side): string[] {
+  return [kind, side === 'base' ? onBase : name]
 }
 
 /** Measures one pair of fresh processes. The signal ends them. @throws SideError */
@@ -76,20 +83,18 @@ export function instructionsIn(output: string): number {
   return Array.from(output.matchAll(/^(\d+),[^,]*,[^,]*instructions/gm)).reduce((sum, [, n]) => sum + Number(n), 0)
 }
 
+export const HOW_TO_GET_VALGRIND =
+  'On Linux, run `apt install valgrind`, `dnf install valgrind` or `conda install -c conda-forge valgrind`.'
+
 /**
- * Counts the instructions of rounds 4 to 6: those of a process that runs six, less those of one that runs three.
+ * Counts with hardware counters, for a machine without Valgrind. It gives the instructions of rounds 4 to 6: those of a
+ * process that runs six, less those of one that runs three.
  * @throws Error where they cannot be counted
  */
 export function instructions(): Meter {
   const { error, stderr } = spawnSync(PERF[0]!, [...PERF.slice(1), 'true'], { encoding: 'utf8' })
   if (error !== undefined || instructionsIn(stderr) === 0) {
-    const reason =
-      error !== undefined
-        ? 'perf, a tool of Linux, is not installed'
-        : stderr.includes('<not supported>')
-          ? 'it has no hardware counters, like most virtual machines'
-          : `perf says "${stderr.trim().split('\n', 2).join(' ')}"`
-    throw new Error(`--instructions: this machine cannot count them: ${reason}. Leave it out to compare CPU time.`)
+    throw new Error(`--instructions needs Valgrind. ${HOW_TO_GET_VALGRIND} Leave the option out to compare CPU time.`)
   }
   return async (trees, subject, signal) => {
     const count = async (side: Side, rounds: number): Promise<number> => {
@@ -116,10 +121,16 @@ class Sampler {
   #stderr = ''
 
   /** @param prefix the command that starts Node, if any */
-  constructor(prefix: readonly string[], trees: Trees, side: Side, { kind, name }: Subject, signal: AbortSignal) {
+  constructor(prefix: readonly string[], trees: Trees, side: Side, subject: Subject, signal: AbortSignal) {
     const sample = join(trees[side], 'dist/bench/compare/sample.js')
     // With compiler and collector on the main thread, processes differ less from each other.
-    const [program, ...words] = [...prefix, process.execPath, '--single-threaded', sample, kind, name]
+    const [program, ...words] = [
+      ...prefix,
+      process.execPath,
+      '--single-threaded',
+      sample,
+      ...subjectWords(subject, side),
+    ]
     this.side = side
     this.#child = spawn(program, words, { stdio: ['ignore', 'ignore', 'pipe', 'ipc'], signal })
     this.#child.stderr!.on('data', (text: Buffer) => (this.#stderr += text.toString()))

@@ -1,9 +1,9 @@
 import { execFileSync, spawnSync } from 'node:child_process'
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { scratchFolder } from '../../analysis/scratch-folder.ts'
-import { keptBase } from './trees.ts'
+import { keptBase, withBaseVersion } from './trees.ts'
 
 let scratch: ReturnType<typeof scratchFolder>
 let root: string
@@ -65,6 +65,18 @@ it('keeps a base with type errors, but none whose compiler was killed', () => {
   expect(readdirSync(join(root, '.bench'))).toEqual([])
   installCompiler('console.log("a.ts(1,1): error TS2322: wrong"); process.exitCode = 2')
   expect(existsSync(keptBase(root, hash))).toBe(true)
+})
+
+it('gives the base its own version of a committed file, and says when it has none', () => {
+  const said = vi.spyOn(console, 'log').mockReturnValue()
+  const hash = commit('first')
+  const onBase = (file: string): string | undefined => {
+    writeFileSync(join(root, file), 'changed')
+    return withBaseVersion({ kind: 'study', name: join(root, file) }, root, hash, mkdtempSync(`${root}-`)).onBase
+  }
+  expect(readFileSync(onBase('engine.js')!, 'utf8')).toBe('first')
+  expect([onBase('new.yaml'), onBase('../outside.yaml')]).toEqual([undefined, undefined])
+  expect(said.mock.calls.map(([line]) => /same files/.test(line))).toEqual([false, true, true])
 })
 
 it.skipIf(process.platform === 'win32')('leaves nothing behind when interrupted while it builds the base', () => {

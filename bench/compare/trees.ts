@@ -1,9 +1,10 @@
 import { createHash } from 'node:crypto'
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs'
-import { join } from 'node:path'
+import { isAbsolute, join } from 'node:path'
 import { checkOut } from '../../experiments/checks/revision/checkout.ts'
+import { copyRevision, pathInRepository } from '../../experiments/checks/revision/user-project.ts'
 import { pages } from '../workloads/samples.ts'
-import type { Trees } from './pair.ts'
+import type { Subject, Trees } from './pair.ts'
 
 /**
  * The compiled package of a revision, in `.bench/` of the checkout. It is built only if it is not there yet.
@@ -55,4 +56,22 @@ export async function copyTrees(root: string, base: string, folder: string): Pro
     return tree
   }
   return { base: await copy('base', base, 'dist'), head: await copy('head', root, 'build') }
+}
+
+/**
+ * Has the base run its own version of a study's file, if the commit has one, and says which it runs. A slowdown of the
+ * user's own model would otherwise be on both sides.
+ * @param folder gets the files of the commit
+ */
+export function withBaseVersion(subject: Subject, root: string, commit: string, folder: string): Subject {
+  if (subject.kind !== 'study' || !isAbsolute(subject.name)) return subject
+  const path = pathInRepository(root, subject.name)
+  const files = join(folder, 'files-of-base')
+  if (path !== undefined) copyRevision(root, commit, files)
+  if (path === undefined || !existsSync(join(files, path))) {
+    console.log('The base lacks this study. Both sides run the same files, so only changes of Meanwhile count.\n')
+    return subject
+  }
+  console.log('The base runs its own version of this study and of the files that it loads.\n')
+  return { ...subject, onBase: join(files, path) }
 }

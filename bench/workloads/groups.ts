@@ -22,6 +22,7 @@ const groups: Readonly<Record<string, () => Promise<Group>>> = {
   fluid: () => import('./fluid.ts'),
   'latency-network': () => import('./latency-network.ts'),
   models: () => import('./models.ts'),
+  systems: () => import('./systems.ts'),
   protocols: () => import('./protocols.ts'),
   samples: () => import('./samples.ts'),
 }
