@@ -3,11 +3,14 @@
  * - `npm test` (mode `quick`): the short tests of `quick`.
  * - `npx vitest run PATH`: the short tests under any path.
  * - `npm run test:all` (mode `all`): also the long ones, which are `*.long.test.ts` and the cases tagged `long`.
+ * - Mode `rest`: what `all` adds to `quick`, so that `.ci/run` runs nothing twice.
  * `*.browser.test.ts` needs the built explorer and Chromium: `npm run test:web` runs it.
  */
 import { defineConfig } from 'vitest/config'
 
-const everywhere = ['{engine,models,runtime,analysis,experiments,cli,bench,tools,examples,web,.ci}/**/*.test.ts']
+const folders = '{engine,models,runtime,analysis,experiments,cli,bench,tools,examples,web,.ci}'
+const everywhere = `${folders}/**/*.test.ts`
+const longFiles = `${folders}/**/*.long.test.ts`
 
 /** The kernel, the main models, the stored runs, three quick benches, a case of each main command, and the rules of the project. */
 const quick = [
@@ -19,25 +22,23 @@ const quick = [
   '.ci/*.test.ts',
 ]
 
-/**
- * Saves a sixth of the processor time of short tests. V8 spends less on optimising code that is soon done with, and collects garbage less often, and
- * in one thread: all cores are busy.
- */
-const forShortTests = [
-  // Later versions refuse this option.
-  ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=200000'] : []),
-  '--max-inlined-bytecode-size-cumulative=200',
-  '--no-turbo-loop-peeling',
+/** V8 collects garbage less often, and in one thread: all cores are busy. */
+const forAllTests = [
   '--single-threaded-gc',
   '--min-semi-space-size=32',
   '--max-semi-space-size=32',
   '--initial-old-space-size=1500',
 ]
 
-/** Node parses extra certificates at each start, and no short test needs them. */
-const forShortProcesses = { NODE_EXTRA_CA_CERTS: '' }
+/** V8 spends less on optimising code that is soon done with. With the above, this saves a sixth of the processor time. */
+const forShortTests = [
+  // Later versions refuse this option.
+  ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=200000'] : []),
+  '--max-inlined-bytecode-size-cumulative=200',
+  '--no-turbo-loop-peeling',
+]
 
-const optionsOf = (withLong: boolean) => ({
+const optionsOf = (withLong: boolean, v8Options: readonly string[]) => ({
   // One less than there are cores, the default, would leave half of a machine of two idle.
   maxWorkers: '100%',
   // Files share a process: what one of them changes there, it puts back. Loading all again for each took longer than the tests.
@@ -48,34 +49,30 @@ const optionsOf = (withLong: boolean) => ({
     '--import',
     new URL('.ci/compile-on-import.js', import.meta.url).href,
     '--disable-warning=DEP0205',
-    ...(withLong ? [] : forShortTests),
+    ...forAllTests,
+    ...v8Options,
   ],
+  setupFiles: ['.ci/process-limits.ts'],
   // Every run of a model ends by checking its invariants: see models/contract/model/audit.ts.
   // The models that tests write would find the TypeScript of this repository, and each command would wait for it.
   env: {
     MEANWHILE_AUDIT: '1',
     MEANWHILE_TYPE_CHECK: '0',
-    ...(withLong ? { MEANWHILE_LONG_TESTS: '1' } : forShortProcesses),
+    // Node parses extra certificates at each start, and no test needs them.
+    NODE_EXTRA_CA_CERTS: '',
+    ...(withLong && { MEANWHILE_LONG_TESTS: '1' }),
   },
   tags: [{ name: 'long', description: 'A long case in a file of short tests.', skip: !withLong }],
   testTimeout: 60_000,
   hookTimeout: 60_000,
 })
 
-/** Its commands use all cores, so it runs after the other files. */
-const examples = 'examples/examples.long.test.ts'
-
 export default defineConfig(({ mode }) => {
-  const withLong = mode === 'all'
-  const include = mode === 'quick' ? quick : everywhere
-  const exclude = ['**/*.browser.test.ts', ...(withLong ? [] : ['**/*.long.test.ts'])]
-  const shared = optionsOf(withLong)
-  return {
-    test: {
-      projects: [
-        { test: { ...shared, name: 'tests', include, exclude: [...exclude, examples] } },
-        { test: { ...shared, name: 'examples', include: [examples], exclude, sequence: { groupOrder: 1 } } },
-      ],
-    },
-  }
+  const withLong = mode === 'all' || mode === 'rest'
+  const short = { ...optionsOf(withLong, forShortTests), exclude: [longFiles, '**/*.browser.test.ts'] }
+  const projects = [{ ...short, name: 'quick', include: quick, ...(mode === 'rest' && { tagsFilter: ['long'] }) }]
+  if (mode !== 'quick')
+    projects.push({ ...short, name: 'short', include: [everywhere], exclude: [...short.exclude, ...quick] })
+  if (withLong) projects.push({ ...optionsOf(true, []), name: 'long', include: [longFiles], exclude: [] })
+  return { test: { projects: projects.map((test) => ({ test })) } }
 })

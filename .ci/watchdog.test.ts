@@ -5,6 +5,21 @@ import { expect, it } from 'vitest'
 import { scratchFolder } from '../analysis/scratch-folder.ts'
 import { packageRoot } from '../models/catalogue/package-root.ts'
 
+it('ends the processes of a test that set no time limit', { tags: 'long' }, () => {
+  const program = `import '${new URL('process-limits.ts', import.meta.url).href}'
+    import { execFileSync, execSync, spawn, spawnSync } from 'node:child_process'
+    const codeOf = (run) => { try { run() } catch (error) { return error.code } }
+    console.log(spawnSync('sleep', ['50']).error.code, codeOf(() => execSync('exec sleep 50')))
+    console.log(codeOf(() => execFileSync('sleep', ['50'], { cwd: '.' })), spawnSync('sleep', ['0.5'], { timeout: 9000 }).status)
+    spawn('sleep', ['50']).on('exit', (_, signal) => console.log(signal))`
+  const loader = new URL('compile-on-import.js', import.meta.url).href
+  const { stdout } = spawnSync(process.execPath, ['--import', loader, '--input-type=module', '-e', program], {
+    env: { ...process.env, MEANWHILE_PROCESS_SECONDS: '0.2', NO_COLOR: '1' },
+    encoding: 'utf8',
+  })
+  expect(stdout).toBe('ETIMEDOUT ETIMEDOUT\nETIMEDOUT 0\nSIGKILL\n')
+})
+
 it('names a file that blocks its process, and ends the run', { tags: 'long' }, () => {
   using folder = scratchFolder('watchdog')
   writeFileSync(

@@ -7,6 +7,7 @@ export default defineConfig({
     include: ['**/*.browser.test.ts'],
     // The files that a worker runs share its browser, its server and the models that it has loaded.
     isolate: false,
+    setupFiles: ['../.ci/process-limits.ts'],
     testTimeout: 120_000,
     hookTimeout: 120_000,
     expect: { poll: { timeout: 30_000 } },

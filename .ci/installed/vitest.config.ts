@@ -4,6 +4,7 @@ import { defineConfig } from 'vitest/config'
 export default defineConfig({
   test: {
     include: ['.ci/installed/*.check.ts'],
+    setupFiles: ['.ci/process-limits.ts'],
     // Installations wait for the network and the disk more than for a processor.
     maxWorkers: 2,
     testTimeout: 600_000,

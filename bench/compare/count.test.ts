@@ -4,7 +4,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { scratchFolder } from '../../analysis/scratch-folder.ts'
 import { packageRoot } from '../../models/catalogue/package-root.ts'
 import { compareWith } from './compare.ts'
-import { type CountedPair, countPair, decideByCounts, instructionsOutsideCompiler } from './count.ts'
+import { type CountedPair, countPair, decideByCounts, hasValgrind, instructionsOutsideCompiler } from './count.ts'
 
 /** A pair whose base needs 1000 instructions. Bytes are in millions. */
 const pair = (instructions: number, bytes = 100, bytesOfBase = 100): CountedPair => ({
@@ -50,7 +50,7 @@ it('says how to get Valgrind', async () => {
   await expect(compareWith(packageRoot, 'HEAD', [], settings)).rejects.toThrow('apt install valgrind')
 })
 
-describe.runIf(process.platform === 'linux')('with Valgrind', { tags: 'long', timeout: 300_000 }, () => {
+describe.runIf(hasValgrind())('with Valgrind', { tags: 'long', timeout: 300_000 }, () => {
   /** Counts two packages whose only benchmark is this round. */
   async function count(base: string, head: string): Promise<CountedPair> {
     using scratch = scratchFolder('count')

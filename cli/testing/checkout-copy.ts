@@ -34,6 +34,8 @@ export function checkoutCopy(): string {
     'vitest.config.ts',
     '.ci/test-model.js',
     '.ci/compile-on-import.js',
+    '.ci/process-limits.ts',
+    '.ci/sample.ts',
     'docs/systems/products.md',
     'docs/systems/systems.md',
   ]
