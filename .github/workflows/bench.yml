@@ -18,9 +18,9 @@ jobs:
     timeout-minutes: 150
     steps:
       # The merge of the pull request, whose first parent is the base.
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with: { fetch-depth: 2, persist-credentials: false }
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v7
         with: { node-version: 20 }
       - run: npm ci
       - name: Compare with the base

@@ -6,29 +6,27 @@ on:
 
 permissions:
   contents: read
-  # For the provenance statement.
-  id-token: write
 
 jobs:
-  # Runs .ci/run --all.
+  # Runs .ci/run --all and the audit.
   all:
     uses: ./.github/workflows/nightly.yml
 
   publish:
     needs: all
     runs-on: ubuntu-latest
+    permissions:
+      contents: read
+      # Trusted publishing: npm accepts this workflow's identity in place of a token, and adds the provenance.
+      id-token: write
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with: { fetch-depth: 0 }
-      - uses: actions/setup-node@v4
-        with: { node-version: 22 }
+      # Trusted publishing needs npm 11.5.1 or newer, which Node 22 lacks.
+      - uses: actions/setup-node@v7
+        with: { node-version: 24, package-manager-cache: false }
       - run: test "v$(node -p "require('./package.json').version")" = "$GITHUB_REF_NAME"
       - run: npm ci
-      # Provenance requires the package to name the repository that builds it.
+      # npm requires the package to name the repository that builds it.
       - run: npm pkg set repository.type=git "repository.url=git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git"
-      - run: |
-          registry=$(npm config get registry)
-          npm config set "${registry#https:}:_authToken" "$NPM_TOKEN"
-          npm publish --provenance --access public
-        env:
-          NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
+      - run: npm publish
