@@ -2,11 +2,13 @@ import { spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { packageRoot } from '../../../models/catalogue/package-root.ts'
+import { packageRoot, packageVersion } from '../../../models/catalogue/package-root.ts'
 import { installedCopy, type InstalledCopy } from '../../testing/installed-copy.ts'
 
 let copy: InstalledCopy
 const file = (...path: string[]): string => join(copy.folder, ...path)
+const packageOf = (project: string): unknown => JSON.parse(readFileSync(file(project, 'package.json'), 'utf8'))
+const vendored = `vendor/meanwhile-${packageVersion()}.tgz`
 
 beforeAll(() => {
   copy = installedCopy()
@@ -22,11 +24,12 @@ describe('a new project', () => {
     const { code, out, err } = copy.run('init', 'shop', '--model', 'shop/till')
     expect([code, err]).toEqual([0, ''])
     expect(out).toContain('shop/models/shop/till/model.ts\n')
-    expect(JSON.parse(readFileSync(file('shop/package.json'), 'utf8'))).toMatchObject({
+    expect(packageOf('shop')).toMatchObject({
       name: 'shop',
       license: 'MIT',
       type: 'module',
       scripts: { start: 'meanwhile sweep studies/shop-till.yaml', types: 'tsc --noEmit', test: 'mine' },
+      dependencies: { meanwhile: `file:${vendored}` },
       devDependencies: { typescript: '5', '@types/node': expect.stringMatching(/^\^\d/) },
     })
     // What an installation has there.
@@ -56,10 +59,31 @@ await sweep({ model, vary: { serviceTme: [1, 2] } })`,
   it('keeps the settings, the workflow and the scripts that are there', () => {
     const own = ['own/tsconfig.json', 'own/.github/workflows/meanwhile.yml']
     for (const path of own) copy.write(path, 'mine')
-    copy.write('own/package.json', '{ "scripts": { "types": "mine" } }')
+    copy.write('own/package.json', '{ "scripts": { "types": "mine" }, "dependencies": { "meanwhile": "^1.1.0" } }')
     expect(copy.run('init', 'own').code).toBe(0)
     for (const path of own) expect(readFileSync(file(path), 'utf8')).toBe('mine')
     expect(readFileSync(file('own/package.json'), 'utf8')).toContain('"types": "mine"')
+  })
+
+  it.each(['file:../meanwhile.tgz', 'git+file:///src/meanwhile'])('commits a copy in place of %s', (meanwhile) => {
+    const project = meanwhile.split(':')[0]!
+    copy.write(`${project}/package.json`, JSON.stringify({ devDependencies: { meanwhile } }))
+    copy.write(`${project}/.gitignore`, '*.tgz')
+    expect(copy.run('init', project).code).toBe(0)
+    expect(packageOf(project)).toMatchObject({ devDependencies: { meanwhile: `file:${vendored}` } })
+    const inProject = { cwd: file(project), encoding: 'utf8', timeout: 60_000 } as const
+    spawnSync('git', ['init'], inProject)
+    expect(spawnSync('git', ['add', '--dry-run', '.'], inProject).stdout).toContain(vendored)
+    expect(spawnSync('tar', ['-tzf', vendored], inProject).stdout).toContain('package/dist/cli/main.js')
+  })
+
+  it.each(['git+https://example.org/meanwhile.git', 'file:ours.tgz'])('keeps the portable %s', (meanwhile) => {
+    const project = `kept-${meanwhile.split(':')[0]}`
+    copy.write(`${project}/package.json`, JSON.stringify({ dependencies: { meanwhile } }))
+    copy.write(`${project}/ours.tgz`, '')
+    expect(copy.run('init', project).code).toBe(0)
+    expect(packageOf(project)).toMatchObject({ dependencies: { meanwhile } })
+    expect(existsSync(file(project, 'vendor'))).toBe(false)
   })
 
   it('is not written over one that is there', () => {

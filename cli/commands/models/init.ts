@@ -1,6 +1,5 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
-import { createRequire } from 'node:module'
-import { join, relative, resolve } from 'node:path'
+import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { dirname, join, relative, resolve } from 'node:path'
 import { packageRoot } from '../../../models/catalogue/package-root.ts'
 import type { Command } from '../../options/command.ts'
 import { print } from '../../terminal/terminal.ts'
@@ -30,7 +29,9 @@ async function init(given: string, { model }: { model: string }): Promise<void> 
   const settings = Object.entries(projectSettings(study)).flatMap(([path, text]) =>
     existsSync(join(folder, path)) ? [] : [{ path, text }],
   )
+  const copy = await missingCopy(folder, before)
   const written = writeNew(folder, [...projectSkeleton(model), ...settings])
+  if (copy !== undefined) written.push(writeCopy(folder, copy))
   const scripts = {
     start: `meanwhile sweep ${study}`,
     validate: `meanwhile validate ${model}`,
@@ -39,24 +40,52 @@ async function init(given: string, { model }: { model: string }): Promise<void> 
   }
   // What npm init writes in place of a test only says that there is none.
   const own = Object.entries(before.scripts ?? {}).filter(([, command]) => !command.includes('no test specified'))
-  const isThere = canResolve(createRequire(file))
-  const dependencies = isThere ? before.dependencies : { ...before.dependencies, meanwhile: `file:${packageRoot}` }
-  const tools = missingTools(before)
-  const devDependencies = { ...before.devDependencies, ...Object.fromEntries(tools) }
+  const lists = {
+    dependencies: before.dependencies,
+    devDependencies: { ...before.devDependencies, ...Object.fromEntries(missingTools(before)) },
+  }
+  const list = 'meanwhile' in lists.devDependencies ? 'devDependencies' : 'dependencies'
+  if (copy !== undefined) lists[list] = { ...lists[list], meanwhile: `file:${copy.path}` }
   const after = {
     ...before,
     type: 'module',
     scripts: { ...scripts, ...Object.fromEntries(own) },
-    dependencies,
-    devDependencies,
+    ...lists,
     meanwhile: { warnings: 'fail', ...before.meanwhile },
   }
   writeFileSync(file, `${JSON.stringify(after, undefined, 2)}\n`)
   await writeSchema(folder)
   const changed = [file, join(folder, schemaFile)].map((path) => relative(process.cwd(), path))
   print([...changed, ...written].join('\n'))
-  const first = [...(given === '.' ? [] : [`cd ${given}`]), ...(isThere && tools.length === 0 ? [] : ['npm install'])]
-  print(`\nNext: ${[...first, 'npm start', 'npm run types', 'npm test'].join(' && ')}`)
+  const first = given === '.' ? [] : [`cd ${given}`]
+  print(`\nNext: ${[...first, 'npm install', 'npm start', 'npm run types', 'npm test'].join(' && ')}`)
+}
+
+/** A tarball of Meanwhile, and its path in the project. */
+interface Copy {
+  readonly path: string
+  readonly bytes: Uint8Array
+}
+
+/** The copy that a clone of the project needs if package.json lacks Meanwhile, or names it by a local path. */
+async function missingCopy(folder: string, { dependencies, devDependencies }: Package): Promise<Copy | undefined> {
+  const { ownPackage } = await import('../../../experiments/checks/reproduce/own-package.ts')
+  const { installedFrom } = await import('../../../experiments/checks/reproduce/study-sources.ts')
+  const source = { ...devDependencies, ...dependencies }['meanwhile']
+  const isRemote = source !== undefined && !/^(git\+file|file|link):/.test(source)
+  if (isRemote || installedFrom(folder) !== undefined) return undefined
+  const { name, bytes } = ownPackage()
+  return { path: `vendor/${name}`, bytes }
+}
+
+/** @returns the path of the file from the working folder */
+function writeCopy(folder: string, { path, bytes }: Copy): string {
+  const file = join(folder, path)
+  mkdirSync(dirname(file), { recursive: true })
+  writeFileSync(file, bytes)
+  // GitHub's .gitignore for Node excludes all tarballs.
+  appendFileSync(join(dirname(file), '.gitignore'), '\n!meanwhile-*.tgz\n')
+  return relative(process.cwd(), file)
 }
 
 /** The packages that the type check needs and the project lacks, in the versions that Meanwhile is checked with. */
@@ -81,15 +110,6 @@ interface Package {
   readonly scripts?: Readonly<Record<string, string>>
   readonly dependencies?: Readonly<Record<string, string>>
   readonly devDependencies?: Readonly<Record<string, string>>
-}
-
-function canResolve(require: NodeJS.Require): boolean {
-  try {
-    require.resolve('meanwhile')
-    return true
-  } catch {
-    return false
-  }
 }
 
 const projectSettings = (study: string): Readonly<Record<string, string>> => ({
@@ -127,10 +147,10 @@ jobs:
   check:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with: { fetch-depth: 2 }
-      - uses: actions/setup-node@v4
-        with: { node-version: 22 }
+      - uses: actions/setup-node@v7
+        with: { node-version: 24 }
       - run: npm ci
       - run: npm run types
       - run: npm test
@@ -140,7 +160,7 @@ jobs:
         run: |
           study=${study}
           if git diff --quiet --diff-filter=A HEAD^ -- "$study"; then
-            npx meanwhile compare HEAD^ . --study "$study" --one-sided --within 5%
+            npx --no meanwhile compare HEAD^ . --study "$study" --one-sided --within 5%
           fi
 `,
 })

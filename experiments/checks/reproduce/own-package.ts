@@ -10,13 +10,13 @@ interface Package {
 }
 
 /**
- * This copy of Meanwhile as a tarball for `npm install`. It goes into a pack (an archive for reproducing a study), so
- * that reviewers need no other source.
+ * This copy of Meanwhile as a tarball for `npm install`. It goes into a pack (an archive for reproducing a study) and
+ * into a new project, so that other machines need no other source.
  */
 export function ownPackage(): { readonly name: string; readonly bytes: Uint8Array } {
   if (compiledRoot === buildRoot)
     throw new Error(
-      'A model has changed since the last build, so the pack would hold other code. First run: npm run build',
+      'A model has changed since the last build, so a copy of Meanwhile would hold other code. First run: npm run build',
     )
   const { version, files, bin } = JSON.parse(readFileSync(join(packageRoot, 'package.json'), 'utf8')) as Package
   const isIn = filterOf(['package.json', ...files])

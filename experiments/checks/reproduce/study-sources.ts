@@ -94,7 +94,7 @@ function aroundModel({ model, file }: Study): Surroundings {
 }
 
 /** The tarball inside the project that its package.json names as the `meanwhile` dependency, if any. */
-function installedFrom(root: string): Surroundings['program'] {
+export function installedFrom(root: string): Surroundings['program'] {
   const file = join(root, 'package.json')
   if (!existsSync(file)) return undefined
   const { dependencies, devDependencies } = JSON.parse(readFileSync(file, 'utf8')) as Record<
