@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, it } from 'vitest'
@@ -70,6 +71,15 @@ it('finds every file that a page names by its path', () => {
       .map((path) => `${page}: ${path}`)
   })
   expect(missing).toEqual([])
+})
+
+it('never lets npx download a package named meanwhile, since that name is not ours', () => {
+  // npx also keeps an option for itself if it directly follows the name.
+  const wrong = '(npx|npm exec)( -y| --yes)? meanwhile|npx --no meanwhile +-'
+  // Without the index, it also works in a download that has no repository.
+  const grep = ['grep', '--no-index', '--exclude-standard', '-InE', wrong]
+  const { status, stdout } = spawnSync('git', grep, { cwd: packageRoot, encoding: 'utf8', timeout: 60_000 })
+  expect([stdout, status], 'Write: npx --no meanwhile COMMAND').toEqual(['', 1])
 })
 
 it('lists every distribution with its arguments, and an example that can be read', () => {

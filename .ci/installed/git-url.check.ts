@@ -16,9 +16,10 @@ it('installs from a git URL, and runs as the checkout does', async () => {
   does(`git init -q '${repository}' && ${git} add . && ${git} commit -q -m all`, place)
   const project = join(place, 'project')
   mkdirSync(project)
-  does('npm init -y', project)
+  // npm 12 refuses git addresses by default.
+  does('npm init -y && echo allow-git=root > .npmrc', project)
   does(`npm install 'git+file://${repository}'`, project)
   await expectReadmeToWork(project)
   const command = 'run queueing/mmc --warm-up 10 --horizon 100 --replications 2 --csv 2> /dev/null'
-  expect(does(`npx meanwhile ${command}`, project)).toBe(does(`node '${root}/dist/cli/main.js' ${command}`, root))
+  expect(does(`npx --no meanwhile ${command}`, project)).toBe(does(`node '${root}/dist/cli/main.js' ${command}`, root))
 })

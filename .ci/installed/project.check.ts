@@ -27,7 +27,7 @@ function startProject(folder: string): void {
   mkdirSync(folder)
   does('npm init -y', folder)
   does(`npm install '${join(packed, tarball)}'`, folder)
-  does('npx meanwhile init --model shop/till', folder)
+  does('npx --no meanwhile init --model shop/till', folder)
 }
 
 beforeAll(() => {
@@ -48,7 +48,7 @@ it('takes no more room than it has to', () => {
 
 it('has the code of a checkout, so that finished runs count in both', () => {
   writeFileSync(join(project, 'mmc.yaml'), 'model: queueing/mmc\ntitle: Wait\nrun: { replications: 2 }\n')
-  does('npx meanwhile sweep mmc.yaml')
+  does('npx --no meanwhile sweep mmc.yaml')
   expect(readFileSync(join(project, 'results/mmc/manifest.json'), 'utf8')).toContain(runCodeHash('queueing/mmc'))
 })
 
@@ -56,22 +56,24 @@ it('runs the study of the README and the explorer, and writes a figure and a rep
   await expectReadmeToWork(project)
   const result = (file: string): string => readFileSync(join(project, 'results/thread-pool', file), 'latin1')
   expect(result('charts/response.pdf')).toContain('Tinos')
-  does('npx meanwhile report results/thread-pool')
+  does('npx --no meanwhile report results/thread-pool')
   expect(result('report.html')).toContain('/*! vega-embed ')
 })
 
 it('sweeps its first study on two threads, and draws its chart', () => {
-  does('npx meanwhile sweep studies/shop-till.yaml --jobs 2')
+  does('npx --no meanwhile sweep studies/shop-till.yaml --jobs 2')
   expect(existsSync(join(project, 'results/shop-till/charts/wait.svg'))).toBe(true)
-  does('npx meanwhile chart results/shop-till wait --format svg')
+  does('npx --no meanwhile chart results/shop-till wait --format svg')
 })
 
 it('runs a policy and a copy of a bundled model, which pass the type checker', () => {
   does('cp -r node_modules/meanwhile/examples/policies policies')
-  expect(does('npx meanwhile sweep policies/sieve.yaml --jobs 2 --replications 2 2>&1')).toMatch(/^300 +sieve +6\d/m)
-  does('npx meanwhile new model my/swarm --from p2p/bittorrent')
+  expect(does('npx --no meanwhile sweep policies/sieve.yaml --jobs 2 --replications 2 2>&1')).toMatch(
+    /^300 +sieve +6\d/m,
+  )
+  does('npx --no meanwhile new model my/swarm --from p2p/bittorrent')
   const run = (model: string) =>
-    does(`npx meanwhile run ${model} --set leechers=10 --replications 2`).match(/^meanDownload +[\d. ±]+/m)![0]
+    does(`npx --no meanwhile run ${model} --set leechers=10 --replications 2`).match(/^meanDownload +[\d. ±]+/m)![0]
   expect(run('my/swarm')).toBe(run('p2p/bittorrent'))
   const strict =
     '--ignoreConfig --noEmit --strict --skipLibCheck --target esnext --module nodenext --allowImportingTsExtensions'
@@ -87,7 +89,7 @@ it('runs the protocol of the guide, which passes the type checker unless a messa
     join(project, 'wrong.mts'),
     protocol.replace("'append'", "'apend'").replace("'write', 7", "'write', '7'"),
   )
-  expect(does('npx meanwhile run quorum.mts --set network.latency=5ms')).toMatch(/^write\.meanLatency +20 ms/m)
+  expect(does('npx --no meanwhile run quorum.mts --set network.latency=5ms')).toMatch(/^write\.meanLatency +20 ms/m)
   expect(does(`! ${types} quorum.mts wrong.mts`).match(/^\S+(?=\()/gm)).toEqual(['wrong.mts', 'wrong.mts'])
   rmSync(join(project, 'wrong.mts'))
   rmSync(join(project, 'quorum.mts'))
@@ -108,18 +110,20 @@ it('draws the chart of docs/systems/llm.md from its ten lines', async () => {
 })
 
 it('runs, validates and tests its first model, and gets another', () => {
-  expect(does('npx meanwhile run shop/till --set arrivalRate=0.5/s')).toContain('meanWait')
+  expect(does('npx --no meanwhile run shop/till --set arrivalRate=0.5/s')).toContain('meanWait')
   expect(does('npm run validate')).toContain('2 agree, 0 undecided, 0 disagree')
   does('npm test')
-  does('npx meanwhile new model shop/door')
-  expect(does('npx meanwhile list')).toMatch(/^shop\/door /m)
+  does('npx --no meanwhile new model shop/door')
+  expect(does('npx --no meanwhile list')).toMatch(/^shop\/door /m)
 })
 
-it('has a workflow that passes, and that fails for a misspelt name or a longer wait', () => {
-  const folder = join(place, 'checked')
-  startProject(folder)
+it('has a workflow that passes in a clone, and that fails for a misspelt name or a longer wait', () => {
+  const [origin, folder] = [join(place, 'origin'), join(place, 'elsewhere/clone')]
+  startProject(origin)
   const commit = 'git add -A && git -c user.name=Test -c user.email=test@example.org commit -qm change'
-  does(`npm install && git init -q && ${commit}`, folder)
+  does(`npm install && git init -q && ${commit} && git clone -q . '${folder}'`, origin)
+  // Another machine has no path outside the clone.
+  expect(readFileSync(join(folder, 'package-lock.json'), 'utf8')).not.toMatch(/"(file:)?\.*\//)
   const { jobs } = parse(readFileSync(join(folder, '.github/workflows/meanwhile.yml'), 'utf8')) as {
     jobs: { check: { steps: { run?: string }[] } }
   }

@@ -31,7 +31,7 @@ function expectOwnFilesToRun(folder: string): void {
 /** Checks that a project, in which the package is installed, runs the studies of the README and serves the explorer for the first. */
 export async function expectReadmeToWork(project: string): Promise<void> {
   const study = 'node_modules/meanwhile/examples/thread-pool.yaml'
-  does(`npx meanwhile sweep ${study}`, project)
+  does(`npx --no meanwhile sweep ${study}`, project)
   const summary = readFileSync(join(project, 'results/thread-pool/summary.csv'), 'utf8')
   expect(readFileSync(join(root, 'README.md'), 'utf8')).toContain(summary)
   expectOwnFilesToRun(join(project, 'readme'))

@@ -40,7 +40,8 @@ export async function wrongWords(line: string, made: readonly string[]): Promise
 
 async function wrongCommand([program, ...words]: string[], made: readonly string[]): Promise<string | undefined> {
   if (program === 'meanwhile') return await wrongMeanwhile(words, made)
-  if (program === 'npx' && words[0] === 'meanwhile') return await wrongMeanwhile(words.slice(1), made)
+  if (program === 'npx' && words.includes('meanwhile'))
+    return await wrongMeanwhile(words.slice(words.indexOf('meanwhile') + 1), made)
   if (program === 'npm') return wrongNpm(words)
   if (program !== 'node' && program !== 'npx') return undefined
   const inPackage = (path: string): string => join(packageRoot, path.replace(/^node_modules\/meanwhile\//, ''))
