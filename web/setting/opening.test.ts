@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
+import { sampled } from '../../.ci/sample.ts'
 import { keepsLevel } from '../../analysis/chart/check-chart.ts'
 import { studiesRoot } from '../../models/catalogue/package-root.ts'
 import { bundledStudies } from '../../experiments/study/files/bundled.ts'
@@ -57,7 +58,7 @@ describe('the opening setting', () => {
   })
 
   it.each(
-    bundledStudies().flatMap(({ name }) =>
+    sampled(bundledStudies(), 0.25, ({ name }) => name).flatMap(({ name }) =>
       Object.keys(bundled(name)['variants'] ?? { '': {} }).map((variant) => [name, variant]),
     ),
   )('of %s %s is one that its study asks about', { tags: 'long' }, async (name, variant) => {

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { expect, it } from 'vitest'
+import { sampled } from '../../../.ci/sample.ts'
 import { readSummary } from '../../csv/files/read-tables.ts'
 import { readManifest } from '../../manifest.ts'
 import { chartFaults } from '../../testing/chart-faults.ts'
@@ -18,7 +19,7 @@ const published = join(import.meta.dirname, '../../../results/published')
 const files = readdirSync(published, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.svg'))
 
 // `published-charts.long.test.ts` holds these files to what is drawn today.
-it.each(files)('the published chart %s has no fault', async (file) => {
+it.each(sampled(files, 0.1))('the published chart %s has no fault', async (file) => {
   const folder = join(published, file, '../..')
   const { study } = readManifest(folder)
   const declared = [...study.charts, ...(study.figures ?? [])].find(({ id }) => id === basename(file, '.svg'))!

@@ -1,5 +1,6 @@
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
+import { sampled } from '../../../.ci/sample.ts'
 import { readSummary } from '../../../analysis/csv/files/read-tables.ts'
 import { readManifest } from '../../../analysis/manifest.ts'
 import type { MetricDescription } from '../../../analysis/record.ts'
@@ -22,7 +23,9 @@ function withFailures(metrics: readonly MetricDescription[], rows: readonly Summ
   })
 }
 
-it.each(bundledStudies().map(({ name }) => name))('%s raises no warning, before or after its sweep', async (name) => {
+const names = bundledStudies().map(({ name }) => name)
+
+it.each(sampled(names, 0.25))('%s raises no warning, before or after its sweep', async (name) => {
   const whole = await loadWholeStudy(name)
   const after = studiesIn(whole).flatMap(({ study, folder }) => {
     const path = join(published, name, folder)

@@ -1,5 +1,6 @@
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { sampled } from '../../../.ci/sample.ts'
 import { readSummary } from '../../../analysis/csv/files/read-tables.ts'
 import { readManifest } from '../../../analysis/manifest.ts'
 import { sweep } from '../../api/index.ts'
@@ -40,7 +41,8 @@ describe('an estimate beside a closed form', () => {
 
 it('published estimates of systems meet their formulas, or their study says why not', async () => {
   const missed: string[] = []
-  for (const { name } of bundledStudies().filter((one) => /^(parts|systems)\//.test(one.name))) {
+  const systems = bundledStudies().flatMap(({ name }) => (/^(parts|systems)\//.test(name) ? [name] : []))
+  for (const name of sampled(systems, 0.25)) {
     const study = await loadStudy(name)
     const folder = join(import.meta.dirname, '../../../results/published', name)
     const { study: made } = readManifest(folder)

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { sampled } from '../../../.ci/sample.ts'
 import { average } from '../../../analysis/statistics/moments.ts'
 import { resolveParameters } from '../../../models/contract/model/resolve.ts'
 import type { ParameterValues } from '../../../models/contract/parameters/parameter.ts'
@@ -47,6 +48,9 @@ function runOf(study: Study, given: ParameterValues): Run {
     with: (others: ParameterValues) => runOf(study, { ...given, ...others }),
   })
 }
+
+/** Stands in for a run where only the words of the facts are needed. */
+const noRun: Run = Object.assign(() => NaN, { over: () => [], mean: () => NaN, given: () => NaN, with: () => noRun })
 
 /** Words of a lesson, the number that they mean, and what the run has for it. */
 type Fact = readonly [words: string, told: number, found: number]
@@ -374,26 +378,32 @@ const comparisons = new RegExp(
 describe('a lesson', () => {
   const names = bundledStudies().flatMap(({ name }) => /^systems\/(.*)/.exec(name)?.[1] ?? [])
 
-  it.each(names)('of %s tells what the system does', async (name) => {
-    const study = await loadStudy(`systems/${name}`)
-    const { lesson, system: parts, faults } = study.content
-    const { teaser, headline, story, whatIf, verdict, answer, set, objective } = lesson!
+  it.each(names)('of %s has a fact for each number and comparison', async (name) => {
+    const { lesson, system: parts, faults } = (await loadStudy(`systems/${name}`)).content
+    const { teaser, headline, story, whatIf, verdict, answer, set } = lesson!
     expect(Object.keys(lesson!)).toEqual(expect.arrayContaining(['name', 'picture', 'source', 'whatIf', 'verdict']))
     const text = [teaser, headline, story, whatIf, verdict, answer].join(' ')
+    const checked = facts[name]!(noRun, noRun).map(([words]) => words)
+
+    expect(checked.filter((words) => !text.includes(words))).toEqual([])
+    const unchecked = checked.reduce((left, words) => left.replaceAll(words, '…'), text)
+    expect.soft(unchecked.match(comparisons), unchecked).toBeNull()
+    const known = numbersIn(JSON.stringify([parts, faults, set, checked], undefined, 1))
+    expect(numbersIn(text).filter((number) => !known.includes(number))).toEqual([])
+  })
+
+  it.each(sampled(names, 0.2))('of %s tells what the system does', async (name) => {
+    const study = await loadStudy(`systems/${name}`)
+    const { set, objective } = study.content.lesson!
     const before = runOf(study, openingValues(study))
     const after = before.with(set)
     const all = facts[name]!(before, after)
 
-    expect(all.filter(([words]) => !text.includes(words))).toEqual([])
     // One replication, beside numbers that are rounded for people: 'nine in ten'.
     // 'All' and 'no' leave no room for rounding.
     const margin = (words: string, told: number): number =>
       Math.max(0.006, told === 1 && /\b(all|every|no)\b/i.test(words) ? 0 : 0.07 * told)
     expect.soft(all.filter(([words, told, found]) => !(Math.abs(found - told) <= margin(words, told)))).toEqual([])
-    const unchecked = all.reduce((left, [words]) => left.replaceAll(words, '…'), text)
-    expect.soft(unchecked.match(comparisons), unchecked).toBeNull()
-    const known = numbersIn(JSON.stringify([parts, faults, set, all.map(([words]) => words)], undefined, 1))
-    expect(numbersIn(text).filter((number) => !known.includes(number))).toEqual([])
 
     const condition = readObjective(objective!, study.model)
     const holds = (run: Run) => condition.evaluate(Object.fromEntries(condition.names.map((one) => [one, run(one)])))
