@@ -45,8 +45,12 @@ async function serversOf(study: SingleRunStudy): Promise<Limit> {
 }
 
 describe('the limit of an objective', () => {
+  let found: Promise<Limit> | undefined
+  const ofTwoServers = (): Promise<Limit> =>
+    (found ??= limitOf('arrivalRate', 'meanWait <= 500ms', false, { servers: '2' }))
+
   it('is where theory has it', async () => {
-    const { mean, halfWidth } = await limitOf('arrivalRate', 'meanWait <= 500ms', false, { servers: '2' })
+    const { mean, halfWidth } = await ofTwoServers()
     let [low, high] = [0, 2]
     while (high - low > 1e-6) {
       const rate = (low + high) / 2
@@ -59,7 +63,7 @@ describe('the limit of an objective', () => {
 
   it('is a factor where arrivals follow a pattern', async () => {
     // Equal rates in turn are a Poisson process: twice 0.4/s has the limit in half of the factor.
-    const plain = await limitOf('arrivalRate', 'meanWait <= 500ms', false, { servers: '2' })
+    const plain = await ofTwoServers()
     const { mean } = await limitOf('arrivalRate', 'meanWait <= 500ms', false, {
       servers: '2',
       arrivalRate: '2 * hourly(0.4/s, 0.4/s)',
