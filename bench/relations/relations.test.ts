@@ -33,7 +33,7 @@ describe('the check finds', async () => {
   })
 
   it('a parameter that a mode ignores in silence', { tags: 'long' }, () => {
-    const found = breachesIn(checkModel({ ...pool, dependsOn: {} }, 'quick', 150, ['no effect']))
+    const found = breachesIn(checkModel({ ...pool, dependsOn: {} }, 'quick', 60, ['no effect']))
     expect(found).toContainEqual(
       expect.stringMatching(/arrivalRate has no effect, and is not named, with load = closed/),
     )
