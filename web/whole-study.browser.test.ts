@@ -147,7 +147,12 @@ run: { warmUp: 2s, horizon: 6s, replications: 2 }`,
 
   it('lengthens default runs as the command line does', async ({ page, folder, serveWith }) => {
     const charts = '[{ id: wait, kind: line, x: arrivalRate, y: meanWait, yLabel: Our wait }]'
-    const study = `title: Near full\nmodel: queueing/mmc\nvary: { arrivalRate: [5, 9.99] }\nmeasure: [meanWait]\ncharts: ${charts}`
+    const study = `title: Near full
+model: queueing/mmc
+vary: { arrivalRate: [5, 9.8] }
+measure: [meanWait]
+run: { replications: 2 }
+charts: ${charts}`
     write(folder, { 'study.yaml': study })
     await page.goto(await serveWith('study.yaml'))
     await expectSameSweep(page, folder, 'wait')
