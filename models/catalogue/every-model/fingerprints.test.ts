@@ -1,9 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import type { Simulation } from '../../../engine/index.ts'
+import { RandomStream, type Simulation } from '../../../engine/index.ts'
 import { ofSites } from '../../contract/network/faults.ts'
 import { networkKeys } from '../../contract/network/keys.ts'
+import { getOrInsert } from '../../contract/values/maps.ts'
 import { presetsOf } from '../../systems/parts/presets.ts'
 import { partKinds } from '../../parts/index.ts'
 import * as policies from '../../policies.ts'
@@ -81,29 +82,34 @@ if (wanted === undefined)
     expect(kinds.filter(([kind]) => !preset.includes(`parts/${kind}`)).map(([kind]) => kind)).toEqual([])
   })
 
+/** Makes a run, and notes the streams that it creates and draws from. @param renamed one that is exchanged for another */
+function watched(run: StoredRun, renamed?: string) {
+  const streams = new Map<string, RandomStream>()
+  let sim!: Simulation
+  const begins = (begun: Simulation) => {
+    sim = begun
+    const original = sim.stream.bind(sim)
+    sim.stream = (name) => getOrInsert(streams, name, () => original(name === renamed ? 'renamed' : name))
+  }
+  const result = hashesOf(run, { begins })
+  const created = [...streams.keys()]
+  const drawn = created.filter(
+    (name) => streams.get(name)!.uniform01() !== new RandomStream(sim.seed, name).uniform01(),
+  )
+  return { run, result, events: sim.executed, created, drawn }
+}
+
 /** The random streams that some runs create, and that can be exchanged for another without changing any of them. */
 function idleStreams(runs: StoredRun[], isAsked = (_stream: string) => true): string[] {
-  const [created, effective] = [new Set<string>(), new Set<string>()]
-  for (const run of runs) {
-    const streams = new Set<string>()
-    const hashesWith = (renamed?: string) => {
-      const begins = (sim: Simulation) => {
-        const original = sim.stream.bind(sim)
-        sim.stream = (stream) => {
-          if (isAsked(stream)) streams.add(stream)
-          return original(stream === renamed ? 'renamed' : stream)
-        }
-      }
-      return hashesOf(run, { begins })
-    }
-    const usual = hashesWith()
-    for (const stream of streams) {
-      created.add(stream)
-      if (!effective.has(stream) && hashesWith(stream) !== usual) effective.add(stream)
-    }
-  }
-  expect(created.size).toBeGreaterThan(0)
-  return [...created].filter((stream) => !effective.has(stream))
+  const usual = runs.map((run) => watched(run)).sort((a, b) => a.events - b.events)
+  const streams = new Set(usual.flatMap(({ created }) => created).filter(isAsked))
+  expect(streams.size).toBeGreaterThan(0)
+  // One changed run is enough. Short ones that draw from the stream find it soonest.
+  const isIdle = (stream: string): boolean =>
+    usual
+      .filter(({ drawn }) => drawn.includes(stream))
+      .every(({ run, result }) => watched(run, stream).result === result)
+  return [...streams].filter(isIdle)
 }
 
 const withMechanisms = models.filter(([, model]) => mechanismRuns(model).length > 0)
