@@ -162,8 +162,10 @@ async function barriersNow(page: Page): Promise<string[]> {
   // What is dimmed until its new runs are done is not meant to be read.
   await page.waitForSelector('.old', { state: 'detached', timeout: 90_000 })
   // The page lets no script in from outside.
-  await page.evaluate(readFileSync(axe, 'utf8'))
-  const { violations } = (await page.evaluate('axe.run()')) as {
+  if (await page.evaluate('window.axe === undefined')) await page.evaluate(readFileSync(axe, 'utf8'))
+  // Axe would also describe every element that passes, and all that would be copied from the page.
+  const run = "axe.run({ resultTypes: ['violations'] }).then(({ violations }) => ({ violations }))"
+  const { violations } = (await page.evaluate(run)) as {
     violations: { id: string; impact: string; nodes: { html: string }[] }[]
   }
   const serious = violations.filter(({ impact }) => impact === 'serious' || impact === 'critical')

@@ -11,7 +11,9 @@ const tree = Array.from({ length: 30 }, (_, i) => {
 })
 const front = { a: clients('retry'), b: clients('s0'), retry: { part: 'retry', timeout: '9s', calls: 's0' } }
 const thirty = linkTo({ title: 'Thirty', system: { ...front, ...Object.fromEntries(tree) }, run })
-const boutique = linkTo(readFileSync(new URL('../../examples/boutique.yaml', import.meta.url), 'utf8'))
+const example = readFileSync(new URL('../../examples/boutique.yaml', import.meta.url), 'utf8')
+// The map shows the first run alone.
+const boutique = linkTo(example.replace('replications: 10', 'replications: 2'))
 
 /** The boxes that are off the screen, or that an arrow passes through. */
 function misplaced(tiles: Element[]): unknown[] {
