@@ -17,6 +17,7 @@ import type { BuildFailure, Message } from 'esbuild'
 import { withSourceExcerpt } from '../../analysis/source-excerpt.ts'
 import { type BundledModule, type CodeBundle, importPrefix, isInPackage, packageOf, twins } from './bundle.ts'
 import type { InlineCode } from './compile-source.ts'
+import { remedyForExample } from './example-libraries.ts'
 import { FoundFiles } from './find-files.ts'
 import { link, pathIn } from './link.ts'
 import { inlineMap } from './read-module.ts'
@@ -168,8 +169,8 @@ function inSource(message: Message, compiled: string | undefined, source: () => 
 
 function describe({ text, location }: Message, root: string, sources: CodeSources): string {
   const name = /^Could not resolve "([^.].*)"$/.exec(text)?.[1]
-  const problem =
-    name === undefined ? text : `the package "${name}" is not installed; install it in or above the folder of this file`
+  const remedy = remedyForExample(root) ?? 'install it in or above the folder of this file'
+  const problem = name === undefined ? text : `the package "${name}" is not installed; ${remedy}`
   if (!location?.lineText || location.namespace === 'inline' || /^(entry:|<stdin>)$/.test(basename(location.file)))
     return `the code cannot be bundled: ${problem}`
   const { file, line, column, lineText } = location

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
 import { packageRoot } from '../../../../models/catalogue/package-root.ts'
+import { remedyForExample } from '../../../bundle/example-libraries.ts'
 import { release } from './hooks.ts'
 
 const name = '@electric-sql/pglite'
@@ -20,7 +21,8 @@ export function findPglite(folder = process.env['MEANWHILE_PGLITE'] ?? '.'): str
   try {
     found = dirname(createRequire(join(packageRoot, 'package.json')).resolve(name, { paths }))
   } catch {
-    throw new Error(`"sql" needs PGlite, which is PostgreSQL as WebAssembly. Install it beside the study: ${install}`)
+    const remedy = remedyForExample(folder) ?? `Install it beside the study: ${install}`
+    throw new Error(`"sql" needs PGlite, which is PostgreSQL as WebAssembly. ${remedy}`)
   }
   const wasm = readFileSync(join(found, 'pglite.wasm'))
   if (createHash('sha256').update(wasm).digest('hex') !== release.sha256)
