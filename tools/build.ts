@@ -40,9 +40,17 @@ function stampOf(inputs: readonly string[]): string {
   return hash.digest('hex')
 }
 
+/**
+ * `npm ci` and `npm link` only renew an explorer that is there, and leave the first to cli/build-explorer.ts. A package always gets
+ * one: it is prepared under `npm pack` or `npm publish`, and from a git URL under `npm install`.
+ */
+const canWait = (name: string): boolean =>
+  name === 'explorer' && ['ci', 'link'].includes(process.env['npm_command'] ?? '')
+
 for (const name of process.argv.slice(2)) {
   if (targets[name] === undefined) throw new Error(`Unknown target "${name}": expected package or explorer.`)
   const { inputs, output, steps } = targets[name]
+  if (!existsSync(output) && canWait(name)) continue
   const [stampFile, stamp] = [`build/${name}.stamp`, stampOf(inputs)]
   if (existsSync(output) && textOf(stampFile) === stamp) continue
   console.error(`Building the ${name} ...`)

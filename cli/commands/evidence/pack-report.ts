@@ -20,6 +20,7 @@ import { packageVersion } from '../../../models/catalogue/package-root.ts'
 import { costFile, runMinutes } from '../../../experiments/checks/reproduce/run-cost.ts'
 import { ownPackage } from '../../../experiments/checks/reproduce/own-package.ts'
 import { sourcesOf, type StudySources, surroundingsOf } from '../../../experiments/checks/reproduce/study-sources.ts'
+import { buildMissingExplorer } from '../../build-explorer.ts'
 import { runSweep } from '../study/sweep-report.ts'
 import { studyFileIn } from '../study/own-folder.ts'
 import { exitCodes, note, print, warn } from '../../terminal/terminal.ts'
@@ -78,6 +79,8 @@ async function packFolder(
   const hadCost = existsSync(join(results, costFile))
   const minutes = await runMinutes(results)
   const around = surroundingsOf(sources.study)
+  // The pack then holds this copy of Meanwhile, whole.
+  if (around.program === undefined) buildMissingExplorer()
   const program = around.program ?? ownPackage()
   const allocation = allocationOf(results, sources)
   const extra = new Map([[program.name, program.bytes], ...around.files, ...sources.files, ...allocation])

@@ -2,17 +2,15 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSy
 import { dirname, join } from 'node:path'
 import { pageAt } from '../../../experiments/explorer/site.ts'
 import { distRoot, packageRoot } from '../../../models/catalogue/package-root.ts'
+import { buildMissingExplorer } from '../../build-explorer.ts'
 
 const built = join(distRoot, 'web')
 
-/** The files of the explorer, as paths within it. @throws when it was not built */
+/** The files of the explorer, as paths within it. @throws when it is missing and cannot be built */
 export function pageFiles(): string[] {
+  buildMissingExplorer()
   if (!existsSync(join(built, 'index.html')))
-    throw new Error(
-      existsSync(join(packageRoot, 'web', 'vite.config.ts'))
-        ? 'The explorer is not built in this checkout: run npm run build:web.'
-        : `The explorer is missing from ${packageRoot}: reinstall Meanwhile.`,
-    )
+    throw new Error(`The explorer is missing from ${packageRoot}: reinstall Meanwhile.`)
   return readdirSync(built, { recursive: true, encoding: 'utf8' })
     .filter((file) => statSync(join(built, file)).isFile())
     .map((file) => file.replaceAll('\\', '/'))

@@ -1,0 +1,29 @@
+import { spawnSync } from 'node:child_process'
+import { existsSync, mkdtempSync, renameSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
+import { buildRoot, distRoot, packageRoot } from '../models/catalogue/package-root.ts'
+import { note } from './terminal/terminal.ts'
+
+const settings = join(packageRoot, 'web', 'vite.config.ts')
+const vite = join(packageRoot, 'node_modules', 'vite', 'bin', 'vite.js')
+const built = join(distRoot, 'web')
+
+const isBuilt = (): boolean => existsSync(join(built, 'index.html'))
+
+/** Builds the explorer in a checkout that has none yet. An installed package comes with it. @throws when the build fails */
+export function buildMissingExplorer(): void {
+  if (isBuilt() || !existsSync(settings)) return
+  note('Building the explorer, once for this checkout ...')
+  // In a folder of its own, since it may be interrupted, and another command may be building it too.
+  const partial = mkdtempSync(join(buildRoot, 'web-'))
+  try {
+    const words = [vite, 'build', '--config', settings, '--outDir', partial, '--logLevel', 'warn']
+    const { status } = spawnSync(process.execPath, words, { cwd: packageRoot, stdio: ['ignore', 2, 2] })
+    if (status !== 0) throw new Error(`The explorer could not be built: run npm run build:web in ${packageRoot}.`)
+    if (isBuilt()) return
+    rmSync(built, { recursive: true, force: true })
+    renameSync(partial, built)
+  } finally {
+    rmSync(partial, { recursive: true, force: true })
+  }
+}
