@@ -1,12 +1,14 @@
 // The part of npm run build that follows the compiler: it makes dist/, the package, from build/.
+import { once } from 'node:events'
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { Worker } from 'node:worker_threads'
 import { gzipSync } from 'node:zlib'
 import { sourcesFile } from '../cli/commands/models/copy-model.ts'
 import { orphansIn } from '../cli/rebuild.ts'
 import { workerModule } from '../experiments/questions/rare/run/workers.ts'
 import { entriesOfPrograms } from '../experiments/run/store/code-hash.ts'
-import { noteFacts } from '../models/catalogue/facts-index.ts'
+import { factsFile } from '../models/catalogue/facts-index.ts'
 import { Modules } from '../models/catalogue/modules.ts'
 import { buildRoot, distRoot, packageRoot } from '../models/catalogue/package-root.ts'
 import { listModels } from '../models/catalogue/registry.ts'
@@ -33,10 +35,11 @@ for (const folder of orphansIn(join(buildRoot, 'models'), join(packageRoot, 'mod
 mkdirSync(distRoot, { recursive: true })
 // The explorer has a build of its own.
 for (const name of readdirSync(distRoot)) if (name !== 'web') rmSync(join(distRoot, name), { recursive: true })
-const [bundled] = await Promise.all([bundle(), listModules()])
+const indexing = once(new Worker(new URL('facts-worker.js', import.meta.url)), 'message')
+const [[facts], bundled] = await Promise.all([indexing, bundle(), listModules()])
 copyPackageFiles(bundled)
 const names = (await listModels()).map(({ name }) => name)
 writeFileSync(sourcesFile, gzipSync(JSON.stringify(modelSources(names))))
 writeFileSync(join(distRoot, 'strict.d.ts'), strictTypes(names))
 // Last, because commands take the time of its file for the end of the build.
-await noteFacts()
+writeFileSync(factsFile, facts as string)

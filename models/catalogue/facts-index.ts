@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import type { ModelFacts } from './facts.ts'
 import { distRoot, packageRoot } from './package-root.ts'
@@ -35,12 +35,12 @@ export async function factsOfAll(): Promise<Map<string, ModelFacts>> {
   return facts
 }
 
-/** A step of the build: writes the index that `notedFacts` reads. */
-export async function noteFacts(): Promise<void> {
+/** A step of the build: the text of the index that `notedFacts` reads. */
+export async function factsIndex(): Promise<string> {
   const { sharedCode } = await import('./shared-code.ts')
   const facts = [...(await factsOfAll())].map(([name, own]) => [
     name,
     { ...own, sharedCode: sharedCode(loadedFrom(name)) },
   ])
-  writeFileSync(factsFile, JSON.stringify(facts))
+  return JSON.stringify(facts)
 }
