@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import { existsSync, mkdtempSync, renameSync, rmSync } from 'node:fs'
+import { existsSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { buildRoot, distRoot, packageRoot } from '../models/catalogue/package-root.ts'
 import { note } from './terminal/terminal.ts'
@@ -15,7 +15,7 @@ export function buildMissingExplorer(): void {
   if (isBuilt() || !existsSync(settings)) return
   note('Building the explorer, once for this checkout ...')
   // In a folder of its own, since it may be interrupted, and another command may be building it too.
-  const partial = mkdtempSync(join(buildRoot, 'web-'))
+  const partial = join(buildRoot, `web-${process.pid}`)
   try {
     const words = [vite, 'build', '--config', settings, '--outDir', partial, '--logLevel', 'warn']
     const { status } = spawnSync(process.execPath, words, { cwd: packageRoot, stdio: ['ignore', 2, 2] })

@@ -19,7 +19,10 @@ if (!isLinked || !existsSync(store) || lockIn(store) !== lockIn(here)) {
   // The links are made last, so an installation that was interrupted is repeated.
   for (const name of names) rmSync(join(packages, name), { recursive: true, force: true })
   for (const file of ['package.json', 'package-lock.json']) cpSync(join(here, file), join(store, file))
-  execSync('npm ci --prefix . --ignore-scripts --loglevel error', { cwd: store, stdio: ['ignore', 'ignore', 'inherit'] })
+  execSync('npm ci --prefix . --ignore-scripts --loglevel error', {
+    cwd: store,
+    stdio: ['ignore', 'ignore', 'inherit'],
+  })
   for (const name of names) {
     const link = join(packages, name)
     mkdirSync(dirname(link), { recursive: true })

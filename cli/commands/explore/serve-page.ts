@@ -62,7 +62,7 @@ export interface Served {
 /**
  * Serves the explorer on this machine and to nobody else, until the process ends.
  * @returns the address
- * @throws when the page was not built, or the port that is asked for is taken
+ * @throws when the page cannot be had, or the port that is asked for is taken
  */
 export async function servePage({ port, own = [], workers, site }: Served): Promise<string> {
   if (port !== undefined && (!/^\d{1,5}$/.test(port) || Number(port) > 65_535))
