@@ -2,4 +2,5 @@
 import { parentPort } from 'node:worker_threads'
 import { factsIndex } from '../models/catalogue/facts-index.ts'
 
+// oxlint-disable-next-line unicorn/require-post-message-target-origin -- a thread, not a window
 parentPort!.postMessage(await factsIndex())
