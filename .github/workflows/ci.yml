@@ -33,5 +33,7 @@ jobs:
       - uses: actions/setup-node@v7
         with: { node-version: 20 }
       - run: npm ci
+      - run: npm run libraries
+      - run: npm run build:web
       # The short tests of all folders. The long ones need the services of Linux.
       - run: npx vitest run

@@ -1,6 +1,7 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join, relative, resolve } from 'node:path'
 import { packageRoot } from '../../../models/catalogue/package-root.ts'
+import { buildMissingExplorer } from '../../build-explorer.ts'
 import type { Command } from '../../options/command.ts'
 import { print } from '../../terminal/terminal.ts'
 import { checkName, writeNew } from './new.ts'
@@ -74,6 +75,7 @@ async function missingCopy(folder: string, { dependencies, devDependencies }: Pa
   const source = { ...devDependencies, ...dependencies }['meanwhile']
   const isRemote = source !== undefined && !/^(git\+file|file|link):/.test(source)
   if (isRemote || installedFrom(folder) !== undefined) return undefined
+  buildMissingExplorer()
   const { name, bytes } = ownPackage()
   return { path: `vendor/${name}`, bytes }
 }
