@@ -20,6 +20,7 @@ export interface CountedDecision extends Decision {
 }
 
 const PREDICTABLE = [
+  '--expose-gc',
   '--predictable',
   '--predictable-gc-schedule',
   // A full collection would fall into the counted round of one side, and not into that of the other.

@@ -21,13 +21,23 @@ function mark(file: string): void {
   for (const counts of readdirSync(written)) renameSync(join(written, counts), join(folder, file))
 }
 
+/**
+ * Empties the young generation, which takes two collections. How full it was would otherwise decide when objects grow
+ * old, and that moves a count by up to 1 %.
+ */
+function emptyYoungGeneration(): void {
+  for (let i = 0; i < 2; i++) gc!({ type: 'minor' })
+}
+
 // Pauses and reports of progress follow the wall clock, so it has to stand still.
 performance.now = (): number => 0
 Date.now = (): number => Date.UTC(2020, 0)
 
 const round = kind === 'study' ? studyRound(name) : provenRound(await findWorkload(name))
+emptyYoungGeneration()
 for (let i = 0; i < Number(warmUp); i++) await round()
 
+emptyYoungGeneration()
 mark('before')
 const collections = new GCProfiler()
 collections.start()
