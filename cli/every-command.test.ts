@@ -11,7 +11,7 @@ import { runHere } from './testing/run-here.ts'
 
 /** The commands that the source of some tests does not call. */
 const untestedIn = (tests: string, names: string[]): string[] =>
-  names.filter((name) => !new RegExp(`\\b(run|runHere|runCheaply|tryCheaply)\\(\\s*'${name}'`).test(tests))
+  names.filter((name) => !new RegExp(`\\b(run|runHere|runCheaply)\\(\\s*'${name}'`).test(tests))
 
 it('has a case of every main command in this file, which npm test runs', () => {
   expect(untestedIn(readFileSync(import.meta.filename, 'utf8'), Object.keys(common))).toEqual([])
@@ -46,10 +46,8 @@ claims: [{ claim: The shop is quick., expect: clients.meanLatency < 1s }]
     return out
   }
   const run = (...words: string[]): string => outputOf(copy.run(...words))
-  /** For a command that does not depend on the files of the copy. It gets a process of its own only in `npm run test:all`. */
-  const tryCheaply =
-    process.env['MEANWHILE_LONG_TESTS'] === undefined ? runHere : async (...words: string[]) => copy.run(...words)
-  const runCheaply = async (...words: string[]): Promise<string> => outputOf(await tryCheaply(...words))
+  /** For a command that does not depend on the files of the copy. */
+  const runCheaply = async (...words: string[]): Promise<string> => outputOf(await runHere(...words))
   const before = process.cwd()
   const read = (path: string): string => readFileSync(join(copy.folder, path), 'utf8')
 
@@ -152,6 +150,21 @@ claims: [{ claim: The shop is quick., expect: clients.meanLatency < 1s }]
     },
   )
 
+  // proposals.long.test.ts and the tests of distributed sweeps do so for the other commands.
+  it.each([
+    ['explain shop.yaml --set clients.rate=150/s', /web/],
+    ['export results/shop --long', /long\.csv/],
+    ['repeatable code.yaml --horizon 1s', /^Repeatable/],
+    ['measure code.yaml --calls 20', /^web: 20 requests/],
+  ])('works in a process of its own: %s', { tags: 'long' }, (line, said) => {
+    const ended = copy.run(...line.split(' '))
+    expect(outputOf(ended) + ended.err).toMatch(said)
+  })
+
+  it('answers a query in a process of its own', { tags: 'long' }, () =>
+    expect(run('sql', 'select count(*) n from runs', 'shop.yaml', '--csv')).toBe('n\n5\n'),
+  )
+
   it('packs results and reproduces them', async () => {
     // A pack holds the files of the package, which take seconds to compress.
     copy.write('../package.json', JSON.stringify({ ...JSON.parse(read('../package.json')), files: [] }))
@@ -163,7 +176,7 @@ claims: [{ claim: The shop is quick., expect: clients.meanLatency < 1s }]
     expect(await runCheaply('repeatable', 'code.yaml', '--horizon', '1s')).toMatch(/^Repeatable/))
 
   it('measures code, and says first that files are real', async () => {
-    const ended = await tryCheaply('measure', 'code.yaml', '--calls', '20')
+    const ended = await runHere('measure', 'code.yaml', '--calls', '20')
     expect(outputOf(ended)).toMatch(/^web: 20 requests/)
     expect(ended.err).toMatch(/^Running the code for real.* Files are real/)
   })
@@ -171,7 +184,7 @@ claims: [{ claim: The shop is quick., expect: clients.meanLatency < 1s }]
   it('does the runs of a Slurm task', async () => {
     const { specs } = planOf(await loadStudy(join(copy.folder, 'shop.yaml')))
     writeOrder(join(copy.folder, 'order.json'), { specs, code: {}, version: packageVersion(), limits: {} })
-    const { code, err } = await tryCheaply('worker', '--order', 'order.json', '--shard', '1/1', '--jobs', '1')
+    const { code, err } = await runHere('worker', '--order', 'order.json', '--shard', '1/1', '--jobs', '1')
     expect([code, err]).toEqual([0, '5 runs done.\n'])
   })
 

@@ -1,24 +1,16 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { rmSync, writeFileSync } from 'node:fs'
 import fc from 'fast-check'
-import { afterAll, beforeAll, expect, it, vi } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { replicationOf, type RunSpec } from '../experiments/study/design/plan.ts'
 import { loadStudy } from '../experiments/study/files/load-study.ts'
 import { run, studySchema } from '../experiments/study/schema.ts'
 import { makeProgram } from './program.ts'
 import { keys, randomStudies, runKeys, withoutEffect } from './testing/random-studies.ts'
-import { runHere } from './testing/run-here.ts'
+import { runHere, workInScratchFolder } from './testing/run-here.ts'
 import { WorkerThreads } from '../experiments/run/executor/worker-threads.ts'
 import { executeRun } from '../experiments/run/executor/execute-run.ts'
 
-const before = process.cwd()
-beforeAll(() => process.chdir(mkdtempSync(join(tmpdir(), 'meanwhile-settings-'))))
-afterAll(() => {
-  const folder = process.cwd()
-  process.chdir(before)
-  rmSync(folder, { recursive: true })
-})
+workInScratchFolder('settings')
 
 it('has random values for every key of a study that changes its runs', () => {
   const known = (random: object, others: string): string[] => [...Object.keys(random), ...others.split(' ')].sort()

@@ -1,17 +1,9 @@
 /** Questions with known answers, through the commands. Unless a test says otherwise, the answers are those of Erlang C. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { runHere } from './testing/run-here.ts'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { describe, expect, it } from 'vitest'
+import { runHere, workInScratchFolder } from './testing/run-here.ts'
 
-const before = process.cwd()
-beforeAll(() => process.chdir(mkdtempSync(join(tmpdir(), 'meanwhile-verdicts-'))))
-afterAll(() => {
-  const folder = process.cwd()
-  process.chdir(before)
-  rmSync(folder, { recursive: true })
-})
+workInScratchFolder('verdicts')
 
 function study(name: string, text: string): string {
   writeFileSync(`${name}.yaml`, text)

@@ -1,11 +1,9 @@
 import { writeFileSync } from 'node:fs'
-import { afterAll, beforeAll, expect, it } from 'vitest'
-import { scratchFolder } from '../analysis/scratch-folder.ts'
-import { runHere } from './testing/run-here.ts'
+import { beforeAll, expect, it } from 'vitest'
+import { runHere, workInScratchFolder } from './testing/run-here.ts'
 
-const [before, folder] = [process.cwd(), scratchFolder('warnings')]
+workInScratchFolder('warnings')
 beforeAll(() => {
-  process.chdir(folder.path)
   writeFileSync(
     'shop.yaml',
     `system:
@@ -16,10 +14,6 @@ beforeAll(() => {
 faults: [{ kind: crash, part: app, at: 10s, for: 10ms }]
 run: { warmUp: 5s, horizon: 25s, replications: 3 }`,
   )
-})
-afterAll(() => {
-  process.chdir(before)
-  folder[Symbol.dispose]()
 })
 
 const until = '--until clients.meanLatency<200ms'

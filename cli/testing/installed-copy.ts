@@ -47,6 +47,13 @@ export interface InstalledCopy {
   remove(): void
 }
 
+/** The arguments of Node that start a command line, which then sees one core. */
+export const onOneCore = (main: string): string[] => ['-r', join(import.meta.dirname, 'one-core.cjs'), main]
+
+/** The text of a script that does so, to be put on the path as `meanwhile`. */
+export const scriptOf = (main: string): string =>
+  `#!/bin/sh\nexec '${[process.execPath, ...onOneCore(main)].join("' '")}' "$@"\n`
+
 /** Hard links take a seventh of the time of copies. */
 function linkCompiled(from: string, to: string): void {
   mkdirSync(to)
@@ -86,10 +93,10 @@ export function installedCopy(compiled = distRoot): InstalledCopy {
   }
   write(join(root, 'dist', 'models', 'faulty', 'moody', 'model.js'), moody)
   write(join(root, 'dist', 'models', 'faulty', 'moody', 'validation.js'), moodyClaims)
-  const main = join(root, 'dist', 'cli', 'main.js')
+  const command = onOneCore(join(root, 'dist', 'cli', 'main.js'))
   const env = { ...process.env, NO_COLOR: '1', MEANWHILE_DEBUG: '' }
   const start = (more: Readonly<Record<string, string>>, words: string[]): ChildProcess =>
-    spawn(process.execPath, [main, ...words], {
+    spawn(process.execPath, [...command, ...words], {
       cwd: folder,
       env: { ...env, ...more },
       stdio: ['ignore', 'pipe', 'pipe'],
@@ -98,7 +105,7 @@ export function installedCopy(compiled = distRoot): InstalledCopy {
     folder,
     write: (path, text) => write(resolve(folder, path), text),
     run: (...words) => {
-      const { status, stdout, stderr } = spawnSync(process.execPath, [main, ...words], {
+      const { status, stdout, stderr } = spawnSync(process.execPath, [...command, ...words], {
         cwd: folder,
         env,
         encoding: 'utf8',

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { chmodSync, readFileSync } from 'node:fs'
 import { delimiter, dirname, join } from 'node:path'
-import type { InstalledCopy } from './installed-copy.ts'
+import { type InstalledCopy, scriptOf } from './installed-copy.ts'
 
 type Shell = (script: string, cwd?: string) => Promise<{ code: number; said: string }>
 
@@ -12,10 +12,7 @@ export function shellOf(copy: InstalledCopy): Shell {
   const manifest = JSON.parse(readFileSync(join(copy.folder, '../package.json'), 'utf8')) as object
   copy.write('../package.json', JSON.stringify({ ...manifest, files: [] }))
   copy.write('../dist/web/index.html', '<p>Explorer</p>')
-  const main = join(copy.folder, '../dist/cli/main.js')
-  // To start a second worker takes longer than these small runs do.
-  const oneCore = copy.write('../bin/one-core.cjs', "require('node:os').availableParallelism = () => 1")
-  const bin = copy.write('../bin/meanwhile', `#!/bin/sh\nexec '${process.execPath}' -r '${oneCore}' '${main}' "$@"\n`)
+  const bin = copy.write('../bin/meanwhile', scriptOf(join(copy.folder, '../dist/cli/main.js')))
   chmodSync(bin, 0o755)
   const env = { ...process.env, NO_COLOR: '1', PATH: dirname(bin) + delimiter + process.env['PATH'] }
   return async (script, cwd = copy.folder) => {

@@ -2,6 +2,7 @@ import { spawn } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { delimiter, dirname, join } from 'node:path'
 import { started } from '../fleet.ts'
+import { scriptOf } from '../installed-copy.ts'
 import { commandsOf, type Sample } from './pages.ts'
 
 /**
@@ -13,7 +14,7 @@ import { commandsOf, type Sample } from './pages.ts'
 export async function follow(samples: readonly Sample[], folder: string, main: string): Promise<string | undefined> {
   const bin = join(folder, '.bin')
   mkdirSync(bin)
-  writeFileSync(join(bin, 'meanwhile'), `#!/bin/sh\nexec '${process.execPath}' '${main}' "$@"\n`, { mode: 0o755 })
+  writeFileSync(join(bin, 'meanwhile'), scriptOf(main), { mode: 0o755 })
   const env = { ...process.env, PATH: `${bin}${delimiter}${process.env['PATH']}`, NO_COLOR: '1' }
   for (const sample of samples) {
     if (sample.file !== undefined) {
