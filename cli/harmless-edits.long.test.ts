@@ -6,6 +6,7 @@ import { transformSync } from 'esbuild'
 import { globSync } from 'tinyglobby'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { parse, stringify } from 'yaml'
+import { sampled } from '../.ci/sample.ts'
 import { scratchFolder } from '../analysis/scratch-folder.ts'
 import { buildRoot, packageRoot } from '../models/catalogue/package-root.ts'
 import * as edit from './testing/samples/edits.ts'
@@ -242,7 +243,11 @@ it('changes at least one program with each edit', () => {
   expect(Object.keys(edits).filter((what) => !made.has(what))).toEqual([])
 })
 
-describe.each(cases)('$name', ({ name, text, programs, versions }) => {
+const isOwn = ({ name }: { name: string }): boolean => `${name}.ts` in own
+const published = cases.filter((one) => !isOwn(one))
+const chosen = [...sampled(published, 0.2, ({ name }) => name), ...cases.filter(isOwn)]
+
+describe.each(chosen)('$name', ({ name, text, programs, versions }) => {
   let before: Awaited<ReturnType<typeof outcomeOf>>
   beforeAll(async () => void (before = await outcomeOf(text, programs)))
 

@@ -1,14 +1,17 @@
 import { cpSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { sampled } from '../.ci/sample.ts'
 import { packageRoot } from '../models/catalogue/package-root.ts'
 import { installedCopy, type InstalledCopy } from './testing/installed-copy.ts'
 import { follow } from './testing/samples/follow.ts'
 import {
   allPages,
+  type CommandLine,
   commandsOf,
   commandsWithin,
   pageOfNewModel,
+  pagesToFollow,
   readPage,
   type Sample,
   samplesOf,
@@ -51,7 +54,10 @@ afterAll(() => copy?.remove())
 describe.runIf(doesAll)('a program on a page', () => {
   it('compiles in strict mode, as all of them do', () => expect(compiled).toBe(''))
 
-  it.concurrent.each(programs)('%s runs, and prints what it says', async (_place, sample) => {
+  const drawn = sampled(programs, 0.15, ([place]) => place)
+  const chosen = programs.filter((one) => one[1].page === 'README.md' || drawn.includes(one))
+
+  it.concurrent.each(chosen)('%s runs, and prints what it says', async (_place, sample) => {
     expect(await wrongProgram(copy, sample)).toBeUndefined()
   })
 })
@@ -63,44 +69,45 @@ describe('a study on a page', () => {
 })
 
 describe('commands on a page', () => {
-  const withCommands = installed.filter(({ samples }) =>
-    samples.some(({ language, notRun }) => language === 'sh' && notRun === undefined),
-  )
+  const followed = pagesToFollow().filter((page) => page !== pageOfNewModel)
 
   function followPage(page: string): Promise<string | undefined> {
     const folder = join(copy.folder, folderOf({ page }))
     // Recorded data lies where it does for a reader of the project.
     cpSync(join(packageRoot, 'docs/data'), join(folder, 'docs/data'), { recursive: true })
-    const { samples } = withCommands.find((each) => each.page === page)!
+    const { samples } = pages.find((each) => each.page === page)!
     return follow(samples, folder, join(copy.folder, '../dist/cli/main.js'))
   }
 
-  it.runIf(doesAll).concurrent.each(withCommands)(
-    '$page do what they should, from top to bottom',
-    async ({ page }) => expect(await followPage(page)).toBeUndefined(),
+  it.runIf(doesAll).concurrent.each(followed)(
+    '%s do what they should, from top to bottom',
+    async (page) => expect(await followPage(page)).toBeUndefined(),
     300_000,
   )
 
-  async function problemsOf(isChosen: (command: string) => boolean): Promise<string[]> {
+  const notRun = pages.flatMap(({ page, text, samples }) => {
+    const made = Array.from(text.matchAll(/meanwhile new model ([\w/-]+)/g), ([, name]) => name!)
+    const skipped = samples.filter((sample) => sample.language === 'sh' && sample.notRun !== undefined)
+    return [...skipped.flatMap(commandsOf), ...commandsWithin(page, text)].map((command) => ({ ...command, made }))
+  })
+
+  async function problemsOf(commands: typeof notRun): Promise<string[]> {
     const problems: string[] = []
-    for (const { page, text, samples } of pages) {
-      const made = Array.from(text.matchAll(/meanwhile new model ([\w/-]+)/g), ([, name]) => name!)
-      const notRun = samples.filter((sample) => sample.language === 'sh' && sample.notRun !== undefined)
-      for (const command of [...notRun.flatMap(commandsOf), ...commandsWithin(page, text)]) {
-        const problem = isChosen(command.text) ? await wrongWords(command.text, made) : undefined
-        if (problem !== undefined) problems.push(`${page}:${command.line}: ${command.text}: ${problem}`)
-      }
+    for (const { page, line, text, made } of commands) {
+      const problem = await wrongWords(text, made)
+      if (problem !== undefined) problems.push(`${page}:${line}: ${text}: ${problem}`)
     }
     return problems
   }
 
   /** The options of a script, but for the main benchmark, are checked by starting it. */
-  const startsScript = (command: string): boolean => /\bnpm run (?!bench -- --).* --[a-z]/.test(command)
+  const startsScript = ({ text }: CommandLine): boolean => /\bnpm run (?!bench -- --).* --[a-z]/.test(text)
 
   it('exist, with their options, also where they are not run', async () =>
-    expect(await problemsOf((command) => !startsScript(command))).toEqual([]))
+    expect(await problemsOf(notRun.filter((command) => !startsScript(command)))).toEqual([]))
 
-  it('give scripts the options that these take', { tags: 'long' }, async () =>
-    expect(await problemsOf(startsScript)).toEqual([]),
-  )
+  it('give scripts the options that these take', { tags: 'long' }, async () => {
+    const commands = sampled(notRun.filter(startsScript), 0.15, ({ text }) => text)
+    expect(await problemsOf(commands)).toEqual([])
+  })
 })

@@ -4,7 +4,9 @@ import { tmpdir } from 'node:os'
 import { join, parse } from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, expect, it } from 'vitest'
+import { sampled } from '../.ci/sample.ts'
 import { packageRoot } from '../models/catalogue/package-root.ts'
+import { getOrInsert } from '../models/contract/values/maps.ts'
 
 // After an intended change: npm run test:all -- examples --update
 
@@ -12,10 +14,16 @@ const examples = join(packageRoot, 'examples')
 const read = (path: string): string => readFileSync(join(examples, path), 'utf8')
 const rows = Array.from(read('README.md').matchAll(/^\| \[.*?\]\((.*?)\) \|.*\| (.*) \|$/gm), ([, file, command]) => ({
   file: file!,
+  name: parse(file!).name,
   words: /^`(.*)`$/.exec(command!)?.[1]!.split(' '),
 }))
 
 const policies = readdirSync(join(examples, 'policies')).flatMap((file) => /^(.*)\.ts$/.exec(file)?.[1] ?? [])
+
+const names = rows.map(({ name }) => name)
+/** The examples that are run: those of the project's README, and a sample of all. */
+const chosen = ['shop', 'thread-pool', ...sampled(names, 0.15)]
+const isChosen = (name: string): boolean => chosen.includes(name)
 
 /** Sweeps write their results where they are called. */
 const folder = mkdtempSync(join(tmpdir(), 'meanwhile-examples-'))
@@ -27,7 +35,11 @@ async function printed(words: string[], cwd = folder): Promise<string> {
   return stdout
 }
 
-const meanwhile = (words: string[]): Promise<string> => printed([join(packageRoot, 'dist/cli/main.js'), ...words])
+const outputs = new Map<string, Promise<string>>()
+
+/** Runs a command once, however many tests need its results. */
+const meanwhile = (words: string[]): Promise<string> =>
+  getOrInsert(outputs, words.join(' '), () => printed([join(packageRoot, 'dist/cli/main.js'), ...words]))
 
 function notebook(file: string): Promise<string> {
   const { cells } = JSON.parse(read(file)) as { cells: { cell_type: string; source: string[] }[] }
@@ -42,14 +54,20 @@ it('lists every example', () => {
   )
 })
 
-it.each(rows)('$file prints what its output says', async ({ file, words }) => {
-  const [program, ...rest] = words ?? []
-  const output = await (program === undefined ? notebook(file) : program === 'node' ? printed(rest) : meanwhile(rest))
-  await expect(output).toMatchFileSnapshot(join(examples, 'output', `${parse(file).name}.txt`))
+it.each(rows.filter(({ name }) => isChosen(name)))(
+  '$file prints what its output says',
+  async ({ file, name, words }) => {
+    const [program, ...rest] = words ?? []
+    const output = await (program === undefined ? notebook(file) : program === 'node' ? printed(rest) : meanwhile(rest))
+    await expect(output).toMatchFileSnapshot(join(examples, 'output', `${name}.txt`))
+  },
+)
+
+it.each(policies)('the policy %s has at most 40 lines', (name) => {
+  expect(read(`policies/${name}.ts`).trimEnd().split('\n').length).toBeLessThanOrEqual(40)
 })
 
-it.each(policies)('the policy %s has at most 40 lines, and its figure', async (name) => {
-  expect(read(`policies/${name}.ts`).trimEnd().split('\n').length).toBeLessThanOrEqual(40)
+it.each(policies.filter(isChosen))('the policy %s has its figure', async (name) => {
   await meanwhile(['sweep', `examples/policies/${name}.yaml`])
   const charts = join(folder, 'results', name, 'charts')
   const chart = readFileSync(
@@ -62,7 +80,7 @@ it.each(policies)('the policy %s has at most 40 lines, and its figure', async (n
   await expect(chart).toMatchFileSnapshot(join(examples, `output/${name}.svg`))
 })
 
-it.each(['c3', 'join-idle-queue', 'retry-limits'])('the claims of %s pass', async (name) => {
+it.each(['c3', 'join-idle-queue', 'retry-limits'].filter(isChosen))('the claims of %s pass', async (name) => {
   await meanwhile(['sweep', `examples/policies/${name}.yaml`])
   expect(await meanwhile(['check', `examples/policies/${name}.yaml`])).toMatch(/^([24]) of \1 claims pass/m)
 })

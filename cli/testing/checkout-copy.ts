@@ -32,10 +32,7 @@ export function checkoutCopy(): string {
     'tsconfig.json',
     'tsconfig.build.json',
     'vitest.config.ts',
-    '.ci/test-model.js',
-    '.ci/compile-on-import.js',
-    '.ci/process-limits.ts',
-    '.ci/sample.ts',
+    '.ci',
     'docs/systems/products.md',
     'docs/systems/systems.md',
   ]

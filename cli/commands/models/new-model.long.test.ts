@@ -4,9 +4,8 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { checkoutCopy } from '../../testing/checkout-copy.ts'
 import { follow } from '../../testing/samples/follow.ts'
-import { pageOfNewModel, readPage, samplesOf } from '../../testing/samples/pages.ts'
+import { pageOfNewModel, pagesToFollow, readPage, samplesOf } from '../../testing/samples/pages.ts'
 
-const withLongTests = process.env['MEANWHILE_LONG_TESTS'] !== undefined
 let root: string
 
 beforeAll(() => {
@@ -18,6 +17,30 @@ afterAll(() => rmSync(root, { recursive: true, force: true }))
 const run = (...words: string[]) =>
   spawnSync(process.execPath, ['dist/cli/main.js', ...words], { cwd: root, encoding: 'utf8' })
 
+// The page also validates, builds and tests the model.
+it.each(pagesToFollow().filter((page) => page === pageOfNewModel))(
+  'makes the model of %s, from top to bottom',
+  async (page) => {
+    const samples = samplesOf(page, readPage(page))
+    expect(await follow(samples, root, join(root, 'dist/cli/main.js'))).toBeUndefined()
+  },
+  300_000,
+)
+
+// It comes before the tests that leave the bundle out of date, which saves a build.
+it('packs no bundle that lacks a change, and builds none with a change that was undone', () => {
+  const source = join(root, 'models/queueing/mmc/model.ts')
+  const before = readFileSync(source, 'utf8')
+  expect(existsSync(join(root, 'dist/models/facts.json')), 'the bundle is up to date').toBe(true)
+  writeFileSync(source, before.replace("title: '", "title: 'Undone "))
+  writeFileSync(join(root, 'small.yaml'), 'model: queueing/mmc\ntitle: Small\nrun: { replications: 2 }\n')
+  expect(run('sweep', 'small.yaml').status).toBe(0)
+  expect(run('pack', 'small.yaml').stderr).toContain('First run: npm run build')
+  writeFileSync(source, before)
+  expect(spawnSync('npm', ['run', 'build'], { cwd: root }).status).toBe(0)
+  expect(run('describe', 'queueing/mmc').stdout).toMatch(/^queueing\/mmc: (?!Undone)/)
+}, 300_000)
+
 describe('a new model', () => {
   it('is compiled at once, is listed and runs', () => {
     const { status, stdout, stderr } = run('new', 'model', 'testing/fresh-one')
@@ -27,16 +50,6 @@ describe('a new model', () => {
     expect(run('list').stdout).toMatch(/^testing\/fresh-one +- +Fresh one \(testing\)$/m)
     expect(run('sweep', 'testing/fresh-one', '--plan', '--no-pilot').status).toBe(0)
   })
-
-  // Validates it and has it tested as well.
-  it.runIf(withLongTests)(
-    'becomes what docs/engine/adding-a-model.md makes of it, from top to bottom',
-    async () => {
-      const samples = samplesOf(pageOfNewModel, readPage(pageOfNewModel))
-      expect(await follow(samples, root, join(root, 'dist/cli/main.js'))).toBeUndefined()
-    },
-    300_000,
-  )
 
   it('is not written over one that is there', () => {
     const before = readFileSync(join(root, 'models/queueing/mmc/model.ts'), 'utf8')
@@ -77,17 +90,3 @@ it('runs a changed part from the first command on, although the bundle has the o
   expect(stderr).toBe('')
   expect(stdout).toContain('Mended ')
 })
-
-it('packs no bundle that lacks a change, and builds none with a change that was undone', () => {
-  const source = join(root, 'models/queueing/mmc/model.ts')
-  const build = () => expect(spawnSync('npm', ['run', 'build'], { cwd: root }).status).toBe(0)
-  const before = readFileSync(source, 'utf8')
-  build()
-  writeFileSync(source, before.replace("title: '", "title: 'Undone "))
-  writeFileSync(join(root, 'small.yaml'), 'model: queueing/mmc\ntitle: Small\nrun: { replications: 2 }\n')
-  expect(run('sweep', 'small.yaml').status).toBe(0)
-  expect(run('pack', 'small.yaml').stderr).toContain('First run: npm run build')
-  writeFileSync(source, before)
-  build()
-  expect(run('describe', 'queueing/mmc').stdout).toMatch(/^queueing\/mmc: (?!Undone)/)
-}, 300_000)

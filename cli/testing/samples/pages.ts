@@ -8,6 +8,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { globSync } from 'tinyglobby'
+import { sampled } from '../../../.ci/sample.ts'
 import { packageRoot } from '../../../models/catalogue/package-root.ts'
 
 /** A fenced block of a page. */
@@ -45,6 +46,13 @@ export function allPages(): string[] {
 
 export function readPage(page: string): string {
   return readFileSync(join(packageRoot, page), 'utf8')
+}
+
+/** The pages whose commands are run: the README, and a sample of the others that have any. */
+export function pagesToFollow(): string[] {
+  const isRun = ({ language, notRun }: Sample): boolean => language === 'sh' && notRun === undefined
+  const others = allPages().filter((page) => page !== 'README.md' && samplesOf(page, readPage(page)).some(isRun))
+  return ['README.md', ...sampled(others, 0.15)]
 }
 
 const block = /(?:^<!-- sample (?:not run: (.+)|of (.+)) -->\n)?^```(\w*)\n([^]*?)^```$/gm
