@@ -33,7 +33,7 @@ export interface BatchResult {
 }
 
 /** Does the runs of a batch in order until the time is used up. */
-export async function runBatch({ specs, files, eventList, budget, clock, memory }: Batch): Promise<BatchResult> {
+async function runBatch({ specs, files, eventList, budget, clock, memory }: Batch): Promise<BatchResult> {
   const start = performance.now()
   const under = new RunClock(clock)
   const records: RunRecord[] = []
