@@ -67,12 +67,19 @@ const optionsOf = (withLong: boolean, v8Options: readonly string[]) => ({
   hookTimeout: 60_000,
 })
 
+/** Its commands use all cores, so it runs after the other files. */
+const examples = 'examples/examples.long.test.ts'
+
 export default defineConfig(({ mode }) => {
   const withLong = mode === 'all' || mode === 'rest'
-  const short = { ...optionsOf(withLong, forShortTests), exclude: [longFiles, '**/*.browser.test.ts'] }
-  const projects = [{ ...short, name: 'quick', include: quick, ...(mode === 'rest' && { tagsFilter: ['long'] }) }]
-  if (mode !== 'quick')
-    projects.push({ ...short, name: 'short', include: [everywhere], exclude: [...short.exclude, ...quick] })
-  if (withLong) projects.push({ ...optionsOf(true, []), name: 'long', include: [longFiles], exclude: [] })
-  return { test: { projects: projects.map((test) => ({ test })) } }
+  const short = optionsOf(withLong, forShortTests)
+  const long = optionsOf(withLong, [])
+  const notShort = [longFiles, '**/*.browser.test.ts']
+  const projects = [
+    { ...short, name: 'quick', include: quick, exclude: notShort, ...(mode === 'rest' && { tagsFilter: ['long'] }) },
+    mode !== 'quick' && { ...short, name: 'short', include: [everywhere], exclude: [...notShort, ...quick] },
+    withLong && { ...long, name: 'long', include: [longFiles], exclude: [examples] },
+    withLong && { ...long, name: 'examples', include: [examples], sequence: { groupOrder: 1 } },
+  ]
+  return { test: { projects: projects.filter((one) => one !== false).map((test) => ({ test })) } }
 })
