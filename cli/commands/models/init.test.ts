@@ -86,6 +86,13 @@ await sweep({ model, vary: { serviceTme: [1, 2] } })`,
     expect(existsSync(file(project, 'vendor'))).toBe(false)
   })
 
+  it('leaves Meanwhile to the root of a workspace that names it', () => {
+    copy.write('mono/package.json', JSON.stringify({ dependencies: { meanwhile: 'github:someone/meanwhile' } }))
+    expect(copy.run('init', 'mono/packages/a').code).toBe(0)
+    expect(packageOf('mono/packages/a').dependencies).toBeUndefined()
+    expect(existsSync(file('mono/packages/a/vendor'))).toBe(false)
+  })
+
   it('is not written over one that is there', () => {
     const before = readFileSync(file('shop/models/shop/till/model.ts'), 'utf8')
     expect(copy.run('init', 'shop', '--model', 'shop/till').err).toBe(

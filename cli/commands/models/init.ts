@@ -1,5 +1,5 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { dirname, join, relative, resolve } from 'node:path'
+import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path'
 import { packageRoot } from '../../../models/catalogue/package-root.ts'
 import { buildMissingExplorer } from '../../build-explorer.ts'
 import type { Command } from '../../options/command.ts'
@@ -30,7 +30,7 @@ async function init(given: string, { model }: { model: string }): Promise<void> 
   const settings = Object.entries(projectSettings(study)).flatMap(([path, text]) =>
     existsSync(join(folder, path)) ? [] : [{ path, text }],
   )
-  const copy = await missingCopy(folder, before)
+  const copy = isPortable(folder) ? undefined : await copyOfMeanwhile()
   const written = writeNew(folder, [...projectSkeleton(model), ...settings])
   if (copy !== undefined) written.push(writeCopy(folder, copy))
   const scripts = {
@@ -68,13 +68,19 @@ interface Copy {
   readonly bytes: Uint8Array
 }
 
-/** The copy that a clone of the project needs if package.json lacks Meanwhile, or names it by a local path. */
-async function missingCopy(folder: string, { dependencies, devDependencies }: Package): Promise<Copy | undefined> {
-  const { ownPackage } = await import('../../../experiments/checks/reproduce/own-package.ts')
-  const { installedFrom } = await import('../../../experiments/checks/reproduce/study-sources.ts')
+/** Whether a clone can install Meanwhile by the nearest package.json that names it, as that of a workspace's root may. */
+function isPortable(folder: string): boolean {
+  const file = join(folder, 'package.json')
+  const { dependencies, devDependencies } = existsSync(file) ? readPackage(file) : ({} as Package)
   const source = { ...devDependencies, ...dependencies }['meanwhile']
-  const isRemote = source !== undefined && !/^(git\+file|file|link):/.test(source)
-  if (isRemote || installedFrom(folder) !== undefined) return undefined
+  if (source === undefined) return folder !== dirname(folder) && isPortable(dirname(folder))
+  const path = /^(?:file|link):(.*)/.exec(source)?.[1]
+  if (path === undefined) return !source.startsWith('git+file:')
+  return !isAbsolute(path) && resolve(folder, path).startsWith(folder + sep) && existsSync(resolve(folder, path))
+}
+
+async function copyOfMeanwhile(): Promise<Copy> {
+  const { ownPackage } = await import('../../../experiments/checks/reproduce/own-package.ts')
   buildMissingExplorer()
   const { name, bytes } = ownPackage()
   return { path: `vendor/${name}`, bytes }

@@ -1,7 +1,8 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
+import { packageRoot } from '../../../models/catalogue/package-root.ts'
 import { sourcesOf, surroundingsOf } from './study-sources.ts'
 
 let folder: string
@@ -58,7 +59,7 @@ design: doors.csv\n`,
   expect([...files.keys()].sort()).toEqual(['lib/wide.ts', 'parts/door.ts', 'work/doors.csv', 'work/study.yaml'])
 })
 
-it('have the package of Meanwhile that the project was installed from', async () => {
+it('have the package of Meanwhile that the project was installed from, unless another copy is running', async () => {
   write('package.json', '{ "dependencies": { "meanwhile": "file:vendor/meanwhile-9.tgz" } }')
   write('vendor/meanwhile-9.tgz', 'packed')
   write(
@@ -68,6 +69,9 @@ it('have the package of Meanwhile that the project was installed from', async ()
   write('models/sea/tide/notes.txt', 'mine')
   const { study, name } = await sourcesOf(write('studies/tide.yaml', 'model: sea/tide\ntitle: Tide\n'))
   expect(name).toBe('studies/study.yaml')
+  expect(surroundingsOf(study).program).toBeUndefined()
+  mkdirSync(join(folder, 'node_modules'), { recursive: true })
+  symlinkSync(packageRoot, join(folder, 'node_modules/meanwhile'), 'junction')
   const { program, files } = surroundingsOf(study)
   expect(program).toMatchObject({ name: 'vendor/meanwhile-9.tgz' })
   expect([...files.keys()]).toEqual(expect.arrayContaining(['package.json', 'models/sea/tide/notes.txt']))

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs'
 import { dirname, extname, isAbsolute, join, relative, resolve, sep } from 'node:path'
 import type { Settings } from '../../../analysis/command-line.ts'
 import { textOfFile } from '../../../analysis/text-of-file.ts'
@@ -59,7 +59,7 @@ export async function sourcesOf(given: string, set: Settings = {}): Promise<Stud
 
 /** The project files that go into a pack beside the study, by their paths in the pack. */
 export interface Surroundings extends Pick<StudySources, 'files' | 'contents'> {
-  /** The package of Meanwhile that the project was installed from, where it is a file of the project. */
+  /** The package of Meanwhile that the project was installed from, where it is a file of the project and is now running. */
   readonly program: { readonly name: string; readonly bytes: Uint8Array } | undefined
 }
 
@@ -86,15 +86,21 @@ function aroundModel({ model, file }: Study): Surroundings {
   add('package.json', isOwn ? "the model's project" : 'the package that produced the results')
   add('package-lock.json', 'exact versions of all dependencies')
   const folder = join('models', ...model.name.split('/'))
-  const program = isOwn ? installedFrom(root) : undefined
+  const program = isOwn && isRunningIn(root) ? installedFrom(root) : undefined
   if (!existsSync(join(root, folder))) return { files, contents, program }
   for (const entry of readdirSync(join(root, folder), { recursive: true, withFileTypes: true }))
     if (entry.isFile()) add(relative(root, join(entry.parentPath, entry.name)))
   return { files, contents: [...contents, [`${folder.split(sep).join('/')}/`, 'the source of the model']], program }
 }
 
+/** Whether this is the copy of Meanwhile that the project has installed. Another one on the path may have other code. */
+function isRunningIn(root: string): boolean {
+  const installed = join(root, 'node_modules', 'meanwhile')
+  return existsSync(installed) && realpathSync(installed) === realpathSync(packageRoot)
+}
+
 /** The tarball inside the project that its package.json names as the `meanwhile` dependency, if any. */
-export function installedFrom(root: string): Surroundings['program'] {
+function installedFrom(root: string): Surroundings['program'] {
   const file = join(root, 'package.json')
   if (!existsSync(file)) return undefined
   const { dependencies, devDependencies } = JSON.parse(readFileSync(file, 'utf8')) as Record<
