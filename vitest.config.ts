@@ -75,11 +75,17 @@ export default defineConfig(({ mode }) => {
   const short = optionsOf(withLong, forShortTests)
   const long = optionsOf(withLong, [])
   const notShort = [longFiles, '**/*.browser.test.ts']
-  const projects = [
-    { ...short, name: 'quick', include: quick, exclude: notShort, ...(mode === 'rest' && { tagsFilter: ['long'] }) },
-    mode !== 'quick' && { ...short, name: 'short', include: [everywhere], exclude: [...notShort, ...quick] },
-    withLong && { ...long, name: 'long', include: [longFiles], exclude: [examples] },
-    withLong && { ...long, name: 'examples', include: [examples], sequence: { groupOrder: 1 } },
+  const quickTests = { ...short, name: 'quick', include: quick, exclude: notShort }
+  const shortTests = { ...short, name: 'short', include: [everywhere], exclude: [...notShort, ...quick] }
+  const longTests = [
+    { ...long, name: 'long', include: [longFiles], exclude: [examples] },
+    { ...long, name: 'examples', include: [examples], sequence: { groupOrder: 1 } },
   ]
-  return { test: { projects: projects.filter((one) => one !== false).map((test) => ({ test })) } }
+  const byMode: Record<string, object[]> = {
+    quick: [quickTests],
+    all: [quickTests, shortTests, ...longTests],
+    rest: [{ ...quickTests, tagsFilter: ['long'] }, shortTests, ...longTests],
+  }
+  const projects = byMode[mode] ?? [quickTests, shortTests]
+  return { test: { projects: projects.map((test) => ({ test })) } }
 })

@@ -9,7 +9,14 @@ import { setImmediate, setTimeout } from 'node:timers/promises'
 import { scratchFolder } from '../../analysis/scratch-folder.ts'
 import { exitCodes } from '../../cli/terminal/terminal.ts'
 import { resolveRevision } from '../../experiments/checks/revision/checkout.ts'
-import { changeOfBytes, type CountedDecision, countPair, decideByCounts, hasValgrind } from './count.ts'
+import {
+  changeOfBytes,
+  type CountedDecision,
+  type CountedPair,
+  countPair,
+  decideByCounts,
+  hasValgrind,
+} from './count.ts'
 import { decide, type Decision, unmeasured, type Verdict } from './decide.ts'
 import { cpuTime, instructions, type Pair, sharedCore, SideError, type Subject } from './pair.ts'
 import { copyTrees, keptBase, withBaseVersion } from './trees.ts'
@@ -82,12 +89,11 @@ export async function compareWith(
     const nextPair = (): Promise<Pair | undefined> => withinBudget(meter(trees, subject, signal))
     try {
       if (usesValgrind) {
-        const found = await decideByCounts((seed) => withinBudget(countPair(trees, subject, seed, signal)), margin)
-        if (found.verdict !== 'inconclusive') return timed(found)
-        return {
-          ...timed(unmeasured),
-          reason: `raise --budget${subject.kind === 'study' ? ' or shorten the study' : ''}`,
-        }
+        const count = async (seed: number): Promise<CountedPair | undefined> =>
+          seed <= rounds ? await withinBudget(countPair(trees, subject, seed, signal)) : undefined
+        const found = await decideByCounts(count, margin)
+        const reason = `raise --budget${subject.kind === 'study' ? ' or shorten the study' : ''}`
+        return { ...timed(found), ...(found.verdict === 'inconclusive' && { reason }) }
       }
       let pairs = 0
       const withinRounds = async (): Promise<Pair | undefined> => (pairs++ < rounds ? await nextPair() : undefined)

@@ -102,6 +102,7 @@ async function countsOf(
   const bytes = Number(textOf('bytes')) / ROUNDS.bytes[1]
   await run(['valgrind', '-q', ...CACHEGRIND, `--cachegrind-out-file=${folder}/cachegrind/%p`], ROUNDS.instructions)
   const counted = instructionsOutsideCompiler(textOf('after')) - instructionsOutsideCompiler(textOf('before'))
+  if (!(counted > 0)) throw new Error(`Cachegrind counted no instructions for ${subject.name}.`)
   return { instructions: counted / ROUNDS.instructions[1], bytes }
 }
 

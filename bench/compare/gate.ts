@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { packageRoot } from '../../models/catalogue/package-root.ts'
-import { matching, runProgram } from '../program.ts'
+import { countOf, matching, runProgram } from '../program.ts'
 import { compareWith, exitCodeOf } from './compare.ts'
 import { hasValgrind } from './count.ts'
 import { HOW_TO_GET_VALGRIND, type Subject } from './pair.ts'
@@ -23,14 +23,14 @@ const guarded = [
   'protocols/chord',
 ].map((name): Subject => ({ kind: 'workload', name }))
 
-const usage = `npm run bench -- gate [--filter TEXT] [--compare REV]
+const usage = `npm run bench -- gate [--filter TEXT] [--compare REV] [--budget SECONDS]
 Counts instructions and allocated bytes against the commit in ${ACCEPTED}, or against REV.
 Ends with 3 if a benchmark needs over 2 % more of either, and with 4 if one could not be counted.`
 
-await runProgram(usage, { filter: '', compare: undefined }, async ({ filter, compare }) => {
+await runProgram(usage, { filter: '', compare: undefined, budget: '3600' }, async ({ filter, compare, budget }) => {
   if (!hasValgrind()) throw new Error(`The gate needs Valgrind. ${HOW_TO_GET_VALGRIND}`)
   const base = compare ?? readFileSync(join(packageRoot, ACCEPTED), 'utf8').trim().split(/\s/)[0]!
-  const settings = { margin: 0.02, budget: 1800, countsInstructions: true }
+  const settings = { margin: 0.02, budget: countOf('budget', budget), countsInstructions: true }
   const verdicts = (await compareWith(packageRoot, base, matching(guarded, filter), settings)).map((one) => one.verdict)
   if (verdicts.includes('slower'))
     console.log(`If the slowdown buys a right answer or simpler code, name its commit and the reason in ${ACCEPTED}.`)
