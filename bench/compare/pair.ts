@@ -132,7 +132,7 @@ class Sampler {
       ...subjectWords(subject, side),
     ]
     this.side = side
-    this.#child = spawn(program, words, { stdio: ['ignore', 'ignore', 'pipe', 'ipc'], signal })
+    this.#child = spawn(program!, words, { stdio: ['ignore', 'ignore', 'pipe', 'ipc'], signal })
     this.#child.stderr!.on('data', (text: Buffer) => (this.#stderr += text.toString()))
     this.#failure = new Promise((_, reject) => {
       this.#child.on('error', reject).on('close', () => reject(new SideError(side, this.#stderr)))

@@ -89,7 +89,7 @@ await sweep({ model, vary: { serviceTme: [1, 2] } })`,
   it('leaves Meanwhile to the root of a workspace that names it', () => {
     copy.write('mono/package.json', JSON.stringify({ dependencies: { meanwhile: 'github:someone/meanwhile' } }))
     expect(copy.run('init', 'mono/packages/a').code).toBe(0)
-    expect(packageOf('mono/packages/a').dependencies).toBeUndefined()
+    expect(packageOf('mono/packages/a')).not.toHaveProperty('dependencies')
     expect(existsSync(file('mono/packages/a/vendor'))).toBe(false)
   })
 
