@@ -8,6 +8,7 @@
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
+import { findStudy } from '../experiments/study/files/bundled.ts'
 import { packageRoot } from '../models/catalogue/package-root.ts'
 import { compareWith, exitCodeOf } from './compare/compare.ts'
 import type { Subject } from './compare/pair.ts'
@@ -77,7 +78,10 @@ function marginOf(text: string): number {
 /** npm runs scripts in the root of the package, but a path is meant from where the user stands. */
 function studyOf(given: string): Subject {
   const path = resolve(process.env['INIT_CWD'] ?? '.', given)
-  return { kind: 'study', name: existsSync(path) ? path : given }
+  if (existsSync(path)) return { kind: 'study', name: path }
+  // Refuses an unknown name before the base is built.
+  findStudy(given)
+  return { kind: 'study', name: given }
 }
 
 const [first, ...rest] = process.argv.slice(2)

@@ -23,7 +23,7 @@ export function parseOptions(
 
 /**
  * Runs a benchmark program with the options of the command line. `--help` prints the usage; an error is printed above
- * the usage and ends the program with 1.
+ * a short usage and ends the program with 1.
  * @param main gets the words that are no options too, if it has a parameter for them; otherwise these are refused
  */
 export async function runProgram<T extends Defaults>(
@@ -36,7 +36,9 @@ export async function runProgram<T extends Defaults>(
     if (values['help'] === true) console.log(usage)
     else await main({ ...defaults, ...values } as Values<T>, positionals)
   } catch (error) {
-    console.error(`${(error as Error).message}\n\n${usage}`)
+    // A long usage would push the error off the screen.
+    const help = usage.split('\n').length > 15 ? 'For the options, add --help.' : usage
+    console.error(`${(error as Error).message}\n\n${help}`)
     process.exitCode = 1
   }
 }

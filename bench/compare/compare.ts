@@ -56,10 +56,15 @@ export async function compareWith(
   const meter = countsInstructions && !usesValgrind ? instructions() : cpuTime(core)
   const commit = resolveRevision(root, revision)
   using scratch = scratchFolder('compare')
-  process.once('SIGINT', () => {
-    scratch[Symbol.dispose]()
-    process.exit(exitCodes.interrupted)
-  })
+  const interrupted = new AbortController()
+  for (const name of ['SIGINT', 'SIGTERM']) {
+    process.once(name, () => {
+      console.error('Interrupted. Removing the copies ...')
+      interrupted.abort()
+      scratch[Symbol.dispose]()
+      process.exit(exitCodes.interrupted)
+    })
+  }
   let base: string
   try {
     base = keptBase(root, commit)
@@ -80,17 +85,21 @@ export async function compareWith(
       ...decision,
       seconds: (performance.now() - start) / 1000,
     })
-    const signal = AbortSignal.timeout(1000 * budget)
+    const budgetEnd = AbortSignal.timeout(1000 * budget)
+    const signal = AbortSignal.any([budgetEnd, interrupted.signal])
     const withinBudget = <T>(measured: Promise<T>): Promise<T | undefined> =>
       measured.catch((error: unknown) => {
-        if (!signal.aborted) throw error
+        if (!budgetEnd.aborted) throw error
         return undefined
       })
     const nextPair = (): Promise<Pair | undefined> => withinBudget(meter(trees, subject, signal))
     try {
       if (usesValgrind) {
-        const count = async (seed: number): Promise<CountedPair | undefined> =>
-          seed <= rounds ? await withinBudget(countPair(trees, subject, seed, signal)) : undefined
+        const count = async (seed: number): Promise<CountedPair | undefined> => {
+          if (seed > rounds) return undefined
+          if (seed > 1) console.error(`${name} seems slower. Counting it again ...`)
+          return await withinBudget(countPair(trees, subject, seed, signal))
+        }
         const found = await decideByCounts(count, margin)
         const reason = `raise --budget${subject.kind === 'study' ? ' or shorten the study' : ''}`
         return { ...timed(found), ...(found.verdict === 'inconclusive' && { reason }) }

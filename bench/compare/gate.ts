@@ -1,6 +1,7 @@
 // The gate of `.ci/run`. Its base stays the same until someone accepts another, so that small slowdowns add up.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { resolveRevision } from '../../experiments/checks/revision/checkout.ts'
 import { packageRoot } from '../../models/catalogue/package-root.ts'
 import { countOf, matching, runProgram } from '../program.ts'
 import { compareWith, exitCodeOf } from './compare.ts'
@@ -23,13 +24,22 @@ const guarded = [
   'protocols/chord',
 ].map((name): Subject => ({ kind: 'workload', name }))
 
+function acceptedCommit(): string {
+  const name = readFileSync(join(packageRoot, ACCEPTED), 'utf8').trim().split(/\s/)[0]!
+  try {
+    return resolveRevision(packageRoot, name)
+  } catch {
+    throw new Error(`${ACCEPTED} names "${name}", which git lacks here. In a shallow clone, run: git fetch --unshallow`)
+  }
+}
+
 const usage = `npm run bench -- gate [--filter TEXT] [--compare REV] [--budget SECONDS]
 Counts instructions and allocated bytes against the commit in ${ACCEPTED}, or against REV.
 Ends with 3 if a benchmark needs over 2 % more of either, and with 4 if one could not be counted.`
 
 await runProgram(usage, { filter: '', compare: undefined, budget: '3600' }, async ({ filter, compare, budget }) => {
   if (!hasValgrind()) throw new Error(`The gate needs Valgrind. ${HOW_TO_GET_VALGRIND}`)
-  const base = compare ?? readFileSync(join(packageRoot, ACCEPTED), 'utf8').trim().split(/\s/)[0]!
+  const base = compare ?? acceptedCommit()
   const settings = { margin: 0.02, budget: countOf('budget', budget), countsInstructions: true }
   const verdicts = (await compareWith(packageRoot, base, matching(guarded, filter), settings)).map((one) => one.verdict)
   if (verdicts.includes('slower'))
