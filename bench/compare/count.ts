@@ -4,6 +4,7 @@ import { execFile, spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
+import { largest, smallest } from '../../models/contract/values/extremes.ts'
 import { type Decision, unmeasured, type Verdict } from './decide.ts'
 import { type Side, SideError, type Subject, subjectWords, type Trees } from './pair.ts'
 
@@ -140,14 +141,14 @@ export async function decideByCounts(
 /** Slower if either count rises by more than the margin; otherwise faster if either falls by more. */
 function judge(pairs: readonly CountedPair[], margin: number): CountedDecision {
   const least = (side: Side): Counts => ({
-    instructions: Math.min(...pairs.map((pair) => pair[side].instructions)),
-    bytes: Math.min(...pairs.map((pair) => pair[side].bytes)),
+    instructions: smallest(pairs.map((pair) => pair[side].instructions)),
+    bytes: smallest(pairs.map((pair) => pair[side].bytes)),
   })
   const counts = { base: least('base'), head: least('head') }
   const change = counts.head.instructions / counts.base.instructions - 1
   const changes = [change, changeOfBytes(counts) ?? 0]
   let verdict: Verdict = 'equal within the margin'
-  if (Math.min(...changes) < -margin) verdict = 'faster'
-  if (Math.max(...changes) > margin) verdict = 'slower'
+  if (smallest(changes) < -margin) verdict = 'faster'
+  if (largest(changes) > margin) verdict = 'slower'
   return { verdict, change, low: change, high: change, pairs: pairs.length, counts }
 }
