@@ -184,7 +184,7 @@ export function* simulateInStretches(
         measured,
       ).map((remark) => queues.date(remark)),
       ...remarksOfParts(sim),
-      ...brokenLaws(laws, resolved, responses, sim.now - warmUp),
+      ...brokenLaws(laws, resolved, responses, sim.now - warmUp, courses),
       ...shortRun(laws, resolved, measured, model.system?.parts),
     ]
     return {

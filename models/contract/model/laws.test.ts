@@ -31,6 +31,15 @@ describe('the laws of a model', () => {
     expect(remark?.text).toContain('6.5 against 6, more than 5.836 % apart')
   })
 
+  it("keep Little's law if only an end of the run departs from it", () => {
+    const withQuarters = (...[a, b, c, d]: [number, number, number, number]) => {
+      const courses = { number: [a, b, c, d, 0], time: [3, 3, 3, 3, 0] } as const
+      return brokenLaws(laws, { load: 0.5 }, { ...sound, number: (a + b + c + d) / 4 }, window, courses)
+    }
+    expect(withQuarters(6, 6, 6, 22)).toEqual([])
+    expect(withQuarters(10, 10, 10, 10)).toHaveLength(1)
+  })
+
   it('are broken by a busy fraction that is not rate x service time / servers', () => {
     expect(remarks({ busy: 0.6 }).map(({ subject }) => subject)).toEqual([
       'utilisation law busy = rate x service time / servers',

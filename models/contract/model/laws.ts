@@ -1,3 +1,4 @@
+import type { Course } from '../metrics/courses.ts'
 import type { Metrics } from '../metrics/metric.ts'
 import type { Remark } from '../metrics/remarks.ts'
 import { largest } from '../values/extremes.ts'
@@ -109,21 +110,34 @@ export function isScripted<P extends object>(laws: Laws<P, string>, p: P, warmUp
  * Remarks on a run that breaks the laws of its model. A run of finite length keeps a law only nearly: customers who are
  * there at an end of the window count on one side of it alone, and services and arrivals are a sample. A law is broken
  * when its sides differ by more than 2 % + 5 / sqrt(customers) + 10 x (mean time / window) of the larger; a run with
- * few customers can therefore break none.
+ * few customers can therefore break none. One long stay at an end can outweigh all the others, so Little's law is kept
+ * if it holds in the middle half of the run.
  * @param window measured time, s
+ * @param courses of the metrics, where they were noted
  * @source Little, A proof for the queuing formula L = lambda W, Operations Research 9 (1961); Denning and Buzen, The
  *   operational analysis of queueing network models, ACM Computing Surveys 10 (1978), for the utilisation law and flow balance.
  */
-export function brokenLaws<P>(laws: Laws<P, string>, p: P, responses: Values, window: number): Remark[] {
+export function brokenLaws<P>(
+  laws: Laws<P, string>,
+  p: P,
+  responses: Values,
+  window: number,
+  courses: Readonly<Record<string, Course>> = {},
+): Remark[] {
   const load = offeredLoad(laws, p)
   if (load !== undefined && load >= 1)
     return [{ ...unstable(load), ...(laws.unbounded && { unbounded: laws.unbounded }) }]
   const { little = [], utilisation = [], flow = [] } = laws
   const value = (name: string): number => responses[name] ?? NaN
+  const middle = (name: string): number => {
+    const [, second = NaN, third = NaN] = courses[name] ?? []
+    return (second + third) / 2
+  }
   const remarks: (Remark | undefined)[] = [
     ...little.map(({ number, rate, time, applies }) => {
       if (applies?.(p) === false) return undefined
       const tolerance = slack + errors / Math.sqrt(value(rate) * window) + (ends * value(time)) / window
+      if (relativeDifference(middle(number), value(rate) * middle(time)) <= tolerance) return undefined
       return breach(
         "Little's law",
         `${number} = ${rate} x ${time}`,
@@ -211,10 +225,12 @@ export function lawProblems(laws: Laws<never, string>, metrics: Metrics): string
   )
 }
 
+const relativeDifference = (a: number, b: number): number =>
+  a === b ? 0 : Math.abs(a - b) / Math.max(Math.abs(a), Math.abs(b))
+
 function breach(law: string, text: string, [left, right]: [number, number], tolerance: number): Remark | undefined {
-  const difference = Math.abs(left - right)
   // A missing response is NaN, and NaN breaks no law.
-  if (!(difference > tolerance * Math.max(Math.abs(left), Math.abs(right)))) return undefined
+  if (!(relativeDifference(left, right) > tolerance)) return undefined
   const figures = `${short(left)} against ${short(right)}, more than ${short(100 * tolerance)} % apart`
   return {
     kind: 'law',
