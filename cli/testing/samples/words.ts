@@ -80,7 +80,7 @@ const accepted = new Set<string>()
 
 /** Scripts of package.json are there, and take their options: with --help they only look at them. */
 function wrongNpm([verb = '', ...words]: string[]): string | undefined {
-  if (['ci', 'install', 'link', 'pack', 'version', 'publish'].includes(verb)) return undefined
+  if (['ci', 'install', 'link', 'pack', 'version', 'publish', 'trust'].includes(verb)) return undefined
   const [script = '', ...options] = verb === 'run' ? words : [verb, ...words]
   if (script === 'bench' && options[0] === '--' && /^[a-z]/.test(options[1] ?? ''))
     return wrongNpm(['run', `bench:${options[1]}`, ...options.slice(2)])
