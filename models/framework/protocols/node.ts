@@ -142,8 +142,11 @@ export class Node<Durable extends object = Record<string, any>> {
    * @throws TimedOut where it is awaited, if no reply comes within `network.timeout`
    */
   call<N, K extends MessageName<N>>(to: Address<N>, name: K, ...args: Arguments<N, K>): Call<Reply<N, K>> {
-    const call = new PendingCall(this.#transport, this.#life, name, this.#transport.hostAt(to).address, 1)
-    this.#transport.request(this.#life, to, name, args, call)
+    // Nodes have many classes, so each read of a private field is a slow one.
+    const transport = this.#transport
+    const life = this.#life
+    const call = new PendingCall(transport, life, name, transport.hostAt(to).address, 1)
+    transport.request(life, to, name, args, call)
     return call.timeout(this.#host.role.settings.timeout) as Call<Reply<N, K>>
   }
 

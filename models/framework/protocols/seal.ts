@@ -31,11 +31,10 @@ export function seal(value: unknown, name: string, transport: Transport): void {
     transport.tasks.refuse(
       `the message "${name}" holds a function, which cannot cross a network. Send data and addresses.`,
     )
-  if (typeof value !== 'object' || value === null || value instanceof Address) return
-  if (!Object.isExtensible(value)) {
-    if (sealed.has(value)) return
-    sealed.add(value)
-  }
+  if (typeof value !== 'object' || value === null || value instanceof Address || sealed.has(value)) return
+  // An empty list is sealed again in less time than it is remembered.
+  const isEmpty = Array.isArray(value) && value.length === 0
+  if (!isEmpty && !Object.isExtensible(value)) sealed.add(value)
   const prototype: unknown = Object.getPrototypeOf(value)
   if (prototype !== Object.prototype && prototype !== Array.prototype) sealInstance(value, name, transport)
   Object.freeze(value)

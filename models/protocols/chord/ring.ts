@@ -20,8 +20,10 @@ export const isUpTo = (x: number, from: number, to: number): boolean => distance
 
 /** The last entry of a table in the open interval (from, to), other than those to skip. */
 export function lastBetween<P extends Entry<unknown>>(table: P[], from: number, to: number, skip: P[]): P | undefined {
-  for (let i = table.length - 1; i >= 0; i--)
-    if (isBetween(table[i]!.id, from, to) && !skip.includes(table[i]!)) return table[i]
+  for (let i = table.length - 1; i >= 0; i--) {
+    const entry = table[i]!
+    if (isBetween(entry.id, from, to) && !skip.includes(entry)) return entry
+  }
   return undefined
 }
 
