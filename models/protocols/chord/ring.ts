@@ -34,6 +34,8 @@ export const without = <P>(list: P[], skip: P[]): P[] =>
 /** The identifier whose successor is finger i of a node, for i from 0 to `bits` - 1. */
 export const fingerStart = (id: number, i: number): number => (id + (1 << i)) % size
 
+const fingerIndices = Array.from({ length: bits }, (_, i) => i)
+
 /** All hosts with their identifiers. It gives the tables of a converged ring, and the true owner of a key. */
 export class Ring<Address> {
   /** By the index of the host. A host keeps its identifier when it restarts, as with a hash of its address. */
@@ -52,7 +54,7 @@ export class Ring<Address> {
     return {
       predecessor: this.at(rank + this.sorted.length - 1),
       successors: Array.from({ length }, (_, i) => this.at(rank + 1 + i)),
-      fingers: Array.from({ length: bits }, (_, i) => this.at(this.rankOf(fingerStart(id, i)))),
+      fingers: fingerIndices.map((i) => this.at(this.rankOf(fingerStart(id, i)))),
     }
   }
 
