@@ -65,11 +65,11 @@ export class Channel {
   private readonly sim: Simulation
   private readonly origin: Origin
   private readonly receiver: Receiver
-  private readonly route: readonly Relay[]
+  private readonly service: Service
   /** Undefined if the server cannot take part. */
   private readonly responder: Responder | undefined
-  private readonly caller: Caller
-  /** Made for the first message. */
+  /** Made on demand, as are the legs: most of the many pairs of balancers and servers only pass calls. */
+  private view: Caller | undefined = undefined
   private legs: readonly Leg[] | undefined = undefined
   private isOpen = true
 
@@ -77,13 +77,21 @@ export class Channel {
     this.sim = sim
     this.origin = origin
     this.receiver = receiver
-    this.route = routeTo(service)
+    this.service = service
     this.responder = origin.problem === undefined ? this.route.at(-1)!.openResponder?.() : undefined
-    this.caller = new CallerView(origin, (note) => {
-      const copy = copyOfNote(note)
-      if (receiver.received !== undefined) this.send('note', () => receiver.received!(copy))
-    })
     if (receiver.received !== undefined) this.require('has "received"').subscribe(this.caller, true)
+  }
+
+  /** The balancer, as the admission policy of the server sees it. */
+  get caller(): Caller {
+    return (this.view ??= new CallerView(this.origin, (note) => {
+      const copy = copyOfNote(note)
+      if (this.receiver.received !== undefined) this.send('note', () => this.receiver.received!(copy))
+    }))
+  }
+
+  private get route(): readonly Relay[] {
+    return routeTo(this.service)
   }
 
   /** It is closed when the balancer is gone, or no longer has this server. */
@@ -94,8 +102,8 @@ export class Channel {
 
   /** What a call carries; undefined if the server cannot take part. */
   exchange(): Exchange | undefined {
-    const { responder: server, caller } = this
-    return server && { server, caller, note: undefined, reply: undefined }
+    const { responder: server } = this
+    return server && { server, channel: this, note: undefined, reply: undefined }
   }
 
   /** The reply that has come with the outcome of a call. One of a server that cannot take part fails when it is read. */

@@ -235,7 +235,8 @@ export class Rotation {
 function sharesTurns(sim: Simulation, services: readonly Service[]): boolean {
   const taken = sharedBy(sim, 'services in a round-robin', () => new Set<string>())
   // The copies that callers have of one library lead to the same servers.
-  const names = services.map(({ name }) => (perCallerParts(sim).has(poolOf(name)) ? poolOf(name) : name))
+  const libraries = perCallerParts(sim)
+  const names = services.map(({ name }) => (libraries.size > 0 && libraries.has(poolOf(name)) ? poolOf(name) : name))
   if (names.some((name) => taken.has(name))) return true
   for (const name of names) taken.add(name)
   return false

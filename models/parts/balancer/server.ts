@@ -113,14 +113,19 @@ class ServerView implements BalancedServer {
 }
 
 /** The getters of a view, which each has as its own properties, so that `{ ...server }` and `for … in` find them. */
-const getters = ['inside', 'weight', 'fullWeight', 'work'].map(
-  (name) => [name, { ...Object.getOwnPropertyDescriptor(ServerView.prototype, name), enumerable: true }] as const,
-)
+const names = ['inside', 'weight', 'fullWeight', 'work']
+const getters = names.map((name) => ownGetter(name, true))
 /** Work that is not known would make a copy throw. */
-const hidingWork = getters.map(([name, getter]) => [name, { ...getter, enumerable: name !== 'work' }] as const)
+const hidingWork = names.map((name) => ownGetter(name, name !== 'work'))
+
+function ownGetter(name: string, enumerable: boolean): [string, PropertyDescriptor] {
+  const { get } = Object.getOwnPropertyDescriptor(ServerView.prototype, name)!
+  // V8 takes twice as long to define a property from a spread of the descriptor.
+  return [name, { get: get!, enumerable, configurable: true }]
+}
 
 // A copy that keeps the prototype, as lodash makes it, must not inherit them.
-for (const [name] of getters) Reflect.deleteProperty(ServerView.prototype, name)
+for (const name of names) Reflect.deleteProperty(ServerView.prototype, name)
 
 function viewOf(server: Server): ServerView {
   if (server.view !== undefined) return server.view

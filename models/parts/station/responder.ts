@@ -98,8 +98,8 @@ export class Stay {
     const { admitter, sim } = this.responder
     if (admitter === undefined) return true
     const { kind, priority, key } = this.job
-    const { caller, note } = this.exchange ?? {}
-    this.shown = Object.freeze({ class: kind, priority, key, arrived: sim.now, caller, note })
+    const { channel, note } = this.exchange ?? {}
+    this.shown = Object.freeze({ class: kind, priority, key, arrived: sim.now, caller: channel?.caller, note })
     return (this.isAdmitted = admitter.admits(this.shown))
   }
 

@@ -33,7 +33,7 @@ export interface Responder {
 /** One call from a balancer to a server. All copies of its job refer to it, until that server takes it. */
 export interface Exchange {
   readonly server: Responder
-  readonly caller: Caller
+  readonly channel: { readonly caller: Caller }
   /** On the request. */
   note: unknown
   /** Set when the server answers. The answer may still be lost. */
