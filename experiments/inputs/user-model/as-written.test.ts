@@ -5,6 +5,9 @@ import { scratchFolder } from '../../../analysis/scratch-folder.ts'
 import { importProgram } from '../../../models/framework/user-code/import-program.ts'
 import { simulate } from '../../../models/framework/index.ts'
 import { loadModel, sweep } from '../../api/index.ts'
+import { executeRun } from '../../run/executor/execute-run.ts'
+import { planOf } from '../../study/design/plan.ts'
+import { loadWholeStudy } from '../../study/files/load-study.ts'
 import { compileModule } from './compile.ts'
 
 /** The default export of a program as it is run, and as it was compiled. */
@@ -84,6 +87,25 @@ describe('the list of a policy', () => {
     }
     const results = await sweep({ title: 'Greedy', system, run: { warmUp: 0, horizon: 5, replications: 2 } })
     expect(results.estimate('clients.success').estimate).toBe(1)
+  })
+
+  it('is not copied for each call of a run that reports its progress', async () => {
+    using folder = scratchFolder('lists')
+    writeFileSync(
+      join(folder.path, 'reading.ts'),
+      `const lists = new Set()
+      export default (s) => { if (lists.add(s).size > 50) throw new Error('copied'); return s[0] }`,
+    )
+    const system = {
+      clients: { part: 'open-clients', rate: 100, calls: 'front' },
+      front: { part: 'balancer', policy: './reading.ts', calls: 'web' },
+      web: { part: 'station', copies: 200, work: '1ms' },
+    }
+    const file = join(folder.path, 'study.yaml')
+    writeFileSync(file, JSON.stringify({ system, run: { warmUp: 0, horizon: 5, replications: 2 } }))
+    const [, spec] = planOf(await loadWholeStudy(file)).specs
+    const { error, responses } = await executeRun(spec!, undefined, { share: 0, notice: '', isStopped: false })
+    expect([error, responses['clients.success']]).toEqual([undefined, 1])
   })
 })
 

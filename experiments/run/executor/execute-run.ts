@@ -87,11 +87,7 @@ export async function executeInTurns(
     model = await modelOf(spec)
     await model.prepare?.()
     const watch = watched(model, spec, listener, (sim) => sim.pause())
-    const begins = (sim: Simulation): void => {
-      watch.begins?.(sim)
-      observer?.begins?.(sim)
-    }
-    const stretches = runInStretches(model, spec, eventList, { ...observer, ...watch, begins })
+    const stretches = runInStretches(model, spec, eventList, { ...observer, ...watch })
     for (;;) {
       const { done, value } = await outsidePromises(model, () => stretches.next())
       if (done) return value
@@ -136,7 +132,6 @@ export interface FollowedRun extends RunRecord {
 function following(model: Model, spec: RunSpec, eventList?: EventListKind, watch: RunObserver = {}): FollowedRun {
   let looker: TimeSpent<TimeOfPart | TimeOnPath> | undefined
   const begins = (sim: Simulation): void => {
-    watch.begins?.(sim)
     const hasHops = hasServiceKeys(model) || model.system?.network !== undefined
     looker = hasHops ? lookAtCriticalPath(sim, spec.warmUp, model.system!) : lookAtTime(sim, spec.warmUp)
   }

@@ -34,6 +34,8 @@ export function* runInStretches(
     model,
     { ...runOf(spec, eventList), notesCourses: true },
     endingEarly(spec, hasRollouts ? noting(rollouts, observer) : observer, (remark) => (backlog = remark)),
+    // An early end would outlast the run that it belongs to.
+    spec.queueBounds === undefined ? undefined : false,
   )
   const hasPolicy = usesOwnPolicy(spec.parameters)
   const unseeded = new Map<string, RunRemark>()
