@@ -120,7 +120,9 @@ function withInterval(
 ): string {
   const half = (high - low) / 2
   const alone = (value: number): string => formatValue(value, unit, 4, thresholds)
-  if (estimate >= 0 && flags.some((flag) => flag.startsWith('MORE-THAN'))) return `more than ${alone(estimate)}`
+  // A bound from runs is an estimate too, and may lie above the true value.
+  if (estimate >= 0 && flags.some((flag) => flag.startsWith('MORE-THAN')))
+    return `more than ${withInterval({ estimate, low, high, ...(isClipped && { isClipped }) }, unit, thresholds)}`
   const bound = boundIn(flags, (end) => formatValue(end, unit, 12))
   if (bound !== undefined) return `${alone(estimate)} (${bound})`
   if (!(half > 1e-12 * Math.abs(estimate))) return alone(estimate)

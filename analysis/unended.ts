@@ -59,7 +59,7 @@ export const keepsBound = ({ derived }: Partial<MetricDescription> = {}): boolea
 
 export const boundFlag = (estimate: number): string => `MORE-THAN=${Number(estimate.toPrecision(4))}`
 
-/** A row for a table, in which a `CENSORED` time reads `more than 87 s` too. */
+/** A row for a table, in which a `CENSORED` time reads `more than 87 ± 13 s` too. */
 export function withCensoredBound<R extends FlaggedRow>(row: R, metrics: readonly MetricDescription[]): R {
   if (numberIn(row.flags, 'CENSORED') === undefined) return row
   const metric = metrics.find(({ name }) => name === row.metric)

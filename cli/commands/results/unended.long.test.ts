@@ -46,7 +46,7 @@ describe.each([
 
   it('is a lower bound in tables, as is its median', async () => {
     expect(table.match(/more than/g)).toHaveLength(2)
-    expect((await run(`run one.yaml ${set}`)).out).toMatch(new RegExp(`downtime +more than ${bound} s`))
+    expect((await run(`run one.yaml ${set}`)).out).toMatch(new RegExp(`downtime +more than ${bound}[.0]* ± 0\\.\\d+ s`))
   })
 
   it('has a distribution function that ends at a fifth', () => {

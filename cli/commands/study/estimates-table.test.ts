@@ -61,7 +61,7 @@ describe('few design points', async () => {
       row({ servers: 11 }, NaN, NaN, { flags: ['UNSTABLE'] }),
     ])
     expect(cells.slice(1)).toEqual([
-      ['9', 'more than 87 s CENSORED SHORT'],
+      ['9', 'more than 87 ± 13 s CENSORED SHORT'],
       ['10', 'more than 40 s'],
       ['11', '- UNSTABLE'],
     ])

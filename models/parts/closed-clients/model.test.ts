@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest'
 import { Simulation } from '../../../engine/index.ts'
 import { resolveParameters } from '../../framework/model/resolve.ts'
 import type { PlainValue } from '../../framework/model/definition.ts'
-import { ClosedClients, Station } from '../index.ts'
+import { simulate } from '../../framework/index.ts'
+import { ClosedClients, Station, system } from '../index.ts'
 import model from './model.ts'
 
 /** Two clients who think for 3 s and ask a server that works for 1 s. */
@@ -21,6 +22,24 @@ it('are predicted only where both stations are simple queues', () => {
   expect(said({ 'database.queueLimit': 2 })).toBeUndefined()
   for (const [name, value] of Object.entries({ servers: 2, room: 5, crowding: 1, work: '10ms', holds: true }))
     expect(said({ [`web.${name}`]: value })).toBeUndefined()
+})
+
+it.each([
+  ['deterministic(30s)', 660, true],
+  ['deterministic(30s)', 80, false],
+  ['deterministic(30s)', 4000, false],
+  ['exponential(30s)', 660, false],
+])('that start at once and think for %s, until %d s, are warned of as waves: %s', (think, horizon, warns) => {
+  const parts = {
+    clients: { part: 'closed-clients', number: 30, think, starts: 'calling', calls: 'web' },
+    web: { part: 'station', servers: 100, work: 'uniform(2s, 4s)' },
+  }
+  const { remarks = [] } = simulate(system({ name: 'my/waves', title: 'Waves', parts }), {
+    seed: '1',
+    warmUp: 60,
+    horizon,
+  })
+  expect(remarks.some(({ text }) => text.includes('come back in waves'))).toBe(warns)
 })
 
 describe('closed clients', () => {

@@ -1,6 +1,10 @@
-import type { Simulation } from '../../../engine/index.ts'
+import type { Law, Simulation } from '../../../engine/index.ts'
 import { calledBy } from '../../framework/systems/calls/calls.ts'
 import { requestMetrics } from '../../framework/metrics/account.ts'
+import type { Remark } from '../../framework/metrics/remarks.ts'
+import { onRunEnd } from '../../framework/metrics/run-end.ts'
+import { lastingWave } from '../../framework/run-length/slow-times.ts'
+import { poolOf } from '../../framework/systems/calls/seen.ts'
 import { accountOf, clientSigns, ClientAccount } from '../../framework/systems/calls/client-account.ts'
 import { type PartOptions, readOptions } from '../../framework/systems/parts/options.ts'
 import { definePart, type Connections } from '../../framework/systems/parts/part.ts'
@@ -32,6 +36,7 @@ export class ClosedClients {
     if (typeof number === 'number') for (let i = 0; i < number; i++) clients.enter(Infinity, thinks)
     else clients.follow(number.clients, thinks)
     this.clients = clients
+    if (!thinks) onRunEnd(sim, { remarks: () => fewWaves(poolOf(name), think, this.seen) })
   }
 
   /** The metrics of the requests of one class; undefined if the clients have no such class. */
@@ -47,6 +52,21 @@ export class ClosedClients {
   set pace(pace: number) {
     this.clients.pace = pace
   }
+}
+
+/**
+ * Warns if clients that start at once come back in a few waves. No flag asks for longer runs of such clients, since the
+ * first burst is usually what they are about.
+ */
+function fewWaves(name: string, think: Law, { meanLatency, p99Latency, succeeded }: ClientAccount): Remark[] {
+  const cycle = think.mean + meanLatency
+  // For normal latencies, this is their standard deviation.
+  const spread = (p99Latency.quantile(0.84) - p99Latency.quantile(0.16)) / 2
+  const [wave] = lastingWave(cycle, think.variance + spread * spread)
+  const measured = succeeded.count / succeeded.rate
+  if (wave === undefined || !(measured > cycle && measured < wave.measure)) return []
+  const text = `The clients of "${name}" start at once, and come back in waves. The measured time holds few of these, so throughputs and utilisations depend on where it ends. For their long-run values, measure more than 50 waves, or let the think time vary more.`
+  return [{ kind: 'ineffective', subject: `${name}.starts`, text }]
 }
 
 export default definePart({
