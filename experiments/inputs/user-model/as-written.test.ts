@@ -109,14 +109,20 @@ describe('the list of a policy', () => {
   })
 })
 
-it('gives the same run if a policy changes a long list late, or a copy of it', async () => {
+it.each([
+  ['changes it late', 'return (++calls === 101 || calls === 105 ? s.reverse() : s)[calls % 3]'],
+  [
+    'swaps two items and soon swaps them back',
+    'if (++calls === 100 || calls === 104) [s[0], s[9]] = [s[9], s[0]]; return s[0]',
+  ],
+  ['remembers it', 'if (s !== known) [known, calls] = [s, 0]; return s[calls++ % 200]'],
+  ['keeps a field in it', 's.next = (s.next ?? 0) + 1; return s[s.next % 200]'],
+  ['changes it after its call', 'if (++calls === 101) known.reverse(); known = s; return s[calls % 3]'],
+])('gives the same run with a long list and with a copy of it, if a policy %s', async (_, body) => {
   using folder = scratchFolder('lists')
   const fingerprintsWith = async (list: string) => {
     const policy = join(folder.path, `${list.length}.ts`)
-    writeFileSync(
-      policy,
-      `let calls = 0\nexport default (s) => (++calls === 101 || calls === 105 ? ${list}.reverse() : s)[calls % 3]`,
-    )
+    writeFileSync(policy, `let calls = 0, known\nexport default (all) => { const s = ${list}; ${body} }`)
     const system = {
       clients: { part: 'open-clients', rate: 100, calls: 'front' },
       front: { part: 'balancer', policy, calls: 'web' },
@@ -125,7 +131,7 @@ it('gives the same run if a policy changes a long list late, or a copy of it', a
     const { runs } = await sweep({ title: 'Late', system, run: { warmUp: 0, horizon: 2, replications: 2 } })
     return runs.map(({ fingerprint, responses }) => [fingerprint, responses['clients.meanLatency']])
   }
-  expect(await fingerprintsWith('s')).toEqual(await fingerprintsWith('[...s]'))
+  expect(await fingerprintsWith('all')).toEqual(await fingerprintsWith('[...all]'))
 })
 
 describe('what a balancing policy is shown', () => {

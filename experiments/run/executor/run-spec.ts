@@ -34,7 +34,7 @@ export function* runInStretches(
     model,
     { ...runOf(spec, eventList), notesCourses: true },
     endingEarly(spec, hasRollouts ? noting(rollouts, observer) : observer, (remark) => (backlog = remark)),
-    // An early end would outlast the run that it belongs to.
+    // `endingEarly` keeps state, which a run that begins again would inherit.
     spec.queueBounds === undefined ? undefined : false,
   )
   const hasPolicy = usesOwnPolicy(spec.parameters)

@@ -62,6 +62,8 @@ export interface ProgramsOfRun {
   hasPrograms?: boolean
   /** Whether one of them drops the result of a call that may be a wait. */
   mayDropWaits?: boolean
+  /** Whether one of them assigns to an item of any list: see `policy/list-copies.ts`. */
+  assignsItems?: boolean
   /** Whether it has a policy that was passed as a function, whose state a checking run would change. */
   hasPassedPolicy?: boolean
 }

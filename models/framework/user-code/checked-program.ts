@@ -6,6 +6,7 @@ import { type Exports, silencedVariable } from '../model/program.ts'
 import { addChecks, checksVariable } from './add-checks.ts'
 import { Checks } from './checks.ts'
 import { type FunctionForm, nameOf } from './edit-program.ts'
+import { assignsItem } from './names-in-program.ts'
 
 export interface CheckedExports {
   readonly exports: Exports
@@ -15,6 +16,8 @@ export interface CheckedExports {
 export interface CheckedProgram {
   /** See `ProgramsOfRun`. */
   readonly mayDropWaits: boolean
+  /** See `ProgramsOfRun`. */
+  readonly assignsItems: boolean
   /** The lines whose warnings are silenced. */
   readonly silenced: ReadonlySet<string>
   readonly evaluate: () => CheckedExports
@@ -66,7 +69,8 @@ export async function withChecks(tree: Program, form: FunctionForm, loader: Load
     !/^(?:Import|Export|Return)/.test(type) &&
     /^(?!.*node_modules\/).*\.[cm]?[jt]sx?:\d+$/.test(loader.lineAt(loc!.end) ?? '')
   const lineOf = ({ loc }: AnyNode): string => loader.lineAt(loc!.start) ?? 'the model'
-  const { edits, places } = addChecks(statementsOf(tree).filter(isOwn), lineOf)
+  const statements = statementsOf(tree).filter(isOwn)
+  const { edits, places } = addChecks(statements, lineOf)
   const resolve = (specifier: string): string =>
     /^(?:node:)?fs(?:\/promises)?$/.test(specifier) ? readOnly(specifier) : loader.resolve(specifier)
   const { text } = form.module(resolve, edits, `${checksVariable}, console, process`)
@@ -83,6 +87,7 @@ export async function withChecks(tree: Program, form: FunctionForm, loader: Load
   }
   return {
     mayDropWaits: places.some(({ mayBeWait }) => mayBeWait),
+    assignsItems: statements.some(assignsItem),
     silenced,
     evaluate,
     async evaluateAndWait() {

@@ -149,6 +149,7 @@ async function withOwnFiles(text: string, name: string): Promise<Program> {
       const programs = programsOfRuns.get(sim) ?? {}
       programs.hasPrograms = true
       programs.mayDropWaits ||= checked.mayDropWaits
+      programs.assignsItems ||= checked.assignsItems
       if (programs.checking === undefined) return undefined
       const own = form.awaits ? lastChecked : evaluating(checked.evaluate)
       if (own === undefined) throw new Error('the program cannot be evaluated with its checks.')

@@ -77,9 +77,9 @@ export function startPolicy<H extends Hooks, S>(
       `the policy ${boundPolicy.label} has "${unknown}", which is never called.${didYouMeanInCode(unknown, known)} It has: ${known.join(', ')}`,
     )
   const present = known.filter((name) => typeof hooks[name] === 'function')
-  const { sharedLists, hasPrograms, hasPassedPolicy } = programsOfRuns.get(sim) ?? {}
+  const { sharedLists, hasPrograms, hasPassedPolicy, assignsItems } = programsOfRuns.get(sim) ?? {}
   // The state of a policy that was passed as a function cannot begin again.
-  const shared = site.hasFixedLists && hasPrograms && !hasPassedPolicy ? sharedLists : undefined
+  const shared = site.hasFixedLists && hasPrograms && !hasPassedPolicy && !assignsItems ? sharedLists : undefined
   const wrapped = present.map((name) => {
     const copies = name === 'choose' && shared !== undefined ? new ListCopies() : undefined
     if (copies !== undefined) shared!.push(copies)
