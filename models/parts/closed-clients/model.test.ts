@@ -25,20 +25,22 @@ it('are predicted only where both stations are simple queues', () => {
 })
 
 it.each([
-  ['deterministic(30s)', 660, true],
-  ['deterministic(30s)', 80, false],
-  ['deterministic(30s)', 4000, false],
-  ['exponential(30s)', 660, false],
-])('that start at once and think for %s, until %d s, are warned of as waves: %s', (think, horizon, warns) => {
+  ['a few waves', {}, {}, {}, true],
+  ['a short run', { think: 'erlang(10, 30s)' }, {}, { warmUp: 10, horizon: 110 }, true],
+  ['less than a cycle', {}, {}, { horizon: 80 }, false],
+  ['many waves', {}, {}, { horizon: 4000 }, false],
+  ['a random think time', { think: 'exponential(30s)' }, {}, {}, false],
+  ['one client', { number: 1 }, {}, {}, false],
+  ['a ramp', { number: 'ramp(1, 30, 30s)' }, {}, {}, false],
+  ['a saturated server', { think: '1s' }, { servers: 1, work: '1s' }, {}, false],
+  ['waves that have faded', { think: 'uniform(25s, 35s)' }, {}, { warmUp: 3000, horizon: 3600 }, false],
+])('that start at once are warned of only as a few waves: %s', (_, ofClients, ofWeb, window, warns) => {
   const parts = {
-    clients: { part: 'closed-clients', number: 30, think, starts: 'calling', calls: 'web' },
-    web: { part: 'station', servers: 100, work: 'uniform(2s, 4s)' },
+    clients: { part: 'closed-clients', number: 30, think: '30s', starts: 'calling', calls: 'web', ...ofClients },
+    web: { part: 'station', servers: 100, work: 'uniform(2s, 4s)', ...ofWeb },
   }
-  const { remarks = [] } = simulate(system({ name: 'my/waves', title: 'Waves', parts }), {
-    seed: '1',
-    warmUp: 60,
-    horizon,
-  })
+  const run = { seed: '1', warmUp: 60, horizon: 660, ...window }
+  const { remarks = [] } = simulate(system({ name: 'my/waves', title: 'Waves', parts }), run)
   expect(remarks.some(({ text }) => text.includes('come back in waves'))).toBe(warns)
 })
 
