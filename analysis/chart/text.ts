@@ -57,7 +57,9 @@ export function withCapital(text: string): string {
 /** A name in words with its unit: `Mean wait (s)`. A ratio has no unit, and `Servers (servers)` says it twice. */
 export function withUnit(words: string, unit: string): string {
   if (unit === '' || unit === '1') return words
-  if (words.toLowerCase().split(' ').includes(unit.toLowerCase())) return words
+  // A letter or two at the start is the name of a part.
+  const from = /^[a-z]{1,2}$/i.test(unit) ? 1 : 0
+  if (words.toLowerCase().split(' ').includes(unit.toLowerCase(), from)) return words
   return `${words} (${unit})`
 }
 

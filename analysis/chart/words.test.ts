@@ -44,6 +44,7 @@ describe('a label', () => {
 
   it('carries its unit, unless it is a ratio or says it already', () => {
     expect(withUnit('Mean wait', 's')).toBe('Mean wait (s)')
+    expect(withUnit('s waiting time', 's')).toBe('s waiting time (s)')
     expect(withUnit('Utilisation', '1')).toBe('Utilisation')
     expect(withUnit('Servers', 'servers')).toBe('Servers')
   })

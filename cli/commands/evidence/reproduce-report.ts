@@ -7,6 +7,7 @@ import { savedTables } from '../../../experiments/run/store/tables-of-study.ts'
 import { threadExecutor } from '../../../experiments/run/executor/threads.ts'
 import { NotSimulated, reproduce, type Reproduction } from '../../../experiments/checks/reproduce/reproduce.ts'
 import { parseSample, sampleOf, type SampleSize } from '../../../experiments/study/design/sample.ts'
+import { packageVersion } from '../../../models/framework/package-root.ts'
 import type { ThreadOptions } from '../../options/options.ts'
 import { studyBehind, warnIfEdited } from '../results/open-results.ts'
 import { attended } from '../../terminal/attended.ts'
@@ -80,7 +81,11 @@ function report({ done, broken }: Outcomes, pack: OpenPack | undefined, { json }
     const tables = done.length === 0 ? [] : [studyTable(done), differences(done), badgeTable(done, broken.length, pack)]
     print(tables.join('\n'))
   }
-  for (const { manifest, charts } of done) {
+  for (const { manifest, charts, reproduced } of done) {
+    if (!reproduced && manifest.version !== packageVersion())
+      note(
+        `${manifest.study.name} was made by version ${manifest.version}. If a later one has corrected its results, docs/corrections.md lists that.`,
+      )
     const ids = charts.filter(({ restyled = [] }) => restyled.length > 0).map(({ id }) => id)
     if (ids.length > 0)
       note(
