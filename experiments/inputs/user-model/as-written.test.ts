@@ -7,7 +7,7 @@ import { simulate } from '../../../models/framework/index.ts'
 import { loadModel, sweep } from '../../api/index.ts'
 import { executeRun } from '../../run/executor/execute-run.ts'
 import { planOf } from '../../study/design/plan.ts'
-import { loadWholeStudy } from '../../study/files/load-study.ts'
+import { loadStudy } from '../../study/files/load-study.ts'
 import { compileModule } from './compile.ts'
 
 /** The default export of a program as it is run, and as it was compiled. */
@@ -103,7 +103,7 @@ describe('the list of a policy', () => {
     }
     const file = join(folder.path, 'study.yaml')
     writeFileSync(file, JSON.stringify({ system, run: { warmUp: 0, horizon: 5, replications: 2 } }))
-    const [, spec] = planOf(await loadWholeStudy(file)).specs
+    const [, spec] = planOf(await loadStudy(file)).specs
     const { error, responses } = await executeRun(spec!, undefined, { share: 0, notice: '', isStopped: false })
     expect([error, responses['clients.success']]).toEqual([undefined, 1])
   })
