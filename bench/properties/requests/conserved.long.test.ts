@@ -48,7 +48,7 @@ it.each(
   settings('cycles', 16, (random) => ({
     think: pick(random, [7, 30, 130, 300]),
     spread: pick(random, [0, 0, 0.02, 1]),
-    work: pick(random, [0.1, 3]),
+    work: pick(random, [0.1, 3, 40]),
     starts: pick(random, ['thinking', 'calling']),
   })),
 )('gives closed-loop clients N / (R + Z) in a default run: %j', async ({ think, spread, work, starts }) => {
@@ -59,7 +59,7 @@ it.each(
       web: { part: 'station', servers: 'unlimited', work: `uniform(${work / 2}, ${1.5 * work})` },
     },
   })
-  expectOrDoubt(results, 'clients.throughput', 40 / (think + work), /waves/)
+  expectOrDoubt(results, 'clients.throughput', 40 / (think + work), /in a wave/)
 })
 
 it.each(

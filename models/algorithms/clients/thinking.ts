@@ -20,6 +20,8 @@ export class ThinkingClients {
   readonly describe: (job: Job) => void
   /** Divisor of think times, effective from the next response. The owner sets it to scale the load during a run. */
   pace = 1
+  /** @internal Receives the time of each response, while it is set. */
+  onResponse: ((now: number) => void) | undefined = undefined
   private readonly law: Law
   private readonly stream: RandomStream
 
@@ -103,6 +105,7 @@ class Client implements EndListener<Outcome> {
   ended(outcome: Outcome): void {
     const { all } = this
     all.seen.end(this.askedAt, outcome, this.kind)
+    all.onResponse?.(all.sim.now)
     if (--this.left > 0) all.sim.schedule(all.think(), this.ask)
     else this.onLeave?.(this.enteredAt)
   }

@@ -27,12 +27,22 @@ it('are predicted only where both stations are simple queues', () => {
 it.each([
   ['a few waves', {}, {}, {}, true],
   ['a short run', { think: 'erlang(10, 30s)' }, {}, { warmUp: 10, horizon: 110 }, true],
-  ['less than a cycle', {}, {}, { horizon: 80 }, false],
+  ['long work without a queue', {}, { work: 'uniform(29s, 33s)' }, { warmUp: 100, horizon: 325 }, true],
+  ['short cycles', { think: '1s' }, { work: 'uniform(67ms, 133ms)' }, { warmUp: 3.6, horizon: 8.7 }, true],
+  ['waves that are fading', { think: 'uniform(23s, 37s)' }, {}, { warmUp: 75, horizon: 125 }, true],
+  ['copies of one client', { number: 1, copies: 30 }, {}, {}, true],
+  ['a step to come', { number: 'steps(30, 60, each 1h)' }, {}, {}, true],
+  ['a time between two waves', {}, {}, { warmUp: 10, horizon: 25 }, true],
+  ['no warm-up', { think: 'exponential(30s)' }, { work: '1ms' }, { warmUp: 0, horizon: 900 }, true],
+  ['the first burst alone', {}, {}, { warmUp: 0, horizon: 20 }, false],
+  ['copies at a saturated server', { number: 3, copies: 10, think: '1s' }, { servers: 1, work: '1s' }, {}, false],
+  ['five clients at one', { number: 5, think: 0 }, { servers: 1, work: '1s' }, { warmUp: 5, horizon: 25 }, false],
   ['many waves', {}, {}, { horizon: 4000 }, false],
   ['a random think time', { think: 'exponential(30s)' }, {}, {}, false],
   ['one client', { number: 1 }, {}, {}, false],
   ['a ramp', { number: 'ramp(1, 30, 30s)' }, {}, {}, false],
   ['a saturated server', { think: '1s' }, { servers: 1, work: '1s' }, {}, false],
+  ['a server that is just saturated', { think: '25s' }, { servers: 1, work: '1s' }, {}, false],
   ['waves that have faded', { think: 'uniform(25s, 35s)' }, {}, { warmUp: 3000, horizon: 3600 }, false],
 ])('that start at once are warned of only as a few waves: %s', (_, ofClients, ofWeb, window, warns) => {
   const parts = {
@@ -41,7 +51,7 @@ it.each([
   }
   const run = { seed: '1', warmUp: 60, horizon: 660, ...window }
   const { remarks = [] } = simulate(system({ name: 'my/waves', title: 'Waves', parts }), run)
-  expect(remarks.some(({ text }) => text.includes('come back in waves'))).toBe(warns)
+  expect(remarks.some(({ text }) => text.includes('in a wave'))).toBe(warns)
 })
 
 describe('closed clients', () => {

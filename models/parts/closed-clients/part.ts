@@ -1,10 +1,6 @@
-import type { Law, Simulation } from '../../../engine/index.ts'
+import type { Simulation } from '../../../engine/index.ts'
 import { calledBy } from '../../framework/systems/calls/calls.ts'
 import { requestMetrics } from '../../framework/metrics/account.ts'
-import type { Remark } from '../../framework/metrics/remarks.ts'
-import { onRunEnd } from '../../framework/metrics/run-end.ts'
-import { cyclesOfWave, lastingWave } from '../../framework/run-length/slow-times.ts'
-import { poolOf } from '../../framework/systems/calls/seen.ts'
 import { accountOf, clientSigns, ClientAccount } from '../../framework/systems/calls/client-account.ts'
 import { type PartOptions, readOptions } from '../../framework/systems/parts/options.ts'
 import { definePart, type Connections } from '../../framework/systems/parts/part.ts'
@@ -13,6 +9,7 @@ import { choice } from '../../framework/model/definition.ts'
 import { byClassOfClients, describer } from '../../algorithms/clients/asking.ts'
 import { keyOfPrefix, needPrompt, tokensSent, withoutTokens } from '../../algorithms/clients/prompting.ts'
 import { ThinkingClients, thinkingParameters } from '../../algorithms/clients/thinking.ts'
+import { followWave } from './wave.ts'
 
 const parameters = {
   number: population({ default: 10, doc: 'Number of clients, N: constant, or changing in steps or ramps.' }),
@@ -36,8 +33,7 @@ export class ClosedClients {
     if (typeof number === 'number') for (let i = 0; i < number; i++) clients.enter(Infinity, thinks)
     else clients.follow(number.clients, thinks)
     this.clients = clients
-    if (!thinks && typeof number === 'number' && number > 1)
-      onRunEnd(sim, { remarks: () => notSpread(poolOf(name), think, this.seen, sim.now) })
+    if (!thinks) followWave(sim, name, clients, typeof number === 'number' ? number : number.clients.at(sim.now), think)
   }
 
   /** The metrics of the requests of one class; undefined if the clients have no such class. */
@@ -53,30 +49,6 @@ export class ClosedClients {
   set pace(pace: number) {
     this.clients.pace = pace
   }
-}
-
-/**
- * Warns if clients that start at once have not spread over their cycle in the measured time. No flag asks for longer runs
- * of such clients, since the first burst is usually what they are about.
- * @param horizon s
- */
-function notSpread(name: string, think: Law, seen: ClientAccount, horizon: number): Remark[] {
-  const { meanLatency, p99Latency, succeeded } = seen
-  const cycle = think.mean + meanLatency
-  const measured = succeeded.count / succeeded.rate
-  const warmUp = horizon - measured
-  // In less than a cycle there is only the burst, and clients that mostly wait are spread by their queue.
-  if (!(measured > cycle && meanLatency < think.mean)) return []
-  // For normal latencies, this is their standard deviation.
-  const spread = (p99Latency.quantile(0.84) - p99Latency.quantile(0.16)) / 2
-  const variance = think.variance + spread * spread
-  const hasFaded = warmUp > 10 * cycle * cyclesOfWave(cycle, variance)
-  const hasFewWaves = !hasFaded && lastingWave(cycle, variance).some(({ measure }) => measured < measure)
-  // Random think times spread them within two cycles, which hardly count in a long run.
-  const isEarly = !hasFaded && warmUp < 2 * cycle && measured < 20 * cycle
-  if (!hasFewWaves && !isEarly) return []
-  const text = `The clients of "${name}" start at once, and come back in waves. The measured time holds few of these, so throughputs and utilisations depend on where it begins and ends. For their long-run values, measure more than 50 cycles of thinking and waiting.`
-  return [{ kind: 'ineffective', subject: `${name}.starts`, text }]
 }
 
 export default definePart({
