@@ -246,6 +246,17 @@ describe('pack and reproduce', () => {
     expect(out).toMatch(/DIFFERS/)
     expect(code).toBe(3)
   })
+
+  it('point to the corrections if such a row is of another version', async () => {
+    const older = spoiled('older', (folder) => {
+      const change = (file: string, from: RegExp, to: string) =>
+        writeFileSync(join(folder, file), readFileSync(join(folder, file), 'utf8').replace(from, to))
+      change('runs.csv', /[0-9a-f]{16}\n$/, '0123456789abcdef\n')
+      change('manifest.json', /"version": "[\d.]+"/, '"version": "1.0.0"')
+    })
+    const { err } = await run('reproduce', older, '--sample', '100%', '--jobs', '1')
+    expect(err).toMatch(/small was made by version 1\.0\.0\..*docs\/corrections\.md/s)
+  })
 })
 
 describe('several results folders', () => {

@@ -23,7 +23,8 @@ const listed = 30
 /** The table of `meanwhile best --metric`: the design points, the best first, with how far each may be behind. */
 export function standingTable(study: StudyTable, metric: Quantity, rows: readonly StandingRow[]): string {
   const { name } = metric
-  const bound = keepsBound(metric) ? 'more than ' : ''
+  // The bound is an estimate, and this table has no intervals.
+  const bound = keepsBound(metric) ? 'more than about ' : ''
   const unit = unitIn(study.description.metrics, name)
   const factors = study.description.factors.map((factor) => factor.name)
   const rank = ({ standing }: StandingRow): number => order.indexOf(standing)
