@@ -1,13 +1,10 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { scratchFolder } from '../../../analysis/scratch-folder.ts'
 import { importProgram } from '../../../models/framework/user-code/import-program.ts'
 import { simulate } from '../../../models/framework/index.ts'
 import { loadModel, sweep } from '../../api/index.ts'
-import { executeRun } from '../../run/executor/execute-run.ts'
-import { planOf } from '../../study/design/plan.ts'
-import { loadStudy } from '../../study/files/load-study.ts'
 import { compileModule } from './compile.ts'
 
 /** The default export of a program as it is run, and as it was compiled. */
@@ -89,49 +86,76 @@ describe('the list of a policy', () => {
     expect(results.estimate('clients.success').estimate).toBe(1)
   })
 
-  it('is not copied for each call of a run that reports its progress', async () => {
+  /** The runs of a balancer among 200 servers, under the policy of this program. */
+  async function runsOf(program: string) {
     using folder = scratchFolder('lists')
-    writeFileSync(
-      join(folder.path, 'reading.ts'),
-      `const lists = new Set()
-      export default (s) => { if (lists.add(s).size > 50) throw new Error('copied'); return s[0] }`,
-    )
-    const system = {
-      clients: { part: 'open-clients', rate: 100, calls: 'front' },
-      front: { part: 'balancer', policy: './reading.ts', calls: 'web' },
-      web: { part: 'station', copies: 200, work: '1ms' },
-    }
-    const file = join(folder.path, 'study.yaml')
-    writeFileSync(file, JSON.stringify({ system, run: { warmUp: 0, horizon: 5, replications: 2 } }))
-    const [, spec] = planOf(await loadStudy(file)).specs
-    const { error, responses } = await executeRun(spec!, undefined, { share: 0, notice: '', isStopped: false })
-    expect([error, responses['clients.success']]).toEqual([undefined, 1])
-  })
-})
-
-it.each([
-  ['changes it late', 'return (++calls === 101 || calls === 105 ? s.reverse() : s)[calls % 3]'],
-  [
-    'swaps two items and soon swaps them back',
-    'if (++calls === 100 || calls === 104) [s[0], s[9]] = [s[9], s[0]]; return s[0]',
-  ],
-  ['remembers it', 'if (s !== known) [known, calls] = [s, 0]; return s[calls++ % 200]'],
-  ['keeps a field in it', 's.next = (s.next ?? 0) + 1; return s[s.next % 200]'],
-  ['changes it after its call', 'if (++calls === 101) known.reverse(); known = s; return s[calls % 3]'],
-])('gives the same run with a long list and with a copy of it, if a policy %s', async (_, body) => {
-  using folder = scratchFolder('lists')
-  const fingerprintsWith = async (list: string) => {
-    const policy = join(folder.path, `${list.length}.ts`)
-    writeFileSync(policy, `let calls = 0, known\nexport default (all) => { const s = ${list}; ${body} }`)
+    const policy = join(folder.path, 'policy.ts')
+    writeFileSync(policy, program)
     const system = {
       clients: { part: 'open-clients', rate: 100, calls: 'front' },
       front: { part: 'balancer', policy, calls: 'web' },
-      web: { part: 'station', copies: 200, work: 'exponential(20ms)' },
+      web: { part: 'station', copies: 200, work: '20ms' },
     }
-    const { runs } = await sweep({ title: 'Late', system, run: { warmUp: 0, horizon: 2, replications: 2 } })
+    const { runs } = await sweep({ title: 'Lists', system, run: { warmUp: 0, horizon: 2, replications: 2 } })
     return runs.map(({ fingerprint, responses }) => [fingerprint, responses['clients.meanLatency']])
   }
-  expect(await fingerprintsWith('all')).toEqual(await fingerprintsWith('[...all]'))
+
+  it.each([
+    ['reverses it late', 'if (++calls === 102 || calls === 106) Array.prototype.reverse.call(s); return s[0]'],
+    ['swaps two items', 'if (++calls === 102 || calls === 106) [s[0], s[9]] = [s[9], s[0]]; return s[0]'],
+    ['assigns to an item', 's[0] = s[1]; s[1] = s[2]; return s[0]'],
+    ['deletes an item', 'const first = s[0] ?? s[1]; delete s[0]; return first'],
+    ['shortens it', 's.length--; return s[s.length - 1]'],
+    ['names a method by a text', "s['reverse'](); return s[0]"],
+    ['changes it in a callback', 'return s.find((one, i, list) => list.reverse()) && s[0]'],
+    ['has a pick of its own', 'return { pick: (list) => list.reverse()[0] }.pick(s)'],
+    ['freezes it', 'return Object.freeze(s)[calls++ % 3]'],
+    ['remembers it', 'if (s !== known) [known, calls] = [s, 0]; return s[calls++ % 200]'],
+    ['uses it as a key', 'if (!chosen.has(s)) chosen.set(s, s[calls++ % 200]); return chosen.get(s)'],
+    ['keeps a field in it', 's.next = (s.next ?? 0) + 1; return s[s.next % 200]'],
+    ['only reads it', 'return s.find((one) => one.inside === 0) ?? s[s.length - 1]'],
+  ])('is as good as a copy to a policy that %s', async (_, body) => {
+    const state = 'let calls = 0, known, chosen = new WeakMap()'
+    const runs = await runsOf(`${state}\nexport default (s) => { ${body} }`)
+    expect(runs[0]![1]).toBeGreaterThan(0)
+    expect(runs).toEqual(await runsOf(`${state}\nexport default (all) => { const s = [...all]; ${body} }`))
+  })
+
+  it('is copied if only another file with the same function needs no copy', async () => {
+    using folder = scratchFolder('lists')
+    const latencyWith = async (list: string) => {
+      const balancer = (name: string, pick: string) => {
+        const policy = join(folder.path, `${name}${list.length}.ts`)
+        writeFileSync(
+          policy,
+          `const random = ${pick}\nexport default (s) => s.length > 2 ? random.pick(${list}) : s[0]`,
+        )
+        return { part: 'balancer', policy }
+      }
+      const system = {
+        clients: { part: 'open-clients', rate: 40, calls: 'a' },
+        a: { ...balancer('a', 'undefined'), calls: 'b' },
+        b: { ...balancer('b', '{ pick: (list) => list.reverse()[0] }'), calls: 'web' },
+        web: { part: 'station', copies: 3, work: '20ms' },
+      }
+      const results = await sweep({ system, run: { warmUp: 0, horizon: 2, replications: 2 } })
+      return results.estimate('clients.meanLatency').estimate
+    }
+    expect(await latencyWith('s')).toBe(await latencyWith('[...s]'))
+  })
+
+  it.each([
+    ['choose: (servers) => random.pick(servers)', false],
+    ['choose(servers) { for (const one of servers) open[one.id] = 1; return servers[0] }', false],
+    ['choose: (servers) => random.shuffle(servers)[0]', true],
+  ])('is copied only if that could matter: %s', async (choose, isCopied) => {
+    using slice = vi.spyOn(Array.prototype, 'slice')
+    await runsOf(`import { balancing, definePolicy } from 'meanwhile/policies'
+      export default definePolicy(balancing, { start({ random }) { const open = []; return { ${choose} } } })`)
+    const copies = slice.mock.contexts.filter((list) => (list as unknown[]).length === 200)
+    // The checking run copies the list for each of its 200 jobs.
+    expect(copies.length > 400).toBe(isCopied)
+  })
 })
 
 describe('what a balancing policy is shown', () => {

@@ -87,7 +87,11 @@ export async function executeInTurns(
     model = await modelOf(spec)
     await model.prepare?.()
     const watch = watched(model, spec, listener, (sim) => sim.pause())
-    const stretches = runInStretches(model, spec, eventList, { ...observer, ...watch })
+    const begins = (sim: Simulation): void => {
+      watch.begins?.(sim)
+      observer?.begins?.(sim)
+    }
+    const stretches = runInStretches(model, spec, eventList, { ...observer, ...watch, begins })
     for (;;) {
       const { done, value } = await outsidePromises(model, () => stretches.next())
       if (done) return value
@@ -132,6 +136,7 @@ export interface FollowedRun extends RunRecord {
 function following(model: Model, spec: RunSpec, eventList?: EventListKind, watch: RunObserver = {}): FollowedRun {
   let looker: TimeSpent<TimeOfPart | TimeOnPath> | undefined
   const begins = (sim: Simulation): void => {
+    watch.begins?.(sim)
     const hasHops = hasServiceKeys(model) || model.system?.network !== undefined
     looker = hasHops ? lookAtCriticalPath(sim, spec.warmUp, model.system!) : lookAtTime(sim, spec.warmUp)
   }

@@ -34,8 +34,6 @@ export function* runInStretches(
     model,
     { ...runOf(spec, eventList), notesCourses: true },
     endingEarly(spec, hasRollouts ? noting(rollouts, observer) : observer, (remark) => (backlog = remark)),
-    // `endingEarly` keeps state, which a run that begins again would inherit.
-    spec.queueBounds === undefined ? undefined : false,
   )
   const hasPolicy = usesOwnPolicy(spec.parameters)
   const unseeded = new Map<string, RunRemark>()

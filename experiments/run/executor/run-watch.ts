@@ -3,6 +3,7 @@ import type { Model } from '../../../models/framework/model/definition.ts'
 import { type Drowning, moment } from '../../../models/framework/metrics/growing-queues.ts'
 import type { Overload } from '../../../models/framework/model/load.ts'
 import { resolveParameters } from '../../../models/framework/model/resolve.ts'
+import { showTo } from '../../../models/framework/model/spectator.ts'
 import { EndedEarly, type RunObserver } from '../../../models/framework/model/simulate.ts'
 import type { RunSpec } from '../../study/design/plan.ts'
 
@@ -54,7 +55,7 @@ export function watched(
     if (problem !== undefined) throw new EndedEarly(problem)
   }
   return {
-    ...(model.system && { copying }),
+    ...(model.system && { begins: (sim: Simulation) => showTo(sim, { copying }) }),
     /** Called every few thousand events. `drowning` is the longest of the queues that keep growing, if any. */
     look(sim, drowning) {
       const { now } = sim

@@ -20,18 +20,13 @@ const mostCauses = 3
 /** Like `simulate`, followed by a checking run if one is due. */
 export const simulateAndCheck = (model: Model, run: RunOfStudy): RunResult => toEnd(simulateWithChecks(model, run))
 
-/**
- * Like `simulateInStretches`, followed by a checking run if one is due.
- * @param mayBeginAgain see `policy/list-copies.ts`
- */
+/** Like `simulateInStretches`, followed by a checking run if one is due. */
 export function* simulateWithChecks(
   model: Model,
   run: RunOfStudy,
   observer: RunObserver = {},
-  // An observer must see a run only once.
-  mayBeginAgain = observer.begins === undefined && observer.trace === undefined,
 ): Generator<void, RunResult, void> {
-  const programs: ProgramsOfRun = mayBeginAgain ? { sharedLists: [] } : {}
+  const programs: ProgramsOfRun = {}
   let sim: Simulation | undefined
   const begins = (begun: Simulation): void => {
     programsOfRuns.set((sim = begun), programs)
@@ -44,8 +39,6 @@ export function* simulateWithChecks(
     if (error instanceof EndedEarly || !(error instanceof Error)) throw error
     outcome = error
   }
-  if (programs.sharedLists?.some((lists) => lists.wasMutated()))
-    return yield* simulateWithChecks(model, run, observer, false)
   const mayCheck = programs.hasPrograms === true && programs.hasPassedPolicy !== true
   if (outcome instanceof Error) {
     const { checks = [] } = mayCheck ? check(model, run, Infinity, sim!.executed) : {}

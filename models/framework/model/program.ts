@@ -56,14 +56,12 @@ export interface CheckingRun {
 export interface ProgramsOfRun {
   /** Present in a checking run. */
   readonly checking?: CheckingRun
-  /** Present if the run can begin again, should a policy change a list that its calls share. */
-  readonly sharedLists?: { wasMutated(): boolean }[]
   /** Whether it uses any. */
   hasPrograms?: boolean
   /** Whether one of them drops the result of a call that may be a wait. */
   mayDropWaits?: boolean
-  /** Whether one of them assigns to an item of any list: see `policy/list-copies.ts`. */
-  assignsItems?: boolean
+  /** Whether each of their functions, by its source, needs no copy of a list: see `user-code/list-readers.ts`. */
+  listReaders?: Map<string, boolean>
   /** Whether it has a policy that was passed as a function, whose state a checking run would change. */
   hasPassedPolicy?: boolean
 }

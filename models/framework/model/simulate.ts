@@ -11,7 +11,6 @@ import { checkResponses, type Given } from './responses.ts'
 import { checkRun, type Run, type RunOfStudy, seedOptions } from './run.ts'
 import { type Drowning, GrowingQueues } from '../metrics/growing-queues.ts'
 import { auditParts, closeAccounts, closeRun, remarksOfParts } from '../metrics/run-end.ts'
-import { type ModelObserver, showTo } from './spectator.ts'
 import { looksIn } from './trials.ts'
 import { batches, type Course, Courses } from '../metrics/courses.ts'
 import { usesOwnPolicy } from './policy/policy.ts'
@@ -25,8 +24,6 @@ export interface RunObserver {
   readonly trace?: Trace
   /** Receives the simulation before the model is built into it. */
   readonly begins?: (sim: Simulation) => void
-  /** @internal See `ModelObserver`. Unlike `begins`, it allows a run to begin again: see `checking-run.ts`. */
-  readonly copying?: ModelObserver['copying']
   /**
    * Is called every few thousand events. It may throw `EndedEarly`.
    * @param drowning the longest of the queues that go on growing
@@ -121,7 +118,7 @@ export function toEnd<T>(stretches: Generator<void, T, void>): T {
 export function* simulateInStretches(
   model: Model,
   run: RunOfStudy,
-  { trace, begins, copying, look, isPaused }: RunObserver,
+  { trace, begins, look, isPaused }: RunObserver,
 ): Generator<void, RunResult, void> {
   const { horizon, eventList = 'ladder', fingerprint = true } = run
   const { values, resolved: stated } = resolveAgain(model, run.parameters)
@@ -135,7 +132,6 @@ export function* simulateInStretches(
     queues.look()
     look?.(sim, queues.longest)
   })
-  if (copying !== undefined) showTo(sim, { copying })
   begins?.(sim)
   let readMetrics: (() => Given) | undefined
   const runUntil = function* (end: number): Generator<void, StopReason, void> {

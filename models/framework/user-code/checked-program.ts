@@ -6,7 +6,7 @@ import { type Exports, silencedVariable } from '../model/program.ts'
 import { addChecks, checksVariable } from './add-checks.ts'
 import { Checks } from './checks.ts'
 import { type FunctionForm, nameOf } from './edit-program.ts'
-import { assignsItem } from './names-in-program.ts'
+import { listReadersIn } from './list-readers.ts'
 
 export interface CheckedExports {
   readonly exports: Exports
@@ -17,7 +17,7 @@ export interface CheckedProgram {
   /** See `ProgramsOfRun`. */
   readonly mayDropWaits: boolean
   /** See `ProgramsOfRun`. */
-  readonly assignsItems: boolean
+  readonly listReaders: ReadonlyMap<string, boolean>
   /** The lines whose warnings are silenced. */
   readonly silenced: ReadonlySet<string>
   readonly evaluate: () => CheckedExports
@@ -64,7 +64,12 @@ const nowhere = { value: { write: () => true } }
 const silentConsole = new Proxy({}, { get: () => () => {} })
 const silentProcess: unknown = Object.create(process, { stdout: nowhere, stderr: nowhere })
 
-export async function withChecks(tree: Program, form: FunctionForm, loader: Loader): Promise<CheckedProgram> {
+export async function withChecks(
+  program: string,
+  tree: Program,
+  form: FunctionForm,
+  loader: Loader,
+): Promise<CheckedProgram> {
   const isOwn = ({ type, loc }: AnyNode): boolean =>
     !/^(?:Import|Export|Return)/.test(type) &&
     /^(?!.*node_modules\/).*\.[cm]?[jt]sx?:\d+$/.test(loader.lineAt(loc!.end) ?? '')
@@ -87,7 +92,7 @@ export async function withChecks(tree: Program, form: FunctionForm, loader: Load
   }
   return {
     mayDropWaits: places.some(({ mayBeWait }) => mayBeWait),
-    assignsItems: statements.some(assignsItem),
+    listReaders: listReadersIn(statements, tree, program),
     silenced,
     evaluate,
     async evaluateAndWait() {

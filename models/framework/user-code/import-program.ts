@@ -125,7 +125,7 @@ async function withOwnFiles(text: string, name: string): Promise<Program> {
   programs.set(name, { text, columnWithout: plain.columnWithout })
   const evaluate = (await importText(plain.text + mapForDebugger(text), name))['default'] as () => Exports
   programs.set(`${name}-checked`, { text })
-  const checked = await withChecks(tree, form, {
+  const checked = await withChecks(text, tree, form, {
     resolve: inThisCopy,
     lineAt: ({ line, column }) => placeOf(name, line, column)?.replace(/:\d+$/, ''),
     load: (module) => importText(module, `${name}-checked`),
@@ -149,7 +149,9 @@ async function withOwnFiles(text: string, name: string): Promise<Program> {
       const programs = programsOfRuns.get(sim) ?? {}
       programs.hasPrograms = true
       programs.mayDropWaits ||= checked.mayDropWaits
-      programs.assignsItems ||= checked.assignsItems
+      const readers = (programs.listReaders ??= new Map())
+      // The same text can call something else in another program.
+      for (const [source, reads] of checked.listReaders) readers.set(source, reads && readers.get(source) !== false)
       if (programs.checking === undefined) return undefined
       const own = form.awaits ? lastChecked : evaluating(checked.evaluate)
       if (own === undefined) throw new Error('the program cannot be evaluated with its checks.')

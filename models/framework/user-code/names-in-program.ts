@@ -2,8 +2,8 @@
  * What the names in a user's program may stand for. Scopes are ignored, so these are upper bounds. They decide how long a
  * checking run goes on and which warnings are left out, and never that something is a mistake.
  */
-import type { AnyNode, MemberExpression } from 'acorn'
-import { full, simple, type SimpleVisitors } from 'acorn-walk'
+import type { AnyNode } from 'acorn'
+import { full } from 'acorn-walk'
 import { nameOf } from './edit-program.ts'
 
 /** The public methods that make a wait and nothing else. A test holds this list to the declarations. */
@@ -100,13 +100,4 @@ export function namesIn(statements: readonly AnyNode[]): Names {
   }
   const passesGenerators = passed.some(([callee, value]) => functions.has(callee) && mayBeGenerator(value, givingWaits))
   return { assigned, functions, givingWaits, passesGenerators, mentions, keys }
-}
-
-/** Whether a statement has an assignment such as `list[i] = x`, also within a pattern. */
-export function assignsItem(statement: AnyNode): boolean {
-  let isFound = false
-  // The walker has this name for a member that is assigned to, but its types do not.
-  const visitors = { MemberPattern: ({ computed }: MemberExpression) => void (isFound ||= computed) }
-  simple(statement, visitors as SimpleVisitors<unknown>)
-  return isFound
 }

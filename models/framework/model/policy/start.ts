@@ -3,7 +3,6 @@ import type { Resolved } from '../declaration.ts'
 import { programsOfRuns } from '../program.ts'
 import type { Parameters } from '../../parameters/parameter.ts'
 import { didYouMeanInCode } from '../../values/suggest.ts'
-import { ListCopies } from './list-copies.ts'
 import { definePolicy, notLoaded } from './policy.ts'
 import type { Answer, Decision, Hooks, Policy, PolicyContext } from './policy.ts'
 
@@ -17,7 +16,7 @@ export interface PolicySite<S> {
   readonly streams?: ((name: string) => RandomStream) | undefined
   /** Numbers, texts and switches only. */
   readonly settings: S
-  /** @internal Whether no list that it is shown ever changes, so that its calls may share a copy. */
+  /** @internal Whether no list that it is shown ever changes, so that a function which only reads it needs no copy. */
   readonly hasFixedLists?: boolean
   /** Whether this copy is gone, so that its timers end. */
   readonly isOver?: () => boolean
@@ -77,13 +76,11 @@ export function startPolicy<H extends Hooks, S>(
       `the policy ${boundPolicy.label} has "${unknown}", which is never called.${didYouMeanInCode(unknown, known)} It has: ${known.join(', ')}`,
     )
   const present = known.filter((name) => typeof hooks[name] === 'function')
-  const { sharedLists, hasPrograms, hasPassedPolicy, assignsItems } = programsOfRuns.get(sim) ?? {}
-  // The state of a policy that was passed as a function cannot begin again.
-  const shared = site.hasFixedLists && hasPrograms && !hasPassedPolicy && !assignsItems ? sharedLists : undefined
+  const readers = site.hasFixedLists ? programsOfRuns.get(sim)?.listReaders : undefined
   const wrapped = present.map((name) => {
-    const copies = name === 'choose' && shared !== undefined ? new ListCopies() : undefined
-    if (copies !== undefined) shared!.push(copies)
-    return [name, guarded(boundPolicy, context, name, (hooks[name] as Hook).bind(hooks), answers[name], copies)]
+    const hook = hooks[name] as Hook
+    const onlyReads = name === 'choose' && readers?.get(String(hook)) === true
+    return [name, guarded(boundPolicy, context, name, hook.bind(hooks), answers[name], onlyReads)]
   })
   return Object.fromEntries(wrapped) as H
 }
@@ -153,7 +150,7 @@ function guarded(
   name: string,
   hook: (...given: never[]) => unknown,
   answer?: Answer<Hook> | null,
-  copies?: ListCopies,
+  onlyReads = false,
 ): Hook {
   const who = `${isShort ? '' : `${name} of `}the policy ${label}`
   return (a, b, c, d) => {
@@ -161,7 +158,7 @@ function guarded(
     call.number++
     call.context = context
     try {
-      result = (hook as Hook)(Array.isArray(a) ? (copies?.copyOf(a) ?? a.slice()) : a, b, c, d)
+      result = (hook as Hook)(Array.isArray(a) && !onlyReads ? a.slice() : a, b, c, d)
     } catch (cause) {
       const given = [a, b, c, d].filter((one) => one !== undefined).length
       const surplus =
