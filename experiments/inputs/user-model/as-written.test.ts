@@ -109,6 +109,7 @@ describe('the list of a policy', () => {
     ['names a method by a text', "s['reverse'](); return s[0]"],
     ['changes it in a callback', 'return s.find((one, i, list) => list.reverse()) && s[0]'],
     ['has a pick of its own', 'return { pick: (list) => list.reverse()[0] }.pick(s)'],
+    ['assigns a pick in a pattern', 'known = {}; [known.pick] = [(list) => list.reverse()[0]]; return known.pick(s)'],
     ['freezes it', 'return Object.freeze(s)[calls++ % 3]'],
     ['remembers it', 'if (s !== known) [known, calls] = [s, 0]; return s[calls++ % 200]'],
     ['uses it as a key', 'if (!chosen.has(s)) chosen.set(s, s[calls++ % 200]); return chosen.get(s)'],
@@ -147,6 +148,7 @@ describe('the list of a policy', () => {
   it.each([
     ['choose: (servers) => random.pick(servers)', false],
     ['choose(servers) { for (const one of servers) open[one.id] = 1; return servers[0] }', false],
+    ['choose: (servers) => servers.at(servers.includes(open[0]) ? servers.indexOf(open[0]) : -1)', false],
     ['choose: (servers) => random.shuffle(servers)[0]', true],
   ])('is copied only if that could matter: %s', async (choose, isCopied) => {
     using slice = vi.spyOn(Array.prototype, 'slice')

@@ -92,7 +92,7 @@ export async function withChecks(
   }
   return {
     mayDropWaits: places.some(({ mayBeWait }) => mayBeWait),
-    listReaders: listReadersIn(statements, tree, program),
+    listReaders: listReadersIn(statements, program),
     silenced,
     evaluate,
     async evaluateAndWait() {

@@ -4,9 +4,11 @@
  * its items and length. It decides speed alone: a use that it does not know means a copy.
  */
 import type { AnyNode, Identifier } from 'acorn'
-import { full, fullAncestor } from 'acorn-walk'
+import { fullAncestor } from 'acorn-walk'
 import { nameOf } from './edit-program.ts'
 
+/** These take no callback. */
+const lookups = new Set(['at', 'includes', 'indexOf'])
 /** These give the list to their callback too, but only as its third or fourth argument. */
 const scans = new Set('every filter find findIndex forEach map reduce some'.split(' '))
 /** The parents that cannot assign to a child. */
@@ -16,13 +18,12 @@ const takeValues =
 /**
  * Whether each function only reads its first parameter, by its source as `String` gives it.
  * @param statements those of the user's own files
- * @param tree of the whole program, with its packages
+ * @param program its text, with its packages
  */
-export function listReadersIn(statements: readonly AnyNode[], tree: AnyNode, program: string): Map<string, boolean> {
+export function listReadersIn(statements: readonly AnyNode[], program: string): Map<string, boolean> {
   const found = new Map<string, boolean>()
-  let hasOwnPick: boolean | undefined
-  // That of a random stream only reads.
-  const trustsPick = (): boolean => !(hasOwnPick ??= defines(tree, 'pick'))
+  // That of a random stream only reads. A program that has this word only in calls has no `pick` of its own.
+  const trustsPick = !/\bpick\b/.test(program.replaceAll('.pick(', ''))
   for (const statement of statements)
     fullAncestor(statement, (node, _, ancestors) => {
       const [list] = 'params' in node ? node.params : []
@@ -36,13 +37,13 @@ export function listReadersIn(statements: readonly AnyNode[], tree: AnyNode, pro
 }
 
 /** Scopes are ignored, so a variable of the same name must be read-only too. */
-function onlyReads(user: AnyNode, list: Identifier, trustsPick: () => boolean): boolean {
+function onlyReads(user: AnyNode, list: Identifier, trustsPick: boolean): boolean {
   let isSafe = true
   fullAncestor(user, (node, _, ancestors) => {
     if (node.type !== 'Identifier' || node === list) return
     const parent = ancestors.at(-2)!
     if (node.name === 'arguments' || node.name === 'eval') isSafe = false
-    if (node.name === list.name) isSafe &&= isPick(parent) ? trustsPick() : isRead(node, parent, ancestors.at(-3))
+    if (node.name === list.name) isSafe &&= isPick(parent) ? trustsPick : isRead(node, parent, ancestors.at(-3))
   })
   return isSafe
 }
@@ -54,7 +55,7 @@ function isRead(list: AnyNode, parent: AnyNode, grandparent: AnyNode | undefined
   if (parent.type === 'ForOfStatement') return parent.right === list
   if (parent.type !== 'MemberExpression' || parent.object !== list) return false
   if (grandparent?.type === 'CallExpression' && grandparent.callee === parent)
-    return scans.has(nameOf(parent)) && seesTwoArguments(grandparent.arguments[0])
+    return lookups.has(nameOf(parent)) || (scans.has(nameOf(parent)) && seesTwoArguments(grandparent.arguments[0]))
   if (!parent.computed && nameOf(parent) !== 'length') return false
   if (grandparent?.type === 'AssignmentExpression') return grandparent.right === parent
   if (grandparent?.type === 'UnaryExpression') return grandparent.operator !== 'delete'
@@ -65,13 +66,3 @@ const seesTwoArguments = (callback: AnyNode | undefined): boolean =>
   callback?.type === 'ArrowFunctionExpression' &&
   callback.params.length <= 2 &&
   callback.params.every(({ type }) => type !== 'RestElement')
-
-/** Whether a program may have a method of this name. */
-function defines(tree: AnyNode, name: string): boolean {
-  let isFound = false
-  full(tree, (node) => {
-    if (node.type === 'AssignmentExpression') isFound ||= nameOf(node.left) === name
-    if ('key' in node || node.type === 'Literal') isFound ||= nameOf(node) === name
-  })
-  return isFound
-}
