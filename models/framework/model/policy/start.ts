@@ -46,7 +46,7 @@ export class PolicyError extends Error {
 
 /**
  * Starts the policy that a parameter chooses, for one copy of whatever asks it. The functions of a user's policy are
- * wrapped: they get a copy of a list that comes first, unless they only read it, and their answers are checked.
+ * wrapped: they get a copy of a list that comes first, unless that cannot matter, and their answers are checked.
  * @throws {PolicyError} when the policy fails, now or in one of its functions
  */
 export function startPolicy<H extends Hooks, S>(
