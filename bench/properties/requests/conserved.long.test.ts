@@ -63,6 +63,21 @@ it.each(
 })
 
 it.each(
+  settings('tails', 6, (random) => ({
+    family: pick(random, ['lognormal', 'hyperexponential']),
+    think: pick(random, [10, 30, 100]),
+    cv: pick(random, [1.5, 2, 4]),
+  })),
+)(
+  'gives a thread pool N / (R + Z) in a default run, if think times have a long tail: %j',
+  async ({ family, think, cv }) => {
+    const fix = { clients: 100, think: `${family}(${think}, ${cv})` }
+    const results = await sweep({ model: 'threads/thread-pool', fix })
+    expectOrDoubt(results, 'throughput', 100 / (think + results.estimate('meanResponse').estimate), /long tail/)
+  },
+)
+
+it.each(
   settings('tokens', 8, (random) => ({
     errorShare: pick(random, [0.12, 0.15, 0.3]),
     maxTokens: pick(random, [10, 200, 1000]),

@@ -8,6 +8,7 @@ import {
   fading,
   firstWave,
   lastingWave,
+  longThinking,
   type SlowTime,
 } from '../../framework/run-length/slow-times.ts'
 import { largest } from '../../framework/values/extremes.ts'
@@ -70,12 +71,14 @@ function timeScales(workload: Workload): SlowTime[] {
   if ('rate' in clients) return ofOpenLoop(workload, clients.rate)
   const cycle = cycling('the cycle time of the clients', cycleTime(workload, clients), clients.number)
   const rate = clients.number / clients.think
-  if (!(rate * bottleneck(workload) < 1)) return [cycle]
+  const tail = longThinking(clients.think, clients.variance)
+  if (!(rate * bottleneck(workload) < 1)) return [cycle, ...tail]
   const variance = largest([0, ...workload.demands.map(({ service }) => service.variance)])
   const service = { latency: workload.latency, bottleneck: bottleneck(workload), variance }
   if (!clients.isMemoryless)
     return [
       cycle,
+      ...tail,
       ...firstWave(clients, service),
       ...(clients.number > 1 ? lastingWave(clients.think + workload.latency, clients.variance + variance) : []),
     ]

@@ -34,7 +34,6 @@ it.each([
   ['a step to come', { number: 'steps(30, 60, each 1h)' }, {}, {}, true],
   ['a time between two waves', {}, {}, { warmUp: 10, horizon: 25 }, true],
   ['no warm-up', { think: 'exponential(30s)' }, { work: '1ms' }, { warmUp: 0, horizon: 900 }, true],
-  ['a long tail', { think: 'hyperexponential(30s, 2)' }, {}, { warmUp: 30, horizon: 330 }, true],
   ['a long tail that has settled', { think: 'hyperexponential(30s, 2)' }, {}, { warmUp: 600, horizon: 900 }, false],
   ['a long run of an infinite variance', { think: 'pareto(1.9, 1s)' }, {}, { warmUp: 0, horizon: 2000 }, false],
   ['the first burst alone', {}, {}, { warmUp: 0, horizon: 20 }, false],
@@ -55,6 +54,23 @@ it.each([
   const run = { seed: '1', warmUp: 60, horizon: 660, ...window }
   const { remarks = [] } = simulate(system({ name: 'my/waves', title: 'Waves', parts }), run)
   expect(remarks.some(({ text }) => text.includes('in a wave'))).toBe(warns)
+})
+
+it.each([
+  ['hyperexponential(30s, 2)', 30, 330, true],
+  ['lognormal(30s, 4)', 660, 2640, true],
+  ['pareto(1.2, 1s)', 600, 6000, true],
+  ['hyperexponential(30s, 2)', 150, 2500, false],
+  ['exponential(30s)', 60, 660, false],
+])('that think for %s, from %d to %d s, make a run short for a long tail: %s', (think, warmUp, horizon, isShort) => {
+  for (const starts of ['thinking', 'calling']) {
+    const parts = {
+      clients: { part: 'closed-clients', number: 30, think, starts, calls: 'web' },
+      web: { part: 'station', servers: 100, work: '1ms' },
+    }
+    const { remarks = [] } = simulate(system({ name: 'my/tail', title: 'Tail', parts }), { seed: '1', warmUp, horizon })
+    expect(remarks.some(({ kind, text }) => kind === 'short' && text.includes('long tail'))).toBe(isShort)
+  }
 })
 
 describe('closed clients', () => {

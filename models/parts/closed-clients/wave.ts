@@ -55,17 +55,14 @@ function errorBy({ responses, measuredFrom }: Wave, think: Law, seen: ClientAcco
   const variance = think.variance + spread * spread
   const fading = 2 * cycle * cyclesOfWave(cycle, variance)
   const heightAt = (time: number): number => height * (time > latency ? math.exp((latency - time) / fading) : 1)
-  // The tail that makes a variance infinite lies beyond any run.
-  const scv = Math.min(variance / (cycle * cycle), 10)
-  // By renewal theory, a count that includes a first event at its start is (1 + cv^2) / 2 too high. What exceeds 1 comes
-  // late, within about the mean residual life of a cycle.
-  const late = Math.max(0, scv - 1) * math.exp((-2 * measuredFrom) / (cycle * (1 + scv)))
-  const atStart = measuresBurst ? height * (1 + scv) : heightAt(measuredFrom) + height * late
+  // By renewal theory, a count that includes a first event at its start is (1 + cv^2) / 2 too high. For cv > 1, see `longThinking`.
+  const scv = Math.min(variance / (cycle * cycle), 1)
+  const atStart = heightAt(measuredFrom) * (measuresBurst ? 1 + scv : 1)
   return (atStart + heightAt(horizon)) / 2 / cycles
 }
 
 const warning = (name: string): Remark => ({
   kind: 'ineffective',
   subject: `${name}.starts`,
-  text: `The clients of "${name}" start at once, in a wave that has not spread when the measured time begins. So throughputs and utilisations depend on where that time begins and ends. For their long-run values, warm up for longer, or measure more cycles of thinking and waiting: 50 suffice unless think times have a long tail.`,
+  text: `The clients of "${name}" start at once, in a wave that has not spread when the measured time begins. So throughputs and utilisations depend on where that time begins and ends. For their long-run values, warm up for longer, or measure at least 50 cycles of thinking and waiting.`,
 })

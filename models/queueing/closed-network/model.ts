@@ -1,6 +1,6 @@
 import { type Law, ProcessorSharing, type ProcessBody, Resource, type Simulation } from '../../../engine/index.ts'
 import { defineModel } from '../../framework/model/definition.ts'
-import { rounds } from '../../framework/run-length/slow-times.ts'
+import { longThinking, rounds } from '../../framework/run-length/slow-times.ts'
 import { parameters } from './parameters.ts'
 import { formulas, networkOf } from './theory.ts'
 import { largest } from '../../framework/values/extremes.ts'
@@ -38,7 +38,7 @@ export default defineModel({
   },
   theory: formulas,
   laws: {
-    slow: (p) => [rounds(networkOf(p))],
+    slow: (p) => [rounds(networkOf(p)), ...longThinking(p.think.mean, p.think.variance)],
     little: [{ number: 'meanWaiting', rate: 'throughput', time: 'meanResponse' }],
   },
   run: { warmUp: 500, horizon: 5500, replications: 10 },

@@ -7,6 +7,7 @@ import {
   boundedQueueing,
   cycling,
   lastingWave,
+  longThinking,
   fading,
   failures,
   goneAfter,
@@ -95,7 +96,9 @@ export function jobTimes(graph: FlowGraph, p: Values): SlowTime[] {
       const think = p[`${name}.starts`] === 'calling' ? 0 : clients.think
       const round = Math.max(think + response, clients.number * bottleneckDemand(graph, p, name))
       times.push(cycling(`the cycle time of ${name}`, round, clients.number))
-      const variance = (p[`${name}.think`] as Law | undefined)?.variance ?? Infinity
+      const law = p[`${name}.think`] as Law | undefined
+      for (const tail of longThinking(clients.think, law?.variance ?? 0)) times.push(tail)
+      const variance = law?.variance ?? Infinity
       if (round === clients.think + response && clients.number > 1)
         for (const wave of lastingWave(round, variance + varianceOf(response, graph, p))) times.push(wave)
     }
