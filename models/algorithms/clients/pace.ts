@@ -71,7 +71,7 @@ function timeScales(workload: Workload): SlowTime[] {
   if ('rate' in clients) return ofOpenLoop(workload, clients.rate)
   const cycle = cycling('the cycle time of the clients', cycleTime(workload, clients), clients.number)
   const rate = clients.number / clients.think
-  const tail = longThinking(clients.think, clients.variance)
+  const tail = longThinking({ mean: clients.think, variance: clients.variance }, cycle.lasts)
   if (!(rate * bottleneck(workload) < 1)) return [cycle, ...tail]
   const variance = largest([0, ...workload.demands.map(({ service }) => service.variance)])
   const service = { latency: workload.latency, bottleneck: bottleneck(workload), variance }

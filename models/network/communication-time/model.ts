@@ -1,4 +1,5 @@
 import { defineModel } from '../../framework/model/definition.ts'
+import { longThinking } from '../../framework/run-length/slow-times.ts'
 import type { Simulation } from '../../../engine/index.ts'
 import { startCalls } from './calls.ts'
 import { type Communication, dependsOn, parameters, pathOf } from './parameters.ts'
@@ -32,6 +33,7 @@ export default defineModel({
     broadcastTime: { unit: 's', doc: 'Time until a broadcast has reached the last processor.' },
   },
   theory: formulas,
+  laws: { slow: (p) => (p.operation === 'call' ? longThinking(p.think) : []) },
   run: { horizon: 300, replications: 10 },
   check(p) {
     const { mtu, hops } = pathOf(p)

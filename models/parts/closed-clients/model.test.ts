@@ -62,6 +62,7 @@ it.each([
   ['pareto(1.2, 1s)', 600, 6000, true],
   ['hyperexponential(30s, 2)', 150, 2500, false],
   ['exponential(30s)', 60, 660, false],
+  ['pareto(1.9, 1us)', 0.1, 1, false],
 ])('that think for %s, from %d to %d s, make a run short for a long tail: %s', (think, warmUp, horizon, isShort) => {
   for (const starts of ['thinking', 'calling']) {
     const parts = {

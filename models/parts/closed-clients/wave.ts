@@ -1,6 +1,6 @@
 /**
  * Clients that start at once return in waves, of which each end of the measured time miscounts a part. A run warns if that
- * may put a throughput off by over 2 %. No flag asks for longer runs, since the first burst is usually what they are about.
+ * may put a throughput off by over 2 %. Waves set no flag, since the first burst is usually what they are about.
  */
 import { type Law, math, type Simulation } from '../../../engine/index.ts'
 import type { ThinkingClients } from '../../algorithms/clients/thinking.ts'

@@ -38,7 +38,10 @@ export default defineModel({
   },
   theory: formulas,
   laws: {
-    slow: (p) => [rounds(networkOf(p)), ...longThinking(p.think.mean, p.think.variance)],
+    slow(p) {
+      const cycle = rounds(networkOf(p))
+      return [cycle, ...longThinking(p.think, cycle.lasts)]
+    },
     little: [{ number: 'meanWaiting', rate: 'throughput', time: 'meanResponse' }],
   },
   run: { warmUp: 500, horizon: 5500, replications: 10 },

@@ -1,5 +1,6 @@
 import { type ProcessBody, Resource } from '../../../engine/index.ts'
 import { defineModel } from '../../framework/model/definition.ts'
+import { longThinking } from '../../framework/run-length/slow-times.ts'
 import { makeExchange } from './exchange.ts'
 import { parameterProblem, dependsOn, parameters } from './parameters.ts'
 import { formulas } from './theory.ts'
@@ -22,6 +23,7 @@ export default defineModel({
     serverBusy: { unit: 'CPUs', best: 'none', doc: 'Time-average number of busy CPUs on the server.' },
   },
   theory: formulas,
+  laws: { slow: (p) => longThinking(p.thinkTime) },
   run: { warmUp: 2, horizon: 22, replications: 10 },
   check: parameterProblem,
   build(sim, p) {

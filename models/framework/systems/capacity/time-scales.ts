@@ -97,7 +97,8 @@ export function jobTimes(graph: FlowGraph, p: Values): SlowTime[] {
       const round = Math.max(think + response, clients.number * bottleneckDemand(graph, p, name))
       times.push(cycling(`the cycle time of ${name}`, round, clients.number))
       const law = p[`${name}.think`] as Law | undefined
-      for (const tail of longThinking(clients.think, law?.variance ?? 0)) times.push(tail)
+      // An agent thinks once in several rounds.
+      if (law !== undefined) for (const tail of longThinking(law, Math.max(law.mean, round))) times.push(tail)
       const variance = law?.variance ?? Infinity
       if (round === clients.think + response && clients.number > 1)
         for (const wave of lastingWave(round, variance + varianceOf(response, graph, p))) times.push(wave)
