@@ -1,11 +1,12 @@
 import { type ChildProcess, spawn, spawnSync, type SpawnSyncReturns } from 'node:child_process'
 import { once } from 'node:events'
 import {
-  appendFileSync,
   chmodSync,
+  closeSync,
   existsSync,
   mkdirSync,
   mkdtempSync,
+  openSync,
   readdirSync,
   rmSync,
   writeFileSync,
@@ -175,8 +176,9 @@ async function startMunge(): Promise<(() => Promise<void>) | undefined> {
 }
 
 function daemon(command: string, words: string[], env: Record<string, string>, folder: string): ChildProcess {
-  const child = spawn(command, words, { env: { ...process.env, ...env }, stdio: ['ignore', 'ignore', 'pipe'] })
-  child.stderr!.on('data', (text: Buffer) => appendFileSync(join(folder, 'log', command), text))
+  const log = openSync(join(folder, 'log', command), 'a')
+  const child = spawn(command, words, { env: { ...process.env, ...env }, stdio: ['ignore', 'ignore', log] })
+  closeSync(log)
   return child
 }
 
