@@ -45,6 +45,7 @@ describe.each(['auto', 'latency', 'flows', 'packets'])('at the level %s', (level
     [1e3, [201.5, 100.2, 100.2, 100.2]],
     [1e4, [203.6, 100.2, 100.3, 100.7]],
     [3e4, [302.2, 100.6, 100.4, 201]],
+    [1e5, [403, 102, 102, 303]],
     [1e6, [803.8, 112.8, 114.8, 705.4]],
   ])('%i B take as long as in Linux on a new connection, on a warm one, and after 5 s', (bytes, linux) => {
     const { times, remarks } = exchanges(bytes, [0, 0, 0, 5], { level })
