@@ -49,7 +49,7 @@ import { makePoints, readFactors } from './factors/points.ts'
 import { checkContradictions } from './system/presets.ts'
 import { ClaimProblem, readClaim } from './metrics/read-claim.ts'
 import { derivedNames, readDerivedMetrics } from './metrics/read-derived-metrics.ts'
-import { readRun } from './run-settings/run.ts'
+import { readRun, withShortestRun } from './run-settings/run.ts'
 import type { StudyContent } from './schema/schema.ts'
 import { readEach, StudyError, together } from './text/study-error.ts'
 import { type Layout, readParts } from './system/system.ts'
@@ -150,7 +150,8 @@ export async function readStudy(
     }
     const plain = await withPoliciesOfStudy(root, found.model, library)
     const reader = inputReader(library.readText, content!.logs)
-    const model = withFiles(reader, () => withFieldsOfStudy(root, plain, library.readText))
+    const timed = withShortestRun(root.at('run'), content!.run ?? {}, plain)
+    const model = withFiles(reader, () => withFieldsOfStudy(root, timed, library.readText))
     return { ...found, model: withFiles(reader, () => withOwnNames(root, content!, model, library.readText)) }
   }
   const shaped = caught(StudyError, () => checkShape(root))

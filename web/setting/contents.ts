@@ -25,7 +25,7 @@ const subjectOf = (content: Content): Content =>
 
 /** Replications and window, without what is for sweeps alone. */
 function runOf({ run = {} }: Content): Content['run'] {
-  const kept = ['warmUp', 'horizon', 'terminating', 'replications', 'seed', 'confidence', 'pairs'].filter(
+  const kept = ['warmUp', 'horizon', 'atLeast', 'terminating', 'replications', 'seed', 'confidence', 'pairs'].filter(
     (key) => run[key] !== undefined,
   )
   return Object.fromEntries(kept.map((key) => [key, run[key]]))

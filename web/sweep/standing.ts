@@ -30,7 +30,7 @@ export interface Standing {
   readonly x: PlainValue | undefined
 }
 
-const windowOf = ({ content: { run } }: Study): string => JSON.stringify([run?.warmUp, run?.horizon])
+const windowOf = ({ content: { run } }: Study): string => JSON.stringify([run?.warmUp, run?.horizon, run?.atLeast])
 
 /** The parameters that have more than one value in some design points. */
 const varyingIn = (points: readonly ParameterValues[]): string[] =>

@@ -9,8 +9,7 @@ vary:
   arrivalRate: [6, 7, 8, 8.5, 9, 9.5]
 opening: { arrivalRate: 9 }
 run:
-  warmUp: 400s
-  horizon: 6800s
+  atLeast: { warmUp: 100s, horizon: 1100s }
   replications: 8
 measure: [meanWait, p99Wait, utilisation]
 charts:

@@ -14,8 +14,7 @@ vary:
   arrivalRate: [20, 60, 80, 90, 100, 120, 160, 200, 250, 300, 330, 360]
 opening: { organisation: iterative, arrivalRate: 90 }
 run:
-  warmUp: 15s
-  horizon: 195s
+  atLeast: { warmUp: 5s, horizon: 45s }
   replications: 5
 measure: [meanResponse, throughput, rejection, processes]
 charts:

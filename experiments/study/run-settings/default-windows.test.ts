@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import { windowOf } from '../../../analysis/record.ts'
 import { planOf } from '../design/plan.ts'
 import { parseStudy } from '../files/load-study.ts'
+import { settingOfStudy } from '../setting.ts'
 
 const text = (more = ''): string =>
   `model: queueing/mmc\ntitle: Load\nfix: { servers: 1, serviceRate: 1/s }\nvary: { arrivalRate: [0.5, 0.97] }\n${more}`
@@ -18,6 +19,19 @@ it('runs of points that are slow to settle are longer, unless the study says how
   const told = await parseStudy({ name: 'load', file: 'load.yaml' }, text('run: { horizon: 9000 }\n'))
   expect(told.description.windows).toBeUndefined()
   expect(new Set(planOf(told).specs.map(({ horizon }) => horizon))).toEqual(new Set([9000]))
+})
+
+it('run.atLeast shortens only the runs that may be short, in a sweep and in a single setting', async () => {
+  const read = (run: string) => parseStudy({ name: 'load', file: 'load.yaml' }, text(`run: { ${run} }\n`))
+  const atLeast = 'atLeast: { warmUp: 50s, horizon: 1050s }'
+  const study = await read(atLeast)
+  const { specs } = planOf(study)
+  expect(specs[0]).toMatchObject({ warmUp: 50, horizon: 1050 })
+  expect(specs.at(-1)!.horizon).toBeGreaterThan(5000)
+  expect(settingOfStudy(study, { parameters: { arrivalRate: 0.5 } }).description.horizon).toBe(1050)
+  expect(planOf(await read(`${atLeast}, horizon: 300s`)).specs.at(-1)).toMatchObject({ warmUp: 50, horizon: 300 })
+  await expect(read(`${atLeast}, terminating: true`)).rejects.toThrow('run.atLeast needs runs with a steady state')
+  await expect(read('atLeast: { warmUp: 5s, horizon: 5s }')).rejects.toThrow('a finite time after the warm-up')
 })
 
 it('what is kept for a fixed time is measured at another part of it in each replication, wherever its runs are read', async () => {

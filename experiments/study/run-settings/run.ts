@@ -84,6 +84,22 @@ export function readRun(
   }
 }
 
+/**
+ * The model with `run.atLeast` as its default length, from which every command then lengthens the runs as usual.
+ * @throws {StudyError} if the runs have no steady state, or the window is empty
+ */
+export function withShortestRun(place: Place, { atLeast, terminating }: Run, model: Model): Model {
+  if (atLeast === undefined) return model
+  const given = place.at('atLeast')
+  if (terminating === true || !model.run.warmUp || model.run.horizon === Infinity)
+    throw given.keyError('run.atLeast needs runs with a steady state. Give run.warmUp and run.horizon instead')
+  const warmUp = positive(given.at('warmUp'), parseTime)
+  const horizon = read(given.at('horizon'), parseTime)
+  if (horizon <= warmUp || horizon === Infinity)
+    throw given.at('horizon').wrong('expected a finite time after the warm-up')
+  return { ...model, run: { ...model.run, warmUp, horizon } }
+}
+
 function readWarmUp(place: Place, given: Run['warmUp']): WarmUpRule | undefined {
   if (given === undefined) return undefined
   if (given === 'mser-5') return { rule: 'mser-5', atMost: mostWarmUp }

@@ -113,6 +113,11 @@ const warmUp = keys('a duration, mser-5, or { rule: mser-5, atMost: 20% }', {
   atMost: optional('Maximum fraction of the run that may be discarded as warm-up (default: 20%).', share),
 })
 
+const atLeast = keys('a map with warmUp and horizon, such as { warmUp: 10s, horizon: 50s }', {
+  warmUp: duration.describe('Warm-up of the shortest runs.'),
+  horizon: duration.describe('Horizon of the shortest runs.'),
+})
+
 const limits = keys('a map with time, memory, such as { time: 60s, memory: 1GiB }', {
   time: optional('Wall-clock time limit per run, such as 60s.', duration),
   memory: optional('Memory limit per run, such as 1GiB.', quantity('a size, such as 1GiB')),
@@ -124,7 +129,7 @@ const series = keys('a map with intervals, replications, such as { intervals: 60
 })
 
 /** The maps under `run`, by key. */
-const mapsOfRun = { replications, warmUp, limits, series }
+const mapsOfRun = { replications, warmUp, atLeast, limits, series }
 
 export const run = keys('a map with horizon, replications, ...', {
   warmUp: optional(
@@ -132,6 +137,10 @@ export const run = keys('a map with horizon, replications, ...', {
     either('a duration such as 10ms or 2h, or mser-5', z.string(), z.number(), warmUp),
   ),
   horizon: optional('Simulated time at which each run ends, such as 2h; Infinity: no limit.', duration),
+  atLeast: optional(
+    "Replaces the model's default run length. Design points that need longer runs still get them.",
+    atLeast,
+  ),
   terminating: optional(
     'Measure the window as it is, with no test for a steady state, as for a load spike or an outage (default: false).',
     z.boolean({ error: 'true or false' }),
