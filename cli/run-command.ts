@@ -1,4 +1,5 @@
 import { CommanderError } from 'commander'
+import { useCompileCache } from '../experiments/run/executor/compile-cache.ts'
 import { buildRoot, compiledRoot } from '../models/framework/package-root.ts'
 import { makeProgram } from './program.ts'
 import { importBuilt, rebuildWhenStale } from './rebuild.ts'
@@ -42,6 +43,7 @@ function watchProcess(): void {
 /** Runs the command that this process was started with, and sets its exit code. */
 export async function runCommand(): Promise<void> {
   watchProcess()
+  useCompileCache()
   try {
     findCurrentFolder()
     // In a checkout whose models have changed, the bundle is stale and hands over to the modules in build/.

@@ -1,6 +1,7 @@
 import { Option } from 'commander'
 import type { OverviewEntry } from '../../../analysis/report/overview.ts'
 import type { Command } from '../../options/command.ts'
+import { makeExecutor } from '../../options/executor-options.ts'
 import { outputFolder } from '../../options/options.ts'
 import { wrapped } from '../../terminal/table.ts'
 import { print, stop } from '../../terminal/terminal.ts'
@@ -37,12 +38,14 @@ async function quickstart({ jobs, out, all, main }: Options): Promise<void> {
   const printIndented = (text: string): void => print(`  ${wrapped(text, 2, width)}`)
   const studies = quickstartStudies(out, all ? 'all' : main ? 'main' : 'areas')
   const entries: OverviewEntry[] = []
+  // The threads stay from study to study, so that they load and optimise the engine once. Idle ones end with the command.
+  const { close: _, ...threads } = await makeExecutor({ jobs }, out)
   for (const { name, out: folder } of studies) {
     const study = await loadWholeStudy(name)
     const { question = study.description.title, content } = 'variants' in study ? study.variants[0]!.study : study
     print(`${name} (${entries.length + 1} of ${studies.length})`)
     printIndented(question)
-    const result = await runSweep(study, folder, { jobs })
+    const result = await runSweep(study, folder, { jobs }, study.description.limits ? undefined : threads)
     if (!result.complete)
       return stop(`${result.saved} of ${result.total} runs of ${name} saved; run the same command to resume.`)
     reportFailures(result)

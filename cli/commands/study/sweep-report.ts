@@ -55,7 +55,7 @@ export async function runSweep(
     const sweepOne: VariantOptions['sweepOne'] = (variant, where) => {
       const fresh = options.fresh === true && !begun.has(variant.name)
       begun.add(variant.name)
-      return runSweep(variant.study, where.out, { ...options, ...where, fresh })
+      return runSweep(variant.study, where.out, { ...options, ...where, fresh }, given)
     }
     return sweepVariants(study, { ...options, out, command, sweepOne })
   }

@@ -53,9 +53,9 @@ const startCost = 1200
 const longRun = 750
 /**
  * With three times its usual budget for inlining, V8 takes a second longer to optimise a model, which then takes 1 to 29 % less time.
- * The budget is raised once `after` milliseconds of work have shown that the rest takes over `forWork`.
+ * The budget is raised once the first `after` events have shown that the remaining runs have over `forEvents`.
  */
-const inlining = { flag: '--max-inlined-bytecode-size-cumulative=3000', after: 1500, forWork: 30_000 }
+const inlining = { flag: '--max-inlined-bytecode-size-cumulative=3000', after: 5e6, forEvents: 1e8 }
 let inlinesMore = false
 
 /** The worker threads of an executor. A thread that dies is replaced. */
@@ -72,6 +72,8 @@ export class WorkerThreads {
   /** The clocks of the batches under way. */
   readonly #clocks = new Set<RunClock>()
   readonly #watchForLongRun: NodeJS.Timeout
+  /** The runs that have finished, and their events. */
+  readonly #finished = { runs: 0, events: 0 }
   /** Estimate in milliseconds. */
   timePerRun = firstGuess
   /** Milliseconds that the threads have spent on runs, added up over all of them. */
@@ -103,7 +105,8 @@ export class WorkerThreads {
     // The first runs are slow, since the model is still being loaded and compiled.
     const work = this.busy + left * (this.busy > longRun ? this.timePerRun : Math.min(this.timePerRun, firstGuess))
     if (work * (1 - 1 / this.jobs) > startCost) this.#useAll()
-    const isLong = this.busy > inlining.after && work - this.busy > inlining.forWork && left < Infinity
+    const { runs, events } = this.#finished
+    const isLong = events > inlining.after && (left * events) / runs > inlining.forEvents && left < Infinity
     if (!isLong || inlinesMore || !this.#maySetFlags) return
     inlinesMore = true
     setFlagsFromString(inlining.flag)
@@ -146,6 +149,8 @@ export class WorkerThreads {
       const result = await this.#pool.ask<Batch, BatchResult>(message, signal)
       const { records, elapsed } = result
       this.busy += elapsed
+      this.#finished.runs += records.length
+      for (const { events } of records) this.#finished.events += events
       this.timePerRun = 0.7 * this.timePerRun + (0.3 * elapsed) / Math.max(1, records.length)
       return { ...result, remaining: batch.slice(records.length), suspects: [] }
     } catch (error) {

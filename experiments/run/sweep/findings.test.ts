@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { ChartSpec, StudyDescription } from '../../../analysis/record.ts'
 import { defineModel } from '../../../models/framework/model/definition.ts'
 import { integer, real } from '../../../models/framework/parameters/parameter.ts'
-import { theoryGrid } from './findings.ts'
+import { theoryRows } from './findings.ts'
 
 const model = defineModel({
   name: 'queueing/line',
@@ -26,7 +26,7 @@ function grid(charts: readonly ChartSpec[], points: readonly ReturnType<typeof p
     { name: 'servers', unit: 'servers', levels: [] },
   ]
   const metrics = Object.entries(model.metrics).map(([name, metric]) => ({ name, ...metric }))
-  return theoryGrid(model, { factors, metrics, charts } as unknown as StudyDescription, points)
+  return theoryRows(model, { factors, metrics, charts } as unknown as StudyDescription, points)
 }
 
 const byLoad: ChartSpec = { id: 'a', kind: 'line', x: 'load', y: 'wait' }

@@ -46,12 +46,16 @@ export function distributionsOf(
   return distributions ?? distributionRows(description, runs, [...new Set(drawn)])
 }
 
+/** What the caller of `findingsOf` has computed already. */
+interface Known {
+  readonly description?: StudyDescription
+  readonly notes?: readonly PointNote[]
+  readonly theory?: readonly TheoryValue[]
+  readonly curves?: readonly TheoryRow[] | undefined
+}
+
 /** What some runs of a study have found out, be they all or those that are there so far. */
-export function findingsOf(
-  study: PlannedStudy,
-  made: readonly RunRecord[],
-  known: { description?: StudyDescription; notes?: readonly PointNote[]; theory?: readonly TheoryValue[] } = {},
-): Findings {
+export function findingsOf(study: PlannedStudy, made: readonly RunRecord[], known: Known = {}): Findings {
   const { description: planned = study.description, notes = [] } = known
   // Longer runs count only once the description has their window.
   const runs = made.filter(
@@ -66,7 +70,7 @@ export function findingsOf(
     notesOnRuns(study.model, description.metrics, ofPoint, theoryAt.get(point) ?? []),
   )
   const summary = summarise(description, runs, theory, [...notes, ...ofRuns])
-  return { description, runs, summary, theory: theoryRows(study.model, description, points) }
+  return { description, runs, summary, theory: known.curves ?? theoryRows(study.model, description, points) }
 }
 
 /** Values of a closed form between two neighbouring design points: enough for a curve without corners. */
@@ -80,17 +84,27 @@ const mostWithCurves = 200
  * `summary.csv` holds only what its runs have found.
  */
 export function theoryRows(model: Model, study: StudyDescription, points: readonly DesignPoint[]): TheoryRow[] {
-  if (study.terminating) return []
-  if (!hasFormulas(model)) return theoryGrid(model, study, points)
+  return [...theoryInSteps(model, study, points)].flat()
+}
+
+/** The same rows a few at a time, so that a sweep can compute them between the batches of its runs. */
+export function* theoryInSteps(
+  model: Model,
+  study: StudyDescription,
+  points: readonly DesignPoint[],
+): Generator<TheoryRow[]> {
+  if (study.terminating) return
+  if (!hasFormulas(model)) return yield* theoryGrid(model, study, points)
   const charts = study.charts.filter(({ kind, overlay }) => (kind === 'line' || kind === 'bar') && overlay !== 'none')
   const drawn = [...new Set(chartedMetrics(study, charts))]
-  if (drawn.length === 0) return []
+  if (drawn.length === 0) return
   const rows = formulaRows({ model, description: study }, points)
     .filter(({ metric, isExact, value }) => isExact && Number.isFinite(value) && drawn.includes(metric))
     .map(({ factors, metric, value }) => ({ factors, metric, value }))
-  if (points.length > mostWithCurves) return rows
+  yield rows
+  if (points.length > mostWithCurves) return
   const { always: _, ...exact } = withExactValues(model, [...new Set(rows.map(({ metric }) => metric))])
-  return [...rows, ...theoryGrid(exact, study, points)]
+  yield* theoryGrid(exact, study, points)
 }
 
 /**
@@ -98,12 +112,12 @@ export function theoryRows(model: Model, study: StudyDescription, points: readon
  * need not be a polygon through the design points. Only where all other parameters are equal and the formula is finite
  * at both neighbours: nothing is drawn where theory ends. Whole numbers where the parameter takes no others.
  */
-export function theoryGrid(model: Model, study: StudyDescription, points: readonly DesignPoint[]): TheoryRow[] {
-  if (Object.keys(model.theory ?? {}).length === 0) return []
+function* theoryGrid(model: Model, study: StudyDescription, points: readonly DesignPoint[]): Generator<TheoryRow[]> {
+  if (Object.keys(model.theory ?? {}).length === 0) return
   const lines = study.charts.filter(
     ({ kind, overlay, x }) => kind === 'line' && overlay !== 'none' && study.factors.some(({ name }) => name === x),
   )
-  return [...groupBy(lines, ({ x }) => x)].flatMap(([factor, charts]) => {
+  for (const [factor, charts] of groupBy(lines, ({ x }) => x)) {
     const metrics = chartedMetrics(study, charts)
     // Some formulas are solved by iteration: only those that are drawn are evaluated.
     const theory = Object.fromEntries(
@@ -111,9 +125,9 @@ export function theoryGrid(model: Model, study: StudyDescription, points: readon
         metrics.some((one) => one === metric || declaredName(one) === metric),
       ),
     )
-    const rows = neighbours(points, factor).flatMap((pair) => rowsBetween({ ...model, theory }, study, pair, factor))
-    return rows.filter(({ metric }) => metrics.includes(metric))
-  })
+    for (const pair of neighbours(points, factor))
+      yield rowsBetween({ ...model, theory }, study, pair, factor).filter(({ metric }) => metrics.includes(metric))
+  }
 }
 
 type Pair = readonly [left: DesignPoint, right: DesignPoint]

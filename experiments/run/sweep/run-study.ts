@@ -55,6 +55,8 @@ export interface StudyOptions {
   readonly sampler?: Sampler
   /** The closed forms at the study's design points, where they are known. */
   readonly theory?: readonly TheoryValue[]
+  /** The rows of `theory.csv`, if they are being computed while the runs go on. */
+  readonly curves?: Promise<Findings['theory'] | undefined> | undefined
   /** Called with this shard's runs of each round, before they are looked up in the store. */
   readonly look?: (wanted: readonly RunSpec[]) => Promise<void>
 }
@@ -112,7 +114,8 @@ export async function runStudy(study: Parameters<typeof samplerOf>[0], options: 
     options.notice?.(
       `${many(added.length, 'design point')} had too few observations, and got up to ${largest(added)} replications.`,
     )
-  const findings = findingsOf(study, rounds.records(estimated.chosen()), { description, notes, theory: theory! })
+  const known = { description, notes, theory: theory!, curves: await options.curves }
+  const findings = findingsOf(study, rounds.records(estimated.chosen()), known)
   if (estimated.drifting.length > 0)
     options.notice?.(`${estimated.drifting[0]!.metric} kept growing in longer runs too: the model may be overloaded.`)
   const hasDrift = findings.summary.some(({ flags }) => flags.includes('RISING') || flags.includes('FALLING'))

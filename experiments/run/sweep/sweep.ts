@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
+import { setImmediate } from 'node:timers/promises'
 import { caught } from '../../../models/framework/values/value-problem.ts'
 import { isOfPolicy } from '../../../models/framework/model/policy/policy.ts'
 import { list } from '../../../analysis/methods/words.ts'
@@ -13,7 +14,7 @@ import { estimatesText } from '../../../analysis/csv/estimates-text.ts'
 import { runsText } from '../../../analysis/csv/runs-text.ts'
 import { seriesText } from '../../../analysis/csv/series.ts'
 import { levelsText, summaryText } from '../../../analysis/csv/summary-text.ts'
-import { theoryText } from '../../../analysis/csv/theory.ts'
+import { type TheoryRow, theoryText } from '../../../analysis/csv/theory.ts'
 import { type Estimate, estimateMetric } from '../../../analysis/estimate.ts'
 import { smallest } from '../../../models/framework/values/extremes.ts'
 import { formatPoint } from '../../../analysis/format.ts'
@@ -44,7 +45,7 @@ import { Journal } from '../store/journal.ts'
 import { keepPreviousTables } from '../store/previous-tables.ts'
 import type { Shard } from '../store/shard.ts'
 import { withSavedPresets, withStoredIds } from '../store/stored-ids.ts'
-import { distributionsOf, type Findings } from './findings.ts'
+import { distributionsOf, type Findings, theoryInSteps } from './findings.ts'
 import { measuredOfSweep } from './measured-of-sweep.ts'
 import { many } from '../../../analysis/methods/words.ts'
 import { overloadedLinks } from '../../../analysis/overloaded-links.ts'
@@ -58,7 +59,7 @@ import { hasLevels } from '../../../analysis/chart/by-key.ts'
 import { toDigits } from '../../../models/framework/values/numbers.ts'
 import { contradictsLoad } from '../../../models/framework/model/laws.ts'
 
-export interface SweepOptions extends Omit<StudyOptions, 'store' | 'onRun' | 'look' | 'theory'> {
+export interface SweepOptions extends Omit<StudyOptions, 'store' | 'onRun' | 'look' | 'theory' | 'curves'> {
   /** Results folder; made when it does not exist. */
   readonly out: string
   readonly executor: Executor
@@ -130,6 +131,9 @@ export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promi
   // Real runs are paced by this thread, which therefore must not block.
   const loadsAhead = description.charts.length > 0 && shard === undefined && !description.real
   const loading = loadsAhead ? setTimeout(prepareCharts, chartDelay) : undefined
+  const ended = new AbortController()
+  // The runs decide which levels a metric has.
+  const curves = loadsAhead && !hasLevels(description) ? prepareCurves(study, ended.signal) : undefined
   try {
     // Save the input files now, so that the runs of a stopped sweep can be repeated too. A folder with finished results
     // keeps its input files until new results replace them.
@@ -138,7 +142,8 @@ export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promi
     // The runs of a policy have its metrics, since an edit gives them new ids; other runs need none of them.
     const metrics = merging ? [] : description.metrics.filter(({ name, of }) => !isOfPolicy(study.model, of ?? name))
     const look = lookForOtherCode(journal, { ...options, metrics })
-    const { findings, allocation = {}, ...runs } = await runStudy(study, { ...options, store: journal, look, theory })
+    const given = { ...options, store: journal, look, theory, curves }
+    const { findings, allocation = {}, ...runs } = await runStudy(study, given)
     journal.saveMoved(findings?.runs ?? [])
     journal.sync()
     const counts = { points: points.length, ...runs, saved: runs.total - runs.missing - runs.failures.length }
@@ -178,6 +183,7 @@ export async function sweep(asked: AllocatedStudy, options: SweepOptions): Promi
     return { out, description: settled, ...counts, complete: true, summary, overloaded, warnings, ...extras }
   } finally {
     clearTimeout(loading)
+    ended.abort()
     journal.close()
   }
 }
@@ -196,6 +202,19 @@ function prepareCharts(): void {
     .then(({ loadLibraries }) => loadLibraries())
     // A library that cannot be loaded is reported when the chart is drawn.
     .catch(() => {})
+}
+
+/** Computes the rows of `theory.csv` while the workers are busy. After an error they are computed again, which reports it. */
+async function prepareCurves(study: Study, signal: AbortSignal): Promise<TheoryRow[] | undefined> {
+  const steps: TheoryRow[][] = []
+  try {
+    await setImmediate(undefined, { signal })
+    for (const rows of theoryInSteps(study.model, study.description, pointsOf(study)))
+      steps.push(await setImmediate(rows, { signal }))
+    return steps.flat()
+  } catch {
+    return undefined
+  }
 }
 
 /** @throws when runs of several versions of the code would be mixed */
