@@ -20,7 +20,7 @@ import type { Assignment } from './factors/design.ts'
 import { demandsOf, type Imported, importDoubts, upperBoundText } from './imported.ts'
 import type { Study } from './study.ts'
 import { percent } from '../../models/framework/values/numbers.ts'
-import { settingOf } from '../../models/parts/setting-of.ts'
+import { keyOf, settingOf } from '../../models/parts/setting-of.ts'
 
 /** A setting within this factor of the measurements counts as measured: their rates are noisy, and the key rounds them. */
 const margin = 1.02
@@ -68,7 +68,7 @@ function exceedsTraces(imported: Imported, model: Model, p: Values): boolean {
   return clients.some(
     (part) =>
       settingOf(p, part, 'open-clients.rate') === undefined ||
-      peakLoad({ load: `${part}.rate` }, p) > margin * numberOf(imported.rates[part] ?? 0, '1/s'),
+      peakLoad({ load: keyOf(part, 'open-clients.rate') }, p) > margin * numberOf(imported.rates[part] ?? 0, '1/s'),
   )
 }
 
@@ -82,7 +82,8 @@ function beyondTraces(imported: Imported, model: Model, values: Assignment): str
   const hasFewer = (name: string): boolean => Number(p[name]) < Number(model.parameters[name]?.default)
   const isStruck = (part: string): boolean =>
     activeFaults(p).faults.some(({ parts }) => parts.some((one) => poolOf(one) === part))
-  const isBusier = (part: string) => isHigher || busier.includes(part) || hasFewer(`${part}.cpu`) || isStruck(part)
+  const isBusier = (part: string) =>
+    isHigher || busier.includes(part) || hasFewer(keyOf(part, 'station.cpu')) || isStruck(part)
   return importDoubts(imported, p, demands, isBusier, isStruck)
 }
 

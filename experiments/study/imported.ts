@@ -60,10 +60,12 @@ export function missingCapacity(parts: readonly string[], p: Values): Record<str
   )
   return Object.fromEntries(
     parts.flatMap((part) => {
-      const has = (key: string): boolean => p[`${part}.${key}`] !== Infinity
+      const has = (key: 'station.cpu' | 'station.cores'): boolean => settingOf(p, part, key) !== Infinity
       const missing = [
         ...(working.has(part) ? [] : ['CPU usage (--cpu)']),
-        ...(has('cpu') || has('cores') ? [] : ['CPU limit (--manifests, or cpu or cores in the study)']),
+        ...(has('station.cpu') || has('station.cores')
+          ? []
+          : ['CPU limit (--manifests, or cpu or cores in the study)']),
       ]
       return missing.length === 0 ? [] : [[part, list(missing)]]
     }),

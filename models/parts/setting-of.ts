@@ -1,5 +1,6 @@
 /** Typed access to the parameters of a built-in part, for diagnoses and advice that are about its kind. */
 import type { Resolved } from '../framework/model/declaration.ts'
+import type { PlainValue } from '../framework/parameters/parameter.ts'
 import type { builtInKinds } from './all-kinds.ts'
 
 type Kinds = typeof builtInKinds
@@ -10,6 +11,9 @@ type KindKey = { [Kind in keyof Kinds]: `${Kind}.${keyof Kinds[Kind]['parameters
 type ValueOf<Key> = Key extends `${infer Kind extends keyof Kinds}.${infer Name}`
   ? Resolved<Kinds[Kind]['parameters']>[Name & keyof Kinds[Kind]['parameters']]
   : never
+
+/** Some parameters of a kind by their short names, as a study has them. */
+export type SettingsOf<Kind extends keyof Kinds> = { readonly [Name in keyof Kinds[Kind]['parameters']]?: PlainValue }
 
 /** The name of a part's parameter in its system: `web.servers` for `station.servers`. A renamed key is a type error. */
 export const keyOf = (part: string, key: KindKey): string => part + key.slice(key.indexOf('.'))

@@ -8,7 +8,7 @@ import { keyOf } from '../../models/parts/setting-of.ts'
 export function pacesOf({ study }: Setting): string[] {
   const values = study.points[0]!
   const names = clientsOf(study).map((part) =>
-    values[keyOf(part, 'open-clients.rate')] === 'none' ? '' : `${part}.pace`,
+    values[keyOf(part, 'open-clients.rate')] === 'none' ? '' : keyOf(part, 'open-clients.pace'),
   )
   const isShared = (name: string): boolean =>
     name in study.model.parameters && (values[name] ?? 1) === (values[names[0]!] ?? 1)

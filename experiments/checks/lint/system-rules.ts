@@ -81,7 +81,7 @@ export const cpuUnit: LintRule = {
         if (cpu === undefined) return []
         const { inherits = '' } = model.parameters[keyOf(part, 'station.cpu')]!
         return {
-          name: point[inherits] === cpu.size ? inherits : `${part}.cpu`,
+          name: point[inherits] === cpu.size ? inherits : keyOf(part, 'station.cpu'),
           size: cpu.size,
           usage: (wanted * cpu.time) / copies / cpu.size,
         }

@@ -41,7 +41,7 @@ export function queueBoundsOf(
   )
   // A time-out behind a station frees its servers sooner than the equations assume.
   const timesOut = (part: string): boolean =>
-    ['timeout', 'deadline'].some((key) => Number(resolved[`${part}.${key}`]) < Infinity)
+    (['retry.timeout', 'retry.deadline'] as const).some((key) => Number(settingOf(resolved, part, key)) < Infinity)
   if ([...partsBehind(graph, isStation)].some(timesOut)) return []
   return traffic(
     graph,
@@ -59,7 +59,8 @@ function isPlain(node: FlowNode, resolved: Resolved): boolean {
   if (isStructured(node) || (given.byClass ?? given.only ?? flow.limits) !== undefined) return false
   if (isStation(node)) return settingOf(resolved, name, 'station.work')!.variance < Infinity
   if (given.part !== 'balancer') return given.part === 'open-clients' || given.part === 'retry'
-  return ['maxConnections', 'maxFails', 'deviations'].every((key) => resolved[`${name}.${key}`] === Infinity)
+  const limits = ['balancer.maxConnections', 'balancer.maxFails', 'balancer.deviations'] as const
+  return limits.every((key) => settingOf(resolved, name, key) === Infinity)
 }
 
 /** The parts that some callers call, directly or not. */

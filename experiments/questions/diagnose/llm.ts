@@ -25,7 +25,7 @@ export function whyOverQuota(seen: Measured, part: string): string | undefined {
   if (limit === undefined) return undefined
   const tooLarge = seen.metric(part, 'tooLarge')
   const never = tooLarge > 0 ? ` ${perCent(tooLarge)} of the calls are larger than a limit, and can never pass.` : ''
-  return `They exceed its limit of ${figure(Number(seen.p[`${part}.${limit.key}`]), 15)} ${limit.what} per minute.${never}`
+  return `They exceed its limit of ${figure(Number(settingOf(seen.p, part, `rate-limiter.${limit.key}`)), 15)} ${limit.what} per minute.${never}`
 }
 
 /**

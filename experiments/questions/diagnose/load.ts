@@ -1,6 +1,7 @@
 import type { Assignment } from '../../study/factors/design.ts'
 import type { Study } from '../../study/study.ts'
 import { figure } from '../../../analysis/chart/amounts.ts'
+import { keyOf } from '../../../models/parts/setting-of.ts'
 
 /** A parameter that sets the load on a system, such as an arrival rate, which the search for the limit can raise. */
 export interface Load {
@@ -26,14 +27,14 @@ export function loadsOfSystem(
   return clients
     .flatMap((part): Load[] => {
       const from = clients.length > 1 ? ` from ${name(part)}` : ''
-      const rate = `${part}.rate`
-      const pace = `${part}.pace`
-      const number = `${part}.number`
+      const rate = keyOf(part, 'open-clients.rate')
+      const pace = keyOf(part, 'open-clients.pace')
+      const number = keyOf(part, 'closed-clients.number')
       const of = (parameter: string, kind: Load['kind'], words: string): Load[] => [
         { parameter, now: kind === 'pattern' ? 1 : Number(values[parameter]), kind, words },
       ]
       if (number in values) return Number(values[number]) > 0 ? of(number, 'count', `clients${from}`) : []
-      if (values[rate] === 'none') return of(`${part}.agents`, 'count', `agents${from}`)
+      if (values[rate] === 'none') return of(keyOf(part, 'agents.agents'), 'count', `agents${from}`)
       if (!(rate in values) || values[pace] === 0) return []
       const what = { sessions: 'sessions', agents: 'tasks' }[model.system!.parts[part]!.part] ?? 'requests'
       // With a pace, the rate alone is not what arrives.

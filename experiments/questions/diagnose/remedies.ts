@@ -16,6 +16,7 @@ import { loadInWords, loadsOfSystem } from './load.ts'
 import { limitName } from './reason.ts'
 import { faultFieldsOf } from '../../../models/framework/model/fields.ts'
 import { toDigits } from '../../../models/framework/values/numbers.ts'
+import { keyOf } from '../../../models/parts/setting-of.ts'
 
 /** A setting that misses an objective. */
 export interface Shortfall {
@@ -81,7 +82,7 @@ const wholeNumbers = (from: number, to: number): number[] =>
 function attempts({ seen, part }: Diagnosis): Remedy[] {
   const retries = part === undefined ? [] : retriesBefore(seen, part)
   return retries.map((retry) => {
-    const parameter = `${retry}.attempts`
+    const parameter = keyOf(retry, 'retry.attempts')
     return remedyOf(parameter, wholeNumbers(Math.min(100, Number(seen.p[parameter])), 1), true)
   })
 }
@@ -91,8 +92,8 @@ function failovers({ seen, part, isFull }: Diagnosis): Remedy[] {
   if (part === undefined || isFull || [0, 1].includes(seen.metric(part, 'failed'))) return []
   return seen.upstream(part).flatMap((caller) => {
     const path = seen.kindOf(caller) === 'service' ? `${caller}.client` : caller
-    const next = `${path}.nextServer`
-    const tries = `${path}.attempts`
+    const next = keyOf(path, 'balancer.nextServer')
+    const tries = keyOf(path, 'retry.attempts')
     const now = Number(seen.p[tries])
     const mayReturn = seen.p[next] === 'any' && now > 1 && seen.copies(part) > 1
     return [remedyOf(next, mayReturn ? ['other'] : []), remedyOf(tries, now < Infinity ? [now + 1, 2 * now + 1] : [])]
@@ -101,7 +102,7 @@ function failovers({ seen, part, isFull }: Diagnosis): Remedy[] {
 
 /** Callers stop using a dead copy sooner. */
 function readiness({ seen }: Diagnosis): Remedy[] {
-  const [parameter, ...twins] = withDeadCopies(seen).map((part) => `${part}.notReadyAfter`)
+  const [parameter, ...twins] = withDeadCopies(seen).map((part) => keyOf(part, 'service.notReadyAfter'))
   if (parameter === undefined) return []
   const times = [10, 5, 2, 1, 0.5, 0.1].filter((time) =>
     [parameter, ...twins].every((one) => time < Number(seen.p[one])),

@@ -124,10 +124,9 @@ function windowsOfFault(fault: PartFault, label: string, sim: Simulation, intens
 }
 
 function riseOf(part: string, model: Model, { parameters, horizon }: RunSpec, newRun: () => Simulation) {
-  const resolved = (name: string): unknown =>
-    model.parameters[`${part}.${name}`]?.resolve(parameters[`${part}.${name}`]!)
-  const number = resolved('number')
-  const rate = resolved('rate') as Partial<ArrivalPattern> | undefined
+  const resolved = (name: string): unknown => model.parameters[name]?.resolve(parameters[name]!)
+  const number = resolved(keyOf(part, 'closed-clients.number'))
+  const rate = resolved(keyOf(part, 'open-clients.rate')) as Partial<ArrivalPattern> | undefined
   const schedule = isChanging(number) ? number.clients : rate?.rates
   // Only a replayed log has an end. Its rate always fluctuates, so no rise is reported.
   if (schedule === undefined || (rate?.end ?? Infinity) < Infinity) return []

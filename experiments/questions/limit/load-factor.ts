@@ -6,8 +6,11 @@ import { keyOf } from '../../../models/parts/setting-of.ts'
 
 /** The parameter of some clients that a permanent load multiplies; undefined if only a fault can change their load. */
 export function scaledParameterOf({ values }: SingleRunStudy, part: string): string | undefined {
-  const keys = values[keyOf(part, 'open-clients.rate')] === 'none' ? ['agents'] : ['pace', 'number']
-  return keys.map((key) => `${part}.${key}`).find((name) => typeof values[name] === 'number')
+  const names =
+    values[keyOf(part, 'open-clients.rate')] === 'none'
+      ? [keyOf(part, 'agents.agents')]
+      : [keyOf(part, 'open-clients.pace'), keyOf(part, 'closed-clients.number')]
+  return names.find((name) => typeof values[name] === 'number')
 }
 
 /** Its value under a multiple of the load. */

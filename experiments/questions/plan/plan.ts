@@ -31,6 +31,7 @@ import { compareRetries, NoSeries, type RetryOutcome } from './retries.ts'
 import { type Scenario, underLoad } from './scenario.ts'
 import { findSizes, type Sizing, type SizingQuestion, type Candidate } from './sizing.ts'
 import { drawComparison, comparisonSeries } from './comparison.ts'
+import { keyOf } from '../../../models/parts/setting-of.ts'
 
 /** What a plan is asked for. The objective is to hold over the time of the load. */
 export interface PlanOptions extends CriterionOptions, Omit<StudyOptions, 'sampler'> {
@@ -205,7 +206,7 @@ function doubtsOf(sizing: Sizing, scenario: Scenario, margin?: Headroom): string
 /** Parameters that the study derives from a client rate. A load multiplies the arrivals, and leaves these unchanged. */
 function derivedFromRate({ study, usual, clients }: Scenario): string[] {
   const derived = Object.entries(study.content.derive ?? {})
-  const rates = clients.map((part) => `${part}.rate`).filter((name) => name in usual.values)
+  const rates = clients.map((part) => keyOf(part, 'open-clients.rate')).filter((name) => name in usual.values)
   return derived.flatMap(([name, text]) => (rates.some((rate) => JSON.stringify(text).includes(rate)) ? name : []))
 }
 

@@ -7,7 +7,7 @@ import { planSettings, pointsOf } from '../../study/design/plan.ts'
 import { pilotSpecs } from '../../run/precision/pilot-runs.ts'
 import type { Assignment } from '../../study/factors/design.ts'
 import { faultsValue, type Scenario } from './scenario.ts'
-import { keyOf } from '../../../models/parts/setting-of.ts'
+import { keyOf, type SettingsOf } from '../../../models/parts/setting-of.ts'
 
 /** How the system recovers from the load under one set of retry settings. */
 export interface RetryOutcome {
@@ -22,7 +22,7 @@ export interface RetryOutcome {
 }
 
 /** The changes to compare, each applied to all retry parts and clients of services. One with `isCap` only lowers a value. */
-const retryChanges: readonly { readonly set: Readonly<Record<string, PlainValue>>; readonly isCap?: true }[] = [
+const retryChanges: readonly { readonly set: SettingsOf<'retry'>; readonly isCap?: true }[] = [
   { set: { attempts: 1 }, isCap: true },
   { set: { attempts: 2 }, isCap: true },
   { set: { backoff: 'exponential', jitter: 'full', backoffBase: 1 } },
@@ -34,7 +34,7 @@ const retryChanges: readonly { readonly set: Readonly<Record<string, PlainValue>
 export function retrySettings({ study, setting: { values } }: Scenario): Readonly<Record<string, PlainValue>>[] {
   const givesUp = (client: string): boolean =>
     (values[keyOf(client, 'retry.attempts')] ?? 1) !== 1 ||
-    ['timeout', 'deadline'].some((key) => typeof values[`${client}.${key}`] === 'number')
+    (['retry.timeout', 'retry.deadline'] as const).some((key) => typeof values[keyOf(client, key)] === 'number')
   const retries = Object.entries(study.model.system!.parts).flatMap(([name, { part }]) =>
     part === 'retry' ? name : givesUp(`${name}.client`) ? `${name}.client` : [],
   )

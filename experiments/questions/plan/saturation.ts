@@ -24,7 +24,7 @@ export function partLimitsOf({ usual, clients, load }: Scenario, sizes: Sizes = 
   const rates = clients.flatMap((name) => {
     const rate = values[keyOf(name, 'open-clients.rate')]
     const hasRate = typeof rate === 'number' || (typeof rate === 'string' && rate !== 'none')
-    return hasRate ? [[`${name}.rate`, timesPattern(multiple, rate)]] : []
+    return hasRate ? [[keyOf(name, 'open-clients.rate'), timesPattern(multiple, rate)]] : []
   })
   if (rates.length === 0) return []
   const { resolved } = resolveParameters(model, {

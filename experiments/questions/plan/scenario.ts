@@ -26,6 +26,7 @@ import { scaledParameterOf, scaledValue } from '../limit/load-factor.ts'
 import { type RequestedLoad, scaleDurations, type PlannedLoad, lateLoads, loadOfFaults, peakOf } from './load.ts'
 import { folderOfStudy } from '../../study/files/saved-study.ts'
 import { toDigits } from '../../../models/framework/values/numbers.ts'
+import { keyOf } from '../../../models/parts/setting-of.ts'
 
 /** What a system is planned for. */
 export interface Scenario {
@@ -215,7 +216,8 @@ function scaledText({ usual, load }: Loaded, { values }: SingleRunStudy, part: s
   const by = toDigits(factor, 3)
   if (scale?.endsWith('.pace') === true) return `the arrival rate of ${part} is multiplied by ${by}`
   if (load.isPermanent && scale !== undefined) return `${scale} is ${values[scale]} in place of ${usual.values[scale]}`
-  if (`${part}.number` in values) return `the think time of ${part} is divided by ${by}, and their number stays`
+  if (keyOf(part, 'closed-clients.number') in values)
+    return `the think time of ${part} is divided by ${by}, and their number stays`
   return `the load of ${part} is multiplied by ${by}`
 }
 

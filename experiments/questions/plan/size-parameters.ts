@@ -16,6 +16,7 @@ import { parseExpression } from '../../study/expression/expression.ts'
 import type { Assignment } from '../../study/factors/design.ts'
 import type { Scenario } from './scenario.ts'
 import type { Sizes } from './plan-answer.ts'
+import { keyOf } from '../../../models/parts/setting-of.ts'
 
 /** A parameter that sets the capacity of a part: its servers, connections, copies or CPU limit. */
 export interface SizeParameter {
@@ -84,7 +85,12 @@ export function sizeParametersOf({ study, kinds, setting }: Scenario, prices: Si
       given.copies === undefined || (!scaling && Object.hasOwn(study.content.imported?.uneven ?? {}, part))
     if (cpu !== undefined)
       return [
-        { part, parameter: `${part}.cpu`, step: cpuStep(cpu), price: prices[`${part}.cpu`] ?? count },
+        {
+          part,
+          parameter: keyOf(part, 'station.cpu'),
+          step: cpuStep(cpu),
+          price: prices[keyOf(part, 'station.cpu')] ?? count,
+        },
         ...(isFixed ? [] : [{ ...copies, isCpuBound, price: prices[copies.parameter] ?? cpu }]),
       ]
     if (isSizedByCopies(node)) return [{ ...copies, price: prices[copies.parameter] ?? 1 }]

@@ -1,6 +1,7 @@
 /** The levels of a key that are known before any run: those of `size`, where stations state their `sizeBins`. */
 import { type Binning, binsOf } from '../../../engine/index.ts'
 import type { PlannedStudy } from '../planned.ts'
+import { keyOf } from '../../../models/parts/setting-of.ts'
 
 /**
  * The levels that some metrics by a key will have, in ascending order.
@@ -20,7 +21,7 @@ export function knownLevels(studies: readonly PlannedStudy[], metrics: readonly 
 function sizesOf({ model, points }: PlannedStudy, metric: string): number[] {
   const [part = ''] = metric.split('.')
   if (model.system?.parts[part]?.part !== 'station') return []
-  const name = `${part}.sizeBins`
+  const name = keyOf(part, 'station.sizeBins')
   return [...new Set(points.map((point) => point[name]!))]
     .flatMap((bins) => binsOf(model.parameters[name]!.resolve(bins) as Binning))
     .map(({ level }) => level)

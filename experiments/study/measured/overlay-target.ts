@@ -4,6 +4,7 @@ import type { Model } from '../../../models/framework/model/definition.ts'
 import { parseQuantity } from '../../../models/framework/values/quantity.ts'
 import { caught, ValueProblem } from '../../../models/framework/values/value-problem.ts'
 import { ofOnlyServer } from '../../inputs/measurements/tables/column-roles.ts'
+import { keyOf } from '../../../models/parts/setting-of.ts'
 
 /** Values of parameters, by their full names. */
 export type Setting = Readonly<Record<string, PlainValue>>
@@ -50,13 +51,13 @@ export function loadParameters(target: OverlayTarget): Record<'rate' | 'pace' | 
     const rate = first('arrivalRate', 'requestRate', 'callRate', 'rate')
     return { rate, pace: undefined, clients: first('clients', 'terminals', 'population') }
   }
-  const part = clientsOf(target)
+  const part = clientsOf(target) ?? ''
   // The rate of sessions is not that of their requests.
   const isOpen = parts.some(({ name, kind }) => name === part && kind === 'open-clients')
   return {
-    rate: isOpen ? first(`${part}.rate`) : undefined,
-    pace: isOpen ? first(`${part}.pace`) : undefined,
-    clients: first(`${part}.number`),
+    rate: isOpen ? first(keyOf(part, 'open-clients.rate')) : undefined,
+    pace: isOpen ? first(keyOf(part, 'open-clients.pace')) : undefined,
+    clients: first(keyOf(part, 'closed-clients.number')),
   }
 }
 
