@@ -3,6 +3,7 @@ import { type Action, math, type Simulation } from '../../../engine/index.ts'
 import type { Remark } from '../../framework/metrics/remarks.ts'
 import { onRunEnd } from '../../framework/metrics/run-end.ts'
 import { largest } from '../../framework/values/extremes.ts'
+import { roundedPercent } from '../../framework/values/numbers.ts'
 import type { ModelNetwork } from '../../framework/model/definition.ts'
 import { spectatorOf } from '../../framework/model/spectator.ts'
 import { withRoomFor } from './growing.ts'
@@ -206,7 +207,7 @@ export class Messenger {
         transport !== 'tcp' &&
         unanswered > 0.1 &&
         worst < 1 &&
-        `With this loss, ${Math.round(100 * unanswered)} % of the requests to live nodes time out. Such nodes count as dead, and routing may never recover. Raise attempts.`,
+        `With this loss, ${roundedPercent(unanswered)} of the requests to live nodes time out. Such nodes count as dead, and routing may never recover. Raise attempts.`,
     }
     return Object.entries(texts).flatMap(([subject, text]) => (text ? [{ kind: 'risk', subject, text }] : []))
   }
