@@ -244,6 +244,14 @@ describe('the dependency rule', () => {
   })
 })
 
+it("reads no part's parameter by a built name, which the type checker cannot follow: see models/parts/setting-of.ts", () => {
+  // The framework itself gives `copies` to every part, and `utilisation` is a metric.
+  const builtName = /\b(?:p|resolved|values)\[`\$\{[\w.]+\}\.(?!copies`|utilisation`)\w+`\]/g
+  const files = ['models/framework/systems', 'models/framework/solver', 'experiments', 'cli', 'web'].flatMap(inFolder)
+  const found = files.flatMap(({ path, text }) => (text.match(builtName) ?? []).map((read) => `${path}: ${read}`))
+  expect(found).toEqual([])
+})
+
 describe('the shape of objects', () => {
   /** Fields of the classes of a file that neither have an initial value nor are set where every way through the constructor comes. */
   function unset({ path, text }: SourceFile): string[] {

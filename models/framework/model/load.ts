@@ -53,6 +53,10 @@ export interface Flow {
   readonly holds?: boolean
   /** Fraction of the jobs that it forwards; default 1. */
   readonly passes?: number
+  /** For a cache whose hit ratio only a run shows: `passes` assumes that every read hits. Default false. */
+  readonly isBestCase?: boolean
+  /** @internal For a rate limiter: the rate that one copy lets pass at most, 1/s; default: unlimited. */
+  readonly maxRate?: number
   /**
    * Whether it rejects or cancels jobs under high load or slow responses, so that the fraction forwarded is unknown: `passes`
    * holds only while no part is saturated. Default false.
@@ -104,6 +108,8 @@ export interface ClosedClientsOf {
   readonly think: number
   /** Whether a load multiplies their number; otherwise it divides their think time. */
   readonly multiply?: boolean
+  /** Whether all send their first request at the start, without a think time. Default false. */
+  readonly startsAtOnce?: boolean
 }
 
 /** Which of several services a job goes to. */

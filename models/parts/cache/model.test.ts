@@ -73,7 +73,7 @@ describe('a cache', () => {
 
   it('says that all passes it without room, and of the rest nobody knows', () => {
     const flow = (size: number) => partKinds.get('cache')!.flow!({ size })
-    expect([0, 5].map(flow)).toEqual([{ passes: 1 }, { passes: 0 }])
+    expect([0, 5].map(flow)).toEqual([{ passes: 1 }, { passes: 0, isBestCase: true }])
   })
 
   it('keeps nothing without room', () => {

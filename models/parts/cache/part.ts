@@ -27,7 +27,8 @@ export default definePart({
   }),
   signs: { hits: { below: 0.02, says: 'the hit ratio is near zero' } },
   // A hit ratio by keys is known only in a run, so this assumes the best case: every read hits.
-  flow: ({ size, hitRatio = size === 0 ? 0 : 1 }) => ({ passes: 1 - hitRatio }),
+  flow: ({ size, hitRatio = size === 0 ? 0 : undefined }) =>
+    hitRatio === undefined ? { passes: 0, isBestCase: true } : { passes: 1 - hitRatio },
   serverPresets: ['redis', 'memcached'],
   settling: { isUnderWay: isFilling, relieves: { hits: 'RISING', kept: 'RISING', fetches: 'FALLING' } },
   formulas: {

@@ -67,7 +67,8 @@ export default definePart({
   flow(p) {
     const { number, think } = p
     const changing = typeof number === 'number' ? {} : { numbers: number.clients }
-    return { clients: { number: mostClients(number), think: think.mean, ...changing }, ...tokensSent(p) }
+    const startsAtOnce = p.starts === 'calling'
+    return { clients: { number: mostClients(number), think: think.mean, startsAtOnce, ...changing }, ...tokensSent(p) }
   },
   formulas: {
     covers: ['number', 'think', 'starts', ...coveredByRequests],

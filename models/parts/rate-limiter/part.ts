@@ -39,6 +39,13 @@ const signs = Object.fromEntries(
 
 export { RateLimiter }
 
+/** The rate that one copy lets pass at most, 1/s. */
+function maxRate({ policy, perKey, rate, requestsPerMinute }: Settings): number {
+  if (perKey) return Infinity
+  if (policy === 'quota') return requestsPerMinute / 60
+  return policy.endsWith('-bucket') ? rate : Infinity
+}
+
 export default definePart({
   name: 'rate-limiter',
   title: 'Rejects calls above a given rate',
@@ -121,6 +128,8 @@ export default definePart({
     role: ({ rate, burst }) => (rate === Infinity ? {} : { guard: { bucket: { rate, burst }, sheds: true } }),
     metrics: { calls: 'calls', refused: 'guarded', passed: 'passed' },
   },
+  // How many jobs it rejects is not known.
+  flow: (p) => ({ passes: 0, maxRate: maxRate(p) }),
   calls: 'required',
   check,
   make: (sim, options) => new RateLimiter(sim, options),

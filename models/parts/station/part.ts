@@ -97,6 +97,10 @@ const plain = definePart({
   signs: { utilisation: { above: 0.98, says: 'all servers are busy' } },
   places: 'servers',
   flow: (p) => flow(p),
+  checkOnNetwork: ({ blocks }) =>
+    blocks
+      ? 'blocks is true: expected false on a network, over which a station cannot see whether the next has room.'
+      : undefined,
   isServer: true,
   losesNoJob: () => true,
   formulas: {

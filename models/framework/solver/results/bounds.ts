@@ -17,17 +17,8 @@ const allCopiesOf = (part: FlowNode, p: Values): number =>
 
 /** The rate that a limiter lets pass at most, 1/s. */
 function allowedBy(part: FlowNode, p: Values): number {
-  const { name, given } = part
-  const partValue = (key: string): unknown => p[`${name}.${key}`]
-  if (partValue('perKey') === true || (given.only ?? given.byClass) !== undefined) return Infinity
-  const policy = partValue('policy') as string
-  const rate =
-    policy === 'quota'
-      ? Number(partValue('requestsPerMinute')) / 60
-      : policy.endsWith('-bucket')
-        ? Number(partValue('rate'))
-        : Infinity
-  return rate * allCopiesOf(part, p)
+  if ((part.given.only ?? part.given.byClass) !== undefined) return Infinity
+  return (part.flow.maxRate ?? Infinity) * allCopiesOf(part, p)
 }
 
 /**

@@ -19,7 +19,6 @@ import { largest, smallest } from '../../values/extremes.ts'
 import type { Choice, Flow, MeanTokens, Values } from '../../model/load.ts'
 import { isPulled } from '../parts/pulled-queues.ts'
 import { copiesOf, ownValues, servicesOf, type SystemPart, valuesByClass } from '../parts/system-parts.ts'
-import type { ClassShare } from '../../parameters/class-mix.ts'
 import { getOrInsert } from '../../values/maps.ts'
 import { activeFaults } from '../parts/faults-of-system.ts'
 import type { Model } from '../../model/declaration.ts'
@@ -29,6 +28,7 @@ import { isStructured, type Operation, operationsOf } from '../parts/check-calls
 import { stepsTime } from './call-times.ts'
 import { type Distance, distancesOf } from './distances.ts'
 import { partsAt } from '../parts/part-fields.ts'
+import { commonSetting } from '../parts/common-settings.ts'
 
 /** A call from one operation to another. */
 interface Edge {
@@ -90,7 +90,7 @@ function graphOf(parts: readonly SystemPart[], p: Values, tokensByPart: Readonly
     return distances ? { ...route, to: route.to.map((edge) => ({ ...edge, distance: distanceOf(edge) })) } : route
   }
   const nodes = parts.map((described): FlowNode => {
-    const classes = (p[`${described.name}.class`] ?? []) as readonly ClassShare[]
+    const classes = commonSetting(described.name, 'class', p) ?? []
     const shareOf = (name?: string): number =>
       name === undefined ? 1 : (classes.find((one) => one.name === name)?.share ?? 0)
     const zones = described.zones.length > 0 ? described.zones : (distances?.sitesOf(described.name) ?? [])
@@ -326,7 +326,7 @@ function meanTokensByPart(nodes: readonly FlowNode[], p: Values): ReadonlyMap<st
 function streamsOf(source: FlowNode, index: number, p: Values): [Stream, number][] {
   const { name, kind, flow } = source
   const rate = (flow.begins ?? 1) * copiesOf(name, p)
-  const classes = (p[`${name}.class`] ?? []) as readonly ClassShare[]
+  const classes = commonSetting(name, 'class', p) ?? []
   if (classes.length === 0) return [[{ source, tokens: flow.sends?.(index).tokens }, rate]]
   const sourceValues = ownValues(source, p)
   const byClass = valuesByClass(source, p)
@@ -365,14 +365,14 @@ type Mix = ReadonlyMap<string, number>
  * @returns nothing where the mix changes over time or depends on the response times
  */
 export function classMixes(nodes: readonly FlowNode[], p: Values): ReadonlyMap<string, Mix> {
-  const sources = nodes.filter(({ name }) => p[`${name}.class`] !== undefined)
+  const sources = nodes.filter(({ name }) => commonSetting(name, 'class', p) !== undefined)
   const isSteady =
     sources.every(({ flow }) => flow.pattern?.isPoisson === true) &&
     activeFaults(p).faults.every(({ kind }) => kind !== 'load')
   const mixes = new Map<string, Map<string, number>>()
   if (sources.length > 1 && !isSteady) return mixes
   for (const { name, flow } of sources) {
-    const classes = p[`${name}.class`] as readonly ClassShare[]
+    const classes = commonSetting(name, 'class', p)!
     const rate = (flow.begins ?? 1) * copiesOf(name, p)
     mixes.set(name, new Map(classes.length === 0 ? [['', rate]] : classes.map((one) => [one.name, rate * one.share])))
   }

@@ -73,21 +73,19 @@ export function overloads(graph: FlowGraph, p: Values, horizon = Infinity): Over
         ...(!isFull && { isHidden: true as const }),
         ...((!sharesJobs(graph, p, part) || effectiveWith !== undefined) && { isForAll: true as const }),
         ...(isClosed(peak.worst) && { isClosed: true as const }),
-        ...(peak.worst.limits[0]?.heldBy !== 'work' && awaitsCache(node, graph, p) && { isBestCase: true as const }),
+        ...(peak.worst.limits[0]?.heldBy !== 'work' && awaitsCache(node, graph) && { isBestCase: true as const }),
       },
     ]
   })
 }
 
 /** Whether a part holds its slots while it calls a cache without a stated hit ratio, directly or not. */
-function awaitsCache(node: FlowNode, graph: FlowGraph, p: Values): boolean {
+function awaitsCache(node: FlowNode, graph: FlowGraph): boolean {
   const awaited = new Set(node.flow.holds === false ? [] : [node])
   // The loop also visits what it adds.
   for (const caller of awaited)
     for (const { to } of caller.to) if (graph.get(to)!.flow.patience !== 0) awaited.add(graph.get(to)!)
-  return [...awaited].some(
-    ({ name, kind, flow }) => kind.name === 'cache' && flow.passes === 0 && p[`${name}.hitRatio`] !== 1,
-  )
+  return [...awaited].some(({ flow }) => flow.isBestCase)
 }
 
 /**

@@ -1,4 +1,3 @@
-import type { Law } from '../../../../engine/index.ts'
 import { withoutEffect } from '../../parameters/dependencies.ts'
 import { meanTime } from '../../values/durations.ts'
 import { largest } from '../../values/extremes.ts'
@@ -33,6 +32,7 @@ import { endpointsOf, type StepOf, stepsOf } from '../../model/description.ts'
 import type { Flow, Values } from '../../model/load.ts'
 import { copiesOf, defaultsName, isService, ownValues, type SystemPart, valuesByClass } from '../parts/system-parts.ts'
 import { type Demand, reachesCapacity, traffic } from './traffic.ts'
+import { commonSetting } from '../parts/common-settings.ts'
 
 /**
  * A lower bound on the flow: a part that rejects has no unbounded queue, the parts behind it may get nothing, and
@@ -79,7 +79,7 @@ export function slowTimes(parts: readonly SystemPart[], p: Values): SlowTime[] {
 export function jobTimes(graph: FlowGraph, p: Values): SlowTime[] {
   const downstreamTimes = downstreamTimesOf(graph)
   const toleratedWaits = toleratedWaitsOf(graph)
-  const losesMessages = [...graph.keys()].some((name) => Number(p[`${name}.loss`]) > 0)
+  const losesMessages = [...graph.keys()].some((name) => Number(commonSetting(name, 'loss', p)) > 0)
   const ofParts = [...graph.values()].flatMap((node) => {
     const { name, flow } = node
     const { client, patience = client?.timeout ?? Infinity, clients, session, pattern } = flow
@@ -93,10 +93,10 @@ export function jobTimes(graph: FlowGraph, p: Values): SlowTime[] {
     const response = downstreamTimes.get(name)!
     if (clients !== undefined) {
       // Where all clients start at once, that first burst is what a run is about.
-      const think = p[`${name}.starts`] === 'calling' ? 0 : clients.think
+      const think = clients.startsAtOnce ? 0 : clients.think
       const round = Math.max(think + response, clients.number * bottleneckDemand(graph, p, name))
       times.push(cycling(`the cycle time of ${name}`, round, clients.number))
-      const law = p[`${name}.think`] as Law | undefined
+      const law = commonSetting(name, 'think', p)
       // An agent thinks once in several rounds.
       if (law !== undefined) for (const tail of longThinking(law, Math.max(law.mean, round))) times.push(tail)
       const variance = law?.variance ?? Infinity
@@ -297,7 +297,7 @@ export function timelessParameters(
 
 /** A rough variance of a response time: that of the work of all parts, and the rest as if it were exponential, s^2. */
 function varianceOf(response: number, graph: FlowGraph, p: Values): number {
-  const works = [...graph.keys()].flatMap((name) => (p[`${name}.work`] as Law | undefined) ?? [])
+  const works = [...graph.keys()].flatMap((name) => commonSetting(name, 'work', p) ?? [])
   const rest = Math.max(0, response - works.reduce((sum, { mean }) => sum + mean, 0))
   return works.reduce((sum, { variance }) => sum + variance, rest * rest)
 }

@@ -3,7 +3,6 @@
  * with a high weight.
  * A part is overloaded as soon as its busiest copy is.
  */
-import type { Law } from '../../../../engine/index.ts'
 import type { Overload, Values } from '../../model/load.ts'
 import { largest } from '../../values/extremes.ts'
 import { zipfGroups } from '../../formulas/zipf.ts'
@@ -11,6 +10,7 @@ import { copiesOf, isService } from '../parts/system-parts.ts'
 import { type Outage, struckBy } from './copies-down.ts'
 import { type FlowGraph, type FlowNode, upstreamOf } from './flow.ts'
 import type { Demand } from './traffic.ts'
+import { commonSetting } from '../parts/common-settings.ts'
 
 /** A demand whose capacity is the rate at which its busiest copy is full. */
 export interface SpreadDemand extends Demand, Pick<Overload, 'hot'> {
@@ -113,8 +113,11 @@ export function spreadOverCopies(
 /** A caller without a policy takes the copies in turn. A test holds this list to the traits of the policies. */
 const blindPolicies: readonly unknown[] = [undefined, 'random', 'round-robin', 'weighted']
 
+/** The parameters of a balancer that skew its load. `models/parts/setting-of.test.ts` checks their names. */
+export type RoutingKey = 'policy' | 'weights' | 'backups' | 'replicas' | 'maxFails' | 'maxConnections'
+
 /** A setting of a balancer, or of the client of a service. */
-export const settingOf = ({ name, kind }: FlowNode, key: string, p: Values): unknown =>
+export const settingOf = ({ name, kind }: FlowNode, key: RoutingKey | 'policy.file', p: Values): unknown =>
   p[`${name}.${isService(kind) ? 'client.' : ''}${key}`]
 
 /** For a part behind a balancer that follows its weights whatever the load. */
@@ -152,7 +155,7 @@ function keyShare(node: FlowNode, { byCaller, wanted }: Demand, graph: FlowGraph
     const caller = graph.get(name)!
     const replicas = Number(settingOf(caller, 'replicas', p) ?? Infinity)
     // The keys of a full or ejected copy go to others, and a balancer with a list chooses among parts.
-    const spills = ['maxConnections', 'maxFails'].some((key) => Number(settingOf(caller, key, p)) < Infinity)
+    const spills = (['maxConnections', 'maxFails'] as const).some((key) => Number(settingOf(caller, key, p)) < Infinity)
     const isHashed = settingOf(caller, 'policy', p) === 'hash' && caller.scaling === undefined && !spills
     if ((!isHashed && replicas === Infinity) || (!isService(caller.kind) && typeof caller.given.calls !== 'string'))
       return []
@@ -174,7 +177,7 @@ function topKeysAt({ name }: FlowNode, graph: FlowGraph, p: Values): readonly nu
   const [law, ...others] = sources.map((one) =>
     Object.values(one.given.byClass ?? {}).some((own) => 'keys' in own)
       ? undefined
-      : (p[`${one.name}.keys`] as Law | undefined),
+      : commonSetting(one.name, 'keys', p),
   )
   if (law === undefined || others.some((other) => String(other) !== String(law))) return []
   if (law.variance === 0) return [1]

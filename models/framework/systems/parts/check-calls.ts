@@ -1,11 +1,11 @@
 import { endpointsOf, isCodeKind, isPlainStep, type StepOf, stepsOf } from '../../model/description.ts'
 import type { FlatCall } from '../../model/flat-calls.ts'
 import type { Values } from '../../model/load.ts'
-import type { ClassShare } from '../../parameters/class-mix.ts'
 import { getOrInsert } from '../../values/maps.ts'
 import { didYouMean } from '../../values/suggest.ts'
 import { isService, type SystemPart } from './system-parts.ts'
 import { percent, toDigits } from '../../values/numbers.ts'
+import { commonSetting } from './common-settings.ts'
 
 /** The most services in a system, endpoints in a part, groups within each other, calls in a chain, and mean repeats of a step. */
 export const limits = { services: 1000, endpoints: 500, nesting: 10, depth: 200, repeats: 10_000 }
@@ -206,7 +206,7 @@ function cycleThrough(start: Operation): Operation['calls'] {
 export function classProblem({ name, calls }: SystemPart, p: Values): string | undefined {
   const known = calls.map((call) => call.class)
   if (known.length === 0 || known.includes(undefined)) return undefined
-  const mix = (p[`${name}.class`] ?? []) as readonly ClassShare[]
+  const mix = commonSetting(name, 'class', p) ?? []
   if (mix.length > 0 && mix.every((one) => known.includes(one.name))) return undefined
   return `${name}.class is its mix of endpoints: expected fractions of ${known.join(', ')}`
 }

@@ -3,7 +3,8 @@
  * `models/parts/`.
  * - For a part's constructor: `options.ts`, `classes.ts` and `called-part.ts` read its parameters, `presets.ts` adds
  *   `like`.
- * - `formulas.ts` has a kind's role in the queueing formulas, and `settling.ts` how it settles.
+ * - `formulas.ts` has a kind's role in the queueing formulas, and `settling.ts` how it settles. `common-settings.ts` has
+ *   the parameters that mean the same in every kind.
  * - For a system: `system-parts.ts` pairs each described part with its kind, and gives its parameters and metrics their
  *   full names. `idle-in-system.ts` finds settings without effect. `faults-of-system.ts` declares the faults that
  *   `faults.ts` injects. `placement.ts` puts parts on a network, and `per-caller.ts` checks `copies: per-caller`.
@@ -194,6 +195,8 @@ export interface PartKind<P extends Parameters = Parameters, M extends Metrics =
    * @param called kinds of the parts that it calls, in a system
    */
   check?(p: Resolved<P>, called?: readonly string[]): string | undefined
+  /** Like `check`, for a part whose calls go to another host of a network. */
+  checkOnNetwork?(p: Resolved<P>): string | undefined
   /**
    * The parameters and metrics of one part, where these depend on what it states. A metric `home.calls` is read from `seenOf('home')`.
    * @param given with the nested keys spelt out: `client.timeout`, `home.work`
@@ -226,7 +229,7 @@ export const servesEveryJob = (kind: PartKind, p: Resolved<Parameters>): boolean
   kind.losesNoJob !== undefined && isOwn(kind.losesNoJob, kind) && kind.losesNoJob(p)
 
 /** Keys that nothing would miss if they were misspelt. */
-const facts = ['formulas', 'losesNoJob', 'settling', 'affects']
+const facts = ['formulas', 'losesNoJob', 'settling', 'affects', 'checkOnNetwork']
 
 /** Declares a kind of part. */
 export function definePart<const P extends Parameters, const M extends Metrics>(kind: PartKind<P, M>): PartKind<P, M> {

@@ -24,7 +24,7 @@ import type { Service } from '../calls/service.ts'
 import type { Mistake } from './check-calls.ts'
 import { listedFaults } from './faults-of-system.ts'
 import { isReplaced } from './rollout.ts'
-import { mostCopiesOf, type SystemPart } from './system-parts.ts'
+import { mostCopiesOf, ownValues, type SystemPart } from './system-parts.ts'
 import { lostZones } from './zones.ts'
 
 /** The hosts of a part whose autoscaler has a higher limit, or none. Further copies share them. */
@@ -86,8 +86,8 @@ export function placementProblem(system: System, parts: readonly SystemPart[], p
 function partProblem(part: SystemPart, parts: readonly SystemPart[], p: Values): string | undefined {
   const { name, kind, given, calls, isRole } = part
   const named = (other: unknown): SystemPart => parts.find((one) => one.name === other)!
-  if (kind.name === 'station' && p[`${name}.blocks`] === true && calls.some(({ to }) => named(to).isRole))
-    return `${name}.blocks is true: expected false on a network, over which a station cannot see whether the next has room.`
+  const problem = calls.some(({ to }) => named(to).isRole) && kind.checkOnNetwork?.(ownValues(part, p))
+  if (problem) return `${name}.${problem}`
   if (kind.name === 'batcher' && !isRole && !part.isPerCaller && !isOnOneHost(part, parts, p))
     return `${name}.size: ${name} runs on the hosts of all its callers, so a batch has no one place. Give it copies: per-caller, or name it under place of the network.`
   if (kind.name !== 'health-check' || isRole || isOnOneHost(named(given['tells']), parts, p)) return undefined
