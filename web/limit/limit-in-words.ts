@@ -5,7 +5,7 @@ import type { Limit } from '../../experiments/questions/limit/find-limit.ts'
 import { upperBound } from '../../experiments/study/calibrated.ts'
 import { doubtsAt } from '../../experiments/study/doubts.ts'
 import { activeFaults } from '../../models/framework/systems/parts/faults-of-system.ts'
-import { resolveParameters } from '../../models/framework/model/resolve.ts'
+import { resolvedPoint } from '../../models/framework/model/resolve.ts'
 import { valueInWords } from '../words.ts'
 import { figure, inFull } from '../words/amounts.ts'
 import { withInterval } from '../words/estimates.ts'
@@ -95,7 +95,7 @@ function verbOf(question: LimitQuestion): string {
 
 /** Whether all faults have ended when the runs begin to measure. */
 function recovers({ setting: { study } }: LimitQuestion): boolean {
-  const { resolved } = resolveParameters(study.model, study.points[0]!)
+  const resolved = resolvedPoint(study.model, study.points[0]!)
   const { faults, intensity } = activeFaults(resolved)
   return faults.length > 0 && faults.every((fault) => endOf(fault, intensity) <= study.description.warmUp)
 }

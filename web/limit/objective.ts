@@ -7,7 +7,7 @@ import type { Model } from '../../models/framework/model/definition.ts'
 import type { Study } from '../../experiments/study/study.ts'
 import { flowsOf, downstreamTimesOf, withFlows } from '../../models/framework/systems/capacity/flow.ts'
 import type { Values } from '../../models/framework/model/load.ts'
-import { resolveParameters } from '../../models/framework/model/resolve.ts'
+import { resolvedPoint } from '../../models/framework/model/resolve.ts'
 import { isShare, metricLabel } from '../words.ts'
 import { figure, quantity } from '../words/amounts.ts'
 import { withSmall } from '../words/labels.ts'
@@ -134,7 +134,7 @@ function soon(metric: string, work: number): Condition {
 }
 
 function ofSystem(study: Study): Condition[] {
-  const p = resolveParameters(study.model, study.points[0]!).resolved
+  const p = resolvedPoint(study.model, study.points[0]!)
   const graph = flowsOf(study.model, p)
   // The times of a request that misses every cache. Faults do not count: they would loosen the bound that they break.
   const behind = downstreamTimesOf(withFlows(graph, ({ flow }) => ({ ...flow, passes: 1 })))
@@ -159,7 +159,7 @@ const serviceTimes = /^(\w+\.work|work|service|\w+Service|serviceTime|task|taskT
 
 /** Only of a model that declares its service times and its latency under the usual names. */
 function ofModel({ model, points }: Study): Condition[] {
-  const p: Values = resolveParameters(model, points[0]!).resolved
+  const p: Values = resolvedPoint(model, points[0]!)
   const laws = Object.entries(model.parameters).filter(
     ([name, { kind, unit }]) => kind === 'law' && unit === 's' && serviceTimes.test(name),
   )

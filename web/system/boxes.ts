@@ -1,5 +1,5 @@
 import type { DrawnPart } from '../../analysis/record.ts'
-import { resolveParameters } from '../../models/framework/model/resolve.ts'
+import { resolvedPoint } from '../../models/framework/model/resolve.ts'
 import type { Setting } from '../setting/setting.ts'
 import { partLabel } from '../words.ts'
 import { cpuOf, hasBatchLimit, type PartValues, settingInWords } from './setting-in-words.ts'
@@ -47,9 +47,7 @@ export function boxesOf(setting: Setting | undefined, parts: readonly DrawnPart[
   const { study } = setting ?? {}
   const known = study?.description.parts ?? []
   const all = parts ?? known
-  const values: Readonly<Record<string, unknown>> = study
-    ? resolveParameters(study.model, study.points[0]!).resolved
-    : {}
+  const values: Readonly<Record<string, unknown>> = study ? resolvedPoint(study.model, study.points[0]!) : {}
   const names = new Set(all.map(({ name }) => name))
   const among = (others: readonly string[]): string[] => [...new Set(others)].filter((name) => names.has(name))
   const scalerOf = (name: string): DrawnPart | undefined =>
