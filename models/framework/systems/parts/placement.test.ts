@@ -341,6 +341,15 @@ it('a balancer sees the jobs in a queue across the network, as without one', () 
   expect(run(parts, { 'network.latency': '1us' })['q2.meanWait']).toBeLessThan(0.5)
 })
 
+it('a station cannot block on a station across the network', () => {
+  const parts = {
+    clients: { part: 'open-clients', rate: 10, calls: 'web' },
+    web: server({ blocks: true, calls: 'db' }),
+    db: server({ room: 1 }),
+  }
+  expect(() => run(parts, { 'network.latency': '1ms' })).toThrow('web.blocks is true: expected false on a network')
+})
+
 describe('with callers on several hosts', () => {
   const many = (calls: string) => ({ part: 'open-clients', copies: 10, rate: 10, calls })
   const near = { 'network.latency': '1ms' }
