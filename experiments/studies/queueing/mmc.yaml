@@ -9,7 +9,7 @@ vary:
   arrivalRate: [6, 7, 8, 8.5, 9, 9.5]
 opening: { arrivalRate: 9 }
 run:
-  atLeast: { warmUp: 100s, horizon: 1100s }
+  atLeast: { warmUp: 200s, horizon: 1700s }
   replications: 8
 measure: [meanWait, p99Wait, utilisation]
 charts:
