@@ -153,7 +153,7 @@ async function withOwnFiles(text: string, name: string): Promise<Program> {
   let shared: { readonly exports: Exports; isUnchanged: (() => boolean) | undefined } | undefined
   const forRun = (): Exports => {
     if (shared === undefined) {
-      const top: TopLevel = { hasOpaque: false }
+      const top: TopLevel = { hasOpaque: false, captured: [] }
       shared = { exports: afresh(top), isUnchanged: state.unchangedTest(top) }
     } else if (shared.isUnchanged?.() !== true) {
       shared.isUnchanged = undefined

@@ -3,11 +3,12 @@
  * classes V8 has to learn again, but no variable at the top of a file may outlast a run.
  *
  * So everything that those variables lead to is compared with a snapshot. A snapshot cannot see global variables, or
- * into *opaque* values, such as closures and objects with private fields. A program that makes one while it loads is
- * evaluated afresh for each run.
+ * into *opaque* values, such as most closures and objects with private fields. A program that makes one while it loads is
+ * evaluated afresh for each run. An arrow function that is returned or passed on is not opaque: it reports what it captures.
  */
 import type { AnyNode, AssignmentProperty, Function as FunctionNode, Pattern, Program } from 'acorn'
-import { fullAncestor } from 'acorn-walk'
+import { full, fullAncestor } from 'acorn-walk'
+import { caught } from '../values/value-problem.ts'
 import { type Edit, nameOf } from './edit-program.ts'
 
 /** The parameter through which an evaluation fills in its `TopLevel`. */
@@ -19,6 +20,8 @@ export interface TopLevel {
   hasOpaque: boolean
   /** Reads its variables; absent if it may have state that they do not show. */
   variables?: () => unknown[]
+  /** Each reads the variables that one closure has captured. Present only during the evaluation. */
+  captured?: (() => unknown[])[] | undefined
 }
 
 const isFunction = (node: AnyNode | undefined): node is AnyNode & FunctionNode => node !== undefined && 'params' in node
@@ -49,19 +52,25 @@ export function reportingTopLevel({ body }: Program, isStateless: (statement: An
     iterating.test(nameOf(node)) &&
     !ownMethods.has(nameOf(node))
   const makers = new Set<FunctionNode>()
-  for (const statement of statements.filter((one) => !isStateless(one)))
+  const reports: Edit[] = []
+  for (const statement of statements.filter((one) => !isStateless(one))) {
+    const bound = new Set<string>()
+    full(statement, (node, _, type) => type === 'VariablePattern' && bound.add(nameOf(node)))
     fullAncestor(statement, (node, _, ancestors) => {
       const around = ancestors.slice(0, -1)
       const maker = around.findLast(isFunction)
       const isInField = around.some((one) => one.type === 'PropertyDefinition' && !one.static)
       hides ||= isOutOfSight(node)
       const mayOutlast = makesClosure(node) && !isIterating(around.at(-1))
-      if (maker !== undefined && (makesOpaque(node, names) || mayOutlast)) makers.add(maker)
+      const report = maker && mayOutlast ? reportingCaptured(node, around.at(-1)!, bound) : undefined
+      if (report !== undefined) reports.push(report)
+      else if (maker !== undefined && (makesOpaque(node, names) || mayOutlast)) makers.add(maker)
       if (maker !== undefined || isInField) return
       // The variables of a block or a loop are not among those of the program.
       const isInBlock = !statement.type.endsWith('Declaration')
       hides ||= makesOpaque(node, names) || (isInBlock && (makesClosure(node) || Reflect.get(node, 'kind') === 'var'))
     })
+  }
   if (hides) return []
   const mark = `${topLevelVariable}.hasOpaque = true`
   const marks = [...makers].flatMap(({ body: inner }) => {
@@ -69,7 +78,23 @@ export function reportingTopLevel({ body }: Program, isStateless: (statement: An
     return { node: inner.body[0] ?? inner, before: inner.body.length > 0 ? `${mark};` : '' }
   })
   const reader = `;${topLevelVariable}.variables = () => [${names.join(', ')}];`
-  return [...marks, { node: statements.at(-1)!, behind: reader }]
+  return [...reports, ...marks, { node: statements.at(-1)!, behind: reader }]
+}
+
+/**
+ * The edit that makes a closure report its variables; undefined unless it is an unnamed arrow function without `this`.
+ * @param bound the variables of its whole statement. Scopes are ignored, so some are not declared where the closure is.
+ */
+function reportingCaptured(node: AnyNode, parent: AnyNode, bound: ReadonlySet<string>): Edit | undefined {
+  const isUnnamed = /^(?:ReturnStatement|CallExpression|ArrowFunctionExpression)$/.test(parent.type)
+  if (node.type !== 'ArrowFunctionExpression' || !isUnnamed) return undefined
+  const used = new Set<string>()
+  full(node, (one) => used.add(one.type === 'Identifier' ? one.name : one.type))
+  if (['ThisExpression', 'Super', 'MetaProperty', 'arguments'].some((name) => used.has(name))) return undefined
+  const values = [...used].flatMap((name) =>
+    bound.has(name) ? `typeof ${name} === 'undefined' ? undefined : ${name}` : [],
+  )
+  return { node, before: `(${topLevelVariable}.captured?.push(() => [${values.join(', ')}]), `, behind: ')' }
 }
 
 /** Whether some syntax reaches state that no variable leads to, whenever it runs. */
@@ -106,13 +131,21 @@ function boundBy(pattern: Pattern | AssignmentProperty | null): string[] {
 }
 
 /** A test of whether an evaluation is still as it is now; undefined if that cannot be told. */
-export function unchangedTest({ hasOpaque, variables }: TopLevel): (() => boolean) | undefined {
-  const first = hasOpaque || variables === undefined ? undefined : snapshotOf(variables())
+export function unchangedTest(top: TopLevel): (() => boolean) | undefined {
+  const { hasOpaque, variables, captured = [] } = top
+  top.captured = undefined
+  if (hasOpaque || variables === undefined) return undefined
+  const snapshot = (): unknown[] | undefined => {
+    // A captured variable may never have been initialised.
+    const roots = caught(ReferenceError, () => [variables, ...captured].flatMap((read) => read()))
+    return roots instanceof Error ? undefined : snapshotOf(roots)
+  }
+  const first = snapshot()
   if (first === undefined) return undefined
   const isSame = (a: unknown, b: unknown): boolean =>
     a instanceof Bytes && b instanceof Bytes ? a.content.equals(b.content) : Object.is(a, b)
   return () => {
-    const now = snapshotOf(variables!())
+    const now = snapshot()
     return now?.length === first.length && now.every((value, i) => isSame(value, first[i]))
   }
 }
