@@ -16,8 +16,8 @@ export function removeUnconfirmed(model: Model): void {
   if (unconfirmed.includes('theory'))
     for (const key of ['theory', 'always', 'controls']) Reflect.deleteProperty(model, key)
   if (!unconfirmed.includes('load') || model.laws === undefined) return
-  // These follow from the service times and the arrivals of the original.
-  const ofLoad = ['load', 'queues', 'jobTimes', 'slow', 'utilisation', 'flow', 'independent']
+  // These follow from the service times, the arrivals and the time-outs of the original.
+  const ofLoad = ['load', 'queues', 'jobTimes', 'slow', 'utilisation', 'flow', 'independent', 'patience']
   Reflect.set(model, 'laws', Object.fromEntries(Object.entries(model.laws).filter(([law]) => !ofLoad.includes(law))))
 }
 
