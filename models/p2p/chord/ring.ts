@@ -16,20 +16,20 @@ export function evenIds(count: number): Float64Array {
 }
 
 /**
- * A static ring: positions 0 to size - 1 in id order, each with a correct finger table. The successor list
- * of a position needs no memory: it is the positions that follow.
+ * A static ring: positions 0 to size - 1 in id order, each with correct tables. The tables need no memory:
+ * a successor list is the positions that follow, and a finger is found from the ids when it is needed.
  */
 export class Ring {
   readonly size: number
   /** Id of each position, ascending. */
   readonly ids: Float64Array
-  /** Fingers of position p: fingers[p * levels + i] is the first position at least 2^(51 - i) after p. */
-  readonly fingers: Uint32Array
   /** Fingers of each position. */
   readonly levels: number
   /** First position whose id lies in or after each of equally wide slices of the id space: finds owners in O(1). */
   private readonly slices: Uint32Array
   private readonly sliceWidth: number
+  /** The table of all fingers, once a policy has chosen them. */
+  private chosen: Uint32Array | undefined = undefined
 
   /**
    * @param ids distinct, ascending, at least one
@@ -41,9 +41,7 @@ export class Ring {
     this.levels = Math.min(idBits, bitsOf(expected) + spareBits)
     this.slices = new Uint32Array(1 << bitsOf(ids.length))
     this.sliceWidth = idSpace / this.slices.length
-    this.fingers = new Uint32Array(this.size * this.levels)
     this.fillSlices()
-    this.fillFingers()
   }
 
   /** The position responsible for an id: the first at or after it. */
@@ -62,7 +60,19 @@ export class Ring {
   /** The finger of a position that spans 2^exponent; undefined if the table keeps no finger that short. */
   finger(position: number, exponent: number): number | undefined {
     const level = levelOf(exponent)
-    return level < this.levels ? this.fingers[position * this.levels + level] : undefined
+    if (level >= this.levels) return undefined
+    if (this.chosen !== undefined) return this.chosen[position * this.levels + level]
+    const start = this.ids[position]! + spanOf(level)
+    return this.ownerOf(start - Number(start >= idSpace) * idSpace)
+  }
+
+  /** Writes all fingers into a table, that of position p and level i at p * levels + i. */
+  copyFingers(table: Uint32Array | Int32Array): void {
+    const { size, levels } = this
+    for (let position = 0; position < size; position++) {
+      for (let level = 0; level < levels; level++)
+        table[position * levels + level] = this.finger(position, exponentOf(level))!
+    }
   }
 
   /**
@@ -70,7 +80,10 @@ export class Ring {
    * @param choose gets its position, its span and the finger as it is
    */
   replaceFingers(choose: (position: number, span: number, first: number) => number): void {
-    const { size, levels, fingers } = this
+    const { size, levels } = this
+    const fingers = new Uint32Array(size * levels)
+    this.copyFingers(fingers)
+    this.chosen = fingers
     for (let position = 0; position < size; position++) {
       const next = this.successor(position, 2)
       // An interval that ends before the second successor has at most one node.
@@ -94,26 +107,6 @@ export class Ring {
     for (let slice = 0; slice < this.slices.length; slice++) {
       while (position < this.size && this.ids[position]! < slice * this.sliceWidth) position++
       this.slices[slice] = position
-    }
-  }
-
-  /** Fills each level in one sweep: as the position moves forward, so does its finger, and no search is needed. */
-  private fillFingers(): void {
-    const { ids, size, levels, fingers } = this
-    for (let level = 0, span = idSpace / 2; level < levels; level++, span /= 2) {
-      let target = 0
-      // Added to the target's id once the target has wrapped round the circle.
-      let wrap = 0
-      for (let position = 0; position < size; position++) {
-        const wanted = ids[position]! + span
-        while (ids[target]! + wrap < wanted) {
-          if (++target === size) {
-            target = 0
-            wrap += idSpace
-          }
-        }
-        fingers[position * levels + level] = target
-      }
     }
   }
 }

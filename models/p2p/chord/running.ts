@@ -71,7 +71,7 @@ export class Running extends RunningNetwork<Maintenance> implements Overlay {
     this.lists = new Int32Array(expected * this.listed).fill(none)
     this.fingers = new Int32Array(expected * this.levels)
     // At the start, the position of a node in the ring is also its number and its slot.
-    this.fingers.set(ring.fingers)
+    ring.copyFingers(this.fingers)
     for (let node = 0; node < ring.size; node++) {
       this.enter(ring.ids[node]!)
       this.roster.words[predecessorAt(node)] = (node + ring.size - 1) % ring.size
