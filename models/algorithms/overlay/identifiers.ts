@@ -15,9 +15,10 @@ export function randomId(stream: RandomStream): number {
 
 /** `count` distinct ids in ascending order, uniform and independent. */
 export function randomIds(count: number, stream: RandomStream): Float64Array {
-  const ids = Float64Array.from({ length: count }, () => randomId(stream))
+  let ids: Float64Array = new Float64Array(count)
+  for (let i = 0; i < count; i++) ids[i] = randomId(stream)
   for (;;) {
-    ids.sort()
+    ids = bucketSorted(ids)
     let repeated = false
     for (let i = 1; i < count; i++) {
       if (ids[i] !== ids[i - 1]) continue
@@ -26,6 +27,24 @@ export function randomIds(count: number, stream: RandomStream): Float64Array {
     }
     if (!repeated) return ids
   }
+}
+
+/** Uniform ids in ascending order, in linear time: a counting sort by their leading bits, then an insertion sort. */
+function bucketSorted(ids: Float64Array): Float64Array {
+  const buckets = 1 << bitsOf(ids.length)
+  const scale = buckets / idSpace
+  const starts = new Uint32Array(buckets + 1)
+  for (let i = 0; i < ids.length; i++) starts[Math.floor(ids[i]! * scale) + 1]!++
+  for (let bucket = 1; bucket < buckets; bucket++) starts[bucket]! += starts[bucket - 1]!
+  const sorted = new Float64Array(ids.length)
+  for (let i = 0; i < ids.length; i++) sorted[starts[Math.floor(ids[i]! * scale)]!++] = ids[i]!
+  for (let i = 1; i < sorted.length; i++) {
+    const id = sorted[i]!
+    let at = i
+    for (; at > 0 && sorted[at - 1]! > id; at--) sorted[at] = sorted[at - 1]!
+    sorted[at] = id
+  }
+  return sorted
 }
 
 /** Bitwise exclusive or of two ids: the distance of Kademlia, 0 to idSpace - 1. */

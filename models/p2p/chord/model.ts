@@ -317,7 +317,7 @@ export default defineModel({
         keysP90: observationsOf('keys', p.keys === 0 ? [] : loads),
         keysP99: perHost(quantileOfSorted(loads, 0.99)),
         keysMax: perHost(loads[p.nodes - 1]),
-        keylessShare: perHost(loads.filter((load) => load === 0).length / p.nodes),
+        keylessShare: perHost((loads.lastIndexOf(0) + 1) / p.nodes),
       }
     }
   },
