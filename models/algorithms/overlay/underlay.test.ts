@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { RandomStream, laws } from '../../../engine/index.ts'
+import { type Law, RandomStream, laws } from '../../../engine/index.ts'
 import { pairLatency, transitStub } from './underlay.ts'
 
 describe('the delay of a pair', () => {
@@ -31,6 +31,42 @@ describe('the delay of a pair', () => {
 
   it('is the constant of a constant law', () => {
     expect(pairLatency(laws.deterministic(0.02), new RandomStream('1', 'latency'))(1, 2)).toBe(0.02)
+  })
+})
+
+describe('the delays of a second run with the same seed', () => {
+  const law = laws.exponential(0.05)
+  const fresh = (options = {}) => new RandomStream('2', 'latency', options)
+  /** Some delays, and the next draw of the stream. */
+  const drawn = (given: Law, stream = fresh()): number[] => {
+    const between = pairLatency(given, stream)
+    return [between(0, 1), between(0, 2), between(0, 3), stream.uniform01()]
+  }
+
+  it('equal those of the first run, and leave the stream in the same state', () => {
+    expect(drawn(laws.exponential(0.05))).toEqual(drawn(law))
+  })
+
+  it('differ if the stream is antithetic or has been used', () => {
+    const used = fresh()
+    used.uniform01()
+    expect(drawn(law)).not.toEqual(drawn(law, fresh({ antithetic: true })))
+    expect(drawn(law)).not.toEqual(drawn(law, used))
+  })
+
+  it('report all their draws to an observer', () => {
+    let draws = 0
+    drawn(law)
+    pairLatency(law, fresh({ onDraw: () => draws++ }))
+    expect(draws).toBe(2 * 65_536)
+  })
+
+  it('follow a changed distribution, even if its text or its moments are the same', () => {
+    const capped = (cap: number): Law => ({ ...law, sample: (stream) => Math.min(cap, law.sample(stream)) })
+    const textless = (cap: number): Law => Object.freeze({ ...capped(cap), toString: Object.prototype.toString })
+    expect(drawn(capped(1e-6))).not.toEqual(drawn(capped(2e-6)))
+    expect(drawn(textless(1e-6))).not.toEqual(drawn(textless(2e-6)))
+    expect(drawn(laws.trace([1, 2]))).not.toEqual(drawn(laws.trace([2, 1])))
   })
 })
 

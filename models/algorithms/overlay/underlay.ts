@@ -24,10 +24,42 @@ const tableSize = 65_536
 /** A fixed symmetric delay per pair: one of 65 536 samples, chosen by hash, so a million hosts need no matrix. */
 export function pairLatency(law: Law, stream: RandomStream): Latency {
   if (law.variance === 0) return (from, to) => (from === to ? 0 : law.mean)
-  // With `Float64Array.from`, the table would take most of the time of a short run.
+  const table = latencyTable(law, stream)
+  return (from, to) => (from === to ? 0 : table[pairHash(from, to) & (tableSize - 1)]!)
+}
+
+/** The latest tables by `tableKey`, each with the state in which it left its stream. */
+const knownTables = new Map<string, { readonly table: Float64Array; readonly streamAfter: object }>()
+/** Enough for the replications of most studies, in 8 MiB. */
+const maxKnownTables = 16
+
+/**
+ * Draws the table, or reuses an equal one and advances the stream as the draws would have. The design points of a
+ * replication have common random numbers, and the draws take longer than a thousand lookups.
+ */
+function latencyTable(law: Law, stream: RandomStream): Float64Array {
+  const key = tableKey(law, stream)
+  const known = key === undefined ? undefined : knownTables.get(key)
+  if (known !== undefined) {
+    Object.assign(stream, known.streamAfter)
+    return known.table
+  }
   const table = new Float64Array(tableSize)
   for (let i = 0; i < tableSize; i++) table[i] = law.sample(stream)
-  return (from, to) => (from === to ? 0 : table[pairHash(from, to) & (tableSize - 1)]!)
+  if (key !== undefined) knownTables.set(key, { table, streamAfter: { ...stream } })
+  if (knownTables.size > maxKnownTables) knownTables.delete(knownTables.keys().next().value!)
+  return table
+}
+
+/** All that decides a table, as a short text; undefined if there is no such text. */
+function tableKey(law: Law, stream: RandomStream): string | undefined {
+  // The text of a recorded distribution has all its values. That of a user's distribution, which is not frozen as the
+  // engine's are, may omit what decides its draws.
+  if (law.name === 'trace' || law.name === 'empirical' || !Object.isFrozen(law)) return undefined
+  // A stream that mirrors, reports or replaces its draws holds a function or an object for that.
+  if (Object.values(stream).some((field) => field instanceof Object)) return undefined
+  const text = law.toString()
+  return text.startsWith(`${law.name}(`) ? text + JSON.stringify(stream) : undefined
 }
 
 /** Routers of the transit domain, stub domains at each of them, and routers of a stub domain. */
