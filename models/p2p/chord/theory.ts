@@ -1,5 +1,6 @@
 import { math } from '../../../engine/index.ts'
 import { fairCoins } from '../../framework/formulas/binomial.ts'
+import { memoized } from '../../framework/formulas/memoized.ts'
 import { bitsOf } from '../../algorithms/overlay/identifiers.ts'
 import { changing as changingTables, failedNodes, shareUp } from '../../algorithms/overlay/membership.ts'
 import { deadShareBetweenChecks } from '../../algorithms/overlay/renewal.ts'
@@ -32,6 +33,9 @@ function changing(p: Chord): boolean {
 /** Longest successor list that the path length is worked out for: the table grows with its square. */
 const longestReach = 32
 
+/** Several metrics of each design point need the same distribution. */
+const hopsOnRandomRing = memoized((size: number, reach: number) => hopDistribution(size, reach))
+
 /**
  * Distribution of the hops to the predecessor of the key, by number of hops; undefined where tables hold dead nodes.
  * @source for random ids `hopDistribution`; on an evenly spaced ring of 2^k nodes fingers are exact powers of two, so that a
@@ -42,7 +46,7 @@ function hopsToPredecessor(p: Chord): Float64Array | undefined {
   const size = routedPositions(p)
   if (size === undefined || p.fingerChoice !== 'first' || p.nextHop !== 'closest') return undefined
   const reach = p.routing === 'fingers' ? 1 : Math.min(p.successors, size)
-  if (p.placement === 'random') return reach > longestReach ? undefined : hopDistribution(size, reach)
+  if (p.placement === 'random') return reach > longestReach ? undefined : hopsOnRandomRing(size, reach)
   const bits = bitsOf(size)
   if (reach > 1 || failedNodes(p) > 0 || 1 << bits !== size) return undefined
   return Float64Array.from({ length: bits + 1 }, (_, ones) => fairCoins(bits, ones))
