@@ -87,6 +87,20 @@ export class RandomStream {
     this.carry = draw.state().c
   }
 
+  /** @internal The state of the generator; undefined if the draws are mirrored, reported or replaced by a subclass. */
+  saveState(): readonly number[] | undefined {
+    const isPlain = this.filter === undefined && this.constructor === RandomStream
+    return isPlain ? [this.first, this.second, this.third, this.carry] : undefined
+  }
+
+  /** @internal Continues from a state of `saveState`. */
+  restoreState([first, second, third, carry]: readonly number[]): void {
+    this.first = first!
+    this.second = second!
+    this.third = third!
+    this.carry = carry!
+  }
+
   /**
    * Uniform on [0, 1): a multiple of 2^-53, each with equal probability. 0 is possible, 1 is not.
    * @source Baagøe, Better random numbers for JavaScript (2010): Alea, a multiply-with-carry generator of lag 3.

@@ -29,7 +29,7 @@ export function pairLatency(law: Law, stream: RandomStream): Latency {
 }
 
 /** The latest tables by `tableKey`, each with the state in which it left its stream. */
-const knownTables = new Map<string, { readonly table: Float64Array; readonly streamAfter: object }>()
+const knownTables = new Map<string, { readonly table: Float64Array; readonly stateAfter: readonly number[] }>()
 /** Enough for the replications of most studies, in 8 MiB. */
 const maxKnownTables = 16
 
@@ -41,12 +41,12 @@ function latencyTable(law: Law, stream: RandomStream): Float64Array {
   const key = tableKey(law, stream)
   const known = key === undefined ? undefined : knownTables.get(key)
   if (known !== undefined) {
-    Object.assign(stream, known.streamAfter)
+    stream.restoreState(known.stateAfter)
     return known.table
   }
   const table = new Float64Array(tableSize)
   for (let i = 0; i < tableSize; i++) table[i] = law.sample(stream)
-  if (key !== undefined) knownTables.set(key, { table, streamAfter: { ...stream } })
+  if (key !== undefined) knownTables.set(key, { table, stateAfter: stream.saveState()! })
   if (knownTables.size > maxKnownTables) knownTables.delete(knownTables.keys().next().value!)
   return table
 }
@@ -56,10 +56,9 @@ function tableKey(law: Law, stream: RandomStream): string | undefined {
   // The text of a recorded distribution has all its values. That of a user's distribution, which is not frozen as the
   // engine's are, may omit what decides its draws.
   if (law.name === 'trace' || law.name === 'empirical' || !Object.isFrozen(law)) return undefined
-  // A stream that mirrors, reports or replaces its draws holds a function or an object for that.
-  if (Object.values(stream).some((field) => field instanceof Object)) return undefined
+  const state = stream.saveState()
   const text = law.toString()
-  return text.startsWith(`${law.name}(`) ? text + JSON.stringify(stream) : undefined
+  return state !== undefined && text.startsWith(`${law.name}(`) ? `${text} ${state.join()}` : undefined
 }
 
 /** Routers of the transit domain, stub domains at each of them, and routers of a stub domain. */
