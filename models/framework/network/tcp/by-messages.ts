@@ -6,14 +6,14 @@
  * gets through.
  * @source RFC 8985 (RACK), sections 6 and 7; RFC 6298, section 5
  */
-import type { Action, DropReason, EventHandle, RandomStream } from '../../../../engine/index.ts'
+import type { Action, DropReason, RandomStream } from '../../../../engine/index.ts'
 import type { OnLinks } from '../record/recorder.ts'
 import { Withdrawal } from '../sending.ts'
 import { longestTimeout, segmentBytes, tcpOptions } from '../constants.ts'
 import type { OnDropped } from '../transfers.ts'
 import { Connection, type NetworkOfConnections } from './connection.ts'
 import { Flight, Message } from './flight.ts'
-import { Window } from './window.ts'
+import { Sender } from './sender.ts'
 
 /** RACK waits for this share of a round trip before it takes a gap for a loss. */
 const reorderingWindow = 1 / 4
@@ -42,29 +42,12 @@ export interface MessageContext {
 export class MessageConnection extends Connection<Message> {
   private readonly context: MessageContext
   /** Absent while it has had only a few packets under way at a time, and lost none. */
-  private window: Window | undefined = undefined
-  /**
-   * The last flight, if it was sent while the connection was quiet. The window learns of it only if another follows
-   * soon.
-   */
-  private lone: Flight | undefined = undefined
-  /** The first message with segments that have never been sent. */
-  private unsent: Message | undefined = undefined
+  private sender: Sender | undefined = undefined
   /** The flight that must have left before the next one may, with what takes it back. */
   private sending: { readonly flight: Flight; readonly withdrawal: Withdrawal | undefined } | undefined = undefined
-  /** Whether the window has held back the unsent messages, and whether an event is due at which it opens. */
-  private isBacklogged = false
-  private isWaking = false
-  private wake: (() => void) | undefined = undefined
   private serial = 0
   /** The latest flight of which a segment has arrived. */
   private latest = 0
-  /** The flights that lack segments: those of which the sender does not know yet, and those that it is to repeat. */
-  private lost: Flight[] | undefined = undefined
-  private toRepeat: Flight[] | undefined = undefined
-  private timer: EventHandle | undefined = undefined
-  /** Time-outs in a row. */
-  private timeouts = 0
   /** The latency of the path when it last had a route, s; 0 if it has had none. */
   private latency: number
 
@@ -77,23 +60,16 @@ export class MessageConnection extends Connection<Message> {
   }
 
   override get isCold(): boolean {
-    return this.timer === undefined && this.window?.isCold !== false
+    const { sender } = this
+    return sender === undefined || (sender.timer === undefined && sender.window.isCold)
   }
 
   /** Gives it a window, and counts segments that have just been sent as in flight. */
-  assumeInFlight(segments: number): Window {
+  assumeInFlight(segments: number): Sender {
     const { now } = this.sim
-    const burst = {
-      segments,
-      acknowledged: segments,
-      acknowledgedAt: now + this.roundTrip,
-      isDelayed: false,
-      next: undefined,
-    }
-    this.window = new Window(this.network.settings.slowStartAfterIdle)
-    this.lone = undefined
-    if (segments > 0) this.window.sent(burst, now, this.roundTrip)
-    return this.window
+    this.sender = new Sender(this.network.settings.slowStartAfterIdle)
+    if (segments > 0) this.sender.window.sent(segments, now, now + this.roundTrip, this.roundTrip)
+    return this.sender
   }
 
   write(bytes: number, onDelivered: Action, onDropped?: OnDropped, onSent?: () => void, withdrawal?: Withdrawal): void {
@@ -108,12 +84,11 @@ export class MessageConnection extends Connection<Message> {
     }
     if (withdrawal !== undefined) this.allowWithdrawal(message, withdrawal)
     this.context.messages++
-    const isAlone = message.unsent === 1 && this.isQuiet
-    if (!isAlone && !this.hasMore) this.useWindow().resume(this.sim.now, this.roundTrip)
     this.append(message)
-    this.unsent ??= message
-    if (isAlone) this.transmit((this.lone = this.nextFlight(1)))
-    else this.sendMore()
+    if (message.unsent === 1 && this.isQuiet) return this.transmit(this.nextFlight(message, 1), true)
+    if (this.sender?.hasMore !== true) this.useSender().window.resume(this.sim.now, this.roundTrip)
+    this.sender!.unsent ??= message
+    this.sendMore()
   }
 
   /** A flight has come through the links, or the delay after them is over. */
@@ -142,8 +117,10 @@ export class MessageConnection extends Connection<Message> {
   }
 
   protected stop(): void {
-    this.cancelTimer()
-    this.unsent = this.lost = this.toRepeat = undefined
+    const { sender } = this
+    if (sender === undefined) return
+    this.cancelTimer(sender)
+    sender.unsent = sender.lost = sender.toRepeat = undefined
   }
 
   protected override isLost(from: number, to: number): boolean {
@@ -162,35 +139,37 @@ export class MessageConnection extends Connection<Message> {
 
   /** Whether a single packet can be sent at once, and would not change the window. */
   private get isQuiet(): boolean {
-    const { window, lone } = this
-    if (this.hasMore || this.sending !== undefined || this.timer !== undefined || this.isOpening) return false
-    if (window === undefined) return this.inTransit < fewInTransit
-    return lone === undefined ? window.isAtRest(this.sim.now, this.roundTrip) : lone.acknowledgedAt <= this.sim.now
+    if (this.sending !== undefined || this.isOpening) return false
+    return this.sender?.isQuiet(this.sim.now, this.roundTrip) ?? this.inTransit < fewInTransit
   }
 
-  private useWindow(): Window {
-    const { window, lone } = this
-    if (window === undefined) return this.assumeInFlight(this.inTransit)
-    this.lone = undefined
-    if (lone !== undefined) window.sent(lone, lone.sentAt, this.roundTrip)
-    return window
+  /** Its sender, whose window knows of all flights. */
+  private useSender(): Sender {
+    const { sender } = this
+    if (sender === undefined) return this.assumeInFlight(this.inTransit)
+    const { window, lone } = sender
+    sender.lone = undefined
+    if (lone !== undefined) lone.burst = window.sent(1, lone.sentAt, sender.loneAcknowledgedAt, this.roundTrip)
+    return sender
   }
 
   // Sending
 
   private sendMore(): void {
-    while (this.sending === undefined && this.timeouts === 0 && !this.isOpening && this.hasMore) {
+    const { sender } = this
+    if (sender === undefined) return
+    while (this.sending === undefined && sender.timeouts === 0 && !this.isOpening && sender.hasMore) {
       const room = this.room()
-      if (room < 1) return this.waitForRoom()
-      this.transmit(this.nextRepeat(room) ?? this.nextFlight(room))
+      if (room < 1) return this.waitForRoom(sender)
+      this.transmit(sender.nextRepeat(room) ?? this.nextFlight(sender.unsent!, room))
     }
-    if (this.unsent === undefined) this.isBacklogged = false
+    if (sender.unsent === undefined) sender.isBacklogged = false
   }
 
   /** The number of segments that the window lets out now. */
   private room(): number {
     const { from, to, sim } = this
-    const window = this.useWindow()
+    const { window } = this.useSender()
     const isCutBack = this.isCut(to, from)
     if (isCutBack || this.network.faults?.traffic.any === true) {
       window.delayAcknowledgements(sim.now, () => (isCutBack ? Infinity : this.drawDelay(to, from)))
@@ -199,47 +178,31 @@ export class MessageConnection extends Connection<Message> {
     return window.room(sim.now, this.roundTrip)
   }
 
-  private get hasMore(): boolean {
-    return this.unsent !== undefined || this.toRepeat !== undefined
-  }
-
-  private skipSent(): void {
-    while (this.unsent?.unsent === 0) this.unsent = this.unsent.next
-  }
-
   /** If no acknowledgement is due, the timer is running. */
-  private waitForRoom(): void {
-    const at = this.window!.nextAcknowledgement
-    this.isBacklogged = true
-    if (this.isWaking || at === undefined) return
-    this.isWaking = true
-    if (this.window!.threshold < Infinity) this.context.waits++
-    this.sim.scheduleAt(at, (this.wake ??= this.wakeUp.bind(this)))
+  private waitForRoom(sender: Sender): void {
+    const at = sender.window.nextAcknowledgement
+    sender.isBacklogged = true
+    if (sender.isWaking || at === undefined) return
+    sender.isWaking = true
+    if (sender.window.threshold < Infinity) this.context.waits++
+    this.sim.scheduleAt(at, (sender.wake ??= this.wakeUp.bind(this)))
   }
 
   private wakeUp(): void {
-    this.isWaking = false
+    this.sender!.isWaking = false
     this.sendMore()
-  }
-
-  private nextRepeat(room: number): Flight | undefined {
-    if (this.toRepeat === undefined) return undefined
-    const lost = this.toRepeat[0]!
-    if (lost.missing <= room) this.toRepeat = this.toRepeat.length > 1 ? this.toRepeat.slice(1) : undefined
-    return lost.repeat(Math.min(room, lost.missing))
   }
 
   /**
    * Short messages that have waited for the window share a segment, and so its place there and its chance of a loss.
    */
-  private nextFlight(room: number): Flight {
-    const first = this.unsent!
+  private nextFlight(first: Message, room: number): Flight {
     const segments = first.unsent === 1 ? 1 : Math.min(first.unsent, room, this.mostInOneFlight())
     let bytes = Math.min(first.unsentBytes, segments * segmentBytes)
     let last = first
     let isAwaited = first.onSent !== undefined
     first.unsent -= segments
-    while (this.isBacklogged && last.next !== undefined && first.bytes <= segmentBytes) {
+    while (last.next !== undefined && this.sender!.isBacklogged && first.bytes <= segmentBytes) {
       if (bytes + last.next.bytes > segmentBytes) break
       last = last.next
       last.unsent = 0
@@ -249,7 +212,7 @@ export class MessageConnection extends Connection<Message> {
     const flight = new Flight(this, first, last, segments, bytes)
     flight.isFinal = first.unsent === 0
     flight.isAwaited = isAwaited && flight.isFinal
-    this.skipSent()
+    this.sender?.skipSent()
     return flight
   }
 
@@ -258,7 +221,8 @@ export class MessageConnection extends Connection<Message> {
     return Math.max(tcpOptions.initialWindow, Math.floor(bits / 8 / segmentBytes))
   }
 
-  private transmit(flight: Flight): void {
+  /** @param isLone whether the connection was quiet */
+  private transmit(flight: Flight, isLone = false): void {
     const { from, to, network } = this
     const { layout, level, record } = network
     const isLong = flight.first.bytes > segmentBytes
@@ -267,14 +231,13 @@ export class MessageConnection extends Connection<Message> {
     flight.sentAt = this.sim.now
     this.notePath(isCut)
     if (isCut) {
-      if (flight === this.lone) this.lone = undefined
+      if (isLone && this.sender !== undefined) this.sender.lone = undefined
       if (flight.isAwaited) this.sim.schedule(0, () => flight.reportSent())
       return this.lose(flight, 0, 0)
     }
     if (network.faults !== undefined) this.latency = layout.latency(from, to)
     flight.delay = this.drawDelay(from, to)
-    flight.acknowledgedAt = flight.sentAt + this.roundTrip + flight.delay
-    if (flight !== this.lone) this.useWindow().sent(flight, flight.sentAt, this.roundTrip)
+    if (!isLone || this.sender !== undefined) this.expectAcknowledgement(flight, isLone)
     this.inTransit++
     if (flight.isFinal && flight.first.timing !== undefined) {
       flight.first.timing.delay += flight.delay
@@ -286,6 +249,15 @@ export class MessageConnection extends Connection<Message> {
     if (isWatched) this.transmitWatched(flight, takesTurn)
     else level.send(from, to, flight.bytes, flight)
     if (record !== undefined) record.timing = undefined
+  }
+
+  private expectAcknowledgement(flight: Flight, isLone: boolean): void {
+    const { roundTrip } = this
+    const at = flight.sentAt + roundTrip + flight.delay
+    if (isLone) {
+      this.sender!.lone = flight
+      this.sender!.loneAcknowledgedAt = at
+    } else flight.burst = this.useSender().window.sent(flight.segments, flight.sentAt, at, roundTrip)
   }
 
   /** Transmits a flight that the level may drop, or whose departure somebody waits for. */
@@ -350,9 +322,8 @@ export class MessageConnection extends Connection<Message> {
     if (unsent === 0) return 0
     message.isWithdrawn = true
     message.missing -= message.unsent
-    message.hasArrived = message.missing === 0
     message.unsent = 0
-    this.skipSent()
+    this.sender?.skipSent()
     if (onLinks > 0) {
       this.inTransit--
       sending!.flight.settle(sending!.flight.segments)
@@ -394,12 +365,11 @@ export class MessageConnection extends Connection<Message> {
    */
   private lose(flight: Flight, before: number, age: number): void {
     if (this.closedBy !== undefined) return this.dropRest()
-    const window = this.useWindow()
-    window.reduce(this.sim.now, this.roundTrip, flight.sentAt, before)
-    window.unanswered += flight.missing
-    flight.acknowledged = 0
-    this.lost ??= []
-    this.lost.push(flight)
+    const sender = this.useSender()
+    sender.window.reduce(this.sim.now, this.roundTrip, flight.sentAt, before)
+    sender.window.miss(flight.missing, flight.burst)
+    sender.lost ??= []
+    sender.lost.push(flight)
     this.startTimer(age)
   }
 
@@ -415,10 +385,9 @@ export class MessageConnection extends Connection<Message> {
     let unanswered = this.isCut(to, from) ? arrived : 0
     while (unanswered < arrived && this.isLostByFault(to, from)) unanswered++
     if (unanswered > 0 && unanswered === arrived) {
-      this.useWindow().unanswered += unanswered
-      flight.acknowledged = 0
+      this.useSender().window.miss(unanswered, flight.burst)
       this.startTimer(this.latency)
-    } else if (this.timer !== undefined) this.recover(isLastLost ? flight : undefined, isSure)
+    } else if (this.sender?.timer !== undefined) this.recover(isLastLost ? flight : undefined, isSure)
   }
 
   /**
@@ -428,41 +397,43 @@ export class MessageConnection extends Connection<Message> {
   private recover(unknown: Flight | undefined, isSure: boolean): void {
     const isKnown = (flight: Flight): boolean =>
       flight.serial < this.latest || (flight.serial === this.latest && flight !== unknown)
-    const lost = this.lost ?? []
+    const sender = this.useSender()
+    const { window, lost = [] } = sender
     const known = lost.filter(isKnown)
-    const wait = this.timeouts > 0 || isSure ? this.latency : this.latency * (1 + 2 * reorderingWindow)
-    const window = this.useWindow()
-    this.lost = lost.filter((flight) => !isKnown(flight))
+    const wait = sender.timeouts > 0 || isSure ? this.latency : this.latency * (1 + 2 * reorderingWindow)
+    sender.lost = lost.filter((flight) => !isKnown(flight))
     this.acknowledged()
-    this.cancelTimer()
-    this.timeouts = 0
-    if (this.lost.length > 0) this.startTimer(0)
+    this.cancelTimer(sender)
+    sender.timeouts = 0
+    if (sender.lost.length > 0) this.startTimer(0)
     this.sim.schedule(wait, () => {
       if (this.isClosed) return
-      window.unanswered = this.lost!.reduce((sum, { missing }) => sum + missing, 0)
-      if (known.length > 0) this.repeat(known, window.room(this.sim.now, this.roundTrip))
+      window.unanswered = sender.lost!.reduce((sum, { missing }) => sum + missing, 0)
+      if (known.length > 0) this.repeat(sender, known, window.room(this.sim.now, this.roundTrip))
       this.sendMore()
     })
   }
 
   /** The first retransmission does not wait for room in the window. */
-  private repeat(flights: Flight[], room: number): void {
-    this.toRepeat = this.toRepeat?.concat(flights) ?? flights
-    if (this.sending === undefined) this.transmit(this.nextRepeat(Math.max(1, room))!)
+  private repeat(sender: Sender, flights: Flight[], room: number): void {
+    sender.toRepeat = sender.toRepeat?.concat(flights) ?? flights
+    if (this.sending === undefined) this.transmit(sender.nextRepeat(Math.max(1, room))!)
   }
 
   /** @param age the time for which it should have been running, s */
   private startTimer(age: number): void {
+    const sender = this.sender!
     this.awaitAcknowledgement()
-    if (this.timer !== undefined) return
+    if (sender.timer !== undefined) return
     let timeout = 2 * this.latency + tcpOptions.minTimeout
-    for (let i = 1; i < this.timeouts && timeout < longestTimeout; i++) timeout = Math.min(2 * timeout, longestTimeout)
-    this.timer = this.sim.timeOut(timeout - age, () => this.timedOut())
+    for (let i = 1; i < sender.timeouts && timeout < longestTimeout; i++)
+      timeout = Math.min(2 * timeout, longestTimeout)
+    sender.timer = this.sim.timeOut(timeout - age, () => this.timedOut(sender))
   }
 
-  private cancelTimer(): void {
-    if (this.timer !== undefined) this.sim.cancel(this.timer)
-    this.timer = undefined
+  private cancelTimer(sender: Sender): void {
+    if (sender.timer !== undefined) this.sim.cancel(sender.timer)
+    sender.timer = undefined
   }
 
   /**
@@ -470,19 +441,19 @@ export class MessageConnection extends Connection<Message> {
    * The first time-out stands for the tail loss probe, after which the time-out does not double and the window does not
    * collapse.
    */
-  private timedOut(): void {
+  private timedOut(sender: Sender): void {
     const isCut = this.isCut(this.from, this.to) || this.isCut(this.to, this.from)
-    this.timer = undefined
-    if (++this.timeouts > 1) this.useWindow().collapse(this.sim.now)
+    sender.timer = undefined
+    if (++sender.timeouts > 1) this.useSender().window.collapse(this.sim.now)
     this.startTimer(0)
     if (isCut) return this.notePath(true)
-    const oldest = this.lost?.[0]
+    const oldest = sender.lost?.[0]
     if (oldest === undefined) {
       this.notePath(false)
       if (!this.isLostByFault(this.to, this.from)) this.recover(undefined, false)
       return
     }
-    if (oldest.missing === 1) this.lost!.shift()
+    if (oldest.missing === 1) sender.lost!.shift()
     this.transmit(oldest.repeat(1))
   }
 }

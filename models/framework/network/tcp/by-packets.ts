@@ -7,6 +7,7 @@ import { Connection, type NetworkOfConnections, type Written } from './connectio
 import type { Withdrawal } from '../sending.ts'
 
 interface Message extends Written {
+  hasArrived: boolean
   /**
    * The offsets of its first byte and behind its last one, in the stream. They move when a message before it is
    * withdrawn.

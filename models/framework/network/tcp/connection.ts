@@ -41,7 +41,7 @@ export interface Written {
   /** The `cutTime` of its connection when it was written, s. */
   readonly cutBefore: number
   /** Whether all its bytes are at the receiver. */
-  hasArrived: boolean
+  readonly hasArrived: boolean
   /** Whether its sender has taken back a part of it. The rest is still carried, but none of its callbacks runs. */
   isWithdrawn: boolean
   next: this | undefined

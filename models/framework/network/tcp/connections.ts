@@ -4,6 +4,7 @@
  * - `connection.ts` has what holds at every level: the handshake, the order, and the end.
  * - `by-packets.ts` runs the engine's TCP at the level `packets`.
  * - `by-messages.ts` serves the other levels. It sends flights of segments (`flight.ts`) as its `window.ts` allows.
+ *   `sender.ts` has the state that only bursts, long messages and losses need.
  * - `calm.ts` finds out when a network without faults and jitter needs connections at all.
  *
  * Each pair of hosts has a lasting connection, which is open from the start. After a crash or a break, the next message

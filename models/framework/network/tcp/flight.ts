@@ -17,7 +17,6 @@ export class Message implements Written {
   /** Present while the messages are recorded. */
   timing: OnLinks | undefined = undefined
   cutBefore = 0
-  hasArrived = false
   isWithdrawn = false
   isWithdrawable = false
   next: this | undefined = undefined
@@ -33,6 +32,10 @@ export class Message implements Written {
     this.unsent = this.missing = segmentsOf(bytes)
   }
 
+  get hasArrived(): boolean {
+    return this.missing === 0
+  }
+
   /** The bytes that have never been sent. */
   get unsentBytes(): number {
     return this.unsent === 0 ? 0 : this.bytes - (segmentsOf(this.bytes) - this.unsent) * segmentBytes
@@ -43,7 +46,7 @@ export class Message implements Written {
  * Segments that are handed to the level together: some of one message, or one segment that several short messages
  * share, from `first` to `last`.
  */
-export class Flight implements Burst {
+export class Flight {
   readonly first: Message
   readonly last: Message
   readonly segments: number
@@ -52,25 +55,23 @@ export class Flight implements Burst {
   serial = 0
   /** s */
   sentAt = 0
-  acknowledgedAt = 0
   /** What faults add to its latency, s. */
   delay = 0
-  isDelayed = false
-  acknowledged: number
   /** The number of its segments that have neither arrived nor been sent again. */
   missing: number
   /** Whether it has the last new segment of its messages. */
   isFinal = false
   /** Whether the sender of one of them still waits for its `onSent`. */
   isAwaited = false
-  next: Burst | undefined = undefined
+  /** Present once the window counts it. */
+  burst: Burst | undefined = undefined
   private readonly connection: { crossed(flight: Flight): void }
 
   constructor(connection: Flight['connection'], first: Message, last: Message, segments: number, bytes: number) {
     this.connection = connection
     this.first = first
     this.last = last
-    this.segments = this.acknowledged = this.missing = segments
+    this.segments = this.missing = segments
     this.bytes = bytes
   }
 
@@ -91,10 +92,8 @@ export class Flight implements Burst {
   /** Counts segments that the receiver has got, or no longer needs. */
   settle(segments: number): void {
     this.missing -= segments
-    for (let message: Message | undefined = this.first; message !== undefined; message = this.after(message)) {
+    for (let message: Message | undefined = this.first; message !== undefined; message = this.after(message))
       message.missing -= segments
-      message.hasArrived = message.missing === 0
-    }
   }
 
   /** Takes some of its missing segments for a retransmission. */

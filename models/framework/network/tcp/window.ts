@@ -76,10 +76,7 @@ export class Window {
       const added = burst.isDelayed ? 0 : delay()
       burst.isDelayed = true
       if (added < Infinity) burst.acknowledgedAt += added
-      else {
-        this.unanswered += burst.segments
-        burst.acknowledged = 0
-      }
+      else this.miss(burst.segments, burst)
     }
   }
 
@@ -89,15 +86,23 @@ export class Window {
     return Math.floor(this.window) - this.inFlight - this.unanswered
   }
 
-  sent(burst: Burst, now: number, roundTrip: number): void {
+  sent(segments: number, now: number, acknowledgedAt: number, roundTrip: number): Burst {
+    const burst = { segments, acknowledgedAt, isDelayed: false, acknowledged: segments, next: undefined }
     if (this.oldest === undefined) this.oldest = burst
     else this.newest!.next = burst
     this.newest = burst
-    this.inFlight += burst.segments
+    this.inFlight += segments
     // Real acknowledgements come one by one, and each lets two segments out while the others are still in flight.
-    this.released = Math.max(0, this.released - burst.segments / 2)
+    this.released = Math.max(0, this.released - segments / 2)
     this.mostInFlight = Math.max(this.mostInFlight, this.inFlight + this.unanswered + this.released)
     this.decay.sent(now, roundTrip + tcpOptions.minTimeout, this.inFlight, this.isInUse(this.inFlight))
+    return burst
+  }
+
+  /** Segments will not be acknowledged in time. Their burst, if it has left the sender, does not widen the window. */
+  miss(segments: number, burst: Burst | undefined): void {
+    this.unanswered += segments
+    if (burst !== undefined) burst.acknowledged = 0
   }
 
   /**
