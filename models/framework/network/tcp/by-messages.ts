@@ -85,10 +85,8 @@ export class MessageConnection extends Connection<Message> {
     if (withdrawal !== undefined) this.allowWithdrawal(message, withdrawal)
     this.context.messages++
     this.append(message)
-    if (message.unsent === 1 && this.isQuiet) return this.transmit(this.nextFlight(message, 1), true)
-    if (this.sender?.hasMore !== true) this.useSender().window.resume(this.sim.now, this.roundTrip)
-    this.sender!.unsent ??= message
-    this.sendMore()
+    if (message.unsent === 1 && this.isQuiet) this.sendLone(message)
+    else this.enqueue(message)
   }
 
   /** A flight has come through the links, or the delay after them is over. */
@@ -155,13 +153,27 @@ export class MessageConnection extends Connection<Message> {
 
   // Sending
 
+  private sendLone(message: Message): void {
+    const flight = new Flight(this, message, message, 1, message.bytes)
+    message.unsent = 0
+    flight.isFinal = true
+    flight.isAwaited = message.onSent !== undefined
+    this.transmit(flight, true)
+  }
+
+  private enqueue(message: Message): void {
+    if (this.sender?.hasMore !== true) this.useSender().window.resume(this.sim.now, this.roundTrip)
+    this.sender!.unsent ??= message
+    this.sendMore()
+  }
+
   private sendMore(): void {
     const { sender } = this
     if (sender === undefined) return
     while (this.sending === undefined && sender.timeouts === 0 && !this.isOpening && sender.hasMore) {
       const room = this.room()
       if (room < 1) return this.waitForRoom(sender)
-      this.transmit(sender.nextRepeat(room) ?? this.nextFlight(sender.unsent!, room))
+      this.transmit(sender.nextRepeat(room) ?? this.nextFlight(sender, room))
     }
     if (sender.unsent === undefined) sender.isBacklogged = false
   }
@@ -196,13 +208,14 @@ export class MessageConnection extends Connection<Message> {
   /**
    * Short messages that have waited for the window share a segment, and so its place there and its chance of a loss.
    */
-  private nextFlight(first: Message, room: number): Flight {
+  private nextFlight(sender: Sender, room: number): Flight {
+    const first = sender.unsent!
     const segments = first.unsent === 1 ? 1 : Math.min(first.unsent, room, this.mostInOneFlight())
     let bytes = Math.min(first.unsentBytes, segments * segmentBytes)
     let last = first
     let isAwaited = first.onSent !== undefined
     first.unsent -= segments
-    while (last.next !== undefined && this.sender!.isBacklogged && first.bytes <= segmentBytes) {
+    while (sender.isBacklogged && last.next !== undefined && first.bytes <= segmentBytes) {
       if (bytes + last.next.bytes > segmentBytes) break
       last = last.next
       last.unsent = 0
@@ -212,7 +225,7 @@ export class MessageConnection extends Connection<Message> {
     const flight = new Flight(this, first, last, segments, bytes)
     flight.isFinal = first.unsent === 0
     flight.isAwaited = isAwaited && flight.isFinal
-    this.sender?.skipSent()
+    sender.skipSent()
     return flight
   }
 
@@ -230,11 +243,7 @@ export class MessageConnection extends Connection<Message> {
     flight.serial = ++this.serial
     flight.sentAt = this.sim.now
     this.notePath(isCut)
-    if (isCut) {
-      if (isLone && this.sender !== undefined) this.sender.lone = undefined
-      if (flight.isAwaited) this.sim.schedule(0, () => flight.reportSent())
-      return this.lose(flight, 0, 0)
-    }
+    if (isCut) return this.loseAtCut(flight, isLone)
     if (network.faults !== undefined) this.latency = layout.latency(from, to)
     flight.delay = this.drawDelay(from, to)
     if (!isLone || this.sender !== undefined) this.expectAcknowledgement(flight, isLone)
@@ -249,6 +258,13 @@ export class MessageConnection extends Connection<Message> {
     if (isWatched) this.transmitWatched(flight, takesTurn)
     else level.send(from, to, flight.bytes, flight)
     if (record !== undefined) record.timing = undefined
+  }
+
+  // A method of its own, since a closure would make every call of `transmit` allocate.
+  private loseAtCut(flight: Flight, isLone: boolean): void {
+    if (isLone && this.sender !== undefined) this.sender.lone = undefined
+    if (flight.isAwaited) this.sim.schedule(0, () => flight.reportSent())
+    this.lose(flight, 0, 0)
   }
 
   private expectAcknowledgement(flight: Flight, isLone: boolean): void {

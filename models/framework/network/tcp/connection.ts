@@ -181,7 +181,7 @@ export abstract class Connection<Message extends Written = Written> {
   protected isCut(from: number, to: number): boolean {
     const { faults, layout } = this.network
     if (faults === undefined) return false
-    if (faults.separates(from, to)) return true
+    if (faults.traffic.any && faults.separates(from, to)) return true
     return layout.topology.links > 0 && layout.route(from, to).latency === Infinity
   }
 
@@ -233,7 +233,7 @@ export abstract class Connection<Message extends Written = Written> {
     const message = this.first
     if (message?.hasArrived !== true) return this.dropRest()
     this.remove(message)
-    if (this.first?.hasArrived === true || this.closedBy !== undefined) this.sim.schedule(0, () => this.deliver())
+    if (this.first?.hasArrived === true || this.closedBy !== undefined) this.deliverNext()
     if (message.timing !== undefined) this.noteCuts(message.timing, this.cutTime - message.cutBefore)
     if (this.first === undefined && this.closedBy === undefined) this.onUnused(this)
     if (this.lifeOf(this.to) !== this.receiverLife) this.drop(message, 'host down')
@@ -247,6 +247,11 @@ export abstract class Connection<Message extends Written = Written> {
       this.remove(message)
       this.drop(message, this.closedBy)
     }
+  }
+
+  // A method of its own, since a closure would make every call of `deliver` allocate.
+  private deliverNext(): void {
+    this.sim.schedule(0, () => this.deliver())
   }
 
   private remove(message: Message): void {

@@ -7,7 +7,7 @@ import type { Written } from './connection.ts'
 import type { Burst } from './window.ts'
 
 /** An empty message takes a segment too. */
-export const segmentsOf = (bytes: number): number => Math.max(1, Math.ceil(bytes / segmentBytes))
+export const segmentsOf = (bytes: number): number => (bytes <= segmentBytes ? 1 : Math.ceil(bytes / segmentBytes))
 
 export class Message implements Written {
   readonly bytes: number
