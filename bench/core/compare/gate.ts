@@ -11,7 +11,7 @@ import { HOW_TO_GET_VALGRIND, type Subject } from './pair.ts'
 /** The first line is a commit, and the rest says why it was accepted. */
 const ACCEPTED = 'bench/core/accepted-commit.txt'
 
-/** The event loop, processes, the five main models, a system and a protocol. */
+/** The event loop, processes, the five main models, systems, a user's policy and protocols. */
 const guarded = [
   'hold/exponential/10000',
   'mm1/resource',
@@ -21,7 +21,10 @@ const guarded = [
   'models/p2p/chord',
   'models/p2p/bittorrent',
   'systems/service',
+  'systems/network',
+  'policies/balancing',
   'protocols/chord',
+  'protocols/raft',
 ].map((name): Subject => ({ kind: 'workload', name }))
 
 function acceptedCommit(): string {

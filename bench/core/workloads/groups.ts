@@ -23,6 +23,7 @@ const groups: Readonly<Record<string, () => Promise<Group>>> = {
   'latency-network': () => import('./latency-network.ts'),
   models: () => import('./models.ts'),
   systems: () => import('./systems.ts'),
+  policies: () => import('./policies.ts'),
   protocols: () => import('./protocols.ts'),
   samples: () => import('./samples.ts'),
 }
