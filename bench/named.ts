@@ -139,9 +139,9 @@ export const benches: Readonly<Record<string, Bench>> = {
     command: 'build/bench/speed/start/main.js',
     before: libraries,
   },
-  study: {
-    subject: 'a whole study from command to chart, here and with SimPy',
-    command: 'build/bench/simulators/whole-study/main.js',
+  studies: {
+    subject: 'the five main studies against plain programs and SimPy, warm and as whole commands',
+    command: 'build/bench/simulators/studies/main.js',
   },
   sweep: {
     subject: 'the overhead of a sweep of many short runs',

@@ -1,9 +1,10 @@
-import { execFileSync, spawnSync } from 'node:child_process'
+import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parse } from 'csv-parse/sync'
 import { scratchFolder } from '../../../analysis/scratch-folder.ts'
 import { packageRoot } from '../../../models/framework/package-root.ts'
+import { timeCommand } from '../../fresh-process.ts'
 import { python } from '../peers/peers.ts'
 import { inTurn, NotInstalled } from '../../target.ts'
 
@@ -12,11 +13,9 @@ const here = join(packageRoot, 'bench/simulators/whole-study')
 const nearness = 0.2
 
 /** What one command took and found. */
-export interface Took {
+interface Took {
   /** Seconds from the command to its end. */
   readonly wall: number
-  /** Seconds of all processors together. */
-  readonly cpu: number
   /** Mean waits by arrival rate, s. */
   readonly waits: ReadonlyMap<number, number>
 }
@@ -25,18 +24,11 @@ export interface Took {
 function time(command: (folder: string) => string[], chart: string, table: string, mean: string): Took {
   using scratch = scratchFolder('whole-study')
   const folder = scratch.path
-  // The shell knows what its children took, also those that they had.
-  const script = 'TIMEFORMAT="%R %U %S"; time "$@" > "$0/output" 2>&1'
-  const times = execFileSync('bash', ['-c', `{ ${script}; } 2>&1`, folder, ...command(folder)], { encoding: 'utf8' })
-  if (!existsSync(join(folder, chart))) throw new Error(readFileSync(join(folder, 'output'), 'utf8'))
-  const [wall, user, system] = times.trim().split(' ').map(Number) as [number, number, number]
+  const { wall, output } = timeCommand(command(folder))
+  if (!existsSync(join(folder, chart))) throw new Error(output)
   const rows: Record<string, string>[] = parse(readFileSync(join(folder, table)), { columns: true })
   const waits = rows.filter(({ metric = 'meanWait' }) => metric === 'meanWait')
-  return {
-    wall,
-    cpu: user + system,
-    waits: new Map(waits.map((row) => [Number(row['arrivalRate']), Number(row[mean])])),
-  }
+  return { wall, waits: new Map(waits.map((row) => [Number(row['arrivalRate']), Number(row[mean])])) }
 }
 
 const sweep = [process.execPath, join(packageRoot, 'dist/cli/main.js'), 'sweep', join(here, 'mmc.yaml'), '--out']
