@@ -1,4 +1,4 @@
-import { cpSync } from 'node:fs'
+import { cpSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { sampled } from '../.ci/sample.ts'
@@ -12,6 +12,7 @@ import {
   commandsWithin,
   pageOfNewModel,
   pagesToFollow,
+  picturesOf,
   readPage,
   type Sample,
   samplesOf,
@@ -79,10 +80,16 @@ describe('commands on a page', () => {
     return follow(samples, folder, join(copy.folder, '../dist/cli/main.js'))
   }
 
-  it.runIf(doesAll).concurrent.each(followed)(
+  it.runIf(doesAll).concurrent.for(followed)(
     '%s do what they should, from top to bottom',
-    async (page) => expect(await followPage(page)).toBeUndefined(),
-    300_000,
+    { timeout: 300_000 },
+    async (page, context) => {
+      expect(await followPage(page)).toBeUndefined()
+      for (const { made, stored } of picturesOf(page, readPage(page))) {
+        const picture = readFileSync(join(copy.folder, folderOf({ page }), made), 'utf8')
+        await context.expect(picture).toMatchFileSnapshot(stored)
+      }
+    },
   )
 
   const notRun = pages.flatMap(({ page, text, samples }) => {

@@ -1,3 +1,6 @@
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
+import { packageRoot } from '../models/framework/package-root.ts'
 import { groupBy } from '../analysis/group-by.ts'
 import type { Claims } from '../models/framework/model/claims/claim.ts'
 import { type PresetText, presetsOfPart } from '../models/framework/systems/parts/preset-texts.ts'
@@ -5,6 +8,11 @@ import { settingsOf } from '../models/framework/model/claims/check-claim.ts'
 import { markdownTable, withTable } from '../models/framework/catalogue/readme.ts'
 import { isBundled, loadClaims, loadModel } from '../models/framework/catalogue/registry.ts'
 import { partKinds } from '../models/parts/index.ts'
+
+function evidenceOf(model: string): string {
+  const own = `models/${model}/validation.md`
+  return existsSync(join(packageRoot, own)) ? own : `models/${model}/README.md`
+}
 
 /** A preset with its part, and the sentences of the claims that hold the part to the product. */
 export interface ProductPart extends PresetText {
@@ -78,7 +86,7 @@ function paragraphs({ like, part, heading, source, evidence, sets, options, omit
           ),
         ]),
     ...(omits === undefined ? [] : [`Not modelled: ${omits}`]),
-    `Checked by [${code(model)}](../../models/${model}/README.md#validation):`,
+    `Checked by [${code(model)}](../../${evidenceOf(model)}#validation):`,
     claims.map((claim) => `- ${claim}`).join('\n'),
   ]
 }

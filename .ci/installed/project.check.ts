@@ -81,7 +81,7 @@ it('runs a policy and a copy of a bundled model, which pass the type checker', (
 })
 
 it('runs the protocol of the guide, which passes the type checker unless a message is wrong', () => {
-  const guide = readFileSync(join(root, 'docs/guide/6-write-a-protocol.md'), 'utf8')
+  const guide = readFileSync(join(root, 'docs/guide/8-write-a-protocol.md'), 'utf8')
   const protocol = /^```ts\n([^]*?)^```/m.exec(guide)![1]!
   const types = `'${join(root, 'node_modules/.bin/tsc')}' --ignoreConfig --noEmit --strict --target esnext --module nodenext`
   writeFileSync(join(project, 'quorum.mts'), protocol)

@@ -25,6 +25,8 @@ export interface Sample {
   readonly notRun: string | undefined
   /** The bundled study that it is a part of: `<!-- sample of queueing/mmc -->` on the line before it. */
   readonly partOf: string | undefined
+  /** Whether it has lines that the commands before it print: `<!-- sample output -->` on the line before it. */
+  readonly isOutput: boolean
 }
 
 /** A command line as a page has it, in a sample or within a sentence. */
@@ -39,7 +41,12 @@ export const pageOfNewModel = 'docs/engine/adding-a-model.md'
 
 /** The pages whose samples are tested, as paths from the root of the project. */
 export function allPages(): string[] {
-  const patterns = ['{README,CONTRIBUTING}.md', 'docs/**/*.md', '{engine,models,bench,examples}/**/README.md']
+  const patterns = [
+    '{README,CONTRIBUTING}.md',
+    'docs/**/*.md',
+    'models/**/*.md',
+    '{engine,bench,examples}/**/README.md',
+  ]
   // The API reference is generated, and its code is declarations.
   return globSync(patterns, { cwd: packageRoot, ignore: ['docs/api', '**/node_modules'] }).toSorted()
 }
@@ -48,20 +55,34 @@ export function readPage(page: string): string {
   return readFileSync(join(packageRoot, page), 'utf8')
 }
 
-/** The pages whose commands are run: the README, and a sample of the others that have any. */
+/** The pages whose commands are run: the README, those that show what their commands make, and a sample of the others. */
 export function pagesToFollow(): string[] {
   const isRun = ({ language, notRun }: Sample): boolean => language === 'sh' && notRun === undefined
-  const others = allPages().filter((page) => page !== 'README.md' && samplesOf(page, readPage(page)).some(isRun))
-  return ['README.md', ...sampled(others, 0.15)]
+  const all = allPages().filter((page) => samplesOf(page, readPage(page)).some(isRun))
+  const always = all.filter((page) => page === 'README.md' || /^<!-- (sample output|picture of)/m.test(readPage(page)))
+  return [
+    ...always,
+    ...sampled(
+      all.filter((page) => !always.includes(page)),
+      0.15,
+    ),
+  ]
 }
 
-const block = /(?:^<!-- sample (?:not run: (.+)|of (.+)) -->\n)?^```(\w*)\n([^]*?)^```$/gm
+/** The pictures of a page that its commands draw: `<!-- picture of results/a/charts/b.svg -->` on the line before each. */
+export const picturesOf = (page: string, text: string): { made: string; stored: string }[] =>
+  Array.from(text.matchAll(/^<!-- picture of (\S+) -->\n!\[.*\]\((\S+)\)$/gm), ([, made = '', shown = '']) => ({
+    made,
+    stored: join(packageRoot, page, '..', shown),
+  }))
+
+const block = /(?:^<!-- sample (?:not run: (.+)|of (.+)|(output)) -->\n)?^```(\w*)\n([^]*?)^```$/gm
 const beginsWithCommand = /^(meanwhile|npm|npx|node) /
 
 /** The fenced blocks of a page. One that begins with a command is meant for a shell, whether it says so or not. */
 export function samplesOf(page: string, text: string): Sample[] {
   return Array.from(text.matchAll(block), (match) => {
-    const [whole, notRun, partOf, language = '', code = ''] = match
+    const [whole, notRun, partOf, output, language = '', code = ''] = match
     return {
       page,
       line: lineAt(text, match.index + whole.length - code.length - '```'.length),
@@ -70,6 +91,7 @@ export function samplesOf(page: string, text: string): Sample[] {
       file: /^(?:#|\/\/|<!--) ([\w/.-]+\.\w+)(?: -->)?\n/.exec(code)?.[1],
       notRun,
       partOf,
+      isOutput: output !== undefined,
     }
   })
 }

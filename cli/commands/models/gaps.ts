@@ -1,11 +1,10 @@
-import { existsSync, readFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { dirname } from 'node:path'
 import { groupBy } from '../../../analysis/group-by.ts'
 import { many } from '../../../analysis/methods/words.ts'
 import { registerModel } from '../../../experiments/inputs/user-model/register-model.ts'
 import { notedFacts } from '../../../models/framework/catalogue/facts-index.ts'
 import { type ExplainedGap, explainedGaps, gapWords } from '../../../models/framework/catalogue/gaps.ts'
-import { loadedFrom, modelFolder } from '../../../models/framework/catalogue/registry.ts'
+import { loadedFrom, modelFolder, readPagesIn } from '../../../models/framework/catalogue/registry.ts'
 import { sharedCode } from '../../../models/framework/catalogue/shared-code.ts'
 import { table } from '../../terminal/table.ts'
 import { exitCodes, print } from '../../terminal/terminal.ts'
@@ -28,8 +27,8 @@ async function gapsOfModel(given: string): Promise<GapOfModel[]> {
   const { name } = model
   const shared =
     (own === undefined ? notedFacts().get(name)?.sharedCode : undefined) ?? sharedCode(own ?? loadedFrom(name))
-  const readme = join(own === undefined ? modelFolder(name) : dirname(own), 'README.md')
-  const { gaps } = explainedGaps(model, await claims(), shared, existsSync(readme) ? readFileSync(readme, 'utf8') : '')
+  const readme = readPagesIn(own === undefined ? modelFolder(name) : dirname(own))
+  const { gaps } = explainedGaps(model, await claims(), shared, readme)
   return gaps.map((gap) => ({ model: name, ...gap }))
 }
 

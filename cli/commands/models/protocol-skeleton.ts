@@ -14,7 +14,7 @@ export function protocolSkeleton(name: string): SkeletonFile[] {
 
 const protocol = (
   name: string,
-): string => `// A node is an object, and its methods are its messages. See docs/guide/6-write-a-protocol.md in the package.
+): string => `// A node is an object, and its methods are its messages. See docs/guide/8-write-a-protocol.md in the package.
 import { count, defineModel, rate } from 'meanwhile/models'
 import { invariant, Node, nodes } from 'meanwhile/protocols'
 

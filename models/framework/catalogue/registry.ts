@@ -113,20 +113,32 @@ export function bundledStudyFile(name: string): string {
   return join(studiesRoot, `${entryOf(name).name}.yaml`)
 }
 
-/**
- * The README of a model.
- * @throws {UnknownModelError} when no folder has this name.
- */
-export function readReadme(name: string): string {
-  return readFileSync(join(modelFolder(name), 'README.md'), 'utf8')
-}
+/** The pages of a model. A main model has its tables and its evidence beside a short README. */
+const pagesIn = (folder: string): string[] =>
+  ['README.md', 'reference.md', 'validation.md'].map((page) => join(folder, page)).filter((path) => existsSync(path))
+
+/** Separates them in their joint text. */
+const pageBreak = '\f\n'
+
+/** The pages of the model in a folder as one text, which is empty if it has none. */
+export const readPagesIn = (folder: string): string =>
+  pagesIn(folder)
+    .map((path) => readFileSync(path, 'utf8'))
+    .join(pageBreak)
 
 /**
- * Replaces the README of a model.
+ * The README of a model, with the pages beside it.
+ * @throws {UnknownModelError} when no folder has this name.
+ */
+export const readReadme = (name: string): string => readPagesIn(modelFolder(name))
+
+/**
+ * Replaces those pages with an edited text of `readReadme`.
  * @throws {UnknownModelError} when no folder has this name.
  */
 export function writeReadme(name: string, text: string): void {
-  writeFileSync(join(modelFolder(name), 'README.md'), text)
+  const texts = text.split(pageBreak)
+  pagesIn(modelFolder(name)).forEach((path, i) => writeFileSync(path, texts[i]!))
 }
 
 /** @param only the name of the one that is wanted; the folders are listed all the same, which refuses other spellings of its path */
