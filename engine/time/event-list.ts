@@ -70,7 +70,7 @@ export interface FutureEventList {
 export interface KeepingEventList extends FutureEventList {
   /** Slot of the event taken last, or -1. The scheduler also sets it: see `Scheduler.skipsTo`. */
   takenSlot: number
-  /** The lowest 32 bits of `key`, which are those of the insertion number. Unlike a key, they need no allocation. */
+  /** The lowest 32 bits of `key`, to be read before the event's action runs. Unlike a key, they need no allocation. */
   readonly tag: number
   /**
    * Counts an event of the class `normal` as inserted and taken, if it would be the very next one.

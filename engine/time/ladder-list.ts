@@ -23,7 +23,7 @@ export class LadderList extends Ladder implements KeepingEventList {
   }
 
   get tag(): number {
-    return this.stamp[this.slots[this.head - 1]! + 1]! | 0
+    return this.stamp[this.takenSlot | 1]! | 0
   }
 
   insert(time: number, order: Order, action: Action): number {
@@ -95,8 +95,10 @@ export class LadderList extends Ladder implements KeepingEventList {
   }
 
   take(limit: number): Action | undefined {
-    if (this.ring.occupied !== 0) return this.takeNow(limit)
-    if (this.head < this.tail || this.refill()) {
+    if (this.ring.occupied !== 0) {
+      const action = this.now <= limit ? this.takeNow() : undefined
+      if (action !== undefined) return action
+    } else if (this.head < this.tail || this.refill()) {
       const { head, actions, link } = this
       const time = this.times[head]!
       const slot = this.slots[head]!
@@ -114,6 +116,7 @@ export class LadderList extends Ladder implements KeepingEventList {
         return action
       }
     }
+    // With a second call that takes `limit`, V8 would box it for every event.
     return this.takeElsewhere(limit)
   }
 
@@ -126,11 +129,11 @@ export class LadderList extends Ladder implements KeepingEventList {
     return Order.normal * KEY_STRIDE + this.insertions++
   }
 
-  /** An event of the present instant is next. */
-  private takeNow(limit: number): Action | undefined {
+  /** Takes the next event of the ring, unless it was cancelled or the batch has one of the present instant. */
+  private takeNow(): Action | undefined {
     const { head, now } = this
     // Pending events of this very instant are older than the ring's, so they lead inside their class.
-    if (now <= limit && (head === this.tail || this.times[head]! > now)) {
+    if (head === this.tail || this.times[head]! > now) {
       const slot = this.ring.take(this.ring.first)
       const action = this.actions[slot >> 1]
       if (action !== undefined) {
@@ -142,7 +145,7 @@ export class LadderList extends Ladder implements KeepingEventList {
       }
       this.freeTombstone(slot)
     }
-    return this.takeElsewhere(limit)
+    return undefined
   }
 
   /** The rare cases: an event of the present instant is due, a tombstone is ahead, the batch is empty. */

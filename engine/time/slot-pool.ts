@@ -72,7 +72,8 @@ export abstract class SlotPool {
 
   /** The slot a handle names, -1 when its event has run or was cancelled. */
   slotOf(handle: EventHandle): number {
-    const slot = handle % HANDLE_STRIDE
+    // Not `%`, which for a number beyond 32 bits calls a slow library function.
+    const slot = handle & (HANDLE_STRIDE - 1)
     if (!(slot < this.allocated) || this.actions[slot >> 1] === undefined || this.link[slot + 1] === KEPT) return -1
     // The lowest bits of a key are those of its insertion number.
     return handleOf(this.stamp[slot + 1]!, slot) === handle ? slot : -1
