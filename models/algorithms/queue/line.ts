@@ -1,10 +1,12 @@
-/** A FIFO queue that scales to millions of items. */
+/** A FIFO queue that scales to millions of items: a ring buffer, which doubles when it is full. */
 export class Line<T> {
-  private items: T[] = []
+  /** Its length is a power of two, or 0. */
+  private items: (T | undefined)[] = []
   private first = 0
+  private count = 0
 
   get length(): number {
-    return this.items.length - this.first
+    return this.count
   }
 
   /** The item that leaves next. */
@@ -13,21 +15,31 @@ export class Line<T> {
   }
 
   *[Symbol.iterator](): Generator<T> {
-    for (let i = this.first; i < this.items.length; i++) yield this.items[i]!
+    for (let i = 0; i < this.count; i++) yield this.items[this.indexOf(i)]!
   }
 
   push(item: T): void {
-    this.items.push(item)
+    if (this.count === this.items.length) this.grow()
+    this.items[this.indexOf(this.count++)] = item
   }
 
   shift(): T | undefined {
-    if (this.length === 0) return undefined
-    const item = this.items[this.first++]
-    // Removed items are discarded in batches: shifting each time would move all the others.
-    if (this.first > 1000 && 2 * this.first > this.items.length) {
-      this.items = this.items.slice(this.first)
-      this.first = 0
-    }
+    if (this.count === 0) return undefined
+    const item = this.items[this.first]
+    this.items[this.first] = undefined
+    this.first = this.indexOf(1)
+    this.count--
     return item
+  }
+
+  /** @param place in the queue, from 0 */
+  private indexOf(place: number): number {
+    return (this.first + place) & (this.items.length - 1)
+  }
+
+  private grow(): void {
+    const { items, first, count } = this
+    this.items = items.slice(first).concat(items.slice(0, first), Array(count || 4).fill(undefined))
+    this.first = 0
   }
 }
