@@ -35,7 +35,10 @@ export class WaitTally extends Tally {
   }
 
   private settleOthers(): void {
-    for (const each of this.others.splice(0)) if (each === each) this.settled.record(each)
+    const { others } = this
+    for (const each of others) if (each === each) this.settled.record(each)
+    // With `length = 0`, V8 would free the storage of the array.
+    while (others.length > 0) others.pop()
   }
 
   /** @internal The waits of the latest instant that have not been forgotten. */

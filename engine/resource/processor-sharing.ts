@@ -1,12 +1,11 @@
-import { Heap } from 'heap-js'
 import { requireNumber, SimulationError, shown } from '../errors.ts'
 import { checkOptions, type OptionNames } from '../options.ts'
 import type { TimeWeighted } from '../monitor/time-weighted.ts'
 import type { WaitTally } from '../monitor/wait-tally.ts'
 import { Wait, type Waitable, type Waiter } from '../process/waitable.ts'
 import type { Simulation } from '../simulation.ts'
-import type { EventHandle } from '../time/event-list.ts'
 import { reportWaits, type ClosingReport } from './closing-report.ts'
+import { type Finishing, FinishHeap } from './finish-heap.ts'
 
 /** Options of a processor-sharing resource. */
 export interface ProcessorSharingOptions {
@@ -20,15 +19,16 @@ export interface ProcessorSharingOptions {
 
 const known: OptionNames<ProcessorSharingOptions> = { name: true, cores: true, limit: true }
 
-interface Job {
-  /** Work, then virtual time at which it is done. */
-  finish: number
-  readonly number: number
+/** The object of a job is reused once the job has completed. */
+interface Job extends Finishing {
+  /** Its service demand, seconds. */
+  work: number
   /** When it came, seconds. */
-  readonly since: number
+  since: number
   /** When it had its first share, seconds. */
   admittedAt: number
   onDone: (() => void) | undefined
+  nextUnused: Job | undefined
 }
 
 /** A process's wait for its work to be done. */
@@ -73,9 +73,11 @@ export class ProcessorSharing {
   readonly wait: WaitTally
   private readonly sim: Simulation
   private readonly limit: number
-  private readonly finishes = new Heap<Job>((a, b) => a.finish - b.finish || a.number - b.number)
+  private readonly finishes = new FinishHeap<Job>()
+  /** The first of the completed jobs, which `nextUnused` links. */
+  private unused: Job | undefined = undefined
   private readonly waiting = new Set<Job>()
-  private readonly complete = (): void => this.completeFirst()
+  private readonly complete = this.completionAction()
   private sharing = 0
   /** The speed of each core; 0 while the cores are suspended. */
   private speed = 1
@@ -85,7 +87,8 @@ export class ProcessorSharing {
   private virtualTime = 0
   /** When `virtualTime` was right, seconds. */
   private updatedAt = 0
-  private completion: EventHandle | undefined = undefined
+  /** The slot of the event that completes the first job, -1 if there is none. */
+  private completion = -1
 
   constructor(sim: Simulation, given: ProcessorSharingOptions) {
     const { name, cores, limit = Infinity } = checkOptions('Processor sharing', given, known)
@@ -109,10 +112,9 @@ export class ProcessorSharing {
 
   /** For how long the oldest of them has been here, seconds; 0 without any. */
   get oldest(): number {
-    return this.finishes.heapArray.reduce(
-      (most, { since, onDone }) => (onDone === undefined ? most : Math.max(most, this.sim.now - since)),
-      0,
-    )
+    return this.finishes
+      .toArray()
+      .reduce((most, { since, onDone }) => (onDone === undefined ? most : Math.max(most, this.sim.now - since)), 0)
   }
 
   /** Waits until `work` seconds of a core have been received: `yield* cores.serve(0.01)`. */
@@ -143,7 +145,12 @@ export class ProcessorSharing {
 
   /** @internal Implements `serve`. */
   start(work: number, onDone: () => void): Job {
-    const job: Job = { finish: work, number: this.started++, since: this.sim.now, admittedAt: NaN, onDone }
+    const job = this.unused ?? { work: NaN, number: 0, since: NaN, admittedAt: NaN, onDone, nextUnused: undefined }
+    this.unused = job.nextUnused
+    job.work = work
+    job.number = this.started++
+    job.since = this.sim.now
+    job.onDone = onDone
     if (this.sharing < this.limit) {
       this.advance()
       this.admit(job)
@@ -182,7 +189,10 @@ export class ProcessorSharing {
   }
 
   private checked(work: number): number {
-    if (work >= 0 && Number.isFinite(work)) return work
+    return work >= 0 && Number.isFinite(work) ? work : this.reject(work)
+  }
+
+  private reject(work: number): never {
     throw new SimulationError(
       `Processor sharing "${this.name}", work = ${shown(work)}: expected a finite number of seconds >= 0.`,
     )
@@ -191,8 +201,7 @@ export class ProcessorSharing {
   private admit(job: Job): void {
     job.admittedAt = this.sim.now
     this.wait.record(job.admittedAt - job.since)
-    job.finish += this.virtualTime
-    this.finishes.add(job)
+    this.finishes.add(job, job.work + this.virtualTime)
     this.sharing++
   }
 
@@ -217,31 +226,39 @@ export class ProcessorSharing {
     return this.sharing <= this.cores ? this.speed : (this.speed * this.cores) / this.sharing
   }
 
+  /** A method makes the closure, so that it is not allocated in the old generation: see docs/decisions/0011. */
+  private completionAction(): () => void {
+    return () => this.completeFirst()
+  }
+
   private completeFirst(): void {
-    this.completion = undefined
-    const job = this.finishes.pop()!
+    this.completion = -1
     // Exactly, where the sum of many small steps would be a rounding error off.
-    this.virtualTime = job.finish
+    this.virtualTime = this.finishes.firstTime
+    const job = this.finishes.first
+    this.finishes.removeFirst()
     this.updatedAt = this.sim.now
     this.leave()
     this.changed()
     job.onDone!()
+    job.nextUnused = this.unused
+    this.unused = job
   }
 
   /** The set of jobs has changed: so have the rate and the next completion. */
   private changed(): void {
-    const { sim, finishes } = this
-    if (this.completion !== undefined) sim.cancel(this.completion)
+    const { finishes } = this
+    const { scheduler } = this.sim
+    if (this.completion >= 0) scheduler.events.cancelSlot(this.completion)
+    this.completion = -1
     this.busy.set(this.speed === 0 ? 0 : Math.min(this.sharing, this.cores))
-    while (finishes.length > 0 && finishes.peek()!.onDone === undefined) finishes.pop()
-    const first = finishes.peek()
-    if (first === undefined) {
-      // An idle system forgets, so that virtual time stays small and precise.
-      this.virtualTime = 0
-      this.completion = undefined
-      return
+    while (finishes.size > 0 && finishes.first.onDone === undefined) finishes.removeFirst()
+    // An idle system forgets, so that virtual time stays small and precise.
+    if (finishes.size === 0) this.virtualTime = 0
+    else if (this.speed !== 0) {
+      const left = Math.max(0, finishes.firstTime - this.virtualTime)
+      scheduler.tells()
+      this.completion = scheduler.insert(left / this.rate(), this.complete)
     }
-    const left = Math.max(0, first.finish - this.virtualTime)
-    this.completion = this.speed === 0 ? undefined : sim.schedule(left / this.rate(), this.complete)
   }
 }
