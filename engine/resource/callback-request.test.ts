@@ -19,6 +19,22 @@ function visit(desk: Resource, name: string, work: number, options: RequestOptio
 }
 
 describe('a request with a callback', () => {
+  it('can be reused for the same resource, and can then be given up while it waits', () => {
+    const [desk, other] = ['desk', 'other'].map((name) => new Resource(sim, { name, capacity: 1 }))
+    const note = (): void => void log.push(`${sim.now} again`)
+    const first = desk!.request(note)
+    first.release()
+    visit(desk!, 'a', 2)
+    expect(desk!.requestAgain(first, note) === first).toBe(true)
+    first.release()
+    expect(desk!.queueLength).toBe(0)
+    desk!.requestAgain(first, note)
+    sim.run()
+    first.release()
+    expect(other!.requestAgain(first, note) === first).toBe(false)
+    expect(log).toEqual(['0 again', '0 a', '2 again', '2 again'])
+  })
+
   it('is served as that of a process is, with the same statistics', () => {
     const means = (style: 'callbacks' | 'processes'): number[] => {
       const own = new Simulation({ seed: 'M/M/2' })

@@ -65,6 +65,12 @@ export class CallbackRequest extends Request {
     this.tellGranted()
   }
 
+  /** Asks for the servers once more, after they have been released. */
+  enterAgain(): void {
+    this.told = this.entered = this.heard = false
+    this.enter()
+  }
+
   /** Calls `onRefused` instead of throwing, which would cost more than ten requests. */
   override denyEntry(refusal: Refusal): void {
     this.told = true

@@ -19,7 +19,7 @@ import { Admission } from './admission.ts'
 import { CallbackRequest, Callbacks, type RequestOptions } from './callback-request.ts'
 import { type ClosingReport, reportUsers, reportWaits } from './closing-report.ts'
 import { LevelWaits } from './level-waits.ts'
-import { acquireOptions, type AcquireOptions, ORDINARY, Request, type ServerRequest } from './request.ts'
+import { acquireOptions, type AcquireOptions, type Lease, ORDINARY, Request, type ServerRequest } from './request.ts'
 import type { ResourceOptions } from './resource-options.ts'
 import { Schedule } from './schedule.ts'
 import { type Served, type ServeOptions, Service, type Visit } from './service.ts'
@@ -131,6 +131,16 @@ export class Resource extends Admission {
     const request = new CallbackRequest(this, this.callbacks, onGranted, options)
     request.enter()
     return request
+  }
+
+  /**
+   * @internal Like `request` without options, but reuses an earlier request if that was for this resource.
+   * @param earlier has the same callback, and has been released
+   */
+  requestAgain(earlier: Lease | undefined, onGranted: (lease: ServerRequest) => void): ServerRequest {
+    if (!(earlier instanceof CallbackRequest && earlier.resource === this)) return this.request(onGranted)
+    earlier.enterAgain()
+    return earlier
   }
 
   /**

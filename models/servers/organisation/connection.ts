@@ -36,10 +36,10 @@ export interface Connection {
   readonly request: Request
   /** The requests whose replies are still to come, including the current one. */
   requestsLeft: number
-  /** When the current request was sent, s; undefined between requests. */
-  sentAt: number | undefined
-  /** How long the current request has waited to be accepted, s. Defined only for the first request of a connection. */
-  wait: number | undefined
+  /** When the current request was sent, s; NaN between requests. */
+  sentAt: number
+  /** How long the current request has waited to be accepted, s. NaN except for the first request of a connection. */
+  wait: number
   /** When it was counted among the arrivals, s. */
   countedAt: number
   isClosedAtClient: boolean
