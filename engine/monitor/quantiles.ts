@@ -51,6 +51,8 @@ export class Quantiles {
   private highest = -Infinity
   /** Whether all observations >= 0 are integers. */
   private isWhole = true
+  /** @internal What records them. In a `WeakMap`, it would keep its run in memory until a full garbage collection. */
+  owner: object | undefined = undefined
 
   /**
    * @param options.significantDigits 1..5, default 3.

@@ -39,8 +39,10 @@ export interface RequestClass<Demands> {
   /** What the model draws the demands of its requests from. */
   readonly demands: Demands
   /** Undefined without classes. */
-  readonly seen: (Slowdowns & { readonly account: RequestAccount }) | undefined
+  readonly seen: ClassMonitors | undefined
 }
+
+type ClassMonitors = Slowdowns & { readonly account: RequestAccount }
 
 /** The latencies of requests over their work. */
 interface Slowdowns {
@@ -78,7 +80,7 @@ export class Workload<P extends WorkloadSettings, Demands> {
     this.thinking = sim.stream('think')
     const isReplayed = loop.isOpen && (varying<ArrivalPattern>(p, loop.rate)?.end ?? Infinity) < Infinity
     const byRow: ByRow = (law) => (isReplayed && law.name === 'trace' ? this.inRows(law) : law)
-    const ofClass = (name: string): RequestClass<Demands>['seen'] => {
+    const ofClass = (name: string): ClassMonitors => {
       const own = new RequestAccount(sim, `${account.name}.${name}`, { overdue: 'expected' })
       account.addClass(own)
       return { account: own, ...slowdownsOf(sim, `slowdown.${name}`) }
@@ -140,7 +142,10 @@ export class Workload<P extends WorkloadSettings, Demands> {
   /** @param work the time that the request would have taken alone, s */
   succeed({ seen }: RequestClass<Demands>, since: number, work: number): void {
     this.account.succeed(since)
-    if (seen === undefined) return
+    if (seen !== undefined) this.succeedInClass(seen, since, work)
+  }
+
+  private succeedInClass(seen: ClassMonitors, since: number, work: number): void {
     seen.account.succeed(since)
     if (work === 0) return
     const slowdown = (this.sim.now - since) / work
@@ -196,9 +201,14 @@ export class Workload<P extends WorkloadSettings, Demands> {
       if (senders[client] !== undefined) continue
       if (client >= senders.length)
         this.loop.processOf?.(client).on('restart', () => senders[client] && this.next(client))
-      senders[client] = () => (this.hasLeft(client) ? (senders[client] = undefined) : send(client))
+      senders[client] = this.senderOf(client, send)
       this.next(client)
     }
+  }
+
+  /** V8 would allocate a closure that is assigned to `senders` directly in the old generation, and keep its run alive. */
+  private senderOf(client: number, send: (client: number) => void): () => void {
+    return () => (this.hasLeft(client) ? (this.senders[client] = undefined) : send(client))
   }
 
   /** A trace whose value is that in the row of the current arrival, however often it is drawn. */

@@ -9,8 +9,8 @@
  *
  * The account keeps no request, draws no random number and schedules no event. `request-log.ts` makes a row of each.
  */
-import type { Counter, First, ProcessBody, Quantiles, Simulation, Tally, Waitable } from '../../../engine/index.ts'
-import { timedOut } from '../../../engine/index.ts'
+import type { Counter, First, ProcessBody, Simulation, Tally, Waitable } from '../../../engine/index.ts'
+import { Quantiles, timedOut } from '../../../engine/index.ts'
 import { type Cohort, newCohort } from './cohort.ts'
 import { OpenRequests } from './open-requests.ts'
 import type { Account } from './remarks.ts'
@@ -89,10 +89,9 @@ function sloOf(sim: Simulation, name: string): number | undefined {
   return matching.toSorted(([a], [b]) => b.length - a.length)[0]?.[1]
 }
 
-const accounts = new WeakMap<object, RequestAccount>()
-
 /** @internal The account whose latencies these are, if any. */
-export const accountWith = (latencies: Quantiles): RequestAccount | undefined => accounts.get(latencies)
+export const accountWith = (latencies: Quantiles): RequestAccount | undefined =>
+  latencies.owner instanceof RequestAccount ? latencies.owner : undefined
 
 /**
  * The account whose latencies a model has returned for a percentile; undefined if it has returned nothing.
@@ -100,7 +99,8 @@ export const accountWith = (latencies: Quantiles): RequestAccount | undefined =>
  * @throws if they are not those of an account
  */
 export function accountBehind(latencies: unknown, metric: string, key: string): RequestAccount | undefined {
-  if (latencies === undefined || accounts.has(latencies as object)) return accounts.get(latencies as object)
+  const account = latencies instanceof Quantiles ? accountWith(latencies) : undefined
+  if (latencies === undefined || account !== undefined) return account
   throw new Error(
     `${key} needs an account of requests, and ${metric} does not come from one. Remove ${key}, or in a model of your own return the latencies of a RequestAccount.`,
   )
@@ -168,7 +168,7 @@ export class RequestAccount {
     this.slo = limit === undefined ? undefined : { limit, met: sim.counter(`${name}.withinSlo`) }
     this.log = requestLogOf(sim)?.add(this, options.details ?? [])
     this.cohort = newCohort(sim, this, options.overdue === 'lost')
-    accounts.set(this.latencies, this)
+    this.adopt(this.latencies)
     sim.onWarmUpEnd(() => {
       const { open, ages, endedTime } = this
       this.start = { time: sim.now, open, ages, ended: this.begun - open, endedTime }
@@ -274,7 +274,7 @@ export class RequestAccount {
 
   /** @internal Declares that other observations are its latencies too, and returns them. */
   adopt(latencies: Quantiles): Quantiles {
-    accounts.set(latencies, this)
+    latencies.owner = this
     return latencies
   }
 

@@ -145,13 +145,7 @@ export function* simulateInStretches(
   const cohorts = run.terminating && keepCohorts(sim, warmUp, horizon)
   begins?.(sim)
   let readMetrics: (() => Given) | undefined
-  const runUntil = function* (end: number): Generator<void, StopReason, void> {
-    for (;;) {
-      const stop = sim.run(end)
-      if (stop !== 'stopped' || !(sim.isPaused || isPaused?.() === true)) return stop
-      yield
-    }
-  }
+  const runUntil = (end: number) => runWithPauses(sim, end, isPaused)
   try {
     readMetrics = model.build(sim, resolved)
     yield
@@ -226,6 +220,22 @@ export function* simulateInStretches(
     throw error
   } finally {
     closeRun(sim)
+  }
+}
+
+/**
+ * Runs up to `end`, and yields at each pause. As a closure, a generator would get a hidden class for each run, which
+ * would keep the whole run in memory until a full garbage collection.
+ */
+function* runWithPauses(
+  sim: Simulation,
+  end: number,
+  isPaused: RunObserver['isPaused'],
+): Generator<void, StopReason, void> {
+  for (;;) {
+    const stop = sim.run(end)
+    if (stop !== 'stopped' || !(sim.isPaused || isPaused?.() === true)) return stop
+    yield
   }
 }
 
