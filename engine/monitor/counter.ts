@@ -24,11 +24,7 @@ export class Counter {
    * @throws RangeError unless n is finite and >= 0: a counter never goes down.
    */
   increment(n = 1): void {
-    if (!(n >= 0 && Number.isFinite(n))) {
-      throw new RangeError(
-        `Counter "${this.name}" at t=${this.clock.now} s: increment(${shown(n)}): expected a finite number >= 0.`,
-      )
-    }
+    if (!(n >= 0 && Number.isFinite(n))) this.reject(n)
     this.total += n
   }
 
@@ -41,5 +37,11 @@ export class Counter {
   reset(): void {
     this.total = 0
     this.since = this.clock.now
+  }
+
+  private reject(n: number): never {
+    throw new RangeError(
+      `Counter "${this.name}" at t=${this.clock.now} s: increment(${shown(n)}): expected a finite number >= 0.`,
+    )
   }
 }

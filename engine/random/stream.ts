@@ -125,10 +125,13 @@ export class RandomStream {
    */
   integer(low: number, high: number): number {
     const count = high - low + 1
-    if (!(count >= 1 && count <= 9007199254740992 && Number.isSafeInteger(low) && Number.isSafeInteger(high))) {
-      this.reject(`integer(low = ${shown(low)}, high = ${shown(high)})`, 'integers with low <= high < low + 2^53')
-    }
+    if (!(count >= 1 && count <= 9007199254740992 && Number.isSafeInteger(low) && Number.isSafeInteger(high)))
+      this.rejectBounds(low, high)
     return low + this.below(count)
+  }
+
+  private rejectBounds(low: number, high: number): never {
+    this.reject(`integer(low = ${shown(low)}, high = ${shown(high)})`, 'integers with low <= high < low + 2^53')
   }
 
   /**

@@ -11,7 +11,8 @@ import { metricNamed } from './percentiles.ts'
 export type ByLevel<T> = Readonly<Record<string, T>> | Iterable<readonly [level: string | number, value: T]>
 
 /** The metric that a response belongs to: `slowdown` for `slowdown[10]`. */
-export const declaredName = (response: string): string => response.split('[', 1)[0]!
+export const declaredName = (response: string): string =>
+  response.includes('[') ? response.slice(0, response.indexOf('[')) : response
 
 /** The names of the responses of a metric among some values: its own, and one for each level. */
 export function responseNames(metrics: Metrics, name: string, given: object): string[] {
