@@ -12,15 +12,14 @@ import { isOpen, attemptLimit, attemptsPerLayer, layerOf, semanticsOf, type Sett
 import type { Server } from './server.ts'
 import { startPolicy } from '../../framework/model/definition.ts'
 import { timeout } from '../../framework/policies/timeout.ts'
-import { FreeList } from '../../framework/values/free-list.ts'
-import type { Wire } from './wires.ts'
+import type { Channel, Wire } from './wires.ts'
 import type { Resets } from './resets.ts'
 
 /** A server, and the channels to it. */
 export interface Route {
   readonly server: Server
-  readonly sendRequest: Channel
-  readonly sendAck: Channel
+  readonly sendRequest: Channel['send']
+  readonly acks: Channel
   /** The wires of the requests and the replies, from which a cancellation withdraws them. */
   readonly requests: Wire
   readonly replies: Wire
@@ -98,8 +97,8 @@ export function makeClient(sim: Simulation, p: Settings, to: ClientConnections) 
     // A server that retransmits its reply has not received the previous acknowledgement.
     if (acknowledges && (!call.over || p.acknowledging === 'server')) {
       call.acknowledgements++
-      const { sendAck, server } = routes[call.server]!
-      sendAck(call, server.receiveAcknowledgement)
+      const { acks, server } = routes[call.server]!
+      acks.send(call, p.ackSize, server.receiveAcknowledgement)
     }
     if (call.over) {
       call.lateReplies++
@@ -146,7 +145,7 @@ export function makeClient(sim: Simulation, p: Settings, to: ClientConnections) 
     if (choices !== undefined) call.server = choices.integer(0, p.replicas - 1)
     const route = routes[call.server]!
     to.resets?.watch(call)
-    route.sendRequest(call, route.server.receiveRequest)
+    route.sendRequest(call, call.requestSize, route.server.receiveRequest)
   }
 
   /** The circuit breaker is open. */
@@ -163,7 +162,7 @@ export function makeClient(sim: Simulation, p: Settings, to: ClientConnections) 
     call.hedges++
     if (choices !== undefined) call.hedgeServer = (call.server + choices.integer(1, p.replicas - 1)) % p.replicas
     const route = routes[call.hedgeServer]!
-    route.sendRequest(call, route.server.receiveHedge)
+    route.sendRequest(call, call.requestSize, route.server.receiveHedge)
   }
 
   function cancelOther(call: Call): void {
@@ -245,65 +244,4 @@ function resetLowerLayers(call: Call, level: number): void {
   call.above ??= []
   for (let below = 0; below < level - 1; below++) call.above[below]!.backoff = 0
   while (call.above.length < level) call.above.push({ backoff: 0 })
-}
-
-/** Sends a message about a call; `onArrival` is called if and when it arrives. */
-export type Channel = (call: Call, onArrival: (call: Call) => void) => void
-
-/** A message in flight. The object is reused for later messages of its channel, so its callbacks are made once. */
-interface Message {
-  call: Call
-  onArrival: (call: Call) => void
-  /** When it was sent, s. */
-  sentAt: number
-  /** The wire calls at most one of these, once. */
-  readonly arrived: () => void
-  readonly gone: () => void
-}
-
-/**
- * Messages of one kind in one direction. Requests and acknowledgements share a link and its bandwidth but have each
- * their own probability of loss, drawn from a stream of their own, so that more losses of one kind never change which
- * messages of another kind get lost.
- * @param message kind: name of the messages, and of their loss stream; sizeOf in bytes; loss a probability.
- */
-export function makeChannel(
-  sim: Simulation,
-  wire: Wire,
-  ledger: Ledger,
-  { kind, sizeOf, loss }: { kind: 'request' | 'reply' | 'ack'; sizeOf: (call: Call) => number; loss: number },
-): Channel {
-  const losses = sim.stream(`${kind}.loss`)
-  const unused = new FreeList<Message>()
-
-  function makeMessage(call: Call, onArrival: (call: Call) => void): Message {
-    const message: Message = {
-      call,
-      onArrival,
-      sentAt: NaN,
-      arrived: () => end(message, false),
-      gone: () => end(message, true),
-    }
-    return message
-  }
-
-  function end(message: Message, isLost: boolean): void {
-    const { call, onArrival } = message
-    ledger.diagram?.step(call, kind, message.sentAt, isLost)
-    if (!isLost) onArrival(call)
-    ledger.release(call)
-    unused.put(message)
-  }
-
-  return (call, onArrival) => {
-    const message = unused.take() ?? makeMessage(call, onArrival)
-    message.call = call
-    message.onArrival = onArrival
-    message.sentAt = sim.now
-    call.pending++
-    // A lost packet has used the link like any other, so it is lost on arrival and not here.
-    const isLost = losses.bernoulli(loss)
-    ledger.record?.name(kind)
-    wire(call, sizeOf(call), isLost ? message.gone : message.arrived, message.gone)
-  }
 }

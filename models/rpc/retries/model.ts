@@ -23,7 +23,7 @@ import { openLoopHosts } from '../../framework/network/keys.ts'
 import { type Processes, processesOn } from '../../algorithms/hosts/host-process.ts'
 import { slowedClients } from '../../algorithms/hosts/stated-faults.ts'
 import type { Call, Caller } from './call.ts'
-import { type Channel, makeChannel, makeClient, type Route } from './client.ts'
+import { makeClient, type Route } from './client.ts'
 import { makeServer, makeTable, type Server } from './server.ts'
 import { type Ledger, openLedger } from './ledger.ts'
 import {
@@ -42,7 +42,7 @@ import {
 } from './parameters.ts'
 import { onRunEnd } from '../../framework/metrics/run-end.ts'
 import { pace, stormRisk } from './pace.ts'
-import { onLinks, onNetwork } from './wires.ts'
+import { Channel, onLinks, onNetwork } from './wires.ts'
 import { callsFailAlone, covered, formulas } from './formulas.ts'
 import {
   classMetrics,
@@ -219,13 +219,6 @@ export default defineModel({
     const wires = network ? onNetwork(network, p, loseConnection) : onLinks(sim, p)
     const ledger = openLedger(sim, p, loopOf(p, network, processes), network)
     onRunEnd(sim, { remarks: () => stormRisk(p, ledger.account.success) })
-    const request = {
-      kind: 'request',
-      sizeOf: (call: Call) => call.requestSize,
-      loss: network ? 0 : p.requestLoss,
-    } as const
-    const reply = { kind: 'reply', sizeOf: (call: Call) => call.replySize, loss: network ? 0 : p.replyLoss } as const
-    const ack = { kind: 'ack', sizeOf: () => p.ackSize, loss: network ? 0 : p.ackLoss } as const
     const records = makeTable(sim, p.retention, ledger, processes?.(network!.host('server')))
     const errors = p.errorShare > 0 ? sim.stream('errors') : undefined
 
@@ -233,25 +226,26 @@ export default defineModel({
     function makeRoute(index: number): Route {
       const requests = wires.toServer(index)
       const replies = wires.toClient(index)
-      const sendRequest = makeChannel(sim, requests, ledger, request)
-      const sendReply = makeChannel(sim, replies, ledger, reply)
+      const requestChannel = new Channel(sim, requests, ledger, 'request', network ? 0 : p.requestLoss)
+      const replyChannel = new Channel(sim, replies, ledger, 'reply', network ? 0 : p.replyLoss)
+      const sendRequest: Channel['send'] = (call, bytes, onArrival) => requestChannel.send(call, bytes, onArrival)
       const server = makeServer(sim, index === 0 ? p : { ...p, outageLength: 0 }, {
         ledger,
-        send: (call) => sendReply(call, client.receiveReply),
+        send: (call) => replyChannel.send(call, call.replySize, client.receiveReply),
         table: index === 0 && recognisesDuplicates(p) ? records : undefined,
         process: processes?.(network!.host('server', index)),
       })
       /** Lets the server answer some requests with an error. */
-      const sendWithErrors: Channel = (call, onArrival) => {
+      const sendWithErrors: Channel['send'] = (call, bytes, onArrival) => {
         const attempt = call.requests
-        sendRequest(call, () => {
+        sendRequest(call, bytes, () => {
           if (!errors!.bernoulli(p.errorShare)) return onArrival(call)
           server.refuse(call)
-          sendReply(call, () => client.receiveError(call, attempt))
+          replyChannel.send(call, call.replySize, () => client.receiveError(call, attempt))
         })
       }
-      const sendAck = makeChannel(sim, requests, ledger, ack)
-      return { server, sendRequest: errors ? sendWithErrors : sendRequest, sendAck, requests, replies }
+      const acks = new Channel(sim, requests, ledger, 'ack', network ? 0 : p.ackLoss)
+      return { server, sendRequest: errors ? sendWithErrors : sendRequest, acks, requests, replies }
     }
 
     const routes = Array.from({ length: serverCount(p) }, (_, index) => makeRoute(index))

@@ -1,5 +1,8 @@
-/** What carries the messages of calls: one link each way that all clients share, or the network of the study. */
-import { type DropReason, Link, type Simulation } from '../../../engine/index.ts'
+/**
+ * What carries the messages of calls. A `Channel` loses some of them, and sends all on a `Wire`: one link each way that all
+ * clients share, or the network of the study.
+ */
+import { type Action, type DropReason, Link, type RandomStream, type Simulation } from '../../../engine/index.ts'
 import { isConstant } from '../../framework/values/durations.ts'
 import type { ModelNetwork } from '../../framework/model/definition.ts'
 import type { Call } from './call.ts'
@@ -7,10 +10,12 @@ import { isOpen, limit, type Settings } from './parameters.ts'
 import { type Socket, Withdrawal } from '../../framework/network/sending.ts'
 import { segmentBytes } from '../../framework/network/constants.ts'
 import { getOrInsert } from '../../framework/values/maps.ts'
+import { FreeList } from '../../framework/values/free-list.ts'
+import type { Ledger } from './ledger.ts'
 
 /** Carries a message between the client of a call and a server, in one direction. */
 export interface Wire {
-  (call: Call, bytes: number, arrived: () => void, dropped: () => void): void
+  (call: Call, bytes: number, arrived: Action, dropped: () => void): void
   /** Takes back what it has not sent of the messages of a call, which then count as dropped. */
   withdraw?(call: Call): void
 }
@@ -82,4 +87,75 @@ export function onNetwork(network: ModelNetwork, p: Settings, onBroken: (call: C
   }
 
   return { toServer: (server) => wireOf(server, true), toClient: (server) => wireOf(server, false) }
+}
+
+/** A message in flight. The object is reused for later messages of its channel. The wire reports its fate once. */
+class Message {
+  call: Call
+  onArrival: (call: Call) => void
+  /** When it was sent, s. */
+  sentAt = NaN
+  isLost = false
+  readonly dropped = (): void => this.channel.end(this, true)
+  private readonly channel: Channel
+
+  constructor(channel: Channel, call: Call, onArrival: (call: Call) => void) {
+    this.channel = channel
+    this.call = call
+    this.onArrival = onArrival
+  }
+
+  arrive(): void {
+    this.channel.end(this, this.isLost)
+  }
+}
+
+/**
+ * Messages of one kind in one direction. Requests and acknowledgements share a link and its bandwidth but have each
+ * their own probability of loss, drawn from a stream of their own, so that more losses of one kind never change which
+ * messages of another kind get lost.
+ */
+export class Channel {
+  private readonly sim: Simulation
+  private readonly wire: Wire
+  private readonly ledger: Ledger
+  private readonly kind: 'request' | 'reply' | 'ack'
+  private readonly loss: number
+  private readonly losses: RandomStream
+  private readonly unused = new FreeList<Message>()
+
+  /**
+   * @param kind the name of the messages, and of their loss stream
+   * @param loss a probability
+   */
+  constructor(sim: Simulation, wire: Wire, ledger: Ledger, kind: Channel['kind'], loss: number) {
+    this.sim = sim
+    this.wire = wire
+    this.ledger = ledger
+    this.kind = kind
+    this.loss = loss
+    this.losses = sim.stream(`${kind}.loss`)
+  }
+
+  /** Sends a message about a call; `onArrival` is called if and when it arrives. */
+  send(call: Call, bytes: number, onArrival: (call: Call) => void): void {
+    const message = this.unused.take() ?? new Message(this, call, onArrival)
+    message.call = call
+    message.onArrival = onArrival
+    message.sentAt = this.sim.now
+    // A lost packet has used the link like any other, so it is lost on arrival and not here.
+    message.isLost = this.losses.bernoulli(this.loss)
+    call.pending++
+    this.ledger.record?.name(this.kind)
+    this.wire(call, bytes, message, message.dropped)
+  }
+
+  /** A message has arrived, or never will. */
+  end(message: Message, isLost: boolean): void {
+    const { call, onArrival } = message
+    this.ledger.diagram?.step(call, this.kind, message.sentAt, isLost)
+    if (!isLost) onArrival(call)
+    this.ledger.release(call)
+    this.unused.put(message)
+  }
 }
