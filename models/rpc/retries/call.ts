@@ -24,6 +24,7 @@ export type RecordState = 'none' | 'in progress' | 'done'
  * One remote procedure call from its start until the last packet and the last execution of it have gone. Client, network
  * and server all refer to a call by this object; it stands for the pair (client, sequence number) in their messages.
  * The object is then reused for a later call: see `recycle` in `ledger.ts`.
+ * Times and handles are NaN until `reset`, so that V8 stores them as doubles from the start and need not recompile.
  */
 export class Call {
   /** Time of the call, s. */
@@ -51,7 +52,7 @@ export class Call {
   /** The number of the latest request that has failed. */
   failed = 0
   /** When the client sent the latest request, s. */
-  sentAt = 0
+  sentAt = NaN
   /** Replies sent by the server. */
   replies = 0
   /** Acknowledgements of a reply, sent by the client. */
@@ -61,7 +62,7 @@ export class Call {
   /** Replies that reached the client after the call was over. */
   lateReplies = 0
   /** Time spent in back-off, s. */
-  backedOff = 0
+  backedOff = NaN
   /** Copies of the request sent to the second server. */
   hedges = 0
   /** Executions that finished after the call had ended (wasted work). */
@@ -78,7 +79,7 @@ export class Call {
   over = false
 
   /** The time-out or back-off that is running; belongs to the client. */
-  timer: EventHandle = 0
+  timer: EventHandle = NaN
   /** Timer of the hedged request; belongs to the client, valid while `hedges` is 0. */
   hedgeTimer: EventHandle | undefined = undefined
   /** Timer that retransmits the reply; belongs to the server. */
@@ -86,10 +87,10 @@ export class Call {
   /** The circuit breaker's token for the last request; belongs to the client. */
   pass = 0
   /** The time-out of the latest request, s, and the requests since the lowest retry layer began; belong to the client. */
-  timeout = 0
+  timeout = NaN
   tries = 0
   /** Back-off state of the lowest retry layer: see `BackingOff` in `models/algorithms/retry/backoff.ts`. */
-  backoff = 0
+  backoff = NaN
   /** Back-off state of the layers above the lowest, created on demand. */
   above: { backoff: number }[] | undefined = undefined
 
@@ -101,7 +102,7 @@ export class Call {
   /** A later call of the same caller has arrived, so this call will not be retried. */
   superseded = false
   /** The end of retention; belongs to the duplicate table, valid while the record is done and retention is limited. */
-  expiry: EventHandle = 0
+  expiry: EventHandle = NaN
 
   /** Reference count: 1 for the client until the call ends, plus 1 per packet in flight and per execution. */
   pending = 1
