@@ -16,7 +16,7 @@ export interface NetworkOfHost {
   readonly machines: Machines
   send(from: number, to: number, bytes: number, onDelivered: Action, onDropped?: OnDropped): void
   sendWith(
-    options: SendOptions,
+    options: SendOptions | undefined,
     from: number,
     to: number,
     bytes: number,
@@ -96,9 +96,8 @@ export class Host {
    * @returns undefined for a message of one packet, which cannot be withdrawn
    */
   sendWithdrawable(to: Host, bytes: number, onDelivered: Action, onDropped?: OnDropped): Withdrawal | undefined {
-    if (bytes <= segmentBytes) return void this.send(to, bytes, onDelivered, onDropped)
-    const withdrawal = new Withdrawal()
-    this.network.sendWith({ withdrawal }, this.id, to.id, bytes, onDelivered, onDropped)
+    const withdrawal = bytes > segmentBytes ? new Withdrawal() : undefined
+    this.network.sendWith(withdrawal && { withdrawal }, this.id, to.id, bytes, onDelivered, onDropped)
     return withdrawal
   }
 

@@ -420,16 +420,9 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
     this.count(from, to, bytes, this.countsLinks)
     if (bytes > segmentBytes) this.prepareTransfer(from, to, bytes, options?.withdrawal)
     else if (this.bursts !== undefined && options?.socket === undefined) this.watchForBurst(from, to)
-    if (this.connections !== undefined && this.faults?.isResetting !== true) {
-      const isDown = this.crashing?.isUp(to) === false
-      if (isDown && options?.socket?.client === from) options.socket.needsHandshake = true
-      // Behind a cut, the sender cannot know that the host is down.
-      if (isDown && this.isConnected(from, to)) this.connectInVain(from, to, onDropped)
-      else {
-        this.offer(from, to, bytes)
-        this.connections.send(from, to, bytes, onCrossed, onDropped, onSent, options)
-      }
-    } else if (this.faults === undefined) {
+    if (this.connections !== undefined && this.faults?.isResetting !== true)
+      this.sendOverTcp(from, to, bytes, onCrossed, onDropped, onSent, options)
+    else if (this.faults === undefined) {
       this.sentUnchecked++
       this.offer(from, to, bytes)
       this.level.send(from, to, bytes, onCrossed, onDropped, onSent, options?.withdrawal)
@@ -439,6 +432,23 @@ export class ModelNetwork<Role extends string = string> implements Carrier {
       this.faults.send(from, to, bytes, onCrossed, onDropped)
     }
     if (this.record !== undefined) this.record.timing = undefined
+  }
+
+  private sendOverTcp(
+    from: number,
+    to: number,
+    bytes: number,
+    onDelivered: Action,
+    onDropped?: OnDropped,
+    onSent?: () => void,
+    options?: SendOptions,
+  ): void {
+    const isDown = this.crashing?.isUp(to) === false
+    if (isDown && options?.socket?.client === from) options.socket.needsHandshake = true
+    // Behind a cut, the sender cannot know that the host is down.
+    if (isDown && this.isConnected(from, to)) return this.connectInVain(from, to, onDropped)
+    this.offer(from, to, bytes)
+    this.connections!.send(from, to, bytes, onDelivered, onDropped, onSent, options)
   }
 
   private watchForBurst(from: number, to: number): void {

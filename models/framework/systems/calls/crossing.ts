@@ -73,9 +73,11 @@ export function attemptOf(job: Job): AbandonableCall | undefined {
 
 /** The same, if no network lies in between. */
 function localAttemptOf(job: Job | undefined): AbandonableCall | undefined {
-  const original = job && behindView(originalOf(job))
-  return original instanceof AbandonableCall ? original : undefined
+  const original = job && originalOf(job)
+  return original instanceof AbandonableCall ? (behindView(original) as AbandonableCall) : undefined
 }
+
+const noAttempts: readonly AbandonableCall[] = []
 
 /** Where a call is. After `over` nothing is left of it on the network, or on the far side. */
 export type Stage = 'request' | 'work' | 'reply' | 'lost' | 'over'
@@ -92,7 +94,7 @@ export abstract class Crossing extends Procedure<Outcome> implements EndListener
   /** The job as the far side has it. */
   private far: Job
   /** The attempts on the caller's side that consist of this call, the innermost first. */
-  private readonly attempts: AbandonableCall[] = []
+  private attempts = noAttempts
   private work: Begun<Outcome> | undefined = undefined
   /** Whether its caller has left because of a time-out. */
   private isLate = false
@@ -138,21 +140,28 @@ export abstract class Crossing extends Procedure<Outcome> implements EndListener
   }
 
   /** The job for the far side. One that cannot be cancelled stays the same object, which a user's part may know. */
-  protected farJob(): Job {
+  protected farJob(mayBeCancelled: boolean): Job {
     const { job } = this
-    const original = originalOf(job)
-    if (original instanceof WatchedJob && original.mayBeCancelled) return new Arrived(job)
+    if (mayBeCancelled) return new Arrived(job)
     return job.frame === undefined ? job : withOwnFrame(job)
   }
 
   protected start(): void {
     const original = originalOf(this.job)
-    if (original instanceof WatchedJob) original.relayTo(this)
-    for (let one = localAttemptOf(original); one !== undefined && this.isOf(one); one = localAttemptOf(one.outer))
-      this.attempts.push(one)
-    this.far = this.farJob()
+    const isWatched = original instanceof WatchedJob
+    if (isWatched) this.follow(original)
+    this.far = this.farJob(isWatched && original.mayBeCancelled)
     this.changed()
     this.sendRequest()
+  }
+
+  /** Arranges to learn that the caller has left. */
+  private follow(job: WatchedJob): void {
+    job.relayTo(this)
+    const attempts: AbandonableCall[] = []
+    for (let one = localAttemptOf(job); one !== undefined && this.isOf(one); one = localAttemptOf(one.outer))
+      attempts.push(one)
+    this.attempts = attempts
   }
 
   /** The request or the reply has arrived. */

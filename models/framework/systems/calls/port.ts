@@ -77,6 +77,8 @@ export class Port {
   readonly seen: ReturnType<typeof observeCrossings>
   /** What serves a request that has arrived. */
   serve: Service['call']
+  /** The part, if it tells of changes in its number of jobs. */
+  private readonly occupied: Occupied | undefined
   /** Requests that are on their way to it, or that it has not answered. */
   private expected = 0
   /** The calls to the part whose request or reply is under way, or was lost without the caller knowing yet. */
@@ -86,6 +88,7 @@ export class Port {
   constructor(sim: Simulation, part: Service, residents: Residents, options: PortOptions) {
     this.sim = sim
     this.part = part
+    this.occupied = part instanceof Occupied ? part : undefined
     this.host = residents.host
     this.residents = residents
     this.options = options
@@ -107,7 +110,7 @@ export class Port {
   /** A call enters the network (1), or leaves it (-1). */
   carry(change: 1 | -1): void {
     this.onNetwork += change
-    if (this.part instanceof Occupied) this.part[onCount]?.()
+    this.occupied?.[onCount]?.()
   }
 
   /** Puts the network in front of the part. */
@@ -204,8 +207,8 @@ class PortCall extends Crossing {
     return `an answer of "${this.port.part.name}" over the network`
   }
 
-  protected override farJob(): Job {
-    if (!this.port.options.makesCalls) return super.farJob()
+  protected override farJob(mayBeCancelled: boolean): Job {
+    if (!this.port.options.makesCalls) return super.farJob(mayBeCancelled)
     const arrived = new Arrived(this.job)
     arrived[atHost] = this.port.host
     return arrived
@@ -231,18 +234,19 @@ class PortCall extends Crossing {
 
   protected sendReply(hasBody: boolean): void {
     const { port, from } = this
-    const { host, residents } = port
-    const onDropped = (reason: DropReason): void => this.onDropped(reason)
     this.sentAt = this.sim.now
+    if (!port.host.isUp) return this.sendReset()
+    const bytes = hasBody ? port.options.replySize.sample(port.sizes) : 0
+    this.withdrawal = port.host.sendWithdrawable(from, bytes, this, (reason) => this.onDropped(reason))
+  }
+
+  /** Its host is down, and so answers with a reset, or after its restart. */
+  private sendReset(): void {
+    const { port } = this
     this.withdrawal = undefined
-    if (host.isUp) {
-      const bytes = hasBody ? port.options.replySize.sample(port.sizes) : 0
-      this.withdrawal = host.sendWithdrawable(from, bytes, this, onDropped)
-      return
-    }
     if (!port.isCrash(this.outcome)) this.outcome = port.lost
-    if (residents.isSilent) residents.whenUp(() => this.sendReply(false))
-    else host.reset(from, this, onDropped)
+    if (port.residents.isSilent) port.residents.whenUp(() => this.sendReply(false))
+    else port.host.reset(this.from, this, (reason) => this.onDropped(reason))
   }
 
   protected sendCancellation(arrive: () => void): void {
