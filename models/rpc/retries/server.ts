@@ -33,8 +33,10 @@ interface Execution {
   isHedge: boolean
   /** Whether the deadline had passed when its turn came, so that the procedure is skipped. */
   isTooLate: boolean
-  /** Its place in the queue, and then its server; undefined once it has left. */
+  /** Its place in the queue, and then its server. A later execution reuses it, unless it was still waiting. */
   place: Lease | undefined
+  /** The number of executions that have ended in this object. */
+  uses: number
   isWaiting: boolean
   /** The event that ends it; valid once it no longer waits. */
   end: EventHandle
@@ -114,6 +116,7 @@ export function makeServer(sim: Simulation, p: Settings, { ledger, table, send, 
       isHedge: false,
       isTooLate: false,
       place: undefined,
+      uses: 0,
       isWaiting: true,
       end: noEvent,
       onTurn: () => run(execution),
@@ -130,17 +133,17 @@ export function makeServer(sim: Simulation, p: Settings, { ledger, table, send, 
     execution.isHedge = isHedge
     execution.isWaiting = true
     call.pending++
-    execution.place = servers.request(execution.onTurn)
+    execution.place = servers.requestAgain(execution.place, execution.onTurn)
     ledger.record?.keep(execution)
     process?.hold(execution, execution.onCrash)
     if (p.hedgeAfter < Infinity && p.hedgeCancel) allowCancel(execution)
   }
 
   function allowCancel(execution: Execution): void {
-    const { call, place } = execution
+    const { call, uses } = execution
     call.cancels ??= []
     call.cancels.push((reached) => {
-      const hasLeft = execution.place !== place
+      const hasLeft = execution.uses !== uses
       if (hasLeft || (reached !== undefined && reached.busy !== server.busy)) return
       if (execution.isWaiting || clock.cancel(execution.end)) leave(execution)
     })
@@ -162,7 +165,8 @@ export function makeServer(sim: Simulation, p: Settings, { ledger, table, send, 
   function leave(execution: Execution): void {
     process?.letGo(execution)
     execution.place!.release()
-    execution.place = undefined
+    if (execution.isWaiting) execution.place = undefined
+    execution.uses++
     ledger.release(execution.call)
     unused.put(execution)
   }
