@@ -51,7 +51,7 @@ const marksOf = (unit: string, thresholds: readonly number[]): readonly number[]
 const singular = (text: string): string =>
   text
     .replace(/^1 copies$/, '1 copy')
-    .replace(/^(1 (?:attempt|day|hop|job|message|point|request|server|thread))s$/, '$1')
+    .replace(/^(1 (?:attempt|day|execution|hop|job|message|point|request|server|thread))s$/, '$1')
 
 /**
  * `47.44 ms`, `21 %`, `8/s`; a dash for a missing value.

@@ -69,7 +69,11 @@ function missed(
   within = near,
 ): SummaryRow[] {
   const compared = summary.filter(
-    (row) => row.method !== 'theory' && row.low < row.high && Number.isFinite(expected(row)?.value ?? NaN),
+    (row) =>
+      row.method !== 'theory' &&
+      row.low < row.high &&
+      !row.flags.some(isRough) &&
+      Number.isFinite(expected(row)?.value ?? NaN),
   )
   return compared.filter((row) => {
     const { low, high, estimate, confidence, replications } = row
@@ -103,7 +107,7 @@ export function missedFormulas(
   const formulasOf = ({ point }: SummaryRow): Formulas | undefined =>
     points.has(point) ? formulasAt(study, points.get(point)!) : undefined
   const valueOf = (row: SummaryRow): Formulas['values'][string] | undefined => formulasOf(row)?.values[row.metric]
-  const rows = missed(summary, (row) => (row.flags.some(isRough) ? undefined : valueOf(row)))
+  const rows = missed(summary, valueOf)
   const [first] = rows
   if (first === undefined) return undefined
   const { metric } = first

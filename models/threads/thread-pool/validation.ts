@@ -242,7 +242,7 @@ const computing = { think: 'deterministic(0s)', blocking: 'deterministic(0s)', c
 
 /**
  * Four constants, minimax-fitted to the throughput at 1, 4, 16, 64, 256 and 1024 threads in figure 2 (largest error
- * 5.8 %). Only the other points are claims.
+ * 5.9 %). Only the other points are claims.
  */
 export const sedaThreaded = {
   ...computing,

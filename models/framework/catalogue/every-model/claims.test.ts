@@ -36,7 +36,7 @@ describe.each([...loaded])('the model %s', (name, { model, claims }) => {
   it('has a claim or a reason for every parameter, choice and metric', () => {
     const { gaps, stale } = explainedGaps(model, claims, sharedCode(loadedFrom(name)), readReadme(name))
     const bare = gaps.filter(({ reason }) => reason === '').map(({ name: gap }) => gap)
-    const where = `the table "| Not validated | Why |" under Validation in models/${name}/README.md`
+    const where = `the table "| Not validated | Why |" under Validation in models/${name}/README.md or validation.md`
     expect(bare, `meanwhile validate ${name} --gaps: claim something of each, or give a reason in ${where}`).toEqual([])
     expect(stale, `Claims exercise them by now: take them out of ${where}`).toEqual([])
   })
