@@ -151,7 +151,7 @@ export function qiuSrikant({ arrivalRate, upload, download, abortRate, seedLeave
  * The same steady state for a file of one size: a leecher that receives r files/s completes after 1 / r unless it gives
  * up before. All uplinks are busy (r x = mu (x + y) + origin) or all downlinks (r = c). The two models agree without
  * aborts; with them, the exponential time of the first one keeps fewer leechers in the swarm.
- * @source conservation of bits and Little's law; see the README for the derivation.
+ * @source conservation of bits and Little's law; see validation.md for the derivation.
  */
 export function constantSizeState(swarm: OpenSwarm): SteadyState {
   const { arrivalRate, upload, download, abortRate, seedLeaveRate, originUpload = 0 } = swarm
