@@ -5,6 +5,7 @@
  * t test over them needs no assumption about the dependence within a run. A single queue near saturation is too noisy
  * for that test. It shows by the correlation of its batch means, which is near that of a random walk. The same test of
  * correlation applies to the backlog of requests, which a time-out or a full queue can hide from every metric.
+ * The thresholds are chosen by judgement. `npm run bench -- verdicts` counts their hits and false alarms.
  * @source Law, Simulation Modeling and Analysis, sections 9.5.1 and 9.5.3
  */
 import type { RunRecord } from './record.ts'
@@ -161,7 +162,11 @@ function mayBeLuck(courses: readonly Course[], sign: number, level: number): boo
   return drift < normalQuantile(1 - level) * Math.sqrt((variance * 1.5) / courses.length)
 }
 
-/** Whether the last quarter is clearly below an earlier one. A level second half at a tenth of the first quarter, in every run, needs no test. */
+/**
+ * Whether the last quarter is below the second or third by 30 % of the mean. The drift misses such a peak, since it
+ * compares only with the first quarter. A level second half at a tenth of the first quarter, in every run, needs
+ * no test.
+ */
 function isPastPeak(courses: readonly Course[], scale: number, level: number): boolean {
   const isFarBelow = ([a, , c, d]: Course): boolean => d > 0 && a > 10 * d && c < 2 * d && d < 2 * c
   if (courses.length >= 3 && courses.every(isFarBelow)) return true

@@ -55,7 +55,7 @@ const isSaturated = (model: Model, part: string, { responses }: RunRecord): bool
     ([name, { kind }]) => kind === 'utilisation' && partOf(model, name) === part && (responses[name] ?? 0) >= saturated,
   )
 
-/** Whether the backlog of a part grows to the end of a run, and by more than chance explains. */
+/** Whether the backlog of a part grows to the end of a run, by over two standard deviations of a random walk. */
 function keepsGrowing(part: string, { courses, remarks = [], events, warmUp, horizon }: RunRecord): boolean {
   const course = courses?.[backlogMark + part]
   // A run under a script has no courses, and shows only what still waits at its end.

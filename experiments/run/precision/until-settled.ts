@@ -12,6 +12,7 @@ import { driftsIn, metricsIn, stillAdapting } from './unsettled.ts'
 export const decidingReplications = 10
 /** Events to which a default run is lengthened at most. */
 export const mostEvents = 2e6
+/** Each step makes a run four times as long, so three steps cost up to 64 times the default run. */
 const mostSteps = 3
 
 /**
@@ -45,6 +46,7 @@ export function longerWindow(
   )
   const recovers = drifts.some(([name, drift]) => drift === 'FALLING' && metrics[name]!.unit !== '1')
   if (isBacklogged && !recovers && !isScaling) return undefined
+  // A run that is too costly for even one full step is doubled, so that it still gets a longer warm-up.
   const times = 4 * events <= mostEvents ? 4 : steps === 0 ? 2 : undefined
   return times && { ...window, warmUp: window.horizon, horizon: times * window.horizon }
 }

@@ -15,7 +15,8 @@ import { caught } from '../values/value-problem.ts'
 
 /**
  * By default a run has at most this many times the customers of a run at the model's defaults, or this many times its length
- * where the model has no open queue.
+ * where the model has no open queue. The limit bounds the cost of a sweep, since the required length grows without
+ * bound near saturation.
  */
 const mostTimes = 10
 /** A system with a low job rate may exceed the limit of `mostTimes`, until this many jobs have started. */
@@ -87,5 +88,6 @@ function ofFixedWork(need: Need | undefined, declared: Window, end: number, rate
   // The end varies from run to run.
   if (end > 2 * horizon) return { warmUp, horizon: Infinity }
   const longer = sufficientWindow({ settle: Math.max(need.settle, end), measure: Math.max(need.measure, end) })
+  // This allows a million requests, or ten times the stated number. A run that needs more is only flagged.
   return longer.horizon <= mostTimes * Math.max(end, mostJobs / rate) ? longer : declared
 }

@@ -4,7 +4,19 @@
  * (`slow-times.ts`). Each needs a warm-up and a measurement time, and the longest of each applies (`Need`). From these
  * follow the default window and the warning about a short run. `run-length.ts` has the length that a model declares.
  * All of this comes from the parameters; no output of a run is examined. An overloaded queue has no steady state, and
- * so no sufficient length. Finished runs are judged by their output in `experiments/run/precision/unsettled.ts`.
+ * so no sufficient length.
+ *
+ * The other thresholds behind run lengths and flags are in these files:
+ * - `model/default-window.ts`: how far a default run is extended for its time scales.
+ * - `systems/capacity/time-scales.ts`, and the files named `pace.ts`: the time scales of systems and main models.
+ * - `metrics/account.ts`: when open requests make an estimate `CENSORED`.
+ * - `model/trials.ts`: the independent trials behind the bound for an event that never occurred.
+ * - `model/laws.ts`: the tolerance of the operational laws.
+ * - `analysis/settling.ts`: the tests of finished runs for drift and autocorrelation.
+ * - `analysis/few-events.ts`, `analysis/state.ts`: the flag `FEW-EVENTS`, and the states that follow from flags.
+ * - `analysis/statistics/growth.ts`: the flag `UNSTABLE` after pilot runs.
+ * - `experiments/run/precision/`: which metrics an unsettled part or backlog affects (`unsettled.ts`,
+ *   `behind-backlogs.ts`), collapses (`collapse.ts`), and longer runs (`until-settled.ts`, `until-measured.ts`).
  * @module
  */
 import { largest } from '../values/extremes.ts'

@@ -31,6 +31,7 @@ function timeScales(p: BitTorrent): SlowTime[] {
   const lasts = stay(p) + (p.afterDownload === 'linger' ? p.meanLinger : 0)
   const seeds = { rate: p.arrivalRate, service: { mean: seedTime(p), variance: 0 }, servers: 1 }
   return [
+    // The swarm starts empty. It warms up for three stays, and is measured for four, each of which covers many peers.
     { what: 'the time that a peer stays', lasts, settle: 3 * lasts, measure: 4 * lasts },
     ...(queuesAtSeeds(p) ? queueing('the queue at the seeds', seeds) : []),
   ]

@@ -84,6 +84,7 @@ export function jobTimes(graph: FlowGraph, p: Values): SlowTime[] {
     const { name, flow } = node
     const { client, patience = client?.timeout ?? Infinity, clients, session, pattern } = flow
     const work = largest([flow, ...(flow.endpoints?.values() ?? [])].map((one) => one.work ?? 0))
+    // Even without a queue, a run warms up for three service times, and measures ten over all copies together.
     const times = [{ ...fading(`the service time of ${name}`, work), measure: (10 * work) / copiesOf(name, p) }]
     for (const time of timesOfClasses(node, graph, p)) times.push(time)
     if (pattern?.isDrawn === true && !pattern.isPoisson) {
