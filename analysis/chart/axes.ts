@@ -160,7 +160,10 @@ function withoutHead(chart: ChartSpec, points: readonly ChartPoint[], whole = 1)
   return points.filter(({ y }) => (isSurvival(chart) ? whole - y : y) >= whole / 1000)
 }
 
-/** On linear axes the last half per cent of the observations is a flat line, which can take most of the width. */
+/**
+ * On linear axes the last half per cent of the observations is a flat line. It is left out if it would take more than
+ * half of the width.
+ */
 function withoutTail(chart: ChartSpec, points: readonly ChartPoint[], whole = 1): readonly ChartPoint[] {
   const isPlain = chart.xScale !== 'log' && (chart.yScale ?? 'linear') === 'linear' && chart.yLimits === undefined
   if (!isPlain || hasLogY(chart) || chart.kind === 'histogram' || chart.xLimits !== undefined) return points

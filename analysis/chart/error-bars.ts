@@ -18,7 +18,7 @@ const grid = { width: 160, height: 100, columns: 1, look: lookOf({}) }
 const visibleOverlap = 3
 /** The share of the width of a panel from which an overlap matters. */
 const noticeableShare = 0.15
-/** A line of more points has this many error bars. */
+/** A line of over `onAll` points, a distribution and a time series have only `spread` error bars. */
 const mostBars = { onAll: 24, spread: 8 }
 
 /**

@@ -58,7 +58,8 @@ function sharesWithin(range: AxisRange, isLog: boolean, from: number | string, t
 }
 
 /**
- * How far a series stands beside its place, in points, so that no error bar hides another.
+ * How far a series stands beside its place, in points, so that no error bar hides another. The shift is at most 4 pt
+ * to each side on a numeric x axis, and 9 pt on a categorical axis.
  * @param index Number of the series.
  */
 export function dodge(data: ChartData, index: number): number {

@@ -137,7 +137,7 @@ function numbered(
 
 /**
  * The series that must differ: those of each chart, the longest list first; then those of each figure and all levels in
- * the study, as far as there are colours for them.
+ * the study, as far as there are colours for them (seven).
  * @param factors Those that tell the series apart; none for metrics.
  */
 function shownTogether(study: StudyDescription, factors: readonly string[]): string[][] {
